@@ -5,28 +5,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
-const CLUSTER: &str = r#"name = "my_cluster"
-
-[machines]
-libvirt = "qemu:///system"
-image = "debian-VERSION-genericcloud-amd64.qcow2"
-
-[[node]]
-name = "ha-node-1"
-address = "192.168.122.220"
-
-[[node]]
-name = "ha-node-2"
-address = "192.168.122.222"
-
-[[volume]]
-name = "store"
-size = "4 GiB"
-mount = "/srv/store"
-
-[[service]]
-address = "192.168.122.230/24"
-"#;
+/// The file of the classic tutorial.
+const CLUSTER: &str = include_str!("libvirt/cluster.toml");
+const NODES: [(&str, &str); 2] = [("ha-node-1", "192.168.122.220"), ("ha-node-2", "192.168.122.222")];
+const KNOWN_HOSTS: &str = "/root/.local/state/hatui/provision/my_cluster.known_hosts";
 
 /// A libvirt host. A guard process stops it on drop, and also if this test is killed.
 struct Host {
@@ -41,7 +23,7 @@ fn script() -> PathBuf {
 impl Host {
     /// Starts a host with the cloud image of a Debian: `ready` has the packages of a cluster, `bare` has not. `None`: it cannot
     /// run here.
-    fn up(image: &str) -> Option<Self> {
+    fn up(suite: &str, image: &str, cluster: &str) -> Option<Self> {
         let check = Command::new(script()).args(["check", "/tmp"]).output().unwrap();
         if check.status.code() == Some(77) {
             let why = String::from_utf8_lossy(&check.stdout).trim().to_owned();
@@ -49,7 +31,7 @@ impl Host {
             eprintln!("skipped: {why}");
             return None;
         }
-        let suite = std::env::var("HATUI_VM_SUITE").unwrap_or_else(|_| "bookworm".to_owned());
+        let suite = std::env::var("HATUI_VM_SUITE").unwrap_or_else(|_| suite.to_owned());
         let directory = std::env::temp_dir().join(format!("hatui-libvirt-{}", std::process::id()));
         let mut guard = Command::new("setsid");
         guard
@@ -63,7 +45,7 @@ impl Host {
         host.run(&["mkdir", "-p", "-m", "700", "/root/.ssh"]);
         host.run(&["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "/root/.ssh/id_ed25519"]);
         let version = if suite == "trixie" { "13" } else { "12" };
-        std::fs::write(host.file(), CLUSTER.replace("VERSION", version)).unwrap();
+        std::fs::write(host.file(), cluster.replace("debian-12", &format!("debian-{version}"))).unwrap();
         Some(host)
     }
 
@@ -74,6 +56,7 @@ impl Host {
     fn command(&self, words: &[&str]) -> Command {
         let mut command = Command::new(script());
         command.arg("enter").arg(&self.directory).args(words).current_dir(&self.directory);
+        command.env("HOME", "/root").env_remove("XDG_STATE_HOME").env_remove("XDG_CONFIG_HOME");
         command
     }
 
@@ -98,24 +81,45 @@ impl Host {
         (output.status.code().unwrap_or(-1), String::from_utf8_lossy(&text).into_owned())
     }
 
-    /// Runs `hatui provision apply` until a step begins, and kills it there.
-    fn apply_killed_at(&self, step: &str) {
+    /// Runs `hatui provision apply` until its output is as wanted, and kills it there.
+    fn apply_killed(&self, is_due: impl Fn(&str) -> bool) {
         let words = [env!("CARGO_BIN_EXE_hatui"), "provision", "apply", "--yes", "--no-proof"];
         let log = self.directory.join("killed.log");
         let file = std::fs::File::create(&log).unwrap();
         let mut child = self.command(&words).stdout(file.try_clone().unwrap()).stderr(file).spawn().unwrap();
         let start = Instant::now();
-        let begins = format!("{step} …");
-        while !std::fs::read_to_string(&log).unwrap().contains(&begins) {
-            let text = || std::fs::read_to_string(&log).unwrap();
-            assert!(child.try_wait().unwrap().is_none(), "ended before \"{step}\":\n{}", text());
-            assert!(start.elapsed() < Duration::from_mins(15), "no \"{step}\":\n{}", text());
+        let text = || String::from_utf8_lossy(&std::fs::read(&log).unwrap()).replace("...", "…");
+        while !is_due(&text()) {
+            assert!(child.try_wait().unwrap().is_none(), "ended before it was killed:\n{}", text());
+            assert!(start.elapsed() < Duration::from_mins(15), "no progress:\n{}", text());
             std::thread::sleep(Duration::from_millis(100));
         }
         // Only this host's processes are in its namespace.
         self.run(&["pkill", "-KILL", "-x", "hatui"]);
         child.wait().unwrap();
-        eprintln!("       killed at \"{step}\" after {:.1} s", start.elapsed().as_secs_f32());
+        eprintln!("       killed after {:.1} s at: {}", start.elapsed().as_secs_f32(), text().lines().last().unwrap());
+    }
+
+    /// Runs a command on a node that must succeed; returns its output.
+    fn on(&self, at: usize, command: &str) -> String {
+        self.run(&["ssh", "-o", &format!("UserKnownHostsFile={KNOWN_HOSTS}"), NODES[at].1, command])
+    }
+
+    /// Builds the cluster without its proof. A second run has no steps.
+    fn build(&self) {
+        let text = done(self.provision(&["apply", "--yes", "--no-proof"]));
+        eprintln!("       {}", text.lines().find(|line| line.starts_with("my_cluster: done")).unwrap());
+        let again = done(self.provision(&["apply", "--yes"]));
+        assert!(again.contains("nothing to do"), "{again}");
+    }
+
+    /// Runs a proof, which must pass so many tests.
+    fn prove(&self, words: &[&str], tests: usize) {
+        let text = done(self.provision(words));
+        let report = text.split_once("failover proved\n").unwrap_or_else(|| panic!("{text}")).1;
+        let passed: Vec<_> = report.lines().filter(|line| line.contains(": down ") || line.contains(": no downtime")).collect();
+        assert!(passed.len() == tests && report.contains("no record lost"), "{text}");
+        eprintln!("{}", passed.join("\n"));
     }
 
     /// Whether nothing is left of what hatui made.
@@ -131,6 +135,14 @@ impl Host {
 
 impl Drop for Host {
     fn drop(&mut self) {
+        if std::thread::panicking() {
+            let log = self.output(&["tail", "-n", "60", "/root/.local/state/hatui/provision/my_cluster.log"]);
+            eprintln!("{}", String::from_utf8_lossy(&log.stdout));
+            if std::env::var_os("HATUI_KEEP").is_some() {
+                let _ = self.guard.kill();
+                eprintln!("kept: {}", self.directory.display());
+            }
+        }
         drop(self.guard.stdin.take());
         let _ = self.guard.wait();
     }
@@ -142,69 +154,68 @@ fn done((code, text): (i32, String)) -> String {
 }
 
 #[test]
-#[ignore = "takes a quarter of an hour"]
 fn a_cluster_is_built_proved_and_removed() {
-    let Some(host) = Host::up("ready") else { return };
-    host.apply_killed_at("ha-node-1: start Corosync");
-    done(host.provision(&["apply", "--yes", "--no-proof"]));
-    let again = done(host.provision(&["plan"]));
-    assert!(again.contains("nothing to do"), "{again}");
-    eprintln!("{}", done(host.provision(&["test", "--only", "move,fence", "--confirm", "my_cluster"])));
+    let Some(host) = Host::up("bookworm", "ready", CLUSTER) else { return };
+    host.apply_killed(|text| text.contains("ha-node-1: start Corosync …"));
+    host.build();
+    host.prove(&["test", "--only", "move,fence", "--confirm", "my_cluster"], 3);
     done(host.provision(&["destroy", "--confirm", "my_cluster", "--delete-data", "store"]));
     host.is_clean();
 }
 
+/// libvirt is reached over ssh here.
 #[test]
 #[ignore = "takes half an hour"]
-fn a_new_cluster_proves_its_failover() {
-    let Some(host) = Host::up("ready") else { return };
-    // The exit code is 1 because of what can be improved.
-    let (code, text) = host.provision(&["apply", "--yes"]);
-    assert!(code <= 1 && text.contains("failover proved") && text.contains("no record lost"), "exit {code}\n{text}");
-    eprintln!("{text}");
-}
-
-#[test]
-#[ignore = "takes half an hour"]
-fn a_run_that_is_killed_three_times_reaches_the_end() {
-    let Some(host) = Host::up("ready") else { return };
-    let plan = host.provision(&["plan", "--json"]).1;
-    let plan: serde_json::Value = serde_json::from_str(&plan).unwrap();
-    let steps: Vec<_> = plan["steps"].as_array().unwrap().iter().map(|step| step["words"].as_str().unwrap()).collect();
-    // Another choice in each run; it is printed.
+fn three_kills_the_whole_proof_and_a_deleted_machine() {
+    let cluster = CLUSTER.replace("qemu:///", "qemu+ssh://root@192.168.122.1/").replace("4 GiB", "400 MiB");
+    let Some(host) = Host::up("bookworm", "ready", &cluster) else { return };
+    host.run(&["sh", "-c", "cd /root/.ssh; cp id_ed25519.pub authorized_keys; ssh-keyscan 192.168.122.1 >known_hosts"]);
+    // Other steps in each run; they are printed.
     let seed = usize::try_from(std::process::id()).unwrap();
-    let third = steps.len() / 3;
-    for part in 0..3 {
-        host.apply_killed_at(steps[part * third + seed % third]);
+    for steps in [seed, seed / 14, seed / 196].map(|number| 8 + number % 14) {
+        host.apply_killed(|text| text.matches(" …\n").count() >= steps);
     }
-    done(host.provision(&["apply", "--yes", "--no-proof"]));
-    assert!(done(host.provision(&["plan"])).contains("nothing to do"));
+    host.prove(&["apply", "--yes"], 6);
+    replace_the_primary(&host);
 }
 
-#[test]
-#[ignore = "takes half an hour"]
-fn a_deleted_machine_is_rebuilt_and_the_data_is_complete() {
-    let Some(host) = Host::up("ready") else { return };
-    done(host.provision(&["apply", "--yes", "--no-proof"]));
-    let known_hosts = "UserKnownHostsFile=/root/.local/state/hatui/provision/my_cluster.known_hosts";
-    // The service address belongs to the node with the data, which has another host key then.
-    let on = |address: &str, command: &str| host.run(&["ssh", "-o", known_hosts, address, command]);
-    let (first, second) = ("192.168.122.220", "192.168.122.222");
-    let where_it_runs = on(first, "crm_resource --locate --resource store-fs --quiet");
-    let (active, dead, name) =
-        if where_it_runs.contains("ha-node-1") { (first, second, "ha-node-2") } else { (second, first, "ha-node-1") };
-    let sum = on(active, "head -c 50M /dev/urandom >/srv/store/data && sync && sha256sum /srv/store/data");
+fn replace_the_primary(host: &Host) {
+    let dead = usize::from(!host.on(0, "drbdadm role store").starts_with("Primary"));
+    let (name, survivor) = (NODES[dead].0, 1 - dead);
+    let sum = host.on(dead, "head -c 20M /dev/urandom >/srv/store/data && sync && sha256sum /srv/store/data");
     host.run(&["virsh", "destroy", name]);
-    host.run(&["virsh", "undefine", name]);
-    done(host.provision(&["apply", "--yes", "--no-proof", "--replace", name]));
-    on(active, "crm_resource --move --resource store-group && crm_resource --wait --timeout=300s");
-    assert_eq!(on(dead, "sha256sum /srv/store/data"), sum);
+    host.run(&["virsh", "undefine", "--remove-all-storage", name]);
+    host.on(survivor, "timeout 120 sh -c 'until crm_mon -1 | grep -q UNCLEAN; do sleep 3; done'");
+    let replace = ["apply", "--yes", "--replace", name];
+    let (code, text) = host.provision(&replace);
+    let fix = format!("stonith_admin --confirm {name}");
+    assert!(code == 2 && text.contains(&fix), "exit {code}\n{text}");
+    host.on(survivor, &format!("{fix} && timeout 300 sh -c 'until test -e /srv/store/data; do sleep 3; done'"));
+    done(host.provision(&replace));
+    host.prove(&["test", "--only", "move", "--confirm", "my_cluster"], 1);
+    assert_eq!(host.on(dead, "sha256sum /srv/store/data"), sum);
 }
 
+/// Debian 13 without packages, IPMI, XFS and a systemd unit. The packaged fence handler of DRBD fails there.
 #[test]
 #[ignore = "takes half an hour"]
-fn bare_machines_get_their_packages() {
-    let Some(host) = Host::up("bare") else { return };
-    done(host.provision(&["apply", "--yes", "--no-proof"]));
-    assert!(done(host.provision(&["plan"])).contains("nothing to do"));
+fn bare_machines_that_exist() {
+    let Some(host) = Host::up("trixie", "bare", CLUSTER) else { return };
+    // Only the machines are made.
+    host.apply_killed(|text| text.contains("write its public key …"));
+    host.run(&["cp", KNOWN_HOSTS, "/root/.ssh/known_hosts"]);
+    host.run(&["sh", "-c", "echo ipmi-secret >/root/ipmi"]);
+    let bmc = script().with_file_name("bmc");
+    for ((name, _), port) in NODES.into_iter().zip(["6231", "6232"]) {
+        host.run(&[bmc.to_str().unwrap(), name, port, "/root/ipmi"]);
+    }
+    std::fs::write(host.file(), include_str!("libvirt/existing.toml")).unwrap();
+    host.build();
+    assert!(!host.on(0, "cibadmin --query").contains("ipmi-secret"));
+    host.prove(&["test", "--only", "power", "--confirm", "my_cluster"], 2);
+    done(host.provision(&["destroy", "--confirm", "my_cluster"]));
+    for at in [0, 1] {
+        let left = "ls -d /etc/hatui /etc/drbd.d/*.res /usr/sbin/pacemakerd; wipefs --noheadings -O TYPE /dev/vdb | sort";
+        assert_eq!(host.run(&["ssh", NODES[at].1, left]), "drbd\nxfs\n");
+    }
 }

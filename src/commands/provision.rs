@@ -21,7 +21,7 @@ use super::{Context, print};
 use crate::cli::{ClusterFile, Provision};
 use crate::error::UserError;
 use crate::model::Text;
-use crate::provision::{Erasure, Facts, Level, Plan, PlanFn, Spec, plan_erasing, replace};
+use crate::provision::{Erasure, Facts, Plan, PlanFn, Spec, plan_erasing, replace};
 use crate::report::{Failed, provision_error_json, provision_json, provision_text};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Here, Site};
@@ -67,16 +67,7 @@ async fn plan(context: &Context, file: &ClusterFile, json: bool, erase: &[String
     } else {
         provision_text(&ground.spec, &facts, &plan)
     })?;
-    Ok(ExitCode::from(verdict(&plan)))
-}
-
-/// The exit code of a plan: 0 nothing to do, 1 something to do, 2 refused, 3 a machine cannot be read.
-fn verdict(plan: &Plan) -> u8 {
-    match plan.checks.iter().map(|check| check.level).min() {
-        Some(Level::Unread) => 3,
-        Some(Level::Refused) => 2,
-        _ => u8::from(!plan.steps.is_empty()),
-    }
+    Ok(ExitCode::from(plan.exit_code()))
 }
 
 /// The cluster of a file and its machines.
@@ -143,7 +134,7 @@ impl Ground {
     /// Plans. Keys are made only if there is something to do.
     async fn plan(&self, planner: &PlanFn, mut facts: Facts) -> Result<(Facts, Plan), UserError> {
         let mut plan = planner(&facts);
-        if verdict(&plan) != 0 {
+        if plan.exit_code() != 0 {
             self.site.add_fresh(&mut facts).await?;
             plan = planner(&facts);
         }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use hatui_parsers::cib::{Parameters, Value, parameters};
 
+use super::plan::corosync_conf::{Conf, PATH};
 use super::plan::disks::{resource_path, setting};
 use super::plan::{Level, Planner};
 use super::{CorosyncDraft, Draft, Facts, FencingDraft, Machine, NodeDraft, Seen, ServiceDraft, Spec, VolumeDraft};
@@ -12,7 +13,7 @@ use super::{CorosyncDraft, Draft, Facts, FencingDraft, Machine, NodeDraft, Seen,
 /// The cluster file of a running cluster. What the cluster lacks is missing there too; secrets are left out.
 pub fn adopt(facts: &Facts) -> Draft {
     let machines: Vec<&Machine> = facts.nodes.iter().filter_map(Seen::read).collect();
-    let corosync = machines.iter().find_map(|machine| Corosync::on(machine)).unwrap_or_default();
+    let corosync = machines.iter().find_map(|machine| Conf::on(machine)).unwrap_or_default();
     let cib = machines.iter().find_map(|machine| machine.cib.as_deref()).unwrap_or_default();
     let primitives = parameters(cib.as_bytes()).unwrap_or_default();
     let devices: Vec<_> = primitives.iter().filter(|one| one.class.as_deref() == Some("stonith")).collect();
@@ -33,7 +34,7 @@ pub fn adopt(facts: &Facts) -> Draft {
         nodes,
         volumes: volumes(&machines, &primitives),
         services: services(&machines, &primitives),
-        corosync: corosync.draft(),
+        corosync: options(&corosync),
         fencing: agent.map(|agent| FencingDraft { agent: agent.to_owned(), parameters: shared }),
     }
 }
@@ -42,8 +43,8 @@ pub fn adopt(facts: &Facts) -> Draft {
 pub(super) fn is_foreign(machine: &Machine) -> bool {
     let is_real =
         |node: &BTreeMap<String, String>| node.get("ring0_addr").is_some_and(|address| address != "127.0.0.1");
-    machine.files.get(Corosync::PATH).is_some_and(|file| file.written.is_none())
-        && Corosync::on(machine).is_some_and(|corosync| corosync.nodes.iter().any(is_real))
+    machine.files.get(PATH).is_some_and(|file| file.written.is_none())
+        && Conf::on(machine).is_some_and(|corosync| corosync.nodes.iter().any(is_real))
 }
 
 /// Checks a cluster that hatui did not make. It is refused, unless the cluster file describes it.
@@ -70,39 +71,12 @@ pub(super) fn check(planner: &mut Planner<'_>) {
     }
 }
 
-/// The parts of `corosync.conf` that describe a cluster.
-#[derive(Debug, Default)]
-struct Corosync {
-    options: BTreeMap<String, String>,
-    nodes: Vec<BTreeMap<String, String>>,
-}
-
-impl Corosync {
-    const PATH: &str = "/etc/corosync/corosync.conf";
-
-    fn on(machine: &Machine) -> Option<Self> {
-        let mut found = Self::default();
-        let mut is_node = false;
-        for line in machine.files.get(Self::PATH)?.text.as_deref()?.lines().map(str::trim) {
-            if let Some(section) = line.strip_suffix('{') {
-                is_node = section.trim_end() == "node";
-                found.nodes.extend(is_node.then(BTreeMap::new));
-            } else if line == "}" {
-                is_node = false;
-            } else if let Some((key, value)) = line.split_once(':').filter(|_| !line.starts_with('#')) {
-                let values = found.nodes.last_mut().filter(|_| is_node).unwrap_or(&mut found.options);
-                values.insert(key.trim_end().to_owned(), value.trim_start().to_owned());
-            }
-        }
-        Some(found)
-    }
-
-    fn draft(&self) -> Option<CorosyncDraft> {
-        let transport = self.options.get("transport").filter(|transport| *transport == "udpu").cloned();
-        let token = self.options.get("token").and_then(|token| token.parse::<u32>().ok());
-        let token = token.filter(|token| (1000..=60_000).contains(token));
-        (transport.is_some() || token.is_some()).then_some(CorosyncDraft { transport, token })
-    }
+/// The options of Corosync that a cluster file can express.
+fn options(corosync: &Conf) -> Option<CorosyncDraft> {
+    let transport = corosync.options.get("transport").filter(|transport| *transport == "udpu").cloned();
+    let token = corosync.options.get("token").and_then(|token| token.parse::<u32>().ok());
+    let token = token.filter(|token| (1000..=60_000).contains(token));
+    (transport.is_some() || token.is_some()).then_some(CorosyncDraft { transport, token })
 }
 
 /// The value of a parameter, unless it is a secret.
@@ -118,7 +92,7 @@ fn own_parameters(device: &Parameters<'_>) -> BTreeMap<String, String> {
     names.filter_map(|name| Some((name.to_owned(), value(device, name)?.to_owned()))).collect()
 }
 
-fn node(machine: &Machine, corosync: &Corosync) -> NodeDraft {
+fn node(machine: &Machine, corosync: &Conf) -> NodeDraft {
     let is_own = |text: &String| machine.addresses.iter().any(|own| own.net.address.to_string() == *text);
     let node = corosync
         .nodes

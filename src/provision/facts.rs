@@ -102,6 +102,10 @@ pub struct Machine {
     pub quorate: bool,
     /// The names of the nodes that are online in Pacemaker.
     pub online: Vec<String>,
+    /// The names of the nodes that are UNCLEAN in Pacemaker: they may still run resources.
+    pub unclean: Vec<String>,
+    /// The parameters of the fence agent of the specification, by its metadata; empty: it is not installed.
+    pub agent: Vec<Parameter>,
     /// The configuration part of the CIB as XML; `None`: there is none. Can contain secrets.
     pub cib: Option<String>,
     /// DRBD.
@@ -112,6 +116,17 @@ pub struct Machine {
     pub busy: Option<String>,
     /// What could not be read, with the reason.
     pub unread: Vec<(String, String)>,
+}
+
+/// A parameter of a fence agent.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Parameter {
+    /// Its name: `ip`.
+    pub name: String,
+    /// An older name that works too: `ipaddr`; empty: none.
+    pub old: String,
+    /// Whether the agent needs it.
+    pub is_required: bool,
 }
 
 /// An address of a network card.
@@ -195,6 +210,8 @@ pub struct Replica {
     pub connection: String,
     /// The file system on the replicated device; empty: none or unknown.
     pub filesystem: String,
+    /// The size of the replicated device in bytes; 0: unknown.
+    pub size: u64,
 }
 
 /// The report of a libvirt host.

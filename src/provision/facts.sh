@@ -1,9 +1,9 @@
-# Prints the facts of a machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES, lists with commas. It changes
+# Prints the facts of a machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES AGENT, lists with commas. It changes
 # nothing.
 # Each group of facts is read by a function. All run at the same time, each tool has a time limit, and what cannot be read is
 # reported as `unread`. Frames are described in ../observe/watch/PROTOCOL.md; the kinds are those of `read_machine`.
 set -f
-nonce=$1 names=${2//,/ } addresses=${3//,/ } units=${4//,/ } packages=${5//,/|}
+nonce=$1 names=${2//,/ } addresses=${3//,/ } units=${4//,/ } packages=${5//,/|} agent=$6
 
 # say KIND KEY=VALUE...: prints a frame. No value can break it.
 say() {
@@ -191,11 +191,11 @@ drbd() {
 }
 # The first volume of a resource.
 replica() { # NAME DISK META-DISK
-  local line role= disk= connection= lower size signatures metadata=no new=no id filesystem
+  local line minor= role= disk= connection= lower size signatures metadata=no new=no id filesystem
   while read -r line; do
     case "$line " in
       "exists resource name:$1 "*) role=${line#* role:} ;;
-      "exists device name:$1 volume:0 "*) disk=${line#* disk:} ;;
+      "exists device name:$1 volume:0 "*) disk=${line#* disk:} minor=${line#* minor:} ;;
       "exists connection name:$1 "*) [ -n "$connection" ] || connection=${line#* connection:} ;;
     esac
   done < <(printf '%s\n' "$states")
@@ -217,8 +217,9 @@ replica() { # NAME DISK META-DISK
     unread "replica-$1" "metadata on another disk: $3"
     return
   fi
+  first "/sys/block/drbd${minor%% *}/size"
   say replica name="$1" metadata=$metadata new=$new role="${role%% *}" disk="${disk%% *}" connection="${connection%% *}" \
-    filesystem="${filesystem%%,*}"
+    filesystem="${filesystem%%,*}" size=$((${said:-0} * 512))
 }
 units() {
   local line name file= state= wanted= found= enabled active asked=
@@ -299,7 +300,7 @@ corosync() {
   say corosync members="${members#,}" quorate=$quorate
 }
 pacemaker() {
-  local line online= cib=/var/lib/pacemaker/cib/cib.xml
+  local line online= unclean= cib=/var/lib/pacemaker/cib/cib.xml
   has cibadmin || return
   ask cibadmin -Q -o configuration
   if [ $code != 0 ]; then
@@ -319,9 +320,23 @@ pacemaker() {
   while read -r line; do
     case $line in
       '<node '*' online="true"'*' pending="false"'*' unclean="false"'*) line=${line#*name=\"} online+=,${line%%\"*} ;;
+      '<node '*' unclean="true"'*) line=${line#*name=\"} unclean+=,${line%%\"*} ;;
     esac
   done < <(printf '%s\n' "$said")
-  say pacemaker online="${online#,}"
+  say pacemaker online="${online#,}" unclean="${unclean#,}"
+}
+# The parameters of the fence agent, if it is installed.
+agent() {
+  local line name old required
+  [ -n "$agent" ] && has "$agent" || return
+  said=$(echo action=metadata | timeout -k 1 $limit "$agent" 2>&1) || { unread agent "$agent: ${said:-no metadata}"; return; }
+  while read -r line; do
+    [[ $line =~ \<parameter\ .*name=\"([^\"]*) ]] || continue
+    name=${BASH_REMATCH[1]} old= required=no
+    [[ $line =~ obsoletes=\"([^\"]*) ]] && old=${BASH_REMATCH[1]}
+    [[ $line = *'required="1"'* && $line != *'deprecated="1"'* ]] && required=yes
+    say parameter name="$name" old="$old" required=$required
+  done < <(printf '%s\n' "$said")
 }
 # The step of an earlier run, if it still runs.
 busy() {
@@ -335,7 +350,7 @@ begin() { exec {output}< <(exec 2>/dev/null; "$@"); outputs+=("/dev/fd/$output")
 system
 for name in $addresses; do begin taken "$name"; done
 for name in $names; do begin resolve "$name"; done
-for name in storage units packages files pacemaker corosync clock addresses busy; do begin $name; done
+for name in storage units packages files pacemaker corosync clock addresses agent busy; do begin $name; done
 # Also the program of a libvirt host (host.sh).
 ! declare -F host >/dev/null || begin host
 cat "${outputs[@]}"

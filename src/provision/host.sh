@@ -1,7 +1,7 @@
-# The facts of a libvirt host, besides those of every machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES POOL NETWORK
-# VOLUMES.
+# The facts of a libvirt host, besides those of every machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES AGENT POOL
+# NETWORK VOLUMES.
 # Only what belongs to this cluster is asked for, all in one call: a host can have hundreds of machines.
-pool=$6 network=$7 volumes=${8//,/ }
+pool=$7 network=$8 volumes=${9//,/ }
 host() {
   local line about= value state= cluster= key= bridge= kvm=no connected= made= active= folder= name questions
   keys
@@ -45,6 +45,8 @@ host() {
     return
   fi
   [ -z "$active" ] || tell "$folder" pool
+  # Without these features of the processor, /dev/kvm is paravirtual, and boots no stock kernel.
+  [ "$HOSTTYPE" != x86_64 ] || grep -qwE 'vmx|svm' /proc/cpuinfo || kvm=no
   say kvm works=$kvm
   # The addresses of the bridge itself: an inactive network has none.
   [ -n "$bridge" ] || return

@@ -3,7 +3,7 @@
 mod checks;
 mod cib;
 mod cluster;
-mod corosync_conf;
+pub(super) mod corosync_conf;
 mod destroy;
 pub(super) mod disks;
 pub(super) mod fencing;
@@ -38,6 +38,15 @@ impl Plan {
     /// Whether nothing may be done.
     pub fn is_refused(&self) -> bool {
         self.checks.iter().any(|check| check.level <= Level::Refused)
+    }
+
+    /// The exit code: 0 nothing to do, 1 something to do, 2 refused, 3 a machine cannot be read.
+    pub fn exit_code(&self) -> u8 {
+        match self.checks.iter().map(|check| check.level).min() {
+            Some(Level::Unread) => 3,
+            Some(Level::Refused) => 2,
+            _ => u8::from(!self.steps.is_empty()),
+        }
     }
 
     /// Whether it creates the file system of the volume. Otherwise the service may be in use already.
@@ -220,6 +229,8 @@ pub fn plan(spec: &Spec, facts: &Facts) -> Plan {
         return planner.done();
     }
     checks::check(&mut planner);
+    // Pacemaker would start DRBD on a replaced node at once, and fail without its files and metadata.
+    let is_storage_first = storage::is_joined(&planner);
     for phase in Phase::ALL {
         // Nothing is planned for a machine that cannot be read.
         if planner.plan.checks.iter().any(|check| check.level == Level::Unread) {
@@ -235,8 +246,18 @@ pub fn plan(spec: &Spec, facts: &Facts) -> Plan {
         match phase {
             Phase::Machines => machines::steps(&mut planner),
             Phase::System => system::steps(&mut planner),
-            Phase::Cluster => cluster::steps(&mut planner),
-            Phase::Storage => storage::steps(&mut planner),
+            Phase::Cluster => {
+                if is_storage_first {
+                    storage::steps(&mut planner);
+                }
+                cluster::steps(&mut planner);
+            }
+            Phase::Storage => {
+                if !is_storage_first {
+                    storage::steps(&mut planner);
+                }
+                storage::wait_for_resync(&mut planner);
+            }
             Phase::Service => service::steps(&mut planner),
         }
         if machines::are_off(spec, facts) {

@@ -176,8 +176,6 @@ struct Current {
     began: Stamp,
     /// Whether its action or step has ended.
     has_acted: bool,
-    /// Turns the target on again, if the cluster does not.
-    on: Option<Box<Step>>,
 }
 
 /// The records on the volume.
@@ -219,6 +217,8 @@ pub struct Proof {
     facts: Facts,
     left: VecDeque<Test>,
     current: Option<Current>,
+    /// Turns the target of the last power cut on again, if the cluster does not.
+    on: Option<Box<Step>>,
     stage: Stage,
     /// Since when it waits for a healthy cluster.
     since: Stamp,
@@ -244,7 +244,7 @@ impl Proof {
             checks: improvements(&spec),
             spec,
             facts,
-            current: None,
+            current: None, on: None,
             stage: Stage::Settling,
             since: now,
             missing: String::new(),
@@ -290,6 +290,7 @@ impl Proof {
             Ok(remark) => self.warn(format!("{words}: {remark}")),
             Err(why) if matches!(test, Test::Move | Test::Fence(_)) => self.fail(format!("{words}: {why}")),
             Err(why) => {
+                // The power may be off all the same: `self.on` stays.
                 self.current = None;
                 self.warn(format!("not tested: {words}: {why}"));
             }
@@ -340,7 +341,7 @@ impl Proof {
         let stage = core::mem::replace(&mut self.stage, Stage::Settling);
         if let Some(missing) = health::missing(&self.spec, situation) {
             let is_late = now.since(self.since) >= POWER_ON;
-            let Some(on) = self.current.as_mut().filter(|_| is_late).and_then(|current| current.on.take()) else {
+            let Some(on) = self.on.take_if(|_| is_late) else {
                 return Err(missing);
             };
             self.stage = Stage::Busy;
@@ -429,9 +430,9 @@ impl Proof {
                 }
             };
             let on = matches!(test, Test::Power(_)).then(|| steps::power_on(&self.spec, &self.facts, target));
-            let on = on.flatten().map(Box::new);
+            self.on = on.flatten().map(Box::new);
             let began = situation.now;
-            self.current = Some(Current { test, words, target, active, began, has_acted: false, on });
+            self.current = Some(Current { test, words, target, active, began, has_acted: false });
             self.records.pause = Duration::ZERO;
             self.stage = Stage::Busy;
             return Some(order);

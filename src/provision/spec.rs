@@ -37,8 +37,8 @@ pub struct Machines {
     pub image: String,
     /// Memory of a machine.
     pub memory: u64,
-    /// Processors of a machine.
-    pub cpus: u8,
+    /// Processors of a machine; `None`: two, or one if it is emulated.
+    pub cpus: Option<u8>,
     /// The system disk of a machine.
     pub disk: u64,
     /// The libvirt network.
@@ -385,7 +385,7 @@ impl Spec {
     /// Whether one fence device would turn off both nodes.
     fn shares_fence_device(&self) -> bool {
         let [first, second] = self.nodes.each_ref().map(|node| &node.fence);
-        let is_same = ["ip", "plug", "port"].iter().all(|name| first.get(*name) == second.get(*name));
+        let is_same = ["ip", "ipport", "plug", "port"].iter().all(|name| first.get(*name) == second.get(*name));
         // Without a plug, agents get the name of the node, but IPMI has no use for it.
         let is_one = ["plug", "port"].iter().any(|name| first.contains_key(*name))
             || (first.contains_key("ip") && self.fencing.as_ref().is_some_and(Agent::is_ipmi));
@@ -423,7 +423,7 @@ impl Machines {
             host: host.flatten(),
             image: image.unwrap_or_default(),
             memory: checker.size_or("machines.memory", draft.memory.as_deref(), 2 << 30),
-            cpus: draft.cpus.unwrap_or(2).max(1),
+            cpus: draft.cpus.map(|cpus| cpus.max(1)),
             disk: checker.size_or("machines.disk", draft.disk.as_deref(), 20 << 30),
             network,
             pool,

@@ -23,7 +23,8 @@ note() { # PATH SUM [more]
 remove() { # PATH...
   local path
   for path; do rm -f "$path" && note "$path" '' || return; done
-  [ -s "$record" ] || { rm -f "$record"; rmdir "${record%/*}" 2>/dev/null; }
+  # /etc/hosts is never removed.
+  grep -qsv '  /etc/hosts$' "$record" || { rm -f "$record"; rmdir "${record%/*}" 2>/dev/null; }
   return 0
 }
 
@@ -69,14 +70,17 @@ erase() { # PATH SIZE SERIAL SIGNATURES COMMAND...; size 0: any
   shift 4
   "$@"
 }
-# Repeats a query until it succeeds.
+# Repeats a query until it succeeds. Answers of one line are its progress.
 await() { # SECONDS COMMAND...
-  local left=$1 end=$((SECONDS + $1)) said
+  local left=$1 end=$((SECONDS + $1)) said before=
   shift
   until said=$(timeout -k 1 "$left" "$@" 2>&1); do
     left=$((end - SECONDS))
     [ $left -gt 0 ] || { printf '%s\n' "${said:-no answer}"; return 1; }
-    sleep 0.5
+    [[ $said = "$before" || $said = *$'\n'* ]] || printf '%s\n' "$said"
+    before=$said
+    # Queries slow down what they wait for.
+    if [ $SECONDS -lt 5 ]; then sleep 0.5; else sleep 2; fi
   done
 }
 run() { "$@"; }

@@ -154,11 +154,11 @@ pub(super) fn level(level: Level) -> &'static str {
 }
 
 fn state(plan: &Plan) -> &'static str {
-    match plan.checks.iter().map(|check| check.level).min() {
-        Some(Level::Unread) => "unknown",
-        Some(Level::Refused) => "refused",
-        _ if plan.steps.is_empty() => "done",
-        _ => "due",
+    match plan.exit_code() {
+        0 => "done",
+        1 => "due",
+        2 => "refused",
+        _ => "unknown",
     }
 }
 

@@ -199,7 +199,7 @@ impl Site {
             self.report(HOST, &argv, |output| read_host(NONCE, output, now, now))
         });
         let names = self.spec.nodes.each_ref().map(|node| node.name.clone());
-        let argv = facts_argv(NONCE, &names.each_ref().map(String::as_str), &self.spec.service);
+        let argv = facts_argv(NONCE, &names.each_ref().map(String::as_str), &self.spec.service, "");
         let nodes = names.map(|name| {
             let domains = host.as_ref().and_then(Seen::read).map(|host| &host.domains);
             if domains.is_some_and(|domains| !domains.get(&name).is_some_and(|domain| domain.running)) {

@@ -40,25 +40,7 @@ lanplus = "1"
 
 /// Two machines that hatui makes: the file of the tutorial.
 pub(crate) fn made() -> Spec {
-    let text = r#"
-name = "my_cluster"
-[machines]
-libvirt = "qemu:///system"
-image = "debian-12-genericcloud-amd64.qcow2"
-[[node]]
-name = "ha-node-1"
-address = "192.168.122.220"
-[[node]]
-name = "ha-node-2"
-address = "192.168.122.222"
-[[volume]]
-name = "store"
-size = "4 GiB"
-mount = "/srv/store"
-[[service]]
-address = "192.168.122.230/24"
-"#;
-    Spec::parse(text).unwrap()
+    Spec::parse(include_str!("../libvirt/cluster.toml")).unwrap()
 }
 
 /// A Debian 12 without a cluster, with a blank disk of 4 GiB.

@@ -215,7 +215,7 @@ fn a_node_reports_its_cluster() {
         packages: vec!["bash".to_owned(), "libstdc++6".to_owned()],
         ..Service::default()
     };
-    let argv = facts_argv(NONCE, &["localhost", "no-such-name.invalid"], &service);
+    let argv = facts_argv(NONCE, &["localhost", "no-such-name.invalid"], &service, "");
     // This host may have no DRBD. The other path is as long.
     let program = argv.input().replace("/proc/drbd", "/run/_drbd");
     let bare = Argv::new(argv.program()).args(argv.arguments().iter().cloned());
@@ -441,7 +441,7 @@ fn what_is_in_a_report() {
     // The names of the file reach the program as they are.
     let mut spec = existing();
     (spec.service.units, spec.service.packages) = (vec!["nginx.service".to_owned()], vec!["nginx".to_owned()]);
-    let argv = facts_argv(NONCE, &[&spec.nodes[0].name], &spec.service);
+    let argv = facts_argv(NONCE, &[&spec.nodes[0].name], &spec.service, "");
     let words = [NONCE, "ha-node-1", "192.168.122.230", "nginx.service", "nginx"];
     assert!(argv.words().ends_with(&words.map(str::to_owned)));
 }

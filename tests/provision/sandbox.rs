@@ -74,7 +74,7 @@ impl Sandbox {
 
     /// The same with another time limit for each tool, in seconds.
     pub(crate) fn facts_within(&self, limit: u64) -> Machine {
-        let argv = facts_argv(NONCE, &[], &Service::default());
+        let argv = facts_argv(NONCE, &[], &Service::default(), "");
         let limited = Argv::new("env").arg(format!("HATUI_LIMIT={limit}")).args(argv.words().iter().cloned());
         let (code, output) = self.run(&limited.with_input(argv.input()), b"");
         assert_eq!(code, Some(0), "{output}");

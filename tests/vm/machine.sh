@@ -83,15 +83,18 @@ layer_machine() {
   (cd "$(disks)/common" && tar -cf "../$name/seed.tar" -- *)
   (cd "$upper" && tar -rf ../seed.tar -- *)
   qemu-img create -q -f qcow2 -F raw -b "$image/root.img" "$(disks)/$name/root.qcow2"
-  truncate -s "${VOLUME_SIZE:-512M}" "$(disks)/$name/store.img"
+  truncate -s 1G "$(disks)/$name/store.img"
 }
 
 # Creates the replicated file system. Both copies are marked as equal before the first write, which skips the initial sync.
 prepare_store() {
-  local name
+  local name job jobs=()
   for name in $(node_names); do
-    in_node "$name" sh -c 'drbdadm create-md --force store && drbdadm up store' >>"$LAB_DIR/log/$name/drbd.log" 2>&1 || { warn "drbdadm create-md or up failed on $name"; return 1; }
+    in_node "$name" sh -ec 'vgcreate lab /dev/disk/by-id/virtio-store; lvcreate -L 256M -n store lab; drbdadm create-md --force store; drbdadm up store' \
+      >>"$LAB_DIR/log/$name/drbd.log" 2>&1 &
+    jobs+=($!)
   done
+  for job in "${jobs[@]}"; do wait "$job" || { warn "the DRBD resource store was not made"; return 1; }; done
   wait_for 20 "DRBD to be connected" store_connected
   in_node ha-node-1 sh -ec 'drbdadm new-current-uuid --clear-bitmap store/0; drbdadm primary store; mkfs.ext4 -q -E nodiscard /dev/drbd0; drbdadm secondary store' \
     >>"$LAB_DIR/log/ha-node-1/drbd.log" 2>&1 || { warn "the file system of store was not made"; return 1; }

@@ -1,7 +1,10 @@
 resource store {
     device    /dev/drbd0;
-    disk      /dev/disk/by-id/virtio-store;
+    disk      /dev/lab/store;
     meta-disk internal;
+    net {
+        verify-alg crc32c;
+    }
     disk {
         fencing resource-and-stonith;
     }

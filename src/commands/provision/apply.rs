@@ -4,7 +4,7 @@ use std::io::{IsTerminal as _, Write as _, stderr, stdin};
 use std::process::ExitCode;
 
 use super::super::{Context, print};
-use super::{Ground, clusters, proof, verdict};
+use super::{Ground, clusters, proof};
 use crate::cli::ClusterFile;
 use crate::error::UserError;
 use crate::model::Text;
@@ -91,7 +91,7 @@ async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &As
     let (mut facts, mut plan) = ground.look_when_free(planner).await?;
     loop {
         print(&provision_summary(&ground.spec, &facts, &plan))?;
-        match verdict(&plan) {
+        match plan.exit_code() {
             0 => return Ok(Changed::Needless),
             1 => {}
             code => return Ok(Changed::Not(ExitCode::from(code))),

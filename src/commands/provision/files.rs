@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use super::super::{Context, print};
-use super::{Ground, read_spec, verdict};
+use super::{Ground, read_spec};
 use crate::cli::ClusterFile;
 use crate::error::UserError;
 use crate::provision::{Facts, Fresh, Input, Job, Phase, Seen, Spec, Step, plan};
@@ -41,7 +41,7 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
         print(&format!("{}\n", target.display()))?;
     }
     // Without a report, it is unknown whether there is something to do.
-    Ok(ExitCode::from(if is_read || plan.is_refused() { verdict(&plan) } else { 0 }))
+    Ok(ExitCode::from(if is_read || plan.is_refused() { plan.exit_code() } else { 0 }))
 }
 
 /// The path and the text of what a step writes to a file or to the CIB.

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use super::super::{Context, print};
 use super::apply::{Asked, confirmed};
-use super::{Ground, verdict};
+use super::{Ground};
 use crate::app::clock::rfc3339;
 use crate::app::{App, Source};
 use crate::cli::ClusterFile;
@@ -54,10 +54,10 @@ async fn test_on(
     wanted: &Wanted<'_>,
 ) -> Result<ExitCode, UserError> {
     let (facts, plan) = ground.look_when_free(&ground.planner(&[], None)?).await?;
-    let code = verdict(&plan);
+    let code = plan.exit_code();
     if code != 0 {
         let _ = write!(stderr(), "{}", provision_summary(&ground.spec, &facts, &plan));
-        let _ = writeln!(stderr(), "\nnot started: only a cluster that is as its file says can be tested");
+        let _ = writeln!(stderr(), "\nnot started: the cluster differs from its file\n  fix: hatui provision apply");
         return Ok(ExitCode::from(code.max(2)));
     }
     let is_wanted = |part: &Part| wanted.only.is_empty() || wanted.only.iter().any(|word| word == part.word());

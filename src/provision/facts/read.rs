@@ -5,7 +5,7 @@ use core::time::Duration;
 
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
-use super::{Address, Disk, Domain, File, Host, Machine, Replica, Unit};
+use super::{Address, Disk, Domain, File, Host, Machine, Parameter, Replica, Unit};
 use crate::observe::node_program;
 use crate::provision::{Net, Service, Spec};
 use crate::wire::{Argv, Stamp};
@@ -18,10 +18,10 @@ const HOST_PROGRAM: &str =
     concat!(include_str!("../common.sh"), include_str!("../host.sh"), include_str!("../facts.sh"));
 
 /// The command that prints the facts of a machine. `names` are resolved there, the address of the service is looked for on the
-/// network.
-pub fn facts_argv(nonce: &str, names: &[&str], service: &Service) -> Argv {
+/// network. `agent`: the fence agent to describe; empty: none.
+pub fn facts_argv(nonce: &str, names: &[&str], service: &Service, agent: &str) -> Argv {
     let addresses: Vec<_> = service.address.iter().map(|net| net.address).collect();
-    report(PROGRAM, nonce, names, &addresses, service)
+    report(PROGRAM, nonce, names, &addresses, service).arg(agent)
 }
 
 /// The command that prints the facts of a libvirt host, and what exists there for this cluster.
@@ -38,7 +38,7 @@ pub fn host_argv(nonce: &str, spec: &Spec) -> Argv {
     volumes.extend(spec.machines.iter().map(|machines| machines.image.clone()));
     let place = spec.machines.as_ref().map(|machines| [machines.pool.clone(), machines.network.clone()]);
     let program = report(HOST_PROGRAM, nonce, &names, &addresses, &Service::default());
-    program.args(place.unwrap_or_default()).arg(volumes.join(","))
+    program.arg("").args(place.unwrap_or_default()).arg(volumes.join(","))
 }
 
 fn report(program: &'static str, nonce: &str, names: &[&str], addresses: &[IpAddr], service: &Service) -> Argv {
@@ -191,7 +191,8 @@ impl Machine {
                 self.members = list("members").iter().filter_map(|number| number.parse().ok()).collect();
                 self.quorate = is("quorate");
             }
-            "pacemaker" => self.online = list("online"),
+            "pacemaker" => (self.online, self.unclean) = (list("online"), list("unclean")),
+"parameter" => self.agent.push(Parameter { name: text("name"), old: text("old"), is_required: is("required") }),
             "cib" => self.cib = payload(frame),
             "drbd" => self.drbd.module = text("module"),
             "replica" => {
@@ -201,7 +202,7 @@ impl Machine {
                     role: text("role"),
                     disk: text("disk"),
                     connection: text("connection"),
-                    filesystem: text("filesystem"),
+                    filesystem: text("filesystem"), size: text("size").parse().unwrap_or_default(),
                 };
                 self.drbd.replicas.insert(text("name"), replica);
             }

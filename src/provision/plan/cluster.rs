@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::corosync_conf::{self, PATH, Ring};
+use super::corosync_conf::{self, PATH, Conf};
 use super::{Level, Planner, cib, fencing};
 use crate::provision::{Input, Job, Machine, Node, Place};
 use crate::wire::Argv;
@@ -49,6 +49,11 @@ fn run(program: &str, arguments: &[&str]) -> Job {
     Job::Run(Argv::new(program).args(arguments.iter().copied()), Input::Empty)
 }
 
+/// Deletes the configuration of a Pacemaker that does not run.
+pub(super) fn delete_cib() -> Job {
+    run("find", &["/var/lib/pacemaker/cib", "-type", "f", "-delete"])
+}
+
 /// Configures and starts Corosync. Returns on which nodes it starts; `None`: it cannot become what it shall be.
 fn corosync(planner: &mut Planner<'_>) -> Option<[bool; 2]> {
     let (spec, facts) = (planner.spec, planner.facts);
@@ -56,9 +61,9 @@ fn corosync(planner: &mut Planner<'_>) -> Option<[bool; 2]> {
         remove_default(planner, at);
     }
     let text = corosync_conf::text(spec, &planner.machines);
-    let ring = Ring::read(&text);
+    let wanted = Conf::read(&text);
     for (node, machine) in spec.nodes.iter().zip(planner.machines.clone()) {
-        if !machine.members.is_empty() && Ring::on(&machine).is_some_and(|now| now != ring) {
+        if !machine.members.is_empty() && Conf::on(&machine).is_some_and(|now| !now.can_become(&wanted)) {
             let what = "Corosync cannot change cluster name, transport, nodes or addresses while it runs";
             let fix = "on both nodes: systemctl stop pacemaker corosync";
             planner.check(Level::Refused, Some(&node.name), what, fix);
@@ -100,7 +105,7 @@ fn corosync(planner: &mut Planner<'_>) -> Option<[bool; 2]> {
 fn remove_default(planner: &mut Planner<'_>, at: usize) {
     let machine = &mut planner.machines[at];
     let is_used = machine.cib.as_ref().is_some_and(|cib| cib.contains("<primitive"));
-    if is_used || !Ring::on(machine).is_some_and(|ring| ring.is_default()) {
+    if is_used || !Conf::on(machine).is_some_and(|ring| ring.is_default()) {
         return;
     }
     machine.files.remove(PATH);
@@ -116,8 +121,7 @@ fn remove_default(planner: &mut Planner<'_>, at: usize) {
         planner.step(Place::Node(at), words, run("systemctl", &["stop", "pacemaker", "corosync"]), 2);
     }
     if runs || has_configuration {
-        let job = run("find", &["/var/lib/pacemaker/cib", "-type", "f", "-delete"]);
-        planner.step(Place::Node(at), "delete its configuration", job, 1);
+        planner.step(Place::Node(at), "delete its configuration", delete_cib(), 1);
     }
 }
 

@@ -6,50 +6,61 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::provision::{Machine, Spec};
 
 /// The path of the file.
-pub(super) const PATH: &str = "/etc/corosync/corosync.conf";
+pub(in crate::provision) const PATH: &str = "/etc/corosync/corosync.conf";
 
-/// The part of the file that Corosync cannot change while it runs.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct Ring {
-    cluster: String,
-    is_udpu: bool,
-    is_for_two: bool,
-    /// Name, number and addresses of each node.
-    nodes: BTreeSet<BTreeMap<String, String>>,
+/// The values in the file.
+#[derive(Debug, Default)]
+pub(in crate::provision) struct Conf {
+    /// Those outside the node list, of all sections.
+    pub(in crate::provision) options: BTreeMap<String, String>,
+    /// Those of each node.
+    pub(in crate::provision) nodes: Vec<BTreeMap<String, String>>,
 }
 
-impl Ring {
+impl Conf {
     /// Reads the file.
     pub(super) fn read(text: &str) -> Self {
-        let mut ring = Self::default();
-        let mut node = BTreeMap::new();
+        let mut found = Self::default();
+        let mut is_node = false;
         for line in text.lines().map(str::trim).filter(|line| !line.starts_with('#')) {
-            match line.split_once(':').map(|(key, value)| (key.trim_end(), value.trim_start())) {
-                Some(("cluster_name", name)) => name.clone_into(&mut ring.cluster),
-                Some(("transport", transport)) => ring.is_udpu = transport == "udpu",
-                Some(("two_node", value)) => ring.is_for_two = value == "1",
-                Some((key, value)) if matches!(key, "name" | "nodeid") || key.ends_with("_addr") => {
-                    node.insert(key.to_owned(), value.to_owned());
-                }
-                None if line == "}" && !node.is_empty() => {
-                    ring.nodes.insert(core::mem::take(&mut node));
-                }
-                _ => {}
+            if let Some(section) = line.strip_suffix('{') {
+                is_node = section.trim_end() == "node";
+                found.nodes.extend(is_node.then(BTreeMap::new));
+            } else if line == "}" {
+                is_node = false;
+            } else if let Some((key, value)) = line.split_once(':') {
+                let values = found.nodes.last_mut().filter(|_| is_node).unwrap_or(&mut found.options);
+                values.insert(key.trim_end().to_owned(), value.trim_start().to_owned());
             }
         }
-        ring
+        found
     }
 
-    /// That of the file on a machine.
-    pub(super) fn on(machine: &Machine) -> Option<Self> {
+    /// The file on a machine.
+    pub(in crate::provision) fn on(machine: &Machine) -> Option<Self> {
         machine.files.get(PATH)?.text.as_deref().map(Self::read)
+    }
+
+    fn option(&self, key: &str) -> &str {
+        self.options.get(key).map_or("", String::as_str)
+    }
+
+    /// Whether a running Corosync can change from this file to another one.
+    pub(super) fn can_become(&self, other: &Self) -> bool {
+        let [own, other] = [self, other].map(|conf| {
+            let is_fixed = |key: &str| matches!(key, "name" | "nodeid") || key.ends_with("_addr");
+            let nodes = conf.nodes.iter().map(|node| node.iter().filter(|(key, _)| is_fixed(key)).collect());
+            let nodes: BTreeSet<Vec<_>> = nodes.collect();
+            (conf.option("cluster_name"), conf.option("transport") == "udpu", conf.option("two_node") == "1", nodes)
+        });
+        own == other
     }
 
     /// Whether it is the cluster that Debian's package brings: one node on the loopback address.
     pub(super) fn is_default(&self) -> bool {
         let is_loopback =
             |node: &BTreeMap<String, String>| node.get("ring0_addr").is_some_and(|address| address == "127.0.0.1");
-        self.cluster == "debian" && self.nodes.len() == 1 && self.nodes.iter().all(is_loopback)
+        self.option("cluster_name") == "debian" && self.nodes.len() == 1 && self.nodes.iter().all(is_loopback)
     }
 
     fn number(&self, name: &str) -> Option<&str> {
@@ -71,7 +82,7 @@ pub(super) fn text(spec: &Spec, machines: &[Machine; 2]) -> String {
         spec.name
     );
     let [first, second] = &spec.nodes;
-    let rings: Vec<Ring> = machines.iter().filter_map(Ring::on).collect();
+    let rings: Vec<Conf> = machines.iter().filter_map(Conf::on).collect();
     let numbers = rings.iter().find_map(|ring| Some([ring.number(&first.name)?, ring.number(&second.name)?]));
     for (node, number) in spec.nodes.iter().zip(numbers.unwrap_or(["1", "2"])) {
         let _ = write!(

@@ -2,7 +2,7 @@
 
 use super::disks::{choose, has_metadata, lasting_name};
 use super::record::{RECORD, Record};
-use super::{Level, Phase, Plan, Planner, machines};
+use super::{Level, Phase, Plan, Planner, cluster, machines};
 use crate::provision::adopt::is_foreign;
 use crate::provision::{Blank, Facts, Input, Job, Place, Seen, Spec};
 use crate::wire::Argv;
@@ -30,6 +30,12 @@ pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
     for (at, record) in records.iter().enumerate() {
         if let Some(record) = record {
             clean(&mut planner, at, record, !delete.is_empty());
+        } else if !delete.is_empty()
+            && let Some(disk) = planner.machines[at].disks.iter().find(|disk| has_metadata(disk)).cloned()
+        {
+            let what = format!("{} has DRBD data, but no record of hatui: not deleted", disk.path);
+            let fix = format!("if its data is not needed: wipefs --all {}", lasting_name(&disk));
+            planner.check(Level::Refused, Some(&spec.nodes[at].name), what, fix);
         }
     }
     planner.done()
@@ -47,7 +53,9 @@ fn record(planner: &mut Planner<'_>, at: usize) -> Option<Record> {
             return None;
         }
         Seen::Unread(why) => {
-            planner.check(Level::Unread, node, why.as_str(), "repair the connection, then try again");
+            let off = spec.machines.as_ref().map(|_| format!("; or turn it off: virsh destroy {}", spec.nodes[at].name));
+            let fix = format!("repair the connection, then try again{}", off.unwrap_or_default());
+            planner.check(Level::Unread, node, why.as_str(), fix);
             return None;
         }
     };
@@ -147,8 +155,7 @@ fn clean(planner: &mut Planner<'_>, at: usize, record: &Record, is_deleting: boo
     }
     if machine.packages.contains_key("pacemaker") {
         // Purging the package leaves it, and the next cluster would start with it.
-        let argv = Argv::new("find").args(["/var/lib/pacemaker/cib", "-type", "f", "-delete"]);
-        planner.step(place, "remove the configuration of Pacemaker", run(argv), 1);
+        planner.step(place, "remove the configuration of Pacemaker", cluster::delete_cib(), 1);
     }
     let packages = record.packages.iter().map(String::as_str);
     let (shared, packages): (Vec<&str>, Vec<&str>) = packages.partition(|name| SHARED.contains(name));

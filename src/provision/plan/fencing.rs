@@ -49,6 +49,9 @@ pub(super) fn device<'a>(planner: &Planner<'a>, at: usize) -> Option<Device<'a>>
             ("identity_file", KEY.to_owned()),
             ("plug", node.name.clone()),
         ]);
+        // Under Pacemaker the agent has no timeouts: a machine that is off and cannot start would never count as fenced.
+        let timeouts = [("disable_timeout", "0"), ("login_timeout", "30"), ("shell_timeout", "20")];
+        parameters.extend(timeouts.map(|(name, value)| (name, value.to_owned())));
         let address = spec.machines.as_ref().and_then(|machines| machines.host.as_deref());
         parameters.extend(address.and_then(port).map(|port| ("ipport", port.to_owned())));
         return Some(Device { agent: "fence_virsh", parameters, secrets: Vec::new() });
@@ -206,6 +209,9 @@ pub(super) fn check(planner: &mut Planner<'_>, is_new: bool) {
             planner.check(Level::Refused, None, what, "use an agent that needs only a password");
         }
     }
+    for at in [0, 1] {
+        check_parameters(planner, at);
+    }
     // A lost node is noticed after the token timeout and the consensus timeout, which is 1.2 times as long.
     let noticed = (spec.corosync.token * 11 / 5).as_secs();
     let latest = noticed + RANDOM_DELAY + PRIORITY_DELAY + POWER_OFF;
@@ -215,6 +221,27 @@ pub(super) fn check(planner: &mut Planner<'_>, is_new: bool) {
     } else if is_new {
         let what = format!("a lost node is fenced after {noticed} to {latest} s, before its service starts elsewhere");
         planner.check(Level::Note, None, what, "for less: a shorter `token` under `[corosync]`");
+    }
+}
+
+/// Compares the device of a node with the metadata of the agent on the other node. Agents ignore unknown parameters.
+fn check_parameters(planner: &mut Planner<'_>, at: usize) {
+    let (spec, known) = (planner.spec, planner.machines[1 - at].agent.clone());
+    let Some(Device { agent, parameters, .. }) = device(planner, at).filter(|_| !known.is_empty()) else { return };
+    let node = Some(spec.nodes[at].name.as_str());
+    for name in parameters.keys().filter(|name| !name.starts_with("pcmk_")) {
+        if known.iter().all(|one| one.name != *name) {
+            let fix = format!("correct it in the cluster file; the parameters: man {agent}");
+            planner.check(Level::Refused, node, format!("{agent} has no parameter `{name}`"), fix);
+        }
+    }
+    // Pacemaker passes the first three.
+    let is_set = |name: &str| {
+        ["action", "plug", "port"].contains(&name) || parameters.keys().any(|set| set.trim_end_matches("_script") == name)
+    };
+    for missing in known.iter().filter(|one| one.is_required && !is_set(&one.name) && !is_set(&one.old)) {
+        let what = format!("{agent} needs the parameter `{}`", missing.name);
+        planner.check(Level::Refused, node, what, "add it under [fencing] in the cluster file");
     }
 }
 

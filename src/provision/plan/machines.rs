@@ -16,7 +16,7 @@ use std::path::Path;
 pub(super) use checks::host_is_unknown;
 use domain::Volumes;
 
-use super::{Level, Phase, Plan, Planner, Section};
+use super::{Level, Plan, Planner};
 use crate::provision::{
     Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, Machines, Net, Place, Spec, Unit,
 };
@@ -233,15 +233,25 @@ fn end_first_boot(planner: &mut Planner<'_>, machines: &Machines, host: &Host, g
 /// Removes the machines that hatui made for this cluster, with their disks. The data disks stay, except those of the replicated
 /// volumes in `data`.
 pub fn removal(spec: &Spec, facts: &Facts, data: &[String]) -> Plan {
-    let machines = [Machine::default(), Machine::default()];
-    let (plan, phase, section) = (Plan::default(), Phase::Machines, Section::Machines);
-    let mut planner = Planner { spec, facts, machines, plan, phase, section };
+    let mut planner = Planner::new(spec, facts);
     let Some((machines, host, guests)) = guests(spec, facts) else {
         checks::host_is_unknown(&mut planner);
         return planner.plan;
     };
-    for guest in guests.iter().filter(|guest| guest.domain.is_some()) {
-        remove(&mut planner, machines, host, guest, data.contains(&spec.volume.name));
+    let with_data = data.contains(&spec.volume.name);
+    for guest in &guests {
+        if guest.domain.is_some() {
+            remove(&mut planner, machines, host, guest, with_data);
+        }
+        let volume = &guest.volumes.data;
+        let (level, what) = match (with_data, guest.domain) {
+            _ if !host.volumes.contains_key(volume) => continue,
+            (false, Some(_)) => (Level::Note, format!("the data stays in the volume {volume}")),
+            (true, None) => (Level::Refused, format!("volume {volume} belongs to no machine of hatui: not deleted")),
+            _ => continue,
+        };
+        let fix = format!("if its data is not needed: virsh vol-delete --pool {} {volume}", machines.pool);
+        planner.check(level, Some(guest.name), what, fix);
     }
     fencing::forbid(&mut planner, host);
     planner.plan

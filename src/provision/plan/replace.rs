@@ -45,6 +45,10 @@ fn obstacle(spec: &Spec, machine: &Machine, dead: &str) -> Option<(String, Strin
     let Some(cib) = machine.cib.as_deref().filter(|_| !machine.online.is_empty()) else {
         return Some(("Pacemaker does not run".to_owned(), "systemctl start pacemaker".to_owned()));
     };
+    if machine.unclean.iter().any(|name| name == dead) {
+        let fix = format!("wait until it is fenced; if that fails and it is off: stonith_admin --confirm {dead}");
+        return Some((format!("{dead} is UNCLEAN: not proved to be off"), fix));
+    }
     if prefers(cib, dead) {
         let what =
             format!("a constraint of DRBD allows {volume} to be promoted on {dead} only: it has the newest data");

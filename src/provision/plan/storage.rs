@@ -19,6 +19,12 @@ const HANDLER: &str = include_str!("fence-peer.sh");
 /// How the names of disks begin that are unique in the world. The serial numbers of virtual disks can be the same.
 const WORLD_WIDE: [&str; 3] = ["/dev/disk/by-id/scsi-3", "/dev/disk/by-id/wwn-", "/dev/disk/by-id/nvme-eui."];
 
+/// The expected rate of a resync in bytes per second: half of DRBD's default limit.
+const RESYNC_RATE: u64 = 50 << 20;
+
+/// Succeeds if the local copy is UpToDate, and prints the progress.
+const IS_SYNCED: &str = r#"drbdadm status "$1" | grep -o "done:.*"; drbdadm dstate "$1" | grep -q ^UpToDate"#;
+
 /// What DRBD 8.4 and 9 call differently.
 const OPTIONS_8: &str = r#"    net {
         protocol   C;
@@ -98,7 +104,7 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         return planner.check(Level::Refused, at.map(|at| spec.nodes[at].name.as_str()), what, fix);
     }
     tell_choices(planner, &copies);
-    let is_managed = machines.iter().any(|machine| service::manages(machine, &spec.volume.name));
+    let is_managed = is_managed(planner);
     let ready = copies.each_ref().map(|copy| prepare(planner, copy, &copies, is_managed));
     if is_managed {
         if !copies.iter().all(NodeCopy::is_connected) && ready == [None; 2] {
@@ -108,6 +114,35 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         return;
     }
     fill(planner, &copies, ready);
+}
+
+/// Whether Pacemaker manages the volume.
+fn is_managed(planner: &Planner<'_>) -> bool {
+    planner.machines.iter().any(|machine| service::manages(machine, &planner.spec.volume.name))
+}
+
+/// Whether a node without a copy is about to join a cluster that uses the volume.
+pub(super) fn is_joined(planner: &Planner<'_>) -> bool {
+    let has_copy = |machine: &Machine| machine.disks.iter().any(has_metadata);
+    is_managed(planner) && planner.machines.iter().any(|machine| machine.online.is_empty() && !has_copy(machine))
+}
+
+/// Waits until a new copy of a volume in use has all data.
+pub(super) fn wait_for_resync(planner: &mut Planner<'_>) {
+    let (spec, machines) = (planner.spec, planner.machines.clone());
+    if planner.plan.is_refused() || !is_managed(planner) {
+        return;
+    }
+    for (at, machine) in machines.iter().enumerate() {
+        let Ok(disk) = choose(spec, at, machine) else { continue };
+        let copy = NodeCopy::of(spec, at, machine, disk);
+        if !copy.has_data() || (copy.replica.disk == "Inconsistent" && copy.is_connected()) {
+            let seconds = 10 + disk.size / RESYNC_RATE;
+            let argv = Argv::new("sh").args(["-c", IS_SYNCED, "synced", &spec.volume.name]);
+            let job = Job::Await(Duration::from_secs(seconds * 30), argv);
+            planner.step(Place::Node(at), format!("wait for the resync of {}", spec.volume.name), job, seconds);
+        }
+    }
 }
 
 /// Why nothing may be written: the node, what is wrong, and what helps.
@@ -145,6 +180,12 @@ fn obstacle(
         let state = if copy.is_up() { copy.replica.disk.as_str() } else { "down" };
         let what = format!("{volume} is {state}: it may lack the latest writes, and the other disk is blank");
         return Some((Some(copy.at), what, format!("make this copy UpToDate first: drbdadm status {volume}")));
+    }
+    // The metadata needs a bit for each 4 KiB.
+    let needed = with_data().map(|copy| copy.replica.size.saturating_add(copy.replica.size >> 15)).max().unwrap_or(0);
+    if let Some(copy) = copies.iter().find(|copy| !copy.has_metadata() && copy.disk.size < needed) {
+        let what = format!("{} is too small for {volume}: {} of {needed} bytes", copy.disk.path, copy.disk.size);
+        return Some((Some(copy.at), what, "use a larger disk".to_owned()));
     }
     if let Some(copy) = copies.iter().find(|copy| copy.replica.connection == "StandAlone") {
         let what = format!("{volume} is StandAlone: split brain, or disconnected by hand");
@@ -221,7 +262,7 @@ fn prepare(
         (true, _) if is_blank || written.is_some() => ("apply the configuration of", drbdadm("adjust")),
         (false, false) => ("start", drbdadm("up")),
         // Pacemaker gave up while there was no metadata.
-        (false, true) if is_blank => {
+        (false, true) if !copy.has_data() && !planner.machines[copy.at].online.is_empty() => {
             let (id, node) = (service::drbd_id(spec), &spec.nodes[copy.at].name);
             let argv = Argv::new("crm_resource").args(["--refresh", "--resource", &id, "--node", node]);
             ("let Pacemaker start", argv)

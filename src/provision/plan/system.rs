@@ -63,6 +63,8 @@ fn packages(spec: &Spec, machine: &Machine) -> Vec<String> {
     let resource_agents = if is_ubuntu { "resource-agents-base" } else { "resource-agents" };
     // The agent for file systems needs psmisc, but Debian 12 does not install it.
     let mut packages = vec!["corosync", "pacemaker", "pacemaker-cli-utils", resource_agents, "psmisc", "drbd-utils"];
+    // It has the agent for file systems.
+    packages.extend(is_ubuntu.then_some("resource-agents-extra"));
     if spec.volume.filesystem == Filesystem::Xfs {
         packages.push("xfsprogs");
     }
@@ -73,6 +75,14 @@ fn packages(spec: &Spec, machine: &Machine) -> Vec<String> {
         packages.push("ipmitool");
     }
     let mut packages: Vec<String> = packages.into_iter().map(str::to_owned).collect();
+    // The agent is there, perhaps from a vendor.
+    if !machine.agent.is_empty() {
+        return packages;
+    }
+    if is_ubuntu && machine.version == "24.04" && !matches!(agent, "xvm" | "virt") {
+        packages.extend(["fence-agents-base", "fence-agents-extra"].map(str::to_owned));
+        return packages;
+    }
     // All agents together need 1.5 GB there.
     let has_package_for_each = major(&machine.version) >= if is_ubuntu { 24 } else { 13 };
     packages.push(match agent {

@@ -215,7 +215,8 @@ impl Site {
         }
         let names = self.names.each_ref().map(String::as_str);
         let service = self.spec.as_ref().map(|spec| spec.service.clone()).unwrap_or_default();
-        self.report(Place::Node(at), |nonce| facts_argv(nonce, &names, &service), read_machine).await
+        let agent = self.spec.as_ref().and_then(|spec| spec.fencing.as_ref()).map_or("", |agent| &agent.name);
+        self.report(Place::Node(at), |nonce| facts_argv(nonce, &names, &service, agent), read_machine).await
     }
 
     /// Whether a machine runs, but does not answer yet. The plan waits for it.

@@ -31,6 +31,10 @@ impl SimulatedMachines {
             "crm_resource" if has("--refresh") || has("--cleanup") => Said::fine("", 1),
             "crm_node" => self.remove_node(at, words),
             "drbdadm" => self.drbdadm(at, words),
+            "sh" if has("synced") => {
+                let state = self.disk_state(at, words.last().copied().unwrap_or_default());
+                Said::failed(u8::from(state != "UpToDate"), "")
+            }
             "mkfs.ext4" => self.mkfs(at, "ext4", words),
             "mkfs.xfs" => self.mkfs(at, "xfs", words),
             "wipefs" if has("--all") || has("-a") => self.wipe(at, words.last().copied().unwrap_or_default()),

@@ -140,7 +140,7 @@ fn check_machine(planner: &mut Planner<'_>, machines: &Machines, host: &Host, gu
     }
     let wanted = spec.volume.size.unwrap_or_default();
     if let Some(size) = host.volumes.get(data).filter(|size| guest.domain.is_some() && **size < wanted) {
-        let what = format!("the data disk has {size} bytes, the file says {wanted}");
+        let what = format!("the data disk has {size} bytes, not {wanted} as in the cluster file");
         planner.check(Level::Warning, Some(guest.name), what, "hatui does not resize disks");
     }
 }

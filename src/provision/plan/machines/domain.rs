@@ -55,12 +55,15 @@ impl Volumes {
 }
 
 /// The description. The seed is left out after the first boot. The disks are named by their files: `AppArmor`, which protects the
-/// hosts of Debian and Ubuntu, does not find volumes of a pool, and the machine would not start.
+/// hosts of Debian and Ubuntu, does not find volumes of a pool, and the machine would not start. Some boot loaders need a
+/// video card.
 pub(super) fn xml(spec: &Spec, machines: &Machines, at: usize, host: &Host, host_key: &str, with_seed: bool) -> String {
     let node = &spec.nodes[at].name;
     let Machines { memory, cpus, network, .. } = machines;
     let folder: String = host.pool.chars().filter(|c| !"\"<>".contains(*c)).collect();
     let (kind, cpu) = if host.kvm { ("kvm", "host-passthrough") } else { ("qemu", "maximum") };
+    // Emulated, a second processor adds a third to the CPU time of each program.
+    let cpus = cpus.unwrap_or(if host.kvm { 2 } else { 1 });
     let volumes = Volumes::of(spec, at);
     let disk = |volume: &str, format: &str, target: &str, more: &str| {
         format!(
@@ -106,6 +109,9 @@ pub(super) fn xml(spec: &Spec, machines: &Machines, at: usize, host: &Host, host
     <serial type="pty">
       <log file="{console}" append="on"/>
     </serial>
+    <video>
+      <model type="vga"/>
+    </video>
     <rng model="virtio">
       <backend model="random">/dev/urandom</backend>
     </rng>
