@@ -3,6 +3,9 @@
 //! One cluster serves all scenes, one after the other; a scene that fails does not hide the others.
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
+#[path = "actions/hand.rs"]
+#[expect(dead_code, reason = "shared with the scenes in namespaces")]
+mod hand;
 #[path = "machines/handlers.rs"]
 mod handlers;
 #[path = "cluster/lab.rs"]
@@ -14,6 +17,8 @@ mod load;
 mod nodes;
 #[path = "machines/power.rs"]
 mod power;
+#[path = "machines/promptness.rs"]
+mod promptness;
 #[path = "machines/replication.rs"]
 mod replication;
 #[path = "cluster/scenes.rs"]
@@ -21,6 +26,8 @@ mod scenes;
 #[path = "cluster/shown.rs"]
 #[expect(dead_code, reason = "shared with the scenes in namespaces")]
 mod shown;
+#[path = "machines/split_brain.rs"]
+mod split_brain;
 #[path = "support/terminal.rs"]
 #[expect(dead_code, reason = "shared with the tests of the demo")]
 mod terminal;
@@ -33,15 +40,17 @@ use scenes::Scene;
 
 const SCENES: &[Scene] = &[
     ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
-    ("a DRBD connection is lost and restored", AsBefore, replication::disconnected),
+    ("a new DRBD resource: initial sync, verify, detached disk, resize", AsBefore, replication::new_resource),
+    ("a cut link, then a split brain that is ended by keys", AsBefore, split_brain::service_moves),
+    ("the node with the service loses power", AsBefore, power::cut),
 ];
 
-/// Scenes that take minutes each, for the long form of CI.
+/// The long form of CI runs these on Debian 13.
 const LONG: &[Scene] = &[
     ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
     ("the node with the service loses power", Changed, power::cut),
     ("a node is up without its cluster stack", Changed, nodes::without_stack),
-    ("a split brain, repaired with the fix on the screen", Changed, replication::split_brain),
+    ("a split brain that is ended by a command", AsBefore, split_brain::service_stays),
 ];
 
 #[test]
@@ -60,7 +69,7 @@ fn power_cuts_and_split_brain_on_virtual_machines() {
 #[ignore = "measures, and takes minutes"]
 fn machines_are_measured() {
     let measures: &[Scene] = &[
-        ("time from a disconnect to the screen", AsBefore, replication::promptness),
+        ("time from the kernel's log to the screen", AsBefore, promptness::measure),
         ("CPU time in a quiet minute", AsBefore, load::quiet),
         ("CPU time during a failover", Changed, load::failover),
     ];
@@ -98,4 +107,21 @@ fn until(what: &str, limit: Duration, is_so: impl Fn() -> bool) {
 fn active(lab: &Lab) -> &'static str {
     let place = lab.run(&["exec", "ha-node-1", "crm_resource", "-W", "-r", "web-ip", "-Q"]);
     lab.nodes.iter().find(|node| place.contains(**node)).unwrap()
+}
+
+/// The other node.
+fn other(lab: &Lab, node: &str) -> &'static str {
+    lab.nodes.iter().find(|other| **other != node).unwrap()
+}
+
+/// Runs shell commands on a node, which must succeed; returns their output.
+fn shell(lab: &Lab, node: &str, commands: &str) -> String {
+    lab.run(&["exec", node, "sh", "-ec", commands])
+}
+
+/// A user at the screen of a healthy cluster.
+fn user(lab: &Lab) -> hand::Hand {
+    let terminal = lab.watching();
+    terminal.wait_for("HEALTHY", 90);
+    hand::Hand { terminal, state: lab.home().join("state/hatui") }
 }

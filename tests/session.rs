@@ -192,7 +192,7 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once() {
+async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once_and_its_resync_has_progress() {
     let scenario = format!("drbd_84 = true\n{}", include_str!("../src/sim/scenarios/two-nodes.toml"));
     let mut session = Session::of("two-nodes", &Scenario::from_toml(&scenario).unwrap());
     session.all_live().await;
@@ -203,6 +203,12 @@ async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once() {
         |app: &App| app.live().log().newest_first().any(|one| one.words == "ha-node-2 to ha-node-1 StandAlone");
     let took = session.until("the event", Duration::from_secs(10), logged).await;
     assert!(took <= Duration::from_millis(300), "{took:?}");
+    // Only /proc/drbd has these numbers.
+    let volume = |app: &App| app.live().picture().replicas[0].volumes[0].clone();
+    session.until("changes", Duration::from_mins(30), |app| volume(app).out_of_sync_kib > Some(100_000)).await;
+    session.keys("!w!c");
+    let is_halfway = |app: &App| volume(app).syncs.iter().any(|sync| sync.done > Some(3000) && sync.eta_s.is_some());
+    session.until("progress", Duration::from_mins(1), is_halfway).await;
 }
 
 /// Processes events until a command has ended.

@@ -1,16 +1,19 @@
 //! Which copy to keep after a split brain: random histories of writes, cuts, crashes and reconnects on two small disks. And the
 //! program that reads the copies on a node.
-#![expect(clippy::disallowed_methods, reason = "a test that runs a shell with stub tools")]
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test that runs a shell with stub tools")]
 
 use std::collections::BTreeSet;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
-use hatui::model::{Choice, DrbdName, Generations, Loss, NodeName, Side, loss, proposal};
+use hatui::model::{Choice, Cluster, DrbdName, Feed, Generations, Identity, Loss, NodeName, Observation, Seen, Text, proposal};
+use hatui::model::{Contact, DrbdStatus};
 use hatui::observe::read_copies;
-use hatui::wire::Stamp;
+use hatui::wire::{NodeKey, Stamp};
 use proptest::prelude::*;
 
+const NONCE: &str = "0123456789abcdef";
+const NODES: [&str; 2] = ["ha-node-1", "ha-node-2"];
 const BLOCKS: usize = 6;
 
 /// How many of the last written blocks DRBD marks as changed after a Primary crashed (its activity log).
@@ -21,6 +24,8 @@ const ACTIVE: usize = 2;
 #[expect(clippy::struct_excessive_bools, reason = "facts that do not depend on each other")]
 struct Disk {
     up: bool,
+    /// Its state, as DRBD names it.
+    state: &'static str,
     primary: bool,
     /// The last write of each block.
     blocks: [u32; BLOCKS],
@@ -46,6 +51,8 @@ enum Event {
     Boot(usize),
     Promote(usize),
     Demote(usize),
+    /// `drbdadm outdate`, as the resource agent can do it when it stops.
+    Outdate(usize),
     /// The split brain is ended: this copy is kept.
     Keep(usize),
 }
@@ -64,7 +71,7 @@ struct World {
 impl World {
     fn new() -> Self {
         let disk = Disk {
-            up: true,
+            up: true, state: "UpToDate",
             primary: false,
             blocks: [0; BLOCKS],
             held: BTreeSet::from([0]),
@@ -102,7 +109,7 @@ impl World {
             (source.generations.bitmap, source.generations.history) = (0, [bitmap, history[0]]);
         }
         source.marks.clear();
-        source.blurred = false;
+        (source.blurred, source.state) = (false, "UpToDate");
         let data = source.clone();
         let target = &mut self.disks[1 - from];
         *target = Disk { primary: false, recent: Vec::new(), crashed: false, ..data };
@@ -158,7 +165,7 @@ impl World {
             }
             Event::Boot(at) if !self.disks[at].up => {
                 let disk = &mut self.disks[at];
-                disk.up = true;
+                (disk.up, disk.state) = (true, "Consistent");
                 if core::mem::take(&mut disk.crashed) {
                     let active: Vec<usize> = disk.recent.iter().rev().take(ACTIVE).copied().collect();
                     disk.blurred |= active.iter().any(|block| !disk.marks.contains(block));
@@ -166,12 +173,13 @@ impl World {
                 }
             }
             Event::Promote(at) if self.disks[at].up && !(self.connected && self.disks[1 - at].primary) => {
-                self.disks[at].primary = true;
+                (self.disks[at].primary, self.disks[at].state) = (true, "UpToDate");
                 if !self.connected {
                     self.diverge(at);
                 }
             }
             Event::Demote(at) => self.disks[at].primary = false,
+            Event::Outdate(at) if !self.connected && !self.disks[at].primary => self.disks[at].state = "Outdated",
             Event::Keep(at) if self.split && self.network && self.disks.iter().all(|disk| disk.up) => {
                 self.split = false;
                 self.resync(at);
@@ -186,13 +194,42 @@ impl World {
         self.disks[discard].blocks.iter().any(|write| !self.disks[1 - discard].held.contains(write))
     }
 
+    /// What the program that reads the copies prints on a node.
+    fn output(&self, at: usize) -> String {
+        let disk = &self.disks[at];
+        let (role, state, changed) = (if disk.primary { "Primary" } else { "Secondary" }, disk.state, 4 * disk.marks.len());
+        let events = format!(
+            "exists resource name:store role:{role}\nexists connection name:store peer-node-id:0 connection:StandAlone\n\
+             exists device name:store volume:0 minor:0 disk:{state}\n\
+             exists peer-device name:store peer-node-id:0 volume:0 replication:Off out-of-sync:{changed}"
+        );
+        let Generations { current, bitmap, history: [younger, older] } = disk.generations;
+        format!(
+            "@hatui {NONCE} events rc=0 bytes={}\n{events}\n\
+             @hatui {NONCE} gi peer=0 volume=0 set={current:X}:{bitmap:X}:{younger:X}:{older:X}\n",
+            events.len()
+        )
+    }
+
+    /// The choice that discards a copy, as hatui derives it from that output.
     fn choice(&self, discard: usize) -> Choice {
-        let side = |at: usize| Side {
-            generations: Some(self.disks[at].generations),
-            changed_kib: Some(4 * self.disks[at].marks.len() as u64),
-        };
-        let node = |at: usize| NodeName::new(["ha-node-1", "ha-node-2"][at]);
-        Choice { keep: node(1 - discard), discard: node(discard), loss: loss(&side(1 - discard), &side(discard)) }
+        let (store, at) = (DrbdName::new("store"), Stamp::from_secs(1));
+        let mut cluster = Cluster::new(NODES.map(NodeKey::new), at);
+        for (index, node) in NODES.into_iter().enumerate() {
+            let report = read_copies(NONCE, self.output(index).as_bytes(), &store, at).unwrap();
+            let identity = Identity { host: Text::new(node), name: Some(NodeName::new(node)), uid: Some(0) };
+            let status = DrbdStatus { resources: [(store.clone(), report.status.clone())].into() };
+            for seen in [
+                Seen::Contact(Contact::Connected),
+                Seen::Hello(Feed::Drbd, identity),
+                Seen::Drbd(status.into()),
+                Seen::Copies(store.clone(), report.into()),
+            ] {
+                cluster.apply(&Observation { node: NodeKey::new(node), at, seen });
+            }
+        }
+        cluster.refresh(at);
+        cluster.choices(&cluster.picture().replicas[0]).swap_remove(1 - discard)
     }
 
     /// Checks the choices of a split brain.
@@ -202,12 +239,16 @@ impl World {
         for (at, choice) in choices.iter().enumerate() {
             let is_safe = choice.loss == Loss::Nothing;
             assert!(!(is_safe && lost[at]), "{choice:?} loses an acknowledged write: {self:#?}");
+            if self.disks[1 - at].state == "Outdated" {
+                assert_eq!(choice.loss, Loss::NoCopy(0));
+                continue;
+            }
             // After a crash, DRBD marks blocks that may be equal: then nothing is promised.
             assert!(is_safe || lost[at] || self.disks[at].blurred, "{choice:?} loses nothing: {self:#?}");
             assert!(is_safe || matches!(choice.loss, Loss::Changes(1..)), "{choice:?}: the loss is not listed");
         }
         let proposed = proposal(&choices).map(|choice| &choice.discard);
-        if self.disks.iter().all(|disk| !disk.blurred) {
+        if self.disks.iter().all(|disk| !disk.blurred && disk.state != "Outdated") {
             let only = match lost {
                 [false, true] => Some(&choices[0].discard),
                 [true, false] => Some(&choices[1].discard),
@@ -228,6 +269,7 @@ fn event() -> impl Strategy<Value = Event> {
         3 => at().prop_map(Event::Boot),
         4 => at().prop_map(Event::Promote),
         2 => at().prop_map(Event::Demote),
+        1 => at().prop_map(Event::Outdate),
         1 => at().prop_map(Event::Keep),
     ]
 }
@@ -297,7 +339,6 @@ esac",
 
 #[test]
 fn the_program_reads_the_copies_and_prints_no_secrets() {
-    const NONCE: &str = "0123456789abcdef";
     let folder = std::env::temp_dir().join(format!("hatui-copies-{}", std::process::id()));
     std::fs::create_dir_all(&folder).unwrap();
     for (tool, script) in TOOLS {

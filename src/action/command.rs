@@ -104,6 +104,8 @@ pub mod native {
     pub fn drbd(task: DrbdTask, resource: &DrbdName) -> Argv {
         match task {
             DrbdTask::FirstSync => tool("drbdadm", &["primary", "--force", resource.as_str()]),
+            // Else it continues where an aborted verify ended.
+            DrbdTask::Verify => tool("drbdadm", &["verify", "--start=0", resource.as_str()]),
             task => tool("drbdadm", &[task.word(), resource.as_str()]),
         }
     }

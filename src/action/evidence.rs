@@ -8,8 +8,8 @@ use super::situation::Situation;
 use crate::model::{FenceStatus, NodeName, ResourceId, Task};
 use crate::wire::Stamp;
 
-/// The interval between two reports of a node, with some delay.
-const REPORT: Duration = Duration::from_millis(1100);
+/// The longest interval between two reports of a node: that of the heartbeats.
+const REPORT: Duration = Duration::from_secs(2);
 
 /// The longest delay between Corosync's notice and a status that shows the node as lost: a new DC may have to be elected first.
 const ELECTION: Duration = Duration::from_secs(10);

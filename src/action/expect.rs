@@ -65,9 +65,11 @@ pub enum Expect {
     DrbdConnects(DrbdName, NodeName),
     /// All copies on a node are UpToDate.
     DrbdUpToDate(DrbdName, NodeName),
+    /// The resync to a node has ended.
+    DrbdSynced(DrbdName, NodeName),
     /// A node has a disk for each volume.
     DrbdAttached(DrbdName, NodeName),
-    /// A volume is larger than this, in KiB.
+    /// All volumes together are larger than this, in KiB.
     DrbdGrown(DrbdName, NodeName, u64),
     /// No verify is running.
     DrbdVerified(DrbdName, NodeName),
@@ -131,7 +133,7 @@ impl Expect {
             Self::DrbdVerifies(name, _) => format!("verify of {name} is running"),
             Self::DrbdFetches(name, node) => format!("full resync of {name} to {node} is running"),
             Self::DrbdConnects(name, node) => format!("{name} is connecting on {node}"),
-            Self::DrbdUpToDate(name, node) => format!("{name} is UpToDate on {node}"),
+            Self::DrbdUpToDate(name, node) | Self::DrbdSynced(name, node) => format!("{name} is UpToDate on {node}"),
             Self::DrbdAttached(name, node) => format!("the disk of {name} is attached on {node}"),
             Self::DrbdGrown(name, ..) => format!("{name} is larger"),
             Self::DrbdVerified(name, _) => format!("verify of {name} is finished"),
@@ -148,6 +150,7 @@ impl Expect {
             | Self::DrbdFetches(..)
             | Self::DrbdConnects(..)
             | Self::DrbdUpToDate(..)
+            | Self::DrbdSynced(..)
             | Self::DrbdAttached(..)
             | Self::DrbdGrown(..)
             | Self::DrbdVerified(..) => self.drbd_holds(situation),
@@ -278,6 +281,7 @@ impl Expect {
         | Self::DrbdFetches(name, node)
         | Self::DrbdConnects(name, node)
         | Self::DrbdUpToDate(name, node)
+        | Self::DrbdSynced(name, node)
         | Self::DrbdAttached(name, node)
         | Self::DrbdGrown(name, node, _)
         | Self::DrbdVerified(name, node)) = self
@@ -296,7 +300,7 @@ impl Expect {
         let mut copies = replica.copies_on(node).peekable();
         let is_there = copies.peek().is_some();
         match self {
-            Self::DrbdConnected(_, _, true) => Held::of(connection == Some(&ConnectionState::Connected), now),
+            Self::DrbdConnected(_, _, true) => Held::of(replica.replicates(node), now),
             Self::DrbdConnected(_, _, false) => Held::of(replica.is_alone(node), now),
             Self::DrbdRole(_, _, role) => {
                 let is = replica.roles.get(node);
@@ -320,6 +324,11 @@ impl Expect {
             Self::DrbdUpToDate(..) => {
                 Held::of(is_there && copies.all(Copy::is_good), || format!("{name} is not UpToDate on {node}"))
             }
+            Self::DrbdSynced(..) => {
+                // Before DRBD has compared the copies, both are UpToDate too.
+                let is_idle = replica.replicates(node) && replica.resyncs().all(|sync| !sync.is_of(node));
+                Held::of(is_idle && copies.all(Copy::is_good), || format!("resync of {name} to {node} not finished"))
+            }
             Self::DrbdAttached(..) => {
                 let has_disk = |copy: &Copy| {
                     let lost = [DiskState::Diskless, DiskState::Attaching, DiskState::Detaching, DiskState::Failed];
@@ -328,7 +337,7 @@ impl Expect {
                 Held::of(is_there && copies.all(has_disk), || format!("{name} has no disk on {node}"))
             }
             Self::DrbdGrown(_, _, before) => {
-                let grown = replica.volumes.iter().any(|volume| volume.size_kib.is_some_and(|size| size > *before));
+                let grown = replica.size_kib() > *before;
                 Held::of(grown, || format!("size of {name} unchanged: its disks have not grown on all nodes"))
             }
             _ => {

@@ -80,6 +80,8 @@ pub enum Command {
     Unmove,
     /// Run `drbdadm` commands.
     Drbd,
+    /// The copies of a DRBD resource, side by side.
+    Compare,
     /// The running or last action.
     Action,
     /// Durations of failovers and actions.
@@ -179,6 +181,7 @@ pub const COMMANDS: &[Entry] = &[
         Act,
         "drbd",
     ),
+    entry(Command::Compare, &[Char('D')], "copies", "compare DRBD copies: generations, newest files", Look, ""),
     entry(Command::Action, &[Char('a')], "action", "show the running action", Act, ""),
     entry(Command::Times, &[Char('T')], "times", "show how long failovers and actions took", Look, ""),
     entry(Command::Matrix, &[Char('W')], "matrix", "what if: each node lost, each resource failed", Look, ""),

@@ -176,6 +176,8 @@ pub enum Job {
     Logs,
     /// The program that reads the copies of a DRBD resource.
     Copies(DrbdName),
+    /// The program that reads the newest files of logical volumes, from temporary snapshots.
+    Files(Vec<String>),
 }
 
 impl core::fmt::Display for Job {
@@ -187,6 +189,7 @@ impl core::fmt::Display for Job {
                 write!(f, "sh -c '…' hatui-preview {}", Argv::new("on a copy:").args(words.iter().cloned()))
             }
             Self::Logs => f.write_str("sh -c '…' hatui-logs"),
+            Self::Files(volumes) => write!(f, "sh -c '…' hatui-files {}", volumes.join(" ")),
             Self::Copies(name) => write!(f, "sh -c '…' hatui-copies {name}"),
         }
     }

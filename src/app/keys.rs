@@ -96,6 +96,7 @@ impl App {
             Command::CommandLog => screen.lay(Overlay::CommandLog { scroll: 0 }),
             Command::Copy => self.copy(),
             Command::PerNode => screen.lay(Overlay::PerNode { scroll: 0, only_different: false }),
+            Command::Compare => self.compare_copies(),
             Command::Why => self.open_why(),
             Command::Logs => self.open_logs(),
             Command::Events => screen.lay(Overlay::Events { scroll: 0 }),

@@ -143,7 +143,7 @@ const ACTING: Rules = &[
         &[
             concat!(
                 "/usr/sbin/drbdadm ^(-d )?(connect( --discard-my-data)?|disconnect|primary( --force)?|secondary|pause-sync",
-                "|resume-sync|verify|invalidate|attach|resize) NAME$"
+                "|resume-sync|verify --start=0|invalidate|attach|resize) NAME([^ ]NAME)?$"
             ),
             "/usr/sbin/lvcreate ^--snapshot --name NAME( --size [0-9]+k)? NAME/NAME$",
             concat!(

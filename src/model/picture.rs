@@ -234,6 +234,8 @@ fn partitions(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<Partition> {
 
 /// How long a newer status from another node is preferred to that of the DC.
 const NEWS: Duration = Duration::from_secs(2);
+/// The same, at most, if the DC is slow.
+const SLOWEST: Duration = Duration::from_secs(15);
 /// How much later than the query of the DC the query of another node must begin to count as newer.
 const ECHO: Duration = Duration::from_millis(100);
 
@@ -266,7 +268,9 @@ fn source(views: &BTreeMap<NodeKey, View>, shown: Option<&NodeKey>, now: Stamp) 
         // The CIB header of the status that is shown may still be in transit.
         let later =
             if shown == Some(key) { began >= dc_began } else { began >= dc_began + ECHO && cib(view) >= cib(dc) };
-        (later && now.since(came) < NEWS).then_some(began)
+        // The watcher of a slow DC pauses for a multiple of its last query: until then it has only the older status.
+        let pause = if shown == Some(key) { since(dc)?.since(dc_began) * 16 } else { Duration::ZERO };
+        (later && now.since(came) < pause.clamp(NEWS, SLOWEST)).then_some(began)
     };
     let weight = |key: &NodeKey, view: &View| -> Weight {
         let fresh = view.is_fresh(Feed::Pacemaker, now);

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::generations::{Generations, Relation, compare};
 use super::units::size;
-use super::{Cluster, Copy, DiskState, DrbdName, DrbdResource, NodeName, ReplicaSet, ReplicaVolume, Text};
+use super::{Cluster, DiskState, DrbdName, DrbdResource, Equality, NodeName, Pair, ReplicaSet, ReplicaVolume, Text};
 use crate::wire::Stamp;
 
 /// The copies of a DRBD resource on one node, read on request.
@@ -39,6 +39,17 @@ pub struct VolumeUse {
     pub writes_kib_s: Option<u64>,
     /// The logical volume below it; `None`: there is none, or it is unknown.
     pub lvm: Option<LogicalVolume>,
+}
+
+/// A file on a copy.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewFile {
+    /// Its last change, in seconds since 1970, by the clock of the node that wrote it.
+    pub changed: u64,
+    /// Its size in bytes.
+    pub bytes: u64,
+    /// Its path in the file system.
+    pub path: Text,
 }
 
 /// A logical volume of LVM.
@@ -76,7 +87,7 @@ pub enum Loss {
     Unknown,
     /// The copies never had the same data.
     Unrelated,
-    /// All of it: the copy of this volume to keep is not UpToDate.
+    /// All of it: the copy of this volume to keep is neither UpToDate nor Consistent.
     NoCopy(u32),
 }
 
@@ -92,7 +103,7 @@ pub struct Choice {
 }
 
 /// What is lost if the copy `discard` is replaced by the copy `keep`.
-pub fn loss(keep: &Side, discard: &Side) -> Loss {
+fn loss(keep: &Side, discard: &Side) -> Loss {
     let relation = keep.generations.zip(discard.generations).map(|(keep, discard)| compare(&keep, &discard));
     match (relation, discard.changed_kib) {
         (Some(Relation::Unrelated), _) => Loss::Unrelated,
@@ -174,10 +185,37 @@ impl ReplicaSet {
 }
 
 impl Cluster {
-    /// What a node last reported about its copies of a DRBD resource; `None`: it was not asked.
+    /// What a node last reported about its copies of a DRBD resource; `None`: it was not asked since the copies
+    /// were last equal.
     pub fn copy_report(&self, node: &NodeName, name: &DrbdName) -> Option<&CopyReport> {
         let view = self.views().values().find(|view| view.name() == Some(node))?;
-        view.copies.get(name).map(|report| &**report)
+        let equality = self.picture().replicas.iter().find(|replica| replica.name == *name).map(ReplicaSet::equality);
+        let is_old = |report: &CopyReport| matches!(equality, Some(Equality::Until(equal)) if report.at < equal);
+        view.copies.get(name).map(|report| &**report).filter(|report| !is_old(report))
+    }
+
+    /// The copy of a volume on a node, compared with that of a peer: as it was read, with what was written since.
+    fn side(&self, replica: &ReplicaSet, volume: &ReplicaVolume, node: &NodeName, peer: &NodeName) -> Side {
+        let read = self.copy_report(node, &replica.name).map(|report| report.side(peer, volume.number));
+        let read = read.unwrap_or_default();
+        let mut reports = volume.pairs.iter().flat_map(Pair::reports);
+        let now = reports.find(|(by, of, _)| *by == node && *of == peer).and_then(|(.., now)| now.out_of_sync_kib);
+        Side { changed_kib: read.changed_kib.map(|read| read.max(now.unwrap_or(0))), ..read }
+    }
+
+    /// The data changed on a node without a peer, in KiB; `None`: unknown for a volume.
+    pub fn changed_kib(&self, replica: &ReplicaSet, node: &NodeName, peer: &NodeName) -> Option<u64> {
+        let mut sides = replica.volumes.iter().map(|volume| self.side(replica, volume, node, peer));
+        sides.try_fold(0_u64, |sum, side| Some(sum.saturating_add(side.changed_kib?)))
+    }
+
+    /// How the copies on two nodes relate, by volume, as far as their generation identifiers were read.
+    pub fn relations(&self, replica: &ReplicaSet, a: &NodeName, b: &NodeName) -> Vec<(u32, Relation)> {
+        let relation = |volume: &ReplicaVolume| {
+            let [first, second] = [(a, b), (b, a)].map(|(node, peer)| self.side(replica, volume, node, peer));
+            Some((volume.number, compare(&first.generations?, &second.generations?)))
+        };
+        replica.volumes.iter().filter_map(relation).collect()
     }
 
     /// The ways out of a split brain, by the node that is kept. With more than two copies, only those that discard one.
@@ -199,18 +237,18 @@ impl Cluster {
     }
 
     fn lost(&self, replica: &ReplicaSet, keep: &NodeName, discard: &NodeName) -> Loss {
-        let side = |of: &NodeName, peer: &NodeName, volume: u32| {
-            self.copy_report(of, &replica.name).map(|report| report.side(peer, volume)).unwrap_or_default()
-        };
         let of = |volume: &ReplicaVolume| {
-            if !volume.copy(keep).is_some_and(Copy::is_good) {
+            let disk = |node: &NodeName| volume.copy(node).and_then(|copy| copy.disk.as_ref());
+            // With fencing, a Primary that crashed returns as Consistent.
+            if !matches!(disk(keep), Some(DiskState::UpToDate | DiskState::Consistent)) {
                 return Loss::NoCopy(volume.number);
             }
-            match volume.copy(discard).and_then(|copy| copy.disk.as_ref()) {
-                // DRBD itself marks it as the older one.
-                Some(DiskState::Inconsistent | DiskState::Outdated) => Loss::Nothing,
-                Some(DiskState::Consistent | DiskState::UpToDate) => {
-                    loss(&side(keep, discard, volume.number), &side(discard, keep, volume.number))
+            match disk(discard) {
+                // A resync has overwritten a part of it already.
+                Some(DiskState::Inconsistent) => Loss::Nothing,
+                // A copy can be marked as Outdated after it was written to.
+                Some(DiskState::Outdated | DiskState::Consistent | DiskState::UpToDate) => {
+                    loss(&self.side(replica, volume, keep, discard), &self.side(replica, volume, discard, keep))
                 }
                 // A copy that cannot be read may be the newest.
                 _ => Loss::Unknown,

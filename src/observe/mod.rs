@@ -4,6 +4,7 @@
 
 mod answers;
 mod copies;
+mod files;
 mod corosync;
 mod decode;
 mod drbd;
@@ -18,6 +19,7 @@ mod sources;
 mod trouble;
 
 pub use answers::{read_parameters, read_revision, read_why};
+pub use files::{FILES_LIMIT, files_argv, read_files};
 pub use copies::{COPIES_LIMIT, copies_argv, read_copies};
 pub use decode::{Decoded, FeedDecoder, RawOutput};
 pub use drbd_options::read_drbd_options;

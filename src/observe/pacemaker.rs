@@ -291,14 +291,19 @@ pub(super) fn cib_header(header: &cib::Header) -> Option<CibHeader> {
 /// The location constraints.
 pub(super) fn locations(constraints: &cib::Constraints<'_>) -> Vec<Location> {
     let location = |location: &cib::Location<'_>| {
-        Some(Location {
+        let mut read = Location {
             id: text(location.id.as_ref())?,
             resource: location.rsc.as_ref().map(|id| ResourceId::new(id)),
             node: name(location.node.as_ref()),
             score: location.score.as_deref().and_then(Score::parse),
             role: location.role.as_deref().map(|role| Text::new(Role::from(role).word())),
             ends: location.ends.as_ref().and_then(|time| text(Some(&time.text))),
-        })
+        };
+        // DRBD's handler accepts its constraint only with its own spelling of the role.
+        if read.left_by_move() == Some(crate::model::LeftOver::DrbdHandler) {
+            read.role = text(location.role.as_ref());
+        }
+        Some(read)
     };
     constraints.locations.iter().filter_map(location).collect()
 }

@@ -1,4 +1,4 @@
-//! The failover policies in the output of `drbdadm -d dump`.
+//! The failover policies in the output of `drbdadm -d dump` and `drbdsetup show`. A later value replaces an earlier one.
 
 use std::collections::BTreeMap;
 

@@ -16,7 +16,7 @@ use super::select::is_here;
 use super::state::Written;
 use crate::action::preview::PROGRAM;
 use crate::app::{Event, Job};
-use crate::observe::{FeedOptions, copies_argv, logs_argv, preview_argv, tool_argv, without_secrets};
+use crate::observe::{FeedOptions, copies_argv, files_argv, logs_argv, preview_argv, tool_argv, without_secrets};
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
 
@@ -123,24 +123,17 @@ impl Crew {
         // Without a result, a change may have run. A read-only command can simply be repeated.
         let untold = match &job {
             Job::Change(_) => Exit::Lost,
-            Job::Ask(_) | Job::Preview(_) | Job::Logs | Job::Copies(_) => Exit::NotStarted("not connected".to_owned()),
+            _ => Exit::NotStarted("not connected".to_owned()),
         };
         let asks = if for_action { Lane::Check } else { Lane::Command };
+        let own = nonce();
         let (argv, lane, nonce) = match job {
             Job::Ask(argv) => (tool_argv(&argv, sudo), asks, None),
             Job::Change(argv) => (tool_argv(&argv, sudo), Lane::Action, None),
-            Job::Preview(words) => {
-                let nonce = nonce();
-                (preview_argv(PROGRAM, &nonce, sudo, &words), asks, Some(nonce))
-            }
-            Job::Logs => {
-                let nonce = nonce();
-                (logs_argv(&nonce), asks, Some(nonce))
-            }
-            Job::Copies(name) => {
-                let nonce = nonce();
-                (copies_argv(&nonce, sudo, &name), asks, Some(nonce))
-            }
+            Job::Preview(words) => (preview_argv(PROGRAM, &own, sudo, &words), asks, Some(own)),
+            Job::Logs => (logs_argv(&own), asks, Some(own)),
+            Job::Copies(name) => (copies_argv(&own, sudo, &name), asks, Some(own)),
+            Job::Files(volumes) => (files_argv(&own, &volumes), asks, Some(own)),
         };
         let (answer, told) = oneshot::channel();
         let order = Order::Run(Ask { argv, lane, limit, asked: instant(), answer });

@@ -116,7 +116,8 @@ impl Watch {
         (0..world.disks.len()).for_each(|index| world.disks[index].account(world.now));
         let objects = drbd::objects(world, node);
         let here = world.disks.iter().any(|disk| disk.end(node).is_some());
-        let asked = core::mem::take(&mut self.asked) && !world.scenario.drbd_84;
+        let is_due = core::mem::take(&mut self.asked);
+        let asked = is_due && !world.scenario.drbd_84;
         let text = match &self.objects {
             _ if !here => String::new(),
             None => drbd::dump(&objects),
@@ -125,6 +126,10 @@ impl Watch {
         if asked || !text.is_empty() || self.objects.is_none() {
             self.objects = Some(objects);
         }
-        text.into_bytes()
+        let mut text = text.into_bytes();
+        if is_due && here && world.scenario.drbd_84 {
+            text.extend(self.frame("proc", "rc=0", Some(drbd::proc_drbd(world, node).as_bytes())));
+        }
+        text
     }
 }

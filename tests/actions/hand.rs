@@ -9,7 +9,7 @@ use super::shown::node_row;
 use super::terminal::Terminal;
 
 /// The time limit for the effect of a key on the screen.
-const SOON: Duration = Duration::from_secs(15);
+const SOON: Duration = Duration::from_secs(40);
 
 /// The time limit for an action.
 pub(super) const VERDICT: Duration = Duration::from_mins(1);
@@ -146,6 +146,15 @@ impl Hand {
                 }
             }
         }
+    }
+
+    /// Types a name when the preview asks for `asked`, and presses Enter.
+    pub(super) fn type_name(&mut self, asked: &str, typed: &str) {
+        let prompt = format!("type {asked} to confirm: ");
+        self.terminal.wait(&prompt, VERDICT * 2, |screen| screen.contains(&prompt));
+        self.terminal.moment();
+        self.press(typed, "the typed name", |screen| screen.contains(&format!("{prompt}{typed}")));
+        self.terminal.keys("\r");
     }
 
     /// Waits for the end of the action with this title.

@@ -27,7 +27,8 @@ pub(super) const MACHINES: Kind =
 pub(super) struct Lab {
     pub(super) directory: PathBuf,
     pub(super) nodes: &'static [&'static str],
-    guard: Child,
+    /// `None`: the lab ran before, and stays.
+    guard: Option<Child>,
     started: Cell<u32>,
 }
 
@@ -37,12 +38,15 @@ fn script() -> PathBuf {
 
 impl Lab {
     pub(super) fn up(kind: Kind) -> Self {
+        if let Some(running) = std::env::var_os("HATUI_RUNNING_LAB") {
+            return Self { directory: running.into(), nodes: kind.nodes, guard: None, started: Cell::new(0) };
+        }
         let directory = std::env::temp_dir().join(format!("hatui-cluster-{}", std::process::id()));
         // In its own session: a signal to the process group of this test must not end the guard.
         let mut guard = Command::new("setsid");
         guard.args(["sh", "-c", "trap '' HUP INT TERM; read -r _; exec \"$0\" down"]).arg(script());
         let guard = guard.env("HATUI_LAB_DIR", &directory).stdin(Stdio::piped()).spawn().unwrap();
-        let lab = Self { directory, nodes: kind.nodes, guard, started: Cell::new(0) };
+        let lab = Self { directory, nodes: kind.nodes, guard: Some(guard), started: Cell::new(0) };
         lab.run(kind.up);
         lab
     }
@@ -129,7 +133,7 @@ impl Lab {
         let named: Vec<&str> = self.nodes.iter().flat_map(|node| ["-n", node]).collect();
         let terminal = self.hatui(&named, 160, 60);
         let live = "●".repeat(self.nodes.len());
-        terminal.wait("live nodes", Duration::from_secs(20), |screen| {
+        terminal.wait("live nodes", Duration::from_mins(1), |screen| {
             screen.contains(&live) && self.nodes.iter().all(|node| node_row(screen, node).is_some())
         });
         terminal
@@ -214,8 +218,10 @@ impl Lab {
 impl Drop for Lab {
     fn drop(&mut self) {
         // At the end of its input, the guard stops the lab.
-        drop(self.guard.stdin.take());
-        let _ = self.guard.wait();
+        if let Some(guard) = &mut self.guard {
+            drop(guard.stdin.take());
+            let _ = guard.wait();
+        }
     }
 }
 

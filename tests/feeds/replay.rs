@@ -110,7 +110,7 @@ impl Play {
 
     /// The state of the resource in one line: role and copy of each node, connection, resync, differences.
     fn state(&self) -> String {
-        let replica = &self.cluster.picture().replicas[0];
+        let Some(replica) = self.cluster.picture().replicas.first() else { return "down".to_owned() };
         let volume = self.volume().unwrap();
         let copies = volume.copies.iter().map(|copy| {
             let role = replica.roles.get(&copy.node).map_or("?", |role| role.word());
@@ -250,14 +250,6 @@ fn drbd_9_is_seen_as_it_was() {
             ("sync finished", WELL),
         ],
     );
-    check(
-        "drbd-9.2.18",
-        "sc20-roles",
-        &[
-            ("s20-secondary-secondary", "Secondary UpToDate, Secondary UpToDate, Connected, equal"),
-            ("s21-primary-on-node2", "Secondary UpToDate, Primary UpToDate, Connected, equal"),
-        ],
-    );
     // The peer is known to be older: no split brain.
     check(
         "drbd-9.2.18",
@@ -272,6 +264,46 @@ fn drbd_9_is_seen_as_it_was() {
         "sc27-resize",
         &[("s44-resized-resync", &format!("{}, no longer equal", syncing(" 0"))), ("s45-resized", WELL)],
     );
+}
+
+#[test]
+fn the_life_of_a_resource_is_seen_in_both_versions() {
+    let new = "Secondary Inconsistent, Secondary Inconsistent, Connected, new";
+    let unused = "Secondary UpToDate, Secondary UpToDate, Connected, equal";
+    for version in ["drbd-8.4.11", "drbd-9.2.18"] {
+        check(version, "sc10-up", &[("s11-connected", new)]);
+        check(version, "sc20-roles", &[("s20-secondary", unused), ("s21-primary", "Secondary UpToDate, Primary UpToDate, Connected, equal")]);
+        let mut down = check(version, "sc30-down", &[("node-1: umount", WELL)]);
+        assert!(down.until("s50-node2-down", 0).ends_with("Connecting ?, no longer equal"), "{}", down.state());
+        assert_eq!(down.until("s51-both-down", 0), "down");
+    }
+    check("drbd-9.2.18", "sc40-skip-initial-sync", &[("new-current-uuid", new), ("s60-uptodate", unused)]);
+    let mut apart = Play::new("drbd-9.2.18", "sc23-disconnect");
+    // At the moment when the command returns.
+    assert!(apart.until("node-2 rc=0", 0).contains("StandAlone"), "{}", apart.state());
+    assert!(apart.until("s30-both", 0).contains(", StandAlone, "), "{}", apart.state());
+    assert_eq!(apart.until("streams off", 0), WELL);
+    let mut sync = Play::new("drbd-8.4.11", "sc11-initial-sync");
+    for (moment, words) in [("s12-", "resync to node-2 4 %"), ("s14-", "paused"), ("s15-", "paused"), ("s17-", WELL)] {
+        assert!(sync.until(moment, 0).contains(words), "{moment}: {}", sync.state());
+    }
+    // The Primary was invalidated.
+    let mut again = Play::new("drbd-8.4.11", "sc25-invalidate");
+    assert!(again.until("s37-", 0).contains("resync to node-1"), "{}", again.state());
+}
+
+#[test]
+fn connected_does_not_count_before_drbd_has_compared_the_copies() {
+    let mut play = Play::new("drbd-8.4.11", "sc26-split-brain");
+    play.until("s39-both-primary-standalone", 0);
+    let (node, mut was_connected) = (NodeName::new("node-1"), false);
+    while !play.state().contains("split brain,") {
+        play.tick();
+        let replica = &play.cluster.picture().replicas[0];
+        was_connected |= replica.connection(&node) == Some(&ConnectionState::Connected);
+        assert!(!replica.replicates(&node), "{}", play.state());
+    }
+    assert!(was_connected);
 }
 
 #[test]

@@ -141,6 +141,9 @@ fn an_older_status_never_replaces_a_newer_one() {
     seen.cluster.apply(&Observation { node: key, at: times[2], seen: Seen::Cib(header) });
     seen.cluster.refresh(times[2]);
     assert_eq!(node_3(&seen.cluster), NodeState::Standby, "a newer header arrives first");
+    let mut later = seen.cluster.clone();
+    later.refresh(times[2] + Duration::from_secs(2));
+    assert_eq!(node_3(&later), NodeState::Standby, "a slow DC needs more than two seconds for its next status");
     // A query that began later wins.
     tells(&mut seen.cluster, times[3], 100, 8);
     assert_eq!(node_3(&seen.cluster), NodeState::Online, "a newer status of the DC");

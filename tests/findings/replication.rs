@@ -22,23 +22,25 @@ pub(crate) fn policies(words: &BTreeMap<String, String>) -> DrbdPolicies {
     }
 }
 
-/// The copy of a resource on node `id` of two, read at `at`.
-pub(crate) fn report(told: &Report, id: u32, old: bool, at: Stamp) -> CopyReport {
-    let volume = PeerVolume { out_of_sync_kib: told.changed, ..PeerVolume::default() };
-    let peer = Peer { volumes: BTreeMap::from([(0, volume)]), ..Peer::default() };
-    let lvm = told.free.map(|free_kib| LogicalVolume {
+/// The copies of a resource with this status, read at `at`. All volumes are alike.
+pub(crate) fn report(told: &Report, mut status: DrbdResource, at: Stamp) -> CopyReport {
+    if status.peers.is_empty() {
+        status.peers.insert(0, Peer { volumes: BTreeMap::from([(0, PeerVolume::default())]), ..Peer::default() });
+    }
+    for volume in status.peers.values_mut().flat_map(|peer| peer.volumes.values_mut()) {
+        volume.out_of_sync_kib = told.changed;
+    }
+    let lvm = |number: u32| told.free.map(|free_kib| LogicalVolume {
         group: text("vg0"),
-        name: text("store"),
+        name: text(if number == 0 { "store" } else { "logs" }),
         size_kib: 4 * 1024 * 1024,
         free_kib,
         thin: false,
     });
-    let used = VolumeUse { mounts: told.mounted.iter().map(|at| text(at)).collect(), lvm, ..VolumeUse::default() };
-    let peers = BTreeMap::from([(if old { 0 } else { 2 - id }, peer)]);
+    let used = |number| VolumeUse { mounts: told.mounted.iter().map(|at| text(at)).collect(), lvm: lvm(number), ..VolumeUse::default() };
     CopyReport {
         at,
-        status: DrbdResource { peers, ..DrbdResource::default() },
-        uses: BTreeMap::from([(0, used)]),
+uses: status.volumes.keys().map(|number| (*number, used(*number))).collect(), status,
         after_split: Some([None, told.policy.as_deref().map(text), None]),
         ..CopyReport::default()
     }
@@ -52,10 +54,11 @@ pub(crate) fn change(status: &mut DrbdStatus, name: &str, change: &Drbd, id: u32
         return;
     }
     let texts = |words: &Vec<String>| words.iter().map(|word| text(word)).collect::<Vec<_>>();
-    let peer_id = if old { 0 } else { 2 - id };
-    let peer_name = (!old).then(|| NodeName::new(if id == 1 { "ha-node-2" } else { "ha-node-1" }));
+    let peer = change.peer.unwrap_or(if id == 1 { 2 } else { 1 });
+    let peer_id = if old { 0 } else { peer - 1 };
+    let peer_name = (!old).then(|| NodeName::new(&format!("ha-node-{peer}")));
     let volume = Volume {
-        minor: Some(0),
+        minor: Some(change.volume),
         disk: change.disk.as_deref().map(Into::into),
         client: change.client.filter(|_| !old),
         quorum: change.quorum.filter(|_| !old),
@@ -64,7 +67,7 @@ pub(crate) fn change(status: &mut DrbdStatus, name: &str, change: &Drbd, id: u32
     let mut resource = DrbdResource {
         role: change.role.as_deref().map(Into::into),
         suspended: change.suspended.as_ref().map(texts),
-        volumes: BTreeMap::from([(0, volume)]),
+        volumes: BTreeMap::from([(change.volume, volume)]),
         peers: BTreeMap::new(),
     };
     if change.no_peer {
@@ -88,7 +91,7 @@ pub(crate) fn change(status: &mut DrbdStatus, name: &str, change: &Drbd, id: u32
             name: peer_name,
             connection: change.connection.as_deref().map(Into::into),
             role: change.peer_role.as_deref().map(Into::into),
-            volumes: BTreeMap::from([(0, volume)]),
+            volumes: BTreeMap::from([(change.volume, volume)]),
             split: change.split,
             ..Peer::default()
         };

@@ -198,6 +198,9 @@ pub(crate) struct Quorum {
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct Drbd {
     pub(crate) gone: bool,
+    pub(crate) volume: u32,
+    /// The number of the peer, from 1; default: the other one of two.
+    pub(crate) peer: Option<u32>,
     pub(crate) role: Option<String>,
     pub(crate) disk: Option<String>,
     pub(crate) client: Option<bool>,

@@ -53,9 +53,8 @@ pub(super) fn cut(lab: &Lab) {
     let (silent, apart) = ping.gap();
     eprintln!("       down {least:.1}–{most:.1} s by hatui, {silent:.1}–{apart:.1} s by ping");
     assert!(most - least <= 3.0, "a range of {:.1} s", most - least);
-    // On an emulated node the start operation of the address takes seconds, and the address answers at some time in it.
     assert!(
-        least - 2.5 <= apart && silent <= most + 1.0,
+        least <= apart && silent <= most,
         "the ping says {silent:.1}–{apart:.1} s, hatui {least:.1}–{most:.1} s"
     );
 }
@@ -63,7 +62,7 @@ pub(super) fn cut(lab: &Lab) {
 /// The downtime in the last stored duration, in seconds: minimum and maximum.
 fn downtime(lab: &Lab) -> Option<(f64, f64)> {
     let text = std::fs::read_to_string(lab.home().join("state/hatui/times.jsonl")).ok()?;
-    let mut times = text.lines().filter_map(|line| serde_json::from_str::<serde_json::Value>(line).ok());
+    let mut times = text.lines().rev().filter_map(|line| serde_json::from_str::<serde_json::Value>(line).ok());
     let time = times.find(|time| time["title"].as_str().is_some_and(|title| title.ends_with(" lost")))?;
     let seconds = |key: &str| time["down"][key].as_f64().map(|ms| ms / 1000.0);
     Some((seconds("least_ms")?, seconds("most_ms")?))

@@ -1,85 +1,133 @@
-//! DRBD under Pacemaker: a lost connection, a split brain, and the fix that hatui shows.
+//! A new DRBD resource beside that of Pacemaker, by keys: initial sync, verify, a detached disk, resize.
 
 use std::time::{Duration, Instant};
 
-use super::lab::Lab;
-use super::{active, until};
+use regex::Regex;
 
+use super::hand::{Hand, Verdict};
+use super::lab::Lab;
+use super::{shell, user};
+
+const FIRST: &str = "ha-node-1";
+const SECOND: &str = "ha-node-2";
 const SOON: Duration = Duration::from_mins(2);
 
-pub(super) fn disconnected(lab: &Lab) {
-    let terminal = lab.watching();
-    terminal.wait_for("HEALTHY", 60);
-    let passive = passive(lab);
-    lab.run(&["exec", passive, "drbdadm", "disconnect", "store"]);
-    terminal.wait("the lost connection", SOON, |screen| screen.contains("StandAlone") && !screen.contains("HEALTHY"));
-    lab.run(&["exec", passive, "drbdadm", "connect", "store"]);
-    terminal.wait("HEALTHY again", SOON * 3, |screen| screen.contains("HEALTHY"));
-}
+/// Its resync has a fixed rate.
+const FILE: &str = "resource fresh {
+  device /dev/drbd1; disk /dev/lab/fresh; meta-disk internal;
+  net { verify-alg crc32c; }
+  disk { c-plan-ahead 0; c-min-rate 0; resync-rate 5M; }
+  on ha-node-1 { address 10.77.2.11:7789; }
+  on ha-node-2 { address 10.77.2.12:7789; }
+}";
 
-/// Both copies are written while disconnected; then the commands of the finding's fix are run as written.
-pub(super) fn split_brain(lab: &Lab) {
-    let terminal = lab.watching();
-    terminal.wait_for("HEALTHY", 60);
-    let (runs, passive) = (active(lab), passive(lab));
-    lab.run(&["exec", runs, "crm_attribute", "-t", "crm_config", "-n", "maintenance-mode", "-v", "true"]);
-    for words in [
-        &["drbdadm", "disconnect", "store"][..],
-        &["drbdadm", "primary", "--force", "store"],
-        &["dd", "if=/dev/zero", "of=/dev/drbd0", "bs=1M", "count=4", "seek=200", "oflag=direct", "status=none"],
-        &["drbdadm", "secondary", "store"],
-    ] {
-        lab.run(&[&["exec", passive], words].concat());
+/// The DRBD resource `fresh`, connected and without an initial sync. It is removed on drop.
+pub(super) struct Fresh<'a>(&'a Lab);
+
+impl<'a> Fresh<'a> {
+    pub(super) fn up(lab: &'a Lab) -> Self {
+        let fresh = Self(lab);
+        let up = "lvcreate -y -L 500M -n fresh lab; drbdadm create-md --force fresh; drbdadm up fresh";
+        for node in lab.nodes {
+            shell(lab, node, &format!("echo '{FILE}' >/etc/drbd.d/fresh.res; {up}"));
+        }
+        shell(lab, FIRST, "drbdadm wait-connect fresh");
+        fresh
     }
-    lab.run(&["exec", runs, "sh", "-c", "echo kept >/srv/store/kept; sync"]);
-    lab.run(&["exec", passive, "drbdadm", "connect", "store"]);
-    let _ = lab.output(&["exec", runs, "drbdadm", "connect", "store"]);
-    terminal.wait("the split brain", SOON, |screen| screen.contains("split brain"));
+}
 
-    for (node, command) in way_out(lab, runs) {
-        lab.run(&[&["exec", node.as_str()], command.split(' ').collect::<Vec<_>>().as_slice()].concat());
+impl Drop for Fresh<'_> {
+    fn drop(&mut self) {
+        for node in self.0.nodes {
+            let down = "drbdadm down fresh; rm /etc/drbd.d/fresh.res; lvremove -y lab/fresh; sync";
+            self.0.output(&["exec", node, "sh", "-c", down]);
+        }
     }
-    until("both copies to be equal", SOON * 3, || {
-        lab.run(&["exec", runs, "drbdadm", "dstate", "store"]).trim() == "UpToDate/UpToDate"
-    });
-    assert_eq!(lab.run(&["exec", runs, "cat", "/srv/store/kept"]).trim(), "kept");
-    lab.run(&["exec", runs, "crm_attribute", "-t", "crm_config", "-n", "maintenance-mode", "-D"]);
-    terminal.wait("HEALTHY again", SOON * 3, |screen| screen.contains("HEALTHY"));
 }
 
-/// The fix that discards the changes of the other node: commands, each with its node.
-fn way_out(lab: &Lab, keeps: &str) -> Vec<(String, String)> {
-    let nodes: Vec<&str> = lab.nodes.iter().flat_map(|node| ["-n", node]).collect();
-    let (_, json) = lab.status(&[&["status", "--json"], &nodes[..]].concat());
-    let status: serde_json::Value = serde_json::from_str(&json).unwrap();
-    let findings = status["findings"].as_array().unwrap();
-    let keeping = format!("to keep the data of {keeps} ");
-    let mut fixes = findings.iter().filter_map(|finding| finding["help"].as_str()?.split_once(&keeping));
-    let (_, steps) = fixes.next().unwrap_or_else(|| panic!("no fix that keeps {keeps}:\n{json}"));
-    let commands = steps.lines().filter_map(|line| line.split_once("# "));
-    commands.map(|(node, command)| (node.to_owned(), command.to_owned())).collect()
-}
+pub(super) fn new_resource(lab: &Lab) {
+    let mut hand = user(lab);
+    let _fresh = Fresh::up(lab);
+    hand.terminal.wait_for("no initial sync yet", 60);
+    done(&mut hand, "first-sync fresh on ha-node-1", Some(SECOND));
+    done(&mut hand, "pause-sync fresh on ha-node-2", None);
+    hand.terminal.wait_for("paused by user", 30);
+    done(&mut hand, "resume-sync fresh on ha-node-2", None);
+    follow_the_resync(lab, &hand);
 
-fn passive(lab: &Lab) -> &'static str {
-    let runs = active(lab);
-    lab.nodes.iter().find(|node| **node != runs).unwrap()
-}
-
-/// The time from a disconnect to the screen, ten times.
-pub(super) fn promptness(lab: &Lab) {
-    let terminal = lab.watching();
-    terminal.wait_for("HEALTHY", 60);
-    let passive = passive(lab);
-    let mut took = Vec::new();
-    for _ in 0..10 {
-        let began = Instant::now();
-        lab.run(&["exec", passive, "drbdadm", "disconnect", "store"]);
-        let ended = began.elapsed();
-        terminal.wait("the lost connection", SOON, |screen| screen.contains("StandAlone"));
-        took.push(began.elapsed().saturating_sub(ended));
-        lab.run(&["exec", passive, "drbdadm", "connect", "store"]);
-        terminal.wait("HEALTHY again", SOON * 3, |screen| screen.contains("HEALTHY"));
+    for node in lab.nodes {
+        shell(lab, node, "drbdadm disk-options --resync-rate=60M fresh");
     }
-    took.sort();
-    eprintln!("       after the end of drbdadm: median {:.0?}, worst {:.0?}", took[5], took[9]);
+    let behind_its_back = "dd if=/dev/urandom of=/dev/lab/fresh bs=4k count=1 seek=1000 oflag=direct";
+    shell(lab, SECOND, behind_its_back);
+    let verdict = run(&mut hand, "verify fresh on ha-node-1", None);
+    assert!(verdict.says("4 KiB differ between the copies"), "{}", verdict.page);
+    hand.terminal.wait_for("4 KiB differ between UpToDate copies", 30);
+    // The fix of that finding.
+    shell(lab, FIRST, "drbdadm primary fresh");
+    done(&mut hand, "disconnect fresh on ha-node-2", Some(SECOND));
+    done(&mut hand, "connect fresh", None);
+    hand.terminal.wait("equal copies", SOON, is_equal);
+    let block = "dd if=/dev/lab/fresh bs=4k count=1 skip=1000 iflag=direct | sha256sum";
+    assert_eq!(shell(lab, FIRST, block), shell(lab, SECOND, block));
+
+    shell(lab, SECOND, "drbdadm detach fresh");
+    hand.terminal.wait_for("copy on ha-node-2 Diskless", 30);
+    done(&mut hand, "attach fresh on ha-node-2", None);
+    hand.terminal.wait("equal copies", SOON, is_equal);
+
+    for node in lab.nodes {
+        shell(lab, node, "lvextend -L +8M lab/fresh");
+    }
+    done(&mut hand, "resize fresh", None);
+    hand.terminal.wait_for("fresh  508 MiB", 30);
+}
+
+/// Whether the screen shows no difference between the copies.
+pub(super) fn is_equal(screen: &str) -> bool {
+    screen.matches("2 of 2 copies UpToDate").count() == 2 && !screen.contains("fresh: ")
+}
+
+/// Chooses a command of DRBD in the menu of the resource, and confirms it. `typed`: the name that it asks for.
+fn run(hand: &mut Hand, offer: &str, typed: Option<&str>) -> Verdict {
+    hand.press("3g", "the resource selected", |screen| screen.contains("▸fresh"));
+    hand.terminal.moment();
+    hand.choose("d", offer);
+    if let Some(name) = typed {
+        hand.type_name(name, name);
+    } else {
+        hand.ready("fresh");
+        hand.confirm();
+    }
+    let screen = hand.terminal.screen();
+    let title = screen.split_once("┏ ").and_then(|(_, rest)| rest.split_once(" ━")).unwrap().0;
+    let verdict = hand.verdict(title, SOON);
+    hand.leave();
+    verdict
+}
+
+fn done(hand: &mut Hand, offer: &str, typed: Option<&str>) {
+    let verdict = run(hand, offer, typed);
+    assert!(verdict.first.contains(": done in"), "{}", verdict.page);
+}
+
+/// Compares the progress on the screen with that of the kernel, and the time left with the real one.
+fn follow_the_resync(lab: &Lab, hand: &Hand) {
+    let of_kernel = Regex::new(r"sync'ed: *([\d.]+)%").unwrap();
+    let of_hatui = Regex::new(r"fresh: resync ([\d.]+) ?%, (\d+) s left").unwrap();
+    let (began, mut worst, mut promised) = (Instant::now(), 0.0_f64, Vec::new());
+    while let Some(kernel) = of_kernel.captures(&shell(lab, SECOND, "sleep 1; cat /proc/drbd")) {
+        assert!(began.elapsed() < SOON * 3, "the resync does not end");
+        let screen = hand.terminal.screen();
+        let Some(shown) = of_hatui.captures(&screen) else { continue };
+        let [kernel, percent, left] = [&kernel[1], &shown[1], &shown[2]].map(|number| number.parse::<f64>().unwrap());
+        if (33.0..67.0).contains(&kernel) {
+            promised.push((Instant::now(), left));
+        }
+        worst = worst.max((kernel - percent).abs());
+    }
+    let errors = promised.iter().map(|(at, left)| (left / at.elapsed().as_secs_f64() - 1.0).abs() * 100.0);
+    let error = errors.fold(0.0, f64::max);
+    eprintln!("       at most {worst:.1} points from the kernel; time left: {error:.0} % off (n={})", promised.len());
+    assert!(promised.len() >= 5 && worst <= 2.0 && error <= 20.0);
 }

@@ -173,5 +173,9 @@ fn of_drbds_configuration_only_the_policies_leave_the_node() {
         assert_eq!(watcher.nth("policies", 1).text(), "resource store {\nafter-sb-1pri    discard-secondary;");
         node.put("drbdadm.-d_dump.out", "resource store {\n}\n");
         assert_eq!(watcher.nth("policies", 2).text(), "resource store {");
+        // The file was changed without `drbdadm adjust`.
+        node.put("drbdsetup.show.out", dump);
+        node.put("proc-drbd", "version: 9.2.18\n");
+        assert!(watcher.nth("policies", 3).text().ends_with("{\nafter-sb-1pri    discard-secondary;"));
     });
 }

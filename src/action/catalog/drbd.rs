@@ -66,10 +66,7 @@ pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, node: &NodeName, task:
         DrbdTask::Verify => Expect::DrbdVerified(name, own),
         DrbdTask::Invalidate => Expect::DrbdFetches(name, own),
         DrbdTask::Attach => Expect::DrbdAttached(name, own),
-        DrbdTask::Resize => {
-            let largest = replica.volumes.iter().filter_map(|volume| volume.size_kib).max();
-            Expect::DrbdGrown(name, own, largest.unwrap_or(0))
-        }
+        DrbdTask::Resize => Expect::DrbdGrown(name, own, replica.size_kib()),
         DrbdTask::FirstSync => Expect::DrbdUpToDate(name, own),
     };
     let argv = native::drbd(task, &replica.name);
@@ -104,9 +101,7 @@ pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, node: &NodeName, task:
 
 /// Connects the other ends that are StandAlone too: two ends that wait for each other are one action.
 fn connect_the_others(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) {
-    let alone = replica.ends(node).filter(|end| end.peer_report == Some(&ConnectionState::StandAlone));
-    let peers: Vec<&NodeName> = alone.map(|end| end.peer).collect();
-    for peer in peers {
+    for peer in replica.given_up_on(node) {
         let begun = Expect::DrbdConnects(replica.name.clone(), node.clone());
         if draft.situation.key_of(peer).is_none() {
             let words = format!("{peer} is also StandAlone and must be connected too");
@@ -238,6 +233,14 @@ fn pause(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName, pause: bo
     } else if pause == paused {
         let words = if paused { "already paused" } else { "not paused" };
         draft.needless(&format!("resync of {} is {words}", replica.name));
+    } else if !pause && !replica.is_paused_on(node) {
+        let name = &replica.name;
+        let other = replica.holders().into_iter().find(|other| replica.is_paused_on(other));
+        let helps = other.map_or_else(
+            || "wait: another resync runs first (resync-after)".to_owned(),
+            |other| format!("drbd resume-sync {name} {other}"),
+        );
+        draft.refuse(format!("resync of {name} was not paused on {node}"), helps);
     }
     if pause {
         draft.warn(format!("{}: redundancy reduced while the resync is paused", replica.name));
@@ -253,7 +256,8 @@ fn verify(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo 
     if replica.volumes.iter().flat_map(|volume| &volume.syncs).any(|sync| sync.verify) {
         draft.refuse("verify already running", "wait until it is finished");
     }
-    draft.warn("reads both disks completely: services may be slower; differences are resynced at the next connect");
+    draft.warn("reads both disks completely: services may be slower");
+    draft.note("needs verify-alg in the DRBD configuration; differences are reported, not repaired");
     Undo::Words("to stop the verify: disconnect, then connect".to_owned())
 }
 
@@ -320,6 +324,10 @@ fn first_sync(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> U
     let name = &replica.name;
     if !replica.volumes.iter().all(ReplicaVolume::is_new) {
         draft.refuse(format!("{name} is not new: its copies have data"), "see its state: press 3");
+    }
+    if let Some(manager) = draft.situation.manager_of(name) {
+        let words = format!("{name} is Primary for a moment: Pacemaker may count that as a failure of {manager}");
+        draft.remark(Level::Warn, words, format!("then: resource cleanup {manager}"));
     }
     // The other copies are overwritten.
     let others: Vec<&NodeName> = replica.holders().into_iter().filter(|holder| *holder != node).collect();

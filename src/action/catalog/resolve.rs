@@ -14,16 +14,19 @@ use super::{
     Change, Draft, Expect, Found, Guard, Item, Level, NodeName, Plan, Refusal, Request, ResourceId, Situation, Step,
     Text, Undo, cannot_take, left_alone, root_id,
 };
+use crate::model::generations::Relation;
 use crate::model::{
-    ConnectionState, CopyReport, DrbdName, DrbdRole, FactKey, LeftOver, Location, Loss, ReplicaSet, proposal, units,
+    DiskState, DrbdName, DrbdRole, FactKey, LeftOver, Location, Loss, ReplicaSet, proposal, units,
 };
-use crate::steps::NEWS;
 
 /// How long a report about the copies is valid.
 const VALID: Duration = Duration::from_mins(10);
 
 /// The free space that a snapshot needs besides twice the changed data, in KiB.
 const SPARE_KIB: u64 = 64 * 1024;
+
+/// The default size of an extent of LVM, in KiB.
+const EXTENT_KIB: u64 = 4096;
 
 /// The split brain to end.
 #[derive(Clone, Copy)]
@@ -49,7 +52,7 @@ pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, keep: &NodeName, snaps
     reconnect(&mut draft, split);
     if let Some(id) = &constraint {
         let gone = Expect::Constraint(id.clone(), false);
-        let synced = Guard::Holds(vec![Expect::DrbdUpToDate(name.clone(), discard.clone())]);
+        let synced = Guard::Holds(vec![Expect::DrbdSynced(name.clone(), discard.clone())]);
         let words = format!("remove constraint {id}");
         draft
             .steps
@@ -91,7 +94,10 @@ fn other_node<'a>(draft: &mut Draft<'_>, replica: &'a ReplicaSet, keep: &'a Node
     needs_a_connection(draft, keep);
     needs_a_connection(draft, discard);
     let mut ends = replica.ends(keep).filter(|end| end.peer == discard);
-    let Some(end) = ends.next().filter(|end| !replica.is_split(end.tie)) else { return Some(discard) };
+    // DRBD reports a split brain only once, but the generation identifiers stay.
+    let relations = draft.situation.cluster.relations(replica, keep, discard);
+    let diverged = relations.iter().any(|(_, relation)| matches!(relation, Relation::Diverged { .. }));
+    let Some(end) = ends.next().filter(|end| !(replica.is_split(end.tie) || diverged && end.tie.given_up())) else { return Some(discard) };
     if let Some((older, disk)) = replica.older_end(end.tie) {
         let words = format!("no split brain: the copy on {older} is {}, DRBD resyncs it by itself", disk.word());
         draft.refuse(words, format!("drbd connect {name}"));
@@ -137,7 +143,7 @@ fn copies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) {
             let ago = units::whole(situation.now.since(report.at).as_secs());
             draft.refuse(format!("the copy on {node} was read {ago} ago"), "press d on the finding");
         }
-        let changed = changes(report, replica, peer).map_or_else(
+        let changed = situation.cluster.changed_kib(replica, node, peer).map_or_else(
             || "unknown changes".to_owned(),
             |kib| {
                 if kib == 0 { "no changes".to_owned() } else { format!("{} changed", units::size(kib)) }
@@ -167,7 +173,7 @@ fn copies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) {
                 helps,
             );
         }
-        _ => draft.remark(Level::Warn, format!("keeping {keep} {}", choice.loses()), "compare the copies first"),
+        _ => draft.remark(Level::Warn, format!("keeping {keep} {}", choice.loses()), "compare the newest files first: d on the finding, then f"),
     }
     if replica.is_primary(discard) {
         draft.warn(format!("{discard} is Primary: its further changes are lost too"));
@@ -175,9 +181,9 @@ fn copies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) {
     draft.warn(format!("{name}: redundancy reduced until the resync is finished"));
 }
 
-/// The data changed on a copy without its peer, in KiB; `None`: unknown for a volume.
-fn changes(report: &CopyReport, replica: &ReplicaSet, peer: &NodeName) -> Option<u64> {
-    replica.volumes.iter().map(|volume| report.side(peer, volume.number).changed_kib).sum()
+/// Whether a node has a complete copy that becomes UpToDate only when it is connected.
+fn is_consistent(replica: &ReplicaSet, node: &NodeName) -> bool {
+    replica.copies_on(node).any(|copy| copy.disk == Some(DiskState::Consistent))
 }
 
 /// Makes the node to discard Secondary: if the cluster promoted it, by moving the promoted role, and with it the services, to
@@ -234,6 +240,10 @@ fn promote_on_the_other(
     if let Some((words, helps)) = cannot_take(situation, keep).or_else(|| left_alone(situation, found, &clone)) {
         draft.refuse(words, helps);
     }
+    if is_consistent(replica, keep) {
+        let words = format!("the copy on {keep} is Consistent: it cannot be promoted before it is connected");
+        draft.refuse(words, format!("stop the services first: resource demote {clone}; promote it again afterwards"));
+    }
     if situation.locations().is_none() {
         draft.refuse("constraints unknown", "wait until a node reports them");
     }
@@ -265,12 +275,12 @@ fn promote_on_the_other(
 fn keep_snapshots(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) -> Vec<String> {
     let (cluster, name) = (draft.situation.cluster, &replica.name);
     let Some(report) = cluster.copy_report(discard, name) else { return Vec::new() };
-    let by_other = cluster.copy_report(keep, name).and_then(|report| changes(report, replica, discard));
-    let changed = changes(report, replica, keep).unwrap_or(0).saturating_add(by_other.unwrap_or(0));
+    let by_other = cluster.changed_kib(replica, keep, discard);
+    let changed = cluster.changed_kib(replica, discard, keep).unwrap_or(0).saturating_add(by_other.unwrap_or(0));
     let needed = changed.saturating_mul(2).saturating_add(SPARE_KIB);
     let mut free: BTreeMap<&Text, u64> = BTreeMap::new();
     let mut kept = Vec::new();
-    for volume in &replica.volumes {
+    for (at, volume) in replica.volumes.iter().enumerate() {
         let Some(lvm) = report.uses.get(&volume.number).and_then(|used| used.lvm.as_ref()) else {
             draft.note(format!("no snapshot of volume {} on {discard}: no LVM below DRBD", volume.number));
             continue;
@@ -281,7 +291,9 @@ fn keep_snapshots(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split
             draft.note(format!("no snapshot of volume {} on {discard}: {space}", volume.number));
             continue;
         }
-        let size = (!lvm.thin).then(|| lvm.size_kib.min(*left));
+        // The other volumes need their share. LVM rounds up to whole extents.
+        let share = (*left / (replica.volumes.len() - at) as u64).max(needed);
+        let size = (!lvm.thin).then(|| lvm.size_kib.min(share - share % EXTENT_KIB));
         *left -= size.unwrap_or(0);
         let snapshot = format!("{}-before-{}", lvm.name, report.at.secs());
         let argv = native::snapshot(&snapshot, size, &format!("{}/{}", lvm.group, lvm.name));
@@ -305,8 +317,7 @@ fn reconnect(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>)
         draft.steps.push(step(discard, argv, Guard::Holds(vec![secondary.clone()]), vec![alone.clone()]));
         draft.wait(format!("until {}", alone.words()), vec![alone.clone()], format!("{name} stays disconnected"));
     }
-    let given_up = replica.ends(discard).filter(|end| end.peer_report == Some(&ConnectionState::StandAlone));
-    for peer in given_up.map(|end| end.peer) {
+    for peer in replica.given_up_on(discard) {
         let begun = Expect::DrbdConnects(name.clone(), peer.clone());
         // With several peers, the others are connected already.
         let resource =
@@ -315,19 +326,16 @@ fn reconnect(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>)
         draft.steps.push(step(peer, argv, Guard::Holds(vec![secondary.clone()]), vec![begun.clone()]));
         draft.wait(format!("until {}", begun.words()), vec![begun], format!("{peer} waits for {discard}"));
     }
-    let good = Expect::DrbdUpToDate(name.clone(), keep.clone());
+    let good = if is_consistent(replica, keep) { Expect::DrbdAttached } else { Expect::DrbdUpToDate };
+    let good = good(name.clone(), keep.clone());
     let begun = Expect::DrbdConnects(name.clone(), discard.clone());
     let guard = Guard::Holds(vec![secondary, alone, good]);
     let words = format!("discard the changes on {discard}, and connect it");
     draft.steps.push(Step { words, ..step(discard, native::drbd_discard(name), guard, vec![begun]) });
     let synced = vec![
         Expect::DrbdConnected(name.clone(), discard.clone(), true),
-        Expect::DrbdUpToDate(name.clone(), discard.clone()),
+        Expect::DrbdSynced(name.clone(), discard.clone()),
     ];
     draft.wait(format!("for the resync to {discard}"), synced.clone(), "DRBD continues the resync");
-    if let Some(wait) = draft.steps.last_mut().and_then(|step| step.wait.as_mut()) {
-        // Before the copies are compared, both are UpToDate.
-        wait.at_least = NEWS;
-    }
     draft.expected.extend(synced);
 }

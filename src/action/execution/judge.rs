@@ -12,7 +12,7 @@ use super::super::preview::Preview;
 use super::super::situation::Situation;
 use super::SETTLE;
 use crate::model::{ConnectionState, Failure, NodeName, NodeState, Places, ReplicaSet, ResourceId, Text, units};
-use crate::steps::NEWS;
+use crate::steps::{NEWS, Waited};
 use crate::wire::{NodeKey, Stamp};
 
 /// How long the cluster must be idle before hatui no longer waits for a previewed change.
@@ -115,7 +115,7 @@ impl Judge {
     /// Notes which previewed states are reached. `last`: the last step has started.
     pub(super) fn latch(&mut self, last: bool, situation: Situation<'_>) {
         self.note_stillness(situation);
-        let runs = |replica: &ReplicaSet| replica.volumes.iter().any(|volume| !volume.syncs.is_empty());
+        let runs = |replica: &ReplicaSet| replica.volumes.iter().flat_map(|volume| &volume.syncs).any(|sync| sync.stalled(situation.now).is_none());
         let awaits = matches!(self.plan.intent, Intent::Drbd { task: DrbdTask::Verify, .. } | Intent::Resolve { .. });
         if awaits && self.replica(situation).is_some_and(runs) {
             self.synced = Some(situation.now);
@@ -133,14 +133,20 @@ impl Judge {
         situation.replica(resource)
     }
 
-    /// The result of a verify that found differences.
-    pub(super) fn differences(&self, situation: Situation<'_>) -> Option<String> {
-        let Intent::Drbd { task: DrbdTask::Verify, .. } = self.plan.intent else { return None };
-        let replica = self.replica(situation)?;
-        let kib: u64 = replica.volumes.iter().filter_map(|volume| volume.out_of_sync_kib).sum();
-        let name = &replica.name;
-        let fix = format!("fix: disconnect {name} on the Secondary, then connect it: these blocks are resynced");
-        (kib > 0).then(|| format!("{} differ between the copies; {fix}", units::size(kib)))
+    /// The end of a wait whose states are reached. That of a verify has its result.
+    pub(super) fn reached(&self, situation: Situation<'_>) -> Waited {
+        let (Intent::Drbd { task: DrbdTask::Verify, node, .. }, Some(replica)) = (&self.plan.intent, self.replica(situation))
+        else {
+            return Waited::Over(None);
+        };
+        let pairs = replica.volumes.iter().flat_map(|volume| &volume.pairs);
+        let mut results = pairs.filter(|pair| pair.a == *node || pair.b == *node).filter_map(|pair| pair.verified);
+        if !replica.replicates(node) || results.any(|result| result.found_kib.is_none()) {
+            return Waited::Failed(format!("verify of {} did not reach the end: connection lost", replica.name));
+        }
+        let kib = replica.volumes.iter().filter_map(|volume| volume.out_of_sync_kib).fold(0, u64::saturating_add);
+        let words = || format!("{} differ between the copies; the findings have the fix", units::size(kib));
+        Waited::Over((kib > 0).then(words))
     }
 
     /// Notes since when the cluster is idle. An idle cluster makes no further changes by itself.

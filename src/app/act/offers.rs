@@ -284,12 +284,12 @@ impl App {
                 let sense = match task {
                     DrbdTask::Connect | DrbdTask::Resize => false,
                     DrbdTask::Disconnect => !alone,
-                    DrbdTask::Primary => !managed && !primary,
+                    DrbdTask::Primary => !managed && !primary && !new,
                     DrbdTask::Secondary => !managed && primary,
                     DrbdTask::PauseSync => runs && !held,
-                    DrbdTask::ResumeSync => held,
-                    DrbdTask::Verify => !runs,
-                    DrbdTask::Invalidate => !primary,
+                    DrbdTask::ResumeSync => held && replica.is_paused_on(node),
+                    DrbdTask::Verify => !runs && !new,
+                    DrbdTask::Invalidate => !primary && !new,
                     DrbdTask::Attach => detached,
                     DrbdTask::FirstSync => new,
                 };

@@ -55,7 +55,7 @@ impl Acts {
                 _ => return false,
             },
             Stage::Previewing { .. } if key == Key::Enter => {
-                desk.say("preview still running");
+                desk.say("nothing was run: Enter came before the end of the preview");
             }
             stage => match (key, stage) {
                 (Key::Esc | Key::Char('q') | Key::Enter, _) => self.drop_current(desk),

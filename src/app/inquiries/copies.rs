@@ -9,8 +9,8 @@ use crate::action::Intent;
 use crate::app::desk::Desk;
 use crate::app::runs::Ended;
 use crate::app::{App, Job, Key, Overlay, Subject};
-use crate::model::{DrbdName, NodeName, Observation, ReplicaSet, Seen, Text, proposal};
-use crate::observe::{COPIES_LIMIT, LOGS_LIMIT, read_copies, read_logs};
+use crate::model::{DrbdName, NewFile, NodeName, Observation, ReplicaSet, Seen, Text, proposal};
+use crate::observe::{COPIES_LIMIT, FILES_LIMIT, LOGS_LIMIT, read_copies, read_files, read_logs};
 use crate::wire::{NodeKey, RunId, Stamp};
 
 /// How long copies that were read need not be read again.
@@ -27,6 +27,8 @@ pub struct Copies {
     pub missing: Vec<(NodeName, Text)>,
     /// When the nodes last lost a connection of this resource, by their kernel logs.
     pub lost: BTreeMap<NodeName, Stamp>,
+    /// The newest files of each copy, or why they are unknown; `None`: they are being read.
+    pub files: BTreeMap<NodeName, Option<Result<Vec<NewFile>, Text>>>,
     waiting: BTreeMap<RunId, (NodeKey, NodeName, What)>,
 }
 
@@ -35,6 +37,7 @@ pub struct Copies {
 enum What {
     Copies,
     Log,
+    Files,
 }
 
 impl Copies {
@@ -55,8 +58,11 @@ impl Inquiries {
         let Some(replica) = picture.replicas.iter().find(|replica| replica.name == *name) else { return };
         let key = |node: &NodeName| picture.node(node).and_then(|row| row.key.clone());
         let nodes: Vec<_> = replica.holders().into_iter().map(|node| (node.clone(), key(node))).collect();
-        let lost = self.copies.take().filter(|before| before.name == *name).map(|before| before.lost);
-        let (mut missing, mut waiting) = (Vec::new(), BTreeMap::new());
+        let before = self.copies.take().filter(|before| before.name == *name);
+        let (lost, mut files, mut waiting) = before.map(|it| (it.lost, it.files, it.waiting)).unwrap_or_default();
+        // Files that were read are older than the new report.
+        files.retain(|_, files| files.is_none());
+        let mut missing = Vec::new();
         for (node, key) in nodes {
             let Some(key) = key else {
                 missing.push((node, Text::new("not connected")));
@@ -69,7 +75,28 @@ impl Inquiries {
             }
         }
         self.copies =
-            Some(Copies { name: name.clone(), since: desk.now, missing, lost: lost.unwrap_or_default(), waiting });
+            Some(Copies { name: name.clone(), since: desk.now, missing, lost, files, waiting });
+    }
+
+    /// Reads the newest files of the copies that were read, where LVM can make a snapshot.
+    fn ask_files(&mut self, desk: &mut Desk) {
+        let Some(copies) = &mut self.copies else { return };
+        if desk.read_only {
+            return desk.say("refused: read-only, and the files are read from a temporary snapshot");
+        }
+        if copies.is_running() || copies.files.values().any(Option::is_none) {
+            return desk.say("still reading the copies");
+        }
+        for row in desk.cluster.picture().nodes.clone() {
+            let (Some(key), Some(report)) = (row.key, desk.cluster.copy_report(&row.name, &copies.name)) else { continue };
+            let below = report.uses.values().map(|used| used.lvm.as_ref().map(|lvm| format!("{}/{}", lvm.group, lvm.name)));
+            let Some(volumes) = below.collect::<Option<Vec<_>>>() else {
+                copies.files.insert(row.name, Some(Err(Text::new("no LVM below DRBD for a snapshot"))));
+                continue;
+            };
+            copies.files.insert(row.name.clone(), None);
+            copies.waiting.insert(desk.ask(key.clone(), Job::Files(volumes), FILES_LIMIT), (key, row.name, What::Files));
+        }
     }
 
     /// Takes the end of a command. Returns whether the data of the copies changed.
@@ -77,12 +104,24 @@ impl Inquiries {
         let Some(copies) = &mut self.copies else { return false };
         let Some((key, node, what)) = copies.waiting.remove(&run) else { return false };
         let nonce = ended.nonce.as_deref().unwrap_or_default();
+        if what == What::Files {
+            let files = if ended.exit.success() {
+                read_files(nonce, &ended.stdout).ok_or_else(|| Text::new("unreadable output"))
+            } else {
+                Err(Text::from(ended.trouble()))
+            };
+            copies.files.insert(node, Some(files));
+            return false;
+        }
         if what == What::Log {
             let drbd = format!("drbd {}", copies.name);
             let lines = read_logs(nonce, &ended.stdout).lines.into_iter();
             let mut lost = lines.filter(|line| {
                 let rest = line.text.strip_prefix(drbd.as_str());
-                rest.is_some_and(|rest| rest.starts_with([':', ' ', '/']) && rest.contains("conn( Connected ->"))
+                let rest = rest.filter(|rest| rest.starts_with([':', ' ', '/']));
+                // DRBD 8.4 has other words for Connected during a resync or verify.
+                let was_connected = |from: &str| ["Connected", "Sync", "PausedSync", "Verify"].iter().any(|word| from.starts_with(word));
+                rest.and_then(|rest| rest.split_once("conn( ")).is_some_and(|(_, from)| was_connected(from))
             });
             if let Some(line) = lost.next_back() {
                 copies.lost.insert(node.clone(), desk.cluster.by_clock_of(&node, line.at.secs()));
@@ -145,6 +184,15 @@ impl App {
         self.cluster().picture().replicas.iter().find(|replica| replica.name.as_str() == name)
     }
 
+    /// Opens the page about the copies of the selected DRBD resource, or of the only one.
+    pub(in crate::app) fn compare_copies(&mut self) {
+        let only = if let [only] = self.cluster().picture().replicas.as_slice() { Some(only) } else { None };
+        match self.meant().first().and_then(|one| self.replica_of(one)).or(only).map(|replica| replica.name.clone()) {
+            Some(name) => self.open_copies(&name),
+            None => self.desk.say("select a DRBD resource first (3)"),
+        }
+    }
+
     /// Opens the page about a split brain, and reads the copies.
     pub(in crate::app) fn open_copies(&mut self, name: &DrbdName) {
         self.desk.screen.lay(Overlay::Copies { name: name.clone(), keep: None, scroll: 0 });
@@ -177,11 +225,13 @@ impl App {
                     *keep = next;
                 }
             }
+            Key::Enter if replica.split().is_none() => self.desk.say("no split brain now"),
             Key::Enter => match self.kept(&name, keep.as_ref()) {
                 Some(keep) => self.begin(&Intent::Resolve { resource: name, keep, snapshot: true }),
                 None => self.desk.say("select the node to keep first (Tab)"),
             },
             Key::Char('r') => self.inquiries.ask_copies(&name, &mut self.desk),
+            Key::Char('f') => self.inquiries.ask_files(&mut self.desk),
             Key::Char('d') => {
                 let offers = self.drbd_commands(&Subject::Replica(name));
                 self.desk.screen.lay(Overlay::Choose { title: "drbd".to_owned(), offers, chosen: 0 });

@@ -2,23 +2,25 @@
 
 use super::{Context, Line, Page, Sheet, Tone};
 use crate::app::{App, Copies, units};
-use crate::model::generations::{compare, short};
+use crate::model::generations::short;
+use crate::wire::Stamp;
 use crate::model::{
     Choice, CopyReport, DrbdName, Item, Loss, NodeName, Primitive, ReplicaSet, Role, Text, VolumeUse, proposal,
 };
 
-/// The keys of the page.
-const KEYS: &[(&str, &str)] = &[("Tab", "select"), ("Enter", "show the plan"), ("r", "read again"), ("d", "commands")];
+/// The keys of the page. The first two need a split brain.
+const KEYS: &[(&str, &str)] = &[("Tab", "select"), ("Enter", "plan"), ("f", "newest files"), ("r", "read again"), ("d", "commands")];
 
 /// The page. `keep`: the selected node.
 pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Option<&NodeName>, width: usize) -> Page {
-    let title = format!("split brain of {name}");
     let replicas = &context.cluster.picture().replicas;
     let Some(replica) = replicas.iter().find(|replica| replica.name == *name) else {
-        return Page::without(&title, "no data", width);
+        return Page::without(&format!("copies of {name}"), "no data", width);
     };
     let mut sheet = Sheet::new(width);
-    let choices = context.cluster.choices(replica);
+    let is_split = replica.split().is_some();
+    let title = format!("{} of {name}", if is_split { "split brain" } else { "copies" });
+    let choices = if is_split { context.cluster.choices(replica) } else { Vec::new() };
     let kept = app.kept(name, keep);
     let mut line = Line::plain("  keep the data of:");
     for choice in &choices {
@@ -26,20 +28,26 @@ pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Opti
         let (tone, mark) = if is_kept { (Tone::Title, "▸") } else { (Tone::Dim, " ") };
         line = line.and(tone, format!(" {mark}[ {} ]", choice.keep));
     }
-    sheet.verbatim(line);
+    if is_split { sheet.verbatim(line); }
     let read = app.copies().filter(|copies| copies.name == *name);
     advice(&mut sheet, replica, &choices, read.is_some_and(Copies::is_running));
     for (node, why) in read.iter().flat_map(|copies| &copies.missing) {
         sheet.item(2, Line::of(Tone::Warn, format!("{node}: {why}")));
     }
+    if let Some(read) = read { files(&mut sheet, context, read); }
     sheet.heading("The copies:");
     let nodes: Vec<&NodeName> = replica.holders().into_iter().collect();
     let rows = columns(app, context, replica, &nodes);
     sheet.table(2, rows);
-    if let [a, b] = nodes.as_slice() {
-        relations(&mut sheet, context, replica, a, b);
+    for (at, a) in nodes.iter().enumerate() {
+        for b in &nodes[at + 1..] {
+            for (volume, relation) in context.cluster.relations(replica, a, b) {
+                let which = if replica.volumes.len() > 1 { format!("volume {volume}: ") } else { String::new() };
+                sheet.note(&format!("{which}{}", relation.explain(a, b)));
+            }
+        }
     }
-    Page { title, lines: sheet.into_lines(), fixed: 1, keys: KEYS }
+    Page { title, lines: sheet.into_lines(), fixed: usize::from(is_split), keys: if is_split { KEYS } else { &KEYS[2..] } }
 }
 
 /// The proposal with its reason, and what each choice loses.
@@ -59,7 +67,7 @@ fn advice(sheet: &mut Sheet, replica: &ReplicaSet, choices: &[Choice], is_runnin
         sheet.put(Line::of(Tone::Warn, "no proposal: each choice loses data"));
         sheet.fix(
             2,
-            &[Text::new("compare the newest files; a snapshot of the discarded copy is kept where LVM allows it")],
+            &[Text::new("compare the newest files, read from temporary LVM snapshots (f)")],
         );
     } else {
         sheet.put(Line::of(Tone::Warn, "no proposal: not enough is known"));
@@ -84,7 +92,7 @@ fn row(label: &str, nodes: &[&NodeName], cell: &dyn Fn(&NodeName) -> Option<Stri
 }
 
 /// Names of what uses the volumes.
-fn used(report: &CopyReport, of: fn(&VolumeUse) -> &Vec<Text>) -> Option<String> {
+fn used(report: &CopyReport, of: fn(&VolumeUse) -> Vec<&Text>) -> Option<String> {
     let all: Vec<&Text> = report.uses.values().flat_map(of).collect();
     let words = if all.is_empty() { "no".to_owned() } else { units::joined(all, ", ") };
     (!report.uses.is_empty()).then_some(words)
@@ -101,8 +109,10 @@ fn columns(app: &App, context: &Context<'_>, replica: &ReplicaSet, nodes: &[&Nod
         Some(worst.word().to_owned())
     };
     let changes = |node: &NodeName| {
-        let peer = nodes.iter().find(|peer| **peer != node)?;
-        changed(report(node)?, replica, peer)
+        let peers = nodes.iter().filter(|peer| **peer != node);
+        let all: Option<Vec<u64>> = peers.map(|peer| context.cluster.changed_kib(replica, node, peer)).collect();
+        let kib = all?.into_iter().max()?;
+        Some(if kib == 0 { "nothing".to_owned() } else { units::size(kib) })
     };
     let writes = |node: &NodeName| {
         let uses = &report(node)?.uses;
@@ -110,6 +120,7 @@ fn columns(app: &App, context: &Context<'_>, replica: &ReplicaSet, nodes: &[&Nod
         Some(if rate == 0 { "no".to_owned() } else { units::rate(rate) })
     };
     let lost = |node: &NodeName| {
+        if replica.replicates(node) { return Some("no".to_owned()); }
         let copies = app.copies().filter(|copies| copies.name == *name)?;
         copies.lost.get(node).map(|at| context.since(*at))
     };
@@ -123,20 +134,13 @@ fn columns(app: &App, context: &Context<'_>, replica: &ReplicaSet, nodes: &[&Nod
         row("role", nodes, &|node| replica.roles.get(node).map(|role| role.word().to_owned())),
         row("disk", nodes, &disk),
         row("cluster", nodes, &|node| services(app, replica, node)),
-        row("mounted on", nodes, &|node| used(report(node)?, |volume| &volume.mounts)),
-        row("used by", nodes, &|node| used(report(node)?, |volume| &volume.programs)),
+        row("mounted on", nodes, &|node| used(report(node)?, |volume| volume.mounts.iter().collect())),
+        row("used by", nodes, &|node| used(report(node)?, |volume| volume.programs.iter().chain(&volume.holders).collect())),
         row("changed", nodes, &changes),
         row("writes now", nodes, &writes),
         row("disconnected", nodes, &lost),
         row("generation", nodes, &generation),
     ]
-}
-
-/// What a copy has that was written without its peer.
-fn changed(report: &CopyReport, replica: &ReplicaSet, peer: &NodeName) -> Option<String> {
-    let sides = replica.volumes.iter().map(|volume| report.side(peer, volume.number).changed_kib);
-    let kib: u64 = sides.sum::<Option<u64>>()?;
-    Some(if kib == 0 { "nothing".to_owned() } else { units::size(kib) })
 }
 
 /// What Pacemaker runs on the copy of a node.
@@ -156,18 +160,24 @@ fn services(app: &App, replica: &ReplicaSet, node: &NodeName) -> Option<String> 
     Some(if services.is_empty() { role.to_string() } else { format!("{role}, runs {}", units::joined(services, ", ")) })
 }
 
-/// How the data of two copies relates, by their generation identifiers.
-fn relations(sheet: &mut Sheet, context: &Context<'_>, replica: &ReplicaSet, a: &NodeName, b: &NodeName) {
-    let name = &replica.name;
-    let (Some(first), Some(second)) = (context.cluster.copy_report(a, name), context.cluster.copy_report(b, name))
-    else {
-        return;
-    };
-    for volume in &replica.volumes {
-        let sets = first.side(b, volume.number).generations.zip(second.side(a, volume.number).generations);
-        if let Some((first, second)) = sets {
-            let which = if replica.volumes.len() > 1 { format!("volume {}: ", volume.number) } else { String::new() };
-            sheet.note(&format!("{which}{}", compare(&first, &second).explain(a, b)));
+/// The newest files of each copy. Those that another copy has too, with the same time and size, are dim.
+fn files(sheet: &mut Sheet, context: &Context<'_>, read: &Copies) {
+    let lists = || read.files.values().flatten().flatten();
+    for (node, files) in &read.files {
+        sheet.heading(&format!("Newest files on {node}:"));
+        match files {
+            None => sheet.item(2, Line::of(Tone::Accent, "reading a temporary snapshot")),
+            Some(Err(why)) => sheet.item(2, Line::of(Tone::Warn, format!("unknown: {why}"))),
+            Some(Ok(files)) if files.is_empty() => sheet.note("no files"),
+            Some(Ok(files)) => {
+                let rows = files.iter().map(|file| {
+                    let is_shared = lists().filter(|list| list.contains(file)).count() > 1;
+                    let (tone, note) = if is_shared { (Tone::Dim, " (same on another copy)") } else { (Tone::Plain, "") };
+                    let (time, size) = (context.time(Stamp::from_secs(file.changed)), units::size(file.bytes.div_ceil(1024)));
+                    vec![(tone, time), (tone, size), (tone, format!("{}{note}", file.path))]
+                });
+                sheet.table(2, rows.collect());
+            }
         }
     }
 }

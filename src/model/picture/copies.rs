@@ -4,9 +4,9 @@
 use core::time::Duration;
 
 use super::Picture;
-use super::replicas::{Copy, Equality, Replica, ReplicaVolume, Sync, Tie};
+use super::replicas::{Copy, Equality, Pair, Replica, ReplicaVolume, Sync, Tie};
 use crate::model::units::list;
-use crate::model::{ConnectionState, DiskState, DrbdName, DrbdPolicies, DrbdRole, NodeName};
+use crate::model::{ConnectionState, DiskState, DrbdName, DrbdPolicies, DrbdRole, NodeName, PeerVolume, Replication};
 use crate::wire::Stamp;
 
 /// A connection, seen from one end.
@@ -70,7 +70,13 @@ impl Sync {
     /// How long it has made no progress, if it is stalled.
     pub fn stalled(&self, now: Stamp) -> Option<Duration> {
         let still = now.since(self.still_since.filter(|_| !self.is_held())?);
-        (still >= STALL && self.left_kib.is_some()).then_some(still)
+        // DRBD 8.4 reports a verify in steps of 0.1 %: on a large volume, one takes minutes.
+        let step = || {
+            let total = self.left_kib?.saturating_mul(10_000).checked_div(10_000_u16.saturating_sub(self.done?).into())?;
+            (total / 1000).checked_div(self.smooth_kib_s.or(self.rate_kib_s)?).map(Duration::from_secs)
+        };
+        let step = step().filter(|_| self.verify).unwrap_or_default();
+        (still >= STALL.max(step.saturating_mul(2)) && self.left_kib.is_some()).then_some(still)
     }
 }
 
@@ -168,6 +174,33 @@ impl Replica {
     /// Whether all connections of a node are StandAlone, or there are none.
     pub fn is_alone(&self, node: &NodeName) -> bool {
         self.ends(node).filter_map(|end| end.report).all(|state| *state == ConnectionState::StandAlone)
+    }
+
+    /// The peers of a node that have given up their connection to it.
+    pub fn given_up_on(&self, node: &NodeName) -> impl Iterator<Item = &NodeName> {
+        self.ends(node).filter(|end| end.peer_report == Some(&ConnectionState::StandAlone)).map(|end| end.peer)
+    }
+
+    /// What a node reports about the replication of its volumes.
+    pub fn reports_of(&self, node: &NodeName) -> impl Iterator<Item = &PeerVolume> {
+        let all = self.volumes.iter().flat_map(|volume| &volume.pairs).flat_map(Pair::reports);
+        all.filter(move |(by, ..)| *by == node).map(|(.., report)| report)
+    }
+
+    /// Whether a node is connected, and DRBD has accepted the data of its peers. Before that, also a split brain is Connected.
+    pub fn replicates(&self, node: &NodeName) -> bool {
+        self.connection(node) == Some(&ConnectionState::Connected)
+            && self.reports_of(node).all(|report| report.replication != Some(Replication::Off))
+    }
+
+    /// Whether the resync was paused on this node. Only there it can be resumed.
+    pub fn is_paused_on(&self, node: &NodeName) -> bool {
+        self.reports_of(node).flat_map(|report| report.resync_suspended.iter().flatten()).any(|why| *why == "user")
+    }
+
+    /// The size of all volumes in KiB, as far as it is known.
+    pub fn size_kib(&self) -> u64 {
+        self.volumes.iter().filter_map(|volume| volume.size_kib).fold(0, u64::saturating_add)
     }
 
     /// Whether two nodes are connected.

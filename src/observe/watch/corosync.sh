@@ -99,15 +99,23 @@ latency() {
 }
 # DRBD's configuration for a lost peer and for split brain. The rest of the output is not sent: it contains secrets.
 policies() {
-  run policies drbdadm -d dump
   text= policies_at=$((now + slow * 600))
+  run policies drbdadm -d dump
+  policy_lines || return
+  # The policies in force can differ from the file. Without the module, drbdsetup would load it.
+  if [ -n "$text" ] && [ -e /proc/drbd ]; then
+    run policies drbdsetup show
+    policy_lines || return
+  fi
+  [ "$text" = "$policies" ] || { policies=$text; frame 'policies rc=0' "${text%"$nl"}"; }
+}
+policy_lines() {
   [ $rc != 124 ] || return
   while read -r line; do
     case $line in
       resource\ *|fencing\ *|quorum\ *|fence-peer\ *|after-sb-?pri\ *) text+=$line$nl ;;
     esac
   done </proc/self/fd/8
-  [ "$text" = "$policies" ] || { policies=$text; frame 'policies rc=0' "${text%"$nl"}"; }
 }
 step() {
   if [ -n "$wake" ]; then wake=; [ -z "$well" ] || links_at=0 quorum_at=0; fi

@@ -2,7 +2,7 @@
 # later), otherwise `events2 --now`.
 feed=drbd
 start() {
-  mode= tools= tools_at=0 at=0 tries=0 no_json= stream= proc_at=0
+  mode= tools= tools_at=0 at=0 tries=0 no_json= stream= proc_at=0 syncs=
   # The input and the error output of the stream.
   exec 4<> <(:) 3<> <(:)
 }
@@ -59,9 +59,9 @@ ended() {
 # /proc/drbd is cheap.
 progress() {
   IFS= read -r -d '' out </proc/drbd
-  proc_at=$((now + slow * 38))
+  proc_at=$((now + slow * 38)) syncs=
   case $out in
-    *'ed: '*) proc_at=$((now + 180)) ;;
+    *'ed: '*) proc_at=$((now + 90)) syncs=1 ;;
     *)
       # DRBD does not report lost events here: the stream is restarted from time to time.
       if [ "$now" -ge $((since + slow * 3000)) ]; then
@@ -102,6 +102,7 @@ step() {
       elif [ "$now" -ge $proc_at ]; then progress
       fi
       fresh= wake=
+      [ -z "$syncs" ] || [ $mode = poll ] || [ $proc_at -ge $due ] || due=$proc_at
       # A new stream can end at once.
       [ "$now" -ge $((since + 150)) ] || due=$((now + 50))
       return

@@ -62,3 +62,15 @@ pub(super) fn copies(world: &World, node: Ix, nonce: &str, name: &str) -> Answer
     say("bye");
     Answer::text(out, 1100)
 }
+
+/// The newest files on a logical volume: one that both copies have, and a log with what this one changed.
+pub(super) fn files(world: &World, node: Ix, nonce: &str, volume: &str) -> Answer {
+    let disk = world.disks.iter().find(|disk| disk.spec.backing.strip_prefix("/dev/") == Some(volume));
+    let Some((disk, copy)) = disk.and_then(|disk| Some((disk, &disk.copies[disk.end(node)?]))) else {
+        return Answer::error(format!("  Snapshot origin LV {volume} not found.\n"), 5, 100);
+    };
+    let lost = disk.lost.filter(|_| !disk.connected()).unwrap_or(world.now).secs();
+    let written = if copy.primary { world.now.secs() } else { lost };
+    let files = format!("{written} {} orders.log\n{} 5120 index.html", (1024 + copy.ahead) * 1024, lost - lost % 86_400);
+    Answer::text(format!("@hatui {nonce} files bytes={}\n{files}\n", files.len()), 1500)
+}

@@ -2,7 +2,7 @@
 
 use core::fmt::Write as _;
 
-use super::super::replication::{Connection, Data, Disk};
+use super::super::replication::{Connection, Copy, Data, Disk, Resync};
 use super::super::status::Ix;
 use super::super::world::World;
 
@@ -112,6 +112,51 @@ fn promotion(disk: &Disk, end: usize, known: bool) -> (bool, u32) {
     (!primary && good > 0 && (own_good || known), score)
 }
 
+/// The data out of sync in KiB, as one end reports it.
+fn out_of_sync(disk: &Disk, end: usize) -> u64 {
+    match &disk.resync {
+        Some(resync) if disk.connected() && resync.verify => 0,
+        Some(resync) if disk.connected() => resync.left,
+        _ if disk.copies[end].connection == Connection::Connected => 0,
+        _ => disk.copies[end].ahead,
+    }
+}
+
+const fn role(primary: bool) -> &'static str {
+    if primary { "Primary" } else { "Secondary" }
+}
+
+/// `/proc/drbd` of DRBD 8.4: the only place with the progress of a resync.
+pub(in super::super) fn proc_drbd(world: &World, node: Ix) -> String {
+    let mut text = "version: 8.4.11 (api:1/proto:86-101)\nsrcversion: F73C670A7EC572DB9CF3E5B \n".to_owned();
+    for (disk, end) in world.disks.iter().filter_map(|disk| Some((disk, disk.end_up(node)?))) {
+        let (own, peer) = (&disk.copies[end], &disk.copies[1 - end]);
+        let (state, peer_role, peer_data) = match (own.connection, replication(disk, end)) {
+            (Connection::StandAlone, _) => ("StandAlone", "Unknown", "DUnknown"),
+            (Connection::Connecting, _) => ("WFConnection", "Unknown", "DUnknown"),
+            (_, "Established" | "Off") => ("Connected", role(peer.primary), peer.data.word()),
+            (_, state) => (state, role(peer.primary), peer.data.word()),
+        };
+        let (minor, own_role, data, missing) = (disk.spec.minor, role(own.primary), own.data.word(), out_of_sync(disk, end));
+        let Copy { sent, received, written, read, .. } = own;
+        let _ = writeln!(
+            text,
+            "{minor:2}: cs:{state} ro:{own_role}/{peer_role} ds:{data}/{peer_data} C r-----\n    ns:{sent} nr:{received} \
+             dw:{written} dr:{read} al:8 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:f oos:{missing}"
+        );
+        let running = disk.resync.as_ref().filter(|resync| !resync.exchanging && disk.connected() && !disk.is_paused());
+        let Some(&Resync { verify, total, left, rate, .. }) = running else { continue };
+        // The kernel counts in steps of 4 MiB: a small resync is ahead of the truth.
+        let done = 1000 - (left >> 12) * 1000 / ((total >> 12) + 1);
+        let (bar, what) = ("=".repeat(done as usize / 50) + ">", if verify { "verified" } else { "sync'ed" });
+        let _ = writeln!(text, "\t[{bar:.<21}] {what}:{:3}.{}% ({left}/{total})K", done / 10, done % 10);
+        let (time, speed) = (left / rate.max(1), format!("{},{:03}", rate / 1000, rate % 1000));
+        let (hours, minutes, seconds) = (time / 3600, time / 60 % 60, time % 60);
+        let _ = writeln!(text, "\tfinish: {hours}:{minutes:02}:{seconds:02} speed: {speed} ({speed}) K/sec");
+    }
+    text
+}
+
 /// The DRBD objects of a node.
 pub(in super::super) fn objects(world: &World, node: Ix) -> Vec<Object> {
     let here = world.disks.iter().filter_map(|disk| Some((disk, disk.end_up(node)?)));
@@ -123,17 +168,11 @@ fn of_disk(world: &World, disk: &Disk, end: usize) -> Vec<Object> {
     // A frozen peer counts as connected until the next check of the connection.
     let known = own.connection == Connection::Connected;
     let yes = |flag| if flag { "yes" } else { "no" };
-    let role = |primary| if primary { "Primary" } else { "Secondary" };
     let (may, score) = promotion(disk, end, known);
     let name = format!("name:{}", spec.name);
     let (key, old) = (connection_key(world, disk, end), world.scenario.drbd_84);
     let syncing = disk.resync.as_ref().filter(|resync| !resync.exchanging && disk.connected());
-    let missing = match &disk.resync {
-        Some(resync) if disk.connected() && resync.verify => 0,
-        Some(resync) if disk.connected() => resync.left,
-        _ if known => 0,
-        _ => own.ahead,
-    };
+    let missing = out_of_sync(disk, end);
     let done = syncing.map(|resync| 100.0 * (resync.total - resync.left) as f64 / resync.total.max(1) as f64);
     let done = done.map(|done| format!("done:{done:.2}")).unwrap_or_default();
     let speed = syncing.map(|resync| match (resync.left < resync.total, resync.rate) {
@@ -195,6 +234,12 @@ pub(in super::super) fn changes(before: &[Object], now: &[Object], asked: bool) 
             None => out.push_str(&line("create", &object.head, object.parts.iter())),
             Some(old) => out.push_str(&object.change(old, asked).unwrap_or_default()),
         }
+    }
+    // DRBD 8.4 destroys a connection that becomes StandAlone.
+    let given_up = out.lines().filter_map(|line| line.strip_prefix("change connection ")?.split_once(" connection:StandAlone"));
+    let keys: Vec<String> = given_up.map(|(key, _)| key.to_owned()).filter(|key| key.ends_with("conn-name:peer")).collect();
+    for key in keys {
+        let _ = writeln!(out, "destroy peer-device {key} volume:0\ndestroy connection {key}");
     }
     for old in before.iter().rev().filter(|old| now.iter().all(|object| object.head != old.head)) {
         let _ = writeln!(out, "destroy {}", old.head);

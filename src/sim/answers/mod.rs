@@ -96,6 +96,7 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, words: &[&str]) -> 
         ("crm_resource", _) if words.contains(&"--why") => why::answer(world, node, words),
         ("timeout", [.., "hatui-logs", nonce]) => logs::logs(world, node, nonce),
         ("timeout", [.., "hatui-copies", nonce, _, name]) => copies::copies(world, node, nonce, name),
+        ("sh", [.., "hatui-files", nonce, volume]) => copies::files(world, node, nonce, volume),
         ("lvcreate", [.., "--name", name, "--size", _, _]) => {
             Answer::text(format!("  Logical volume \"{name}\" created.\n"), 300)
         }
