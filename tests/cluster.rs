@@ -38,6 +38,7 @@ const SCENES: &[Scene] = &[
     ("all nodes and resources appear as in crm_mon", AsBefore, everything_appears),
     ("hatui status prints the verdict", AsBefore, one_look),
     ("hatui why has the scores of the scheduler", AsBefore, why::as_the_scheduler),
+    ("hatui logs has the latest lines, without secrets", AsBefore, why::logs),
     ("standby and online", AsBefore, faults::standby),
     ("a failed resource", Changed, faults::resource_dies),
     ("a disconnected link", AsBefore, faults::link_cut),

@@ -127,14 +127,14 @@ fn without_data_every_rule_is_unknown() {
         "other-cluster",
         "node-refused",
         "node-silent",
-        "feed-stale",
+        "data-stale",
         "not-permitted",
         "tool-missing",
         "service-down",
         "tool-failed",
         "unreadable",
         "nameless",
-        "not-watched",
+        "not-monitored",
     ];
     for rule in hatui::model::findings::rule_names().filter(|rule| !own.contains(rule)) {
         assert!(

@@ -77,6 +77,7 @@ impl Host {
         let start = Instant::now();
         let output = self.output(&[&[env!("CARGO_BIN_EXE_hatui"), "provision"], words].concat());
         let text = [output.stdout, output.stderr].concat();
+        assert!(!String::from_utf8_lossy(&text).contains("connection lost after 0 s"), "an idle connection was closed");
         eprintln!("       provision {}: {:.1} s", words.join(" "), start.elapsed().as_secs_f32());
         (output.status.code().unwrap_or(-1), String::from_utf8_lossy(&text).into_owned())
     }
@@ -117,7 +118,8 @@ impl Host {
     fn prove(&self, words: &[&str], tests: usize) {
         let text = done(self.provision(words));
         let report = text.split_once("failover proved\n").unwrap_or_else(|| panic!("{text}")).1;
-        let passed: Vec<_> = report.lines().filter(|line| line.contains(": down ") || line.contains(": no downtime")).collect();
+        let passed: Vec<_> =
+            report.lines().filter(|line| line.contains(": down ") || line.contains(": no downtime")).collect();
         assert!(passed.len() == tests && report.contains("no record lost"), "{text}");
         eprintln!("{}", passed.join("\n"));
     }
@@ -127,7 +129,8 @@ impl Host {
         assert_eq!(self.run(&["virsh", "list", "--all", "--name"]).trim(), "");
         let volumes = self.run(&["virsh", "vol-list", "default"]);
         assert_eq!(volumes.lines().filter(|line| line.contains("/var/lib")).count(), 1, "{volumes}");
-        let left = "ls /usr/local/sbin/hatui-fence /etc/hatui /run/hatui/step; cat /root/.ssh/authorized_keys";
+        let left = "ls /usr/local/sbin/hatui-fence /etc/hatui /run/hatui/step /root/.local/state/hatui/*/*hosts; \
+                    cat /root/.ssh/authorized_keys /root/.config/hatui/clusters.toml";
         let left = self.output(&["sh", "-c", left]);
         assert_eq!(String::from_utf8_lossy(&left.stdout), "");
     }
@@ -157,6 +160,7 @@ fn done((code, text): (i32, String)) -> String {
 fn a_cluster_is_built_proved_and_removed() {
     let Some(host) = Host::up("bookworm", "ready", CLUSTER) else { return };
     host.apply_killed(|text| text.contains("ha-node-1: start Corosync …"));
+    host.on(1, "cloud-init schema --config-file /var/lib/cloud/instance/user-data.txt");
     host.build();
     host.prove(&["test", "--only", "move,fence", "--confirm", "my_cluster"], 3);
     done(host.provision(&["destroy", "--confirm", "my_cluster", "--delete-data", "store"]));
@@ -215,7 +219,8 @@ fn bare_machines_that_exist() {
     host.prove(&["test", "--only", "power", "--confirm", "my_cluster"], 2);
     done(host.provision(&["destroy", "--confirm", "my_cluster"]));
     for at in [0, 1] {
-        let left = "ls -d /etc/hatui /etc/drbd.d/*.res /usr/sbin/pacemakerd; wipefs --noheadings -O TYPE /dev/vdb | sort";
+        let left =
+            "ls -d /etc/hatui /etc/drbd.d/*.res /usr/sbin/pacemakerd; wipefs --noheadings -O TYPE /dev/vdb | sort";
         assert_eq!(host.run(&["ssh", NODES[at].1, left]), "drbd\nxfs\n");
     }
 }

@@ -55,7 +55,7 @@ fn step(text: &mut String, number: usize, step: &Step, plan: &Plan) {
             Left::TargetRole { before, .. } => format!(" (before: {})", before.as_deref().unwrap_or("nothing")),
             Left::Constraint { .. } => String::new(),
         };
-        let _ = writeln!(text, "       temporary: {}{before}; undo: {}", left.words(), left.take_back());
+        let _ = writeln!(text, "       temporary: {}{before}; undo: {}", left.words(), left.undo());
     }
     if step.releases {
         let _ = writeln!(text, "       undoes the temporary change");

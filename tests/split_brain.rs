@@ -6,7 +6,9 @@ use std::collections::BTreeSet;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
-use hatui::model::{Choice, Cluster, DrbdName, Feed, Generations, Identity, Loss, NodeName, Observation, Seen, Text, proposal};
+use hatui::model::{
+    Choice, Cluster, DrbdName, Feed, Generations, Identity, Loss, NodeName, Observation, Seen, Text, proposal,
+};
 use hatui::model::{Contact, DrbdStatus};
 use hatui::observe::read_copies;
 use hatui::wire::{NodeKey, Stamp};
@@ -71,7 +73,8 @@ struct World {
 impl World {
     fn new() -> Self {
         let disk = Disk {
-            up: true, state: "UpToDate",
+            up: true,
+            state: "UpToDate",
             primary: false,
             blocks: [0; BLOCKS],
             held: BTreeSet::from([0]),
@@ -197,7 +200,8 @@ impl World {
     /// What the program that reads the copies prints on a node.
     fn output(&self, at: usize) -> String {
         let disk = &self.disks[at];
-        let (role, state, changed) = (if disk.primary { "Primary" } else { "Secondary" }, disk.state, 4 * disk.marks.len());
+        let (role, state, changed) =
+            (if disk.primary { "Primary" } else { "Secondary" }, disk.state, 4 * disk.marks.len());
         let events = format!(
             "exists resource name:store role:{role}\nexists connection name:store peer-node-id:0 connection:StandAlone\n\
              exists device name:store volume:0 minor:0 disk:{state}\n\

@@ -23,6 +23,8 @@ const TERMS: &[(&str, &str)] = &[
     ("heard", "last update; no data yet"),
     ("hears", "receives; has data"),
     ("not watched", "not monitored"),
+    ("not-watched", "not-monitored"),
+    ("the feed of", "the watcher; the connection"),
     // What is unknown.
     ("is not known", "unknown"),
     ("not known yet", "unknown yet"),

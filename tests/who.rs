@@ -219,7 +219,7 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     for name in ["far", "box"] {
         assert_eq!(cluster.picture().node(&NodeName::new(name)).unwrap().sight, Sight::ModelOnly);
     }
-    let told: Vec<_> = cluster.findings().iter().filter(|finding| finding.key.rule == "not-watched").collect();
+    let told: Vec<_> = cluster.findings().iter().filter(|finding| finding.key.rule == "not-monitored").collect();
     assert_eq!(told.len(), 1, "{told:?}");
     let mut app = App::new(Source::Real, None, &[], now).with_cluster(cluster);
     let mut typed = |words: &str| -> Vec<Effect> {

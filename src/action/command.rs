@@ -105,7 +105,7 @@ pub mod native {
         match task {
             DrbdTask::FirstSync => tool("drbdadm", &["primary", "--force", resource.as_str()]),
             // Else it continues where an aborted verify ended.
-            DrbdTask::Verify => tool("drbdadm", &["verify", "--start=0", resource.as_str()]),
+            DrbdTask::Verify => tool("drbdadm", &["--", "--start=0", "verify", resource.as_str()]),
             task => tool("drbdadm", &[task.word(), resource.as_str()]),
         }
     }

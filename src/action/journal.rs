@@ -27,7 +27,7 @@ pub enum Left {
 
 impl Left {
     /// The command that undoes it.
-    pub fn take_back(&self) -> Argv {
+    pub fn undo(&self) -> Argv {
         match self {
             Self::Constraint { id } => native::remove_constraint(id),
             Self::TargetRole { resource, before } => native::meta(resource, native::TARGET_ROLE, before.as_deref()),

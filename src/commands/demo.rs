@@ -25,7 +25,7 @@ pub async fn demo(context: &Context, scenario: &str, seed: u64) -> Result<ExitCo
 }
 
 /// The cluster that the wizard built.
-fn built(spec: &Spec) -> Result<Scenario, UserError> {
+pub(super) fn built(spec: &Spec) -> Result<Scenario, UserError> {
     let nodes = spec.nodes.each_ref().map(|node| node.name.as_str());
     let address = spec.service.address.map(|net| net.address.to_string());
     Scenario::two_nodes(&spec.name, nodes, address.as_deref(), &spec.volume.mount)

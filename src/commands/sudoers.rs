@@ -143,7 +143,7 @@ const ACTING: Rules = &[
         &[
             concat!(
                 "/usr/sbin/drbdadm ^(-d )?(connect( --discard-my-data)?|disconnect|primary( --force)?|secondary|pause-sync",
-                "|resume-sync|verify --start=0|invalidate|attach|resize) NAME([^ ]NAME)?$"
+                "|resume-sync|-- --start=0 verify|invalidate|attach|resize) NAME([^ ]NAME)?$"
             ),
             "/usr/sbin/lvcreate ^--snapshot --name NAME( --size [0-9]+k)? NAME/NAME$",
             concat!(
@@ -190,6 +190,12 @@ mod tests {
                 .map(|rule| text.lines().any(|line| line.ends_with(rule)))
         };
         assert_eq!([Allow::Watch, Allow::Preview, Allow::Act].map(reads), [[false; 4], [true; 4], [true; 4]]);
+    }
+
+    #[test]
+    fn the_power_of_the_rules_for_actions_comes_before_them() {
+        let text = text("night", Allow::Act);
+        assert!(text.split("NOPASSWD").next().is_some_and(|head| head.contains("fence every node")), "{text}");
     }
 
     #[test]

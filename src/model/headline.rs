@@ -20,7 +20,7 @@ pub fn verdict_word(cluster: &Cluster) -> &'static str {
 /// Whether a finding is about data that hatui does not get, and not about the cluster.
 fn is_missing_data(finding: &Finding) -> bool {
     let rules =
-        ["node-refused", "node-silent", "feed-stale", "not-permitted", "tool-missing", "tool-failed", "unreadable"];
+        ["node-refused", "node-silent", "data-stale", "not-permitted", "tool-missing", "tool-failed", "unreadable"];
     rules.contains(&finding.key.rule)
 }
 

@@ -7,7 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::generations::{Generations, Relation, compare};
 use super::units::size;
-use super::{Cluster, DiskState, DrbdName, DrbdResource, Equality, NodeName, Pair, ReplicaSet, ReplicaVolume, Text};
+use super::{
+    Cluster, DiskState, DrbdName, DrbdResource, Equality, NodeName, Pair, ReplicaSet, ReplicaVolume, Text, Tie,
+};
 use crate::wire::Stamp;
 
 /// The copies of a DRBD resource on one node, read on request.
@@ -216,6 +218,18 @@ impl Cluster {
             Some((volume.number, compare(&first.generations?, &second.generations?)))
         };
         replica.volumes.iter().filter_map(relation).collect()
+    }
+
+    /// Whether the generation identifiers show that DRBD can connect two ends by itself.
+    pub fn is_only_apart(&self, replica: &ReplicaSet, tie: &Tie) -> bool {
+        let relations = self.relations(replica, &tie.a, &tie.b);
+        let follows = |(_, relation): &(u32, Relation)| match relation {
+            Relation::Equal => true,
+            Relation::AheadOf => !replica.is_primary(&tie.b),
+            Relation::Behind => !replica.is_primary(&tie.a),
+            _ => false,
+        };
+        !tie.split_reported && relations.len() == replica.volumes.len() && relations.iter().all(follows)
     }
 
     /// The ways out of a split brain, by the node that is kept. With more than two copies, only those that discard one.

@@ -4,12 +4,12 @@
 
 mod answers;
 mod copies;
-mod files;
 mod corosync;
 mod decode;
 mod drbd;
 mod drbd_json;
 mod drbd_options;
+mod files;
 mod logs;
 mod pacemaker;
 mod policies;
@@ -19,10 +19,10 @@ mod sources;
 mod trouble;
 
 pub use answers::{read_parameters, read_revision, read_why};
-pub use files::{FILES_LIMIT, files_argv, read_files};
 pub use copies::{COPIES_LIMIT, copies_argv, read_copies};
 pub use decode::{Decoded, FeedDecoder, RawOutput};
 pub use drbd_options::read_drbd_options;
+pub use files::{FILES_LIMIT, files_argv, read_files};
 pub use logs::{LOGS_LIMIT, logs_argv, read_logs};
 pub use preview::{PREVIEW_LIMIT, preview_argv, read_preview};
 pub use redact::without_secrets;

@@ -19,8 +19,8 @@ pub use apply::{Apply, ApplyOrder, Current, Outcome, PlanFn};
 pub use draft::{CorosyncDraft, Draft, FencingDraft, MachinesDraft, NodeDraft, ServiceDraft, VolumeDraft};
 pub use erase::{Erasure, plan_erasing};
 pub use facts::{
-    Address, Disk, Domain, Drbd, Facts, File, Fresh, Host, KeyPair, Machine, Parameter, Replica, Seen, Unit, facts_argv,
-    host_argv, read_host, read_machine,
+    Address, Disk, Domain, Drbd, Facts, File, Fresh, Host, KeyPair, Machine, Parameter, Replica, Seen, Unit,
+    facts_argv, host_argv, read_host, read_machine,
 };
 pub use job::{Blank, Input, Job, Place, step_argv};
 pub use plan::{

@@ -161,7 +161,7 @@ pub struct Passed {
     pub words: String,
     /// The downtime of the service; `None`: it was not down.
     pub down: Option<Downtime>,
-    /// The longest time without a write to the volume.
+    /// The longest time without a write to the volume, while the service stayed on its node.
     pub pause: Duration,
 }
 
@@ -244,7 +244,8 @@ impl Proof {
             checks: improvements(&spec),
             spec,
             facts,
-            current: None, on: None,
+            current: None,
+            on: None,
             stage: Stage::Settling,
             since: now,
             missing: String::new(),
@@ -323,8 +324,10 @@ impl Proof {
         match self.settle(situation, stopwatch) {
             Ok(order) => order,
             Err(missing) => {
-                if situation.now.since(self.since) >= LIMIT {
-                    let after = self.current.as_ref().map_or("before the first test", |current| current.words.as_str());
+                let after = self.current.as_ref().map_or("before the first test", |current| current.words.as_str());
+                if health::failure(situation).as_ref() == Some(&missing) {
+                    self.fail(format!("{after}: {missing}"));
+                } else if situation.now.since(self.since) >= LIMIT {
                     let why = format!("{after}: not healthy after {} min: {missing}", LIMIT.as_secs() / 60);
                     let is_known = health::is_known(situation);
                     self.outcome = Some(if is_known { ProofOutcome::Failed(why) } else { ProofOutcome::Unknown(why) });

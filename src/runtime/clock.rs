@@ -45,6 +45,11 @@ impl Clock {
         Self { speed, ..self }
     }
 
+    /// How long a time by this clock really takes.
+    pub fn real(&self, time: Duration) -> Duration {
+        time / self.speed.max(1)
+    }
+
     /// The current time.
     pub fn now(&self) -> Stamp {
         let steady = self.base + self.started.elapsed() * self.speed;

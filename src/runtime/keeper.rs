@@ -86,7 +86,7 @@ pub async fn keep(
         return;
     }
     loop {
-        let outcome = attempt(&watched, &events, &mut orders, &mut stop, &connecting, &mut failures).await;
+        let outcome = attempt(&watched, &events, &mut orders, &mut stop, &connecting, &mut failures, clock).await;
         let (contact, wait) = match outcome {
             Ended::Closed => return,
             Ended::Failed(trouble) => {
@@ -104,7 +104,7 @@ pub async fn keep(
         tokio::select! {
             biased;
             _ = stop.wait_for(|stop| *stop) => return,
-            () = sleep(wait) => {}
+            () = sleep(clock.real(wait)) => {}
             () = refuse_all(&mut orders) => {}
         }
     }
@@ -133,6 +133,7 @@ async fn attempt(
     stop: &mut watch::Receiver<bool>,
     connecting: &Semaphore,
     failures: &mut u32,
+    clock: Clock,
 ) -> Ended {
     let key = &watched.key;
     let connect = async {
@@ -150,8 +151,15 @@ async fn attempt(
         Err(error) => return Ended::Failed(connection_trouble(key.as_str(), &error.0)),
     };
     log::info!("{key}: connected");
-    let mut feeds =
-        Feeds { watched, connection: &connection, events, running: BTreeMap::new(), last_data: instant(), failures };
+    let mut feeds = Feeds {
+        watched,
+        connection: &connection,
+        events,
+        running: BTreeMap::new(),
+        last_data: instant(),
+        failures,
+        clock,
+    };
     let ended = tokio::select! {
         biased;
         _ = stop.wait_for(|stop| *stop) => Ended::Closed,
@@ -179,6 +187,7 @@ struct Feeds<'a> {
     running: BTreeMap<Feed, Running>,
     last_data: Instant,
     failures: &'a mut u32,
+    clock: Clock,
 }
 
 impl Feeds<'_> {
@@ -264,7 +273,7 @@ impl Feeds<'_> {
             if running.next_keepalive <= now {
                 let (word, interval) = keepalive(*feed);
                 process.write(word);
-                running.next_keepalive = now + interval;
+                running.next_keepalive = now + self.clock.real(interval);
             }
         }
     }

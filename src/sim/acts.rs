@@ -16,6 +16,11 @@ impl World {
         let (program, words) = bare(argv);
         let acted = match program {
             "crm_resource" if has(&words, &["--cleanup", "-C", "--refresh", "-R"]) => Some(self.clean_up(node, &words)),
+            "crm_resource" if has(&words, &["--wait"]) => Some(Answer::text("", 2000)),
+            "bash" if has(&words, &["hatui-proof"]) => {
+                self.write_record(id, 0);
+                return None;
+            }
             "cibadmin" | "crm_standby" | "crm_attribute" | "crm_resource" => self.configure(node, program, &words),
             "stonith_admin" => return self.asked_to_fence(id, node, &words),
             "drbdadm" => self.drbdadm(node, &words),
@@ -23,6 +28,21 @@ impl World {
         };
         // All other commands are queries.
         Some(acted.unwrap_or_else(|| answers::answer(self, node, program, &words)))
+    }
+
+    /// The writer of a failover test: adds `more` records to the first volume, and prints the last one.
+    pub(super) fn write_record(&mut self, id: RunId, more: u64) {
+        let (Some(run), Some(disk)) = (self.runs.get(&id), self.disks.first_mut()) else { return };
+        let Some(end) = disk.end_up(run.node).filter(|end| disk.copies[*end].primary) else {
+            return self.say_now(id, Output::Exit(Exit::Code(74)));
+        };
+        let record = disk.copies[end].record + more;
+        disk.copies[end].record = record;
+        if disk.connected() {
+            disk.copies[1 - end].record = record;
+        }
+        self.say_now(id, Output::Stdout(format!("{record}\n").into_bytes()));
+        self.soon(300, Event::Record(id));
     }
 
     /// Changes the configuration; `None`: it is another command.

@@ -63,6 +63,8 @@ pub(super) struct Copy {
     pub(super) discards: bool,
     /// Data that the peer may not have.
     pub(super) ahead: u64,
+    /// The last record of a failover test.
+    pub(super) record: u64,
     pub(super) read: u64,
     pub(super) written: u64,
     pub(super) sent: u64,

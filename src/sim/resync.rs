@@ -122,6 +122,7 @@ impl World {
             disk.resync = None;
             if !verify {
                 let (generation, past) = (disk.copies[source].generation, disk.copies[source].past.clone());
+                disk.copies[1 - source].record = disk.copies[source].record;
                 let target = &mut disk.copies[1 - source];
                 (target.generation, target.past, target.data) = (generation, past, Data::UpToDate);
                 self.helper(index, "after-resync");

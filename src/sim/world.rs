@@ -46,6 +46,8 @@ pub(super) enum Event {
     Resync(usize),
     /// The next action of a watcher.
     Beat(RunId),
+    /// The writer of a failover test writes a record.
+    Record(RunId),
     Look(RunId),
     Keepalive(RunId),
     Say(RunId, Output),
@@ -257,6 +259,7 @@ impl World {
             Event::PacemakerUp(node, boot) => self.pacemaker_up(node, boot),
             Event::Wire(disk) => self.look_at_wire(disk),
             Event::Resync(disk) => self.resync_step(disk),
+            Event::Record(run) => self.write_record(run, 1),
             Event::Beat(run) => self.beat(run),
             Event::Look(run) => self.look(run),
             Event::Keepalive(run) => self.check_keepalive(run),

@@ -115,6 +115,11 @@ impl Transport {
 }
 
 impl Connection {
+    /// Whether it is still open, as far as this host knows. ssh closes a connection that is unused for some seconds.
+    pub fn is_open(&self) -> bool {
+        if let Way::Ssh(connection) = &self.way { connection.is_open() } else { true }
+    }
+
     /// Starts a program in a lane. If the lane is full, it waits for at most 8 s.
     pub async fn start(&self, argv: &Argv, lane: Lane) -> Result<Process, Exit> {
         let place = self.lanes.enter(lane, LANE, self.gone.clone()).await?;

@@ -102,6 +102,11 @@ impl SshConnection {
         told.await.unwrap_or(Err(Exit::Lost))
     }
 
+    /// Whether the master still runs. It removes its socket when it ends.
+    pub(super) fn is_open(&self) -> bool {
+        self.master.socket().exists()
+    }
+
     /// Stops the master and all programs that still run over it.
     pub(super) async fn close(&self) {
         self.master.end().await;

@@ -129,6 +129,7 @@ impl Hand {
             if !can_be_confirmed(&screen) {
                 return;
             }
+            assert!(!screen.contains(" to confirm: "), "it asks for a name:\n{screen}");
             if screen.contains(cancel) {
                 self.press("\t", "\"Run it\" selected, or another page", |screen| !screen.contains(cancel));
             }

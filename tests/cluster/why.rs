@@ -1,4 +1,4 @@
-//! `hatui why` compared with the scores of `crm_simulate` and with `crm_resource --why`.
+//! `hatui why` compared with the scores of `crm_simulate` and with `crm_resource --why`, and `hatui logs`.
 
 use super::lab::{Lab, NODES};
 
@@ -23,4 +23,12 @@ pub(super) fn as_the_scheduler(lab: &Lab) {
             assert_eq!(standing == "runs", said.contains(" is running on "), "{said}\n{json}");
         }
     }
+}
+
+pub(super) fn logs(lab: &Lab) {
+    let line =
+        "$(date '+%b %d %T.000') ha-node-1 pacemaker-fenced    [1] (log_op) \twarning: agent failed: passwd=hunter2";
+    lab.run(&["exec", NODES[0], "sh", "-c", &format!("echo \"{line}\" >>/var/log/pacemaker/pacemaker.log")]);
+    let (_, text) = lab.status(&["logs", NODES[0], "-n", NODES[0]]);
+    assert!(text.contains("agent failed: passwd=") && !text.contains("hunter2"), "{text}");
 }

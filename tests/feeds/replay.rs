@@ -272,7 +272,11 @@ fn the_life_of_a_resource_is_seen_in_both_versions() {
     let unused = "Secondary UpToDate, Secondary UpToDate, Connected, equal";
     for version in ["drbd-8.4.11", "drbd-9.2.18"] {
         check(version, "sc10-up", &[("s11-connected", new)]);
-        check(version, "sc20-roles", &[("s20-secondary", unused), ("s21-primary", "Secondary UpToDate, Primary UpToDate, Connected, equal")]);
+        check(
+            version,
+            "sc20-roles",
+            &[("s20-secondary", unused), ("s21-primary", "Secondary UpToDate, Primary UpToDate, Connected, equal")],
+        );
         let mut down = check(version, "sc30-down", &[("node-1: umount", WELL)]);
         assert!(down.until("s50-node2-down", 0).ends_with("Connecting ?, no longer equal"), "{}", down.state());
         assert_eq!(down.until("s51-both-down", 0), "down");

@@ -30,17 +30,24 @@ pub(crate) fn report(told: &Report, mut status: DrbdResource, at: Stamp) -> Copy
     for volume in status.peers.values_mut().flat_map(|peer| peer.volumes.values_mut()) {
         volume.out_of_sync_kib = told.changed;
     }
-    let lvm = |number: u32| told.free.map(|free_kib| LogicalVolume {
-        group: text("vg0"),
-        name: text(if number == 0 { "store" } else { "logs" }),
-        size_kib: 4 * 1024 * 1024,
-        free_kib,
-        thin: false,
-    });
-    let used = |number| VolumeUse { mounts: told.mounted.iter().map(|at| text(at)).collect(), lvm: lvm(number), ..VolumeUse::default() };
+    let lvm = |number: u32| {
+        told.free.map(|free_kib| LogicalVolume {
+            group: text("vg0"),
+            name: text(if number == 0 { "store" } else { "logs" }),
+            size_kib: 4 * 1024 * 1024,
+            free_kib,
+            thin: false,
+        })
+    };
+    let used = |number| VolumeUse {
+        mounts: told.mounted.iter().map(|at| text(at)).collect(),
+        lvm: lvm(number),
+        ..VolumeUse::default()
+    };
     CopyReport {
         at,
-uses: status.volumes.keys().map(|number| (*number, used(*number))).collect(), status,
+        uses: status.volumes.keys().map(|number| (*number, used(*number))).collect(),
+        status,
         after_split: Some([None, told.policy.as_deref().map(text), None]),
         ..CopyReport::default()
     }

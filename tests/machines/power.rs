@@ -53,10 +53,7 @@ pub(super) fn cut(lab: &Lab) {
     let (silent, apart) = ping.gap();
     eprintln!("       down {least:.1}–{most:.1} s by hatui, {silent:.1}–{apart:.1} s by ping");
     assert!(most - least <= 3.0, "a range of {:.1} s", most - least);
-    assert!(
-        least <= apart && silent <= most,
-        "the ping says {silent:.1}–{apart:.1} s, hatui {least:.1}–{most:.1} s"
-    );
+    assert!(least <= apart && silent <= most, "the ping says {silent:.1}–{apart:.1} s, hatui {least:.1}–{most:.1} s");
 }
 
 /// The downtime in the last stored duration, in seconds: minimum and maximum.

@@ -6,7 +6,7 @@ use std::sync::mpsc::channel;
 use std::time::{Duration, Instant};
 
 use super::lab::Lab;
-use super::replication::{Fresh, is_equal};
+use super::replication::{Fresh, is_apart, is_equal};
 use super::{shell, user};
 
 const SOON: Duration = Duration::from_mins(2);
@@ -18,7 +18,9 @@ pub(super) fn measure(lab: &Lab) {
     shell(lab, first, "drbdadm new-current-uuid --clear-bitmap fresh/0; drbdadm primary fresh");
     let mut log = lab.start(&["exec", second, "timeout", "600", "dmesg", "--follow-new"], Stdio::piped());
     let (output, (sender, lines)) = (BufReader::new(log.stdout.take().unwrap()), channel());
-    std::thread::spawn(move || output.lines().map_while(Result::ok).try_for_each(|line| sender.send((Instant::now(), line))));
+    std::thread::spawn(move || {
+        output.lines().map_while(Result::ok).try_for_each(|line| sender.send((Instant::now(), line)))
+    });
     // In milliseconds; negative: the screen was first.
     let delay = |verb: &str, logged: &str, shown: &dyn Fn(&str) -> bool| {
         assert!(!shown(&terminal.screen()));
@@ -34,7 +36,7 @@ pub(super) fn measure(lab: &Lab) {
     let mut all = [("lost connection", Vec::new()), ("split brain", Vec::new()), ("detached disk", Vec::new())];
     for _ in 0..10 {
         terminal.wait("equal copies", SOON, is_equal);
-        all[0].1.push(delay("disconnect", "conn( Connected ->", &|screen| screen.contains("fresh: ")));
+        all[0].1.push(delay("disconnect", "conn( Connected ->", &is_apart));
         shell(lab, second, "drbdadm primary fresh; drbdadm secondary fresh");
         all[1].1.push(delay("connect", "Split-Brain detected", &|screen| screen.contains("split brain, do not")));
         shell(lab, first, "drbdadm disconnect fresh || :");

@@ -85,13 +85,22 @@ pub(super) fn new_resource(lab: &Lab) {
 
 /// Whether the screen shows no difference between the copies.
 pub(super) fn is_equal(screen: &str) -> bool {
-    screen.matches("2 of 2 copies UpToDate").count() == 2 && !screen.contains("fresh: ")
+    screen.matches("2 of 2 copies UpToDate").count() == 2 && !is_apart(screen)
+}
+
+/// Whether the header shows since when the copies differ.
+pub(super) fn is_apart(screen: &str) -> bool {
+    screen.lines().nth(1).is_some_and(|line| line.contains("fresh: "))
 }
 
 /// Chooses a command of DRBD in the menu of the resource, and confirms it. `typed`: the name that it asks for.
 fn run(hand: &mut Hand, offer: &str, typed: Option<&str>) -> Verdict {
     hand.press("3g", "the resource selected", |screen| screen.contains("▸fresh"));
     hand.terminal.moment();
+    if offer.starts_with("connect") {
+        // Until the copies are read, it looks like a split brain.
+        hand.press("d", "the copies", |screen| screen.contains("no split brain: the copies are only disconnected"));
+    }
     hand.choose("d", offer);
     if let Some(name) = typed {
         hand.type_name(name, name);
@@ -102,6 +111,9 @@ fn run(hand: &mut Hand, offer: &str, typed: Option<&str>) -> Verdict {
     let screen = hand.terminal.screen();
     let title = screen.split_once("┏ ").and_then(|(_, rest)| rest.split_once(" ━")).unwrap().0;
     let verdict = hand.verdict(title, SOON);
+    if offer.starts_with("connect") {
+        hand.press("\x1b", "the copies", |screen| screen.contains("copies of fresh"));
+    }
     hand.leave();
     verdict
 }

@@ -27,7 +27,9 @@ pub(super) fn service_moves(lab: &Lab) {
     hand.terminal.moment();
     hand.terminal.keys("d");
     hand.terminal.wait("the evidence", SOON, |screen| {
-        ["each choice loses data", "Promoted, runs web", "/srv/store", "were both Primary"].iter().all(|words| screen.contains(words))
+        ["each choice loses data", "Promoted, runs web", "/srv/store", "were both Primary"]
+            .iter()
+            .all(|words| screen.contains(words))
     });
     hand.terminal.keys("f");
     hand.terminal.wait("the newest files of each copy", SOON, |screen| {
@@ -54,7 +56,21 @@ pub(super) fn service_stays(lab: &Lab) {
     let before = shell(lab, kept, CONFIGURATION);
     let [sums, _] = make(lab, &hand, kept);
     let resolve = |confirmed| {
-        lab.status(&["run", "-n", kept, "-n", victim, "--yes", "--confirm", confirmed, "drbd", "resolve", "store", "--keep", kept])
+        lab.status(&[
+            "run",
+            "-n",
+            kept,
+            "-n",
+            victim,
+            "--yes",
+            "--confirm",
+            confirmed,
+            "drbd",
+            "resolve",
+            "store",
+            "--keep",
+            kept,
+        ])
     };
     assert_ne!(resolve(kept).0, 0);
     assert_eq!(shell(lab, victim, "drbdadm cstate store").trim(), "StandAlone");
@@ -77,7 +93,8 @@ fn make(lab: &Lab, hand: &Hand, runs: &str) -> [String; 2] {
     let maintenance = format!("crm_attribute --node {forced} --name maintenance");
     shell(lab, forced, &format!("{maintenance} --update true; crm_resource --wait"));
     let mounted = "drbdadm primary --force store; mount /dev/drbd0 /mnt";
-    let second = shell(lab, forced, &format!("{mounted}; {}; umount /mnt; drbdadm secondary store", write(forced, "/mnt")));
+    let second =
+        shell(lab, forced, &format!("{mounted}; {}; umount /mnt; drbdadm secondary store", write(forced, "/mnt")));
     lab.run(&["link", "up", forced, "1"]);
     shell(lab, forced, &format!("{maintenance} --delete; crm_resource --wait"));
     hand.terminal.wait("the split brain", SOON, |screen| screen.contains("split brain, do not fail over"));
@@ -90,7 +107,8 @@ fn check(lab: &Lab, hand: &Hand, kept: &str, sums: &str, configuration: &str) {
     assert_eq!(shell(lab, kept, "drbdadm dstate store").trim(), "UpToDate/UpToDate");
     assert_eq!(shell(lab, kept, &format!("cd /srv/store; {SUMS}")), sums);
     assert_eq!(shell(lab, kept, CONFIGURATION), configuration);
-    let saved = "mount -t ext4 -o ro /dev/lab/store-before-* /mnt; ls /mnt; umount /mnt; lvremove -y /dev/lab/store-before-*";
+    let saved =
+        "mount -t ext4 -o ro /dev/lab/store-before-* /mnt; ls /mnt; umount /mnt; lvremove -y /dev/lab/store-before-*";
     assert!(shell(lab, victim, saved).contains(&format!("only-on-{victim}")));
     for node in lab.nodes {
         until("no snapshot", SOON, || shell(lab, node, "ls /dev/lab") == "store\n");

@@ -191,12 +191,36 @@ pub(crate) const ROWS: &[Row] = &[
         "plans: a split brain, and an administrator",
         &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-2"],
     ),
-("split-brain-volumes", "plans: a split brain of two volumes", &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-2"]),
-("split-brain-crossed", "plans: a split brain, the best copies on different nodes", &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-2"]),
-("split-brain-crashed", "plans: a split brain after a crash of the second node", &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-2"]),
-("split-brain-written-since", "plans: a split brain, and writes after the copies were read", &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-2"]),
-("split-brain-unreachable", "plans: a split brain with a node out of reach", &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-2"]),
-("split-brain-three", "plans: a split brain of three nodes, the third one alone", &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-3"]),
+    (
+        "split-brain-volumes",
+        "plans: a split brain of two volumes",
+        &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-2"],
+    ),
+    (
+        "split-brain-crossed",
+        "plans: a split brain, the best copies on different nodes",
+        &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-2"],
+    ),
+    (
+        "split-brain-crashed",
+        "plans: a split brain after a crash of the second node",
+        &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-2"],
+    ),
+    (
+        "split-brain-written-since",
+        "plans: a split brain, and writes after the copies were read",
+        &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-2"],
+    ),
+    (
+        "split-brain-unreachable",
+        "plans: a split brain with a node out of reach",
+        &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-2"],
+    ),
+    (
+        "split-brain-three",
+        "plans: a split brain of three nodes, the third one alone",
+        &["drbd resolve store --keep ha-node-1", "drbd resolve store --keep ha-node-3"],
+    ),
     ("drbd-detached", "plans: a detached disk", &["drbd attach store ha-node-1", "drbd attach store ha-node-2"]),
     (
         "drbd-new",

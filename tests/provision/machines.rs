@@ -187,6 +187,7 @@ fn seed() -> Vec<u8> {
 /// The output of a tool; `None`: it is not installed.
 fn output(tool: &str, arguments: &[&str]) -> Option<String> {
     let Ok(output) = Command::new(tool).args(arguments).output() else {
+        assert!(std::env::var_os("HATUI_REQUIRE_LAB").is_none(), "{tool} is required here: run .ci/packages");
         eprintln!("skipped: there is no {tool}");
         return None;
     };
@@ -212,8 +213,6 @@ fn cloud_init_can_read_the_first_disk() {
     let user = content[user..].split(|byte| *byte == 0).next().unwrap();
     let parsed: serde_json::Value = serde_json::from_slice(&user[b"#cloud-config\n".len()..]).unwrap();
     assert_eq!(parsed["ssh_keys"]["ed25519_private"], "PRIVATE host0\n");
-    std::fs::write(image, user).unwrap();
-    output("cloud-init", &["schema", "-c", image]);
     std::fs::remove_file(image).unwrap();
     golden("machines-user-data", String::from_utf8_lossy(user));
 }

@@ -4,10 +4,13 @@ use std::net::IpAddr;
 use std::thread::sleep;
 use std::time::Duration;
 
-use hatui::provision::{Blank, Input, Job, Net, Service, Unit, facts_argv, host_argv, read_host, read_machine};
+use hatui::provision::{
+    Blank, Input, Job, Net, Service, Unit, Value, facts_argv, host_argv, plan, read_host, read_machine,
+};
 use hatui::wire::{Argv, Stamp};
 
-use crate::given::{existing, made};
+use crate::accepted::works;
+use crate::given::{blank, existing, facts, made};
 use crate::sandbox::{NONCE, Sandbox, sized};
 
 fn run(words: &[&str]) -> Job {
@@ -385,7 +388,8 @@ fn a_host_reports_the_machines_of_the_cluster() {
         read_host(NONCE, said.as_bytes(), Stamp::from_secs(0), Stamp::from_secs(1))
     };
     let host = read().unwrap();
-    assert!(host.kvm && host.machine.is_root);
+    let features = sandbox.script("uname -m | grep -v x86_64 || grep -owE 'vmx|svm' /proc/cpuinfo || :");
+    assert!(host.kvm != features.is_empty() && host.machine.is_root);
     assert_eq!(host.pool, "/var/lib/libvirt/images");
     assert_eq!(
         host.volumes.into_iter().collect::<Vec<_>>(),
@@ -442,6 +446,27 @@ fn what_is_in_a_report() {
     let mut spec = existing();
     (spec.service.units, spec.service.packages) = (vec!["nginx.service".to_owned()], vec!["nginx".to_owned()]);
     let argv = facts_argv(NONCE, &[&spec.nodes[0].name], &spec.service, "");
-    let words = [NONCE, "ha-node-1", "192.168.122.230", "nginx.service", "nginx"];
+    let words = [NONCE, "ha-node-1", "192.168.122.230", "nginx.service", "nginx", ""];
     assert!(argv.words().ends_with(&words.map(str::to_owned)));
+}
+
+#[test]
+fn the_parameters_of_a_fence_device_are_checked_by_the_metadata_of_its_agent() {
+    let Some(sandbox) = Sandbox::start().filter(|_| works(&["fence_apc", "-o", "metadata"])) else { return };
+    let refusals = |agent: &str, more: Option<&str>, less: &str| {
+        let mut spec = existing();
+        let fencing = spec.fencing.as_mut().unwrap();
+        fencing.name = agent.to_owned();
+        fencing.parameters.remove(less);
+        fencing.parameters.extend(more.map(|name| (name.to_owned(), Value::Plain("x".to_owned()))));
+        let (_, report) = sandbox.run(&facts_argv(NONCE, &[], &Service::default(), agent), b"");
+        let mut machines = [blank(&spec, 0), blank(&spec, 1)];
+        machines[0].agent = read_machine(NONCE, report.as_bytes(), Stamp::default(), Stamp::default()).unwrap().agent;
+        let checks = plan(&spec, &facts(machines)).checks.into_iter().map(|check| check.what);
+        checks.filter(|what| what.starts_with(agent)).collect::<Vec<_>>()
+    };
+    assert!(refusals("fence_ipmilan", None, "").is_empty());
+    let unknown = "fence_apc has no parameter `lanplus`";
+    assert_eq!(refusals("fence_apc", None, "username"), [unknown, "fence_apc needs the parameter `username`"]);
+    assert_eq!(refusals("fence_apc", Some("login"), "username"), [unknown], "its old name");
 }

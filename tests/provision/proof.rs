@@ -148,6 +148,19 @@ async fn nothing_is_tested_on_a_cluster_that_is_not_healthy() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_failed_operation_ends_the_proof_at_once() {
+    let mut session = Session::start("two-nodes").await;
+    session.demo.inject('a').unwrap();
+    let has_failed = |app: &hatui::app::App| !app.live().picture().status.as_ref().unwrap().failures.is_empty();
+    session.until("the failure", Duration::from_mins(1), has_failed).await;
+    let began = session.clock.now();
+    let mut proof = proof(&[Part::Move], began);
+    prove(&mut session, &mut proof).await;
+    assert!(matches!(proof.outcome(), Some(ProofOutcome::Failed(why)) if why.contains("crm_resource --cleanup")));
+    assert!(session.clock.now().since(began) < Duration::from_secs(10));
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_cancelled_proof_begins_no_test() {
     let mut session = Session::start("two-nodes").await;
     let mut proof = proof(&Part::ALL, session.clock.now());

@@ -2,7 +2,9 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::{Domain, Facts, File, Job, Machine, Phase, Seen, Spec, is_proof_due, record_proof, replace};
+use hatui::provision::{
+    Domain, Facts, File, Job, Machine, Phase, Seen, Spec, is_proof_due, plan, record_proof, replace,
+};
 
 use super::given::{blank, existing, facts, golden, host, made};
 use super::storage::{copy, told};
@@ -69,9 +71,29 @@ fn a_dead_node_is_replaced_only_if_no_data_can_be_lost() {
     refused("old copy", &spec, &|facts| copy(survivor(facts), "ext4 Secondary Consistent Connecting"), "ha-node-1");
     refused("no service", &spec, &|facts| copy(survivor(facts), "ext4 Secondary UpToDate Connecting"), "ha-node-1");
     refused("constraint", &spec, &|facts| survivor(facts).cib = Some(constraint("ha-node-1")), "ha-node-1");
+    refused("not fenced", &spec, &|facts| survivor(facts).unclean.push("ha-node-1".to_owned()), "ha-node-1");
     refused("no Pacemaker", &spec, &|facts| survivor(facts).online.clear(), "ha-node-1");
     refused("unreadable", &spec, &|facts| facts.nodes[1] = Seen::Unread("timeout".to_owned()), "ha-node-1");
     golden("replace", text);
+}
+
+#[test]
+fn a_new_node_has_its_copy_before_pacemaker_starts_and_is_resynced() {
+    let spec = existing();
+    let mut facts = lost(&spec, None);
+    survivor(&mut facts).cib = Some(
+        r#"<configuration><resources><primitive id="d"><instance_attributes id="i">
+        <nvpair id="n" name="drbd_resource" value="store"/></instance_attributes></primitive></resources></configuration>"#
+            .to_owned(),
+    );
+    let steps = plan(&spec, &facts).steps;
+    let place =
+        |words: &str| steps.iter().position(|step| step.words.starts_with(&format!("ha-node-1: {words}"))).unwrap();
+    assert!(
+        ["create DRBD metadata", "start Corosync", "start Pacemaker", "wait for the resync"].map(place).is_sorted()
+    );
+    survivor(&mut facts).drbd.replicas.get_mut("store").unwrap().size = 4 << 30;
+    assert!(plan(&spec, &facts).checks[0].what.starts_with("/dev/vdb is too small for store"));
 }
 
 #[test]

@@ -56,6 +56,7 @@ pub(crate) fn copy(machine: &mut Machine, words: &str) {
         disk: pick(&["UpToDate", "Consistent", "Inconsistent"]),
         connection: pick(&["Connected", "Connecting", "StandAlone"]),
         filesystem: pick(&["ext4", "xfs"]),
+        size: 0,
     };
     let disk = &mut machine.disks[1];
     disk.signatures = vec!["drbd".to_owned()];

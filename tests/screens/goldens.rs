@@ -163,7 +163,7 @@ fn every_overlay() {
     }
     for size in SIZES {
         let mut app = demo(LOST);
-        let failed = Event::Failed(Text::new("the feed of ha-node-1 could not be started: no such program"));
+        let failed = Event::Failed(Text::new("the watcher of ha-node-1 could not be started: no such program"));
         app.update(failed, app.now());
         golden!("over-failure", app, DARK, size);
     }

@@ -4,6 +4,7 @@ VM_HOME=$LAB_HOME/../vm
 PATIENCE=10 # factor for all timeouts: the processors are emulated
 PAUSE=2 # s between two looks: each costs an emulated node a second of its time
 OP_TIMEOUT=90s
+MONITOR=60s # each monitor costs an emulated node seconds
 TOKEN=5000 # ms; with a shorter token a busy host loses nodes
 POWER_PORT=7700
 

@@ -2,9 +2,6 @@ resource store {
     device    /dev/drbd0;
     disk      /dev/lab/store;
     meta-disk internal;
-    net {
-        verify-alg crc32c;
-    }
     disk {
         fencing resource-and-stonith;
     }

@@ -15,9 +15,7 @@ use super::{
     Text, Undo, cannot_take, left_alone, root_id,
 };
 use crate::model::generations::Relation;
-use crate::model::{
-    DiskState, DrbdName, DrbdRole, FactKey, LeftOver, Location, Loss, ReplicaSet, proposal, units,
-};
+use crate::model::{DiskState, DrbdName, DrbdRole, FactKey, LeftOver, Location, Loss, ReplicaSet, proposal, units};
 
 /// How long a report about the copies is valid.
 const VALID: Duration = Duration::from_mins(10);
@@ -97,7 +95,9 @@ fn other_node<'a>(draft: &mut Draft<'_>, replica: &'a ReplicaSet, keep: &'a Node
     // DRBD reports a split brain only once, but the generation identifiers stay.
     let relations = draft.situation.cluster.relations(replica, keep, discard);
     let diverged = relations.iter().any(|(_, relation)| matches!(relation, Relation::Diverged { .. }));
-    let Some(end) = ends.next().filter(|end| !(replica.is_split(end.tie) || diverged && end.tie.given_up())) else { return Some(discard) };
+    let Some(end) = ends.next().filter(|end| !(replica.is_split(end.tie) || diverged && end.tie.given_up())) else {
+        return Some(discard);
+    };
     if let Some((older, disk)) = replica.older_end(end.tie) {
         let words = format!("no split brain: the copy on {older} is {}, DRBD resyncs it by itself", disk.word());
         draft.refuse(words, format!("drbd connect {name}"));
@@ -173,7 +173,11 @@ fn copies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) {
                 helps,
             );
         }
-        _ => draft.remark(Level::Warn, format!("keeping {keep} {}", choice.loses()), "compare the newest files first: d on the finding, then f"),
+        _ => draft.remark(
+            Level::Warn,
+            format!("keeping {keep} {}", choice.loses()),
+            "compare the newest files first: d on the finding, then f",
+        ),
     }
     if replica.is_primary(discard) {
         draft.warn(format!("{discard} is Primary: its further changes are lost too"));

@@ -115,7 +115,9 @@ impl Judge {
     /// Notes which previewed states are reached. `last`: the last step has started.
     pub(super) fn latch(&mut self, last: bool, situation: Situation<'_>) {
         self.note_stillness(situation);
-        let runs = |replica: &ReplicaSet| replica.volumes.iter().flat_map(|volume| &volume.syncs).any(|sync| sync.stalled(situation.now).is_none());
+        let runs = |replica: &ReplicaSet| {
+            replica.volumes.iter().flat_map(|volume| &volume.syncs).any(|sync| sync.stalled(situation.now).is_none())
+        };
         let awaits = matches!(self.plan.intent, Intent::Drbd { task: DrbdTask::Verify, .. } | Intent::Resolve { .. });
         if awaits && self.replica(situation).is_some_and(runs) {
             self.synced = Some(situation.now);
@@ -135,7 +137,8 @@ impl Judge {
 
     /// The end of a wait whose states are reached. That of a verify has its result.
     pub(super) fn reached(&self, situation: Situation<'_>) -> Waited {
-        let (Intent::Drbd { task: DrbdTask::Verify, node, .. }, Some(replica)) = (&self.plan.intent, self.replica(situation))
+        let (Intent::Drbd { task: DrbdTask::Verify, node, .. }, Some(replica)) =
+            (&self.plan.intent, self.replica(situation))
         else {
             return Waited::Over(None);
         };

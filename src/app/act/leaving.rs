@@ -102,11 +102,7 @@ impl App {
             });
         }
         for left in self.acts.own.iter().filter_map(JournalEntry::left) {
-            words.push(format!(
-                "left over: {}; fix: {}; or start hatui again and press U",
-                left.words(),
-                left.take_back()
-            ));
+            words.push(format!("left over: {}; fix: {}; or start hatui again and press U", left.words(), left.undo()));
         }
         words
     }

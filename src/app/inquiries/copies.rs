@@ -74,8 +74,7 @@ impl Inquiries {
                 waiting.insert(desk.ask(key.clone(), job, limit), (key.clone(), node.clone(), what));
             }
         }
-        self.copies =
-            Some(Copies { name: name.clone(), since: desk.now, missing, lost, files, waiting });
+        self.copies = Some(Copies { name: name.clone(), since: desk.now, missing, lost, files, waiting });
     }
 
     /// Reads the newest files of the copies that were read, where LVM can make a snapshot.
@@ -88,14 +87,19 @@ impl Inquiries {
             return desk.say("still reading the copies");
         }
         for row in desk.cluster.picture().nodes.clone() {
-            let (Some(key), Some(report)) = (row.key, desk.cluster.copy_report(&row.name, &copies.name)) else { continue };
-            let below = report.uses.values().map(|used| used.lvm.as_ref().map(|lvm| format!("{}/{}", lvm.group, lvm.name)));
+            let (Some(key), Some(report)) = (row.key, desk.cluster.copy_report(&row.name, &copies.name)) else {
+                continue;
+            };
+            let below =
+                report.uses.values().map(|used| used.lvm.as_ref().map(|lvm| format!("{}/{}", lvm.group, lvm.name)));
             let Some(volumes) = below.collect::<Option<Vec<_>>>() else {
                 copies.files.insert(row.name, Some(Err(Text::new("no LVM below DRBD for a snapshot"))));
                 continue;
             };
             copies.files.insert(row.name.clone(), None);
-            copies.waiting.insert(desk.ask(key.clone(), Job::Files(volumes), FILES_LIMIT), (key, row.name, What::Files));
+            copies
+                .waiting
+                .insert(desk.ask(key.clone(), Job::Files(volumes), FILES_LIMIT), (key, row.name, What::Files));
         }
     }
 
@@ -120,7 +124,9 @@ impl Inquiries {
                 let rest = line.text.strip_prefix(drbd.as_str());
                 let rest = rest.filter(|rest| rest.starts_with([':', ' ', '/']));
                 // DRBD 8.4 has other words for Connected during a resync or verify.
-                let was_connected = |from: &str| ["Connected", "Sync", "PausedSync", "Verify"].iter().any(|word| from.starts_with(word));
+                let was_connected = |from: &str| {
+                    ["Connected", "Sync", "PausedSync", "Verify"].iter().any(|word| from.starts_with(word))
+                };
                 rest.and_then(|rest| rest.split_once("conn( ")).is_some_and(|(_, from)| was_connected(from))
             });
             if let Some(line) = lost.next_back() {

@@ -3,13 +3,14 @@
 use super::{Context, Line, Page, Sheet, Tone};
 use crate::app::{App, Copies, units};
 use crate::model::generations::short;
-use crate::wire::Stamp;
 use crate::model::{
     Choice, CopyReport, DrbdName, Item, Loss, NodeName, Primitive, ReplicaSet, Role, Text, VolumeUse, proposal,
 };
+use crate::wire::Stamp;
 
 /// The keys of the page. The first two need a split brain.
-const KEYS: &[(&str, &str)] = &[("Tab", "select"), ("Enter", "plan"), ("f", "newest files"), ("r", "read again"), ("d", "commands")];
+const KEYS: &[(&str, &str)] =
+    &[("Tab", "select"), ("Enter", "plan"), ("f", "newest files"), ("r", "read again"), ("d", "commands")];
 
 /// The page. `keep`: the selected node.
 pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Option<&NodeName>, width: usize) -> Page {
@@ -19,7 +20,8 @@ pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Opti
     };
     let mut sheet = Sheet::new(width);
     let is_split = replica.split().is_some();
-    let title = format!("{} of {name}", if is_split { "split brain" } else { "copies" });
+    let is_only_apart = replica.split().is_some_and(|tie| context.cluster.is_only_apart(replica, tie));
+    let title = format!("{} of {name}", if is_split && !is_only_apart { "split brain" } else { "copies" });
     let choices = if is_split { context.cluster.choices(replica) } else { Vec::new() };
     let kept = app.kept(name, keep);
     let mut line = Line::plain("  keep the data of:");
@@ -28,13 +30,21 @@ pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Opti
         let (tone, mark) = if is_kept { (Tone::Title, "▸") } else { (Tone::Dim, " ") };
         line = line.and(tone, format!(" {mark}[ {} ]", choice.keep));
     }
-    if is_split { sheet.verbatim(line); }
+    if is_split {
+        sheet.verbatim(line);
+    }
     let read = app.copies().filter(|copies| copies.name == *name);
+    if is_only_apart {
+        sheet.put(Line::of(Tone::Good, "no split brain: the copies are only disconnected"));
+        sheet.fix(2, &[Text::new("connect them (d): DRBD resyncs the older copy")]);
+    }
     advice(&mut sheet, replica, &choices, read.is_some_and(Copies::is_running));
     for (node, why) in read.iter().flat_map(|copies| &copies.missing) {
         sheet.item(2, Line::of(Tone::Warn, format!("{node}: {why}")));
     }
-    if let Some(read) = read { files(&mut sheet, context, read); }
+    if let Some(read) = read {
+        files(&mut sheet, context, read);
+    }
     sheet.heading("The copies:");
     let nodes: Vec<&NodeName> = replica.holders().into_iter().collect();
     let rows = columns(app, context, replica, &nodes);
@@ -47,7 +57,12 @@ pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Opti
             }
         }
     }
-    Page { title, lines: sheet.into_lines(), fixed: usize::from(is_split), keys: if is_split { KEYS } else { &KEYS[2..] } }
+    Page {
+        title,
+        lines: sheet.into_lines(),
+        fixed: usize::from(is_split),
+        keys: if is_split { KEYS } else { &KEYS[2..] },
+    }
 }
 
 /// The proposal with its reason, and what each choice loses.
@@ -65,10 +80,7 @@ fn advice(sheet: &mut Sheet, replica: &ReplicaSet, choices: &[Choice], is_runnin
         sheet.put(Line::of(Tone::Good, "no copy has changes of its own: keep either one"));
     } else if is_known {
         sheet.put(Line::of(Tone::Warn, "no proposal: each choice loses data"));
-        sheet.fix(
-            2,
-            &[Text::new("compare the newest files, read from temporary LVM snapshots (f)")],
-        );
+        sheet.fix(2, &[Text::new("compare the newest files, read from temporary LVM snapshots (f)")]);
     } else {
         sheet.put(Line::of(Tone::Warn, "no proposal: not enough is known"));
         sheet.fix(2, &[Text::new("restore the connection to all nodes, then read the copies again (r)")]);
@@ -120,7 +132,9 @@ fn columns(app: &App, context: &Context<'_>, replica: &ReplicaSet, nodes: &[&Nod
         Some(if rate == 0 { "no".to_owned() } else { units::rate(rate) })
     };
     let lost = |node: &NodeName| {
-        if replica.replicates(node) { return Some("no".to_owned()); }
+        if replica.replicates(node) {
+            return Some("no".to_owned());
+        }
         let copies = app.copies().filter(|copies| copies.name == *name)?;
         copies.lost.get(node).map(|at| context.since(*at))
     };
@@ -135,7 +149,9 @@ fn columns(app: &App, context: &Context<'_>, replica: &ReplicaSet, nodes: &[&Nod
         row("disk", nodes, &disk),
         row("cluster", nodes, &|node| services(app, replica, node)),
         row("mounted on", nodes, &|node| used(report(node)?, |volume| volume.mounts.iter().collect())),
-        row("used by", nodes, &|node| used(report(node)?, |volume| volume.programs.iter().chain(&volume.holders).collect())),
+        row("used by", nodes, &|node| {
+            used(report(node)?, |volume| volume.programs.iter().chain(&volume.holders).collect())
+        }),
         row("changed", nodes, &changes),
         row("writes now", nodes, &writes),
         row("disconnected", nodes, &lost),
@@ -172,8 +188,10 @@ fn files(sheet: &mut Sheet, context: &Context<'_>, read: &Copies) {
             Some(Ok(files)) => {
                 let rows = files.iter().map(|file| {
                     let is_shared = lists().filter(|list| list.contains(file)).count() > 1;
-                    let (tone, note) = if is_shared { (Tone::Dim, " (same on another copy)") } else { (Tone::Plain, "") };
-                    let (time, size) = (context.time(Stamp::from_secs(file.changed)), units::size(file.bytes.div_ceil(1024)));
+                    let (tone, note) =
+                        if is_shared { (Tone::Dim, " (same on another copy)") } else { (Tone::Plain, "") };
+                    let (time, size) =
+                        (context.time(Stamp::from_secs(file.changed)), units::size(file.bytes.div_ceil(1024)));
                     vec![(tone, time), (tone, size), (tone, format!("{}{note}", file.path))]
                 });
                 sheet.table(2, rows.collect());

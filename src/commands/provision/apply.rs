@@ -69,7 +69,10 @@ pub(super) async fn destroy(
     let changed = change(context, &ground, &planner, &Asked::Name(confirm)).await;
     ground.site.close().await;
     Ok(match changed? {
-        Changed::Done { .. } | Changed::Needless => ExitCode::SUCCESS,
+        Changed::Done { .. } | Changed::Needless => {
+            clusters::forget(context, &ground);
+            ExitCode::SUCCESS
+        }
         Changed::Not(code) => code,
     })
 }

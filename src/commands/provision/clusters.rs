@@ -39,6 +39,28 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
     }
 }
 
+/// Removes the host keys of a destroyed cluster, and its lines in the clusters file unless their owner changed them.
+pub(super) fn forget(context: &Context, Ground { spec, folder, .. }: &Ground) {
+    let keys = known_hosts(folder, spec);
+    let lines = entry(spec, &keys, way(spec, context.options.ssh_config.as_deref()));
+    let _ = std::fs::remove_file(keys);
+    let path = context.options.config.as_deref().or(context.places.clusters_file.as_deref());
+    let Some(path) = path.and_then(|path| path.canonicalize().ok()) else { return };
+    let Some(rest) = std::fs::read_to_string(&path).ok().and_then(|text| without(&text, &lines)) else { return };
+    // A crash leaves the old file or the new one.
+    let new = path.with_extension("toml.new");
+    let written = std::fs::copy(&path, &new).and_then(|_| std::fs::write(&new, rest));
+    if let Err(error) = written.and_then(|()| std::fs::rename(&new, &path)) {
+        let _ = writeln!(std::io::stderr(), "hatui: {} stays in {}: {error}", spec.name, path.display());
+    }
+}
+
+/// A file without the lines of a cluster; `None`: it does not have exactly these.
+fn without(text: &str, lines: &str) -> Option<String> {
+    let (before, after) = text.split_once(lines)?;
+    (after.trim().is_empty() || after.trim_start().starts_with('[')).then(|| format!("{before}{}", after.trim_start()))
+}
+
 /// Whether a cluster of the clusters file has one of these nodes, by address or by name.
 fn is_about(cluster: &ClusterConfig, spec: &Spec) -> bool {
     let mut hosts = cluster.nodes.iter().filter_map(|node| NodeAddress::parse(node).ok()).map(|node| node.host);
@@ -117,6 +139,8 @@ mod tests {
             assert_eq!(cluster.nodes, ["root@192.168.122.220", "root@192.168.122.222"]);
             assert_eq!(cluster.ssh_options["UserKnownHostsFile"], "\"/home/me/my_cluster.known_hosts\"");
             assert_eq!(cluster.ssh_options["ProxyCommand"], way);
+            assert_eq!(without(&format!("{text}{added}"), &lines).as_deref().map(str::trim), Some(text));
+            assert_eq!(without(&format!("{text}{added}read-only = true\n"), &lines), None);
         }
     }
 }

@@ -9,17 +9,23 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use super::super::{Context, print};
+use super::Ground;
 use super::apply::{Asked, confirmed};
-use super::{Ground};
 use crate::app::clock::rfc3339;
 use crate::app::{App, Source};
 use crate::cli::ClusterFile;
 use crate::error::UserError;
 use crate::model::{headline, verdict_word};
-use crate::provision::{Facts, Part, Proof, ProofOutcome, is_proof_due, record_proof};
+use crate::provision::{Facts, Part, Proof, ProofOutcome, Spec, is_proof_due, record_proof};
 use crate::report::{outages_text, proof_json, proof_text, provision_summary};
-use crate::runtime::provision::{Lines, Log, prove, run_all};
+use crate::runtime::Clock;
+use crate::runtime::provision::{Lines, Log, Site, Target, prove, run_all};
 use crate::runtime::script::Script;
+use crate::runtime::select::Places;
+use crate::runtime::state::State;
+use crate::sim::{Scenario, Sim};
+use crate::transport::{SimulatedCluster, Transport};
+use crate::wire::NodeKey;
 
 /// The longest wait for the first data of the nodes.
 const GATHER: Duration = Duration::from_secs(15);
@@ -109,6 +115,27 @@ pub(super) async fn on_page(context: &Context, ground: &Ground, mut lines: Lines
     }
 }
 
+/// The same in the demo: a move and two fencings on a simulated cluster, in faster time.
+pub(super) async fn simulated(
+    spec: Arc<Spec>,
+    facts: Facts,
+    scenario: &Scenario,
+    clock: Clock,
+    mut lines: Lines,
+) -> String {
+    let cluster = SimulatedCluster::new(Sim::new(scenario, 1, clock.now()), move || clock.now());
+    let names = spec.nodes.each_ref().map(|node| node.name.clone());
+    let target =
+        |name: &String| Target { transport: Transport::Simulated(cluster.clone(), NodeKey::new(name)), sudo: false };
+    let site = Arc::new(Site::running(names.each_ref().map(target), names, &Places::default(), clock));
+    let app = App::new(Source::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
+    let mut script = Script::start(app, site.watched(), clock, State::nowhere());
+    let mut proof = Proof::new(Arc::clone(&spec), facts, &[Part::Move, Part::Fence], clock.now());
+    Box::pin(prove(&mut proof, &mut script, (&spec, &site), clock, None, &mut lines)).await;
+    script.stop().await;
+    proof_text(&spec, &proof, clock.now(), false)
+}
+
 /// Writes the state of the proof to the nodes.
 async fn record(ground: &Ground, facts: &Facts, proof: &str) -> Result<(), String> {
     run_all(&ground.site, record_proof(&ground.spec, facts, proof)).await
@@ -159,7 +186,7 @@ async fn tested(
     let mut script = Script::start(app, nodes, clock, context.state(false)?);
     script.gather(GATHER).await;
     let mut proof = Proof::new(Arc::clone(spec), facts.clone(), parts, clock.now());
-    Box::pin(prove(&mut proof, &mut script, (spec, &ground.site), clock, &log, lines)).await;
+    Box::pin(prove(&mut proof, &mut script, (spec, &ground.site), clock, Some(&log), lines)).await;
     let cluster = script.app.live();
     let state = format!("{}: {}", verdict_word(cluster), headline(cluster, script.app.now()));
     script.stop().await;

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 
+use super::super::demo::built;
 use super::super::watch::watch;
 use super::super::{Context, print};
 use super::{Ground, clusters, own_folder, proof};
@@ -90,8 +91,15 @@ pub(in crate::commands) async fn demo(context: &Context) -> Result<Option<Spec>,
     let look = context.look(&context.config()?, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
     let mut wizard = Wizard::new(true, None, Arc::new(plan_without_secrets));
-    // The monitor shows a failover next.
-    let prove = |_: Arc<Site>, _: Lines| -> Proving<'static> { Box::pin(core::future::ready(String::new())) };
+    let prove = |site: Arc<Site>, lines: Lines| -> Proving<'static> {
+        Box::pin(async move {
+            let Some(spec) = site.spec().cloned() else { return String::new() };
+            match built(&spec) {
+                Ok(scenario) => proof::simulated(spec, site.read().await, &scenario, clock, lines).await,
+                Err(error) => error.to_string(),
+            }
+        })
+    };
     let is_monitor = run_wizard(&mut wizard, Performer::simulated(clock), look, &prove).await?;
     Ok(wizard.spec().filter(|_| is_monitor))
 }

@@ -155,7 +155,7 @@ fn node(look: &Look<'_>, key: &NodeKey, view: &View, blind: bool) -> Option<Judg
 
 /// Feeds without data on a node that sends other data: one finding for each node.
 fn feed(look: &Look<'_>, key: &NodeKey, view: &View) -> Option<Judgement> {
-    // If no node sends a status, that is one finding, unless the feed of this node ended with a reason.
+    // If no node sends a status, that is one finding, unless the watcher of this node ended with a reason.
     let told = |feed: Feed| {
         feed == Feed::Pacemaker && !look.status_is_fresh() && look.source().is_some() && !view.ended.contains_key(&feed)
     };
@@ -169,7 +169,7 @@ fn feed(look: &Look<'_>, key: &NodeKey, view: &View) -> Option<Judgement> {
         None if view.updated.contains_key(&first) => (String::new(), 0),
         None => (String::new(), PATIENCE),
     };
-    let finding = warning("feed-stale", name, format!("{name}: no data from {}{why}", list(&words)));
+    let finding = warning("data-stale", name, format!("{name}: no data from {}{why}", list(&words)));
     let finding = match view.updated.get(&first) {
         Some(last_update) => finding.since(*last_update),
         None => finding,
@@ -282,7 +282,7 @@ pub(super) fn unknown_nodes(look: &Look<'_>) -> Vec<Judgement> {
         if !remote {
             let words = format!("{} not monitored: state known from other nodes only", row.name);
             let help = format!(":watch {0}, or start hatui with --node {0} too", row.name);
-            judgements.push(fires(info("not-watched", &row.name, words).help(help)));
+            judgements.push(fires(info("not-monitored", &row.name, words).help(help)));
         }
     }
     for (key, view) in look.cluster.views() {

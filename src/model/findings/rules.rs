@@ -100,10 +100,10 @@ const RULES: &[(&[&str], Need, Rule)] = &[
     (&["drbd-service"], STATUS, hosts::drbd_service),
     (&["clocks-apart", "own-clock"], NOTHING, hosts::clocks),
     (&["views-differ"], NOTHING, quorum::views_differ),
-    (&["other-cluster", "node-refused", "node-silent", "feed-stale"], NOTHING, feeds::sight),
+    (&["other-cluster", "node-refused", "node-silent", "data-stale"], NOTHING, feeds::sight),
     (&["not-permitted", "tool-missing", "service-down", "tool-failed"], NOTHING, feeds::tools),
     (&["unreadable"], NOTHING, feeds::unreadable),
-    (&["nameless", "not-watched"], NOTHING, feeds::unknown_nodes),
+    (&["nameless", "not-monitored"], NOTHING, feeds::unknown_nodes),
     (&["resource-disabled"], STATUS, resources::disabled),
 ];
 

@@ -192,7 +192,9 @@ impl Machine {
                 self.quorate = is("quorate");
             }
             "pacemaker" => (self.online, self.unclean) = (list("online"), list("unclean")),
-"parameter" => self.agent.push(Parameter { name: text("name"), old: text("old"), is_required: is("required") }),
+            "parameter" => {
+                self.agent.push(Parameter { name: text("name"), old: text("old"), is_required: is("required") })
+            }
             "cib" => self.cib = payload(frame),
             "drbd" => self.drbd.module = text("module"),
             "replica" => {
@@ -202,7 +204,8 @@ impl Machine {
                     role: text("role"),
                     disk: text("disk"),
                     connection: text("connection"),
-                    filesystem: text("filesystem"), size: text("size").parse().unwrap_or_default(),
+                    filesystem: text("filesystem"),
+                    size: text("size").parse().unwrap_or_default(),
                 };
                 self.drbd.replicas.insert(text("name"), replica);
             }

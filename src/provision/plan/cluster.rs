@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::corosync_conf::{self, PATH, Conf};
+use super::corosync_conf::{self, Conf, PATH};
 use super::{Level, Planner, cib, fencing};
 use crate::provision::{Input, Job, Machine, Node, Place};
 use crate::wire::Argv;
@@ -82,7 +82,8 @@ fn corosync(planner: &mut Planner<'_>) -> Option<[bool; 2]> {
         // With quorum, a service may run here.
         let must_start = machine.members.is_empty() || (has_other_key[at] && !machine.quorate);
         if !is_enabled {
-            let job = run("systemctl", &["enable", "corosync", "pacemaker"]);
+            // For their unused init scripts, systemd would be reloaded four more times.
+            let job = run("env", &["SYSTEMCTL_SKIP_SYSV=1", "systemctl", "enable", "corosync", "pacemaker"]);
             planner.step(Place::Node(at), "start Corosync and Pacemaker at boot", job, 1);
         }
         if must_start {

@@ -53,7 +53,8 @@ fn record(planner: &mut Planner<'_>, at: usize) -> Option<Record> {
             return None;
         }
         Seen::Unread(why) => {
-            let off = spec.machines.as_ref().map(|_| format!("; or turn it off: virsh destroy {}", spec.nodes[at].name));
+            let off =
+                spec.machines.as_ref().map(|_| format!("; or turn it off: virsh destroy {}", spec.nodes[at].name));
             let fix = format!("repair the connection, then try again{}", off.unwrap_or_default());
             planner.check(Level::Unread, node, why.as_str(), fix);
             return None;

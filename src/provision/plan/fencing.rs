@@ -50,7 +50,7 @@ pub(super) fn device<'a>(planner: &Planner<'a>, at: usize) -> Option<Device<'a>>
             ("plug", node.name.clone()),
         ]);
         // Under Pacemaker the agent has no timeouts: a machine that is off and cannot start would never count as fenced.
-        let timeouts = [("disable_timeout", "0"), ("login_timeout", "30"), ("shell_timeout", "20")];
+        let timeouts = [("disable_timeout", "0"), ("login_timeout", "60"), ("shell_timeout", "60")];
         parameters.extend(timeouts.map(|(name, value)| (name, value.to_owned())));
         let address = spec.machines.as_ref().and_then(|machines| machines.host.as_deref());
         parameters.extend(address.and_then(port).map(|port| ("ipport", port.to_owned())));
@@ -237,7 +237,8 @@ fn check_parameters(planner: &mut Planner<'_>, at: usize) {
     }
     // Pacemaker passes the first three.
     let is_set = |name: &str| {
-        ["action", "plug", "port"].contains(&name) || parameters.keys().any(|set| set.trim_end_matches("_script") == name)
+        ["action", "plug", "port"].contains(&name)
+            || parameters.keys().any(|set| set.trim_end_matches("_script") == name)
     };
     for missing in known.iter().filter(|one| one.is_required && !is_set(&one.name) && !is_set(&one.old)) {
         let what = format!("{agent} needs the parameter `{}`", missing.name);

@@ -108,8 +108,9 @@ fn configuration(spec: &Spec, [promoted, unpromoted]: [&str; 2]) -> String {
         ("promote", 0, 120, ""),
         ("demote", 0, 90, ""),
         ("notify", 0, 90, ""),
-        ("monitor", 10, 20, promoted),
-        ("monitor", 20, 20, unpromoted),
+        // A timeout restarts the service: a busy node needs a reserve.
+        ("monitor", 10, 60, promoted),
+        ("monitor", 20, 60, unpromoted),
     ];
     let agent = r#"class="ocf" provider="linbit" type="drbd""#;
     let drbd = primitive(&drbd_id(spec), agent, &[("drbd_resource", volume)], &operations);
@@ -143,7 +144,7 @@ fn members(spec: &Spec) -> String {
     if let Some(net) = spec.service.address {
         let (ip, prefix) = (net.address.to_string(), net.prefix.to_string());
         let parameters = [("ip", ip.as_str()), ("cidr_netmask", prefix.as_str())];
-        let operations = [("start", 0, 20, ""), ("stop", 0, 20, ""), ("monitor", 10, 20, "")];
+        let operations = [("start", 0, 60, ""), ("stop", 0, 60, ""), ("monitor", 10, 60, "")];
         let agent = r#"class="ocf" provider="heartbeat" type="IPaddr2""#;
         members += &primitive(&format!("{}-ip", volume.name), agent, &parameters, &operations);
     }

@@ -43,15 +43,21 @@ pub(super) fn missing(spec: &Spec, situation: Situation<'_>) -> Option<String> {
     if let Some(id) = constraints.iter().find(|id| id.starts_with(HANDLER)) {
         return Some(format!("{volume}: constraint {id} is not removed yet"));
     }
-    if let Some(failure) = status.failures.first() {
-        let task = failure.task.as_deref().unwrap_or("operation");
-        return Some(format!("{task} of {} failed on {}", failure.resource, failure.node));
+    if let Some(failure) = failure(situation) {
+        return Some(failure);
     }
     let worst = situation.cluster.findings().iter().find(|finding| finding.severity == Severity::Critical);
     if let Some(finding) = worst {
         return Some(finding.words.to_string());
     }
     situation.cluster.is_settling().then(|| "the cluster status is changing".to_owned())
+}
+
+/// A failed operation. It stays until someone cleans it up.
+pub(super) fn failure(situation: Situation<'_>) -> Option<String> {
+    let failure = situation.cluster.picture().status.as_ref()?.failures.first()?;
+    let (task, id) = (failure.task.as_deref().unwrap_or("operation"), &failure.resource);
+    Some(format!("{task} of {id} failed on {}; fix: hatui logs {id}, then: crm_resource --cleanup", failure.node))
 }
 
 /// The node with the service: the only one where the volume is Primary.

@@ -43,7 +43,7 @@ pub(super) fn links(cluster: &Cluster) -> Value {
             "number": row.number,
             "state": row.state().map(LinkState::word),
             "ends": ends.map(|(node, says, address)| {
-                json!({ "node": node, "says": says.as_ref().map(LinkState::word), "address": address })
+                json!({ "node": node, "state": says.as_ref().map(LinkState::word), "address": address })
             }),
             "latency_us": latency.average_us,
             "latency_max_us": latency.max_us,

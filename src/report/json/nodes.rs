@@ -40,7 +40,7 @@ fn node(cluster: &Cluster, row: &NodeRow, now: Stamp) -> Value {
         "partition": row.partition,
         "cib": view.and_then(|view| view.cib.as_ref()).map(|said| said.value.version.to_string()),
         "sight": sight(&row.sight, view.and_then(View::last_update), now),
-        "feeds": feeds.collect::<Value>(),
+        "watchers": feeds.collect::<Value>(),
         "versions": versions.collect::<Value>(),
     })
 }
@@ -70,7 +70,7 @@ fn feed(feed: Feed, view: &View, now: Stamp) -> Value {
         json!({ "tool": tool, "since": rfc3339(said.since), "kind": kind, "cause": cause, "help": hint })
     });
     json!({
-        "feed": feed,
+        "name": feed,
         "freshness": view.feed_freshness(feed, now),
         "last_update": view.updated.get(&feed).copied().map(rfc3339),
         "ended": view.ended.get(&feed).map(|said| &said.value),

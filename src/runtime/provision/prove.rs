@@ -40,13 +40,13 @@ pub(crate) async fn prove(
     script: &mut Script,
     (spec, site): (&Arc<Spec>, &Arc<Site>),
     clock: Clock,
-    log: &Log,
+    log: Option<&Log>,
     lines: &mut Lines,
 ) {
     let (events, mut heard) = unbounded_channel();
     let mut writer: Option<JoinHandle<()>> = None;
     let (mut is_acting, mut is_cancelled) = (false, false);
-    let mut told = String::new();
+    let mut told = [String::new(), String::new()];
     while proof.outcome().is_none() {
         match script.step().await {
             script::Step::Told => {}
@@ -91,8 +91,8 @@ pub(crate) async fn prove(
     }
 }
 
-/// Shows the running test, and what it waits for. `told`: the test that was shown before.
-fn show(proof: &Proof, told: &mut String, now: Stamp, log: &Log, lines: &mut Lines) {
+/// Shows the running test, and what it waits for. The second argument: both as they were shown before.
+fn show(proof: &Proof, [told, awaited]: &mut [String; 2], now: Stamp, log: Option<&Log>, lines: &mut Lines) {
     let (test, since, missing) = proof.progress();
     let test = if test.is_empty() { "wait for a healthy cluster" } else { test };
     if let Some(width) = lines.width() {
@@ -103,8 +103,11 @@ fn show(proof: &Proof, told: &mut String, now: Stamp, log: &Log, lines: &mut Lin
         shown.push(format!("{test}{missing}"));
         lines.refresh(&shown.iter().map(|line| cut(&Text::new(line), width)).collect::<Vec<_>>());
     }
+    if let Some(log) = log.filter(|_| test != told || missing != awaited) {
+        log.write(&if test == told && !missing.is_empty() { format!("  waiting: {missing}") } else { test.to_owned() });
+        missing.clone_into(awaited);
+    }
     if test != told.as_str() {
-        log.write(test);
         if lines.width().is_none() {
             lines.tell(&format!("{test} …"));
         }

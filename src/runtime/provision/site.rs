@@ -265,7 +265,7 @@ impl Site {
     /// The connection to a machine.
     pub(super) async fn connection(&self, place: Place) -> Result<Arc<Connection>, Trouble> {
         let known = self.connections.lock().unwrap_or_else(PoisonError::into_inner).get(&place).cloned();
-        if let Some(connection) = known {
+        if let Some(connection) = known.filter(|connection| connection.is_open()) {
             return Ok(connection);
         }
         let transport = match place {

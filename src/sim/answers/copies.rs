@@ -71,6 +71,7 @@ pub(super) fn files(world: &World, node: Ix, nonce: &str, volume: &str) -> Answe
     };
     let lost = disk.lost.filter(|_| !disk.connected()).unwrap_or(world.now).secs();
     let written = if copy.primary { world.now.secs() } else { lost };
-    let files = format!("{written} {} orders.log\n{} 5120 index.html", (1024 + copy.ahead) * 1024, lost - lost % 86_400);
+    let files =
+        format!("{written} {} orders.log\n{} 5120 index.html", (1024 + copy.ahead) * 1024, lost - lost % 86_400);
     Answer::text(format!("@hatui {nonce} files bytes={}\n{files}\n", files.len()), 1500)
 }

@@ -137,7 +137,8 @@ pub(in super::super) fn proc_drbd(world: &World, node: Ix) -> String {
             (_, "Established" | "Off") => ("Connected", role(peer.primary), peer.data.word()),
             (_, state) => (state, role(peer.primary), peer.data.word()),
         };
-        let (minor, own_role, data, missing) = (disk.spec.minor, role(own.primary), own.data.word(), out_of_sync(disk, end));
+        let (minor, own_role, data, missing) =
+            (disk.spec.minor, role(own.primary), own.data.word(), out_of_sync(disk, end));
         let Copy { sent, received, written, read, .. } = own;
         let _ = writeln!(
             text,
@@ -146,7 +147,7 @@ pub(in super::super) fn proc_drbd(world: &World, node: Ix) -> String {
         );
         let running = disk.resync.as_ref().filter(|resync| !resync.exchanging && disk.connected() && !disk.is_paused());
         let Some(&Resync { verify, total, left, rate, .. }) = running else { continue };
-        // The kernel counts in steps of 4 MiB: a small resync is ahead of the truth.
+        // The kernel counts in steps of 4 MiB: a small resync is shown as further than it is.
         let done = 1000 - (left >> 12) * 1000 / ((total >> 12) + 1);
         let (bar, what) = ("=".repeat(done as usize / 50) + ">", if verify { "verified" } else { "sync'ed" });
         let _ = writeln!(text, "\t[{bar:.<21}] {what}:{:3}.{}% ({left}/{total})K", done / 10, done % 10);
@@ -236,8 +237,10 @@ pub(in super::super) fn changes(before: &[Object], now: &[Object], asked: bool) 
         }
     }
     // DRBD 8.4 destroys a connection that becomes StandAlone.
-    let given_up = out.lines().filter_map(|line| line.strip_prefix("change connection ")?.split_once(" connection:StandAlone"));
-    let keys: Vec<String> = given_up.map(|(key, _)| key.to_owned()).filter(|key| key.ends_with("conn-name:peer")).collect();
+    let given_up =
+        out.lines().filter_map(|line| line.strip_prefix("change connection ")?.split_once(" connection:StandAlone"));
+    let keys: Vec<String> =
+        given_up.map(|(key, _)| key.to_owned()).filter(|key| key.ends_with("conn-name:peer")).collect();
     for key in keys {
         let _ = writeln!(out, "destroy peer-device {key} volume:0\ndestroy connection {key}");
     }

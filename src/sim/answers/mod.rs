@@ -102,6 +102,9 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, words: &[&str]) -> 
         }
         ("crm_node", ["-n"]) if pacemaker(world, node).is_some() => Answer::text(format!("{}\n", world.name(node)), 20),
         ("crm_node", _) => Answer::error("crm_node: Connection to cluster failed: Connection refused\n", 102, 20),
+        ("cat", ["/proc/sys/kernel/random/boot_id"]) => {
+            Answer::text(format!("{:032x}\n", world.machines[node].boot), 1)
+        }
         ("true", _) => Answer::text("", 1),
         _ => Answer::error(format!("env: '{program}': No such file or directory\n"), 127, 1),
     }

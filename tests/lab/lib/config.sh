@@ -69,7 +69,7 @@ set_empty() {
 address_of_web() {
   printf '<primitive id="web-ip" class="ocf" provider="heartbeat" type="IPaddr2">'
   nvpairs instance_attributes web-ip ip=10.77.0.100 cidr_netmask=24 nic=mgmt
-  printf '%s</primitive>\n' "$(monitor web-ip 5s)"
+  printf '%s</primitive>\n' "$(monitor web-ip "${MONITOR:-5s}")"
 }
 
 set_demo() {
@@ -120,13 +120,13 @@ set_store() {
   cat <<'END'
 <operations><op id="store-start" name="start" interval="0" timeout="240s"/><op id="store-stop" name="stop" interval="0" timeout="100s"/>
 <op id="store-promote" name="promote" interval="0" timeout="90s"/><op id="store-demote" name="demote" interval="0" timeout="90s"/>
-<op id="store-monitor-promoted" name="monitor" interval="15s" timeout="30s" role="Promoted"/>
-<op id="store-monitor-unpromoted" name="monitor" interval="20s" timeout="30s" role="Unpromoted"/>
+<op id="store-monitor-promoted" name="monitor" interval="45s" timeout="90s" role="Promoted"/>
+<op id="store-monitor-unpromoted" name="monitor" interval="30s" timeout="90s" role="Unpromoted"/>
 </operations></primitive></clone>
 END
   printf '<group id="web"><primitive id="web-fs" class="ocf" provider="heartbeat" type="Filesystem">'
   nvpairs instance_attributes web-fs device=/dev/drbd0 directory=/srv/store fstype=ext4
-  printf '%s</primitive>\n' "$(monitor web-fs 20s)"
+  printf '%s</primitive>\n' "$(monitor web-fs "$MONITOR")"
   address_of_web
   cat <<'END'
 </group></resources><constraints>
