@@ -236,8 +236,8 @@ pub enum Provision {
         /// Confirm with the name of the cluster.
         #[arg(long, value_name = "NAME")]
         confirm: Option<String>,
-        /// Run only these parts, separated by commas.
-        #[arg(long, value_name = "PART", value_delimiter = ',', value_parser = ["move", "fence", "power", "links"])]
+        /// Run only these parts, separated by commas. `fence` stands for both fencings.
+        #[arg(long, value_name = "PART", value_delimiter = ',', value_parser = ["move", "fence", "fence-secondary", "fence-primary", "power", "links"])]
         only: Vec<String>,
         /// Also write the report to this file, as Markdown.
         #[arg(long, value_name = "FILE")]

@@ -250,6 +250,9 @@ async fn a_split_brain_from_the_finding_to_the_end_of_the_resync() {
     let read = |app: &App| app.copies().is_some_and(|copies| !copies.is_running());
     session.until("the copies", MINUTE, read).await;
     shown("split-brain-copies", &mut session);
+    session.press(&keys("f"));
+    session.until("the files", MINUTE, |app| app.copies().unwrap().files.values().all(Option::is_some)).await;
+    shown("split-brain-files", &mut session);
     session.press(&[Key::Enter]);
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { panic!("no plan") };
@@ -265,6 +268,45 @@ async fn a_split_brain_from_the_finding_to_the_end_of_the_resync() {
     shown("split-brain-over", &mut session);
     session.until("both copies", MINUTE, is_healthy_again).await;
     assert!(session.app.live().picture().replicas[0].is_primary(&"ha-node-1".into()), "the service has moved");
+    session.press(&[Key::Esc]);
+    session.until("the copies, read again", MINUTE, |app| read(app) && app.copies().unwrap().files.is_empty()).await;
+    shown("split-brain-copies-after", &mut session);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_verify_ends_with_its_result_or_fails_with_the_connection() {
+    for (is_cut, outcome, note) in
+        [(false, Outcome::Done, "no differences"), (true, Outcome::NotDone, "connection lost")]
+    {
+        let mut session = Session::start("two-nodes").await;
+        pass(&mut session).await;
+        say(&mut session, "drbd verify store ha-node-1");
+        session.confirm("the verify").await;
+        let is_running =
+            |app: &App| app.live().picture().replicas[0].volumes[0].syncs.iter().any(|sync| sync.done > Some(1000));
+        session.until("progress", MINUTE, is_running).await;
+        assert!(told(&session.app).0.contains("verify at 1"));
+        if is_cut {
+            session.demo.inject('d').unwrap();
+        }
+        session.until("the end", MINUTE * 5, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
+        let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };
+        assert!(verdict.outcome == outcome && verdict.notes[0].ends_with(note), "{verdict:?}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_copy_of_a_lost_node_is_not_compared() {
+    let mut session = Session::start("two-nodes").await;
+    pass(&mut session).await;
+    for fault in ['1', 'k'] {
+        session.demo.inject(fault).unwrap();
+    }
+    let later = session.clock.now() + MINUTE / 2;
+    session.until("half a minute", MINUTE, |app| app.now() >= later).await;
+    session.press(&keys("D"));
+    session.until("the copies", MINUTE, |app| !app.copies().unwrap().is_running()).await;
+    shown("copies-of-a-lost-node", &mut session);
 }
 
 #[tokio::test(start_paused = true)]

@@ -52,7 +52,7 @@ fn every_dependency_has_a_reason() {
 
 #[test]
 fn the_first_command_of_the_readme_waits_for_no_link_time_optimization() {
-    assert!(read("README.md").contains("\ncargo run --release --locked -- demo\n"));
+    assert!(read("README.md").contains("\ncargo run --locked -- demo\n"));
     let manifest: toml::Table = read("Cargo.toml").parse().unwrap();
     let profiles = &manifest["profile"];
     for setting in ["lto", "codegen-units"] {

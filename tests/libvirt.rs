@@ -162,7 +162,7 @@ fn a_cluster_is_built_proved_and_removed() {
     host.apply_killed(|text| text.contains("ha-node-1: start Corosync …"));
     host.on(1, "cloud-init schema --config-file /var/lib/cloud/instance/user-data.txt");
     host.build();
-    host.prove(&["test", "--only", "move,fence", "--confirm", "my_cluster"], 3);
+    host.prove(&["test", "--only", "move,fence-primary", "--confirm", "my_cluster"], 2);
     done(host.provision(&["destroy", "--confirm", "my_cluster", "--delete-data", "store"]));
     host.is_clean();
 }

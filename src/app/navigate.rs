@@ -93,7 +93,10 @@ impl App {
             }
             _ => false,
         };
-        let mut hidden = Vec::new();
+        // In a split brain the service must not move before the copies are compared.
+        let is_split = picture.replicas.iter().any(|replica| replica.split().is_some());
+        let mut hidden =
+            if is_split { vec![Command::Failover, Command::Promote, Command::Standby] } else { vec![Command::Compare] };
         if !meant.iter().any(|subject| matches!(subject, Subject::Node(name) if critical(name))) {
             hidden.push(Command::Fence);
         }

@@ -8,7 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::generations::{Generations, Relation, compare};
 use super::units::size;
 use super::{
-    Cluster, DiskState, DrbdName, DrbdResource, Equality, NodeName, Pair, ReplicaSet, ReplicaVolume, Text, Tie,
+    Cluster, DiskState, DrbdName, DrbdResource, Equality, NodeName, Pair, ReplicaSet, ReplicaVolume, Replication, Text,
+    Tie,
 };
 use crate::wire::Stamp;
 
@@ -187,12 +188,20 @@ impl ReplicaSet {
 }
 
 impl Cluster {
-    /// What a node last reported about its copies of a DRBD resource; `None`: it was not asked since the copies
-    /// were last equal.
+    /// What a node last reported about its copies of a DRBD resource; `None`: it was not asked, or the copies
+    /// became equal or different since.
     pub fn copy_report(&self, node: &NodeName, name: &DrbdName) -> Option<&CopyReport> {
         let view = self.views().values().find(|view| view.name() == Some(node))?;
-        let equality = self.picture().replicas.iter().find(|replica| replica.name == *name).map(ReplicaSet::equality);
-        let is_old = |report: &CopyReport| matches!(equality, Some(Equality::Until(equal)) if report.at < equal);
+        let replica = self.picture().replicas.iter().find(|replica| replica.name == *name);
+        let equality = replica.map(ReplicaSet::equality);
+        let is_old = |report: &CopyReport| match equality {
+            Some(Equality::Until(equal)) => report.at < equal,
+            Some(Equality::Equal) if replica.is_some_and(ReplicaSet::is_whole) => {
+                let mut volumes = report.status.peers.values().flat_map(|peer| peer.volumes.values());
+                volumes.any(|volume| volume.out_of_sync_kib > Some(0) || volume.replication == Some(Replication::Off))
+            }
+            _ => false,
+        };
         view.copies.get(name).map(|report| &**report).filter(|report| !is_old(report))
     }
 

@@ -40,8 +40,10 @@ states! {
     Part {
         /// The service is moved to the other node.
         Move = "move",
-        /// The Secondary is fenced, then the Primary.
-        Fence = "fence",
+        /// The Secondary is fenced.
+        FenceSecondary = "fence-secondary",
+        /// The Primary is fenced.
+        FencePrimary = "fence-primary",
         /// The power of the Secondary is cut, then that of the Primary.
         Power = "power",
         /// All links between the nodes are cut.
@@ -53,7 +55,8 @@ impl Part {
     fn tests(self) -> &'static [Test] {
         match self {
             Self::Move => &[Test::Move],
-            Self::Fence => &[Test::Fence(Role::Secondary), Test::Fence(Role::Primary)],
+            Self::FenceSecondary => &[Test::Fence(Role::Secondary)],
+            Self::FencePrimary => &[Test::Fence(Role::Primary)],
             Self::Power => &[Test::Power(Role::Secondary), Test::Power(Role::Primary)],
             Self::Links => &[Test::Links],
         }
@@ -63,7 +66,8 @@ impl Part {
     pub fn outage(self) -> String {
         match self {
             Self::Move => "move the service to the other node: down for some seconds".to_owned(),
-            Self::Fence => "fence the Secondary, then the Primary: down until the other node takes over".to_owned(),
+            Self::FenceSecondary => "fence the Secondary: writes pause for some seconds".to_owned(),
+            Self::FencePrimary => "fence the Primary: down until the other node takes over".to_owned(),
             Self::Power => {
                 "cut the power of the Secondary, then of the Primary: down for longer, because the loss must be \
                             noticed first"
@@ -375,8 +379,12 @@ impl Proof {
         match (started, last) {
             (Some(started), Some(last)) if last >= started && now.since(last) < SILENT => Ok(None),
             (Some(started), _) if now.since(started) < STARTS => {
-                let why = if records.trouble.is_empty() { "the writer starts" } else { records.trouble.as_str() };
-                Err(format!("no records on {}: {why}", self.spec.volume.mount))
+                let (mount, why) = (&self.spec.volume.mount, &records.trouble);
+                Err(if why.is_empty() {
+                    "the first test record".to_owned()
+                } else {
+                    format!("no test records on {mount}: {why}")
+                })
             }
             _ => {
                 records.writer = Some((active, now));
@@ -532,7 +540,7 @@ fn improvements(spec: &Spec) -> Vec<Check> {
         notes.push(Check { level, section, node: None, what: what.to_owned(), fix: fix.to_owned() });
     };
     if spec.machines.is_some() {
-        note("both machines run on one host: if it fails, the service is down", "one host for each node");
+        note("both machines run on one host: if it fails, the service is down", "use one host for each node");
     } else {
         let what = "each node has one fence device: if it fails too, the service stays down";
         note(what, "add a second one as `fencing-level` 2, for example a PDU");

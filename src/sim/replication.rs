@@ -159,6 +159,7 @@ impl Disk {
             let moved = (resync.rate.saturating_mul(millis) / 1000).min(resync.left);
             resync.left -= moved;
             if resync.verify {
+                self.copies.iter_mut().for_each(|copy| copy.read += moved);
                 return;
             }
             let source = resync.source;

@@ -66,7 +66,7 @@ pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> 
 fn rank(entry: &Entry) -> usize {
     match (entry.group, entry.command) {
         (Group::Program, _) => 0,
-        (_, Command::Open) => 1,
+        (_, Command::Open | Command::Compare) => 1,
         (Group::Act, _) => 2,
         (_, Command::Filter | Command::Zoom) => 3,
         _ => 4,

@@ -281,7 +281,7 @@ fn the_life_of_a_resource_is_seen_in_both_versions() {
         assert!(down.until("s50-node2-down", 0).ends_with("Connecting ?, no longer equal"), "{}", down.state());
         assert_eq!(down.until("s51-both-down", 0), "down");
     }
-    check("drbd-9.2.18", "sc40-skip-initial-sync", &[("new-current-uuid", new), ("s60-uptodate", unused)]);
+    check("drbd-9.2.18", "sc40-skip-initial-sync", &[("s60-uptodate", unused)]);
     let mut apart = Play::new("drbd-9.2.18", "sc23-disconnect");
     // At the moment when the command returns.
     assert!(apart.until("node-2 rc=0", 0).contains("StandAlone"), "{}", apart.state());

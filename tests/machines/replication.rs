@@ -51,7 +51,7 @@ pub(super) fn new_resource(lab: &Lab) {
     hand.terminal.wait_for("no initial sync yet", 60);
     done(&mut hand, "first-sync fresh on ha-node-1", Some(SECOND));
     done(&mut hand, "pause-sync fresh on ha-node-2", None);
-    hand.terminal.wait_for("paused by user", 30);
+    hand.terminal.wait_for("paused by hand on ha-node-2", 30);
     done(&mut hand, "resume-sync fresh on ha-node-2", None);
     follow_the_resync(lab, &hand);
 

@@ -148,7 +148,7 @@ fn a_power_cut_counts_from_the_last_report_of_the_node() {
     assert_eq!(
         told(&it.over()[0]),
         "ha-node-1 lost: 2 lost ha-node-1, 6 fenced ha-node-1, 7 promoted store, 9 started web-fs, 9 started web-ip, \
-         12 healthy web-ip; down: store 7–9 s, web-fs 9–11 s, web-ip 9–11 s; took 12 s"
+         12 healthy web-ip; down: store 6–9 s, web-fs 8–11 s, web-ip 8–11 s; took 12 s"
     );
     assert!(!it.over()[0].by_action);
     // The return of the node interrupts nothing.

@@ -97,7 +97,7 @@ async fn prove(session: &mut Session, proof: &mut Proof) -> Vec<Step> {
 #[tokio::test(start_paused = true)]
 async fn the_failover_of_a_simulated_cluster_is_proved() {
     let mut session = Session::start("two-nodes").await;
-    let mut proof = proof(&[Part::Move, Part::Fence, Part::Power], session.clock.now());
+    let mut proof = proof(&[Part::Move, Part::FenceSecondary, Part::FencePrimary, Part::Power], session.clock.now());
     prove(&mut session, &mut proof).await;
     let spec = existing();
     let now = session.clock.now();

@@ -7,7 +7,7 @@ use hatui::provision::{
 };
 
 use super::given::{blank, existing, facts, golden, host, made};
-use super::storage::{copy, told};
+use super::storage::{copy, told, with_files};
 
 /// The constraint with which DRBD allows a promotion on one node only.
 fn constraint(node: &str) -> String {
@@ -81,6 +81,8 @@ fn a_dead_node_is_replaced_only_if_no_data_can_be_lost() {
 fn a_new_node_has_its_copy_before_pacemaker_starts_and_is_resynced() {
     let spec = existing();
     let mut facts = lost(&spec, None);
+    let [_, configured] = with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]);
+    survivor(&mut facts).files = configured.files;
     survivor(&mut facts).cib = Some(
         r#"<configuration><resources><primitive id="d"><instance_attributes id="i">
         <nvpair id="n" name="drbd_resource" value="store"/></instance_attributes></primitive></resources></configuration>"#

@@ -258,7 +258,8 @@ fn verify(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo 
     }
     draft.warn("reads both disks completely: services may be slower");
     draft.note("needs verify-alg in the DRBD configuration; differences are reported, not repaired");
-    Undo::Words("to stop the verify: disconnect, then connect".to_owned())
+    draft.note("to stop the verify early: disconnect, then connect");
+    Undo::No("a verify changes no data".to_owned())
 }
 
 fn invalidate(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {

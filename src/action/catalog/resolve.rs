@@ -64,7 +64,9 @@ pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, keep: &NodeName, snaps
     draft.finish(match kept.as_slice() {
         [] => Undo::No(format!("the changes on {discard} are discarded")),
         kept => {
-            Undo::Words(format!("the discarded data stays in {} on {discard}; remove it with lvremove", list(kept)))
+            let remove =
+                format!("it slows down writes, and is lost when it is full; to remove it: lvremove {}", kept.join(" "));
+            Undo::Words(format!("a snapshot on {discard} keeps the discarded data; {remove}"))
         }
     })
 }
@@ -104,7 +106,8 @@ fn other_node<'a>(draft: &mut Draft<'_>, replica: &'a ReplicaSet, keep: &'a Node
     } else if end.report.is_some() && end.peer_report.is_some() {
         draft.refuse(format!("no split brain: {name} is connecting"), "check the network between the nodes");
     } else {
-        draft.refuse("state of the connection unknown on one node", format!("`:watch {discard}`, or see `:nodes`"));
+        let node = if end.report.is_none() { keep } else { discard };
+        draft.refuse(format!("state of the connection unknown on {node}"), "see `:nodes`");
     }
     None
 }
@@ -176,7 +179,7 @@ fn copies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) {
         _ => draft.remark(
             Level::Warn,
             format!("keeping {keep} {}", choice.loses()),
-            "compare the newest files first: d on the finding, then f",
+            "compare the newest files first (f on the page of the copies)",
         ),
     }
     if replica.is_primary(discard) {

@@ -11,7 +11,7 @@ use super::super::plan::Plan;
 use super::super::preview::Preview;
 use super::super::situation::Situation;
 use super::SETTLE;
-use crate::model::{ConnectionState, Failure, NodeName, NodeState, Places, ReplicaSet, ResourceId, Text, units};
+use crate::model::{ConnectionState, Failure, NodeName, NodeState, Places, ReplicaSet, ResourceId, Sync, Text, units};
 use crate::steps::{NEWS, Waited};
 use crate::wire::{NodeKey, Stamp};
 
@@ -115,11 +115,7 @@ impl Judge {
     /// Notes which previewed states are reached. `last`: the last step has started.
     pub(super) fn latch(&mut self, last: bool, situation: Situation<'_>) {
         self.note_stillness(situation);
-        let runs = |replica: &ReplicaSet| {
-            replica.volumes.iter().flat_map(|volume| &volume.syncs).any(|sync| sync.stalled(situation.now).is_none())
-        };
-        let awaits = matches!(self.plan.intent, Intent::Drbd { task: DrbdTask::Verify, .. } | Intent::Resolve { .. });
-        if awaits && self.replica(situation).is_some_and(runs) {
+        if !self.syncs(situation).is_empty() {
             self.synced = Some(situation.now);
         }
         // Before the last step, the end state may be reached only because nothing has happened yet.
@@ -127,6 +123,13 @@ impl Judge {
         for (expect, seen) in in_the_end.chain(&mut self.predicted_first) {
             *seen |= expect.holds(situation) == Held::Yes;
         }
+    }
+
+    /// The resyncs or verifies that the action waits for, unless they are stalled.
+    pub(super) fn syncs<'a>(&self, situation: Situation<'a>) -> Vec<&'a Sync> {
+        let awaits = matches!(self.plan.intent, Intent::Drbd { task: DrbdTask::Verify, .. } | Intent::Resolve { .. });
+        let volumes = self.replica(situation).filter(|_| awaits).into_iter().flat_map(|replica| &replica.volumes);
+        volumes.flat_map(|volume| &volume.syncs).filter(|sync| sync.stalled(situation.now).is_none()).collect()
     }
 
     /// The DRBD resource that the action is about.

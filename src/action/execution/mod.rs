@@ -8,7 +8,7 @@ use core::time::Duration;
 
 use super::catalog::QUICK;
 use super::command::native;
-use super::intent::{Intent, list};
+use super::intent::{DrbdTask, Intent, list};
 use super::journal::Left;
 use super::plan::{At, Plan, Step};
 use super::preview::Preview;
@@ -321,6 +321,9 @@ impl Execution {
             notes.push(format!("still in effect: {}", words.join("; ")));
         }
         notes.extend(self.left_to_do());
+        if outcome == Outcome::Done && matches!(self.plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
+            notes.push("no differences".to_owned());
+        }
         self.end(outcome, notes, situation.now);
     }
 

@@ -1,7 +1,8 @@
 //! The progress of an execution, and the result of a cancel.
 
 use super::super::catalog::QUICK;
-use super::{Execution, SETTLE, Stage};
+use super::{Execution, SETTLE, Situation, Stage};
+use crate::model::Sync;
 use crate::steps::{self, LOST};
 use crate::wire::Stamp;
 
@@ -35,6 +36,11 @@ impl Execution {
         };
         let cancel_leaves = cancel.filter(|_| !self.run.is_stopped());
         Progress { step: self.step(), words, since, until, cancel_leaves }
+    }
+
+    /// The resyncs or verifies that it waits for, unless they are stalled.
+    pub fn syncs<'a>(&self, situation: Situation<'a>) -> Vec<&'a Sync> {
+        self.judge.syncs(situation)
     }
 
     /// The activity of the current step, its start, its latest end, and the result of a cancel.

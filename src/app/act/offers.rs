@@ -288,7 +288,7 @@ impl App {
                     DrbdTask::Secondary => !managed && primary,
                     DrbdTask::PauseSync => runs && !held,
                     DrbdTask::ResumeSync => held && replica.is_paused_on(node),
-                    DrbdTask::Verify => !runs && !new,
+                    DrbdTask::Verify => !runs && replica.is_whole(),
                     DrbdTask::Invalidate => !primary && !new,
                     DrbdTask::Attach => detached,
                     DrbdTask::FirstSync => new,

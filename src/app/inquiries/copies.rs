@@ -9,12 +9,15 @@ use crate::action::Intent;
 use crate::app::desk::Desk;
 use crate::app::runs::Ended;
 use crate::app::{App, Job, Key, Overlay, Subject};
-use crate::model::{DrbdName, NewFile, NodeName, Observation, ReplicaSet, Seen, Text, proposal};
+use crate::model::{DrbdName, NewFile, NodeName, Observation, ReplicaSet, Seen, Text, View, proposal};
 use crate::observe::{COPIES_LIMIT, FILES_LIMIT, LOGS_LIMIT, read_copies, read_files, read_logs};
 use crate::wire::{NodeKey, RunId, Stamp};
 
 /// How long copies that were read need not be read again.
 const RECENT: Duration = Duration::from_mins(1);
+
+/// The shortest time between two readings without a key.
+const PAUSE: Duration = Duration::from_secs(10);
 
 /// The reading of the copies of a DRBD resource. What was read is part of the cluster.
 #[derive(Debug, Clone)]
@@ -75,6 +78,19 @@ impl Inquiries {
             }
         }
         self.copies = Some(Copies { name: name.clone(), since: desk.now, missing, lost, files, waiting });
+    }
+
+    /// Reads the copies that are shown again, if what was read no longer counts.
+    pub(super) fn look_at_copies(&mut self, desk: &mut Desk) {
+        let (Some(Overlay::Copies { name, .. }), Some(copies)) = (desk.screen.overlays.last(), &self.copies) else {
+            return;
+        };
+        let read = desk.cluster.views().values().filter(|view| view.copies.contains_key(name));
+        let mut nodes =
+            read.filter_map(View::name).filter(|node| copies.missing.iter().all(|(missing, _)| missing != *node));
+        if desk.now.since(copies.since) >= PAUSE && nodes.any(|node| desk.cluster.copy_report(node, name).is_none()) {
+            self.ask_copies(&name.clone(), desk);
+        }
     }
 
     /// Reads the newest files of the copies that were read, where LVM can make a snapshot.
@@ -190,9 +206,10 @@ impl App {
         self.cluster().picture().replicas.iter().find(|replica| replica.name.as_str() == name)
     }
 
-    /// Opens the page about the copies of the selected DRBD resource, or of the only one.
+    /// Opens the page about the copies of the selected DRBD resource, else of one with a split brain, or the only one.
     pub(in crate::app) fn compare_copies(&mut self) {
-        let only = if let [only] = self.cluster().picture().replicas.as_slice() { Some(only) } else { None };
+        let replicas = &self.cluster().picture().replicas;
+        let only = replicas.iter().find(|replica| replicas.len() == 1 || replica.split().is_some());
         match self.meant().first().and_then(|one| self.replica_of(one)).or(only).map(|replica| replica.name.clone()) {
             Some(name) => self.open_copies(&name),
             None => self.desk.say("select a DRBD resource first (3)"),

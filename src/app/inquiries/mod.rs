@@ -134,6 +134,7 @@ impl Inquiries {
         self.look_at_details(false, desk);
         self.look_at_parameters(desk);
         self.look_at_drbd(desk);
+        self.look_at_copies(desk);
         self.ask_next(desk);
         self.ask_why_again(desk);
     }

@@ -7,6 +7,7 @@ use crate::action::{
     Situation, Undo, Verdict,
 };
 use crate::app::clock::{span, time};
+use crate::app::units::{percent, whole};
 use crate::app::{App, Current, Stage, units};
 use crate::model::{Change, ChangeKind, FindingKey, NodeName, ResourceId, Simulation, Text};
 use crate::wire::Stamp;
@@ -94,7 +95,16 @@ fn running(app: &App, execution: &Execution, preview: &Preview, sheet: &mut Shee
         Line::of(Tone::Accent, format!("Step {step} of {of}: {}", progress.words))
             .and(Tone::Dim, format!("  {}", span(app.now().since(execution.began())))),
     );
-    sheet.note(&format!("timeout of this step in {}", span(progress.until.since(app.now()))));
+    // A resync or verify has no timeout while it makes progress.
+    let syncs = execution.syncs(app.situation());
+    for sync in &syncs {
+        let done = sync.done.map_or_else(|| "started".to_owned(), |done| format!("at {}", percent(done)));
+        let left = sync.eta_s.map(|left| format!(", {} left", whole(left))).unwrap_or_default();
+        sheet.note(&format!("{} {done}{left}", if sync.verify { "verify" } else { "resync" }));
+    }
+    if syncs.is_empty() {
+        sheet.note(&format!("timeout of this step in {}", span(progress.until.since(app.now()))));
+    }
     sheet.note("Esc closes this page; the action keeps running");
     if let Some(course) = app.acts().stopwatch().running() {
         stopwatch(sheet, course, app.now(), app.utc_offset_s());

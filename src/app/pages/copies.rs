@@ -4,7 +4,7 @@ use super::{Context, Line, Page, Sheet, Tone};
 use crate::app::{App, Copies, units};
 use crate::model::generations::short;
 use crate::model::{
-    Choice, CopyReport, DrbdName, Item, Loss, NodeName, Primitive, ReplicaSet, Role, Text, VolumeUse, proposal,
+    Choice, CopyReport, DrbdName, Item, Loss, NodeName, Primitive, ReplicaSet, Role, Text, Tie, VolumeUse, proposal,
 };
 use crate::wire::Stamp;
 
@@ -38,9 +38,9 @@ pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Opti
         sheet.put(Line::of(Tone::Good, "no split brain: the copies are only disconnected"));
         sheet.fix(2, &[Text::new("connect them (d): DRBD resyncs the older copy")]);
     }
-    advice(&mut sheet, replica, &choices, read.is_some_and(Copies::is_running));
+    advice(&mut sheet, replica, &choices, read);
     for (node, why) in read.iter().flat_map(|copies| &copies.missing) {
-        sheet.item(2, Line::of(Tone::Warn, format!("{node}: {why}")));
+        sheet.item(2, Line::of(Tone::Warn, format!("{node} not read: {}", why.trim_start_matches("not started: "))));
     }
     if let Some(read) = read {
         files(&mut sheet, context, read);
@@ -66,12 +66,20 @@ pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Opti
 }
 
 /// The proposal with its reason, and what each choice loses.
-fn advice(sheet: &mut Sheet, replica: &ReplicaSet, choices: &[Choice], is_running: bool) {
+fn advice(sheet: &mut Sheet, replica: &ReplicaSet, choices: &[Choice], read: Option<&Copies>) {
     let is_known = choices.iter().all(|choice| choice.loss != Loss::Unknown);
-    if is_running {
+    if read.is_some_and(Copies::is_running) {
         sheet.put(Line::of(Tone::Accent, format!("reading the copies of {}", replica.name)));
     } else if replica.split().is_none() {
-        sheet.put(Line::of(Tone::Good, "no split brain now"));
+        if read.is_some_and(|read| !read.missing.is_empty()) {
+            sheet.put(Line::of(Tone::Warn, "cannot compare: not all copies were read"));
+        } else if replica.ties.iter().all(Tie::is_connected) {
+            sheet.put(Line::of(Tone::Good, "no split brain: the copies are connected"));
+        } else {
+            sheet.put(Line::of(Tone::Warn, "the copies are not connected"));
+            let fix = if replica.ties.iter().any(Tie::given_up) { "connect them (d)" } else { "check the network" };
+            sheet.fix(2, &[Text::new(fix)]);
+        }
     } else if let Some(choice) = proposal(choices) {
         sheet.put(Line::of(Tone::Good, format!("proposal: keep {}", choice.keep)));
     } else if choices.is_empty() {
@@ -168,6 +176,9 @@ fn services(app: &App, replica: &ReplicaSet, node: &NodeName) -> Option<String> 
     };
     let role = status.primitives().find(is_own).map(|one| one.role.clone());
     let Some(role) = role else { return Some("not managed here".to_owned()) };
+    if let Some(row) = app.cluster().picture().node(node).filter(|row| row.state.is_gone()) {
+        return Some(format!("was {role}; {}", row.state.word()));
+    }
     if role != Role::Promoted {
         return Some(role.to_string());
     }

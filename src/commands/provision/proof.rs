@@ -66,7 +66,8 @@ async fn test_on(
         let _ = writeln!(stderr(), "\nnot started: the cluster differs from its file\n  fix: hatui provision apply");
         return Ok(ExitCode::from(code.max(2)));
     }
-    let is_wanted = |part: &Part| wanted.only.is_empty() || wanted.only.iter().any(|word| word == part.word());
+    let is_wanted =
+        |part: &Part| wanted.only.is_empty() || wanted.only.iter().any(|word| part.word().starts_with(word));
     let parts: Vec<Part> = Part::ALL.into_iter().filter(is_wanted).collect();
     let _ = write!(stderr(), "{}", outages_text(&ground.spec, &parts));
     confirmed(&Asked::Name(confirm), &ground.spec.name)?;
@@ -130,7 +131,8 @@ pub(super) async fn simulated(
     let site = Arc::new(Site::running(names.each_ref().map(target), names, &Places::default(), clock));
     let app = App::new(Source::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
     let mut script = Script::start(app, site.watched(), clock, State::nowhere());
-    let mut proof = Proof::new(Arc::clone(&spec), facts, &[Part::Move, Part::Fence], clock.now());
+    let mut proof =
+        Proof::new(Arc::clone(&spec), facts, &[Part::Move, Part::FenceSecondary, Part::FencePrimary], clock.now());
     Box::pin(prove(&mut proof, &mut script, (&spec, &site), clock, None, &mut lines)).await;
     script.stop().await;
     proof_text(&spec, &proof, clock.now(), false)

@@ -143,13 +143,13 @@ pub(super) fn resync(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
     }
     if sync.is_held() {
         let held: Vec<&str> = sync.held_back.iter().map(Text::as_str).collect();
-        let who = if held.is_empty() { String::new() } else { format!(" by {}", held.join(", ")) };
-        let words = format!("DRBD {id}: resync to {node} paused{who}{at}");
+        let words = format!("DRBD {id}: resync to {node} {}{at}", sync.pause());
+        let on = if sync.paused_on.is_empty() { sync.source.to_string() } else { list(&sync.paused_on) };
         let finding = warning("drbd-resync-paused", &key, words)
             .meaning(format!("The copy on {node} cannot be used alone until the resync ends"))
             .help(match held.first() {
                 Some(&"dependency") => "wait: another resync runs first (resync-after)".to_owned(),
-                _ => format!("on {} and {node}: drbdadm resume-sync {}", sync.source, replica.name),
+                _ => format!("on {on}: drbdadm resume-sync {}", replica.name),
             });
         return fires(look.by(Feed::Drbd, finding, both_ends(volume, sync)));
     }

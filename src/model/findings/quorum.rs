@@ -1,6 +1,7 @@
 //! Quorum, membership and DC.
 
 use core::time::Duration;
+use std::collections::BTreeSet;
 
 use super::look::{Look, count, list};
 use super::{Judgement, brews, critical, fires, warning};
@@ -20,20 +21,28 @@ pub(super) fn partitioned(look: &Look<'_>) -> Vec<Judgement> {
     let told: Vec<(&NodeKey, &Stamped<QuorumStatus>)> =
         sources.filter_map(|key| Some((key, look.cluster.views().get(key)?.quorum.as_ref()?))).collect();
     let words = format!("cluster split: {}", sides.join(" | "));
-    let meaning = "Each side sees the other as lost. Only a side with quorum may run resources, and only fencing \
-                   ensures that the other side has stopped";
+    let quorate = told.iter().filter(|(_, said)| said.value.quorate == Some(true)).map(|(_, said)| &said.value.ring);
+    let meaning = if quorate.collect::<BTreeSet<_>>().len() > 1 {
+        "Each side sees the other as lost, and has quorum. Only fencing keeps them from running the same resources"
+    } else {
+        "Each side sees the other as lost. Only a side with quorum may run resources, and only fencing ensures that the \
+         other side has stopped"
+    };
     let mut finding = critical("split-cluster", "cluster", words)
         .since(told.iter().map(|(_, said)| said.since).max().unwrap_or(look.now))
         .meaning(meaning)
-        .help("repair the network between the sides, shown by: corosync-cfgtool -s; then they rejoin automatically");
+        .help("repair the network between the sides, shown by: corosync-cfgtool -s")
+        .help("if fencing fails: power off the nodes of one side, then confirm that (F)");
     for (key, said) in told {
         let ring = said.value.ring.as_ref().map_or("unknown", RingId::as_str);
         let names: Vec<&str> = said.value.members.iter().map(|voter| voter.name.as_str()).collect();
         finding = finding.evidence(key, said.since, format!("ring id {ring}: {}", names.join(" ")));
     }
-    for row in look.picture.links.iter().filter(|row| row.state().is_some_and(|state| state.word() != "connected")) {
-        let Some((key, _)) = look.fresh(Feed::Corosync).find(|(_, view)| view.name() == Some(&row.a)) else { continue };
-        finding = finding.evidence(key, look.now, format!("link {} {} to {} down", row.number, row.a, row.b));
+    for row in &look.picture.links {
+        let mut ends = [(&row.a, &row.b, &row.a_report), (&row.b, &row.a, &row.b_report)].into_iter();
+        let down = ends.find(|(.., report)| report.as_ref().is_some_and(|state| state.word() != "connected"));
+        let words = down.map(|(from, to, _)| (from, format!("link {} {from} to {to} down", row.number)));
+        finding = look.by(Feed::Corosync, finding, words);
     }
     // While a membership changes, nodes report different rings for a moment: then the members overlap. The last ring of
     // a lost node counts until its data is old.

@@ -5,7 +5,7 @@ use core::time::Duration;
 
 use super::Picture;
 use super::replicas::{Copy, Equality, Pair, Replica, ReplicaVolume, Sync, Tie};
-use crate::model::units::list;
+use crate::model::units::{joined, list};
 use crate::model::{ConnectionState, DiskState, DrbdName, DrbdPolicies, DrbdRole, NodeName, PeerVolume, Replication};
 use crate::wire::Stamp;
 
@@ -65,6 +65,15 @@ impl Sync {
     /// Whether it is paused.
     pub fn is_held(&self) -> bool {
         self.state.is_paused() || !self.held_back.is_empty()
+    }
+
+    /// The pause with its cause: `paused by hand on ha-node-1`.
+    pub fn pause(&self) -> String {
+        match (self.paused_on.as_slice(), self.held_back.as_slice()) {
+            ([], []) => "paused".to_owned(),
+            ([], reasons) => format!("paused by {}", joined(reasons, ", ")),
+            (nodes, _) => format!("paused by hand on {}", list(nodes)),
+        }
     }
 
     /// How long it has made no progress, if it is stalled.
@@ -183,7 +192,7 @@ impl Replica {
     }
 
     /// What a node reports about the replication of its volumes.
-    pub fn reports_of(&self, node: &NodeName) -> impl Iterator<Item = &PeerVolume> {
+    fn reports_of(&self, node: &NodeName) -> impl Iterator<Item = &PeerVolume> {
         let all = self.volumes.iter().flat_map(|volume| &volume.pairs).flat_map(Pair::reports);
         all.filter(move |(by, ..)| *by == node).map(|(.., report)| report)
     }
@@ -196,7 +205,7 @@ impl Replica {
 
     /// Whether the resync was paused on this node. Only there it can be resumed.
     pub fn is_paused_on(&self, node: &NodeName) -> bool {
-        self.reports_of(node).flat_map(|report| report.resync_suspended.iter().flatten()).any(|why| *why == "user")
+        self.resyncs().any(|sync| sync.paused_on.contains(node))
     }
 
     /// The size of all volumes in KiB, as far as it is known.

@@ -83,6 +83,8 @@ pub struct Sync {
     pub eta_s: Option<u64>,
     /// Why it is paused (`user`, `peer`, `dependency`); empty: not paused.
     pub held_back: Vec<Text>,
+    /// The nodes on which it was paused by hand. Only there it can be resumed.
+    pub paused_on: Vec<NodeName>,
     /// Since when it has made no progress.
     pub still_since: Option<Stamp>,
 }
@@ -398,6 +400,9 @@ impl Pair {
         } else {
             (out_of_sync.min().or(says.out_of_sync_kib), None)
         };
+        let held_back = says.resync_suspended.clone().unwrap_or_default();
+        let by_hand =
+            self.reports().filter(|(.., report)| report.resync_suspended.iter().flatten().any(|why| *why == "user"));
         Some(Sync {
             source: source.clone(),
             target: target.clone(),
@@ -410,7 +415,8 @@ impl Pair {
             rate_kib_s: says.rate_kib_s,
             smooth_kib_s: None,
             eta_s: says.eta_s.filter(|_| !state.is_paused()),
-            held_back: says.resync_suspended.clone().unwrap_or_default(),
+            held_back,
+            paused_on: by_hand.map(|(node, ..)| node.clone()).collect(),
             still_since: None,
         })
     }

@@ -97,10 +97,10 @@ fn show(proof: &Proof, [told, awaited]: &mut [String; 2], now: Stamp, log: Optio
     let test = if test.is_empty() { "wait for a healthy cluster" } else { test };
     if let Some(width) = lines.width() {
         let waited = whole(now.since(since).as_secs());
-        let missing = if missing.is_empty() { String::new() } else { format!("; waiting for {waited}: {missing}") };
         // On a terminal, the report at the end has the passed tests.
         let mut shown = if lines.is_page() { passed_lines(proof) } else { Vec::new() };
-        shown.push(format!("{test}{missing}"));
+        shown.push(test.to_owned());
+        shown.extend((!missing.is_empty()).then(|| format!("  waiting for {waited}: {missing}")));
         lines.refresh(&shown.iter().map(|line| cut(&Text::new(line), width)).collect::<Vec<_>>());
     }
     if let Some(log) = log.filter(|_| test != told || missing != awaited) {

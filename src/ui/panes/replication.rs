@@ -3,7 +3,8 @@
 use super::{folded, widest};
 use crate::app::{Line, Subject, Tone, units};
 use crate::model::{
-    ConnectionState, Copy, DiskState, DrbdName, DrbdRole, NodeName, ReplicaSet, ReplicaVolume, Sync, Tie,
+    ConnectionState, Copy, DiskState, DrbdName, DrbdRole, Freshness, NodeName, ReplicaSet, ReplicaVolume, Sight, Sync,
+    Tie,
 };
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -39,7 +40,9 @@ pub(super) fn lines(subject: &Subject, columns: &Columns, room: usize, scene: &S
         Subject::Replica(name) => replica(name).map(|replica| vec![head(replica)]),
         Subject::Copy(name, number, node) => volume(name, *number).and_then(|(replica, volume)| {
             let one = volume.copies.iter().find(|one| one.node == *node)?;
-            Some(vec![copy(replica, volume, one, columns)])
+            let row = scene.picture.node(node).filter(|row| row.state.is_unclean());
+            let is_silent = row.is_some_and(|row| !matches!(row.sight, Sight::Connected(Freshness::Live, _)));
+            Some(vec![copy(replica, volume, one, is_silent, columns)])
         }),
         Subject::Sync(name, number, from, to) => volume(name, *number).and_then(|(_, volume)| {
             let found = volume.syncs.iter().find(|sync| sync.source == *from && sync.target == *to)?;
@@ -73,8 +76,13 @@ fn head(replica: &ReplicaSet) -> Line {
     };
     let apart = replica.ties.iter().any(|tie| tie.state().is_some_and(|state| *state != ConnectionState::Connected));
     // Copies that are not connected can both be UpToDate and still differ.
-    let copies =
-        if whole < wanted { format!(", {whole} of {wanted} UpToDate") } else { ": copies may differ".to_owned() };
+    let copies = if whole < wanted {
+        format!(", {whole} of {wanted} UpToDate")
+    } else if replica.ties.iter().any(|tie| tie.split_reported) {
+        ": copies differ".to_owned()
+    } else {
+        ": copies may differ".to_owned()
+    };
     line = if replica.ties.iter().any(Tie::given_up) {
         line.and(Tone::Bad, format!("  StandAlone{copies}"))
     } else if apart {
@@ -89,9 +97,11 @@ fn head(replica: &ReplicaSet) -> Line {
     line
 }
 
-fn copy(replica: &ReplicaSet, volume: &ReplicaVolume, copy: &Copy, columns: &Columns) -> Line {
+/// `is_silent`: its node is UNCLEAN, and no longer reports.
+fn copy(replica: &ReplicaSet, volume: &ReplicaVolume, copy: &Copy, is_silent: bool, columns: &Columns) -> Line {
     let (tone, sign, word) = match &copy.disk {
         None => (Tone::Warn, symbols::UNKNOWN, "unknown"),
+        Some(disk) if is_silent => (Tone::Warn, symbols::UNKNOWN, disk.word()),
         Some(DiskState::Diskless) if copy.client => (Tone::Dim, symbols::REST, "Diskless"),
         Some(disk) => {
             let (tone, sign) = match disk {
@@ -123,6 +133,8 @@ fn copy(replica: &ReplicaSet, volume: &ReplicaVolume, copy: &Copy, columns: &Col
         .and(tone, word);
     if copy.client {
         cells = cells.and(Tone::Dim, " (by configuration)");
+    } else if is_silent && copy.disk.is_some() {
+        cells = cells.and(Tone::Dim, " (last known)");
     } else if !copy.self_reported && copy.disk.is_some() {
         cells = cells.and(Tone::Dim, " (reported by peer)");
     }
@@ -148,9 +160,7 @@ fn sync(sync: &Sync, columns: &Columns, room: usize, scene: &Scene<'_>) -> Vec<L
     };
     let mut words: Vec<(Tone, String)> = Vec::new();
     if held {
-        let by = units::joined(&sync.held_back, ", ");
-        let by = if by.is_empty() { by } else { format!(" by {by}") };
-        words.push((Tone::Warn, format!("paused{by}")));
+        words.push((Tone::Warn, sync.pause()));
     } else if let Some(still) = still {
         words.push((Tone::Warn, format!("no progress for {}", units::whole(still.as_secs()))));
     }
@@ -198,6 +208,6 @@ fn tie(replica: &ReplicaSet, tie: &Tie, room: usize) -> Line {
     };
     let line = end(line, &tie.a, tie.a_report.as_ref()).and(Tone::Plain, format!(" {} ", symbols::PAIR));
     let line = end(line, &tie.b, tie.b_report.as_ref());
-    let doubt = "  split brain?";
+    let doubt = if tie.split_reported { "  split brain" } else { "  split brain?" };
     if replica.is_split(tie) && line.columns() + width(doubt) <= room { line.and(Tone::Bad, doubt) } else { line }
 }

@@ -1,4 +1,4 @@
-//! Details of a finding: meaning, sources, fix.
+//! Details of a finding: meaning, fix, sources.
 
 use super::{Context, Line, Sheet, Tone};
 use crate::app::clock::span;
@@ -18,6 +18,12 @@ pub(super) fn write(context: &Context<'_>, key: &FindingKey, sheet: &mut Sheet) 
         sheet.heading("Meaning:");
         sheet.item(2, Line::plain(meaning.to_string()));
     }
+    if !finding.help.is_empty() {
+        sheet.heading("Fix:");
+    }
+    for line in &finding.help {
+        sheet.item(2, Line::of(Tone::Accent, line.as_str()));
+    }
     sheet.heading("Source:");
     if finding.evidence.is_empty() {
         sheet.note("hatui, from the data of all nodes");
@@ -29,12 +35,6 @@ pub(super) fn write(context: &Context<'_>, key: &FindingKey, sheet: &mut Sheet) 
         });
         let line = Line::of(Tone::Accent, context.called(&evidence.node)).then(format!(" reports {}", evidence.words));
         sheet.item(2, line.and(Tone::Dim, age));
-    }
-    if !finding.help.is_empty() {
-        sheet.heading("Fix:");
-    }
-    for line in &finding.help {
-        sheet.item(2, Line::of(Tone::Accent, line.as_str()));
     }
     sheet.heading("Identification:");
     sheet.field("rule", Line::plain(key.rule));

@@ -228,8 +228,7 @@ pub(super) fn progress(context: &Context<'_>, volume: u32, sync: &Sync) -> Line 
     let mut words = vec![(Tone::Plain, done)];
     words.extend(sync.left_kib.map(|left| (Tone::Plain, format!("{} left", units::size(left)))));
     if sync.is_held() {
-        let by = units::joined(&sync.held_back, ", ");
-        words.push((Tone::Warn, if by.is_empty() { "paused".to_owned() } else { format!("paused by: {by}") }));
+        words.push((Tone::Warn, sync.pause()));
     } else if let Some(still) = sync.stalled(context.now) {
         words.push((Tone::Bad, format!("no progress for {}", span(still))));
     } else {
