@@ -8,6 +8,7 @@ mod failures;
 #[path = "actions/foresight.rs"]
 mod foresight;
 #[path = "actions/hand.rs"]
+#[expect(dead_code, reason = "shared with the scenes on virtual machines")]
 mod hand;
 #[path = "cluster/lab.rs"]
 #[expect(dead_code, reason = "shared with the scenes without actions")]

@@ -118,8 +118,8 @@ impl Host {
     fn prove(&self, words: &[&str], tests: usize) {
         let text = done(self.provision(words));
         let report = text.split_once("failover proved\n").unwrap_or_else(|| panic!("{text}")).1;
-        let passed: Vec<_> =
-            report.lines().filter(|line| line.contains(": down ") || line.contains(": no downtime")).collect();
+        let lines = report.lines().filter(|line| !line.contains("fence devices:"));
+        let passed: Vec<_> = lines.take_while(|line| !line.contains("data:")).collect();
         assert!(passed.len() == tests && report.contains("no record lost"), "{text}");
         eprintln!("{}", passed.join("\n"));
     }

@@ -59,7 +59,7 @@ enum Event {
     Keep(usize),
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct World {
     disks: [Disk; 2],
     network: bool,
@@ -217,12 +217,18 @@ impl World {
 
     /// The choice that discards a copy, as hatui derives it from that output.
     fn choice(&self, discard: usize) -> Choice {
+        self.choice_by(self, discard)
+    }
+
+    /// The same, if the copies were read at an earlier moment.
+    fn choice_by(&self, earlier: &Self, discard: usize) -> Choice {
         let (store, at) = (DrbdName::new("store"), Stamp::from_secs(1));
         let mut cluster = Cluster::new(NODES.map(NodeKey::new), at);
         for (index, node) in NODES.into_iter().enumerate() {
-            let report = read_copies(NONCE, self.output(index).as_bytes(), &store, at).unwrap();
+            let [now, report] =
+                [self, earlier].map(|world| read_copies(NONCE, world.output(index).as_bytes(), &store, at).unwrap());
             let identity = Identity { host: Text::new(node), name: Some(NodeName::new(node)), uid: Some(0) };
-            let status = DrbdStatus { resources: [(store.clone(), report.status.clone())].into() };
+            let status = DrbdStatus { resources: [(store.clone(), now.status)].into() };
             for seen in [
                 Seen::Contact(Contact::Connected),
                 Seen::Hello(Feed::Drbd, identity),
@@ -307,6 +313,19 @@ fn split(writes: [usize; 2]) -> World {
     assert!(world.split, "{world:#?}");
     world.check();
     world
+}
+
+#[test]
+fn a_write_after_the_copies_were_read_counts() {
+    let mut world = World::new();
+    for event in [Event::Promote(0), Event::Cut, Event::Write(0, 1)] {
+        world.happens(event);
+    }
+    let earlier = world.clone();
+    assert_eq!(earlier.choice(1).loss, Loss::Nothing);
+    world.happens(Event::Promote(1));
+    world.happens(Event::Write(1, 2));
+    assert_eq!(world.choice_by(&earlier, 1).loss, Loss::Changes(4));
 }
 
 #[test]

@@ -102,7 +102,7 @@ impl Relation {
     /// What it means for the copies on two nodes, in one clause.
     pub fn explain(self, a: &NodeName, b: &NodeName) -> String {
         match self {
-            Self::Equal => format!("{a} and {b} have the same data"),
+            Self::Equal => format!("{a} and {b} have the same generation of the data"),
             Self::AheadOf => format!("{a} has all data of {b} and newer changes"),
             Self::Behind => format!("{b} has all data of {a} and newer changes"),
             Self::Diverged { common } => {

@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::generations::{Generations, Relation, compare};
 use super::units::size;
 use super::{
-    Cluster, DiskState, DrbdName, DrbdResource, Equality, NodeName, Pair, ReplicaSet, ReplicaVolume, Replication, Text,
-    Tie,
+    Cluster, DiskState, DrbdName, DrbdResource, DrbdRole, Equality, NodeName, Pair, ReplicaSet, ReplicaVolume,
+    Replication, Text, Tie,
 };
 use crate::wire::Stamp;
 
@@ -207,11 +207,14 @@ impl Cluster {
 
     /// The copy of a volume on a node, compared with that of a peer: as it was read, with what was written since.
     fn side(&self, replica: &ReplicaSet, volume: &ReplicaVolume, node: &NodeName, peer: &NodeName) -> Side {
-        let read = self.copy_report(node, &replica.name).map(|report| report.side(peer, volume.number));
-        let read = read.unwrap_or_default();
+        let Some(report) = self.copy_report(node, &replica.name) else { return Side::default() };
+        let read = report.side(peer, volume.number);
         let mut reports = volume.pairs.iter().flat_map(Pair::reports);
         let now = reports.find(|(by, of, _)| *by == node && *of == peer).and_then(|(.., now)| now.out_of_sync_kib);
-        Side { changed_kib: read.changed_kib.map(|read| read.max(now.unwrap_or(0))), ..read }
+        // Its first write without the peer began a new generation.
+        let was_writing = report.status.role == Some(DrbdRole::Primary) && read.changed_kib > Some(0);
+        let generations = read.generations.filter(|_| was_writing || now <= read.changed_kib);
+        Side { generations, changed_kib: read.changed_kib.map(|read| read.max(now.unwrap_or(0))) }
     }
 
     /// The data changed on a node without a peer, in KiB; `None`: unknown for a volume.

@@ -421,7 +421,11 @@ impl Proof {
             self.warn(format!("{words}: a node restarted that should not"));
         }
         let pause = core::mem::take(&mut self.records.pause);
-        self.passed.push(Passed { words, down: downtime(stopwatch, began, now), pause });
+        // While the links are cut, the other node reports the service as lost, although it runs.
+        let has_run =
+            |down: &Downtime| test == Test::Links && !is_moved && !restarted[active] && down.least().is_zero();
+        let down = downtime(stopwatch, began, now).filter(|down| !has_run(down));
+        self.passed.push(Passed { words, down, pause });
         Ok(())
     }
 

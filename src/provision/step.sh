@@ -70,14 +70,14 @@ erase() { # PATH SIZE SERIAL SIGNATURES COMMAND...; size 0: any
   shift 4
   "$@"
 }
-# Repeats a query until it succeeds. Answers of one line are its progress.
+# Repeats a query until it succeeds. An answer that starts with `done:` is its progress.
 await() { # SECONDS COMMAND...
   local left=$1 end=$((SECONDS + $1)) said before=
   shift
   until said=$(timeout -k 1 "$left" "$@" 2>&1); do
     left=$((end - SECONDS))
     [ $left -gt 0 ] || { printf '%s\n' "${said:-no answer}"; return 1; }
-    [[ $said = "$before" || $said = *$'\n'* ]] || printf '%s\n' "$said"
+    [[ $said = "$before" || $said != done:* ]] || printf '%s\n' "$said"
     before=$said
     # Queries slow down what they wait for.
     if [ $SECONDS -lt 5 ]; then sleep 0.5; else sleep 2; fi

@@ -152,10 +152,21 @@ impl Hand {
     /// Types a name when the preview asks for `asked`, and presses Enter.
     pub(super) fn type_name(&mut self, asked: &str, typed: &str) {
         let prompt = format!("type {asked} to confirm: ");
+        let (empty, filled) = (format!("{prompt}▏"), format!("{prompt}{typed}"));
         self.terminal.wait(&prompt, VERDICT * 2, |screen| screen.contains(&prompt));
-        self.terminal.moment();
-        self.press(typed, "the typed name", |screen| screen.contains(&format!("{prompt}{typed}")));
-        self.terminal.keys("\r");
+        // The preview can be refreshed at any time.
+        for _ in 0..10 {
+            self.terminal.moment();
+            let is_busy = |screen: &str| screen.contains("preview running") || screen.contains("check for changes");
+            self.terminal.wait("the preview, or the first step", VERDICT * 2, |screen| !is_busy(screen));
+            let screen = self.terminal.screen();
+            if !screen.contains(&prompt) || asked != typed && screen.contains("wrong name") {
+                return;
+            }
+            let erased = if screen.contains(&empty) { String::new() } else { "\x7f".repeat(asked.len()) };
+            self.terminal.keys(&if screen.contains(&filled) { "\r".to_owned() } else { format!("{erased}{typed}\r") });
+        }
+        panic!("the preview is refreshed all the time:\n{}", self.terminal.screen());
     }
 
     /// Waits for the end of the action with this title.

@@ -53,7 +53,11 @@ pub(super) fn cut(lab: &Lab) {
     let (silent, apart) = ping.gap();
     eprintln!("       down {least:.1}–{most:.1} s by hatui, {silent:.1}–{apart:.1} s by ping");
     assert!(most - least <= 3.0, "a range of {:.1} s", most - least);
-    assert!(least <= apart && silent <= most, "the ping says {silent:.1}–{apart:.1} s, hatui {least:.1}–{most:.1} s");
+    // On an emulated node the start operation of the address takes seconds, and the address answers at some time in it.
+    assert!(
+        least - 2.0 <= apart && silent <= most + 1.0,
+        "the ping says {silent:.1}–{apart:.1} s, hatui {least:.1}–{most:.1} s"
+    );
 }
 
 /// The downtime in the last stored duration, in seconds: minimum and maximum.

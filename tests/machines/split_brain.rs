@@ -38,9 +38,7 @@ pub(super) fn service_moves(lab: &Lab) {
     });
     hand.terminal.keys(if kept == lab.nodes[0] { "\t\r" } else { "\t\t\r" });
     hand.type_name(victim, kept);
-    hand.terminal.moment();
     assert_eq!(hand.audit().len(), audited, "the wrong name was accepted");
-    hand.terminal.keys(&"\x7f".repeat(kept.len()));
     hand.type_name(victim, victim);
     let verdict = hand.verdict(&format!("end the split brain of store, keep {kept}"), SOON * 2);
     assert!(verdict.first.contains(": done in"), "{}", verdict.page);

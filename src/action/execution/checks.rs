@@ -135,7 +135,7 @@ impl Checks<Argv> for Look<'_> {
         let last = step + 1 == judge.plan.steps.len();
         // A later step removes the temporary constraint: the services must have moved by then.
         if missing.is_empty() && (last || judge.predicted_first.iter().all(|(_, seen)| *seen)) {
-            return judge.reached(situation);
+            return judge.reached(since, situation);
         }
         if let Some(stuck) = judge.stuck(since, &wait.until, situation) {
             return Waited::Failed(stuck);

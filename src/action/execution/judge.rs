@@ -139,7 +139,7 @@ impl Judge {
     }
 
     /// The end of a wait whose states are reached. That of a verify has its result.
-    pub(super) fn reached(&self, situation: Situation<'_>) -> Waited {
+    pub(super) fn reached(&self, since: Stamp, situation: Situation<'_>) -> Waited {
         let (Intent::Drbd { task: DrbdTask::Verify, node, .. }, Some(replica)) =
             (&self.plan.intent, self.replica(situation))
         else {
@@ -147,7 +147,7 @@ impl Judge {
         };
         let pairs = replica.volumes.iter().flat_map(|volume| &volume.pairs);
         let mut results = pairs.filter(|pair| pair.a == *node || pair.b == *node).filter_map(|pair| pair.verified);
-        if !replica.replicates(node) || results.any(|result| result.found_kib.is_none()) {
+        if !replica.replicates(node) || results.any(|result| result.at >= since && result.found_kib.is_none()) {
             return Waited::Failed(format!("verify of {} did not reach the end: connection lost", replica.name));
         }
         let kib = replica.volumes.iter().filter_map(|volume| volume.out_of_sync_kib).fold(0, u64::saturating_add);

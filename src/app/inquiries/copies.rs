@@ -48,24 +48,30 @@ impl Copies {
     pub fn is_running(&self) -> bool {
         self.waiting.values().any(|(.., what)| *what == What::Copies)
     }
+
+    /// Whether files are being read: their snapshots take free space meanwhile.
+    fn reads_files(&self) -> bool {
+        self.files.values().any(Option::is_none)
+    }
 }
 
 impl Inquiries {
     /// Reads the copies on all nodes with a disk for the resource.
     pub(in crate::app) fn ask_copies(&mut self, name: &DrbdName, desk: &mut Desk) {
         // A repeated key must not fill the places for commands on the nodes.
-        if self.copies.as_ref().is_some_and(|copies| copies.name == *name && copies.is_running()) {
+        if self
+            .copies
+            .as_ref()
+            .is_some_and(|copies| copies.name == *name && copies.is_running() || copies.reads_files())
+        {
             return;
         }
         let picture = desk.cluster.picture();
         let Some(replica) = picture.replicas.iter().find(|replica| replica.name == *name) else { return };
         let key = |node: &NodeName| picture.node(node).and_then(|row| row.key.clone());
         let nodes: Vec<_> = replica.holders().into_iter().map(|node| (node.clone(), key(node))).collect();
-        let before = self.copies.take().filter(|before| before.name == *name);
-        let (lost, mut files, mut waiting) = before.map(|it| (it.lost, it.files, it.waiting)).unwrap_or_default();
-        // Files that were read are older than the new report.
-        files.retain(|_, files| files.is_none());
-        let mut missing = Vec::new();
+        let lost = self.copies.take().filter(|before| before.name == *name).map(|before| before.lost);
+        let (mut missing, mut waiting) = (Vec::new(), BTreeMap::new());
         for (node, key) in nodes {
             let Some(key) = key else {
                 missing.push((node, Text::new("not connected")));
@@ -77,7 +83,14 @@ impl Inquiries {
                 waiting.insert(desk.ask(key.clone(), job, limit), (key.clone(), node.clone(), what));
             }
         }
-        self.copies = Some(Copies { name: name.clone(), since: desk.now, missing, lost, files, waiting });
+        self.copies = Some(Copies {
+            name: name.clone(),
+            since: desk.now,
+            missing,
+            lost: lost.unwrap_or_default(),
+            files: BTreeMap::new(),
+            waiting,
+        });
     }
 
     /// Reads the copies that are shown again, if what was read no longer counts.
@@ -99,7 +112,7 @@ impl Inquiries {
         if desk.read_only {
             return desk.say("refused: read-only, and the files are read from a temporary snapshot");
         }
-        if copies.is_running() || copies.files.values().any(Option::is_none) {
+        if copies.is_running() || copies.reads_files() {
             return desk.say("still reading the copies");
         }
         for row in desk.cluster.picture().nodes.clone() {
@@ -173,6 +186,9 @@ impl App {
 
     /// Plans an action. For the end of a split brain, the copies are read first.
     pub(in crate::app) fn begin(&mut self, intent: &Intent) {
+        if matches!(intent, Intent::Resolve { .. }) && self.copies().is_some_and(Copies::reads_files) {
+            return self.desk.say("still reading the files");
+        }
         if let Intent::Resolve { resource, .. } = intent
             && !self.desk.read_only
             && !self.has_read(resource)

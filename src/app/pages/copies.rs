@@ -10,7 +10,7 @@ use crate::wire::Stamp;
 
 /// The keys of the page. The first two need a split brain.
 const KEYS: &[(&str, &str)] =
-    &[("Tab", "select"), ("Enter", "plan"), ("f", "newest files"), ("r", "read again"), ("d", "commands")];
+    &[("Tab", "select"), ("Enter", "plan"), ("f", "files"), ("r", "refresh"), ("d", "commands")];
 
 /// The page. `keep`: the selected node.
 pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Option<&NodeName>, width: usize) -> Page {
@@ -199,8 +199,11 @@ fn files(sheet: &mut Sheet, context: &Context<'_>, read: &Copies) {
             Some(Ok(files)) => {
                 let rows = files.iter().map(|file| {
                     let is_shared = lists().filter(|list| list.contains(file)).count() > 1;
-                    let (tone, note) =
-                        if is_shared { (Tone::Dim, " (same on another copy)") } else { (Tone::Plain, "") };
+                    let (tone, note) = if is_shared {
+                        (Tone::Dim, " (same time and size on another copy)")
+                    } else {
+                        (Tone::Plain, "")
+                    };
                     let (time, size) =
                         (context.time(Stamp::from_secs(file.changed)), units::size(file.bytes.div_ceil(1024)));
                     vec![(tone, time), (tone, size), (tone, format!("{}{note}", file.path))]

@@ -193,7 +193,7 @@ impl Machine {
             }
             "pacemaker" => (self.online, self.unclean) = (list("online"), list("unclean")),
             "parameter" => {
-                self.agent.push(Parameter { name: text("name"), old: text("old"), is_required: is("required") })
+                self.agent.push(Parameter { name: text("name"), old: text("old"), is_required: is("required") });
             }
             "cib" => self.cib = payload(frame),
             "drbd" => self.drbd.module = text("module"),

@@ -30,12 +30,10 @@ pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
     for (at, record) in records.iter().enumerate() {
         if let Some(record) = record {
             clean(&mut planner, at, record, !delete.is_empty());
-        } else if !delete.is_empty()
-            && let Some(disk) = planner.machines[at].disks.iter().find(|disk| has_metadata(disk)).cloned()
-        {
-            let what = format!("{} has DRBD data, but no record of hatui: not deleted", disk.path);
-            let fix = format!("if its data is not needed: wipefs --all {}", lasting_name(&disk));
-            planner.check(Level::Refused, Some(&spec.nodes[at].name), what, fix);
+        } else if !delete.is_empty() && planner.machines[at].disks.iter().any(has_metadata) {
+            let what = format!("no data deleted: the record of which disk has {volume} is gone");
+            let fix = "find the disk with `lsblk --fs`, then: wipefs --all DISK";
+            planner.check(Level::Warning, Some(&spec.nodes[at].name), what, fix);
         }
     }
     planner.done()

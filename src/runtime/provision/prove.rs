@@ -84,7 +84,9 @@ pub(crate) async fn prove(
             Some(order) => perform(order, site, clock, events.clone()),
             None => {}
         }
-        show(proof, &mut told, clock.now(), log, lines);
+        if proof.outcome().is_none() {
+            show(proof, &mut told, clock.now(), log, lines);
+        }
     }
     if let Some(writer) = writer {
         writer.abort();
@@ -103,8 +105,8 @@ fn show(proof: &Proof, [told, awaited]: &mut [String; 2], now: Stamp, log: Optio
         shown.extend((!missing.is_empty()).then(|| format!("  waiting for {waited}: {missing}")));
         lines.refresh(&shown.iter().map(|line| cut(&Text::new(line), width)).collect::<Vec<_>>());
     }
-    if let Some(log) = log.filter(|_| test != told || missing != awaited) {
-        log.write(&if test == told && !missing.is_empty() { format!("  waiting: {missing}") } else { test.to_owned() });
+    if let Some(log) = log.filter(|_| test != told || !missing.is_empty() && missing != awaited) {
+        log.write(&if test == told { format!("  waiting: {missing}") } else { test.to_owned() });
         missing.clone_into(awaited);
     }
     if test != told.as_str() {
