@@ -37,6 +37,15 @@ pub(super) fn lost(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, at: Sta
     }
 }
 
+/// The latest time at which a service started, if the status requested at `at` was the first to show it. A slow query also
+/// shows a start that ended while it ran.
+pub(super) fn started_by(situation: Situation<'_>, id: &ResourceId, at: Stamp) -> Stamp {
+    let operations = situation.status().into_iter().flat_map(|status| &status.operations);
+    let starts = operations.filter(|one| one.resource == *id && matches!(one.task, Task::Start | Task::Promote));
+    let ends = starts.map(|one| situation.cluster.by_clock_of(&one.node, one.began_epoch) + one.took + SECOND);
+    ends.max().map_or(at, |end| end.min(situation.now).max(at))
+}
+
 /// Whether nodes were lost before a gap in the data of all nodes: they were silent already.
 pub(super) fn is_lost_before(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, gap: Stamp) -> bool {
     let report = nodes.iter().filter_map(|node| last_report(situation, node)).max();

@@ -393,12 +393,13 @@ impl Stopwatch {
             outage.again(from, lost);
             outage.back = outage.back.or(back);
         }
-        let late = if course.has(Phase::Lost) { BUSY } else { Duration::ZERO };
-        let since = known.unwrap_or_else(|| at.before(late));
+        let is_busy = course.has(Phase::Lost);
         // A move between two observations: the downtime is below the resolution.
         for id in back {
             if let Some(outage) = course.down.get_mut(&id) {
-                outage.back.get_or_insert(Moment::between(since, at));
+                let (by, late) =
+                    if is_busy { (evidence::started_by(situation, &id, at), BUSY) } else { (at, Duration::ZERO) };
+                outage.back.get_or_insert(Moment::between(known.unwrap_or_else(|| by.before(late)), by));
             }
         }
         course.note_health(seen, at);

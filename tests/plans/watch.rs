@@ -158,6 +158,25 @@ fn a_power_cut_counts_from_the_last_report_of_the_node() {
 }
 
 #[test]
+fn a_start_that_ends_during_a_slow_query_is_not_dated_before_it() {
+    let (mut world, mut it) = (World::named("two nodes with DRBD 9, healthy"), Stopwatch::default());
+    watch(&mut it, &mut world, 1);
+    for (event, seconds) in [(SILENT, 4), (LOST, 4), (FENCED, 1), (STORE_ON_2, 2), (WEB_ON_2, 0)] {
+        world.happens(event);
+        watch(&mut it, &mut world, seconds);
+    }
+    // The query begins now and takes a second.
+    let (began_epoch, took) = (world.situation().now.secs() - 1, Duration::from_millis(1600));
+    world.status(|status| {
+        let (resource, node) = (ResourceId::new("web-ip"), NodeName::new("ha-node-2"));
+        status.operations.push(Operation { resource, node, task: Task::Start, began_epoch, took });
+    });
+    watch(&mut it, &mut world, 1);
+    let down = |id: &str| seconds(it.running().unwrap().down[&ResourceId::new(id)].span(world.situation().now));
+    assert_eq!([down("web-fs"), down("web-ip")], ["8–11 s", "9–12 s"]);
+}
+
+#[test]
 fn a_lost_node_that_still_reports_may_run_services_until_it_is_fenced() {
     let (mut world, mut it) = (World::named("two nodes with DRBD 9, healthy"), Stopwatch::default());
     watch(&mut it, &mut world, 1);
