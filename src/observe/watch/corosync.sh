@@ -95,7 +95,8 @@ latency() {
   done </proc/self/fd/8
   out=${few%"$nl"}
   give
-  latency_at=$((now + slow * 300))
+  # Corosync answers key by key. On a slow node, this is the most costly query of a quiet cluster.
+  latency_at=$((now + slow * (took < 10 ? 300 : 1200)))
 }
 # DRBD's configuration for a lost peer and for split brain. The rest of the output is not sent: it contains secrets.
 policies() {
