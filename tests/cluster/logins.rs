@@ -23,7 +23,10 @@ pub(super) fn operator(lab: &Lab) {
         screen.contains("no permission to run corosync-cfgtool")
     });
     terminal.keys("6\r");
-    terminal.wait_for("hatui sudoers", 10);
+    // The overview has the fix too.
+    terminal.wait("the page of the finding", Duration::from_secs(10), |screen| {
+        screen.contains("hatui sudoers") && !screen.contains("web-app")
+    });
     terminal.keys("q");
     terminal.wait_for("web-app", 10);
     // Without this limit, there would be a line every second.

@@ -16,11 +16,14 @@ pub(super) fn measure(lab: &Lab) {
     let _fresh = Fresh::up(lab);
     let [first, second] = [lab.nodes[0], lab.nodes[1]];
     shell(lab, first, "drbdadm new-current-uuid --clear-bitmap fresh/0; drbdadm primary fresh");
-    let mut log = lab.start(&["exec", second, "timeout", "600", "dmesg", "--follow-new"], Stdio::piped());
+    let mut log = lab.start(&["exec", second, "timeout", "600", "cat", "/dev/kmsg"], Stdio::piped());
     let (output, (sender, lines)) = (BufReader::new(log.stdout.take().unwrap()), channel());
     std::thread::spawn(move || {
         output.lines().map_while(Result::ok).try_for_each(|line| sender.send((Instant::now(), line)))
     });
+    let mark = format!("hatui measures {}", std::process::id());
+    shell(lab, second, &format!("echo {mark} >/dev/kmsg"));
+    lines.iter().find(|(_, line)| line.contains(&mark)).unwrap();
     // In milliseconds; negative: the screen was first.
     let delay = |verb: &str, logged: &str, shown: &dyn Fn(&str) -> bool| {
         assert!(!shown(&terminal.screen()));
@@ -31,7 +34,9 @@ pub(super) fn measure(lab: &Lab) {
         let on_screen = began.elapsed();
         command.wait().unwrap();
         let (at, _) = lines.iter().find(|(_, line)| line.contains(logged)).unwrap();
-        (on_screen.as_secs_f64() - (at - began).as_secs_f64()) * 1000.0
+        let delay = (on_screen.as_secs_f64() - (at - began).as_secs_f64()) * 1000.0;
+        eprintln!("       {verb}: {delay:.0} ms");
+        delay
     };
     let mut all = [("lost connection", Vec::new()), ("split brain", Vec::new()), ("detached disk", Vec::new())];
     for _ in 0..10 {
@@ -41,10 +46,10 @@ pub(super) fn measure(lab: &Lab) {
         all[1].1.push(delay("connect", "Split-Brain detected", &|screen| screen.contains("split brain, do not")));
         shell(lab, first, "drbdadm disconnect fresh || :");
         shell(lab, second, "drbdadm disconnect fresh || :; drbdadm connect --discard-my-data fresh");
-        shell(lab, first, "drbdadm connect fresh; drbdadm wait-sync fresh");
+        shell(lab, first, "drbdadm connect fresh");
         terminal.wait("equal copies", SOON, is_equal);
         all[2].1.push(delay("detach", "-> Diskless", &|screen| screen.contains("Secondary Diskless")));
-        shell(lab, second, "drbdadm attach fresh; drbdadm wait-sync fresh");
+        shell(lab, second, "drbdadm attach fresh");
     }
     log.kill().unwrap();
     log.wait().unwrap();
