@@ -69,6 +69,7 @@ fn power_cuts_and_split_brain_on_virtual_machines() {
 #[ignore = "measures, and takes minutes"]
 fn machines_are_measured() {
     let measures: &[Scene] = &[
+        ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
         ("time from the kernel's log to the screen", AsBefore, promptness::measure),
         ("CPU time in a quiet minute", AsBefore, load::quiet),
         ("CPU time during a failover", Changed, load::failover),
