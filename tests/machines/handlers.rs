@@ -13,7 +13,8 @@ pub(super) fn fit(lab: &Lab) {
     if !is_old {
         terminal.wait(hangs, Duration::from_mins(3), |screen| screen.contains("CRITICAL") && screen.contains(hangs));
         for node in lab.nodes {
-            let handler = "s|crm-fence-peer.sh\"|crm-fence-peer.sh --timeout 60\"|";
+            // A fencing takes 5 s here. After a much longer wait the fenced node is back first, and gets the service again.
+            let handler = "s|crm-fence-peer.sh\"|crm-fence-peer.sh --timeout 15\"|";
             lab.run(&["exec", node, "sed", "-i", handler, "/etc/drbd.d/store.res"]);
             lab.run(&["exec", node, "drbdadm", "adjust", "store"]);
         }

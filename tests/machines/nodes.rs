@@ -9,8 +9,7 @@ use super::shown::row;
 pub(super) fn without_stack(lab: &Lab) {
     let terminal = lab.watching();
     terminal.wait_for("HEALTHY", 60);
-    let runs = active(lab);
-    let other = lab.nodes.iter().find(|node| **node != runs).unwrap();
+    let other = super::other(lab, active(lab));
     lab.run(&["exec", other, "systemctl", "disable", "corosync", "pacemaker"]);
     lab.run(&["power", "off", other]);
     terminal.wait("the fenced node, up again", Duration::from_mins(10), |screen| {

@@ -8,7 +8,7 @@ use std::process::Child;
 use std::time::Duration;
 
 use super::lab::Lab;
-use super::{active, shown, until};
+use super::{active, other, shown, until};
 
 /// Texts that must not appear while a node is fenced, boots and joins again.
 const LIES: [&str; 5] = ["SPLIT", "cluster split", "about to split", "two primaries", "versions differ"];
@@ -17,7 +17,7 @@ pub(super) fn cut(lab: &Lab) {
     let terminal = lab.watching();
     terminal.wait_for("HEALTHY", 60);
     let victim = active(lab);
-    let survivor = lab.nodes.iter().find(|node| **node != victim).unwrap();
+    let survivor = other(lab, victim);
     let mut ping = Ping::start(lab);
     until("an answer of the service address", Duration::from_secs(10), || ping.replies().len() > 3);
     lab.run(&["power", "off", victim]);
@@ -36,7 +36,7 @@ pub(super) fn cut(lab: &Lab) {
     terminal.wait("the service on the other node", Duration::from_mins(10), |screen| {
         look(screen);
         let ids = ["web-ip".to_owned()];
-        let running = shown::instances(screen, &ids, &[(*survivor).to_owned()]);
+        let running = shown::instances(screen, &ids, &[survivor.to_owned()]);
         assert!(screen.contains("CRITICAL") || !running.is_empty(), "service down, but not CRITICAL:\n{screen}");
         running.iter().any(|one| one.word == "Started" && !one.doubtful && one.node.is_some())
     });
