@@ -44,8 +44,9 @@ pub struct Cluster {
     unknown: Vec<(FindingKey, Text)>,
     /// The latest DC changes, oldest first.
     dc_changes: VecDeque<(Stamp, NodeName)>,
-    /// The last known DC.
+    /// The last known DC, and the one before the last of these changes.
     dc: Option<NodeName>,
+    dc_before: Option<NodeName>,
     log: EventLog,
     /// Whether the log already contains the history.
     recalled: bool,
@@ -241,7 +242,16 @@ impl Cluster {
     fn note_dc(&mut self, held: &BTreeMap<FactKey, Reported>, now: Stamp) {
         let Some(Fact::Word(word)) = held.get(&FactKey::Dc).map(|held| &held.fact) else { return };
         let name = NodeName::new(word);
-        if word != "none" && self.dc.replace(name.clone()).is_some_and(|before| before != name) {
+        if word == "none" {
+            return;
+        }
+        let Some(before) = self.dc.replace(name.clone()).filter(|before| *before != name) else { return };
+        // A node that joins can be DC for some seconds of the election.
+        let is_same_election = self.dc_changes.back().is_some_and(|(at, _)| now.since(*at).as_secs() < 10);
+        if self.dc_before.take().is_some_and(|earlier| is_same_election && earlier == name) {
+            self.dc_changes.pop_back();
+        } else {
+            self.dc_before = Some(before);
             if self.dc_changes.len() >= DC_CHANGES {
                 self.dc_changes.pop_front();
             }

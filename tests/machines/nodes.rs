@@ -10,7 +10,7 @@ pub(super) fn without_stack(lab: &Lab) {
     let terminal = lab.watching();
     terminal.wait_for("HEALTHY", 60);
     let other = super::other(lab, active(lab));
-    lab.run(&["exec", other, "systemctl", "disable", "corosync", "pacemaker"]);
+    super::shell(lab, other, "systemctl disable corosync pacemaker; sync");
     lab.run(&["power", "off", other]);
     terminal.wait("the fenced node, up again", Duration::from_mins(10), |screen| {
         assert!(!screen.contains("SPLIT"), "{screen}");

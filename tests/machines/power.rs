@@ -40,7 +40,7 @@ pub(super) fn cut(lab: &Lab) {
         assert!(screen.contains("CRITICAL") || !running.is_empty(), "service down, but not CRITICAL:\n{screen}");
         running.iter().any(|one| one.word == "Started" && !one.doubtful && one.node.is_some())
     });
-    terminal.wait("HEALTHY again", Duration::from_mins(10), |screen| {
+    terminal.wait("HEALTHY again", Duration::from_mins(6), |screen| {
         look(screen);
         screen.contains("HEALTHY")
     });
