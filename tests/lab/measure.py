@@ -89,7 +89,7 @@ def of_hatui(text):
         if match and match[2] not in ("quorum", "link", "has"):
             places.append((match[2], match[3], match[4] or ""))
     lines = text.splitlines()
-    return nodes, sorted(places), "HEALTHY" not in (lines[0] if lines else "")
+    return nodes, sorted(places, key=str), "HEALTHY" not in (lines[0] if lines else "")
 
 
 def of_crm_mon(text):
@@ -125,7 +125,7 @@ def of_crm_mon(text):
         match = re.match(r"\* (Started|Promoted|Unpromoted|Stopped|Masters|Slaves): \[ (.*) \]", line)
         if match:
             places += [(clone, match[1], name) for name in match[2].split()]
-    return nodes, sorted(places), failed
+    return nodes, sorted(places, key=str), failed
 
 
 def said(program):

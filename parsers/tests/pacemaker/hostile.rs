@@ -1,4 +1,4 @@
-//! Nothing panics and nothing hangs, whatever is read. `HATUI_LONG=1` tries every place of every fixture.
+//! Nothing panics and nothing hangs, whatever is read. `HATUI_LONG=1` tries every place of every fixture but the largest.
 
 use proptest::prelude::*;
 
@@ -6,6 +6,8 @@ use crate::fixtures::{Fixture, all, texts};
 
 /// Fixtures of [`EXHAUSTIVE`] up to this size are tried at every place, others at some.
 const SMALL: usize = 4096;
+/// The time for all places grows with the square of the size. Larger fixtures repeat one resource hundreds of times.
+const LARGE: usize = 64 << 10;
 /// Where the fixtures are that are tried at every place.
 const EXHAUSTIVE: &str = "pacemaker-2.1.5-namespaces/";
 /// At how many places another one is tried.
@@ -25,10 +27,11 @@ fn at_places(fixture: &Fixture, seed: usize, check: impl Fn(&mut Vec<u8>, usize)
     let length = fixture.bytes.len();
     if long() || (length <= SMALL && fixture.name.starts_with(EXHAUSTIVE)) {
         let workers = if long() { std::thread::available_parallelism().map_or(1, usize::from) } else { 1 };
+        let apart = if length > LARGE { 101 } else { 1 };
         std::thread::scope(|scope| {
             for first in 0..workers {
                 let (mut bytes, check) = (fixture.bytes.clone(), &check);
-                scope.spawn(move || (first..length).step_by(workers).for_each(|at| check(&mut bytes, at)));
+                scope.spawn(move || (first..length).step_by(workers * apart).for_each(|at| check(&mut bytes, at)));
             }
         });
         return;
@@ -55,9 +58,9 @@ fn every_truncation_is_an_error_or_only_lacks_white_space() {
 #[test]
 fn a_corrupted_byte_never_panics() {
     let replacements = [0, b'<', b'>', b'"', b'&', b'/', b'=', b' ', b'9', 0x1b, 0x80, 0xff];
-    // Where every place is tried, one replacement in eight is; all are, over the places.
-    let stride = if long() { 1 } else { 8 };
     for (seed, fixture) in all().iter().enumerate() {
+        // One replacement in eight is tried at a place; all are, over the places.
+        let stride = if long() && fixture.bytes.len() <= 2 * SMALL { 1 } else { 8 };
         at_places(fixture, seed + 1000, |bytes, at| {
             let was = bytes[at];
             for &replacement in replacements.iter().skip(at % stride).step_by(stride) {
