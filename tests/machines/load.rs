@@ -30,7 +30,7 @@ pub(super) fn failover(lab: &Lab) {
     let terminal = lab.watching();
     terminal.wait_for("HEALTHY", 60);
     let victim = active(lab);
-    let survivor = lab.nodes.iter().find(|node| **node != victim).unwrap();
+    let survivor = super::other(lab, victim);
     let mut other = crm_mon(lab, survivor);
     sleep(START);
     let markers = ["hatui-watch", "do crm_mon -1"];
