@@ -47,6 +47,8 @@ pub struct Cluster {
     /// The last known DC, and the one before the last of these changes.
     dc: Option<NodeName>,
     dc_before: Option<NodeName>,
+    /// When a short change there and back was last left out.
+    dc_returned: Option<Stamp>,
     log: EventLog,
     /// Whether the log already contains the history.
     recalled: bool,
@@ -246,9 +248,11 @@ impl Cluster {
             return;
         }
         let Some(before) = self.dc.replace(name.clone()).filter(|before| *before != name) else { return };
-        // A node that joins can be DC for some seconds of the election.
+        // A node that joins can be DC for some seconds of the election. If that repeats, it counts.
+        let is_first = self.dc_returned.is_none_or(|at| now.since(at).as_secs() >= 600);
         let is_same_election = self.dc_changes.back().is_some_and(|(at, _)| now.since(*at).as_secs() < 10);
-        if self.dc_before.take().is_some_and(|earlier| is_same_election && earlier == name) {
+        if self.dc_before.take().is_some_and(|earlier| is_first && is_same_election && earlier == name) {
+            self.dc_returned = Some(now);
             self.dc_changes.pop_back();
         } else {
             self.dc_before = Some(before);
