@@ -222,6 +222,11 @@ impl World {
 
     /// The same, if the copies were read at an earlier moment.
     fn choice_by(&self, earlier: &Self, discard: usize) -> Choice {
+        let cluster = self.seen(earlier);
+        cluster.choices(&cluster.picture().replicas[0]).swap_remove(1 - discard)
+    }
+
+    fn seen(&self, earlier: &Self) -> Cluster {
         let (store, at) = (DrbdName::new("store"), Stamp::from_secs(1));
         let mut cluster = Cluster::new(NODES.map(NodeKey::new), at);
         for (index, node) in NODES.into_iter().enumerate() {
@@ -239,7 +244,7 @@ impl World {
             }
         }
         cluster.refresh(at);
-        cluster.choices(&cluster.picture().replicas[0]).swap_remove(1 - discard)
+        cluster
     }
 
     /// Checks the choices of a split brain.
@@ -313,6 +318,17 @@ fn split(writes: [usize; 2]) -> World {
     assert!(world.split, "{world:#?}");
     world.check();
     world
+}
+
+#[test]
+fn the_finding_follows_the_generation_identifiers() {
+    let is_found =
+        |world: &World| world.seen(world).findings().iter().any(|finding| finding.words.contains("split brain"));
+    let mut apart = World::new();
+    for event in [Event::Promote(0), Event::Cut, Event::Write(0, 1)] {
+        apart.happens(event);
+    }
+    assert!(is_found(&split([1, 1])) && !is_found(&apart));
 }
 
 #[test]

@@ -73,7 +73,7 @@ pub(super) fn service_stays(lab: &Lab) {
     assert_ne!(resolve(kept).0, 0);
     assert_eq!(shell(lab, victim, "drbdadm cstate store").trim(), "StandAlone");
     let (code, text) = resolve(victim);
-    assert!(code == 0 && !text.contains(" down "), "exit {code}\n{text}");
+    assert!(code == 0 && !text.contains("web"), "exit {code}\n{text}");
     check(lab, &hand, kept, &sums, &before);
 }
 

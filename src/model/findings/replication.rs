@@ -55,7 +55,7 @@ fn connection(look: &Look<'_>, replica: &ReplicaSet, tie: &Tie) -> Option<Judgem
         let judged = |finding| {
             brews(look.by(Feed::Drbd, finding, tie_words(tie)), if both || tie.split_reported { 0 } else { 2 })
         };
-        if replica.is_split(tie) {
+        if replica.is_split(tie) && !look.cluster.is_only_apart(replica, tie) {
             let words = match (both, tie.split_reported) {
                 (true, true) => format!("DRBD {name}: split brain, do not fail over; both ends StandAlone"),
                 (true, false) => format!("DRBD {name}: split brain likely, do not fail over; both ends StandAlone"),
