@@ -15,8 +15,9 @@ use crate::model::{ConnectionState, Failure, NodeName, NodeState, Places, Replic
 use crate::steps::{NEWS, Waited};
 use crate::wire::{NodeKey, Stamp};
 
-/// How long the cluster must be idle before hatui no longer waits for a previewed change.
-const STILL: Duration = Duration::from_secs(15);
+/// How long the cluster must be idle before hatui no longer waits for a previewed change. Pacemaker holds operations back on a
+/// busy node, and measures its load only every 30 s.
+const STILL: Duration = Duration::from_secs(40);
 
 /// A plan and its observed effects.
 #[derive(Debug, Clone, PartialEq, Eq)]
