@@ -180,15 +180,23 @@ pub struct ClusterFile {
 /// A task of `hatui provision`.
 #[derive(Debug, Clone, Subcommand)]
 pub enum Provision {
-    /// Write a commented example; with two --node options, a description of the running cluster. Never overwrites a file.
+    /// Write a commented example. Never overwrites a file.
     Init {
         /// File to write; `-`: standard output.
         #[arg(default_value = "cluster.toml", value_name = "FILE")]
         file: PathBuf,
     },
+    /// Write the file of a running cluster, and list what will break its next failover. Changes nothing on the nodes.
+    ///
+    /// Name each node with --node. Afterwards `plan` shows where the cluster differs from the file. Exit code: that of `plan`. Never overwrites a file.
+    Adopt {
+        /// File to write; `-`: standard output, without the list.
+        #[arg(default_value = "cluster.toml", value_name = "FILE")]
+        file: PathBuf,
+    },
     /// Print what is wrong and what `apply` would do, and change nothing.
     ///
-    /// Exit code: 0 nothing to do, 1 something to do, 2 refused, 3 a machine cannot be read.
+    /// Exit code: 0 nothing to do, 1 steps, drift or a critical finding, 2 refused, 3 a machine cannot be read, 64 wrong file or usage.
     Plan {
         /// Cluster file.
         #[command(flatten)]
@@ -197,11 +205,11 @@ pub enum Provision {
         #[arg(long)]
         json: bool,
         /// Write the files of the plan and its parts of the CIB to this directory, without secrets, instead of printing it.
-        #[arg(long, value_name = "DIR", conflicts_with_all = ["json", "erase"])]
+        #[arg(long, value_name = "DIR", conflicts_with_all = ["json", "erase", "import"])]
         out: Option<PathBuf>,
-        /// Allow erasing a disk that is not blank, as `plan` names it. Repeat the option for more disks.
-        #[arg(long, value_name = "NODE:SERIAL:SIGNATURES")]
-        erase: Vec<String>,
+        /// Disks that are not blank.
+        #[command(flatten)]
+        disks: UsedDisks,
     },
     /// Do what `plan` prints, after a confirmation.
     ///
@@ -219,9 +227,9 @@ pub enum Provision {
         /// Do not test the failover of a new cluster.
         #[arg(long)]
         no_proof: bool,
-        /// Allow erasing a disk that is not blank, as `plan` names it. Repeat the option for more disks.
-        #[arg(long, value_name = "NODE:SERIAL:SIGNATURES")]
-        erase: Vec<String>,
+        /// Disks that are not blank.
+        #[command(flatten)]
+        disks: UsedDisks,
         /// Rebuild this dead node on a new machine or disk, with the data of the other node. Its old virtual machine is deleted.
         #[arg(long, value_name = "NODE")]
         replace: Option<String>,
@@ -258,6 +266,17 @@ pub enum Provision {
         #[arg(long, value_name = "VOLUME")]
         delete_data: Vec<String>,
     },
+}
+
+/// What `hatui provision` may do with disks that are not blank.
+#[derive(Debug, Clone, Default, clap::Args)]
+pub struct UsedDisks {
+    /// Allow erasing a disk that is not blank, as `plan` names it. Repeat the option for more disks.
+    #[arg(long, value_name = "NODE:SERIAL:SIGNATURES")]
+    pub erase: Vec<String>,
+    /// Keep the file system on a disk, as `plan` names it, and replicate it to the other nodes.
+    #[arg(long, value_name = "NODE:SERIAL:SIGNATURES")]
+    pub import: Vec<String>,
 }
 
 /// A command.
@@ -357,7 +376,7 @@ pub enum Command {
         #[command(flatten)]
         how: Looking,
     },
-    /// Build a two-node cluster as a file describes it, or repair it.
+    /// Build, change or repair a cluster as a file describes it, or check one that exists.
     ///
     /// Without a task, a wizard asks for what is needed, writes cluster.toml and builds the cluster. `hatui provision init` writes
     /// an example of this file. Running `apply` or the wizard again continues where it was interrupted.

@@ -56,6 +56,7 @@ const SCENES: &[Scene] = &[
     ("rolling maintenance of one node", AsBefore, foresight::rolling),
     ("read-only mode has no actions", AsBefore, program::read_only),
     ("exit codes, and plan changes nothing", AsBefore, program::exit_codes),
+    ("adopt, and a drift", AsBefore, program::adopt),
     ("actions of a haclient member and of a user with sudo", Changed, program::without_root),
 ];
 

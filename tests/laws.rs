@@ -3,6 +3,8 @@
 //! Laws 4 and 5 are checked by the simulated machines after every command.
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a wrong cluster file ends the test; HATUI_LONG")]
 
+#[path = "laws/changes.rs"]
+mod changes;
 #[expect(dead_code, reason = "the golden plans need the rest")]
 #[path = "provision/given.rs"]
 mod given;
@@ -63,7 +65,7 @@ fn interruption() -> impl Strategy<Value = (usize, Interruption)> {
         Mishap::FullDisk,
     ];
     let all = mishaps.into_iter().map(Interruption::Mishap).chain([Interruption::Killed]);
-    (0..70_usize, select(all.collect::<Vec<_>>()))
+    (0..80_usize, select(all.collect::<Vec<_>>()))
 }
 
 fn obstacle() -> impl Strategy<Value = Obstacle> {
@@ -197,7 +199,7 @@ proptest! {
             site.world.disown();
         }
         let mut facts = site.read();
-        facts.host = None;
+        facts.hosts.clear();
         let draft = adopt(&facts);
         let spec = Spec::of(&draft);
         prop_assert!(spec.is_ok(), "{spec:?}\n{draft:#?}");

@@ -61,7 +61,7 @@ const CRATES: &[&str] = &[
     "crossterm",
     "clap",
     "clap_complete",
-    "futures_core",
+    "futures_util",
     "rustix",
     "nom",
     "memchr",

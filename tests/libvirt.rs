@@ -1,19 +1,31 @@
 //! `hatui provision` for real: machines that libvirt runs, from a cloud image to a cluster that fails over.
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
+#[path = "libvirt/changes.rs"]
+mod changes;
+#[path = "libvirt/module.rs"]
+mod module;
+#[path = "libvirt/site.rs"]
+mod site;
+#[path = "libvirt/tutorial.rs"]
+mod tutorial;
+
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
+use hatui::provision::Draft;
+
 /// The file of the classic tutorial.
 const CLUSTER: &str = include_str!("libvirt/cluster.toml");
-const NODES: [(&str, &str); 2] = [("ha-node-1", "192.168.122.220"), ("ha-node-2", "192.168.122.222")];
+const NODES: [(&str, &str); 3] =
+    [("ha-node-1", "192.168.122.220"), ("ha-node-2", "192.168.122.222"), ("ha-node-3", "192.168.122.224")];
 const KNOWN_HOSTS: &str = "/root/.local/state/hatui/provision/my_cluster.known_hosts";
 
 /// A libvirt host. A guard process stops it on drop, and also if this test is killed.
 struct Host {
     directory: PathBuf,
-    guard: Child,
+    guard: Option<Child>,
 }
 
 fn script() -> PathBuf {
@@ -24,6 +36,9 @@ impl Host {
     /// Starts a host with the cloud image of a Debian: `ready` has the packages of a cluster, `bare` has not. `None`: it cannot
     /// run here.
     fn up(suite: &str, image: &str, cluster: &str) -> Option<Self> {
+        if let Some(directory) = std::env::var_os("HATUI_RUNNING_HOST") {
+            return Some(Self { directory: directory.into(), guard: None });
+        }
         let check = Command::new(script()).args(["check", "/tmp"]).output().unwrap();
         if check.status.code() == Some(77) {
             let why = String::from_utf8_lossy(&check.stdout).trim().to_owned();
@@ -39,7 +54,7 @@ impl Host {
             .arg(script())
             .arg(&directory);
         let guard = guard.stdin(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
-        let host = Self { directory, guard };
+        let host = Self { directory, guard: Some(guard) };
         let up = Command::new(script()).arg("up").arg(&host.directory).args([&suite, image]).status().unwrap();
         assert!(up.success(), "no libvirt host");
         host.run(&["mkdir", "-p", "-m", "700", "/root/.ssh"]);
@@ -92,7 +107,7 @@ impl Host {
         let text = || String::from_utf8_lossy(&std::fs::read(&log).unwrap()).replace("...", "…");
         while !is_due(&text()) {
             assert!(child.try_wait().unwrap().is_none(), "ended before it was killed:\n{}", text());
-            assert!(start.elapsed() < Duration::from_mins(15), "no progress:\n{}", text());
+            assert!(start.elapsed() < Duration::from_mins(30), "no progress:\n{}", text());
             std::thread::sleep(Duration::from_millis(100));
         }
         // Only this host's processes are in its namespace.
@@ -112,6 +127,47 @@ impl Host {
         eprintln!("       {}", text.lines().find(|line| line.starts_with("my_cluster: done")).unwrap());
         let again = done(self.provision(&["apply", "--yes"]));
         assert!(again.contains("nothing to do"), "{again}");
+    }
+
+    /// Runs scenes that build on each other, from the one whose name contains `HATUI_SCENE` on.
+    fn play(&self, scenes: &[Scene]) {
+        let first = std::env::var("HATUI_SCENE").unwrap_or_default();
+        for (name, scene) in scenes.iter().skip_while(|(name, _)| !name.contains(&first)) {
+            let start = Instant::now();
+            scene(self);
+            eprintln!("scene: {name} … ok ({:.0} s)", start.elapsed().as_secs_f32());
+        }
+    }
+
+    /// Edits the cluster file.
+    fn edit(&self, change: impl FnOnce(&mut Draft)) {
+        let mut file = part(&std::fs::read_to_string(self.file()).unwrap());
+        change(&mut file);
+        std::fs::write(self.file(), file.text()).unwrap();
+    }
+
+    /// Makes only the machines, and gives the first two a BMC. From now on they are machines that exist.
+    fn with_machines(&self) {
+        self.apply_killed(|text| text.contains("write its public key …"));
+        self.run(&["cp", KNOWN_HOSTS, "/root/.ssh/known_hosts"]);
+        self.run(&["sh", "-c", "echo ipmi-secret >/root/ipmi"]);
+        let bmc = script().with_file_name("bmc");
+        for ((name, _), port) in NODES.into_iter().zip(["6231", "6232"]) {
+            self.run(&[bmc.to_str().unwrap(), name, port, "/root/ipmi"]);
+        }
+        std::fs::write(self.file(), include_str!("libvirt/existing.toml")).unwrap();
+    }
+
+    /// Gives a machine one more address, also after a reboot.
+    fn add_address(&self, at: usize, address: &str) {
+        let folder = "/etc/systemd/network/10-netplan-eth0.network.d";
+        let file = format!("printf '[Network]\\nAddress={address}/24\\n' >{folder}/{address}.conf");
+        self.on(at, &format!("mkdir -p {folder} && {file} && sync && ip address replace {address}/24 dev eth0"));
+    }
+
+    /// The node on which `store` is Primary.
+    fn primary(&self) -> usize {
+        usize::from(!self.on(0, "drbdadm role store").starts_with("Primary"))
     }
 
     /// Runs a proof, which must pass so many tests.
@@ -138,18 +194,29 @@ impl Host {
 
 impl Drop for Host {
     fn drop(&mut self) {
+        let Some(mut guard) = self.guard.take() else { return };
         if std::thread::panicking() {
-            let log = self.output(&["tail", "-n", "60", "/root/.local/state/hatui/provision/my_cluster.log"]);
+            let log = self.output(&["tail", "-n", "30", "/root/.local/state/hatui/provision/my_cluster.log"]);
             eprintln!("{}", String::from_utf8_lossy(&log.stdout));
             if std::env::var_os("HATUI_KEEP").is_some() {
-                let _ = self.guard.kill();
+                let _ = guard.kill();
                 eprintln!("kept: {}", self.directory.display());
             }
         }
-        drop(self.guard.stdin.take());
-        let _ = self.guard.wait();
+        drop(guard.stdin.take());
+        let _ = guard.wait();
     }
 }
+
+type Scene = (&'static str, fn(&Host));
+
+/// A part of a cluster file.
+fn part(text: &str) -> Draft {
+    Draft::parse(text).unwrap()
+}
+
+/// The third node, for the end of a cluster file.
+const THIRD: &str = "[[node]]\nname = 'ha-node-3'\naddress = '192.168.122.224'\n";
 
 fn done((code, text): (i32, String)) -> String {
     assert_eq!(code, 0, "{text}");
@@ -184,7 +251,7 @@ fn three_kills_the_whole_proof_and_a_deleted_machine() {
 }
 
 fn replace_the_primary(host: &Host) {
-    let dead = usize::from(!host.on(0, "drbdadm role store").starts_with("Primary"));
+    let dead = host.primary();
     let (name, survivor) = (NODES[dead].0, 1 - dead);
     let sum = host.on(dead, "head -c 20M /dev/urandom >/srv/store/data && sync && sha256sum /srv/store/data");
     host.run(&["virsh", "destroy", name]);
@@ -205,15 +272,7 @@ fn replace_the_primary(host: &Host) {
 #[ignore = "takes half an hour"]
 fn bare_machines_that_exist() {
     let Some(host) = Host::up("trixie", "bare", CLUSTER) else { return };
-    // Only the machines are made.
-    host.apply_killed(|text| text.contains("write its public key …"));
-    host.run(&["cp", KNOWN_HOSTS, "/root/.ssh/known_hosts"]);
-    host.run(&["sh", "-c", "echo ipmi-secret >/root/ipmi"]);
-    let bmc = script().with_file_name("bmc");
-    for ((name, _), port) in NODES.into_iter().zip(["6231", "6232"]) {
-        host.run(&[bmc.to_str().unwrap(), name, port, "/root/ipmi"]);
-    }
-    std::fs::write(host.file(), include_str!("libvirt/existing.toml")).unwrap();
+    host.with_machines();
     host.build();
     assert!(!host.on(0, "cibadmin --query").contains("ipmi-secret"));
     host.prove(&["test", "--only", "power", "--confirm", "my_cluster"], 2);

@@ -33,6 +33,8 @@ mod replace;
 mod sandbox;
 #[path = "provision/service.rs"]
 mod service;
+#[path = "provision/sites.rs"]
+mod sites;
 #[path = "provision/storage.rs"]
 mod storage;
 #[path = "provision/system.rs"]
@@ -56,7 +58,7 @@ fn two_bare_machines() {
 fn machines_that_libvirt_makes() {
     let spec = made();
     let mut facts = facts([blank(&spec, 0), blank(&spec, 1)]);
-    facts.nodes = [Seen::Absent, Seen::Absent];
-    facts.host = Some(Seen::Read(Box::new(given::host())));
+    facts.nodes = vec![Seen::Absent, Seen::Absent];
+    facts.hosts = vec![Seen::Read(Box::new(given::host()))];
     golden("libvirt", shown(&spec, &facts));
 }

@@ -322,11 +322,11 @@ fn a_cluster_file_is_never_overwritten_and_its_files_need_no_connection() {
     let folder = home.0.join("files");
     let files = hatui(&home, &format!("provision|plan|{file}|--out|{}", folder.display()));
     assert!(files.code == 0 && folder.join("ha-node-2/etc/corosync/corosync.conf").is_file(), "{}", files.out);
-    let service = std::fs::read_to_string(folder.join("cib-service.xml")).unwrap();
+    let service = std::fs::read_to_string(folder.join("ha-node-1/etc/hatui/cib-service-store.xml")).unwrap();
     assert!(service.contains(r#"type="IPaddr2""#), "{service}");
     std::fs::write(&file, "name = \"no spaces\"\n").unwrap();
     let wrong = hatui(&home, &format!("provision|plan|{file}|--json"));
-    assert!(wrong.code == 78 && wrong.err.contains("name: `no spaces`: "), "{}", wrong.err);
+    assert!(wrong.code == 64 && wrong.err.contains("name: `no spaces`: "), "{}", wrong.err);
     assert!(wrong.json()["error"]["why"].as_str().unwrap().contains("node: 0 nodes"), "{}", wrong.out);
     assert_eq!(hatui(&home, "provision").code, 64);
 }

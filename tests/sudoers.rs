@@ -25,8 +25,8 @@ fn looking() -> Vec<Argv> {
         native::drbd_file(),
         native::drbd_in_force(false),
         native::drbd_in_force(true),
-        // By the preview program.
-        Argv::new("cibadmin").arg("-Q"),
+        native::whole_cib(),
+        native::check_device(&web),
     ]
 }
 

@@ -124,8 +124,8 @@ fn report(spec: Spec, change: fn(&mut Facts)) -> Found {
     let mut facts = given::facts([given::blank(&spec, 0), given::blank(&spec, 1)]);
     let mut images = Vec::new();
     if spec.machines.is_some() {
-        facts.nodes = [Seen::Absent, Seen::Absent];
-        facts.host = Some(Seen::Read(Box::new(given::host())));
+        facts.nodes = vec![Seen::Absent, Seen::Absent];
+        facts.hosts = vec![Seen::Read(Box::new(given::host()))];
         images.push("debian-12-genericcloud-amd64.qcow2".to_owned());
     }
     change(&mut facts);
@@ -214,8 +214,8 @@ fn nothing_is_lost_on_the_way_back() {
         session.key(Key::Enter);
     }
     let spec = session.wizard.spec().unwrap();
-    assert_eq!(spec.volume.size, Some(7 << 30));
-    assert_eq!(spec.service.address.map(|net| net.to_string()).as_deref(), Some("192.168.122.240/24"));
+    assert_eq!(spec.volumes[0].size, Some(7 << 30));
+    assert_eq!(spec.volumes[0].service.address.map(|net| net.to_string()).as_deref(), Some("192.168.122.240/24"));
 }
 
 #[test]
@@ -232,11 +232,11 @@ fn what_was_typed_is_never_replaced() {
     // An empty value is an answer too.
     let mut session = Session::new(true);
     (0..3).for_each(|_| session.key(Key::Enter));
-    assert!(session.wizard.spec().unwrap().service.address.is_some());
+    assert!(session.wizard.spec().unwrap().volumes[0].service.address.is_some());
     session.key(Key::Ctrl('u'));
     for key in [Key::Esc, Key::Enter, Key::Enter, Key::Esc, Key::Enter, Key::Enter] {
         session.key(key);
-        assert_eq!(session.wizard.spec().unwrap().service.address, None, "{}", session.wizard.page());
+        assert_eq!(session.wizard.spec().unwrap().volumes[0].service.address, None, "{}", session.wizard.page());
     }
     assert_eq!(session.wizard.page(), Page::Review);
 }
@@ -352,7 +352,7 @@ fn a_password_is_neither_shown_nor_saved() {
     (0..4).for_each(|_| session.key(Key::Enter));
     assert!(session.shows("the addresses of the BMCs of ha-node-1 and ha-node-2, in this order"));
     session.text("10.0.0.11 10.0.0.11");
-    assert!(session.shows("both nodes have the same fence device"));
+    assert!(session.shows("two nodes have the same fence device"));
     session.key(Key::Backspace);
     session.text("2");
     session.key(Key::Enter);

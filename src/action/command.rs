@@ -164,6 +164,16 @@ pub mod native {
         tool("cibadmin", &["-Q", "-o", "resources"])
     }
 
+    /// Queries the whole CIB. It may contain secrets.
+    pub fn whole_cib() -> Argv {
+        tool("cibadmin", &["-Q"])
+    }
+
+    /// Lets a node run the monitor of a fence device now. It fences nothing.
+    pub fn check_device(id: &ResourceId) -> Argv {
+        tool("stonith_admin", &["--query", id.as_str()])
+    }
+
     /// Queries the configuration of the address resources. Their agent has no secret parameters.
     pub fn addresses() -> Argv {
         tool("cibadmin", &["-Q", "--xpath", "//primitive[@type='IPaddr2']"])

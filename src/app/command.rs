@@ -90,6 +90,8 @@ pub enum Command {
     Matrix,
     /// Which nodes are safe to reboot.
     Reboots,
+    /// Show who can fence whom.
+    Fencing,
     /// Rolling maintenance.
     Rolling,
     /// Undo what an earlier session left over.
@@ -193,6 +195,7 @@ pub const COMMANDS: &[Entry] = &[
     entry(Command::Times, &[Char('T')], "times", "show how long failovers and actions took", Look, ""),
     entry(Command::Matrix, &[Char('W')], "matrix", "what if: each node lost, each resource failed", Look, ""),
     entry(Command::Reboots, &[Char('b')], "reboot", "show which nodes are safe to reboot", Look, ""),
+    entry(Command::Fencing, &[Char('B')], "board", "show who can fence whom; start a fencing drill", Look, ""),
     entry(Command::Rolling, &[Char('R')], "rolling", "rolling maintenance, one node at a time", Act, ""),
     entry(Command::LeftOver, &[Char('U')], "left-over", "undo what an earlier session left over", Act, ""),
     entry(Command::Open, &[Key::Enter], "details", "show details of the selection", Look, "details"),

@@ -33,6 +33,7 @@ impl App {
             }
             Some(Overlay::Matrix { .. }) => self.press_matrix(key),
             Some(Overlay::Reboots { .. }) => self.press_reboots(key),
+            Some(Overlay::Fencing { .. }) => self.press_fencing(key),
             Some(Overlay::Rolling { .. }) => self.press_rolling(key),
             Some(Overlay::Raw { .. }) => self.press_raw(key),
             Some(Overlay::Copies { .. }) => self.press_copies(key),
@@ -115,6 +116,7 @@ impl App {
             Command::Action => self.desk.say("no action running"),
             Command::Times => screen.lay(Overlay::Times { scroll: 0 }),
             Command::Matrix => self.open_matrix(),
+            Command::Fencing => self.open_fencing(),
             Command::Reboots => self.open_reboots(),
             Command::Rolling => self.open_rolling(),
             Command::LeftOver => self.acts.show_left_over(&mut self.desk),

@@ -160,6 +160,11 @@ pub enum Overlay {
         /// Lines scrolled.
         scroll: usize,
     },
+    /// Who can fence whom.
+    Fencing {
+        /// Lines scrolled.
+        scroll: usize,
+    },
     /// Why a resource runs where it does.
     Why {
         /// Lines scrolled.
@@ -243,6 +248,7 @@ impl Overlay {
             | Self::Matrix { scroll, .. }
             | Self::Answer { scroll, .. }
             | Self::Reboots { scroll }
+            | Self::Fencing { scroll }
             | Self::Why { scroll }
             | Self::Logs { scroll }
             | Self::Copies { scroll, .. }

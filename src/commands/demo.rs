@@ -26,9 +26,9 @@ pub async fn demo(context: &Context, scenario: &str, seed: u64) -> Result<ExitCo
 
 /// The cluster that the wizard built.
 pub(super) fn built(spec: &Spec) -> Result<Scenario, UserError> {
-    let nodes = spec.nodes.each_ref().map(|node| node.name.as_str());
-    let address = spec.service.address.map(|net| net.address.to_string());
-    Scenario::two_nodes(&spec.name, nodes, address.as_deref(), &spec.volume.mount)
+    let nodes = [0, 1].map(|at| spec.nodes[at].name.as_str());
+    let address = spec.volumes[0].service.address.map(|net| net.address.to_string());
+    Scenario::two_nodes(&spec.name, nodes, address.as_deref(), &spec.volumes[0].mount)
         .map_err(|error| UserError::outside("cannot simulate this cluster", error.to_string(), "hatui demo two-nodes"))
 }
 

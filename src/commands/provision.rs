@@ -3,10 +3,12 @@
 mod apply;
 mod clusters;
 mod files;
+mod foresight;
 mod init;
 mod proof;
 mod wizard;
 
+use core::time::Duration;
 use std::io::{Write as _, stderr};
 use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
@@ -18,13 +20,16 @@ use proof::Wanted;
 
 use super::context::state_folder;
 use super::{Context, print};
-use crate::cli::{ClusterFile, Provision};
+use crate::app::{App, Source};
+use crate::cli::{ClusterFile, Provision, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::{Erasure, Facts, Plan, PlanFn, Spec, plan_erasing, replace};
 use crate::report::{Failed, provision_error_json, provision_json, provision_text};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Here, Site};
+use crate::runtime::script::Script;
+use crate::runtime::state::State;
 
 pub(super) use wizard::demo;
 
@@ -32,17 +37,18 @@ pub(super) use wizard::demo;
 pub async fn provision(context: &Context, task: Option<&Provision>) -> Result<ExitCode, UserError> {
     match task {
         None => Box::pin(wizard::wizard(context)).await,
-        Some(Provision::Init { file }) => init::init(context, file).await,
+        Some(Provision::Init { file }) => init::init(file),
+        Some(Provision::Adopt { file }) => init::adopt_cluster(context, file).await,
         Some(Provision::Plan { file, out: Some(folder), .. }) => files::write_all(context, file, folder).await,
-        Some(Provision::Plan { file, json, erase, .. }) => {
-            let outcome = plan(context, file, *json, erase).await;
+        Some(Provision::Plan { file, json, disks, .. }) => {
+            let outcome = plan(context, file, *json, disks).await;
             if let (true, Err(error)) = (*json, &outcome) {
                 print(&provision_error_json(Failed::of(&error.what, &error.cause, &error.hint)))?;
             }
             outcome
         }
-        Some(Provision::Apply { file, yes, no_proof, erase, replace }) => {
-            let allowed = Allowed { erase, replace: replace.as_deref(), yes: *yes, no_proof: *no_proof };
+        Some(Provision::Apply { file, yes, no_proof, disks, replace }) => {
+            let allowed = Allowed { disks, replace: replace.as_deref(), yes: *yes, no_proof: *no_proof };
             Box::pin(apply::apply(context, file, &allowed)).await
         }
         Some(Provision::Test { file, confirm, only, report, json }) => {
@@ -56,12 +62,15 @@ pub async fn provision(context: &Context, task: Option<&Provision>) -> Result<Ex
 }
 
 /// Prints the plan.
-async fn plan(context: &Context, file: &ClusterFile, json: bool, erase: &[String]) -> Result<ExitCode, UserError> {
+async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDisks) -> Result<ExitCode, UserError> {
     let ground = Ground::open(context, file)?;
-    let planner = ground.planner(erase, None)?;
+    let planner = ground.planner(disks, None)?;
     let looked = ground.look(&planner).await;
     ground.site.close().await;
-    let (facts, plan) = looked?;
+    let (facts, mut plan) = looked?;
+    if ground.spec.is_adopted && !plan.is_refused() {
+        Box::pin(foresight::add(&ground, &mut plan)).await;
+    }
     print(&if json {
         provision_json(&ground.spec, &facts, &plan)
     } else {
@@ -89,13 +98,13 @@ impl Ground {
         Ok(Self { spec, site: Arc::new(site), here, clock, folder })
     }
 
-    /// Plans what the file describes. `erase`: the permissions of the command line; `replaced`: the dead node whose machine is
+    /// Plans what the file describes. `disks`: the permissions of the command line; `replaced`: the dead node whose machine is
     /// replaced.
-    fn planner(&self, erase: &[String], replaced: Option<&str>) -> Result<PlanFn, UserError> {
-        let allowed = erase.iter().map(|text| {
-            Erasure::parse(text).ok_or_else(|| {
+    fn planner(&self, disks: &UsedDisks, replaced: Option<&str>) -> Result<PlanFn, UserError> {
+        let allowed = disks.erase.iter().chain(&disks.import).map(|text| {
+            Erasure::parse(text).map(|one| Erasure { keeps: disks.import.contains(text), ..one }).ok_or_else(|| {
                 UserError::usage(
-                    format!("invalid value for --erase: {text}"),
+                    format!("invalid value for --erase or --import: {text}"),
                     "copy it from the output of `hatui provision plan`",
                 )
             })
@@ -113,9 +122,22 @@ impl Ground {
         let (spec, here) = (Arc::clone(&self.spec), self.here.clone());
         Arc::new(move |facts: &Facts| {
             let mut plan = plan(&spec, facts);
-            here.check(&spec, facts, &mut plan);
+            // An adopted cluster is only read.
+            if !spec.is_adopted {
+                here.check(&spec, facts, &mut plan);
+            }
             plan
         })
+    }
+
+    /// Starts to monitor the cluster, and waits for the first data.
+    async fn watch(&self, state: State) -> Script {
+        let nodes = self.site.watched();
+        let keys: Vec<_> = nodes.iter().map(|node| node.key.clone()).collect();
+        let app = App::new(Source::Real, Some(&self.spec.name), &keys, self.clock.now());
+        let mut script = Script::start(app, nodes, self.clock, state);
+        script.gather(Duration::from_secs(15)).await;
+        script
     }
 
     /// Reads the machines and plans.
@@ -134,7 +156,7 @@ impl Ground {
     /// Plans. Keys are made only if there is something to do.
     async fn plan(&self, planner: &PlanFn, mut facts: Facts) -> Result<(Facts, Plan), UserError> {
         let mut plan = planner(&facts);
-        if plan.exit_code() != 0 {
+        if plan.exit_code() != 0 && !self.spec.is_adopted {
             self.site.add_fresh(&mut facts).await?;
             plan = planner(&facts);
         }
@@ -168,6 +190,9 @@ fn read_spec(ClusterFile { file }: &ClusterFile) -> Result<Spec, UserError> {
     Spec::parse(&text).map_err(|wrong| {
         let causes: Vec<String> = wrong.iter().map(ToString::to_string).collect();
         let what = format!("invalid cluster file {}", file.display());
-        UserError::config(what, causes.join("\n"), "see the example of `hatui provision init -`")
+        UserError {
+            cause: causes.join("\n"),
+            ..UserError::usage(what, "see `hatui provision init -` and docs/provision.md; lists count from 0")
+        }
     })
 }

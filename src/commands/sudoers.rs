@@ -86,10 +86,11 @@ const WATCHING: Rules = &[
 /// The rules for reading the whole configuration: the scheduler needs all of it, and the tools cannot leave out secrets.
 const PREVIEWING: Rules = &[
     (
-        "Pacemaker: previews, what-if, why, parameters. With these rules the user can read the passwords of fence devices",
+        "Pacemaker: previews, what-if, why, parameters, fencing board. With these rules the user can read the passwords of fence devices",
         &[
             "/usr/sbin/cibadmin -Q",
             "/usr/sbin/cibadmin -Q -o resources",
+            "/usr/sbin/stonith_admin ^--query NAME$",
             "/usr/sbin/crm_resource ^--why -r NAME( -N NAME)? --output-as=xml$",
         ],
     ),

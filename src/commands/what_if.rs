@@ -79,7 +79,7 @@ fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(Asked, Vec<Qu
 /// Asks the questions and waits for the answers. Shows the progress on standard error if that is a terminal.
 ///
 /// The first interrupt skips the remaining questions and waits for the running one; the second one does not wait.
-async fn inquire(script: &mut Script, asked: Asked, questions: Vec<Question>) -> Outlook {
+pub(super) async fn inquire(script: &mut Script, asked: Asked, questions: Vec<Question>) -> Outlook {
     let effects = script.app.inquire(asked, questions);
     script.perform(effects);
     let mut progress = Progress { shown: std::io::stderr().is_terminal(), told: String::new() };

@@ -274,7 +274,7 @@ pub struct FenceEvent {
 
 impl FenceEvent {
     /// Action and status: `reboot done by ha-node-2`.
-    pub(super) fn words(&self) -> Text {
+    pub(crate) fn words(&self) -> Text {
         Text::from(format!("{} {}", self.action, self.outcome()))
     }
 

@@ -1,43 +1,20 @@
-//! Clusters that hatui did not make: they can be described, and are never changed.
+//! Clusters that hatui did not make: they are described, compared with their file and reviewed, and never changed.
 
-use core::net::IpAddr;
+mod describe;
+mod drift;
+mod risks;
+
 use std::collections::BTreeMap;
 
-use hatui_parsers::cib::{Parameters, Value, parameters};
+pub use describe::adopt;
+use hatui_parsers::cib::{Entry, configuration};
+use hatui_parsers::skeleton::truth;
 
 use super::plan::corosync_conf::{Conf, PATH};
-use super::plan::disks::{resource_path, setting};
+use super::plan::resource_file::Resource;
 use super::plan::{Level, Planner};
-use super::{CorosyncDraft, Draft, Facts, FencingDraft, Machine, NodeDraft, Seen, ServiceDraft, Spec, VolumeDraft};
-
-/// The cluster file of a running cluster. What the cluster lacks is missing there too; secrets are left out.
-pub fn adopt(facts: &Facts) -> Draft {
-    let machines: Vec<&Machine> = facts.nodes.iter().filter_map(Seen::read).collect();
-    let corosync = machines.iter().find_map(|machine| Conf::on(machine)).unwrap_or_default();
-    let cib = machines.iter().find_map(|machine| machine.cib.as_deref()).unwrap_or_default();
-    let primitives = parameters(cib.as_bytes()).unwrap_or_default();
-    let devices: Vec<_> = primitives.iter().filter(|one| one.class.as_deref() == Some("stonith")).collect();
-    let mut shared = devices.first().map(|device| own_parameters(device)).unwrap_or_default();
-    shared.retain(|name, text| devices.iter().all(|device| value(device, name) == Some(text.as_str())));
-    let nodes = machines.iter().map(|machine| {
-        let is_target = |names: &str| names.split([' ', ',', ';']).any(|name| name == machine.name);
-        let device = devices.iter().find(|device| value(device, "pcmk_host_list").is_some_and(is_target));
-        let mut fence = device.map(|device| own_parameters(device)).unwrap_or_default();
-        fence.retain(|name, _| !shared.contains_key(name));
-        NodeDraft { fence, ..node(machine, &corosync) }
-    });
-    let nodes = nodes.collect();
-    let agent = devices.iter().find_map(|device| device.agent.as_deref());
-    Draft {
-        name: corosync.options.get("cluster_name").cloned().unwrap_or_default(),
-        machines: None,
-        nodes,
-        volumes: volumes(&machines, &primitives),
-        services: services(&machines, &primitives),
-        corosync: options(&corosync),
-        fencing: agent.map(|agent| FencingDraft { agent: agent.to_owned(), parameters: shared }),
-    }
-}
+use super::{Facts, Machine, Seen, Spec};
+use crate::observe::read_fence_setup;
 
 /// Whether a machine belongs to a cluster that hatui did not make. The package of Corosync brings one on the loopback address.
 pub(super) fn is_foreign(machine: &Machine) -> bool {
@@ -47,113 +24,155 @@ pub(super) fn is_foreign(machine: &Machine) -> bool {
         && Conf::on(machine).is_some_and(|corosync| corosync.nodes.iter().any(is_real))
 }
 
-/// Checks a cluster that hatui did not make. It is refused, unless the cluster file describes it.
-pub(super) fn check(planner: &mut Planner<'_>) {
-    let parts = |spec: &Spec| {
-        let names = spec.nodes.each_ref().map(|node| node.name.clone());
-        (spec.name.clone(), names, spec.volume.name.clone(), spec.volume.mount.clone(), spec.service.clone())
-    };
-    let found = Spec::of(&adopt(planner.facts)).ok();
-    let Some(found) = found.filter(|found| parts(found) == parts(planner.spec)) else {
-        let what = "a cluster that hatui did not make is configured here, and it is not the one in the file";
-        planner.check(
-            Level::Refused,
-            None,
-            what,
-            "use other machines, or describe it: hatui provision init --node NAME --node NAME",
-        );
-        return;
-    };
-    planner.check(Level::Note, None, "hatui did not make this cluster, and does not change it", "");
-    if found.fencing.is_none() {
-        let what = "no fence device: the service of a failed node cannot be recovered safely";
-        planner.check(Level::Warning, None, what, "create a fence device for each node, then set stonith-enabled=true");
+/// The package of LINSTOR on a machine.
+pub(super) fn linstor(machine: &Machine) -> Option<&String> {
+    machine.packages.keys().find(|name| name.starts_with("linstor-"))
+}
+
+/// The line of `/etc/fstab` for a mount point.
+pub(super) fn fstab<'a>(machine: &'a Machine, mount: &str) -> Option<&'a str> {
+    let mut lines = machine.text("/etc/fstab")?.lines().filter(|line| !line.trim_start().starts_with('#'));
+    lines.find(|line| line.split_whitespace().nth(1) == Some(mount))
+}
+
+/// Why the machines that were read cannot be described as one cluster, and what helps.
+pub fn adoption_obstacle(facts: &Facts) -> Option<(String, String)> {
+    let machines: Vec<_> = facts.nodes.iter().filter_map(Seen::read).collect();
+    machines.iter().find_map(|machine| {
+        let name = &machine.name;
+        if linstor(machine).is_some() || machine.unit("linstor-satellite").active {
+            return Some((format!("LINSTOR manages DRBD on {name}"), "use the tools of LINSTOR".to_owned()));
+        }
+        if !machine.is_root {
+            return Some((
+                format!("not root on {name}"),
+                "use root@HOST, or USER@HOST with sudo without a password".to_owned(),
+            ));
+        }
+        let (Some(file), Some(_)) = (Conf::on(machine), &machine.cib) else {
+            return Some((
+                format!("{name} has no readable corosync.conf or CIB"),
+                format!("on {name}: cibadmin -Q; ls -l {PATH}"),
+            ));
+        };
+        if let Some(other) = machines.iter().find(|other| !file.nodes.iter().any(|node| describe::is(node, other))) {
+            return Some((
+                format!("{} is not in the node list of {name}", other.name),
+                "name only nodes of one cluster".to_owned(),
+            ));
+        }
+        let missing = file.nodes.iter().find(|node| !machines.iter().any(|other| describe::is(node, other)))?;
+        let missing = missing.get("name").or(missing.get("ring0_addr"))?;
+        Some((
+            format!("the node {missing} was not read"),
+            format!("hatui provision adopt, with all nodes and --node {missing}"),
+        ))
+    })
+}
+
+/// The plan of an adopted cluster: what will break a failover, what differs from the file, and what the file does not contain.
+pub(super) fn compare(planner: &mut Planner<'_>) {
+    if let Some((what, fix)) = adoption_obstacle(planner.facts) {
+        return planner.check(Level::Refused, None, what, fix);
     }
+    let text = planner.cib().to_owned();
+    let cib = match configuration(text.as_bytes()) {
+        Ok(cib) => cib,
+        Err(error) => return planner.check(Level::Unread, None, error.to_string(), "crm_verify --live-check"),
+    };
+    let setup = read_fence_setup(text.as_bytes()).unwrap_or_default();
+    risks::find(planner, &cib, &setup);
+    match Spec::of(&adopt(planner.facts)) {
+        Ok(found) => drift::find(planner, &found, &cib, &setup),
+        Err(wrong) => {
+            for one in wrong {
+                planner.check(Level::Drift, None, format!("no file can describe the cluster now: {one}"), "");
+            }
+        }
+    }
+    let spec = planner.spec;
+    let is_known = |agent: &str| agent == "fence_sbd" || spec.agents().any(|own| own.name == agent);
+    show(planner, &cib, &|id| setup.devices.iter().all(|device| device.id.as_str() != id || is_known(&device.agent)));
+    planner.check(Level::Note, None, "adopted: hatui compares this cluster with its file, and never changes it", "");
 }
 
-/// The options of Corosync that a cluster file can express.
-fn options(corosync: &Conf) -> Option<CorosyncDraft> {
-    let transport = corosync.options.get("transport").filter(|transport| *transport == "udpu").cloned();
-    let token = corosync.options.get("token").and_then(|token| token.parse::<u32>().ok());
-    let token = token.filter(|token| (1000..=60_000).contains(token));
-    (transport.is_some() || token.is_some()).then_some(CorosyncDraft { transport, token })
+/// The resources and constraints, except those that come and go.
+fn configured<'c, 'a>(cib: &'c Entry<'a>) -> impl Iterator<Item = &'c Entry<'a>> {
+    let constraints = cib.all("constraints").into_iter().flat_map(|all| &all.children);
+    let lasts = |one: &&Entry<'_>| {
+        !["cli-", "hatui-", "drbd-fence-by-handler-"].iter().any(|start| one.get("id").starts_with(start))
+    };
+    cib.all("primitive").into_iter().chain(constraints.filter(lasts))
 }
 
-/// The value of a parameter, unless it is a secret.
-fn value<'p>(primitive: &'p Parameters<'_>, name: &str) -> Option<&'p str> {
-    let pair = primitive.properties.iter().find(|pair| pair.name.as_deref() == Some(name))?;
-    pair.value.as_ref().and_then(Value::plain)
-}
-
-/// The parameters of a fence device for its agent.
-fn own_parameters(device: &Parameters<'_>) -> BTreeMap<String, String> {
-    let names = device.properties.iter().filter_map(|pair| pair.name.as_deref());
-    let names = names.filter(|name| !name.starts_with("pcmk_"));
-    names.filter_map(|name| Some((name.to_owned(), value(device, name)?.to_owned()))).collect()
-}
-
-fn node(machine: &Machine, corosync: &Conf) -> NodeDraft {
-    let is_own = |text: &String| machine.addresses.iter().any(|own| own.net.address.to_string() == *text);
-    let node = corosync
-        .nodes
+/// Shows what operators did in a cluster that hatui made.
+pub(super) fn show_own(planner: &mut Planner<'_>) {
+    let files = planner
+        .machines
         .iter()
-        .find(|node| node.get("name") == Some(&machine.name) || node.get("ring0_addr").is_some_and(is_own));
-    let address = |key: &str| {
-        let text = node.and_then(|node| node.get(key));
-        text.filter(|text| text.parse::<IpAddr>().is_ok()).cloned()
-    };
-    let first = machine.addresses.first().map(|own| own.net.address.to_string());
-    let mut files = machine.files.iter().filter(|(path, _)| path.starts_with("/etc/drbd.d/"));
-    let disk = files.find_map(|(_, file)| setting(file.text.as_deref()?, &machine.name, "disk"));
-    NodeDraft {
-        name: machine.name.clone(),
-        address: address("ring0_addr").or(first).unwrap_or_default(),
-        link: address("ring1_addr"),
-        disk: disk.map(str::to_owned),
-        ..NodeDraft::default()
+        .flat_map(|machine| &machine.files)
+        .filter(|(path, _)| path.starts_with("/etc/hatui/cib-"));
+    let own: String = files.filter_map(|(_, file)| file.text.as_deref()).collect();
+    let text = planner.cib().to_owned();
+    if let Ok(cib) = configuration(text.as_bytes()) {
+        risks::stray_nodes(planner, &cib);
+        show(planner, &cib, &|id| own.is_empty() || own.contains(&format!("id=\"{id}\"")));
     }
 }
 
-/// The primitives with an agent.
-fn with_agent<'p, 'a>(
-    primitives: &'p [Parameters<'a>],
-    agent: &'static str,
-) -> impl Iterator<Item = &'p Parameters<'a>> {
-    primitives.iter().filter(move |one| one.agent.as_deref() == Some(agent))
-}
-
-/// The replicated volumes with their file systems.
-fn volumes(machines: &[&Machine], primitives: &[Parameters<'_>]) -> Vec<VolumeDraft> {
-    let volume = |drbd: &Parameters<'_>| {
-        let name = value(drbd, "drbd_resource")?;
-        let device = machines.iter().find_map(|machine| {
-            let text = machine.files.get(&resource_path(name))?.text.as_deref()?;
-            setting(text, &machine.name, "device")
-        });
-        let mounts = || with_agent(primitives, "Filesystem");
-        let mount = mounts().find(|mount| device.is_some() && value(mount, "device") == device);
-        let mount = mount.or_else(|| mounts().next());
-        let of_mount = |name: &str| mount.and_then(|mount| value(mount, name)).map(str::to_owned);
-        let (mount, filesystem) = (of_mount("directory").unwrap_or_default(), of_mount("fstype"));
-        Some(VolumeDraft { name: name.to_owned(), size: None, mount, filesystem })
+/// Shows what was set by hand, and what the file does not contain. Neither is ever changed back.
+fn show(planner: &mut Planner<'_>, cib: &Entry<'_>, is_in_file: &dyn Fn(&str) -> bool) {
+    let spec = planner.spec;
+    let standby: Vec<_> = planner.machines.iter().flat_map(|machine| machine.standby.clone()).collect();
+    let mut warn = |what: String, fix: String| {
+        planner.check(Level::Warning, None, format!("set by hand, and left so: {what}"), fix);
     };
-    with_agent(primitives, "drbd").filter_map(volume).collect()
-}
-
-/// The service addresses and units. A cluster file has room for one address.
-fn services(machines: &[&Machine], primitives: &[Parameters<'_>]) -> Vec<ServiceDraft> {
-    let address = |one: &Parameters<'_>| {
-        let ip: IpAddr = value(one, "ip")?.parse().ok()?;
-        // Without a prefix length the agent takes that of the network.
-        let networks = || machines.iter().flat_map(|machine| &machine.addresses).map(|address| address.net);
-        let prefix = value(one, "cidr_netmask").and_then(|text| text.parse::<u8>().ok());
-        let prefix = prefix.or_else(|| networks().find(|net| net.contains(ip)).map(|net| net.prefix))?;
-        Some(format!("{ip}/{prefix}"))
-    };
-    let mut addresses = with_agent(primitives, "IPaddr2").filter_map(address);
-    let units = primitives.iter().filter(|one| one.class.as_deref() == Some("systemd"));
-    let units = units.filter_map(|one| Some(format!("{}.service", one.agent.as_deref()?.trim_end_matches(".service"))));
-    let first = ServiceDraft { address: addresses.next(), units: units.collect(), packages: Vec::new() };
-    let more = addresses.map(|address| ServiceDraft { address: Some(address), ..ServiceDraft::default() });
-    core::iter::once(first).chain(more).filter(|service| *service != ServiceDraft::default()).collect()
+    let is_on = |entry: &Entry<'_>, name: &str| entry.value(name).and_then(truth);
+    if cib.option("maintenance-mode").and_then(truth) == Some(true) {
+        warn("maintenance-mode; nothing fails over".to_owned(), "crm_attribute -n maintenance-mode -D".to_owned());
+    }
+    for node in cib.all("node") {
+        let name = node.get("uname");
+        if standby.iter().any(|one| one == name) && is_on(node, "standby") != Some(true) {
+            warn(
+                format!("{name} in standby until it restarts"),
+                format!("crm_attribute -N {name} -n standby -l reboot -D"),
+            );
+        }
+        for state in ["standby", "maintenance"].into_iter().filter(|state| is_on(node, state) == Some(true)) {
+            warn(format!("{name} in {state}; it takes over nothing"), format!("crm_attribute -N {name} -n {state} -D"));
+        }
+    }
+    for resource in ["primitive", "group", "clone", "master"].into_iter().flat_map(|kind| cib.all(kind)) {
+        let is_held = |(name, value): &(&str, &str)| match *name {
+            "target-role" => ["stopped", "slave", "unpromoted"].contains(&value.to_lowercase().as_str()),
+            "maintenance" => truth(value) == Some(true),
+            name => name == "is-managed" && truth(value) == Some(false),
+        };
+        for (name, value) in resource.pairs().filter(is_held) {
+            let id = resource.get("id");
+            warn(format!("{id} has {name}={value}"), format!("crm_resource -r {id} --meta -d {name}"));
+        }
+    }
+    for one in cib.all("rsc_location").into_iter().filter(|one| one.get("id").starts_with("cli-")) {
+        warn(
+            format!("constraint {} of a move or ban", one.get("id")),
+            format!("crm_resource --clear -r {}", one.get("rsc")),
+        );
+    }
+    let mut others: Vec<_> = configured(cib).map(|one| one.get("id").to_owned()).filter(|id| !is_in_file(id)).collect();
+    let resources = planner
+        .machines
+        .iter()
+        .flat_map(Resource::all)
+        .filter(|file| !file.is_own && !spec.volume_names().any(|name| name == file.name));
+    others.extend(resources.map(|file| format!("DRBD {}", file.name)).collect::<std::collections::BTreeSet<_>>());
+    if !others.is_empty() {
+        planner.check(
+            Level::Note,
+            None,
+            format!("not in the file, so neither compared nor changed: {}", others.join(", ")),
+            "",
+        );
+    }
 }

@@ -78,7 +78,7 @@ pub struct Current<'a> {
 /// A plan that is carried out.
 pub struct Apply {
     /// The names of the nodes.
-    names: [String; 2],
+    names: Vec<String>,
     plan: PlanFn,
     state: State,
     /// Why nothing runs now, and since when.
@@ -88,6 +88,8 @@ pub struct Apply {
     phases: Vec<(Phase, Stamp)>,
     ended: Option<Stamp>,
     cancelled: bool,
+    /// Whether the first plan, which was confirmed, interrupts a service.
+    may_interrupt: Option<bool>,
 }
 
 enum State {
@@ -104,7 +106,7 @@ struct Running {
     run: Run<usize>,
     /// The steps of the phase; the jobs of `run` are their indexes.
     steps: Vec<Step>,
-    boots: [String; 2],
+    boots: Vec<String>,
     failed: Option<String>,
 }
 
@@ -112,7 +114,7 @@ struct Running {
 struct Try {
     step: Step,
     /// The boot ids of the nodes before it.
-    boots: [String; 2],
+    boots: Vec<String>,
     /// Its result.
     result: String,
     succeeded: bool,
@@ -120,7 +122,7 @@ struct Try {
 
 impl Apply {
     /// Starts with the next [`Apply::read`]. `names`: the nodes.
-    pub fn new(names: [String; 2], plan: PlanFn) -> Self {
+    pub fn new(names: Vec<String>, plan: PlanFn) -> Self {
         Self {
             names,
             plan,
@@ -130,6 +132,7 @@ impl Apply {
             phases: Vec::new(),
             ended: None,
             cancelled: false,
+            may_interrupt: None,
         }
     }
 
@@ -145,12 +148,17 @@ impl Apply {
             }
             return self.wait(why, since, now);
         }
-        let plan = (self.plan)(facts);
+        let mut plan = (self.plan)(facts);
         // A busy machine may answer some questions too late.
         if let Some(check) = plan.checks.iter().find(|check| check.level == Level::Unread)
             && now.since(since) < UNANSWERED
         {
             return self.wait(check.what.clone(), since, now);
+        }
+        let down = plan.checks.iter_mut().find(|check| check.level == Level::Downtime);
+        if let (false, Some(check)) = (*self.may_interrupt.get_or_insert(down.is_some()), down) {
+            (check.level, check.fix) =
+                (Level::Refused, "this downtime was not in the plan: apply again to confirm it".to_owned());
         }
         if plan.is_refused() {
             return self.end(Outcome::Refused(plan.checks), now);
@@ -173,7 +181,10 @@ impl Apply {
         if let Some(step) = facts.busy() {
             return Some((format!("a step still runs: {step}"), BUSY));
         }
-        let host = if let Some(Seen::Unread(why)) = &facts.host { Some(("libvirt host", why)) } else { None };
+        let host = facts
+            .hosts
+            .iter()
+            .find_map(|host| if let Seen::Unread(why) = host { Some(("libvirt host", why)) } else { None });
         let mut nodes = facts.nodes.iter().zip(&self.names);
         let node = || {
             nodes.find_map(|(node, name)| if let Seen::Unread(why) = node { Some((name.as_str(), why)) } else { None })
@@ -191,8 +202,11 @@ impl Apply {
                 Step { after, ..all[*at].clone() }
             })
             .collect();
-        let boots =
-            facts.nodes.each_ref().map(|node| node.read().map_or_else(String::new, |machine| machine.boot.clone()));
+        let boots: Vec<_> = facts
+            .nodes
+            .iter()
+            .map(|node| node.read().map_or_else(String::new, |machine| machine.boot.clone()))
+            .collect();
         if let Some(why) = steps.iter().find_map(|step| self.stuck(step, &boots)) {
             return self.end(Outcome::Failed(why), now);
         }
@@ -214,7 +228,7 @@ impl Apply {
     }
 
     /// Why a step must not run again. The facts show no effect of a step that succeeded, unless a node was restarted since.
-    fn stuck(&self, step: &Step, boots: &[String; 2]) -> Option<String> {
+    fn stuck(&self, step: &Step, boots: &[String]) -> Option<String> {
         let words = &step.words;
         let mut before = self.tries.iter().filter(|before| before.step.words == *words);
         if before.clone().any(|before| before.succeeded && before.step.job == step.job && before.boots == *boots) {
@@ -350,9 +364,9 @@ impl Apply {
 impl Facts {
     /// The step that still runs on a machine, after a lost connection or an earlier run.
     pub fn busy(&self) -> Option<&str> {
-        let host = self.host.as_ref().and_then(Seen::read).map(|host| &host.machine);
-        let nodes = self.nodes.iter().filter_map(Seen::read);
-        host.into_iter().chain(nodes).find_map(|machine| machine.busy.as_deref())
+        let host = self.hosts.iter().filter_map(Seen::read).map(|host| &host.machine);
+        let nodes = self.nodes.iter().chain(self.others.values()).filter_map(Seen::read);
+        host.chain(nodes).find_map(|machine| machine.busy.as_deref())
     }
 }
 

@@ -39,6 +39,11 @@ disks() {
   done < <(printf '%s\n' "$list")
   for name in "${names[@]}"; do
     signature=${signatures[${name##*!}]-,-} mounts=${users[$name]-,-}
+    # wipefs does not find the header of SBD, which another node may have written past the cache here.
+    if [ "$signature$mounts" = ,-,- ]; then
+      read -r -d '' -n 8 type < <(timeout -k 1 10 dd if="/dev/${name//!//}" iflag=direct bs=4096 count=1 2>/dev/null)
+      [ "$type" != SBD_SBD_ ] || signature=,sbd
+    fi
     mounts=${mounts//[^!-~]/_}
     printf '%s %s %s %s\n' "$name" "${rows[$name]}" "${signature#,}" "${mounts#,}"
   done

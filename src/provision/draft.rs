@@ -14,6 +14,9 @@ pub struct Draft {
     /// The name of the cluster.
     #[serde(default)]
     pub name: String,
+    /// Whether the cluster is only compared with this file, and never changed.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub adopted: bool,
     /// How to make the machines; `None`: they exist.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub machines: Option<MachinesDraft>,
@@ -32,6 +35,18 @@ pub struct Draft {
     /// The fence agent; `None`: `fence_virsh` for the machines that hatui makes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fencing: Option<FencingDraft>,
+    /// More fence devices.
+    #[serde(default, rename = "fence", skip_serializing_if = "Vec::is_empty")]
+    pub fences: Vec<FenceDraft>,
+    /// Fencing by a watchdog.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sbd: Option<SbdDraft>,
+    /// The DRBD module; `None`: that of the kernel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub drbd: Option<DrbdDraft>,
+    /// The other resources and constraints of an adopted cluster as text, by id. They are only compared.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub other: BTreeMap<String, String>,
 }
 
 impl Draft {
@@ -49,7 +64,8 @@ impl Draft {
         let mut draft = self.clone();
         let of_nodes = draft.nodes.iter_mut().map(|node| &mut node.fence);
         let shared = draft.fencing.iter_mut().map(|fencing| &mut fencing.parameters);
-        for parameters in of_nodes.chain(shared) {
+        let more = draft.fences.iter_mut().flat_map(|fence| fence.nodes.values_mut().chain([&mut fence.parameters]));
+        for parameters in of_nodes.chain(shared).chain(more) {
             parameters
                 .retain(|name, value| value.starts_with("file:") || value.starts_with("env:") || !is_secret(name));
         }
@@ -64,7 +80,14 @@ pub struct MachinesDraft {
     /// The connection: `qemu:///system`, or `qemu+ssh://USER@HOST/system`.
     pub libvirt: String,
     /// The cloud image: a volume of the pool, or an absolute path on the host.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
     pub image: String,
+    /// Instead of an image: the path of an ISO with Debian's installer, on the host.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub installer: Option<String>,
+    /// The router and name server of the machines; default: their host.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub gateway: Option<String>,
     /// Memory of a machine: `2 GiB`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub memory: Option<String>,
@@ -93,12 +116,24 @@ pub struct NodeDraft {
     /// The user for ssh; default root.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub user: Option<String>,
+    /// Where ssh connects instead of the address: `[USER@]HOST[:PORT]`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ssh: Option<String>,
     /// The IP address for the second Corosync link.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
-    /// The disk, partition or LVM volume for the replicated volume.
+    /// The disk, partition or LVM volume for the first volume.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub disk: Option<String>,
+    /// The connection to its own libvirt host.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub libvirt: Option<String>,
+    /// Whether it is removed from the cluster.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub remove: bool,
+    /// The disks by the names of their volumes.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub disks: BTreeMap<String, String>,
     /// Parameters of the fence agent for this node: `{ ip = "10.0.0.11" }`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub fence: BTreeMap<String, String>,
@@ -118,12 +153,24 @@ pub struct VolumeDraft {
     /// `ext4` (default) or `xfs`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub filesystem: Option<String>,
+    /// The nodes with a copy; default: the first two.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub nodes: Vec<String>,
+    /// A node without a copy that has a vote in the quorum of DRBD 9.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tiebreaker: Option<String>,
+    /// Whether it is removed from the cluster, with its service. Its data stays.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub remove: bool,
 }
 
 /// A service that runs on the node with the mounted volume.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct ServiceDraft {
+    /// Its volume; needed if there are several.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub volume: Option<String>,
     /// The service address with its prefix length: `192.168.122.230/24`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub address: Option<String>,
@@ -133,6 +180,9 @@ pub struct ServiceDraft {
     /// The packages of these units.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub packages: Vec<String>,
+    /// The timeout for starting and stopping its file system, address and units, in seconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub timeout: Option<u32>,
 }
 
 /// Options of Corosync.
@@ -145,6 +195,9 @@ pub struct CorosyncDraft {
     /// The token timeout in milliseconds, 1000 to 60000.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub token: Option<u32>,
+    /// The address of the machine for `corosync-qnetd`, outside the cluster.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub qdevice: Option<String>,
 }
 
 /// A fence agent with the parameters for all nodes.
@@ -155,4 +208,60 @@ pub struct FencingDraft {
     /// Its parameters. A secret is a reference: `password = "file:/root/ipmi"` or `"env:IPMI_PASSWORD"`.
     #[serde(flatten)]
     pub parameters: BTreeMap<String, String>,
+}
+
+/// One more fence device for each node.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FenceDraft {
+    /// Its name: `pdu-a`.
+    pub name: String,
+    /// Its level, 1 to 8; default 2. All devices of a level must succeed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub level: Option<u8>,
+    /// The agent.
+    pub agent: String,
+    /// Its parameters for all nodes.
+    #[serde(flatten)]
+    pub parameters: BTreeMap<String, String>,
+    /// Its parameters for each node.
+    #[serde(default, rename = "node", skip_serializing_if = "BTreeMap::is_empty")]
+    pub nodes: BTreeMap<String, BTreeMap<String, String>>,
+}
+
+/// SBD.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct SbdDraft {
+    /// Up to three disks that all nodes share; none: diskless.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub devices: Vec<String>,
+    /// The timeout of the watchdog in seconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub timeout: Option<u32>,
+    /// Whether the kernel's software watchdog is used.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub softdog: bool,
+}
+
+/// Where the DRBD module comes from.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct DrbdDraft {
+    /// The version that must be loaded: `9.2.12`.
+    pub version: String,
+    /// A git repository: a URL, or a path on the nodes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub git: Option<String>,
+    /// Its tag; default: `drbd-VERSION`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tag: Option<String>,
+    /// A tarball: a URL, or a path on the nodes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tarball: Option<String>,
+    /// Its SHA-256 sum.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sha256: Option<String>,
+    /// Packages of a vendor, from a repository that the nodes have.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub packages: Vec<String>,
 }

@@ -1,8 +1,9 @@
-//! The owner's permission to erase a disk that is not blank.
+//! The owner's permission to use a disk that is not blank: to erase it, or to import its file system.
 
 use core::fmt;
 use core::time::Duration;
 
+use super::plan::disks::in_service;
 use super::{Blank, Check, Disk, Facts, Job, Level, Place, Plan, Section, Seen, Spec, Step, plan};
 use crate::wire::Argv;
 
@@ -15,13 +16,23 @@ pub struct Erasure {
     pub disk: String,
     /// The signatures on it, as reported: `ext4`, `gpt`.
     pub signatures: Vec<String>,
+    /// Whether its file system is imported instead.
+    pub keeps: bool,
 }
 
 impl Erasure {
     /// The permission that `disk` needs on `node`.
     pub fn of(node: &str, disk: &Disk) -> Self {
         let name = if disk.serial.is_empty() { &disk.path } else { &disk.serial };
-        Self { node: node.to_owned(), disk: name.clone(), signatures: disk.signatures.clone() }
+        Self { node: node.to_owned(), disk: name.clone(), signatures: disk.signatures.clone(), keeps: false }
+    }
+
+    /// Whether it allows importing a disk as it is now. The import itself adds DRBD's metadata.
+    fn imports(&self, now: &Self) -> bool {
+        let found = now.signatures.iter().filter(|found| *found != "drbd");
+        self.keeps
+            && (&self.node, &self.disk) == (&now.node, &now.disk)
+            && found.eq(self.signatures.iter().filter(|own| *own != "drbd"))
     }
 
     /// Parses `NODE:DISK:SIGNATURES`.
@@ -30,7 +41,7 @@ impl Erasure {
         let (disk, signatures) = rest.rsplit_once(':')?;
         let signatures: Vec<String> = signatures.split(',').map(str::to_owned).collect();
         let is_whole = !node.is_empty() && !disk.is_empty() && signatures.iter().all(|word| !word.is_empty());
-        is_whole.then(|| Self { node: node.to_owned(), disk: disk.to_owned(), signatures })
+        is_whole.then(|| Self { node: node.to_owned(), disk: disk.to_owned(), signatures, keeps: false })
     }
 }
 
@@ -46,12 +57,17 @@ pub fn plan_erasing(spec: &Spec, facts: &Facts, allowed: &[Erasure]) -> Plan {
     let (mut erased, mut offers) = (Vec::new(), Vec::new());
     for (at, (node, seen)) in spec.nodes.iter().zip(&mut shown.nodes).enumerate() {
         let Seen::Read(machine) = seen else { continue };
-        for disk in machine.disks.iter_mut().filter(|disk| !disk.signatures.is_empty() && disk.used.is_empty()) {
+        let copies: Vec<_> = in_service(machine).into_iter().cloned().collect();
+        for disk in machine.disks.iter_mut().filter(|disk| !disk.signatures.is_empty()) {
             let erasure = Erasure::of(&node.name, disk);
+            disk.is_imported = allowed.iter().any(|one| one.imports(&erasure));
+            if disk.is_imported || !disk.used.is_empty() {
+                continue;
+            }
             if allowed.contains(&erasure) {
                 erased.push((at, disk.clone()));
                 disk.signatures.clear();
-            } else if node.disk.as_ref().is_some_and(|name| *name == disk.path || *name == disk.link) {
+            } else if !copies.contains(disk) && node.disks.values().any(|name| disk.is_named(name)) {
                 offers.push(offer(erasure, disk));
             }
         }
@@ -60,7 +76,7 @@ pub fn plan_erasing(spec: &Spec, facts: &Facts, allowed: &[Erasure]) -> Plan {
     for (at, disk) in erased {
         let writes = |step: &Step| {
             let Job::Erase(blank, _) = &step.job else { return false };
-            step.place == Place::Node(at) && (blank.path == disk.path || blank.path == disk.link)
+            step.place == Place::Node(at) && disk.is_named(&blank.path)
         };
         if let Some(first) = plan.steps.iter().position(writes) {
             // Before all other steps there: with a resource file, old metadata would look like a copy of this cluster.
@@ -78,7 +94,13 @@ pub fn plan_erasing(spec: &Spec, facts: &Facts, allowed: &[Erasure]) -> Plan {
 /// What allows erasing a disk that the cluster file names.
 fn offer(erasure: Erasure, disk: &Disk) -> Check {
     let what = format!("{} can be erased if nobody needs its data: {}", disk.path, disk.signatures.join(", "));
-    let fix = format!("add --erase {erasure}");
+    let has_files = disk.signatures.iter().any(|found| matches!(found.as_str(), "ext4" | "xfs"));
+    let keep = if has_files {
+        format!("; to keep and replicate its files instead: --import {erasure}")
+    } else {
+        String::new()
+    };
+    let fix = format!("add --erase {erasure}{keep}");
     Check { level: Level::Note, section: Section::Storage, what, fix, node: Some(erasure.node) }
 }
 
@@ -91,7 +113,7 @@ fn wipe(plan: &mut Plan, first: usize, node: &str, disk: Disk) {
     let words = format!("{node}: erase {} ({})", disk.path, disk.signatures.join(", "));
     let argv = Argv::new("wipefs").args(["--all", &disk.path]);
     let Disk { path, size, serial, signatures, .. } = disk;
-    let job = Job::Erase(Blank { path, size, serial, signatures }, argv);
+    let job = Job::Erase(Blank { path, size, serial, signatures, is_kept: false }, argv);
     let step = Step { words, job, lasts: Duration::from_secs(1), ..next.clone() };
     next.after.push(first);
     plan.steps.insert(first, step);

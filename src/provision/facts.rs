@@ -6,19 +6,42 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::{Input, Net};
+use super::{Input, Net, Place};
 
 pub use read::{facts_argv, host_argv, read_host, read_machine};
 
 /// Everything known before a plan.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Facts {
-    /// The libvirt host; `None`: the machines exist.
-    pub host: Option<Seen<Host>>,
+    /// The libvirt hosts, in their order; empty: the machines exist.
+    pub hosts: Vec<Seen<Host>>,
     /// The machines of the nodes, in their order.
-    pub nodes: [Seen<Machine>; 2],
+    pub nodes: Vec<Seen<Machine>>,
+    /// The machines outside the cluster: removed nodes, and that of `corosync-qnetd`.
+    pub others: BTreeMap<Place, Seen<Machine>>,
     /// Random material for what does not exist yet.
     pub fresh: Fresh,
+}
+
+impl Facts {
+    /// The report of a libvirt host.
+    pub fn host(&self, at: usize) -> Option<&Host> {
+        self.hosts.get(at)?.read()
+    }
+
+    /// The report of any machine.
+    pub fn machine(&self, place: Place) -> Option<&Machine> {
+        match place {
+            Place::Host(at) => self.host(at).map(|host| &host.machine),
+            Place::Node(at) => self.nodes.get(at)?.read(),
+            Place::Leaving(_) | Place::Qnetd => self.others.get(&place)?.read(),
+        }
+    }
+
+    /// Adds what was seen of a machine that is no libvirt host. Nodes are added in their order.
+    pub fn add(&mut self, place: Place, seen: Seen<Machine>) {
+        if let Place::Node(_) = place { self.nodes.push(seen) } else { drop(self.others.insert(place, seen)) }
+    }
 }
 
 /// Random material, new for each plan, and used only where nothing is there yet. The plan itself is a pure function.
@@ -26,8 +49,8 @@ pub struct Facts {
 pub struct Fresh {
     /// The user's own public ssh keys, in the format of `authorized_keys`.
     pub logins: Vec<String>,
-    /// The ssh host keys for the machines of the nodes.
-    pub host_keys: [KeyPair; 2],
+    /// The ssh host keys for the machines, by the names of their nodes.
+    pub host_keys: BTreeMap<String, KeyPair>,
     /// The ssh key with which nodes fence each other over the libvirt host.
     pub fence_key: KeyPair,
     /// The key of Corosync: 256 bytes.
@@ -63,6 +86,7 @@ impl<T> Seen<T> {
 
 /// The report of a machine. A missing value is unknown, and the reason is in `unread`.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Machine {
     /// The distribution, as in os-release: `debian`.
     pub system: String,
@@ -100,12 +124,20 @@ pub struct Machine {
     pub members: Vec<u32>,
     /// Whether the partition has quorum.
     pub quorate: bool,
+    /// Whether a qdevice gives its vote to this node.
+    pub has_vote: bool,
     /// The names of the nodes that are online in Pacemaker.
     pub online: Vec<String>,
     /// The names of the nodes that are UNCLEAN in Pacemaker: they may still run resources.
     pub unclean: Vec<String>,
-    /// The parameters of the fence agent of the specification, by its metadata; empty: it is not installed.
-    pub agent: Vec<Parameter>,
+    /// The names of the nodes in standby.
+    pub standby: Vec<String>,
+    /// The names of the nodes with a failed fencing in the history.
+    pub unfenced: Vec<String>,
+    /// The parameters of the installed fence agents of the specification, by their metadata.
+    pub agents: BTreeMap<String, Vec<Parameter>>,
+    /// The name of its watchdog: `Software Watchdog`; `None`: it has none.
+    pub watchdog: Option<String>,
     /// The configuration part of the CIB as XML; `None`: there is none. Can contain secrets.
     pub cib: Option<String>,
     /// DRBD.
@@ -116,6 +148,33 @@ pub struct Machine {
     pub busy: Option<String>,
     /// What could not be read, with the reason.
     pub unread: Vec<(String, String)>,
+}
+
+impl Machine {
+    /// The text of a file.
+    pub fn text(&self, path: &str) -> Option<&str> {
+        self.files.get(path)?.text.as_deref()
+    }
+
+    /// The state of a systemd service, by its name with or without `.service`. One that does not exist is off.
+    pub fn unit(&self, name: &str) -> Unit {
+        self.units.get(&format!("{}.service", name.trim_end_matches(".service"))).copied().unwrap_or_default()
+    }
+
+    /// Its copy of a volume; the default if the resource is not configured here.
+    pub fn replica(&self, volume: &str) -> Replica {
+        self.drbd.replicas.get(volume).cloned().unwrap_or_default()
+    }
+
+    /// The disk with this name.
+    pub fn disk(&self, name: &str) -> Option<&Disk> {
+        self.disks.iter().find(|disk| disk.is_named(name))
+    }
+
+    /// Whether one of its network cards has this address.
+    pub fn has(&self, address: IpAddr) -> bool {
+        self.addresses.iter().any(|own| own.net.address == address)
+    }
 }
 
 /// A parameter of a fence agent.
@@ -147,6 +206,12 @@ pub struct Disk {
     pub path: String,
     /// Its lasting name in `/dev/disk/by-id`; empty if it has none.
     pub link: String,
+    /// Its other names: `/dev/vg/store`.
+    pub aliases: Vec<String>,
+    /// The size of the file system on an unused disk in bytes; 0: none or unknown.
+    pub filled: u64,
+    /// Whether its owner allowed that its file system becomes that of a volume. No machine reports this.
+    pub is_imported: bool,
     /// The serial number of the disk; empty if it has none.
     pub serial: String,
     /// Its size in bytes.
@@ -160,6 +225,22 @@ pub struct Disk {
 }
 
 impl Disk {
+    /// Whether this is one of its names.
+    pub fn is_named(&self, name: &str) -> bool {
+        [&self.path, &self.link].into_iter().chain(&self.aliases).any(|own| own == name)
+    }
+
+    /// The name that it keeps after a reboot, if it has one.
+    pub fn lasting_name(&self) -> &str {
+        if self.link.is_empty() { &self.path } else { &self.link }
+    }
+
+    /// Whether it has DRBD metadata. On a disk that has grown, only DRBD still finds it.
+    pub fn has_metadata(&self) -> bool {
+        self.signatures.iter().any(|signature| signature == "drbd")
+            || self.used.iter().any(|user| user.starts_with("/dev/drbd"))
+    }
+
     /// Whether nothing is on it and nobody uses it.
     pub fn is_free(&self) -> bool {
         self.signatures.is_empty() && self.used.is_empty()
@@ -191,6 +272,8 @@ pub struct File {
 pub struct Drbd {
     /// The version of the module that is loaded or would be loaded: `8.4.11`; empty: none.
     pub module: String,
+    /// The versions that the running kernel and the newest one would load, by kernel; empty: their own.
+    pub kernels: BTreeMap<String, String>,
     /// The resources that are configured, by name.
     pub replicas: BTreeMap<String, Replica>,
 }
@@ -198,8 +281,10 @@ pub struct Drbd {
 /// The copy of a DRBD resource on one machine, in DRBD's words. Empty: unknown, because it is down.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Replica {
-    /// Whether the disk has metadata.
-    pub has_metadata: bool,
+    /// The format of its metadata: 8 or 9; 0: none or unknown.
+    pub format: u8,
+    /// For how many other copies its metadata has room; 0: unknown.
+    pub peers: u8,
     /// Whether it never had data: the generation identifier of just created metadata.
     pub is_new: bool,
     /// `Primary` or `Secondary`.
@@ -212,6 +297,28 @@ pub struct Replica {
     pub filesystem: String,
     /// The size of the replicated device in bytes; 0: unknown.
     pub size: u64,
+}
+
+impl Replica {
+    /// Whether it is started.
+    pub fn is_up(&self) -> bool {
+        !self.disk.is_empty()
+    }
+
+    /// Whether it is Primary.
+    pub fn is_primary(&self) -> bool {
+        self.role == "Primary"
+    }
+
+    /// Whether it is connected to all other copies.
+    pub fn is_connected(&self) -> bool {
+        self.connection == "Connected"
+    }
+
+    /// Whether it has the latest data for certain.
+    pub fn is_current(&self) -> bool {
+        self.disk == "UpToDate" && (self.is_connected() || self.is_primary())
+    }
 }
 
 /// The report of a libvirt host.
@@ -242,4 +349,6 @@ pub struct Domain {
     pub cluster: Option<String>,
     /// Its public ssh host key, recorded when it was made.
     pub host_key: String,
+    /// The volumes of its disks, by device: `vdb`.
+    pub disks: BTreeMap<String, String>,
 }

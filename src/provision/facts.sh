@@ -1,9 +1,9 @@
-# Prints the facts of a machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES AGENT, lists with commas. It changes
+# Prints the facts of a machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES AGENTS, lists with commas. It changes
 # nothing.
 # Each group of facts is read by a function. All run at the same time, each tool has a time limit, and what cannot be read is
 # reported as `unread`. Frames are described in ../observe/watch/PROTOCOL.md; the kinds are those of `read_machine`.
 set -f
-nonce=$1 names=${2//,/ } addresses=${3//,/ } units=${4//,/ } packages=${5//,/|} agent=$6
+nonce=$1 names=${2//,/ } addresses=${3//,/ } units=${4//,/ } packages=${5//,/|} agents=${6//,/ }
 
 # say KIND KEY=VALUE...: prints a frame. No value can break it.
 say() {
@@ -46,6 +46,9 @@ system() {
   [ "$UID" != 0 ] || root=yes
   now
   say system id="$id" version="$version" kernel="$kernel" name="$said" machine="$machine" boot="$boot" root=$root now="$now"
+  # Opening the device would start it.
+  first /sys/class/watchdog/watchdog0/identity
+  [ ! -c /dev/watchdog ] || tell "$said" watchdog
 }
 clock() {
   # systemd-timesyncd runs. timedatectl would start another service.
@@ -69,7 +72,7 @@ packages() {
   local status name version broken=no
   local matter='pacemaker|pacemaker-cli-utils|corosync|resource-agents.*|fence-agents.*|drbd-utils|crmsh|pcs|sbd|xfsprogs|lvm2'
   matter+='|chrony|systemd-timesyncd|ntpsec|multipath-tools|needrestart|unattended-upgrades|ufw|firewalld|nftables|apparmor'
-  matter+='|linstor-.*|psmisc|ipmitool|fence-virt'
+  matter+='|linstor-.*|psmisc|ipmitool|fence-virt|corosync-qdevice|corosync-qnetd|linux-headers-.*|snmp|sg3-utils'
   [ -z "$packages" ] || matter+="|${packages//+/[+]}"
   said=$(timeout -k 1 $limit dpkg-query -W -f '${db:Status-Abbrev} ${Package} ${Version}\n' 2>/dev/null |
     grep -E "^.[^inc]|^.i. +($matter|dpkg) ")
@@ -138,24 +141,63 @@ taken() { # ADDRESS
 }
 # Disks, and DRBD on them.
 storage() {
-  local name path kind size serial signatures used link links
+  local name path kind size serial signatures used link links aliases
   declare -A sizes found
   set +f
-  links=(/dev/disk/by-id/*)
+  links=(/dev/disk/by-id/* /dev/disk/by-{path,partuuid,partlabel}/* /dev/*/*)
   set -f
   # With a dead disk even a killed tool does not end.
   while read -r -t 35 name path kind size serial signatures used; do
     [ "$name" != end ] || break
     sizes[$path]=$size found[$path]=${signatures#-}
     # The first by name: `ata-`, `scsi-`, `virtio-`; `wwn-` is the last. That of LVM changes with the content.
-    for link in "${links[@]}" ''; do
-      case $link in */lvm-pv-*) ;; *) [ ! "$link" -ef "$path" ] || break ;; esac
+    aliases=
+    for link in "${links[@]}"; do
+      case $link in */lvm-pv-*|/dev/char/*|/dev/block/*|*,*) ;; *) [ ! "$link" -ef "$path" ] || aliases+=$link, ;; esac
     done
+    link=${aliases%%,*} said=
+    [[ $link = /dev/disk/by-id/* ]] || link=
+    [ "$used" != - ] || filled "$path" "$signatures"
     say disk path="$path" link="$link" serial="${serial#-}" size="$size" kind="$kind" \
-      signatures="${signatures#-}" used="${used#-}"
+      signatures="${signatures#-}" used="${used#-}" aliases="$aliases" filled="$said"
   done < <(disks 2>/dev/null)
   [ "$name" = end ] || unread disks 'lsblk or wipefs: failed, or no answer'
   drbd
+}
+# The size of a file system in bytes, from its superblock.
+filled() { # DISK SIGNATURES
+  case $2 in
+    ext4)
+      set -- $(timeout -k 1 $limit od -An -v -tu4 --endian=little -j1024 -N340 "$1")
+      [ $# != 85 ] || said=$((($2 + (${85} << 32)) * (1024 << $7))) ;;
+    xfs)
+      set -- $(timeout -k 1 $limit od -An -v -tu4 --endian=big -N16 "$1")
+      [ $# != 4 ] || said=$(($2 * (($3 << 32) + $4))) ;;
+  esac
+}
+# The modules that the running kernel and the newest one would load, if any module was added.
+modules() {
+  local kernel
+  set +f
+  compgen -G '/lib/modules/*/[ue]*/' >/dev/null || return
+  first /proc/sys/kernel/osrelease
+  for kernel in "$said" $(ls -v /boot/vmlinuz-* | tail -n 1); do
+    kernel=${kernel#/boot/vmlinuz-}
+    ask modinfo -k "$kernel" -F version drbd
+    case $code in 0) ;; 1) said= ;; *) unread module "$said" ;; esac
+    say module kernel="$kernel" version="$said"
+  done
+}
+# During a change, resource files can be for another module, or have an address that is gone.
+one_by_one() { # FILE...
+  local file version
+  for file; do
+    for version in 8.4.11 9.0.0 ''; do
+      [ -n "$version" ] || return
+      { echo 'global { disable-ip-verification; }'; cat "$file"; } |
+        DRBD_DRIVER_VERSION_OVERRIDE=$version timeout -k 1 $limit drbdadm -c - dump-xml && break
+    done
+  done
 }
 drbd() {
   local line name= host mine= lower= meta= states=
@@ -177,28 +219,33 @@ drbd() {
     states=$said
   fi
   ask drbdadm dump-xml
-  [ $code = 0 ] || { unread drbd "$said"; return; }
+  if [ $code != 0 ]; then
+    line=$said
+    said=$(one_by_one "$@") || { unread drbd "$line"; return; }
+    unread configuration-of-DRBD "$line"
+  fi
   while IFS= read -r line; do
     case $line in *'<host name='*) mine=; [[ $line != *"<host name=\"$host\">"* ]] || mine=1 ;; esac
     case $mine$line in
       *'<resource name='*) name=${line#*name=\"} name=${name%%\"*} lower= meta= ;;
       1*'<disk>'*) [ -n "$lower" ] || { lower=${line#*>} lower=${lower%%<*}; } ;;
       1*'<meta-disk'*) [ -n "$meta" ] || { meta=${line#*>} meta=${meta%%<*}; } ;;
-      # Some resources have no disk here.
-      *'</resource>'*) case $lower in ''|none) ;; *) replica "$name" "$lower" "$meta" ;; esac ;;
+      *'</resource>'*) case $lower in '') ;; *) replica "$name" "$lower" "$meta" ;; esac ;;
     esac
   done < <(printf '%s\n' "$said")
 }
 # The first volume of a resource.
 replica() { # NAME DISK META-DISK
-  local line minor= role= disk= connection= lower size signatures metadata=no new=no id filesystem
+  local line minor= role= disk= connection= lower size signatures format= peers= new=no id filesystem
   while read -r line; do
     case "$line " in
       "exists resource name:$1 "*) role=${line#* role:} ;;
       "exists device name:$1 volume:0 "*) disk=${line#* disk:} minor=${line#* minor:} ;;
-      "exists connection name:$1 "*) [ -n "$connection" ] || connection=${line#* connection:} ;;
+      "exists connection name:$1 "*) [[ ${connection:-Connected} != Connected* ]] || connection=${line#* connection:} ;;
     esac
   done < <(printf '%s\n' "$states")
+  set -- "$@" name="$1" role="${role%% *}" disk="${disk%% *}" connection="${connection%% *}"
+  [ "$2" != none ] || { say replica "${@:4}"; return; }
   lower=$(readlink -f "$2") size=${sizes[$lower]-} signatures=${found[$lower]-}
   # A volume of LVM has another name in the list of disks.
   if [ -z "$size" ]; then
@@ -208,23 +255,21 @@ replica() { # NAME DISK META-DISK
   signatures=,${signatures#-},
   filesystem=${signatures/,drbd,/,} filesystem=${filesystem#,}
   if [[ $signatures = *,drbd,* && $3 = internal ]]; then
-    metadata=yes
     # The current generation identifier in the last 4 KiB, for DRBD 8.4 and 9. Just created metadata has the 4.
     id=$(timeout -k 1 $limit dd if="$lower" iflag=direct,skip_bytes skip=$((size / 4096 * 4096 - 4096)) bs=4096 count=1 \
-      2>/dev/null | od -An -tx1 -j8 -N8)
-    case $id in ' 00 00 00 00 00 00 00 04') new=yes ;; '') unread "replica-$1" "$lower: metadata unreadable"; return ;; esac
+      2>/dev/null | od -An -v -w84 -tx1 -j8 -N84)
+    case $id in ' 00 00 00 00 00 00 00 04'*) new=yes ;; '') unread "replica-$1" "$lower: metadata unreadable"; return ;; esac
+    case ${id:156:12} in ' 83 74 02 6'[bc]) format=8 peers=1 ;; ' 83 74 02 6d') format=9 peers=$((16#${id: -2})) ;; esac
   elif [ "$3" != internal ]; then
     unread "replica-$1" "metadata on another disk: $3"
-    return
   fi
   first "/sys/block/drbd${minor%% *}/size"
-  say replica name="$1" metadata=$metadata new=$new role="${role%% *}" disk="${disk%% *}" connection="${connection%% *}" \
-    filesystem="${filesystem%%,*}" size=$((${said:-0} * 512))
+  say replica "${@:4}" format=$format peers=$peers new=$new filesystem="${filesystem%%,*}" size=$((${said:-0} * 512))
 }
 units() {
   local line name file= state= wanted= found= enabled active asked=
   for name in corosync pacemaker drbd chrony systemd-timesyncd multipathd ufw firewalld nftables linstor-satellite \
-    linstor-controller ssh $units; do
+    linstor-controller ssh sbd corosync-qdevice corosync-qnetd $units; do
     asked+=" ${name%.service}.service"
   done
   ask systemctl show --property Names,LoadState,ActiveState,UnitFileState,WantedBy $asked
@@ -241,7 +286,8 @@ units() {
         enabled=no active=no
         # `generated`: from a script in /etc/init.d.
         case $file,$wanted in enabled*|generated,?*) enabled=yes ;; esac
-        case $state in active|reloading) active=yes ;; esac
+        # SBD delays its own start.
+        case $state,$found in active,*|reloading,*|activating,sbd.service) active=yes ;; esac
         [ "$file" = none ] || for name in $found; do
           [[ "$asked " != *" $name "* ]] || say unit name="$name" enabled=$enabled active=$active
         done
@@ -253,7 +299,8 @@ files() {
   local sum path mode size text paths=()
   declare -A written sums
   set +f
-  for path in /etc/hosts /etc/fstab /etc/corosync/corosync.conf /etc/corosync/authkey /etc/hatui/cluster.json /etc/drbd.d/*.res; do
+  for path in /etc/hosts /etc/fstab /etc/corosync/corosync.conf /etc/corosync/authkey /etc/hatui/cluster.json \
+    /etc/drbd.conf /etc/drbd.d/*.{res,conf} /etc/default/sbd /etc/corosync/qnetd/nssdb/qnetd-cacert.crt; do
     [ ! -e "$path" ] || { written[$path]=; paths+=("$path"); }
   done
   set -f
@@ -284,7 +331,7 @@ files() {
   done < <(printf '%s\n' "$said")
 }
 corosync() {
-  local line id votes members= quorate=no
+  local line id votes members= quorate=no vote=no
   has corosync-quorumtool || return
   ask corosync-quorumtool -s
   # 2: no quorum.
@@ -295,12 +342,13 @@ corosync() {
   esac
   while read -r id votes line; do
     case $id$votes in Quorate:Yes) quorate=yes ;; esac
+    case $line in A,V,*'(local)') vote=yes ;; esac
     [[ $id.$votes =~ ^[1-9][0-9]*\.[0-9]+$ ]] && members+=,$id
   done < <(printf '%s\n' "${said}")
-  say corosync members="${members#,}" quorate=$quorate
+  say corosync members="${members#,}" quorate=$quorate vote=$vote
 }
 pacemaker() {
-  local line online= unclean= cib=/var/lib/pacemaker/cib/cib.xml
+  local line name online= unclean= standby= unfenced= cib=/var/lib/pacemaker/cib/cib.xml
   has cibadmin || return
   ask cibadmin -Q -o configuration
   if [ $code != 0 ]; then
@@ -319,23 +367,25 @@ pacemaker() {
   [ $code = 0 ] || { unread pacemaker "$said"; return; }
   while read -r line; do
     case $line in
+      '<node '*' standby="true"'*) name=${line#*name=\"} standby+=,${name%%\"*} ;;&
+      '<fence_event '*'status="failed"'*) name=${line#*target=\"} unfenced+=,${name%%\"*} ;;
       '<node '*' online="true"'*' pending="false"'*' unclean="false"'*) line=${line#*name=\"} online+=,${line%%\"*} ;;
       '<node '*' unclean="true"'*) line=${line#*name=\"} unclean+=,${line%%\"*} ;;
     esac
   done < <(printf '%s\n' "$said")
-  say pacemaker online="${online#,}" unclean="${unclean#,}"
+  say pacemaker online="${online#,}" unclean="${unclean#,}" standby="${standby#,}" unfenced="${unfenced#,}"
 }
-# The parameters of the fence agent, if it is installed.
-agent() {
-  local line name old required
-  [ -n "$agent" ] && has "$agent" || return
+# The parameters of a fence agent, if it is installed.
+agent() { # NAME
+  local line name old required agent=$1
+  has "$agent" || return
   said=$(echo action=metadata | timeout -k 1 $limit "$agent" 2>&1) || { unread agent "$agent: ${said:-no metadata}"; return; }
   while read -r line; do
     [[ $line =~ \<parameter\ .*name=\"([^\"]*) ]] || continue
     name=${BASH_REMATCH[1]} old= required=no
     [[ $line =~ obsoletes=\"([^\"]*) ]] && old=${BASH_REMATCH[1]}
     [[ $line = *'required="1"'* && $line != *'deprecated="1"'* ]] && required=yes
-    say parameter name="$name" old="$old" required=$required
+    say parameter agent="$agent" name="$name" old="$old" required=$required
   done < <(printf '%s\n' "$said")
 }
 # The step of an earlier run, if it still runs.
@@ -350,7 +400,8 @@ begin() { exec {output}< <(exec 2>/dev/null; "$@"); outputs+=("/dev/fd/$output")
 system
 for name in $addresses; do begin taken "$name"; done
 for name in $names; do begin resolve "$name"; done
-for name in storage units packages files pacemaker corosync clock addresses agent busy; do begin $name; done
+for name in storage units packages files pacemaker corosync clock addresses modules busy; do begin $name; done
+for name in $agents; do begin agent "$name"; done
 # Also the program of a libvirt host (host.sh).
 ! declare -F host >/dev/null || begin host
 cat "${outputs[@]}"

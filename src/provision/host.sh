@@ -1,24 +1,24 @@
-# The facts of a libvirt host, besides those of every machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES AGENT POOL
+# The facts of a libvirt host, besides those of every machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES AGENTS POOL
 # NETWORK VOLUMES.
 # Only what belongs to this cluster is asked for, all in one call: a host can have hundreds of machines.
 pool=$7 network=$8 volumes=${9//,/ }
 host() {
-  local line about= value state= cluster= key= bridge= kvm=no connected= made= active= folder= name questions
+  local line about= value state= cluster= key= disks= bridge= kvm=no connected= made= active= folder= name questions
   keys
   case $names$pool$network$volumes in *[!A-Za-z0-9\ /._+:@=-]*) unread libvirt 'unusual names'; return ;; esac
   questions="echo @libvirt; uri; domcapabilities --virttype kvm; echo @network; net-info $network;"
   questions+=" echo @pool; pool-info $pool; pool-dumpxml $pool;"
   for name in $volumes; do questions+=" echo @volume $name; vol-info --bytes $name --pool $pool;"; done
-  for name in $names; do questions+=" echo @domain $name; domstate $name; metadata $name https://hatui.dev/provision;"; done
+  for name in $names; do questions+=" echo @domain $name; domstate $name; domblklist $name; metadata $name https://hatui.dev/provision;"; done
   said=$(timeout -k 1 20 virsh -c qemu:///system "$questions echo @end" 2>/dev/null </dev/null)
   while read -r line; do
     case $about,$line in
       domain*,@*)
         if [ -n "$state" ]; then
           case $state in 'shut off'|crashed) value=no ;; *) value=yes ;; esac
-          tell "$key" domain name="${about#* }" running=$value cluster="$cluster"
+          tell "$key" domain name="${about#* }" running=$value cluster="$cluster" disks="${disks#,}"
         fi
-        state= cluster= key= ;;
+        state= cluster= key= disks= ;;
     esac
     case $about,$line in
       *,@*) about=${line#@} ;;
@@ -31,6 +31,7 @@ host() {
       domain*,'<machine '*)
         [[ $line =~ \ cluster=[\"\']([^\"\']*) ]] && cluster=${BASH_REMATCH[1]} made=yes
         [[ $line =~ \ host-key=[\"\']([^\"\']*) ]] && key=${BASH_REMATCH[1]} ;;
+      domain*,vd?\ *) disks+=,${line%% *}:${line##*/} ;;
       domain*,?*) [ -n "$state" ] || state=$line ;;
     esac
   done < <(printf '%s\n' "$said")

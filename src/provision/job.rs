@@ -3,7 +3,7 @@
 use core::fmt;
 use core::time::Duration;
 
-use super::{Secret, Spec};
+use super::{Disk, Node, Secret, Spec};
 use crate::observe::node_program;
 use crate::wire::Argv;
 
@@ -13,18 +13,31 @@ const PROGRAM: &str = concat!(include_str!("common.sh"), include_str!("step.sh")
 /// A machine of the plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Place {
-    /// The libvirt host.
-    Host,
+    /// The libvirt host with this index.
+    Host(usize),
     /// The machine of the node with this index.
     Node(usize),
+    /// The machine of the removed node with this index.
+    Leaving(usize),
+    /// The machine for `corosync-qnetd`.
+    Qnetd,
 }
 
 impl Place {
     /// The name of the machine, for the screen.
     pub fn name(self, spec: &Spec) -> &str {
         match self {
-            Self::Host => spec.machines.as_ref().and_then(|machines| machines.host.as_deref()).unwrap_or("libvirt"),
-            Self::Node(at) => &spec.nodes[at].name,
+            Self::Host(at) => spec.hosts().get(at).and_then(Option::as_deref).unwrap_or("libvirt"),
+            _ => self.node(spec).map_or("qnetd", |node| &node.name),
+        }
+    }
+
+    /// Its node, if it is one.
+    pub fn node(self, spec: &Spec) -> Option<&Node> {
+        match self {
+            Self::Node(at) => spec.nodes.get(at),
+            Self::Leaving(at) => spec.leaving.get(at),
+            Self::Host(_) | Self::Qnetd => None,
         }
     }
 }
@@ -67,6 +80,21 @@ pub enum Job {
 }
 
 impl Job {
+    /// A command without input.
+    pub(super) fn run(program: &str, arguments: &[&str]) -> Self {
+        Self::Run(Argv::new(program).args(arguments.iter().copied()), Input::Empty)
+    }
+
+    /// A text file that everybody may read.
+    pub(super) fn text(path: &str, text: impl Into<String>) -> Self {
+        Self::Write { path: path.to_owned(), mode: 0o644, content: Input::Text(text.into()) }
+    }
+
+    /// A copy of a file on another machine.
+    pub(super) fn copy(from: Place, source: &str, path: &str, mode: u32) -> Self {
+        Self::Fetch { from, argv: Argv::new("cat").arg(source), path: path.to_owned(), mode }
+    }
+
     /// Its standard input, or the content of its file.
     pub fn input(&self) -> &Input {
         match self {
@@ -77,7 +105,7 @@ impl Job {
 }
 
 /// A disk as it was planned. If it differs when its step runs, the step fails and writes nothing.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Blank {
     /// Its path.
     pub path: String,
@@ -87,6 +115,16 @@ pub struct Blank {
     pub serial: String,
     /// The signatures on it, in the order of the report; empty unless its owner confirmed them.
     pub signatures: Vec<String>,
+    /// Whether the data on it stays: only DRBD's metadata is written.
+    pub is_kept: bool,
+}
+
+impl Blank {
+    /// A disk as it is now.
+    pub(super) fn of(disk: &Disk) -> Self {
+        let (path, serial, signatures) = (disk.lasting_name().to_owned(), disk.serial.clone(), disk.signatures.clone());
+        Self { path, size: disk.size, serial, signatures, is_kept: false }
+    }
 }
 
 /// Standard input, or the content of a file. It never appears in logs or messages.

@@ -14,9 +14,12 @@ mod plan;
 mod proof;
 mod spec;
 
-pub use adopt::adopt;
+pub use adopt::{adopt, adoption_obstacle};
 pub use apply::{Apply, ApplyOrder, Current, Outcome, PlanFn};
-pub use draft::{CorosyncDraft, Draft, FencingDraft, MachinesDraft, NodeDraft, ServiceDraft, VolumeDraft};
+pub use draft::{
+    CorosyncDraft, Draft, DrbdDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft, ServiceDraft,
+    VolumeDraft,
+};
 pub use erase::{Erasure, plan_erasing};
 pub use facts::{
     Address, Disk, Domain, Drbd, Facts, File, Fresh, Host, KeyPair, Machine, Parameter, Replica, Seen, Unit,
@@ -24,11 +27,14 @@ pub use facts::{
 };
 pub use job::{Blank, Input, Job, Place, step_argv};
 pub use plan::{
-    Check, Level, Phase, Plan, Section, Step, destroy, host_key, is_image, is_proof_due, is_recorded, plan,
-    record_proof, removal, replace,
+    Check, Level, Phase, Plan, Section, State, Step, destroy, expected_host, host_key, is_image, is_proof_due,
+    is_recorded, plan, record_proof, removal, replace,
 };
 pub use proof::{Part, Passed, Proof, ProofNews, ProofOrder, ProofOutcome, writer_argv};
-pub use spec::{Agent, Corosync, Filesystem, Machines, Net, Node, Secret, Service, Spec, Value, Volume, Wrong, size};
+pub use spec::{
+    Agent, Corosync, Fence, Filesystem, Machines, Module, Net, Node, Sbd, Secret, Service, Source, Spec, Value, Volume,
+    Wrong, size,
+};
 
 /// A commented cluster file.
 pub const EXAMPLE: &str = include_str!("example.toml");

@@ -8,9 +8,16 @@ mod destroy;
 pub(super) mod disks;
 pub(super) mod fencing;
 mod files;
+mod grow;
 pub(super) mod machines;
+pub(super) mod module;
+mod qdevice;
 mod record;
+mod remove;
 mod replace;
+pub(super) mod resource_file;
+mod restart;
+mod sbd;
 mod service;
 mod storage;
 mod system;
@@ -21,9 +28,10 @@ pub use destroy::destroy;
 pub use record::{is_proof_due, is_recorded, record_proof};
 pub use replace::replace;
 
-use super::{Facts, Job, Machine, Place, Seen, Spec, adopt};
+use super::{Facts, Job, Machine, Place, Seen, Spec, Volume, adopt};
+use crate::model::states;
 
-pub use machines::{host_key, is_image, removal};
+pub use machines::{expected_host, host_key, is_image, removal};
 
 /// What has to be done.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -40,18 +48,43 @@ impl Plan {
         self.checks.iter().any(|check| check.level <= Level::Refused)
     }
 
-    /// The exit code: 0 nothing to do, 1 something to do, 2 refused, 3 a machine cannot be read.
+    /// Its result in one word.
+    pub fn state(&self) -> State {
+        let has = |level| self.checks.iter().any(|check| check.level == level);
+        let worst = [(Level::Unread, State::Unknown), (Level::Refused, State::Refused), (Level::Drift, State::Drifted)];
+        let otherwise = if self.steps.is_empty() { State::Done } else { State::Due };
+        worst.into_iter().find(|(level, _)| has(*level)).map_or(otherwise, |(_, state)| state)
+    }
+
+    /// The exit code: 0 nothing to do, 1 something to do, also by hand, 2 refused, 3 a machine cannot be read.
     pub fn exit_code(&self) -> u8 {
-        match self.checks.iter().map(|check| check.level).min() {
-            Some(Level::Unread) => 3,
-            Some(Level::Refused) => 2,
-            _ => u8::from(!self.steps.is_empty()),
+        match self.state() {
+            State::Done => u8::from(self.checks.iter().any(|check| check.level == Level::Critical)),
+            State::Due | State::Drifted => 1,
+            State::Refused => 2,
+            State::Unknown => 3,
         }
     }
 
-    /// Whether it creates the file system of the volume. Otherwise the service may be in use already.
+    /// Whether it creates the file system of a volume. Otherwise the service may be in use already.
     pub fn makes_filesystem(&self) -> bool {
-        self.steps.iter().any(|step| matches!(&step.job, Job::Erase(blank, _) if blank.path == storage::DEVICE))
+        self.steps.iter().any(|step| matches!(&step.job, Job::Erase(blank, _) if blank.path.starts_with("/dev/drbd")))
+    }
+}
+
+states! {
+    /// The result of a plan.
+    State {
+        /// All is as the file says.
+        Done = "done",
+        /// There are steps.
+        Due = "due",
+        /// An adopted cluster differs from its file.
+        Drifted = "drifted",
+        /// Nothing may be done.
+        Refused = "refused",
+        /// A machine cannot be read.
+        Unknown = "unknown",
     }
 }
 
@@ -77,6 +110,12 @@ pub enum Level {
     Unread,
     /// Nothing is done until it is solved.
     Refused,
+    /// The steps interrupt a service that runs.
+    Downtime,
+    /// The next failover will fail, or lose data.
+    Critical,
+    /// An adopted cluster differs from its file.
+    Drift,
     /// It is done, but the owner should know.
     Warning,
     /// A choice that was made for the owner.
@@ -158,8 +197,12 @@ impl Step {
 pub(super) struct Planner<'a> {
     pub(super) spec: &'a Spec,
     pub(super) facts: &'a Facts,
-    /// The machines of the nodes: as read, or as they will be when hatui has made them.
-    pub(super) machines: [Machine; 2],
+    /// The machines of the nodes: as read or as hatui will make them, and changed by steps that later ones rely on.
+    pub(super) machines: Vec<Machine>,
+    /// The steps before this index end before later ones of their phase start.
+    barrier: usize,
+    /// Whether a step stops all resources.
+    is_stopping: bool,
     plan: Plan,
     phase: Phase,
     /// What the next checks are about.
@@ -168,11 +211,57 @@ pub(super) struct Planner<'a> {
 
 impl<'a> Planner<'a> {
     fn new(spec: &'a Spec, facts: &'a Facts) -> Self {
-        let machines = [0, 1].map(|at| match &facts.nodes[at] {
-            Seen::Read(machine) => (**machine).clone(),
-            Seen::Absent | Seen::Unread(_) => machines::expected(spec, at),
-        });
-        Self { spec, facts, machines, plan: Plan::default(), phase: Phase::Machines, section: Section::Machines }
+        let machine = |at| facts.machine(Place::Node(at)).cloned().unwrap_or_else(|| machines::expected(spec, at));
+        let (machines, phase, section) = (spec.each().map(machine).collect(), Phase::Machines, Section::Machines);
+        Self { spec, facts, machines, barrier: 0, is_stopping: false, plan: Plan::default(), phase, section }
+    }
+
+    /// The node whose Pacemaker answers for the cluster; `None`: it runs nowhere.
+    fn leader(&self) -> Option<usize> {
+        let online = self.spec.each().rev().filter(|at| !self.machines[*at].online.is_empty());
+        online.max_by_key(|at| (self.machines[*at].quorate, self.machines[*at].online.len()))
+    }
+
+    /// Where commands for the whole cluster run.
+    fn lead(&self) -> Place {
+        Place::Node(self.leader().unwrap_or_default())
+    }
+
+    /// The configuration of Pacemaker as XML; empty: there is none.
+    pub(super) fn cib(&self) -> &str {
+        let leader = self.leader().and_then(|at| self.machines[at].cib.as_deref());
+        // That of a node that never joined is almost empty.
+        let longest = || self.machines.iter().filter_map(|machine| machine.cib.as_deref()).max_by_key(|cib| cib.len());
+        leader.filter(|cib| cib.contains("<primitive")).or_else(longest).unwrap_or_default()
+    }
+
+    /// Whether Pacemaker manages a volume.
+    fn manages(&self, volume: &str) -> bool {
+        service::manages(self.cib(), volume)
+    }
+
+    /// The node on which the service of a volume runs.
+    fn active(&self, volume: &str) -> Option<usize> {
+        self.machines.iter().position(|machine| machine.replica(volume).is_primary()).filter(|_| self.manages(volume))
+    }
+
+    /// The names of the volumes whose services run.
+    fn running(&self) -> Vec<&'a str> {
+        self.spec.volumes.iter().map(|volume| volume.name.as_str()).filter(|name| self.active(name).is_some()).collect()
+    }
+
+    /// Adds a refusal about a node.
+    fn refuse(&mut self, at: usize, what: impl Into<String>, fix: impl Into<String>) {
+        self.check(Level::Refused, Some(&self.spec.nodes[at].name), what, fix);
+    }
+
+    /// Lets the next steps start only after all earlier ones, on whichever machine.
+    fn barrier(&mut self) {
+        self.barrier = self.plan.steps.len();
+    }
+
+    fn begin(&mut self, phase: Phase, section: Section) {
+        (self.phase, self.section) = (phase, section);
     }
 
     /// The plan, refusals first.
@@ -191,12 +280,16 @@ impl<'a> Planner<'a> {
     /// Adds a step after all earlier ones at the same place, and returns its index. `seconds`: how long it normally takes.
     pub(super) fn step(&mut self, place: Place, words: impl Into<String>, job: Job, seconds: u64) -> usize {
         let words = match place {
-            Place::Host => words.into(),
-            Place::Node(at) => format!("{}: {}", self.spec.nodes[at].name, words.into()),
+            Place::Host(_) if self.spec.hosts().len() < 2 => words.into(),
+            _ => format!("{}: {}", place.name(self.spec), words.into()),
         };
         let phase = self.phase;
-        let before = self.plan.steps.iter().rposition(|step| step.phase == phase && step.place == place);
-        let after = before.into_iter().collect();
+        let last =
+            |place, end| self.plan.steps[..end].iter().rposition(|step| step.phase == phase && step.place == place);
+        let after = match last(place, self.plan.steps.len()) {
+            Some(before) if before >= self.barrier => vec![before],
+            _ => self.spec.places().into_iter().filter_map(|place| last(place, self.barrier)).collect(),
+        };
         self.plan.steps.push(Step { phase, place, words, job, after, lasts: Duration::from_secs(seconds) });
         self.plan.steps.len() - 1
     }
@@ -214,55 +307,72 @@ impl<'a> Planner<'a> {
 /// What has to be done so that the machines are as the specification says.
 pub fn plan(spec: &Spec, facts: &Facts) -> Plan {
     let mut planner = Planner::new(spec, facts);
-    if facts.nodes.iter().filter_map(Seen::read).any(adopt::is_foreign) {
-        adopt::check(&mut planner);
-        return planner.done();
-    }
-    if spec.fencing.is_none() && spec.machines.is_none() {
-        planner.section = Section::Fencing;
-        let what = "no fencing: the service of a failed node cannot be recovered safely";
-        planner.check(Level::Refused, None, what, "in the cluster file: [fencing] with the name of an agent");
-    }
-    // Without its host, nothing can be said about the machines.
-    if spec.machines.is_some() && matches!(facts.host, None | Some(Seen::Unread(_))) {
-        machines::host_is_unknown(&mut planner);
-        return planner.done();
-    }
-    checks::check(&mut planner);
-    // Pacemaker would start DRBD on a replaced node at once, and fail without its files and metadata.
-    let is_storage_first = storage::is_joined(&planner);
-    for phase in Phase::ALL {
-        // Nothing is planned for a machine that cannot be read.
-        if planner.plan.checks.iter().any(|check| check.level == Level::Unread) {
-            break;
+    if spec.is_adopted {
+        if checks::are_read(&mut planner) {
+            adopt::compare(&mut planner);
         }
-        planner.phase = phase;
-        planner.section = match phase {
-            Phase::Machines | Phase::System => Section::Machines,
-            Phase::Cluster => Section::Network,
-            Phase::Storage => Section::Storage,
-            Phase::Service => Section::Service,
-        };
-        match phase {
-            Phase::Machines => machines::steps(&mut planner),
-            Phase::System => system::steps(&mut planner),
-            Phase::Cluster => {
-                if is_storage_first {
-                    storage::steps(&mut planner);
-                }
-                cluster::steps(&mut planner);
-            }
-            Phase::Storage => {
-                if !is_storage_first {
-                    storage::steps(&mut planner);
-                }
-                storage::wait_for_resync(&mut planner);
-            }
-            Phase::Service => service::steps(&mut planner),
+    } else if facts.nodes.iter().filter_map(Seen::read).any(adopt::is_foreign) {
+        let fix = "use other machines, or describe it: hatui provision adopt --node NAME --node NAME";
+        planner.check(Level::Refused, None, "a cluster that hatui did not make is configured here", fix);
+    } else if machines::are_hosts_known(&mut planner) {
+        checks::check(&mut planner);
+        adopt::show_own(&mut planner);
+        let is_in_use = !planner.running().is_empty();
+        if planner.plan.state() != State::Unknown {
+            steps(&mut planner);
         }
-        if machines::are_off(spec, facts) {
-            break;
+        let is_quiet = planner.plan.checks.iter().all(|check| check.level != Level::Downtime);
+        if is_in_use && is_quiet && planner.plan.state() == State::Due && !machines::are_off(spec, facts) {
+            planner.check(Level::Note, None, "no downtime: the services keep running", "");
         }
     }
     planner.done()
+}
+
+/// The steps of all phases.
+fn steps(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    planner.begin(Phase::Machines, Section::Machines);
+    machines::steps(planner);
+    if machines::are_off(spec, planner.facts) {
+        return;
+    }
+    planner.begin(Phase::System, Section::Machines);
+    system::steps(planner);
+    qdevice::prepare(planner);
+    sbd::prepare(planner);
+    planner.section = Section::Network;
+    remove::stop_nodes(planner);
+    // What is slow or can fail comes before the cluster stops.
+    planner.begin(Phase::Cluster, Section::Network);
+    let Some(fencing) = fencing::prepare(planner) else { return };
+    module::build(planner);
+    restart::stop(planner);
+    module::load(planner);
+    // Pacemaker starts DRBD on a joining node at once, which fails without files, metadata and constraints.
+    let is_joining = planner.machines.iter().any(|machine| machine.online.is_empty());
+    let is_early = |volume: &&Volume| is_joining && planner.manages(&volume.name);
+    let (early, late): (Vec<_>, Vec<_>) = spec.volumes.iter().partition(is_early);
+    let (first, last): (Vec<_>, Vec<_>) =
+        spec.volumes.iter().partition(|volume| is_early(volume) && planner.leader().is_some());
+    planner.section = Section::Storage;
+    storage::steps(planner, &early);
+    planner.section = Section::Service;
+    service::steps(planner, &first);
+    planner.section = Section::Network;
+    cluster::steps(planner, &fencing);
+    planner.begin(Phase::Storage, Section::Storage);
+    remove::volumes(planner);
+    storage::steps(planner, &late);
+    planner.begin(Phase::Service, Section::Service);
+    service::steps(planner, &last);
+    // A new copy starts only when the constraints allow it. An old one is given up only after that.
+    planner.barrier();
+    for volume in &spec.volumes {
+        storage::wait_for_resync(planner, volume);
+        grow::steps(planner, volume);
+    }
+    planner.barrier();
+    sbd::retire(planner);
+    remove::forget_nodes(planner);
 }

@@ -10,7 +10,7 @@ use core::time::Duration;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::{Check, Facts, Level, Section, Spec, Step, is_recorded};
+use super::{Check, Facts, Level, Section, Spec, Step, Volume, is_recorded};
 use crate::action::{Downtime, FenceHow, Intent, Situation, Stopwatch};
 use crate::model::{NodeName, states};
 use crate::wire::Stamp;
@@ -40,7 +40,7 @@ states! {
     Part {
         /// The service is moved to the other node.
         Move = "move",
-        /// The Secondary is fenced.
+        /// Each node without the service is fenced.
         FenceSecondary = "fence-secondary",
         /// The Primary is fenced.
         FencePrimary = "fence-primary",
@@ -52,13 +52,15 @@ states! {
 }
 
 impl Part {
-    fn tests(self) -> &'static [Test] {
+    /// Its tests with the volume that has this index. Those that are about the nodes run only with the first.
+    fn tests(self, spec: &Spec, volume: usize) -> Vec<Test> {
         match self {
-            Self::Move => &[Test::Move],
-            Self::FenceSecondary => &[Test::Fence(Role::Secondary)],
-            Self::FencePrimary => &[Test::Fence(Role::Primary)],
-            Self::Power => &[Test::Power(Role::Secondary), Test::Power(Role::Primary)],
-            Self::Links => &[Test::Links],
+            Self::Move => vec![Test::Move],
+            Self::FencePrimary => vec![Test::Fence(Role::Primary)],
+            _ if volume > 0 => Vec::new(),
+            Self::FenceSecondary => (0..spec.nodes.len() - 1).map(|nth| Test::Fence(Role::Other(nth))).collect(),
+            Self::Power => vec![Test::Power(Role::Other(0)), Test::Power(Role::Primary)],
+            Self::Links => vec![Test::Links],
         }
     }
 
@@ -66,7 +68,7 @@ impl Part {
     pub fn outage(self) -> String {
         match self {
             Self::Move => "move the service to the other node: down for some seconds".to_owned(),
-            Self::FenceSecondary => "fence the Secondary: writes pause for some seconds".to_owned(),
+            Self::FenceSecondary => "fence each node without the service: writes pause for some seconds".to_owned(),
             Self::FencePrimary => "fence the Primary: down until the other node takes over".to_owned(),
             Self::Power => {
                 "cut the power of the Secondary, then of the Primary: down for longer, because the loss must be \
@@ -81,7 +83,8 @@ impl Part {
 /// The role of the volume on the node that is tested.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Role {
-    Secondary,
+    /// One of the other nodes; those with a copy come first.
+    Other(usize),
     Primary,
 }
 
@@ -100,18 +103,24 @@ impl Test {
     }
 
     /// The node to which something is done, if the service runs on `active`.
-    fn target(self, active: usize) -> usize {
-        match self {
-            Self::Fence(Role::Primary) | Self::Power(Role::Primary) => active,
-            _ => 1 - active,
-        }
+    fn target(self, spec: &Spec, volume: &Volume, active: usize) -> usize {
+        let nth = match self {
+            Self::Fence(Role::Primary) | Self::Power(Role::Primary) => return active,
+            Self::Fence(Role::Other(nth)) => nth,
+            _ => 0,
+        };
+        let nodes = volume.nodes.iter().copied().chain(spec.each().filter(|at| !volume.nodes.contains(at)));
+        nodes.filter(|at| *at != active).nth(nth).unwrap_or(active)
     }
 
-    fn words(self, target: &str) -> String {
+    fn words(self, spec: &Spec, volume: &Volume, at: usize) -> String {
+        let other = if volume.nodes.contains(&at) { "Secondary" } else { "no copy" };
+        let (target, role) = (&spec.nodes[at].name, if self.moves() { "Primary" } else { other });
+        let of = if spec.volumes.len() > 1 { format!(" of {}", volume.name) } else { String::new() };
         match self {
-            Self::Move => format!("move the service to {target}"),
-            Self::Fence(role) => format!("fence {target} ({role:?})"),
-            Self::Power(role) => format!("cut the power of {target} ({role:?})"),
+            Self::Move => format!("move the service{of} to {target}"),
+            Self::Fence(_) => format!("fence {target} ({role}{of})"),
+            Self::Power(_) => format!("cut the power of {target} ({role}{of})"),
             Self::Links => format!("cut the links of {target}"),
         }
     }
@@ -136,7 +145,7 @@ pub enum ProofNews {
     /// An action or step ended: what was not as expected (empty: nothing), or why it failed.
     Ended(Result<String, String>),
     /// The boot ids of the nodes, or what is missing.
-    Checked(Result<[String; 2], String>),
+    Checked(Result<Vec<String>, String>),
     /// The writer started; this was the last record on the volume.
     Found(u64),
     /// This record is on the disk.
@@ -211,7 +220,7 @@ enum Stage {
     /// It waits for the end of an order.
     Busy,
     /// The machines themselves were looked at.
-    Checked(Result<[String; 2], String>),
+    Checked(Result<Vec<String>, String>),
 }
 
 /// The proof of a cluster.
@@ -219,7 +228,11 @@ enum Stage {
 pub struct Proof {
     spec: Arc<Spec>,
     facts: Facts,
-    left: VecDeque<Test>,
+    /// The index of the volume that is tested, and the tests that are left, each with that of its volume.
+    volume: usize,
+    left: VecDeque<(usize, Test)>,
+    /// The number of records on the volumes that were tested before.
+    earlier: u64,
     current: Option<Current>,
     /// Turns the target of the last power cut on again, if the cluster does not.
     on: Option<Box<Step>>,
@@ -231,7 +244,7 @@ pub struct Proof {
     /// When to look at the machines again.
     next_check: Stamp,
     /// The boot ids before the running test.
-    boots: [String; 2],
+    boots: Vec<String>,
     records: Records,
     passed: Vec<Passed>,
     checks: Vec<Check>,
@@ -242,9 +255,17 @@ pub struct Proof {
 impl Proof {
     /// The proof with these parts. `facts`: the machines of the finished cluster.
     pub fn new(spec: Arc<Spec>, facts: Facts, parts: &[Part], now: Stamp) -> Self {
-        let tests = Part::ALL.into_iter().filter(|part| parts.contains(part)).flat_map(Part::tests);
+        let mut left = VecDeque::new();
+        for at in 0..spec.volumes.len() {
+            let tests =
+                Part::ALL.into_iter().filter(|part| parts.contains(part)).flat_map(|part| part.tests(&spec, at));
+            left.extend(tests.map(|test| (at, test)));
+        }
+        let outcome = spec.volumes.is_empty().then(|| ProofOutcome::Failed("no volume in the cluster file".to_owned()));
         Self {
-            left: tests.copied().collect(),
+            volume: 0,
+            left,
+            earlier: 0,
             checks: improvements(&spec),
             spec,
             facts,
@@ -254,12 +275,17 @@ impl Proof {
             since: now,
             missing: String::new(),
             next_check: now,
-            boots: [String::new(), String::new()],
+            boots: Vec::new(),
             records: Records::default(),
             passed: Vec::new(),
             is_cancelled: false,
-            outcome: None,
+            outcome,
         }
+    }
+
+    /// The volume that is tested.
+    pub fn volume(&self) -> &Volume {
+        &self.spec.volumes[self.volume]
     }
 
     /// Takes the news of an order.
@@ -267,6 +293,8 @@ impl Proof {
         match news {
             ProofNews::Ended(ended) => self.acted(ended, at),
             ProofNews::Checked(checked) => self.stage = Stage::Checked(checked),
+            // The writer on the volume before may still report.
+            ProofNews::Wrote(_) if self.volume > 0 && self.records.last.is_none() => {}
             ProofNews::Wrote(number) => self.records.wrote(number, at),
             ProofNews::Silent(why) => self.records.trouble = why,
             ProofNews::Found(found) => {
@@ -328,7 +356,8 @@ impl Proof {
         match self.settle(situation, stopwatch) {
             Ok(order) => order,
             Err(missing) => {
-                let after = self.current.as_ref().map_or("before the first test", |current| current.words.as_str());
+                let idle = if self.passed.is_empty() { "before the first test" } else { "between two tests" };
+                let after = self.current.as_ref().map_or(idle, |current| current.words.as_str());
                 if health::failure(situation).as_ref() == Some(&missing) {
                     self.fail(format!("{after}: {missing}"));
                 } else if situation.now.since(self.since) >= LIMIT {
@@ -354,8 +383,9 @@ impl Proof {
             self.stage = Stage::Busy;
             return Ok(Some(ProofOrder::Run(on)));
         }
-        let volume = &self.spec.volume.name;
-        let active = health::active(&self.spec, situation).ok_or_else(|| format!("{volume} is Primary on no node"))?;
+        let volume = &self.volume().name;
+        let active =
+            health::active(&self.spec, volume, situation).ok_or_else(|| format!("{volume} is Primary on no node"))?;
         if let Some(order) = self.write(active, now)? {
             return Ok(Some(order));
         }
@@ -379,7 +409,7 @@ impl Proof {
         match (started, last) {
             (Some(started), Some(last)) if last >= started && now.since(last) < SILENT => Ok(None),
             (Some(started), _) if now.since(started) < STARTS => {
-                let (mount, why) = (&self.spec.volume.mount, &records.trouble);
+                let (mount, why) = (&self.spec.volumes[self.volume].mount, &records.trouble);
                 Err(if why.is_empty() {
                     "the first test record".to_owned()
                 } else {
@@ -395,15 +425,16 @@ impl Proof {
     }
 
     /// Adds the result of the running test. `Err`: what is missing.
-    fn conclude(&mut self, boots: [String; 2], active: usize, now: Stamp, stopwatch: &Stopwatch) -> Result<(), String> {
-        let restarted = [0, 1].map(|at| boots[at] != self.boots[at]);
+    fn conclude(&mut self, boots: Vec<String>, active: usize, now: Stamp, stopwatch: &Stopwatch) -> Result<(), String> {
+        let restarted: Vec<_> = self.spec.each().map(|at| boots.get(at) != self.boots.get(at)).collect();
+        let restarts = restarted.iter().filter(|is| **is).count();
         let spec = Arc::clone(&self.spec);
         if let Some(Current { test, target, .. }) = &self.current {
             match test {
                 Test::Fence(_) | Test::Power(_) if !restarted[*target] => {
                     return Err(format!("{} did not restart yet", spec.nodes[*target].name));
                 }
-                Test::Links if restarted == [false; 2] => return Err("no node was fenced yet".to_owned()),
+                Test::Links if restarts == 0 => return Err("no node was fenced yet".to_owned()),
                 _ => {}
             }
         }
@@ -411,13 +442,13 @@ impl Proof {
         let Some(Current { test, words, active: before, began, .. }) = self.current.take() else { return Ok(()) };
         let is_moved = active != before;
         if test.moves() && !is_moved {
-            self.fail(format!("{words}: the service did not start on {}", spec.nodes[1 - before].name));
+            self.fail(format!("{words}: the service did not start on another node"));
             return Ok(());
         }
         if is_moved && !test.moves() {
             self.warn(format!("{words}: the service moved to {}", spec.nodes[active].name));
         }
-        if restarted == [true; 2] || (test == Test::Move && restarted != [false; 2]) {
+        if restarts > usize::from(test != Test::Move) {
             self.warn(format!("{words}: a node restarted that should not"));
         }
         let pause = core::mem::take(&mut self.records.pause);
@@ -434,9 +465,21 @@ impl Proof {
         if self.outcome.is_some() || self.is_cancelled {
             return None;
         }
-        while let Some(test) = self.left.pop_front() {
-            let target = test.target(active);
-            let words = test.words(&self.spec.nodes[target].name);
+        while let Some((volume, test)) = self.left.pop_front() {
+            if volume != self.volume {
+                // Its writer starts first.
+                self.left.push_front((volume, test));
+                (self.volume, self.earlier, self.records) = (volume, self.records(), Records::default());
+                return None;
+            }
+            let target = test.target(&self.spec, self.volume(), active);
+            let mut words = test.words(&self.spec, self.volume(), target);
+            // Their downtime is part of the result.
+            let others =
+                self.spec.volumes.iter().filter(|other| test != Test::Move && other.name != self.volume().name);
+            for other in others.filter(|other| health::active(&self.spec, &other.name, situation) == Some(target)) {
+                words = format!("{words}, with the service of {}", other.name);
+            }
             let order = match self.order(test, target, situation, active) {
                 Ok(order) => order,
                 Err(why) => {
@@ -467,16 +510,17 @@ impl Proof {
         let node = NodeName::new(&self.spec.nodes[target].name);
         Ok(match test {
             Test::Move => {
-                let service = health::service(&self.spec, situation, active);
+                let service = health::service(&self.spec, &self.facts, self.volume(), situation, active);
                 let resource = service.ok_or("no resource mounts the volume")?;
                 ProofOrder::Act(Intent::Move { resource, to: node, keep: false })
             }
             Test::Fence(_) => ProofOrder::Act(Intent::Fence(node, FenceHow::Reboot)),
             Test::Power(_) => {
-                let step = steps::power_off(&self.spec, &self.facts, target).ok_or("fence device unknown")?;
+                let step = steps::power_off(&self.spec, &self.facts, target)
+                    .ok_or("no single fence device in the file cuts its power")?;
                 ProofOrder::Run(Box::new(step))
             }
-            Test::Links => ProofOrder::Run(Box::new(steps::cut_links(&self.spec, target))),
+            Test::Links => ProofOrder::Run(Box::new(steps::cut_links(&self.spec, &self.facts, target))),
         })
     }
 
@@ -504,7 +548,7 @@ impl Proof {
 
     /// The number of records that were on the disk, and found after each test.
     pub fn records(&self) -> u64 {
-        self.records.last.map_or(0, |(number, _)| number)
+        self.earlier + self.records.last.map_or(0, |(number, _)| number)
     }
 
     /// Whether hatui made the cluster: then the fence devices were tested before Pacemaker started.
@@ -515,8 +559,8 @@ impl Proof {
     /// The steps that remove the records from the volume; empty: none were written. After a failed test, the volume may be on
     /// the other node.
     pub fn cleaning(&self) -> Vec<Step> {
-        let written = self.records.writer.map(|_| [0, 1].map(|at| steps::clean(&self.spec, at)));
-        written.into_iter().flatten().collect()
+        let written = self.spec.volumes.iter().take(self.volume + usize::from(self.records.writer.is_some()));
+        written.flat_map(|volume| volume.nodes.iter().map(|at| steps::clean(volume, *at))).collect()
     }
 
     /// The exit code: 0 proved, 1 proved with warnings, 2 failed or cancelled, 3 unknown.
@@ -543,11 +587,13 @@ fn improvements(spec: &Spec) -> Vec<Check> {
         let (level, section) = (Level::Note, Section::Fencing);
         notes.push(Check { level, section, node: None, what: what.to_owned(), fix: fix.to_owned() });
     };
-    if spec.machines.is_some() {
-        note("both machines run on one host: if it fails, the service is down", "use one host for each node");
+    if spec.hosts().len() == 1 {
+        note("all machines run on one host: if it fails, the service is down", "use one host for each node");
     } else {
         let what = "each node has one fence device: if it fails too, the service stays down";
-        note(what, "add a second one as `fencing-level` 2, for example a PDU");
+        if spec.fences.is_empty() && spec.sbd.is_none() {
+            note(what, "add a second one as [[fence]], for example a PDU");
+        }
         if spec.nodes.iter().any(|node| node.link.is_none()) {
             note(
                 "the nodes have one link: if it fails, a node is fenced",

@@ -1,38 +1,117 @@
 //! The checked description of a cluster.
 
+mod check;
+mod options;
+
 use core::fmt;
 use core::net::IpAddr;
 use core::time::Duration;
-use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::collections::BTreeMap;
 
-use super::Draft;
+use super::Place;
 
-/// What the cluster shall be. Two nodes, one replicated volume, one service.
+/// What the cluster shall be.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Spec {
     /// The name of the cluster.
     pub name: String,
+    /// Whether the cluster is only compared with this description, and never changed.
+    pub is_adopted: bool,
     /// How to make the machines; `None`: they exist.
     pub machines: Option<Machines>,
-    /// The nodes.
-    pub nodes: [Node; 2],
-    /// The replicated volume.
-    pub volume: Volume,
-    /// The service.
-    pub service: Service,
+    /// The nodes: at least two.
+    pub nodes: Vec<Node>,
+    /// The replicated volumes, each with its service: at least one, unless the cluster is adopted.
+    pub volumes: Vec<Volume>,
+    /// The nodes that are removed.
+    pub leaving: Vec<Node>,
+    /// The names of the volumes that are removed.
+    pub removed: Vec<String>,
     /// Options of Corosync.
     pub corosync: Corosync,
-    /// The fence agent; `None`: `fence_virsh` on the host of the machines that hatui makes. For machines that exist this is
-    /// refused, unless their cluster exists too.
+    /// The fence agent; `None`: `fence_virsh` for the machines that hatui makes, else none.
     pub fencing: Option<Agent>,
+    /// More fence devices.
+    pub fences: Vec<Fence>,
+    /// Fencing by a watchdog.
+    pub sbd: Option<Sbd>,
+    /// The DRBD module; `None`: that of the kernel.
+    pub module: Option<Module>,
+    /// The other resources and constraints of an adopted cluster as text, by id.
+    pub other: BTreeMap<String, String>,
+}
+
+impl Spec {
+    /// The node with this name.
+    pub fn node(&self, name: &str) -> Option<&Node> {
+        self.nodes.iter().find(|node| node.name == name)
+    }
+
+    /// The names of the nodes.
+    pub fn names(&self) -> Vec<String> {
+        self.nodes.iter().map(|node| node.name.clone()).collect()
+    }
+
+    /// The indexes of the nodes.
+    pub fn each(&self) -> core::ops::Range<usize> {
+        0..self.nodes.len()
+    }
+
+    /// The libvirt hosts, as in [`Machines::hosts`]; empty: the machines exist.
+    pub fn hosts(&self) -> &[Option<String>] {
+        self.machines.as_ref().map_or(&[], |machines| &machines.hosts)
+    }
+
+    /// All machines on which steps can run.
+    pub fn places(&self) -> Vec<Place> {
+        let (hosts, leaving) = ((0..self.hosts().len()).map(Place::Host), (0..self.leaving.len()).map(Place::Leaving));
+        hosts
+            .chain(self.each().map(Place::Node))
+            .chain(leaving)
+            .chain(self.corosync.qdevice.map(|_| Place::Qnetd))
+            .collect()
+    }
+
+    /// The names of all volumes in the file, also of those that are removed.
+    pub fn volume_names(&self) -> impl Iterator<Item = &str> {
+        self.volumes.iter().map(|volume| &volume.name).chain(&self.removed).map(String::as_str)
+    }
+
+    /// The volumes of which a node has a copy.
+    pub fn volumes_on(&self, at: usize) -> impl Iterator<Item = &Volume> {
+        self.volumes.iter().filter(move |volume| volume.nodes.contains(&at))
+    }
+
+    /// Whether each of two nodes keeps the quorum alone. Then they can fence each other at the same time.
+    pub fn is_pair(&self) -> bool {
+        self.nodes.len() == 2 && self.corosync.qdevice.is_none()
+    }
+
+    /// Whether the nodes fence each other over their libvirt hosts.
+    pub fn fences_by_host(&self) -> bool {
+        self.machines.is_some() && self.fencing.is_none()
+    }
+
+    /// The fence agents that the file names.
+    pub fn agents(&self) -> impl Iterator<Item = &Agent> {
+        self.fencing.iter().chain(self.fences.iter().map(|fence| &fence.agent))
+    }
+
+    /// The parameters of these agents, for all nodes and for each one.
+    pub fn fence_parameters(&self) -> impl Iterator<Item = (&String, &Value)> {
+        self.agents().flat_map(|agent| agent.parameters.iter().chain(agent.nodes.values().flatten()))
+    }
 }
 
 /// Machines to make with libvirt. Sizes in bytes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Machines {
-    /// The host as `[USER@]HOST[:PORT]`; `None`: this one.
-    pub host: Option<String>,
+    /// The hosts as `[USER@]HOST[:PORT]`, at least one; `None`: this one.
+    pub hosts: Vec<Option<String>>,
+    /// The path of the installer that makes the image; `None`: the image exists.
+    pub installer: Option<String>,
+    /// The router and name server of the machines; `None`: their host.
+    pub gateway: Option<IpAddr>,
     /// The cloud image: a volume of the pool, or an absolute path on the host.
     pub image: String,
     /// Memory of a machine.
@@ -56,12 +135,21 @@ pub struct Node {
     pub address: IpAddr,
     /// The user for ssh.
     pub user: String,
+    /// Where ssh connects instead, as `[USER@]HOST[:PORT]`.
+    pub ssh: Option<String>,
     /// The address for the second Corosync link.
     pub link: Option<IpAddr>,
-    /// The disk for the replicated volume; `None`: the only free one.
-    pub disk: Option<String>,
-    /// Parameters of the fence agent for this node.
-    pub fence: BTreeMap<String, Value>,
+    /// The disks by the names of their volumes. For others the only free disk is used.
+    pub disks: BTreeMap<String, String>,
+    /// The index of its libvirt host; 0 if the machine exists.
+    pub host: usize,
+}
+
+impl Node {
+    /// Its destination for ssh.
+    pub fn login(&self) -> String {
+        self.ssh.clone().unwrap_or_else(|| format!("{}@{}", self.user, self.address))
+    }
 }
 
 /// A replicated volume.
@@ -75,6 +163,19 @@ pub struct Volume {
     pub mount: String,
     /// The file system.
     pub filesystem: Filesystem,
+    /// The indexes of the nodes with a copy: at least two.
+    pub nodes: Vec<usize>,
+    /// The index of a node that has a vote in DRBD's quorum, but no copy.
+    pub tiebreaker: Option<usize>,
+    /// What runs on it.
+    pub service: Service,
+}
+
+impl Volume {
+    /// The indexes of the nodes on which DRBD runs for it.
+    pub fn members(&self) -> Vec<usize> {
+        self.nodes.iter().copied().chain(self.tiebreaker).collect()
+    }
 }
 
 /// A file system.
@@ -103,8 +204,10 @@ pub struct Service {
     pub address: Option<Net>,
     /// systemd units, in the order of their start.
     pub units: Vec<String>,
-    /// The packages of these units. They are installed on both nodes.
+    /// The packages of these units.
     pub packages: Vec<String>,
+    /// The timeout for each start and stop in seconds; `None`: the defaults.
+    pub timeout: Option<u32>,
 }
 
 /// Options of Corosync.
@@ -114,6 +217,50 @@ pub struct Corosync {
     pub udpu: bool,
     /// The token timeout.
     pub token: Duration,
+    /// The machine for `corosync-qnetd`.
+    pub qdevice: Option<IpAddr>,
+}
+
+/// One more fence device for each node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Fence {
+    /// Its name.
+    pub name: String,
+    /// Its level, 1 to 8.
+    pub level: u8,
+    /// Its agent.
+    pub agent: Agent,
+}
+
+/// Fencing by a watchdog.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Sbd {
+    /// The shared disks; empty: diskless.
+    pub devices: Vec<String>,
+    /// The timeout of the watchdog in seconds.
+    pub timeout: u32,
+    /// Whether the kernel's software watchdog is used.
+    pub softdog: bool,
+}
+
+/// A DRBD module instead of the kernel's own.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Module {
+    /// The version that must be loaded.
+    pub version: String,
+    /// Where it comes from.
+    pub source: Source,
+}
+
+/// Where a module comes from. Paths are on the nodes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Source {
+    /// A repository as URL or path, and a tag.
+    Git(String, String),
+    /// A tarball as URL or path, and its SHA-256 sum.
+    Tarball(String, String),
+    /// Packages of a vendor.
+    Packages(Vec<String>),
 }
 
 /// A fence agent.
@@ -123,9 +270,36 @@ pub struct Agent {
     pub name: String,
     /// Its parameters for all nodes.
     pub parameters: BTreeMap<String, Value>,
+    /// Its parameters for each node, by the name of the node.
+    pub nodes: BTreeMap<String, BTreeMap<String, Value>>,
 }
 
 impl Agent {
+    /// Its parameters for the device that targets a node.
+    pub fn parameters_of(&self, node: &str) -> BTreeMap<&str, &Value> {
+        let all = self.parameters.iter().chain(self.nodes.get(node).into_iter().flatten());
+        all.map(|(name, value)| (name.as_str(), value)).collect()
+    }
+
+    /// The parameters that select the outlet or board of a node; `None`: the agent gets the name of the node instead.
+    pub fn outlet(&self, node: &str) -> Option<[Option<&Value>; 6]> {
+        let all = self.parameters_of(node);
+        let outlet = ["plug", "port", "ip", "ipaddr", "ipport", "target"].map(|name| all.get(name).copied());
+        // IPMI has no use for that name.
+        outlet.iter().take(if self.is_ipmi() { 4 } else { 2 }).any(Option::is_some).then_some(outlet)
+    }
+
+    /// The node with a lower name that has the same outlet or board.
+    pub fn shared_with(&self, node: &str) -> Option<&String> {
+        let own = self.outlet(node)?;
+        self.nodes.keys().find(|other| other.as_str() < node && self.outlet(other) == Some(own))
+    }
+
+    /// Whether it only cuts a node off shared disks. The node runs on, and writes to its own.
+    pub fn is_fabric(&self) -> bool {
+        matches!(self.name.as_str(), "fence_scsi" | "fence_mpath")
+    }
+
     /// Whether it uses IPMI: each node has a board of its own. Several manufacturers have such boards.
     pub fn is_ipmi(&self) -> bool {
         let boards = ["ipmilan", "ipmilanplus", "idrac", "imm", "ilo3", "ilo4", "ilo5"];
@@ -147,6 +321,8 @@ pub enum Value {
 pub enum Secret {
     /// The first line of this file.
     File(String),
+    /// All of this file: a key.
+    Key(String),
     /// This environment variable.
     Env(String),
 }
@@ -219,326 +395,4 @@ pub fn size(text: &str) -> Option<u64> {
     };
     let bytes = number.parse::<f64>().ok()? * 1024_f64.powi(power);
     (1.0..1e18).contains(&bytes).then_some(bytes as u64)
-}
-
-/// Collects the wrong values of a draft.
-struct Checker(Vec<Wrong>);
-
-impl Checker {
-    fn wrong(&mut self, key: impl Into<String>, why: impl Into<String>) {
-        self.0.push(Wrong { key: key.into(), node: String::new(), why: why.into() });
-    }
-
-    /// A value that `read` accepts; otherwise `why` is reported.
-    fn read<T>(&mut self, key: &str, text: &str, why: &str, read: impl FnOnce(&str) -> Option<T>) -> Option<T> {
-        let value = read(text);
-        if value.is_none() {
-            self.wrong(key, if text.is_empty() { format!("missing: {why}") } else { format!("`{text}`: {why}") });
-        }
-        value
-    }
-
-    fn size(&mut self, key: &str, text: &str) -> Option<u64> {
-        let is_number = text.trim().parse::<f64>().is_ok();
-        let why = if is_number { "unit missing, for example `4 GiB`" } else { "a size such as `4 GiB`" };
-        self.read(key, text, why, size)
-    }
-
-    fn size_or(&mut self, key: &str, text: Option<&str>, default: u64) -> u64 {
-        text.and_then(|text| self.size(key, text)).unwrap_or(default)
-    }
-
-    fn ip(&mut self, key: &str, text: &str) -> Option<IpAddr> {
-        let why = if text.is_empty() { "an IP address" } else { "not a valid IP address" };
-        self.read(key, text, why, |text| text.parse().ok())
-    }
-}
-
-/// A name for files, DRBD and Pacemaker: letters, digits, `-` and `_`, starting with a letter.
-fn word(text: &str) -> Option<String> {
-    let fits = text.len() <= 32
-        && text.starts_with(|c: char| c.is_ascii_alphabetic())
-        && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_');
-    fits.then(|| text.to_owned())
-}
-
-/// A host name.
-fn host_name(text: &str) -> Option<String> {
-    word(text).filter(|name| !name.contains('_') && !name.ends_with('-'))
-}
-
-/// An absolute path of plain characters.
-fn path(text: &str) -> Option<String> {
-    let fits = text.len() > 1
-        && text.starts_with('/')
-        && !text.ends_with('/')
-        && text.split('/').skip(1).all(|part| !part.is_empty() && part != "." && part != "..")
-        && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:+@=".contains(c));
-    fits.then(|| text.to_owned())
-}
-
-/// Whether a volume on this directory would hide files of the system.
-fn is_of_system(path: &str) -> bool {
-    let trees = ["/bin", "/boot", "/dev", "/etc", "/lib", "/proc", "/run", "/sbin", "/sys", "/usr"];
-    let folders = ["/", "/home", "/opt", "/root", "/srv", "/tmp", "/var"];
-    let of_var = ["cache", "lib", "log", "spool", "tmp"];
-    folders.contains(&path)
-        || trees.iter().any(|tree| Path::new(path).starts_with(tree))
-        || path.strip_prefix("/var/").is_some_and(|name| of_var.contains(&name))
-}
-
-const WORD: &str = "1 to 32 letters, digits, `-` or `_`, starting with a letter";
-const HOST_NAME: &str = "the host name, as `uname -n` prints it";
-const NET: &str = "an address with its prefix length, such as `192.168.122.230/24`";
-
-impl Spec {
-    /// Parses and checks the text of a cluster file.
-    pub fn parse(text: &str) -> Result<Self, Vec<Wrong>> {
-        Self::of(&Draft::parse(text).map_err(|wrong| vec![wrong])?)
-    }
-
-    /// Checks a draft, and reports everything that is wrong.
-    pub fn of(draft: &Draft) -> Result<Self, Vec<Wrong>> {
-        Self::checked(draft).map_err(|mut wrong| {
-            for (at, node) in draft.nodes.iter().enumerate() {
-                let own = format!("node.{at}.");
-                wrong
-                    .iter_mut()
-                    .filter(|one| one.key.starts_with(&own))
-                    .for_each(|one| one.node.clone_from(&node.name));
-            }
-            wrong
-        })
-    }
-
-    fn checked(draft: &Draft) -> Result<Self, Vec<Wrong>> {
-        let mut checker = Checker(Vec::new());
-        let name = checker.read("name", &draft.name, WORD, word);
-        let machines = draft.machines.as_ref().map(|machines| Machines::of(machines, &mut checker));
-        let nodes: Vec<_> =
-            draft.nodes.iter().enumerate().filter_map(|(at, node)| Node::of(at, node, &mut checker)).collect();
-        if draft.nodes.len() != 2 {
-            checker.wrong("node", format!("{} nodes: a cluster has two", draft.nodes.len()));
-        }
-        let [volume] = draft.volumes.as_slice() else {
-            checker.wrong("volume", format!("{} volumes: a cluster has one", draft.volumes.len()));
-            return Err(checker.0);
-        };
-        let volume = Volume::of(volume, machines.is_some(), &mut checker);
-        let service = match draft.services.as_slice() {
-            [] => Some(Service::default()),
-            [service] => Service::of(service, &mut checker),
-            more => {
-                checker.wrong("service", format!("{} services: a cluster has one", more.len()));
-                None
-            }
-        };
-        let corosync = Corosync::of(draft.corosync.as_ref(), &mut checker);
-        let fencing = draft.fencing.as_ref().and_then(|fencing| {
-            let agent = |text: &str| word(text).filter(|name| name.starts_with("fence_"));
-            let name =
-                checker.read("fencing.agent", &fencing.agent, "the name of a fence agent: `fence_ipmilan`", agent)?;
-            Some(Agent { name, parameters: values("fencing", &fencing.parameters, &mut checker) })
-        });
-        let spec = match (name, <[Node; 2]>::try_from(nodes), volume, service) {
-            (Some(name), Ok(nodes), Some(volume), Some(service)) => {
-                Self { name, machines, nodes, volume, service, corosync, fencing }
-            }
-            _ => return Err(checker.0),
-        };
-        spec.check_together(&mut checker);
-        if checker.0.is_empty() { Ok(spec) } else { Err(checker.0) }
-    }
-
-    /// Checks values that depend on each other.
-    fn check_together(&self, checker: &mut Checker) {
-        let [first, second] = &self.nodes;
-        if first.name == second.name {
-            checker.wrong("node.1.name", format!("`{}`: both nodes have this name", second.name));
-        }
-        if first.link.is_some() != second.link.is_some() {
-            checker.wrong("node.1.link", "the second link needs an address on both nodes");
-        }
-        if self.shares_fence_device() {
-            checker.wrong("node.1.fence.ip", "both nodes have the same fence device: each node needs its own");
-        }
-        let mut known = BTreeSet::new();
-        for (key, address) in [
-            ("node.0.address", Some(first.address)),
-            ("node.1.address", Some(second.address)),
-            ("node.0.link", first.link),
-            ("node.1.link", second.link),
-            ("service.0.address", self.service.address.map(|net| net.address)),
-        ] {
-            if let Some(address) = address.filter(|address| !known.insert(*address)) {
-                checker.wrong(key, format!("`{address}`: used twice in this file"));
-            }
-        }
-    }
-
-    /// The parameters of the fence agent, for all nodes and for each one.
-    pub fn fence_parameters(&self) -> impl Iterator<Item = (&String, &Value)> {
-        let shared = self.fencing.iter().flat_map(|agent| &agent.parameters);
-        shared.chain(self.nodes.iter().flat_map(|node| &node.fence))
-    }
-
-    /// Whether one fence device would turn off both nodes.
-    fn shares_fence_device(&self) -> bool {
-        let [first, second] = self.nodes.each_ref().map(|node| &node.fence);
-        let is_same = ["ip", "ipport", "plug", "port"].iter().all(|name| first.get(*name) == second.get(*name));
-        // Without a plug, agents get the name of the node, but IPMI has no use for it.
-        let is_one = ["plug", "port"].iter().any(|name| first.contains_key(*name))
-            || (first.contains_key("ip") && self.fencing.as_ref().is_some_and(Agent::is_ipmi));
-        is_same && is_one
-    }
-
-    /// The node with this name.
-    pub fn node(&self, name: &str) -> Option<&Node> {
-        self.nodes.iter().find(|node| node.name == name)
-    }
-}
-
-impl Machines {
-    fn of(draft: &super::MachinesDraft, checker: &mut Checker) -> Self {
-        let why = "`qemu:///system`, or `qemu+ssh://USER@HOST/system`";
-        let host = checker.read("machines.libvirt", &draft.libvirt, why, |text| {
-            if text == "qemu:///system" {
-                return Some(None);
-            }
-            let host = text.strip_prefix("qemu+ssh://")?.strip_suffix("/system")?;
-            let fits =
-                !host.starts_with('-') && host.chars().all(|c| c.is_ascii_alphanumeric() || "-_.@:[]".contains(c));
-            (fits && !host.is_empty()).then(|| Some(host.to_owned()))
-        });
-        let image = |text: &str| {
-            if text.contains('/') { path(text) } else { path(&format!("/{text}")).map(|_| text.to_owned()) }
-        };
-        let image = checker.read("machines.image", &draft.image, "a volume of the pool, or a path on the host", image);
-        let mut named = |key: &str, text: Option<&String>| {
-            text.map_or(Some("default".to_owned()), |text| checker.read(key, text, WORD, word)).unwrap_or_default()
-        };
-        let (network, pool) =
-            (named("machines.network", draft.network.as_ref()), named("machines.pool", draft.pool.as_ref()));
-        Self {
-            host: host.flatten(),
-            image: image.unwrap_or_default(),
-            memory: checker.size_or("machines.memory", draft.memory.as_deref(), 2 << 30),
-            cpus: draft.cpus.map(|cpus| cpus.max(1)),
-            disk: checker.size_or("machines.disk", draft.disk.as_deref(), 20 << 30),
-            network,
-            pool,
-        }
-    }
-}
-
-impl Node {
-    fn of(at: usize, draft: &super::NodeDraft, checker: &mut Checker) -> Option<Self> {
-        let key = |name: &str| format!("node.{at}.{name}");
-        let name = checker.read(&key("name"), &draft.name, HOST_NAME, host_name);
-        let address = checker.ip(&key("address"), &draft.address);
-        let link = draft.link.as_ref().map(|link| checker.ip(&key("link"), link));
-        let disk = draft.disk.as_ref().map(|disk| {
-            let device = |text: &str| path(text).filter(|path| path.starts_with("/dev/"));
-            checker.read(&key("disk"), disk, "a device such as `/dev/disk/by-id/...`", device)
-        });
-        let user = draft.user.as_deref().unwrap_or("root");
-        let user = checker.read(&key("user"), user, WORD, word);
-        let fence = values(&key("fence"), &draft.fence, checker);
-        Some(Self { name: name?, address: address?, user: user?, link: link.flatten(), disk: disk.flatten(), fence })
-    }
-}
-
-impl Volume {
-    fn of(draft: &super::VolumeDraft, is_made: bool, checker: &mut Checker) -> Option<Self> {
-        let name = checker.read("volume.0.name", &draft.name, WORD, word);
-        let is_of_system = is_of_system(&draft.mount);
-        let why = if is_of_system {
-            "the volume would hide files of the system; use a directory such as `/srv/store`"
-        } else {
-            "an absolute path such as `/srv/store`"
-        };
-        let mount = checker.read("volume.0.mount", &draft.mount, why, |text| path(text).filter(|_| !is_of_system));
-        let bytes = match &draft.size {
-            Some(text) => checker.size("volume.0.size", text),
-            None if is_made => checker.size("volume.0.size", ""),
-            None => None,
-        };
-        let filesystem = match draft.filesystem.as_deref() {
-            None | Some("ext4") => Filesystem::Ext4,
-            Some("xfs") => Filesystem::Xfs,
-            Some(other) => {
-                checker.wrong("volume.0.filesystem", format!("`{other}`: `ext4` or `xfs`"));
-                Filesystem::Ext4
-            }
-        };
-        Some(Self { name: name?, size: bytes, mount: mount?, filesystem })
-    }
-}
-
-impl Service {
-    fn of(draft: &super::ServiceDraft, checker: &mut Checker) -> Option<Self> {
-        let address = draft.address.as_ref().map(|text| checker.read("service.0.address", text, NET, Net::parse));
-        let unit = |text: &str| {
-            let plain = text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.@:\\".contains(c));
-            (plain && text.ends_with(".service") && !text.starts_with(['-', '.'])).then(|| text.to_owned())
-        };
-        let units = draft
-            .units
-            .iter()
-            .map(|text| checker.read("service.0.units", text, "a unit such as `nginx.service`", unit));
-        let units = units.collect::<Option<Vec<_>>>();
-        // `apt-get install NAME-` removes a package.
-        let package = |text: &str| {
-            let plain = text.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "+-.".contains(c));
-            (plain && text.len() > 1 && !text.starts_with(['+', '-', '.']) && !text.ends_with('-'))
-                .then(|| text.to_owned())
-        };
-        let packages = draft
-            .packages
-            .iter()
-            .map(|text| checker.read("service.0.packages", text, "a Debian package such as `nginx`", package));
-        let packages = packages.collect::<Option<Vec<_>>>();
-        if let Some(None) = address {
-            return None;
-        }
-        Some(Self { address: address.flatten(), units: units?, packages: packages? })
-    }
-}
-
-impl Corosync {
-    fn of(draft: Option<&super::CorosyncDraft>, checker: &mut Checker) -> Self {
-        let transport = draft.and_then(|draft| draft.transport.as_deref());
-        if !matches!(transport, None | Some("knet" | "udpu")) {
-            checker.wrong("corosync.transport", "`knet` (encrypted) or `udpu` (not encrypted)");
-        }
-        let token = draft.and_then(|draft| draft.token).unwrap_or(5000);
-        if !(1000..=60_000).contains(&token) {
-            checker.wrong("corosync.token", "milliseconds, 1000 to 60000");
-        }
-        Self { udpu: transport == Some("udpu"), token: Duration::from_millis(u64::from(token)) }
-    }
-}
-
-fn values(key: &str, parameters: &BTreeMap<String, String>, checker: &mut Checker) -> BTreeMap<String, Value> {
-    let mut values = BTreeMap::new();
-    for (name, text) in parameters {
-        let value = if let Some(path) = text.strip_prefix("file:") {
-            Value::Secret(Secret::File(path.to_owned()))
-        } else if let Some(variable) = text.strip_prefix("env:") {
-            Value::Secret(Secret::Env(variable.to_owned()))
-        } else {
-            if hatui_parsers::cib::is_secret(name) {
-                checker.wrong(
-                    format!("{key}.{name}"),
-                    "a secret does not belong into this file: use `file:PATH` or `env:NAME`",
-                );
-            }
-            Value::Plain(text.clone())
-        };
-        if word(name).is_none() || text.chars().any(char::is_control) {
-            checker.wrong(format!("{key}.{name}"), "not a parameter of a fence agent");
-        }
-        values.insert(name.clone(), value);
-    }
-    values
 }

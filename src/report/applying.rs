@@ -7,14 +7,13 @@ use super::provision::own_words;
 use crate::app::cut;
 use crate::app::units::whole;
 use crate::model::Text;
-use crate::provision::{Apply, Place, Spec};
+use crate::provision::{Apply, Spec};
 use crate::wire::Stamp;
 
 /// One line per machine: its current step, the elapsed and the usual time, and the last line of its output. Lines are cut at
 /// `width` columns.
 pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> Vec<String> {
-    let host = spec.machines.as_ref().map(|_| Place::Host);
-    let places: Vec<Place> = host.into_iter().chain([Place::Node(0), Place::Node(1)]).collect();
+    let places = spec.places();
     let column = places.iter().map(|place| place.name(spec).len()).max().unwrap_or_default();
     let running = apply.running();
     let mut lines = Vec::new();

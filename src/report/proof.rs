@@ -23,6 +23,9 @@ pub fn outages_text(spec: &Spec, parts: &[Part]) -> String {
     for part in parts {
         let _ = writeln!(text, "  {}: {}", part.word(), part.outage());
     }
+    if spec.volumes.len() > 1 {
+        text.push_str("  Each service is tested. A node that is fenced or turned off takes all its services down.\n");
+    }
     text
 }
 

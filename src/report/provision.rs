@@ -8,7 +8,7 @@ use crate::app::units::{count, millis, size, whole};
 use crate::app::{Line, Tone};
 use crate::model::Text;
 use crate::provision::{
-    Blank, Check, Facts, Input, Job, Level, Phase, Place, Plan, Seen, Spec, Step, Value as Parameter,
+    Blank, Check, Facts, Input, Job, Level, Phase, Place, Plan, Spec, State, Step, Value as Parameter,
 };
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -30,12 +30,20 @@ pub fn provision_summary(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
 /// The same as lines. Without `details`, commands and files are left out, but not what is written to disks.
 pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Vec<Line> {
     let steps = count(plan.steps.len(), "step");
-    let headline = match state(plan) {
-        "unknown" => "unknown: a machine cannot be read".to_owned(),
-        "refused" => "refused".to_owned(),
-        "done" => "nothing to do".to_owned(),
-        _ => format!("{steps}, about {}", whole(plan.lasts().as_secs())),
+    let of = |level| plan.checks.iter().filter(|check| check.level == level).count();
+    let mut headline = match plan.state() {
+        State::Unknown => "unknown: a machine cannot be read".to_owned(),
+        State::Refused => "refused".to_owned(),
+        State::Done if spec.is_adopted => "as in its file".to_owned(),
+        State::Done => "nothing to do".to_owned(),
+        State::Drifted => format!("{} from its file", count(of(Level::Drift), "difference")),
+        State::Due => format!("{steps}, about {}", whole(plan.lasts().as_secs())),
     };
+    if of(Level::Critical) > 0 {
+        headline = format!("{headline}; {} for the next failover", count(of(Level::Critical), "critical finding"));
+    } else if of(Level::Downtime) > 0 && !plan.is_refused() {
+        headline += ", with downtime";
+    }
     let mut lines = Vec::new();
     put(&mut lines, Tone::Title, &format!("{}: {headline}", spec.name));
     if !plan.checks.is_empty() {
@@ -51,7 +59,7 @@ pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -
             lines.push(Line::default());
             put(&mut lines, Tone::Title, &format!("phase {}", phase.word()));
         }
-        for place in [Place::Host, Place::Node(0), Place::Node(1)] {
+        for place in spec.places() {
             let mut steps = of_phase().filter(|step| step.place == place).peekable();
             if steps.peek().is_some() {
                 put(&mut lines, Tone::Accent, &format!("  {}", place.name(spec)));
@@ -85,14 +93,20 @@ pub fn answer_lines(spec: &Spec, plan: &Plan) -> Vec<Line> {
         }
     }
     for node in &spec.nodes {
-        let device = if let Some(Parameter::Plain(ip)) = node.fence.get("ip") {
+        let device = if let Some(Parameter::Plain(ip)) =
+            spec.fencing.as_ref().and_then(|agent| agent.nodes.get(&node.name)?.get("ip"))
+        {
             format!(", fence device {ip}")
         } else {
             String::new()
         };
         put(&mut lines, Tone::Plain, &format!("{}: {}{device}", node.name, node.address));
     }
-    let address = spec.service.address.map_or_else(|| "none".to_owned(), |net| net.to_string());
+    let address = spec
+        .volumes
+        .first()
+        .and_then(|volume| volume.service.address)
+        .map_or_else(|| "none".to_owned(), |net| net.to_string());
     put(&mut lines, Tone::Plain, &format!("Service address: {address}"));
     lines
 }
@@ -124,8 +138,8 @@ pub fn check_lines(checks: &[Check]) -> Vec<Line> {
     for check in checks {
         let node = check.node.as_ref().map_or_else(String::new, |node| format!("{node}: "));
         let tone = match check.level {
-            Level::Unread | Level::Refused => Tone::Bad,
-            Level::Warning => Tone::Warn,
+            Level::Unread | Level::Refused | Level::Critical => Tone::Bad,
+            Level::Warning | Level::Downtime | Level::Drift => Tone::Warn,
             Level::Note => Tone::Plain,
         };
         put(&mut lines, tone, &format!("{}: {node}{}", level(check.level), check.what));
@@ -148,17 +162,11 @@ pub(super) fn level(level: Level) -> &'static str {
     match level {
         Level::Unread => "unreadable",
         Level::Refused => "refused",
+        Level::Downtime => "downtime",
+        Level::Critical => "critical",
+        Level::Drift => "drift",
         Level::Warning => "warning",
         Level::Note => "note",
-    }
-}
-
-fn state(plan: &Plan) -> &'static str {
-    match plan.exit_code() {
-        0 => "done",
-        1 => "due",
-        2 => "refused",
-        _ => "unknown",
     }
 }
 
@@ -230,17 +238,16 @@ fn disk_text(blank: &Blank) -> String {
 
 /// What a step does to a disk, and how serious that is.
 fn erased(blank: &Blank) -> (Tone, String) {
-    let is_blank = blank.signatures.is_empty();
-    let (tone, effect) = if is_blank { (Tone::Warn, "writes to") } else { (Tone::Bad, "destroys all data on") };
+    let (tone, effect) = match (blank.signatures.is_empty(), blank.is_kept) {
+        (true, _) => (Tone::Warn, "writes to"),
+        (false, true) => (Tone::Warn, "keeps the files, and writes to the end of"),
+        (false, false) => (Tone::Bad, "destroys all data on"),
+    };
     (tone, format!("{effect} {} ({})", blank.path, disk_text(blank)))
 }
 
 fn old_text<'a>(facts: &'a Facts, place: Place, path: &str) -> &'a str {
-    let machine = match place {
-        Place::Host => facts.host.as_ref().and_then(Seen::read).map(|host| &host.machine),
-        Place::Node(at) => facts.nodes[at].read(),
-    };
-    machine.and_then(|machine| machine.files.get(path)?.text.as_deref()).unwrap_or_default()
+    facts.machine(place).and_then(|machine| machine.text(path)).unwrap_or_default()
 }
 
 fn diff(old: &str, new: &str) -> String {
@@ -258,7 +265,8 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
     let step = |step: &Step| {
         json!({
             "phase": step.phase.word(),
-            "node": if let Place::Node(at) = step.place { Some(&spec.nodes[at].name) } else { None },
+            "node": step.place.node(spec).map(|node| &node.name),
+            "machine": step.place.name(spec),
             "words": step.words,
             "after": step.after,
             "lasts_ms": millis(step.lasts),
@@ -268,7 +276,7 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
     let told = json!({
         "hatui_provision": VERSION,
         "cluster": spec.name,
-        "state": state(plan),
+        "state": plan.state().word(),
         "lasts_ms": millis(plan.lasts()),
         "checks": checks_json(&plan.checks),
         "steps": plan.steps.iter().map(step).collect::<Value>(),
@@ -302,6 +310,7 @@ fn job(spec: &Spec, facts: &Facts, step: &Step) -> Value {
             "bytes": disk.size,
             "serial": disk.serial,
             "signatures": disk.signatures,
+            "keeps_data": disk.is_kept,
         }),
         Job::Install(packages) => json!({ "kind": "install", "packages": packages }),
         Job::Write { path, mode, .. } => json!({

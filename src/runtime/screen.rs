@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use std::io::{self, Write as _};
 
 use crossterm::event::EventStream;
-use futures_core::Stream;
+use futures_util::Stream;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until};

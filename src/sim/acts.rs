@@ -22,6 +22,11 @@ impl World {
                 return None;
             }
             "cibadmin" | "crm_standby" | "crm_attribute" | "crm_resource" => self.configure(node, program, &words),
+            "stonith_admin" if words.first() == Some(&"--query") => {
+                let is_broken =
+                    self.fence_broken.iter().any(|target| self.device_of(*target).as_deref() == words.last().copied());
+                return Some(Answer::error("", u8::from(is_broken), 400));
+            }
             "stonith_admin" => return self.asked_to_fence(id, node, &words),
             "drbdadm" => self.drbdadm(node, &words),
             _ => None,

@@ -35,7 +35,7 @@ pub(super) struct Run {
 impl Run {
     /// Starts with the plan that was made from `facts`. `again` makes the next ones.
     pub(super) fn start(spec: Spec, plan: &Plan, again: PlanFn, facts: &Facts, now: Stamp) -> (Self, Vec<ApplyOrder>) {
-        let names = spec.nodes.each_ref().map(|node| node.name.clone());
+        let names = spec.names();
         let mut run = Self {
             apply: Apply::new(names, again),
             is_new: plan.makes_filesystem(),

@@ -15,10 +15,12 @@ pub(super) fn fence(lab: &Lab) {
     assert_eq!(foretold.plan["confirm"].as_str(), Some(node.as_str()));
     // The node stays off, so that the result can be compared.
     lab.run(&["fence-fault", &node, "noboot"]);
-    let before = power_log(lab);
     let title = format!("fence {node} (reboot)");
     let mut hand = Hand::on(lab);
-    hand.select(1, &node);
+    hand.press("B", "the fencing board", |screen| screen.contains("none in the fence history"));
+    hand.press("r", "the checks", |screen| screen.contains(": ok at ") && !screen.contains(": running"));
+    assert!(!hand.terminal.screen().contains("failed"), "{}", hand.terminal.screen());
+    let before = power_log(lab);
     hand.choose("F", &format!("reboot {node}"));
     hand.ready(&title);
     foretold.is_shown(&hand.terminal.screen());

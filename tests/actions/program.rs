@@ -134,3 +134,54 @@ pub(super) fn without_root(lab: &Lab) {
         lab.run(&["exec", node, "rm", "/etc/sudoers.d/hatui-act"]);
     }
 }
+
+/// The cluster is described, and then compared with its file.
+pub(super) fn adopt(lab: &Lab) {
+    let file = lab.home().join("adopted.toml");
+    let provision = |task: &str| {
+        lab.status(&[
+            "provision",
+            task,
+            file.to_str().unwrap(),
+            "-n",
+            "ha-node-1",
+            "-n",
+            "ha-node-2",
+            "-n",
+            "ha-node-3",
+        ])
+    };
+    let (code, text) = provision("adopt");
+    assert!(code == 0 && text.contains("as in its file\n"), "{text}");
+    std::fs::write(&file, std::fs::read_to_string(&file).unwrap().replace("plug = \"ha-node-2\"", "plug = \"2\""))
+        .unwrap();
+    let (code, text) = provision("plan");
+    assert!(
+        code == 1 && text.contains("drift: fence device 1 of ha-node-2: fence_hatuilab plug=ha-node-2 in"),
+        "{text}"
+    );
+    assert_eq!(provision("apply").0, 2);
+    let node = lab.run(&["exec", "ha-node-1", "crm_resource", "-W", "-r", "web-ip", "-Q"]).trim().to_owned();
+    let rule = format!(
+        "<rule id='r' score='-INFINITY'><expression id='e' attribute='#uname' operation='ne' value='{node}'/></rule>"
+    );
+    let pin = |verb| {
+        lab.run(&[
+            "exec",
+            "ha-node-1",
+            "cibadmin",
+            verb,
+            "-o",
+            "constraints",
+            "-X",
+            &format!("<rsc_location id='pin' rsc='web'>{rule}</rsc_location>"),
+        ])
+    };
+    pin("--create");
+    let (_, text) = provision("plan");
+    pin("--delete");
+    assert!(
+        text.contains(&format!("critical: if {node} is lost: ")) && text.contains("drift: configuration of pin"),
+        "{text}"
+    );
+}

@@ -4,8 +4,8 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use hatui::provision::{
-    Check, Facts, Fresh, Input, Job, Level, Machine, Phase, Place, Plan, Seen, Spec, Step, facts_argv, host_argv, plan,
-    read_host, read_machine, step_argv,
+    Check, Erasure, Facts, Fresh, Input, Job, Level, Machine, Phase, Place, Plan, Seen, Spec, Step, facts_argv,
+    host_argv, plan_erasing, read_host, read_machine, step_argv,
 };
 use hatui::report::provision_text;
 use hatui::sim::machines::{HOST, Mishap, SimulatedMachines};
@@ -39,6 +39,7 @@ pub(crate) enum Interruption {
 pub(crate) struct Site {
     pub spec: Spec,
     pub world: SimulatedMachines,
+    pub allowed: Vec<Erasure>,
     fresh: Fresh,
     /// Decides which step runs first where several can.
     order: u64,
@@ -52,26 +53,41 @@ struct Round {
     facts: Facts,
     plan: Plan,
     ran: String,
+    steps: usize,
 }
 
 impl Site {
     pub(crate) fn new(spec: Spec, world: SimulatedMachines, fresh: Fresh, order: u64) -> Self {
-        Self { spec, world, fresh, order, is_hurt: false, rounds: Vec::new() }
+        Self { spec, world, allowed: Vec::new(), fresh, order, is_hurt: false, rounds: Vec::new() }
     }
 
     /// Runs until nothing is left to do. The interruption comes at the step with its number.
     pub(crate) fn apply(&mut self, mut interruption: Option<(usize, Interruption)>) -> End {
         self.is_hurt = false;
+        let mut done = Vec::new();
         for _ in 0..20 {
             let facts = self.wait();
-            let plan = plan(&self.spec, &facts);
+            let plan = plan_erasing(&self.spec, &facts, &self.allowed);
+            let words: std::collections::BTreeSet<_> = plan.steps.iter().map(|step| &step.words).collect();
+            assert!(
+                plan.is_refused() || words.len() == plan.steps.len(),
+                "{}",
+                provision_text(&self.spec, &facts, &plan)
+            );
             let (phase, steps) = (plan.steps.iter().map(|step| step.phase).min(), plan.steps.clone());
             let refused = plan.is_refused().then(|| plan.checks.clone());
-            self.rounds.push(Round { facts, plan, ran: String::new() });
+            self.rounds.push(Round { facts, plan, ran: String::new(), steps: 0 });
             if let Some(checks) = refused {
                 return End::Refused(checks);
             }
             let Some(phase) = phase else { return End::Done };
+            // As `Apply` does.
+            for step in steps.iter().filter(|step| step.phase == phase) {
+                if done.contains(&(step.words.clone(), step.job.clone())) && !self.is_hurt {
+                    return End::Failed(format!("planned again: {}", step.words));
+                }
+                done.push((step.words.clone(), step.job.clone()));
+            }
             if let Err(end) = self.run_phase(&steps, phase, &mut interruption) {
                 return end;
             }
@@ -108,6 +124,7 @@ impl Site {
             }
             let (exit, said) = self.run(step);
             if let Some(round) = self.rounds.last_mut() {
+                round.steps += 1;
                 let _ = writeln!(round.ran, "  {}: {exit}: {}", step.words, said.trim_end());
             }
             match exit {
@@ -159,16 +176,14 @@ impl Site {
     }
 
     fn place(&self, place: Place) -> String {
-        match place {
-            Place::Host => HOST.to_owned(),
-            Place::Node(at) => self.spec.nodes[at].name.clone(),
-        }
+        place.name(&self.spec).to_owned()
     }
 
     /// All machines of the site.
     pub(crate) fn places(&self) -> Vec<String> {
-        let host = self.spec.machines.iter().map(|_| HOST.to_owned());
-        host.chain(self.spec.nodes.iter().map(|node| node.name.clone())).collect()
+        // A removed virtual machine may be gone.
+        let exists = |place: &Place| self.spec.machines.is_none() || !matches!(place, Place::Leaving(_));
+        self.spec.places().into_iter().filter(exists).map(|place| self.place(place)).collect()
     }
 
     /// Reads all machines when no step runs any more. A machine that cannot be read may be starting.
@@ -180,11 +195,11 @@ impl Site {
                 Seen::Unread(_) => true,
                 Seen::Absent => false,
             };
-            let is_host_busy = facts.host.as_ref().is_some_and(|host| match host {
+            let is_host_busy = facts.hosts.iter().any(|host| match host {
                 Seen::Read(host) => host.machine.busy.is_some(),
                 Seen::Unread(_) | Seen::Absent => true,
             });
-            if !is_host_busy && !facts.nodes.iter().any(is_busy) {
+            if !is_host_busy && !facts.nodes.iter().chain(facts.others.values()).any(is_busy) {
                 return facts;
             }
             self.world.pass(Duration::from_secs(15));
@@ -198,17 +213,27 @@ impl Site {
             let (argv, now) = (host_argv(NONCE, &self.spec), self.world.now());
             self.report(HOST, &argv, |output| read_host(NONCE, output, now, now))
         });
-        let names = self.spec.nodes.each_ref().map(|node| node.name.clone());
-        let argv = facts_argv(NONCE, &names.each_ref().map(String::as_str), &self.spec.service, "");
-        let nodes = names.map(|name| {
-            let domains = host.as_ref().and_then(Seen::read).map(|host| &host.domains);
-            if domains.is_some_and(|domains| !domains.get(&name).is_some_and(|domain| domain.running)) {
-                return Seen::Absent;
-            }
-            let now = self.world.now();
-            self.report(&name, &argv, |output| read_machine(NONCE, output, now, now))
-        });
-        Facts { host, nodes, fresh: self.fresh.clone() }
+        let mut facts = Facts { hosts: host.into_iter().collect(), fresh: self.fresh.clone(), ..Facts::default() };
+        let argv = facts_argv(NONCE, Some(&self.spec));
+        for place in self.spec.places().into_iter().skip(facts.hosts.len()) {
+            let (name, now) = (self.place(place), self.world.now());
+            let is_off =
+                facts.host(0).is_some_and(|host| !host.domains.get(&name).is_some_and(|domain| domain.running));
+            facts.add(
+                place,
+                if is_off {
+                    Seen::Absent
+                } else {
+                    self.report(&name, &argv, |output| read_machine(NONCE, output, now, now))
+                },
+            );
+        }
+        facts
+    }
+
+    /// The number of steps that were run.
+    pub(crate) fn steps(&self) -> usize {
+        self.rounds.iter().map(|round| round.steps).sum()
     }
 
     fn report<T>(&mut self, place: &str, argv: &Argv, read: impl FnOnce(&[u8]) -> Result<T, String>) -> Seen<T> {
@@ -256,6 +281,14 @@ impl Site {
         lines
     }
 
+    /// The same machines, without their story.
+    pub(crate) fn copy(&self) -> Self {
+        Self {
+            allowed: self.allowed.clone(),
+            ..Self::new(self.spec.clone(), self.world.clone(), self.fresh.clone(), self.order)
+        }
+    }
+
     /// The whole story, for a failed test.
     pub(crate) fn story(&self, end: &End) -> String {
         let mut text = String::new();
@@ -269,7 +302,7 @@ impl Site {
                 };
                 text.push_str(&told);
             }
-            let _ = writeln!(text, "-- plan\n{}", provision_text(&self.spec, &round.facts, &round.plan));
+            let _ = writeln!(text, "-- plan\n{}", hatui::report::checks_text(&round.plan.checks));
             let _ = writeln!(text, "-- steps that ran\n{}", round.ran);
         }
         let _ = writeln!(text, "== end: {end:?}\nservice: {:?}", self.world.service());

@@ -114,7 +114,7 @@ fn fence_agents_know_their_parameters() {
         return;
     }
     let (existing, made) = (existing(), made());
-    let on_libvirt = Facts { host: Some(Seen::Read(Box::new(host()))), ..bare(&made) };
+    let on_libvirt = Facts { hosts: vec![Seen::Read(Box::new(host()))], ..bare(&made) };
     let mut tests = inputs(&plan(&existing, &bare(&existing)), "fence_");
     tests.extend(inputs(&plan(&made, &on_libvirt), "fence_"));
     assert_eq!(tests.len(), 4);

@@ -48,7 +48,7 @@ impl Drop for Folder {
 /// The plan for two bare machines with this DRBD.
 fn planned(module: &str) -> Plan {
     let mut spec = existing();
-    spec.service.units = vec!["nginx.service".to_owned()];
+    spec.volumes[0].service.units = vec!["nginx.service".to_owned()];
     let machines = [0, 1].map(|at| {
         let mut machine = blank(&spec, at);
         module.clone_into(&mut machine.drbd.module);

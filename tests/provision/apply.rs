@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use hatui::provision::{
-    Apply, ApplyOrder, Blank, Check, Erasure, Facts, Fresh, Input, Job, Level, Machine, Outcome, Phase, Place, Plan,
-    PlanFn, Section, Seen, Step, plan_erasing,
+    Apply, ApplyOrder, Blank, Check, Erasure, Facts, Input, Job, Level, Machine, Outcome, Phase, Place, Plan, PlanFn,
+    Section, Seen, Step, plan_erasing,
 };
 use hatui::report::{applied_text, progress_lines, provision_json, provision_text};
 use hatui::steps::RunTag;
@@ -155,7 +155,7 @@ impl World {
                 ..Machine::default()
             }))
         };
-        Facts { host: None, nodes: [machine(0), machine(1)], fresh: Fresh::default() }
+        Facts { nodes: vec![machine(0), machine(1)], ..Facts::default() }
     }
 
     fn obey(&mut self, orders: Vec<ApplyOrder>) {
@@ -205,7 +205,7 @@ impl World {
     /// `hatui provision apply`: it first reads the machines.
     fn begin(&mut self) -> Apply {
         self.reads = vec![self.now + Duration::from_secs(2)];
-        Apply::new(["node-0".to_owned(), "node-1".to_owned()], planner())
+        Apply::new(vec!["node-0".to_owned(), "node-1".to_owned()], planner())
     }
 
     /// Passes one second.
@@ -330,6 +330,7 @@ fn progress_has_one_line_per_machine() {
 fn every_job() -> Plan {
     let argv = |words: &str| Argv::new("tool").args(words.split(' '));
     let disk = |signatures: &[&str]| Blank {
+        is_kept: false,
         path: "/dev/vdb".to_owned(),
         size: 4 << 30,
         serial: "vdb0".to_owned(),
@@ -337,7 +338,7 @@ fn every_job() -> Plan {
     };
     let write = |path: &str, content| Job::Write { path: path.to_owned(), mode: 0o600, content };
     let jobs = [
-        (Phase::Machines, Place::Host, "start ha-node-1", Job::Run(argv("start ha-node-1"), Input::Empty)),
+        (Phase::Machines, Place::Host(0), "start ha-node-1", Job::Run(argv("start ha-node-1"), Input::Empty)),
         (Phase::Machines, Place::Node(0), "wait for ssh", Job::Connect),
         (
             Phase::System,
@@ -415,7 +416,7 @@ fn a_plan_shows_commands_and_files_and_no_secrets() {
 #[test]
 fn a_disk_is_erased_only_with_the_permission_for_its_signatures() {
     let mut spec = existing();
-    spec.nodes[0].disk = Some("/dev/vdb".to_owned());
+    spec.nodes[0].disks = [("store".to_owned(), "/dev/vdb".to_owned())].into();
     let mut first = blank(&spec, 0);
     let disk = first.disks.iter_mut().find(|disk| disk.path == "/dev/vdb").unwrap();
     disk.signatures = vec!["ext4".to_owned(), "gpt".to_owned()];
@@ -451,4 +452,32 @@ fn the_example_is_a_valid_file_with_all_its_options() {
         .collect();
     let spec = Spec::parse(&all.join("\n")).unwrap();
     assert_eq!((spec.fencing.unwrap().name.as_str(), spec.nodes[1].link.is_some()), ("fence_ipmilan", true));
+}
+
+#[test]
+fn a_downtime_that_was_not_confirmed_stops_the_run() {
+    use hatui::provision::{Check, Level, Section};
+    let plan = |facts: &Facts| {
+        let (level, section) = (Level::Downtime, Section::Service);
+        let check = Check { level, section, node: None, what: "store down".to_owned(), fix: String::new() };
+        let step = Step {
+            phase: Phase::Machines,
+            place: Place::Node(0),
+            words: facts.nodes.len().to_string(),
+            job: Job::Connect,
+            after: Vec::new(),
+            lasts: Duration::ZERO,
+        };
+        Plan { checks: vec![check; facts.nodes.len()], steps: vec![step] }
+    };
+    for is_confirmed in [false, true] {
+        let (mut apply, now) = (Apply::new(Vec::new(), Arc::new(plan)), Stamp::default());
+        let with = |downtimes| Facts { nodes: vec![Seen::Absent; downtimes], ..Facts::default() };
+        let [ApplyOrder::Run { tag, .. }] = apply.read(&with(usize::from(is_confirmed)), now)[..] else {
+            panic!("no step")
+        };
+        apply.ended(tag, &Exit::Code(0), "", now);
+        apply.read(&with(2), now);
+        assert_eq!(matches!(apply.outcome(), Some(Outcome::Refused(_))), !is_confirmed);
+    }
 }

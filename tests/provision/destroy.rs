@@ -9,7 +9,7 @@ use super::storage::{copy, told, with_files};
 
 fn record(cluster: &str) -> File {
     let text = format!(
-        r#"{{"version":1,"cluster":"{cluster}","node":"n","created":"hatui","packages":["corosync","pacemaker"],"disks":[],"proof":"due"}}"#
+        r#"{{"version":1,"cluster":"{cluster}","node":"n","created":"hatui","packages":["corosync","pacemaker"],"disks":[{{"volume":"store","path":"/dev/vdb"}}],"proof":"due"}}"#
     );
     File { sum: "1".to_owned(), written: Some("1".to_owned()), text: Some(text) }
 }
@@ -87,7 +87,7 @@ fn clusters_of_others_are_not_destroyed() {
     let with = |change: &dyn Fn(&mut Machine)| {
         let mut machine = node(&spec, 1);
         change(&mut machine);
-        Facts { nodes: [Seen::Read(Box::new(node(&spec, 0))), Seen::Read(Box::new(machine))], ..running() }
+        Facts { nodes: vec![Seen::Read(Box::new(node(&spec, 0))), Seen::Read(Box::new(machine))], ..running() }
     };
     let other = with(&|machine| drop(machine.files.insert("/etc/hatui/cluster.json".to_owned(), record("payroll"))));
     let foreign = with(&|machine| {
@@ -116,7 +116,7 @@ fn clusters_of_others_are_not_destroyed() {
 fn the_service_stops_before_its_machines_are_removed() {
     let spec = made();
     let mut facts = facts([node(&spec, 0), node(&spec, 1)]);
-    facts.host = Some(Seen::Read(Box::new(host())));
+    facts.hosts = vec![Seen::Read(Box::new(host()))];
     let plan = destroy(&spec, &facts, &[]);
     let words: Vec<&str> = plan.steps.iter().take(4).map(|step| step.words.as_str()).collect();
     let stopped = ["pacemaker", "corosync"]

@@ -37,7 +37,7 @@ fn each_node_has_its_own_fence_device() {
     let [one, other] = [("ip", "10.0.0.11"), ("ip", "10.0.0.12")];
     assert!(
         with("fence_ipmilan", [&[one], &[one]])
-            .starts_with("ha-node-2: fence.ip: both nodes have the same fence device")
+            .starts_with("ha-node-2: fence.ip: two nodes have the same fence device")
     );
     assert!(with("fence_apc", [&[one, ("plug", "1")], &[one, ("plug", "1")]]).contains("same fence device"));
     assert_eq!(with("fence_ipmilan", [&[one], &[other]]), "");
@@ -54,4 +54,14 @@ fn a_wrong_value_is_named_with_its_node_and_its_reason() {
     let size = |text: &str| wrong(|draft| draft.volumes[0].size = Some(text.to_owned()));
     assert_eq!(size("4"), "volume.0.size: `4`: unit missing, for example `4 GiB`");
     assert_eq!(size("big"), "volume.0.size: `big`: a size such as `4 GiB`");
+}
+
+#[test]
+fn each_example_of_the_documentation_is_valid() {
+    let blocks = include_str!("../../docs/provision.md").split("```toml\n").skip(1);
+    let texts: Vec<_> = blocks.filter_map(|block| block.split("```").next()).collect();
+    assert!(texts.len() > 3);
+    for text in texts {
+        Spec::parse(&format!("{}{text}", hatui::provision::EXAMPLE)).unwrap();
+    }
 }

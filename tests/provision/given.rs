@@ -13,8 +13,7 @@ pub(crate) fn golden(name: &str, text: impl AsRef<str>) {
 }
 
 /// Two machines that exist, with a BMC each.
-pub(crate) fn existing() -> Spec {
-    let text = r#"
+pub(crate) const EXISTING: &str = r#"
 name = "my_cluster"
 [[node]]
 name = "ha-node-1"
@@ -35,7 +34,9 @@ username = "admin"
 password = "file:/root/ipmi"
 lanplus = "1"
 "#;
-    Spec::parse(text).unwrap()
+
+pub(crate) fn existing() -> Spec {
+    Spec::parse(EXISTING).unwrap()
 }
 
 /// Two machines that hatui makes: the file of the tutorial.
@@ -52,8 +53,7 @@ pub(crate) fn blank(spec: &Spec, at: usize) -> Machine {
         serial: format!("{}{at}", &path[5..]),
         size,
         kind: "disk".to_owned(),
-        signatures: Vec::new(),
-        used: Vec::new(),
+        ..Disk::default()
     };
     let mut system = disk("/dev/vda", 20 << 30);
     (system.signatures, system.used) = (vec!["gpt".to_owned()], vec!["/".to_owned()]);
@@ -80,17 +80,18 @@ pub(crate) fn blank(spec: &Spec, at: usize) -> Machine {
 }
 
 /// What is known when the machines exist.
-pub(crate) fn facts(machines: [Machine; 2]) -> Facts {
+pub(crate) fn facts(machines: impl IntoIterator<Item = Machine>) -> Facts {
     let pair = |name: &str| KeyPair {
         private: Input::Hidden(format!("PRIVATE {name}\n").into_bytes()),
         public: format!("ssh-ed25519 AAAA{name}"),
     };
     Facts {
-        host: None,
-        nodes: machines.map(|machine| Seen::Read(Box::new(machine))),
+        hosts: Vec::new(),
+        others: BTreeMap::new(),
+        nodes: machines.into_iter().map(|machine| Seen::Read(Box::new(machine))).collect(),
         fresh: Fresh {
             logins: vec!["ssh-ed25519 AAAAlogin admin@desk".to_owned()],
-            host_keys: [pair("host0"), pair("host1")],
+            host_keys: (0..4).map(|at| (format!("ha-node-{}", at + 1), pair(&format!("host{at}")))).collect(),
             fence_key: pair("fence"),
             authkey: Input::Hidden(vec![7; 256]),
         },

@@ -16,19 +16,25 @@ fn with(change: impl FnOnce(&mut Host)) -> Facts {
     let mut host = host();
     change(&mut host);
     let mut facts = facts([blank(&spec, 0), blank(&spec, 1)]);
-    facts.nodes = [Seen::Absent, Seen::Absent];
-    facts.host = Some(Seen::Read(Box::new(host)));
+    facts.nodes = vec![Seen::Absent, Seen::Absent];
+    facts.hosts = vec![Seen::Read(Box::new(host))];
     facts
 }
 
 fn domain(running: bool) -> Domain {
-    Domain { running, cluster: Some("my_cluster".to_owned()), host_key: "ssh-ed25519 AAAAold".to_owned() }
+    Domain {
+        running,
+        cluster: Some("my_cluster".to_owned()),
+        host_key: "ssh-ed25519 AAAAold".to_owned(),
+        ..Domain::default()
+    }
 }
 
 /// Both machines exist and run; their first boot is over.
 fn finished(host: &mut Host) {
     for node in ["ha-node-1", "ha-node-2"] {
-        host.domains.insert(node.to_owned(), domain(true));
+        let disks = [("vdb".to_owned(), format!("{node}-store.qcow2"))].into();
+        host.domains.insert(node.to_owned(), Domain { disks, ..domain(true) });
         host.volumes.insert(format!("{node}.qcow2"), 20 << 30);
         host.volumes.insert(format!("{node}-store.qcow2"), 4 << 30);
         host.keys.insert(node.to_owned(), "ssh-ed25519 AAAAfence".to_owned());
@@ -38,7 +44,7 @@ fn finished(host: &mut Host) {
 /// The steps of the phase, without those on the nodes if `on_host`.
 fn words(plan: &Plan, on_host: bool) -> Vec<&str> {
     let steps = plan.steps.iter().filter(|step| step.phase == Phase::Machines);
-    steps.filter(|step| !on_host || step.place == Place::Host).map(|step| step.words.as_str()).collect()
+    steps.filter(|step| !on_host || step.place == Place::Host(0)).map(|step| step.words.as_str()).collect()
 }
 
 fn refusals(spec: &Spec, facts: &Facts) -> String {
@@ -109,13 +115,12 @@ fn what_cannot_work_is_refused() {
     add(&spec, &with(|host| host.network = vec![Net::parse("192.168.122.220/24").unwrap()]));
     add(&spec, &with(|host| host.machine.taken = vec![made().nodes[1].address]));
     add(&spec, &with(|host| host.machine.is_root = false));
-    add(&spec, &with(|host| host.machine.unread = vec![("libvirt".to_owned(), "connection refused".to_owned())]));
     add(&spec, &with(|host| host.volumes.extend([("debian-12-genericcloud-amd64.qcow2".to_owned(), 30 << 30)])));
     let mut no_key = with(|_| {});
     no_key.fresh.logins.clear();
     add(&spec, &no_key);
     let mut unread = with(|_| {});
-    unread.host = Some(Seen::Unread("connection refused".to_owned()));
+    unread.hosts = vec![Seen::Unread("connection refused".to_owned())];
     add(&spec, &unread);
     let mut linked = made();
     linked.nodes[0].link = Some(linked.nodes[1].address);
@@ -133,7 +138,7 @@ fn an_interrupted_machine_is_continued() {
     // Killed before the start: the seed belongs to the description.
     let unstarted = with(|host| {
         finished(host);
-        host.domains.insert("ha-node-1".to_owned(), domain(false));
+        host.domains.get_mut("ha-node-1").unwrap().running = false;
         host.volumes.insert("ha-node-1-seed.iso".to_owned(), 1 << 18);
     });
     let plan = plan(&spec, &unstarted);
@@ -150,7 +155,7 @@ fn a_machine_that_is_off_is_started_and_read_before_more_is_planned() {
     let spec = made();
     let mut off = with(|host| {
         finished(host);
-        host.domains.insert("ha-node-2".to_owned(), domain(false));
+        host.domains.get_mut("ha-node-2").unwrap().running = false;
     });
     off.nodes[0] = Seen::Read(Box::new(blank(&spec, 0)));
     golden("machines-off", shown(&spec, &off));
@@ -168,8 +173,8 @@ fn removal_leaves_the_data_unless_it_is_named() {
         let plan = removal(&spec, &all, data);
         words(&plan, true).join("\n")
     };
-    assert!(!text(&[]).contains("data disk"));
-    assert!(!text(&["other".to_owned()]).contains("data disk"));
+    assert!(!text(&[]).contains("disk for store"));
+    assert!(!text(&["other".to_owned()]).contains("disk for store"));
     golden("machines-removed", text(&["store".to_owned()]));
     assert!(removal(&spec, &with(|_| {}), &[]).steps.is_empty());
 }

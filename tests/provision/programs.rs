@@ -5,7 +5,7 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use hatui::provision::{
-    Blank, Input, Job, Net, Service, Unit, Value, facts_argv, host_argv, plan, read_host, read_machine,
+    Blank, Input, Job, Net, Service, Spec, Unit, Value, facts_argv, host_argv, plan, read_host, read_machine,
 };
 use hatui::wire::{Argv, Stamp};
 
@@ -93,7 +93,7 @@ fn only_the_planned_disk_is_written() {
     let Some(path) = sandbox.disk() else { return };
     let erase = |size, serial: &str, signatures: &[&str], words: &[&str]| {
         let signatures = signatures.iter().copied().map(str::to_owned).collect();
-        let blank = Blank { path: path.clone(), size, serial: serial.to_owned(), signatures };
+        let blank = Blank { path: path.clone(), size, serial: serial.to_owned(), signatures, is_kept: false };
         let Job::Run(argv, _) = run(words) else { unreachable!() };
         sandbox.step(&Job::Erase(blank, argv), "")
     };
@@ -213,12 +213,14 @@ fn a_node_reports_its_cluster() {
     let (code, said) = sandbox.run(&Argv::new("sh").args(["-c", TOOLS, "sh", fixtures, &disk]), b"");
     assert_eq!(code, Some(0), "{said}");
 
-    let service = Service {
+    let mut spec = Spec { fencing: None, ..existing() };
+    (spec.nodes[0].name, spec.nodes[1].name) = ("localhost".to_owned(), "no-such-name.invalid".to_owned());
+    spec.volumes[0].service = Service {
         address: Net::parse("127.0.0.1/8"),
         packages: vec!["bash".to_owned(), "libstdc++6".to_owned()],
         ..Service::default()
     };
-    let argv = facts_argv(NONCE, &["localhost", "no-such-name.invalid"], &service, "");
+    let argv = facts_argv(NONCE, Some(&spec));
     // This host may have no DRBD. The other path is as long.
     let program = argv.input().replace("/proc/drbd", "/run/_drbd");
     let bare = Argv::new(argv.program()).args(argv.arguments().iter().cloned());
@@ -241,7 +243,7 @@ fn a_node_reports_its_cluster() {
     assert!(node.packages.contains_key("bash") && node.packages.contains_key("libstdc++6"), "{:?}", node.packages);
     assert_eq!(node.files["/etc/drbd.d/store.res"].text.as_deref(), Some("# a resource\n"));
     let replica = &node.drbd.replicas["store"];
-    assert!(replica.has_metadata && replica.is_new, "{replica:?}");
+    assert!(replica.format == 8 && replica.is_new, "{replica:?}");
     let words = [&replica.role, &replica.disk, &replica.connection, &replica.filesystem];
     assert_eq!(words, ["Primary", "UpToDate", "Connected", "ext4"]);
 }
@@ -444,9 +446,10 @@ fn what_is_in_a_report() {
     assert_eq!(machine.is_synchronised, None);
     // The names of the file reach the program as they are.
     let mut spec = existing();
-    (spec.service.units, spec.service.packages) = (vec!["nginx.service".to_owned()], vec!["nginx".to_owned()]);
-    let argv = facts_argv(NONCE, &[&spec.nodes[0].name], &spec.service, "");
-    let words = [NONCE, "ha-node-1", "192.168.122.230", "nginx.service", "nginx", ""];
+    (spec.volumes[0].service.units, spec.volumes[0].service.packages) =
+        (vec!["nginx.service".to_owned()], vec!["nginx".to_owned()]);
+    let argv = facts_argv(NONCE, Some(&spec));
+    let words = [NONCE, "ha-node-1,ha-node-2", "192.168.122.230", "nginx.service", "nginx", "fence_ipmilan"];
     assert!(argv.words().ends_with(&words.map(str::to_owned)));
 }
 
@@ -459,11 +462,13 @@ fn the_parameters_of_a_fence_device_are_checked_by_the_metadata_of_its_agent() {
         fencing.name = agent.to_owned();
         fencing.parameters.remove(less);
         fencing.parameters.extend(more.map(|name| (name.to_owned(), Value::Plain("x".to_owned()))));
-        let (_, report) = sandbox.run(&facts_argv(NONCE, &[], &Service::default(), agent), b"");
+        let (_, report) = sandbox
+            .run(&facts_argv(NONCE, Some(&Spec { nodes: Vec::new(), volumes: Vec::new(), ..spec.clone() })), b"");
         let mut machines = [blank(&spec, 0), blank(&spec, 1)];
-        machines[0].agent = read_machine(NONCE, report.as_bytes(), Stamp::default(), Stamp::default()).unwrap().agent;
-        let checks = plan(&spec, &facts(machines)).checks.into_iter().map(|check| check.what);
-        checks.filter(|what| what.starts_with(agent)).collect::<Vec<_>>()
+        machines[0].agents = read_machine(NONCE, report.as_bytes(), Stamp::default(), Stamp::default()).unwrap().agents;
+        let checks =
+            plan(&spec, &facts(machines)).checks.into_iter().filter(|check| check.node.as_deref() == Some("ha-node-2"));
+        checks.map(|check| check.what).filter(|what| what.starts_with(agent)).collect::<Vec<_>>()
     };
     assert!(refusals("fence_ipmilan", None, "").is_empty());
     let unknown = "fence_apc has no parameter `lanplus`";

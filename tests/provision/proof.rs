@@ -20,7 +20,7 @@ use crate::sandbox::Sandbox;
 
 fn proof(parts: &[Part], now: Stamp) -> Proof {
     let spec = existing();
-    let facts = facts([blank(&spec, 0), blank(&spec, 1)]);
+    let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     Proof::new(Arc::new(spec), facts, parts, now)
 }
 
@@ -82,7 +82,7 @@ async fn prove(session: &mut Session, proof: &mut Proof) -> Vec<Step> {
             Some(ProofOrder::Check) => {
                 let ids = boots.map(|boot| boot.to_string());
                 let checked = if is_lost == [false; 2] { Ok(ids) } else { Err("a node is off".to_owned()) };
-                proof.hear(ProofNews::Checked(checked), now);
+                proof.hear(ProofNews::Checked(checked.map(Vec::from)), now);
             }
             Some(ProofOrder::Write(_)) => {
                 is_writing = true;

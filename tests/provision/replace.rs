@@ -28,12 +28,20 @@ fn lost(spec: &Spec, running: Option<bool>) -> Facts {
         let mut host = host();
         if let Some(running) = running {
             let (cluster, host_key) = (Some(spec.name.clone()), "ssh-ed25519 AAAAold ha-node-1".to_owned());
-            host.domains.insert("ha-node-1".to_owned(), Domain { running, cluster, host_key });
+            host.domains.insert(
+                "ha-node-1".to_owned(),
+                Domain {
+                    running,
+                    cluster,
+                    host_key,
+                    disks: [("vdb".to_owned(), "ha-node-1-store.qcow2".to_owned())].into(),
+                },
+            );
             for volume in ["ha-node-1.qcow2", "ha-node-1-store.qcow2"] {
                 host.volumes.insert(volume.to_owned(), 4 << 30);
             }
         }
-        facts.host = Some(Seen::Read(Box::new(host)));
+        facts.hosts = vec![Seen::Read(Box::new(host))];
         facts.nodes[0] = Seen::Absent;
     }
     facts
@@ -102,9 +110,9 @@ fn a_new_node_has_its_copy_before_pacemaker_starts_and_is_resynced() {
 fn the_new_machine_is_not_removed_again() {
     let spec = made();
     let mut facts = lost(&spec, Some(false));
-    let Some(Seen::Read(host)) = &mut facts.host else { panic!("it was read") };
+    let Some(Seen::Read(host)) = facts.hosts.first_mut() else { panic!("it was read") };
     let domain = host.domains.get_mut("ha-node-1").unwrap();
-    domain.host_key.clone_from(&facts.fresh.host_keys[0].public);
+    domain.host_key.clone_from(&facts.fresh.host_keys["ha-node-1"].public);
     assert_eq!(replace(&spec, &facts, "ha-node-1"), None);
 }
 

@@ -5,7 +5,7 @@
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::process::{Child, Command, Stdio};
 
-use hatui::provision::{Job, Machine, Service, facts_argv, read_machine, step_argv};
+use hatui::provision::{Job, Machine, facts_argv, read_machine, step_argv};
 use hatui::wire::{Argv, Stamp};
 
 pub(crate) const NONCE: &str = "0123456789abcdef";
@@ -74,7 +74,7 @@ impl Sandbox {
 
     /// The same with another time limit for each tool, in seconds.
     pub(crate) fn facts_within(&self, limit: u64) -> Machine {
-        let argv = facts_argv(NONCE, &[], &Service::default(), "");
+        let argv = facts_argv(NONCE, None);
         let limited = Argv::new("env").arg(format!("HATUI_LIMIT={limit}")).args(argv.words().iter().cloned());
         let (code, output) = self.run(&limited.with_input(argv.input()), b"");
         assert_eq!(code, Some(0), "{output}");

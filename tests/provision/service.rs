@@ -10,7 +10,7 @@ use super::storage::{copy, told, with_files};
 /// A cluster with a web server and a finished volume.
 fn ready() -> (Spec, [Machine; 2]) {
     let mut spec = existing();
-    spec.service.units = vec!["nginx.service".to_owned()];
+    spec.volumes[0].service.units = vec!["nginx.service".to_owned()];
     let mut machines = with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]);
     for machine in &mut machines {
         copy(machine, "ext4 Secondary UpToDate Connected");
@@ -36,6 +36,14 @@ pub(crate) fn configuration(plan: &Plan) -> String {
     inputs.next().unwrap()
 }
 
+/// Lets the service be configured in a running Pacemaker.
+fn configure(machine: &mut Machine, xml: &str) {
+    (machine.cib, machine.online) = (Some(xml.to_owned()), existing().names());
+    machine
+        .files
+        .insert("/etc/hatui/cib-service-store.xml".to_owned(), File { text: Some(xml.to_owned()), ..File::default() });
+}
+
 #[test]
 fn a_service_follows_the_promoted_copy() {
     let (spec, machines) = ready();
@@ -49,7 +57,7 @@ fn a_configured_service_is_only_checked() {
     let (spec, mut machines) = ready();
     let wanted = configuration(&plan(&spec, machines.clone()));
     for machine in &mut machines {
-        machine.cib = Some(wanted.clone());
+        configure(machine, &wanted);
         machine.units.insert("nginx.service".to_owned(), Unit { enabled: false, active: false });
     }
     let mut text = String::new();
@@ -84,7 +92,7 @@ fn a_unit_needs_its_package() {
         machine.units.remove("nginx.service");
     }
     assert_eq!(missing(&spec, &facts(machines.clone())), [Level::Refused; 2]);
-    spec.service.packages = vec!["nginx".to_owned()];
+    spec.volumes[0].service.packages = vec!["nginx".to_owned()];
     assert!(missing(&spec, &facts(machines.clone())).is_empty());
     let plan = hatui::provision::plan(&spec, &facts(machines.clone()));
     let installs = |job: &Job| matches!(job, Job::Install(names) if names.iter().any(|name| name == "nginx"));
@@ -102,12 +110,12 @@ fn a_unit_needs_its_package() {
     assert_eq!(missing(&spec, &facts(machines)), [Level::Refused; 2]);
 
     let mut spec = made();
-    spec.service.units = vec!["nginx.service".to_owned()];
+    spec.volumes[0].service.units = vec!["nginx.service".to_owned()];
     let mut new = facts([blank(&spec, 0), blank(&spec, 1)]);
-    new.nodes = [Seen::Absent, Seen::Absent];
-    new.host = Some(Seen::Read(Box::new(host())));
+    new.nodes = vec![Seen::Absent, Seen::Absent];
+    new.hosts = vec![Seen::Read(Box::new(host()))];
     assert_eq!(missing(&spec, &new), [Level::Warning; 2]);
-    spec.service.packages = vec!["nginx".to_owned()];
+    spec.volumes[0].service.packages = vec!["nginx".to_owned()];
     assert!(missing(&spec, &new).is_empty());
 }
 
@@ -116,13 +124,13 @@ fn a_new_disk_under_pacemaker_gets_a_copy_again() {
     let (spec, mut machines) = ready();
     let wanted = configuration(&plan(&spec, machines.clone()));
     for machine in &mut machines {
-        machine.cib = Some(wanted.clone());
+        configure(machine, &wanted);
     }
     copy(&mut machines[0], "ext4 Primary UpToDate Connecting");
     machines[1].disks = blank(&spec, 1).disks;
     machines[1].drbd = blank(&spec, 1).drbd;
     let plan = plan(&spec, machines);
-    golden("service-new-disk", told(&spec, &plan, Phase::Storage));
+    golden("service-new-disk", told(&spec, &plan, Phase::Storage) + &told(&spec, &plan, Phase::Service));
 }
 
 #[test]

@@ -36,7 +36,7 @@ pub(crate) fn told(spec: &Spec, plan: &Plan, phase: Phase) -> String {
 
 /// The machines with all files that the plan writes.
 pub(crate) fn with_files(spec: &Spec, mut machines: [Machine; 2]) -> [Machine; 2] {
-    for step in plan(spec, machines.clone()).steps {
+    for step in plan(spec, machines.clone()).steps.into_iter().filter(|step| !step.words.contains("/cib-")) {
         if let (Place::Node(at), Job::Write { path, content: Input::Text(text), .. }) = (step.place, step.job) {
             let file = File { sum: "1".to_owned(), written: Some("1".to_owned()), text: Some(text) };
             machines[at].files.insert(path, file);
@@ -50,7 +50,8 @@ pub(crate) fn copy(machine: &mut Machine, words: &str) {
     let pick =
         |known: &[&str]| words.split(' ').find(|word| known.contains(word)).map(str::to_owned).unwrap_or_default();
     let replica = Replica {
-        has_metadata: true,
+        format: 8,
+        peers: 1,
         is_new: pick(&["new"]) == "new",
         role: pick(&["Primary", "Secondary"]),
         disk: pick(&["UpToDate", "Consistent", "Inconsistent"]),
@@ -134,11 +135,13 @@ type Change = fn(&mut Spec, &mut [Machine; 2]);
 const REFUSED: &[(&str, Change)] = &[
     ("a disk with data", |_, machines| machines[0].disks[1].signatures = vec!["ext4".to_owned()]),
     ("a named disk with data", |spec, machines| {
-        spec.nodes[0].disk = Some("/dev/vdb".to_owned());
+        spec.nodes[0].disks = [("store".to_owned(), "/dev/vdb".to_owned())].into();
         machines[0].disks[1].signatures = vec!["LVM2_member".to_owned()];
     }),
-    ("a disk that does not exist", |spec, _| spec.nodes[1].disk = Some("/dev/sdx".to_owned())),
-    ("a disk that is too small", |spec, _| spec.volume.size = Some(8 << 30)),
+    ("a disk that does not exist", |spec, _| {
+        spec.nodes[1].disks = [("store".to_owned(), "/dev/sdx".to_owned())].into();
+    }),
+    ("a disk that is too small", |spec, _| spec.volumes[0].size = Some(8 << 30)),
     ("two free disks", |_, machines| {
         let mut disk = machines[0].disks[1].clone();
         (disk.path, disk.link) = ("/dev/vdc".to_owned(), String::new());
@@ -149,7 +152,6 @@ const REFUSED: &[(&str, Change)] = &[
         let file = File { text: Some("resource store {}\n".to_owned()), ..File::default() };
         machines[0].files.insert("/etc/drbd.d/store.res".to_owned(), file);
     }),
-    ("another resource", |_, machines| drop(machines[1].drbd.replicas.insert("r0".to_owned(), Replica::default()))),
     ("DRBD cannot be read", |_, machines| machines[1].unread = vec![("drbd".to_owned(), "timeout".to_owned())]),
 ];
 
@@ -183,7 +185,7 @@ fn one_disk_is_not_used_by_both_nodes() {
 #[test]
 fn the_choices_for_a_volume_are_told() {
     let mut spec = existing();
-    spec.nodes[0].disk = Some("/dev/vdb".to_owned());
+    spec.nodes[0].disks = [("store".to_owned(), "/dev/vdb".to_owned())].into();
     let mut machines = [blank(&spec, 0), blank(&spec, 1)];
     machines[0].disks[1].kind = "part".to_owned();
     machines[1].disks[1].size = 8 << 30;
@@ -206,5 +208,14 @@ fn a_changed_resource_file_is_written_again_and_applied() {
     let plan = plan(&spec, machines);
     let steps = plan.steps.iter().filter(|step| step.phase == Phase::Storage);
     let steps: Vec<&str> = steps.map(|step| step.words.as_str()).collect();
-    assert_eq!(steps, ["ha-node-1: write /etc/drbd.d/store.res", "ha-node-1: apply the configuration of store"]);
+    assert_eq!(
+        steps,
+        [
+            "write /etc/hatui/due-adjust-store",
+            "write /etc/drbd.d/store.res",
+            "apply the configuration of store",
+            "remove /etc/hatui/due-adjust-store"
+        ]
+        .map(|words| format!("ha-node-1: {words}"))
+    );
 }

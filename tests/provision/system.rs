@@ -67,8 +67,8 @@ fn carry_out(facts: &mut Facts, step: &Step) {
         }
         Job::Fetch { from, path, .. } => {
             let found = match from {
-                Place::Host => file(&Input::Text("192.168.122.1 ssh-ed25519 AAAAhost\n".to_owned())),
                 Place::Node(from) => machine(facts, *from).files[path].clone(),
+                _ => file(&Input::Text("192.168.122.1 ssh-ed25519 AAAAhost\n".to_owned())),
             };
             machine(facts, at).files.insert(path.clone(), found);
         }
@@ -202,8 +202,12 @@ fn on_libvirt(spec: &Spec) -> Facts {
     let mut facts = bare(spec);
     let public = facts.fresh.fence_key.public.clone();
     for node in &spec.nodes {
-        let domain =
-            Domain { running: true, cluster: Some(spec.name.clone()), host_key: "ssh-ed25519 AAAA".to_owned() };
+        let domain = Domain {
+            running: true,
+            cluster: Some(spec.name.clone()),
+            host_key: "ssh-ed25519 AAAA".to_owned(),
+            disks: [("vdb".to_owned(), format!("{}-store.qcow2", node.name))].into(),
+        };
         host.domains.insert(node.name.clone(), domain);
         host.volumes.insert(format!("{}.qcow2", node.name), 20 << 30);
         host.volumes.insert(format!("{}-store.qcow2", node.name), 4 << 30);
@@ -212,7 +216,7 @@ fn on_libvirt(spec: &Spec) -> Facts {
     let first = &mut machine(&mut facts, 0).files;
     first.insert("/etc/hatui/fence_key".to_owned(), file(&Input::Hidden(vec![1])));
     first.insert("/etc/hatui/fence_key.pub".to_owned(), file(&Input::Text(public)));
-    facts.host = Some(Seen::Read(Box::new(host)));
+    facts.hosts = vec![Seen::Read(Box::new(host))];
     facts
 }
 
@@ -271,7 +275,7 @@ fn changes_by_others_are_named_and_undone() {
 }
 
 #[test]
-fn a_running_corosync_cannot_get_other_addresses() {
+fn a_running_corosync_stops_for_another_transport() {
     let spec = existing();
     let mut facts = finished(&spec);
     let mut other = spec.clone();
@@ -281,7 +285,7 @@ fn a_running_corosync_cannot_get_other_addresses() {
     facts.nodes.swap(0, 1);
     finish(&other, &mut facts.clone());
     other.corosync.udpu = true;
-    assert!(checks(&plan(&other, &facts)).contains("while it runs"));
+    assert!(plan(&other, &facts).steps.iter().any(|step| step.words == "ha-node-1: stop Corosync"));
 }
 
 #[test]
@@ -353,8 +357,8 @@ fn passwords_reach_neither_arguments_nor_the_configuration() {
     // Each node has the password for the device of the other one.
     let written: Vec<_> = written.map(|step| step.words.as_str()).collect();
     let expected = [
-        "ha-node-2: write /etc/hatui/fence-ha-node-1.password",
         "ha-node-1: write /etc/hatui/fence-ha-node-2.password",
+        "ha-node-2: write /etc/hatui/fence-ha-node-1.password",
     ];
     assert_eq!(written, expected);
 }
@@ -407,7 +411,7 @@ const REFUSED: [(&str, Change); 18] = [
     ("long token", |spec, _| spec.corosync.token = Duration::from_secs(40)),
     ("secret without script", |spec, _| {
         let secret = Value::Secret(Secret::Env("COMMUNITY".to_owned()));
-        spec.nodes[1].fence.insert("community".to_owned(), secret);
+        spec.fencing.as_mut().unwrap().parameters.insert("community".to_owned(), secret);
     }),
 ];
 
@@ -419,11 +423,11 @@ const NAMED: [(&str, Change); 10] = [
     ("multipath", |_, machine| machine.disks[0].used.push("/dev/mapper/mpatha".to_owned())),
     ("LVM", |_, machine| drop(machine.packages.insert("lvm2".to_owned(), "2.03.16-2".to_owned()))),
     ("AppArmor", |spec, machine| {
-        spec.service.units.push("mariadb.service".to_owned());
+        spec.volumes[0].service.units.push("mariadb.service".to_owned());
         machine.packages.insert("apparmor".to_owned(), "3.0.8-3".to_owned());
     }),
     ("udpu", |spec, _| spec.corosync.udpu = true),
-    ("service address elsewhere", |spec, _| spec.service.address = Net::parse("10.7.7.7/24")),
+    ("service address elsewhere", |spec, _| spec.volumes[0].service.address = Net::parse("10.7.7.7/24")),
     ("automatic upgrades", |_, machine| {
         machine.packages.insert("unattended-upgrades".to_owned(), "2.9.1".to_owned());
     }),

@@ -17,6 +17,50 @@ pub struct Entry<'a> {
     pub children: Vec<Self>,
 }
 
+impl Entry<'_> {
+    /// The value of an attribute; empty if it is missing.
+    pub fn get(&self, name: &str) -> &str {
+        self.attributes.get(name).map_or("", |value| value)
+    }
+
+    /// This element and all below it, in the order of the document.
+    pub fn tree(&self) -> Vec<&Self> {
+        core::iter::once(self).chain(self.children.iter().flat_map(Self::tree)).collect()
+    }
+
+    /// Those of them with this name.
+    pub fn all(&self, name: &str) -> Vec<&Self> {
+        self.tree().into_iter().filter(|entry| entry.name == name).collect()
+    }
+
+    /// The one of them with this id.
+    pub fn find(&self, id: &str) -> Option<&Self> {
+        if self.get("id") == id { Some(self) } else { self.children.iter().find_map(|child| child.find(id)) }
+    }
+
+    /// The names and values in the sets of this element: its parameters, meta attributes or options.
+    pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
+        let pairs = self.children.iter().flat_map(|set| &set.children).filter(|pair| pair.name == "nvpair");
+        pairs.map(|pair| (pair.get("name"), pair.get("value")))
+    }
+
+    /// The first of these values with this name.
+    pub fn value(&self, name: &str) -> Option<&str> {
+        self.pairs().find(|(own, _)| *own == name).map(|(_, value)| value)
+    }
+
+    /// An option of the cluster, if this is the element `configuration`.
+    pub fn option(&self, name: &str) -> Option<&str> {
+        self.children.iter().find(|section| section.name == "crm_config")?.value(name)
+    }
+
+    /// The elements below this one that contain an id, from the outside in, and that element itself.
+    pub fn around(&self, id: &str) -> Vec<&Self> {
+        let Some(child) = self.children.iter().find(|child| child.find(id).is_some()) else { return Vec::new() };
+        core::iter::once(child).chain(child.around(id)).collect()
+    }
+}
+
 /// Parses the output of `cibadmin -Q` or `cibadmin -Q -o configuration`: the element `configuration`.
 pub fn configuration(document: &[u8]) -> Result<Entry<'_>, ParseError> {
     let read = xml::read("cibadmin", &["cib", "configuration"], document, |root| {

@@ -3,6 +3,7 @@
 mod cleared;
 mod copies;
 mod drbd;
+mod fencing;
 mod logs;
 mod parameters;
 mod why;
@@ -80,6 +81,8 @@ pub struct Inquiries {
     parameters: Option<parameters::Configured>,
     /// The parameters of the resources that manage an IP address, for the list of resources.
     addresses: Option<parameters::Configured>,
+    /// The configuration of fencing, and the checks of its devices.
+    fencing: fencing::Board,
     /// The options of a DRBD resource, for the details page.
     drbd: Option<drbd::Options>,
 }
@@ -134,6 +137,7 @@ impl Inquiries {
         self.look_at_details(false, desk);
         self.look_at_parameters(desk);
         self.look_at_drbd(desk);
+        self.fencing.look(desk);
         self.look_at_copies(desk);
         self.ask_next(desk);
         self.ask_why_again(desk);
@@ -145,6 +149,7 @@ impl Inquiries {
         self.why_ended(run, ended, desk);
         self.logs_ended(run, ended, desk);
         self.parameters_ended(run, ended);
+        self.fencing.ended(run, ended, desk);
         self.drbd_ended(run, ended, desk);
         let Some((_, asked)) = self.out.take_if(|(out, _)| *out == run) else { return false };
         if let Some(inquiry) = asked.and_then(|asked| self.all.get_mut(&asked)) {

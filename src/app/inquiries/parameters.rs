@@ -22,17 +22,28 @@ const AFTER_FAILURE: Duration = Duration::from_mins(1);
 
 /// A query of the configuration and its result.
 #[derive(Debug)]
-pub(super) struct Configured {
+pub(super) struct Configured<T = Parameters> {
     run: RunId,
     since: Stamp,
     /// The version of the CIB at that time.
     revision: CibVersion,
     /// The answer, or the error; `None`: no answer yet.
-    told: Option<Result<Parameters, Text>>,
+    pub(super) told: Option<Result<T, Text>>,
+}
+
+impl<T> Configured<T> {
+    /// Reads the answer, if this is its command. Returns whether it is.
+    pub(super) fn ended(&mut self, run: RunId, ended: &Ended, read: fn(&[u8]) -> Result<T, Text>) -> bool {
+        if self.run == run {
+            let error = || Err(Text::from(ended.trouble() + permit_reading(&ended.stderr)));
+            self.told = Some(if ended.exit.success() { read(&ended.stdout) } else { error() });
+        }
+        self.run == run
+    }
 }
 
 /// Queries the configuration if there is no answer yet or it changed since. The old answer stays until the new one arrives.
-fn renew(asked: &mut Option<Configured>, question: fn() -> Argv, desk: &mut Desk) {
+pub(super) fn renew<T>(asked: &mut Option<Configured<T>>, question: fn() -> Argv, desk: &mut Desk) {
     if let Some(asked) = asked {
         let failed = matches!(asked.told, Some(Err(_)));
         let pause = if failed { AFTER_FAILURE } else { PAUSE };
@@ -61,13 +72,8 @@ impl Inquiries {
 
     /// A command ended.
     pub(super) fn parameters_ended(&mut self, run: RunId, ended: &Ended) {
-        let mut all = self.parameters.iter_mut().chain(&mut self.addresses);
-        if let Some(asked) = all.find(|asked| asked.run == run) {
-            asked.told = Some(if ended.exit.success() {
-                read_parameters(&ended.stdout)
-            } else {
-                Err(Text::from(ended.trouble() + permit_reading(&ended.stderr)))
-            });
+        for asked in self.parameters.iter_mut().chain(&mut self.addresses) {
+            asked.ended(run, ended, read_parameters);
         }
     }
 }

@@ -12,6 +12,7 @@ mod commands;
 mod copies;
 mod details;
 mod events;
+mod fencing;
 mod help;
 mod logs;
 mod matrix;
@@ -184,6 +185,7 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
         Overlay::Matrix { chosen, .. } => Some(matrix::page(app, &context, *chosen, width)),
         Overlay::Answer { row, .. } => Some(matrix::answer(app, *row, width)),
         Overlay::Reboots { .. } => Some(matrix::reboots(app, &context, width)),
+        Overlay::Fencing { .. } => Some(fencing::page(app, &context, width)),
         Overlay::Why { .. } => Some(why::page(app, &context, width)),
         Overlay::Logs { .. } => Some(logs::page(app, &context, width)),
         Overlay::Copies { name, keep, .. } => Some(copies::page(app, &context, name, keep.as_ref(), width)),

@@ -5,10 +5,10 @@ use std::process::ExitCode;
 
 use super::super::{Context, print};
 use super::{Ground, clusters, proof};
-use crate::cli::ClusterFile;
+use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
-use crate::provision::{Apply, Outcome, PlanFn, destroy as plan_to_destroy};
+use crate::provision::{Apply, Outcome, PlanFn, State, destroy as plan_to_destroy};
 use crate::report::{applied_text, checks_text, provision_summary};
 use crate::runtime::provision::{Lines, Log, carry_out};
 
@@ -22,8 +22,8 @@ pub(super) enum Asked<'a> {
 
 /// What `hatui provision apply` may do.
 pub(super) struct Allowed<'a> {
-    /// The permissions to erase disks.
-    pub(super) erase: &'a [String],
+    /// The permissions for disks that are not blank.
+    pub(super) disks: &'a UsedDisks,
     /// The dead node whose machine is replaced.
     pub(super) replace: Option<&'a str>,
     /// Whether it starts without a question.
@@ -41,7 +41,7 @@ pub(super) async fn apply(context: &Context, file: &ClusterFile, allowed: &Allow
 }
 
 async fn apply_on(context: &Context, ground: &Ground, allowed: &Allowed<'_>) -> Result<ExitCode, UserError> {
-    let planner = ground.planner(allowed.erase, allowed.replace)?;
+    let planner = ground.planner(allowed.disks, allowed.replace)?;
     let asked = Asked::Yes(allowed.yes);
     let asked = match change(context, ground, &planner, &asked).await? {
         Changed::Done { is_new } => {
@@ -94,10 +94,10 @@ async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &As
     let (mut facts, mut plan) = ground.look_when_free(planner).await?;
     loop {
         print(&provision_summary(&ground.spec, &facts, &plan))?;
-        match plan.exit_code() {
-            0 => return Ok(Changed::Needless),
-            1 => {}
-            code => return Ok(Changed::Not(ExitCode::from(code))),
+        match plan.state() {
+            State::Done => return Ok(Changed::Needless),
+            State::Due => {}
+            _ => return Ok(Changed::Not(ExitCode::from(plan.exit_code().max(2)))),
         }
         if !confirmed(asked, &ground.spec.name)? {
             break;
@@ -113,7 +113,7 @@ async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &As
     }
     let log = Log::open(&ground.folder.join(format!("{}.log", ground.spec.name)), ground.clock)?;
     let mut lines = Lines::new(&context.environment.term, context.is_ascii());
-    let names = ground.spec.nodes.each_ref().map(|node| node.name.clone());
+    let names = ground.spec.names();
     let mut apply = Apply::new(names, PlanFn::clone(planner));
     carry_out(&mut apply, &facts, (&ground.spec, &ground.site), ground.clock, &log, &mut lines).await?;
     result(ground, &apply, &log, plan.makes_filesystem())

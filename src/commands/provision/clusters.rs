@@ -3,13 +3,14 @@
 
 use std::fmt::Write as _;
 use std::io::Write as _;
+use std::net::IpAddr;
 use std::path::Path;
 
 use super::super::{Context, print};
 use super::{Ground, known_hosts};
 use crate::config::{ClusterConfig, Config, NodeAddress};
 use crate::error::UserError;
-use crate::provision::Spec;
+use crate::provision::{Node, Spec};
 use crate::runtime::provision::way;
 use crate::transport::private_file;
 
@@ -30,7 +31,18 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
     };
     let text = std::fs::read_to_string(path).unwrap_or_default();
     match Config::parse(&text, path).ok().and_then(|mut config| config.clusters.remove(&spec.name)) {
-        Some(known) if is_about(&known, spec) => None,
+        Some(known) if is_about(&known, spec) => {
+            // Nodes were added, removed or moved. Lines that their owner changed stay.
+            let old = lines
+                .replace(&nodes_line(spec.nodes.iter().map(Node::login)), &nodes_line(known.nodes.iter().cloned()));
+            let is_own = known
+                .nodes
+                .iter()
+                .all(|node| node.split_once('@').is_some_and(|(_, host)| host.parse::<IpAddr>().is_ok()));
+            let is_written = || is_own && text.contains(&old) && rewrite(path, &text.replace(&old, &lines)).is_ok();
+            (old != lines && !is_written() && known.nodes.len() != spec.nodes.len())
+                .then(|| format!("# Instead of its present lines:\n{lines}"))
+        }
         Some(_) => Some(format!("# Instead of the present cluster with this name, which has other nodes:\n{lines}")),
         None => {
             let is_added = added(&text, &lines, path).is_some_and(|added| append(path, &added).is_ok());
@@ -45,14 +57,24 @@ pub(super) fn forget(context: &Context, Ground { spec, folder, .. }: &Ground) {
     let lines = entry(spec, &keys, way(spec, context.options.ssh_config.as_deref()));
     let _ = std::fs::remove_file(keys);
     let path = context.options.config.as_deref().or(context.places.clusters_file.as_deref());
-    let Some(path) = path.and_then(|path| path.canonicalize().ok()) else { return };
-    let Some(rest) = std::fs::read_to_string(&path).ok().and_then(|text| without(&text, &lines)) else { return };
-    // A crash leaves the old file or the new one.
-    let new = path.with_extension("toml.new");
-    let written = std::fs::copy(&path, &new).and_then(|_| std::fs::write(&new, rest));
-    if let Err(error) = written.and_then(|()| std::fs::rename(&new, &path)) {
+    let Some(path) = path else { return };
+    let Some(rest) = std::fs::read_to_string(path).ok().and_then(|text| without(&text, &lines)) else { return };
+    if let Err(error) = rewrite(path, &rest) {
         let _ = writeln!(std::io::stderr(), "hatui: {} stays in {}: {error}", spec.name, path.display());
     }
+}
+
+/// Replaces the text of a file. A crash leaves the old file or the new one.
+fn rewrite(path: &Path, text: &str) -> std::io::Result<()> {
+    let path = path.canonicalize()?;
+    let new = path.with_extension("toml.new");
+    std::fs::copy(&path, &new)?;
+    std::fs::write(&new, text)?;
+    std::fs::rename(&new, &path)
+}
+
+fn nodes_line(nodes: impl Iterator<Item = String>) -> String {
+    format!("nodes = {}\n", toml::Value::from(nodes.collect::<Vec<_>>()))
 }
 
 /// A file without the lines of a cluster; `None`: it does not have exactly these.
@@ -87,8 +109,7 @@ fn append(path: &Path, text: &str) -> std::io::Result<()> {
 
 /// The lines of the cluster. `way`: the `ProxyCommand`.
 fn entry(spec: &Spec, known_hosts: &Path, way: Option<String>) -> String {
-    let nodes = spec.nodes.each_ref().map(|node| format!("\"{}@{}\"", node.user, node.address));
-    let mut lines = format!("[cluster.{}]\nnodes = [{}]\n", spec.name, nodes.join(", "));
+    let mut lines = format!("[cluster.{}]\n{}", spec.name, nodes_line(spec.nodes.iter().map(Node::login)));
     if spec.nodes.iter().any(|node| node.user != "root") {
         lines.push_str("sudo = true\n");
     }

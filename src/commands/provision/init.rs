@@ -1,4 +1,4 @@
-//! `hatui provision init`: an example of a cluster file, or the description of a running cluster.
+//! `hatui provision init` and `adopt`: an example of a cluster file, or the description of a running cluster.
 
 use std::fs::File;
 use std::io::Write as _;
@@ -7,46 +7,46 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use super::super::{Context, print};
+use crate::cli::{ClusterFile, UsedDisks};
 use crate::config::NodeAddress;
 use crate::error::UserError;
-use crate::provision::{EXAMPLE, Seen, adopt};
+use crate::model::Text;
+use crate::provision::{EXAMPLE, Seen, Spec, adopt, adoption_obstacle};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Site, Target};
 use crate::runtime::select::prepare_ssh;
 
-/// Writes a new cluster file; `-`: prints it.
-pub(super) async fn init(context: &Context, file: &Path) -> Result<ExitCode, UserError> {
-    let text = match context.options.node.as_slice() {
-        [] => EXAMPLE.to_owned(),
-        [first, second] => running(context, [first, second]).await?,
-        _ => return Err(UserError::usage("a cluster file describes two nodes", "give --node twice")),
-    };
-    if file == Path::new("-") {
-        print(&text)?;
-        return Ok(ExitCode::SUCCESS);
+/// Writes the example.
+pub(super) fn init(file: &Path) -> Result<ExitCode, UserError> {
+    if write(file, EXAMPLE, "init")? {
+        print(&format!("{0} written. Edit it, then run `hatui provision plan {0}`.\n", file.display()))?;
     }
-    let written = File::options().write(true).create_new(true).open(file);
-    written.and_then(|mut file| file.write_all(text.as_bytes())).map_err(|error| {
-        let what = format!("cannot write {}", file.display());
-        UserError::outside(what, error.to_string(), "name another file: `hatui provision init FILE`")
-    })?;
-    let file = file.display();
-    print(&format!("{file} written. Edit it, then run `hatui provision plan {file}`.\n"))?;
     Ok(ExitCode::SUCCESS)
 }
 
-/// Describes a running cluster.
-async fn running(context: &Context, nodes: [&String; 2]) -> Result<String, UserError> {
+/// Writes a new file; `-`: prints it. Returns whether it is a file.
+fn write(file: &Path, text: &str, task: &str) -> Result<bool, UserError> {
+    if file == Path::new("-") {
+        print(text)?;
+        return Ok(false);
+    }
+    let written = File::options().write(true).create_new(true).open(file);
+    written.and_then(|mut file| file.write_all(text.as_bytes())).map(|()| true).map_err(|error| {
+        let what = format!("cannot write {}", file.display());
+        UserError::outside(what, error.to_string(), format!("name another file: `hatui provision {task} FILE`"))
+    })
+}
+
+/// Writes the file of a running cluster, and prints its plan.
+pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<ExitCode, UserError> {
+    let names = &context.options.node;
+    if names.is_empty() {
+        return Err(UserError::usage("no nodes given", "hatui provision adopt --node root@NAME --node root@NAME"));
+    }
     let ssh = Arc::new(prepare_ssh(context.options.ssh_config.as_deref(), &[], &context.places)?);
-    let [first, second] = nodes.map(|node| NodeAddress::parse(node));
-    let addresses = [first?, second?];
-    let names = addresses.each_ref().map(|address| address.host.clone());
-    let users = addresses.each_ref().map(|address| address.user.clone());
-    let targets = addresses.map(|address| {
-        let target = Target::ssh(address, &ssh);
-        Target { sudo: target.sudo || context.options.sudo, ..target }
-    });
-    let site = Site::running(targets, names.clone(), &context.places, Clock::start());
+    let targets = names.iter().map(|name| Ok(Target::ssh(NodeAddress::parse(name)?, &ssh)));
+    let site =
+        Site::running(targets.collect::<Result<_, UserError>>()?, names.clone(), &context.places, Clock::start());
     let facts = site.read().await;
     site.close().await;
     for (name, node) in names.iter().zip(&facts.nodes) {
@@ -55,10 +55,18 @@ async fn running(context: &Context, nodes: [&String; 2]) -> Result<String, UserE
         }
     }
     let mut draft = adopt(&facts);
-    for (node, user) in draft.nodes.iter_mut().zip(users) {
-        node.user = user.filter(|user| user != "root");
+    for (node, name) in draft.nodes.iter_mut().zip(names) {
+        node.ssh = Some(name.clone()).filter(|name| *name != format!("root@{}", node.address));
     }
-    toml::to_string(&draft).map_err(|error| {
-        UserError::outside("cannot describe this cluster", error.to_string(), "start from `hatui provision init`")
-    })
+    let wrong = || Some((Spec::of(&draft).err()?.first()?.to_string(), "hatui status works without a file".to_owned()));
+    if let Some((what, fix)) = adoption_obstacle(&facts).or_else(wrong) {
+        let _ = writeln!(std::io::stderr(), "refused: {}\n  fix: {}", Text::new(&what), Text::new(&fix));
+        return Ok(ExitCode::from(2));
+    }
+    let head = "# A running cluster, described by `hatui provision adopt`. Secrets are left out.\n";
+    if !write(file, &format!("{head}{}", draft.text()), "adopt")? {
+        return Ok(ExitCode::SUCCESS);
+    }
+    print(&format!("{0} written. `hatui provision plan {0}` compares the cluster with it.\n\n", file.display()))?;
+    super::plan(context, &ClusterFile { file: file.to_owned() }, false, &UsedDisks::default()).await
 }

@@ -2,7 +2,6 @@
 //! `hatui provision test`.
 #![expect(clippy::disallowed_methods, reason = "this writes the report")]
 
-use core::time::Duration;
 use std::io::{Write as _, stderr};
 use std::path::Path;
 use std::process::ExitCode;
@@ -13,11 +12,11 @@ use super::Ground;
 use super::apply::{Asked, confirmed};
 use crate::app::clock::rfc3339;
 use crate::app::{App, Source};
-use crate::cli::ClusterFile;
+use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::{headline, verdict_word};
-use crate::provision::{Facts, Part, Proof, ProofOutcome, Spec, is_proof_due, record_proof};
-use crate::report::{outages_text, proof_json, proof_text, provision_summary};
+use crate::provision::{Facts, Level, Part, Proof, ProofOutcome, Spec, is_proof_due, record_proof};
+use crate::report::{checks_text, outages_text, proof_json, proof_text, provision_summary};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Lines, Log, Site, Target, prove, run_all};
 use crate::runtime::script::Script;
@@ -26,9 +25,6 @@ use crate::runtime::state::State;
 use crate::sim::{Scenario, Sim};
 use crate::transport::{SimulatedCluster, Transport};
 use crate::wire::NodeKey;
-
-/// The longest wait for the first data of the nodes.
-const GATHER: Duration = Duration::from_secs(15);
 
 /// What `hatui provision test` does, and how it reports the result.
 pub(super) struct Wanted<'a> {
@@ -59,17 +55,20 @@ async fn test_on(
     confirm: Option<&str>,
     wanted: &Wanted<'_>,
 ) -> Result<ExitCode, UserError> {
-    let (facts, plan) = ground.look_when_free(&ground.planner(&[], None)?).await?;
-    let code = plan.exit_code();
-    if code != 0 {
+    let (facts, mut plan) = ground.look_when_free(&ground.planner(&UsedDisks::default(), None)?).await?;
+    if ground.spec.is_adopted {
+        ground.here.check(&ground.spec, &facts, &mut plan);
+    }
+    if plan.state() != crate::provision::State::Done {
         let _ = write!(stderr(), "{}", provision_summary(&ground.spec, &facts, &plan));
-        let _ = writeln!(stderr(), "\nnot started: the cluster differs from its file\n  fix: hatui provision apply");
-        return Ok(ExitCode::from(code.max(2)));
+        let _ = writeln!(stderr(), "\nnot started: `hatui provision plan` must find nothing to do");
+        return Ok(ExitCode::from(plan.exit_code().max(2)));
     }
     let is_wanted =
         |part: &Part| wanted.only.is_empty() || wanted.only.iter().any(|word| part.word().starts_with(word));
     let parts: Vec<Part> = Part::ALL.into_iter().filter(is_wanted).collect();
-    let _ = write!(stderr(), "{}", outages_text(&ground.spec, &parts));
+    plan.checks.retain(|check| check.level == Level::Critical);
+    let _ = write!(stderr(), "{}{}", checks_text(&plan.checks), outages_text(&ground.spec, &parts));
     confirmed(&Asked::Name(confirm), &ground.spec.name)?;
     Box::pin(run(context, ground, &facts, &parts, wanted)).await
 }
@@ -83,7 +82,7 @@ pub(super) async fn after_apply(
     asked: Option<&Asked<'_>>,
 ) -> Result<ExitCode, UserError> {
     let facts = ground.site.read().await;
-    if !is_proof_due(&facts) {
+    if ground.spec.is_adopted || !is_proof_due(&facts) {
         return Ok(ExitCode::SUCCESS);
     }
     if no_proof {
@@ -125,15 +124,15 @@ pub(super) async fn simulated(
     mut lines: Lines,
 ) -> String {
     let cluster = SimulatedCluster::new(Sim::new(scenario, 1, clock.now()), move || clock.now());
-    let names = spec.nodes.each_ref().map(|node| node.name.clone());
+    let names = spec.names();
     let target =
         |name: &String| Target { transport: Transport::Simulated(cluster.clone(), NodeKey::new(name)), sudo: false };
-    let site = Arc::new(Site::running(names.each_ref().map(target), names, &Places::default(), clock));
+    let site = Arc::new(Site::running(names.iter().map(target).collect(), names, &Places::default(), clock));
     let app = App::new(Source::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
     let mut script = Script::start(app, site.watched(), clock, State::nowhere());
     let mut proof =
         Proof::new(Arc::clone(&spec), facts, &[Part::Move, Part::FenceSecondary, Part::FencePrimary], clock.now());
-    Box::pin(prove(&mut proof, &mut script, (&spec, &site), clock, None, &mut lines)).await;
+    Box::pin(prove(&mut proof, &mut script, &site, clock, None, &mut lines)).await;
     script.stop().await;
     proof_text(&spec, &proof, clock.now(), false)
 }
@@ -182,13 +181,9 @@ async fn tested(
 ) -> Result<(Proof, String), UserError> {
     let (spec, clock) = (&ground.spec, ground.clock);
     let log = Log::open(&ground.folder.join(format!("{}.log", spec.name)), clock)?;
-    let nodes = ground.site.watched();
-    let keys: Vec<_> = nodes.iter().map(|node| node.key.clone()).collect();
-    let app = App::new(Source::Real, Some(&spec.name), &keys, clock.now());
-    let mut script = Script::start(app, nodes, clock, context.state(false)?);
-    script.gather(GATHER).await;
+    let mut script = ground.watch(context.state(false)?).await;
     let mut proof = Proof::new(Arc::clone(spec), facts.clone(), parts, clock.now());
-    Box::pin(prove(&mut proof, &mut script, (spec, &ground.site), clock, Some(&log), lines)).await;
+    Box::pin(prove(&mut proof, &mut script, &ground.site, clock, Some(&log), lines)).await;
     let cluster = script.app.live();
     let state = format!("{}: {}", verdict_word(cluster), headline(cluster, script.app.now()));
     script.stop().await;

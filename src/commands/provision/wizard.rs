@@ -80,6 +80,10 @@ fn open(planner: Planner) -> Result<(Wizard, Option<String>), UserError> {
             "correct it, or start in another directory",
         )
     })?;
+    if draft.adopted || draft.nodes.len() > 2 || draft.volumes.len() > 1 {
+        let what = format!("the wizard cannot edit {FILE}: it builds two nodes with one volume");
+        return Err(UserError::usage(what, "edit the file, then run `hatui provision plan`"));
+    }
     // Comments and other formatting would be lost.
     let known = (draft.text() == text).then_some(text);
     Ok((Wizard::resume(draft, FILE.to_owned(), planner), known))

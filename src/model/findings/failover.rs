@@ -22,6 +22,19 @@ fn is_older(told: Option<&Text>, limit: (u32, u32, u32)) -> Option<bool> {
     Some(version(told?)? < limit)
 }
 
+/// Whether a fence-peer handler waits in vain with these versions of Pacemaker and drbd-utils; `None`: unknown.
+pub(crate) fn handler_hangs(handler: &str, pacemaker: Option<&Text>, utils: Option<&Text>) -> Option<bool> {
+    // A custom handler or a timeout avoids the problem.
+    if !handler.starts_with("/usr/lib/drbd/crm-fence-peer") || handler.contains("--timeout") {
+        return Some(false);
+    }
+    match (is_older(pacemaker, TIMESTAMPS), is_older(utils, READS_TIMESTAMPS)) {
+        (Some(true), _) | (_, Some(false)) => Some(false),
+        (Some(false), Some(true)) => Some(true),
+        _ => None,
+    }
+}
+
 /// DRBD fencing, where Pacemaker manages DRBD and fences nodes.
 pub(super) fn drbd_fencing(look: &Look<'_>) -> Vec<Judgement> {
     let fences = look.status_options().is_some_and(|options| options.fencing_enabled == Some(true));
@@ -45,15 +58,10 @@ fn of_replica(look: &Look<'_>, replica: &ReplicaSet) -> Option<Judgement> {
             }
             return Some(unfenced(look, replica, node, policies));
         };
-        // A custom handler or a timeout avoids the problem.
-        if !handler.starts_with("/usr/lib/drbd/crm-fence-peer") || handler.contains("--timeout") {
-            continue;
-        }
-        let utils = look.version(node, "drbd-utils");
-        match (is_older(pacemaker, TIMESTAMPS), is_older(utils, READS_TIMESTAMPS)) {
-            (Some(true), _) | (_, Some(false)) => {}
-            (Some(false), Some(true)) => return Some(hangs(look, replica, node, handler)),
-            _ => return unknown("versions of Pacemaker and drbd-utils unknown"),
+        match handler_hangs(handler, pacemaker, look.version(node, "drbd-utils")) {
+            Some(false) => {}
+            Some(true) => return Some(hangs(look, replica, node, handler)),
+            None => return unknown("versions of Pacemaker and drbd-utils unknown"),
         }
     }
     None

@@ -11,7 +11,7 @@ use crate::wire::{NodeKey, Stamp};
 
 mod config;
 mod copies;
-mod failover;
+pub(crate) mod failover;
 mod feeds;
 mod fencing;
 mod hosts;

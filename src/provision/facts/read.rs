@@ -2,12 +2,14 @@
 
 use core::net::IpAddr;
 use core::time::Duration;
+use std::collections::BTreeSet;
 
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
 use super::{Address, Disk, Domain, File, Host, Machine, Parameter, Replica, Unit};
 use crate::observe::node_program;
-use crate::provision::{Net, Service, Spec};
+use crate::provision::plan::{machines, module};
+use crate::provision::{Net, Spec};
 use crate::wire::{Argv, Stamp};
 
 /// The program on a machine.
@@ -17,34 +19,35 @@ const PROGRAM: &str = concat!(include_str!("../common.sh"), include_str!("../fac
 const HOST_PROGRAM: &str =
     concat!(include_str!("../common.sh"), include_str!("../host.sh"), include_str!("../facts.sh"));
 
-/// The command that prints the facts of a machine. `names` are resolved there, the address of the service is looked for on the
-/// network. `agent`: the fence agent to describe; empty: none.
-pub fn facts_argv(nonce: &str, names: &[&str], service: &Service, agent: &str) -> Argv {
-    let addresses: Vec<_> = service.address.iter().map(|net| net.address).collect();
-    report(PROGRAM, nonce, names, &addresses, service).arg(agent)
+/// The command that prints the facts of a machine, with those about the names, addresses, units, packages and fence agents of
+/// a specification.
+pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
+    let lists = spec.map(|spec| {
+        let services = || spec.volumes.iter().map(|volume| &volume.service);
+        let units = services().flat_map(|service| service.units.clone()).collect();
+        let mut packages: Vec<_> = services().flat_map(|service| service.packages.clone()).collect();
+        packages.extend(spec.module.iter().flat_map(module::packages));
+        let agents: BTreeSet<_> = spec.agents().map(|agent| agent.name.clone()).collect();
+        [spec.names(), service_addresses(spec), units, packages, agents.into_iter().collect()]
+    });
+    node_program("hatui-facts", PROGRAM).arg(nonce).args(lists.unwrap_or_default().map(|list| list.join(",")))
 }
 
 /// The command that prints the facts of a libvirt host, and what exists there for this cluster.
 pub fn host_argv(nonce: &str, spec: &Spec) -> Argv {
-    let names = spec.nodes.each_ref().map(|node| node.name.as_str());
-    let links = spec.nodes.iter().flat_map(|node| [Some(node.address), node.link]);
-    let addresses: Vec<_> = links.chain([spec.service.address.map(|net| net.address)]).flatten().collect();
-    let mut volumes: Vec<_> = names
-        .iter()
-        .flat_map(|name| {
-            [format!("{name}.qcow2"), format!("{name}-{}.qcow2", spec.volume.name), format!("{name}-seed.iso")]
-        })
-        .collect();
+    let names: Vec<_> = spec.nodes.iter().chain(&spec.leaving).map(|node| node.name.clone()).collect();
+    let addresses = spec.nodes.iter().map(|node| node.address.to_string()).chain(service_addresses(spec));
+    let mut volumes: Vec<_> = names.iter().flat_map(|name| machines::volumes_of(spec, name)).collect();
     volumes.extend(spec.machines.iter().map(|machines| machines.image.clone()));
     let place = spec.machines.as_ref().map(|machines| [machines.pool.clone(), machines.network.clone()]);
-    let program = report(HOST_PROGRAM, nonce, &names, &addresses, &Service::default());
-    program.arg("").args(place.unwrap_or_default()).arg(volumes.join(","))
+    let lists = [names.join(","), addresses.collect::<Vec<_>>().join(",")];
+    let program =
+        node_program("hatui-facts", HOST_PROGRAM).arg(nonce).args(lists).args(["", &machines::INSTALLER.join(","), ""]);
+    program.args(place.unwrap_or_default()).arg(volumes.join(","))
 }
 
-fn report(program: &'static str, nonce: &str, names: &[&str], addresses: &[IpAddr], service: &Service) -> Argv {
-    let addresses: Vec<_> = addresses.iter().map(ToString::to_string).collect();
-    let lists = [names.join(","), addresses.join(","), service.units.join(","), service.packages.join(",")];
-    node_program("hatui-facts", program).arg(nonce).args(lists)
+fn service_addresses(spec: &Spec) -> Vec<String> {
+    spec.volumes.iter().filter_map(|volume| Some(volume.service.address?.address.to_string())).collect()
 }
 
 /// Reads the output of [`facts_argv`], which was started at `began` and ended at `now`.
@@ -134,7 +137,10 @@ impl Host {
             "kvm" => self.kvm = is(frame, "works"),
             "domain" => {
                 let cluster = Some(text(frame, "cluster")).filter(|cluster| !cluster.is_empty());
-                let domain = Domain { running: is(frame, "running"), cluster, host_key: line(frame) };
+                let disk =
+                    |disk: &String| disk.split_once(':').map(|(device, volume)| (device.to_owned(), volume.to_owned()));
+                let disks = list(frame, "disks").iter().filter_map(disk).collect();
+                let domain = Domain { running: is(frame, "running"), cluster, host_key: line(frame), disks };
                 self.domains.insert(text(frame, "name"), domain);
             }
             "volume" => {
@@ -176,6 +182,9 @@ impl Machine {
             "disk" => self.disks.push(Disk {
                 path: text("path"),
                 link: text("link"),
+                is_imported: false,
+                aliases: list("aliases"),
+                filled: text("filled").parse().unwrap_or_default(),
                 serial: text("serial"),
                 size: text("size").parse().unwrap_or_default(),
                 kind: text("kind"),
@@ -189,17 +198,27 @@ impl Machine {
             }
             "corosync" => {
                 self.members = list("members").iter().filter_map(|number| number.parse().ok()).collect();
-                self.quorate = is("quorate");
+                (self.quorate, self.has_vote) = (is("quorate"), is("vote"));
             }
-            "pacemaker" => (self.online, self.unclean) = (list("online"), list("unclean")),
+            "pacemaker" => {
+                [self.online, self.unclean, self.standby, self.unfenced] =
+                    ["online", "unclean", "standby", "unfenced"].map(list);
+            }
             "parameter" => {
-                self.agent.push(Parameter { name: text("name"), old: text("old"), is_required: is("required") });
+                self.agents.entry(text("agent")).or_default().push(Parameter {
+                    name: text("name"),
+                    old: text("old"),
+                    is_required: is("required"),
+                });
             }
             "cib" => self.cib = payload(frame),
             "drbd" => self.drbd.module = text("module"),
+            "module" => drop(self.drbd.kernels.insert(text("kernel"), text("version"))),
+            "watchdog" => self.watchdog = Some(line(frame)),
             "replica" => {
                 let replica = Replica {
-                    has_metadata: is("metadata"),
+                    peers: text("peers").parse().unwrap_or_default(),
+                    format: text("format").parse().unwrap_or_default(),
                     is_new: is("new"),
                     role: text("role"),
                     disk: text("disk"),

@@ -4,51 +4,81 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeSet;
 
+use super::corosync_conf::Conf;
 use super::record::Record;
 use super::system::major;
-use super::{Level, Planner, Section, fencing};
-use crate::provision::{Machine, Node, Seen};
+use super::{Level, Planner, Section, State, fencing};
+use crate::provision::{Machine, Node, Seen, adopt};
 
 /// The greatest difference between the clocks of a node and of hatui that is not reported.
 const CLOCK: Duration = Duration::from_millis(100);
 
-pub(super) fn check(planner: &mut Planner<'_>) {
+/// Reports the machines and facts that cannot be read. Returns whether all that matter can.
+pub(super) fn are_read(planner: &mut Planner<'_>) -> bool {
     let (spec, facts) = (planner.spec, planner.facts);
-    planner.section = Section::Machines;
     for (node, seen) in spec.nodes.iter().zip(&facts.nodes) {
         let why = match seen {
             Seen::Read(machine) => {
-                check_machine(planner, node, machine);
+                check_unread(planner, node, machine);
                 continue;
             }
-            Seen::Absent if spec.machines.is_some() => continue,
-            Seen::Absent => "no data",
-            Seen::Unread(why) => why.as_str(),
+            Seen::Absent if spec.machines.is_some() => None,
+            Seen::Absent => Some("no data"),
+            Seen::Unread(why) => Some(why.as_str()),
         };
-        let fix = format!("this must work: ssh {}@{} true", node.user, node.address);
-        planner.check(Level::Unread, Some(&node.name), format!("cannot be read: {why}"), fix);
+        let mut files = planner.machines.iter().filter_map(Conf::on);
+        let old = files.find_map(|file| file.of_node(&node.name, "ring0_addr")?.parse::<IpAddr>().ok());
+        if let Some(old) = old.filter(|old| *old != node.address) {
+            let what = format!("no answer at {}; its address in the cluster is {old}", node.address);
+            planner.check(
+                Level::Unread,
+                Some(&node.name),
+                what,
+                "add the new address to the machine first; remove the old one afterwards",
+            );
+        } else if let Some(why) = why {
+            let fix = format!("this must work: ssh {} true", node.login());
+            planner.check(Level::Unread, Some(&node.name), format!("cannot be read: {why}"), fix);
+        }
     }
-    let [first, second] = &facts.nodes;
-    if let (Some(first), Some(second)) = (first.read(), second.read()) {
-        check_pair(planner, first, second);
+    planner.plan.state() != State::Unknown
+}
+
+fn check_unread(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
+    let is_adopted = planner.spec.is_adopted;
+    for (what, why) in &machine.unread {
+        let level = match what.split('-').next().unwrap_or_default() {
+            // They are checked where they are used.
+            "drbd" | "disks" | "replica" if !is_adopted => continue,
+            "clock" | "taken" if is_adopted => continue,
+            "clock" | "taken" | "configuration" => Level::Warning,
+            "cib" | "corosync" | "pacemaker" => Level::Unread,
+            _ if is_adopted => Level::Warning,
+            _ => Level::Unread,
+        };
+        planner.check(level, Some(&node.name), format!("{what} cannot be read: {why}"), "");
     }
+}
+
+pub(super) fn check(planner: &mut Planner<'_>) {
+    let (spec, facts) = (planner.spec, planner.facts);
+    are_read(planner);
+    let read: Vec<_> =
+        spec.nodes.iter().zip(&facts.nodes).filter_map(|(node, seen)| Some((node, seen.read()?))).collect();
+    for (at, (node, machine)) in read.iter().enumerate() {
+        check_machine(planner, node, machine);
+        for (other, earlier) in &read[..at] {
+            check_pair(planner, &format!("{} and {}", other.name, node.name), earlier, machine);
+        }
+    }
+    check_addresses(planner, read.len() == spec.nodes.len());
     check_corosync(planner);
-    check_service_address(planner);
     let is_new = planner.machines.iter().any(|machine| machine.members.len() < 2);
     fencing::check(planner, is_new);
 }
 
 fn check_machine(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     let name = Some(node.name.as_str());
-    for (what, why) in &machine.unread {
-        // Disks and DRBD are checked where they are used.
-        let level = match what.split('-').next().unwrap_or_default() {
-            "drbd" | "disks" | "replica" => continue,
-            "clock" | "taken" => Level::Warning,
-            _ => Level::Unread,
-        };
-        planner.check(level, name, format!("{what} cannot be read: {why}"), "");
-    }
     if let Some(step) = &machine.busy {
         let what = format!("a step of an earlier run still runs: {step}");
         planner.check(Level::Refused, name, what, "wait for its end; `hatui provision apply` does");
@@ -72,11 +102,16 @@ fn check_machine(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     }
     planner.section = Section::Network;
     for address in [Some(node.address), node.link].into_iter().flatten() {
-        if !machine.addresses.iter().any(|own| own.net.address == address) {
+        if !machine.has(address) {
             let own: Vec<_> = machine.addresses.iter().map(|own| own.net.address.to_string()).collect();
             let what = format!("no network card has {address}, but {}", own.join(", "));
             planner.check(Level::Refused, name, what, "Corosync needs the address of a network card");
         }
+    }
+    let net = machine.addresses.iter().find(|own| own.net.address == node.address);
+    if net.zip(node.link).is_some_and(|(own, link)| own.net.contains(link)) {
+        let what = format!("both links use the network of {}: one failure can cut both", node.address);
+        planner.check(Level::Warning, name, what, "put the second link into another network");
     }
     planner.section = Section::Machines;
     if let Some((off, _)) = machine.clock.filter(|(off, error)| off.saturating_sub(*error) > CLOCK) {
@@ -92,7 +127,7 @@ fn check_machine(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
 /// Refuses a machine of another cluster. One that hatui did not make is refused before these checks.
 fn check_owner(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     let (spec, name) = (planner.spec, Some(node.name.as_str()));
-    if let Some(tool) = machine.packages.keys().find(|name| name.starts_with("linstor-")) {
+    if let Some(tool) = adopt::linstor(machine) {
         let what = format!("{tool} is installed: LINSTOR manages DRBD here");
         planner.check(Level::Refused, name, what, format!("use another machine, or: apt-get purge {tool}"));
     }
@@ -106,19 +141,21 @@ fn check_owner(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
 fn check_site(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     let spec = planner.spec;
     let name = Some(node.name.as_str());
-    let is_active = |unit: &str| machine.units.get(unit).is_some_and(|unit| unit.active);
-    let peer = spec.nodes.iter().find(|other| other.name != node.name).map_or(node.address, |peer| peer.address);
-    let family = if peer.is_ipv4() { "ip" } else { "ip6" };
+    let peers = spec.nodes.iter().filter(|other| other.name != node.name);
+    let peers: Vec<IpAddr> = peers.flat_map(|peer| [Some(peer.address), peer.link]).flatten().collect();
+    let each = |rule: fn(&IpAddr) -> String| peers.iter().map(rule).collect::<Vec<_>>().join("; ");
+    let nft = |peer: &IpAddr| format!("{} saddr {peer} accept", if peer.is_ipv4() { "ip" } else { "ip6" });
     for (unit, allow) in [
-        ("ufw.service", format!("ufw allow from {peer}")),
+        ("ufw.service", each(|peer| format!("ufw allow from {peer}"))),
         (
             "firewalld.service",
-            format!("firewall-cmd --permanent --zone=trusted --add-source={peer}; firewall-cmd --reload"),
+            each(|peer| format!("firewall-cmd --permanent --zone=trusted --add-source={peer}"))
+                + "; firewall-cmd --reload",
         ),
-        ("nftables.service", format!("in /etc/nftables.conf, chain input: {family} saddr {peer} accept")),
+        ("nftables.service", format!("in /etc/nftables.conf, chain input: {}", each(nft))),
     ] {
-        if is_active(unit) {
-            let what = format!("{unit} runs: Corosync needs UDP 5405 and 5406, DRBD needs TCP 7788");
+        if machine.unit(unit).active {
+            let what = format!("{unit} runs: Corosync needs UDP 5405 and 5406, DRBD needs TCP from 7788 on");
             planner.check(Level::Warning, name, what, allow);
         }
     }
@@ -132,27 +169,27 @@ fn check_site(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
         let what = "LVM also scans the replicated device, which can delay a failover";
         planner.check(Level::Note, name, what, "in /etc/lvm/lvm.conf: global_filter = [ \"r|^/dev/drbd|\" ]");
     }
-    if machine.packages.contains_key("apparmor") && !spec.service.units.is_empty() {
-        let what = format!("AppArmor can deny {} access to {}", spec.service.units.join(", "), spec.volume.mount);
+    let with_units = spec.volumes.iter().filter(|volume| !volume.service.units.is_empty());
+    for volume in with_units.filter(|_| machine.packages.contains_key("apparmor")) {
+        let what = format!("AppArmor can deny {} access to {}", volume.service.units.join(", "), volume.mount);
         planner.check(Level::Note, name, what, "aa-status lists the programs with a profile");
     }
 }
 
 /// Checks what must be different on both machines, and what must be the same.
-fn check_pair(planner: &mut Planner<'_>, first: &Machine, second: &Machine) {
-    let spec = planner.spec;
+fn check_pair(planner: &mut Planner<'_>, both: &str, first: &Machine, second: &Machine) {
     let mut refuse = |what: String, fix: &str| planner.check(Level::Refused, None, what, fix);
     if first.id == second.id && !first.id.is_empty() {
         let fix = "on one node: rm /etc/machine-id /var/lib/dbus/machine-id; systemd-machine-id-setup; reboot";
-        refuse(format!("both nodes have the machine id {}: one is a copy", first.id), fix);
+        refuse(format!("{both} have the machine id {}: one is a copy", first.id), fix);
     }
     let macs: BTreeSet<_> = first.addresses.iter().map(|address| &address.mac).filter(|mac| !mac.is_empty()).collect();
     if let Some(same) = second.addresses.iter().find(|address| macs.contains(&address.mac)) {
-        refuse(format!("both nodes have the hardware address {}", same.mac), "give one machine another address");
+        refuse(format!("{both} have the hardware address {}", same.mac), "give one machine another address");
     }
     let systems = [first, second].map(|machine| format!("{} {}", machine.system, machine.version));
     if systems[0] != systems[1] {
-        refuse(format!("the nodes have different systems: {}", systems.join(", ")), "install the same system on both");
+        refuse(format!("{both} have different systems: {}", systems.join(", ")), "install the same system on both");
     }
     // Debian's own revision does not matter.
     let version = |machine: &Machine, package: &str| {
@@ -164,43 +201,43 @@ fn check_pair(planner: &mut Planner<'_>, first: &Machine, second: &Machine) {
             && one != other
         {
             let fix = format!("on both nodes: apt-get update; apt-get install {package}");
-            refuse(format!("the nodes have different versions of {package}: {one}, {other}"), &fix);
+            refuse(format!("{both} have different versions of {package}: {one}, {other}"), &fix);
         }
-    }
-    // The nodes themselves answer for their own addresses.
-    let own = |address: &IpAddr| {
-        [first, second].iter().any(|node| node.addresses.iter().any(|own| own.net.address == *address))
-    };
-    let taken: BTreeSet<_> = first.taken.iter().chain(&second.taken).filter(|address| !own(address)).collect();
-    for address in taken {
-        let is_service = spec.service.address.is_some_and(|service| service.address == *address);
-        planner.section = if is_service { Section::Service } else { Section::Network };
-        let what = format!("{address} is in use by another machine");
-        planner.check(Level::Refused, None, what, "use a free address");
-    }
-    planner.section = Section::Network;
-    let [one, other] = &spec.nodes;
-    let net = first.addresses.iter().find(|own| own.net.address == one.address).map(|own| own.net);
-    if let (Some(net), Some(link)) = (net, one.link)
-        && net.contains(link)
-    {
-        let what = format!("both links use the network of {}: one failure can cut both", other.address);
-        planner.check(Level::Warning, None, what, "put the second link into another network");
     }
 }
 
-/// Names nodes that have no network for the service address.
-fn check_service_address(planner: &mut Planner<'_>) {
-    let spec = planner.spec;
-    let Some(service) = spec.service.address else { return };
+/// Checks the service addresses. `is_complete`: whether all nodes were read; each answers for its own addresses.
+fn check_addresses(planner: &mut Planner<'_>, is_complete: bool) {
+    let (spec, facts) = (planner.spec, planner.facts);
     planner.section = Section::Service;
-    for (at, node) in spec.nodes.iter().enumerate() {
-        let addresses = &planner.machines[at].addresses;
-        if !addresses.is_empty() && !addresses.iter().any(|own| own.net.contains(service.address)) {
-            let what = format!("the service address {} is in none of its networks", service.address);
-            planner.check(Level::Warning, Some(&node.name), what, "use a free address in the network of the nodes");
+    let machines: Vec<_> = facts.nodes.iter().chain(facts.others.values()).filter_map(Seen::read).collect();
+    for volume in &spec.volumes {
+        let Some(address) = volume.service.address.map(|net| net.address) else { continue };
+        // An address of the cluster can move while the nodes are read.
+        let is_own =
+            planner.cib().contains(&format!("\"{address}\"")) || machines.iter().any(|machine| machine.has(address));
+        if is_complete && !is_own && machines.iter().any(|machine| machine.taken.contains(&address)) {
+            planner.check(
+                Level::Refused,
+                None,
+                format!("{address} is in use by another machine"),
+                "use a free address",
+            );
+        }
+        for &at in &volume.nodes {
+            let addresses = &planner.machines[at].addresses;
+            if !addresses.is_empty() && !addresses.iter().any(|own| own.net.contains(address)) {
+                let what = format!("the service address {address} is in none of its networks");
+                planner.check(
+                    Level::Warning,
+                    Some(&spec.nodes[at].name),
+                    what,
+                    "use a free address in the network of the nodes",
+                );
+            }
         }
     }
+    planner.section = Section::Network;
 }
 
 /// Checks the options of Corosync.

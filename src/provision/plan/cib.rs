@@ -1,12 +1,183 @@
 //! Pacemaker's configuration: writing parts of it, and finding out whether they are there.
 
 use core::fmt::Write as _;
+use std::collections::BTreeSet;
 
 use hatui_parsers::cib::{Entry, configuration};
 
+use super::{Level, Planner};
+use crate::provision::{Input, Job, Place};
+use crate::wire::Argv;
+
+/// The difference between a part of the configuration and what it shall be.
+///
+/// The part that hatui configured last is in a file on each node. Only what is in that file is ever deleted: all that operators
+/// added stays.
+pub(super) struct Change {
+    /// The path of that file.
+    path: String,
+    wanted: String,
+    /// Whether something must be added or modified.
+    is_missing: bool,
+    /// Whether someone changed what hatui configured.
+    has_drifted: bool,
+    /// The names and ids of the elements to delete; constraints before their resources, and those in the reverse order of their start.
+    stale: Vec<(String, String)>,
+    /// The ids of what operators added to them, or made depend on them.
+    entangled: Vec<String>,
+}
+
+impl Change {
+    /// Compares the part with this name.
+    pub(super) fn of(planner: &Planner<'_>, name: &str, wanted: String) -> Self {
+        let (path, actual) = (format!("/etc/hatui/cib-{name}.xml"), planner.cib());
+        let before: BTreeSet<&str> = planner.machines.iter().filter_map(|machine| machine.text(&path)).collect();
+        let is_missing = !holds(actual, &wanted);
+        let has_drifted = is_missing && !before.is_empty() && !before.iter().any(|before| holds(actual, before));
+        let (mut stale, mut entangled) = (Vec::new(), Vec::new());
+        if let (Ok(actual), Ok(wanted)) = (configuration(actual.as_bytes()), configuration(wanted.as_bytes())) {
+            let before: Vec<_> = before.iter().filter_map(|text| configuration(text.as_bytes()).ok()).collect();
+            // The ids of nodes are numbers.
+            for section in actual.children.iter().filter(|section| section.name != "nodes") {
+                find_stale(section, &before, &wanted, &mut stale);
+            }
+            stale.reverse();
+            let is_other = |id: &&str| {
+                !id.is_empty()
+                    && !id.starts_with("drbd-fence-by-handler-")
+                    && before.iter().chain([&wanted]).all(|own| own.find(id).is_none())
+            };
+            entangled = stale
+                .iter()
+                .flat_map(|(_, id)| tied_to(&actual, id, wanted.find(id).is_some()))
+                .filter(is_other)
+                .map(str::to_owned)
+                .collect();
+        }
+        Self { path, wanted, is_missing, has_drifted, stale, entangled }
+    }
+
+    /// Whether the configuration must change.
+    pub(super) fn is_due(&self) -> bool {
+        self.is_missing || !self.stale.is_empty()
+    }
+
+    /// The ids of the resources that Pacemaker stops for this change, in the order of the configuration.
+    pub(super) fn stops(&self, actual: &str) -> Vec<String> {
+        let (Ok(actual), Ok(wanted)) = (configuration(actual.as_bytes()), configuration(self.wanted.as_bytes())) else {
+            return Vec::new();
+        };
+        let is_stopped = |now: &&Entry<'_>| {
+            let differs = |new: &Entry<'_>| new.pairs().any(|(name, value)| now.value(name) != Some(value));
+            self.stale.iter().any(|(_, id)| id == now.get("id")) || wanted.find(now.get("id")).is_some_and(differs)
+        };
+        actual.all("primitive").into_iter().filter(is_stopped).map(|now| now.get("id").to_owned()).collect()
+    }
+
+    /// Adds what is missing. `what`: `the fence devices`.
+    pub(super) fn add(&self, planner: &mut Planner<'_>, what: &str) {
+        if self.has_drifted {
+            let what = format!("the configuration of {what} was changed by hand: the change will be lost");
+            planner.check(Level::Warning, None, what, "compare it with the plan");
+        }
+        if self.is_missing {
+            planner.step(planner.lead(), format!("configure {what}"), modify(self.wanted.clone()), 1);
+        }
+    }
+
+    /// Deletes what is not wanted any more. `waits`: whether each resource stops before the next one is deleted, because
+    /// Pacemaker stops deleted resources in any order.
+    pub(super) fn delete(&self, planner: &mut Planner<'_>, waits: bool) {
+        if !self.entangled.is_empty() {
+            let what =
+                format!("the change would delete or break what hatui did not configure: {}", self.entangled.join(", "));
+            planner.check(Level::Refused, None, what, "delete that from the CIB first, and add it again afterwards");
+        }
+        for (name, id) in &self.stale {
+            planner.step(planner.lead(), format!("delete {id} from the CIB"), delete(name, id), 1);
+            if waits && name == "primitive" {
+                wait(planner, &format!("{id} has stopped"), 10);
+            }
+        }
+    }
+
+    /// Records the part on all nodes, after the other steps.
+    pub(super) fn record(&self, planner: &mut Planner<'_>) {
+        let (spec, path, lead) = (planner.spec, &self.path, planner.leader().unwrap_or_default());
+        let is_old = |at: &usize| planner.machines[*at].text(path) != Some(&self.wanted);
+        let old: Vec<_> = spec.each().filter(is_old).collect();
+        let written = old.contains(&lead).then(|| planner.write(lead, path, &self.wanted));
+        for at in old.into_iter().filter(|at| *at != lead) {
+            let words = format!("copy {path} from {}", spec.nodes[lead].name);
+            let copied = planner.step(Place::Node(at), words, Job::copy(Place::Node(lead), path, path, 0o644), 1);
+            planner.after(copied, written.as_slice());
+        }
+    }
+
+    /// Whether a node has the record.
+    pub(super) fn is_recorded(&self, planner: &Planner<'_>) -> bool {
+        planner.machines.iter().any(|machine| machine.files.contains_key(&self.path))
+    }
+
+    /// The path of the file that records the part.
+    pub(super) fn path(&self) -> &str {
+        &self.path
+    }
+}
+
+/// Collects the elements below `actual` that hatui configured before, and that are not wanted there.
+fn find_stale(actual: &Entry<'_>, before: &[Entry<'_>], wanted: &Entry<'_>, stale: &mut Vec<(String, String)>) {
+    // New members of a group are added at its end: those that must follow them are added again.
+    let group = wanted.find(actual.get("id")).filter(|_| actual.name == "group");
+    let mut members = group.into_iter().flat_map(|group| &group.children).peekable();
+    for child in &actual.children {
+        let id = child.get("id");
+        let is_stale = match wanted.find(id) {
+            _ if id.is_empty() => false,
+            Some(_) => group.is_some() && members.next_if(|member| member.get("id") == id).is_none(),
+            None => before.iter().any(|before| before.find(id).is_some()),
+        };
+        if is_stale {
+            stale.push((child.name.to_owned(), id.to_owned()));
+        } else {
+            find_stale(child, before, wanted, stale);
+        }
+    }
+}
+
+/// The ids of the resources in an element and of the constraints on them; if it `returns`, also of their settings.
+fn tied_to<'c>(actual: &'c Entry<'_>, id: &str, returns: bool) -> Vec<&'c str> {
+    let Some(gone) = actual.find(id) else { return Vec::new() };
+    let names =
+        |part: &&Entry<'_>| part.attributes.values().any(|value| !value.is_empty() && gone.find(value).is_some());
+    let constraints =
+        actual.all("constraints").into_iter().flat_map(|all| &all.children).filter(|one| one.tree().iter().any(names));
+    let inner = gone
+        .tree()
+        .into_iter()
+        .filter(|one| one.name == "primitive" || (returns && matches!(one.name, "nvpair" | "op")));
+    constraints.chain(inner).map(|one| one.get("id")).collect()
+}
+
+/// Merges XML into the CIB, by ids.
+pub(super) fn modify(xml: String) -> Job {
+    Job::Run(Argv::new("cibadmin").args(["--modify", "--allow-create", "--xml-pipe"]), Input::Text(xml))
+}
+
+/// Deletes an element, if it exists.
+pub(super) fn delete(name: &str, id: &str) -> Job {
+    Job::run("cibadmin", &["--delete", "--xml-text", &format!(r#"<{name} id="{}"/>"#, escape(id))])
+}
+
+/// Waits until Pacemaker has nothing left to do. `seconds`: how long that normally takes.
+pub(super) fn wait(planner: &mut Planner<'_>, until: &str, seconds: u64) {
+    let job = Job::run("crm_resource", &["--wait", "--timeout=300s"]);
+    planner.step(planner.lead(), format!("wait until {until}"), job, seconds);
+}
+
 /// Whether a configuration contains all elements and attributes of `wanted`, whatever else it contains. Elements with an id are
 /// the same if the id is. The members of groups and resource sets must have the same order.
-pub(super) fn holds(actual: &str, wanted: &str) -> bool {
+fn holds(actual: &str, wanted: &str) -> bool {
     match (configuration(actual.as_bytes()), configuration(wanted.as_bytes())) {
         (Ok(actual), Ok(wanted)) => contains(&actual, &wanted),
         _ => false,
@@ -33,6 +204,11 @@ fn contains(actual: &Entry<'_>, wanted: &Entry<'_>) -> bool {
 /// A text as the value of an attribute.
 pub(super) fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+}
+
+/// A constraint that keeps a resource off a node. `more`: other attributes, each after a space.
+pub(super) fn ban(id: &str, resource: &str, node: &str, more: &str) -> String {
+    format!("<rsc_location id=\"{id}\" rsc=\"{resource}\" node=\"{node}\" score=\"-INFINITY\"{more}/>\n")
 }
 
 /// The names and values of a set. Their ids are those that Pacemaker's own tools give.

@@ -1,7 +1,7 @@
 //! `corosync.conf`.
 
 use core::fmt::Write as _;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::provision::{Machine, Spec};
 
@@ -9,7 +9,7 @@ use crate::provision::{Machine, Spec};
 pub(in crate::provision) const PATH: &str = "/etc/corosync/corosync.conf";
 
 /// The values in the file.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, PartialEq, Eq)]
 pub(in crate::provision) struct Conf {
     /// Those outside the node list, of all sections.
     pub(in crate::provision) options: BTreeMap<String, String>,
@@ -38,39 +38,59 @@ impl Conf {
 
     /// The file on a machine.
     pub(in crate::provision) fn on(machine: &Machine) -> Option<Self> {
-        machine.files.get(PATH)?.text.as_deref().map(Self::read)
+        machine.text(PATH).map(Self::read)
     }
 
-    fn option(&self, key: &str) -> &str {
+    /// A value outside the node list; empty if it is missing.
+    pub(in crate::provision) fn option(&self, key: &str) -> &str {
         self.options.get(key).map_or("", String::as_str)
     }
 
-    /// Whether a running Corosync can change from this file to another one.
-    pub(super) fn can_become(&self, other: &Self) -> bool {
-        let [own, other] = [self, other].map(|conf| {
-            let is_fixed = |key: &str| matches!(key, "name" | "nodeid") || key.ends_with("_addr");
-            let nodes = conf.nodes.iter().map(|node| node.iter().filter(|(key, _)| is_fixed(key)).collect());
-            let nodes: BTreeSet<Vec<_>> = nodes.collect();
-            (conf.option("cluster_name"), conf.option("transport") == "udpu", conf.option("two_node") == "1", nodes)
-        });
-        own == other
+    /// What a running Corosync cannot change on the way from this file to another one; `None`: it can change all.
+    pub(super) fn fixed_against(&self, other: &Self) -> Option<&'static str> {
+        let differs = |key: &str| self.option(key) != other.option(key);
+        // A link can be added and removed.
+        let moves = |key: &str| {
+            let values = |name| self.of_node(name, key).zip(other.of_node(name, key));
+            self.names().filter_map(values).any(|(old, new)| old != new)
+        };
+        let parts = [
+            ("the name of the cluster", differs("cluster_name")),
+            ("the transport of Corosync", differs("transport")),
+            ("the qdevice", differs("host")),
+            ("the number of a node", moves("nodeid")),
+            ("the address of a node", moves("ring0_addr") || moves("ring1_addr")),
+        ];
+        parts.into_iter().find(|(_, is_changed)| *is_changed).map(|(part, _)| part)
     }
 
     /// Whether it is the cluster that Debian's package brings: one node on the loopback address.
-    pub(super) fn is_default(&self) -> bool {
+    pub(in crate::provision) fn is_default(&self) -> bool {
         let is_loopback =
             |node: &BTreeMap<String, String>| node.get("ring0_addr").is_some_and(|address| address == "127.0.0.1");
         self.option("cluster_name") == "debian" && self.nodes.len() == 1 && self.nodes.iter().all(is_loopback)
     }
 
-    fn number(&self, name: &str) -> Option<&str> {
+    /// The names of the nodes.
+    pub(super) fn names(&self) -> impl Iterator<Item = &str> {
+        self.nodes.iter().filter_map(|node| node.get("name")).map(String::as_str)
+    }
+
+    /// A value of the node with this name.
+    pub(in crate::provision) fn of_node(&self, name: &str, key: &str) -> Option<&str> {
         let node = self.nodes.iter().find(|node| node.get("name").is_some_and(|own| own == name))?;
-        node.get("nodeid").map(String::as_str)
+        node.get(key).map(String::as_str)
     }
 }
 
+/// The known numbers, and for each unknown one the lowest from `first` on that is neither known nor `taken`.
+pub(super) fn numbers(known: &[Option<u32>], first: u32, taken: &[u32]) -> Vec<u32> {
+    let mut free = (first..u32::MAX).filter(|number| !known.contains(&Some(*number)) && !taken.contains(number));
+    known.iter().map(|number| number.or_else(|| free.next()).unwrap_or_default()).collect()
+}
+
 /// The file for a cluster. Nodes keep the numbers that they have, also if their order in the cluster file changes.
-pub(super) fn text(spec: &Spec, machines: &[Machine; 2]) -> String {
+pub(super) fn text(spec: &Spec, machines: &[Machine]) -> String {
     let transport = if spec.corosync.udpu {
         "transport: udpu"
     } else {
@@ -81,10 +101,11 @@ pub(super) fn text(spec: &Spec, machines: &[Machine; 2]) -> String {
         "# Written by hatui.\ntotem {{\n\tversion: 2\n\tcluster_name: {}\n\t{transport}\n\ttoken: {token}\n}}\n\nnodelist {{\n",
         spec.name
     );
-    let [first, second] = &spec.nodes;
-    let rings: Vec<Conf> = machines.iter().filter_map(Conf::on).collect();
-    let numbers = rings.iter().find_map(|ring| Some([ring.number(&first.name)?, ring.number(&second.name)?]));
-    for (node, number) in spec.nodes.iter().zip(numbers.unwrap_or(["1", "2"])) {
+    let files: Vec<Conf> = machines.iter().filter_map(Conf::on).filter(|file| !file.is_default()).collect();
+    let number = |name: &str| files.iter().find_map(|file| file.of_node(name, "nodeid")?.parse().ok());
+    let known: Vec<_> = spec.nodes.iter().map(|node| number(&node.name)).collect();
+    let taken: Vec<_> = files.iter().flat_map(Conf::names).filter_map(number).collect();
+    for (node, number) in spec.nodes.iter().zip(numbers(&known, 1, &taken)) {
         let _ = write!(
             text,
             "\tnode {{\n\t\tname: {}\n\t\tnodeid: {number}\n\t\tring0_addr: {}\n",
@@ -95,9 +116,13 @@ pub(super) fn text(spec: &Spec, machines: &[Machine; 2]) -> String {
         }
         text.push_str("\t}\n");
     }
-    text.push_str(
-        "}\n\nquorum {\n\tprovider: corosync_votequorum\n\ttwo_node: 1\n}\n\n\
-         logging {\n\tto_syslog: yes\n\tto_logfile: yes\n\tlogfile: /var/log/corosync/corosync.log\n}\n",
-    );
-    text
+    text.push_str("}\n\nquorum {\n\tprovider: corosync_votequorum\n");
+    if let Some(host) = spec.corosync.qdevice {
+        let net = format!("\t\tnet {{\n\t\t\thost: {host}\n\t\t\talgorithm: ffsplit\n\t\t\ttls: required\n\t\t}}\n");
+        let _ = write!(text, "\tdevice {{\n\t\tmodel: net\n\t\tvotes: 1\n{net}\t}}\n");
+    } else {
+        // A reload does not reset a value that is left out.
+        let _ = writeln!(text, "\ttwo_node: {}", u8::from(spec.is_pair()));
+    }
+    text + "}\n\nlogging {\n\tto_syslog: yes\n\tto_logfile: yes\n\tlogfile: /var/log/corosync/corosync.log\n}\n"
 }

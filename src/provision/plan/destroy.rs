@@ -1,39 +1,56 @@
 //! Removes what hatui made. Data stays, unless its volume is named.
 
-use super::disks::{choose, has_metadata, lasting_name};
-use super::record::{RECORD, Record};
-use super::{Level, Phase, Plan, Planner, cluster, machines};
+use super::disks::with_copy;
+use super::record::{RECORD, Record, RecordedDisk};
+use super::{Level, Phase, Plan, Planner, cluster, machines, qdevice};
 use crate::provision::adopt::is_foreign;
-use crate::provision::{Blank, Facts, Input, Job, Place, Seen, Spec};
+use crate::provision::{Blank, Disk, Facts, Input, Job, Machine, Module, Place, Seen, Source, Spec};
 use crate::wire::Argv;
 
-/// Tools that other programs need too, such as a database. Purging them would purge those programs.
-const SHARED: [&str; 3] = ["psmisc", "xfsprogs", "ipmitool"];
+/// How the names of the packages begin that only a cluster needs. Purging others would purge the programs that need them.
+const OWN: [&str; 6] = ["corosync", "pacemaker", "resource-agents", "fence-", "drbd", "sbd"];
 
 /// The steps that remove a cluster. `delete`: the volumes whose data is deleted too. Nothing is left to do when they ended.
 pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
     let mut planner = Planner::new(spec, facts);
     planner.phase = if spec.machines.is_some() { Phase::Machines } else { Phase::System };
-    let volume = &spec.volume.name;
-    if let Some(name) = delete.iter().find(|name| *name != volume) {
-        planner.check(Level::Refused, None, format!("no volume {name}"), format!("the volume is {volume}"));
+    if spec.is_adopted {
+        planner.check(
+            Level::Refused,
+            None,
+            "an adopted cluster is never destroyed",
+            "remove it with the tools that made it",
+        );
+        return planner.done();
     }
-    let records = [0, 1].map(|at| record(&mut planner, at));
+    let volumes: Vec<_> = spec.volume_names().collect();
+    if let Some(name) = delete.iter().find(|name| !volumes.contains(&name.as_str())) {
+        planner.check(Level::Refused, None, format!("no volume {name}"), format!("use {}", volumes.join(" or ")));
+    }
+    let mut own: Vec<_> = spec.each().filter_map(|at| Some((Place::Node(at), record(&mut planner, at)?))).collect();
+    own.extend(
+        (0..spec.leaving.len()).filter_map(|at| Some((Place::Leaving(at), super::remove::own(&planner, at)?.1))),
+    );
     if planner.plan.is_refused() {
         return planner.done();
     }
-    let stopped = stop(&mut planner, &records);
+    stop(&mut planner, &own.iter().map(|(place, _)| *place).collect::<Vec<_>>());
+    if spec.corosync.qdevice.is_some() && !own.is_empty() {
+        let what = "corosync-qnetd stays, because other clusters may use it";
+        planner.check(Level::Note, Some("qnetd"), what, "to remove it: apt-get purge corosync-qnetd");
+    }
     if spec.machines.is_some() {
-        append(&mut planner, machines::removal(spec, facts, delete), &stopped);
+        machines::remove_all(&mut planner, delete);
         return planner.done();
     }
-    for (at, record) in records.iter().enumerate() {
-        if let Some(record) = record {
-            clean(&mut planner, at, record, !delete.is_empty());
-        } else if !delete.is_empty() && planner.machines[at].disks.iter().any(has_metadata) {
-            let what = format!("no data deleted: the record of which disk has {volume} is gone");
+    for place in spec.places() {
+        let Some(machine) = facts.machine(place) else { continue };
+        if let Some((_, record)) = own.iter().find(|(own, _)| *own == place) {
+            clean(&mut planner, place, machine, record, delete);
+        } else if !delete.is_empty() && machine.disks.iter().any(Disk::has_metadata) {
+            let what = format!("no data deleted: the record of which disk has {} is gone", delete.join(", "));
             let fix = "find the disk with `lsblk --fs`, then: wipefs --all DISK";
-            planner.check(Level::Warning, Some(&spec.nodes[at].name), what, fix);
+            planner.check(Level::Warning, Some(place.name(spec)), what, fix);
         }
     }
     planner.done()
@@ -73,70 +90,70 @@ fn record(planner: &mut Planner<'_>, at: usize) -> Option<Record> {
     record
 }
 
-/// Stops Pacemaker on all nodes, and with it all resources, then Corosync. Returns the last steps.
-fn stop(planner: &mut Planner<'_>, records: &[Option<Record>; 2]) -> Vec<usize> {
-    let mut before = Vec::new();
-    for (unit, seconds) in [("pacemaker", 30), ("corosync", 2)] {
-        let mut stopped = Vec::new();
-        for at in [0, 1].into_iter().filter(|at| records[*at].is_some()) {
-            let state = planner.machines[at].units.get(&format!("{unit}.service")).copied().unwrap_or_default();
+/// Stops Pacemaker on these machines, and with it their resources, then Corosync. Neither starts at boot any more.
+pub(super) fn stop(planner: &mut Planner<'_>, places: &[Place]) {
+    // The qdevice would start Corosync at boot. SBD stops only with Corosync.
+    for (unit, seconds) in [("pacemaker", 30), ("corosync-qdevice", 1), ("corosync", 2), ("sbd", 1)] {
+        planner.barrier();
+        for place in places {
+            let state = planner.facts.machine(*place).map(|machine| machine.unit(unit)).unwrap_or_default();
             if state.enabled || state.active {
-                let job = Job::Run(Argv::new("systemctl").args(["disable", "--now", unit]), Input::Empty);
-                let step = planner.step(Place::Node(at), format!("stop and disable {unit}"), job, seconds);
-                planner.after(step, &before);
-                stopped.push(step);
+                let argv = Argv::new("systemctl").arg("disable").args((unit != "sbd").then_some("--now")).arg(unit);
+                planner.step(*place, format!("stop and disable {unit}"), Job::Run(argv, Input::Empty), seconds);
             }
         }
-        if !stopped.is_empty() {
-            before = stopped;
-        }
     }
-    before
+    planner.barrier();
 }
 
-/// Adds the steps of another plan after these.
-fn append(planner: &mut Planner<'_>, other: Plan, before: &[usize]) {
-    let first = planner.plan.steps.len();
-    planner.plan.checks.extend(other.checks);
-    for mut step in other.steps {
-        step.phase = planner.phase;
-        step.after.iter_mut().for_each(|index| *index += first);
-        if step.after.is_empty() {
-            step.after.extend(before);
+/// Stops a volume on a node, and deletes its data if that is wanted.
+fn clean_volume(
+    planner: &mut Planner<'_>,
+    place: Place,
+    machine: &Machine,
+    recorded: &RecordedDisk,
+    is_deleting: bool,
+) {
+    let (node, volume) = (Some(place.name(planner.spec)), &recorded.volume);
+    if machine.replica(volume).is_up() {
+        planner.step(place, format!("stop {volume}"), Job::run("drbdadm", &["down", volume]), 1);
+    }
+    let Some(disk) = with_copy(volume, machine) else {
+        if is_deleting && machine.disk(&recorded.path).is_none_or(Disk::has_metadata) {
+            let what = format!("cannot tell which disk has the data of {volume}: its resource file is gone");
+            planner.check(
+                Level::Refused,
+                node,
+                what,
+                "leave out --delete-data, then erase the disk: wipefs --all DISK",
+            );
         }
-        planner.plan.steps.push(step);
+        return;
+    };
+    let found = disk.signatures.join(", ");
+    if is_deleting {
+        let job = Job::Erase(Blank::of(disk), Argv::new("wipefs").args(["--all", disk.lasting_name()]));
+        planner.step(place, format!("delete the data on {} ({found})", disk.path), job, 1);
+    } else {
+        let fix =
+            if let Place::Node(_) = place { format!("to delete it: --delete-data {volume}") } else { String::new() };
+        planner.check(Level::Note, node, format!("the data of {volume} stays on {} ({found})", disk.path), fix);
     }
 }
 
-/// Removes DRBD, files and packages from a node; the record is the last.
-fn clean(planner: &mut Planner<'_>, at: usize, record: &Record, is_deleting: bool) {
-    let (spec, place, machine) = (planner.spec, Place::Node(at), planner.machines[at].clone());
-    let (node, volume) = (Some(spec.nodes[at].name.as_str()), &spec.volume.name);
-    let run = |argv| Job::Run(argv, Input::Empty);
-    if machine.drbd.replicas.get(volume).is_some_and(|replica| !replica.disk.is_empty()) {
-        planner.step(place, format!("stop {volume}"), run(Argv::new("drbdadm").args(["down", volume])), 1);
+/// Removes DRBD, files and packages from a node; the record is the last. `delete`: the volumes whose data is deleted too.
+pub(super) fn clean(planner: &mut Planner<'_>, place: Place, machine: &Machine, record: &Record, delete: &[String]) {
+    let (spec, run) = (planner.spec, |argv| Job::Run(argv, Input::Empty));
+    let node = Some(place.name(spec));
+    for disk in &record.disks {
+        clean_volume(planner, place, machine, disk, delete.contains(&disk.volume));
     }
-    let chosen = choose(spec, at, &machine);
-    if let Err((what, _)) = &chosen
-        && is_deleting
-        && machine.disks.iter().any(has_metadata)
-    {
-        let what = format!("cannot tell which disk has the data: {what}");
-        planner.check(Level::Refused, node, what, "leave out --delete-data, then erase the disk: wipefs --all DISK");
+    if record.packages.iter().any(|name| name == "corosync-qdevice") {
+        planner.step(place, "delete the certificates for the qdevice", qdevice::forget(), 1);
     }
-    if let Ok(disk) = chosen
-        && !disk.signatures.is_empty()
-    {
-        let found = disk.signatures.join(", ");
-        if is_deleting {
-            let (path, serial) = (lasting_name(disk).to_owned(), disk.serial.clone());
-            let argv = Argv::new("wipefs").args(["--all", &path]);
-            let blank = Blank { path, size: disk.size, serial, signatures: disk.signatures.clone() };
-            planner.step(place, format!("delete the data on {} ({found})", disk.path), Job::Erase(blank, argv), 1);
-        } else {
-            let what = format!("the data of {volume} stays on {} ({found})", disk.path);
-            planner.check(Level::Note, node, what, format!("to delete it: --delete-data {volume}"));
-        }
+    if let Some(Module { version, source: Source::Git(..) | Source::Tarball(..) }) = &spec.module {
+        let fix = format!("to remove it: dkms remove drbd/{version} --all; rm -r /usr/src/drbd-{version}");
+        planner.check(Level::Note, node, format!("DRBD {version} stays installed"), fix);
     }
     let written = machine.files.iter().filter(|(path, file)| file.written.is_some() && *path != RECORD);
     // Other names are in this file, too.
@@ -157,7 +174,8 @@ fn clean(planner: &mut Planner<'_>, at: usize, record: &Record, is_deleting: boo
         planner.step(place, "remove the configuration of Pacemaker", cluster::delete_cib(), 1);
     }
     let packages = record.packages.iter().map(String::as_str);
-    let (shared, packages): (Vec<&str>, Vec<&str>) = packages.partition(|name| SHARED.contains(name));
+    let (shared, packages): (Vec<&str>, Vec<&str>) =
+        packages.partition(|name| !OWN.iter().any(|own| name.starts_with(own)));
     if !shared.is_empty() {
         let what = format!("left installed, because other programs may need that: {}", shared.join(", "));
         planner.check(Level::Note, node, what, format!("to remove that: apt-get purge {}", shared.join(" ")));

@@ -1,76 +1,92 @@
-//! Fence devices: one for each node. The other node tests and uses it.
+//! Fence devices: each targets one node. The other nodes test and use it.
+
+mod checks;
 
 use core::fmt::Write as _;
 use std::collections::BTreeMap;
 
-use super::{Level, Planner, Section, cib};
-use crate::provision::{Facts, Input, Job, Place, Secret, Spec, Value};
+pub(super) use checks::check;
+
+use super::{Level, Planner, cib};
+use crate::provision::{Agent, Facts, Input, Job, Place, Secret, Spec, Value};
 use crate::wire::Argv;
 
-/// The key for the libvirt host.
-const KEY: &str = "/etc/hatui/fence_key";
-const PUBLIC_KEY: &str = "/etc/hatui/fence_key.pub";
+/// The key for the libvirt hosts.
+pub(super) const KEY: &str = "/etc/hatui/fence_key";
+pub(super) const PUBLIC_KEY: &str = "/etc/hatui/fence_key.pub";
 /// The ssh host keys of the libvirt host, and the setting that only these are accepted. The agent accepts any key.
 const KNOWN_HOSTS: &str = "/etc/hatui/fence_known_hosts";
 const SSH_CONFIG: &str = "/etc/ssh/ssh_config.d/hatui.conf";
 
 /// The most by which a fence device delays, in seconds, so that two nodes do not fence each other at the same time.
-const RANDOM_DELAY: u64 = 5;
+const RANDOM_DELAY: u32 = 5;
 /// The delay before the node with the service is fenced, in seconds: that node wins if the connection is cut.
-const PRIORITY_DELAY: u64 = 15;
-/// The time to turn off a node, in seconds.
-const POWER_OFF: u64 = 5;
-/// How long DRBD waits for the fencing of its peer before it gives up, in seconds.
-const DRBD_WAITS: u64 = 90;
+const PRIORITY_DELAY: u32 = 15;
+/// The level of SBD: the last.
+const SBD_LEVEL: u8 = 9;
 
 /// Secrets, and the parameters for a script that prints them: other parameters can be read in the CIB.
 const SCRIPTS: [(&str, &str); 3] =
     [("password", "password_script"), ("passwd", "passwd_script"), ("snmp_priv_passwd", "snmp_priv_passwd_script")];
 
-/// The fence device that targets a node.
-pub(super) struct Device<'a> {
+/// When a lost node is noticed, in seconds: after the token timeout and the consensus timeout, which is 1.2 times as long.
+pub(super) fn noticed(spec: &Spec) -> u32 {
+    let token = spec.corosync.token.as_millis() + 650 * spec.nodes.len().saturating_sub(2) as u128;
+    u32::try_from(token * 11 / 5000).unwrap_or_default()
+}
+
+/// The longest delay before a node is fenced, in seconds.
+pub(super) fn delay(spec: &Spec) -> u32 {
+    if spec.is_pair() { RANDOM_DELAY + PRIORITY_DELAY } else { 0 }
+}
+
+/// A fence device.
+#[derive(Default)]
+struct Device<'a> {
+    id: String,
+    /// The name of the node that it fences.
+    target: &'a str,
+    level: u8,
     /// Its name: `fence_ipmilan`.
     agent: &'a str,
     parameters: BTreeMap<&'a str, String>,
     /// The secrets by the path of their files.
     secrets: Vec<(String, &'a Secret)>,
+    /// Whether it cuts the node off shared disks. The node itself must undo that.
+    is_fabric: bool,
 }
 
-/// The device of a node. `None`: the address of the libvirt host is unknown.
-pub(super) fn device<'a>(planner: &Planner<'a>, at: usize) -> Option<Device<'a>> {
+/// The devices that target a node, by level. `None`: the address of its libvirt host is unknown.
+fn devices<'a>(planner: &Planner<'a>, at: usize) -> Option<Vec<Device<'a>>> {
     let spec = planner.spec;
-    let node = &spec.nodes[at];
-    let Some(agent) = &spec.fencing else {
-        let host = planner.facts.host.as_ref()?.read()?;
-        let ip = host.network.iter().find(|net| net.contains(node.address))?.address.to_string();
-        let mut parameters = BTreeMap::from([
-            ("ip", ip),
-            ("username", "root".to_owned()),
-            ("identity_file", KEY.to_owned()),
-            ("plug", node.name.clone()),
-        ]);
+    let target = spec.nodes[at].name.as_str();
+    let device =
+        |suffix: &str, level| Device { id: format!("fence-{target}{suffix}"), target, level, ..Device::default() };
+    let mut all: Vec<_> = spec.fencing.iter().map(|agent| device("", 1).with(agent)).collect();
+    if spec.fences_by_host() {
+        let (ip, port) = host_of(planner, at)?;
+        let own = [("ip", ip.as_str()), ("username", "root"), ("identity_file", KEY), ("plug", target)];
         // Under Pacemaker the agent has no timeouts: a machine that is off and cannot start would never count as fenced.
         let timeouts = [("disable_timeout", "0"), ("login_timeout", "60"), ("shell_timeout", "60")];
-        parameters.extend(timeouts.map(|(name, value)| (name, value.to_owned())));
-        let address = spec.machines.as_ref().and_then(|machines| machines.host.as_deref());
-        parameters.extend(address.and_then(port).map(|port| ("ipport", port.to_owned())));
-        return Some(Device { agent: "fence_virsh", parameters, secrets: Vec::new() });
-    };
-    let mut device = Device { agent: &agent.name, parameters: BTreeMap::new(), secrets: Vec::new() };
-    // The parameters of the node replace those for all nodes.
-    let all: BTreeMap<_, _> = agent.parameters.iter().chain(&node.fence).collect();
-    for (name, value) in all {
-        match value {
-            Value::Plain(text) => drop(device.parameters.insert(name.as_str(), text.clone())),
-            Value::Secret(secret) => {
-                let path = format!("/etc/hatui/fence-{}.{name}", node.name);
-                let script = SCRIPTS.iter().find(|(secret, _)| secret == name);
-                device.parameters.extend(script.map(|(_, script)| (*script, format!("cat {path}"))));
-                device.secrets.push((path, secret));
-            }
-        }
+        let parameters = own.into_iter().chain(timeouts).chain(port.map(|port| ("ipport", port)));
+        let parameters = parameters.map(|(name, value)| (name, value.to_owned())).collect();
+        all.push(Device { agent: "fence_virsh", parameters, ..device("", 1) });
     }
-    Some(device)
+    // No host name contains `_`.
+    all.extend(spec.fences.iter().map(|fence| device(&format!("_{}", fence.name), fence.level).with(&fence.agent)));
+    if let Some(sbd) = spec.sbd.as_ref().filter(|sbd| !sbd.devices.is_empty()) {
+        let parameters = [("devices", sbd.devices.join(",")), ("power_timeout", (sbd.waits() + 20).to_string())].into();
+        all.push(Device { agent: "fence_sbd", parameters, ..device("-sbd", SBD_LEVEL) });
+    }
+    all.sort_by_key(|device| device.level);
+    Some(all)
+}
+
+/// The address and the ssh port at which the nodes reach the libvirt host of a node.
+fn host_of<'a>(planner: &Planner<'a>, at: usize) -> Option<(String, Option<&'a str>)> {
+    let node = &planner.spec.nodes[at];
+    let net = planner.facts.host(node.host)?.network.iter().find(|net| net.contains(node.address))?;
+    Some((net.address.to_string(), planner.spec.hosts().get(node.host)?.as_deref().and_then(port)))
 }
 
 /// The port in `[USER@]HOST[:PORT]`.
@@ -79,60 +95,105 @@ fn port(address: &str) -> Option<&str> {
     (!port.ends_with(']') && (host.ends_with(']') || !host.contains(':'))).then_some(port)
 }
 
-/// The id of the fence device that targets a node.
-pub(super) fn id(node: &str) -> String {
-    format!("fence-{node}")
-}
+impl<'a> Device<'a> {
+    fn with(mut self, agent: &'a Agent) -> Self {
+        (self.agent, self.is_fabric) = (&agent.name, agent.is_fabric());
+        for (name, value) in agent.parameters_of(self.target) {
+            let path = format!("/etc/hatui/{}.{name}", self.id);
+            self.parameters.extend(match value {
+                Value::Plain(text) => Some((name, text.clone())),
+                Value::Secret(Secret::Key(_)) => Some((name, path.clone())),
+                Value::Secret(_) => SCRIPTS
+                    .iter()
+                    .find(|(secret, _)| *secret == name)
+                    .map(|(_, script)| (*script, format!("cat {path}"))),
+            });
+            if let Value::Secret(secret) = value {
+                self.secrets.push((path, secret));
+            }
+        }
+        self
+    }
 
-impl Device<'_> {
-    /// The job with which the other node asks for the state of its node (`status`), or turns it `on` or `off`. Pacemaker passes
+    /// Whether it switches the power.
+    fn is_switch(&self) -> bool {
+        !self.is_fabric && self.level != SBD_LEVEL
+    }
+
+    /// The job with which another node asks for the state of its node (`status`), or turns it `on` or `off`. Pacemaker passes
     /// the name of the node in the same way.
-    fn job(&self, node: &str, action: &str) -> Job {
+    fn job(&self, action: &str) -> Job {
         let mut input = format!("action={action}\n");
         if !["plug", "port"].iter().any(|name| self.parameters.contains_key(*name)) {
-            let _ = writeln!(input, "plug={node}");
+            let name = if matches!(self.agent, "fence_xvm" | "fence_virt") { "port" } else { "plug" };
+            let _ = writeln!(input, "{name}={}", self.target);
         }
-        for (name, value) in &self.parameters {
+        for (name, value) in self.parameters.iter().filter(|(name, _)| !name.starts_with("pcmk_")) {
             let _ = writeln!(input, "{name}={value}");
         }
         Job::Run(Argv::new(self.agent), Input::Text(input))
     }
 
-    /// Its resource in the CIB, and the constraint that keeps it off its own node.
-    fn xml(&self, node: &str) -> (String, String) {
-        let id = id(node);
+    /// Its resource in the CIB.
+    fn xml(&self, is_delayed: bool) -> String {
+        let Self { id, agent, target, .. } = self;
         let delay = format!("{RANDOM_DELAY}s");
-        let own = [("pcmk_host_list", node), ("pcmk_delay_max", delay.as_str())];
+        let own =
+            [("pcmk_host_list", *target)].into_iter().chain(is_delayed.then_some(("pcmk_delay_max", delay.as_str())));
+        let own = own.filter(|(name, _)| !self.parameters.contains_key(name));
         let parameters = self.parameters.iter().map(|(name, value)| (*name, value.as_str()));
         let pairs = cib::pairs(&format!("{id}-instance_attributes"), parameters.chain(own));
-        let resource = format!(
+        let provides = cib::pairs(&format!("{id}-unfencing"), [("provides", "unfencing")]);
+        let meta = if self.is_fabric {
+            format!("<meta_attributes id=\"{id}-unfencing\">\n{provides}</meta_attributes>\n")
+        } else {
+            String::new()
+        };
+        format!(
             r#"<primitive id="{id}" class="stonith" type="{agent}">
 <instance_attributes id="{id}-instance_attributes">
 {pairs}</instance_attributes>
-<operations>
-<op id="{id}-start-0" name="start" interval="0" timeout="60s"/>
-<op id="{id}-monitor-120s" name="monitor" interval="120s" timeout="60s"/>
+{meta}<operations>
+<op id="{id}-start-0" name="start" interval="0" timeout="120s"/>
+<op id="{id}-monitor-120s" name="monitor" interval="120s" timeout="120s"/>
 </operations>
 </primitive>
-"#,
-            agent = self.agent
-        );
-        let constraint =
-            format!(r#"<rsc_location id="{id}-elsewhere" rsc="{id}" node="{node}" score="-INFINITY"/>"#) + "\n";
-        (resource, constraint)
+"#
+        )
     }
 }
 
 /// The options of the cluster and the fence devices, as a part of the CIB.
-pub(super) fn configuration(spec: &Spec, devices: &[Device<'_>; 2]) -> String {
-    let delay = format!("{PRIORITY_DELAY}s");
-    let options = cib::pairs(
-        "cib-bootstrap-options",
-        [("stonith-enabled", "true"), ("no-quorum-policy", "stop"), ("priority-fencing-delay", delay.as_str())],
-    );
+fn configuration(spec: &Spec, devices: &[Device<'_>]) -> String {
+    let mut times = Vec::from_iter(spec.is_pair().then_some(("priority-fencing-delay", PRIORITY_DELAY)));
+    if let Some(sbd) = &spec.sbd {
+        times.push(("stonith-timeout", (sbd.waits() * 6 / 5).max(60) + noticed(spec)));
+        times.extend(sbd.devices.is_empty().then_some(("stonith-watchdog-timeout", sbd.waits())));
+    }
+    let times: Vec<_> = times.into_iter().map(|(name, seconds)| (name, format!("{seconds}s"))).collect();
+    let options = [("stonith-enabled", "true"), ("no-quorum-policy", "stop")].into_iter();
+    let options =
+        cib::pairs("cib-bootstrap-options", options.chain(times.iter().map(|(name, time)| (*name, time.as_str()))));
     // Without a priority, no node is preferred in a fencing race.
     let defaults = cib::pairs("rsc-options", [("priority", "1"), ("resource-stickiness", "100")]);
-    let [first, second] = [0, 1].map(|at| devices[at].xml(&spec.nodes[at].name));
+    let (mut resources, mut constraints, mut levels) = (String::new(), String::new(), String::new());
+    for level in devices.chunk_by(|one, other| (one.target, one.level) == (other.target, other.level)) {
+        for (at, device @ Device { id, target, .. }) in level.iter().enumerate() {
+            resources += &device.xml(spec.is_pair() && at == 0);
+            constraints.extend((!device.is_fabric).then(|| cib::ban(&format!("{id}-elsewhere"), id, target, "")));
+        }
+        let Device { target, level: index, .. } = level[0];
+        let ids = level.iter().map(|device| device.id.as_str()).collect::<Vec<_>>().join(",");
+        let _ = writeln!(
+            levels,
+            r#"<fencing-level id="level-{index}-of-{target}" target="{target}" index="{index}" devices="{ids}"/>"#
+        );
+    }
+    let topology = if devices.len() > spec.nodes.len() {
+        format!("<fencing-topology>\n{levels}</fencing-topology>\n")
+    } else {
+        String::new()
+    };
     format!(
         r#"<configuration>
 <crm_config>
@@ -144,106 +205,97 @@ pub(super) fn configuration(spec: &Spec, devices: &[Device<'_>; 2]) -> String {
 {defaults}</meta_attributes>
 </rsc_defaults>
 <resources>
-{}{}</resources>
+{resources}</resources>
 <constraints>
-{}{}</constraints>
-</configuration>
-"#,
-        first.0, second.0, first.1, second.1
+{constraints}</constraints>
+{topology}</configuration>
+"#
     )
 }
 
-/// Gives the other node what the device of a node needs: passwords, or a way to the libvirt host and to no other one. Before a
-/// test, passwords are written again: a wrong one can be the reason why the last test failed.
-pub(super) fn prepare(planner: &mut Planner<'_>, at: usize, device: &Device<'_>, is_tested: bool) {
-    let user = 1 - at;
-    for (path, secret) in &device.secrets {
-        if is_tested || !planner.machines[user].files.contains_key(path) {
-            let job = Job::Write { path: path.clone(), mode: 0o600, content: Input::Secret((*secret).clone()) };
-            planner.step(Place::Node(user), format!("write {path}"), job, 1);
+/// Gives the nodes what the devices need, and tests them before Pacemaker relies on them. Returns what must change in the CIB;
+/// `None`: the address of a libvirt host is unknown.
+pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::Change> {
+    let spec = planner.spec;
+    let all: Vec<_> =
+        spec.each().map(|at| devices(planner, at)).collect::<Option<Vec<_>>>()?.into_iter().flatten().collect();
+    let change = cib::Change::of(planner, "fencing", configuration(spec, &all));
+    if spec.fences_by_host() {
+        trust_hosts(planner);
+    }
+    let running = planner.running().join(", ");
+    if !running.is_empty()
+        && all.iter().any(|device| device.is_fabric && !planner.cib().contains(&format!("\"{}\"", device.id)))
+    {
+        planner.check(
+            Level::Downtime,
+            None,
+            format!("{running} down for about 30 s: Pacemaker restarts all resources for unfencing"),
+            "",
+        );
+    }
+    for (user, node) in spec.nodes.iter().enumerate() {
+        let place = Place::Node(user);
+        let is_tested = change.is_due() || !planner.machines[user].files.contains_key(change.path());
+        for device in all.iter().filter(|device| device.target != node.name) {
+            // A wrong password can be the reason why the last test failed.
+            for (path, secret) in &device.secrets {
+                if is_tested || !planner.machines[user].files.contains_key(path) {
+                    let job = Job::Write { path: path.clone(), mode: 0o600, content: Input::Secret((*secret).clone()) };
+                    planner.step(place, format!("write {path}"), job, 1);
+                }
+            }
+            // All nodes have reported the disks of SBD. A node is not registered at a shared disk yet.
+            if is_tested && device.level != SBD_LEVEL {
+                let job = device.job(if device.is_fabric { "monitor" } else { "status" });
+                planner.step(place, format!("test the fence device {}", device.id), job, 5);
+            }
         }
     }
-    let Some(ip) = device.parameters.get("ip").filter(|_| planner.spec.fencing.is_none()) else { return };
-    if !planner.machines[user].files.contains_key(KNOWN_HOSTS) {
-        let port = device.parameters.get("ipport").map_or("22", String::as_str);
-        let argv = Argv::new("ssh-keyscan").args(["-p", port, ip]);
-        let job = Job::Fetch { from: Place::Host, argv, path: KNOWN_HOSTS.to_owned(), mode: 0o644 };
-        planner.step(Place::Node(user), "copy the ssh host keys of the libvirt host", job, 2);
+    Some(change)
+}
+
+/// Changes the CIB. An old device is deleted only after the new ones are there.
+pub(super) fn configure(planner: &mut Planner<'_>, change: &cib::Change) {
+    planner.barrier();
+    change.add(planner, "the fence devices");
+    change.delete(planner, false);
+    if change.is_due() {
+        cib::wait(planner, "the fence devices run", 15);
     }
-    let config =
-        format!("# Written by hatui.\nHost {ip}\n  StrictHostKeyChecking yes\n  UserKnownHostsFile {KNOWN_HOSTS}\n");
-    planner.file(user, SSH_CONFIG, &config);
+    change.record(planner);
 }
 
-/// Lets the other node test the device of a node. Returns the step.
-pub(super) fn test(planner: &mut Planner<'_>, at: usize, device: &Device<'_>) -> usize {
-    let spec = planner.spec;
-    let node = &spec.nodes[at].name;
-    planner.step(Place::Node(1 - at), format!("test the fence device of {node}"), device.job(node, "status"), 5)
+/// Gives all nodes the same key, and a way to the libvirt hosts and to no other one. A new node gets the key from another one,
+/// because the hosts accept no other.
+fn trust_hosts(planner: &mut Planner<'_>) {
+    let (spec, key) = (planner.spec, &planner.facts.fresh.fence_key);
+    planner.share(KEY, 0o600, &key.private);
+    planner.share(PUBLIC_KEY, 0o644, &Input::Text(format!("{}\n", key.public.trim())));
+    let hosts: BTreeMap<_, _> =
+        spec.each().filter_map(|at| Some((host_of(planner, at)?, spec.nodes[at].host))).collect();
+    for at in spec.each() {
+        let mut config = "# Written by hatui.\n".to_owned();
+        for ((ip, port), host) in &hosts {
+            let path = format!("{KNOWN_HOSTS}-{ip}");
+            let _ = write!(config, "Host {ip}\n  StrictHostKeyChecking yes\n  UserKnownHostsFile {path}\n");
+            if !planner.machines[at].files.contains_key(&path) {
+                let argv = Argv::new("ssh-keyscan").args(["-p", port.unwrap_or("22"), ip]);
+                let job = Job::Fetch { from: Place::Host(*host), argv, path, mode: 0o644 };
+                planner.step(Place::Node(at), format!("copy the ssh host keys of the libvirt host {ip}"), job, 2);
+            }
+        }
+        planner.file(at, SSH_CONFIG, &config);
+    }
 }
 
-/// The job with which the other node turns a node `on` or `off`. `None`: the address of the libvirt host is unknown.
+/// The job with which another node turns a node `on` or `off`. `None`: no single device can.
 pub(in crate::provision) fn power(spec: &Spec, facts: &Facts, at: usize, action: &str) -> Option<Job> {
-    Some(device(&Planner::new(spec, facts), at)?.job(&spec.nodes[at].name, action))
-}
-
-/// Gives both nodes the same key for the libvirt host. A replaced node gets it from the other one, because the host accepts no
-/// other key.
-pub(super) fn share_key(planner: &mut Planner<'_>) {
-    if planner.spec.fencing.is_none() {
-        let facts = planner.facts;
-        let key = &facts.fresh.fence_key;
-        let public = Input::Text(format!("{}\n", key.public.trim()));
-        planner.share(KEY, 0o600, &key.private);
-        planner.share(PUBLIC_KEY, 0o644, &public);
-    }
-}
-
-/// Checks what the agent cannot do, and how long fencing takes.
-pub(super) fn check(planner: &mut Planner<'_>, is_new: bool) {
-    let spec = planner.spec;
-    planner.section = Section::Fencing;
-    for (name, value) in spec.fence_parameters() {
-        if matches!(value, Value::Secret(_)) && !SCRIPTS.iter().any(|(secret, _)| secret == name) {
-            let what = format!("fencing: the secret `{name}` would be readable in the CIB");
-            planner.check(Level::Refused, None, what, "use an agent that needs only a password");
-        }
-    }
-    for at in [0, 1] {
-        check_parameters(planner, at);
-    }
-    // A lost node is noticed after the token timeout and the consensus timeout, which is 1.2 times as long.
-    let noticed = (spec.corosync.token * 11 / 5).as_secs();
-    let latest = noticed + RANDOM_DELAY + PRIORITY_DELAY + POWER_OFF;
-    if latest > DRBD_WAITS {
-        let what = format!("a lost node would be fenced after up to {latest} s, but DRBD waits only {DRBD_WAITS} s");
-        planner.check(Level::Refused, None, what, "a shorter `token` under `[corosync]`");
-    } else if is_new {
-        let what = format!("a lost node is fenced after {noticed} to {latest} s, before its service starts elsewhere");
-        planner.check(Level::Note, None, what, "for less: a shorter `token` under `[corosync]`");
-    }
-}
-
-/// Compares the device of a node with the metadata of the agent on the other node. Agents ignore unknown parameters.
-fn check_parameters(planner: &mut Planner<'_>, at: usize) {
-    let (spec, known) = (planner.spec, planner.machines[1 - at].agent.clone());
-    let Some(Device { agent, parameters, .. }) = device(planner, at).filter(|_| !known.is_empty()) else { return };
-    let node = Some(spec.nodes[at].name.as_str());
-    for name in parameters.keys().filter(|name| !name.starts_with("pcmk_")) {
-        if known.iter().all(|one| one.name != *name) {
-            let fix = format!("correct it in the cluster file; the parameters: man {agent}");
-            planner.check(Level::Refused, node, format!("{agent} has no parameter `{name}`"), fix);
-        }
-    }
-    // Pacemaker passes the first three.
-    let is_set = |name: &str| {
-        ["action", "plug", "port"].contains(&name)
-            || parameters.keys().any(|set| set.trim_end_matches("_script") == name)
-    };
-    for missing in known.iter().filter(|one| one.is_required && !is_set(&one.name) && !is_set(&one.old)) {
-        let what = format!("{agent} needs the parameter `{}`", missing.name);
-        planner.check(Level::Refused, node, what, "add it under [fencing] in the cluster file");
-    }
+    let mut all = devices(&Planner::new(spec, facts), at)?;
+    all.retain(Device::is_switch);
+    // One of two PDUs leaves the node on.
+    let single = all.chunk_by(|one, other| one.level == other.level).find(|level| level.len() == 1)?;
+    Some(single[0].job(action))
 }
 
 #[cfg(test)]

@@ -2,7 +2,6 @@
 
 use super::{Level, Planner};
 use crate::provision::{File, Input, Job, Place};
-use crate::wire::Argv;
 
 impl Planner<'_> {
     /// Writes a text file that everybody may read, unless the node has it. A file that somebody changed is named, and one that
@@ -23,35 +22,67 @@ impl Planner<'_> {
             }
             _ => {}
         }
-        let job = Job::Write { path: path.to_owned(), mode: 0o644, content: Input::Text(text.to_owned()) };
-        Some(self.step(Place::Node(at), format!("write {path}"), job, 1))
+        Some(self.write(at, path, text))
     }
 
-    /// Gives both nodes the same file: new, or copied from the node that has it. Returns which nodes get another one.
-    pub(super) fn share(&mut self, path: &str, mode: u32, new: &Input) -> [bool; 2] {
+    /// Writes a text file that everybody may read, whatever is there.
+    pub(super) fn write(&mut self, at: usize, path: &str, text: &str) -> usize {
+        let file = File { text: Some(text.to_owned()), written: Some(String::new()), sum: String::new() };
+        self.machines[at].files.insert(path.to_owned(), file);
+        self.step(Place::Node(at), format!("write {path}"), Job::text(path, text), 1)
+    }
+
+    /// Removes those of these files that hatui wrote.
+    pub(super) fn remove(&mut self, at: usize, paths: &[&str]) {
+        let files = &self.machines[at].files;
+        let is_own = |path: &&&str| files.get(**path).is_some_and(|file| file.written.is_some());
+        let paths: Vec<String> = paths.iter().filter(is_own).map(ToString::to_string).collect();
+        if !paths.is_empty() {
+            self.step(Place::Node(at), format!("remove {}", paths.join(", ")), Job::Remove(paths), 1);
+        }
+    }
+
+    /// Whether a command is due whose effect no fact shows. A file records that until [`Self::settle`], in case the run is
+    /// interrupted. `begins`: whether the next step makes it due.
+    pub(super) fn is_due(&mut self, at: usize, name: &str, begins: bool) -> bool {
+        if begins {
+            self.file(at, &mark(name), "hatui provision apply completes this change.\n");
+        }
+        self.machines[at].files.contains_key(&mark(name))
+    }
+
+    /// Records that such a command has run.
+    pub(super) fn settle(&mut self, at: usize, name: &str) {
+        self.remove(at, &[&mark(name)]);
+    }
+
+    /// Gives all nodes the same file: new, or copied from a node that has it. Returns the nodes that get another one.
+    pub(super) fn share(&mut self, path: &str, mode: u32, new: &Input) -> Vec<usize> {
         let spec = self.spec;
-        let [first, second] = self.machines.each_ref().map(|machine| machine.files.get(path).map(|file| &file.sum));
-        if first.is_some() && first == second {
-            return [false; 2];
-        }
-        let (is_new, differ) = (first.is_none() && second.is_none(), first.is_some() && second.is_some());
-        // Corosync on the node with quorum runs with its key, and must not be restarted.
-        let prefers_second = self.machines[1].quorate && !self.machines[0].quorate;
-        let from = usize::from(!is_new && (first.is_none() || (differ && prefers_second)));
-        let to = 1 - from;
-        let (source, target) = (spec.nodes[from].name.as_str(), spec.nodes[to].name.as_str());
-        if differ {
-            let what = format!("{path} differs from that of {source}, and will be replaced");
-            self.check(Level::Warning, Some(target), what, "");
-        }
-        let written = is_new.then(|| {
+        let sums: Vec<_> =
+            self.machines.iter().map(|machine| machine.files.get(path).map(|file| file.sum.clone())).collect();
+        // Corosync on a node with quorum runs with its key, and must not be restarted.
+        let known = spec.each().filter(|at| sums[*at].is_some()).min_by_key(|at| !self.machines[*at].quorate);
+        let from = known.unwrap_or_default();
+        let written = known.is_none().then(|| {
             let job = Job::Write { path: path.to_owned(), mode, content: new.clone() };
             self.step(Place::Node(from), format!("write {path}"), job, 1)
         });
-        let argv = Argv::new("cat").arg(path);
-        let job = Job::Fetch { from: Place::Node(from), argv, path: path.to_owned(), mode };
-        let copied = self.step(Place::Node(to), format!("copy {path} from {source}"), job, 1);
-        self.after(copied, written.as_slice());
-        [is_new || to == 0, is_new || to == 1]
+        let source = &spec.nodes[from].name;
+        let changed: Vec<_> = spec.each().filter(|at| known.is_none() || sums[*at] != sums[from]).collect();
+        for &to in changed.iter().filter(|at| **at != from) {
+            if sums[to].is_some() {
+                let what = format!("{path} differs from that of {source}, and will be replaced");
+                self.check(Level::Warning, Some(&spec.nodes[to].name), what, "");
+            }
+            let job = Job::copy(Place::Node(from), path, path, mode);
+            let copied = self.step(Place::Node(to), format!("copy {path} from {source}"), job, 1);
+            self.after(copied, written.as_slice());
+        }
+        changed
     }
+}
+
+fn mark(name: &str) -> String {
+    format!("/etc/hatui/due-{name}")
 }

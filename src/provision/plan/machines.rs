@@ -6,19 +6,24 @@
 mod checks;
 mod domain;
 mod fencing;
+mod installer;
 mod iso;
+mod removal;
 mod seed;
 
+use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-pub(super) use checks::host_is_unknown;
-use domain::Volumes;
+pub(super) use checks::are_hosts_known;
+pub(super) use domain::serial;
+pub use removal::removal;
+pub(super) use removal::{discard, remove_all, remove_node};
 
-use super::{Level, Plan, Planner};
+use super::{Level, Planner};
 use crate::provision::{
-    Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, Machines, Net, Place, Spec, Unit,
+    Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, Machines, Net, Node, Place, Spec, Unit, Volume,
 };
 use crate::wire::Argv;
 
@@ -30,16 +35,27 @@ static IMAGES: [(&str, &str, &str, &str); 4] = [
     ("noble", "ubuntu", "24.04", "https://cloud-images.ubuntu.com/noble/current/"),
 ];
 
+/// The packages that a host needs for an installer.
+pub(in crate::provision) const INSTALLER: [&str; 2] = ["virtinst", "cpio"];
+
 /// Whether a volume of a libvirt pool is a cloud image that hatui knows, by its name.
 pub fn is_image(volume: &str) -> bool {
     IMAGES.iter().any(|(part, ..)| volume.contains(part))
 }
 
+/// The names that the volumes of a machine can have in the pool.
+pub(in crate::provision) fn volumes_of(spec: &Spec, node: &str) -> Vec<String> {
+    let data = spec.volume_names().map(|volume| domain::data(node, volume));
+    [domain::system(node)].into_iter().chain(data).chain([domain::seed(node)]).collect()
+}
+
 /// The machine of a node on its host.
 struct Guest<'a> {
-    at: usize,
+    spec: &'a Spec,
+    machines: &'a Machines,
+    host: &'a Host,
+    node: &'a Node,
     name: &'a str,
-    volumes: Volumes,
     /// The machine of this name, whoever made it.
     found: Option<&'a Domain>,
     /// The same, if hatui made it for this cluster.
@@ -48,78 +64,124 @@ struct Guest<'a> {
     is_made: bool,
     /// Whether its first boot is still to be completed.
     is_new: bool,
+    /// The public host key that it has, or will have.
+    host_key: &'a str,
 }
 
 impl<'a> Guest<'a> {
-    fn of(spec: &'a Spec, host: &'a Host, at: usize) -> Self {
-        let name = spec.nodes[at].name.as_str();
-        let volumes = Volumes::of(spec, at);
+    /// `None`: there is no host, or it could not be read.
+    fn of(spec: &'a Spec, facts: &'a Facts, node: &'a Node) -> Option<Self> {
+        let (machines, host, name) = (spec.machines.as_ref()?, facts.host(node.host)?, node.name.as_str());
         let found = host.domains.get(name);
         let domain = found.filter(|domain| domain.cluster.as_ref() == Some(&spec.name));
-        let is_made = domain.is_some() && host.volumes.contains_key(&volumes.system);
-        let is_new = !is_made || host.volumes.contains_key(&volumes.seed);
-        Self { at, name, volumes, found, domain, is_made, is_new }
+        let is_made = domain.is_some() && host.volumes.contains_key(&domain::system(name));
+        let is_new = !is_made || host.volumes.contains_key(&domain::seed(name));
+        let fresh = facts.fresh.host_keys.get(name).map_or("", |key| &key.public);
+        let host_key = domain.filter(|_| is_made).map_or(fresh, |domain| &domain.host_key);
+        Some(Self { spec, machines, host, node, name, found, domain, is_made, is_new, host_key })
     }
 
     fn is_running(&self) -> bool {
         self.domain.is_some_and(|domain| domain.running)
     }
 
-    /// The public host key that it has, or will have.
-    fn host_key(&self, facts: &'a Facts) -> &'a str {
-        match self.domain {
-            Some(domain) if self.is_made => &domain.host_key,
-            _ => &facts.fresh.host_keys[self.at].public,
-        }
+    /// The volumes of which it has a copy, each with its device and whether it is attached there.
+    fn disks(&self) -> Vec<(&'a Volume, String, bool)> {
+        let now = self.domain.filter(|_| self.is_made).map(|domain| domain.disks.clone()).unwrap_or_default();
+        let mut free = ('b'..'z').map(|letter| format!("vd{letter}")).filter(|device| !now.contains_key(device));
+        let at = self.spec.nodes.iter().position(|node| node.name == self.name);
+        let with_device =
+            |volume: &'a Volume| match now.iter().find(|(_, file)| **file == domain::data(self.name, &volume.name)) {
+                Some((device, _)) => Some((volume, device.clone(), true)),
+                None => Some((volume, free.next()?, !self.is_made)),
+            };
+        at.into_iter().flat_map(|at| self.spec.volumes_on(at)).filter_map(with_device).collect()
+    }
+
+    /// Adds a step with `virsh` on its host.
+    fn step(&self, planner: &mut Planner<'_>, words: &str, arguments: &[&str]) -> usize {
+        self.step_with(planner, words, virsh(arguments), Input::Empty)
+    }
+
+    fn step_with(&self, planner: &mut Planner<'_>, words: &str, argv: Argv, input: Input) -> usize {
+        planner.step(Place::Host(self.node.host), format!("{}: {words}", self.name), Job::Run(argv, input), 1)
     }
 }
 
-/// The host and its two machines; `None`: there is no host, or it could not be read.
-fn guests<'a>(spec: &'a Spec, facts: &'a Facts) -> Option<(&'a Machines, &'a Host, [Guest<'a>; 2])> {
-    let machines = spec.machines.as_ref()?;
-    let host = facts.host.as_ref()?.read()?;
-    Some((machines, host, [0, 1].map(|at| Guest::of(spec, host, at))))
+/// The machines of all nodes; empty: they exist, or a host could not be read.
+fn guests<'a>(spec: &'a Spec, facts: &'a Facts) -> Vec<Guest<'a>> {
+    spec.nodes.iter().map(|node| Guest::of(spec, facts, node)).collect::<Option<_>>().unwrap_or_default()
 }
 
 /// The public ssh host key that the machine of a node must show; `None`: hatui does not make it.
-pub fn host_key<'a>(spec: &'a Spec, facts: &'a Facts, at: usize) -> Option<&'a str> {
-    let (_, _, guests) = guests(spec, facts)?;
-    Some(guests[at].host_key(facts))
+pub fn host_key<'a>(spec: &'a Spec, facts: &'a Facts, node: &'a Node) -> Option<&'a str> {
+    Some(Guest::of(spec, facts, node)?.host_key)
 }
 
 /// Whether a machine was set up before and cannot be read now, because it is off. The later phases need its report.
 pub(super) fn are_off(spec: &Spec, facts: &Facts) -> bool {
-    let is_off = |guest: &Guest<'_>| !guest.is_new && facts.nodes[guest.at].read().is_none();
-    guests(spec, facts).is_some_and(|(_, _, guests)| guests.iter().any(is_off))
+    guests(spec, facts).iter().zip(&facts.nodes).any(|(guest, seen)| !guest.is_new && seen.read().is_none())
+}
+
+fn prefix(spec: &Spec) -> u8 {
+    let usual = if spec.nodes.iter().all(|node| node.address.is_ipv4()) { 24 } else { 64 };
+    spec.volumes.iter().find_map(|volume| volume.service.address).map_or(usual, |net| net.prefix)
+}
+
+/// A libvirt host as it usually is: with KVM, the default folder, the image, and the first address in the network of the nodes.
+pub fn expected_host(spec: &Spec) -> Host {
+    let prefix = prefix(spec);
+    let first = |node: &Node| match node.address {
+        IpAddr::V4(own) => {
+            IpAddr::from((own.to_bits() & !u32::MAX.checked_shr(prefix.into()).unwrap_or(0) | 1).to_be_bytes())
+        }
+        IpAddr::V6(own) => {
+            IpAddr::from((own.to_bits() & !u128::MAX.checked_shr(prefix.into()).unwrap_or(0) | 1).to_be_bytes())
+        }
+    };
+    let images = spec.machines.iter().filter(|machines| machines.installer.is_none());
+    Host {
+        machine: Machine {
+            is_root: true,
+            packages: INSTALLER.map(|name| (name.to_owned(), String::new())).into(),
+            ..Machine::default()
+        },
+        kvm: true,
+        volumes: images.map(|machines| (machines.image.clone(), 0)).collect(),
+        pool: "/var/lib/libvirt/images".to_owned(),
+        network: spec.nodes.iter().map(|node| Net { address: first(node), prefix }).collect(),
+        ..Host::default()
+    }
+}
+
+/// The disk that hatui makes for a volume, as its machine will report it.
+fn expected_disk(volume: &Volume, device: &str) -> Disk {
+    let (serial, size) = (serial(&volume.name), volume.size.unwrap_or_default());
+    let (path, link) = (format!("/dev/{device}"), format!("/dev/disk/by-id/virtio-{serial}"));
+    Disk { path, link, serial, size, kind: "disk".to_owned(), ..Disk::default() }
 }
 
 /// What the machine of a node will report when hatui has just made it. What depends on the image is taken from its name.
 pub(super) fn expected(spec: &Spec, at: usize) -> Machine {
     let Some(machines) = &spec.machines else { return Machine::default() };
     let node = &spec.nodes[at];
-    let known = IMAGES.iter().find(|(part, ..)| machines.image.contains(*part));
+    let known = IMAGES.iter().find(|(part, ..)| machines.installer.as_ref().unwrap_or(&machines.image).contains(*part));
     let (_, system, version, _) = known.unwrap_or(&IMAGES[0]);
-    let disk = |path: &str, size| Disk { path: path.to_owned(), size, kind: "disk".to_owned(), ..Disk::default() };
-    let root =
-        Disk { signatures: vec!["gpt".to_owned()], used: vec!["/".to_owned()], ..disk("/dev/vda", machines.disk) };
-    let serial = domain::serial(spec);
-    let link = format!("/dev/disk/by-id/virtio-{serial}");
-    let data = Disk { link, serial, ..disk("/dev/vdb", spec.volume.size.unwrap_or_default()) };
-    let prefix = spec.service.address.map_or(24, |service| service.prefix);
+    let disks = spec.volumes_on(at).zip('b'..'z').map(|(volume, letter)| expected_disk(volume, &format!("vd{letter}")));
     Machine {
         system: (*system).to_owned(),
         version: (*version).to_owned(),
         name: node.name.clone(),
         // systemd takes it from the hypervisor.
-        id: domain::uuid(spec, at).replace('-', ""),
+        id: domain::uuid(spec, node).replace('-', ""),
         is_root: true,
         clock: Some((Duration::ZERO, Duration::ZERO)),
         addresses: vec![Address {
             device: "eth0".to_owned(),
-            mac: domain::mac(spec, at),
-            net: Net { address: node.address, prefix },
+            mac: domain::mac(spec, node),
+            net: Net { address: node.address, prefix: prefix(spec) },
         }],
-        disks: vec![root, data],
+        disks: disks.collect(),
         units: BTreeMap::from([("ssh.service".to_owned(), Unit { enabled: true, active: true })]),
         // Ubuntu's cloud images have no module.
         drbd: Drbd { module: if *system == "debian" { "8.4.11" } else { "" }.to_owned(), ..Drbd::default() },
@@ -129,25 +191,34 @@ pub(super) fn expected(spec: &Spec, at: usize) -> Machine {
 
 pub(super) fn steps(planner: &mut Planner<'_>) {
     let (spec, facts) = (planner.spec, planner.facts);
-    let Some((machines, host, guests)) = guests(spec, facts) else { return };
-    if !checks::allow(planner, machines, host, &guests) {
+    let guests = guests(spec, facts);
+    if guests.is_empty() || !checks::allow(planner, &guests) {
         return;
     }
-    let started = guests.each_ref().map(|guest| make(planner, machines, host, guest));
+    for guest in first_new(&guests) {
+        installer::install(planner, guest);
+    }
+    let started: Vec<_> = guests.iter().enumerate().map(|(at, guest)| make(planner, at, guest)).collect();
     let mut booted = Vec::new();
-    for (guest, started) in guests.iter().zip(started) {
-        if facts.nodes[guest.at].read().is_none() {
-            let seconds = if host.kvm { 20 } else { 120 };
-            let connect = planner.step(Place::Node(guest.at), "wait until ssh works", Job::Connect, seconds);
-            planner.after(connect, started.as_slice());
+    for (at, guest) in guests.iter().enumerate() {
+        if facts.nodes[at].read().is_none() {
+            let seconds = if guest.host.kvm { 20 } else { 120 };
+            let connect = planner.step(Place::Node(at), "wait until ssh works", Job::Connect, seconds);
+            planner.after(connect, started[at].as_slice());
         }
         if guest.is_new {
-            booted.push(end_first_boot(planner, machines, host, guest));
+            booted.push(end_first_boot(planner, at, guest));
         }
     }
-    if spec.fencing.is_none() && !are_off(spec, facts) {
-        fencing::allow(planner, host, &booted);
+    if spec.fences_by_host() && !are_off(spec, facts) {
+        fencing::allow(planner, &booted);
     }
+}
+
+/// For each host, the first machine that is still to be made.
+fn first_new<'g, 'a>(guests: &'g [Guest<'a>]) -> impl Iterator<Item = &'g Guest<'a>> {
+    let new = guests.iter().rev().filter(|guest| !guest.is_made).map(|guest| (guest.node.host, guest));
+    new.collect::<BTreeMap<_, _>>().into_values()
 }
 
 /// `virsh` on the libvirt host.
@@ -155,43 +226,86 @@ pub(in crate::provision) fn virsh(words: &[&str]) -> Argv {
     Argv::new("virsh").args(["-c", "qemu:///system"]).args(words.iter().copied())
 }
 
-/// Adds a step on the host about the machine of a node.
-fn on_host(planner: &mut Planner<'_>, guest: &Guest<'_>, words: &str, argv: Argv, input: Input) -> usize {
-    planner.step(Place::Host, format!("{}: {words}", guest.name), Job::Run(argv, input), 1)
+/// Makes what is missing of a machine and starts it. Returns the step that starts it.
+fn make(planner: &mut Planner<'_>, at: usize, guest: &Guest<'_>) -> Option<usize> {
+    let Guest { machines, host, name, .. } = *guest;
+    if !guest.is_made {
+        let (network, seed) = (checks::network_of(guest)?, domain::seed(name));
+        guest.step_with(
+            planner,
+            "define the machine",
+            virsh(&["define", "/dev/stdin"]),
+            Input::Text(domain::xml(guest, true)),
+        );
+        // Else the service stays down after a power cut of the host.
+        guest.step(planner, "start it when its host boots", &["autostart", name]);
+        if !host.volumes.contains_key(&seed) {
+            let create = ["vol-create-as", &machines.pool, &seed, &seed::SIZE.to_string(), "--format", "raw"];
+            guest.step(planner, "create the disk for its first boot", &create);
+        }
+        let content = seed::seed(guest, network, &planner.facts.fresh);
+        let argv = virsh(&["vol-upload", "--pool", &machines.pool, &seed, "/dev/stdin"]);
+        guest.step_with(planner, "write its name, address and ssh keys to that disk", argv, Input::Hidden(content));
+    }
+    for (volume, device, is_attached) in guest.disks() {
+        data_disk(planner, at, guest, (volume, &device, is_attached));
+    }
+    if !guest.is_made {
+        let (argv, input) = system_disk(machines, &domain::system(name));
+        guest.step_with(planner, "create the system disk from the image", argv, input);
+    }
+    (!guest.is_running()).then(|| guest.step(planner, "start the machine", &["start", name]))
 }
 
-/// Makes what is missing of a machine and starts it. Returns the step that starts it.
-fn make(planner: &mut Planner<'_>, machines: &Machines, host: &Host, guest: &Guest<'_>) -> Option<usize> {
-    let (spec, facts) = (planner.spec, planner.facts);
-    let Volumes { system, data, seed } = &guest.volumes;
-    let create = |volume: &str, bytes: u64, format: &str| {
-        virsh(&["vol-create-as", &machines.pool, volume, &bytes.to_string(), "--format", format])
-    };
-    if !guest.is_made {
-        let network = checks::network_of(spec, host, guest.at)?;
-        let xml = domain::xml(spec, machines, guest.at, host, guest.host_key(facts), true);
-        on_host(planner, guest, "define the machine", virsh(&["define", "/dev/stdin"]), Input::Text(xml));
-        // Else the service stays down after a power cut of the host.
-        on_host(planner, guest, "start it when its host boots", virsh(&["autostart", guest.name]), Input::Empty);
-        if !host.volumes.contains_key(seed) {
-            let argv = create(seed, seed::SIZE as u64, "raw");
-            on_host(planner, guest, "create the disk for its first boot", argv, Input::Empty);
+/// Creates, attaches or enlarges the disk of a volume.
+fn data_disk(
+    planner: &mut Planner<'_>,
+    at: usize,
+    guest: &Guest<'_>,
+    (volume, device, is_attached): (&Volume, &str, bool),
+) {
+    let (name, file, wanted) = (&volume.name, domain::data(guest.name, &volume.name), expected_disk(volume, device));
+    let size = guest.host.volumes.get(&file);
+    if size.is_none() {
+        let create = ["vol-create-as", &guest.machines.pool, &file, &wanted.size.to_string(), "--format", "qcow2"];
+        guest.step(planner, &format!("create the disk for {name}"), &create);
+    }
+    let is_read = planner.facts.nodes[at].read().is_some();
+    if !is_attached {
+        let path = format!("{}/{file}", guest.host.pool);
+        let attach = [
+            "attach-disk",
+            guest.name,
+            &path,
+            device,
+            "--subdriver",
+            "qcow2",
+            "--serial",
+            &wanted.serial,
+            "--persistent",
+        ];
+        let attached = guest.step(planner, &format!("attach the disk for {name}"), &attach);
+        if is_read {
+            let job = Job::Await(Duration::from_mins(1), Argv::new("test").args(["-e", &wanted.link]));
+            let found = planner.step(Place::Node(at), format!("wait for the disk for {name}"), job, 2);
+            planner.after(found, &[attached]);
+            planner.machines[at].disks.push(wanted);
         }
-        let key = &facts.fresh.host_keys[guest.at];
-        let content = seed::seed(spec, guest.at, network, &facts.fresh.logins, key);
-        let argv = virsh(&["vol-upload", "--pool", &machines.pool, seed, "/dev/stdin"]);
-        on_host(planner, guest, "write its name, address and ssh keys to that disk", argv, Input::Hidden(content));
+    } else if size.is_some_and(|size| *size < wanted.size) && is_read {
+        // While DRBD is down, nobody would find its metadata on the larger disk.
+        let is_known = |disk: &&mut Disk| disk.serial == wanted.serial && (disk.is_free() || !disk.used.is_empty());
+        if let Some(disk) = planner.machines[at].disks.iter_mut().find(is_known) {
+            disk.size = wanted.size;
+            guest.step(
+                planner,
+                &format!("enlarge the disk for {name}"),
+                &["blockresize", guest.name, device, &format!("{}B", wanted.size)],
+            );
+        }
+    } else if let Some(size) = size.filter(|size| **size > wanted.size + (1 << 20)) {
+        let what = format!("the disk for {name} keeps its {}: volumes do not shrink", super::disks::gib(*size));
+        planner.check(Level::Note, Some(guest.name), what, "");
     }
-    if !host.volumes.contains_key(data) {
-        let argv = create(data, spec.volume.size.unwrap_or_default(), "qcow2");
-        on_host(planner, guest, "create the data disk", argv, Input::Empty);
-    }
-    if !guest.is_made {
-        let (argv, input) = system_disk(machines, system);
-        on_host(planner, guest, "create the system disk from the image", argv, input);
-    }
-    let start = virsh(&["start", guest.name]);
-    (!guest.is_running()).then(|| on_host(planner, guest, "start the machine", start, Input::Empty))
 }
 
 /// The system disk stores what differs from the image.
@@ -217,78 +331,14 @@ fn system_disk(machines: &Machines, volume: &str) -> (Argv, Input) {
 }
 
 /// Deletes the disk for the first boot, which contains the private host key. Returns the last step.
-fn end_first_boot(planner: &mut Planner<'_>, machines: &Machines, host: &Host, guest: &Guest<'_>) -> usize {
-    let (spec, facts) = (planner.spec, planner.facts);
+fn end_first_boot(planner: &mut Planner<'_>, at: usize, guest: &Guest<'_>) -> usize {
     let done = Job::Await(Duration::from_mins(10), Argv::new("test").args(["-e", seed::DONE]));
-    let seconds = if host.kvm { 10 } else { 60 };
-    let booted = planner.step(Place::Node(guest.at), "wait for the end of its first boot", done, seconds);
-    let xml = domain::xml(spec, machines, guest.at, host, guest.host_key(facts), false);
+    let seconds = if guest.host.kvm { 10 } else { 60 };
+    let booted = planner.step(Place::Node(at), "wait for the end of its first boot", done, seconds);
     let words = "define the machine without the disk for its first boot";
-    let defined = on_host(planner, guest, words, virsh(&["define", "/dev/stdin"]), Input::Text(xml));
+    let defined =
+        guest.step_with(planner, words, virsh(&["define", "/dev/stdin"]), Input::Text(domain::xml(guest, false)));
     planner.after(defined, &[booted]);
-    let argv = virsh(&["vol-delete", "--pool", &machines.pool, &guest.volumes.seed]);
-    on_host(planner, guest, "delete that disk, which contains the ssh host key", argv, Input::Empty)
-}
-
-/// Removes the machines that hatui made for this cluster, with their disks. The data disks stay, except those of the replicated
-/// volumes in `data`.
-pub fn removal(spec: &Spec, facts: &Facts, data: &[String]) -> Plan {
-    let mut planner = Planner::new(spec, facts);
-    let Some((machines, host, guests)) = guests(spec, facts) else {
-        checks::host_is_unknown(&mut planner);
-        return planner.plan;
-    };
-    let with_data = data.contains(&spec.volume.name);
-    for guest in &guests {
-        if guest.domain.is_some() {
-            remove(&mut planner, machines, host, guest, with_data);
-        }
-        let volume = &guest.volumes.data;
-        let (level, what) = match (with_data, guest.domain) {
-            _ if !host.volumes.contains_key(volume) => continue,
-            (false, Some(_)) => (Level::Note, format!("the data stays in the volume {volume}")),
-            (true, None) => (Level::Refused, format!("volume {volume} belongs to no machine of hatui: not deleted")),
-            _ => continue,
-        };
-        let fix = format!("if its data is not needed: virsh vol-delete --pool {} {volume}", machines.pool);
-        planner.check(level, Some(guest.name), what, fix);
-    }
-    fencing::forbid(&mut planner, host);
-    planner.plan
-}
-
-/// Removes a machine with its disks.
-fn remove(planner: &mut Planner<'_>, machines: &Machines, host: &Host, guest: &Guest<'_>, with_data: bool) {
-    if guest.is_running() {
-        on_host(planner, guest, "turn the machine off", virsh(&["destroy", guest.name]), Input::Empty);
-    }
-    let Volumes { system, data, seed } = &guest.volumes;
-    let data = with_data.then_some((data, "delete the data disk"));
-    let own = [(system, "delete the system disk"), (seed, "delete the disk for its first boot")];
-    for (volume, words) in own.into_iter().chain(data).filter(|(volume, _)| host.volumes.contains_key(*volume)) {
-        let argv = virsh(&["vol-delete", "--pool", &machines.pool, volume]);
-        on_host(planner, guest, words, argv, Input::Empty);
-    }
-    let log = Job::Remove(vec![domain::console(guest.name)]);
-    planner.step(Place::Host, format!("{}: delete the log of its console", guest.name), log, 1);
-    // Last: until then, its metadata tells whose the disks are.
-    on_host(planner, guest, "delete the machine", virsh(&["undefine", guest.name]), Input::Empty);
-}
-
-/// Removes the old machine of a dead node, with all its disks. The machine that this run made in its place has the new host key.
-pub(super) fn discard(planner: &mut Planner<'_>, at: usize) {
-    let (spec, facts) = (planner.spec, planner.facts);
-    let Some((machines, host, guests)) = guests(spec, facts) else { return };
-    let guest = &guests[at];
-    let key = |text: &str| text.split_whitespace().nth(1).map(str::to_owned);
-    let new = key(&facts.fresh.host_keys[at].public);
-    if !guest.domain.is_some_and(|domain| new.is_none() || key(&domain.host_key) != new) {
-        return;
-    }
-    if guest.is_running() {
-        let fix = format!("`virsh destroy {}`; if it is the new machine, leave out --replace", guest.name);
-        planner.check(Level::Refused, Some(guest.name), "the machine still runs", fix);
-    } else {
-        remove(planner, machines, host, guest, true);
-    }
+    let delete = ["vol-delete", "--pool", &guest.machines.pool, &domain::seed(guest.name)];
+    guest.step(planner, "delete that disk, which contains the ssh host key", &delete)
 }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Step;
-use crate::provision::{Facts, Input, Job, Machine, Place, Spec};
+use crate::provision::{Facts, Job, Machine, Place, Spec};
 
 /// The path of the record.
 pub(super) const RECORD: &str = "/etc/hatui/cluster.json";
@@ -43,7 +43,7 @@ pub(super) struct RecordedDisk {
 impl Record {
     /// The record on a machine; `None`: there is none that can be read.
     pub(super) fn of(machine: &Machine) -> Option<Self> {
-        serde_json::from_str(machine.files.get(RECORD)?.text.as_deref()?).ok()
+        serde_json::from_str(machine.text(RECORD)?).ok()
     }
 
     /// The text of the file.
@@ -53,11 +53,11 @@ impl Record {
 }
 
 /// The records of the nodes.
-fn records(facts: &Facts) -> [Option<Record>; 2] {
-    facts.nodes.each_ref().map(|node| node.read().and_then(Record::of))
+fn records(facts: &Facts) -> Vec<Option<Record>> {
+    facts.nodes.iter().map(|node| node.read().and_then(Record::of)).collect()
 }
 
-/// Whether hatui made the cluster on both nodes.
+/// Whether hatui made the cluster on all nodes.
 pub fn is_recorded(facts: &Facts) -> bool {
     records(facts).iter().all(Option::is_some)
 }
@@ -73,7 +73,7 @@ pub fn record_proof(spec: &Spec, facts: &Facts, proof: &str) -> Vec<Step> {
     for (at, record) in records(facts).into_iter().enumerate() {
         let Some(record) = record else { continue };
         let text = Record { proof: proof.to_owned(), ..record }.text();
-        let job = Job::Write { path: RECORD.to_owned(), mode: 0o644, content: Input::Text(text) };
+        let job = Job::text(RECORD, text);
         steps.push(Step::alone(Place::Node(at), format!("{}: record the proof", spec.nodes[at].name), job));
     }
     steps

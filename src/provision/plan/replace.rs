@@ -4,26 +4,26 @@
 use hatui_parsers::cib::{Entry, configuration};
 
 use super::{Level, Plan, Planner, machines};
-use crate::provision::{Facts, Machine, Seen, Spec};
+use crate::provision::{Facts, Machine, Spec};
 
 /// What comes before the ordinary plan, if the machine of a dead node is replaced; `None`: nothing.
 pub fn replace(spec: &Spec, facts: &Facts, name: &str) -> Option<Plan> {
     let mut planner = Planner::new(spec, facts);
     let Some(at) = spec.nodes.iter().position(|node| node.name == name) else {
-        let fix = format!("use {} or {}", spec.nodes[0].name, spec.nodes[1].name);
+        let fix = format!("use {}", spec.names().join(" or "));
         planner.check(Level::Refused, None, format!("no node {name}"), fix);
         return Some(planner.done());
     };
-    let other = spec.nodes[1 - at].name.as_str();
-    match &facts.nodes[1 - at] {
-        Seen::Read(machine) => {
-            if let Some((what, fix)) = obstacle(spec, machine, name) {
-                planner.check(Level::Refused, Some(other), what, fix);
-            }
-        }
-        Seen::Absent | Seen::Unread(_) => {
+    for other in spec.each().filter(|other| *other != at) {
+        let Some(machine) = facts.nodes[other].read() else {
             let what = format!("cannot be read: the newest data may be on {name}");
-            planner.check(Level::Unread, Some(other), what, "repair this node first");
+            planner.check(Level::Unread, Some(&spec.nodes[other].name), what, "repair this node first");
+            continue;
+        };
+        if let Some((what, fix)) =
+            spec.volumes_on(other).find_map(|volume| obstacle(&planner, &volume.name, machine, name))
+        {
+            planner.refuse(other, what, fix);
         }
     }
     if !planner.plan.is_refused() {
@@ -33,9 +33,8 @@ pub fn replace(spec: &Spec, facts: &Facts, name: &str) -> Option<Plan> {
 }
 
 /// Why the other node cannot replace the data of a dead one, and what helps.
-fn obstacle(spec: &Spec, machine: &Machine, dead: &str) -> Option<(String, String)> {
-    let volume = &spec.volume.name;
-    let replica = machine.drbd.replicas.get(volume).cloned().unwrap_or_default();
+fn obstacle(planner: &Planner<'_>, volume: &str, machine: &Machine, dead: &str) -> Option<(String, String)> {
+    let replica = machine.replica(volume);
     let status = format!("drbdadm status {volume}");
     if replica.disk != "UpToDate" {
         let state = if replica.disk.is_empty() { "down" } else { replica.disk.as_str() };
@@ -55,7 +54,9 @@ fn obstacle(spec: &Spec, machine: &Machine, dead: &str) -> Option<(String, Strin
         return Some((what, "start that node again, and wait for the resync".to_owned()));
     }
     // Pacemaker promotes the other copy only after it has fenced the dead node. A virtual machine is seen on its host.
-    if spec.machines.is_none() && replica.role != "Primary" {
+    if planner.spec.machines.is_none()
+        && !planner.machines.iter().any(|machine| machine.name != dead && machine.replica(volume).is_primary())
+    {
         let what = format!("the service does not run here: {dead} may still run it");
         return Some((what, format!("hatui run node fence {dead}")));
     }

@@ -4,70 +4,88 @@ use core::fmt::Write as _;
 
 use hatui_parsers::cib::{Value, parameters};
 
-use super::storage::DEVICE;
-use super::{Level, Planner, cib};
-use crate::provision::{Input, Job, Machine, Place, Spec};
+use super::{Level, Planner, cib, resource_file, restart, storage};
+use crate::provision::{Input, Job, Place, Volume, adopt};
 use crate::wire::Argv;
 
 /// An operation: its name, interval and timeout in seconds, and its role if it has one.
 type Operation<'a> = (&'a str, u32, u32, &'a str);
 
-pub(super) fn steps(planner: &mut Planner<'_>) {
-    let spec = planner.spec;
-    let pacemaker = planner.machines[0].packages.get("pacemaker");
-    // Pacemaker 2.1 renamed the roles.
-    let is_old = pacemaker.is_some_and(|version| version.starts_with("2.0.") || version.starts_with("1."));
-    let wanted = configuration(spec, if is_old { ["Master", "Slave"] } else { ["Promoted", "Unpromoted"] });
-    let is_configured =
-        planner.machines.iter().any(|machine| machine.cib.as_ref().is_some_and(|actual| cib::holds(actual, &wanted)));
-    let mut before = Vec::new();
-    for (at, node) in spec.nodes.iter().enumerate() {
-        let fstab = planner.machines[at].files.get("/etc/fstab").and_then(|file| file.text.as_deref());
-        let mounts = fstab.unwrap_or_default().lines().filter(|line| !line.trim_start().starts_with('#'));
-        if mounts.filter_map(|line| line.split_whitespace().nth(1)).any(|mount| mount == spec.volume.mount) {
-            let what = format!("{} is in /etc/fstab, but Pacemaker mounts it", spec.volume.mount);
-            planner.check(Level::Refused, Some(&node.name), what, "remove the line from /etc/fstab");
+/// The name of the part of the CIB for a volume.
+pub(super) fn part(volume: &str) -> String {
+    format!("service-{volume}")
+}
+
+pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
+    for volume in volumes {
+        let name = &volume.name;
+        let change = cib::Change::of(planner, &part(name), configuration(planner, volume));
+        for &at in &volume.nodes {
+            prepare(planner, volume, at, &change);
         }
-        for name in &spec.service.units {
-            let unit = planner.machines[at].units.get(name).copied();
-            if unit.is_none() {
-                check_missing(planner, at, name);
-            }
-            let unit = unit.unwrap_or_default();
-            // Before Pacemaker starts it, it must not run.
-            if unit.enabled || (unit.active && !is_configured) {
-                let argv = Argv::new("systemctl").arg("disable").args((!is_configured).then_some("--now")).arg(name);
-                let words = format!("disable {name}: Pacemaker starts it");
-                before.push(planner.step(Place::Node(at), words, Job::Run(argv, Input::Empty), 2));
-            }
+        let (stops, runs) = (change.stops(planner.cib()), planner.active(name).is_some());
+        if runs && !stops.is_empty() {
+            restart::need_managed(planner);
+            let what = format!("{name} down for about 30 s: the change stops {}", stops.join(", "));
+            planner.check(Level::Downtime, None, what, "");
         }
-    }
-    if is_configured {
-        let is_primary = |machine: &Machine| {
-            machine.drbd.replicas.get(&spec.volume.name).is_some_and(|replica| replica.role == "Primary")
-        };
-        if !planner.machines.iter().any(is_primary) {
-            let what = format!("the service does not run: {} is Primary on no node", spec.volume.name);
+        if change.is_due() {
+            planner.barrier();
+            // An old unit can use the port of a new one.
+            change.delete(planner, true);
+            if runs && !change.is_recorded(planner) {
+                let what =
+                    format!("no record of what hatui configured for {name}: resources that the file has lost stay");
+                planner.check(Level::Warning, None, what, "apply the unchanged file first");
+            }
+            change.add(planner, &format!("the service of {name}"));
+            cib::wait(planner, &format!("the service of {name} runs"), 30);
+        } else if !runs && planner.leader().is_some() {
+            let what = format!("the service does not run: {name} is Primary on no node");
             planner.check(Level::Warning, None, what, "hatui status");
         }
-        return;
+        change.record(planner);
     }
-    for at in [0, 1] {
-        let argv = Argv::new("mkdir").args(["-p", &spec.volume.mount]);
-        let words = format!("create the mount point {}", spec.volume.mount);
-        before.push(planner.step(Place::Node(at), words, Job::Run(argv, Input::Empty), 1));
+}
+
+/// Leaves the mount point and the units on a node to Pacemaker.
+fn prepare(planner: &mut Planner<'_>, volume: &Volume, at: usize, change: &cib::Change) {
+    let (place, mount) = (Place::Node(at), &volume.mount);
+    if adopt::fstab(&planner.machines[at], mount).is_some() {
+        planner.refuse(
+            at,
+            format!("{mount} is in /etc/fstab, but Pacemaker mounts it"),
+            "remove the line from /etc/fstab",
+        );
     }
-    let argv = Argv::new("cibadmin").args(["--modify", "--allow-create", "--xml-pipe"]);
-    let configured = planner.step(Place::Node(0), "configure the service", Job::Run(argv, Input::Text(wanted)), 1);
-    planner.after(configured, &before);
-    let argv = Argv::new("crm_resource").args(["--wait", "--timeout=300s"]);
-    planner.step(Place::Node(0), "wait until the service runs", Job::Run(argv, Input::Empty), 30);
+    for name in &volume.service.units {
+        if !planner.machines[at].units.contains_key(name) {
+            check_missing(planner, volume, at, name);
+        }
+        let unit = planner.machines[at].unit(name);
+        // Before Pacemaker starts it, it must not run.
+        let is_new = !planner.cib().contains(&format!("id=\"{}\"", unit_id(volume, name)));
+        if is_new && planner.cib().contains(&format!("type=\"{}\"", name.trim_end_matches(".service"))) {
+            planner.refuse(
+                at,
+                format!("{name} is in Pacemaker already, outside the service of {}", volume.name),
+                "remove it there first",
+            );
+        }
+        if unit.enabled || (unit.active && is_new) {
+            let argv = Argv::new("systemctl").arg("disable").args(is_new.then_some("--now")).arg(name);
+            planner.step(place, format!("disable {name}: Pacemaker starts it"), Job::Run(argv, Input::Empty), 2);
+        }
+    }
+    if change.is_due() || !planner.machines[at].files.contains_key(change.path()) {
+        planner.step(place, format!("create the mount point {mount}"), Job::run("mkdir", &["-p", mount]), 1);
+    }
 }
 
 /// Reports a unit that does not exist, unless a package is still to be installed.
-fn check_missing(planner: &mut Planner<'_>, at: usize, unit: &str) {
+fn check_missing(planner: &mut Planner<'_>, volume: &Volume, at: usize, unit: &str) {
     let (spec, installed) = (planner.spec, &planner.machines[at].packages);
-    if spec.service.packages.iter().any(|package| !installed.contains_key(package)) {
+    if volume.service.packages.iter().any(|package| !installed.contains_key(package)) {
         return;
     }
     let (level, what) = if planner.facts.nodes[at].read().is_some() {
@@ -81,25 +99,53 @@ fn check_missing(planner: &mut Planner<'_>, at: usize, unit: &str) {
 }
 
 /// Whether Pacemaker manages the DRBD resource of a volume.
-pub(super) fn manages(machine: &Machine, volume: &str) -> bool {
-    let Some(cib) = &machine.cib else { return false };
+pub(super) fn manages(cib: &str, volume: &str) -> bool {
     // In doubt it does.
-    parameters(cib.as_bytes()).map_or(true, |primitives| {
-        primitives.iter().flat_map(|primitive| &primitive.properties).any(|pair| {
-            pair.name.as_deref() == Some("drbd_resource") && pair.value.as_ref().and_then(Value::plain) == Some(volume)
+    cib.contains(volume)
+        && parameters(cib.as_bytes()).map_or(true, |primitives| {
+            primitives.iter().flat_map(|primitive| &primitive.properties).any(|pair| {
+                pair.name.as_deref() == Some("drbd_resource")
+                    && pair.value.as_ref().and_then(Value::plain) == Some(volume)
+            })
         })
-    })
 }
 
-/// The id of the DRBD resource in Pacemaker.
-pub(super) fn drbd_id(spec: &Spec) -> String {
-    format!("{}-drbd", spec.volume.name)
+fn unit_id(volume: &Volume, unit: &str) -> String {
+    let name = unit.trim_end_matches(".service");
+    format!("{}-{}", volume.name, name.replace(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c), "_"))
 }
 
-/// The configuration of the service, to be merged by id. The checked values of a specification need no quoting.
-fn configuration(spec: &Spec, [promoted, unpromoted]: [&str; 2]) -> String {
-    let volume = spec.volume.name.as_str();
-    let meta = [("promotable", "true"), ("notify", "true"), ("clone-max", "2"), ("interleave", "true")];
+/// The constraints that keep a service off the nodes without a copy. Its programs may be missing there, so that it is not even
+/// looked for.
+fn bans(planner: &Planner<'_>, volume: &Volume, promoted: &str) -> String {
+    let (mut xml, never) = (String::new(), r#" resource-discovery="never""#);
+    for (at, node) in planner.spec.nodes.iter().enumerate().filter(|(at, _)| !volume.nodes.contains(at)) {
+        let role = format!(r#" role="{promoted}""#);
+        let clone = if volume.tiebreaker == Some(at) {
+            ("clone", "unpromoted", role.as_str())
+        } else {
+            ("clone", "not", never)
+        };
+        for (kind, how, more) in [clone, ("group", "not", never)] {
+            let resource = format!("{}-{kind}", volume.name);
+            xml += &cib::ban(&format!("{resource}-{how}-on-{}", node.name), &resource, &node.name, more);
+        }
+    }
+    xml
+}
+
+/// The configuration of a service, to be merged by id. The checked values of a specification need no quoting.
+fn configuration(planner: &Planner<'_>, volume: &Volume) -> String {
+    let pacemaker = planner.machines[0].packages.get("pacemaker");
+    // Pacemaker 2.1 renamed the roles.
+    let is_old = pacemaker.is_some_and(|version| version.starts_with("2.0.") || version.starts_with("1."));
+    let [promoted, unpromoted] = if is_old { ["Master", "Slave"] } else { ["Promoted", "Unpromoted"] };
+    let (members, bans) = (members(volume, &resource_file::device(planner, volume)), bans(planner, volume, promoted));
+    // After a kernel update without the module, the start then fails with a clear reason.
+    let required = storage::is_nine(planner, volume).then_some(("require_drbd_module_version_ge", "9.0.0"));
+    let (count, volume) = (volume.members().len().to_string(), volume.name.as_str());
+    let parameters: Vec<_> = [("drbd_resource", volume)].into_iter().chain(required).collect();
+    let meta = [("promotable", "true"), ("notify", "true"), ("clone-max", count.as_str()), ("interleave", "true")];
     let meta = cib::pairs(&format!("{volume}-clone-meta_attributes"), meta);
     // DRBD's fence-peer handler can take 90 s, and the promotion waits for it.
     let operations = [
@@ -113,7 +159,7 @@ fn configuration(spec: &Spec, [promoted, unpromoted]: [&str; 2]) -> String {
         ("monitor", 20, 60, unpromoted),
     ];
     let agent = r#"class="ocf" provider="linbit" type="drbd""#;
-    let drbd = primitive(&drbd_id(spec), agent, &[("drbd_resource", volume)], &operations);
+    let drbd = primitive(&format!("{volume}-drbd"), agent, &parameters, &operations);
     format!(
         r#"<configuration>
 <resources>
@@ -122,38 +168,37 @@ fn configuration(spec: &Spec, [promoted, unpromoted]: [&str; 2]) -> String {
 {meta}</meta_attributes>
 {drbd}</clone>
 <group id="{volume}-group">
-{}</group>
+{members}</group>
 </resources>
 <constraints>
 <rsc_colocation id="{volume}-with-promoted" rsc="{volume}-group" with-rsc="{volume}-clone" with-rsc-role="{promoted}" score="INFINITY"/>
 <rsc_order id="{volume}-after-promote" first="{volume}-clone" first-action="promote" then="{volume}-group" then-action="start"/>
-</constraints>
+{bans}</constraints>
 </configuration>
-"#,
-        members(spec)
+"#
     )
 }
 
 /// The members of the group, in the order of their start.
-fn members(spec: &Spec) -> String {
-    let volume = &spec.volume;
-    let parameters = [("device", DEVICE), ("directory", volume.mount.as_str()), ("fstype", volume.filesystem.word())];
-    let operations = [("start", 0, 120, ""), ("stop", 0, 60, ""), ("monitor", 20, 40, "")];
+fn members(volume: &Volume, device: &str) -> String {
+    let limit = |default: u32| volume.service.timeout.unwrap_or(default);
+    let parameters = [("device", device), ("directory", volume.mount.as_str()), ("fstype", volume.filesystem.word())];
+    // A mount can wait for the fence-peer handler.
+    let operations = [("start", 0, limit(0).max(120), ""), ("stop", 0, limit(60), ""), ("monitor", 20, 40, "")];
     let agent = r#"class="ocf" provider="heartbeat" type="Filesystem""#;
     let mut members = primitive(&format!("{}-fs", volume.name), agent, &parameters, &operations);
-    if let Some(net) = spec.service.address {
+    if let Some(net) = volume.service.address {
         let (ip, prefix) = (net.address.to_string(), net.prefix.to_string());
         let parameters = [("ip", ip.as_str()), ("cidr_netmask", prefix.as_str())];
-        let operations = [("start", 0, 60, ""), ("stop", 0, 60, ""), ("monitor", 10, 60, "")];
+        let operations = [("start", 0, limit(60), ""), ("stop", 0, limit(60), ""), ("monitor", 10, 60, "")];
         let agent = r#"class="ocf" provider="heartbeat" type="IPaddr2""#;
         members += &primitive(&format!("{}-ip", volume.name), agent, &parameters, &operations);
     }
-    for unit in &spec.service.units {
+    for unit in &volume.service.units {
         let name = unit.trim_end_matches(".service");
-        let id = name.replace(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c), "_");
-        let operations = [("start", 0, 100, ""), ("stop", 0, 100, ""), ("monitor", 30, 100, "")];
+        let operations = [("start", 0, limit(100), ""), ("stop", 0, limit(100), ""), ("monitor", 30, 100, "")];
         let agent = format!(r#"class="systemd" type="{name}""#);
-        members += &primitive(&format!("{}-{id}", volume.name), &agent, &[], &operations);
+        members += &primitive(&unit_id(volume, unit), &agent, &[], &operations);
     }
     members
 }

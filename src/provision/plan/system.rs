@@ -2,11 +2,10 @@
 
 use core::fmt::Write as _;
 
-use super::disks::{choose, lasting_name};
+use super::disks::choose;
 use super::record::{RECORD, Record, RecordedDisk};
-use super::{Level, Planner};
-use crate::provision::{Agent, File, Filesystem, Input, Job, Machine, Place, Spec};
-use crate::wire::Argv;
+use super::{Level, Planner, cluster, module};
+use crate::provision::{Agent, File, Filesystem, Job, Machine, Place, Spec};
 
 const HOSTS: &str = "/etc/hosts";
 
@@ -28,24 +27,27 @@ const RESTARTS: [(&str, &str, &str); 2] = [
 
 pub(super) fn steps(planner: &mut Planner<'_>) {
     let spec = planner.spec;
-    for at in [0, 1] {
+    for at in spec.each() {
         let machine = planner.machines[at].clone();
         let is_missing = |name: &String| !machine.packages.contains_key(name);
-        let mut missing: Vec<String> = packages(spec, &machine).into_iter().filter(is_missing).collect();
+        let mut missing: Vec<String> = packages(spec, at, &machine).into_iter().filter(is_missing).collect();
         // First of all: it tells what hatui did here, and what `destroy` purges. That must not be the service: some packages
         // delete their data then.
         record(planner, at, &machine, &missing);
-        missing.extend(spec.service.packages.iter().filter(|name| is_missing(name)).cloned());
+        missing.extend(
+            spec.volumes_on(at).flat_map(|volume| &volume.service.packages).filter(|name| is_missing(name)).cloned(),
+        );
         let is_drbd_new = missing.iter().any(|name| name == "drbd-utils");
         if !missing.is_empty() || machine.packages_broken {
             let words = if missing.is_empty() { "complete an interrupted installation" } else { "install packages" };
             planner.step(Place::Node(at), words, Job::Install(missing), 90);
         }
         // It would start DRBD beside Pacemaker, and wait for the other node at boot.
-        if is_drbd_new || machine.units.get("drbd.service").is_some_and(|unit| unit.enabled) {
-            let job = Job::Run(Argv::new("systemctl").args(["disable", "drbd.service"]), Input::Empty);
+        if is_drbd_new || machine.unit("drbd").enabled {
+            let job = Job::run("systemctl", &["disable", "drbd.service"]);
             planner.step(Place::Node(at), "leave DRBD to Pacemaker", job, 1);
         }
+        cluster::remove_default(planner, at);
         hosts(planner, at, &machine);
         for (package, path, text) in RESTARTS {
             if machine.packages.contains_key(package) && planner.file(at, path, text).is_some() {
@@ -58,40 +60,54 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
 }
 
 /// The packages of a node.
-fn packages(spec: &Spec, machine: &Machine) -> Vec<String> {
+fn packages(spec: &Spec, at: usize, machine: &Machine) -> Vec<String> {
     let is_ubuntu = machine.system == "ubuntu";
     let resource_agents = if is_ubuntu { "resource-agents-base" } else { "resource-agents" };
     // The agent for file systems needs psmisc, but Debian 12 does not install it.
     let mut packages = vec!["corosync", "pacemaker", "pacemaker-cli-utils", resource_agents, "psmisc", "drbd-utils"];
     // It has the agent for file systems.
     packages.extend(is_ubuntu.then_some("resource-agents-extra"));
-    if spec.volume.filesystem == Filesystem::Xfs {
-        packages.push("xfsprogs");
-    }
-    let agent = spec.fencing.as_ref().map_or("fence_virsh", |agent| agent.name.as_str());
-    let agent = agent.trim_start_matches("fence_");
-    let is_ipmi = spec.fencing.as_ref().is_some_and(Agent::is_ipmi);
-    if is_ipmi {
-        packages.push("ipmitool");
-    }
+    packages.extend(spec.volumes_on(at).any(|volume| volume.filesystem == Filesystem::Xfs).then_some("xfsprogs"));
+    packages.extend(spec.corosync.qdevice.map(|_| "corosync-qdevice"));
+    packages.extend(spec.sbd.as_ref().map(|_| "sbd"));
+    packages.extend(spec.agents().filter_map(tool));
     let mut packages: Vec<String> = packages.into_iter().map(str::to_owned).collect();
-    // The agent is there, perhaps from a vendor.
-    if !machine.agent.is_empty() {
-        return packages;
-    }
-    if is_ubuntu && machine.version == "24.04" && !matches!(agent, "xvm" | "virt") {
-        packages.extend(["fence-agents-base", "fence-agents-extra"].map(str::to_owned));
-        return packages;
-    }
-    // All agents together need 1.5 GB there.
-    let has_package_for_each = major(&machine.version) >= if is_ubuntu { 24 } else { 13 };
-    packages.push(match agent {
-        "xvm" | "virt" => "fence-virt".to_owned(),
-        _ if !has_package_for_each => "fence-agents".to_owned(),
-        _ if is_ipmi => "fence-agents-ipmilan".to_owned(),
-        _ => format!("fence-agents-{}", agent.replace('_', "-")),
-    });
+    // An agent that is there may be from a vendor.
+    let named = spec.agents().filter(|agent| !machine.agents.contains_key(&agent.name));
+    let named = named.map(|agent| if agent.is_ipmi() { "ipmilan" } else { agent.name.trim_start_matches("fence_") });
+    let sbd = spec.sbd.iter().filter(|sbd| !sbd.devices.is_empty()).map(|_| "sbd");
+    packages.extend(
+        named.chain(sbd).chain(spec.fences_by_host().then_some("virsh")).flat_map(|agent| with_agent(agent, machine)),
+    );
+    packages.extend(
+        spec.module.iter().flat_map(|wanted| [module::packages(wanted), module::headers(wanted, machine)].concat()),
+    );
+    let mut known = std::collections::BTreeSet::new();
+    packages.retain(|name| known.insert(name.clone()));
     packages
+}
+
+/// The package of the tool that a fence agent calls.
+fn tool(agent: &Agent) -> Option<&'static str> {
+    let tools = [
+        (agent.is_ipmi(), "ipmitool"),
+        (agent.name.contains("snmp"), "snmp"),
+        (agent.name == "fence_scsi", "sg3-utils"),
+    ];
+    tools.into_iter().find(|(is_used, _)| *is_used).map(|(_, package)| package)
+}
+
+/// The packages with a fence agent, by its name after `fence_`.
+fn with_agent(agent: &str, machine: &Machine) -> Vec<String> {
+    match (agent, machine.system.as_str(), major(&machine.version)) {
+        ("xvm" | "virt", ..) => vec!["fence-virt".to_owned()],
+        (_, "ubuntu", _) if machine.version == "24.04" => {
+            vec!["fence-agents-base".to_owned(), "fence-agents-extra".to_owned()]
+        }
+        // All agents together need 1.5 GB there.
+        (_, "ubuntu", 24..) | (_, "debian", 13..) => vec![format!("fence-agents-{}", agent.replace('_', "-"))],
+        _ => vec!["fence-agents".to_owned()],
+    }
 }
 
 /// The first number of a version: 22 of `22.04`.
@@ -112,10 +128,13 @@ fn record(planner: &mut Planner<'_>, at: usize, machine: &Machine, missing: &[St
     (record.cluster, record.node) = (spec.name.clone(), spec.nodes[at].name.clone());
     let new: Vec<String> = missing.iter().filter(|name| !record.packages.contains(name)).cloned().collect();
     record.packages.extend(new);
-    if let Ok(disk) = choose(spec, at, machine) {
-        let (volume, path) = (spec.volume.name.clone(), lasting_name(disk).to_owned());
-        record.disks = vec![RecordedDisk { volume, path, serial: disk.serial.clone() }];
+    for volume in spec.volumes_on(at) {
+        let Ok(disk) = choose(spec, volume, at, machine) else { continue };
+        let (volume, path) = (volume.name.clone(), disk.lasting_name().to_owned());
+        record.disks.retain(|old| old.volume != volume && old.path != path);
+        record.disks.push(RecordedDisk { volume, path, serial: disk.serial.clone() });
     }
+    record.disks.sort_by(|one, other| one.volume.cmp(&other.volume));
     if now.as_ref() != Some(&record) {
         planner.file(at, RECORD, &record.text());
     }
@@ -142,8 +161,7 @@ fn hosts(planner: &mut Planner<'_>, at: usize, machine: &Machine) {
             return planner.check(Level::Refused, Some(&spec.nodes[at].name), what, fix);
         }
     };
-    let text = with_nodes(spec, now);
-    let job = Job::Write { path: HOSTS.to_owned(), mode: 0o644, content: Input::Text(text) };
+    let job = Job::text(HOSTS, with_nodes(spec, now));
     planner.step(Place::Node(at), format!("write the addresses of the nodes to {HOSTS}"), job, 1);
 }
 

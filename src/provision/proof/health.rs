@@ -1,8 +1,10 @@
 //! Whether the cluster is healthy, and where its service runs.
 
+use hatui_parsers::cib::configuration;
+
 use crate::action::Situation;
-use crate::model::{Freshness, Member, NodeName, NodeState, ReplicaSet, ResourceId, Severity};
-use crate::provision::Spec;
+use crate::model::{Freshness, Member, NodeName, NodeState, Primitive, ReplicaSet, ResourceId, Severity};
+use crate::provision::{Facts, Seen, Spec, Volume};
 
 /// The constraints of DRBD's fence handler: a copy may be old.
 const HANDLER: &str = "drbd-fence-by-handler-";
@@ -13,8 +15,8 @@ pub(super) fn is_known(situation: Situation<'_>) -> bool {
     source.is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
 }
 
-fn replica<'a>(spec: &Spec, situation: Situation<'a>) -> Option<&'a ReplicaSet> {
-    situation.cluster.picture().replicas.iter().find(|replica| replica.name.as_str() == spec.volume.name)
+fn replica<'a>(volume: &str, situation: Situation<'a>) -> Option<&'a ReplicaSet> {
+    situation.cluster.picture().replicas.iter().find(|replica| replica.name.as_str() == volume)
 }
 
 /// What is missing for a healthy cluster; `None`: nothing.
@@ -35,13 +37,13 @@ pub(super) fn missing(spec: &Spec, situation: Situation<'_>) -> Option<String> {
             return Some(format!("no current cluster status except from {}", node.name));
         }
     }
-    let volume = &spec.volume.name;
-    if !replica(spec, situation).is_some_and(ReplicaSet::is_whole) {
+    let mut volumes = spec.volumes.iter().map(|volume| &volume.name);
+    if let Some(volume) = volumes.find(|name| !replica(name, situation).is_some_and(ReplicaSet::is_whole)) {
         return Some(format!("{volume}: not all copies connected and UpToDate"));
     }
     let Some(constraints) = situation.location_ids() else { return Some("constraints unknown".to_owned()) };
     if let Some(id) = constraints.iter().find(|id| id.starts_with(HANDLER)) {
-        return Some(format!("{volume}: constraint {id} is not removed yet"));
+        return Some(format!("constraint {id} is not removed yet"));
     }
     if let Some(failure) = failure(situation) {
         return Some(failure);
@@ -61,17 +63,32 @@ pub(super) fn failure(situation: Situation<'_>) -> Option<String> {
 }
 
 /// The node with the service: the only one where the volume is Primary.
-pub(super) fn active(spec: &Spec, situation: Situation<'_>) -> Option<usize> {
-    let primaries: Vec<&NodeName> = replica(spec, situation)?.primaries().collect();
+pub(super) fn active(spec: &Spec, volume: &str, situation: Situation<'_>) -> Option<usize> {
+    let primaries: Vec<&NodeName> = replica(volume, situation)?.primaries().collect();
     let &[primary] = primaries.as_slice() else { return None };
     spec.nodes.iter().position(|node| node.name == primary.as_str())
 }
 
 /// The resource or group on a node that mounts the volume.
-pub(super) fn service(spec: &Spec, situation: Situation<'_>, at: usize) -> Option<ResourceId> {
+pub(super) fn service(
+    spec: &Spec,
+    facts: &Facts,
+    volume: &Volume,
+    situation: Situation<'_>,
+    at: usize,
+) -> Option<ResourceId> {
     let status = situation.cluster.picture().status.as_ref()?;
     let services = status.services_only_on(&NodeName::new(&spec.nodes[at].name));
-    let mounts =
-        services.into_iter().find(|item| item.primitives().any(|part| part.agent == "ocf:heartbeat:Filesystem"));
+    let cib = facts
+        .nodes
+        .iter()
+        .filter_map(Seen::read)
+        .find_map(|machine| configuration(machine.cib.as_ref()?.as_bytes()).ok());
+    let is_mount = |part: &Primitive| {
+        let folder = cib.as_ref().and_then(|cib| cib.find(part.id.as_str())?.value("directory"));
+        part.agent == "ocf:heartbeat:Filesystem"
+            && folder.is_none_or(|folder| folder.trim_end_matches('/') == volume.mount)
+    };
+    let mounts = services.into_iter().find(|item| item.primitives().any(is_mount));
     mounts.map(|item| item.id().clone())
 }

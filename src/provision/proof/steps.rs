@@ -4,8 +4,9 @@ use core::fmt::Write as _;
 use core::net::IpAddr;
 
 use crate::observe::node_program;
+use crate::provision::plan::resource_file::Resource;
 use crate::provision::plan::{fencing, machines};
-use crate::provision::{Facts, Input, Job, Place, Spec, Step};
+use crate::provision::{Facts, Input, Job, Place, Spec, Step, Volume};
 use crate::wire::Argv;
 
 /// How long the links are cut, in seconds. It is longer than both nodes need to notice it and to fence each other.
@@ -17,21 +18,23 @@ pub(super) fn power_off(spec: &Spec, facts: &Facts, at: usize) -> Option<Step> {
     let words = format!("cut the power of {name}");
     if spec.machines.is_some() {
         let argv = machines::virsh(&["destroy", name]);
-        return Some(Step::alone(Place::Host, words, Job::Run(argv, Input::Empty)));
+        return Some(Step::alone(Place::Host(spec.nodes[at].host), words, Job::Run(argv, Input::Empty)));
     }
-    Some(Step::alone(Place::Node(1 - at), words, fencing::power(spec, facts, at, "off")?))
+    Some(Step::alone(Place::Node(usize::from(at == 0)), words, fencing::power(spec, facts, at, "off")?))
 }
 
 /// Turns a node on by its fence device. That changes nothing if the cluster did it already.
 pub(super) fn power_on(spec: &Spec, facts: &Facts, at: usize) -> Option<Step> {
     let words = format!("turn {} on", spec.nodes[at].name);
-    Some(Step::alone(Place::Node(1 - at), words, fencing::power(spec, facts, at, "on")?))
+    Some(Step::alone(Place::Node(usize::from(at == 0)), words, fencing::power(spec, facts, at, "on")?))
 }
 
 /// Drops the traffic of Corosync and DRBD between the nodes, in both directions, on one of them. The kernel removes each rule
 /// after [`CUT`] seconds, even if nobody can reach the node.
-pub(super) fn cut_links(spec: &Spec, at: usize) -> Step {
-    let (own, peer) = (&spec.nodes[at], &spec.nodes[1 - at]);
+pub(super) fn cut_links(spec: &Spec, facts: &Facts, at: usize) -> Step {
+    let own = &spec.nodes[at];
+    let files = facts.nodes[at].read().map(Resource::all).unwrap_or_default();
+    let ports: Vec<_> = files.iter().filter_map(|file| file.number(&own.name, "address")).collect();
     let mut rules = String::new();
     let mut drop_all = |own: IpAddr, peer: IpAddr, traffic: &str| {
         for (from, to, direction) in [(own, peer, "out"), (peer, own, "in")] {
@@ -40,20 +43,22 @@ pub(super) fn cut_links(spec: &Spec, at: usize) -> Step {
             let _ = writeln!(rules, "xfrm policy update {rule}");
         }
     };
-    drop_all(own.address, peer.address, "udp dport 5405");
-    if let (Some(own), Some(peer)) = (own.link, peer.link) {
-        drop_all(own, peer, "udp dport 5406");
-    }
-    for port in ["sport", "dport"] {
-        drop_all(own.address, peer.address, &format!("tcp {port} 7788"));
+    for peer in spec.nodes.iter().filter(|peer| peer.name != own.name) {
+        let links = [(own.address, peer.address)].into_iter().chain(own.link.zip(peer.link));
+        for ((own, peer), corosync) in links.zip(5405..) {
+            drop_all(own, peer, &format!("udp dport {corosync}"));
+            for (end, port) in ports.iter().flat_map(|port| [("sport", port), ("dport", port)]) {
+                drop_all(own, peer, &format!("tcp {end} {port}"));
+            }
+        }
     }
     let job = Job::Run(Argv::new("ip").args(["-batch", "-"]), Input::Text(rules));
     Step::alone(Place::Node(at), format!("cut the links of {}", own.name), job)
 }
 
 /// Removes the file of the records, on the node where the volume is mounted.
-pub(super) fn clean(spec: &Spec, at: usize) -> Step {
-    let argv = Argv::new("rm").args(["-f", &format!("{}/.hatui-proof", spec.volume.mount)]);
+pub(super) fn clean(volume: &Volume, at: usize) -> Step {
+    let argv = Argv::new("rm").args(["-f", &format!("{}/.hatui-proof", volume.mount)]);
     Step::alone(Place::Node(at), "remove the records of the proof".to_owned(), Job::Run(argv, Input::Empty))
 }
 

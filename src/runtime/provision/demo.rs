@@ -26,9 +26,9 @@ impl Demo {
             let addresses = spec.nodes.iter().map(|node| (node.name.clone(), node.address)).collect();
             SimulatedMachines::with_host(IMAGE, addresses, clock.now())
         } else {
-            SimulatedMachines::new(&spec.nodes.each_ref().map(before), clock.now())
+            SimulatedMachines::new(&spec.nodes.iter().map(|node| before(spec, node)).collect::<Vec<_>>(), clock.now())
         };
-        let nodes = spec.nodes.each_ref().map(|node| node.name.clone());
+        let nodes = [0, 1].map(|at| spec.nodes[at].name.clone());
         Self { machines: SharedMachines::new(machines, move || clock.now()), nodes, is_used: false, is_off: false }
     }
 
@@ -65,8 +65,14 @@ impl Demo {
 }
 
 /// An existing machine.
-fn before(node: &Node) -> Before {
-    let bmc = if let Some(Value::Plain(address)) = node.fence.get("ip") { address.clone() } else { String::new() };
+fn before(spec: &Spec, node: &Node) -> Before {
+    let bmc = if let Some(Value::Plain(address)) =
+        spec.fencing.as_ref().and_then(|agent| agent.nodes.get(&node.name)?.get("ip"))
+    {
+        address.clone()
+    } else {
+        String::new()
+    };
     Before {
         name: node.name.clone(),
         address: node.address,

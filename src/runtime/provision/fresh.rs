@@ -2,7 +2,7 @@
 #![expect(clippy::disallowed_methods, reason = "keys are files")]
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read as _;
 use std::path::Path;
 
@@ -17,12 +17,14 @@ const LIMIT: Duration = Duration::from_secs(20);
 const AUTHKEY: usize = 256;
 
 /// Makes the keys for a new cluster. Private keys are in a folder in `directory` for a moment.
-pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String; 2]) -> Result<Fresh, String> {
+pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String]) -> Result<Fresh, String> {
     let here = Transport::Local.connect(LIMIT).await.map_err(|error| error.0)?;
     let folder = OwnFolder::create(directory).map_err(|error| error.to_string())?;
     let pairs = async {
-        let [first, second] = names;
-        let hosts = [pair(&here, &folder.path, first).await?, pair(&here, &folder.path, second).await?];
+        let mut hosts = BTreeMap::new();
+        for name in names {
+            hosts.insert(name.clone(), pair(&here, &folder.path, name).await?);
+        }
         Ok::<_, String>((hosts, pair(&here, &folder.path, "hatui-fence").await?))
     };
     let pairs = pairs.await;
@@ -35,14 +37,14 @@ pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String;
 }
 
 /// Keys that open nothing, for simulated machines.
-pub(super) fn simulated() -> Fresh {
+pub(super) fn simulated(names: &[String]) -> Fresh {
     let pair = |name: &str| KeyPair {
         private: Input::Hidden(format!("PRIVATE {name}\n").into_bytes()),
         public: format!("ssh-ed25519 AAAA{name}"),
     };
     Fresh {
         logins: vec!["ssh-ed25519 AAAAlogin demo".to_owned()],
-        host_keys: [pair("first"), pair("second")],
+        host_keys: names.iter().map(|name| (name.clone(), pair(name))).collect(),
         fence_key: pair("fence"),
         authkey: Input::Hidden(vec![7; AUTHKEY]),
     }
@@ -57,7 +59,7 @@ async fn pair(here: &Connection, folder: &Path, name: &str) -> Result<KeyPair, S
         return Err(format!("ssh-keygen: {}", done.exit));
     }
     let read = |path: &Path| std::fs::read(path).map_err(|error| format!("{}: {error}", path.display()));
-    let public = read(&path.with_extension("pub"))?;
+    let public = read(&folder.join(format!("key-{name}.pub")))?;
     // Without the comment: who compares keys must not depend on it.
     let public = String::from_utf8_lossy(&public).split_whitespace().take(2).collect::<Vec<_>>().join(" ");
     Ok(KeyPair { private: Input::Hidden(read(&path)?), public })
@@ -94,7 +96,7 @@ mod tests {
         std::fs::write(home.join(".ssh/id.pub"), "ssh-ed25519 AAAA me\n").unwrap();
         std::fs::write(home.join(".ssh/id-cert.pub"), "ssh-ed25519-cert-v01@openssh.com AAAA me\n").unwrap();
         let fresh = make(&directory.join("run"), Some(&home), &names).await.unwrap();
-        let [first, second] = &fresh.host_keys;
+        let [first, second] = names.map(|name| &fresh.host_keys[&name]);
         assert!(first.public.starts_with("ssh-ed25519 ") && first.public != second.public, "{fresh:?}");
         assert!(fresh.logins.contains(&"ssh-ed25519 AAAA me".to_owned()), "{fresh:?}");
         assert!(fresh.logins.iter().all(|key| !key.contains("-cert-")), "{fresh:?}");

@@ -58,14 +58,16 @@ impl Here {
 }
 
 /// Reads a secret of the cluster file.
-pub(super) fn read_secret(secret: &Secret) -> Result<String, String> {
+pub(super) fn read_secret(secret: &Secret) -> Result<Vec<u8>, String> {
     let (name, value) = match secret {
-        Secret::File(path) => {
-            let text =
-                std::fs::read_to_string(path).map_err(|error| format!("cannot read the secret {path}: {error}"))?;
-            (format!("file {path}"), text.lines().next().unwrap_or_default().to_owned())
+        Secret::File(path) | Secret::Key(path) => {
+            let mut bytes = std::fs::read(path).map_err(|error| format!("cannot read the secret {path}: {error}"))?;
+            if let (Secret::File(_), Some(end)) = (secret, bytes.iter().position(|byte| b"\r\n".contains(byte))) {
+                bytes.truncate(end);
+            }
+            (format!("file {path}"), bytes)
         }
-        Secret::Env(name) => (format!("variable {name}"), std::env::var(name).unwrap_or_default()),
+        Secret::Env(name) => (format!("variable {name}"), std::env::var(name).unwrap_or_default().into_bytes()),
     };
     if value.is_empty() { Err(format!("the secret in the {name} is missing")) } else { Ok(value) }
 }
@@ -73,14 +75,14 @@ pub(super) fn read_secret(secret: &Secret) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::provision::{Fresh, Seen};
+    use crate::provision::Seen;
 
     #[test]
     fn a_missing_secret_is_reported_although_no_machine_can_be_read() {
         let text = crate::provision::EXAMPLE.replace("#[fencing]", "[fencing]").replace("#agent", "agent");
         let text = text.replace("#password = \"file:/root/ipmi-password\"", "password = \"file:/no/such\"");
         let spec = Spec::parse(&text).unwrap();
-        let facts = Facts { host: None, nodes: [Seen::Absent, Seen::Absent], fresh: Fresh::default() };
+        let facts = Facts { nodes: vec![Seen::Absent; 2], ..Facts::default() };
         let mut plan = crate::provision::plan(&spec, &facts);
         Here::default().check(&spec, &facts, &mut plan);
         assert!(plan.checks.iter().any(|check| check.what.contains("/no/such")), "{:?}", plan.checks);
@@ -94,7 +96,7 @@ mod tests {
         std::fs::write(&path, "\n").unwrap();
         assert!(read_secret(&secret).unwrap_err().ends_with("is missing"));
         std::fs::write(&path, "hush\nmore\n").unwrap();
-        assert_eq!(read_secret(&secret), Ok("hush".to_owned()));
+        assert_eq!(read_secret(&secret), Ok(b"hush".to_vec()));
         std::fs::remove_file(path).unwrap();
     }
 }

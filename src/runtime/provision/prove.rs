@@ -3,6 +3,7 @@
 use core::time::Duration;
 use std::sync::Arc;
 
+use futures_util::future::join_all;
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 use tokio::task::JoinHandle;
 
@@ -15,7 +16,7 @@ use crate::app::units::whole;
 use crate::app::{Stage, cut};
 use crate::model::Text;
 use crate::observe::tool_path;
-use crate::provision::{Place, Proof, ProofNews, ProofOrder, Spec, Step, writer_argv};
+use crate::provision::{Place, Proof, ProofNews, ProofOrder, Step, writer_argv};
 use crate::report::passed_lines;
 use crate::runtime::Clock;
 use crate::runtime::interrupts::Interrupt;
@@ -38,7 +39,7 @@ type News = (ProofNews, Stamp);
 pub(crate) async fn prove(
     proof: &mut Proof,
     script: &mut Script,
-    (spec, site): (&Arc<Spec>, &Arc<Site>),
+    site: &Arc<Site>,
     clock: Clock,
     log: Option<&Log>,
     lines: &mut Lines,
@@ -76,7 +77,7 @@ pub(crate) async fn prove(
                 is_acting = true;
             }
             Some(ProofOrder::Write(at)) => {
-                let task = write(Arc::clone(site), at, spec.volume.mount.clone(), events.clone(), clock);
+                let task = write(Arc::clone(site), at, proof.volume().mount.clone(), events.clone(), clock);
                 if let Some(old) = writer.replace(tokio::spawn(task)) {
                     old.abort();
                 }
@@ -173,7 +174,7 @@ fn advance(script: &mut Script) -> Option<Result<String, String>> {
 }
 
 /// The boot ids of the nodes, if the scheduler plans nothing; else what is missing.
-async fn check(site: &Site) -> Result<[String; 2], String> {
+async fn check(site: &Site) -> Result<Vec<String>, String> {
     let boot = |at| async move {
         let argv = tool_path("cat").arg("/proc/sys/kernel/random/boot_id");
         let told = site.ask(Place::Node(at), &argv, ASK).await;
@@ -183,8 +184,7 @@ async fn check(site: &Site) -> Result<[String; 2], String> {
         }
         told.map(|id| Text::from_bytes(id.trim_ascii()).to_string())
     };
-    let (first, second) = tokio::join!(boot(0), boot(1));
-    let boots = [first?, second?];
+    let boots = join_all((0..site.nodes()).map(boot)).await.into_iter().collect::<Result<_, _>>()?;
     let argv = tool_path("crm_resource").args(["--wait", "--timeout=20s"]);
     site.ask(Place::Node(0), &argv, IDLE).await.map_err(|why| format!("the cluster is still working: {why}"))?;
     Ok(boots)

@@ -7,6 +7,7 @@ use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use futures_util::future::join_all;
 use tokio::sync::OnceCell;
 use tokio::time::sleep;
 
@@ -59,10 +60,9 @@ impl Target {
 pub(crate) struct Site {
     /// `None`: a running cluster that no file describes yet.
     spec: Option<Arc<Spec>>,
-    /// The libvirt host, if hatui makes the machines.
-    host: Option<Target>,
-    nodes: [Target; 2],
-    names: [String; 2],
+    targets: BTreeMap<Place, Target>,
+    /// The names of the nodes.
+    names: Vec<String>,
     /// The file for the ssh host keys of the machines that hatui makes.
     known_hosts: PathBuf,
     places: Places,
@@ -83,29 +83,33 @@ impl Site {
         let mut options = if spec.machines.is_some() { known_hosts_options(&known_hosts) } else { Vec::new() };
         options.extend(way(spec, ssh_config).map(|way| ("ProxyCommand".to_owned(), way)));
         let ssh = Arc::new(prepare_ssh(ssh_config, &options, places)?);
-        let host = match spec.machines.as_ref().map(|machines| &machines.host) {
-            None => None,
-            Some(None) => Some(Target { transport: Transport::Local, sudo: false }),
-            // The user's own known hosts count for the libvirt host.
-            Some(Some(address)) => {
-                let ssh = Arc::new(prepare_ssh(ssh_config, &[], places)?);
-                Some(Target { sudo: false, ..Target::ssh(NodeAddress::parse(address)?, &ssh) })
-            }
-        };
-        let nodes = spec.nodes.each_ref().map(|node| {
-            let address = NodeAddress { user: Some(node.user.clone()), host: node.address.to_string(), port: None };
-            Target::ssh(address, &ssh)
-        });
-        let names = spec.nodes.each_ref().map(|node| node.name.clone());
-        Ok(Self { spec: Some(Arc::clone(spec)), host, known_hosts, ..Self::running(nodes, names, places, clock) })
+        // The user's own known hosts count for the machines that hatui does not make.
+        let users = Arc::new(prepare_ssh(ssh_config, &[], places)?);
+        let mut targets = BTreeMap::new();
+        for (place, address) in addresses(spec)? {
+            let target = match (address, place.node(spec)) {
+                (None, _) => Target { transport: Transport::Local, sudo: false },
+                (Some(address), None) => Target { sudo: false, ..Target::ssh(address, &users) },
+                (Some(address), Some(node)) => {
+                    let target = Target::ssh(address, &ssh);
+                    Target { sudo: target.sudo || node.user != "root", ..target }
+                }
+            };
+            targets.insert(place, target);
+        }
+        Ok(Self {
+            spec: Some(Arc::clone(spec)),
+            targets,
+            known_hosts,
+            ..Self::running(Vec::new(), spec.names(), places, clock)
+        })
     }
 
-    /// Two machines that exist, without a specification.
-    pub(crate) fn running(nodes: [Target; 2], names: [String; 2], places: &Places, clock: Clock) -> Self {
+    /// Machines that exist, without a specification.
+    pub(crate) fn running(nodes: Vec<Target>, names: Vec<String>, places: &Places, clock: Clock) -> Self {
         Self {
             spec: None,
-            host: None,
-            nodes,
+            targets: (0..).map(Place::Node).zip(nodes).collect(),
             names,
             known_hosts: PathBuf::new(),
             places: places.clone(),
@@ -119,29 +123,29 @@ impl Site {
     pub(crate) fn simulated(spec: &Arc<Spec>, machines: &SharedMachines, clock: Clock) -> Self {
         let target =
             |name: &str| Target { transport: Transport::Machine(machines.clone(), name.to_owned()), sudo: false };
-        let names = spec.nodes.each_ref().map(|node| node.name.clone());
-        let nodes = names.each_ref().map(|name| target(name));
-        let host = spec.machines.as_ref().map(|_| target(HOST));
-        let fresh = OnceCell::from(fresh::simulated());
-        Self { spec: Some(Arc::clone(spec)), host, fresh, ..Self::running(nodes, names, &Places::default(), clock) }
+        let name = |place: Place| place.node(spec).map_or(HOST, |node| &node.name);
+        let targets = spec.places().into_iter().map(|place| (place, target(name(place)))).collect();
+        let fresh = OnceCell::from(fresh::simulated(&spec.names()));
+        Self {
+            spec: Some(Arc::clone(spec)),
+            targets,
+            fresh,
+            ..Self::running(Vec::new(), spec.names(), &Places::default(), clock)
+        }
     }
 
     /// The same machines and connections with another description; `None`: it needs other connections.
     pub(crate) fn described(&self, spec: &Arc<Spec>, known_hosts: &Path) -> Option<Self> {
         let old = self.spec.as_ref()?;
-        let reached = |spec: &Spec| {
-            let host = spec.machines.as_ref().map(|machines| machines.host.clone());
-            (host, spec.nodes.each_ref().map(|node| (node.address, node.user.clone())))
-        };
-        if reached(old) != reached(spec) || (spec.machines.is_some() && self.known_hosts != known_hosts) {
+        let has_other_keys = spec.machines.is_some() && (self.known_hosts != known_hosts || self.names != spec.names());
+        if addresses(old).ok()? != addresses(spec).ok()? || has_other_keys {
             return None;
         }
         let connections = self.connections.lock().unwrap_or_else(PoisonError::into_inner).clone();
         Some(Self {
             spec: Some(Arc::clone(spec)),
-            host: self.host.clone(),
-            nodes: self.nodes.clone(),
-            names: spec.nodes.each_ref().map(|node| node.name.clone()),
+            targets: self.targets.clone(),
+            names: spec.names(),
             known_hosts: self.known_hosts.clone(),
             places: self.places.clone(),
             clock: self.clock,
@@ -159,7 +163,7 @@ impl Site {
     pub(crate) async fn images(&self) -> Vec<String> {
         let Some(machines) = self.spec.as_ref().and_then(|spec| spec.machines.as_ref()) else { return Vec::new() };
         let argv = tool_path("virsh").args(["-c", "qemu:///system", "vol-list", "--pool", &machines.pool]);
-        let output = self.ask(Place::Host, &argv, READ).await.unwrap_or_default();
+        let output = self.ask(Place::Host(0), &argv, READ).await.unwrap_or_default();
         let output = String::from_utf8_lossy(&output);
         let names = output.lines().filter_map(|line| line.split_whitespace().next());
         names.filter(|name| is_image(name)).map(|name| Text::new(name).to_string()).collect()
@@ -172,23 +176,30 @@ impl Site {
             transport: target.transport.clone(),
             options: FeedOptions { sudo: target.sudo, ..FeedOptions::default() },
         };
-        self.names.iter().zip(&self.nodes).map(watched).collect()
+        self.names.iter().zip(self.targets.range(Place::Node(0)..).map(|(_, target)| target)).map(watched).collect()
     }
 
     /// Reads all machines at the same time; the libvirt host first, for their states and host keys.
     pub(crate) async fn read(&self) -> Facts {
-        let host = match &self.spec {
-            Some(spec) if self.host.is_some() => {
-                Some(self.report(Place::Host, |nonce| host_argv(nonce, spec), read_host).await)
+        let (hosts, others): (Vec<Place>, Vec<Place>) =
+            self.targets.keys().partition(|place| matches!(place, Place::Host(_)));
+        let hosts = match &self.spec {
+            Some(spec) => {
+                join_all(hosts.into_iter().map(|place| self.report(place, |nonce| host_argv(nonce, spec), read_host)))
+                    .await
             }
-            _ => None,
+            None => Vec::new(),
         };
-        let fresh = self.fresh.get().cloned().unwrap_or_default();
-        let mut facts = Facts { host, nodes: [Seen::Absent, Seen::Absent], fresh };
+        let mut facts = Facts { hosts, fresh: self.fresh.get().cloned().unwrap_or_default(), ..Facts::default() };
         self.write_known_hosts(&facts);
-        let (first, second) = tokio::join!(self.read_node(0, &facts), self.read_node(1, &facts));
-        facts.nodes = [first, second];
+        let seen = join_all(others.iter().map(|place| self.read_machine(*place, &facts))).await;
+        others.into_iter().zip(seen).for_each(|(place, seen)| facts.add(place, seen));
         facts
+    }
+
+    /// The number of nodes.
+    pub(super) fn nodes(&self) -> usize {
+        self.names.len()
     }
 
     /// The same, when no step of an earlier run runs any more. `tell` gets the first one that still runs.
@@ -206,22 +217,22 @@ impl Site {
         }
     }
 
-    async fn read_node(&self, at: usize, facts: &Facts) -> Seen<Machine> {
-        if let Some(Seen::Read(host)) = &facts.host {
-            let is_running = host.domains.get(&self.names[at]).is_some_and(|domain| domain.running);
-            if !is_running || self.is_starting(at).await {
+    async fn read_machine(&self, place: Place, facts: &Facts) -> Seen<Machine> {
+        let spec = self.spec.as_deref();
+        if let Some(node) = spec.and_then(|spec| place.node(spec))
+            && let Some(host) = facts.host(node.host)
+        {
+            let is_running = host.domains.get(&node.name).is_some_and(|domain| domain.running);
+            if !is_running || self.is_starting(place).await {
                 return Seen::Absent;
             }
         }
-        let names = self.names.each_ref().map(String::as_str);
-        let service = self.spec.as_ref().map(|spec| spec.service.clone()).unwrap_or_default();
-        let agent = self.spec.as_ref().and_then(|spec| spec.fencing.as_ref()).map_or("", |agent| &agent.name);
-        self.report(Place::Node(at), |nonce| facts_argv(nonce, &names, &service, agent), read_machine).await
+        self.report(place, |nonce| facts_argv(nonce, spec), read_machine).await
     }
 
     /// Whether a machine runs, but does not answer yet. The plan waits for it.
-    async fn is_starting(&self, at: usize) -> bool {
-        let connection = self.connection(Place::Node(at)).await;
+    async fn is_starting(&self, place: Place) -> bool {
+        let connection = self.connection(place).await;
         let is_away = |kind| matches!(kind, TroubleKind::Unreachable | TroubleKind::Broken | TroubleKind::Jump);
         connection.is_err_and(|trouble| is_away(trouble.kind))
     }
@@ -268,10 +279,7 @@ impl Site {
         if let Some(connection) = known.filter(|connection| connection.is_open()) {
             return Ok(connection);
         }
-        let transport = match place {
-            Place::Host => self.host.as_ref().map_or(&Transport::Local, |host| &host.transport),
-            Place::Node(at) => &self.nodes[at].transport,
-        };
+        let transport = &self.targets[&place].transport;
         let connection = transport.connect(CONNECT).await.map_err(|error| {
             let address = if let Transport::Ssh(target) = transport { target.host.as_str() } else { "localhost" };
             connection_trouble(address, &error.0)
@@ -289,8 +297,8 @@ impl Site {
 
     /// A command with the privileges that the machine needs.
     pub(super) fn as_root(&self, place: Place, argv: &Argv) -> Argv {
-        match place {
-            Place::Node(at) if self.nodes[at].sudo => {
+        match self.targets.get(&place) {
+            Some(target) if target.sudo => {
                 Argv::new("sudo").arg("-n").args(argv.words().iter().cloned()).with_input(argv.input())
             }
             _ => argv.clone(),
@@ -314,11 +322,15 @@ impl Site {
     /// Writes the host keys of the machines that hatui makes. Without a report of their host, the file stays as it is.
     fn write_known_hosts(&self, facts: &Facts) {
         let Some(spec) = self.spec.as_ref().filter(|_| self.known_hosts != Path::new("")) else { return };
-        let keys = [0, 1].map(|at| Some(known_host(spec.nodes[at].address, host_key(spec, facts, at)?)));
-        let [Some(first), Some(second)] = keys else { return };
+        let keys = spec
+            .nodes
+            .iter()
+            .chain(&spec.leaving)
+            .map(|node| Some(known_host(node.address, host_key(spec, facts, node)?)));
+        let Some(keys) = keys.collect::<Option<String>>() else { return };
         let written = private_file(&self.known_hosts).and_then(|mut file| {
             file.set_len(0)?;
-            file.write_all((first + &second).as_bytes())
+            file.write_all(keys.as_bytes())
         });
         if let Err(error) = written {
             log::error!("cannot write {}: {error}", self.known_hosts.display());
@@ -334,6 +346,25 @@ impl Site {
     }
 }
 
+/// How each machine is reached by ssh; `None`: it is this host.
+fn addresses(spec: &Spec) -> Result<Vec<(Place, Option<NodeAddress>)>, UserError> {
+    let at = |user: &str, address: IpAddr| NodeAddress {
+        user: Some(user.to_owned()),
+        host: address.to_string(),
+        port: None,
+    };
+    let address = |place: Place| match (place, place.node(spec)) {
+        (_, Some(node)) => {
+            node.ssh.as_deref().map_or_else(|| Ok(at(&node.user, node.address)), NodeAddress::parse).map(Some)
+        }
+        (Place::Host(at), _) => spec.hosts()[at].as_deref().map(NodeAddress::parse).transpose(),
+        _ => Ok(spec.corosync.qdevice.map(|address| at("root", address))),
+    };
+    // Nothing is compared on the qnetd of an adopted cluster, which may belong to others.
+    let places = spec.places().into_iter().filter(|place| !spec.is_adopted || *place != Place::Qnetd);
+    places.map(|place| Ok((place, address(place)?))).collect()
+}
+
 /// Why a machine cannot be reached, and what helps.
 pub(super) fn words(trouble: &Trouble) -> String {
     format!("{}; {}", trouble.cause, trouble.hint)
@@ -342,7 +373,8 @@ pub(super) fn words(trouble: &Trouble) -> String {
 /// The `ProxyCommand` to machines on a libvirt host elsewhere: only that host reaches its libvirt network. For the host itself,
 /// the user's own configuration counts. `None`: the machines can be reached directly.
 pub(crate) fn way(spec: &Spec, ssh_config: Option<&Path>) -> Option<String> {
-    let NodeAddress { user, host, port } = NodeAddress::parse(spec.machines.as_ref()?.host.as_deref()?).ok()?;
+    let [Some(only)] = spec.hosts() else { return None };
+    let NodeAddress { user, host, port } = NodeAddress::parse(only).ok()?;
     let mut command = "ssh -o BatchMode=yes -W '[%h]:%p'".to_owned();
     // A path in quotes may contain anything but a quote. ssh replaces a percent sign.
     let config = ssh_config.and_then(|path| std::path::absolute(path).ok()).map(|path| path.display().to_string());

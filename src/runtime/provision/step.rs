@@ -90,7 +90,7 @@ async fn input(site: &Site, job: &Job) -> Result<Vec<u8>, String> {
         Input::Empty => Vec::new(),
         Input::Text(text) => text.as_bytes().to_vec(),
         Input::Hidden(bytes) => bytes.clone(),
-        Input::Secret(secret) => read_secret(secret)?.into_bytes(),
+        Input::Secret(secret) => read_secret(secret)?,
     })
 }
 

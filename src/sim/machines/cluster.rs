@@ -1,7 +1,8 @@
 //! Corosync and Pacemaker: which nodes find each other, their configuration, and the tools that change it.
 
+use core::net::IpAddr;
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::config::Section;
 use super::machine::{COROSYNC, Machine};
@@ -19,12 +20,15 @@ const PACEMAKER: &str = "pacemaker.service";
 #[derive(Debug, Clone)]
 pub(super) struct Ring {
     since: Stamp,
-    config: Vec<u8>,
+    /// What must be the same on all members: the name of the cluster and the transport.
+    kind: [String; 2],
     key: Vec<u8>,
     pub(super) number: u32,
     /// The name of this node in the node list.
     pub(super) name: String,
-    nodes: usize,
+    /// The first address of each node, by name.
+    nodes: BTreeMap<String, String>,
+    has_device: bool,
     has_two_nodes: bool,
     /// `wait_for_all`: the first quorum needs all nodes.
     has_seen_all: bool,
@@ -35,9 +39,11 @@ impl Machine {
     fn start_corosync(&mut self, now: Stamp) -> Result<(), String> {
         let text = self.text(COROSYNC).to_owned();
         let file = Section::parse(&text, '\n').ok_or("parse error in config: missing closing brace")?;
-        let own = self.address.to_string();
+        let is_own = |address: IpAddr| {
+            address == self.address || address.is_loopback() || self.more_addresses.contains(&address)
+        };
         let nodes: Vec<&Section> = file.all("nodelist").flat_map(|list| list.all("node")).collect();
-        let node = nodes.iter().find(|node| [own.as_str(), "127.0.0.1"].contains(&node.get("ring0_addr")));
+        let node = nodes.iter().find(|node| node.get("ring0_addr").parse().is_ok_and(is_own));
         let node = node.ok_or("No valid name found for local host")?;
         let totem = file.all("totem").next().ok_or("No totem section")?;
         let key = self.files.get("/etc/corosync/authkey").map(|file| file.content.clone()).unwrap_or_default();
@@ -56,10 +62,11 @@ impl Machine {
             since: now,
             number: node.get("nodeid").parse().map_err(|_| "nodeid is required")?,
             name: node.get("name").to_owned(),
-            nodes: nodes.len(),
+            nodes: nodes.iter().map(|node| (node.get("name").to_owned(), node.get("ring0_addr").to_owned())).collect(),
+            has_device: quorum.all("device").next().is_some(),
             has_two_nodes: quorum.get("two_node") == "1",
             has_seen_all: false,
-            config: text.into_bytes(),
+            kind: ["cluster_name", "transport"].map(|key| totem.get(key).to_owned()),
             key: if is_encrypted { key } else { Vec::new() },
         });
         Ok(())
@@ -75,14 +82,20 @@ impl SimulatedMachines {
     pub(super) fn members(&self, at: usize) -> Vec<usize> {
         let Some(own) = self.ring(at) else { return Vec::new() };
         let is_ready = |ring: &Ring| self.now >= ring.since + JOIN;
-        let is_same = |ring: &Ring| ring.config == own.config && ring.key == own.key && ring.number != own.number;
+        let is_listed =
+            |ring: &Ring| [&ring.name, &own.name].iter().all(|name| ring.nodes.get(*name) == own.nodes.get(*name));
+        let is_same =
+            |ring: &Ring| ring.kind == own.kind && is_listed(ring) && ring.key == own.key && ring.number != own.number;
         let has_joined = |ring: &Ring| is_ready(ring) && is_ready(own) && is_same(ring);
         (0..self.machines.len()).filter(|other| *other == at || self.ring(*other).is_some_and(has_joined)).collect()
     }
 
     pub(super) fn is_quorate(&self, at: usize) -> bool {
-        self.ring(at)
-            .is_some_and(|ring| 2 * self.members(at).len() > ring.nodes || (ring.has_two_nodes && ring.has_seen_all))
+        self.ring(at).is_some_and(|ring| {
+            2 * (self.members(at).len() + usize::from(self.has_vote(at)))
+                > ring.nodes.len() + usize::from(ring.has_device)
+                || (ring.has_two_nodes && ring.has_seen_all)
+        })
     }
 
     /// The machines that are online in Pacemaker, seen from one of them; empty: it does not run, or has no DC yet.
@@ -104,7 +117,7 @@ impl SimulatedMachines {
         for at in 0..self.machines.len() {
             let members = self.members(at).len();
             if let Some(ring) = &mut self.machines[at].ring {
-                ring.has_seen_all |= members >= ring.nodes;
+                ring.has_seen_all |= members >= ring.nodes.len();
             }
             let online = self.online(at);
             let cibs = online.iter().rev().filter_map(|at| self.machines[*at].cib.as_ref());
@@ -140,7 +153,20 @@ impl SimulatedMachines {
             return Ok(());
         }
         match name {
-            "corosync.service" => self.machines[at].start_corosync(now)?,
+            "corosync.service" => {
+                self.machines[at].start_corosync(now)?;
+                if self.machines[at].units.get("sbd.service").is_some_and(|unit| unit.is_enabled) {
+                    self.start_unit(at, "sbd.service")?;
+                }
+            }
+            "corosync-qdevice.service" => {
+                self.start_unit(at, "corosync.service")?;
+                self.machines[at]
+                    .ring
+                    .as_ref()
+                    .filter(|ring| ring.has_device)
+                    .ok_or("Can't read quorum.device.model cmap key.")?;
+            }
             PACEMAKER => {
                 self.start_unit(at, "corosync.service")?;
                 self.machines[at].cib.get_or_insert_with(empty_cib);
@@ -164,9 +190,12 @@ impl SimulatedMachines {
     pub(super) fn stop_unit(&mut self, at: usize, name: &str) {
         match name {
             "corosync.service" => {
-                self.stop_unit(at, PACEMAKER);
+                for unit in [PACEMAKER, "corosync-qdevice.service", "sbd.service"] {
+                    self.stop_unit(at, unit);
+                }
                 self.machines[at].ring = None;
             }
+            PACEMAKER if self.machines[at].runs(PACEMAKER) => self.stop_replicas(at),
             "drbd.service" => self.machines[at].replicas.clear(),
             _ => {}
         }
@@ -231,10 +260,14 @@ impl SimulatedMachines {
     pub(super) fn reload(&mut self, at: usize) -> Said {
         let members = self.members(at);
         for at in &members {
-            let text = self.machines[*at].text(COROSYNC).as_bytes().to_vec();
-            if let Some(ring) = &mut self.machines[*at].ring {
-                ring.config = text;
-            }
+            let machine = &mut self.machines[*at];
+            let Some(old) = machine.ring.take() else { continue };
+            let new = machine.start_corosync(old.since).ok().and(machine.ring.take());
+            // All else is ignored, as is a file in which a link has another address.
+            let new =
+                new.filter(|new| new.nodes.iter().all(|(name, own)| old.nodes.get(name).is_none_or(|was| was == own)));
+            let Ring { nodes, has_two_nodes, .. } = new.unwrap_or_else(|| old.clone());
+            machine.ring = Some(Ring { nodes, has_two_nodes, ..old });
         }
         if members.is_empty() {
             Said::failed(1, "Could not initialize corosync configuration API error 2\n")

@@ -52,6 +52,13 @@ impl Section {
         self.sections.iter().filter(move |section| section.name == name)
     }
 
+    /// The sections `on NAME` of a DRBD resource, each with its name and address.
+    pub(super) fn hosts(&self) -> impl Iterator<Item = (String, String)> {
+        self.sections
+            .iter()
+            .filter_map(|host| Some((host.name.strip_prefix("on ")?.to_owned(), host.get("address").to_owned())))
+    }
+
     /// The value of a key here or in a volume of this section.
     pub(super) fn find(&self, key: &str) -> Option<&str> {
         let volumes = self.sections.iter().filter(|section| section.name.starts_with("volume "));

@@ -41,7 +41,7 @@ pub(super) struct Domain {
     pub(super) cluster: String,
     pub(super) key: String,
     /// The device, volume and serial number of each disk.
-    disks: Vec<[String; 3]>,
+    pub(super) disks: Vec<[String; 3]>,
 }
 
 /// The text of the first element with this name.
@@ -63,6 +63,28 @@ impl Domain {
         };
         let disks = document.descendants().filter(|node| node.has_tag_name("disk")).filter_map(disk).collect();
         Self { uuid: text(document, "uuid"), cluster: own("cluster"), key: own("host-key"), disks }
+    }
+}
+
+impl Host {
+    /// Attaches or enlarges a disk. Returns its serial number and size.
+    fn change_disk(&mut self, verb: &str, words: &[&str]) -> Option<(String, u64)> {
+        let disks = &mut self.domains.get_mut(*words.first()?)?.disks;
+        match (verb, words) {
+            ("attach-disk", [_, path, device, "--subdriver", "qcow2", "--serial", serial, "--persistent"]) => {
+                let volume = path.rsplit('/').next().filter(|_| disks.iter().all(|[own, ..]| own != device))?;
+                let size = self.volumes.get(volume)?.size;
+                disks.push([device, volume, serial].map(str::to_owned));
+                Some(((*serial).to_owned(), size))
+            }
+            ("blockresize", [_, device, size]) => {
+                let ([_, volume, serial], size) =
+                    (disks.iter().find(|[own, ..]| own == device)?, size.strip_suffix('B')?.parse().ok()?);
+                self.volumes.get_mut(volume)?.size = size;
+                Some((serial.clone(), size))
+            }
+            _ => None,
+        }
     }
 }
 
@@ -89,7 +111,7 @@ impl SimulatedMachines {
         match (&mut self.host, words) {
             (Some(host), ["allow", _, nodes @ ..]) if is_there => {
                 let key = String::from_utf8_lossy(input).trim().to_owned();
-                host.keys.extend(nodes.iter().map(|node| ((*node).to_owned(), key.clone())));
+                host.keys = nodes.iter().map(|node| ((*node).to_owned(), key.clone())).collect();
                 Said::fine("", 1)
             }
             (Some(host), ["forbid", _, ..]) if is_there => {
@@ -150,6 +172,13 @@ impl SimulatedMachines {
                 host.domains.insert(name, domain);
                 Said::fine(said, 1)
             }
+            ("attach-disk" | "blockresize", [name, ..]) => match host.change_disk(verb, rest) {
+                Some((serial, size)) => {
+                    self.add_disk(name, &serial, size);
+                    Said::fine("", 1)
+                }
+                None => failed("no such disk, or the target exists already".to_owned()),
+            },
             ("autostart", [_]) => Said::fine("", 1),
             ("start" | "destroy" | "undefine", [name]) => match host.domains.get(*name).cloned() {
                 Some(domain) => self.control(verb, name, &domain),
@@ -203,11 +232,13 @@ impl SimulatedMachines {
             let address = host.addresses.get(name).copied().unwrap_or(IpAddr::from([0, 0, 0, 0]));
             let mut machine = Machine::new(name, address, self.now);
             machine.power = Power::Off;
-            if let Some((data, [_, _, serial])) = volume("vdb") {
-                machine.disks.push(Disk::new("/dev/vdb", serial, data.size));
+            for (data, [device, _, serial]) in
+                domain.disks.iter().filter(|[.., serial]| !serial.is_empty()).filter_map(|[device, ..]| volume(device))
+            {
+                machine.disks.push(Disk::new(&format!("/dev/{device}"), serial, data.size));
             }
             // Without its seed, it has no address and no key.
-            if volume("vdc").is_some_and(|(seed, _)| seed.is_written) {
+            if volume("vdz").is_some_and(|(seed, _)| seed.is_written) {
                 machine.put("/etc/cloud/cloud-init.disabled", 0o644, b"");
             }
             for [_, volume, _] in &domain.disks {

@@ -18,6 +18,9 @@ const DEFAULT_COROSYNC: &str = "totem {\n\tversion: 2\n\tcluster_name: debian\n\
      quorum {\n\tprovider: corosync_votequorum\n}\n\
      nodelist {\n\tnode {\n\t\tname: node1\n\t\tnodeid: 1\n\t\tring0_addr: 127.0.0.1\n\t}\n}\n";
 
+/// The index of the disk of a tiebreaker.
+pub(super) const NO_DISK: usize = usize::MAX;
+
 pub(super) const COROSYNC: &str = "/etc/corosync/corosync.conf";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,6 +36,10 @@ pub(super) enum Power {
 pub(super) struct Machine {
     pub(super) name: String,
     pub(super) address: IpAddr,
+    pub(super) more_addresses: BTreeSet<IpAddr>,
+    /// The versions of the DRBD module in memory and on the disk.
+    pub(super) module: String,
+    pub(super) built: String,
     /// The address of its BMC.
     pub(super) bmc: String,
     pub(super) power: Power,
@@ -82,6 +89,8 @@ pub(super) struct Disk {
     pub(super) kind: &'static str,
     /// What others left on it.
     pub(super) signatures: Vec<String>,
+    /// The size of their file system, if it leaves room.
+    pub(super) filled: u64,
     /// Where the system mounted it, or what is on it.
     pub(super) used: Vec<String>,
     /// The copy of a replicated volume, with DRBD's metadata.
@@ -111,9 +120,12 @@ impl Disk {
         [whole, part].map(|disk| Self { link: String::new(), ..disk })
     }
 
-    /// What `wipefs` finds. DRBD's metadata is at the end of a disk.
+    /// What `wipefs` finds. DRBD's metadata is at the end of a disk, unless that has grown.
     pub(super) fn found(&self) -> Vec<String> {
-        let own = self.data.iter().flat_map(|data| data.filesystem.iter().cloned().chain(["drbd".to_owned()]));
+        let own = self
+            .data
+            .iter()
+            .flat_map(|data| data.filesystem.iter().cloned().chain((data.end == self.size).then(|| "drbd".to_owned())));
         self.signatures.iter().cloned().chain(own).collect()
     }
 }
@@ -125,6 +137,9 @@ impl Machine {
         let mut machine = Self {
             name: name.to_owned(),
             address,
+            more_addresses: BTreeSet::new(),
+            module: "8.4.11".to_owned(),
+            built: "8.4.11".to_owned(),
             bmc: String::new(),
             power: Power::On(on),
             boots: 1,
@@ -187,13 +202,21 @@ impl Machine {
         }
         if self.packages.insert(package.to_owned()) {
             for unit in known.units {
-                self.units.insert(format!("{unit}.service"), Unit { is_enabled: true, since: None });
+                self.units
+                    .insert(format!("{unit}.service"), Unit { is_enabled: *unit != "corosync-qdevice", since: None });
+            }
+            if package == "corosync-qnetd" {
+                self.put("/etc/corosync/qnetd/nssdb/qnetd-cacert.crt", 0o644, b"authority");
             }
             if package == "corosync" && !self.files.contains_key(COROSYNC) {
                 self.put(COROSYNC, 0o644, DEFAULT_COROSYNC.as_bytes());
             }
         }
         true
+    }
+
+    pub(super) fn is_nine(&self) -> bool {
+        self.module.starts_with('9')
     }
 
     /// Whether a unit runs.
@@ -227,7 +250,8 @@ impl Machine {
         let find = |key: &str| host.find(key).or_else(|| resource.find(key)).map(str::to_owned);
         let minor: String = find("device")?.chars().rev().take_while(char::is_ascii_digit).collect();
         let minor: String = minor.chars().rev().collect();
-        Some((self.disk(&find("disk")?)?, format!("/dev/drbd{minor}")))
+        let disk = find("disk")?;
+        Some((if disk == "none" { NO_DISK } else { self.disk(&disk)? }, format!("/dev/drbd{minor}")))
     }
 
     /// The copy of a DRBD resource on this machine.

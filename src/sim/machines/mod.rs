@@ -7,6 +7,7 @@
 
 mod cluster;
 mod config;
+mod extras;
 mod host;
 mod machine;
 mod packages;
@@ -127,11 +128,13 @@ pub struct SimulatedMachines {
     lasted: Duration,
     host: Option<Host>,
     machines: Vec<Machine>,
-    /// Where the service runs, and why it does not.
-    active: Option<usize>,
+    /// Where the service of each volume runs, and why one does not.
+    active: BTreeMap<String, usize>,
     idle: String,
-    /// The writes of the service that were acknowledged.
-    acknowledged: BTreeSet<u32>,
+    /// How often Pacemaker stopped or moved a service.
+    outages: usize,
+    /// The writes to each volume that were acknowledged. No two have the same number.
+    acknowledged: BTreeMap<String, BTreeSet<usize>>,
     /// Whether the running command was allowed to write to a disk.
     is_erasing: bool,
     /// The disks that may be erased, as machine and path.
@@ -146,9 +149,10 @@ impl SimulatedMachines {
             lasted: Duration::ZERO,
             host: None,
             machines: Vec::new(),
-            active: None,
+            active: BTreeMap::new(),
+            outages: 0,
             idle: String::new(),
-            acknowledged: BTreeSet::new(),
+            acknowledged: BTreeMap::new(),
             is_erasing: false,
             confirmed: BTreeSet::new(),
             breaches: Vec::new(),
@@ -181,7 +185,8 @@ impl SimulatedMachines {
         let since = now.before(Duration::from_hours(24));
         let volumes = BTreeMap::from([(image.to_owned(), Volume::new(3 << 30))]);
         let host = Host { addresses, volumes, ..Host::default() };
-        let machine = Machine::new(HOST, IpAddr::from([192, 168, 122, 1]), since);
+        let mut machine = Machine::new(HOST, IpAddr::from([192, 168, 122, 1]), since);
+        machine.packages.extend(["virtinst", "cpio"].map(str::to_owned));
         Self { host: Some(host), machines: vec![machine], ..Self::empty(now) }
     }
 
@@ -257,15 +262,54 @@ impl SimulatedMachines {
     /// Puts a blank data disk in the place of a dead one. `false`: it has the only good copy, and stays.
     pub fn replace_disk(&mut self, place: &str) -> bool {
         let Some(at) = self.machines.iter().position(|machine| machine.name == place) else { return false };
-        let others = self.machines.iter().enumerate().filter(|(other, _)| *other != at);
-        let mut copies = others.flat_map(|(_, machine)| &machine.disks).filter_map(|disk| disk.data.as_ref());
-        let is_spare = copies.any(|data| data.is_complete && data.writes.is_superset(&self.acknowledged));
+        let is_spare = !self.acknowledged.is_empty() && self.has_all_writes(Some(at));
         let Some(disk) = self.machines[at].disk("/dev/vdb").filter(|_| is_spare) else { return false };
         self.power_off(at);
         let disk = &mut self.machines[at].disks[disk];
         *disk = Disk::new("/dev/vdb", &format!("{}-new", disk.serial), disk.size);
         self.power_on(at);
         true
+    }
+
+    /// Gives a machine one more disk, with the lasting name `/dev/disk/by-id/virtio-SERIAL`, or enlarges that disk. All disks with
+    /// the serial number `shared` are one.
+    pub fn add_disk(&mut self, place: &str, serial: &str, size: u64) {
+        for machine in self.machines.iter_mut().filter(|machine| machine.name == place) {
+            if let Some(disk) = machine.disks.iter_mut().find(|disk| disk.serial == serial) {
+                disk.size = size;
+            } else {
+                let path =
+                    ('b'..='z').map(|letter| format!("/dev/vd{letter}")).find(|path| machine.disk(path).is_none());
+                machine.disks.push(Disk::new(&path.unwrap_or_default(), serial, size));
+            }
+        }
+    }
+
+    /// Gives a machine one more address.
+    pub fn add_address(&mut self, place: &str, address: IpAddr) {
+        for machine in self.machines.iter_mut().filter(|machine| machine.name == place && machine.address != address) {
+            machine.more_addresses.insert(address);
+        }
+    }
+
+    /// Puts an ext4 with files on the first data disk of a machine. From now on they count as writes to `volume`.
+    pub fn add_files(&mut self, place: &str, volume: &str) {
+        let disks =
+            self.machines.iter_mut().filter(|machine| machine.name == place).flat_map(|machine| &mut machine.disks);
+        for disk in disks.filter(|disk| disk.path == "/dev/vdb") {
+            (disk.signatures, disk.filled) = (vec!["ext4".to_owned()], disk.size / 2);
+        }
+        self.acknowledged.entry(volume.to_owned()).or_default().insert(0);
+    }
+
+    /// How often Pacemaker stopped or moved a service.
+    pub fn outages(&self) -> usize {
+        self.outages
+    }
+
+    /// The size of the file system on a volume whose service runs, in bytes.
+    pub fn room(&self, volume: &str) -> Option<u64> {
+        Some(self.machines[*self.active.get(volume)?].copy(volume)?.filled)
     }
 
     /// Removes everything that tells that hatui made the cluster: now it is one of someone else.
@@ -307,11 +351,22 @@ impl SimulatedMachines {
         }
     }
 
+    /// Whether each volume has a complete copy with all its writes, without the disks of this machine.
+    fn has_all_writes(&self, without: Option<usize>) -> bool {
+        let machines = self.machines.iter().enumerate().filter(|(at, _)| Some(*at) != without);
+        let disks: Vec<_> = machines.flat_map(|(_, machine)| &machine.disks).collect();
+        self.acknowledged.values().all(|writes| {
+            // Files from before the cluster are the write 0.
+            let is_untouched =
+                |disk: &Disk| disk.filled > 0 && !disk.signatures.is_empty() && writes.last() == Some(&0);
+            let has = |data: &replica::Data| (data.is_complete || data.is_new) && data.writes.is_superset(writes);
+            disks.iter().any(|disk| is_untouched(disk) || disk.data.as_ref().is_some_and(has))
+        })
+    }
+
     /// Law 5.
     fn check_copies(&mut self) {
-        let copies = self.machines.iter().flat_map(|machine| &machine.disks).filter_map(|disk| disk.data.as_ref());
-        let mut good = copies.filter(|data| data.is_complete && data.writes.is_superset(&self.acknowledged));
-        if good.next().is_none() && !self.acknowledged.is_empty() {
+        if !self.has_all_writes(None) {
             self.breach(5, "no copy has every acknowledged write".to_owned());
         }
     }
@@ -342,7 +397,7 @@ impl SimulatedMachines {
             machine.units.values_mut().for_each(|unit| unit.since = None);
             machine.replicas.clear();
             (machine.ring, machine.late, machine.mishap) = (None, None, None);
-            self.active = self.active.filter(|active| *active != other);
+            self.active.retain(|_, active| *active != other);
         }
     }
 
@@ -353,12 +408,13 @@ impl SimulatedMachines {
         let machine = &mut self.machines[at];
         machine.power = Power::On(self.now);
         machine.boots += 1;
+        machine.module = machine.built.clone();
         let enabled: Vec<String> =
             machine.units.iter().filter(|(_, unit)| unit.is_enabled).map(|(name, _)| name.clone()).collect();
         // Units start at the end of the boot.
         let now = self.now;
         self.now = now + BOOT;
-        for unit in enabled {
+        for unit in enabled.into_iter().filter(|unit| unit != "sbd.service") {
             // A unit that cannot start stays stopped.
             let _ = self.start_unit(at, &unit);
         }

@@ -21,6 +21,9 @@ const fn package(
 const PACKAGES: &[Package] = &[
     package("chrony", "4.3-2+deb12u1", &[], &["chrony"]),
     package("corosync", "3.1.7-1+deb12u2", &[], &["corosync"]),
+    package("corosync-qdevice", "3.0.3-1+deb12u1", &[], &["corosync-qdevice"]),
+    package("corosync-qnetd", "3.0.3-1+deb12u1", &[], &["corosync-qnetd"]),
+    package("sbd", "1.5.2-1", &[], &["sbd"]),
     package("crmsh", "4.4.1-1", &["pacemaker-cli-utils"], &[]),
     package("drbd-utils", "9.22.0-1", &[], &["drbd"]),
     package("fence-agents", "4.12.1-1", &[], &[]),
@@ -38,7 +41,10 @@ const PACKAGES: &[Package] = &[
 ];
 
 pub(super) fn find(name: &str) -> Option<&'static Package> {
-    PACKAGES.iter().find(|package| package.name == name)
+    const TOOL: &Package = &package("", "1", &[], &[]);
+    let tools = ["dkms", "gcc", "make", "patch", "ca-certificates", "git", "coccinelle", "python3", "curl", "snmp"];
+    let is_tool = tools.contains(&name) || name.starts_with("linux-headers-");
+    PACKAGES.iter().find(|package| package.name == name).or(is_tool.then_some(TOOL))
 }
 
 /// The package that brings a tool; `None`: it is always there, or unknown.
@@ -48,6 +54,9 @@ pub(super) fn with_tool(tool: &str) -> Option<&'static str> {
             "pacemaker-cli-utils"
         }
         "corosync" | "corosync-cfgtool" | "corosync-cmapctl" | "corosync-quorumtool" => "corosync",
+        "corosync-qdevice-net-certutil" => "corosync-qdevice",
+        "corosync-qnetd-certutil" => "corosync-qnetd",
+        "sbd" => "sbd",
         "crm_node" => "pacemaker",
         "drbdadm" | "drbdsetup" => "drbd-utils",
         "mkfs.xfs" => "xfsprogs",

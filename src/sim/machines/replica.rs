@@ -1,9 +1,9 @@
-//! DRBD 8.4: what `drbdadm` does and refuses, and which copy has which data.
+//! DRBD: what `drbdadm` does and refuses, and which copy has which data.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::machine::Machine;
+use super::machine::{Machine, NO_DISK};
 use super::{Said, SimulatedMachines};
 use crate::wire::Stamp;
 
@@ -20,7 +20,13 @@ pub(super) struct Data {
     pub(super) is_complete: bool,
     pub(super) filesystem: Option<String>,
     /// The writes of the service that reached it.
-    pub(super) writes: BTreeSet<u32>,
+    pub(super) writes: BTreeSet<usize>,
+    /// Whether its metadata has the format of DRBD 9.
+    pub(super) is_nine: bool,
+    /// Where its metadata ends on the disk, the size of the replicated device, and that of the file system; in bytes.
+    pub(super) end: u64,
+    pub(super) size: u64,
+    pub(super) filled: u64,
 }
 
 impl Data {
@@ -34,7 +40,8 @@ impl Data {
 #[derive(Debug, Clone)]
 pub(super) struct Up {
     since: Stamp,
-    config: String,
+    /// The addresses of its nodes, by name.
+    hosts: BTreeMap<String, String>,
     pub(super) disk: usize,
     pub(super) device: String,
     pub(super) is_primary: bool,
@@ -54,7 +61,7 @@ impl Machine {
 
     /// A word of DRBD 9 that 8.4 cannot read.
     fn unreadable(&self, name: &str) -> Option<&'static str> {
-        let (resource, host) = self.resource(name)?;
+        let (resource, host) = self.resource(name).filter(|_| !self.is_nine())?;
         let newer =
             [("net", "fencing"), ("handlers", "unfence-peer"), ("options", "auto-promote"), ("options", "quorum")];
         let is_set = |(section, key): &(&str, &str)| resource.all(section).any(|section| !section.get(key).is_empty());
@@ -64,16 +71,54 @@ impl Machine {
 }
 
 impl SimulatedMachines {
-    /// The machine with the other copy, if the two are connected.
-    pub(super) fn peer(&self, at: usize, name: &str) -> Option<usize> {
-        let own = self.machines[at].replicas.get(name)?;
+    /// The other machines that a resource is connected to.
+    pub(super) fn peers(&self, at: usize, name: &str) -> Vec<usize> {
+        let Some(own) = self.machines[at].replicas.get(name) else { return Vec::new() };
         let is_ready = |up: &Up| !up.is_alone && self.now >= up.since + CONNECT;
-        (0..self.machines.len()).find(|other| {
-            let up = self.machines[*other].replicas.get(name);
-            *other != at
-                && self.is_up(*other)
-                && up.is_some_and(|up| is_ready(up) && is_ready(own) && up.config == own.config)
-        })
+        (0..self.machines.len())
+            .filter(|other| {
+                let names = [at, *other].map(|at| &self.machines[at].name);
+                let up = self.machines[*other].replicas.get(name);
+                *other != at
+                    && self.is_up(*other)
+                    && up.is_some_and(|up| {
+                        is_ready(up)
+                            && is_ready(own)
+                            && names.iter().all(|name| up.hosts.get(*name) == own.hosts.get(*name))
+                    })
+            })
+            .collect()
+    }
+
+    /// Changes a copy, and those that are connected to it.
+    pub(super) fn replicate(&mut self, at: usize, name: &str, change: impl Fn(&mut Data)) {
+        for at in self.peers(at, name).into_iter().chain([at]) {
+            self.machines[at].copy_mut(name).into_iter().for_each(&change);
+        }
+    }
+
+    /// `drbdadm resize`: the metadata moves to the end of each disk.
+    fn resize(&mut self, at: usize, name: &str) -> Said {
+        if self.connection(at, name) != "Connected" {
+            return Said::failed(10, "0: Failure: (129) Need to be Connected\n");
+        }
+        let mut least = u64::MAX;
+        for at in self.peers(at, name).into_iter().chain([at]) {
+            let index = self.machines[at].replicas[name].disk;
+            let Some(disk) = self.machines[at].disks.get_mut(index) else { continue };
+            least = least.min(disk.size);
+            disk.data.iter_mut().for_each(|data| data.end = disk.size);
+        }
+        self.replicate(at, name, |data| data.size = usable(least));
+        Said::fine("", 1)
+    }
+
+    /// `resize2fs` on a mounted device.
+    pub(super) fn grow_filesystem(&mut self, at: usize, device: &str) -> Said {
+        let found = self.machines[at].replicas.iter().find(|(_, up)| up.device == device && up.is_primary);
+        let Some(name) = found.map(|(name, _)| name.clone()) else { return Said::failed(1, "Wrong medium type\n") };
+        self.replicate(at, &name, |data| data.filled = data.size);
+        Said::fine("", 1)
     }
 
     /// The state of a connection; empty: the resource is down.
@@ -81,7 +126,7 @@ impl SimulatedMachines {
         match self.machines[at].replicas.get(name) {
             None => "",
             Some(up) if up.is_alone => "StandAlone",
-            Some(_) if self.peer(at, name).is_some() => "Connected",
+            Some(up) if self.peers(at, name).len() + 1 == up.hosts.len() => "Connected",
             Some(_) => "Connecting",
         }
     }
@@ -91,9 +136,10 @@ impl SimulatedMachines {
         let machine = &self.machines[at];
         let is_primary = machine.replicas.get(name).is_some_and(|up| up.is_primary);
         match machine.copy(name) {
+            None if machine.replicas.contains_key(name) => "Diskless",
             None => "",
             Some(data) if !data.is_complete => "Inconsistent",
-            Some(_) if is_primary || self.peer(at, name).is_some() => "UpToDate",
+            Some(_) if is_primary || !self.peers(at, name).is_empty() => "UpToDate",
             // It may be older than the copy that it cannot see.
             Some(_) => "Consistent",
         }
@@ -102,9 +148,10 @@ impl SimulatedMachines {
     /// Synchronizes connected copies, and disconnects those that both have writes of their own.
     pub(super) fn resync(&mut self) {
         for at in 0..self.machines.len() {
-            let names: Vec<String> = self.machines[at].replicas.keys().cloned().collect();
-            for name in names {
-                let Some(peer) = self.peer(at, &name) else { continue };
+            let names = self.machines[at].replicas.keys();
+            let ties: Vec<_> =
+                names.flat_map(|name| self.peers(at, name).into_iter().map(|peer| (name.clone(), peer))).collect();
+            for (name, peer) in ties {
                 let (Some(own), Some(other)) = (self.machines[at].copy(&name), self.machines[peer].copy(&name)) else {
                     continue;
                 };
@@ -116,7 +163,7 @@ impl SimulatedMachines {
                     let since = |at: usize| self.machines[at].replicas.get(&name).map(|up| up.since);
                     let is_done = since(at).max(since(peer)).is_some_and(|began| self.now >= began + RESYNC);
                     if is_done && let Some(data) = self.machines[peer].copy_mut(&name) {
-                        *data = own;
+                        *data = Data { end: data.end, is_nine: data.is_nine, ..own };
                     }
                 } else if !other.covers(own) {
                     for at in [at, peer] {
@@ -152,14 +199,15 @@ impl SimulatedMachines {
                 Said::fine("Wiping meta data...\nDRBD meta data block successfully wiped out.\n", 1)
             }
             "up" | "adjust" => self.bring_up(at, name, verb == "up", (disk, device)),
-            "down" if self.active == Some(at) => refused(verb, name, "(-12) Device is held open by someone", 11),
+            "resize" => self.resize(at, name),
+            "down" if self.serves(at, name) => refused(verb, name, "(-12) Device is held open by someone", 11),
             "down" => {
                 self.machines[at].replicas.remove(name);
                 Said::fine("", 1)
             }
             "new-current-uuid" => self.skip_first_sync(at, name, has("--clear-bitmap")),
             "primary" => self.promote(at, name, has("--force")),
-            "secondary" if self.active == Some(at) => refused(verb, name, "(-12) Device is held open by someone", 11),
+            "secondary" if self.serves(at, name) => refused(verb, name, "(-12) Device is held open by someone", 11),
             "secondary" => {
                 self.set_role(at, name, false);
                 Said::fine("", 1)
@@ -167,9 +215,8 @@ impl SimulatedMachines {
             "cstate" => Said::fine(format!("{}\n", self.connection(at, name)), 1),
             "dstate" => Said::fine(format!("{}\n", self.disk_state(at, name)), 1),
             // They wait by themselves, for as long as the configuration says.
-            "wait-connect" | "wait-con-int" if self.peer(at, name).is_none() => Said::failed(5, ""),
-            "wait-sync" if self.disk_state(at, name) != "UpToDate" => Said::failed(5, ""),
-            "wait-connect" | "wait-con-int" | "wait-sync" | "dump" | "sh-resources" => Said::fine("", 1),
+            "wait-connect" | "wait-con-int" if self.connection(at, name) != "Connected" => Said::failed(5, ""),
+            "wait-connect" | "wait-con-int" | "dump" | "sh-resources" => Said::fine("", 1),
             _ => Said::unknown("drbdadm", words),
         }
     }
@@ -180,7 +227,9 @@ impl SimulatedMachines {
             return Said::failed(20, format!("{} is configured!\nCommand 'drbdmeta create-md' refused\n", disk.path));
         }
         // Partition tables are not noticed.
-        if let Some(found) = disk.signatures.iter().find(|found| !matches!(found.as_str(), "drbd" | "gpt" | "dos")) {
+        if let Some(found) =
+            disk.signatures.iter().find(|found| disk.filled == 0 && !matches!(found.as_str(), "drbd" | "gpt" | "dos"))
+        {
             let why = format!("Found {found} filesystem\nDevice size would be truncated, which\nwould corrupt data\n");
             return Said::failed(
                 40,
@@ -191,11 +240,14 @@ impl SimulatedMachines {
             return Said::failed(1, "Do you really want to overwrite the existing meta-data?\nOperation canceled.\n");
         }
         self.overwrite(at, index);
+        let is_nine = self.machines[at].is_nine();
         let disk = &mut self.machines[at].disks[index];
-        disk.signatures.clear();
         // A file system that was there stays where it is.
-        let filesystem = disk.data.take().and_then(|data| data.filesystem);
-        disk.data = Some(Data { is_new: true, filesystem, ..Data::default() });
+        let imported = core::mem::take(&mut disk.signatures).pop().filter(|_| disk.filled > 0);
+        let (writes, end, size, filled) =
+            (imported.iter().map(|_| 0).collect(), disk.size, usable(disk.size), disk.filled);
+        let filesystem = disk.data.take().and_then(|data| data.filesystem).or(imported);
+        disk.data = Some(Data { is_new: true, is_complete: false, filesystem, writes, is_nine, end, size, filled });
         Said::fine(
             "initializing activity log\nWriting meta data...\nNew drbd meta data block successfully created.\n",
             2,
@@ -204,40 +256,49 @@ impl SimulatedMachines {
 
     pub(super) fn bring_up(&mut self, at: usize, name: &str, is_strict: bool, (disk, device): (usize, String)) -> Said {
         let machine = &mut self.machines[at];
-        let config = machine.text(&format!("/etc/drbd.d/{name}.res")).to_owned();
+        let hosts = machine.resource(name).iter().flat_map(|(resource, _)| resource.hosts()).collect();
         if let Some(up) = machine.replicas.get_mut(name) {
             if is_strict {
                 return Said::failed(10, "0: Failure: (124) Device is attached to a disk (use detach first)\n");
             }
-            up.config = config;
+            up.hosts = hosts;
             return Said::fine("", 1);
         }
-        if machine.disks[disk].data.is_none() {
-            return Said::failed(10, "0: Failure: (119) No valid meta-data signature found.\n");
+        if machine.replicas.values().any(|up| up.device == device) {
+            return Said::failed(10, "Minor or volume exists already\n");
         }
-        let up = Up { since: self.now, config, disk, device, is_primary: false, is_alone: false };
+        if disk != NO_DISK {
+            let (is_nine, disk) = (machine.is_nine(), &mut machine.disks[disk]);
+            let Some(data) = disk.data.as_mut().filter(|data| data.is_nine == is_nine) else {
+                return Said::failed(10, "0: Failure: (119) No valid meta-data signature found.\n");
+            };
+            // drbdadm moves it on a disk that has grown.
+            data.end = disk.size;
+        }
+        let up = Up { since: self.now, hosts, disk, device, is_primary: false, is_alone: false };
         self.machines[at].replicas.insert(name.to_owned(), up);
         Said::fine("", 1)
     }
 
     /// Declares two new copies equal. Both must be connected, and never have had data.
     fn skip_first_sync(&mut self, at: usize, name: &str, is_clearing: bool) -> Said {
-        let both = self.peer(at, name).map(|peer| [at, peer]);
-        let is_new = |at: &usize| self.machines[*at].copy(name).is_some_and(|data| data.is_new);
-        let Some(both) = both.filter(|both| is_clearing && both.iter().all(is_new)) else {
+        let is_new = |at: usize| self.machines[at].copy(name).is_none_or(|data| data.is_new);
+        if !is_clearing
+            || self.connection(at, name) != "Connected"
+            || !self.peers(at, name).into_iter().chain([at]).all(is_new)
+        {
             return Said::failed(10, "0: Failure: (151) Need to be StandAlone\n");
-        };
-        for at in both {
-            if let Some(data) = self.machines[at].copy_mut(name) {
-                (data.is_new, data.is_complete) = (false, true);
-            }
         }
+        // The copies differ for ever if one had files.
+        self.replicate(at, name, |data| (data.is_new, data.is_complete, data.writes) = (false, true, BTreeSet::new()));
         Said::fine("", 1)
     }
 
     fn promote(&mut self, at: usize, name: &str, force: bool) -> Said {
-        let peer = self.peer(at, name);
-        let is_other = peer.is_some_and(|peer| self.machines[peer].replicas.get(name).is_some_and(|up| up.is_primary));
+        let is_other = self
+            .peers(at, name)
+            .into_iter()
+            .any(|peer| self.machines[peer].replicas.get(name).is_some_and(|up| up.is_primary));
         let state = self.disk_state(at, name);
         let has_data = self.machines[at].copy(name).is_some_and(|data| data.is_complete);
         match state {
@@ -285,12 +346,9 @@ impl SimulatedMachines {
             self.breach(4, format!("{}: mkfs on {device}, which has {old}", self.machines[at].name));
         }
         self.check_erasing(at, device);
-        for at in [Some(at), self.peer(at, &name)].into_iter().flatten() {
-            if let Some(data) = self.machines[at].copy_mut(&name) {
-                data.filesystem = Some(kind.to_owned());
-                data.writes.clear();
-            }
-        }
+        self.replicate(at, &name, |data| {
+            (data.filesystem, data.filled, data.writes) = (Some(kind.to_owned()), data.size, BTreeSet::new());
+        });
         Said::fine("", 3)
     }
 
@@ -305,6 +363,11 @@ impl SimulatedMachines {
             self.breach(4, format!("{}: {path} is overwritten, which has {found}", self.machines[at].name));
         }
     }
+}
+
+/// The size of a disk without the metadata.
+fn usable(size: u64) -> u64 {
+    size - size / 32768 - (36 << 10)
 }
 
 /// How DRBD refuses a change of its state.

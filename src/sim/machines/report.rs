@@ -46,7 +46,11 @@ impl SimulatedMachines {
         }
         report.line(&format!("packages broken={}", yes(machine.is_broken)));
         report.line(&format!("address device=eth0 mac=52:54:00:00:00:{at:02x} net={}/24", machine.address));
-        if let Some((address, prefix)) = self.service_address(at) {
+        for address in &machine.more_addresses {
+            report.line(&format!("address device=eth1 mac=52:54:00:00:01:{at:02x} net={address}/24"));
+        }
+        report.payload("watchdog", b"i6300ESB timer");
+        for (address, prefix) in self.service_addresses(at) {
             report.line(&format!("address device=eth0 mac=52:54:00:00:00:{at:02x} net={address}/{prefix}"));
         }
         for name in list(1) {
@@ -74,8 +78,8 @@ impl SimulatedMachines {
 
     fn answers_elsewhere(&self, at: usize, address: &str) -> bool {
         (0..self.machines.len()).filter(|other| *other != at && self.is_up(*other)).any(|other| {
-            let service = self.service_address(other).map(|(address, _)| address);
-            self.machines[other].address.to_string() == address || service == Some(address)
+            let service = self.service_addresses(other);
+            self.machines[other].address.to_string() == address || service.iter().any(|(own, _)| *own == address)
         })
     }
 
@@ -84,11 +88,12 @@ impl SimulatedMachines {
         for (index, disk) in machine.disks.iter().enumerate() {
             let (signatures, used) = (disk.found().join(","), self.used(at, index).join(","));
             report.line(&format!(
-                "disk path={} link={} serial={} size={} kind={} signatures={signatures} used={used}",
-                disk.path, disk.link, disk.serial, disk.size, disk.kind
+                "disk path={} link={} serial={} size={} kind={} signatures={signatures} used={used} filled={}",
+                disk.path, disk.link, disk.serial, disk.size, disk.kind, disk.filled
             ));
         }
-        report.line("drbd module=8.4.11");
+        report.line(&format!("drbd module={}", machine.module));
+        report.line(&format!("module kernel=6.1.0-28-cloud-amd64 version={}", machine.built));
         for name in machine.resources() {
             let data = machine.data(&name);
             let role = match machine.replicas.get(&name) {
@@ -97,8 +102,9 @@ impl SimulatedMachines {
                 Some(_) => "Secondary",
             };
             report.line(&format!(
-                "replica name={name} metadata={} new={} role={role} disk={} connection={} filesystem={}",
-                yes(data.is_some()),
+                "replica name={name} format={} size={} new={} role={role} disk={} connection={} filesystem={}",
+                data.map_or(0, |data| 8 + u8::from(data.is_nine)),
+                machine.copy(&name).map_or(0, |data| data.size),
                 yes(data.is_some_and(|data| data.is_new)),
                 self.disk_state(at, &name),
                 self.connection(at, &name),
@@ -109,7 +115,14 @@ impl SimulatedMachines {
 
     fn report_files(&self, at: usize, report: &mut Report) {
         let machine = &self.machines[at];
-        let known = ["/etc/hosts", "/etc/corosync/corosync.conf", "/etc/corosync/authkey", "/etc/hatui/cluster.json"];
+        let known = [
+            "/etc/hosts",
+            "/etc/corosync/corosync.conf",
+            "/etc/corosync/authkey",
+            "/etc/hatui/cluster.json",
+            "/etc/default/sbd",
+            "/etc/corosync/qnetd/nssdb/qnetd-cacert.crt",
+        ];
         let matters = |path: &str| is_resource(path) || known.contains(&path) || machine.record.contains_key(path);
         for (path, file) in machine.files.iter().filter(|(path, _)| matters(path)) {
             let written = machine.record.get(path).map_or("", String::as_str);
@@ -125,7 +138,11 @@ impl SimulatedMachines {
         };
         let members = names(self.members(at), |ring| ring.number.to_string());
         if !members.is_empty() {
-            report.line(&format!("corosync members={members} quorate={}", yes(self.is_quorate(at))));
+            report.line(&format!(
+                "corosync members={members} quorate={} vote={}",
+                yes(self.is_quorate(at)),
+                yes(self.has_vote(at))
+            ));
         }
         let online = names(self.online(at), |ring| ring.name.clone());
         if !online.is_empty() {
@@ -146,7 +163,13 @@ impl SimulatedMachines {
         }
         for (name, domain) in &host.domains {
             let is_on = (0..self.machines.len()).any(|at| self.machines[at].name == *name && self.has_power(at));
-            let line = format!("domain name={name} running={} cluster={}", yes(is_on), domain.cluster);
+            let disks: Vec<_> = domain.disks.iter().map(|[device, volume, _]| format!("{device}:{volume}")).collect();
+            let line = format!(
+                "domain name={name} running={} cluster={} disks={}",
+                yes(is_on),
+                domain.cluster,
+                disks.join(",")
+            );
             report.payload(&line, domain.key.as_bytes());
         }
         for (name, key) in &host.keys {

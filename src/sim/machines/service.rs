@@ -1,4 +1,6 @@
-//! Where Pacemaker runs the service: a scheduler for one volume and what is mounted and started on it.
+//! Where Pacemaker runs the services: a scheduler for volumes and what is mounted and started on them.
+
+use std::collections::BTreeMap;
 
 use super::replica::Data;
 use super::{Said, SimulatedMachines};
@@ -24,40 +26,101 @@ fn is(element: &Element, kind: &str) -> bool {
     element.get("type") == Some(kind)
 }
 
+fn resources(configuration: &Element) -> impl Iterator<Item = &Element> {
+    configuration.child("resources").into_iter().flat_map(|all| &all.children)
+}
+
+fn constraints<'a>(configuration: &'a Element, kind: &'a str) -> impl Iterator<Item = &'a Element> {
+    configuration.child("constraints").into_iter().flat_map(move |all| all.all(kind))
+}
+
+/// The volumes with their clones.
+fn volumes(configuration: &Element) -> impl Iterator<Item = (&str, &Element)> {
+    resources(configuration).filter_map(|clone| Some((value(clone, "drbd_resource")?, clone)))
+}
+
+/// What must run where a clone is promoted.
+fn followers<'a>(configuration: &'a Element, clone: &Element) -> Vec<&'a Element> {
+    let ties = constraints(configuration, "rsc_colocation").filter(|tie| {
+        tie.get("with-rsc") == clone.get("id") && matches!(tie.get("with-rsc-role"), Some("Promoted" | "Master"))
+    });
+    let mut all = Vec::new();
+    for tie in ties {
+        resources(configuration)
+            .filter(|one| one.get("id") == tie.get("rsc"))
+            .for_each(|one| primitives(one, &mut all));
+    }
+    all
+}
+
 impl SimulatedMachines {
-    /// The node on which all resources of the service run, or why they do not run.
+    /// The node of the first service if all services run, or why one does not.
     pub fn service(&self) -> Result<&str, &str> {
-        self.active.map(|at| self.machines[at].name.as_str()).ok_or(self.idle.as_str())
+        let first = self.active.values().next().filter(|_| self.idle.is_empty());
+        first.map(|at| self.machines[*at].name.as_str()).ok_or(self.idle.as_str())
     }
 
-    /// Lets the cluster start, move or stop the service.
+    /// Whether the service of a volume runs on a machine.
+    pub(super) fn serves(&self, at: usize, volume: &str) -> bool {
+        self.active.get(volume) == Some(&at)
+    }
+
+    fn configuration(&self, at: usize) -> Option<&Element> {
+        self.machines[at].cib.as_ref()?.child("configuration")
+    }
+
+    /// The volumes that Pacemaker manages on a machine, and whether each may run there.
+    fn managed(&self, at: usize) -> Vec<(String, bool)> {
+        let all = self.configuration(at).into_iter().flat_map(volumes);
+        let is_stopped = self.configuration(at).is_some_and(|cib| value(cib, "stop-all-resources") == Some("true"));
+        let is_banned = |clone: &Element| {
+            let mut bans = self.configuration(at).into_iter().flat_map(|cib| constraints(cib, "rsc_location"));
+            bans.any(|ban| {
+                ban.get("rsc") == clone.get("id")
+                    && ban.get("node") == Some(&self.machines[at].name)
+                    && ban.get("role").is_none()
+            })
+        };
+        all.map(|(name, clone)| {
+            (name.to_owned(), value(clone, "target-role") != Some("Stopped") && !is_banned(clone) && !is_stopped)
+        })
+        .collect()
+    }
+
+    /// Lets the cluster start, move or stop the services.
     pub(super) fn schedule(&mut self) {
-        self.start_replicas();
-        let chosen = self.choose();
-        let active = chosen.as_ref().ok().copied();
-        self.idle = chosen.err().unwrap_or_default();
-        if active == self.active {
-            return;
+        let able: Vec<_> =
+            (0..self.machines.len()).filter(|at| !self.online(*at).is_empty() && self.is_quorate(*at)).collect();
+        for &at in &able {
+            self.start_replicas(at);
         }
-        for at in 0..self.machines.len() {
-            let names: Vec<String> = self.machines[at].replicas.keys().cloned().collect();
-            let matters = active.is_some() || self.active == Some(at);
-            for name in names.iter().filter(|_| matters) {
-                self.set_role(at, name, active == Some(at));
+        let mut active = BTreeMap::new();
+        let mut idle = Vec::new();
+        if let Some((at, cib)) = able.first().and_then(|at| Some((*at, self.configuration(*at)?))) {
+            for (name, clone) in volumes(cib) {
+                match self.choose(at, cib, name, clone) {
+                    Ok(at) => drop(active.insert(name.to_owned(), at)),
+                    Err(why) => idle.push(why),
+                }
             }
         }
-        self.active = active;
+        let nothing = if able.is_empty() { "no nodes with quorum" } else { "no resources" };
+        self.idle = if idle.is_empty() && active.is_empty() { nothing.to_owned() } else { idle.join("; ") };
+        for (name, at) in core::mem::replace(&mut self.active, active.clone()) {
+            self.outages += usize::from(!self.serves(at, &name));
+            self.set_role(at, &name, false);
+        }
+        for (name, at) in active {
+            self.set_role(at, &name, true);
+        }
     }
 
-    /// The agent of DRBD brings its resource up on all nodes.
-    fn start_replicas(&mut self) {
-        for at in 0..self.machines.len() {
-            if self.online(at).is_empty() || !self.is_quorate(at) {
-                continue;
-            }
-            let volume = self.machines[at].cib.as_ref().and_then(|cib| value(cib, "drbd_resource")).map(str::to_owned);
-            let is_down = |name: &String| !self.machines[at].replicas.contains_key(name);
-            if let Some(name) = volume.filter(is_down)
+    /// The agent of DRBD brings its resources up or down.
+    fn start_replicas(&mut self, at: usize) {
+        for (name, is_enabled) in self.managed(at) {
+            if !is_enabled {
+                self.machines[at].replicas.remove(&name);
+            } else if !self.machines[at].replicas.contains_key(&name)
                 && let Some(backing) = self.machines[at].backing(&name)
             {
                 self.bring_up(at, &name, false, backing);
@@ -65,43 +128,51 @@ impl SimulatedMachines {
         }
     }
 
-    /// The machine for the service, or why there is none.
-    fn choose(&self) -> Result<usize, String> {
-        let in_charge = (0..self.machines.len()).find(|at| self.is_quorate(*at) && !self.online(*at).is_empty());
-        let in_charge = in_charge.ok_or("no nodes with quorum")?;
-        let cib = self.machines[in_charge].cib.as_ref().and_then(|cib| cib.child("configuration"));
-        let cib = cib.ok_or("no configuration")?;
-        let mut all = Vec::new();
-        primitives(cib, &mut all);
-        let (devices, service): (Vec<_>, Vec<_>) = all.into_iter().partition(|one| one.get("class") == Some("stonith"));
-        if service.is_empty() {
-            return Err("no resources".to_owned());
+    /// Pacemaker stops its resources before it ends.
+    pub(super) fn stop_replicas(&mut self, at: usize) {
+        for (name, _) in self.managed(at) {
+            self.machines[at].replicas.remove(&name);
         }
-        if devices.is_empty() || value(cib, "stonith-enabled") == Some("false") {
+    }
+
+    /// The machine for the service of a volume, or why there is none.
+    fn choose(&self, in_charge: usize, cib: &Element, name: &str, clone: &Element) -> Result<usize, String> {
+        let has_sbd =
+            value(cib, "stonith-watchdog-timeout").is_some() || resources(cib).any(|one| is(one, "fence_sbd"));
+        if !(has_sbd || resources(cib).any(|one| one.get("class") == Some("stonith")))
+            || value(cib, "stonith-enabled") == Some("false")
+        {
             return Err("no fencing: nothing starts".to_owned());
+        }
+        if has_sbd && !self.online(in_charge).iter().all(|at| self.machines[*at].runs("sbd.service")) {
+            return Err("SBD is configured, but does not run".to_owned());
         }
         if let Some(name) = self.unclean(in_charge) {
             return Err(format!("{name} is UNCLEAN and cannot be fenced"));
         }
-        let has = |constraint: &str, key: &str, words: &[&str]| {
-            let mut all = cib.child("constraints").into_iter().flat_map(|all| all.all(constraint));
-            all.any(|one| one.get(key).is_some_and(|word| words.contains(&word)))
-        };
-        if service.iter().any(|one| is(one, "drbd")) {
-            if !has("rsc_colocation", "with-rsc-role", &["Promoted", "Master"]) {
-                return Err("the resources can run without the volume: no colocation with its promoted copy".to_owned());
-            }
-            if !has("rsc_order", "first-action", &["promote"]) {
-                return Err("the file system can start before the volume: no order after its promotion".to_owned());
-            }
-            if value(cib, "notify") != Some("true") || value(cib, "promotable") != Some("true") {
-                return Err("the DRBD agent needs a promotable clone with notify=true".to_owned());
-            }
+        let followers = followers(cib, clone);
+        if followers.is_empty() {
+            return Err("the resources can run without the volume: no colocation with its promoted copy".to_owned());
         }
-        let mut why = String::new();
-        let first = self.active.filter(|at| self.online(in_charge).contains(at));
-        for at in first.into_iter().chain(self.online(in_charge)) {
-            match service.iter().find_map(|one| self.obstacle(at, one)) {
+        if !constraints(cib, "rsc_order")
+            .any(|one| one.get("first") == clone.get("id") && one.get("first-action") == Some("promote"))
+        {
+            return Err("the file system can start before the volume: no order after its promotion".to_owned());
+        }
+        if value(clone, "notify") != Some("true") || value(clone, "promotable") != Some("true") {
+            return Err("the DRBD agent needs a promotable clone with notify=true".to_owned());
+        }
+        let (mut why, mut service) = (String::new(), Vec::new());
+        primitives(clone, &mut service);
+        service.extend(followers);
+        let mut nodes = self.online(in_charge);
+        nodes.retain(|at| {
+            !constraints(cib, "rsc_location")
+                .any(|ban| ban.get("rsc") == clone.get("id") && ban.get("node") == Some(&self.machines[*at].name))
+        });
+        nodes.sort_by_key(|at| !self.serves(*at, name));
+        for at in nodes {
+            match service.iter().find_map(|one| self.obstacle(at, name, one)) {
                 None => return Ok(at),
                 Some(reason) => why = format!("{}: {reason}", self.machines[at].name),
             }
@@ -117,14 +188,13 @@ impl SimulatedMachines {
     }
 
     /// Why a resource cannot start on a machine.
-    fn obstacle(&self, at: usize, resource: &Element) -> Option<String> {
+    fn obstacle(&self, at: usize, name: &str, resource: &Element) -> Option<String> {
         let machine = &self.machines[at];
         let of = |name: &str| value(resource, name).unwrap_or_default();
-        let volume = machine.replicas.iter().next();
+        let volume = machine.replicas.get_key_value(name);
         match resource.get("type").unwrap_or_default() {
             "drbd" => {
-                let name = of("drbd_resource");
-                let others = (0..self.machines.len()).filter(|other| *other != at && self.active != Some(*other));
+                let others = (0..self.machines.len()).filter(|other| *other != at && !self.serves(*other, name));
                 let mut up = others.filter_map(|other| self.machines[other].replicas.get(name));
                 if up.any(|up| up.is_primary) {
                     return Some(format!("{name} is still Primary on the other node"));
@@ -153,34 +223,25 @@ impl SimulatedMachines {
     fn may_promote(&self, at: usize, name: &str, data: &Data) -> bool {
         let text = self.machines[at].text(&format!("/etc/drbd.d/{name}.res"));
         let is_fenced = text.contains("resource-and-stonith") && text.contains("crm-fence-peer");
-        data.is_complete && (!is_fenced || data.writes.is_superset(&self.acknowledged))
+        let has_votes = text.contains("majority");
+        let is_current = self.acknowledged.get(name).is_none_or(|writes| data.writes.is_superset(writes));
+        data.is_complete && (is_current || !(is_fenced || has_votes)) && !(has_votes && self.peers(at, name).is_empty())
     }
 
     /// The service writes a record, which is acknowledged when all connected copies have it.
     pub(super) fn write_record(&mut self) {
-        let Some(at) = self.active else { return };
-        let Some(name) = self.machines[at].replicas.keys().next().cloned() else { return };
-        let record = self.acknowledged.last().map_or(1, |last| last + 1);
-        for at in [Some(at), self.peer(at, &name)].into_iter().flatten() {
-            if let Some(data) = self.machines[at].copy_mut(&name) {
-                data.writes.insert(record);
-            }
+        for (name, at) in self.active.clone() {
+            let record = 1 + self.acknowledged.values().map(std::collections::BTreeSet::len).sum::<usize>();
+            self.replicate(at, &name, |data| data.writes.extend([record]));
+            self.acknowledged.entry(name).or_default().insert(record);
         }
-        self.acknowledged.insert(record);
     }
 
-    /// The address of the service with its prefix length, if it runs on this machine.
-    pub(super) fn service_address(&self, at: usize) -> Option<(&str, &str)> {
-        let cib = self.machines[at].cib.as_ref().filter(|_| self.active == Some(at))?;
-        let mut all = Vec::new();
-        primitives(cib, &mut all);
-        let address = all.into_iter().find(|one| is(one, "IPaddr2"))?;
-        Some((value(address, "ip")?, value(address, "cidr_netmask").unwrap_or("24")))
-    }
-
-    /// Where the volume is mounted on this machine.
-    pub(super) fn mount(&self, at: usize) -> Option<&str> {
-        value(self.machines[at].cib.as_ref().filter(|_| self.active == Some(at))?, "directory")
+    /// The addresses of the services that run on this machine, with their prefix lengths.
+    pub(super) fn service_addresses(&self, at: usize) -> Vec<(&str, &str)> {
+        let Some(cib) = self.configuration(at) else { return Vec::new() };
+        let all = volumes(cib).filter(|(name, _)| self.serves(at, name)).flat_map(|(_, clone)| followers(cib, clone));
+        all.filter_map(|one| Some((value(one, "ip")?, value(one, "cidr_netmask").unwrap_or("24")))).collect()
     }
 
     /// `crm_resource --wait`.

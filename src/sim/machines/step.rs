@@ -120,7 +120,7 @@ impl SimulatedMachines {
         let now = match (device, machine.disk(path)) {
             (Some((name, _)), _) => {
                 let found = machine.copy(name).and_then(|data| data.filesystem.clone()).unwrap_or_default();
-                (size.clone(), String::new(), found, self.mount(at).unwrap_or_default().to_owned())
+                (size.clone(), String::new(), found, if self.serves(at, name) { "mounted" } else { "" }.to_owned())
             }
             (None, Some(disk)) => {
                 let (found, used) = (machine.disks[disk].found().join(","), self.used(at, disk).join(","));

@@ -117,10 +117,10 @@ fn a_set_up_by_hand_ends_in_a_running_service() {
     let argv = Argv::new("bash").args(["hatui-facts", "00000000", "n1,n2", "10.0.0.9"]);
     let report = String::from_utf8(world.run("n2", &argv, b"").1).unwrap();
     let lines = [
-        "corosync members=1,2 quorate=yes",
+        "corosync members=1,2 quorate=yes vote=no",
         "pacemaker online=n1,n2",
         "name of=n2 is=127.0.1.1",
-        "replica name=store metadata=yes new=no role=Secondary disk=UpToDate connection=Connected filesystem=ext4",
+        "replica name=store format=8 size=4294799360 new=no role=Secondary disk=UpToDate connection=Connected filesystem=ext4",
     ];
     for line in lines {
         assert!(report.contains(&format!("@hatui 00000000 {line}\n")), "{line}:\n{report}");
@@ -247,7 +247,7 @@ fn a_libvirt_host_makes_a_machine_from_its_seed() {
     let mut world = SimulatedMachines::with_host("debian-12.qcow2", addresses, Stamp::from_secs(1_800_000_000));
     let xml = "<domain><name>n1</name><uuid>1</uuid><metadata><m cluster=\"c\" host-key=\"ssh-ed25519 A\"/></metadata><devices>\
         <disk><source file=\"/images/n1.qcow2\"/><target dev=\"vda\"/></disk>\
-        <disk><source file=\"/images/n1-seed.iso\"/><target dev=\"vdc\"/></disk></devices></domain>";
+        <disk><source file=\"/images/n1-seed.iso\"/><target dev=\"vdz\"/></disk></devices></domain>";
     let mut virsh = |words: &str, input: &str| {
         let argv = Argv::new("virsh").args(["-c", "qemu:///system"]).args(words.split(' '));
         let (exit, said) = world.run(HOST, &argv, input.as_bytes());

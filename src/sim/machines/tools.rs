@@ -29,7 +29,40 @@ impl SimulatedMachines {
             "corosync-cfgtool" if has("-R") => self.reload(at),
             "crm_resource" if has("--wait") => self.wait_for_cluster(at),
             "crm_resource" if has("--refresh") || has("--cleanup") => Said::fine("", 1),
+            "crm_resource" if has("Stopped") => {
+                let id = words.get(1).unwrap_or(&"");
+                let pair = format!(r#"<nvpair id="{id}-role" name="target-role" value="Stopped"/>"#);
+                let xml = format!(
+                    r#"<resources><clone id="{id}"><meta_attributes id="{id}-meta_attributes">{pair}</meta_attributes></clone></resources>"#
+                );
+                self.cibadmin(at, &["-M", "-c"], xml.as_bytes())
+            }
+            "corosync-qdevice-net-certutil" | "corosync-qnetd-certutil" => self.machines[at].certutil(words),
+            "sbd" if has("create") => self.create_sbd(at, words.get(1).unwrap_or(&"")),
+            "bash" if has("port") => {
+                Said::failed(u8::from(!self.machines.iter().any(|one| one.runs("corosync-qnetd.service"))), "")
+            }
+            "drbdsetup" if has("del-peer") || has("forget-peer") => Said::fine("", 1),
+            "bash" if words.first().is_none_or(|path| !self.machines[at].files.contains_key(*path)) => {
+                Said::unknown(name, words)
+            }
+            "bash" if has("/etc/hatui/drbd-module") => self.module(at, &words[1..]),
+            "bash" if has("/etc/hatui/install-image") => {
+                self.virsh(at, &[&["vol-create-as"], words.get(2..5).unwrap_or_default()].concat(), b"")
+            }
+            "sh" if has("votes") => Said::failed(u8::from(!self.has_vote(at)), ""),
+            "sh" if has("grown") => Said::fine("", 1),
+            "resize2fs" => self.grow_filesystem(at, words.last().unwrap_or(&"")),
+            "rm" => {
+                self.machines[at].files.retain(|path, _| words.last().is_none_or(|folder| !path.starts_with(folder)));
+                Said::fine("", 0)
+            }
+            "apt-get" if has("purge") => {
+                self.machines[at].packages.retain(|package| !has(package));
+                Said::fine("", 10)
+            }
             "crm_node" => self.remove_node(at, words),
+            "sh" if has("forget") => self.remove_node(at, &["--remove", words.last().unwrap_or(&"")]),
             "drbdadm" => self.drbdadm(at, words),
             "sh" if has("synced") => {
                 let state = self.disk_state(at, words.last().copied().unwrap_or_default());
@@ -47,7 +80,9 @@ impl SimulatedMachines {
                 match machine.files.get(path) {
                     Some(file) if name == "cat" => Said::fine(file.content.clone(), 0),
                     Some(_) => Said::fine("", 0),
-                    None if name == "test" => Said::failed(u8::from(!machine.folders.contains(path)), ""),
+                    None if name == "test" => {
+                        Said::failed(u8::from(!machine.folders.contains(path) && machine.disk(path).is_none()), "")
+                    }
                     None => Said::failed(1, format!("cat: {path}: No such file or directory\n")),
                 }
             }
@@ -154,7 +189,8 @@ impl SimulatedMachines {
         let file = if file.is_empty() { option(&["identity_file"]) } else { file };
         let has_secret = !option(&["password", "passwd"]).is_empty() || machine.files.contains_key(file);
         let target = match agent {
-            "fence_virsh" => self.machines.iter().position(|one| one.name == plug && self.accepts(&machine.name)),
+            "fence_virsh" => self.machines.iter().position(|one| one.name == plug && self.accepts(plug)),
+            "fence_apc" => self.machines.iter().position(|one| one.name == plug),
             _ => self.machines.iter().position(|one| !address.is_empty() && one.bmc == address),
         };
         let Some(target) = target.filter(|_| has_secret) else {

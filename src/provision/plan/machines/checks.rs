@@ -1,39 +1,46 @@
 //! What keeps machines from being made: all that cannot work, and all that hatui did not make.
 
-use super::{Guest, IMAGES};
+use super::{Guest, IMAGES, INSTALLER, domain, first_new, volumes_of};
 use crate::provision::plan::{Level, Planner, Section};
-use crate::provision::{Host, Machines, Net, Seen, Spec};
+use crate::provision::{Machines, Net, Place, Seen, Spec};
 
 /// What helps if nothing is known about the host.
 const LIBVIRT_WORKS: &str = "`virsh -c qemu:///system list --all` must work on the libvirt host";
 
-pub(in crate::provision::plan) fn host_is_unknown(planner: &mut Planner<'_>) {
-    let why = if let Some(Seen::Unread(why)) = &planner.facts.host { why.as_str() } else { "no data" };
-    planner.check(Level::Unread, None, format!("libvirt host cannot be read: {why}"), LIBVIRT_WORKS);
+/// The name of a host for a check; `None`: it is the only one.
+fn label(spec: &Spec, at: usize) -> Option<&str> {
+    (spec.hosts().len() > 1).then(|| Place::Host(at).name(spec))
+}
+
+/// Reports the libvirt hosts that cannot be read. Without them nothing is known about their machines.
+pub(in crate::provision::plan) fn are_hosts_known(planner: &mut Planner<'_>) -> bool {
+    let (spec, facts) = (planner.spec, planner.facts);
+    let unknown: Vec<_> = (0..spec.hosts().len()).filter(|at| facts.host(*at).is_none()).collect();
+    for &at in &unknown {
+        let why = if let Some(Seen::Unread(why)) = facts.hosts.get(at) { why.as_str() } else { "no data" };
+        planner.check(Level::Unread, label(spec, at), format!("libvirt host cannot be read: {why}"), LIBVIRT_WORKS);
+    }
+    unknown.is_empty()
 }
 
 /// The host's address in the libvirt network that the address of a node belongs to.
-pub(super) fn network_of(spec: &Spec, host: &Host, at: usize) -> Option<Net> {
-    host.network.iter().find(|net| net.contains(spec.nodes[at].address)).copied()
+pub(super) fn network_of(guest: &Guest<'_>) -> Option<Net> {
+    guest.host.network.iter().find(|net| net.contains(guest.node.address)).copied()
 }
 
 /// Adds all checks. Returns whether the machines may be made.
-pub(super) fn allow(planner: &mut Planner<'_>, machines: &Machines, host: &Host, guests: &[Guest<'_>; 2]) -> bool {
-    let before = planner.plan.checks.len();
-    // Without its answer, a machine of someone else could be overlooked.
-    if let Some((_, why)) = host.machine.unread.iter().find(|(what, _)| what == "libvirt") {
-        planner.check(Level::Unread, None, format!("libvirt cannot be read: {why}"), LIBVIRT_WORKS);
-    }
-    if !host.machine.is_root {
+pub(super) fn allow(planner: &mut Planner<'_>, guests: &[Guest<'_>]) -> bool {
+    let (spec, facts, before) = (planner.spec, planner.facts, planner.plan.checks.len());
+    for at in (0..facts.hosts.len()).filter(|at| facts.host(*at).is_some_and(|host| !host.machine.is_root)) {
         let fix = "run hatui as root, or write `libvirt = \"qemu+ssh://root@HOST/system\"`";
-        planner.check(Level::Refused, None, "hatui is not root on the libvirt host", fix);
+        planner.check(Level::Refused, label(spec, at), "hatui is not root on the libvirt host", fix);
     }
-    if guests.iter().any(|guest| !guest.is_made) {
-        check_host(planner, machines, host);
+    for guest in first_new(guests) {
+        check_host(planner, guest);
     }
     for guest in guests {
-        check_owner(planner, machines, host, guest);
-        check_machine(planner, machines, host, guest);
+        check_owner(planner, guest);
+        check_machine(planner, guest);
     }
     for guest in guests.iter().filter(|guest| !guest.is_new && !guest.is_running()) {
         planner.check(Level::Note, Some(guest.name), "the machine is off: the rest is planned when it runs", "");
@@ -42,49 +49,69 @@ pub(super) fn allow(planner: &mut Planner<'_>, machines: &Machines, host: &Host,
 }
 
 /// What the host must have for new machines.
-fn check_host(planner: &mut Planner<'_>, machines: &Machines, host: &Host) {
+fn check_host(planner: &mut Planner<'_>, &Guest { spec, machines, host, node, .. }: &Guest<'_>) {
+    let label = label(spec, node.host);
     let Machines { image, pool, network, disk, .. } = machines;
     match host.volumes.get(image) {
         _ if host.pool.is_empty() => {
             let make = format!("virsh pool-define-as {pool} dir --target /var/lib/libvirt/images");
             let fix = format!("`virsh pool-start {pool}`; if there is no such pool, first `{make}`");
-            planner.check(Level::Refused, None, format!("the libvirt pool {pool} is missing or off"), fix);
+            planner.check(Level::Refused, label, format!("the libvirt pool {pool} is missing or off"), fix);
         }
         _ if image.starts_with('/') => {}
         Some(size) if size > disk => {
             let what = format!("the system disk is smaller than the image: {disk} of {size} bytes");
-            planner.check(Level::Refused, None, what, "a larger `disk` under `[machines]`");
+            planner.check(Level::Refused, label, what, "a larger `disk` under `[machines]`");
         }
         Some(_) => {}
+        None if machines.installer.is_some() => {
+            if !INSTALLER.iter().all(|name| host.machine.packages.contains_key(*name)) {
+                planner.check(
+                    Level::Refused,
+                    label,
+                    "virt-install or cpio is missing on the libvirt host",
+                    "apt-get install virtinst cpio",
+                );
+            }
+            if node.address.is_ipv6() || machines.installer.as_ref().is_some_and(|path| path.contains("ubuntu")) {
+                planner.check(
+                    Level::Refused,
+                    label,
+                    "`installer` works only with Debian and IPv4",
+                    "use a cloud image",
+                );
+            }
+        }
         None => {
             let known = IMAGES.iter().find(|(part, ..)| image.contains(*part));
             let from = known.map_or_else(String::new, |(.., folder)| format!(" from {folder}{image}"));
             let fix = format!("download it{from} into the folder of the pool, then run `virsh pool-refresh {pool}`");
-            planner.check(Level::Refused, None, format!("image {image} is not in the libvirt pool {pool}"), fix);
+            planner.check(Level::Refused, label, format!("image {image} is not in the libvirt pool {pool}"), fix);
         }
     }
     if host.network.is_empty() {
         let what = format!("the host has no address in the libvirt network {network}: it is missing or off");
-        planner.check(Level::Refused, None, what, format!("`virsh net-start {network}`"));
+        planner.check(Level::Refused, label, what, format!("`virsh net-start {network}`"));
     }
     if planner.facts.fresh.logins.is_empty() {
         let what = "you have no ssh key, so that nobody could log in to the machines";
-        planner.check(Level::Refused, None, what, "`ssh-keygen -t ed25519`");
+        planner.check(Level::Refused, label, what, "`ssh-keygen -t ed25519`");
     }
     if !host.kvm {
         let what = "no hardware virtualisation on the libvirt host: the machines are emulated, and slow";
-        planner.check(Level::Warning, None, what, "enable virtualisation in the host's firmware");
+        planner.check(Level::Warning, label, what, "enable virtualisation in the host's firmware");
     }
-    let what = "both machines run on one host: if it fails, the service is down";
-    planner.check(Level::Note, None, what, "");
+    if label.is_none() {
+        planner.check(Level::Note, None, "all machines run on one host: if it fails, the service is down", "");
+    }
 }
 
 /// Refuses what has the name of the machine, but was not made by hatui for this cluster.
-fn check_owner(planner: &mut Planner<'_>, machines: &Machines, host: &Host, guest: &Guest<'_>) {
+fn check_owner(planner: &mut Planner<'_>, guest: &Guest<'_>) {
+    let Guest { spec, machines, host, .. } = *guest;
     planner.section = Section::Machines;
     let other_name = "use another node name";
-    let volumes = [&guest.volumes.system, &guest.volumes.data, &guest.volumes.seed];
-    let present = volumes.into_iter().find(|volume| host.volumes.contains_key(*volume));
+    let present = volumes_of(spec, guest.name).into_iter().find(|volume| host.volumes.contains_key(volume));
     match guest.found {
         Some(_) if guest.domain.is_some() => {}
         Some(found) => {
@@ -106,14 +133,16 @@ fn check_owner(planner: &mut Planner<'_>, machines: &Machines, host: &Host, gues
 }
 
 /// Refuses values of the file that cannot work, and changes of a running machine.
-fn check_machine(planner: &mut Planner<'_>, machines: &Machines, host: &Host, guest: &Guest<'_>) {
-    let spec = planner.spec;
-    let node = &spec.nodes[guest.at];
+fn check_machine(planner: &mut Planner<'_>, guest: &Guest<'_>) {
+    let Guest { machines, host, node, .. } = *guest;
     let address = node.address;
     planner.section = Section::Network;
     let mut refuse = |what: String, fix: String| planner.check(Level::Refused, Some(guest.name), what, fix);
-    if node.link.is_some() {
-        refuse("machines that hatui makes have one network".to_owned(), "remove `link`".to_owned());
+    if node.link.is_some() && guest.is_new {
+        refuse(
+            "machines that hatui makes have one network".to_owned(),
+            "remove `link` until you have given them a second one".to_owned(),
+        );
     }
     if node.user != "root" {
         refuse("machines that hatui makes have no user but root".to_owned(), "remove `user`".to_owned());
@@ -124,23 +153,23 @@ fn check_machine(planner: &mut Planner<'_>, machines: &Machines, host: &Host, gu
     };
     if host.network.iter().any(|net| net.address == address) {
         refuse(format!("{address} is the address of the libvirt host"), free());
-    } else if !host.network.is_empty() && network_of(spec, host, guest.at).is_none() {
+    } else if !host.network.is_empty() && network_of(guest).is_none() {
         refuse(format!("{address} is not in the libvirt network {}", machines.network), free());
     } else if !guest.is_running() && host.machine.taken.contains(&address) {
         // With another name in the file, that machine is not found any more.
         let renamed = "if an earlier run made it: write its name into the file, then `hatui provision destroy`";
         refuse(format!("{address} is in use by another machine"), format!("{}; {renamed}", free()));
     }
-    let data = &guest.volumes.data;
-    let missing = [&guest.volumes.system, data].into_iter().find(|volume| !host.volumes.contains_key(*volume));
+    let data = guest
+        .disks()
+        .into_iter()
+        .filter(|(.., is_attached)| *is_attached)
+        .map(|(volume, ..)| domain::data(guest.name, &volume.name));
+    let missing =
+        [domain::system(guest.name)].into_iter().chain(data).find(|volume| !host.volumes.contains_key(volume));
     if let Some(volume) = missing.filter(|_| guest.is_running()) {
         let pool = &machines.pool;
         let fix = format!("leave the machine on, check `pool` in the cluster file, then `virsh pool-refresh {pool}`");
         refuse(format!("volume {volume} is not in the libvirt pool {pool}, but the machine runs"), fix);
-    }
-    let wanted = spec.volume.size.unwrap_or_default();
-    if let Some(size) = host.volumes.get(data).filter(|size| guest.domain.is_some() && **size < wanted) {
-        let what = format!("the data disk has {size} bytes, not {wanted} as in the cluster file");
-        planner.check(Level::Warning, Some(guest.name), what, "hatui does not resize disks");
     }
 }

@@ -1,10 +1,11 @@
 //! The description of a machine for libvirt.
 
-use crate::provision::{Host, Machines, Spec};
+use super::Guest;
+use crate::provision::{Machines, Node, Spec};
 
 /// A number that belongs to a machine: the same in each run, another one in each cluster (FNV-1a).
-fn number(spec: &Spec, at: usize) -> String {
-    let name = format!("{}/{}", spec.name, spec.nodes[at].name);
+fn number(spec: &Spec, node: &Node) -> String {
+    let name = format!("{}/{}", spec.name, node.name);
     let hash = name.bytes().fold(0x6c62_272e_07bb_0142_62b8_2175_6295_c58d_u128, |hash, byte| {
         (hash ^ u128::from(byte)).wrapping_mul(0x0100_0000_0000_0000_0000_013b)
     });
@@ -12,20 +13,20 @@ fn number(spec: &Spec, at: usize) -> String {
 }
 
 /// The UUID. libvirt needs it to replace the description of a machine.
-pub(super) fn uuid(spec: &Spec, at: usize) -> String {
-    let number = number(spec, at);
+pub(super) fn uuid(spec: &Spec, node: &Node) -> String {
+    let number = number(spec, node);
     [&number[..8], &number[8..12], &number[12..16], &number[16..20], &number[20..]].join("-")
 }
 
 /// The hardware address of the network card.
-pub(super) fn mac(spec: &Spec, at: usize) -> String {
-    let number = number(spec, at);
+pub(super) fn mac(spec: &Spec, node: &Node) -> String {
+    let number = number(spec, node);
     format!("52:54:00:{}:{}:{}", &number[26..28], &number[28..30], &number[30..])
 }
 
 /// The serial number of the data disk. virtio has room for 20 characters.
-pub(super) fn serial(spec: &Spec) -> String {
-    spec.volume.name.chars().take(20).collect()
+pub(in crate::provision::plan) fn serial(volume: &str) -> String {
+    volume.chars().take(20).collect()
 }
 
 /// The log of the serial console, on the host.
@@ -33,38 +34,31 @@ pub(super) fn console(node: &str) -> String {
     format!("/var/log/libvirt/qemu/{node}-console.log")
 }
 
-/// The volumes of a machine in the pool.
-pub(super) struct Volumes {
-    /// The system disk.
-    pub(super) system: String,
-    /// The disk for the replicated volume.
-    pub(super) data: String,
-    /// The disk for the first boot.
-    pub(super) seed: String,
+/// The system disk of a machine in the pool.
+pub(super) fn system(node: &str) -> String {
+    format!("{node}.qcow2")
 }
 
-impl Volumes {
-    pub(super) fn of(spec: &Spec, at: usize) -> Self {
-        let node = &spec.nodes[at].name;
-        Self {
-            system: format!("{node}.qcow2"),
-            data: format!("{node}-{}.qcow2", spec.volume.name),
-            seed: format!("{node}-seed.iso"),
-        }
-    }
+/// Its disk for a replicated volume.
+pub(super) fn data(node: &str, volume: &str) -> String {
+    format!("{node}-{volume}.qcow2")
+}
+
+/// Its disk for the first boot.
+pub(super) fn seed(node: &str) -> String {
+    format!("{node}-seed.iso")
 }
 
 /// The description. The seed is left out after the first boot. The disks are named by their files: `AppArmor`, which protects the
 /// hosts of Debian and Ubuntu, does not find volumes of a pool, and the machine would not start. Some boot loaders need a
-/// video card.
-pub(super) fn xml(spec: &Spec, machines: &Machines, at: usize, host: &Host, host_key: &str, with_seed: bool) -> String {
-    let node = &spec.nodes[at].name;
+/// video card. A `q35` machine would have room for only one more disk while it runs.
+pub(super) fn xml(guest: &Guest<'_>, with_seed: bool) -> String {
+    let Guest { spec, machines, host, host_key, name: node, .. } = *guest;
     let Machines { memory, cpus, network, .. } = machines;
     let folder: String = host.pool.chars().filter(|c| !"\"<>".contains(*c)).collect();
     let (kind, cpu) = if host.kvm { ("kvm", "host-passthrough") } else { ("qemu", "maximum") };
     // Emulated, a second processor adds a third to the CPU time of each program.
     let cpus = cpus.unwrap_or(if host.kvm { 2 } else { 1 });
-    let volumes = Volumes::of(spec, at);
     let disk = |volume: &str, format: &str, target: &str, more: &str| {
         format!(
             r#"    <disk type="file" device="disk">
@@ -75,10 +69,17 @@ pub(super) fn xml(spec: &Spec, machines: &Machines, at: usize, host: &Host, host
 "#
         )
     };
-    let data = format!("\n      <serial>{}</serial>", serial(spec));
-    let mut disks = disk(&volumes.system, "qcow2", "vda", "") + &disk(&volumes.data, "qcow2", "vdb", &data);
+    let mut disks = disk(&system(node), "qcow2", "vda", "");
+    for (volume, device, _) in guest.disks() {
+        disks += &disk(
+            &data(node, &volume.name),
+            "qcow2",
+            &device,
+            &format!("\n      <serial>{}</serial>", serial(&volume.name)),
+        );
+    }
     if with_seed {
-        disks += &disk(&volumes.seed, "raw", "vdc", "\n      <readonly/>");
+        disks += &disk(&seed(node), "raw", "vdz", "\n      <readonly/>");
     }
     // A key that the host reports can contain anything.
     let host_key: String = host_key.chars().filter(|c| c.is_ascii_alphanumeric() || " -+/=".contains(*c)).collect();
@@ -92,7 +93,7 @@ pub(super) fn xml(spec: &Spec, machines: &Machines, at: usize, host: &Host, host
   <memory unit="b">{memory}</memory>
   <vcpu>{cpus}</vcpu>
   <os>
-    <type machine="q35">hvm</type>
+    <type machine="pc">hvm</type>
     <boot dev="hd"/>
   </os>
   <features>
@@ -112,15 +113,16 @@ pub(super) fn xml(spec: &Spec, machines: &Machines, at: usize, host: &Host, host
     <video>
       <model type="vga"/>
     </video>
+    <watchdog model="i6300esb" action="reset"/>
     <rng model="virtio">
       <backend model="random">/dev/urandom</backend>
     </rng>
   </devices>
 </domain>
 "#,
-        uuid = uuid(spec, at),
+        uuid = uuid(spec, guest.node),
         cluster = spec.name,
-        mac = mac(spec, at),
+        mac = mac(spec, guest.node),
         console = console(node),
     )
 }

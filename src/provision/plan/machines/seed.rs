@@ -4,8 +4,8 @@ use std::borrow::Cow;
 
 use serde_json::json;
 
-use super::{domain, iso};
-use crate::provision::{Input, KeyPair, Net, Spec};
+use super::{Guest, domain, iso};
+use crate::provision::{Fresh, Input, Net};
 
 /// The size of a seed in bytes. It is constant, so that an unfinished one can be written again.
 pub(super) const SIZE: usize = 256 << 10;
@@ -14,8 +14,10 @@ pub(super) const SIZE: usize = 256 << 10;
 pub(super) const DONE: &str = "/etc/cloud/cloud-init.disabled";
 
 /// The seed of a node. It contains the private host key.
-pub(super) fn seed(spec: &Spec, at: usize, network: Net, logins: &[String], host_key: &KeyPair) -> Vec<u8> {
-    let name = &spec.nodes[at].name;
+pub(super) fn seed(guest: &Guest<'_>, network: Net, fresh: &Fresh) -> Vec<u8> {
+    let Guest { spec, node, name, machines, .. } = *guest;
+    let host_key = fresh.host_keys.get(name).cloned().unwrap_or_default();
+    let gateway = machines.gateway.unwrap_or(network.address).to_string();
     let private: Cow<'_, str> = match &host_key.private {
         Input::Text(text) => text.into(),
         Input::Hidden(bytes) => String::from_utf8_lossy(bytes),
@@ -27,7 +29,7 @@ pub(super) fn seed(spec: &Spec, at: usize, network: Net, logins: &[String], host
         // Without the default user of the image.
         "users": [{ "name": "root" }],
         "disable_root": false,
-        "ssh_authorized_keys": logins,
+        "ssh_authorized_keys": fresh.logins,
         "ssh_pwauth": false,
         "ssh_deletekeys": true,
         "ssh_keys": { "ed25519_private": private, "ed25519_public": host_key.public },
@@ -41,17 +43,17 @@ pub(super) fn seed(spec: &Spec, at: usize, network: Net, logins: &[String], host
         "runcmd": [["sync"], ["touch", DONE], ["sync"]],
     });
     let own = json!({ "instance-id": format!("hatui-{}-{name}", spec.name), "local-hostname": name });
-    let address = Net { address: spec.nodes[at].address, prefix: network.prefix };
+    let address = Net { address: node.address, prefix: network.prefix };
     let everywhere = if address.address.is_ipv4() { "0.0.0.0/0" } else { "::/0" };
     let network = json!({
         "version": 2,
         "ethernets": { "eth0": {
-            "match": { "macaddress": domain::mac(spec, at) },
+            "match": { "macaddress": domain::mac(spec, node) },
             "set-name": "eth0",
             "dhcp4": false,
             "addresses": [address.to_string()],
-            "routes": [{ "to": everywhere, "via": network.address.to_string() }],
-            "nameservers": { "addresses": [network.address.to_string()] },
+            "routes": [{ "to": everywhere, "via": gateway }],
+            "nameservers": { "addresses": [gateway] },
         } },
     });
     let files = [

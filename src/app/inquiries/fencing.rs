@@ -1,0 +1,119 @@
+//! The fencing board: the configuration of fencing, and checks of each device from each node that may use it.
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+
+use super::parameters::{Configured, renew};
+use crate::action::{FenceHow, Intent, native};
+use crate::app::desk::Desk;
+use crate::app::runs::Ended;
+use crate::app::{App, Job, Key, Offer, Overlay};
+use crate::model::{Feed, FenceSetup, NodeKind, NodeName, ResourceId, Text};
+use crate::observe::read_fence_setup;
+use crate::wire::{RunId, Stamp};
+
+/// The timeout of a check.
+const LIMIT: Duration = Duration::from_mins(1);
+
+/// A device, and the node that uses it.
+type Use = (ResourceId, NodeName);
+
+/// What the board shows besides the cluster status.
+#[derive(Debug, Default)]
+pub(in crate::app) struct Board {
+    setup: Option<Configured<FenceSetup>>,
+    /// The checks that are still to run. One runs at a time: many devices allow only one login.
+    waiting: Vec<Use>,
+    running: Option<(RunId, Use)>,
+    /// The end of the last check of each, and why it failed.
+    pub(in crate::app) checked: BTreeMap<Use, (Stamp, Result<(), Text>)>,
+}
+
+impl Board {
+    /// The configuration, or why it is unknown; `None`: not read yet.
+    pub(in crate::app) fn setup(&self) -> Option<&Result<FenceSetup, Text>> {
+        self.setup.as_ref()?.told.as_ref()
+    }
+
+    /// Whether a check runs or waits.
+    pub(in crate::app) fn is_checking(&self, which: &Use) -> bool {
+        self.waiting.contains(which) || self.running.as_ref().is_some_and(|(_, running)| running == which)
+    }
+
+    /// Reads the configuration while the board is open, and starts the next check. Closing it cancels the others.
+    pub(super) fn look(&mut self, desk: &mut Desk) {
+        if !matches!(desk.screen.overlays.last(), Some(Overlay::Fencing { .. })) {
+            return self.waiting.clear();
+        }
+        renew(&mut self.setup, native::whole_cib, desk);
+        while self.running.is_none()
+            && let Some(which) = self.waiting.pop()
+        {
+            let mut views = desk.cluster.views().iter();
+            let found =
+                views.find(|(_, view)| view.name() == Some(&which.1) && view.is_fresh(Feed::Pacemaker, desk.now));
+            if let Some(key) = found.map(|(key, _)| key.clone()) {
+                self.running = Some((desk.ask(key, Job::Ask(native::check_device(&which.0)), LIMIT), which));
+            }
+        }
+    }
+
+    /// A command ended.
+    pub(super) fn ended(&mut self, run: RunId, ended: &Ended, desk: &mut Desk) {
+        if self.setup.as_mut().is_some_and(|setup| setup.ended(run, ended, read_fence_setup)) {
+            // The devices may have other parameters now.
+            self.checked.retain(|_, (_, result)| result.is_err());
+        }
+        if let Some((_, which)) = self.running.take_if(|(own, _)| *own == run) {
+            let result = if ended.exit.success() { Ok(()) } else { Err(Text::from(ended.trouble())) };
+            self.checked.insert(which, (desk.now, result));
+            self.look(desk);
+        }
+    }
+}
+
+impl App {
+    pub(in crate::app) fn board(&self) -> &Board {
+        &self.inquiries.fencing
+    }
+
+    /// The nodes that can use fence devices.
+    pub(in crate::app) fn fencers(&self) -> Vec<&NodeName> {
+        let members = self.cluster().picture().status.iter().flat_map(|status| &status.members);
+        members.filter(|member| member.kind == NodeKind::Member).map(|member| &member.name).collect()
+    }
+
+    pub(in crate::app) fn open_fencing(&mut self) {
+        self.desk.screen.lay(Overlay::Fencing { scroll: 0 });
+        self.inquiries.fencing.look(&mut self.desk);
+    }
+
+    /// Takes a key on the board; `false`: it has its usual meaning.
+    pub(in crate::app) fn press_fencing(&mut self, key: Key) -> bool {
+        let nodes = self.fencers();
+        match (key, self.board().setup()) {
+            (Key::Char('r'), Some(Ok(setup))) => {
+                let mut all = std::collections::BTreeSet::new();
+                for target in &nodes {
+                    for device in setup.ways(target).into_iter().flat_map(|(_, devices)| devices) {
+                        let users = nodes.iter().filter(|user| *user != target && device.serves(user));
+                        all.extend(users.map(|user| (device.id.clone(), (*user).clone())));
+                    }
+                }
+                self.inquiries.fencing.waiting = all.into_iter().rev().collect();
+                self.inquiries.fencing.look(&mut self.desk);
+            }
+            (Key::Char('F'), _) => {
+                let drill = |node: &NodeName| Offer {
+                    intent: Intent::Fence(node.clone(), FenceHow::Reboot),
+                    words: format!("reboot {node}"),
+                    doc: "a real fencing, after its preview".to_owned(),
+                };
+                let offers = nodes.into_iter().map(drill).collect();
+                self.desk.screen.lay(Overlay::Choose { title: "fencing drill".to_owned(), offers, chosen: 0 });
+            }
+            _ => return false,
+        }
+        true
+    }
+}

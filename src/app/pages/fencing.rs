@@ -1,0 +1,172 @@
+//! The fencing board: who can fence whom, when that last worked, and who wins a race.
+
+use super::{Context, Line, Page, Sheet, Tone};
+use crate::app::App;
+use crate::app::clock::moment;
+use crate::model::units::list;
+use crate::model::{FenceDevice, FenceSetup, FenceStatus, NodeName, PacemakerStatus};
+use crate::wire::Stamp;
+
+const RACE: &str = "high: no delay; after a lost link both nodes can be fenced";
+
+/// The page.
+pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
+    let title = "fencing";
+    let status = context.cluster.picture().status.as_deref().filter(|_| context.status_is_fresh());
+    let (setup, status) = match (app.board().setup(), status) {
+        (_, None) => return Page::without(title, "no current cluster status", width),
+        (None, _) => return Page::without(title, "reading the configuration", width),
+        (Some(Err(why)), _) => return Page::without(title, &format!("configuration unknown: {why}"), width),
+        (Some(Ok(setup)), Some(status)) => (setup, status),
+    };
+    let mut board = Board { app, context, setup, status, nodes: app.fencers(), sheet: Sheet::new(width) };
+    board.summary();
+    board.sheet.note("A check only logs in. A drill shows that the right node is fenced.");
+    // The nodes that need attention come first.
+    let mut targets = board.nodes.clone();
+    targets.sort_by_key(|target| (!board.able(target).is_empty(), status.failed_fencing(target).is_none()));
+    for target in targets {
+        board.node(target);
+    }
+    Page {
+        title: title.to_owned(),
+        lines: board.sheet.into_lines(),
+        fixed: 0,
+        keys: &[("r", "check devices"), ("F", "drill")],
+    }
+}
+
+struct Board<'a> {
+    app: &'a App,
+    context: &'a Context<'a>,
+    setup: &'a FenceSetup,
+    status: &'a PacemakerStatus,
+    nodes: Vec<&'a NodeName>,
+    sheet: Sheet,
+}
+
+impl<'a> Board<'a> {
+    fn summary(&mut self) {
+        if !self.setup.is_enabled {
+            return self.sheet.put(Line::of(Tone::Bad, "fencing disabled: the cluster fences no lost node"));
+        }
+        let quorum = self.context.cluster.picture().quorum.as_ref();
+        let is_ignored = self.status.options.no_quorum_policy.as_ref().is_some_and(|policy| policy == "ignore");
+        let (tone, words) =
+            match (quorum.and_then(|quorum| quorum.quorum.zip(quorum.expected_votes)), self.nodes.as_slice()) {
+                (None, _) => (Tone::Warn, "unknown: no votes reported".to_owned()),
+                (Some((needed, all)), _) if needed > all / 2 && !is_ignored => {
+                    (Tone::Good, "none: only a majority of the votes can fence".to_owned())
+                }
+                (_, &[one, other]) => match self.setup.race_guard([one, other]) {
+                    Some(guard) => (Tone::Good, format!("low: {guard}")),
+                    None => (Tone::Warn, RACE.to_owned()),
+                },
+                _ => (Tone::Warn, "high: a partition without a majority can fence".to_owned()),
+            };
+        let device = self.setup.devices.first().filter(|_| words == RACE);
+        self.sheet.field("race risk", Line::of(tone, words));
+        if let Some(device) = device {
+            self.sheet.fix(4, &[format!("crm_resource -r {} -p pcmk_delay_max -v 15s", device.id).into()]);
+        }
+        if self.setup.levels.iter().any(|level| level.target.is_none()) {
+            self.sheet.note("levels by pattern or attribute are not shown: cibadmin -Q -o fencing-topology");
+        }
+    }
+
+    /// The other nodes that are up.
+    fn users(&self, target: &NodeName) -> Vec<&'a NodeName> {
+        let is_up = |node: &NodeName| self.context.cluster.picture().node(node).is_some_and(|row| row.state.is_up());
+        self.nodes.iter().copied().filter(|user| *user != target && is_up(user)).collect()
+    }
+
+    /// Those of them that have a way to fence it, without a failed check.
+    fn able(&self, target: &NodeName) -> Vec<&'a NodeName> {
+        let ways = self.setup.ways(target);
+        let works = |user: &NodeName| {
+            ways.iter().any(|(_, devices)| {
+                devices.iter().all(|device| device.serves(user) && self.check(device, user).0 != Tone::Bad)
+            })
+        };
+        self.users(target).into_iter().filter(|user| works(user)).collect()
+    }
+
+    fn node(&mut self, target: &NodeName) {
+        self.sheet.heading(target.as_str());
+        let (users, able, ways) = (self.users(target), self.able(target), self.setup.ways(target));
+        let line = match (able.is_empty(), self.setup.has_watchdog) {
+            (true, false) => Line::of(Tone::Bad, "no node: if it fails now, its resources stay down"),
+            (true, true) => Line::of(Tone::Good, "its own watchdog"),
+            (false, _) if self.status.failed_fencing(target).is_some() => {
+                Line::of(Tone::Warn, format!("{}, but the last attempt failed", list(&able)))
+            }
+            (false, has) => Line::of(Tone::Good, list(&able)).then(if has { "; its own watchdog" } else { "" }),
+        };
+        self.sheet.field("fenceable by", line);
+        self.history(target);
+        for index in self.setup.broken_levels(target) {
+            self.sheet
+                .field(&format!("level {index}"), Line::of(Tone::Bad, "names a device that cannot fence this node"));
+        }
+        for (level, device) in
+            ways.iter().flat_map(|(level, devices)| devices.iter().map(move |device| (level, device)))
+        {
+            let (tone, remark) = match &device.targets {
+                _ if device.is_disabled => (Tone::Bad, ", disabled"),
+                _ if !users.is_empty() && !users.iter().any(|user| device.serves(user)) => {
+                    (Tone::Bad, ", banned from the other nodes")
+                }
+                None => (Tone::Warn, ", only if the device lists this node"),
+                Some(_) => (Tone::Plain, ""),
+            };
+            let label = level.map_or_else(|| "device".to_owned(), |level| format!("level {level}"));
+            self.sheet.field(&label, Line::plain(format!("{} ({})", device.id, device.agent)).and(tone, remark));
+            for user in users.iter().filter(|user| device.serves(user)) {
+                let (tone, words) = self.check(device, user);
+                self.sheet.field("  last check", Line::of(tone, format!("from {user}: {words}")));
+            }
+        }
+    }
+
+    fn history(&mut self, target: &NodeName) {
+        let mut events = self.status.fencing.iter().flatten();
+        let last = events
+            .find(|event| event.target == *target && event.status == FenceStatus::Success && event.action != "on");
+        let line = match last {
+            _ if self.status.fencing.is_none() => Line::of(Tone::Warn, "unknown"),
+            None => Line::of(Tone::Dim, "none in the fence history"),
+            Some(event) => {
+                let when = event
+                    .completed_epoch
+                    .map(|at| moment(Stamp::from_secs(at), self.context.now, self.context.utc_offset_s));
+                Line::plain(format!("{}, {}", event.words(), when.as_deref().unwrap_or("time unknown")))
+            }
+        };
+        self.sheet.field("last success", line);
+        if let Some(failed) = self.status.failed_fencing(target) {
+            self.sheet.field("last attempt", Line::of(Tone::Bad, failed.words().as_str()));
+            self.sheet.fix(4, &[format!("find the cause: stonith_admin --history {target} --verbose").into()]);
+        }
+    }
+
+    /// The last check of a device from a node: hatui's own, else Pacemaker's monitor, which has no time.
+    fn check(&self, device: &FenceDevice, user: &NodeName) -> (Tone, String) {
+        let (board, which) = (self.app.board(), (device.id.clone(), user.clone()));
+        let runs = self
+            .status
+            .primitives()
+            .any(|one| one.id == device.id && one.on.contains(user) && one.failed != Some(true));
+        let has_failed =
+            !runs && self.status.failures.iter().any(|failure| failure.resource == device.id && failure.node == *user);
+        match board.checked.get(&which).map(|(at, result)| (self.context.time(*at), result)) {
+            _ if board.is_checking(&which) => (Tone::Dim, "running".to_owned()),
+            Some((at, Ok(()))) if has_failed => (Tone::Warn, format!("ok at {at}, but failed in Pacemaker")),
+            Some((at, Ok(()))) => (Tone::Good, format!("ok at {at}")),
+            Some((at, Err(why))) if why.contains("sudo") => (Tone::Warn, format!("not permitted at {at}: {why}")),
+            Some((at, Err(why))) => (Tone::Bad, format!("failed at {at}: {why}")),
+            None if has_failed => (Tone::Bad, "failed in Pacemaker".to_owned()),
+            None if runs && self.status.monitored.contains(&which) => (Tone::Good, "last monitor ok".to_owned()),
+            None => (Tone::Dim, "none (press r)".to_owned()),
+        }
+    }
+}

@@ -1,0 +1,33 @@
+//! What the scheduler of an adopted cluster would do if a node were lost. No list of known mistakes finds every constraint.
+
+use super::super::what_if::inquire;
+use super::Ground;
+use crate::action::whatif::{self, Outlook, Question};
+use crate::app::Asked;
+use crate::provision::{Check, Level, Plan, Section};
+use crate::runtime::state::State;
+
+/// Adds a check for each node whose loss would leave a service down.
+pub(super) async fn add(ground: &Ground, plan: &mut Plan) {
+    let mut script = ground.watch(State::nowhere()).await;
+    let nodes = whatif::members(script.app.situation());
+    let questions = nodes.iter().map(|node| Question::NodesDown(vec![node.clone()])).collect();
+    inquire(&mut script, Asked::Matrix, questions).await;
+    let mut add =
+        |level, what, fix| plan.checks.push(Check { level, section: Section::Service, node: None, what, fix });
+    if nodes.is_empty() {
+        add(Level::Warning, "failovers not simulated: no cluster status".to_owned(), "hatui status".to_owned());
+    }
+    let rows = script.app.inquiries().of(Asked::Matrix).map(|inquiry| inquiry.matrix.rows()).unwrap_or_default();
+    for (row, node) in rows.iter().zip(&nodes) {
+        let outlook = row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook);
+        let reason = row.answer.iter().flat_map(|answer| &answer.reasons).find(|reason| reason.level == outlook);
+        if outlook >= Outlook::Unknown {
+            let level = if outlook == Outlook::Down { Level::Critical } else { Level::Warning };
+            let what = format!("if {node} is lost: {}", reason.map_or("unknown", |reason| &reason.words));
+            add(level, what, format!("find the cause: hatui what-if node-down {node}"));
+        }
+    }
+    script.stop().await;
+    plan.checks.sort_by_key(|check| check.level);
+}

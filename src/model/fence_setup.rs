@@ -1,0 +1,97 @@
+//! How fencing is configured: which devices can fence a node, in which order, and who wins a race.
+
+use super::{NodeName, ResourceId, Text};
+
+/// The fencing part of the configuration.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct FenceSetup {
+    /// `stonith-enabled`.
+    pub is_enabled: bool,
+    /// Whether a lost node counts as reset by its watchdog after a time: diskless SBD.
+    pub has_watchdog: bool,
+    /// Whether the node with more resources is fenced later: `priority-fencing-delay`, and a resource with a priority.
+    pub has_priority: bool,
+    /// The devices.
+    pub devices: Vec<FenceDevice>,
+    /// The levels, lowest first.
+    pub levels: Vec<FenceLevel>,
+}
+
+/// A fence device.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FenceDevice {
+    /// Its resource.
+    pub id: ResourceId,
+    /// Its agent: `fence_ipmilan`.
+    pub agent: Text,
+    /// The nodes that it can fence; `None`: unknown, because Pacemaker asks the device.
+    pub targets: Option<Vec<NodeName>>,
+    /// The nodes that must not use it, by constraints without rules.
+    pub banned: Vec<NodeName>,
+    /// Whether its target role is Stopped: then no node uses it.
+    pub is_disabled: bool,
+    /// Its fixed delay as configured; `None`: none.
+    pub fixed_delay: Option<Text>,
+    /// Whether it waits for a random time.
+    pub has_random_delay: bool,
+}
+
+/// A fencing level: all its devices must succeed, else the next level is tried.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FenceLevel {
+    /// Its node; `None`: those that match a pattern or an attribute.
+    pub target: Option<NodeName>,
+    /// Its number, 1 to 9.
+    pub index: u8,
+    /// Its devices.
+    pub devices: Vec<ResourceId>,
+}
+
+impl FenceDevice {
+    /// Whether a node may use it.
+    pub fn serves(&self, user: &NodeName) -> bool {
+        !self.is_disabled && !self.banned.contains(user)
+    }
+}
+
+impl FenceSetup {
+    /// The ways to fence a node: its levels, or each device alone without a number. A level with a missing device is none.
+    pub fn ways(&self, target: &NodeName) -> Vec<(Option<u8>, Vec<&FenceDevice>)> {
+        let able =
+            || self.devices.iter().filter(|device| device.targets.as_ref().is_none_or(|all| all.contains(target)));
+        let levels: Vec<_> = self.levels.iter().filter(|level| level.target.as_ref() == Some(target)).collect();
+        if levels.is_empty() {
+            return able().map(|device| (None, vec![device])).collect();
+        }
+        let devices = |level: &FenceLevel| {
+            level.devices.iter().map(|id| able().find(|device| device.id == *id)).collect::<Option<_>>()
+        };
+        levels.into_iter().filter_map(|level| Some((Some(level.index), devices(level)?))).collect()
+    }
+
+    /// The levels of a node that name a device that is missing, or that cannot fence it.
+    pub fn broken_levels(&self, target: &NodeName) -> Vec<u8> {
+        let (ways, levels) =
+            (self.ways(target), self.levels.iter().filter(|level| level.target.as_ref() == Some(target)));
+        levels.map(|level| level.index).filter(|index| ways.iter().all(|(own, _)| *own != Some(*index))).collect()
+    }
+
+    /// Whether `user` is configured to fence `target` with devices.
+    pub fn can_fence(&self, user: &NodeName, target: &NodeName) -> bool {
+        user != target && self.ways(target).iter().any(|(_, devices)| devices.iter().all(|device| device.serves(user)))
+    }
+
+    /// What keeps two nodes that both have quorum from fencing each other at the same time; `None`: nothing.
+    pub fn race_guard(&self, pair: [&NodeName; 2]) -> Option<&'static str> {
+        let first = pair.map(|node| self.ways(node).into_iter().next().map(|(_, devices)| devices).unwrap_or_default());
+        let [one, other] =
+            first.each_ref().map(|devices| devices.iter().find_map(|device| device.fixed_delay.as_ref()));
+        let guards = [
+            (self.has_priority, "the node with more resources wins"),
+            // One device can have a delay for each node: `a:0s;b:10s`.
+            (one != other || one.is_some_and(|delay| delay.contains(':')), "a fixed delay selects the winner"),
+            (first.iter().flatten().any(|device| device.has_random_delay), "a random delay selects the winner"),
+        ];
+        guards.into_iter().find(|(is_there, _)| *is_there).map(|(_, words)| words)
+    }
+}

@@ -1,0 +1,271 @@
+//! The cluster file of a running cluster.
+
+use core::net::IpAddr;
+use std::collections::BTreeMap;
+
+use hatui_parsers::cib::{Entry, configuration, is_secret};
+
+use crate::model::{FenceSetup, NodeName};
+use crate::observe::read_fence_setup;
+use crate::provision::plan::corosync_conf::Conf;
+use crate::provision::plan::resource_file::Resource;
+use crate::provision::{
+    CorosyncDraft, Draft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, SbdDraft, Seen, ServiceDraft, Spec,
+    VolumeDraft,
+};
+
+/// The cluster file of a running cluster. What the cluster lacks is missing there too; secrets are left out.
+pub fn adopt(facts: &Facts) -> Draft {
+    let machines: Vec<&Machine> = facts.nodes.iter().filter_map(Seen::read).collect();
+    let corosync = machines.iter().find_map(|machine| Conf::on(machine)).unwrap_or_default();
+    let name = Some(corosync.option("cluster_name")).filter(|name| name.starts_with(|c: char| c.is_ascii_alphabetic()));
+    let name =
+        format!("{:.32}", name.unwrap_or("cluster")).replace(|c: char| !c.is_ascii_alphanumeric() && c != '-', "_");
+    let nodes = machines.iter().map(|machine| node(machine, &corosync)).collect();
+    let mut found = Found(Draft { name, adopted: true, nodes, ..Draft::default() }, Vec::new());
+    let option = |key: &str| corosync.options.get(key).cloned();
+    // Corosync's default is not that of the file.
+    let token =
+        option("token").map_or(Some(3000), |token| token.parse().ok()).filter(|token| (1000..=60_000).contains(token));
+    let qdevice = option("host").filter(|host| host.parse::<IpAddr>().is_ok());
+    found.0.corosync =
+        Some(CorosyncDraft { transport: option("transport").filter(|name| name == "udpu"), token, qdevice });
+    found.add(Vec::new(), |draft| draft.sbd = machines.iter().find_map(|machine| sbd(machine)));
+    let with_cib = machines.iter().filter(|machine| machine.cib.is_some());
+    let text = with_cib
+        .max_by_key(|machine| machine.online.len())
+        .and_then(|machine| machine.cib.as_deref())
+        .unwrap_or_default();
+    if let Ok(cib) = configuration(text.as_bytes()) {
+        for drbd in with_agent(&cib, "drbd") {
+            volume(&mut found, &machines, &cib, drbd);
+        }
+        fencing(&mut found, &cib, text);
+        // Fence devices are compared for each node.
+        let others = super::configured(&cib)
+            .filter(|one| one.get("class") != "stonith" && !found.1.iter().any(|id| id == one.get("id")));
+        found.0.other = others.map(|one| (one.get("id").to_owned(), summary(&cib, one))).collect();
+    }
+    found.0
+}
+
+/// A resource or constraint in one line, without secrets and without what operators switch.
+fn summary(cib: &Entry<'_>, entry: &Entry<'_>) -> String {
+    let mut words = Vec::new();
+    if entry.name == "primitive" {
+        words.push(["class", "provider", "type"].map(|key| entry.get(key)).join(":").replace("::", ":"));
+        // Any other value, such as a command line or a URL, can contain a password.
+        let is_plain = |value: &str| value.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:".contains(c));
+        words.extend(
+            parameters(entry)
+                .iter()
+                .map(|(name, value)| format!("{name}={}", if is_plain(value) { value } else { "(hidden)" })),
+        );
+        words.extend(
+            Some(root(cib, entry))
+                .filter(|outer| outer.name != "primitive")
+                .map(|outer| format!("in {}", outer.get("id"))),
+        );
+    } else {
+        for part in entry.tree() {
+            let attributes = part.attributes.iter().filter(|(name, _)| **name != "id" || part.name == "resource_ref");
+            words.extend(
+                [part.name.to_owned()]
+                    .into_iter()
+                    .chain(attributes.map(|(name, value)| format!("{name}={}", &**value))),
+            );
+        }
+    }
+    words.join(" ")
+}
+
+/// The file so far, and the ids that it describes.
+struct Found(Draft, Vec<String>);
+
+impl Found {
+    /// Adds a part, unless a cluster file cannot express it.
+    fn add(&mut self, entries: Vec<&Entry<'_>>, part: impl FnOnce(&mut Draft)) {
+        let mut draft = self.0.clone();
+        part(&mut draft);
+        if Spec::of(&draft).is_ok() {
+            self.0 = draft;
+            self.1.extend(entries.into_iter().map(|entry| entry.get("id").to_owned()));
+        }
+    }
+}
+
+/// Whether an entry in the node list of Corosync is this machine.
+pub(super) fn is(node: &BTreeMap<String, String>, machine: &Machine) -> bool {
+    let is_own = |text: &String| {
+        text.parse().map_or_else(|_| text.split('.').next() == machine.name.split('.').next(), |ip| machine.has(ip))
+    };
+    ["name", "ring0_addr"].iter().any(|key| node.get(*key).is_some_and(is_own))
+}
+
+fn node(machine: &Machine, corosync: &Conf) -> NodeDraft {
+    let node = corosync.nodes.iter().find(|node| is(node, machine));
+    let address = |key: &str| node?.get(key).filter(|text| text.parse::<IpAddr>().is_ok()).cloned();
+    let first = machine.addresses.first().map(|own| own.net.address.to_string());
+    NodeDraft {
+        name: node.and_then(|node| node.get("name")).unwrap_or(&machine.name).clone(),
+        address: address("ring0_addr").or(first).unwrap_or_default(),
+        link: address("ring1_addr"),
+        ..NodeDraft::default()
+    }
+}
+
+fn sbd(machine: &Machine) -> Option<SbdDraft> {
+    let text = machine.text("/etc/default/sbd").filter(|_| machine.unit("sbd").enabled)?;
+    let value = |key: &str| {
+        text.lines().rev().find_map(|line| line.strip_prefix(key)).unwrap_or_default().trim_matches(['"', '\''])
+    };
+    let devices = value("SBD_DEVICE=").split_terminator(';').map(str::to_owned).collect();
+    let softdog = machine.watchdog.as_deref() == Some("Software Watchdog");
+    Some(SbdDraft { devices, timeout: value("SBD_WATCHDOG_TIMEOUT=").parse().ok(), softdog })
+}
+
+/// The primitives with an agent.
+pub(super) fn with_agent<'c, 'a>(entry: &'c Entry<'a>, agent: &str) -> Vec<&'c Entry<'a>> {
+    entry.all("primitive").into_iter().filter(|one| one.get("type") == agent).collect()
+}
+
+/// The resource that mounts a DRBD resource.
+pub(super) fn mount_of<'c, 'a>(cib: &'c Entry<'a>, file: &Resource) -> Option<&'c Entry<'a>> {
+    let minor = file.hosts().find_map(|host| file.number(host, "device"))?;
+    let names = [
+        format!("/dev/drbd{minor}"),
+        format!("/dev/drbd/by-res/{}", file.name),
+        format!("/dev/drbd/by-res/{}/0", file.name),
+    ];
+    with_agent(cib, "Filesystem").into_iter().find(|mount| names.iter().any(|name| mount.value("device") == Some(name)))
+}
+
+/// The group or clone around a primitive, or the primitive itself.
+pub(super) fn root<'c, 'a>(cib: &'c Entry<'a>, primitive: &'c Entry<'a>) -> &'c Entry<'a> {
+    cib.around(primitive.get("id")).get(1).copied().unwrap_or(primitive)
+}
+
+/// The constraints of a kind that name each of these resources, or a part of it.
+pub(super) fn between<'c, 'a>(cib: &'c Entry<'a>, kind: &str, resources: &[&Entry<'_>]) -> Vec<&'c Entry<'a>> {
+    let names = |constraint: &Entry<'_>, resource: &Entry<'_>| {
+        let members = constraint.all("resource_ref").into_iter().map(|member| member.get("id"));
+        let mut ids = ["rsc", "with-rsc", "first", "then"].into_iter().map(|key| constraint.get(key)).chain(members);
+        ids.any(|id| !id.is_empty() && resource.find(id).is_some())
+    };
+    cib.all(kind)
+        .into_iter()
+        .filter(|constraint| resources.iter().all(|resource| names(constraint, resource)))
+        .collect()
+}
+
+/// Adds a volume with the service on it: the group of its file system, and what is colocated with that.
+fn volume(found: &mut Found, machines: &[&Machine], cib: &Entry<'_>, drbd: &Entry<'_>) -> Option<()> {
+    let name = drbd.value("drbd_resource")?;
+    let file = machines.iter().find_map(|machine| Resource::on(machine, name)).filter(|file| !file.has_volumes())?;
+    let mount = mount_of(cib, &file)?;
+    let (clone, group) = (root(cib, drbd), root(cib, mount));
+    let ties = ["rsc_colocation", "rsc_order"].into_iter().flat_map(|kind| between(cib, kind, &[clone, group]));
+    let is_outside = |ban: &&Entry<'_>| ban.get("score") == "-INFINITY" && file.disk(ban.get("node")).is_none();
+    let bans = [clone, group].into_iter().flat_map(|one| between(cib, "rsc_location", &[one])).filter(is_outside);
+    found.add(ties.chain(bans).chain([drbd, mount]).collect(), |draft| {
+        let (filesystem, mount) =
+            (mount.value("fstype").map(str::to_owned), mount.value("directory").unwrap_or_default());
+        let mut volume = VolumeDraft {
+            name: name.to_owned(),
+            mount: mount.trim_end_matches('/').to_owned(),
+            filesystem,
+            ..VolumeDraft::default()
+        };
+        for (node, machine) in draft.nodes.iter_mut().zip(machines) {
+            if let Some(disk) = file.disk(&machine.name) {
+                node.disks.insert(name.to_owned(), disk.to_owned());
+                volume.nodes.push(node.name.clone());
+            } else if file.hosts().any(|host| host == machine.name) {
+                volume.tiebreaker = Some(node.name.clone());
+            }
+        }
+        draft.volumes.push(volume);
+    });
+    let follows = |one: &&Entry<'_>| {
+        group.find(one.get("id")).is_some() || !between(cib, "rsc_colocation", &[group, root(cib, one)]).is_empty()
+    };
+    let address =
+        with_agent(cib, "IPaddr2").into_iter().filter(follows).find_map(|one| Some((one, address(machines, one)?)));
+    let units: Vec<_> =
+        cib.all("primitive").into_iter().filter(|one| one.get("class") == "systemd").filter(follows).collect();
+    let names = units.iter().map(|one| format!("{}.service", one.get("type").trim_end_matches(".service"))).collect();
+    let (primitive, address) = address.unzip();
+    let entries: Vec<_> = units.into_iter().chain(primitive).collect();
+    if !entries.is_empty() && found.0.volumes.iter().any(|volume| volume.name == name) {
+        let service = ServiceDraft { volume: Some(name.to_owned()), address, units: names, ..ServiceDraft::default() };
+        found.add(entries, |draft| draft.services.push(service));
+    }
+    Some(())
+}
+
+fn address(machines: &[&Machine], primitive: &Entry<'_>) -> Option<String> {
+    let ip: IpAddr = primitive.value("ip")?.parse().ok()?;
+    // Without a prefix length the agent takes that of the network.
+    let mut networks = machines.iter().flat_map(|machine| &machine.addresses).map(|address| address.net);
+    let prefix = primitive.value("cidr_netmask").and_then(|text| text.parse::<u8>().ok());
+    Some(format!("{ip}/{}", prefix.or_else(|| networks.find(|net| net.contains(ip)).map(|net| net.prefix))?))
+}
+
+/// The devices that fence a node, in their order and each with its level. That of SBD is described by `[sbd]`.
+pub(super) fn devices_of<'c, 'a>(cib: &'c Entry<'a>, setup: &FenceSetup, node: &str) -> Vec<(u8, &'c Entry<'a>)> {
+    let ways = setup.ways(&NodeName::new(node)).into_iter().zip(1..=9);
+    let all = ways
+        .flat_map(|((level, devices), place)| devices.into_iter().map(move |device| (level.unwrap_or(place), device)));
+    all.filter(|(_, device)| device.agent != "fence_sbd")
+        .filter_map(|(level, device)| Some((level, cib.find(device.id.as_str())?)))
+        .collect()
+}
+
+/// Adds the fence devices, as far as all nodes have one with the same agent at the same place in their order.
+fn fencing(found: &mut Found, cib: &Entry<'_>, text: &str) {
+    let setup = read_fence_setup(text.as_bytes()).unwrap_or_default();
+    let names: Vec<_> = found.0.nodes.iter().map(|node| node.name.clone()).collect();
+    let lists: Vec<_> = names.iter().map(|name| devices_of(cib, &setup, name)).collect();
+    let devices = setup.devices.iter().filter_map(|device| cib.find(device.id.as_str()));
+    found.add(devices.flat_map(|device| between(cib, "rsc_location", &[device])).collect(), |_| ());
+    for at in 0..lists.iter().map(Vec::len).min().unwrap_or_default() {
+        let (level, devices): (_, Vec<_>) = (lists[0][at].0, lists.iter().map(|list| list[at].1).collect());
+        let agent = devices[0].get("type").to_owned();
+        if devices.iter().any(|device| device.get("type") != agent)
+            || found.0.fencing.iter().count() + found.0.fences.len() < at
+        {
+            break;
+        }
+        let mut own: Vec<_> = devices.iter().map(|device| parameters(device)).collect();
+        let mut parameters = own[0].clone();
+        parameters.retain(|name, value| own.iter().all(|one| one.get(name) == Some(value)));
+        for one in &mut own {
+            one.retain(|name, _| !parameters.contains_key(name));
+        }
+        found.add(devices, |draft| {
+            if at == 0 {
+                draft.nodes.iter_mut().zip(own).for_each(|(node, own)| node.fence = own);
+                draft.fencing = Some(FencingDraft { agent, parameters });
+            } else {
+                let (name, nodes) = (format!("device-{}", at + 1), names.iter().cloned().zip(own).collect());
+                draft.fences.push(FenceDraft { name, level: Some(level), agent, parameters, nodes });
+            }
+        });
+    }
+}
+
+/// The parameters of a fence device, without secrets.
+pub(super) fn parameters(device: &Entry<'_>) -> BTreeMap<String, String> {
+    let pairs =
+        device.children.iter().filter(|set| set.name == "instance_attributes").flat_map(|set| set.all("nvpair"));
+    let pairs = pairs.map(|pair| (pair.get("name").to_owned(), pair.get("value").to_owned()));
+    // These would refer to secrets on the host of hatui.
+    let is_reference = |value: &str| value.starts_with("file:") || value.starts_with("env:");
+    pairs
+        .filter(|(name, value)| {
+            !is_secret(name)
+                && !is_reference(value)
+                && !["pcmk_host_list", "name", "level", "agent", "node"].contains(&name.as_str())
+        })
+        .collect()
+}

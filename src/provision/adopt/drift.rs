@@ -1,0 +1,92 @@
+//! The differences between an adopted cluster and its file.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use hatui_parsers::cib::Entry;
+
+use super::describe::{devices_of, parameters};
+use crate::model::{FenceSetup, NodeName};
+use crate::provision::plan::{Level, Planner};
+use crate::provision::{Spec, Value};
+
+/// The values of a description that the machines show, by their names.
+fn values(spec: &Spec) -> BTreeMap<String, String> {
+    let mut all = BTreeMap::new();
+    let mut put = |of: &str, key: &str, value: Option<String>| {
+        all.extend(value.filter(|value| !value.is_empty()).map(|value| (format!("{key} of {of}"), value)));
+    };
+    put("the cluster", "name", Some(spec.name.clone()));
+    put("Corosync", "transport", Some(if spec.corosync.udpu { "udpu" } else { "knet" }.to_owned()));
+    put("Corosync", "token", Some(format!("{} ms", spec.corosync.token.as_millis())));
+    put("Corosync", "qdevice", spec.corosync.qdevice.map(|address| address.to_string()));
+    put("SBD", "devices", spec.sbd.as_ref().map(|sbd| sbd.devices.join(", ")));
+    put("SBD", "timeout", spec.sbd.as_ref().map(|sbd| format!("{} s", sbd.timeout)));
+    for node in &spec.nodes {
+        put(&node.name, "address", Some(node.address.to_string()));
+        put(&node.name, "link", node.link.map(|link| link.to_string()));
+        for (volume, disk) in &node.disks {
+            put(&format!("{volume} on {}", node.name), "disk", Some(disk.clone()));
+        }
+    }
+    for (id, text) in &spec.other {
+        put(id, "configuration", Some(format!("`{text}`")));
+    }
+    for volume in &spec.volumes {
+        put(&volume.name, "mount", Some(format!("{} ({})", volume.mount, volume.filesystem.word())));
+        put(&volume.name, "tiebreaker", volume.tiebreaker.map(|at| spec.nodes[at].name.clone()));
+        put(&volume.name, "service address", volume.service.address.map(|net| net.to_string()));
+        put(&volume.name, "units", Some(volume.service.units.join(", ")));
+    }
+    all
+}
+
+/// A fence device as one value. The file has no level for the first one.
+fn device<'a>(
+    node: &str,
+    at: usize,
+    (agent, level): (&str, u8),
+    pairs: impl Iterator<Item = (&'a str, &'a String)>,
+) -> (String, String) {
+    let level = (at > 0).then(|| format!("at level {level}"));
+    let words: Vec<_> = [agent.to_owned()]
+        .into_iter()
+        .chain(pairs.map(|(name, value)| format!("{name}={value}")))
+        .chain(level)
+        .collect();
+    (format!("fence device {} of {node}", at + 1), words.join(" "))
+}
+
+/// Adds a check for each value that differs. `found`: the description of the cluster now.
+pub(super) fn find(planner: &mut Planner<'_>, found: &Spec, cib: &Entry<'_>, setup: &FenceSetup) {
+    let spec = planner.spec;
+    let (mut file, mut now) = (values(spec), values(found));
+    // A broken level is reported as such.
+    for node in
+        spec.nodes.iter().map(|node| &node.name).filter(|name| setup.broken_levels(&NodeName::new(name)).is_empty())
+    {
+        let levels = spec.fencing.iter().map(|_| 1).chain(spec.fences.iter().map(|fence| fence.level));
+        for (at, (agent, level)) in spec.agents().zip(levels).enumerate() {
+            let pairs = agent
+                .parameters_of(node)
+                .into_iter()
+                .filter_map(|(name, value)| if let Value::Plain(text) = value { Some((name, text)) } else { None });
+            file.extend([device(node, at, (&agent.name, level), pairs)]);
+        }
+        // A description has only the devices that all nodes have.
+        let described = spec.agents().count().max(found.agents().count());
+        for (at, (level, entry)) in devices_of(cib, setup, node).into_iter().take(described).enumerate() {
+            now.extend([device(
+                node,
+                at,
+                (entry.get("type"), level),
+                parameters(entry).iter().map(|(name, value)| (name.as_str(), value)),
+            )]);
+        }
+    }
+    for key in file.keys().chain(now.keys()).collect::<BTreeSet<_>>() {
+        let [file, now] = [&file, &now].map(|values| values.get(key).map_or("none", String::as_str));
+        if file != now {
+            planner.check(Level::Drift, None, format!("{key}: {now} in the cluster, {file} in the file"), "");
+        }
+    }
+}

@@ -1,0 +1,109 @@
+//! What the fence devices cannot do, and how long fencing takes.
+
+use std::collections::BTreeMap;
+
+use super::{Device, SCRIPTS, delay, devices, noticed};
+use crate::provision::plan::{Level, Planner, Section};
+use crate::provision::{Agent, Sbd, Secret, Value};
+
+/// The time to turn off a node, in seconds.
+const POWER_OFF: u32 = 5;
+/// How long DRBD waits for the fencing of its peer before it gives up, in seconds.
+const DRBD_WAITS: u32 = 90;
+
+pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool) {
+    let spec = planner.spec;
+    planner.section = Section::Fencing;
+    check_levels(planner);
+    for (name, value) in spec.fence_parameters() {
+        if matches!(value, Value::Secret(Secret::File(_) | Secret::Env(_)))
+            && !SCRIPTS.iter().any(|(secret, _)| secret == name)
+        {
+            let what = format!("fencing: the secret `{name}` would be readable in the CIB");
+            planner.check(Level::Refused, None, what, "use `password`; for SNMP, version 3");
+        }
+    }
+    for at in spec.each() {
+        for device in devices(planner, at).unwrap_or_default() {
+            check_parameters(planner, &device);
+        }
+    }
+    let noticed = noticed(spec);
+    let latest = noticed + delay(spec) + spec.sbd.as_ref().map_or(POWER_OFF, Sbd::waits);
+    let timeout =
+        |device: &Device<'_>| device.parameters.get("pcmk_reboot_timeout")?.trim_end_matches('s').parse::<u16>().ok();
+    let first = devices(planner, 0).unwrap_or_default();
+    let levels = first.chunk_by(|one, other| one.level == other.level).rev().skip(1);
+    let failing: u32 = levels.map(|level| timeout(&level[0]).map_or(60, u32::from)).sum();
+    let is_waited_for = spec.volumes.iter().any(|volume| volume.members().len() == 2);
+    if latest > DRBD_WAITS && is_waited_for {
+        let what = format!("a lost node would be fenced after up to {latest} s, but DRBD waits only {DRBD_WAITS} s");
+        let sbd = if spec.sbd.is_some() { ", or `timeout` under `[sbd]`" } else { "" };
+        planner.check(Level::Refused, None, what, format!("a shorter `token` under `[corosync]`{sbd}"));
+    } else if latest + failing > DRBD_WAITS && is_waited_for {
+        let what = format!(
+            "if the first fencing levels hang, the last ends after {} s, but DRBD waits only {DRBD_WAITS} s",
+            latest + failing
+        );
+        planner.check(Level::Warning, None, what, "for the devices of the first levels: pcmk_reboot_timeout = \"20\"");
+    } else if is_new {
+        let what = format!("a lost node is fenced after {noticed} to {latest} s, before its service starts elsewhere");
+        planner.check(Level::Note, None, what, "for less: a shorter `token` under `[corosync]`");
+    }
+}
+
+/// Each level must stop the node, and one must work without its host.
+fn check_levels(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    let mut levels: BTreeMap<u8, Vec<Option<&Agent>>> = BTreeMap::new();
+    let first = (spec.fencing.is_some() || spec.fences_by_host()).then_some((1, spec.fencing.as_ref()));
+    for (level, agent) in first.into_iter().chain(spec.fences.iter().map(|fence| (fence.level, Some(&fence.agent)))) {
+        levels.entry(level).or_default().push(agent);
+    }
+    let mut refuse = |what: &str, fix: &str| planner.check(Level::Refused, None, what, fix);
+    for (level, _) in levels.iter().filter(|(_, agents)| agents.iter().all(|agent| agent.is_some_and(Agent::is_fabric)))
+    {
+        let what =
+            format!("fencing level {level} only cuts off shared disks: the node could still write to its DRBD copy");
+        refuse(&what, &format!("add a [[fence]] that cuts the power, with: level = {level}"));
+    }
+    if spec.sbd.is_none() && levels.is_empty() {
+        refuse(
+            "no fencing: the service of a failed node cannot be recovered safely",
+            "in the cluster file: [fencing] with the name of an agent",
+        );
+    }
+    let needs_host = |agent: Option<&Agent>| {
+        agent.is_none_or(|agent| ["fence_xvm", "fence_virt", "fence_virsh"].contains(&agent.name.as_str()))
+    };
+    if spec.sbd.is_none()
+        && spec.hosts().len() > 1
+        && levels.values().all(|agents| agents.iter().copied().any(needs_host))
+    {
+        refuse(
+            "a node whose libvirt host has failed could not be fenced",
+            "add a [[fence]] for the BMC or PDU of each host, or [sbd]",
+        );
+    }
+}
+
+/// Compares a device with the metadata of its agent. Agents ignore unknown parameters.
+fn check_parameters(planner: &mut Planner<'_>, Device { agent, parameters, target, .. }: &Device<'_>) {
+    let Some(known) = planner.machines.iter().find_map(|machine| machine.agents.get(*agent)).cloned() else { return };
+    let node = Some(*target);
+    for name in parameters.keys().filter(|name| !name.starts_with("pcmk_")) {
+        if known.iter().all(|one| one.name != *name) {
+            let fix = format!("correct it in the cluster file; the parameters: man {agent}");
+            planner.check(Level::Refused, node, format!("{agent} has no parameter `{name}`"), fix);
+        }
+    }
+    // Pacemaker passes the first three.
+    let is_set = |name: &str| {
+        ["action", "plug", "port"].contains(&name)
+            || parameters.keys().any(|set| set.trim_end_matches("_script") == name)
+    };
+    for missing in known.iter().filter(|one| one.is_required && !is_set(&one.name) && !is_set(&one.old)) {
+        let what = format!("{agent} needs the parameter `{}`", missing.name);
+        planner.check(Level::Refused, node, what, "add it under [fencing] in the cluster file");
+    }
+}

@@ -1,0 +1,77 @@
+//! Removes machines that hatui made.
+
+use super::{Guest, checks, domain, fencing, installer};
+use crate::provision::plan::{Level, Plan, Planner};
+use crate::provision::{Facts, Job, Node, Place, Spec};
+
+/// Removes the machines of a cluster, with their disks. The data disks stay, except those of the volumes in `data`.
+pub fn removal(spec: &Spec, facts: &Facts, data: &[String]) -> Plan {
+    let mut planner = Planner::new(spec, facts);
+    remove_all(&mut planner, data);
+    planner.plan
+}
+
+pub(in crate::provision::plan) fn remove_all(planner: &mut Planner<'_>, data: &[String]) {
+    let (spec, facts) = (planner.spec, planner.facts);
+    let Some(machines) = spec.machines.as_ref().filter(|_| checks::are_hosts_known(planner)) else { return };
+    for node in spec.nodes.iter().chain(&spec.leaving) {
+        remove_node(planner, node, data);
+    }
+    for (at, host) in (0..facts.hosts.len()).filter_map(|at| Some((at, facts.host(at)?))) {
+        installer::remove(planner, machines, at, host);
+        fencing::forbid(planner, at, host);
+    }
+}
+
+/// Removes the machine of a node, and names the data that stays.
+pub(in crate::provision::plan) fn remove_node<'a>(planner: &mut Planner<'a>, node: &'a Node, data: &[String]) {
+    let Some(guest) = Guest::of(planner.spec, planner.facts, node) else { return };
+    if guest.domain.is_some() {
+        remove(planner, &guest, data);
+    }
+    for name in guest.spec.volume_names() {
+        let volume = domain::data(guest.name, name);
+        let (level, what) = match (data.iter().any(|deleted| deleted == name), guest.domain) {
+            _ if !guest.host.volumes.contains_key(&volume) => continue,
+            (false, Some(_)) => (Level::Note, format!("the data stays in the volume {volume}")),
+            (true, None) => (Level::Refused, format!("volume {volume} belongs to no machine of hatui: not deleted")),
+            _ => continue,
+        };
+        let fix = format!("if its data is not needed: virsh vol-delete --pool {} {volume}", guest.machines.pool);
+        planner.check(level, Some(guest.name), what, fix);
+    }
+}
+
+fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
+    let name = guest.name;
+    if guest.is_running() {
+        guest.step(planner, "turn the machine off", &["destroy", name]);
+    }
+    let data = data.iter().map(|volume| (domain::data(name, volume), format!("disk for {volume}")));
+    let own =
+        [(domain::system(name), "system disk".to_owned()), (domain::seed(name), "disk for its first boot".to_owned())];
+    for (volume, words) in own.into_iter().chain(data).filter(|(volume, _)| guest.host.volumes.contains_key(volume)) {
+        guest.step(planner, &format!("delete the {words}"), &["vol-delete", "--pool", &guest.machines.pool, &volume]);
+    }
+    let log = Job::Remove(vec![domain::console(name)]);
+    planner.step(Place::Host(guest.node.host), format!("{name}: delete the log of its console"), log, 1);
+    // Last: until then, its metadata tells whose the disks are.
+    guest.step(planner, "delete the machine", &["undefine", name]);
+}
+
+/// Removes the old machine of a dead node, with all its copies. The machine that this run made in its place has the new host key.
+pub(in crate::provision::plan) fn discard(planner: &mut Planner<'_>, at: usize) {
+    let (spec, facts) = (planner.spec, planner.facts);
+    let Some(guest) = Guest::of(spec, facts, &spec.nodes[at]) else { return };
+    let key = |text: &str| text.split_whitespace().nth(1).map(str::to_owned);
+    let new = facts.fresh.host_keys.get(guest.name).and_then(|pair| key(&pair.public));
+    if !guest.domain.is_some_and(|domain| new.is_none() || key(&domain.host_key) != new) {
+        return;
+    }
+    if guest.is_running() {
+        let fix = format!("`virsh destroy {}`; if it is the new machine, leave out --replace", guest.name);
+        planner.refuse(at, "the machine still runs", fix);
+    } else {
+        remove(planner, &guest, &spec.volumes_on(at).map(|volume| volume.name.clone()).collect::<Vec<_>>());
+    }
+}

@@ -1,0 +1,124 @@
+//! A DRBD module from source or from a vendor. It counts when it is loaded, and when the next boot will load it too.
+
+use std::collections::BTreeMap;
+
+use super::{Level, Planner};
+use crate::provision::{Input, Job, Machine, Module, Place, Source, Spec};
+use crate::wire::Argv;
+
+const PROGRAM: &str = "/etc/hatui/drbd-module";
+
+/// The packages that bring or build a module, without the headers of the kernel.
+pub(in crate::provision) fn packages(module: &Module) -> Vec<String> {
+    let own: &[&str] = match &module.source {
+        Source::Packages(names) => return names.clone(),
+        // A tarball contains the patches that these make.
+        Source::Git(..) => &["git", "coccinelle", "python3"],
+        Source::Tarball(..) => &["curl"],
+    };
+    ["dkms", "gcc", "make", "patch", "ca-certificates"].iter().chain(own).map(ToString::to_string).collect()
+}
+
+/// The versions that the kernels of a machine would load.
+fn kernels(machine: &Machine) -> BTreeMap<&str, &str> {
+    let own = (machine.kernel.as_str(), machine.drbd.module.as_str());
+    let others = machine.drbd.kernels.iter().map(|(kernel, version)| (kernel.as_str(), version.as_str()));
+    // The kernel of a machine that does not exist yet is unknown.
+    [own].into_iter().chain(others).filter(|(kernel, _)| !kernel.is_empty()).collect()
+}
+
+/// The packages with the headers of the present kernels, and of all later ones: `linux-headers-cloud-amd64`.
+pub(super) fn headers(module: &Module, machine: &Machine) -> Vec<String> {
+    let is_built = packages(module).iter().any(|name| name.ends_with("dkms"));
+    let flavour = machine.kernel.split('-').skip_while(|part| part.starts_with(|c: char| c.is_ascii_digit()));
+    let flavour = flavour.collect::<Vec<_>>().join("-");
+    let names = kernels(machine).into_keys().chain([flavour.as_str()]).filter(|name| is_built && !name.is_empty());
+    names.map(|name| format!("linux-headers-{name}")).collect()
+}
+
+/// Whether a module has this version. Older ones add a release: `9.0.32-1`.
+fn is(module: &Module, version: &str) -> bool {
+    let is_release = |rest: &str| rest.strip_prefix('-').is_some_and(|number| number.parse::<u32>().is_ok());
+    version.strip_prefix(&module.version).is_some_and(|rest| rest.is_empty() || is_release(rest))
+}
+
+/// Whether a machine has another module than the wanted one.
+pub(super) fn is_other(spec: &Spec, machine: &Machine) -> bool {
+    spec.module.as_ref().is_some_and(|module| !is(module, &machine.drbd.module))
+}
+
+/// A command of `module.sh`, which is written to the node first.
+pub(super) fn command(planner: &mut Planner<'_>, at: usize, words: &[&str]) -> Argv {
+    planner.file(at, PROGRAM, include_str!("module.sh"));
+    Argv::new("bash").arg(PROGRAM).args(words.iter().copied())
+}
+
+fn run(planner: &mut Planner<'_>, at: usize, words: String, arguments: &[&str], seconds: u64) {
+    let argv = command(planner, at, arguments);
+    planner.step(Place::Node(at), words, Job::Run(argv, Input::Empty), seconds);
+}
+
+/// Builds the module for each kernel that would load another one. It is not installed yet: a node that boots now must still
+/// understand its metadata.
+pub(super) fn build(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    let Some(module @ Module { version, source }) = &spec.module else { return };
+    for at in spec.each() {
+        let machine = planner.machines[at].clone();
+        let lacking: Vec<_> = kernels(&machine).into_iter().filter(|(_, own)| !is(module, own)).collect();
+        let Some((kernel, found)) = lacking.first() else { continue };
+        let (verb, from, which) = match source {
+            Source::Git(repository, tag) => ("git", repository, tag),
+            Source::Tarball(file, sum) => ("tarball", file, sum),
+            Source::Packages(names) => {
+                if names.iter().chain(&headers(module, &machine)).all(|name| machine.packages.contains_key(name))
+                    && !machine.packages_broken
+                {
+                    let what = format!("the kernel {kernel} would load DRBD {found}, not {version}");
+                    planner.refuse(
+                        at,
+                        what,
+                        format!("install that version of {}, or correct `version`", names.join(", ")),
+                    );
+                }
+                continue;
+            }
+        };
+        if verb == "git" && machine.system == "ubuntu" {
+            let what = "the coccinelle of Ubuntu is known to fail with DRBD";
+            planner.check(Level::Warning, Some(&spec.nodes[at].name), what, "use a release: `tarball` under [drbd]");
+        }
+        run(planner, at, format!("fetch the source of DRBD {version}"), &[verb, version, from, which], 20);
+        for (kernel, _) in lacking {
+            run(planner, at, format!("build DRBD {version} for the kernel {kernel}"), &["build", version, kernel], 180);
+        }
+    }
+}
+
+/// Installs the module, and loads it instead of another one.
+pub(super) fn load(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    let Some(module @ Module { version, source }) = &spec.module else { return };
+    for at in spec.each() {
+        let machine = planner.machines[at].clone();
+        let is_built = !matches!(source, Source::Packages(_));
+        for (kernel, _) in kernels(&machine).into_iter().filter(|(_, own)| is_built && !is(module, own)) {
+            run(
+                planner,
+                at,
+                format!("install DRBD {version} for the kernel {kernel}"),
+                &["install", version, kernel],
+                10,
+            );
+        }
+        if !is_other(spec, &machine) {
+            continue;
+        }
+        if let Some((name, _)) = machine.drbd.replicas.iter().find(|(_, copy)| copy.is_up()) {
+            let what = format!("DRBD {} cannot be unloaded: {name} is up outside Pacemaker", machine.drbd.module);
+            planner.refuse(at, what, format!("drbdadm down {name}"));
+        }
+        run(planner, at, format!("load DRBD {version}"), &["load", version], 2);
+        planner.machines[at].drbd.module.clone_from(version);
+    }
+}

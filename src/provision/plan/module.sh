@@ -1,0 +1,74 @@
+# Installs a DRBD module, and converts metadata for it. Written by hatui.
+#   drbd-module git VERSION REPOSITORY TAG     puts the source where dkms finds it
+#   drbd-module tarball VERSION FILE SHA256    the same
+#   drbd-module build VERSION KERNEL           builds it
+#   drbd-module install VERSION KERNEL         installs it; dkms does both for each later kernel
+#   drbd-module load VERSION                   loads it instead of the present one
+#   drbd-module convert DISK                   converts internal metadata from DRBD 8.4 to 9
+set -euo pipefail
+# Where dkms has its key on Ubuntu, and on Debian.
+key=/var/lib/shim-signed/mok/MOK.der
+[ -e $key ] || key=/var/lib/dkms/mok.pub
+die() { echo "$*" >&2; exit 1; }
+
+fetch() { # git|tarball VERSION FROM TAG|SHA256
+  local target=/usr/src/drbd-$2 conf
+  [ ! -e "$target/.hatui" ] || [ "$(cat "$target/.hatui")" != "$*" ] || return 0
+  [ ! -e "$target" ] || [ -e "$target/.hatui" ] || die "$target exists, and hatui did not make it"
+  work=/usr/src/.hatui-drbd
+  rm -rf $work
+  trap 'rm -rf $work' EXIT
+  mkdir -p $work/tree $work/new/src
+  cd $work/tree
+  if [ "$1" = git ]; then
+    GIT_TERMINAL_PROMPT=0 git -c advice.detachedHead=false clone --recursive --branch "$4" -- "$3" .
+    echo "GIT-hash: $(git rev-parse HEAD)" >drbd/.drbd_git_revision
+  else
+    case $3 in /*) cp -- "$3" ../tarball ;; *) curl -fsSL -o ../tarball -- "$3" ;; esac
+    echo "$4  ../tarball" | sha256sum --check --status || die "$3 has another SHA-256 sum"
+    tar --extract --no-same-owner --strip-components=1 --file ../tarball
+  fi
+  for conf in misc/dkms.conf debian/drbd-dkms.dkms ''; do [ ! -e "$conf" ] || break; done
+  [ -n "$conf" ] || die "$3 has no misc/dkms.conf"
+  sed "s/#MODULE_VERSION#/$2/" "$conf" >../new/dkms.conf
+  mv drbd ../new/src/
+  echo "$*" >../new/.hatui
+  [ ! -e "/var/lib/dkms/drbd/$2" ] || dkms remove "drbd/$2" --all
+  rm -rf "$target"
+  sync -f ../new
+  mv ../new "$target"
+}
+
+build() { # VERSION KERNEL
+  compgen -G "/var/lib/dkms/drbd/$1/$2/*/module/drbd.ko*" >/dev/null || dkms build "drbd/$1" -k "$2" ||
+    die "build failed: see /var/lib/dkms/drbd/$1/build/make.log"
+  [[ $(mokutil --sb-state 2>&1) != *'SecureBoot enabled'* ]] || [[ $(mokutil --test-key "$key" 2>&1) = *'already enrolled'* ]] ||
+    die "Secure Boot would reject the module: mokutil --import $key, then reboot and confirm at the console"
+}
+
+install() { # VERSION KERNEL
+  local found
+  dkms install --force "drbd/$1" -k "$2"
+  # The headers of Debian lack System.map, without which the installation skips this.
+  depmod -a "$2"
+  found=$(modinfo -k "$2" -F version drbd)
+  [[ $found = "$1" || $found = "$1"-[0-9]* ]] || die "the kernel $2 would load DRBD $found, not $1"
+}
+
+load() { # VERSION
+  local holder
+  if [ -e /sys/module/drbd ]; then
+    for holder in /sys/module/drbd/holders/*; do [ ! -e "$holder" ] || rmmod "${holder##*/}"; done
+    rmmod drbd
+  fi
+  modprobe drbd || die "DRBD $1 cannot be loaded; with Secure Boot: mokutil --import $key, then reboot"
+  [[ $1 != 9.* ]] || modprobe drbd_transport_tcp
+}
+
+convert() { # DISK
+  # On metadata of DRBD 9, the last command would create new metadata: the first one fails there. The minor is not in use.
+  drbdmeta 1000000 v08 "$1" internal apply-al
+  drbdmeta --force 1000000 v09 "$1" internal create-md 1
+}
+
+case $1 in git | tarball) fetch "$@" ;; build | install | load | convert) "$@" ;; *) exit 64 ;; esac

@@ -1,0 +1,108 @@
+//! A vote from outside the cluster: `corosync-qnetd` on another machine, `corosync-qdevice` on the nodes, and their certificates.
+
+use core::time::Duration;
+
+use super::{Level, Planner, cluster};
+use crate::provision::{Job, Place, Seen};
+use crate::wire::Argv;
+
+const SERVER: &str = "/etc/corosync/qnetd/nssdb";
+/// The certificates of a node. The package does not bring this directory.
+const CLIENT: &str = "/etc/corosync/qdevice/net/nssdb";
+/// The certificate of the server that has signed that of the node. It is written last.
+const SIGNER: &str = "/etc/hatui/qnetd-cacert.crt";
+/// The copy of a certificate or request from the other machine.
+const PASSED: &str = "/etc/hatui/qdevice-certificate";
+const UNIT: &str = "corosync-qdevice";
+
+/// Succeeds when the qdevice gives its vote to this node.
+const VOTES: &str = r#"corosync-quorumtool -s | grep -q " A,V,.*(local)""#;
+
+/// Starts the server, and lets it sign a certificate for each node. No private key leaves its machine.
+pub(super) fn prepare(planner: &mut Planner<'_>) {
+    let (spec, facts) = (planner.spec, planner.facts);
+    let Some(address) = spec.corosync.qdevice else { return };
+    let Some(server) = facts.machine(Place::Qnetd) else {
+        let why = if let Some(Seen::Unread(why)) = facts.others.get(&Place::Qnetd) { why } else { "no data" };
+        let fix = format!("this must work: ssh root@{address} true");
+        return planner.check(Level::Unread, Some("qnetd"), format!("cannot be read: {why}"), fix);
+    };
+    if !server.packages.contains_key("corosync-qnetd") || server.packages_broken {
+        planner.step(Place::Qnetd, "install packages", Job::Install(vec!["corosync-qnetd".to_owned()]), 20);
+    }
+    let unit = server.unit("corosync-qnetd");
+    if !(unit.active && unit.enabled) {
+        planner.step(Place::Qnetd, "start corosync-qnetd", cluster::enable(&["--now", "corosync-qnetd"]), 2);
+    }
+    let (authority, name) = (format!("{SERVER}/qnetd-cacert.crt"), spec.name.as_str());
+    for at in spec.each() {
+        let signer = planner.machines[at].files.get(SIGNER);
+        if signer.zip(server.files.get(&authority)).is_some_and(|(own, wanted)| own.sum == wanted.sum) {
+            continue;
+        }
+        let (here, node) = (Place::Node(at), &spec.nodes[at].name);
+        let tool = |words: &[&str]| Job::run("corosync-qdevice-net-certutil", words);
+        let pass = |from, source: String| Job::copy(from, &source, PASSED, 0o644);
+        let remove = || Job::Remove(vec![PASSED.to_owned()]);
+        let probe = Argv::new("bash").args(["-c", r#"exec 3<>"/dev/tcp/$1/5403""#, "port", &address.to_string()]);
+        for (place, words, job) in [
+            (here, "connect to TCP 5403 of qnetd", Job::Await(Duration::from_secs(20), probe)),
+            (here, "copy the certificate of qnetd", pass(Place::Qnetd, authority.clone())),
+            (here, "delete earlier certificates for the qdevice", forget()),
+            (here, "trust the certificate of qnetd", tool(&["-i", "-c", PASSED])),
+            (here, "request a certificate", tool(&["-r", "-n", name])),
+            (
+                Place::Qnetd,
+                &format!("copy the request of {node}"),
+                pass(here, format!("{CLIENT}/qdevice-net-node.crq")),
+            ),
+            (
+                Place::Qnetd,
+                &format!("sign the request of {node}"),
+                Job::run("corosync-qnetd-certutil", &["-s", "-c", PASSED, "-n", name]),
+            ),
+            (Place::Qnetd, &format!("remove the request of {node}"), remove()),
+            (here, "copy its certificate", pass(Place::Qnetd, format!("{SERVER}/cluster-{name}.crt"))),
+            (here, "install its certificate", tool(&["-M", "-c", PASSED])),
+            (here, "remove the copy of its certificate", remove()),
+            (here, "record which qnetd signed it", Job::copy(Place::Qnetd, &authority, SIGNER, 0o644)),
+        ] {
+            planner.barrier();
+            planner.step(place, words, job, 1);
+        }
+        if planner.machines[at].unit(UNIT).active {
+            planner.step(here, "restart the qdevice", Job::run("systemctl", &["restart", UNIT]), 2);
+        }
+    }
+}
+
+/// Deletes the certificates of a node.
+pub(super) fn forget() -> Job {
+    Job::run("rm", &["-rf", CLIENT])
+}
+
+/// Starts the qdevice after Corosync, or disables one that is not wanted any more. `started`: the nodes whose Corosync starts.
+pub(super) fn start(planner: &mut Planner<'_>, started: &[usize]) {
+    let spec = planner.spec;
+    for at in spec.each() {
+        let (place, unit) = (Place::Node(at), planner.machines[at].unit(UNIT));
+        if spec.corosync.qdevice.is_none() {
+            if unit.enabled && planner.machines[at].files.contains_key(SIGNER) {
+                planner.step(place, "disable the qdevice", Job::run("systemctl", &["disable", "--now", UNIT]), 2);
+            }
+        } else if started.contains(&at) || !(unit.active && unit.enabled) {
+            planner.step(place, "start the qdevice", cluster::enable(&["--now", UNIT]), 2);
+        }
+    }
+}
+
+/// Waits for its vote. The services do not wait for it: all nodes together have quorum.
+pub(super) fn wait(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    let lacking: Vec<_> =
+        spec.each().filter(|at| spec.corosync.qdevice.is_some() && !planner.machines[*at].has_vote).collect();
+    for place in lacking.into_iter().map(Place::Node) {
+        let job = Job::Await(cluster::PATIENCE, Argv::new("sh").args(["-c", VOTES, "votes"]));
+        planner.step(place, "wait for the vote of the qdevice", job, 3);
+    }
+}

@@ -1,0 +1,154 @@
+//! Nodes and volumes that leave the cluster. The file must name them: what is only missing there is never removed.
+
+use std::collections::BTreeSet;
+
+use hatui_parsers::cib::configuration;
+
+use super::corosync_conf::Conf;
+use super::record::Record;
+use super::resource_file::{self, Resource};
+use super::{Level, Planner, cib, destroy, machines, restart, service};
+use crate::provision::{Job, Machine, Place};
+
+/// Removes a node until the controller has forgotten it. `crm_node` of Pacemaker 2.0.5 to 2.1.6 can hang up before its request is
+/// read, on a busy machine four times in five; the node then returns to the CIB at the next election.
+const FORGET: &str = r#"for _ in $(seq 100); do
+crm_node --force --remove "$1" && nodes=$(crm_node --list) || exit
+case $nodes in *" $1 "*) ;; *) exit 0 ;; esac
+done; echo "crm_node --list still shows $1" >&2; exit 1"#;
+
+/// Refuses changes of the node list that nobody asked for, or that would cost the quorum.
+fn check_nodes(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    let files: Vec<_> = planner.machines.iter().filter_map(Conf::on).collect();
+    let old: BTreeSet<&str> = files.iter().flat_map(Conf::names).collect();
+    for name in old.iter().filter(|name| spec.nodes.iter().chain(&spec.leaving).all(|node| node.name != **name)) {
+        let fix = "add it again; to remove it from the cluster, with: remove = true";
+        planner.check(Level::Refused, Some(name), "in the cluster, but not in the file", fix);
+    }
+    let is_changed = old.len() != spec.nodes.len() || old.iter().any(|name| spec.node(name).is_none());
+    let votes = planner.machines.iter().filter(|machine| machine.quorate).count();
+    let most = old.len().max(spec.nodes.len());
+    if is_changed && votes > 0 && 2 * votes <= most {
+        let what = format!("quorum would be lost while the node list changes: {votes} of {most} votes");
+        planner.check(Level::Refused, None, what, "start all nodes; add one at a time, then remove one at a time");
+    }
+}
+
+/// The report of a removed node, if it is still the machine that hatui set up for this cluster.
+pub(super) fn own<'a>(planner: &Planner<'a>, at: usize) -> Option<(&'a Machine, Record)> {
+    let (spec, machine) = (planner.spec, planner.facts.machine(Place::Leaving(at))?);
+    let record =
+        Record::of(machine).filter(|record| record.cluster == spec.name && record.node == spec.leaving[at].name);
+    Some((machine, record?))
+}
+
+/// Stops the cluster on the removed nodes. Their services move first.
+pub(super) fn stop_nodes(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    check_nodes(planner);
+    for (at, node) in spec.leaving.iter().enumerate() {
+        let name = &node.name;
+        let is_member = |machine: &Machine| machine.online.contains(name) || machine.unclean.contains(name);
+        let is_member = planner.machines.iter().any(is_member);
+        for volume in &spec.volumes {
+            let lists = |machine| Resource::on(machine, &volume.name).is_some_and(|file| file.disk(name).is_some());
+            if !planner.machines.iter().any(lists) {
+                continue;
+            }
+            if !volume.nodes.iter().any(|at| planner.machines[*at].replica(&volume.name).is_current()) {
+                let what = format!("may have the newest copy of {}", volume.name);
+                planner.check(Level::Refused, Some(name), what, "wait until another copy is UpToDate: hatui status");
+            } else if planner.active(&volume.name).is_none() {
+                let what = format!("{} down for about 30 s: it moves to another node", volume.name);
+                planner.check(Level::Downtime, Some(name), what, "");
+            }
+        }
+        if own(planner, at).is_some() {
+            destroy::stop(planner, &[Place::Leaving(at)]);
+            if is_member {
+                restart::need_managed(planner);
+                cib::wait(planner, &format!("the resources of {name} run elsewhere"), 15);
+            }
+        } else if is_member {
+            let fix = format!("repair its connection, or turn it off: stonith_admin --fence {name}");
+            planner.check(Level::Refused, Some(name), "cannot be read, and may still run resources", fix);
+        }
+    }
+}
+
+/// Deletes the removed nodes in Pacemaker, and what hatui made for them. Their data stays.
+pub(super) fn forget_nodes(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    for (at, node) in spec.leaving.iter().enumerate() {
+        let (name, steps) = (node.name.as_str(), planner.plan.steps.len());
+        let cib = configuration(planner.cib().as_bytes());
+        if cib.is_ok_and(|cib| cib.all("node").iter().any(|node| node.get("uname") == name)) {
+            let job = Job::run("sh", &["-c", FORGET, "forget", name]);
+            planner.step(planner.lead(), format!("remove {name} from Pacemaker"), job, 1);
+            planner.barrier();
+        }
+        if spec.machines.is_some() {
+            machines::remove_node(planner, node, &[]);
+        } else if let Some((machine, record)) = own(planner, at) {
+            destroy::clean(planner, Place::Leaving(at), machine, &record, &[]);
+        } else if planner.facts.machine(Place::Leaving(at)).is_none() {
+            let what = "cannot be read: its keys for Corosync and fencing may still be there";
+            planner.check(Level::Warning, Some(name), what, "apply again when it is back, or erase its system disk");
+        }
+        if planner.plan.steps.len() == steps {
+            planner.check(Level::Note, Some(name), "removed: its lines in the cluster file can be deleted", "");
+        }
+    }
+}
+
+/// Stops and removes volumes with their services. Their data stays.
+pub(super) fn volumes(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    let own = planner.machines.iter().flat_map(Resource::all).filter(|file| file.is_own);
+    for name in own.map(|file| file.name).collect::<BTreeSet<_>>() {
+        if !spec.removed.contains(&name) && spec.volumes.iter().all(|volume| volume.name != name) {
+            let fix = "add it again; to remove it from the cluster, with: remove = true";
+            planner.check(Level::Refused, None, format!("volume {name} is in the cluster, but not in the file"), fix);
+        }
+    }
+    for name in &spec.removed {
+        let steps = planner.plan.steps.len();
+        let change = cib::Change::of(planner, &service::part(name), "<configuration/>".to_owned());
+        if planner.manages(name) {
+            restart::need_managed(planner);
+            if !change.is_recorded(planner) {
+                let fix = "without `remove = true`: hatui provision apply; then remove it";
+                planner.check(Level::Refused, None, format!("no record that hatui configured {name}"), fix);
+            }
+            let what = format!("{name} and its service are stopped and removed; the data stays on the disks");
+            planner.check(Level::Downtime, None, what, "");
+            let id = format!("{name}-clone");
+            let job = Job::run(
+                "crm_resource",
+                &["--resource", &id, "--meta", "--set-parameter", "target-role", "--parameter-value", "Stopped"],
+            );
+            planner.step(planner.lead(), format!("stop {id}"), job, 1);
+            cib::wait(planner, &format!("{name} has stopped"), 20);
+            // DRBD's handler can have added it during the stop.
+            let job = cib::delete("rsc_location", &format!("drbd-fence-by-handler-{name}-{id}"));
+            planner.step(planner.lead(), format!("delete the fence constraint of {name}"), job, 1);
+        }
+        change.delete(planner, false);
+        planner.barrier();
+        for at in spec.each() {
+            if Resource::on(&planner.machines[at], name).is_some_and(|file| file.is_own) {
+                planner.step(Place::Node(at), format!("stop {name}"), Job::run("drbdadm", &["down", name]), 1);
+            }
+            planner.remove(at, &[&resource_file::path(name), change.path()]);
+        }
+        if planner.plan.steps.len() == steps {
+            planner.check(
+                Level::Note,
+                None,
+                format!("{name} is removed: its lines in the cluster file can be deleted"),
+                "",
+            );
+        }
+    }
+}

@@ -1,0 +1,140 @@
+//! Changes that a running cluster cannot make. It is stopped on all nodes; the ordinary plan then starts it with the new files.
+
+use hatui_parsers::cib::configuration;
+use hatui_parsers::skeleton::truth;
+
+use super::corosync_conf::{self, Conf};
+use super::{Level, Planner, cib, cluster, grow, module, sbd};
+use crate::provision::{Job, Place, Replica};
+
+/// From the stop of the services to their start, in seconds: the usual times of the steps.
+const DOWN: u32 = 100;
+
+/// The id of the option that stops all resources. It stays after an interrupted change, so that no half-changed node takes over.
+const STOP: &str = "hatui-provision-apply";
+
+/// What needs the stop: `the address of a node`.
+fn reason(planner: &Planner<'_>) -> Option<&'static str> {
+    let spec = planner.spec;
+    let wanted = Conf::read(&corosync_conf::text(spec, &planner.machines));
+    planner.machines.iter().filter(|machine| !machine.members.is_empty()).find_map(|machine| {
+        let is_used = machine.drbd.replicas.values().any(Replica::is_up);
+        let module = (is_used && module::is_other(spec, machine)).then_some("the DRBD module");
+        let sbd = sbd::is_other(spec, machine).then_some("SBD");
+        Conf::on(machine).and_then(|file| file.fixed_against(&wanted)).or(module).or(sbd)
+    })
+}
+
+/// Refuses a change for which Pacemaker must stop resources, if it would not.
+pub(super) fn need_managed(planner: &mut Planner<'_>) {
+    let Ok(cib) = configuration(planner.cib().as_bytes()) else { return };
+    let is_unmanaged = cib.all("nvpair").iter().any(|pair| match pair.get("name") {
+        "maintenance" | "maintenance-mode" => truth(pair.get("value")) == Some(true),
+        name => name == "is-managed" && truth(pair.get("value")) == Some(false),
+    });
+    if is_unmanaged {
+        let what = "this change stops resources, but some are in maintenance or unmanaged";
+        planner.check(Level::Refused, None, what, "end that first: hatui status");
+    }
+}
+
+/// Why the cluster would not start again.
+fn obstacle(planner: &Planner<'_>) -> Option<String> {
+    let spec = planner.spec;
+    let file = planner.leader().and_then(|at| Conf::on(&planner.machines[at]))?;
+    if let Some(node) = spec.nodes.iter().find(|node| file.of_node(&node.name, "name").is_none()) {
+        return Some(format!("{} is not a member yet", node.name));
+    }
+    spec.volumes.iter().filter(|volume| planner.active(&volume.name).is_some()).find_map(|volume| {
+        let name = &volume.name;
+        let is_unready = |at: &&usize| {
+            let machine = &planner.machines[**at];
+            let Some(copy) = machine.drbd.replicas.get(name) else { return true };
+            // The conversion of metadata loses the record of what another copy lacks.
+            let is_apart = !copy.is_connected() && module::is_other(spec, machine);
+            // On a disk that has grown, the metadata is found only while DRBD runs.
+            let has_grown = machine
+                .disks
+                .iter()
+                .any(|disk| disk.has_metadata() && !disk.signatures.iter().any(|found| found == "drbd"));
+            copy.is_new || copy.disk == "Inconsistent" || is_apart || has_grown
+        };
+        let unready = volume
+            .nodes
+            .iter()
+            .find(is_unready)
+            .map(|at| format!("{name} on {} is not in sync, or its disk has grown", spec.nodes[*at].name));
+        grow::is_due(planner, volume).then(|| format!("{name} must grow first")).or(unready)
+    })
+}
+
+/// Stops all resources in their order. Pacemaker alone would stop a Secondary while its Primary still writes.
+fn stop_resources(planner: &mut Planner<'_>) {
+    let (set, timeout) = ("cib-bootstrap-options", "stonith-watchdog-timeout");
+    let mut pairs = format!("<nvpair id=\"{STOP}\" name=\"stop-all-resources\" value=\"true\"/>\n");
+    let cib = configuration(planner.cib().as_bytes()).ok();
+    let old = cib.and_then(|cib| cib.option(timeout)?.trim_end_matches('s').parse::<u32>().ok());
+    // Pacemaker does not start if this is shorter than the timeout of the watchdog.
+    if let Some((old, sbd)) = old.filter(|old| *old > 0).zip(planner.spec.sbd.as_ref()) {
+        pairs += &cib::pairs(set, [(timeout, format!("{}s", old.max(sbd.waits())).as_str())]);
+    }
+    planner.barrier();
+    let xml =
+        format!("<crm_config>\n<cluster_property_set id=\"{set}\">\n{pairs}</cluster_property_set>\n</crm_config>\n");
+    planner.step(planner.lead(), "stop all resources", cib::modify(xml), 1);
+    cib::wait(planner, "all resources have stopped", 20);
+    planner.is_stopping = true;
+}
+
+/// Lets the resources start again. Returns whether hatui had stopped them.
+pub(super) fn resume(planner: &mut Planner<'_>) -> bool {
+    let is_left = planner.cib().contains(STOP);
+    if is_left {
+        planner.check(
+            Level::Warning,
+            None,
+            "all resources are stopped: a change was interrupted",
+            "hatui provision apply",
+        );
+    }
+    if is_left || planner.is_stopping {
+        planner.step(planner.lead(), "let the resources start again", cib::delete("nvpair", STOP), 1);
+    }
+    is_left || planner.is_stopping
+}
+
+pub(super) fn stop(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    let Some(reason) = reason(planner) else { return };
+    need_managed(planner);
+    let running = planner.running();
+    if let Some(what) = obstacle(planner) {
+        let fix = "make one change at a time, while all copies are connected and UpToDate";
+        planner.check(Level::Refused, None, format!("the cluster must stop to change {reason}, but {what}"), fix);
+    }
+    if !running.is_empty() {
+        let seconds = DOWN + sbd::start_delay(spec);
+        let what = format!("{} down for about {seconds} s: the cluster stops to change {reason}", running.join(", "));
+        planner.check(Level::Downtime, None, what, "");
+    }
+    if planner.leader().is_some() {
+        stop_resources(planner);
+    }
+    // Without Corosync on one node, Pacemaker on the others could lose its quorum too early.
+    for (unit, name, seconds) in [("pacemaker", "Pacemaker", 5), ("corosync", "Corosync", 2)] {
+        planner.barrier();
+        for at in spec.each() {
+            if planner.machines[at].unit(unit).active {
+                planner.step(Place::Node(at), format!("stop {name}"), Job::run("systemctl", &["stop", unit]), seconds);
+            }
+        }
+    }
+    planner.barrier();
+    let managed: Vec<_> = spec.volumes.iter().map(|volume| &volume.name).filter(|name| planner.manages(name)).collect();
+    for machine in &mut planner.machines {
+        cluster::set_stopped(machine);
+        for (_, copy) in machine.drbd.replicas.iter_mut().filter(|(name, _)| managed.contains(name)) {
+            (copy.role, copy.disk, copy.connection, copy.size) = Default::default();
+        }
+    }
+}

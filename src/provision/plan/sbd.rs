@@ -1,0 +1,168 @@
+//! SBD: a watchdog resets a node that has lost its quorum, or that finds an order on a shared disk.
+
+use super::{Level, Planner, Section, cluster, fencing};
+use crate::provision::{Blank, Job, Machine, Place, Sbd, Spec};
+use crate::wire::Argv;
+
+/// The package brings this file.
+const CONFIG: &str = "/etc/default/sbd";
+const TIMEOUT: &str = "/etc/systemd/system/sbd.service.d/hatui.conf";
+
+impl Sbd {
+    /// After this time a node counts as reset, in seconds.
+    pub(super) fn waits(&self) -> u32 {
+        2 * self.timeout
+    }
+}
+
+/// How long SBD delays the start of the cluster, in seconds. A node must not be back before it counts as fenced.
+pub(super) fn start_delay(spec: &Spec) -> u32 {
+    spec.sbd.as_ref().map_or(0, |sbd| fencing::noticed(spec) + fencing::delay(spec) + sbd.waits())
+}
+
+fn config(spec: &Spec, sbd: &Sbd) -> String {
+    let devices =
+        if sbd.devices.is_empty() { String::new() } else { format!("SBD_DEVICE=\"{}\"\n", sbd.devices.join(";")) };
+    format!(
+        "# Written by hatui.\n{devices}SBD_PACEMAKER=yes\nSBD_STARTMODE=always\nSBD_DELAY_START={}\n\
+         SBD_WATCHDOG_DEV=/dev/watchdog\nSBD_WATCHDOG_TIMEOUT={}\nSBD_SYNC_RESOURCE_STARTUP=yes\n",
+        start_delay(spec),
+        sbd.timeout
+    )
+}
+
+/// Whether SBD must start on a machine, which it can only do with Corosync. The delay of its next start does not matter.
+pub(super) fn is_other(spec: &Spec, machine: &Machine) -> bool {
+    let Some(sbd) = &spec.sbd else { return false };
+    let matters = |line: &&str| line.starts_with("SBD_DEVICE") || line.starts_with("SBD_WATCHDOG");
+    let now = machine.text(CONFIG).unwrap_or_default().lines().filter(matters);
+    !machine.unit("sbd").active || now.ne(config(spec, sbd).lines().filter(matters))
+}
+
+/// Checks the watchdogs, and creates the headers on the shared disks.
+pub(super) fn prepare(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    let Some(sbd) = &spec.sbd else { return };
+    planner.section = Section::Fencing;
+    if sbd.devices.is_empty() && spec.is_pair() {
+        let fix = "add a third node, a `qdevice`, or shared `devices` under [sbd]";
+        planner.check(Level::Refused, None, "diskless SBD needs three votes: two nodes never lose their quorum", fix);
+    }
+    if sbd.softdog || planner.machines.iter().any(|machine| machine.watchdog.as_deref() == Some("Software Watchdog")) {
+        let what = "software watchdog: a node with a frozen kernel counts as fenced, but is not reset";
+        planner.check(Level::Warning, None, what, "use a hardware watchdog");
+    }
+    for at in spec.each() {
+        let (machine, place) = (planner.machines[at].clone(), Place::Node(at));
+        // Its package enables it. With the configuration of the package, Corosync may not start after a reboot.
+        if !machine.files.contains_key(TIMEOUT)
+            && (!machine.packages.contains_key("sbd") || machine.unit("sbd").enabled)
+        {
+            planner.step(place, "disable SBD until it is configured", Job::run("systemctl", &["disable", "sbd"]), 1);
+        }
+        if machine.watchdog.is_none() && sbd.softdog {
+            planner.step(place, "load the software watchdog", Job::run("modprobe", &["softdog"]), 1);
+        } else if machine.watchdog.is_none() && planner.facts.machine(place).is_some() {
+            planner.refuse(
+                at,
+                "no watchdog: /dev/watchdog is missing",
+                "load its driver, or under [sbd]: softdog = true",
+            );
+        }
+        for name in &sbd.devices {
+            match machine.disk(name) {
+                None => planner.refuse(at, format!("no disk {name} for SBD"), "attach the shared disk to all nodes"),
+                Some(disk) if disk.is_free() => {}
+                Some(disk) if disk.signatures == ["sbd"] && is_own(planner, name) => {}
+                Some(disk) => {
+                    let what = format!(
+                        "cannot use disk {name} for SBD: {}",
+                        [&disk.signatures[..], &disk.used].concat().join(", ")
+                    );
+                    planner.refuse(at, what, "use a blank disk");
+                }
+            }
+        }
+    }
+    for name in &sbd.devices {
+        create(planner, sbd, name);
+    }
+}
+
+/// The file that records the timeout in the header that hatui wrote to a disk.
+fn mark(disk: &str) -> String {
+    format!("/etc/hatui/sbd{}", disk.replace('/', "-"))
+}
+
+fn is_own(planner: &Planner<'_>, disk: &str) -> bool {
+    planner.machines.iter().any(|machine| machine.files.contains_key(&mark(disk)))
+}
+
+/// Writes the header on one node. All others must see it then.
+fn create(planner: &mut Planner<'_>, sbd: &Sbd, name: &str) {
+    let (spec, path, text) = (planner.spec, mark(name), format!("timeout = {}\n", sbd.timeout));
+    let blank: Vec<_> = spec
+        .each()
+        .filter_map(|at| Some((at, Blank::of(planner.machines[at].disk(name).filter(|disk| disk.is_free())?))))
+        .collect();
+    let is_new = blank.len() == spec.nodes.len();
+    let old = planner.machines.iter().find_map(|machine| machine.text(&path)).filter(|old| !is_new && *old != text);
+    if let Some(old) = old.map(|old| old.trim().to_owned()) {
+        let what = format!("the timeout of SBD is in the header of {name}, and cannot change");
+        planner.check(Level::Refused, None, what, format!("under [sbd]: {old}, or a new disk"));
+    }
+    for at in spec.each() {
+        planner.file(at, &path, &text);
+    }
+    match blank.into_iter().next() {
+        Some((at, blank)) if is_new => {
+            let argv = Argv::new("sbd").args([
+                "-d",
+                name,
+                "-1",
+                &sbd.timeout.to_string(),
+                "-4",
+                &sbd.waits().to_string(),
+                "create",
+            ]);
+            planner.step(Place::Node(at), format!("create the SBD header on {name}"), Job::Erase(blank, argv), 2);
+        }
+        Some((at, _)) => {
+            planner.refuse(at, format!("{name} is not shared: only here it is blank"), "attach one disk to all nodes");
+        }
+        None => {}
+    }
+}
+
+/// Lets SBD start with Corosync.
+pub(super) fn enable(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    let Some(sbd) = &spec.sbd else { return };
+    let text = config(spec, sbd);
+    // Ubuntu does not load watchdogs at boot.
+    let load = if sbd.softdog { "ExecStartPre=/sbin/modprobe softdog\n" } else { "" };
+    let unit = format!("# Written by hatui.\n[Service]\nTimeoutStartSec={}\n{load}", start_delay(spec) + 90);
+    for at in spec.each() {
+        // The last step shows that the others have run.
+        if planner.file(at, TIMEOUT, &unit).is_some()
+            || planner.machines[at].text(CONFIG) != Some(&text)
+            || !planner.machines[at].unit("sbd").enabled
+        {
+            planner.step(Place::Node(at), "start SBD with Corosync", cluster::enable(&["sbd"]), 1);
+            planner.write(at, CONFIG, &text);
+        }
+    }
+}
+
+/// Disables an SBD that is not wanted any more, after Pacemaker has stopped relying on it.
+pub(super) fn retire(planner: &mut Planner<'_>) {
+    let spec = planner.spec;
+    for at in spec.each().filter(|_| spec.sbd.is_none()) {
+        if planner.machines[at].files.contains_key(TIMEOUT) {
+            let what = "SBD runs until Corosync stops: keep its disks attached until then";
+            planner.check(Level::Warning, Some(&spec.nodes[at].name), what, "reboot one node at a time");
+            planner.step(Place::Node(at), "disable SBD", Job::run("systemctl", &["disable", "sbd"]), 1);
+            planner.remove(at, &[CONFIG, TIMEOUT]);
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! Why nothing may be written to the disks of a volume.
+
+use super::{NodeCopy, is_nine};
+use crate::provision::plan::resource_file::Resource;
+use crate::provision::plan::{Planner, grow};
+use crate::provision::{Erasure, Volume};
+
+/// How the names of disks begin that are unique in the world. The serial numbers of virtual disks can be the same.
+const WORLD_WIDE: [&str; 3] = ["/dev/disk/by-id/scsi-3", "/dev/disk/by-id/wwn-", "/dev/disk/by-id/nvme-eui."];
+
+/// The node, what is wrong, and what helps.
+type Obstacle = (Option<usize>, String, String);
+
+pub(super) fn obstacle(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCopy]) -> Option<Obstacle> {
+    let of_machine =
+        planner.spec.each().find_map(|at| of_machine(planner, volume, at).map(|(what, fix)| (Some(at), what, fix)));
+    of_machine
+        .or_else(|| of_copies(&volume.name, copies))
+        .or_else(|| of_quorum(planner, volume))
+        .or_else(|| of_filesystem(planner, volume, copies))
+}
+
+fn of_machine(planner: &Planner<'_>, volume: &Volume, at: usize) -> Option<(String, String)> {
+    let (name, machine, members) = (&volume.name, &planner.machines[at], volume.members());
+    let file = Resource::on(machine, name);
+    if let Some(file) = file.filter(|file| {
+        if file.disk(&machine.name).is_some() { !volume.nodes.contains(&at) } else { !members.contains(&at) }
+    }) {
+        let fix = format!(
+            "under [[volume]]: nodes = {:?}",
+            file.hosts().filter(|host| file.disk(host).is_some()).collect::<Vec<_>>()
+        );
+        return Some((format!("has {name}, but not in the cluster file: a copy is removed only with its node"), fix));
+    }
+    if !members.contains(&at) {
+        return None;
+    }
+    let is_of_copy = |what: &str| matches!(what, "drbd" | "disks") || what.strip_prefix("replica-") == Some(name);
+    if let Some((what, why)) = machine.unread.iter().find(|(what, _)| is_of_copy(what)) {
+        let what = format!("{what} cannot be read ({why}): its copy of {name} may be the newest");
+        return Some((what, "repair it, then try again".to_owned()));
+    }
+    let (module, replica) = (&machine.drbd.module, machine.replica(name));
+    if module.is_empty() && machine.packages.contains_key("drbd-utils") {
+        let what = format!("the kernel {} has no DRBD module", machine.kernel);
+        return Some((what, format!("on Ubuntu: apt-get install linux-modules-extra-{}", machine.kernel)));
+    }
+    let needs_nine = members.len() > 2 || replica.format == 9 || is_nine(planner, volume);
+    if needs_nine && module.starts_with('8') {
+        return Some((
+            format!("{name} needs DRBD 9, but the module is {module}"),
+            "in the cluster file: [drbd] with a version 9".to_owned(),
+        ));
+    }
+    if replica.format == 8 && module.starts_with('9') && planner.spec.module.is_none() {
+        let what = format!("the module is {module}, but {name} has the metadata of DRBD 8.4");
+        return Some((what, "to convert it, in the cluster file: [drbd] with this version".to_owned()));
+    }
+    (replica.peers > 0 && usize::from(replica.peers) + 1 < volume.nodes.len()).then(|| {
+        let what = format!("the metadata of {name} has room for {} copies", u32::from(replica.peers) + 1);
+        (what, "add the node as `tiebreaker`, or move the data to a new volume".to_owned())
+    })
+}
+
+/// With DRBD's quorum, a Primary without a majority gives I/O errors. New nodes connect only after it counts them.
+fn of_quorum(planner: &Planner<'_>, volume: &Volume) -> Option<Obstacle> {
+    let (name, members) = (&volume.name, volume.members());
+    let primary = &planner.machines[planner.active(name)?];
+    let file = Resource::on(primary, name)?;
+    let old = members.iter().filter(|at| file.hosts().any(|host| host == planner.spec.nodes[**at].name)).count();
+    let is_safe = members.len() == 2
+        || old == members.len()
+        || (2 * old > members.len() && old == file.hosts().count() && primary.replica(name).is_connected());
+    (!is_safe).then(|| {
+        let fix = "add one node to it at a time, while all its copies are connected";
+        (None, format!("{name} would lose its DRBD quorum during the change"), fix.to_owned())
+    })
+}
+
+fn of_copies(name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
+    let is_shared = |copy: &&NodeCopy| {
+        let link = &copy.disk.link;
+        WORLD_WIDE.iter().any(|start| link.starts_with(start))
+            && copies.iter().filter(|other| other.disk.link == *link).count() > 1
+    };
+    if let Some(copy) = copies.iter().find(is_shared) {
+        let what = format!("{} is one disk for several nodes: DRBD needs a disk in each node", copy.disk.link);
+        return Some((None, what, "name another disk in the cluster file: disk = \"/dev/disk/by-id/...\"".to_owned()));
+    }
+    let with_data = || copies.iter().filter(|copy| copy.has_data());
+    let blank = || copies.iter().filter(|copy| !copy.disk.has_metadata());
+    if let (Some(_), Some(copy)) = (blank().next(), with_data().find(|copy| copy.replica.disk != "UpToDate")) {
+        let state = if copy.replica.is_up() { copy.replica.disk.as_str() } else { "down" };
+        let what = format!("{name} is {state}: it may lack the latest writes, and the other disk is blank");
+        return Some((Some(copy.at), what, format!("make this copy UpToDate first: drbdadm status {name}")));
+    }
+    // The metadata needs a bit for each 4 KiB.
+    let needed = with_data().map(|copy| copy.replica.size.saturating_add(copy.replica.size >> 15));
+    let imported = copies.iter().filter(|copy| copy.disk.is_imported).map(|copy| copy.disk.size);
+    let needed = needed.chain(imported).max().unwrap_or(0);
+    if let Some(copy) = blank().find(|copy| copy.disk.size < needed) {
+        let what = format!("{} is too small for {name}: {} of {needed} bytes", copy.disk.path, copy.disk.size);
+        return Some((Some(copy.at), what, "use a larger disk".to_owned()));
+    }
+    if let Some(copy) = copies.iter().find(|copy| copy.replica.connection == "StandAlone") {
+        let what = format!("{name} is StandAlone: split brain, or disconnected by hand");
+        return Some((Some(copy.at), what, "hatui status".to_owned()));
+    }
+    let is_incomplete = |copy: &NodeCopy| copy.replica.disk != "UpToDate" && copy.replica.is_connected();
+    (with_data().next().is_some() && copies.iter().all(is_incomplete)).then(|| {
+        let states: Vec<_> = copies.iter().map(|copy| copy.replica.disk.as_str()).collect();
+        let what = format!("{name} has no complete copy: {}", states.join(", "));
+        (None, what, format!("find the copy with the latest data: drbdadm status {name}"))
+    })
+}
+
+fn of_filesystem(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCopy]) -> Option<Obstacle> {
+    let (name, wanted) = (&volume.name, volume.filesystem.word());
+    let is_new = !copies.iter().any(NodeCopy::has_data);
+    copies.iter().find_map(|copy| {
+        let (found, disk, path) = (copy.filesystem()?, &copy.disk, &copy.disk.path);
+        let has_rival =
+            copies.iter().any(|other| other.at != copy.at && (other.has_data() || other.filesystem().is_some()));
+        let room = disk.size.saturating_sub(grow::metadata(disk.size));
+        let (what, fix) = if is_new && !disk.is_imported {
+            let import = Erasure::of(&planner.spec.nodes[copy.at].name, disk);
+            let fix = format!("to keep its data: --import {import}; else: drbdadm down {name}; wipefs --all {path}");
+            (format!("{name} has {found}, but its copies were never synchronized"), fix)
+        } else if found != wanted {
+            (format!("{name} has {found}, not {wanted}"), format!("in the cluster file: filesystem = \"{found}\""))
+        } else if disk.is_imported && !copy.has_data() && has_rival {
+            (
+                format!("{path} cannot be imported: another copy of {name} has data"),
+                "import it into a new volume".to_owned(),
+            )
+        } else if !disk.has_metadata() && !(1..=room).contains(&disk.filled) {
+            let shrink = if found == "ext4" {
+                format!(", or: e2fsck -f {path}; resize2fs {path} {}M", room >> 20)
+            } else {
+                String::new()
+            };
+            let fix = format!("enlarge the disk by {} MiB{shrink}", (grow::metadata(disk.size) >> 20) + 2);
+            (format!("{found} on {path} leaves no room for DRBD's metadata"), fix)
+        } else {
+            return None;
+        };
+        Some((Some(copy.at), what, fix))
+    })
+}

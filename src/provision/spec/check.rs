@@ -1,0 +1,322 @@
+//! Checks a cluster file: its nodes, volumes and services.
+
+use core::net::IpAddr;
+use core::ops::RangeInclusive;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use super::{Corosync, Filesystem, Machines, Module, Net, Node, Sbd, Service, Spec, Volume, Wrong, options, size};
+use crate::provision::{Draft, NodeDraft, ServiceDraft};
+
+/// Collects the wrong values of a draft, and those that may be used only once.
+pub(super) struct Checker(Vec<Wrong>, BTreeSet<String>);
+
+impl Checker {
+    pub(super) fn wrong(&mut self, key: impl Into<String>, why: impl Into<String>) {
+        self.0.push(Wrong { key: key.into(), node: String::new(), why: why.into() });
+    }
+
+    /// A value that `read` accepts; otherwise `why` is reported.
+    pub(super) fn read<T>(
+        &mut self,
+        key: &str,
+        text: &str,
+        why: &str,
+        read: impl FnOnce(&str) -> Option<T>,
+    ) -> Option<T> {
+        let value = read(text);
+        if value.is_none() {
+            self.wrong(key, if text.is_empty() { format!("missing: {why}") } else { format!("`{text}`: {why}") });
+        }
+        value
+    }
+
+    fn size(&mut self, key: &str, text: &str) -> Option<u64> {
+        let is_number = text.trim().parse::<f64>().is_ok();
+        let why = if is_number { "unit missing, for example `4 GiB`" } else { "a size such as `4 GiB`" };
+        self.read(key, text, why, size)
+    }
+
+    pub(super) fn size_or(&mut self, key: &str, text: Option<&str>, default: u64) -> u64 {
+        text.and_then(|text| self.size(key, text)).unwrap_or(default)
+    }
+
+    pub(super) fn within(
+        &mut self,
+        key: &str,
+        number: Option<u32>,
+        unit: &str,
+        range: RangeInclusive<u32>,
+    ) -> Option<u32> {
+        if number.is_some_and(|number| !range.contains(&number)) {
+            self.wrong(key, format!("{unit}, {} to {}", range.start(), range.end()));
+        }
+        number
+    }
+
+    pub(super) fn device(&mut self, key: &str, text: &str) -> Option<String> {
+        let device = |text: &str| path(text).filter(|path| path.starts_with("/dev/"));
+        self.read(key, text, "a device such as `/dev/disk/by-id/...`", device)
+    }
+
+    pub(super) fn packages(&mut self, key: &str, names: &[String]) -> Vec<String> {
+        // `apt-get install NAME-` removes a package.
+        let package = |text: &str| {
+            let plain = text.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "+-.".contains(c));
+            (plain && text.len() > 1 && !text.starts_with(['+', '-', '.']) && !text.ends_with('-'))
+                .then(|| text.to_owned())
+        };
+        names.iter().filter_map(|text| self.read(key, text, "a Debian package such as `nginx`", package)).collect()
+    }
+
+    /// Reports a value that was used before for the same kind of thing.
+    pub(super) fn once(&mut self, key: &str, kind: &str, value: impl core::fmt::Display) {
+        if !self.1.insert(format!("{kind} {value}")) {
+            self.wrong(key, format!("`{value}`: used twice in this file"));
+        }
+    }
+
+    /// An address that only one node, link or service may have.
+    pub(super) fn own_ip(&mut self, key: &str, text: &str) -> Option<IpAddr> {
+        self.ip(key, text).inspect(|address| self.once(key, "address", address))
+    }
+
+    pub(super) fn ip(&mut self, key: &str, text: &str) -> Option<IpAddr> {
+        let why = if text.is_empty() { "an IP address" } else { "not a valid IP address" };
+        self.read(key, text, why, |text| text.parse().ok())
+    }
+}
+
+/// A name for files, DRBD and Pacemaker: letters, digits, `-` and `_`, starting with a letter.
+pub(super) fn word(text: &str) -> Option<String> {
+    let fits = text.len() <= 32
+        && text.starts_with(|c: char| c.is_ascii_alphabetic())
+        && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_');
+    fits.then(|| text.to_owned())
+}
+
+/// A host name.
+fn host_name(text: &str) -> Option<String> {
+    let is_label = |label: &str| {
+        !label.is_empty()
+            && label.trim_matches('-') == label
+            && label.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
+    };
+    let fits = text.len() <= 64 && text.starts_with(|c: char| c.is_ascii_alphabetic()) && text.split('.').all(is_label);
+    fits.then(|| text.to_owned())
+}
+
+/// An absolute path of plain characters.
+pub(super) fn path(text: &str) -> Option<String> {
+    let fits = text.len() > 1
+        && text.starts_with('/')
+        && !text.ends_with('/')
+        && text.split('/').skip(1).all(|part| !part.is_empty() && part != "." && part != "..")
+        && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:+@=".contains(c));
+    fits.then(|| text.to_owned())
+}
+
+/// Whether a volume on this directory would hide files of the system.
+fn is_of_system(path: &str) -> bool {
+    let trees = ["/bin", "/boot", "/dev", "/etc", "/lib", "/proc", "/run", "/sbin", "/sys", "/usr"];
+    let folders = ["/", "/home", "/opt", "/root", "/srv", "/tmp", "/var"];
+    let of_var = ["cache", "lib", "log", "spool", "tmp"];
+    folders.contains(&path)
+        || trees.iter().any(|tree| Path::new(path).starts_with(tree))
+        || path.strip_prefix("/var/").is_some_and(|name| of_var.contains(&name))
+}
+
+pub(super) const WORD: &str = "1 to 32 letters, digits, `-` or `_`, starting with a letter";
+const HOST_NAME: &str = "the host name, as `uname -n` prints it";
+const NET: &str = "an address with its prefix length, such as `192.168.122.230/24`";
+
+impl Spec {
+    /// Parses and checks the text of a cluster file.
+    pub fn parse(text: &str) -> Result<Self, Vec<Wrong>> {
+        Self::of(&Draft::parse(text).map_err(|wrong| vec![wrong])?)
+    }
+
+    /// Checks a draft, and reports everything that is wrong.
+    pub fn of(draft: &Draft) -> Result<Self, Vec<Wrong>> {
+        Self::checked(draft).map_err(|mut wrong| {
+            for (at, node) in draft.nodes.iter().enumerate() {
+                let own = format!("node.{at}.");
+                wrong
+                    .iter_mut()
+                    .filter(|one| one.key.starts_with(&own))
+                    .for_each(|one| one.node.clone_from(&node.name));
+            }
+            wrong
+        })
+    }
+
+    fn checked(draft: &Draft) -> Result<Self, Vec<Wrong>> {
+        let checker = &mut Checker(Vec::new(), BTreeSet::new());
+        let name = checker.read("name", &draft.name, WORD, word).unwrap_or_default();
+        let machines = draft.machines.as_ref().map(|machines| Machines::of(draft, machines, checker));
+        let (mut nodes, mut leaving) = (Vec::new(), Vec::new());
+        for (at, node) in draft.nodes.iter().enumerate() {
+            if node.remove { &mut leaving } else { &mut nodes }.extend(Node::of(draft, at, checker));
+        }
+        let count = staying(draft).count();
+        if !(2..=16).contains(&count) {
+            checker.wrong("node", format!("{count} nodes: a cluster has 2 to 16"));
+        }
+        let kept = (0..draft.volumes.len()).filter(|at| !draft.volumes[*at].remove);
+        if kept.clone().count() == 0 && !draft.adopted {
+            checker.wrong("volume", "0 volumes: a cluster needs one");
+        }
+        let mut volumes: Vec<_> = kept.filter_map(|at| Volume::of(draft, at, checker)).collect();
+        let mut removed = Vec::new();
+        for (at, volume) in draft.volumes.iter().enumerate() {
+            let key = format!("volume.{at}.name");
+            removed.extend(checker.read(&key, &volume.name, WORD, word).filter(|_| volume.remove));
+            // The serial number of a virtual disk is not longer.
+            checker.once(&key, "volume", format_args!("{:.20}", volume.name));
+        }
+        for (at, service) in draft.services.iter().enumerate() {
+            let (key, checked) = (format!("service.{at}.volume"), Service::of(at, service, checker));
+            let only = draft.volumes.first().filter(|_| draft.volumes.len() == 1 || at == 0).map(|volume| &volume.name);
+            let name = service.volume.as_ref().or(only).map_or("", String::as_str);
+            if !draft.volumes.is_empty() && volume_name(draft, &key, name, checker).is_some() {
+                checker.once(&key, "service of", name);
+            }
+            if let Some(volume) = volumes.iter_mut().find(|volume| volume.name == name) {
+                volume.service = checked;
+            }
+        }
+        let corosync = Corosync::of(draft, checker);
+        let (fencing, fences) = options::fencing(draft, checker);
+        let sbd = draft.sbd.as_ref().map(|sbd| Sbd::of(sbd, corosync.qdevice.is_some(), checker));
+        let module = draft.drbd.as_ref().and_then(|drbd| Module::of(drbd, checker));
+        if !draft.adopted && !draft.other.is_empty() {
+            checker.wrong("other", "only for an adopted cluster");
+        }
+        if !checker.0.is_empty() {
+            return Err(core::mem::take(&mut checker.0));
+        }
+        let is_adopted = draft.adopted;
+        Ok(Self {
+            name,
+            is_adopted,
+            machines,
+            nodes,
+            volumes,
+            leaving,
+            removed,
+            corosync,
+            fencing,
+            fences,
+            sbd,
+            module,
+            other: draft.other.clone(),
+        })
+    }
+}
+
+/// The nodes that are not removed.
+pub(super) fn staying(draft: &Draft) -> impl Iterator<Item = &NodeDraft> {
+    draft.nodes.iter().filter(|node| !node.remove)
+}
+
+fn volume_name(draft: &Draft, key: &str, name: &str, checker: &mut Checker) -> Option<String> {
+    let known = |name: &str| draft.volumes.iter().any(|volume| volume.name == name).then(|| name.to_owned());
+    checker.read(key, name, "the name of a volume in this file", known)
+}
+
+impl Node {
+    fn of(file: &Draft, at: usize, checker: &mut Checker) -> Option<Self> {
+        let (draft, key) = (&file.nodes[at], |name: &str| format!("node.{at}.{name}"));
+        let name = checker.read(&key("name"), &draft.name, HOST_NAME, host_name);
+        if let Some(name) = &name {
+            checker.once(&key("name"), "node", name);
+        }
+        let address = checker.own_ip(&key("address"), &draft.address);
+        let link = draft.link.as_ref().and_then(|link| checker.own_ip(&key("link"), link));
+        if !draft.remove && staying(file).next().is_some_and(|first| first.link.is_some() != draft.link.is_some()) {
+            checker.wrong(key("link"), "the second link needs an address on all nodes");
+        }
+        let first = file.volumes.first().map(|volume| &volume.name).zip(draft.disk.as_ref());
+        let mut disks = BTreeMap::new();
+        for (volume, disk) in first.into_iter().chain(&draft.disks) {
+            checker.once(&key("disk"), &key("disk"), disk);
+            disks.extend(volume_name(file, &key("disks"), volume, checker).zip(checker.device(&key("disk"), disk)));
+        }
+        if draft.libvirt.is_some() && file.machines.is_none() {
+            checker.wrong(key("libvirt"), "only for machines that hatui makes: add [machines]");
+        }
+        let is_host = |text: &str| options::ssh_host(text).filter(|_| file.machines.is_none());
+        let ssh = draft
+            .ssh
+            .as_ref()
+            .and_then(|text| checker.read(&key("ssh"), text, "`[USER@]HOST[:PORT]` of a machine that exists", is_host));
+        let own = options::connection(file, draft);
+        let host = options::connections(file).iter().position(|host| Some(*host) == own).unwrap_or_default();
+        let user = checker.read(&key("user"), draft.user.as_deref().unwrap_or("root"), WORD, word);
+        Some(Self { name: name?, address: address?, user: user?, ssh, link, disks, host })
+    }
+}
+
+impl Volume {
+    fn of(file: &Draft, at: usize, checker: &mut Checker) -> Option<Self> {
+        let (draft, key) = (&file.volumes[at], |name: &str| format!("volume.{at}.{name}"));
+        let is_of_system = is_of_system(&draft.mount) && !file.adopted;
+        let why = if is_of_system {
+            "the volume would hide files of the system; use a directory such as `/srv/store`"
+        } else {
+            "an absolute path such as `/srv/store`"
+        };
+        let mount = checker.read(&key("mount"), &draft.mount, why, |text| path(text).filter(|_| !is_of_system));
+        let is_nested =
+            |other: &str| Path::new(other).starts_with(&draft.mount) || Path::new(&draft.mount).starts_with(other);
+        if let Some(other) = file.volumes[..at].iter().find(|other| !file.adopted && is_nested(&other.mount)) {
+            checker.wrong(key("mount"), format!("`{}`: overlaps with the mount point of {}", draft.mount, other.name));
+        }
+        let size = match &draft.size {
+            Some(text) => checker.size(&key("size"), text),
+            None if file.machines.is_some() => checker.size(&key("size"), ""),
+            None => None,
+        };
+        let kind = |text: &str| [Filesystem::Ext4, Filesystem::Xfs].into_iter().find(|kind| kind.word() == text);
+        let filesystem = draft.filesystem.as_deref().unwrap_or("ext4");
+        let filesystem = checker.read(&key("filesystem"), filesystem, "`ext4` or `xfs`", kind);
+        if !matches!(draft.nodes.len(), 0 | 2..=4) {
+            checker.wrong(key("nodes"), "a volume has 2 to 4 copies");
+        }
+        let mut node = |part: &str, name: &str| {
+            checker.once(&key(part), &key("nodes"), name);
+            let index = |name: &str| staying(file).position(|node| node.name == name);
+            checker.read(&key(part), name, "the name of a node that stays in the cluster", index)
+        };
+        let nodes: Vec<_> = draft.nodes.iter().filter_map(|name| node("nodes", name)).collect();
+        let tiebreaker = draft.tiebreaker.as_ref().and_then(|name| node("tiebreaker", name));
+        let nodes =
+            if nodes.is_empty() { (0..3).filter(|at| Some(*at) != tiebreaker).take(2).collect() } else { nodes };
+        if tiebreaker.is_some() && staying(file).count() < 3 {
+            checker.wrong(key("tiebreaker"), "needs a third node");
+        }
+        let (name, service) = (draft.name.clone(), Service::default());
+        Some(Self { name, size, mount: mount?, filesystem: filesystem?, nodes, tiebreaker, service })
+    }
+}
+
+impl Service {
+    fn of(at: usize, draft: &ServiceDraft, checker: &mut Checker) -> Self {
+        let key = |name: &str| format!("service.{at}.{name}");
+        let address = draft.address.as_ref().and_then(|text| checker.read(&key("address"), text, NET, Net::parse));
+        if let Some(net) = address {
+            checker.once(&key("address"), "address", net.address);
+        }
+        let unit = |text: &str| {
+            let plain = text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.@:\\".contains(c));
+            (plain && text.ends_with(".service") && !text.starts_with(['-', '.'])).then(|| text.to_owned())
+        };
+        let mut units = Vec::new();
+        for text in &draft.units {
+            checker.once(&key("units"), "unit", text);
+            units.extend(checker.read(&key("units"), text, "a unit such as `nginx.service`", unit));
+        }
+        let packages = checker.packages(&key("packages"), &draft.packages);
+        Self { address, units, packages, timeout: checker.within(&key("timeout"), draft.timeout, "seconds", 20..=3600) }
+    }
+}

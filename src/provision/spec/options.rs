@@ -1,0 +1,227 @@
+//! Checks the other sections of a cluster file: machines, Corosync, fencing and the DRBD module.
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::check::{Checker, WORD, path, staying, word};
+use super::{Agent, Corosync, Fence, Machines, Module, Sbd, Secret, Source, Value};
+use crate::provision::{Draft, DrbdDraft, MachinesDraft, NodeDraft, SbdDraft};
+
+/// The parameters of fence agents that name a file with a key.
+const KEY_FILES: [&str; 2] = ["key_file", "identity_file"];
+
+/// The libvirt connection of a node.
+pub(super) fn connection<'a>(file: &'a Draft, node: &'a NodeDraft) -> Option<&'a String> {
+    node.libvirt.as_ref().or(file.machines.as_ref().map(|machines| &machines.libvirt))
+}
+
+/// The libvirt connections of all nodes.
+pub(super) fn connections(file: &Draft) -> BTreeSet<&String> {
+    file.nodes.iter().filter_map(|node| connection(file, node)).collect()
+}
+
+fn host(text: &str, checker: &mut Checker) -> Option<String> {
+    if text == "qemu:///system" {
+        return None;
+    }
+    checker.read("machines.libvirt", text, "`qemu:///system`, or `qemu+ssh://USER@HOST/system`", |text| {
+        ssh_host(text.strip_prefix("qemu+ssh://")?.strip_suffix("/system")?)
+    })
+}
+
+pub(super) fn ssh_host(host: &str) -> Option<String> {
+    let fits = !host.starts_with('-') && host.chars().all(|c| c.is_ascii_alphanumeric() || "-_.@:[]".contains(c));
+    (fits && !host.is_empty()).then(|| host.to_owned())
+}
+
+impl Machines {
+    pub(super) fn of(file: &Draft, draft: &MachinesDraft, checker: &mut Checker) -> Self {
+        let hosts: Vec<_> = connections(file).into_iter().map(|text| host(text, checker)).collect();
+        let image = |text: &str| {
+            if text.contains('/') { path(text) } else { path(&format!("/{text}")).map(|_| text.to_owned()) }
+        };
+        let (mut installer, key) = (None, "machines.installer");
+        let image = if let Some(text) = &draft.installer {
+            installer = checker.read(key, text, "an absolute path on the host", path);
+            if !draft.image.is_empty() {
+                checker.wrong(key, "either `image` or `installer`");
+            }
+            // It is deleted with its cluster, and another one on that host can have the same name.
+            Some(format!("hatui_{}_{}.qcow2", file.name, file.nodes.first().map_or("", |node| &node.name)))
+        } else {
+            checker.read("machines.image", &draft.image, "a volume of the pool, or a path on the host", image)
+        };
+        // The default network of libvirt ends at its host.
+        if hosts.len() > 1 && (draft.network.is_none() || draft.gateway.is_none()) {
+            checker.wrong("machines.network", "several hosts need a bridged `network` and its `gateway`");
+        }
+        let mut named = |key: &str, text: Option<&String>| {
+            text.map_or(Some("default".to_owned()), |text| checker.read(key, text, WORD, word)).unwrap_or_default()
+        };
+        let (network, pool) =
+            (named("machines.network", draft.network.as_ref()), named("machines.pool", draft.pool.as_ref()));
+        Self {
+            hosts,
+            installer,
+            gateway: draft.gateway.as_ref().and_then(|text| checker.ip("machines.gateway", text)),
+            image: image.unwrap_or_default(),
+            memory: checker.size_or("machines.memory", draft.memory.as_deref(), 2 << 30),
+            cpus: draft.cpus.map(|cpus| cpus.max(1)),
+            disk: checker.size_or("machines.disk", draft.disk.as_deref(), 20 << 30),
+            network,
+            pool,
+        }
+    }
+}
+
+impl Corosync {
+    pub(super) fn of(file: &Draft, checker: &mut Checker) -> Self {
+        let draft = file.corosync.clone().unwrap_or_default();
+        let transport = draft.transport.as_deref();
+        if !matches!(transport, None | Some("knet" | "udpu")) {
+            checker.wrong("corosync.transport", "`knet` (encrypted) or `udpu` (not encrypted)");
+        }
+        let token = checker.within("corosync.token", draft.token, "milliseconds", 1000..=60_000).unwrap_or(5000);
+        let qdevice = draft.qdevice.and_then(|text| checker.own_ip("corosync.qdevice", &text));
+        if qdevice.is_some() && staying(file).count() % 2 == 1 && !file.adopted {
+            checker.wrong("corosync.qdevice", "only for an even number of nodes");
+        }
+        Self { udpu: transport == Some("udpu"), token: Duration::from_millis(u64::from(token)), qdevice }
+    }
+}
+
+type Texts = BTreeMap<String, String>;
+
+/// The fence agent and the other devices.
+pub(super) fn fencing(file: &Draft, checker: &mut Checker) -> (Option<Agent>, Vec<Fence>) {
+    let first = file.fencing.as_ref().and_then(|draft| {
+        let own = |at: usize| (format!("node.{at}.fence"), file.nodes[at].fence.clone());
+        agent(file, ("fencing", &draft.agent, &draft.parameters), own, checker)
+    });
+    let mut fences: Vec<Fence> = Vec::new();
+    for (at, draft) in file.fences.iter().enumerate() {
+        let key = format!("fence.{at}");
+        let name = checker.read(&format!("{key}.name"), &draft.name, WORD, word);
+        checker.once(&format!("{key}.name"), "fence", &draft.name);
+        checker.within(&format!("{key}.level"), draft.level.map(u32::from), "a level", 1..=8);
+        for name in draft.nodes.keys().filter(|name| file.nodes.iter().all(|node| node.name != **name)) {
+            checker.wrong(format!("{key}.node"), format!("`{name}`: no such node"));
+        }
+        let own = |at: usize| {
+            let node = &file.nodes[at].name;
+            (format!("{key}.node.{node}"), draft.nodes.get(node).cloned().unwrap_or_default())
+        };
+        let agent = agent(file, (&key, &draft.agent, &draft.parameters), own, checker);
+        if let Some(same) = fences.iter().find(|fence| Some(&fence.agent) == agent.as_ref() && !file.adopted) {
+            checker.wrong(format!("{key}.ip"), format!("the same device as {}", same.name));
+        }
+        fences.extend(name.zip(agent).map(|(name, agent)| Fence { name, level: draft.level.unwrap_or(2), agent }));
+    }
+    (first, fences)
+}
+
+/// An agent with its key in the file, its name and its parameters. `own`: the key and the parameters of a node.
+fn agent(
+    file: &Draft,
+    (key, name, shared): (&str, &str, &Texts),
+    own: impl Fn(usize) -> (String, Texts),
+    checker: &mut Checker,
+) -> Option<Agent> {
+    let is_agent = |text: &str| word(text).filter(|name| name.starts_with("fence_"));
+    let name = checker.read(&format!("{key}.agent"), name, "the name of a fence agent: `fence_ipmilan`", is_agent)?;
+    let mut agent = Agent { name, parameters: values(key, shared, checker), nodes: BTreeMap::new() };
+    let nodes =
+        || file.nodes.iter().enumerate().filter(|(_, node)| !node.remove).map(|(at, node)| (&node.name, own(at)));
+    agent.nodes = nodes().map(|(name, (key, own))| (name.clone(), values(&key, &own, checker))).collect();
+    let has_plugs = agent.nodes.values().any(|own| own.contains_key("plug"));
+    for (name, (key, own)) in nodes().filter(|_| !file.adopted) {
+        let key = format!("{key}.{}", if has_plugs { "plug" } else { "ip" });
+        if let Some(other) = agent.shared_with(name) {
+            checker.wrong(key, format!("two nodes have the same fence device: it is that of {other}"));
+        } else if has_plugs && !own.contains_key("plug") {
+            checker.wrong(key, "missing: other nodes have one");
+        }
+    }
+    Some(agent)
+}
+
+impl Sbd {
+    pub(super) fn of(draft: &SbdDraft, has_qdevice: bool, checker: &mut Checker) -> Self {
+        if draft.devices.len() > 3 {
+            checker.wrong("sbd.devices", "at most 3 disks");
+        }
+        let devices: Vec<_> = draft.devices.iter().filter_map(|text| checker.device("sbd.devices", text)).collect();
+        // Corosync stands still for up to 30 s while it waits for the qdevice.
+        let least = if has_qdevice { 35 } else { 5 };
+        let timeout = checker.within("sbd.timeout", draft.timeout, "seconds", least..=120).unwrap_or(least);
+        Self { devices, timeout, softdog: draft.softdog }
+    }
+}
+
+impl Module {
+    pub(super) fn of(draft: &DrbdDraft, checker: &mut Checker) -> Option<Self> {
+        let plain = |more: &'static str| {
+            move |text: &str| {
+                let fits = text.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c) || more.contains(c));
+                (fits && text.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '/')).then(|| text.to_owned())
+            }
+        };
+        let number = |text: &str| plain("")(text).filter(|text| text.starts_with("9.") || text.starts_with("8.4."));
+        let version = checker.read("drbd.version", &draft.version, "a version such as `9.2.12`", number)?;
+        // Without `@`: a password in a URL would be in the plan and in the list of processes.
+        let place = |text: &str| plain("/:~+%")(text).filter(|text| text.starts_with('/') || text.contains("://"));
+        let why = "a URL without a login, or an absolute path on the nodes";
+        let source = match (&draft.git, &draft.tarball, draft.packages.as_slice()) {
+            (Some(git), None, []) => {
+                let tag = draft.tag.clone().unwrap_or_else(|| format!("drbd-{version}"));
+                Source::Git(
+                    checker.read("drbd.git", git, why, place)?,
+                    checker.read("drbd.tag", &tag, "a tag", plain("/"))?,
+                )
+            }
+            (None, Some(tarball), []) => {
+                let sum = |text: &str| {
+                    (text.len() == 64 && text.chars().all(|c| c.is_ascii_hexdigit())).then(|| text.to_owned())
+                };
+                let sum = checker.read(
+                    "drbd.sha256",
+                    draft.sha256.as_deref().unwrap_or_default(),
+                    "the SHA-256 sum of the tarball",
+                    sum,
+                );
+                Source::Tarball(checker.read("drbd.tarball", tarball, why, place)?, sum?)
+            }
+            (None, None, names @ [_, ..]) => Source::Packages(checker.packages("drbd.packages", names)),
+            _ => {
+                checker.wrong("drbd", "exactly one of `git`, `tarball` and `packages`");
+                return None;
+            }
+        };
+        Some(Self { version, source })
+    }
+}
+
+fn values(key: &str, parameters: &Texts, checker: &mut Checker) -> BTreeMap<String, Value> {
+    let mut values = BTreeMap::new();
+    for (name, text) in parameters {
+        let value = if let Some(path) = text.strip_prefix("file:") {
+            let kind = if KEY_FILES.contains(&name.as_str()) { Secret::Key } else { Secret::File };
+            Value::Secret(kind(path.to_owned()))
+        } else if let Some(variable) = text.strip_prefix("env:") {
+            Value::Secret(Secret::Env(variable.to_owned()))
+        } else {
+            if hatui_parsers::cib::is_secret(name) {
+                checker.wrong(
+                    format!("{key}.{name}"),
+                    "a secret does not belong into this file: use `file:PATH` or `env:NAME`",
+                );
+            }
+            Value::Plain(text.clone())
+        };
+        if word(name).is_none() || text.chars().any(char::is_control) {
+            checker.wrong(format!("{key}.{name}"), "not a parameter of a fence agent");
+        }
+        values.insert(name.clone(), value);
+    }
+    values
+}

@@ -1,0 +1,4 @@
+@@
+@@
+- only_in_later_kernels()
++ 0
