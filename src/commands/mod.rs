@@ -47,7 +47,7 @@ fn need_status(script: &Script) -> Result<(), UserError> {
     if script.app.live().picture().status.is_some() {
         return Ok(());
     }
-    let hint = "run `hatui status` to see the error of each node";
+    let hint = "run `hatui status` to see the error of each node; for slow nodes, add --wait 60";
     Err(UserError::unknown("cluster status unknown", "no node reported the Pacemaker status", hint))
 }
 

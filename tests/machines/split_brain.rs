@@ -53,24 +53,13 @@ pub(super) fn service_stays(lab: &Lab) {
     let victim = other(lab, kept);
     let before = shell(lab, kept, CONFIGURATION);
     let [sums, _] = make(lab, &hand, kept);
-    let resolve = |confirmed| {
-        lab.status(&[
-            "run",
-            "-n",
-            kept,
-            "-n",
-            victim,
-            "--yes",
-            "--confirm",
-            confirmed,
-            "drbd",
-            "resolve",
-            "store",
-            "--keep",
-            kept,
-        ])
+    let resolve = |confirmed: &str| {
+        // An emulated node can need more than the usual 10 s for its first report.
+        let words =
+            format!("run -n {kept} -n {victim} --wait 60 --yes --confirm {confirmed} drbd resolve store --keep {kept}");
+        lab.status(&words.split(' ').collect::<Vec<_>>())
     };
-    assert_ne!(resolve(kept).0, 0);
+    assert_eq!(resolve(kept).0, 64);
     assert_eq!(shell(lab, victim, "drbdadm cstate store").trim(), "StandAlone");
     let (code, text) = resolve(victim);
     assert!(code == 0 && !text.contains("web"), "exit {code}\n{text}");
