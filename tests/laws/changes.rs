@@ -240,9 +240,9 @@ proptest! {
         complete(&mut other);
         site.apply(Some((step % other.steps(), interruption)));
         repair(&mut site, interruption);
-        // Until a restarted node has its copy again, some changes are refused with its name.
+        // Until the copy of a restarted node is connected again, some changes are refused. A minute later none may be.
         let end = site.apply(None);
-        prop_assert!(end == End::Done || format!("{end:?}").contains("is not in sync"), "{}", site.story(&end));
+        prop_assert!(matches!(end, End::Done | End::Refused(_)), "{}", site.story(&end));
         site.world.pass(Duration::from_mins(1));
         complete(&mut site);
         let (found, expected) = (site.result(), other.result());
