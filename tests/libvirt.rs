@@ -177,6 +177,7 @@ impl Host {
         let lines = report.lines().filter(|line| !line.contains("fence devices:"));
         let passed: Vec<_> = lines.take_while(|line| !line.contains("data:")).collect();
         assert!(passed.len() == tests && report.contains("no record lost"), "{text}");
+        assert!(!report.contains("(Primary): no downtime"), "{text}");
         eprintln!("{}", passed.join("\n"));
     }
 

@@ -232,6 +232,19 @@ impl Stopwatch {
         all.find(|course| course.by_action && course.began >= began)
     }
 
+    /// The longest downtime of a service since a time at which all ran; `None`: none was down.
+    pub fn down_since(&self, since: Stamp, now: Stamp) -> Option<Downtime> {
+        // A course can be older: that of a lost node without services stays open for a while.
+        let courses = self.over.iter().chain(&self.running);
+        let outages = courses.flat_map(|course| course.down.values().map(|outage| (course.began, outage)));
+        let spans = outages.filter_map(|(began, outage)| {
+            let back = outage.back.unwrap_or(Moment::at(now));
+            let span = if began >= since { outage.span(now) } else { Downtime::of(outage.from, back) };
+            (back.latest > since).then_some(span)
+        });
+        spans.max_by_key(|down| down.most())
+    }
+
     /// Starts the course of an action. All events from now on belong to it.
     pub fn begin(&mut self, title: &str, at: Stamp) {
         if let Some(mut course) = self.running.take() {

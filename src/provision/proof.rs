@@ -32,9 +32,6 @@ const SILENT: Duration = Duration::from_secs(5);
 /// How long the writer may take to start.
 const STARTS: Duration = Duration::from_secs(15);
 
-/// A lost service stopped when its node last reported, which can be before the test began.
-const EARLIER: Duration = Duration::from_secs(2);
-
 states! {
     /// A part of the proof, in this order.
     Part {
@@ -455,7 +452,7 @@ impl Proof {
         // While the links are cut, the other node reports the service as lost, although it runs.
         let has_run =
             |down: &Downtime| test == Test::Links && !is_moved && !restarted[active] && down.least().is_zero();
-        let down = downtime(stopwatch, began, now).filter(|down| !has_run(down));
+        let down = stopwatch.down_since(began, now).filter(|down| !has_run(down));
         self.passed.push(Passed { words, down, pause });
         Ok(())
     }
@@ -571,13 +568,6 @@ impl Proof {
             Some(ProofOutcome::Unknown(_)) | None => 3,
         }
     }
-}
-
-/// The longest downtime of a service since a test began; `None`: no service was down.
-fn downtime(stopwatch: &Stopwatch, began: Stamp, now: Stamp) -> Option<Downtime> {
-    let courses = stopwatch.over().iter().chain(stopwatch.running());
-    let courses = courses.filter(|course| course.began + EARLIER >= began);
-    courses.filter_map(|course| Some(course.longest(now)?.1)).max_by_key(|down| down.most())
 }
 
 /// What the cluster lacks, whatever the tests show.

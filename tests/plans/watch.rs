@@ -194,6 +194,22 @@ fn a_lost_node_that_still_reports_may_run_services_until_it_is_fenced() {
 }
 
 #[test]
+fn a_downtime_is_found_in_a_course_that_began_before_it() {
+    let (mut world, mut it) = (World::named("two nodes with DRBD 9, healthy"), Stopwatch::default());
+    it.begin("earlier", world.now);
+    watch(&mut it, &mut world, 10);
+    let since = world.now;
+    for event in [LOST, SILENT, FENCED, STORE_ON_2, WEB_ON_2] {
+        world.happens(event);
+        watch(&mut it, &mut world, 2);
+    }
+    let course = it.latest().expect("a course");
+    assert!(course.began < since);
+    assert_eq!(it.down_since(since, world.now), Some(course.longest(world.now).expect("a downtime").1));
+    assert_eq!(it.down_since(world.now, world.now), None);
+}
+
+#[test]
 fn a_failed_resource_counts_as_down_since_its_last_successful_monitor() {
     let (mut world, mut it) = (World::named("three nodes, healthy"), Stopwatch::default());
     watch(&mut it, &mut world, 1);
