@@ -387,7 +387,10 @@ impl Stopwatch {
             .filter(|(_, on)| !on.is_empty())
             .filter_map(|(id, on)| seen.gone((id, on), before, (known, at), situation))
             .collect();
-        let begins = !gone.is_empty() || marks.iter().any(|(phase, _)| matches!(phase, Phase::Lost));
+        let is_lost = marks.iter().any(|(phase, _)| matches!(phase, Phase::Lost));
+        let begins = !gone.is_empty() || is_lost;
+        // The earlier loss of a node without services must not give this one its title and its start.
+        self.running.take_if(|course| is_lost && !course.by_action && course.down.is_empty());
         self.reopen(&gone, at);
         if self.running.is_none() && begins {
             let first = marks.first().map(|(phase, of)| format!("{of} {}", phase.word()));

@@ -194,6 +194,22 @@ fn a_lost_node_that_still_reports_may_run_services_until_it_is_fenced() {
 }
 
 #[test]
+fn a_loss_is_not_part_of_the_earlier_loss_of_a_node_without_services() {
+    let (mut world, mut it) = (World::named("two nodes with DRBD 9, healthy"), Stopwatch::default());
+    watch(&mut it, &mut world, 1);
+    for event in ["nodes = { ha-node-2 = \"unclean\" }", "nodes = { ha-node-2 = \"online\" }"] {
+        world.happens(event);
+        watch(&mut it, &mut world, 10);
+    }
+    assert_eq!(it.running().expect("a course").title, "ha-node-2 lost");
+    for event in [LOST, SILENT, FENCED] {
+        world.happens(event);
+        watch(&mut it, &mut world, 2);
+    }
+    assert_eq!(it.running().expect("a course").title, "ha-node-1 lost");
+}
+
+#[test]
 fn a_downtime_is_found_in_a_course_that_began_before_it() {
     let (mut world, mut it) = (World::named("two nodes with DRBD 9, healthy"), Stopwatch::default());
     it.begin("earlier", world.now);
