@@ -76,7 +76,25 @@ fn levels_bans_and_delays_decide_who_can_fence_and_who_wins() {
     assert!(setup(stopped, "").can_fence(&b, &a) && !setup(stopped, both).can_fence(&b, &a));
     assert!(!setup(stopped, "<rsc_location rsc='pdu' node='b' score='-INFINITY'/>").can_fence(&b, &a));
     assert!(!setup(("", ""), &both.replace("pdu", "gone")).can_fence(&b, &a));
+    let fixes = [("delay", "0"), ("delay", "9")].map(|pair| setup(pair, "").race_fix([&a, &b]));
+    assert_eq!(fixes, [Some("crm_resource -r bmc -p pcmk_delay_max -v 15s".to_owned()), None]);
     let guards =
         [("delay", "0"), ("delay", "9"), ("pcmk_delay_max", "5s")].map(|pair| setup(pair, "").race_guard([&a, &b]));
     assert_eq!(guards, [None, Some("a fixed delay selects the winner"), Some("a random delay selects the winner")]);
+}
+
+#[test]
+fn levels_hide_the_watchdog_unless_one_names_it() {
+    let node = NodeName::new("a");
+    let setup = |levels: &[&str]| {
+        let level = |(index, id)| format!("<fencing-level target='a' index='{index}' devices='{id}'/>");
+        let levels: String = (1..).zip(levels).map(level).collect();
+        let option = "<nvpair name='stonith-watchdog-timeout' value='10s'/>";
+        let option = format!("<crm_config><cluster_property_set>{option}</cluster_property_set></crm_config>");
+        let cib = format!("<configuration>{option}<primitive id='bmc' class='stonith'/>{levels}</configuration>");
+        read_fence_setup(cib.as_bytes()).unwrap()
+    };
+    let all = [&[][..], &["bmc"], &["bmc", "watchdog"]].map(setup);
+    assert_eq!(all.each_ref().map(|setup| setup.relies_on_watchdog(&node)), [true, false, true]);
+    assert!(all.iter().all(|setup| setup.broken_levels(&node).is_empty()));
 }

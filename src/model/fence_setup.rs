@@ -2,6 +2,14 @@
 
 use super::{NodeName, ResourceId, Text};
 
+/// The id by which a fencing level names diskless SBD.
+const WATCHDOG: &str = "watchdog";
+
+/// Whether a number or a time in Pacemaker's configuration is not zero.
+pub fn is_nonzero(value: &str) -> bool {
+    value.contains(|c: char| c.is_ascii_digit() && c != '0')
+}
+
 /// The fencing part of the configuration.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct FenceSetup {
@@ -59,7 +67,7 @@ impl FenceSetup {
     pub fn ways(&self, target: &NodeName) -> Vec<(Option<u8>, Vec<&FenceDevice>)> {
         let able =
             || self.devices.iter().filter(|device| device.targets.as_ref().is_none_or(|all| all.contains(target)));
-        let levels: Vec<_> = self.levels.iter().filter(|level| level.target.as_ref() == Some(target)).collect();
+        let levels: Vec<_> = self.levels_of(target).collect();
         if levels.is_empty() {
             return able().map(|device| (None, vec![device])).collect();
         }
@@ -71,9 +79,29 @@ impl FenceSetup {
 
     /// The levels of a node that name a device that is missing, or that cannot fence it.
     pub fn broken_levels(&self, target: &NodeName) -> Vec<u8> {
-        let (ways, levels) =
-            (self.ways(target), self.levels.iter().filter(|level| level.target.as_ref() == Some(target)));
+        let (ways, levels) = (self.ways(target), self.levels_of(target).filter(|level| !self.is_watchdog(level)));
         levels.map(|level| level.index).filter(|index| ways.iter().all(|(own, _)| *own != Some(*index))).collect()
+    }
+
+    fn levels_of<'s>(&'s self, target: &'s NodeName) -> impl Iterator<Item = &'s FenceLevel> {
+        self.levels.iter().filter(move |level| level.target.as_ref() == Some(target))
+    }
+
+    fn is_watchdog(&self, level: &FenceLevel) -> bool {
+        self.has_watchdog && level.devices.iter().all(|id| id.as_str() == WATCHDOG)
+    }
+
+    /// Whether Pacemaker waits for the watchdog of a node if no device fences it. With levels, one of them must name it.
+    pub fn relies_on_watchdog(&self, target: &NodeName) -> bool {
+        let mut levels = self.levels_of(target).peekable();
+        self.has_watchdog && (levels.peek().is_none() || levels.any(|level| self.is_watchdog(level)))
+    }
+
+    /// The command that gives two nodes a [`Self::race_guard`]; `None`: they have one, or `one` has no device.
+    pub fn race_fix(&self, [one, other]: [&NodeName; 2]) -> Option<String> {
+        let ways = self.ways(one);
+        let device = ways.first()?.1.first().filter(|_| self.race_guard([one, other]).is_none())?;
+        Some(format!("crm_resource -r {} -p pcmk_delay_max -v 15s", device.id))
     }
 
     /// Whether `user` is configured to fence `target` with devices.

@@ -41,7 +41,7 @@ pub use config::*;
 pub use corosync::*;
 pub use drbd_options::*;
 pub use facts::{Fact, FactKey, PerNodeView, Reported, facts_of, per_node};
-pub use fence_setup::{FenceDevice, FenceLevel, FenceSetup};
+pub use fence_setup::{FenceDevice, FenceLevel, FenceSetup, is_nonzero};
 pub use findings::{Evidence, Finding, FindingKey, Severity, Verdict};
 pub use generations::{Generations, Relation};
 pub use headline::{headline, verdict_word};

@@ -3,7 +3,7 @@
 use hatui_parsers::cib::{Entry, configuration};
 use hatui_parsers::skeleton::truth;
 
-use crate::model::{FenceDevice, FenceLevel, FenceSetup, NodeName, ResourceId, Text};
+use crate::model::{FenceDevice, FenceLevel, FenceSetup, NodeName, ResourceId, Text, is_nonzero};
 
 /// Reads the output of `cibadmin -Q`. No parameter that can be secret is kept.
 pub fn read_fence_setup(output: &[u8]) -> Result<FenceSetup, Text> {
@@ -17,20 +17,16 @@ pub fn read_fence_setup(output: &[u8]) -> Result<FenceSetup, Text> {
     };
     let mut levels: Vec<_> = cib.all("fencing-level").into_iter().map(level).collect();
     levels.sort_by_key(|level| level.index);
-    let is_ranked = cib.all("nvpair").iter().any(|pair| pair.get("name") == "priority" && is_set(pair.get("value")));
+    let is_ranked =
+        cib.all("nvpair").iter().any(|pair| pair.get("name") == "priority" && is_nonzero(pair.get("value")));
     let devices = cib.all("primitive").into_iter().filter(|primitive| primitive.get("class") == "stonith");
     Ok(FenceSetup {
         is_enabled: option("enabled").and_then(truth) != Some(false),
-        has_watchdog: option("watchdog-timeout").is_some_and(is_set),
-        has_priority: is_ranked && cib.option("priority-fencing-delay").is_some_and(is_set),
+        has_watchdog: option("watchdog-timeout").is_some_and(is_nonzero),
+        has_priority: is_ranked && cib.option("priority-fencing-delay").is_some_and(is_nonzero),
         devices: devices.map(|primitive| device(&cib, primitive)).collect(),
         levels,
     })
-}
-
-/// Whether a number or a time is not zero.
-fn is_set(value: &str) -> bool {
-    value.contains(|c: char| c.is_ascii_digit() && c != '0')
 }
 
 fn device(cib: &Entry<'_>, primitive: &Entry<'_>) -> FenceDevice {
@@ -43,8 +39,10 @@ fn device(cib: &Entry<'_>, primitive: &Entry<'_>) -> FenceDevice {
         one.get("score").starts_with('-')
             && around.iter().any(|outer| outer.attributes.get("id").is_some_and(|id| **id == *one.get("rsc")))
     };
-    let fixed =
-        ["pcmk_delay_base", "delay"].into_iter().filter_map(|name| primitive.value(name)).find(|delay| is_set(delay));
+    let fixed = ["pcmk_delay_base", "delay"]
+        .into_iter()
+        .filter_map(|name| primitive.value(name))
+        .find(|delay| is_nonzero(delay));
     FenceDevice {
         id: ResourceId::new(primitive.get("id")),
         agent: Text::new(primitive.get("type")),
@@ -54,6 +52,6 @@ fn device(cib: &Entry<'_>, primitive: &Entry<'_>) -> FenceDevice {
             .iter()
             .any(|outer| outer.value("target-role").is_some_and(|role| role.eq_ignore_ascii_case("stopped"))),
         fixed_delay: fixed.map(|delay| Text::new(delay.trim_end_matches('s'))),
-        has_random_delay: primitive.value("pcmk_delay_max").is_some_and(is_set),
+        has_random_delay: primitive.value("pcmk_delay_max").is_some_and(is_nonzero),
     }
 }

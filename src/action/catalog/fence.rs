@@ -144,7 +144,7 @@ fn devices(draft: &mut Draft<'_>, node: &NodeName) {
     let by_watchdog = draft
         .situation
         .option(&["stonith-watchdog-timeout", "fencing-watchdog-timeout"])
-        .is_some_and(|value| value.chars().any(|c| c.is_ascii_digit() && c != '0'));
+        .is_some_and(crate::model::is_nonzero);
     let devices: Vec<_> = draft.situation.primitives().filter(|primitive| primitive.is_fence_device()).collect();
     let enabled = |primitive: &&crate::model::Primitive| primitive.target != Some(Role::Stopped);
     if by_watchdog {

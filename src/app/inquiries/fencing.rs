@@ -18,6 +18,14 @@ const LIMIT: Duration = Duration::from_mins(1);
 /// A device, and the node that uses it.
 type Use = (ResourceId, NodeName);
 
+/// Why a check failed.
+#[derive(Debug)]
+pub(in crate::app) enum Failure {
+    /// The user may not run it: the device can work all the same.
+    Denied(Text),
+    Device(Text),
+}
+
 /// What the board shows besides the cluster status.
 #[derive(Debug, Default)]
 pub(in crate::app) struct Board {
@@ -26,7 +34,7 @@ pub(in crate::app) struct Board {
     waiting: Vec<Use>,
     running: Option<(RunId, Use)>,
     /// The end of the last check of each, and why it failed.
-    pub(in crate::app) checked: BTreeMap<Use, (Stamp, Result<(), Text>)>,
+    pub(in crate::app) checked: BTreeMap<Use, (Stamp, Result<(), Failure>)>,
 }
 
 impl Board {
@@ -65,7 +73,9 @@ impl Board {
             self.checked.retain(|_, (_, result)| result.is_err());
         }
         if let Some((_, which)) = self.running.take_if(|(own, _)| *own == run) {
-            let result = if ended.exit.success() { Ok(()) } else { Err(Text::from(ended.trouble())) };
+            // The agent's own "permission denied" is a wrong password.
+            let failure = if ended.stderr.starts_with(b"sudo:") { Failure::Denied } else { Failure::Device };
+            let result = if ended.exit.success() { Ok(()) } else { Err(failure(Text::from(ended.trouble()))) };
             self.checked.insert(which, (desk.now, result));
             self.look(desk);
         }

@@ -3,7 +3,7 @@
 mod cleared;
 mod copies;
 mod drbd;
-mod fencing;
+pub(super) mod fencing;
 mod logs;
 mod parameters;
 mod why;

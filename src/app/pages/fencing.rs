@@ -3,11 +3,10 @@
 use super::{Context, Line, Page, Sheet, Tone};
 use crate::app::App;
 use crate::app::clock::moment;
+use crate::app::inquiries::fencing::Failure;
 use crate::model::units::list;
 use crate::model::{FenceDevice, FenceSetup, FenceStatus, NodeName, PacemakerStatus};
 use crate::wire::Stamp;
-
-const RACE: &str = "high: no delay; after a lost link both nodes can be fenced";
 
 /// The page.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
@@ -50,28 +49,32 @@ impl<'a> Board<'a> {
         if !self.setup.is_enabled {
             return self.sheet.put(Line::of(Tone::Bad, "fencing disabled: the cluster fences no lost node"));
         }
-        let quorum = self.context.cluster.picture().quorum.as_ref();
-        let is_ignored = self.status.options.no_quorum_policy.as_ref().is_some_and(|policy| policy == "ignore");
-        let (tone, words) =
-            match (quorum.and_then(|quorum| quorum.quorum.zip(quorum.expected_votes)), self.nodes.as_slice()) {
-                (None, _) => (Tone::Warn, "unknown: no votes reported".to_owned()),
-                (Some((needed, all)), _) if needed > all / 2 && !is_ignored => {
-                    (Tone::Good, "none: only a majority of the votes can fence".to_owned())
-                }
-                (_, &[one, other]) => match self.setup.race_guard([one, other]) {
-                    Some(guard) => (Tone::Good, format!("low: {guard}")),
-                    None => (Tone::Warn, RACE.to_owned()),
-                },
-                _ => (Tone::Warn, "high: a partition without a majority can fence".to_owned()),
-            };
-        let device = self.setup.devices.first().filter(|_| words == RACE);
+        let (tone, words, fix) = match (self.needs_majority(), self.nodes.as_slice()) {
+            (None, _) => (Tone::Warn, "unknown: no votes reported".to_owned(), None),
+            (Some(true), _) => (Tone::Good, "none: only a majority of the votes can fence".to_owned(), None),
+            (_, &[one, other]) if let Some(guard) = self.setup.race_guard([one, other]) => {
+                (Tone::Good, format!("low: {guard}"), None)
+            }
+            (_, &[one, other]) => {
+                let words = "high: no delay; after a lost link both nodes can be fenced";
+                (Tone::Warn, words.to_owned(), self.setup.race_fix([one, other]))
+            }
+            _ => (Tone::Warn, "high: a partition without a majority can fence".to_owned(), None),
+        };
         self.sheet.field("race risk", Line::of(tone, words));
-        if let Some(device) = device {
-            self.sheet.fix(4, &[format!("crm_resource -r {} -p pcmk_delay_max -v 15s", device.id).into()]);
+        if let Some(fix) = fix {
+            self.sheet.fix(4, &[fix.into()]);
         }
         if self.setup.levels.iter().any(|level| level.target.is_none()) {
             self.sheet.note("levels by pattern or attribute are not shown: cibadmin -Q -o fencing-topology");
         }
+    }
+
+    /// Whether only a majority of the votes can fence; `None`: unknown.
+    fn needs_majority(&self) -> Option<bool> {
+        let quorum = self.context.cluster.picture().quorum.as_ref()?;
+        let is_ignored = self.status.options.no_quorum_policy.as_ref().is_some_and(|policy| policy == "ignore");
+        Some(quorum.quorum? > quorum.expected_votes? / 2 && !is_ignored)
     }
 
     /// The other nodes that are up.
@@ -94,7 +97,9 @@ impl<'a> Board<'a> {
     fn node(&mut self, target: &NodeName) {
         self.sheet.heading(target.as_str());
         let (users, able, ways) = (self.users(target), self.able(target), self.setup.ways(target));
-        let line = match (able.is_empty(), self.setup.has_watchdog) {
+        // A node resets itself only after it has lost its quorum.
+        let resets = self.setup.relies_on_watchdog(target) && self.needs_majority() != Some(false);
+        let line = match (able.is_empty(), resets) {
             (true, false) => Line::of(Tone::Bad, "no node: if it fails now, its resources stay down"),
             (true, true) => Line::of(Tone::Good, "its own watchdog"),
             (false, _) if self.status.failed_fencing(target).is_some() => {
@@ -162,8 +167,8 @@ impl<'a> Board<'a> {
             _ if board.is_checking(&which) => (Tone::Dim, "running".to_owned()),
             Some((at, Ok(()))) if has_failed => (Tone::Warn, format!("ok at {at}, but failed in Pacemaker")),
             Some((at, Ok(()))) => (Tone::Good, format!("ok at {at}")),
-            Some((at, Err(why))) if why.contains("sudo") => (Tone::Warn, format!("not permitted at {at}: {why}")),
-            Some((at, Err(why))) => (Tone::Bad, format!("failed at {at}: {why}")),
+            Some((at, Err(Failure::Denied(why)))) => (Tone::Warn, format!("not permitted at {at}: {why}")),
+            Some((at, Err(Failure::Device(why)))) => (Tone::Bad, format!("failed at {at}: {why}")),
             None if has_failed => (Tone::Bad, "failed in Pacemaker".to_owned()),
             None if runs && self.status.monitored.contains(&which) => (Tone::Good, "last monitor ok".to_owned()),
             None => (Tone::Dim, "none (press r)".to_owned()),

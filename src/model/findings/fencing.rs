@@ -2,7 +2,7 @@
 
 use super::look::{Look, in_maintenance};
 use super::{Finding, Judgement, Severity, brews, critical, fires, info, unknown, warning};
-use crate::model::{FenceStatus, Member, NodeName, PacemakerStatus, Primitive, Role, Score};
+use crate::model::{FenceStatus, Member, NodeName, PacemakerStatus, Primitive, Role, Score, is_nonzero};
 
 /// Whether a lost node can be fenced.
 pub(super) fn available(look: &Look<'_>) -> Vec<Judgement> {
@@ -10,7 +10,7 @@ pub(super) fn available(look: &Look<'_>) -> Vec<Judgement> {
     let Some(enabled) = options.fencing_enabled else {
         return vec![unknown("fencing-disabled", "cluster", "stonith-enabled missing in the cluster status")];
     };
-    let by_watchdog = look.option("stonith-watchdog-timeout").is_some_and(|value| !is_zero(value));
+    let by_watchdog = look.option("stonith-watchdog-timeout").is_some_and(|value| is_nonzero(value));
     let nodes = look.full_members().count();
     // A single node has no other node that could run its resources too.
     if look.members().len() < 2 || (enabled && (by_watchdog || nodes < 2 || !look.fence_devices().is_empty())) {
@@ -45,14 +45,10 @@ pub(super) fn available(look: &Look<'_>) -> Vec<Judgement> {
     vec![fires(look.by_source(finding, why))]
 }
 
-fn is_zero(value: &str) -> bool {
-    value.trim_start_matches('0').trim_start_matches(|c: char| c.is_ascii_alphabetic()).is_empty()
-}
-
 /// Watchdog fencing without a watchdog.
 pub(super) fn watchdog(look: &Look<'_>) -> Vec<Judgement> {
     let Some((key, _)) = look.options() else { return Vec::new() };
-    let Some(timeout) = look.option("stonith-watchdog-timeout").filter(|value| !is_zero(value)) else {
+    let Some(timeout) = look.option("stonith-watchdog-timeout").filter(|value| is_nonzero(value)) else {
         return Vec::new();
     };
     match look.option("have-watchdog").map(crate::model::Text::as_str) {
