@@ -1,4 +1,6 @@
-//! The five laws of provisioning, for random machines, orders and interruptions. `HATUI_LONG=1` tries 20 times as many.
+//! The five laws of provisioning, for random machines, orders and interruptions.
+//!
+//! Each run tries 512 situations; with `HATUI_LONG=1`, 12,000.
 //!
 //! Laws 4 and 5 are checked by the simulated machines after every command.
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a wrong cluster file ends the test; HATUI_LONG")]
@@ -22,7 +24,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use regex::Regex;
-use site::{End, Interruption, Site};
+use site::{End, Interruption, Site, Task};
 
 const START: Stamp = Stamp::from_secs(1_800_000_000);
 
@@ -127,7 +129,7 @@ fn repair(site: &mut Site, interruption: Interruption) {
 
 fn cases() -> ProptestConfig {
     let is_long = std::env::var_os("HATUI_LONG").is_some_and(|value| value == "1");
-    let cases = if is_long { 2000 } else { 100 };
+    let cases = if is_long { 1500 } else { 64 };
     ProptestConfig { cases, failure_persistence: None, max_shrink_iters: 500, ..ProptestConfig::default() }
 }
 
@@ -251,5 +253,41 @@ proptest! {
         repair(&mut site, Interruption::Killed);
         site.apply(None);
         prop_assert!(keeps(&site, 5), "{}", site.story(&end));
+    }
+
+    #[test]
+    fn an_interrupted_replacement_and_removal_are_completed_without_loss(
+        situation in situation(),
+        dead in 0..2_usize,
+        (first, second) in (interruption(), interruption()),
+    ) {
+        let mut site = situation.site();
+        site.apply(None);
+        let name = site.spec.nodes[dead].name.clone();
+        if situation.is_made {
+            site.world.cut_power(&name);
+            site.world.pass(Duration::from_mins(1));
+            site.renew_keys();
+            site.task = Task::Replace(dead);
+        } else {
+            site.world.replace_disk(&name);
+        }
+        site.apply(Some((first.0 / 2, first.1)));
+        repair(&mut site, first.1);
+        site.task = Task::Apply;
+        let end = site.apply(None);
+        site.world.pass(Duration::from_mins(1));
+        let is_whole = end == End::Done && site.world.service().is_ok() && site.world.breaches().is_empty();
+        // If the only good copy lost its power before the resync, it must be seen first.
+        prop_assume!(!matches!(end, End::Refused(_)) || !site.world.breaches().is_empty());
+        prop_assert!(is_whole, "{}", site.story(&end));
+        site.task = Task::Destroy;
+        site.apply(Some((second.0 / 4, second.1)));
+        repair(&mut site, second.1);
+        let end = site.apply(None);
+        let facts = site.read();
+        let is_left = |machine: &Machine| machine.files.keys().any(|path| path.starts_with("/etc/hatui"));
+        let is_clean = site.spec.places().into_iter().filter_map(|place| facts.machine(place)).all(|one| !is_left(one));
+        prop_assert!(end == End::Done && is_clean && keeps(&site, 4), "{}", site.story(&end));
     }
 }

@@ -173,7 +173,8 @@ impl Host {
     /// Runs a proof, which must pass so many tests.
     fn prove(&self, words: &[&str], tests: usize) {
         let text = done(self.provision(words));
-        let report = text.split_once("failover proved\n").unwrap_or_else(|| panic!("{text}")).1;
+        let report = text.split_once("failover proved\n").or(text.split_once("tests passed\n"));
+        let report = report.unwrap_or_else(|| panic!("{text}")).1;
         let lines = report.lines().filter(|line| !line.contains("fence devices:"));
         let passed: Vec<_> = lines.take_while(|line| !line.contains("data:")).collect();
         assert!(passed.len() == tests && report.contains("no record lost"), "{text}");
@@ -184,6 +185,7 @@ impl Host {
     /// Whether nothing is left of what hatui made.
     fn is_clean(&self) {
         assert_eq!(self.run(&["virsh", "list", "--all", "--name"]).trim(), "");
+        assert_eq!(self.run(&["virsh", "pool-list", "--all", "--name"]).trim(), "default");
         let volumes = self.run(&["virsh", "vol-list", "default"]);
         assert_eq!(volumes.lines().filter(|line| line.contains("/var/lib")).count(), 1, "{volumes}");
         let left = "ls /usr/local/sbin/hatui-fence /etc/hatui /run/hatui/step /root/.local/state/hatui/*/*hosts; \
@@ -241,14 +243,20 @@ fn a_cluster_is_built_proved_and_removed() {
 fn three_kills_the_whole_proof_and_a_deleted_machine() {
     let cluster = CLUSTER.replace("qemu:///", "qemu+ssh://root@192.168.122.1/").replace("4 GiB", "400 MiB");
     let Some(host) = Host::up("bookworm", "ready", &cluster) else { return };
+    host.play(&[
+        ("three kills", kill_three_times),
+        ("the rest, and the whole proof", |host| host.prove(&["apply", "--yes"], 6)),
+        ("the machine of the Primary is deleted", replace_the_primary),
+    ]);
+}
+
+fn kill_three_times(host: &Host) {
     host.run(&["sh", "-c", "cd /root/.ssh; cp id_ed25519.pub authorized_keys; ssh-keyscan 192.168.122.1 >known_hosts"]);
-    // Other steps in each run; they are printed.
+    // Other steps in each run; they are printed. None comes after the service is configured: no proof would follow.
     let seed = usize::try_from(std::process::id()).unwrap();
     for steps in [seed, seed / 14, seed / 196].map(|number| 8 + number % 14) {
         host.apply_killed(|text| text.matches(" …\n").count() >= steps);
     }
-    host.prove(&["apply", "--yes"], 6);
-    replace_the_primary(&host);
 }
 
 fn replace_the_primary(host: &Host) {
@@ -273,10 +281,18 @@ fn replace_the_primary(host: &Host) {
 #[ignore = "takes half an hour"]
 fn bare_machines_that_exist() {
     let Some(host) = Host::up("trixie", "bare", CLUSTER) else { return };
-    host.with_machines();
-    host.build();
-    assert!(!host.on(0, "cibadmin --query").contains("ipmi-secret"));
-    host.prove(&["test", "--only", "power", "--confirm", "my_cluster"], 2);
+    host.play(&[
+        ("two machines", Host::with_machines),
+        ("packages and the cluster", Host::build),
+        ("power cuts", |host| {
+            assert!(!host.on(0, "cibadmin --query").contains("ipmi-secret"));
+            host.prove(&["test", "--only", "power", "--confirm", "my_cluster"], 2);
+        }),
+        ("destroy", destroy_on_existing_machines),
+    ]);
+}
+
+fn destroy_on_existing_machines(host: &Host) {
     done(host.provision(&["destroy", "--confirm", "my_cluster"]));
     for at in [0, 1] {
         let left =

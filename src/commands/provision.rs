@@ -142,7 +142,7 @@ impl Ground {
 
     /// Reads the machines and plans.
     async fn look(&self, planner: &PlanFn) -> Result<(Facts, Plan), UserError> {
-        self.plan(planner, self.site.read().await).await
+        self.plan(planner, self.site.inspect().await).await
     }
 
     /// The same, after the steps of an earlier run have ended.

@@ -116,6 +116,7 @@ pub(super) fn show_own(planner: &mut Planner<'_>) {
     let text = planner.cib().to_owned();
     if let Ok(cib) = configuration(text.as_bytes()) {
         risks::stray_nodes(planner, &cib);
+        risks::failed(planner, &|id| own.contains(&format!("id=\"{id}\"")));
         show(planner, &cib, &|id| own.is_empty() || own.contains(&format!("id=\"{id}\"")));
     }
 }

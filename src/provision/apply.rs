@@ -54,7 +54,7 @@ pub enum ApplyOrder {
 pub enum Outcome {
     /// Nothing is left to do.
     Done,
-    /// The plan was refused: the checks tell why.
+    /// The plan was refused, or what is left needs the operator: the checks tell why.
     Refused(Vec<Check>),
     /// A machine cannot be read, or still runs a step, with the reason.
     Unknown(String),
@@ -90,6 +90,7 @@ pub struct Apply {
     cancelled: bool,
     /// Whether the first plan, which was confirmed, interrupts a service.
     may_interrupt: Option<bool>,
+    is_new: bool,
 }
 
 enum State {
@@ -133,6 +134,7 @@ impl Apply {
             ended: None,
             cancelled: false,
             may_interrupt: None,
+            is_new: false,
         }
     }
 
@@ -163,8 +165,11 @@ impl Apply {
         if plan.is_refused() {
             return self.end(Outcome::Refused(plan.checks), now);
         }
+        self.is_new |= plan.is_new;
+        plan.checks.retain(|check| check.level == Level::Critical);
         match plan.steps.iter().map(|step| step.phase).min() {
-            None => self.end(Outcome::Done, now),
+            None if plan.checks.is_empty() => self.end(Outcome::Done, now),
+            None => self.end(Outcome::Refused(plan.checks), now),
             Some(phase) => self.start(phase, &plan.steps, facts, now),
         }
     }
@@ -335,6 +340,11 @@ impl Apply {
     /// The end; `None`: not yet.
     pub fn outcome(&self) -> Option<&Outcome> {
         if let State::Over(outcome) = &self.state { Some(outcome) } else { None }
+    }
+
+    /// Whether this run made the cluster: only then a failover test may follow without a question.
+    pub fn is_new(&self) -> bool {
+        self.is_new
     }
 
     /// The running steps.

@@ -6,7 +6,7 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::{Input, Net, Place};
+use super::{Input, Net, Place, Secret};
 
 pub use read::{facts_argv, host_argv, read_host, read_machine};
 
@@ -21,6 +21,8 @@ pub struct Facts {
     pub others: BTreeMap<Place, Seen<Machine>>,
     /// Random material for what does not exist yet.
     pub fresh: Fresh,
+    /// The SHA-256 sums of the secrets that the cluster file names, as far as this host has them.
+    pub secrets: BTreeMap<Secret, String>,
 }
 
 impl Facts {
@@ -134,6 +136,8 @@ pub struct Machine {
     pub standby: Vec<String>,
     /// The names of the nodes with a failed fencing in the history.
     pub unfenced: Vec<String>,
+    /// The ids of the resources whose start has failed, and that run on no node.
+    pub failed: Vec<String>,
     /// The parameters of the installed fence agents of the specification, by their metadata.
     pub agents: BTreeMap<String, Vec<Parameter>>,
     /// The name of its watchdog: `Software Watchdog`; `None`: it has none.

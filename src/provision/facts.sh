@@ -348,7 +348,7 @@ corosync() {
   say corosync members="${members#,}" quorate=$quorate vote=$vote
 }
 pacemaker() {
-  local line name online= unclean= standby= unfenced= cib=/var/lib/pacemaker/cib/cib.xml
+  local line name online= unclean= standby= unfenced= active=, failed= cib=/var/lib/pacemaker/cib/cib.xml
   has cibadmin || return
   ask cibadmin -Q -o configuration
   if [ $code != 0 ]; then
@@ -368,12 +368,18 @@ pacemaker() {
   while read -r line; do
     case $line in
       '<node '*' standby="true"'*) name=${line#*name=\"} standby+=,${name%%\"*} ;;&
+      '<resource '*' active="true"'*) name=${line#* id=\"} active+=${name%%[\":]*}, ;;
+      # The failures come after the resources.
+      '<failure '*'_start_0" '*)
+        name=${line#*op_key=\"} name=${name%%_start_0\"*}
+        [[ $active = *,"$name",* ]] || failed+=,$name ;;
       '<fence_event '*'status="failed"'*) name=${line#*target=\"} unfenced+=,${name%%\"*} ;;
       '<node '*' online="true"'*' pending="false"'*' unclean="false"'*) line=${line#*name=\"} online+=,${line%%\"*} ;;
       '<node '*' unclean="true"'*) line=${line#*name=\"} unclean+=,${line%%\"*} ;;
     esac
   done < <(printf '%s\n' "$said")
-  say pacemaker online="${online#,}" unclean="${unclean#,}" standby="${standby#,}" unfenced="${unfenced#,}"
+  say pacemaker online="${online#,}" unclean="${unclean#,}" standby="${standby#,}" unfenced="${unfenced#,}" \
+    failed="${failed#,}"
 }
 # The parameters of a fence agent, if it is installed.
 agent() { # NAME

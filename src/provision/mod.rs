@@ -27,8 +27,8 @@ pub use facts::{
 };
 pub use job::{Blank, Input, Job, Place, step_argv};
 pub use plan::{
-    Check, Level, Phase, Plan, Section, State, Step, destroy, expected_host, host_key, is_image, is_proof_due,
-    is_recorded, plan, record_proof, removal, replace,
+    Check, Level, Phase, Plan, Section, State, Step, destroy, expected_host, host_key, is_image, is_new_machine,
+    is_proved, is_recorded, plan, record_proof, removal, replace,
 };
 pub use proof::{Part, Passed, Proof, ProofNews, ProofOrder, ProofOutcome, writer_argv};
 pub use spec::{

@@ -25,13 +25,13 @@ mod system;
 use core::time::Duration;
 
 pub use destroy::destroy;
-pub use record::{is_proof_due, is_recorded, record_proof};
+pub use record::{is_proved, is_recorded, record_proof};
 pub use replace::replace;
 
 use super::{Facts, Job, Machine, Place, Seen, Spec, Volume, adopt};
 use crate::model::states;
 
-pub use machines::{expected_host, host_key, is_image, removal};
+pub use machines::{expected_host, host_key, is_image, is_new_machine, removal};
 
 /// What has to be done.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -40,6 +40,8 @@ pub struct Plan {
     pub checks: Vec<Check>,
     /// The steps, in an order in which they can run. Empty: all is as the file says.
     pub steps: Vec<Step>,
+    /// Whether the steps configure the first service of the cluster: nobody can be using it yet.
+    pub is_new: bool,
 }
 
 impl Plan {
@@ -64,11 +66,6 @@ impl Plan {
             State::Refused => 2,
             State::Unknown => 3,
         }
-    }
-
-    /// Whether it creates the file system of a volume. Otherwise the service may be in use already.
-    pub fn makes_filesystem(&self) -> bool {
-        self.steps.iter().any(|step| matches!(&step.job, Job::Erase(blank, _) if blank.path.starts_with("/dev/drbd")))
     }
 }
 

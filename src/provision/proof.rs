@@ -173,6 +173,7 @@ pub struct Passed {
     pub down: Option<Downtime>,
     /// The longest time without a write to the volume, while the service stayed on its node.
     pub pause: Duration,
+    test: Test,
 }
 
 /// The running test.
@@ -228,6 +229,8 @@ pub struct Proof {
     /// The index of the volume that is tested, and the tests that are left, each with that of its volume.
     volume: usize,
     left: VecDeque<(usize, Test)>,
+    /// The parts that were not asked for.
+    omitted: Vec<Part>,
     /// The number of records on the volumes that were tested before.
     earlier: u64,
     current: Option<Current>,
@@ -262,6 +265,7 @@ impl Proof {
         Self {
             volume: 0,
             left,
+            omitted: Part::ALL.into_iter().filter(|part| !parts.contains(part)).collect(),
             earlier: 0,
             checks: improvements(&spec),
             spec,
@@ -453,7 +457,7 @@ impl Proof {
         let has_run =
             |down: &Downtime| test == Test::Links && !is_moved && !restarted[active] && down.least().is_zero();
         let down = stopwatch.down_since(began, now).filter(|down| !has_run(down));
-        self.passed.push(Passed { words, down, pause });
+        self.passed.push(Passed { words, down, pause, test });
         Ok(())
     }
 
@@ -492,7 +496,10 @@ impl Proof {
             self.stage = Stage::Busy;
             return Some(order);
         }
-        self.outcome = Some(ProofOutcome::Proved);
+        if self.passed.is_empty() {
+            self.fail("no test was possible".to_owned());
+        }
+        self.outcome.get_or_insert(ProofOutcome::Proved);
         None
     }
 
@@ -534,6 +541,19 @@ impl Proof {
     /// The passed tests, in order.
     pub fn passed(&self) -> &[Passed] {
         &self.passed
+    }
+
+    /// Whether all tests are passed, and the loss of a Primary was one of them.
+    pub fn has_failed_over(&self) -> bool {
+        let is_loss = |passed: &Passed| passed.test.moves() && passed.test != Test::Move;
+        self.outcome == Some(ProofOutcome::Proved) && self.passed.iter().any(is_loss)
+    }
+
+    /// The parts that were not asked for, or that the proof did not complete.
+    pub fn untested(&self) -> Vec<Part> {
+        let open = || self.left.iter().map(|(_, test)| *test).chain(self.current.iter().map(|current| current.test));
+        let is_open = |part: &Part| open().any(|test| part.tests(&self.spec, 0).contains(&test));
+        Part::ALL.into_iter().filter(|part| self.omitted.contains(part) || is_open(part)).collect()
     }
 
     /// What was not as expected or not tested, then what to improve.

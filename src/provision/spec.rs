@@ -101,6 +101,11 @@ impl Spec {
     pub fn fence_parameters(&self) -> impl Iterator<Item = (&String, &Value)> {
         self.agents().flat_map(|agent| agent.parameters.iter().chain(agent.nodes.values().flatten()))
     }
+
+    /// The secrets among them.
+    pub fn secrets(&self) -> impl Iterator<Item = &Secret> {
+        self.fence_parameters().filter_map(|(_, value)| if let Value::Secret(one) = value { Some(one) } else { None })
+    }
 }
 
 /// Machines to make with libvirt. Sizes in bytes.
@@ -317,7 +322,7 @@ pub enum Value {
 }
 
 /// Where a secret is, on the host of hatui.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Secret {
     /// The first line of this file.
     File(String),

@@ -42,8 +42,11 @@ pub fn proof_text(spec: &Spec, proof: &Proof, now: Stamp, is_markdown: bool) -> 
     for line in passed_lines(proof) {
         let _ = writeln!(text, "{item}{line}");
     }
-    if let (false, Some(ProofOutcome::Proved)) = (proof.passed().is_empty(), proof.outcome()) {
+    if proof.outcome() == Some(&ProofOutcome::Proved) {
         let _ = writeln!(text, "{item}data: no record lost, {} written", count_records(proof.records()));
+    }
+    if !proof.untested().is_empty() {
+        let _ = writeln!(text, "{item}not tested: {}", untested(proof).join(", "));
     }
     if is_markdown {
         for check in proof.checks() {
@@ -61,6 +64,10 @@ pub fn passed_lines(proof: &Proof) -> Vec<String> {
     proof.passed().iter().map(|test| format!("{}: {}", test.words, result(test))).collect()
 }
 
+fn untested(proof: &Proof) -> Vec<&'static str> {
+    proof.untested().into_iter().map(Part::word).collect()
+}
+
 fn count_records(number: u64) -> String {
     count(usize::try_from(number).unwrap_or(usize::MAX), "record")
 }
@@ -71,9 +78,10 @@ fn result(test: &Passed) -> String {
 }
 
 fn headline(proof: &Proof) -> String {
+    let passed = if proof.has_failed_over() { "failover proved" } else { "tests passed" };
     match proof.outcome() {
-        Some(ProofOutcome::Proved) if proof.exit_code() == 0 => "failover proved".to_owned(),
-        Some(ProofOutcome::Proved) => "failover proved, with warnings".to_owned(),
+        Some(ProofOutcome::Proved) if proof.exit_code() == 0 => passed.to_owned(),
+        Some(ProofOutcome::Proved) => format!("{passed}, with warnings"),
         Some(ProofOutcome::Failed(why)) => format!("failover test failed: {why}"),
         Some(ProofOutcome::Unknown(why)) => format!("failover test stopped: {why}"),
         Some(ProofOutcome::Cancelled) => "failover test cancelled".to_owned(),
@@ -105,6 +113,7 @@ pub fn proof_json(spec: &Spec, proof: &Proof, now: Stamp) -> String {
         "why": why,
         "fence_devices_tested": proof.has_tested_devices(),
         "tests": proof.passed().iter().map(test).collect::<Value>(),
+        "not_tested": untested(proof),
         "records": proof.records(),
         "checks": checks_json(&proof.checks()),
     });

@@ -236,7 +236,7 @@ impl Wizard {
         self.effects.extend(orders.into_iter().map(Effect::Run));
         if self.page == Page::Run && run.apply.outcome() == Some(&Outcome::Done) {
             self.page = Page::Proof;
-            if run.is_new {
+            if run.apply.is_new() {
                 self.effects.push(Effect::Prove);
             } else {
                 let why = "No failover test: the cluster is not new. To test it: hatui provision test";

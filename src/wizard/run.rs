@@ -21,8 +21,6 @@ const LONGEST: usize = 4096;
 /// A run.
 pub(super) struct Run {
     pub(super) apply: Apply,
-    /// Whether it makes a new cluster: nobody uses its service yet.
-    pub(super) is_new: bool,
     spec: Spec,
     /// How long its steps normally take.
     lasts: Duration,
@@ -38,7 +36,6 @@ impl Run {
         let names = spec.names();
         let mut run = Self {
             apply: Apply::new(names, again),
-            is_new: plan.makes_filesystem(),
             spec,
             lasts: plan.lasts(),
             open: BTreeMap::new(),

@@ -2,7 +2,10 @@
 
 use std::time::Duration;
 
-use hatui::provision::{Draft, Erasure, Level, Spec, State, adopt, plan, plan_erasing};
+use hatui::provision::{
+    Apply, Draft, Erasure, Facts, Job, Level, Machine, Outcome, Plan, Secret, Seen, Spec, State, Step, adopt, destroy,
+    plan, plan_erasing, replace,
+};
 use hatui::report::{provision_summary, provision_text};
 use hatui::sim::machines::{Before, Past, SimulatedMachines};
 use proptest::prelude::*;
@@ -40,6 +43,16 @@ const CHANGES: &[(&str, &str, &str, bool)] = &[
     ("add-sbd", "", "sbd", true),
     ("remove-sbd", "sbd", "", false),
     ("to-nine", "", "nine", true),
+    ("to-nine-from-a-tarball", "", "nine-tarball", true),
+    ("to-nine-from-packages", "", "nine-packages", true),
+    ("add-xvm", "", "xvm", false),
+    ("add-scsi", "", "scsi", true),
+    ("pdus-before-the-watchdog", "-", "third pdus diskless", false),
+    ("erase", "-", "erase", false),
+    ("grow-xfs", "made xfs", "made xfs larger", false),
+    ("mount-point", "", "mount", true),
+    ("service-address", "", "service-address", true),
+    ("transport-and-service-address", "udpu", "service-address", true),
     ("add-unit", "", "unit", false),
     ("remove-unit", "unit", "", true),
     ("add-service-address", "unit no-address", "unit", true),
@@ -79,7 +92,20 @@ fn spec(features: &str) -> Spec {
             }
             "without-volume" => file.volumes[1].remove = true,
             "larger" => file.volumes[0].size = text("6 GiB"),
-            "import" => file.nodes[1].disk = text("/dev/vdb"),
+            "xfs" => file.volumes[0].filesystem = text("xfs"),
+            "mount" => "/srv/other".clone_into(&mut file.volumes[0].mount),
+            "service-address" => file.services[0].address = text("192.168.122.240/24"),
+            "nine-tarball" => {
+                file.drbd =
+                    part(&format!("[drbd]\nversion = '9.2.12'\ntarball = '/srv/drbd.tgz'\nsha256 = '{:064}'", 0)).drbd;
+            }
+            "nine-packages" => file.drbd = part("[drbd]\nversion = '9.2.12'\npackages = ['drbd-dkms']").drbd,
+            "xvm" => {
+                file.fences = part("[[fence]]\nname = 'xvm'\nagent = 'fence_xvm'\nkey_file = 'file:/xvm.key'").fences
+            }
+            "scsi" => file.fences = part("[[fence]]\nname = 'san'\nlevel = 1\nagent = 'fence_scsi'").fences,
+            "diskless" => file.sbd = part("[sbd]").sbd,
+            "import" | "erase" => file.nodes[1].disk = text("/dev/vdb"),
             "copies" => file.volumes[0].nodes = file.nodes.iter().map(|node| node.name.clone()).collect(),
             "tiebreaker" => file.volumes[0].tiebreaker = text("ha-node-3"),
             "nine" => file.drbd = part("[drbd]\nversion = '9.2.12'\ngit = 'https://github.com/LINBIT/drbd'").drbd,
@@ -125,6 +151,11 @@ fn edit(site: &mut Site, features: &str) {
                 site.world.add_disk(&node.name, serial, 1 << 30);
             }
         }
+    }
+    if features.contains("erase") {
+        site.world.sign("ha-node-2", "/dev/vdb", "gpt");
+        site.world.confirm("ha-node-2", "/dev/vdb");
+        site.allowed.extend(Erasure::parse("ha-node-2:data-ha-node-2:gpt"));
     }
     if features.contains("import") {
         site.world.add_files("ha-node-2", "store");
@@ -251,4 +282,132 @@ proptest! {
         let different: Vec<_> = found.iter().chain(&expected).filter(differs).collect();
         prop_assert!(different.is_empty(), "{}\n{different:#?}", site.story(&End::Done));
     }
+
+    #[test]
+    fn laws_4_and_5_hold_in_a_change_with_a_used_disk_and_power_cuts(
+        (_, before, after, _) in proptest::sample::select(CHANGES),
+        (order, disk) in any::<(u64, Option<usize>)>(),
+        events in proptest::collection::vec((any::<Option<usize>>(), interruption()), 1..3),
+    ) {
+        let mut site = site(before, after, order);
+        let facts = site.read();
+        let steps = plan_erasing(&site.spec, &facts, &site.allowed).steps;
+        let disks: Vec<_> = steps.iter().filter_map(|step| match &step.job {
+            Job::Erase(blank, _) => Some((step.place.name(&site.spec).to_owned(), blank.path.as_str())),
+            _ => None,
+        }).collect();
+        let used = disk.and_then(|at| disks.get(at.checked_rem(disks.len())?));
+        if used.is_some_and(|(node, path)| site.world.sign(node, path, "LVM2_member")) {
+            let end = site.apply(None);
+            prop_assert!(matches!(end, End::Refused(_)), "{used:?}: {}", site.story(&end));
+        }
+        for (node, (step, interruption)) in events {
+            site.apply(Some((step % steps.len(), interruption)));
+            if let Some(at) = node {
+                site.world.cut_power(&site.spec.nodes[at % site.spec.nodes.len()].name);
+            }
+            // The service writes.
+            site.world.pass(Duration::from_mins(1));
+            site.read();
+            repair(&mut site, interruption);
+        }
+        let end = site.apply(None);
+        prop_assert!(site.world.breaches().is_empty(), "{}", site.story(&end));
+    }
+}
+
+/// The plan after something else was changed than the file.
+fn replanned(before: &str, after: &str, change: impl FnOnce(&mut Facts)) -> Plan {
+    let mut site = site(before, after, 0);
+    let mut facts = site.read();
+    change(&mut facts);
+    plan(&site.spec, &facts)
+}
+
+fn node(facts: &mut Facts, at: usize) -> &mut Machine {
+    let Seen::Read(machine) = &mut facts.nodes[at] else { panic!("it was read") };
+    machine
+}
+
+#[test]
+fn only_the_first_service_makes_a_cluster_new() {
+    let is_new = |before, after| replanned(before, after, |_| ()).is_new;
+    assert_eq!([is_new("-", "made"), is_new("", "volume")], [true, false]);
+}
+
+#[test]
+fn a_changed_password_is_tested_before_it_replaces_the_old_one() {
+    let with = |is_same: bool| {
+        replanned("", "", |facts| {
+            let old = node(facts, 0).files["/etc/hatui/fence-ha-node-2.password"].sum.clone();
+            node(facts, 0).failed.push("fence-ha-node-2".to_owned());
+            facts.secrets.insert(Secret::File("/root/ipmi".to_owned()), if is_same { old } else { "new".to_owned() });
+        })
+    };
+    assert_eq!(with(true).state(), State::Done);
+    let plan = with(false);
+    let words: Vec<_> = plan.steps.iter().filter_map(|step| step.words.strip_prefix("ha-node-1: ")).collect();
+    let (path, test) = ("/etc/hatui/fence-ha-node-2.password", "test the fence device fence-ha-node-2");
+    let (cleanup, wait) = ("clean up fence-ha-node-2", "wait until fence-ha-node-2 runs");
+    let [new, old, remove] = [format!("write {path}-new"), format!("write {path}"), format!("remove {path}-new")];
+    assert_eq!(words, [&new, test, &old, &remove, cleanup, wait]);
+    assert!(format!("{:?}", plan.steps[1].job).contains(&format!("password_script=cat {path}-new")));
+}
+
+#[test]
+fn a_service_that_cannot_start_is_no_success() {
+    let plan =
+        replanned("unit", "unit", |facts| node(facts, 0).failed = ["store-nginx", "other"].map(str::to_owned).into());
+    let critical: Vec<_> = plan.checks.iter().filter(|check| check.level == Level::Critical).collect();
+    assert!(matches!(critical[..], [check] if check.what.starts_with("store-nginx Stopped")), "{plan:?}");
+    let mut apply = Apply::new(Vec::new(), std::sync::Arc::new(move |_| plan.clone()));
+    apply.read(&Facts::default(), START);
+    assert!(matches!(apply.outcome(), Some(Outcome::Refused(_))));
+}
+
+#[test]
+fn a_disk_of_someone_else_is_neither_attached_nor_deleted() {
+    let mut site = site("made", "made volume", 0);
+    let mut facts = site.read();
+    let Seen::Read(host) = &mut facts.hosts[0] else { panic!("it was read") };
+    host.volumes.insert("ha-node-1-db.qcow2".to_owned(), 1 << 30);
+    for plan in [plan(&site.spec, &facts), destroy(&site.spec, &facts, &["db".to_owned()])] {
+        let is_touched = |step: &Step| format!("{:?}", step.job).contains("ha-node-1-db.qcow2");
+        assert!(plan.is_refused() && !plan.steps.iter().any(is_touched), "{plan:?}");
+    }
+}
+
+#[test]
+fn an_old_machine_stays_if_the_new_one_would_be_refused() {
+    let mut site = site("made", "made", 0);
+    site.world.cut_power("ha-node-2");
+    site.renew_keys();
+    let mut facts = site.read();
+    assert_eq!(replace(&site.spec, &facts, "ha-node-2").unwrap().state(), State::Due);
+    "StandAlone".clone_into(&mut node(&mut facts, 0).drbd.replicas.get_mut("store").unwrap().connection);
+    assert_eq!(replace(&site.spec, &facts, "ha-node-2").unwrap().state(), State::Refused);
+}
+
+#[test]
+fn a_new_machine_is_made_before_it_needs_the_disk_of_sbd() {
+    let plan = replanned("-", "made sbd", |_| ());
+    assert!(!plan.is_refused() && plan.checks.iter().any(|check| check.what.contains("no disk")), "{plan:?}");
+}
+
+#[test]
+fn resources_of_someone_else_are_not_started() {
+    let plan = replanned("-", "", |facts| {
+        node(facts, 0).cib = Some("<configuration><primitive id='x'/></configuration>".to_owned())
+    });
+    assert!(plan.is_refused() && plan.checks[0].what.contains("hatui did not configure"), "{plan:?}");
+}
+
+#[test]
+fn the_service_stops_before_its_copies_are_disconnected() {
+    let mut site = site("", "", 0);
+    let mut facts = site.read();
+    assert_eq!(destroy(&site.spec, &facts, &[]).steps[0].words, "ha-node-1: stop all resources");
+    node(&mut facts, 1).drbd.replicas.clear();
+    let warning = &destroy(&site.spec, &facts, &[]).checks[0];
+    assert!(warning.node.as_deref() == Some("ha-node-1") && warning.what.contains("newest data"), "{warning:?}");
 }

@@ -4,8 +4,8 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use hatui::provision::{
-    Check, Erasure, Facts, Fresh, Input, Job, Level, Machine, Phase, Place, Plan, Seen, Spec, Step, facts_argv,
-    host_argv, plan_erasing, read_host, read_machine, step_argv,
+    Check, Erasure, Facts, Fresh, Input, Job, Level, Machine, Phase, Place, Plan, Seen, Spec, Step, destroy,
+    facts_argv, host_argv, plan_erasing, read_host, read_machine, replace, step_argv,
 };
 use hatui::report::provision_text;
 use hatui::sim::machines::{HOST, Mishap, SimulatedMachines};
@@ -35,11 +35,23 @@ pub(crate) enum Interruption {
     Mishap(Mishap),
 }
 
+/// The command.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) enum Task {
+    #[default]
+    Apply,
+    /// `apply --replace` with this node.
+    Replace(usize),
+    /// `destroy`, which keeps the data.
+    Destroy,
+}
+
 /// The machines of a cluster, and everything that was done there.
 pub(crate) struct Site {
     pub spec: Spec,
     pub world: SimulatedMachines,
     pub allowed: Vec<Erasure>,
+    pub task: Task,
     fresh: Fresh,
     /// Decides which step runs first where several can.
     order: u64,
@@ -58,7 +70,7 @@ struct Round {
 
 impl Site {
     pub(crate) fn new(spec: Spec, world: SimulatedMachines, fresh: Fresh, order: u64) -> Self {
-        Self { spec, world, allowed: Vec::new(), fresh, order, is_hurt: false, rounds: Vec::new() }
+        Self { spec, world, allowed: Vec::new(), task: Task::Apply, fresh, order, is_hurt: false, rounds: Vec::new() }
     }
 
     /// Runs until nothing is left to do. The interruption comes at the step with its number.
@@ -67,7 +79,12 @@ impl Site {
         let mut done = Vec::new();
         for _ in 0..20 {
             let facts = self.wait();
-            let plan = plan_erasing(&self.spec, &facts, &self.allowed);
+            let first = match self.task {
+                Task::Apply => None,
+                Task::Replace(at) => replace(&self.spec, &facts, &self.spec.nodes[at].name),
+                Task::Destroy => Some(destroy(&self.spec, &facts, &[])),
+            };
+            let plan = first.unwrap_or_else(|| plan_erasing(&self.spec, &facts, &self.allowed));
             let words: std::collections::BTreeSet<_> = plan.steps.iter().map(|step| &step.words).collect();
             assert!(
                 plan.is_refused() || words.len() == plan.steps.len(),
@@ -229,6 +246,11 @@ impl Site {
             );
         }
         facts
+    }
+
+    /// Another run of hatui has other random keys.
+    pub(crate) fn renew_keys(&mut self) {
+        self.fresh.host_keys.values_mut().for_each(|pair| pair.public.push('x'));
     }
 
     /// The number of steps that were run.

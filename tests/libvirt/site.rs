@@ -11,6 +11,7 @@ fn a_file_system_is_imported_and_a_second_level_fences() {
         ("their disks and links", prepare),
         ("a file system without room is refused", refused),
         ("import", import),
+        ("a changed password is tested", password),
         ("SBD fences the Primary, whose BMC fails", second_level),
         ("destroy", destroy),
     ]);
@@ -66,6 +67,15 @@ fn import(host: &Host) {
     done(host.provision(&["apply", "--yes", "--no-proof", "--import", IMPORT]));
     done(host.provision(&["plan"]));
     host.on(0, "corosync-quorumtool -s | grep 'Total votes: *3' && corosync-cfgtool -n | grep '10.0.1.2.* connected'");
+}
+
+fn password(host: &Host) {
+    host.run(&["sh", "-c", "echo wrong >/root/ipmi"]);
+    let (code, text) = host.provision(&["apply", "--yes"]);
+    assert!(code == 2 && text.contains("failed: ha-node-"), "{text}");
+    host.on(0, "grep -x ipmi-secret /etc/hatui/fence-ha-node-2.password");
+    host.run(&["sh", "-c", "echo ipmi-secret >/root/ipmi"]);
+    done(host.provision(&["apply", "--yes"]));
 }
 
 fn second_level(host: &Host) {

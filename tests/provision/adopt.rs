@@ -141,6 +141,10 @@ const MISTAKES: &[(&str, &str)] = &[
     ("UpToDate Connected", "UpToDate StandAlone"),
     (r#" with-rsc-role="Master""#, ""),
     (r#"first-action="promote""#, ""),
+    (r#"role="Master" score="INFINITY""#, r#"role="Master" score="100""#),
+    (r#"first-action="promote""#, r#"kind="Optional" first-action="promote""#),
+    ("disk { fencing resource-and-stonith; }", "options { quorum majority; }"),
+    (r#""stonith-enabled" value="true""#, r#""stonith-watchdog-timeout" value="10s""#),
     ("<constraints>", r#"<constraints><rsc_location id="drbd-fence-by-handler-data-ms_drbd" rsc="ms_drbd"/>"#),
     (
         "<constraints>",
@@ -163,6 +167,7 @@ const FAULTS: &[Fault] = &[
     ("agent missing", |node| node.agents.clear()),
     ("standby until its restart", |node| node.standby.push(node.name.clone())),
     ("failed fencing", |node| node.unfenced.push(node.name.clone())),
+    ("failed start", |node| node.failed.push("p_web".to_owned())),
     ("offline", |node| node.online.clear()),
     ("resource file missing", |node| drop(node.files.remove("/etc/drbd.d/r0.res"))),
     ("other key", |node| drop(node.files.insert("/etc/corosync/authkey".to_owned(), File::default()))),

@@ -91,7 +91,7 @@ fn planner() -> PlanFn {
                 lasts: Duration::from_secs(20),
             }
         };
-        Plan { checks: Vec::new(), steps: missing.iter().map(step).collect() }
+        Plan { steps: missing.iter().map(step).collect(), ..Plan::default() }
     })
 }
 
@@ -394,6 +394,7 @@ fn every_job() -> Plan {
     Plan {
         checks: vec![check(Level::Warning, "one link"), check(Level::Note, "ext4 \x1b[2J")],
         steps: jobs.into_iter().enumerate().map(step).collect(),
+        is_new: false,
     }
 }
 
@@ -468,7 +469,7 @@ fn a_downtime_that_was_not_confirmed_stops_the_run() {
             after: Vec::new(),
             lasts: Duration::ZERO,
         };
-        Plan { checks: vec![check; facts.nodes.len()], steps: vec![step] }
+        Plan { checks: vec![check; facts.nodes.len()], steps: vec![step], is_new: false }
     };
     for is_confirmed in [false, true] {
         let (mut apply, now) = (Apply::new(Vec::new(), Arc::new(plan)), Stamp::default());

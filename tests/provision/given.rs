@@ -88,6 +88,7 @@ pub(crate) fn facts(machines: impl IntoIterator<Item = Machine>) -> Facts {
     Facts {
         hosts: Vec::new(),
         others: BTreeMap::new(),
+        secrets: BTreeMap::new(),
         nodes: machines.into_iter().map(|machine| Seen::Read(Box::new(machine))).collect(),
         fresh: Fresh {
             logins: vec!["ssh-ed25519 AAAAlogin admin@desk".to_owned()],

@@ -206,6 +206,22 @@ printf '\000\000\000\200\203\164\002\153' | dd of="$2" bs=1 seek=$((32 * 1048576
 "#;
 
 #[test]
+fn a_failed_start_is_reported_unless_the_resource_runs() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    let status =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/parsers/fixtures/pacemaker-2.1.5/resource-failed/ha-node-1/crm_mon.xml");
+    let failed = |edit: &str| {
+        sandbox.script(&format!(
+            "cd /usr/sbin && echo \"echo '<configuration/>'\" >cibadmin && echo \"sed '{edit}' {status}\" >crm_mon && chmod 755 cibadmin crm_mon"
+        ));
+        sandbox.facts().failed
+    };
+    let (start, stopped) = ("s/monitor_3000/start_0/", "s/ active=.true./ /");
+    assert_eq!([failed(start), failed(stopped)].concat(), [""; 0]);
+    assert_eq!(failed(&format!("{start};{stopped}")), ["batch"]);
+}
+
+#[test]
 fn a_node_reports_its_cluster() {
     let Some(sandbox) = Sandbox::start() else { return };
     let Some(disk) = sandbox.disk() else { return };

@@ -117,6 +117,10 @@ async fn cut_links_are_restored_and_the_fenced_node_returns() {
     let steps = prove(&mut session, &mut proof).await;
     let text = proof_text(&existing(), &proof, session.clock.now(), false);
     assert_eq!(proof.outcome(), Some(&ProofOutcome::Proved), "{text}");
+    assert!(
+        text.contains("tests passed") && text.contains("not tested: move, fence-secondary, fence-primary, power\n"),
+        "{text}"
+    );
     assert_eq!(proof.cleaning().len(), 2, "the volume may be on each node");
     assert_rules(steps.iter().find(|step| step.words.starts_with("cut the links")).unwrap());
 }
@@ -167,7 +171,7 @@ async fn a_cancelled_proof_begins_no_test() {
     proof.cancel();
     prove(&mut session, &mut proof).await;
     assert_eq!((proof.outcome(), proof.exit_code()), (Some(&ProofOutcome::Cancelled), 2));
-    assert!(proof.passed().is_empty());
+    assert!(proof.passed().is_empty() && proof.untested() == Part::ALL);
 }
 
 #[test]

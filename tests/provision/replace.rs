@@ -2,9 +2,7 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::{
-    Domain, Facts, File, Job, Machine, Phase, Seen, Spec, is_proof_due, plan, record_proof, replace,
-};
+use hatui::provision::{Domain, Facts, File, Job, Machine, Phase, Seen, Spec, is_proved, plan, record_proof, replace};
 
 use super::given::{blank, existing, facts, golden, host, made};
 use super::storage::{copy, told, with_files};
@@ -20,7 +18,7 @@ fn constraint(node: &str) -> String {
 
 /// The first node is dead, the second one runs the service. `running`: the state of the old virtual machine.
 fn lost(spec: &Spec, running: Option<bool>) -> Facts {
-    let mut survivor = blank(spec, 1);
+    let [_, mut survivor] = with_files(&existing(), [blank(spec, 0), blank(spec, 1)]);
     copy(&mut survivor, "ext4 Primary UpToDate Connecting");
     (survivor.cib, survivor.online) = (Some(constraint("ha-node-2")), vec!["ha-node-2".to_owned()]);
     let mut facts = facts([blank(spec, 0), survivor]);
@@ -66,7 +64,7 @@ fn a_dead_node_is_replaced_only_if_no_data_can_be_lost() {
     assert_eq!(add("virtual machine deleted", &virtual_spec, &lost(&virtual_spec, None), "ha-node-1"), None);
     let off = lost(&virtual_spec, Some(false));
     let plan = add("virtual machine off", &virtual_spec, &off, "ha-node-1").unwrap();
-    assert!(!plan.is_refused() && plan.steps.iter().all(|step| step.words.starts_with("ha-node-1: ")));
+    assert!(!plan.is_refused() && plan.steps.iter().all(|step| step.words.starts_with("ha-node-1: ")), "{plan:?}");
 
     let mut refused = |name: &str, spec: &Spec, change: &dyn Fn(&mut Facts), node: &str| {
         let mut facts = lost(spec, Some(true));
@@ -89,8 +87,6 @@ fn a_dead_node_is_replaced_only_if_no_data_can_be_lost() {
 fn a_new_node_has_its_copy_before_pacemaker_starts_and_is_resynced() {
     let spec = existing();
     let mut facts = lost(&spec, None);
-    let [_, configured] = with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]);
-    survivor(&mut facts).files = configured.files;
     survivor(&mut facts).cib = Some(
         r#"<configuration><resources><primitive id="d"><instance_attributes id="i">
         <nvpair id="n" name="drbd_resource" value="store"/></instance_attributes></primitive></resources></configuration>"#
@@ -117,7 +113,7 @@ fn the_new_machine_is_not_removed_again() {
 }
 
 #[test]
-fn a_proof_is_due_once() {
+fn a_proof_is_recorded() {
     let spec = existing();
     let record = |proof: &str| {
         let text = format!(r#"{{"version":1,"cluster":"my_cluster","created":"hatui","proof":"{proof}"}}"#);
@@ -130,12 +126,11 @@ fn a_proof_is_due_once() {
         }
         facts(machines)
     };
-    assert!(is_proof_due(&with(["due", "due"])));
-    assert!(!is_proof_due(&with(["due", "skipped"])), "one node was replaced");
-    assert!(!is_proof_due(&facts([blank(&spec, 0), blank(&spec, 1)])), "hatui did not make this cluster");
-    let steps = record_proof(&spec, &with(["due", "due"]), "skipped");
+    assert!(!is_proved(&with(["due", "skipped"])));
+    assert!(is_proved(&with(["due", "2027-01-15T08:00:00Z"])), "one node was replaced");
+    let steps = record_proof(&spec, &with(["due", "due"]), "2027-01-15T08:00:00Z");
     let texts = steps
         .iter()
         .map(|step| if let Job::Write { content, .. } = &step.job { format!("{content:?}") } else { String::new() });
-    assert_eq!(texts.filter(|text| text.contains("skipped") && !text.contains("due")).count(), 2);
+    assert_eq!(texts.filter(|text| text.contains("2027") && !text.contains("due")).count(), 2);
 }

@@ -47,6 +47,7 @@ fn the_real_tools_accept_each_kind_of_cluster() {
         ("", PDUS, &[r#"index="2" devices="fence-ha-node-1_a,fence-ha-node-1_b""#]),
         ("", scsi, &["Fence (on) ha-node-1"]),
         ("", xvm, &[r#"value="/etc/hatui/fence-ha-node-1_xvm.key_file""#]),
+        ("", &format!("{THIRD}{PDUS}[sbd]\n"), &[r#"target="ha-node-3" index="9" devices="watchdog""#]),
         ("", "[corosync]\nqdevice = '10.0.0.9'\n[sbd]\n", &[r#"watchdog-timeout" value="70s""#]),
     ] {
         let spec = file(volume, more);

@@ -116,19 +116,6 @@ fn a_run_continues_where_the_last_one_ended() {
     golden("storage-continued", text);
 }
 
-#[test]
-fn a_cluster_with_a_file_system_is_not_new() {
-    let spec = existing();
-    let bare = [blank(&spec, 0), blank(&spec, 1)];
-    assert!(plan(&spec, bare.clone()).makes_filesystem());
-    let mut used = with_files(&spec, bare);
-    for machine in &mut used {
-        copy(machine, "ext4 Secondary UpToDate Connected");
-    }
-    let plan = plan(&spec, used);
-    assert!(!plan.steps.is_empty() && !plan.makes_filesystem());
-}
-
 type Change = fn(&mut Spec, &mut [Machine; 2]);
 
 /// What can be wrong before anything is written.

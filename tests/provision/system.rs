@@ -444,7 +444,7 @@ fn after(change: Change) -> (Plan, String) {
     change(&mut spec, machine(&mut facts, 1));
     let plan = plan(&spec, &facts);
     let new = plan.checks.iter().filter(|check| !usual.contains(check)).cloned().collect();
-    let new = checks(&Plan { checks: new, steps: Vec::new() });
+    let new = checks(&Plan { checks: new, ..Plan::default() });
     (plan, new)
 }
 
@@ -492,4 +492,23 @@ fn nothing_is_planned_for_machines_that_cannot_be_read() {
     let plan = plan(&spec, &facts);
     assert!(plan.steps.is_empty());
     golden("system-unreadable", shown(&plan));
+}
+
+/// `-base` and `-extra` are from the documentation of Ubuntu Server. From 24.10 on, the names of Debian 13 are assumed.
+#[test]
+fn each_system_gets_its_own_packages() {
+    let (spec, mut text) = (existing(), String::new());
+    for (system, version) in
+        [("debian", "12"), ("debian", "13"), ("ubuntu", "22.04"), ("ubuntu", "24.04"), ("ubuntu", "24.10")]
+    {
+        let mut facts = bare(&spec);
+        for at in [0, 1] {
+            let machine = machine(&mut facts, at);
+            (machine.system, machine.version) = (system.to_owned(), version.to_owned());
+        }
+        for step in plan(&spec, &facts).steps.iter().filter(|step| step.words == "ha-node-1: install packages") {
+            text.extend([system, " ", version, ": ", &format!("{:?}\n", step.job)]);
+        }
+    }
+    golden("system-packages", text);
 }

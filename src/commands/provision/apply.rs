@@ -8,7 +8,7 @@ use super::{Ground, clusters, proof};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
-use crate::provision::{Apply, Outcome, PlanFn, State, destroy as plan_to_destroy};
+use crate::provision::{Apply, Outcome, PlanFn, State, destroy as plan_to_destroy, is_proved};
 use crate::report::{applied_text, checks_text, provision_summary};
 use crate::runtime::provision::{Lines, Log, carry_out};
 
@@ -42,18 +42,27 @@ pub(super) async fn apply(context: &Context, file: &ClusterFile, allowed: &Allow
 
 async fn apply_on(context: &Context, ground: &Ground, allowed: &Allowed<'_>) -> Result<ExitCode, UserError> {
     let planner = ground.planner(allowed.disks, allowed.replace)?;
-    let asked = Asked::Yes(allowed.yes);
-    let asked = match change(context, ground, &planner, &asked).await? {
-        Changed::Done { is_new } => {
+    let (is_new, was_proved) = match change(context, ground, &planner, &Asked::Yes(allowed.yes)).await? {
+        Changed::Done { is_new, was_proved } => {
             clusters::tell(context, ground)?;
-            // An earlier run made the cluster, and its service may be in use since.
-            (!is_new).then_some(&asked)
+            (is_new, was_proved)
         }
-        // An earlier run may have been killed just before the proof.
-        Changed::Needless => Some(&asked),
+        Changed::Needless { was_proved } => {
+            // The run that made the cluster may have ended before this.
+            if !ground.spec.is_adopted {
+                clusters::add(context, &ground.spec, &ground.folder);
+            }
+            (false, was_proved)
+        }
         Changed::Not(code) => return Ok(code),
     };
-    Box::pin(proof::after_apply(context, ground, allowed.no_proof, asked)).await
+    if is_new && !allowed.no_proof {
+        return Box::pin(proof::after_apply(context, ground)).await;
+    }
+    if !was_proved && !ground.spec.is_adopted {
+        let _ = writeln!(stderr(), "failover not tested\n  fix: hatui provision test");
+    }
+    Ok(ExitCode::SUCCESS)
 }
 
 /// Removes what hatui made, after the name of the cluster was given.
@@ -69,7 +78,7 @@ pub(super) async fn destroy(
     let changed = change(context, &ground, &planner, &Asked::Name(confirm)).await;
     ground.site.close().await;
     Ok(match changed? {
-        Changed::Done { .. } | Changed::Needless => {
+        Changed::Done { .. } | Changed::Needless { .. } => {
             clusters::forget(context, &ground);
             ExitCode::SUCCESS
         }
@@ -82,9 +91,10 @@ enum Changed {
     Done {
         /// Whether the cluster is new: its service is not in use yet.
         is_new: bool,
+        was_proved: bool,
     },
     /// There was nothing to do.
-    Needless,
+    Needless { was_proved: bool },
     /// No.
     Not(ExitCode),
 }
@@ -95,7 +105,7 @@ async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &As
     loop {
         print(&provision_summary(&ground.spec, &facts, &plan))?;
         match plan.state() {
-            State::Done => return Ok(Changed::Needless),
+            State::Done if plan.exit_code() == 0 => return Ok(Changed::Needless { was_proved: is_proved(&facts) }),
             State::Due => {}
             _ => return Ok(Changed::Not(ExitCode::from(plan.exit_code().max(2)))),
         }
@@ -116,17 +126,17 @@ async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &As
     let names = ground.spec.names();
     let mut apply = Apply::new(names, PlanFn::clone(planner));
     carry_out(&mut apply, &facts, (&ground.spec, &ground.site), ground.clock, &log, &mut lines).await?;
-    result(ground, &apply, &log, plan.makes_filesystem())
+    result(ground, &apply, &log, is_proved(&facts))
 }
 
-/// Prints the result of a run. `is_new`: whether it made a new cluster.
-fn result(ground: &Ground, apply: &Apply, log: &Log, is_new: bool) -> Result<Changed, UserError> {
+/// Prints the result of a run. `was_proved`: whether the failover had been proved before.
+fn result(ground: &Ground, apply: &Apply, log: &Log, was_proved: bool) -> Result<Changed, UserError> {
     let (name, log) = (&ground.spec.name, log.path().display());
     let again = "run the same command again: it continues from there";
     let (code, text) = match apply.outcome() {
         Some(Outcome::Done) => {
             print(&format!("{name}: done after {}\n", applied_text(apply, ground.clock.now())))?;
-            return Ok(Changed::Done { is_new });
+            return Ok(Changed::Done { is_new: apply.is_new(), was_proved });
         }
         Some(Outcome::Refused(checks)) => (2, format!("{name}: stopped\n{}", checks_text(checks))),
         Some(Outcome::Failed(why)) => {

@@ -1,8 +1,9 @@
 //! `hatui provision plan --out DIR`: the files of a plan, to look at them or to check them with other tools.
 #![expect(clippy::disallowed_methods, reason = "this writes files")]
 
+use std::collections::BTreeMap;
 use std::io::{Write as _, stderr};
-use std::path::{Path, PathBuf};
+use std::path::{Component, Path, PathBuf};
 use std::process::ExitCode;
 
 use super::super::{Context, print};
@@ -12,29 +13,31 @@ use crate::error::UserError;
 use crate::provision::{Facts, Fresh, Input, Job, Place, Seen, Spec, Step, expected_host, plan};
 use crate::report::checks_text;
 
-/// Writes each file that the machines would get to `folder/MACHINE/PATH`, the parts of the CIB among them. Prints their
+/// Writes each file that the machines have from hatui or would get to `folder/MACHINE/PATH`, the parts of the CIB among them. Prints their
 /// paths. Secrets are left out. Machines that exist are read, with the errors and exit codes of the plan; for those that hatui
 /// makes, the files of a new cluster are written without any connection, for a host with libvirt's defaults.
 pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Path) -> Result<ExitCode, UserError> {
     let spec = read_spec(file)?;
     let is_read = spec.machines.is_none();
-    let plan = if is_read {
+    let (facts, plan) = if is_read {
         let ground = Ground::open(context, file)?;
         let looked = ground.look(&ground.planner(&UsedDisks::default(), None)?).await;
         ground.site.close().await;
-        looked?.1
+        looked?
     } else {
         let hosts = vec![Seen::Read(Box::new(expected_host(&spec))); spec.hosts().len()];
         let fresh = Fresh { logins: vec![String::new()], ..Fresh::default() };
         let others = [(Place::Qnetd, Seen::Read(Box::default()))].into();
-        plan(&spec, &Facts { hosts, nodes: vec![Seen::Absent; spec.nodes.len()], others, fresh })
+        let facts = Facts { hosts, nodes: vec![Seen::Absent; spec.nodes.len()], others, fresh, ..Facts::default() };
+        let plan = plan(&spec, &facts);
+        (facts, plan)
     };
     let _ = write!(stderr(), "{}", checks_text(&plan.checks));
     if !is_read {
         let _ = writeln!(stderr(), "note: no machine was read: facts are assumed, and fence agents are not checked");
     }
-    for step in &plan.steps {
-        let Some((path, text)) = file_of(&spec, step) else { continue };
+    let planned = plan.steps.iter().filter_map(|step| file_of(&spec, step));
+    for (path, text) in written(&spec, &facts).chain(planned).collect::<BTreeMap<_, _>>() {
         let target = folder.join(path);
         let written = target.parent().map_or(Ok(()), std::fs::create_dir_all);
         written.and_then(|()| std::fs::write(&target, text)).map_err(|error| {
@@ -45,6 +48,19 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
     }
     // Without a report, it is unknown whether there is something to do.
     Ok(ExitCode::from(if is_read || plan.is_refused() { plan.exit_code() } else { 0 }))
+}
+
+/// The paths and the texts of the files that hatui wrote to the nodes before.
+fn written<'a>(spec: &'a Spec, facts: &'a Facts) -> impl Iterator<Item = (PathBuf, &'a str)> {
+    let nodes = spec.nodes.iter().zip(&facts.nodes).filter_map(|(node, seen)| Some((&node.name, seen.read()?)));
+    nodes.flat_map(|(name, machine)| {
+        machine.files.iter().filter(|(_, file)| file.written.is_some()).filter_map(move |(path, file)| {
+            // A node chooses these paths.
+            let path = Path::new(path.trim_start_matches('/'));
+            let is_below = path.components().all(|part| matches!(part, Component::Normal(_)));
+            Some((Path::new(name).join(path), file.text.as_deref().filter(|_| is_below)?))
+        })
+    })
 }
 
 /// The path and the text of what a step writes to a file or passes to libvirt.

@@ -15,7 +15,7 @@ use crate::app::{App, Source};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::{headline, verdict_word};
-use crate::provision::{Facts, Level, Part, Proof, ProofOutcome, Spec, is_proof_due, record_proof};
+use crate::provision::{Facts, Level, Part, Proof, ProofOutcome, Spec, record_proof};
 use crate::report::{checks_text, outages_text, proof_json, proof_text, provision_summary};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Lines, Log, Site, Target, prove, run_all};
@@ -73,42 +73,16 @@ async fn test_on(
     Box::pin(run(context, ground, &facts, &parts, wanted)).await
 }
 
-/// The proof at the end of `apply`, if it created the cluster. Returns the exit code. `asked`: what must confirm it first, if
-/// this run had nothing else to do.
-pub(super) async fn after_apply(
-    context: &Context,
-    ground: &Ground,
-    no_proof: bool,
-    asked: Option<&Asked<'_>>,
-) -> Result<ExitCode, UserError> {
-    let facts = ground.site.read().await;
-    if ground.spec.is_adopted || !is_proof_due(&facts) {
-        return Ok(ExitCode::SUCCESS);
-    }
-    if no_proof {
-        warn(record(ground, &facts, "skipped").await);
-        let _ = writeln!(stderr(), "failover not tested\n  fix: hatui provision test");
-        return Ok(ExitCode::SUCCESS);
-    }
+/// The proof at the end of the `apply` that made the cluster. Returns the exit code.
+pub(super) async fn after_apply(context: &Context, ground: &Ground) -> Result<ExitCode, UserError> {
     let _ = write!(stderr(), "{}", outages_text(&ground.spec, &Part::ALL));
-    if let Some(asked) = asked {
-        confirmed(asked, &ground.spec.name)?;
-    }
-    // Written first: after an interrupted proof, the next `apply` must not fence nodes that may be in use.
-    warn(record(ground, &facts, "skipped").await);
-    let wanted = Wanted { only: &[], report: None, json: false };
+    let (facts, wanted) = (ground.site.read().await, Wanted { only: &[], report: None, json: false });
     Box::pin(run(context, ground, &facts, &Part::ALL, &wanted)).await
 }
 
 /// The same on a page of the wizard. Returns the report.
 pub(super) async fn on_page(context: &Context, ground: &Ground, mut lines: Lines) -> String {
     let facts = ground.site.read().await;
-    if !is_proof_due(&facts) {
-        return "No failover test: the cluster is not new.".to_owned();
-    }
-    if let Err(why) = record(ground, &facts, "skipped").await {
-        lines.tell(&why);
-    }
     match Box::pin(tested(context, ground, &facts, &Part::ALL, &mut lines)).await {
         Ok((proof, _)) => proof_text(&ground.spec, &proof, ground.clock.now(), false),
         Err(error) => error.to_string(),
@@ -135,17 +109,6 @@ pub(super) async fn simulated(
     Box::pin(prove(&mut proof, &mut script, &site, clock, None, &mut lines)).await;
     script.stop().await;
     proof_text(&spec, &proof, clock.now(), false)
-}
-
-/// Writes the state of the proof to the nodes.
-async fn record(ground: &Ground, facts: &Facts, proof: &str) -> Result<(), String> {
-    run_all(&ground.site, record_proof(&ground.spec, facts, proof)).await
-}
-
-fn warn(done: Result<(), String>) {
-    if let Err(why) = done {
-        let _ = writeln!(stderr(), "hatui: {why}");
-    }
 }
 
 async fn run(
@@ -191,8 +154,8 @@ async fn tested(
     for step in proof.cleaning() {
         done.push(run_all(&ground.site, [step]).await);
     }
-    if proof.outcome() == Some(&ProofOutcome::Proved) {
-        done.push(record(ground, facts, &rfc3339(clock.now())).await);
+    if proof.has_failed_over() {
+        done.push(run_all(&ground.site, record_proof(spec, facts, &rfc3339(clock.now()))).await);
     }
     for why in done.into_iter().filter_map(Result::err) {
         lines.tell(&why);

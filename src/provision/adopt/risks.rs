@@ -1,5 +1,7 @@
 //! What will break the next failover of a cluster, worst first: loss of data, then a service that stays down.
 
+use std::collections::BTreeSet;
+
 use hatui_parsers::cib::Entry;
 
 use super::describe::{between, mount_of, root, with_agent};
@@ -37,7 +39,7 @@ pub(super) fn find(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetu
     }
     let own = with_agent(cib, "drbd");
     let unmanaged = machines.iter().flat_map(Resource::all).map(|file| file.name);
-    for name in unmanaged.collect::<std::collections::BTreeSet<_>>() {
+    for name in unmanaged.collect::<BTreeSet<_>>() {
         if own.iter().all(|drbd| drbd.value("drbd_resource") != Some(&name)) {
             let what = format!("DRBD {name} is not a resource of Pacemaker: nothing promotes its other copy");
             planner.check(Warning, None, what, "add it as a promotable clone of ocf:linbit:drbd");
@@ -45,8 +47,18 @@ pub(super) fn find(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetu
     }
     quorum(planner, cib, setup);
     stray_nodes(planner, cib);
+    failed(planner, &|_| true);
     for (at, machine) in machines.iter().enumerate() {
         node(planner, at, machine, &machines[0]);
+    }
+}
+
+/// Resources that Pacemaker has given up. It has nothing left to do then, as after a successful start.
+pub(super) fn failed(planner: &mut Planner<'_>, matters: &dyn Fn(&str) -> bool) {
+    let ids: BTreeSet<_> = planner.machines.iter().flat_map(|machine| machine.failed.clone()).collect();
+    for id in ids.iter().filter(|id| matters(id)) {
+        let fix = format!("find the cause: hatui logs {id}; then: crm_resource --cleanup --resource {id}");
+        planner.check(Critical, None, format!("{id} Stopped: its start failed"), fix);
     }
 }
 
@@ -111,7 +123,10 @@ fn fencing(planner: &mut Planner<'_>, setup: &FenceSetup) {
                 format!("find the cause: stonith_admin --history {target} --verbose"),
             );
         }
-        if broken.is_empty() && !setup.has_watchdog && !names.iter().any(|user| setup.can_fence(user, target)) {
+        if broken.is_empty()
+            && !setup.relies_on_watchdog(target)
+            && !names.iter().any(|user| setup.can_fence(user, target))
+        {
             let fix = format!(
                 "create or enable a fence device with pcmk_host_list={target}; check: stonith_admin --list {target}"
             );
@@ -163,8 +178,12 @@ fn policies(planner: &mut Planner<'_>, machine: &Machine, file: &Resource) {
         "handlers {{ fence-peer \"/usr/lib/drbd/crm-fence-peer{end}\"; {after} \"/usr/lib/drbd/crm-unfence-peer{end}\"; }}"
     );
     let version = |package: &str| machine.packages.get(package).map(|version| Text::new(version));
+    let quorum = file.option("quorum").filter(|quorum| !["off", "1"].contains(quorum));
+    if quorum.is_some() && file.hosts().count() < 3 {
+        add(Critical, "quorum with two nodes: a Secondary that is left alone cannot be promoted", "quorum off");
+    }
     match file.option("fence-peer").filter(|_| file.option("fencing").is_some_and(|policy| policy != "dont-care")) {
-        None if file.option("quorum").is_some_and(|quorum| quorum != "off") => {}
+        None if quorum.is_some() && file.hosts().count() >= 3 => {}
         None => add(
             Critical,
             "no DRBD fencing: a failover can promote an old copy",
@@ -207,12 +226,10 @@ fn copy(planner: &mut Planner<'_>, machine: &Machine, file: &Resource, source: &
     if !replica.is_current() && !machine.unread.iter().any(|(what, _)| what == "drbd") {
         let state =
             if replica.is_up() { format!("{} {}", replica.disk, replica.connection) } else { "down".to_owned() };
-        planner.check(
-            Critical,
-            node,
-            format!("DRBD {name} is {}: this copy cannot take over", state.trim_end()),
-            "hatui status",
-        );
+        // Of several connections, the report has the worst.
+        let is_unsure = replica.disk == "UpToDate" && file.hosts().count() > 2;
+        let (level, effect) = if is_unsure { (Warning, "may be old") } else { (Critical, "cannot take over") };
+        planner.check(level, node, format!("DRBD {name} is {}: this copy {effect}", state.trim_end()), "hatui status");
     }
     if let Some(found) =
         machine.disk(disk).filter(|found| found.path == disk && found.kind != "lvm" && !found.link.is_empty())
@@ -265,6 +282,20 @@ fn placement(planner: &mut Planner<'_>, cib: &Entry<'_>, drbd: &Entry<'_>, file:
         );
         planner.check(Critical, None, format!("{then} can start before {id} is promoted: no order"), create(xml));
     }
+    for (kind, mandatory) in [("rsc_colocation", r#"score="INFINITY""#), ("rsc_order", r#"kind="Mandatory""#)] {
+        let is_weak = |one: &&Entry<'_>| match kind {
+            "rsc_order" => ["Optional", "Serialize"].contains(&one.get("kind")) || one.get("score") == "0",
+            _ => one.get("score").parse::<i32>().is_ok_and(|score| score < 1_000_000),
+        };
+        let all = between(cib, kind, &[clone, group]);
+        if let Some(weak) = all.first().filter(|_| all.iter().all(is_weak)) {
+            let name = weak.get("id");
+            // The schema allows only one of `kind` and `score` in an order.
+            let set = if weak.get("score").is_empty() { mandatory } else { r#"score="INFINITY""# };
+            let fix = format!(r#"cibadmin --modify --xml-text '<{kind} id="{name}" {set}/>'"#);
+            planner.check(Critical, None, format!("{name} is not mandatory: {then} can start without {id}"), fix);
+        }
+    }
     let folder = mount.value("directory").unwrap_or_default();
     for machine in members.iter().filter(|machine| fstab(machine, folder).is_some_and(|line| !line.contains("noauto")))
     {
@@ -286,17 +317,14 @@ fn quorum(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetup) {
                     what,
                     format!("in {PATH} on both nodes, under quorum: two_node: 1; then: corosync-cfgtool -R"),
                 );
-            } else if let (Some((_, devices)), None, true) =
-                (setup.ways(one).first(), setup.race_guard([one, other]), setup.is_enabled)
-            {
-                let fix =
-                    devices.first().map(|device| format!("crm_resource -r {} -p pcmk_delay_max -v 15s", device.id));
-                planner.check(
-                    Warning,
-                    None,
-                    "no fencing delay: after a lost link, both nodes can fence each other",
-                    fix.unwrap_or_default(),
-                );
+            } else if let Some(fix) = setup.race_fix([one, other]).filter(|_| setup.is_enabled) {
+                let what = "no fencing delay: after a lost link, both nodes can fence each other";
+                planner.check(Warning, None, what, fix);
+            }
+            if setup.has_watchdog {
+                let what = "diskless SBD with two votes: a node that is cut off keeps its quorum, but counts as reset";
+                let fix = "add a qdevice; or add fence devices, then: crm_attribute -n stonith-watchdog-timeout -D";
+                planner.check(Critical, None, what, fix);
             }
         }
         _ if is_ignored => {

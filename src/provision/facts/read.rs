@@ -201,8 +201,8 @@ impl Machine {
                 (self.quorate, self.has_vote) = (is("quorate"), is("vote"));
             }
             "pacemaker" => {
-                [self.online, self.unclean, self.standby, self.unfenced] =
-                    ["online", "unclean", "standby", "unfenced"].map(list);
+                [self.online, self.unclean, self.standby, self.unfenced, self.failed] =
+                    ["online", "unclean", "standby", "unfenced", "failed"].map(list);
             }
             "parameter" => {
                 self.agents.entry(text("agent")).or_default().push(Parameter {

@@ -4,7 +4,7 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::corosync_conf::Conf;
+use super::corosync_conf::{Conf, PATH};
 use super::record::Record;
 use super::system::major;
 use super::{Level, Planner, Section, State, fencing};
@@ -130,6 +130,11 @@ fn check_owner(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     if let Some(tool) = adopt::linstor(machine) {
         let what = format!("{tool} is installed: LINSTOR manages DRBD here");
         planner.check(Level::Refused, name, what, format!("use another machine, or: apt-get purge {tool}"));
+    }
+    let is_own = Record::of(machine).is_some() || machine.files.get(PATH).is_some_and(|file| file.written.is_some());
+    if !is_own && machine.cib.as_ref().is_some_and(|cib| cib.contains("<primitive")) {
+        let fix = "if nobody needs them: systemctl stop pacemaker; rm /var/lib/pacemaker/cib/*";
+        planner.check(Level::Refused, name, "its CIB has resources that hatui did not configure", fix);
     }
     if let Some(record) = Record::of(machine).filter(|record| record.cluster != spec.name) {
         let what = format!("it belongs to the cluster {}", record.cluster);

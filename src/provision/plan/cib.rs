@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use hatui_parsers::cib::{Entry, configuration};
 
 use super::{Level, Planner};
-use crate::provision::{Input, Job, Place};
+use crate::provision::{Input, Job, Place, Service};
 use crate::wire::Argv;
 
 /// The difference between a part of the configuration and what it shall be.
@@ -171,7 +171,10 @@ pub(super) fn delete(name: &str, id: &str) -> Job {
 
 /// Waits until Pacemaker has nothing left to do. `seconds`: how long that normally takes.
 pub(super) fn wait(planner: &mut Planner<'_>, until: &str, seconds: u64) {
-    let job = Job::run("crm_resource", &["--wait", "--timeout=300s"]);
+    // A service with a timeout of its own may need it for its file system, its address and each unit.
+    let own = |service: &Service| u64::from(service.timeout.unwrap_or_default()) * (2 + service.units.len() as u64);
+    let limit = 300 + planner.spec.volumes.iter().map(|volume| own(&volume.service)).max().unwrap_or_default();
+    let job = Job::run("crm_resource", &["--wait", &format!("--timeout={limit}s")]);
     planner.step(planner.lead(), format!("wait until {until}"), job, seconds);
 }
 

@@ -2,7 +2,7 @@
 
 use super::disks::with_copy;
 use super::record::{RECORD, Record, RecordedDisk};
-use super::{Level, Phase, Plan, Planner, cluster, machines, qdevice};
+use super::{Level, Phase, Plan, Planner, cluster, machines, qdevice, restart, sbd};
 use crate::provision::adopt::is_foreign;
 use crate::provision::{Blank, Disk, Facts, Input, Job, Machine, Module, Place, Seen, Source, Spec};
 use crate::wire::Argv;
@@ -34,10 +34,14 @@ pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
     if planner.plan.is_refused() {
         return planner.done();
     }
+    keep_in_sync(&mut planner, delete);
     stop(&mut planner, &own.iter().map(|(place, _)| *place).collect::<Vec<_>>());
     if spec.corosync.qdevice.is_some() && !own.is_empty() {
         let what = "corosync-qnetd stays, because other clusters may use it";
         planner.check(Level::Note, Some("qnetd"), what, "to remove it: apt-get purge corosync-qnetd");
+    }
+    for disk in spec.sbd.iter().flat_map(|sbd| &sbd.devices).filter(|_| !own.is_empty()) {
+        planner.check(Level::Note, None, format!("the SBD header stays on {disk}"), sbd::to_clear(disk));
     }
     if spec.machines.is_some() {
         machines::remove_all(&mut planner, delete);
@@ -88,6 +92,24 @@ fn record(planner: &mut Planner<'_>, at: usize) -> Option<Record> {
         _ => {}
     }
     record
+}
+
+/// Lets the data that stays be the same on all disks, or names the newest copy.
+fn keep_in_sync(planner: &mut Planner<'_>, delete: &[String]) {
+    let spec = planner.spec;
+    // A cluster that is not whole may never finish the stop, and must be removed all the same.
+    let is_whole = planner.machines.iter().all(|machine| machine.online.len() >= spec.nodes.len());
+    let can_stop = is_whole && !restart::is_unmanaged(planner);
+    for volume in spec.volumes.iter().filter(|volume| !delete.contains(&volume.name)) {
+        let (name, is_old) = (&volume.name, |at: &usize| !planner.machines[*at].replica(&volume.name).is_current());
+        if let Some(active) = planner.active(name).filter(|_| !can_stop || volume.nodes.iter().any(is_old)) {
+            let what = format!("newest data of {name} here: the other copies may be older");
+            planner.check(Level::Warning, Some(&spec.nodes[active].name), what, "");
+        }
+    }
+    if can_stop && !planner.running().is_empty() && !planner.cib().contains(restart::STOP) {
+        restart::stop_resources(planner);
+    }
 }
 
 /// Stops Pacemaker on these machines, and with it their resources, then Corosync. Neither starts at boot any more.

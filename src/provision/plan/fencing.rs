@@ -3,7 +3,7 @@
 mod checks;
 
 use core::fmt::Write as _;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) use checks::check;
 
@@ -38,6 +38,11 @@ pub(super) fn noticed(spec: &Spec) -> u32 {
 /// The longest delay before a node is fenced, in seconds.
 pub(super) fn delay(spec: &Spec) -> u32 {
     if spec.is_pair() { RANDOM_DELAY + PRIORITY_DELAY } else { 0 }
+}
+
+/// How long Pacemaker waits for a device without a timeout of its own, in seconds.
+fn timeout(spec: &Spec) -> u32 {
+    spec.sbd.as_ref().map_or(60, |sbd| (sbd.waits() * 6 / 5).max(60) + noticed(spec))
 }
 
 /// A fence device.
@@ -167,7 +172,7 @@ impl<'a> Device<'a> {
 fn configuration(spec: &Spec, devices: &[Device<'_>]) -> String {
     let mut times = Vec::from_iter(spec.is_pair().then_some(("priority-fencing-delay", PRIORITY_DELAY)));
     if let Some(sbd) = &spec.sbd {
-        times.push(("stonith-timeout", (sbd.waits() * 6 / 5).max(60) + noticed(spec)));
+        times.push(("stonith-timeout", timeout(spec)));
         times.extend(sbd.devices.is_empty().then_some(("stonith-watchdog-timeout", sbd.waits())));
     }
     let times: Vec<_> = times.into_iter().map(|(name, seconds)| (name, format!("{seconds}s"))).collect();
@@ -184,10 +189,11 @@ fn configuration(spec: &Spec, devices: &[Device<'_>]) -> String {
         }
         let Device { target, level: index, .. } = level[0];
         let ids = level.iter().map(|device| device.id.as_str()).collect::<Vec<_>>().join(",");
-        let _ = writeln!(
-            levels,
-            r#"<fencing-level id="level-{index}-of-{target}" target="{target}" index="{index}" devices="{ids}"/>"#
-        );
+        levels += &level_xml(target, index, &ids);
+    }
+    // With levels, Pacemaker waits for the watchdog only if one of them names it.
+    for node in spec.nodes.iter().filter(|_| spec.sbd.as_ref().is_some_and(|sbd| sbd.devices.is_empty())) {
+        levels += &level_xml(&node.name, SBD_LEVEL, "watchdog");
     }
     let topology = if devices.len() > spec.nodes.len() {
         format!("<fencing-topology>\n{levels}</fencing-topology>\n")
@@ -213,6 +219,11 @@ fn configuration(spec: &Spec, devices: &[Device<'_>]) -> String {
     )
 }
 
+fn level_xml(target: &str, index: u8, ids: &str) -> String {
+    format!(r#"<fencing-level id="level-{index}-of-{target}" target="{target}" index="{index}" devices="{ids}"/>"#)
+        + "\n"
+}
+
 /// Gives the nodes what the devices need, and tests them before Pacemaker relies on them. Returns what must change in the CIB;
 /// `None`: the address of a libvirt host is unknown.
 pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::Change> {
@@ -234,25 +245,62 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::Change> {
             "",
         );
     }
+    let mut renewed = BTreeSet::new();
     for (user, node) in spec.nodes.iter().enumerate() {
-        let place = Place::Node(user);
-        let is_tested = change.is_due() || !planner.machines[user].files.contains_key(change.path());
         for device in all.iter().filter(|device| device.target != node.name) {
-            // A wrong password can be the reason why the last test failed.
-            for (path, secret) in &device.secrets {
-                if is_tested || !planner.machines[user].files.contains_key(path) {
-                    let job = Job::Write { path: path.clone(), mode: 0o600, content: Input::Secret((*secret).clone()) };
-                    planner.step(place, format!("write {path}"), job, 1);
-                }
-            }
-            // All nodes have reported the disks of SBD. A node is not registered at a shared disk yet.
-            if is_tested && device.level != SBD_LEVEL {
-                let job = device.job(if device.is_fabric { "monitor" } else { "status" });
-                planner.step(place, format!("test the fence device {}", device.id), job, 5);
+            if equip(planner, user, device, &change) {
+                renewed.insert(&device.id);
             }
         }
     }
+    // With its old password, a device has failed since that was changed.
+    for id in renewed {
+        if planner.machines.iter().any(|machine| machine.failed.contains(id)) {
+            planner.barrier();
+            planner.step(
+                planner.lead(),
+                format!("clean up {id}"),
+                Job::run("crm_resource", &["--cleanup", "--resource", id]),
+                1,
+            );
+            cib::wait(planner, &format!("{id} runs"), 15);
+        }
+    }
     Some(change)
+}
+
+/// Gives a node the secrets of a device, and tests it from there. Returns whether a secret is replaced: that happens only after
+/// the new one has worked.
+fn equip(planner: &mut Planner<'_>, user: usize, device: &Device<'_>, change: &cib::Change) -> bool {
+    let write = |planner: &mut Planner<'_>, path: &str, secret: &Secret| {
+        let job = Job::Write { path: path.to_owned(), mode: 0o600, content: Input::Secret(secret.clone()) };
+        planner.step(Place::Node(user), format!("write {path}"), job, 1);
+    };
+    let mut test = device.job(if device.is_fabric { "monitor" } else { "status" });
+    let mut changed = Vec::new();
+    for (path, secret) in &device.secrets {
+        let (new, file) = (format!("{path}-new"), planner.machines[user].files.get(path));
+        let differs = file.map(|file| planner.facts.secrets.get(*secret).is_some_and(|sum| *sum != file.sum));
+        match (differs, &mut test) {
+            (None, _) => write(planner, path, secret),
+            (Some(true), Job::Run(_, Input::Text(options))) => {
+                *options = options.replace(&format!("{path}\n"), &format!("{new}\n"));
+                write(planner, &new, secret);
+                changed.push((path, *secret, new));
+            }
+            _ => planner.remove(user, &[&new]),
+        }
+    }
+    let is_new = change.is_due() || !planner.machines[user].files.contains_key(change.path());
+    // All nodes have reported the disks of SBD. A node is not registered at a shared disk yet.
+    if (is_new || !changed.is_empty()) && device.level != SBD_LEVEL {
+        planner.step(Place::Node(user), format!("test the fence device {}", device.id), test, 5);
+    }
+    for (path, secret, new) in &changed {
+        write(planner, path, secret);
+        planner.step(Place::Node(user), format!("remove {new}"), Job::Remove(vec![new.clone()]), 1);
+    }
+    !changed.is_empty()
 }
 
 /// Changes the CIB. An old device is deleted only after the new ones are there.

@@ -19,7 +19,7 @@ use std::path::Path;
 pub(super) use checks::are_hosts_known;
 pub(super) use domain::serial;
 pub use removal::removal;
-pub(super) use removal::{discard, remove_all, remove_node};
+pub(super) use removal::{discard, remove_all, remove_node, without};
 
 use super::{Level, Planner};
 use crate::provision::{
@@ -98,6 +98,18 @@ impl<'a> Guest<'a> {
         at.into_iter().flat_map(|at| self.spec.volumes_on(at)).filter_map(with_device).collect()
     }
 
+    /// Whether hatui made a data disk in the pool: this machine has it, or is about to get it.
+    fn owns(&self, file: &str) -> bool {
+        self.domain.is_some_and(|domain| domain.disks.values().any(|own| own == file))
+            || self.host.machine.files.contains_key(&attaching(file))
+    }
+
+    /// Removes the record that a disk is still to be attached.
+    fn settle(&self, planner: &mut Planner<'_>, file: &str) {
+        let path = attaching(file);
+        planner.step(Place::Host(self.node.host), format!("{}: remove {path}", self.name), Job::Remove(vec![path]), 1);
+    }
+
     /// Adds a step with `virsh` on its host.
     fn step(&self, planner: &mut Planner<'_>, words: &str, arguments: &[&str]) -> usize {
         self.step_with(planner, words, virsh(arguments), Input::Empty)
@@ -108,6 +120,11 @@ impl<'a> Guest<'a> {
     }
 }
 
+/// The file on the host that shows whose a new disk is, until its machine does.
+fn attaching(file: &str) -> String {
+    format!("/etc/hatui/due-{file}")
+}
+
 /// The machines of all nodes; empty: they exist, or a host could not be read.
 fn guests<'a>(spec: &'a Spec, facts: &'a Facts) -> Vec<Guest<'a>> {
     spec.nodes.iter().map(|node| Guest::of(spec, facts, node)).collect::<Option<_>>().unwrap_or_default()
@@ -116,6 +133,11 @@ fn guests<'a>(spec: &'a Spec, facts: &'a Facts) -> Vec<Guest<'a>> {
 /// The public ssh host key that the machine of a node must show; `None`: hatui does not make it.
 pub fn host_key<'a>(spec: &'a Spec, facts: &'a Facts, node: &'a Node) -> Option<&'a str> {
     Some(Guest::of(spec, facts, node)?.host_key)
+}
+
+/// Whether hatui makes the machine of a node, and its first boot is not complete.
+pub fn is_new_machine(spec: &Spec, facts: &Facts, node: &Node) -> bool {
+    Guest::of(spec, facts, node).is_some_and(|guest| guest.is_new)
 }
 
 /// Whether a machine was set up before and cannot be read now, because it is off. The later phases need its report.
@@ -266,7 +288,17 @@ fn data_disk(
 ) {
     let (name, file, wanted) = (&volume.name, domain::data(guest.name, &volume.name), expected_disk(volume, device));
     let size = guest.host.volumes.get(&file);
+    let mut is_marked = guest.host.machine.files.contains_key(&attaching(&file));
     if size.is_none() {
+        if !is_attached && !core::mem::replace(&mut is_marked, true) {
+            let (path, text) = (attaching(&file), "hatui provision apply attaches this disk.\n");
+            planner.step(
+                Place::Host(guest.node.host),
+                format!("{}: write {path}", guest.name),
+                Job::text(&path, text),
+                1,
+            );
+        }
         let create = ["vol-create-as", &guest.machines.pool, &file, &wanted.size.to_string(), "--format", "qcow2"];
         guest.step(planner, &format!("create the disk for {name}"), &create);
     }
@@ -305,6 +337,9 @@ fn data_disk(
     } else if let Some(size) = size.filter(|size| **size > wanted.size + (1 << 20)) {
         let what = format!("the disk for {name} keeps its {}: volumes do not shrink", super::disks::gib(*size));
         planner.check(Level::Note, Some(guest.name), what, "");
+    }
+    if is_marked {
+        guest.settle(planner, &file);
     }
 }
 

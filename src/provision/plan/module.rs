@@ -19,6 +19,19 @@ pub(in crate::provision) fn packages(module: &Module) -> Vec<String> {
     ["dkms", "gcc", "make", "patch", "ca-certificates"].iter().chain(own).map(ToString::to_string).collect()
 }
 
+/// The packages that bring the module itself. [`load`] installs them: a node that boots before must still understand its metadata.
+pub(super) fn from_vendor(spec: &Spec) -> &[String] {
+    match &spec.module {
+        Some(Module { source: Source::Packages(names), .. }) => names,
+        _ => &[],
+    }
+}
+
+/// Those of them that a machine lacks.
+fn missing<'a>(spec: &'a Spec, machine: &Machine) -> Vec<&'a str> {
+    from_vendor(spec).iter().filter(|name| !machine.packages.contains_key(*name)).map(String::as_str).collect()
+}
+
 /// The versions that the kernels of a machine would load.
 fn kernels(machine: &Machine) -> BTreeMap<&str, &str> {
     let own = (machine.kernel.as_str(), machine.drbd.module.as_str());
@@ -71,7 +84,11 @@ pub(super) fn build(planner: &mut Planner<'_>) {
             Source::Git(repository, tag) => ("git", repository, tag),
             Source::Tarball(file, sum) => ("tarball", file, sum),
             Source::Packages(names) => {
-                if names.iter().chain(&headers(module, &machine)).all(|name| machine.packages.contains_key(name))
+                let missing = missing(spec, &machine);
+                if !missing.is_empty() {
+                    let arguments = [&["download", version.as_str()], &missing[..]].concat();
+                    run(planner, at, format!("download DRBD {version}"), &arguments, 20);
+                } else if headers(module, &machine).iter().all(|name| machine.packages.contains_key(name))
                     && !machine.packages_broken
                 {
                     let what = format!("the kernel {kernel} would load DRBD {found}, not {version}");
@@ -101,6 +118,10 @@ pub(super) fn load(planner: &mut Planner<'_>) {
     let Some(module @ Module { version, source }) = &spec.module else { return };
     for at in spec.each() {
         let machine = planner.machines[at].clone();
+        let missing: Vec<_> = missing(spec, &machine).into_iter().map(str::to_owned).collect();
+        if !missing.is_empty() {
+            planner.step(Place::Node(at), format!("install DRBD {version}"), Job::Install(missing), 180);
+        }
         let is_built = !matches!(source, Source::Packages(_));
         for (kernel, _) in kernels(&machine).into_iter().filter(|(_, own)| is_built && !is(module, own)) {
             run(

@@ -1,6 +1,7 @@
 # Installs a DRBD module, and converts metadata for it. Written by hatui.
 #   drbd-module git VERSION REPOSITORY TAG     puts the source where dkms finds it
 #   drbd-module tarball VERSION FILE SHA256    the same
+#   drbd-module download VERSION PACKAGE...    downloads packages, if one of them has this version
 #   drbd-module build VERSION KERNEL           builds it
 #   drbd-module install VERSION KERNEL         installs it; dkms does both for each later kernel
 #   drbd-module load VERSION                   loads it instead of the present one
@@ -39,9 +40,24 @@ fetch() { # git|tarball VERSION FROM TAG|SHA256
   mv ../new "$target"
 }
 
+download() { # VERSION PACKAGE...
+  local version=$1 offered apt=(apt-get -q -y -o DPkg::Lock::Timeout=300 --no-install-recommends)
+  shift
+  "${apt[@]}" update || true
+  offered=$("${apt[@]}" --simulate install "$@")
+  [[ $offered = *[\(:]"$version"[!0-9.]* ]] || die "the repository has no version $version of $*: apt-cache policy $*"
+  "${apt[@]}" --download-only install "$@"
+  [[ "$* " != *'dkms '* ]] || is_trusted
+}
+
 build() { # VERSION KERNEL
   compgen -G "/var/lib/dkms/drbd/$1/$2/*/module/drbd.ko*" >/dev/null || dkms build "drbd/$1" -k "$2" ||
     die "build failed: see /var/lib/dkms/drbd/$1/build/make.log"
+  is_trusted
+}
+
+# Whether the kernel loads what dkms builds.
+is_trusted() {
   [[ $(mokutil --sb-state 2>&1) != *'SecureBoot enabled'* ]] || [[ $(mokutil --test-key "$key" 2>&1) = *'already enrolled'* ]] ||
     die "Secure Boot would reject the module: mokutil --import $key, then reboot and confirm at the console"
 }
@@ -71,4 +87,4 @@ convert() { # DISK
   drbdmeta --force 1000000 v09 "$1" internal create-md 1
 }
 
-case $1 in git | tarball) fetch "$@" ;; build | install | load | convert) "$@" ;; *) exit 64 ;; esac
+case $1 in git | tarball) fetch "$@" ;; download | build | install | load | convert) "$@" ;; *) exit 64 ;; esac

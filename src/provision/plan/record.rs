@@ -24,7 +24,7 @@ pub(super) struct Record {
     pub(super) packages: Vec<String>,
     /// The disks of replicated volumes.
     pub(super) disks: Vec<RecordedDisk>,
-    /// The proof of the failover: `due`, `skipped`, or its time.
+    /// The proof of the failover: `due`, or its time.
     pub(super) proof: String,
 }
 
@@ -62,12 +62,12 @@ pub fn is_recorded(facts: &Facts) -> bool {
     records(facts).iter().all(Option::is_some)
 }
 
-/// Whether the failover of a new cluster is still to be tested. A replaced node does not make it new.
-pub fn is_proof_due(facts: &Facts) -> bool {
-    records(facts).iter().all(|record| record.as_ref().is_some_and(|record| record.proof == "due"))
+/// Whether the failover was proved once. A replaced node has no record of that.
+pub fn is_proved(facts: &Facts) -> bool {
+    records(facts).iter().flatten().any(|record| record.proof.starts_with(|c: char| c.is_ascii_digit()))
 }
 
-/// The steps that write the state of the proof into the records: `skipped`, or its time.
+/// The steps that write the time of a proof into the records.
 pub fn record_proof(spec: &Spec, facts: &Facts, proof: &str) -> Vec<Step> {
     let mut steps = Vec::new();
     for (at, record) in records(facts).into_iter().enumerate() {

@@ -3,8 +3,8 @@
 
 use hatui_parsers::cib::{Entry, configuration};
 
-use super::{Level, Plan, Planner, machines};
-use crate::provision::{Facts, Machine, Spec};
+use super::{Level, Plan, Planner, Step, machines};
+use crate::provision::{Facts, Input, Machine, Spec};
 
 /// What comes before the ordinary plan, if the machine of a dead node is replaced; `None`: nothing.
 pub fn replace(spec: &Spec, facts: &Facts, name: &str) -> Option<Plan> {
@@ -28,6 +28,20 @@ pub fn replace(spec: &Spec, facts: &Facts, name: &str) -> Option<Plan> {
     }
     if !planner.plan.is_refused() {
         machines::discard(&mut planner, at);
+    }
+    if !planner.plan.steps.is_empty() {
+        // The old disks are deleted only if the new machine can be made.
+        let next = super::plan(spec, &machines::without(spec, facts, &spec.nodes[at]));
+        let lacks =
+            |step: &Step| matches!(step.job.input(), Input::Secret(secret) if !facts.secrets.contains_key(secret));
+        if next.steps.iter().any(lacks) {
+            planner.refuse(
+                at,
+                "a secret of the cluster file is missing on this host",
+                "create it, or use another host",
+            );
+        }
+        planner.plan.checks.extend(next.checks.into_iter().filter(|check| check.level <= Level::Refused));
     }
     (!planner.plan.checks.is_empty() || !planner.plan.steps.is_empty()).then(|| planner.done())
 }

@@ -11,7 +11,9 @@ use crate::provision::{Job, Place, Replica};
 const DOWN: u32 = 100;
 
 /// The id of the option that stops all resources. It stays after an interrupted change, so that no half-changed node takes over.
-const STOP: &str = "hatui-provision-apply";
+pub(super) const STOP: &str = "hatui-provision-apply";
+
+const MODULE: &str = "the DRBD module";
 
 /// What needs the stop: `the address of a node`.
 fn reason(planner: &Planner<'_>) -> Option<&'static str> {
@@ -19,20 +21,24 @@ fn reason(planner: &Planner<'_>) -> Option<&'static str> {
     let wanted = Conf::read(&corosync_conf::text(spec, &planner.machines));
     planner.machines.iter().filter(|machine| !machine.members.is_empty()).find_map(|machine| {
         let is_used = machine.drbd.replicas.values().any(Replica::is_up);
-        let module = (is_used && module::is_other(spec, machine)).then_some("the DRBD module");
+        let module = (is_used && module::is_other(spec, machine)).then_some(MODULE);
         let sbd = sbd::is_other(spec, machine).then_some("SBD");
         Conf::on(machine).and_then(|file| file.fixed_against(&wanted)).or(module).or(sbd)
     })
 }
 
-/// Refuses a change for which Pacemaker must stop resources, if it would not.
-pub(super) fn need_managed(planner: &mut Planner<'_>) {
-    let Ok(cib) = configuration(planner.cib().as_bytes()) else { return };
-    let is_unmanaged = cib.all("nvpair").iter().any(|pair| match pair.get("name") {
+/// Whether there are resources that Pacemaker would not stop.
+pub(super) fn is_unmanaged(planner: &Planner<'_>) -> bool {
+    let Ok(cib) = configuration(planner.cib().as_bytes()) else { return false };
+    cib.all("nvpair").iter().any(|pair| match pair.get("name") {
         "maintenance" | "maintenance-mode" => truth(pair.get("value")) == Some(true),
         name => name == "is-managed" && truth(pair.get("value")) == Some(false),
-    });
-    if is_unmanaged {
+    })
+}
+
+/// Refuses a change for which Pacemaker must stop resources, if it would not.
+pub(super) fn need_managed(planner: &mut Planner<'_>) {
+    if is_unmanaged(planner) {
         let what = "this change stops resources, but some are in maintenance or unmanaged";
         planner.check(Level::Refused, None, what, "end that first: hatui status");
     }
@@ -69,7 +75,7 @@ fn obstacle(planner: &Planner<'_>) -> Option<String> {
 }
 
 /// Stops all resources in their order. Pacemaker alone would stop a Secondary while its Primary still writes.
-fn stop_resources(planner: &mut Planner<'_>) {
+pub(super) fn stop_resources(planner: &mut Planner<'_>) {
     let (set, timeout) = ("cib-bootstrap-options", "stonith-watchdog-timeout");
     let mut pairs = format!("<nvpair id=\"{STOP}\" name=\"stop-all-resources\" value=\"true\"/>\n");
     let cib = configuration(planner.cib().as_bytes()).ok();
@@ -113,9 +119,20 @@ pub(super) fn stop(planner: &mut Planner<'_>) {
         planner.check(Level::Refused, None, format!("the cluster must stop to change {reason}, but {what}"), fix);
     }
     if !running.is_empty() {
-        let seconds = DOWN + sbd::start_delay(spec);
+        // dkms builds the module of a vendor's package during its installation.
+        let builds = reason == MODULE && module::from_vendor(spec).iter().any(|name| name.ends_with("dkms"));
+        let seconds = DOWN + sbd::start_delay(spec) + if builds { 180 } else { 0 };
         let what = format!("{} down for about {seconds} s: the cluster stops to change {reason}", running.join(", "));
         planner.check(Level::Downtime, None, what, "");
+        if builds {
+            let what = "the package builds the module while the cluster is stopped: if that fails, it stays stopped";
+            planner.check(
+                Level::Warning,
+                None,
+                what,
+                "try it on another machine first, or use a `tarball` under [drbd]",
+            );
+        }
     }
     if planner.leader().is_some() {
         stop_resources(planner);

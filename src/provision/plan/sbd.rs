@@ -71,6 +71,11 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
         }
         for name in &sbd.devices {
             match machine.disk(name) {
+                None if planner.facts.machine(place).is_none() => {
+                    let what = format!("no disk {name} for SBD: apply stops after the first boot");
+                    let fix = "attach the shared disk at that point, and apply again";
+                    planner.check(Level::Warning, Some(&spec.nodes[at].name), what, fix);
+                }
                 None => planner.refuse(at, format!("no disk {name} for SBD"), "attach the shared disk to all nodes"),
                 Some(disk) if disk.is_free() => {}
                 Some(disk) if disk.signatures == ["sbd"] && is_own(planner, name) => {}
@@ -79,7 +84,9 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
                         "cannot use disk {name} for SBD: {}",
                         [&disk.signatures[..], &disk.used].concat().join(", ")
                     );
-                    planner.refuse(at, what, "use a blank disk");
+                    let clear =
+                        if disk.signatures == ["sbd"] { format!("; {}", to_clear(name)) } else { String::new() };
+                    planner.refuse(at, what, format!("use a blank disk{clear}"));
                 }
             }
         }
@@ -87,6 +94,11 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
     for name in &sbd.devices {
         create(planner, sbd, name);
     }
+}
+
+/// How to remove the header, which `wipefs` does not know.
+pub(super) fn to_clear(disk: &str) -> String {
+    format!("if no cluster uses it: dd if=/dev/zero of={disk} bs=4096 count=1 oflag=direct")
 }
 
 /// The file that records the timeout in the header that hatui wrote to a disk.

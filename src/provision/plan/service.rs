@@ -5,7 +5,7 @@ use core::fmt::Write as _;
 use hatui_parsers::cib::{Value, parameters};
 
 use super::{Level, Planner, cib, resource_file, restart, storage};
-use crate::provision::{Input, Job, Place, Volume, adopt};
+use crate::provision::{Input, Job, Place, Seen, Volume, adopt};
 use crate::wire::Argv;
 
 /// An operation: its name, interval and timeout in seconds, and its role if it has one.
@@ -24,12 +24,15 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
             prepare(planner, volume, at, &change);
         }
         let (stops, runs) = (change.stops(planner.cib()), planner.active(name).is_some());
-        if runs && !stops.is_empty() {
+        // After a restart of the cluster it runs again, and is then stopped a second time.
+        let ran = planner.facts.nodes.iter().filter_map(Seen::read).any(|machine| machine.replica(name).is_primary());
+        if ran && !stops.is_empty() {
             restart::need_managed(planner);
             let what = format!("{name} down for about 30 s: the change stops {}", stops.join(", "));
             planner.check(Level::Downtime, None, what, "");
         }
         if change.is_due() {
+            planner.plan.is_new |= !has_services(planner.cib());
             planner.barrier();
             // An old unit can use the port of a new one.
             change.delete(planner, true);
@@ -96,6 +99,11 @@ fn check_missing(planner: &mut Planner<'_>, volume: &Volume, at: usize, unit: &s
     let package = unit.split(['.', '@']).next().unwrap_or_default();
     let fix = format!("add its package under [[service]] in the cluster file, for example: packages = [\"{package}\"]");
     planner.check(level, Some(&spec.nodes[at].name), what, fix);
+}
+
+/// Whether a configuration has other resources than fence devices.
+fn has_services(cib: &str) -> bool {
+    cib.matches("<primitive").count() > cib.matches(r#"class="stonith""#).count()
 }
 
 /// Whether Pacemaker manages the DRBD resource of a volume.

@@ -34,6 +34,7 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         // First of all: it tells what hatui did here, and what `destroy` purges. That must not be the service: some packages
         // delete their data then.
         record(planner, at, &machine, &missing);
+        missing.retain(|name| !module::from_vendor(spec).contains(name));
         missing.extend(
             spec.volumes_on(at).flat_map(|volume| &volume.service.packages).filter(|name| is_missing(name)).cloned(),
         );

@@ -1,9 +1,11 @@
 //! What a plan needs on this host: that it is no node of the cluster, and the secrets that the cluster file names.
 #![expect(clippy::disallowed_methods, reason = "secrets are in files and variables that the cluster file names")]
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::provision::{Check, Facts, Input, Level, Plan, Secret, Section, Spec, Value};
+use sha2::{Digest as _, Sha256};
+
+use crate::provision::{Check, Facts, Input, Level, Plan, Secret, Section, Spec};
 use crate::runtime::select::is_here;
 
 /// The identity of this host.
@@ -39,10 +41,7 @@ impl Here {
         // Without steps, it is unknown whether the secrets will be needed.
         let is_open = plan.steps.is_empty() && plan.is_refused();
         let level = if is_open { Level::Warning } else { Level::Refused };
-        let of_file = spec.fence_parameters().filter(|_| is_open).filter_map(|(_, value)| match value {
-            Value::Secret(secret) => Some(secret),
-            Value::Plain(_) => None,
-        });
+        let of_file = spec.secrets().filter(|_| is_open);
         let of_steps = plan.steps.iter().filter_map(|step| match step.job.input() {
             Input::Secret(secret) => Some(secret),
             _ => None,
@@ -55,6 +54,12 @@ impl Here {
         }));
         plan.checks.sort_by_key(|check| check.level);
     }
+}
+
+/// The SHA-256 sums of the secrets of a cluster file. Another host than the one that made the cluster may lack them.
+pub(super) fn secret_sums(spec: &Spec) -> BTreeMap<Secret, String> {
+    let sum = |secret: &Secret| Some((secret.clone(), format!("{:x}", Sha256::digest(read_secret(secret).ok()?))));
+    spec.secrets().filter_map(sum).collect()
 }
 
 /// Reads a secret of the cluster file.
@@ -97,6 +102,14 @@ mod tests {
         assert!(read_secret(&secret).unwrap_err().ends_with("is missing"));
         std::fs::write(&path, "hush\nmore\n").unwrap();
         assert_eq!(read_secret(&secret), Ok(b"hush".to_vec()));
+        let text = crate::provision::EXAMPLE.replace("#[fencing]", "[fencing]").replace("#agent", "agent");
+        let text =
+            text.replace("#password = \"file:/root/ipmi-password", &format!("password = \"file:{}", path.display()));
+        // printf hush | sha256sum
+        assert_eq!(
+            secret_sums(&Spec::parse(&text).unwrap())[&secret],
+            "dc8331bcb2283e89d275a1c2fe66f7bf5ac3163ec1967f149dd7e27906365f0c"
+        );
         std::fs::remove_file(path).unwrap();
     }
 }

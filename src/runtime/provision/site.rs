@@ -12,12 +12,14 @@ use tokio::sync::OnceCell;
 use tokio::time::sleep;
 
 use super::fresh;
+use super::here::secret_sums;
 use crate::config::NodeAddress;
 use crate::error::UserError;
 use crate::model::{Text, Trouble, TroubleKind};
 use crate::observe::{FeedOptions, connection_trouble, tool_path};
 use crate::provision::{
-    Facts, Fresh, Machine, Place, Seen, Spec, facts_argv, host_argv, host_key, is_image, read_host, read_machine,
+    Facts, Fresh, Machine, Place, Seen, Spec, facts_argv, host_argv, host_key, is_image, is_new_machine, read_host,
+    read_machine,
 };
 use crate::runtime::Clock;
 use crate::runtime::keeper::{Watched, nonce};
@@ -181,6 +183,15 @@ impl Site {
 
     /// Reads all machines at the same time; the libvirt host first, for their states and host keys.
     pub(crate) async fn read(&self) -> Facts {
+        self.read_all(true).await
+    }
+
+    /// The same for a report. A finished machine that runs but does not answer counts as unreadable, not as booting.
+    pub(crate) async fn inspect(&self) -> Facts {
+        self.read_all(false).await
+    }
+
+    async fn read_all(&self, waits: bool) -> Facts {
         let (hosts, others): (Vec<Place>, Vec<Place>) =
             self.targets.keys().partition(|place| matches!(place, Place::Host(_)));
         let hosts = match &self.spec {
@@ -191,8 +202,11 @@ impl Site {
             None => Vec::new(),
         };
         let mut facts = Facts { hosts, fresh: self.fresh.get().cloned().unwrap_or_default(), ..Facts::default() };
+        // Simulated machines get no secret of this host.
+        let is_real = self.targets.values().any(|target| matches!(target.transport, Transport::Ssh(_)));
+        facts.secrets = self.spec.as_deref().filter(|_| is_real).map(secret_sums).unwrap_or_default();
         self.write_known_hosts(&facts);
-        let seen = join_all(others.iter().map(|place| self.read_machine(*place, &facts))).await;
+        let seen = join_all(others.iter().map(|place| self.read_machine(*place, &facts, waits))).await;
         others.into_iter().zip(seen).for_each(|(place, seen)| facts.add(place, seen));
         facts
     }
@@ -217,13 +231,14 @@ impl Site {
         }
     }
 
-    async fn read_machine(&self, place: Place, facts: &Facts) -> Seen<Machine> {
+    async fn read_machine(&self, place: Place, facts: &Facts, waits: bool) -> Seen<Machine> {
         let spec = self.spec.as_deref();
-        if let Some(node) = spec.and_then(|spec| place.node(spec))
+        if let Some(spec) = spec
+            && let Some(node) = place.node(spec)
             && let Some(host) = facts.host(node.host)
         {
             let is_running = host.domains.get(&node.name).is_some_and(|domain| domain.running);
-            if !is_running || self.is_starting(place).await {
+            if !is_running || ((waits || is_new_machine(spec, facts, node)) && self.is_starting(place).await) {
                 return Seen::Absent;
             }
         }

@@ -56,6 +56,7 @@ impl SimulatedMachines {
             ["git" | "tarball", version, ..] if has("git") || has("curl") => {
                 machine.folders.insert(version.to_owned());
             }
+            ["download", "9.2.12", "drbd-dkms"] => {}
             ["build", version, kernel]
                 if has("dkms") && has(&format!("linux-headers-{kernel}")) && machine.folders.contains(version) =>
             {

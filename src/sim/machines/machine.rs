@@ -205,6 +205,9 @@ impl Machine {
                 self.units
                     .insert(format!("{unit}.service"), Unit { is_enabled: *unit != "corosync-qdevice", since: None });
             }
+            if package == "drbd-dkms" {
+                "9.2.12".clone_into(&mut self.built);
+            }
             if package == "corosync-qnetd" {
                 self.put("/etc/corosync/qnetd/nssdb/qnetd-cacert.crt", 0o644, b"authority");
             }

@@ -302,6 +302,13 @@ impl SimulatedMachines {
         self.acknowledged.entry(volume.to_owned()).or_default().insert(0);
     }
 
+    /// Puts something of someone else on a disk: `LVM2_member`. `false`: there is no such disk, or it is not blank.
+    pub fn sign(&mut self, place: &str, path: &str, signature: &str) -> bool {
+        let machine = self.machines.iter_mut().find(|machine| machine.name == place);
+        let disk = machine.and_then(|machine| machine.disk(path).map(|at| &mut machine.disks[at]));
+        disk.filter(|disk| disk.found().is_empty()).map(|disk| disk.signatures.push(signature.to_owned())).is_some()
+    }
+
     /// How often Pacemaker stopped or moved a service.
     pub fn outages(&self) -> usize {
         self.outages

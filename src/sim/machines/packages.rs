@@ -25,6 +25,7 @@ const PACKAGES: &[Package] = &[
     package("corosync-qnetd", "3.0.3-1+deb12u1", &[], &["corosync-qnetd"]),
     package("sbd", "1.5.2-1", &[], &["sbd"]),
     package("crmsh", "4.4.1-1", &["pacemaker-cli-utils"], &[]),
+    package("drbd-dkms", "9.2.12-1", &["dkms"], &[]),
     package("drbd-utils", "9.22.0-1", &[], &["drbd"]),
     package("fence-agents", "4.12.1-1", &[], &[]),
     package("ipmitool", "1.8.19-4+deb12u2", &[], &[]),
@@ -42,7 +43,20 @@ const PACKAGES: &[Package] = &[
 
 pub(super) fn find(name: &str) -> Option<&'static Package> {
     const TOOL: &Package = &package("", "1", &[], &[]);
-    let tools = ["dkms", "gcc", "make", "patch", "ca-certificates", "git", "coccinelle", "python3", "curl", "snmp"];
+    let tools = [
+        "dkms",
+        "gcc",
+        "make",
+        "patch",
+        "ca-certificates",
+        "git",
+        "coccinelle",
+        "python3",
+        "curl",
+        "snmp",
+        "sg3-utils",
+        "fence-virt",
+    ];
     let is_tool = tools.contains(&name) || name.starts_with("linux-headers-");
     PACKAGES.iter().find(|package| package.name == name).or(is_tool.then_some(TOOL))
 }
@@ -59,7 +73,8 @@ pub(super) fn with_tool(tool: &str) -> Option<&'static str> {
         "sbd" => "sbd",
         "crm_node" => "pacemaker",
         "drbdadm" | "drbdsetup" => "drbd-utils",
-        "mkfs.xfs" => "xfsprogs",
+        "mkfs.xfs" | "xfs_growfs" => "xfsprogs",
+        "fence_xvm" => "fence-virt",
         _ if tool.starts_with("fence_") => "fence-agents",
         _ => return None,
     })

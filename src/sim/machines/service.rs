@@ -244,6 +244,13 @@ impl SimulatedMachines {
         all.filter_map(|one| Some((value(one, "ip")?, value(one, "cidr_netmask").unwrap_or("24")))).collect()
     }
 
+    /// The device that a service has mounted on a folder of this machine.
+    pub(super) fn mounted(&self, at: usize, folder: &str) -> Option<&str> {
+        let cib = self.configuration(at)?;
+        let all = volumes(cib).filter(|(name, _)| self.serves(at, name)).flat_map(|(_, clone)| followers(cib, clone));
+        all.filter(|one| value(one, "directory") == Some(folder)).find_map(|one| value(one, "device"))
+    }
+
     /// `crm_resource --wait`.
     pub(super) fn wait_for_cluster(&self, at: usize) -> Said {
         if self.online(at).is_empty() {

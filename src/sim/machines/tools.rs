@@ -53,6 +53,10 @@ impl SimulatedMachines {
             "sh" if has("votes") => Said::failed(u8::from(!self.has_vote(at)), ""),
             "sh" if has("grown") => Said::fine("", 1),
             "resize2fs" => self.grow_filesystem(at, words.last().unwrap_or(&"")),
+            "xfs_growfs" => {
+                let device = self.mounted(at, words.last().unwrap_or(&"")).unwrap_or_default().to_owned();
+                self.grow_filesystem(at, &device)
+            }
             "rm" => {
                 self.machines[at].files.retain(|path, _| words.last().is_none_or(|folder| !path.starts_with(folder)));
                 Said::fine("", 0)
@@ -187,10 +191,12 @@ impl SimulatedMachines {
         let machine = &self.machines[at];
         let file = option(&["password_script", "passwd_script"]).trim_start_matches("cat ");
         let file = if file.is_empty() { option(&["identity_file"]) } else { file };
-        let has_secret = !option(&["password", "passwd"]).is_empty() || machine.files.contains_key(file);
+        let file = if file.is_empty() { option(&["key_file"]) } else { file };
+        let has_secret =
+            agent == "fence_scsi" || !option(&["password", "passwd"]).is_empty() || machine.files.contains_key(file);
         let target = match agent {
             "fence_virsh" => self.machines.iter().position(|one| one.name == plug && self.accepts(plug)),
-            "fence_apc" => self.machines.iter().position(|one| one.name == plug),
+            "fence_apc" | "fence_xvm" | "fence_scsi" => self.machines.iter().position(|one| one.name == plug),
             _ => self.machines.iter().position(|one| !address.is_empty() && one.bmc == address),
         };
         let Some(target) = target.filter(|_| has_secret) else {

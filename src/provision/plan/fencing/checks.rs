@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Device, SCRIPTS, delay, devices, noticed};
+use super::{Device, SCRIPTS, delay, devices, noticed, timeout};
 use crate::provision::plan::{Level, Planner, Section};
 use crate::provision::{Agent, Sbd, Secret, Value};
 
@@ -30,11 +30,14 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
     }
     let noticed = noticed(spec);
     let latest = noticed + delay(spec) + spec.sbd.as_ref().map_or(POWER_OFF, Sbd::waits);
-    let timeout =
+    let own =
         |device: &Device<'_>| device.parameters.get("pcmk_reboot_timeout")?.trim_end_matches('s').parse::<u16>().ok();
     let first = devices(planner, 0).unwrap_or_default();
-    let levels = first.chunk_by(|one, other| one.level == other.level).rev().skip(1);
-    let failing: u32 = levels.map(|level| timeout(&level[0]).map_or(60, u32::from)).sum();
+    // Diskless SBD is the last level, without a device.
+    let last = usize::from(spec.sbd.as_ref().is_none_or(|sbd| !sbd.devices.is_empty()));
+    let levels = first.chunk_by(|one, other| one.level == other.level).rev().skip(last);
+    let (count, failing) =
+        levels.fold((0, 0), |(count, sum), level| (count + 1, sum + own(&level[0]).map_or(timeout(spec), u32::from)));
     let is_waited_for = spec.volumes.iter().any(|volume| volume.members().len() == 2);
     if latest > DRBD_WAITS && is_waited_for {
         let what = format!("a lost node would be fenced after up to {latest} s, but DRBD waits only {DRBD_WAITS} s");
@@ -45,7 +48,11 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
             "if the first fencing levels hang, the last ends after {} s, but DRBD waits only {DRBD_WAITS} s",
             latest + failing
         );
-        planner.check(Level::Warning, None, what, "for the devices of the first levels: pcmk_reboot_timeout = \"20\"");
+        let fix = match (DRBD_WAITS - latest) / count {
+            0..10 => "a shorter `token` under `[corosync]`, or fewer levels".to_owned(),
+            each => format!("for the devices of the first levels: pcmk_reboot_timeout = \"{}\"", each.min(20)),
+        };
+        planner.check(Level::Warning, None, what, fix);
     } else if is_new {
         let what = format!("a lost node is fenced after {noticed} to {latest} s, before its service starts elsewhere");
         planner.check(Level::Note, None, what, "for less: a shorter `token` under `[corosync]`");

@@ -111,9 +111,12 @@ fn check_owner(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     let Guest { spec, machines, host, .. } = *guest;
     planner.section = Section::Machines;
     let other_name = "use another node name";
-    let present = volumes_of(spec, guest.name).into_iter().find(|volume| host.volumes.contains_key(volume));
-    match guest.found {
-        Some(_) if guest.domain.is_some() => {}
+    let mut names = match guest.domain {
+        None => volumes_of(spec, guest.name),
+        Some(_) => guest.disks().iter().map(|(volume, ..)| domain::data(guest.name, &volume.name)).collect(),
+    };
+    names.retain(|volume| host.volumes.contains_key(volume) && !guest.owns(volume));
+    match guest.found.filter(|_| guest.domain.is_none()) {
         Some(found) => {
             let what = match &found.cluster {
                 Some(cluster) => format!("a machine of this name belongs to the cluster {cluster}"),
@@ -122,9 +125,10 @@ fn check_owner(planner: &mut Planner<'_>, guest: &Guest<'_>) {
             planner.check(Level::Refused, Some(guest.name), what, other_name);
         }
         None => {
-            if let Some(volume) = present {
+            if let Some(volume) = names.first() {
                 let pool = &machines.pool;
                 let what = format!("volume {volume} exists, but no machine of hatui uses it");
+                let other_name = if guest.domain.is_some() { "use another volume name" } else { other_name };
                 let fix = format!("{other_name}; if its data is not needed: `virsh vol-delete --pool {pool} {volume}`");
                 planner.check(Level::Refused, Some(guest.name), what, fix);
             }

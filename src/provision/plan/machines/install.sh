@@ -19,12 +19,18 @@ cat >"$work/preseed.cfg"
 virsh -q vol-create-as "$pool" "$new" "$size" --format qcow2
 disk=$(virsh -q vol-path --pool "$pool" "$new")
 : >"$log"
+pools=$(virsh -q pool-list --all --name)
+code=0
 virt-install --name "$name" --transient --virt-type "$kind" --machine pc --memory 2048 --vcpus 1 --osinfo debian11 \
   --disk "path=$disk,format=qcow2,bus=virtio,cache=unsafe" --network "network=$network,model=virtio" \
   --location "$iso,kernel=install.amd/vmlinuz,initrd=install.amd/initrd.gz" --initrd-inject "$work/preseed.cfg" \
   --extra-args 'auto=true priority=critical DEBIAN_FRONTEND=text mitigations=off console=ttyS0 --- console=ttyS0' \
-  --graphics none --serial "pty,log.file=$log" --noautoconsole --noreboot --quiet 2>"$work/said" ||
-  { cat "$work/said"; grep -m 1 ERROR "$work/said"; exit 1; }
+  --graphics none --serial "pty,log.file=$log" --noautoconsole --noreboot --quiet 2>"$work/said" || code=$?
+# virt-install defines a pool for the folder of the ISO. Its files stay.
+for one in $(virsh -q pool-list --all --name | grep -vxF "$pools"); do
+  [[ $(virsh pool-dumpxml "$one") != *"<path>${iso%/*}</path>"* ]] || virsh -q "pool-destroy $one; pool-undefine $one"
+done
+[ $code = 0 ] || { cat "$work/said"; grep -m 1 ERROR "$work/said"; exit 1; }
 
 # The last words on the console, without control sequences.
 last() { tail -c 4000 "$log" | sed 's/\x1b[[(][0-9;?]*[A-Za-z]//g' | tr -d '\r' | grep -a '[a-z]' | tail -n "$1" || true; }

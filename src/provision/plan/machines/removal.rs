@@ -1,8 +1,8 @@
 //! Removes machines that hatui made.
 
-use super::{Guest, checks, domain, fencing, installer};
+use super::{Guest, attaching, checks, domain, fencing, installer};
 use crate::provision::plan::{Level, Plan, Planner};
-use crate::provision::{Facts, Job, Node, Place, Spec};
+use crate::provision::{Facts, Job, Node, Place, Seen, Spec};
 
 /// Removes the machines of a cluster, with their disks. The data disks stay, except those of the volumes in `data`.
 pub fn removal(spec: &Spec, facts: &Facts, data: &[String]) -> Plan {
@@ -23,6 +23,18 @@ pub(in crate::provision::plan) fn remove_all(planner: &mut Planner<'_>, data: &[
     }
 }
 
+/// The facts after the machine of a node was removed with all its disks.
+pub(in crate::provision::plan) fn without(spec: &Spec, facts: &Facts, node: &Node) -> Facts {
+    let mut after = facts.clone();
+    if let (Some(guest), Some(Seen::Read(host))) = (Guest::of(spec, facts, node), after.hosts.get_mut(node.host)) {
+        host.domains.remove(guest.name);
+        let is_gone =
+            |file: &String| guest.owns(file) || [domain::system, domain::seed].map(|of| of(guest.name)).contains(file);
+        host.volumes.retain(|file, _| !is_gone(file));
+    }
+    after
+}
+
 /// Removes the machine of a node, and names the data that stays.
 pub(in crate::provision::plan) fn remove_node<'a>(planner: &mut Planner<'a>, node: &'a Node, data: &[String]) {
     let Some(guest) = Guest::of(planner.spec, planner.facts, node) else { return };
@@ -31,10 +43,10 @@ pub(in crate::provision::plan) fn remove_node<'a>(planner: &mut Planner<'a>, nod
     }
     for name in guest.spec.volume_names() {
         let volume = domain::data(guest.name, name);
-        let (level, what) = match (data.iter().any(|deleted| deleted == name), guest.domain) {
+        let (level, what) = match (data.iter().any(|deleted| deleted == name), guest.owns(&volume)) {
             _ if !guest.host.volumes.contains_key(&volume) => continue,
-            (false, Some(_)) => (Level::Note, format!("the data stays in the volume {volume}")),
-            (true, None) => (Level::Refused, format!("volume {volume} belongs to no machine of hatui: not deleted")),
+            (false, true) => (Level::Note, format!("the data stays in the volume {volume}")),
+            (true, false) => (Level::Refused, format!("volume {volume} belongs to no machine of hatui: not deleted")),
             _ => continue,
         };
         let fix = format!("if its data is not needed: virsh vol-delete --pool {} {volume}", guest.machines.pool);
@@ -48,10 +60,16 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
         guest.step(planner, "turn the machine off", &["destroy", name]);
     }
     let data = data.iter().map(|volume| (domain::data(name, volume), format!("disk for {volume}")));
+    let data = data.filter(|(file, _)| guest.owns(file));
     let own =
         [(domain::system(name), "system disk".to_owned()), (domain::seed(name), "disk for its first boot".to_owned())];
     for (volume, words) in own.into_iter().chain(data).filter(|(volume, _)| guest.host.volumes.contains_key(volume)) {
         guest.step(planner, &format!("delete the {words}"), &["vol-delete", "--pool", &guest.machines.pool, &volume]);
+    }
+    for file in guest.spec.volume_names().map(|volume| domain::data(name, volume)) {
+        if guest.host.machine.files.contains_key(&attaching(&file)) {
+            guest.settle(planner, &file);
+        }
     }
     let log = Job::Remove(vec![domain::console(name)]);
     planner.step(Place::Host(guest.node.host), format!("{name}: delete the log of its console"), log, 1);
@@ -59,13 +77,16 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
     guest.step(planner, "delete the machine", &["undefine", name]);
 }
 
-/// Removes the old machine of a dead node, with all its copies. The machine that this run made in its place has the new host key.
+/// Removes the old machine of a dead node, with all its copies. The machine that this run made in its place has the new host key;
+/// that of an interrupted run may be in its first boot.
 pub(in crate::provision::plan) fn discard(planner: &mut Planner<'_>, at: usize) {
     let (spec, facts) = (planner.spec, planner.facts);
     let Some(guest) = Guest::of(spec, facts, &spec.nodes[at]) else { return };
     let key = |text: &str| text.split_whitespace().nth(1).map(str::to_owned);
     let new = facts.fresh.host_keys.get(guest.name).and_then(|pair| key(&pair.public));
-    if !guest.domain.is_some_and(|domain| new.is_none() || key(&domain.host_key) != new) {
+    if guest.is_new && guest.is_running()
+        || !guest.domain.is_some_and(|domain| new.is_none() || key(&domain.host_key) != new)
+    {
         return;
     }
     if guest.is_running() {
