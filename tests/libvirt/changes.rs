@@ -11,9 +11,14 @@ fn a_running_cluster_is_changed_and_adopted() {
     host.play(&[
         ("two nodes", build),
         ("a second service, a larger volume, a second link, other timeouts", enlarge),
+        ("each service moves", |host| host.prove(&["test", "--only", "move", "--confirm", "my_cluster"], 2)),
+        // Three emulated nodes with two services need more than two cores: fence agents time out.
+        ("the second service is removed", remove_service),
         ("a third node, without the link", third),
-        ("each service moves, and two nodes are fenced", prove),
-        ("the node and the service are removed", shrink),
+        ("two nodes are fenced", |host| {
+            host.prove(&["test", "--only", "fence-secondary", "--confirm", "my_cluster"], 2);
+        }),
+        ("the node is removed", remove_node),
         ("a node gets another address", readdress),
         ("adopt", adopt),
     ]);
@@ -70,13 +75,14 @@ fn third(host: &Host) {
     host.run(&["grep", "root@192.168.122.224", "/root/.config/hatui/clusters.toml"]);
 }
 
-fn prove(host: &Host) {
-    host.prove(&["test", "--only", "move,fence-secondary", "--confirm", "my_cluster"], 4);
+fn remove_service(host: &Host) {
+    assert!(change(host, "downtime: db and", |file| file.volumes[1].remove = true));
+    host.on(1, "! cibadmin -Q -o configuration | grep '\"db' && wipefs /dev/disk/by-id/virtio-db | grep ext4");
 }
 
-fn shrink(host: &Host) {
-    assert!(change(host, "downtime: db and", |file| (file.nodes[2].remove, file.volumes[1].remove) = (true, true)));
-    host.on(1, "corosync-quorumtool -s | grep 'Quorum: *1' && ! (crm_node --list; cibadmin -Q -o configuration) | grep -E 'ha-node-3|\"db' && wipefs /dev/disk/by-id/virtio-db | grep ext4");
+fn remove_node(host: &Host) {
+    assert!(change(host, "note: no downtime", |file| file.nodes[2].remove = true));
+    host.on(1, "corosync-quorumtool -s | grep 'Quorum: *1' && ! (crm_node --list; cibadmin -Q -o configuration) | grep ha-node-3");
     host.run(&["sh", "-c", "! (virsh list --all; cat /root/.ssh/authorized_keys) | grep ha-node-3"]);
 }
 
