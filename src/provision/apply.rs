@@ -14,6 +14,9 @@ use crate::wire::{Exit, NodeKey, Stamp};
 /// The pause before the machines are read again.
 const PAUSE: Duration = Duration::from_secs(5);
 
+/// That pause after a long wait.
+const LONGEST_PAUSE: Duration = Duration::from_mins(1);
+
 /// The longest wait for a machine that cannot be read: it may be starting.
 const AWAY: Duration = Duration::from_mins(5);
 
@@ -177,7 +180,8 @@ impl Apply {
     /// Reads the machines again after a pause.
     fn wait(&mut self, why: String, since: Stamp, now: Stamp) -> Vec<ApplyOrder> {
         self.held = Some((why, since));
-        self.state = State::Waiting(now + PAUSE);
+        // Reading a slow machine takes processor time from the step that is waited for.
+        self.state = State::Waiting(now + (now.since(since) / 10).clamp(PAUSE, LONGEST_PAUSE));
         Vec::new()
     }
 

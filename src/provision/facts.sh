@@ -367,7 +367,8 @@ pacemaker() {
   [ $code = 0 ] || { unread pacemaker "$said"; return; }
   while read -r line; do
     case $line in
-      '<node '*' standby="true"'*) name=${line#*name=\"} standby+=,${name%%\"*} ;;&
+      # A node that is joining counts as in standby.
+      '<node '*' standby="true"'*' pending="false"'*) name=${line#*name=\"} standby+=,${name%%\"*} ;;&
       '<resource '*' active="true"'*) name=${line#* id=\"} active+=${name%%[\":]*}, ;;
       # The failures come after the resources.
       '<failure '*'_start_0" '*)

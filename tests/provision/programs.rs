@@ -5,7 +5,7 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use hatui::provision::{
-    Blank, Input, Job, Net, Service, Spec, Unit, Value, facts_argv, host_argv, plan, read_host, read_machine,
+    Blank, Input, Job, Machine, Net, Service, Spec, Unit, Value, facts_argv, host_argv, plan, read_host, read_machine,
 };
 use hatui::wire::{Argv, Stamp};
 
@@ -205,20 +205,29 @@ printf '\000\000\000\000\000\000\000\004' | dd of="$2" bs=1 seek=$((32 * 1048576
 printf '\000\000\000\200\203\164\002\153' | dd of="$2" bs=1 seek=$((32 * 1048576 - 4096 + 56)) conv=notrunc status=none
 "#;
 
+/// The report of a node whose `crm_mon` prints a fixture, changed by a script of `sed`.
+fn with_status(sandbox: &Sandbox, fixture: &str, edit: &str) -> Machine {
+    let status = format!("{}/parsers/fixtures/{fixture}/crm_mon.xml", env!("CARGO_MANIFEST_DIR"));
+    let tools = format!("echo \"echo '<configuration/>'\" >cibadmin && echo \"sed '{edit}' {status}\" >crm_mon");
+    sandbox.script(&format!("cd /usr/sbin && {tools} && chmod 755 cibadmin crm_mon"));
+    sandbox.facts()
+}
+
 #[test]
 fn a_failed_start_is_reported_unless_the_resource_runs() {
     let Some(sandbox) = Sandbox::start() else { return };
-    let status =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/parsers/fixtures/pacemaker-2.1.5/resource-failed/ha-node-1/crm_mon.xml");
-    let failed = |edit: &str| {
-        sandbox.script(&format!(
-            "cd /usr/sbin && echo \"echo '<configuration/>'\" >cibadmin && echo \"sed '{edit}' {status}\" >crm_mon && chmod 755 cibadmin crm_mon"
-        ));
-        sandbox.facts().failed
-    };
+    let failed = |edit: &str| with_status(&sandbox, "pacemaker-2.1.5/resource-failed/ha-node-1", edit).failed;
     let (start, stopped) = ("s/monitor_3000/start_0/", "s/ active=.true./ /");
     assert_eq!([failed(start), failed(stopped)].concat(), [""; 0]);
     assert_eq!(failed(&format!("{start};{stopped}")), ["batch"]);
+}
+
+#[test]
+fn a_node_that_joins_is_not_in_standby() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    let standby = |fixture| with_status(&sandbox, fixture, "").standby;
+    assert_eq!(standby("pacemaker-2.1.5/node-standby/ha-node-1"), ["ha-node-2"]);
+    assert_eq!(standby("pacemaker-2.1.5/corosync-without-pacemaker/ha-node-1"), [""; 0]);
 }
 
 #[test]

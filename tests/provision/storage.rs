@@ -139,6 +139,9 @@ const REFUSED: &[(&str, Change)] = &[
         let file = File { text: Some("resource store {}\n".to_owned()), ..File::default() };
         machines[0].files.insert("/etc/drbd.d/store.res".to_owned(), file);
     }),
+    ("disks cannot be read", |_, machines| {
+        (machines[1].disks, machines[1].unread) = (Vec::new(), vec![("disks".to_owned(), "no answer".to_owned())]);
+    }),
     ("DRBD cannot be read", |_, machines| machines[1].unread = vec![("drbd".to_owned(), "timeout".to_owned())]),
 ];
 

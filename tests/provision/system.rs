@@ -374,6 +374,7 @@ fn a_wrong_password_is_replaced_by_the_next_run() {
     // The last run ended at the test of the fence device.
     let mut facts = bare(&spec);
     machine(&mut facts, 1).files.insert(path.to_owned(), file(&Input::Secret(Secret::File("/root/ipmi".to_owned()))));
+    facts.secrets.insert(Secret::File("/root/ipmi".to_owned()), "corrected".to_owned());
     assert!(is_written(&facts));
     assert!(!is_written(&finished(&spec)));
 }

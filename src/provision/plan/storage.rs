@@ -59,6 +59,9 @@ pub(super) fn is_nine(planner: &Planner<'_>, volume: &Volume) -> bool {
 
 pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
     for volume in volumes {
+        if !are_read(planner, volume) {
+            continue;
+        }
         let mut copies = Vec::new();
         for &at in &volume.nodes {
             match NodeCopy::of(planner, volume, at) {
@@ -70,6 +73,19 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
             of_volume(planner, volume, &copies);
         }
     }
+}
+
+/// Reports the nodes of a volume whose disks or copy cannot be read. Returns whether there are none.
+fn are_read(planner: &mut Planner<'_>, volume: &Volume) -> bool {
+    let (name, before) = (&volume.name, planner.plan.checks.len());
+    let is_of_copy = |what: &str| matches!(what, "drbd" | "disks") || what.strip_prefix("replica-") == Some(name);
+    for at in volume.members() {
+        if let Some((what, why)) = planner.machines[at].unread.iter().find(|(what, _)| is_of_copy(what)) {
+            let what = format!("{what} cannot be read ({why}): its copy of {name} may be the newest");
+            planner.check(Level::Unread, Some(&planner.spec.nodes[at].name), what, "repair it, then try again");
+        }
+    }
+    planner.plan.checks.len() == before
 }
 
 fn of_volume(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {

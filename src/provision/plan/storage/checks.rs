@@ -35,11 +35,6 @@ fn of_machine(planner: &Planner<'_>, volume: &Volume, at: usize) -> Option<(Stri
     if !members.contains(&at) {
         return None;
     }
-    let is_of_copy = |what: &str| matches!(what, "drbd" | "disks") || what.strip_prefix("replica-") == Some(name);
-    if let Some((what, why)) = machine.unread.iter().find(|(what, _)| is_of_copy(what)) {
-        let what = format!("{what} cannot be read ({why}): its copy of {name} may be the newest");
-        return Some((what, "repair it, then try again".to_owned()));
-    }
     let (module, replica) = (&machine.drbd.module, machine.replica(name));
     if module.is_empty() && machine.packages.contains_key("drbd-utils") {
         let what = format!("the kernel {} has no DRBD module", machine.kernel);
