@@ -23,6 +23,7 @@ use proptest::array::uniform2;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
+use proptest::test_runner::RngSeed;
 use regex::Regex;
 use site::{End, Interruption, Site, Task};
 
@@ -129,8 +130,9 @@ fn repair(site: &mut Site, interruption: Interruption) {
 
 fn cases() -> ProptestConfig {
     let is_long = std::env::var_os("HATUI_LONG").is_some_and(|value| value == "1");
-    let cases = if is_long { 1500 } else { 64 };
-    ProptestConfig { cases, failure_persistence: None, max_shrink_iters: 500, ..ProptestConfig::default() }
+    // Each change is judged by the same situations; the long form searches for new ones.
+    let (cases, rng_seed) = if is_long { (1500, RngSeed::Random) } else { (64, RngSeed::Fixed(1)) };
+    ProptestConfig { cases, rng_seed, failure_persistence: None, max_shrink_iters: 500, ..ProptestConfig::default() }
 }
 
 /// Simulated machines report all their packages. The program on real ones reports a selection: a package that is not in

@@ -84,8 +84,8 @@ pub struct Apply {
     names: Vec<String>,
     plan: PlanFn,
     state: State,
-    /// Why nothing runs now, and since when.
-    held: Option<(String, Stamp)>,
+    /// Why nothing runs now, since when, and for how long at most.
+    held: Option<(String, Stamp, Duration)>,
     tries: Vec<Try>,
     /// The phases that ran, with their starts.
     phases: Vec<(Phase, Stamp)>,
@@ -146,19 +146,21 @@ impl Apply {
         if !matches!(self.state, State::Reading) {
             return Vec::new();
         }
-        let since = self.held.take().map_or(now, |(_, since)| since);
+        // The long wait for a step does not use up the time that a machine has for an answer.
+        let held = self.held.take();
+        let since = |limit| held.as_ref().filter(|(.., own)| *own == limit).map_or(now, |(_, since, _)| *since);
         if let Some((why, limit)) = self.obstacle(facts) {
-            if now.since(since) >= limit {
+            if now.since(since(limit)) >= limit {
                 return self.end(Outcome::Unknown(why), now);
             }
-            return self.wait(why, since, now);
+            return self.wait(why, since(limit), limit, now);
         }
         let mut plan = (self.plan)(facts);
         // A busy machine may answer some questions too late.
         if let Some(check) = plan.checks.iter().find(|check| check.level == Level::Unread)
-            && now.since(since) < UNANSWERED
+            && now.since(since(UNANSWERED)) < UNANSWERED
         {
-            return self.wait(check.what.clone(), since, now);
+            return self.wait(check.what.clone(), since(UNANSWERED), UNANSWERED, now);
         }
         let down = plan.checks.iter_mut().find(|check| check.level == Level::Downtime);
         if let (false, Some(check)) = (*self.may_interrupt.get_or_insert(down.is_some()), down) {
@@ -178,8 +180,8 @@ impl Apply {
     }
 
     /// Reads the machines again after a pause.
-    fn wait(&mut self, why: String, since: Stamp, now: Stamp) -> Vec<ApplyOrder> {
-        self.held = Some((why, since));
+    fn wait(&mut self, why: String, since: Stamp, limit: Duration, now: Stamp) -> Vec<ApplyOrder> {
+        self.held = Some((why, since, limit));
         // Reading a slow machine takes processor time from the step that is waited for.
         self.state = State::Waiting(now + (now.since(since) / 10).clamp(PAUSE, LONGEST_PAUSE));
         Vec::new()
@@ -365,7 +367,7 @@ impl Apply {
 
     /// What is waited for while no step runs, and since when.
     pub fn held(&self) -> Option<(&str, Stamp)> {
-        self.held.as_ref().map(|(why, since)| (why.as_str(), *since))
+        self.held.as_ref().map(|(why, since, _)| (why.as_str(), *since))
     }
 
     /// How long each phase took until `now` or the end, in the order in which they ran.

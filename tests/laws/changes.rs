@@ -101,7 +101,7 @@ fn spec(features: &str) -> Spec {
             }
             "nine-packages" => file.drbd = part("[drbd]\nversion = '9.2.12'\npackages = ['drbd-dkms']").drbd,
             "xvm" => {
-                file.fences = part("[[fence]]\nname = 'xvm'\nagent = 'fence_xvm'\nkey_file = 'file:/xvm.key'").fences
+                file.fences = part("[[fence]]\nname = 'xvm'\nagent = 'fence_xvm'\nkey_file = 'file:/xvm.key'").fences;
             }
             "scsi" => file.fences = part("[[fence]]\nname = 'san'\nlevel = 1\nagent = 'fence_scsi'").fences,
             "diskless" => file.sbd = part("[sbd]").sbd,
@@ -397,7 +397,7 @@ fn a_new_machine_is_made_before_it_needs_the_disk_of_sbd() {
 #[test]
 fn resources_of_someone_else_are_not_started() {
     let plan = replanned("-", "", |facts| {
-        node(facts, 0).cib = Some("<configuration><primitive id='x'/></configuration>".to_owned())
+        node(facts, 0).cib = Some("<configuration><primitive id='x'/></configuration>".to_owned());
     });
     assert!(plan.is_refused() && plan.checks[0].what.contains("hatui did not configure"), "{plan:?}");
 }

@@ -482,3 +482,17 @@ fn a_downtime_that_was_not_confirmed_stops_the_run() {
         assert_eq!(matches!(apply.outcome(), Some(Outcome::Refused(_))), !is_confirmed);
     }
 }
+
+#[test]
+fn one_missing_answer_does_not_end_the_long_wait_for_a_step() {
+    let mut apply = Apply::new(vec!["a".to_owned()], Arc::new(|_| Plan::default()));
+    let mut read = |minutes, seen| {
+        let now = START + Duration::from_mins(minutes);
+        apply.tick(now);
+        apply.read(&Facts { nodes: vec![seen], ..Facts::default() }, now);
+        apply.outcome().is_some()
+    };
+    let busy = Seen::Read(Box::new(Machine { busy: Some("install packages".to_owned()), ..Machine::default() }));
+    let unread = Seen::Unread("timed out".to_owned());
+    assert_eq!([read(0, busy), read(20, unread.clone()), read(26, unread)], [false, false, true]);
+}
