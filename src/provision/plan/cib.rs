@@ -25,18 +25,21 @@ pub(super) struct Change {
     stale: Vec<(String, String)>,
     /// The ids of what operators added to them, or made depend on them.
     entangled: Vec<String>,
+    /// The ids of the resources that Pacemaker stops for this change, in the order of the configuration.
+    pub(super) stops: Vec<String>,
 }
 
 impl Change {
     /// Compares the part with this name.
     pub(super) fn of(planner: &Planner<'_>, name: &str, wanted: String) -> Self {
-        let (path, actual) = (format!("/etc/hatui/cib-{name}.xml"), planner.cib());
+        let path = format!("/etc/hatui/cib-{name}.xml");
         let before: BTreeSet<&str> = planner.machines.iter().filter_map(|machine| machine.text(&path)).collect();
-        let is_missing = !holds(actual, &wanted);
-        let has_drifted = is_missing && !before.is_empty() && !before.iter().any(|before| holds(actual, before));
-        let (mut stale, mut entangled) = (Vec::new(), Vec::new());
-        if let (Ok(actual), Ok(wanted)) = (configuration(actual.as_bytes()), configuration(wanted.as_bytes())) {
+        let (mut is_missing, mut is_as_before) = (true, before.is_empty());
+        let (mut stale, mut entangled, mut stops) = (Vec::new(), Vec::new(), Vec::new());
+        if let (Ok(actual), Ok(wanted)) = (configuration(planner.cib().as_bytes()), configuration(wanted.as_bytes())) {
             let before: Vec<_> = before.iter().filter_map(|text| configuration(text.as_bytes()).ok()).collect();
+            is_missing = !contains(&actual, &wanted);
+            is_as_before |= before.iter().any(|before| contains(&actual, before));
             // The ids of nodes are numbers.
             for section in actual.children.iter().filter(|section| section.name != "nodes") {
                 find_stale(section, &before, &wanted, &mut stale);
@@ -53,25 +56,19 @@ impl Change {
                 .filter(is_other)
                 .map(str::to_owned)
                 .collect();
+            let is_stopped = |now: &&Entry<'_>| {
+                let differs = |new: &Entry<'_>| new.pairs().any(|(name, value)| now.value(name) != Some(value));
+                stale.iter().any(|(_, id)| id == now.get("id")) || wanted.find(now.get("id")).is_some_and(differs)
+            };
+            stops =
+                actual.all("primitive").into_iter().filter(is_stopped).map(|now| now.get("id").to_owned()).collect();
         }
-        Self { path, wanted, is_missing, has_drifted, stale, entangled }
+        Self { path, wanted, is_missing, has_drifted: is_missing && !is_as_before, stale, entangled, stops }
     }
 
     /// Whether the configuration must change.
     pub(super) fn is_due(&self) -> bool {
         self.is_missing || !self.stale.is_empty()
-    }
-
-    /// The ids of the resources that Pacemaker stops for this change, in the order of the configuration.
-    pub(super) fn stops(&self, actual: &str) -> Vec<String> {
-        let (Ok(actual), Ok(wanted)) = (configuration(actual.as_bytes()), configuration(self.wanted.as_bytes())) else {
-            return Vec::new();
-        };
-        let is_stopped = |now: &&Entry<'_>| {
-            let differs = |new: &Entry<'_>| new.pairs().any(|(name, value)| now.value(name) != Some(value));
-            self.stale.iter().any(|(_, id)| id == now.get("id")) || wanted.find(now.get("id")).is_some_and(differs)
-        };
-        actual.all("primitive").into_iter().filter(is_stopped).map(|now| now.get("id").to_owned()).collect()
     }
 
     /// Adds what is missing. `what`: `the fence devices`.
@@ -180,13 +177,6 @@ pub(super) fn wait(planner: &mut Planner<'_>, until: &str, seconds: u64) {
 
 /// Whether a configuration contains all elements and attributes of `wanted`, whatever else it contains. Elements with an id are
 /// the same if the id is. The members of groups and resource sets must have the same order.
-fn holds(actual: &str, wanted: &str) -> bool {
-    match (configuration(actual.as_bytes()), configuration(wanted.as_bytes())) {
-        (Ok(actual), Ok(wanted)) => contains(&actual, &wanted),
-        _ => false,
-    }
-}
-
 fn contains(actual: &Entry<'_>, wanted: &Entry<'_>) -> bool {
     let is_ordered = matches!(wanted.name, "group" | "resource_set");
     let mut from = 0;
@@ -234,7 +224,8 @@ mod tests {
         </configuration>"#;
 
     fn holds_in_configuration(wanted: &str) -> bool {
-        holds(ACTUAL, &format!("<configuration>{wanted}</configuration>"))
+        let wanted = format!("<configuration>{wanted}</configuration>");
+        contains(&configuration(ACTUAL.as_bytes()).unwrap(), &configuration(wanted.as_bytes()).unwrap())
     }
 
     #[test]
@@ -247,7 +238,6 @@ mod tests {
         assert!(option(r#"<nvpair id="b" value="2"/>"#));
         assert!(!option(r#"<nvpair id="b" value="3"/>"#));
         assert!(!option(r#"<nvpair id="c" value="2"/>"#));
-        assert!(!holds("", "<configuration/>") && !holds("<configuration", "<configuration/>"));
     }
 
     #[test]

@@ -23,7 +23,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
         for &at in &volume.nodes {
             prepare(planner, volume, at, &change);
         }
-        let (stops, runs) = (change.stops(planner.cib()), planner.active(name).is_some());
+        let (stops, runs) = (&change.stops, planner.active(name).is_some());
         // After a restart of the cluster it runs again, and is then stopped a second time.
         let ran = planner.facts.nodes.iter().filter_map(Seen::read).any(|machine| machine.replica(name).is_primary());
         if ran && !stops.is_empty() {
