@@ -4,6 +4,8 @@
 //! are written to the replicated volume: the last one that was on the disk must be found after each failover.
 
 mod health;
+mod improvements;
+mod parts;
 mod steps;
 
 use core::time::Duration;
@@ -12,9 +14,12 @@ use std::sync::Arc;
 
 use super::{Check, Facts, Level, Section, Spec, Step, Volume, is_recorded};
 use crate::action::{Downtime, FenceHow, Intent, Situation, Stopwatch};
-use crate::model::{NodeName, states};
+use crate::model::NodeName;
 use crate::wire::Stamp;
 
+use improvements::improvements;
+pub use parts::Part;
+use parts::Test;
 pub use steps::writer_argv;
 
 /// The longest wait for a healthy cluster. An emulated machine needs minutes to start.
@@ -31,97 +36,6 @@ const SILENT: Duration = Duration::from_secs(5);
 
 /// How long the writer may take to start.
 const STARTS: Duration = Duration::from_secs(15);
-
-states! {
-    /// A part of the proof, in this order.
-    Part {
-        /// The service is moved to the other node.
-        Move = "move",
-        /// Each node without the service is fenced.
-        FenceSecondary = "fence-secondary",
-        /// The Primary is fenced.
-        FencePrimary = "fence-primary",
-        /// The power of the Secondary is cut, then that of the Primary.
-        Power = "power",
-        /// All links between the nodes are cut.
-        Links = "links",
-    }
-}
-
-impl Part {
-    /// Its tests with the volume that has this index. Those that are about the nodes run only with the first.
-    fn tests(self, spec: &Spec, volume: usize) -> Vec<Test> {
-        match self {
-            Self::Move => vec![Test::Move],
-            Self::FencePrimary => vec![Test::Fence(Role::Primary)],
-            _ if volume > 0 => Vec::new(),
-            Self::FenceSecondary => (0..spec.nodes.len() - 1).map(|nth| Test::Fence(Role::Other(nth))).collect(),
-            Self::Power => vec![Test::Power(Role::Other(0)), Test::Power(Role::Primary)],
-            Self::Links => vec![Test::Links],
-        }
-    }
-
-    /// What it does to the service, for those who must allow it.
-    pub fn outage(self) -> String {
-        match self {
-            Self::Move => "move the service to the other node: down for some seconds".to_owned(),
-            Self::FenceSecondary => "fence each node without the service: writes pause for some seconds".to_owned(),
-            Self::FencePrimary => "fence the Primary: down until the other node takes over".to_owned(),
-            Self::Power => {
-                "cut the power of the Secondary, then of the Primary: down for longer, because the loss must be \
-                            noticed first"
-                    .to_owned()
-            }
-            Self::Links => format!("cut the links between the nodes for {} s: one node is fenced", steps::CUT),
-        }
-    }
-}
-
-/// The role of the volume on the node that is tested.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Role {
-    /// One of the other nodes; those with a copy come first.
-    Other(usize),
-    Primary,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Test {
-    Move,
-    Fence(Role),
-    Power(Role),
-    Links,
-}
-
-impl Test {
-    /// Whether the service must run on the other node afterwards.
-    fn moves(self) -> bool {
-        matches!(self, Self::Move | Self::Fence(Role::Primary) | Self::Power(Role::Primary))
-    }
-
-    /// The node to which something is done, if the service runs on `active`.
-    fn target(self, spec: &Spec, volume: &Volume, active: usize) -> usize {
-        let nth = match self {
-            Self::Fence(Role::Primary) | Self::Power(Role::Primary) => return active,
-            Self::Fence(Role::Other(nth)) => nth,
-            _ => 0,
-        };
-        let nodes = volume.nodes.iter().copied().chain(spec.each().filter(|at| !volume.nodes.contains(at)));
-        nodes.filter(|at| *at != active).nth(nth).unwrap_or(active)
-    }
-
-    fn words(self, spec: &Spec, volume: &Volume, at: usize) -> String {
-        let other = if volume.nodes.contains(&at) { "Secondary" } else { "no copy" };
-        let (target, role) = (&spec.nodes[at].name, if self.moves() { "Primary" } else { other });
-        let of = if spec.volumes.len() > 1 { format!(" of {}", volume.name) } else { String::new() };
-        match self {
-            Self::Move => format!("move the service{of} to {target}"),
-            Self::Fence(_) => format!("fence {target} ({role}{of})"),
-            Self::Power(_) => format!("cut the power of {target} ({role}{of})"),
-            Self::Links => format!("cut the links of {target}"),
-        }
-    }
-}
 
 /// An order of [`Proof`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -588,31 +502,4 @@ impl Proof {
             Some(ProofOutcome::Unknown(_)) | None => 3,
         }
     }
-}
-
-/// What the cluster lacks, whatever the tests show.
-fn improvements(spec: &Spec) -> Vec<Check> {
-    let mut notes = Vec::new();
-    let mut note = |what: &str, fix: &str| {
-        let (level, section) = (Level::Note, Section::Fencing);
-        notes.push(Check { level, section, node: None, what: what.to_owned(), fix: fix.to_owned() });
-    };
-    if spec.hosts().len() == 1 {
-        note("all machines run on one host: if it fails, the service is down", "use one host for each node");
-    } else {
-        let what = "each node has one fence device: if it fails too, the service stays down";
-        if spec.fences.is_empty() && spec.sbd.is_none() {
-            note(what, "add a second one as [[fence]], for example a PDU");
-        }
-        if spec.nodes.iter().any(|node| node.link.is_none()) {
-            note(
-                "the nodes have one link: if it fails, a node is fenced",
-                "add `link` to each node in the cluster file",
-            );
-        }
-    }
-    if spec.corosync.token > Duration::from_secs(5) {
-        note("the token timeout is long: each failover waits for it", "a shorter `token` under `[corosync]`");
-    }
-    notes
 }
