@@ -2,9 +2,6 @@
 
 use super::{NodeName, ResourceId, Text};
 
-/// The id by which a fencing level names diskless SBD.
-const WATCHDOG: &str = "watchdog";
-
 /// Whether a number or a time in Pacemaker's configuration is not zero.
 pub fn is_nonzero(value: &str) -> bool {
     value.contains(|c: char| c.is_ascii_digit() && c != '0')
@@ -55,6 +52,11 @@ pub struct FenceLevel {
     pub devices: Vec<ResourceId>,
 }
 
+impl FenceLevel {
+    /// The id by which a level names diskless SBD.
+    pub const WATCHDOG: &str = "watchdog";
+}
+
 impl FenceDevice {
     /// Whether a node may use it.
     pub fn serves(&self, user: &NodeName) -> bool {
@@ -88,7 +90,7 @@ impl FenceSetup {
     }
 
     fn is_watchdog(&self, level: &FenceLevel) -> bool {
-        self.has_watchdog && level.devices.iter().all(|id| id.as_str() == WATCHDOG)
+        self.has_watchdog && level.devices.iter().all(|id| id.as_str() == FenceLevel::WATCHDOG)
     }
 
     /// Whether Pacemaker waits for the watchdog of a node if no device fences it. With levels, one of them must name it.

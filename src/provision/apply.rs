@@ -17,15 +17,6 @@ const PAUSE: Duration = Duration::from_secs(5);
 /// That pause after a long wait.
 const LONGEST_PAUSE: Duration = Duration::from_mins(1);
 
-/// The longest wait for a machine that cannot be read: it may be starting.
-const AWAY: Duration = Duration::from_mins(5);
-
-/// The longest wait for an answer that a machine owes.
-const UNANSWERED: Duration = Duration::from_mins(1);
-
-/// The longest wait for a step that still runs after its result was lost, or after an earlier run.
-const BUSY: Duration = Duration::from_mins(30);
-
 /// How often a step is tried in one run.
 const TRIES: usize = 3;
 
@@ -84,8 +75,8 @@ pub struct Apply {
     names: Vec<String>,
     plan: PlanFn,
     state: State,
-    /// Why nothing runs now, since when, and for how long at most.
-    held: Option<(String, Stamp, Duration)>,
+    /// Why nothing runs now, and since when.
+    held: Option<(String, Stamp, Wait)>,
     tries: Vec<Try>,
     /// The phases that ran, with their starts.
     phases: Vec<(Phase, Stamp)>,
@@ -94,6 +85,27 @@ pub struct Apply {
     /// Whether the first plan, which was confirmed, interrupts a service.
     may_interrupt: Option<bool>,
     is_new: bool,
+}
+
+/// What is waited for before the next plan.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Wait {
+    /// An answer that a busy machine owes.
+    Answer,
+    /// A machine that cannot be read: it may be starting.
+    Machine,
+    /// A step that still runs after its result was lost, or after an earlier run.
+    Step,
+}
+
+impl Wait {
+    fn limit(self) -> Duration {
+        Duration::from_mins(match self {
+            Self::Answer => 1,
+            Self::Machine => 5,
+            Self::Step => 30,
+        })
+    }
 }
 
 enum State {
@@ -148,19 +160,18 @@ impl Apply {
         }
         // The long wait for a step does not use up the time that a machine has for an answer.
         let held = self.held.take();
-        let since = |limit| held.as_ref().filter(|(.., own)| *own == limit).map_or(now, |(_, since, _)| *since);
-        if let Some((why, limit)) = self.obstacle(facts) {
-            if now.since(since(limit)) >= limit {
+        let since = |wait| held.as_ref().filter(|(.., own)| *own == wait).map_or(now, |(_, since, _)| *since);
+        if let Some((why, wait)) = self.obstacle(facts) {
+            if now.since(since(wait)) >= wait.limit() {
                 return self.end(Outcome::Unknown(why), now);
             }
-            return self.wait(why, since(limit), limit, now);
+            return self.wait(why, since(wait), wait, now);
         }
         let mut plan = (self.plan)(facts);
-        // A busy machine may answer some questions too late.
         if let Some(check) = plan.checks.iter().find(|check| check.level == Level::Unread)
-            && now.since(since(UNANSWERED)) < UNANSWERED
+            && now.since(since(Wait::Answer)) < Wait::Answer.limit()
         {
-            return self.wait(check.what.clone(), since(UNANSWERED), UNANSWERED, now);
+            return self.wait(check.what.clone(), since(Wait::Answer), Wait::Answer, now);
         }
         let down = plan.checks.iter_mut().find(|check| check.level == Level::Downtime);
         if let (false, Some(check)) = (*self.may_interrupt.get_or_insert(down.is_some()), down) {
@@ -180,17 +191,17 @@ impl Apply {
     }
 
     /// Reads the machines again after a pause.
-    fn wait(&mut self, why: String, since: Stamp, limit: Duration, now: Stamp) -> Vec<ApplyOrder> {
-        self.held = Some((why, since, limit));
+    fn wait(&mut self, why: String, since: Stamp, wait: Wait, now: Stamp) -> Vec<ApplyOrder> {
+        self.held = Some((why, since, wait));
         // Reading a slow machine takes processor time from the step that is waited for.
         self.state = State::Waiting(now + (now.since(since) / 10).clamp(PAUSE, LONGEST_PAUSE));
         Vec::new()
     }
 
-    /// What to wait for before the next plan, and for how long at most.
-    fn obstacle(&self, facts: &Facts) -> Option<(String, Duration)> {
+    /// What to wait for before the next plan, and why.
+    fn obstacle(&self, facts: &Facts) -> Option<(String, Wait)> {
         if let Some(step) = facts.busy() {
-            return Some((format!("a step still runs: {step}"), BUSY));
+            return Some((format!("a step still runs: {step}"), Wait::Step));
         }
         let host = facts
             .hosts
@@ -200,7 +211,7 @@ impl Apply {
         let node = || {
             nodes.find_map(|(node, name)| if let Seen::Unread(why) = node { Some((name.as_str(), why)) } else { None })
         };
-        host.or_else(node).map(|(name, why)| (format!("{name}: cannot be read: {why}"), AWAY))
+        host.or_else(node).map(|(name, why)| (format!("{name}: cannot be read: {why}"), Wait::Machine))
     }
 
     fn start(&mut self, phase: Phase, all: &[Step], facts: &Facts, now: Stamp) -> Vec<ApplyOrder> {

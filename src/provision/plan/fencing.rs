@@ -8,7 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) use checks::check;
 
 use super::{Level, Planner, cib};
-use crate::provision::{Agent, Facts, Input, Job, Place, Secret, Spec, Value};
+use crate::model::FenceLevel;
+use crate::provision::{Agent, Facts, Input, Job, Place, Sbd, Secret, Spec, Value};
 use crate::wire::Argv;
 
 /// The key for the libvirt hosts.
@@ -79,7 +80,7 @@ fn devices<'a>(planner: &Planner<'a>, at: usize) -> Option<Vec<Device<'a>>> {
     }
     // No host name contains `_`.
     all.extend(spec.fences.iter().map(|fence| device(&format!("_{}", fence.name), fence.level).with(&fence.agent)));
-    if let Some(sbd) = spec.sbd.as_ref().filter(|sbd| !sbd.devices.is_empty()) {
+    if let Some(sbd) = spec.sbd.as_ref().filter(|sbd| !sbd.is_diskless()) {
         let parameters = [("devices", sbd.devices.join(",")), ("power_timeout", (sbd.waits() + 20).to_string())].into();
         all.push(Device { agent: "fence_sbd", parameters, ..device("-sbd", SBD_LEVEL) });
     }
@@ -173,7 +174,7 @@ fn configuration(spec: &Spec, devices: &[Device<'_>]) -> String {
     let mut times = Vec::from_iter(spec.is_pair().then_some(("priority-fencing-delay", PRIORITY_DELAY)));
     if let Some(sbd) = &spec.sbd {
         times.push(("stonith-timeout", timeout(spec)));
-        times.extend(sbd.devices.is_empty().then_some(("stonith-watchdog-timeout", sbd.waits())));
+        times.extend(sbd.is_diskless().then_some(("stonith-watchdog-timeout", sbd.waits())));
     }
     let times: Vec<_> = times.into_iter().map(|(name, seconds)| (name, format!("{seconds}s"))).collect();
     let options = [("stonith-enabled", "true"), ("no-quorum-policy", "stop")].into_iter();
@@ -192,8 +193,8 @@ fn configuration(spec: &Spec, devices: &[Device<'_>]) -> String {
         levels += &level_xml(target, index, &ids);
     }
     // With levels, Pacemaker waits for the watchdog only if one of them names it.
-    for node in spec.nodes.iter().filter(|_| spec.sbd.as_ref().is_some_and(|sbd| sbd.devices.is_empty())) {
-        levels += &level_xml(&node.name, SBD_LEVEL, "watchdog");
+    for node in spec.nodes.iter().filter(|_| spec.sbd.as_ref().is_some_and(Sbd::is_diskless)) {
+        levels += &level_xml(&node.name, SBD_LEVEL, FenceLevel::WATCHDOG);
     }
     let topology = if devices.len() > spec.nodes.len() {
         format!("<fencing-topology>\n{levels}</fencing-topology>\n")

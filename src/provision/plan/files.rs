@@ -83,6 +83,7 @@ impl Planner<'_> {
     }
 }
 
-fn mark(name: &str) -> String {
+/// The file that records an unfinished change on a machine.
+pub(super) fn mark(name: &str) -> String {
     format!("/etc/hatui/due-{name}")
 }

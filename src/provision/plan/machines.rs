@@ -21,6 +21,7 @@ pub(super) use domain::serial;
 pub use removal::removal;
 pub(super) use removal::{discard, remove_all, remove_node, without};
 
+use super::files::mark;
 use super::{Level, Planner};
 use crate::provision::{
     Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, Machines, Net, Node, Place, Spec, Unit, Volume,
@@ -100,13 +101,17 @@ impl<'a> Guest<'a> {
 
     /// Whether hatui made a data disk in the pool: this machine has it, or is about to get it.
     fn owns(&self, file: &str) -> bool {
-        self.domain.is_some_and(|domain| domain.disks.values().any(|own| own == file))
-            || self.host.machine.files.contains_key(&attaching(file))
+        self.domain.is_some_and(|domain| domain.disks.values().any(|own| own == file)) || self.is_attaching(file)
+    }
+
+    /// Whether the host has the record that shows whose a new disk is, until its machine does.
+    fn is_attaching(&self, file: &str) -> bool {
+        self.host.machine.files.contains_key(&mark(file))
     }
 
     /// Removes the record that a disk is still to be attached.
     fn settle(&self, planner: &mut Planner<'_>, file: &str) {
-        let path = attaching(file);
+        let path = mark(file);
         planner.step(Place::Host(self.node.host), format!("{}: remove {path}", self.name), Job::Remove(vec![path]), 1);
     }
 
@@ -118,11 +123,6 @@ impl<'a> Guest<'a> {
     fn step_with(&self, planner: &mut Planner<'_>, words: &str, argv: Argv, input: Input) -> usize {
         planner.step(Place::Host(self.node.host), format!("{}: {words}", self.name), Job::Run(argv, input), 1)
     }
-}
-
-/// The file on the host that shows whose a new disk is, until its machine does.
-fn attaching(file: &str) -> String {
-    format!("/etc/hatui/due-{file}")
 }
 
 /// The machines of all nodes; empty: they exist, or a host could not be read.
@@ -288,10 +288,10 @@ fn data_disk(
 ) {
     let (name, file, wanted) = (&volume.name, domain::data(guest.name, &volume.name), expected_disk(volume, device));
     let size = guest.host.volumes.get(&file);
-    let mut is_marked = guest.host.machine.files.contains_key(&attaching(&file));
+    let mut is_marked = guest.is_attaching(&file);
     if size.is_none() {
         if !is_attached && !core::mem::replace(&mut is_marked, true) {
-            let (path, text) = (attaching(&file), "hatui provision apply attaches this disk.\n");
+            let (path, text) = (mark(&file), "hatui provision apply attaches this disk.\n");
             planner.step(
                 Place::Host(guest.node.host),
                 format!("{}: write {path}", guest.name),

@@ -21,8 +21,7 @@ pub(super) fn start_delay(spec: &Spec) -> u32 {
 }
 
 fn config(spec: &Spec, sbd: &Sbd) -> String {
-    let devices =
-        if sbd.devices.is_empty() { String::new() } else { format!("SBD_DEVICE=\"{}\"\n", sbd.devices.join(";")) };
+    let devices = if sbd.is_diskless() { String::new() } else { format!("SBD_DEVICE=\"{}\"\n", sbd.devices.join(";")) };
     format!(
         "# Written by hatui.\n{devices}SBD_PACEMAKER=yes\nSBD_STARTMODE=always\nSBD_DELAY_START={}\n\
          SBD_WATCHDOG_DEV=/dev/watchdog\nSBD_WATCHDOG_TIMEOUT={}\nSBD_SYNC_RESOURCE_STARTUP=yes\n",
@@ -44,7 +43,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     let Some(sbd) = &spec.sbd else { return };
     planner.section = Section::Fencing;
-    if sbd.devices.is_empty() && spec.is_pair() {
+    if sbd.is_diskless() && spec.is_pair() {
         let fix = "add a third node, a `qdevice`, or shared `devices` under [sbd]";
         planner.check(Level::Refused, None, "diskless SBD needs three votes: two nodes never lose their quorum", fix);
     }

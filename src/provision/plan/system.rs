@@ -76,7 +76,7 @@ fn packages(spec: &Spec, at: usize, machine: &Machine) -> Vec<String> {
     // An agent that is there may be from a vendor.
     let named = spec.agents().filter(|agent| !machine.agents.contains_key(&agent.name));
     let named = named.map(|agent| if agent.is_ipmi() { "ipmilan" } else { agent.name.trim_start_matches("fence_") });
-    let sbd = spec.sbd.iter().filter(|sbd| !sbd.devices.is_empty()).map(|_| "sbd");
+    let sbd = spec.sbd.iter().filter(|sbd| !sbd.is_diskless()).map(|_| "sbd");
     packages.extend(
         named.chain(sbd).chain(spec.fences_by_host().then_some("virsh")).flat_map(|agent| with_agent(agent, machine)),
     );

@@ -146,6 +146,11 @@ fn agent(
 }
 
 impl Sbd {
+    /// Whether a node is fenced by its watchdog alone.
+    pub fn is_diskless(&self) -> bool {
+        self.devices.is_empty()
+    }
+
     pub(super) fn of(draft: &SbdDraft, has_qdevice: bool, checker: &mut Checker) -> Self {
         if draft.devices.len() > 3 {
             checker.wrong("sbd.devices", "at most 3 disks");

@@ -34,7 +34,7 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
         |device: &Device<'_>| device.parameters.get("pcmk_reboot_timeout")?.trim_end_matches('s').parse::<u16>().ok();
     let first = devices(planner, 0).unwrap_or_default();
     // Diskless SBD is the last level, without a device.
-    let last = usize::from(spec.sbd.as_ref().is_none_or(|sbd| !sbd.devices.is_empty()));
+    let last = usize::from(spec.sbd.as_ref().is_none_or(|sbd| !sbd.is_diskless()));
     let levels = first.chunk_by(|one, other| one.level == other.level).rev().skip(last);
     let (count, failing) =
         levels.fold((0, 0), |(count, sum), level| (count + 1, sum + own(&level[0]).map_or(timeout(spec), u32::from)));

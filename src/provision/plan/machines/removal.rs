@@ -1,6 +1,6 @@
 //! Removes machines that hatui made.
 
-use super::{Guest, attaching, checks, domain, fencing, installer};
+use super::{Guest, checks, domain, fencing, installer};
 use crate::provision::plan::{Level, Plan, Planner};
 use crate::provision::{Facts, Job, Node, Place, Seen, Spec};
 
@@ -67,7 +67,7 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
         guest.step(planner, &format!("delete the {words}"), &["vol-delete", "--pool", &guest.machines.pool, &volume]);
     }
     for file in guest.spec.volume_names().map(|volume| domain::data(name, volume)) {
-        if guest.host.machine.files.contains_key(&attaching(&file)) {
+        if guest.is_attaching(&file) {
             guest.settle(planner, &file);
         }
     }
