@@ -29,6 +29,6 @@ pub use logs::{LOGS_LIMIT, logs_argv, read_logs};
 pub use preview::{PREVIEW_LIMIT, preview_argv, read_preview};
 pub use redact::without_secrets;
 pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_program, tool_argv, tool_path, watch_argv};
-pub use trouble::{connection_trouble, permit_reading, tool_trouble};
+pub use trouble::{connection_trouble, permit_reading, sudo_refused, tool_trouble};
 
 pub use crate::model::Observation;

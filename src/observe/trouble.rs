@@ -11,8 +11,10 @@ pub fn tool_trouble(tool: &str, code: Option<i64>, stderr: &[u8]) -> Trouble {
     let said = words.to_ascii_lowercase();
     let any = |parts: &[&str]| parts.iter().any(|part| said.contains(part));
     let refusals = ["permission denied", "insufficient privileges", "api error 11", "cs_err_access"];
-    let by_sudo = ["a password is required", "not allowed to execute", "operation not permitted"];
-    let denied = matches!(code, Some(4 | 77)) || any(&refusals) || any(&by_sudo);
+    let denied = matches!(code, Some(4 | 77))
+        || any(&refusals)
+        || said.contains("operation not permitted")
+        || sudo_refused(stderr);
     let kind = match code {
         Some(124 | 137) => TroubleKind::TimedOut,
         Some(127) => TroubleKind::Missing,
@@ -30,6 +32,14 @@ pub fn tool_trouble(tool: &str, code: Option<i64>, stderr: &[u8]) -> Trouble {
         words
     };
     Trouble { kind, cause, hint: Text::new(tool_hint(tool, kind)) }
+}
+
+/// Whether this error output is a refusal by sudo, which then did not start the tool.
+pub fn sudo_refused(stderr: &[u8]) -> bool {
+    let said = Text::from_bytes(stderr).to_ascii_lowercase();
+    ["a password is required", "not allowed to execute", "not in the sudoers file"]
+        .iter()
+        .any(|part| said.contains(part))
 }
 
 fn tool_hint(tool: &str, kind: TroubleKind) -> &'static str {
@@ -94,6 +104,9 @@ mod tests {
         assert_eq!(tool("drbdsetup", 127, ""), TroubleKind::Missing);
         assert_eq!(tool("crm_mon", 124, ""), TroubleKind::TimedOut);
         assert_eq!(tool("drbdsetup", 1, "sudo: a password is required"), TroubleKind::Denied);
+        assert!(sudo_refused(b"Sorry, user ops is not allowed to execute '/usr/sbin/stonith_admin' as root on a."));
+        // sudo runs the tool after this warning.
+        assert!(!sudo_refused(b"sudo: unable to resolve host a: Name or service not known\nPermission denied"));
         assert_eq!(tool("drbdsetup", 20, "something"), TroubleKind::Failed);
     }
 

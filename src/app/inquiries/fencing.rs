@@ -9,7 +9,7 @@ use crate::app::desk::Desk;
 use crate::app::runs::Ended;
 use crate::app::{App, Job, Key, Offer, Overlay};
 use crate::model::{Feed, FenceSetup, NodeKind, NodeName, ResourceId, Text};
-use crate::observe::read_fence_setup;
+use crate::observe::{read_fence_setup, sudo_refused};
 use crate::wire::{RunId, Stamp};
 
 /// The timeout of a check.
@@ -74,7 +74,7 @@ impl Board {
         }
         if let Some((_, which)) = self.running.take_if(|(own, _)| *own == run) {
             // The agent's own "permission denied" is a wrong password.
-            let failure = if ended.stderr.starts_with(b"sudo:") { Failure::Denied } else { Failure::Device };
+            let failure = if sudo_refused(&ended.stderr) { Failure::Denied } else { Failure::Device };
             let result = if ended.exit.success() { Ok(()) } else { Err(failure(Text::from(ended.trouble()))) };
             self.checked.insert(which, (desk.now, result));
             self.look(desk);
