@@ -215,8 +215,8 @@ pub enum Provision {
     ///
     /// The failover of a new cluster is tested at the end, as `test` does.
     ///
-    /// Exit code: 0 done or nothing to do, 2 refused, failed or cancelled, 3 a machine cannot be read, 64 not confirmed. After a
-    /// failover test: that of `test`.
+    /// Exit code: 0 done or nothing to do, 2 refused, failed, cancelled or a critical finding remains, 3 a machine cannot be
+    /// read, 64 not confirmed. After a failover test: that of `test`.
     Apply {
         /// Cluster file.
         #[command(flatten)]
