@@ -22,7 +22,7 @@ const LAYERS: &[Layer] = &[
     Layer {
         name: "provision",
         layers: &["action", "model", "observe", "steps", "wire"],
-        crates: &["hatui_parsers", "serde", "serde_json", "toml"],
+        crates: &["hatui_parsers", "serde", "serde_json", "strsim", "toml"],
     },
     Layer { name: "sim", layers: &["wire"], crates: &["roxmltree", "serde", "toml"] },
     Layer {

@@ -2,10 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use hatui_parsers::cib::is_secret;
-use serde::{Deserialize, Serialize};
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize};
 
 use super::Wrong;
+
+/// Whether a parameter of a fence agent is a secret, or `password` with a typing error.
+pub(super) fn is_secret(name: &str) -> bool {
+    hatui_parsers::cib::is_secret(name) || strsim::damerau_levenshtein(name, "password") <= 2
+}
 
 /// The cluster file. Missing values have defaults.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -73,6 +78,24 @@ impl Draft {
     }
 }
 
+/// Parameters of a fence agent. Manuals write them without quotes: `lanplus = 1`.
+fn parameters<'de, D: Deserializer<'de>>(table: D) -> Result<BTreeMap<String, String>, D::Error> {
+    let text = |(name, value)| match value {
+        toml::Value::String(text) => Ok((name, text)),
+        toml::Value::Integer(number) => Ok((name, number.to_string())),
+        toml::Value::Boolean(is_on) => Ok((name, u8::from(is_on).to_string())),
+        _ => Err(D::Error::custom(format!("`{name}`: a text in quotes, a whole number, true or false"))),
+    };
+    BTreeMap::<String, toml::Value>::deserialize(table)?.into_iter().map(text).collect()
+}
+
+fn parameters_by_node<'de, D: Deserializer<'de>>(
+    table: D,
+) -> Result<BTreeMap<String, BTreeMap<String, String>>, D::Error> {
+    let own = |(node, own): (String, toml::Value)| Ok((node, parameters(own).map_err(D::Error::custom)?));
+    BTreeMap::deserialize(table)?.into_iter().map(own).collect()
+}
+
 /// Machines to make with libvirt.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
@@ -135,7 +158,7 @@ pub struct NodeDraft {
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub disks: BTreeMap<String, String>,
     /// Parameters of the fence agent for this node: `{ ip = "10.0.0.11" }`.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[serde(default, deserialize_with = "parameters", skip_serializing_if = "BTreeMap::is_empty")]
     pub fence: BTreeMap<String, String>,
 }
 
@@ -206,7 +229,7 @@ pub struct FencingDraft {
     /// The agent: `fence_ipmilan`.
     pub agent: String,
     /// Its parameters. A secret is a reference: `password = "file:/root/ipmi"` or `"env:IPMI_PASSWORD"`.
-    #[serde(flatten)]
+    #[serde(flatten, deserialize_with = "parameters")]
     pub parameters: BTreeMap<String, String>,
 }
 
@@ -221,10 +244,15 @@ pub struct FenceDraft {
     /// The agent.
     pub agent: String,
     /// Its parameters for all nodes.
-    #[serde(flatten)]
+    #[serde(flatten, deserialize_with = "parameters")]
     pub parameters: BTreeMap<String, String>,
     /// Its parameters for each node.
-    #[serde(default, rename = "node", skip_serializing_if = "BTreeMap::is_empty")]
+    #[serde(
+        default,
+        rename = "node",
+        deserialize_with = "parameters_by_node",
+        skip_serializing_if = "BTreeMap::is_empty"
+    )]
     pub nodes: BTreeMap<String, BTreeMap<String, String>>,
 }
 

@@ -41,6 +41,7 @@ fn each_node_has_its_own_fence_device() {
     );
     assert!(with("fence_apc", [&[one, ("plug", "1")], &[one, ("plug", "1")]]).contains("same fence device"));
     assert_eq!(with("fence_ipmilan", [&[one], &[other]]), "");
+    assert_eq!(with("fence_ipmilan", [&[one], &[]]), "ha-node-2: fence.ip: missing: other nodes have one");
     assert_eq!(with("fence_apc", [&[one, ("plug", "1")], &[one, ("plug", "2")]]), "");
     // The agent gets the name of the node as its plug.
     assert_eq!(with("fence_vmware_rest", [&[one], &[one]]), "");
@@ -64,4 +65,33 @@ fn each_example_of_the_documentation_is_valid() {
     for text in texts {
         Spec::parse(&format!("{}{text}", hatui::provision::EXAMPLE)).unwrap();
     }
+}
+
+#[test]
+fn a_parameter_that_defeats_fencing_is_refused() {
+    let with = |line: &str| {
+        let wrong = Spec::parse(&format!("{EXAMPLE}\n[fencing]\nagent = 'fence_ipmilan'\n{line}")).err();
+        wrong.iter().flatten().map(ToString::to_string).collect::<String>()
+    };
+    for (line, why) in [
+        ("pcmk_host_list = 'ha-node-1 ha-node-2'", "fencing.pcmk_host_list: could fence the wrong node"),
+        ("action = 'off'", "fencing.action: Pacemaker sets the action"),
+        ("pcmk_reboot_action = 'monitor'", "would not stop the node"),
+        ("pasword = 'hunter2'", "a secret does not belong into this file"),
+        ("delay = 1.5", "`delay`: a text in quotes"),
+    ] {
+        assert!(with(line).contains(why), "{line}: {}", with(line));
+    }
+    assert_eq!(with("pcmk_reboot_action = 'off'"), "");
+}
+
+#[test]
+fn numbers_and_switches_of_a_fence_agent_need_no_quotes() {
+    let file = |one: &str| {
+        let pdu = format!("[[fence]]\nname = 'pdu'\nagent = 'fence_apc'\nssh = {one}\nnode.a = {{ plug = {one} }}");
+        let node = format!("[[node]]\nname = 'a'\naddress = '10.0.0.1'\nfence.plug = {one}");
+        Draft::parse(&format!("name = 'c'\n[fencing]\nagent = 'fence_ipmilan'\nlanplus = {one}\n{pdu}\n{node}"))
+            .unwrap()
+    };
+    assert_eq!([file("1"), file("true")], [file("'1'"), file("'1'")]);
 }

@@ -134,7 +134,9 @@ impl<'a> Device<'a> {
             let name = if matches!(self.agent, "fence_xvm" | "fence_virt") { "port" } else { "plug" };
             let _ = writeln!(input, "{name}={}", self.target);
         }
-        for (name, value) in self.parameters.iter().filter(|(name, _)| !name.starts_with("pcmk_")) {
+        // The device of an adopted cluster can have an action of its own, which would replace this one.
+        let is_passed = |name: &str| !name.starts_with("pcmk_") && !["action", "option"].contains(&name);
+        for (name, value) in self.parameters.iter().filter(|(name, _)| is_passed(name)) {
             let _ = writeln!(input, "{name}={value}");
         }
         Job::Run(Argv::new(self.agent), Input::Text(input))
@@ -349,7 +351,13 @@ pub(in crate::provision) fn power(spec: &Spec, facts: &Facts, at: usize, action:
 
 #[cfg(test)]
 mod tests {
-    use super::port;
+    use super::*;
+
+    #[test]
+    fn the_action_of_a_device_does_not_replace_that_of_a_test() {
+        let device = Device { target: "a", parameters: [("action", "off".to_owned())].into(), ..Device::default() };
+        assert_eq!(device.job("status").input(), &Input::Text("action=status\nplug=a\n".to_owned()));
+    }
 
     #[test]
     fn an_ipv6_address_is_no_port() {

@@ -43,10 +43,6 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     let Some(sbd) = &spec.sbd else { return };
     planner.section = Section::Fencing;
-    if sbd.is_diskless() && spec.is_pair() {
-        let fix = "add a third node, a `qdevice`, or shared `devices` under [sbd]";
-        planner.check(Level::Refused, None, "diskless SBD needs three votes: two nodes never lose their quorum", fix);
-    }
     if sbd.softdog || planner.machines.iter().any(|machine| machine.watchdog.as_deref() == Some("Software Watchdog")) {
         let what = "software watchdog: a node with a frozen kernel counts as fenced, but is not reset";
         planner.check(Level::Warning, None, what, "use a hardware watchdog");

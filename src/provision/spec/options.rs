@@ -133,16 +133,40 @@ fn agent(
     let nodes =
         || file.nodes.iter().enumerate().filter(|(_, node)| !node.remove).map(|(at, node)| (&node.name, own(at)));
     agent.nodes = nodes().map(|(name, (key, own))| (name.clone(), values(&key, &own, checker))).collect();
-    let has_plugs = agent.nodes.values().any(|own| own.contains_key("plug"));
-    for (name, (key, own)) in nodes().filter(|_| !file.adopted) {
-        let key = format!("{key}.{}", if has_plugs { "plug" } else { "ip" });
+    if file.adopted {
+        return Some(agent);
+    }
+    check_safe(key, shared, checker);
+    let some_have = |name: &str| agent.nodes.values().any(|own| own.contains_key(name));
+    let outlet = if some_have("plug") { "plug" } else { "ip" };
+    let is_needed = some_have("plug") || (some_have("ip") && !shared.contains_key("ip"));
+    for (name, (key, own)) in nodes() {
+        check_safe(&key, &own, checker);
+        let key = format!("{key}.{outlet}");
         if let Some(other) = agent.shared_with(name) {
             checker.wrong(key, format!("two nodes have the same fence device: it is that of {other}"));
-        } else if has_plugs && !own.contains_key("plug") {
+        } else if is_needed && !own.contains_key(outlet) {
             checker.wrong(key, "missing: other nodes have one");
         }
     }
     Some(agent)
+}
+
+/// Reports parameters with which a device would fence another node than its own, or none.
+fn check_safe(key: &str, parameters: &Texts, checker: &mut Checker) {
+    for (name, value) in parameters {
+        let why = match name.as_str() {
+            "pcmk_host_list" | "pcmk_host_map" | "pcmk_host_check" => {
+                "could fence the wrong node: each node gets a device of its own; name its `ip` or `plug` instead"
+            }
+            "action" | "option" => "Pacemaker sets the action; to leave a node off: pcmk_reboot_action = \"off\"",
+            "pcmk_reboot_action" | "pcmk_off_action" if !["off", "reboot"].contains(&value.as_str()) => {
+                "would not stop the node: use `off` or `reboot`"
+            }
+            _ => continue,
+        };
+        checker.wrong(format!("{key}.{name}"), why);
+    }
 }
 
 impl Sbd {
@@ -157,8 +181,8 @@ impl Sbd {
         }
         let devices: Vec<_> = draft.devices.iter().filter_map(|text| checker.device("sbd.devices", text)).collect();
         // Corosync stands still for up to 30 s while it waits for the qdevice.
-        let least = if has_qdevice { 35 } else { 5 };
-        let timeout = checker.within("sbd.timeout", draft.timeout, "seconds", least..=120).unwrap_or(least);
+        let (least, unit) = if has_qdevice { (35, "with a qdevice: seconds") } else { (5, "seconds") };
+        let timeout = checker.within("sbd.timeout", draft.timeout, unit, least..=120).unwrap_or(least);
         Self { devices, timeout, softdog: draft.softdog }
     }
 }
@@ -215,7 +239,7 @@ fn values(key: &str, parameters: &Texts, checker: &mut Checker) -> BTreeMap<Stri
         } else if let Some(variable) = text.strip_prefix("env:") {
             Value::Secret(Secret::Env(variable.to_owned()))
         } else {
-            if hatui_parsers::cib::is_secret(name) {
+            if crate::provision::draft::is_secret(name) {
                 checker.wrong(
                     format!("{key}.{name}"),
                     "a secret does not belong into this file: use `file:PATH` or `env:NAME`",

@@ -23,6 +23,10 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
             planner.check(Level::Refused, None, what, "use `password`; for SNMP, version 3");
         }
     }
+    if spec.fence_parameters().any(|(name, value)| name == "method" && *value == Value::Plain("cycle".to_owned())) {
+        let what = "fencing: with method = \"cycle\", the agent can report success before the node is off";
+        planner.check(Level::Warning, None, what, "remove `method` from the cluster file");
+    }
     for at in spec.each() {
         for device in devices(planner, at).unwrap_or_default() {
             check_parameters(planner, &device);
@@ -53,9 +57,13 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
             each => format!("for the devices of the first levels: pcmk_reboot_timeout = \"{}\"", each.min(20)),
         };
         planner.check(Level::Warning, None, what, fix);
-    } else if is_new {
+    } else if is_new && (spec.fencing.is_some() || spec.fences_by_host() || !spec.fences.is_empty()) {
         let what = format!("a lost node is fenced after {noticed} to {latest} s, before its service starts elsewhere");
         planner.check(Level::Note, None, what, "for less: a shorter `token` under `[corosync]`");
+    } else if let Some(sbd) = spec.sbd.as_ref().filter(|_| is_new) {
+        let what =
+            format!("a lost node is fenced after about {latest} s: SBD alone waits {} s for its reset", sbd.waits());
+        planner.check(Level::Note, None, what, "for less: a device that cuts the power, under [fencing]");
     }
 }
 
@@ -78,6 +86,12 @@ fn check_levels(planner: &mut Planner<'_>) {
         refuse(
             "no fencing: the service of a failed node cannot be recovered safely",
             "in the cluster file: [fencing] with the name of an agent",
+        );
+    }
+    if spec.is_pair() && spec.sbd.as_ref().is_some_and(Sbd::is_diskless) {
+        refuse(
+            "diskless SBD needs three votes: two nodes never lose their quorum",
+            "add a third node, a `qdevice`, or shared `devices` under [sbd]",
         );
     }
     let needs_host = |agent: Option<&Agent>| {
