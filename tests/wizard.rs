@@ -314,6 +314,7 @@ fn a_refused_plan_does_not_start() {
     session.golden("review-refused");
     session.change = |_| {};
     session.key(Key::Enter);
+    session.text("yes");
     session.key(Key::Enter);
     assert_eq!(session.wizard.page(), Page::Run);
 }
@@ -327,9 +328,14 @@ fn a_failed_step_is_shown_and_the_rest_can_be_done_later() {
     session.golden("run");
     session.end_steps(&Exit::Code(100));
     session.golden("run-failed");
-    session.key(Key::Enter);
+    // These keys come before the machines have answered.
+    let keys = [Key::Enter, Key::Char('y'), Key::Char('e'), Key::Char('s')];
+    let effects: Vec<_> = keys.into_iter().flat_map(|key| session.wizard.update(Event::Key(key), NOW)).collect();
+    assert!(session.shows("reading the machines") && !session.shows("steps"));
+    let [Effect::Read { spec, .. }] = effects.as_slice() else { panic!("{effects:?}") };
+    session.take(Event::Found(Box::new(report((**spec).clone(), |_| {}))));
     assert_eq!(session.wizard.page(), Page::Review);
-    assert!(session.shows("Type yes to start:"));
+    assert!(session.shows("Type yes to start:") && !session.shows("start: yes"));
 }
 
 #[test]

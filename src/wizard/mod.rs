@@ -420,6 +420,10 @@ impl Wizard {
         let plan = self.spec().map(|spec| (self.planner)(&spec, &found.facts, &self.erase));
         let is_same = plan == self.plan;
         (self.found, self.plan) = (Some(found), plan);
+        if self.page == Page::Review && !is_same {
+            // It confirmed another plan.
+            self.line = LineEdit::new("");
+        }
         match goal {
             Goal::Stay => {}
             Goal::Next if self.is_refused_here() => {}
@@ -481,7 +485,7 @@ impl Wizard {
         let is_over = self.run.as_ref().is_none_or(|run| run.apply.outcome().is_some());
         match key {
             Key::Enter | Key::Esc if is_over => {
-                (self.run, self.is_leaving) = (None, false);
+                (self.run, self.plan, self.is_leaving) = (None, None, false);
                 self.open(Page::Review);
                 self.look(Goal::Stay);
             }
