@@ -11,6 +11,7 @@ mod played;
 
 use std::time::Duration;
 
+use hatui::action::Phase;
 use hatui::app::{App, Key, Line, page};
 use hatui::model::NodeName;
 use hatui::observe::read_fence_setup;
@@ -53,6 +54,9 @@ async fn a_drill_is_previewed_timed_and_shown_as_the_last_success() {
     session.press(&[Key::Char('B'), Key::Char('F'), Key::Enter]);
     session.carry_out_until_over("the drill").await;
     assert!(shown(&session.app).contains("fenced"), "{}", shown(&session.app));
+    let course = session.app.acts().stopwatch().latest().unwrap();
+    let fenced = course.marks.iter().find(|mark| mark.phase == Phase::Fenced).unwrap().at;
+    assert!(!course.down.is_empty() && course.down.values().all(|outage| outage.from.latest <= fenced), "{course:#?}");
     session.press(&[Key::Esc]);
     session.until("the board", Duration::from_mins(1), |app| shown(app).contains("reboot done by ha-node-2, ")).await;
 }

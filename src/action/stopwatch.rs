@@ -140,13 +140,22 @@ impl Course {
         closed
     }
 
-    /// Extends the possible runtime on a lost node that still reports: it may run the service until it is fenced.
+    /// Corrects the possible runtime on a lost node: while it reports, it may run the service, but not after it is fenced.
     fn follow(&mut self, situation: Situation<'_>) {
         for outage in self.down.values_mut().filter(|outage| outage.back.is_none()) {
             let report = outage.lost.iter().filter_map(|node| evidence::last_report(situation, node)).max();
             // A report after a longer gap comes from a rebooted node.
             let goes_on = |report: &Stamp| report.since(outage.from.latest) < Freshness::LATE;
             outage.from.latest = report.filter(goes_on).map_or(outage.from.latest, |at| at.max(outage.from.latest));
+            let since = outage.from.earliest;
+            let fenced = |node: &NodeName| {
+                let is_it = |mark: &&Mark| mark.phase == Phase::Fenced && mark.of == node.as_str() && mark.at >= since;
+                self.marks.iter().find(is_it).map(|mark| mark.at)
+            };
+            let all: Option<Vec<Stamp>> = outage.lost.iter().map(fenced).collect();
+            if let Some(last) = all.and_then(|all| all.into_iter().max()) {
+                outage.from.latest = outage.from.latest.min(last);
+            }
         }
     }
 
