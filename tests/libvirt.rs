@@ -179,6 +179,7 @@ impl Host {
         let passed: Vec<_> = lines.take_while(|line| !line.contains("data:")).collect();
         assert!(passed.len() == tests && report.contains("no record lost"), "{text}");
         assert!(!report.contains("(Primary): no downtime"), "{text}");
+        assert!(passed.iter().all(|line| !line.contains("cut the links") || line.contains("no downtime")), "{text}");
         eprintln!("{}", passed.join("\n"));
     }
 

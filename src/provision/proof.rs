@@ -367,9 +367,10 @@ impl Proof {
             self.warn(format!("{words}: a node restarted that should not"));
         }
         let pause = core::mem::take(&mut self.records.pause);
-        // While the links are cut, the other node reports the service as lost, although it runs.
-        let has_run =
-            |down: &Downtime| test == Test::Links && !is_moved && !restarted[active] && down.least().is_zero();
+        // While the links are cut, the other node reports the service as lost, although it runs. An unmount ends the writer.
+        let is_same_writer = self.records.writer.is_some_and(|(_, started)| started < began);
+        let has_stayed = test == Test::Links && !is_moved && !restarted[active];
+        let has_run = |down: &Downtime| has_stayed && (is_same_writer || down.least().is_zero());
         let down = stopwatch.down_since(began, now).filter(|down| !has_run(down));
         self.passed.push(Passed { words, down, pause, test });
         Ok(())
