@@ -205,6 +205,7 @@ pub enum Provision {
         #[arg(long)]
         json: bool,
         /// Write the files of the plan and its parts of the CIB to this directory, without secrets, instead of printing it.
+        /// Existing machines are read for that; machines that hatui makes need no connection.
         #[arg(long, value_name = "DIR", conflicts_with_all = ["json", "erase", "import"])]
         out: Option<PathBuf>,
         /// Disks that are not blank.

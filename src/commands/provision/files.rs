@@ -10,7 +10,7 @@ use super::super::{Context, print};
 use super::{Ground, read_spec};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
-use crate::provision::{Facts, Fresh, Input, Job, Place, Seen, Spec, Step, expected_host, plan};
+use crate::provision::{Facts, Fresh, Input, Job, Place, Seen, Spec, State, Step, expected_host, plan};
 use crate::report::checks_text;
 
 /// Writes each file that the machines have from hatui or would get to `folder/MACHINE/PATH`, the parts of the CIB among them. Prints their
@@ -35,6 +35,10 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
     let _ = write!(stderr(), "{}", checks_text(&plan.checks));
     if !is_read {
         let _ = writeln!(stderr(), "note: no machine was read: facts are assumed, and fence agents are not checked");
+    }
+    if plan.state() == State::Unknown {
+        let _ = writeln!(stderr(), "no files written: those of existing machines depend on their disks and versions");
+        return Ok(ExitCode::from(plan.exit_code()));
     }
     let planned = plan.steps.iter().filter_map(|step| file_of(&spec, step));
     for (path, text) in written(&spec, &facts).chain(planned).collect::<BTreeMap<_, _>>() {
