@@ -37,9 +37,16 @@ pub fn tool_trouble(tool: &str, code: Option<i64>, stderr: &[u8]) -> Trouble {
 /// Whether this error output is a refusal by sudo, which then did not start the tool.
 pub fn sudo_refused(stderr: &[u8]) -> bool {
     let said = Text::from_bytes(stderr).to_ascii_lowercase();
-    ["a password is required", "not allowed to execute", "not in the sudoers file"]
-        .iter()
-        .any(|part| said.contains(part))
+    let refusals = [
+        "a password is required",
+        "not allowed to execute",
+        "not in the sudoers file",
+        "run sudo",
+        "not allowed to sudo",
+        "account validation failure",
+        "prevents sudo from running",
+    ];
+    refusals.iter().any(|part| said.contains(part))
 }
 
 fn tool_hint(tool: &str, kind: TroubleKind) -> &'static str {
@@ -105,6 +112,7 @@ mod tests {
         assert_eq!(tool("crm_mon", 124, ""), TroubleKind::TimedOut);
         assert_eq!(tool("drbdsetup", 1, "sudo: a password is required"), TroubleKind::Denied);
         assert!(sudo_refused(b"Sorry, user ops is not allowed to execute '/usr/sbin/stonith_admin' as root on a."));
+        assert!(sudo_refused(b"sudo: sorry, you must have a tty to run sudo"));
         // sudo runs the tool after this warning.
         assert!(!sudo_refused(b"sudo: unable to resolve host a: Name or service not known\nPermission denied"));
         assert_eq!(tool("drbdsetup", 20, "something"), TroubleKind::Failed);

@@ -280,6 +280,9 @@ pub struct Agent {
 }
 
 impl Agent {
+    /// The names of the parameter that tells an agent what to do.
+    pub const ACTION: [&str; 2] = ["action", "option"];
+
     /// Its parameters for the device that targets a node.
     pub fn parameters_of(&self, node: &str) -> BTreeMap<&str, &Value> {
         let all = self.parameters.iter().chain(self.nodes.get(node).into_iter().flatten());

@@ -122,6 +122,12 @@ fn a_running_cluster_is_described_and_then_needs_no_change() {
     assert!(plan.steps.is_empty() && plan.checks.iter().all(|check| check.level == Level::Note), "{plan:?}");
 }
 
+#[test]
+fn a_secret_under_a_misspelled_name_is_not_copied() {
+    let text = adopt(&running(r#"name="password""#, r#"name="pasword""#)).text();
+    assert!(!text.contains("hunter2") && Spec::parse(&text).is_ok(), "{text}");
+}
+
 /// What is wrong in the configuration: a text, and what stands there instead.
 const MISTAKES: &[(&str, &str)] = &[
     (r#"enabled" value="true""#, r#"enabled" value="false""#),

@@ -3,10 +3,11 @@
 use core::net::IpAddr;
 use std::collections::BTreeMap;
 
-use hatui_parsers::cib::{Entry, configuration, is_secret};
+use hatui_parsers::cib::{Entry, configuration};
 
 use crate::model::{FenceSetup, NodeName};
 use crate::observe::read_fence_setup;
+use crate::provision::draft::is_secret;
 use crate::provision::plan::corosync_conf::Conf;
 use crate::provision::plan::resource_file::Resource;
 use crate::provision::{

@@ -135,7 +135,7 @@ impl<'a> Device<'a> {
             let _ = writeln!(input, "{name}={}", self.target);
         }
         // The device of an adopted cluster can have an action of its own, which would replace this one.
-        let is_passed = |name: &str| !name.starts_with("pcmk_") && !["action", "option"].contains(&name);
+        let is_passed = |name: &str| !name.starts_with("pcmk_") && !Agent::ACTION.contains(&name);
         for (name, value) in self.parameters.iter().filter(|(name, _)| is_passed(name)) {
             let _ = writeln!(input, "{name}={value}");
         }

@@ -159,7 +159,9 @@ fn check_safe(key: &str, parameters: &Texts, checker: &mut Checker) {
             "pcmk_host_list" | "pcmk_host_map" | "pcmk_host_check" => {
                 "could fence the wrong node: each node gets a device of its own; name its `ip` or `plug` instead"
             }
-            "action" | "option" => "Pacemaker sets the action; to leave a node off: pcmk_reboot_action = \"off\"",
+            name if Agent::ACTION.contains(&name) => {
+                "Pacemaker sets the action; to leave a node off: pcmk_reboot_action = \"off\""
+            }
             "pcmk_reboot_action" | "pcmk_off_action" if !["off", "reboot"].contains(&value.as_str()) => {
                 "would not stop the node: use `off` or `reboot`"
             }
@@ -170,7 +172,7 @@ fn check_safe(key: &str, parameters: &Texts, checker: &mut Checker) {
 }
 
 impl Sbd {
-    /// Whether a node is fenced by its watchdog alone.
+    /// Whether a node is fenced by its watchdog, without a shared disk.
     pub fn is_diskless(&self) -> bool {
         self.devices.is_empty()
     }
