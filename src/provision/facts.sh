@@ -15,7 +15,7 @@ say() {
 tell() { say "${@:2}" bytes=${#1}; printf '%s\n' "$1"; }
 unread() { tell "${2:0:300}" unread what="$1"; }
 # ask TOOL...: runs a tool, and sets said and code. A busy machine can need seconds for it.
-limit=${HATUI_LIMIT:-30}
+limit=${HATUI_LIMIT:-45}
 ask() {
   said=$(timeout -k 1 $limit "$@" 2>&1 </dev/null)
   code=$?
@@ -147,7 +147,7 @@ storage() {
   links=(/dev/disk/by-id/* /dev/disk/by-{path,partuuid,partlabel}/* /dev/*/*)
   set -f
   # With a dead disk even a killed tool does not end.
-  while read -r -t 35 name path kind size serial signatures used; do
+  while read -r -t $((limit + 5)) name path kind size serial signatures used; do
     [ "$name" != end ] || break
     sizes[$path]=$size found[$path]=${signatures#-}
     # The first by name: `ata-`, `scsi-`, `virtio-`; `wwn-` is the last. That of LVM changes with the content.
@@ -249,7 +249,7 @@ replica() { # NAME DISK META-DISK
   lower=$(readlink -f "$2") size=${sizes[$lower]-} signatures=${found[$lower]-}
   # A volume of LVM has another name in the list of disks.
   if [ -z "$size" ]; then
-    read -r -t 35 _ lower _ size _ signatures _ < <(disks "$2" 2>/dev/null)
+    read -r -t $((limit + 5)) _ lower _ size _ signatures _ < <(disks "$2" 2>/dev/null)
     [ -n "$size" ] || { unread "replica-$1" "$2: unreadable"; return; }
   fi
   signatures=,${signatures#-},
@@ -386,7 +386,12 @@ pacemaker() {
 agent() { # NAME
   local line name old required agent=$1
   has "$agent" || return
-  said=$(echo action=metadata | timeout -k 1 $limit "$agent" 2>&1) || { unread agent "$agent: ${said:-no metadata}"; return; }
+  said=$(echo action=metadata | timeout -k 1 $limit "$agent" 2>&1)
+  case $? in
+    0) ;;
+    124|137) unread agent "$agent: no answer within $limit s"; return ;;
+    *) unread agent "$agent: ${said:-no metadata}"; return ;;
+  esac
   while read -r line; do
     [[ $line =~ \<parameter\ .*name=\"([^\"]*) ]] || continue
     name=${BASH_REMATCH[1]} old= required=no

@@ -327,12 +327,12 @@ fn a_disk_is_free_only_if_nobody_needs_it() {
 fn a_tool_that_hangs_does_not_stop_the_report() {
     let Some(sandbox) = Sandbox::start() else { return };
     sandbox.script(
-        "for tool in systemctl corosync-quorumtool; do
-           printf '#!/bin/sh\nexec sleep 60\n' >/usr/sbin/$tool; chmod 755 /usr/sbin/$tool
+        "for tool in systemctl corosync-quorumtool fence_ipmilan; do
+           printf '#!/bin/sh\necho a warning >&2; exec sleep 60\n' >/usr/sbin/$tool; chmod 755 /usr/sbin/$tool
          done",
     );
-    let unread = sandbox.facts_within(3).unread;
-    for (what, tool) in [("units", "systemctl"), ("corosync", "corosync-quorumtool")] {
+    let unread = sandbox.facts_within(Some(&Spec { nodes: Vec::new(), volumes: Vec::new(), ..existing() }), 3).unread;
+    for (what, tool) in [("units", "systemctl"), ("corosync", "corosync-quorumtool"), ("agent", "fence_ipmilan")] {
         let why = format!("{tool}: no answer within 3 s");
         assert!(unread.contains(&(what.to_owned(), why)), "{unread:?}");
     }

@@ -5,7 +5,7 @@
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::process::{Child, Command, Stdio};
 
-use hatui::provision::{Job, Machine, facts_argv, read_machine, step_argv};
+use hatui::provision::{Job, Machine, Spec, facts_argv, read_machine, step_argv};
 use hatui::wire::{Argv, Stamp};
 
 pub(crate) const NONCE: &str = "0123456789abcdef";
@@ -69,12 +69,12 @@ impl Sandbox {
     }
 
     pub(crate) fn facts(&self) -> Machine {
-        self.facts_within(30)
+        self.facts_within(None, 30)
     }
 
-    /// The same with another time limit for each tool, in seconds.
-    pub(crate) fn facts_within(&self, limit: u64) -> Machine {
-        let argv = facts_argv(NONCE, None);
+    /// The same for a cluster file, and with another time limit for each tool, in seconds.
+    pub(crate) fn facts_within(&self, spec: Option<&Spec>, limit: u64) -> Machine {
+        let argv = facts_argv(NONCE, spec);
         let limited = Argv::new("env").arg(format!("HATUI_LIMIT={limit}")).args(argv.words().iter().cloned());
         let (code, output) = self.run(&limited.with_input(argv.input()), b"");
         assert_eq!(code, Some(0), "{output}");

@@ -33,8 +33,8 @@ use crate::wire::{Argv, Exit, NodeKey, Stamp};
 /// The timeout of a connection attempt.
 const CONNECT: Duration = Duration::from_secs(20);
 
-/// The timeout for the report of a machine.
-const READ: Duration = Duration::from_mins(1);
+/// The timeout for the report of a machine: twice that of each tool in it.
+const READ: Duration = Duration::from_secs(90);
 
 /// The pause before a busy machine is read again.
 const PAUSE: Duration = Duration::from_secs(5);
