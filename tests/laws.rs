@@ -17,7 +17,7 @@ use std::time::Duration;
 
 use hatui::provision::{Job, Machine, Spec, adopt, plan};
 use hatui::report::provision_text;
-use hatui::sim::machines::{Before, Done, HOST, Mishap, Past, SimulatedMachines};
+use hatui::sim::machines::{Before, Done, Mishap, Past, SimulatedMachines};
 use hatui::wire::Stamp;
 use proptest::array::uniform2;
 use proptest::collection::vec;
@@ -25,7 +25,7 @@ use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use proptest::test_runner::RngSeed;
 use regex::Regex;
-use site::{End, Interruption, Site, Task};
+use site::{End, HOSTS, Interruption, Site, Task};
 
 const START: Stamp = Stamp::from_secs(1_800_000_000);
 
@@ -34,6 +34,8 @@ const START: Stamp = Stamp::from_secs(1_800_000_000);
 struct Situation {
     /// Whether hatui makes them. Otherwise they exist, and the rest describes them.
     is_made: bool,
+    /// Whether each machine that hatui makes has its own libvirt host.
+    is_spread: bool,
     packages: [Vec<&'static str>; 2],
     /// Whether the packages started a cluster of their own.
     has_default: [bool; 2],
@@ -52,8 +54,15 @@ enum Obstacle {
 
 fn situation() -> impl Strategy<Value = Situation> {
     let packages = subsequence(vec!["corosync", "drbd-utils", "pacemaker-cli-utils", "psmisc"], 0..=4);
-    (any::<bool>(), uniform2(packages), uniform2(any::<bool>()), any::<u64>())
-        .prop_map(|(is_made, packages, has_default, order)| Situation { is_made, packages, has_default, order })
+    (any::<(bool, bool)>(), uniform2(packages), uniform2(any::<bool>()), any::<u64>()).prop_map(
+        |((is_made, is_spread), packages, has_default, order)| Situation {
+            is_made,
+            is_spread,
+            packages,
+            has_default,
+            order,
+        },
+    )
 }
 
 /// The number of a step, and what happens then.
@@ -83,10 +92,14 @@ impl Situation {
 
     fn site_with(&self, obstacles: &[Option<Obstacle>; 2]) -> Site {
         let fresh = given::facts([Machine::default(), Machine::default()]).fresh;
-        let spec = if self.is_made { given::made() } else { given::existing() };
+        let spec = match (self.is_made, self.is_spread) {
+            (true, true) => changes::spec("made pdus hosts"),
+            (true, false) => given::made(),
+            (false, _) => given::existing(),
+        };
         let world = if self.is_made {
             let addresses = spec.nodes.iter().map(|node| (node.name.clone(), node.address)).collect();
-            SimulatedMachines::with_host("debian-12-genericcloud-amd64.qcow2", addresses, START)
+            SimulatedMachines::with_hosts(&HOSTS, "debian-12-genericcloud-amd64.qcow2", addresses, START)
         } else {
             SimulatedMachines::new(&[0, 1].map(|at| self.before(&spec, at, obstacles[at])), START)
         };
@@ -143,7 +156,13 @@ fn every_package_that_a_plan_installs_is_reported() {
     let lists = Regex::new(r"matter\+?='([^']*)'").unwrap();
     let names: String = lists.captures_iter(program).map(|found| found[1].to_owned()).collect();
     let is_reported = Regex::new(&format!("^({names})$")).unwrap();
-    let situation = Situation { is_made: false, packages: [Vec::new(), Vec::new()], has_default: [false; 2], order: 0 };
+    let situation = Situation {
+        is_made: false,
+        is_spread: false,
+        packages: [Vec::new(), Vec::new()],
+        has_default: [false; 2],
+        order: 0,
+    };
     let mut site = situation.site();
     let facts = site.read();
     let steps = plan(&site.spec, &facts).steps;
@@ -178,7 +197,7 @@ proptest! {
         for (at, interruption) in interruptions {
             site.apply(Some((at, interruption)));
             let down = site.places().into_iter().find(|place| !site.world.answers(place));
-            if let Some(down) = down.filter(|down| !situation.is_made || down == HOST) {
+            if let Some(down) = down.filter(|down| !situation.is_made || HOSTS.contains(&down.as_str())) {
                 let end = site.apply(None);
                 prop_assert!(Site::names_unread(&end, &down), "{down} is down: {}", site.story(&end));
             }

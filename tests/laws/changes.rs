@@ -10,7 +10,7 @@ use hatui::report::{provision_summary, provision_text};
 use hatui::sim::machines::{Before, Past, SimulatedMachines};
 use proptest::prelude::*;
 
-use super::site::{End, Site};
+use super::site::{End, HOSTS, Site};
 use super::{START, given, interruption, repair};
 
 /// The name, the features before (`-`: no cluster yet), the features afterwards, and whether a service is interrupted.
@@ -25,6 +25,8 @@ const CHANGES: &[(&str, &str, &str, bool)] = &[
     ("add-fourth-node", "third", "third fourth", false),
     ("remove-node", "made third", "made third without-third", false),
     ("remove-node-with-copy", "third", "third without-first", true),
+    ("add-node-and-host", "made pdus hosts", "made pdus third hosts", false),
+    ("remove-node-and-host", "made pdus third hosts", "made pdus third hosts without-third", false),
     ("add-copy", "third nine", "third nine copies", false),
     ("add-volume", "made", "made volume", false),
     ("add-volume-and-node", "", "third volume", false),
@@ -62,7 +64,7 @@ fn part(text: &str) -> Draft {
     Draft::parse(text).unwrap()
 }
 
-fn spec(features: &str) -> Spec {
+pub(super) fn spec(features: &str) -> Spec {
     let is_made = features.contains("made");
     let mut file = part(if is_made { include_str!("../libvirt/cluster.toml") } else { given::EXISTING });
     let text = |text: &str| Some(text.to_owned());
@@ -76,6 +78,13 @@ fn spec(features: &str) -> Spec {
                     218 + 2 * n
                 );
                 file.nodes.extend(part(&node).nodes);
+            }
+            "hosts" => {
+                let machines = file.machines.as_mut().unwrap();
+                (machines.network, machines.gateway) = (text("lan"), text("192.168.122.254"));
+                for (node, host) in file.nodes.iter_mut().zip(HOSTS).skip(1) {
+                    node.libvirt = Some(format!("qemu+ssh://{host}/system"));
+                }
             }
             "without-first" => file.nodes[0].remove = true,
             "without-third" => file.nodes[2].remove = true,
@@ -179,7 +188,7 @@ fn site(before: &str, after: &str, order: u64) -> Site {
         ["ha-node-1", "ha-node-2", "ha-node-3", "ha-node-4", "qnetd"].into_iter().zip(1..).map(machine).collect();
     let world = if after.contains("made") {
         let addresses = machines.into_iter().map(|one| (one.name, one.address)).collect();
-        SimulatedMachines::with_host("debian-12-genericcloud-amd64.qcow2", addresses, START)
+        SimulatedMachines::with_hosts(&HOSTS, "debian-12-genericcloud-amd64.qcow2", addresses, START)
     } else {
         SimulatedMachines::new(&machines, START)
     };

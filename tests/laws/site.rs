@@ -12,6 +12,8 @@ use hatui::sim::machines::{HOST, Mishap, SimulatedMachines};
 use hatui::wire::{Argv, Exit};
 
 const NONCE: &str = "0123456789abcdef";
+/// The libvirt hosts of the first nodes, if each has its own.
+pub(crate) const HOSTS: [&str; 3] = [HOST, "root@kvm-2", "root@kvm-3"];
 
 /// How a run ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -226,16 +228,16 @@ impl Site {
 
     /// What the machines report now.
     pub(crate) fn read(&mut self) -> Facts {
-        let host = self.spec.machines.is_some().then(|| {
-            let (argv, now) = (host_argv(NONCE, &self.spec), self.world.now());
-            self.report(HOST, &argv, |output| read_host(NONCE, output, now, now))
-        });
-        let mut facts = Facts { hosts: host.into_iter().collect(), fresh: self.fresh.clone(), ..Facts::default() };
+        let mut facts = Facts { fresh: self.fresh.clone(), ..Facts::default() };
+        for at in 0..self.spec.hosts().len() {
+            let (name, argv, now) = (self.place(Place::Host(at)), host_argv(NONCE, &self.spec), self.world.now());
+            facts.hosts.push(self.report(&name, &argv, |output| read_host(NONCE, output, now, now)));
+        }
         let argv = facts_argv(NONCE, Some(&self.spec));
         for place in self.spec.places().into_iter().skip(facts.hosts.len()) {
             let (name, now) = (self.place(place), self.world.now());
-            let is_off =
-                facts.host(0).is_some_and(|host| !host.domains.get(&name).is_some_and(|domain| domain.running));
+            let host = place.node(&self.spec).and_then(|node| facts.host(node.host));
+            let is_off = host.is_some_and(|host| !host.domains.get(&name).is_some_and(|domain| domain.running));
             facts.add(
                 place,
                 if is_off {

@@ -4,7 +4,7 @@ use crate::app::FaultOffer;
 use crate::model::Text;
 use crate::provision::{Node, Spec, Value};
 use crate::runtime::Clock;
-use crate::sim::machines::{Before, Mishap, Past, SimulatedMachines};
+use crate::sim::machines::{Before, HOST, Mishap, Past, SimulatedMachines};
 use crate::transport::SharedMachines;
 
 /// The cloud image on the simulated libvirt host.
@@ -24,7 +24,7 @@ impl Demo {
     pub(super) fn new(spec: &Spec, clock: Clock) -> Self {
         let machines = if spec.machines.is_some() {
             let addresses = spec.nodes.iter().map(|node| (node.name.clone(), node.address)).collect();
-            SimulatedMachines::with_host(IMAGE, addresses, clock.now())
+            SimulatedMachines::with_hosts(&[HOST], IMAGE, addresses, clock.now())
         } else {
             SimulatedMachines::new(&spec.nodes.iter().map(|node| before(spec, node)).collect::<Vec<_>>(), clock.now())
         };

@@ -1,4 +1,4 @@
-//! The libvirt host: its volumes and machines, and the keys that may fence them.
+//! A libvirt host: its volumes and machines, and the keys that may fence them.
 
 use core::net::IpAddr;
 use std::collections::BTreeMap;
@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use roxmltree::{Document, Node};
 
 use super::machine::{Disk, Machine, Power};
-use super::{HOST, Said, SimulatedMachines};
+use super::{Said, SimulatedMachines};
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Host {
@@ -100,15 +100,18 @@ fn positional<'a>(words: &[&'a str]) -> Vec<&'a str> {
 }
 
 impl SimulatedMachines {
-    /// Whether the host accepts the key of a node.
-    pub(super) fn accepts(&self, node: &str) -> bool {
-        self.host.as_ref().is_some_and(|host| host.keys.contains_key(node))
+    /// Whether the host with this address has the machine of a node, and accepts the key for it.
+    pub(super) fn accepts(&self, address: &str, node: &str) -> bool {
+        let is_asked = |at: usize| self.is_up(at) && self.machines[at].address.to_string() == address;
+        self.hosts
+            .iter()
+            .any(|(at, host)| is_asked(*at) && host.keys.contains_key(node) && host.domains.contains_key(node))
     }
 
     /// `hatui-fence allow CLUSTER NODE…`, with the public key on standard input, and `hatui-fence forbid CLUSTER NODE…`.
     pub(super) fn fence_keys(&mut self, at: usize, words: &[&str], input: &[u8]) -> Said {
         let is_there = self.machines[at].files.contains_key("/usr/local/sbin/hatui-fence");
-        match (&mut self.host, words) {
+        match (self.hosts.get_mut(&at), words) {
             (Some(host), ["allow", _, nodes @ ..]) if is_there => {
                 let key = String::from_utf8_lossy(input).trim().to_owned();
                 host.keys = nodes.iter().map(|node| ((*node).to_owned(), key.clone())).collect();
@@ -126,7 +129,7 @@ impl SimulatedMachines {
     pub(super) fn virsh(&mut self, at: usize, words: &[&str], input: &[u8]) -> Said {
         let words = if words.first() == Some(&"-c") { words.get(2..).unwrap_or_default() } else { words };
         let Some((&verb, rest)) = words.split_first() else { return Said::failed(1, "") };
-        let Some(host) = self.host.as_mut().filter(|_| self.machines[at].name == HOST) else {
+        let Some(host) = self.hosts.get_mut(&at) else {
             return Said::failed(127, "virsh: command not found\n");
         };
         let plain = positional(rest);
@@ -181,23 +184,23 @@ impl SimulatedMachines {
             },
             ("autostart", [_]) => Said::fine("", 1),
             ("start" | "destroy" | "undefine", [name]) => match host.domains.get(*name).cloned() {
-                Some(domain) => self.control(verb, name, &domain),
+                Some(domain) => self.control(at, verb, name, &domain),
                 None => failed(format!("failed to get domain '{name}'")),
             },
             _ => Said::unknown("virsh", words),
         }
     }
 
-    /// Starts, turns off or forgets a virtual machine.
-    fn control(&mut self, verb: &str, name: &str, domain: &Domain) -> Said {
+    /// Starts, turns off or forgets a virtual machine of a host.
+    fn control(&mut self, host: usize, verb: &str, name: &str, domain: &Domain) -> Said {
         if domain.cluster.is_empty() {
-            self.breach(4, format!("{HOST}: `virsh {verb} {name}`, a machine of someone else"));
+            self.breach(4, format!("`virsh {verb} {name}`: a machine of someone else"));
         }
         let at = self.machines.iter().position(|machine| machine.name == name);
         let is_on = at.is_some_and(|at| self.has_power(at));
         match verb {
             "start" if is_on => Said::failed(1, "error: Domain is already active\n"),
-            "start" => self.start_domain(name, domain, at),
+            "start" => self.start_domain(host, name, domain, at),
             "destroy" if !is_on => Said::failed(1, "error: Requested operation is not valid: domain is not running\n"),
             "destroy" => {
                 if let Some(at) = at {
@@ -206,7 +209,7 @@ impl SimulatedMachines {
                 Said::fine(format!("Domain '{name}' destroyed\n"), 1)
             }
             _ => {
-                if let Some(host) = &mut self.host {
+                if let Some(host) = self.hosts.get_mut(&host) {
                     host.domains.remove(name);
                 }
                 Said::fine(format!("Domain '{name}' has been undefined\n"), 1)
@@ -214,8 +217,8 @@ impl SimulatedMachines {
         }
     }
 
-    fn start_domain(&mut self, name: &str, domain: &Domain, known: Option<usize>) -> Said {
-        let Some(host) = &mut self.host else { return Said::failed(1, "") };
+    fn start_domain(&mut self, host: usize, name: &str, domain: &Domain, known: Option<usize>) -> Said {
+        let Some(host) = self.hosts.get_mut(&host) else { return Said::failed(1, "") };
         if let Some([_, gone, _]) = domain.disks.iter().find(|[_, volume, _]| !host.volumes.contains_key(volume)) {
             let why = format!("no storage vol with matching name '{gone}'");
             return Said::failed(

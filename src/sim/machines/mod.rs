@@ -1,4 +1,4 @@
-//! Machines before they are a cluster, and a libvirt host that makes some: they run what `hatui provision` sends them.
+//! Machines before they are a cluster, and libvirt hosts that make some: they run what `hatui provision` sends them.
 //!
 //! They are as strict as real ones: packages bring a cluster of their own, Corosync refuses a configuration without this
 //! host, DRBD refuses what would lose data, and nothing starts without fencing. After each command they check laws 4 and 5
@@ -28,7 +28,7 @@ use crate::wire::{Argv, Exit, Stamp};
 use host::{Host, Volume};
 use machine::{Disk, Machine, Power};
 
-/// The name of the libvirt host.
+/// The name of the local libvirt host.
 pub const HOST: &str = "libvirt";
 
 /// From power on to the first login.
@@ -126,7 +126,8 @@ impl Said {
 pub struct SimulatedMachines {
     now: Stamp,
     lasted: Duration,
-    host: Option<Host>,
+    /// The machines that are libvirt hosts, by their index.
+    hosts: BTreeMap<usize, Host>,
     machines: Vec<Machine>,
     /// Where the service of each volume runs, and why one does not.
     active: BTreeMap<String, usize>,
@@ -147,7 +148,7 @@ impl SimulatedMachines {
         Self {
             now,
             lasted: Duration::ZERO,
-            host: None,
+            hosts: BTreeMap::new(),
             machines: Vec::new(),
             active: BTreeMap::new(),
             outages: 0,
@@ -180,14 +181,20 @@ impl SimulatedMachines {
         world
     }
 
-    /// A libvirt host with a cloud image, and no machines. `addresses`: those that the machines get when they are made.
-    pub fn with_host(image: &str, addresses: BTreeMap<String, IpAddr>, now: Stamp) -> Self {
+    /// Libvirt hosts of these names, each with a cloud image and no machines. `addresses`: those that the machines get when they
+    /// are made.
+    pub fn with_hosts(names: &[&str], image: &str, addresses: BTreeMap<String, IpAddr>, now: Stamp) -> Self {
         let since = now.before(Duration::from_hours(24));
         let volumes = BTreeMap::from([(image.to_owned(), Volume::new(3 << 30))]);
         let host = Host { addresses, volumes, ..Host::default() };
-        let mut machine = Machine::new(HOST, IpAddr::from([192, 168, 122, 1]), since);
-        machine.packages.extend(["virtinst", "cpio"].map(str::to_owned));
-        Self { host: Some(host), machines: vec![machine], ..Self::empty(now) }
+        let mut world = Self::empty(now);
+        for (name, number) in names.iter().zip(1..=u8::MAX) {
+            let mut machine = Machine::new(name, IpAddr::from([192, 168, 122, number]), since);
+            machine.packages.extend(["virtinst", "cpio"].map(str::to_owned));
+            world.hosts.insert(world.machines.len(), host.clone());
+            world.machines.push(machine);
+        }
+        world
     }
 
     /// The time.
@@ -396,10 +403,12 @@ impl SimulatedMachines {
     }
 
     fn power_off(&mut self, at: usize) {
-        // The host takes its machines along.
-        let is_host = self.machines[at].name == HOST;
-        for other in (0..self.machines.len()).filter(|other| is_host || *other == at) {
-            let machine = &mut self.machines[other];
+        // A host takes its machines along.
+        let is_guest = |name: &str| self.hosts.get(&at).is_some_and(|host| host.domains.contains_key(name));
+        for (other, machine) in self.machines.iter_mut().enumerate() {
+            if other != at && !is_guest(&machine.name) {
+                continue;
+            }
             machine.power = Power::Off;
             machine.units.values_mut().for_each(|unit| unit.since = None);
             machine.replicas.clear();

@@ -1,7 +1,7 @@
 //! The facts of a machine, in the frames of `hatui-facts` and `hatui-host`.
 
 use super::machine::{is_resource, sum};
-use super::{HOST, SimulatedMachines, packages};
+use super::{SimulatedMachines, packages};
 
 /// Collects frames: `@hatui NONCE KIND KEY=VALUE… [bytes=N]`, and the payload.
 struct Report {
@@ -69,9 +69,7 @@ impl SimulatedMachines {
         self.report_disks(at, &mut report);
         self.report_files(at, &mut report);
         self.report_cluster(at, &mut report);
-        if machine.name == HOST {
-            self.report_host(&mut report);
-        }
+        self.report_host(at, &mut report);
         report.line(&format!("bye now={}", self.now.micros()));
         report.out
     }
@@ -153,11 +151,11 @@ impl SimulatedMachines {
         }
     }
 
-    fn report_host(&self, report: &mut Report) {
-        let Some(host) = &self.host else { return };
+    fn report_host(&self, at: usize, report: &mut Report) {
+        let Some(host) = self.hosts.get(&at) else { return };
         report.payload("pool", b"/var/lib/libvirt/images");
         report.line("kvm works=yes");
-        report.line("network net=192.168.122.1/24");
+        report.line(&format!("network net={}/24", self.machines[at].address));
         for (name, volume) in &host.volumes {
             report.line(&format!("volume name={name} size={}", volume.size));
         }

@@ -244,7 +244,8 @@ fn a_power_cut_can_leave_half_an_installation() {
 fn a_libvirt_host_makes_a_machine_from_its_seed() {
     let address = IpAddr::from([192, 168, 122, 220]);
     let addresses = BTreeMap::from([("n1".to_owned(), address)]);
-    let mut world = SimulatedMachines::with_host("debian-12.qcow2", addresses, Stamp::from_secs(1_800_000_000));
+    let mut world =
+        SimulatedMachines::with_hosts(&[HOST], "debian-12.qcow2", addresses, Stamp::from_secs(1_800_000_000));
     let xml = "<domain><name>n1</name><uuid>1</uuid><metadata><m cluster=\"c\" host-key=\"ssh-ed25519 A\"/></metadata><devices>\
         <disk><source file=\"/images/n1.qcow2\"/><target dev=\"vda\"/></disk>\
         <disk><source file=\"/images/n1-seed.iso\"/><target dev=\"vdz\"/></disk></devices></domain>";

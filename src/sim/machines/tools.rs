@@ -195,7 +195,7 @@ impl SimulatedMachines {
         let has_secret =
             agent == "fence_scsi" || !option(&["password", "passwd"]).is_empty() || machine.files.contains_key(file);
         let target = match agent {
-            "fence_virsh" => self.machines.iter().position(|one| one.name == plug && self.accepts(plug)),
+            "fence_virsh" => self.machines.iter().position(|one| one.name == plug && self.accepts(address, plug)),
             "fence_apc" | "fence_xvm" | "fence_scsi" => self.machines.iter().position(|one| one.name == plug),
             _ => self.machines.iter().position(|one| !address.is_empty() && one.bmc == address),
         };
