@@ -172,15 +172,7 @@ impl Host {
 
     /// Runs a proof, which must pass so many tests.
     fn prove(&self, words: &[&str], tests: usize) {
-        let text = done(self.provision(words));
-        let report = text.split_once("failover proved\n").or(text.split_once("tests passed\n"));
-        let report = report.unwrap_or_else(|| panic!("{text}")).1;
-        let lines = report.lines().filter(|line| !line.contains("fence devices:"));
-        let passed: Vec<_> = lines.take_while(|line| !line.contains("data:")).collect();
-        assert!(passed.len() == tests && report.contains("no record lost"), "{text}");
-        assert!(!report.contains("(Primary): no downtime"), "{text}");
-        assert!(passed.iter().all(|line| !line.contains("cut the links") || line.contains("no downtime")), "{text}");
-        eprintln!("{}", passed.join("\n"));
+        passed(&done(self.provision(words)), tests);
     }
 
     /// Whether nothing is left of what hatui made.
@@ -225,6 +217,18 @@ const THIRD: &str = "[[node]]\nname = 'ha-node-3'\naddress = '192.168.122.224'\n
 fn done((code, text): (i32, String)) -> String {
     assert_eq!(code, 0, "{text}");
     text
+}
+
+/// Checks that the report of a proof has so many passed tests, and prints them.
+fn passed(text: &str, tests: usize) {
+    let report = text.split_once("failover proved\n").or(text.split_once("tests passed"));
+    let report = report.unwrap_or_else(|| panic!("{text}")).1;
+    let lines = report.lines().skip_while(|line| !line.starts_with("  ") || line.contains("fence devices:"));
+    let passed: Vec<_> = lines.take_while(|line| !line.contains("data:")).collect();
+    assert!(passed.len() == tests && report.contains("no record lost"), "{text}");
+    assert!(!report.contains("(Primary): no downtime"), "{text}");
+    assert!(passed.iter().all(|line| !line.contains("cut the links") || line.contains("no downtime")), "{text}");
+    eprintln!("{}", passed.join("\n"));
 }
 
 #[test]

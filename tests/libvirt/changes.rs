@@ -2,10 +2,10 @@
 
 use hatui::provision::Draft;
 
-use super::{CLUSTER, Host, KNOWN_HOSTS, THIRD, done, part};
+use super::{CLUSTER, Host, KNOWN_HOSTS, THIRD, done, part, passed};
 
 #[test]
-#[ignore = "takes half an hour"]
+#[ignore = "takes three quarters of an hour"]
 fn a_running_cluster_is_changed_and_adopted() {
     let Some(host) = Host::up("bookworm", "ready", &CLUSTER.replace("4 GiB", "400 MiB")) else { return };
     host.play(&[
@@ -15,9 +15,7 @@ fn a_running_cluster_is_changed_and_adopted() {
         // Three emulated nodes with two services need more than two cores: fence agents time out.
         ("the second service is removed", remove_service),
         ("a third node, without the link", third),
-        ("two nodes are fenced", |host| {
-            host.prove(&["test", "--only", "fence-secondary", "--confirm", "my_cluster"], 2);
-        }),
+        ("two nodes are fenced", fence),
         ("the node is removed", remove_node),
         ("a node gets another address", readdress),
         ("adopt", adopt),
@@ -73,6 +71,15 @@ fn third(host: &Host) {
         host.on(at, "corosync-quorumtool -s | grep 'Quorum: *2' && ! corosync-cfgtool -s | grep 10.0.1");
     }
     host.run(&["grep", "root@192.168.122.224", "/root/.config/hatui/clusters.toml"]);
+}
+
+fn fence(host: &Host) {
+    let (code, text) = host.provision(&["test", "--only", "fence-secondary", "--confirm", "my_cluster"]);
+    // While a third emulated node boots, Pacemaker can need minutes to start a fence device elsewhere. hatui must say so.
+    let is_late = |line: &&str| line.contains("not as previewed: fence-ha-node-") && line.ends_with(" is stopped");
+    let warnings: Vec<_> = text.lines().filter(|line| line.starts_with("warning: ")).collect();
+    assert!(warnings.iter().all(is_late) && code == i32::from(!warnings.is_empty()), "exit {code}\n{text}");
+    passed(&text, 2);
 }
 
 fn remove_service(host: &Host) {
