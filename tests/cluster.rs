@@ -1,6 +1,7 @@
 //! The real binary on a real cluster: three nodes of Corosync, Pacemaker and sshd in namespaces (`tests/lab`).
 //!
-//! One cluster serves all scenes, one after the other; a scene that fails does not hide the others.
+//! One cluster is watched. On another one, keys start actions: the preview and the verdict must be correct, and nothing may be
+//! left over. Both mostly wait, so they run side by side. A scene that fails does not hide the others.
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
 #[path = "cluster/absent.rs"]
@@ -9,15 +10,34 @@ mod absent;
 mod agreement;
 #[path = "cluster/belonging.rs"]
 mod belonging;
+#[path = "actions/failures.rs"]
+mod failures;
 #[path = "cluster/faults.rs"]
 mod faults;
+#[path = "actions/foresight.rs"]
+mod foresight;
+#[path = "actions/hand.rs"]
+#[expect(dead_code, reason = "shared with the scenes on virtual machines")]
+mod hand;
 #[path = "cluster/lab.rs"]
 #[expect(dead_code, reason = "shared with the scenes on virtual machines")]
 mod lab;
 #[path = "cluster/leaving.rs"]
 mod leaving;
+#[path = "actions/left.rs"]
+mod left;
 #[path = "cluster/logins.rs"]
 mod logins;
+#[path = "actions/measure.rs"]
+mod measure;
+#[path = "actions/moves.rs"]
+mod moves;
+#[path = "actions/nodes.rs"]
+mod nodes;
+#[path = "actions/places.rs"]
+mod places;
+#[path = "actions/program.rs"]
+mod program;
 #[path = "cluster/scenes.rs"]
 mod scenes;
 #[path = "cluster/shown.rs"]
@@ -25,6 +45,8 @@ mod shown;
 #[path = "support/terminal.rs"]
 #[expect(dead_code, reason = "shared with the tests of the demo")]
 mod terminal;
+#[path = "actions/trouble.rs"]
+mod trouble;
 #[path = "cluster/why.rs"]
 mod why;
 
@@ -34,7 +56,7 @@ use lab::{Lab, NODES};
 use scenes::After::{AsBefore, Changed};
 use scenes::Scene;
 
-const SCENES: &[Scene] = &[
+const WATCHING: &[Scene] = &[
     ("all nodes and resources appear as in crm_mon", AsBefore, everything_appears),
     ("hatui status prints the verdict", AsBefore, one_look),
     ("hatui why has the scores of the scheduler", AsBefore, why::as_the_scheduler),
@@ -59,8 +81,45 @@ const SCENES: &[Scene] = &[
 ];
 
 #[test]
-fn hatui_on_a_real_cluster() {
-    scenes::play(lab::NAMESPACES, SCENES, |_| (), Lab::heal);
+fn watching_a_real_cluster() {
+    scenes::play(lab::NAMESPACES, WATCHING, |_| (), Lab::heal);
+}
+
+const ACTING: &[Scene] = &[
+    ("failover of a group", AsBefore, moves::group),
+    ("promotion on another node", AsBefore, moves::promoted_role),
+    ("fencing needs the name of the node", Changed, nodes::fence),
+    ("standby and online", AsBefore, nodes::standby),
+    ("maintenance of a node, a resource, the cluster", AsBefore, nodes::maintenance),
+    ("cleanup after a failure", Changed, failures::cleanup),
+    ("a move blocked by a failed stop", AsBefore, failures::stop_fails),
+    ("the target of a move fails", Changed, trouble::target_dies),
+    ("the configuration changes before the confirmation", AsBefore, trouble::changed_meanwhile),
+    ("connection lost during a command", Changed, trouble::connection_lost),
+    ("connection lost during a command without effect", Changed, trouble::connection_lost_in_vain),
+    ("hatui is killed during a move", AsBefore, trouble::killed),
+    ("a node is lost, with the result of the what-if matrix", Changed, foresight::node_lost),
+    ("rolling maintenance of one node", AsBefore, foresight::rolling),
+    ("read-only mode has no actions", AsBefore, program::read_only),
+    ("exit codes, and plan changes nothing", AsBefore, program::exit_codes),
+    ("adopt, and a drift", AsBefore, program::adopt),
+    ("actions of a haclient member and of a user with sudo", Changed, program::without_root),
+];
+
+#[test]
+fn acting_on_a_real_cluster() {
+    scenes::play(lab::NAMESPACES, ACTING, left::nothing, left::heal);
+}
+
+/// Measurements for BENCHMARKS.md; run by hand on an idle machine.
+#[test]
+#[ignore = "measures, and takes minutes"]
+fn acting_is_measured() {
+    let measures: &[Scene] = &[
+        ("time to preview", AsBefore, measure::previews),
+        ("accuracy of the stopwatch", AsBefore, measure::stopwatch),
+    ];
+    scenes::play(lab::NAMESPACES, measures, left::nothing, left::heal);
 }
 
 fn everything_appears(lab: &Lab) {

@@ -3,12 +3,16 @@
 use std::cell::Cell;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
+use std::sync::atomic::{AtomicU8, Ordering};
 use std::time::{Duration, Instant};
 
 use super::shown::node_row;
 use super::terminal::Terminal;
 
 pub(super) const NODES: [&str; 3] = ["ha-node-1", "ha-node-2", "ha-node-3"];
+
+/// How many labs this process has started.
+static LABS: AtomicU8 = AtomicU8::new(0);
 
 /// The kind of lab, with its commands: namespaces, or virtual machines with DRBD.
 #[derive(Clone, Copy)]
@@ -41,7 +45,8 @@ impl Lab {
         if let Some(running) = std::env::var_os("HATUI_RUNNING_LAB") {
             return Self { directory: running.into(), nodes: kind.nodes, guard: None, started: Cell::new(0) };
         }
-        let directory = std::env::temp_dir().join(format!("hatui-cluster-{}", std::process::id()));
+        let number = LABS.fetch_add(1, Ordering::Relaxed);
+        let directory = std::env::temp_dir().join(format!("hatui-cluster-{}-{number}", std::process::id()));
         // In its own session: a signal to the process group of this test must not end the guard.
         let mut guard = Command::new("setsid");
         guard.args(["sh", "-c", "trap '' HUP INT TERM; read -r _; exec \"$0\" down"]).arg(script());
