@@ -103,6 +103,20 @@ fn a_new_node_has_its_copy_before_pacemaker_starts_and_is_resynced() {
 }
 
 #[test]
+fn a_blank_disk_is_not_filled_from_an_older_copy_without_replace_either() {
+    let spec = existing();
+    let refusal = |change: fn(&mut Machine)| {
+        let mut facts = lost(&spec, None);
+        change(survivor(&mut facts));
+        let plan = plan(&spec, &facts);
+        if plan.is_refused() { plan.checks[0].what.clone() } else { String::new() }
+    };
+    assert_eq!(refusal(|_| ()), "");
+    assert!(refusal(|survivor| survivor.cib = Some(constraint("ha-node-1"))).contains("it has the newest data"));
+    assert!(refusal(|survivor| survivor.unclean.push("ha-node-1".to_owned())).contains("not proved to be off"));
+}
+
+#[test]
 fn the_new_machine_is_not_removed_again() {
     let spec = made();
     let mut facts = lost(&spec, Some(false));

@@ -55,17 +55,11 @@ fn obstacle(planner: &Planner<'_>, volume: &str, machine: &Machine, dead: &str) 
         return Some((format!("{volume} is {state}: the newest data may be on {dead}"), status));
     }
     // A stopped Pacemaker leaves its configuration, which may lack the latest constraint.
-    let Some(cib) = machine.cib.as_deref().filter(|_| !machine.online.is_empty()) else {
+    if machine.cib.is_none() || machine.online.is_empty() {
         return Some(("Pacemaker does not run".to_owned(), "systemctl start pacemaker".to_owned()));
-    };
-    if machine.unclean.iter().any(|name| name == dead) {
-        let fix = format!("wait until it is fenced; if that fails and it is off: stonith_admin --confirm {dead}");
-        return Some((format!("{dead} is UNCLEAN: not proved to be off"), fix));
     }
-    if prefers(cib, dead) {
-        let what =
-            format!("a constraint of DRBD allows {volume} to be promoted on {dead} only: it has the newest data");
-        return Some((what, "start that node again, and wait for the resync".to_owned()));
+    if let Some(reason) = still_counts(machine, volume, dead) {
+        return Some(reason);
     }
     // Pacemaker promotes the other copy only after it has fenced the dead node. A virtual machine is seen on its host.
     if planner.spec.machines.is_none()
@@ -77,14 +71,28 @@ fn obstacle(planner: &Planner<'_>, volume: &str, machine: &Machine, dead: &str) 
     None
 }
 
-/// Whether DRBD's fence handler allows a promotion on this node only. In doubt it does.
-fn prefers(cib: &str, node: &str) -> bool {
+/// Why Pacemaker on a machine does not give up the copy that a dead node had, and what helps.
+pub(super) fn still_counts(machine: &Machine, volume: &str, dead: &str) -> Option<(String, String)> {
+    if machine.unclean.iter().any(|name| name == dead) {
+        let fix = format!("wait until it is fenced; if that fails and it is off: stonith_admin --confirm {dead}");
+        return Some((format!("{dead} is UNCLEAN: not proved to be off"), fix));
+    }
+    let id = format!("drbd-fence-by-handler-{volume}-");
+    prefers(machine.cib.as_deref()?, &id, dead).then(|| {
+        let what =
+            format!("a constraint of DRBD allows {volume} to be promoted on {dead} only: it has the newest data");
+        let lose = format!("cibadmin --delete --xml-text '<rsc_location id=\"{id}{volume}-clone\"/>'");
+        (what, format!("start that node with its old disk, and wait for the resync; to lose its latest writes: {lose}"))
+    })
+}
+
+/// Whether a constraint whose id begins like this names a node. In doubt it does.
+fn prefers(cib: &str, id: &str, node: &str) -> bool {
     let Ok(configuration) = configuration(cib.as_bytes()) else { return true };
     let constraints = configuration.children.iter().filter(|section| section.name == "constraints");
-    constraints.flat_map(|section| &section.children).any(|constraint| {
-        let id = constraint.attributes.get("id");
-        id.is_some_and(|id| id.starts_with("drbd-fence-by-handler-")) && names(constraint, node)
-    })
+    constraints
+        .flat_map(|section| &section.children)
+        .any(|constraint| constraint.get("id").starts_with(id) && names(constraint, node))
 }
 
 /// Whether an attribute in an element has this value.

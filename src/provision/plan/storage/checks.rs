@@ -2,7 +2,7 @@
 
 use super::{NodeCopy, is_nine};
 use crate::provision::plan::resource_file::Resource;
-use crate::provision::plan::{Planner, grow};
+use crate::provision::plan::{Planner, grow, replace};
 use crate::provision::{Erasure, Volume};
 
 /// How the names of disks begin that are unique in the world. The serial numbers of virtual disks can be the same.
@@ -16,6 +16,7 @@ pub(super) fn obstacle(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCop
         planner.spec.each().find_map(|at| of_machine(planner, volume, at).map(|(what, fix)| (Some(at), what, fix)));
     of_machine
         .or_else(|| of_copies(&volume.name, copies))
+        .or_else(|| of_lost_copy(planner, &volume.name, copies))
         .or_else(|| of_quorum(planner, volume))
         .or_else(|| of_filesystem(planner, volume, copies))
 }
@@ -54,6 +55,18 @@ fn of_machine(planner: &Planner<'_>, volume: &Volume, at: usize) -> Option<(Stri
     (replica.peers > 0 && usize::from(replica.peers) + 1 < volume.nodes.len()).then(|| {
         let what = format!("the metadata of {name} has room for {} copies", u32::from(replica.peers) + 1);
         (what, "add the node as `tiebreaker`, or move the data to a new volume".to_owned())
+    })
+}
+
+/// A blank disk in the place of a copy would be filled from another copy, which may be older than the lost one.
+fn of_lost_copy(planner: &Planner<'_>, name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
+    copies.iter().filter(|copy| copy.has_data()).find_map(|source| {
+        let machine = &planner.machines[source.at];
+        let file = Resource::on(machine, name)?;
+        let blank = copies.iter().filter(|copy| !copy.disk.has_metadata());
+        let mut lost = blank.map(|copy| &planner.spec.nodes[copy.at].name).filter(|node| file.disk(node).is_some());
+        let (what, fix) = lost.find_map(|node| replace::still_counts(machine, name, node))?;
+        Some((Some(source.at), what, fix))
     })
 }
 
