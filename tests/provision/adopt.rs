@@ -65,7 +65,7 @@ const CIB: &str = r#"<configuration>
       <primitive id="p_ip" class="ocf" provider="heartbeat" type="IPaddr2">
         <instance_attributes id="i1"><nvpair id="i2" name="ip" value="192.168.122.230"/></instance_attributes>
       </primitive>
-      <primitive id="p_web" class="systemd" type="nginx"/>
+      <primitive id="p_web" class="systemd" type="nginx"><operations><op id="stop" name="stop" timeout="100s"/></operations></primitive>
     </group>FENCING
   </resources>
   <constraints>
@@ -160,6 +160,7 @@ const MISTAKES: &[(&str, &str)] = &[
     (r#"value="off""#, r#"value="on""#),
     ("stonith-enabled", "maintenance-mode"),
     ("/dev/vg/data", "/dev/vdb"),
+    (r#"timeout="100s""#, r#"timeout="200s""#),
     ("token: 10000", "token: 3000"),
     ("/srv/data", "/srv/other"),
 ];

@@ -46,6 +46,8 @@ pub fn adopt(facts: &Facts) -> Draft {
         let others = super::configured(&cib)
             .filter(|one| one.get("class") != "stonith" && !found.1.iter().any(|id| id == one.get("id")));
         found.0.other = others.map(|one| (one.get("id").to_owned(), summary(&cib, one))).collect();
+        let timed = cib.all("primitive").into_iter().filter(|one| !one.all("op").is_empty());
+        found.0.other.extend(timed.map(|one| (format!("{}-operations", one.get("id")), operations(one))));
     }
     found.0
 }
@@ -78,6 +80,17 @@ fn summary(cib: &Entry<'_>, entry: &Entry<'_>) -> String {
         }
     }
     words.join(" ")
+}
+
+/// The operations of a resource in one line: `monitor interval=10s, stop timeout=60s`.
+fn operations(primitive: &Entry<'_>) -> String {
+    let one = |op: &Entry<'_>| {
+        let keys = ["role", "interval", "timeout", "on-fail"].into_iter().filter(|key| !op.get(key).is_empty());
+        keys.fold(op.get("name").to_owned(), |text, key| format!("{text} {key}={}", op.get(key)))
+    };
+    let mut all: Vec<_> = primitive.all("op").into_iter().map(one).collect();
+    all.sort_unstable();
+    all.join(", ")
 }
 
 /// The file so far, and the ids that it describes.
