@@ -483,9 +483,9 @@ impl Proof {
         self.earlier + self.records.last.map_or(0, |(number, _)| number)
     }
 
-    /// Whether hatui made the cluster: then the fence devices were tested before Pacemaker started.
+    /// Whether hatui configured fence devices, each after a test. SBD has no such test.
     pub fn has_tested_devices(&self) -> bool {
-        is_recorded(&self.facts)
+        is_recorded(&self.facts) && self.spec.has_fence_devices()
     }
 
     /// The steps that remove the records from the volume; empty: none were written. After a failed test, the volume may be on

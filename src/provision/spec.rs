@@ -92,6 +92,11 @@ impl Spec {
         self.machines.is_some() && self.fencing.is_none()
     }
 
+    /// Whether there are fence devices besides SBD.
+    pub fn has_fence_devices(&self) -> bool {
+        self.fences_by_host() || self.agents().next().is_some()
+    }
+
     /// The fence agents that the file names.
     pub fn agents(&self) -> impl Iterator<Item = &Agent> {
         self.fencing.iter().chain(self.fences.iter().map(|fence| &fence.agent))

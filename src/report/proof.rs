@@ -37,7 +37,8 @@ pub fn proof_text(spec: &Spec, proof: &Proof, now: Stamp, is_markdown: bool) -> 
         text.push('\n');
     }
     if proof.has_tested_devices() {
-        let _ = writeln!(text, "{item}fence devices: tested before Pacemaker started");
+        let except = if spec.sbd.is_some() { ", except SBD" } else { "" };
+        let _ = writeln!(text, "{item}fence devices: tested when they were configured{except}");
     }
     for line in passed_lines(proof) {
         let _ = writeln!(text, "{item}{line}");

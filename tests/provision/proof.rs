@@ -26,6 +26,11 @@ fn proof(parts: &[Part], now: Stamp) -> Proof {
 
 /// Performs the orders of a proof on a simulated cluster. Returns the steps.
 async fn prove(session: &mut Session, proof: &mut Proof) -> Vec<Step> {
+    prove_with(session, proof, |boots| boots.to_string()).await
+}
+
+/// The same, with a boot id for each number of restarts.
+async fn prove_with(session: &mut Session, proof: &mut Proof, id: fn(u32) -> String) -> Vec<Step> {
     let (mut boots, mut is_lost) = ([0, 0], [false; 2]);
     let (mut is_writing, mut record, mut restored) = (false, 0, None);
     let mut steps = Vec::new();
@@ -80,7 +85,7 @@ async fn prove(session: &mut Session, proof: &mut Proof) -> Vec<Step> {
                 steps.push(*step);
             }
             Some(ProofOrder::Check) => {
-                let ids = boots.map(|boot| boot.to_string());
+                let ids = boots.map(id);
                 let checked = if is_lost == [false; 2] { Ok(ids) } else { Err("a node is off".to_owned()) };
                 proof.hear(ProofNews::Checked(checked.map(Vec::from)), now);
             }
@@ -106,8 +111,26 @@ async fn the_failover_of_a_simulated_cluster_is_proved() {
     assert_eq!(proof.exit_code(), 1, "the power of one node was not cut:\n{text}");
     let numbers = Regex::new(r"\d+(\.\d)?(–\d+)? (s|min|records)\b").unwrap();
     golden("proof", numbers.replace_all(&text, "N $3"));
+    golden("proof-markdown", numbers.replace_all(&proof_text(&spec, &proof, now, true), "N $3"));
     let json: serde_json::Value = serde_json::from_str(&proof_json(&spec, &proof, now)).unwrap();
     assert_eq!((json["state"].as_str(), json["tests"].as_array().map(Vec::len)), (Some("proved"), Some(4)));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_fencing_after_which_the_boot_id_is_the_same_proves_nothing() {
+    let mut session = Session::start("two-nodes").await;
+    let mut proof = proof(&[Part::FenceSecondary], session.clock.now());
+    prove_with(&mut session, &mut proof, |_| "same".to_owned()).await;
+    let Some(ProofOutcome::Failed(why)) = proof.outcome() else { panic!("{:?}", proof.outcome()) };
+    assert!(why.contains("did not restart") && proof.passed().is_empty(), "{why}");
+}
+
+#[test]
+fn sbd_alone_has_no_tested_device() {
+    let mut spec = existing();
+    let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
+    spec.fencing = None;
+    assert!(!Proof::new(Arc::new(spec), facts, &Part::ALL, Stamp::from_secs(0)).has_tested_devices());
 }
 
 #[tokio::test(start_paused = true)]

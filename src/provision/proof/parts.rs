@@ -13,7 +13,7 @@ states! {
         FenceSecondary = "fence-secondary",
         /// The Primary is fenced.
         FencePrimary = "fence-primary",
-        /// The power of the Secondary is cut, then that of the Primary.
+        /// The power of each node is cut, that of the Primary last.
         Power = "power",
         /// All links between the nodes are cut.
         Links = "links",
@@ -23,12 +23,13 @@ states! {
 impl Part {
     /// Its tests with the volume that has this index. Those that are about the nodes run only with the first.
     pub(super) fn tests(self, spec: &Spec, volume: usize) -> Vec<Test> {
+        let others = (0..spec.nodes.len() - 1).map(Role::Other);
         match self {
             Self::Move => vec![Test::Move],
             Self::FencePrimary => vec![Test::Fence(Role::Primary)],
             _ if volume > 0 => Vec::new(),
-            Self::FenceSecondary => (0..spec.nodes.len() - 1).map(|nth| Test::Fence(Role::Other(nth))).collect(),
-            Self::Power => vec![Test::Power(Role::Other(0)), Test::Power(Role::Primary)],
+            Self::FenceSecondary => others.map(Test::Fence).collect(),
+            Self::Power => others.chain([Role::Primary]).map(Test::Power).collect(),
             Self::Links => vec![Test::Links],
         }
     }
@@ -40,9 +41,7 @@ impl Part {
             Self::FenceSecondary => "fence each node without the service: writes pause for some seconds".to_owned(),
             Self::FencePrimary => "fence the Primary: down until the other node takes over".to_owned(),
             Self::Power => {
-                "cut the power of the Secondary, then of the Primary: down for longer, because the loss must be \
-                            noticed first"
-                    .to_owned()
+                "cut the power of each node in turn: down for longer, because the loss must be noticed first".to_owned()
             }
             Self::Links => format!("cut the links between the nodes for {} s: one node is fenced", steps::CUT),
         }
@@ -75,7 +74,7 @@ impl Test {
     pub(super) fn target(self, spec: &Spec, volume: &Volume, active: usize) -> usize {
         let nth = match self {
             Self::Fence(Role::Primary) | Self::Power(Role::Primary) => return active,
-            Self::Fence(Role::Other(nth)) => nth,
+            Self::Fence(Role::Other(nth)) | Self::Power(Role::Other(nth)) => nth,
             _ => 0,
         };
         let nodes = volume.nodes.iter().copied().chain(spec.each().filter(|at| !volume.nodes.contains(at)));

@@ -14,7 +14,7 @@ const DRBD_WAITS: u32 = 90;
 pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool) {
     let spec = planner.spec;
     planner.section = Section::Fencing;
-    let has_devices = check_levels(planner);
+    check_levels(planner);
     for (name, value) in spec.fence_parameters() {
         if matches!(value, Value::Secret(Secret::File(_) | Secret::Env(_)))
             && !SCRIPTS.iter().any(|(secret, _)| secret == name)
@@ -57,7 +57,7 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
             each => format!("for the devices of the first levels: pcmk_reboot_timeout = \"{}\"", each.min(20)),
         };
         planner.check(Level::Warning, None, what, fix);
-    } else if is_new && has_devices {
+    } else if is_new && spec.has_fence_devices() {
         let what = format!("a lost node is fenced after {noticed} to {latest} s, before its service starts elsewhere");
         planner.check(Level::Note, None, what, "for less: a shorter `token` under `[corosync]`");
     } else if let Some(sbd) = spec.sbd.as_ref().filter(|_| is_new) {
@@ -67,8 +67,8 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
     }
 }
 
-/// Each level must stop the node, and one must work without its host. Returns whether there is a level besides SBD.
-fn check_levels(planner: &mut Planner<'_>) -> bool {
+/// Each level must stop the node, and one must work without its host.
+fn check_levels(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     let mut levels: BTreeMap<u8, Vec<Option<&Agent>>> = BTreeMap::new();
     let first = (spec.fencing.is_some() || spec.fences_by_host()).then_some((1, spec.fencing.as_ref()));
@@ -106,7 +106,6 @@ fn check_levels(planner: &mut Planner<'_>) -> bool {
             "add a [[fence]] for the BMC or PDU of each host, or [sbd]",
         );
     }
-    !levels.is_empty()
 }
 
 /// Compares a device with the metadata of its agent. Agents ignore unknown parameters.
