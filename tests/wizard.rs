@@ -11,7 +11,7 @@ mod paint;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use hatui::app::Key;
+use hatui::app::{FaultOffer, Key};
 use hatui::provision::{ApplyOrder, Draft, Facts, Seen, Spec, plan_erasing};
 use hatui::ui::{Look, Symbols, Theme, draw_wizard};
 use hatui::wire::{Exit, Stamp};
@@ -389,5 +389,21 @@ fn every_size_can_be_drawn() {
     let mut session = Session::reviewed();
     for (columns, rows) in [(1, 1), (20, 3), (60, 16), (80, 24), (250, 80)] {
         session.screen(columns, rows);
+    }
+}
+
+#[test]
+fn the_demo_has_faults_on_keys() {
+    for (file, is_demo) in [(None, true), (Some("cluster.toml".to_owned()), false)] {
+        let mut session = Session::with(Wizard::new(true, file, Arc::new(plan_erasing)));
+        session.take(Event::Faults(vec![FaultOffer { key: 'k', words: "power off a".into(), repairs: false }]));
+        session.text("!");
+        assert_eq!(session.shows("power off a"), is_demo);
+        session.text("x!k");
+        let keys = session
+            .effects
+            .iter()
+            .filter_map(|effect| if let Effect::Inject(key) = effect { Some(*key) } else { None });
+        assert_eq!(keys.collect::<String>(), if is_demo { "k" } else { "" });
     }
 }

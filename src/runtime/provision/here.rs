@@ -80,7 +80,22 @@ pub(super) fn read_secret(secret: &Secret) -> Result<Vec<u8>, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::provision::Seen;
+    use crate::provision::{Machine, Seen};
+
+    #[test]
+    fn a_node_of_the_cluster_is_known_by_its_name_or_its_machine_id() {
+        let spec = Spec::parse(crate::provision::EXAMPLE).unwrap();
+        let machine = Machine { id: "1f".to_owned(), ..Machine::default() };
+        let facts = Facts { nodes: vec![Seen::Absent, Seen::Read(Box::new(machine))], ..Facts::default() };
+        let refused = |name: &str, id: &str| {
+            let mut plan = Plan::default();
+            Here { name: Some(name.to_owned()), id: id.to_owned() }.check(&spec, &facts, &mut plan);
+            plan.checks.into_iter().filter(|check| check.level == Level::Refused).find_map(|check| check.node)
+        };
+        assert_eq!(refused(&spec.nodes[0].name, "2e").as_ref(), Some(&spec.nodes[0].name));
+        assert_eq!(refused("desk", "1f").as_ref(), Some(&spec.nodes[1].name));
+        assert_eq!(refused("desk", ""), None);
+    }
 
     #[test]
     fn a_missing_secret_is_reported_although_no_machine_can_be_read() {
