@@ -281,7 +281,7 @@ impl Apply {
             _ => false,
         };
         if is_known && !exit.success() {
-            running.failed.get_or_insert_with(|| format!("{}: {result}", step.words));
+            running.failed.get_or_insert_with(|| format!("{}: {result}{}", step.words, ports(&step.job)));
         }
         self.tries.push(Try { step, boots: running.boots.clone(), result, succeeded: exit.success() });
         let exit = match (is_known, exit.success()) {
@@ -417,6 +417,18 @@ impl Plan {
 fn deadline(step: &Step) -> Duration {
     let least = if let Job::Await(limit, _) = step.job { limit + Duration::from_mins(1) } else { Duration::ZERO };
     least.max(step.lasts * 10).max(Duration::from_mins(10))
+}
+
+/// What a wait for other nodes needs from the network, for the end of its failure. A firewall between them shows only then.
+fn ports(job: &Job) -> &'static str {
+    let Job::Await(_, argv) = job else { return "" };
+    match argv.program() {
+        "corosync-quorumtool" => "; a firewall between the nodes must allow UDP 5405 and 5406",
+        _ if argv.words().iter().any(|word| word == "wait-connect") => {
+            "; a firewall between the nodes must allow TCP from 7788 on"
+        }
+        _ => "",
+    }
 }
 
 /// The fact that is missing after a step.

@@ -268,8 +268,8 @@ replica() { # NAME DISK META-DISK
 }
 units() {
   local line name file= state= wanted= found= enabled active asked=
-  for name in corosync pacemaker drbd chrony systemd-timesyncd multipathd ufw firewalld nftables linstor-satellite \
-    linstor-controller ssh sbd corosync-qdevice corosync-qnetd $units; do
+  for name in corosync pacemaker drbd chrony systemd-timesyncd multipathd ufw firewalld nftables netfilter-persistent \
+    linstor-satellite linstor-controller ssh sbd corosync-qdevice corosync-qnetd $units; do
     asked+=" ${name%.service}.service"
   done
   ask systemctl show --property Names,LoadState,ActiveState,UnitFileState,WantedBy $asked

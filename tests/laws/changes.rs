@@ -3,11 +3,12 @@
 use std::time::Duration;
 
 use hatui::provision::{
-    Apply, Draft, Erasure, Facts, Job, Level, Machine, Outcome, Plan, Secret, Seen, Spec, State, Step, adopt, destroy,
-    plan, plan_erasing, replace,
+    Apply, ApplyOrder, Draft, Erasure, Facts, File, Job, Level, Machine, Outcome, Plan, Secret, Seen, Spec, State,
+    Step, adopt, destroy, plan, plan_erasing, replace,
 };
 use hatui::report::{provision_summary, provision_text};
 use hatui::sim::machines::{Before, Past, SimulatedMachines};
+use hatui::wire::Exit;
 use proptest::prelude::*;
 
 use super::site::{End, HOSTS, Site};
@@ -55,6 +56,8 @@ const CHANGES: &[(&str, &str, &str, bool)] = &[
     ("mount-point", "", "mount", true),
     ("service-address", "", "service-address", true),
     ("transport-and-service-address", "udpu", "service-address", true),
+    ("password", "", "password", false),
+    ("software-watchdog", "-", "third diskless softdog", false),
     ("add-unit", "", "unit", false),
     ("remove-unit", "unit", "", true),
     ("add-service-address", "unit no-address", "unit", true),
@@ -70,7 +73,8 @@ pub(super) fn spec(features: &str) -> Spec {
     let text = |text: &str| Some(text.to_owned());
     for feature in features.split_whitespace() {
         match feature {
-            "made" => {}
+            "made" | "password" => {}
+            "softdog" => file.sbd.get_or_insert_default().softdog = true,
             "third" | "fourth" => {
                 let n = file.nodes.len() + 1;
                 let node = format!(
@@ -160,6 +164,12 @@ fn edit(site: &mut Site, features: &str) {
                 site.world.add_disk(&node.name, serial, 1 << 30);
             }
         }
+    }
+    if features.contains("password") {
+        site.secret = b"another secret";
+    }
+    if features.contains("softdog") {
+        site.world.remove_watchdogs();
     }
     if features.contains("erase") {
         site.world.sign("ha-node-2", "/dev/vdb", "gpt");
@@ -359,8 +369,12 @@ fn a_changed_password_is_tested_before_it_replaces_the_old_one() {
     let (path, test) = ("/etc/hatui/fence-ha-node-2.password", "test the fence device fence-ha-node-2");
     let (cleanup, wait) = ("clean up fence-ha-node-2", "wait until fence-ha-node-2 runs");
     let [new, old, remove] = [format!("write {path}-new"), format!("write {path}"), format!("remove {path}-new")];
-    assert_eq!(words, [&new, test, &old, &remove, cleanup, wait]);
-    assert!(format!("{:?}", plan.steps[1].job).contains(&format!("password_script=cat {path}-new")));
+    let mark = "/etc/hatui/due-cleanup-fence-ha-node-2";
+    let [due, settled] = [format!("write {mark}"), format!("remove {mark}")];
+    assert_eq!(words, [&due, &new, test, &old, &remove, cleanup, wait, &settled]);
+    assert!(format!("{:?}", plan.steps[2].job).contains(&format!("password_script=cat {path}-new")));
+    let resumed = replanned("", "", |facts| drop(node(facts, 0).files.insert(mark.to_owned(), File::default())));
+    assert!(resumed.steps[0].words.ends_with(cleanup), "{resumed:?}");
 }
 
 #[test]
@@ -372,6 +386,20 @@ fn a_service_that_cannot_start_is_no_success() {
     let mut apply = Apply::new(Vec::new(), std::sync::Arc::new(move |_| plan.clone()));
     apply.read(&Facts::default(), START);
     assert!(matches!(apply.outcome(), Some(Outcome::Refused(_))));
+}
+
+#[test]
+fn nodes_that_do_not_find_each_other_are_told_their_ports() {
+    for (words, port) in [("wait for quorum", "UDP 5405"), ("wait until store is connected", "TCP from 7788")] {
+        let mut plan = replanned("-", "", |_| ());
+        plan.steps.retain(|step| step.words.ends_with(words));
+        plan.steps.truncate(1);
+        plan.steps[0].after.clear();
+        let mut apply = Apply::new(Vec::new(), std::sync::Arc::new(move |_| plan.clone()));
+        let [ApplyOrder::Run { tag, .. }] = apply.read(&Facts::default(), START)[..] else { panic!("{words}") };
+        apply.ended(tag, &Exit::Code(1), "", START);
+        assert!(matches!(apply.outcome(), Some(Outcome::Failed(why)) if why.contains(port)), "{:?}", apply.outcome());
+    }
 }
 
 #[test]

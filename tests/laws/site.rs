@@ -10,6 +10,7 @@ use hatui::provision::{
 use hatui::report::provision_text;
 use hatui::sim::machines::{HOST, Mishap, SimulatedMachines};
 use hatui::wire::{Argv, Exit};
+use sha2::{Digest as _, Sha256};
 
 const NONCE: &str = "0123456789abcdef";
 /// The libvirt hosts of the first nodes, if each has its own.
@@ -54,6 +55,8 @@ pub(crate) struct Site {
     pub world: SimulatedMachines,
     pub allowed: Vec<Erasure>,
     pub task: Task,
+    /// The value of each secret in the file.
+    pub secret: &'static [u8],
     fresh: Fresh,
     /// Decides which step runs first where several can.
     order: u64,
@@ -72,7 +75,17 @@ struct Round {
 
 impl Site {
     pub(crate) fn new(spec: Spec, world: SimulatedMachines, fresh: Fresh, order: u64) -> Self {
-        Self { spec, world, allowed: Vec::new(), task: Task::Apply, fresh, order, is_hurt: false, rounds: Vec::new() }
+        Self {
+            spec,
+            world,
+            allowed: Vec::new(),
+            task: Task::Apply,
+            secret: b"a secret",
+            fresh,
+            order,
+            is_hurt: false,
+            rounds: Vec::new(),
+        }
     }
 
     /// Runs until nothing is left to do. The interruption comes at the step with its number.
@@ -169,7 +182,7 @@ impl Site {
         let place = self.place(step.place);
         let Some(argv) = step_argv(&step.words, &step.job) else { return (self.connect(&place), String::new()) };
         let input = match &step.job {
-            Job::Run(_, input) | Job::Write { content: input, .. } => bytes(input),
+            Job::Run(_, input) | Job::Write { content: input, .. } => bytes(input, self.secret),
             Job::Fetch { from, argv, .. } => match self.world.run(&self.place(*from), argv, b"") {
                 (Exit::Code(0), output) => output,
                 (exit, output) => return (exit, String::from_utf8_lossy(&output).into_owned()),
@@ -228,7 +241,9 @@ impl Site {
 
     /// What the machines report now.
     pub(crate) fn read(&mut self) -> Facts {
-        let mut facts = Facts { fresh: self.fresh.clone(), ..Facts::default() };
+        let sum = format!("{:x}", Sha256::digest(self.secret));
+        let secrets = self.spec.secrets().map(|secret| (secret.clone(), sum.clone())).collect();
+        let mut facts = Facts { fresh: self.fresh.clone(), secrets, ..Facts::default() };
         for at in 0..self.spec.hosts().len() {
             let (name, argv, now) = (self.place(Place::Host(at)), host_argv(NONCE, &self.spec), self.world.now());
             facts.hosts.push(self.report(&name, &argv, |output| read_host(NONCE, output, now, now)));
@@ -309,6 +324,7 @@ impl Site {
     pub(crate) fn copy(&self) -> Self {
         Self {
             allowed: self.allowed.clone(),
+            secret: self.secret,
             ..Self::new(self.spec.clone(), self.world.clone(), self.fresh.clone(), self.order)
         }
     }
@@ -378,11 +394,11 @@ fn tell(machine: &Machine) -> String {
     text
 }
 
-fn bytes(input: &Input) -> Vec<u8> {
+fn bytes(input: &Input, secret: &[u8]) -> Vec<u8> {
     match input {
         Input::Empty => Vec::new(),
         Input::Text(text) => text.clone().into_bytes(),
         Input::Hidden(bytes) => bytes.clone(),
-        Input::Secret(_) => b"a secret".to_vec(),
+        Input::Secret(_) => secret.to_vec(),
     }
 }

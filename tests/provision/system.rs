@@ -416,10 +416,13 @@ const REFUSED: [(&str, Change); 18] = [
     }),
 ];
 
-const NAMED: [(&str, Change); 10] = [
+const NAMED: [(&str, Change); 11] = [
     ("Ubuntu", |_, machine| (machine.system, machine.version) = ("ubuntu".to_owned(), "24.04".to_owned())),
     ("clock", |_, machine| machine.clock = Some((Duration::from_millis(3200), Duration::from_millis(20)))),
     ("firewalld", |_, machine| machine.units.entry("firewalld.service".to_owned()).or_default().active = true),
+    ("iptables", |_, machine| {
+        machine.units.entry("netfilter-persistent.service".to_owned()).or_default().active = true;
+    }),
     ("ufw", |_, machine| machine.units.entry("ufw.service".to_owned()).or_default().active = true),
     ("multipath", |_, machine| machine.disks[0].used.push("/dev/mapper/mpatha".to_owned())),
     ("LVM", |_, machine| drop(machine.packages.insert("lvm2".to_owned(), "2.03.16-2".to_owned()))),

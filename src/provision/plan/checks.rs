@@ -150,6 +150,8 @@ fn check_site(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     let peers: Vec<IpAddr> = peers.flat_map(|peer| [Some(peer.address), peer.link]).flatten().collect();
     let each = |rule: fn(&IpAddr) -> String| peers.iter().map(rule).collect::<Vec<_>>().join("; ");
     let nft = |peer: &IpAddr| format!("{} saddr {peer} accept", if peer.is_ipv4() { "ip" } else { "ip6" });
+    let iptables =
+        |peer: &IpAddr| format!("ip{}tables -I INPUT -s {peer} -j ACCEPT", if peer.is_ipv4() { "" } else { "6" });
     for (unit, allow) in [
         ("ufw.service", each(|peer| format!("ufw allow from {peer}"))),
         (
@@ -158,6 +160,7 @@ fn check_site(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
                 + "; firewall-cmd --reload",
         ),
         ("nftables.service", format!("in /etc/nftables.conf, chain input: {}", each(nft))),
+        ("netfilter-persistent.service", each(iptables) + "; netfilter-persistent save"),
     ] {
         if machine.unit(unit).active {
             let what = format!("{unit} runs: Corosync needs UDP 5405 and 5406, DRBD needs TCP from 7788 on");

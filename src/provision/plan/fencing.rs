@@ -3,13 +3,13 @@
 mod checks;
 
 use core::fmt::Write as _;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 pub(super) use checks::check;
 
 use super::{Level, Planner, cib};
 use crate::model::FenceLevel;
-use crate::provision::{Agent, Facts, Input, Job, Place, Sbd, Secret, Spec, Value};
+use crate::provision::{Agent, Facts, Input, Job, Machine, Place, Sbd, Secret, Spec, Value};
 use crate::wire::Argv;
 
 /// The key for the libvirt hosts.
@@ -248,33 +248,47 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::Change> {
             "",
         );
     }
-    let mut renewed = BTreeSet::new();
-    for (user, node) in spec.nodes.iter().enumerate() {
-        for device in all.iter().filter(|device| device.target != node.name) {
-            if equip(planner, user, device, &change) {
-                renewed.insert(&device.id);
-            }
+    // With its old password, a device has failed since that was changed.
+    let mark = |device: &Device<'_>| format!("cleanup-{}", device.id);
+    let mut renewed = Vec::new();
+    for device in &all {
+        let is_old = |machine: &Machine| {
+            device.secrets.iter().any(|(path, secret)| differs(planner.facts, machine, path, secret) == Some(true))
+        };
+        let begins = planner.machines.iter().any(is_old)
+            && planner.machines.iter().any(|machine| machine.failed.contains(&device.id));
+        if planner.is_due(0, &mark(device), begins) {
+            planner.barrier();
+            renewed.push(device);
         }
     }
-    // With its old password, a device has failed since that was changed.
-    for id in renewed {
-        if planner.machines.iter().any(|machine| machine.failed.contains(id)) {
-            planner.barrier();
-            planner.step(
-                planner.lead(),
-                format!("clean up {id}"),
-                Job::run("crm_resource", &["--cleanup", "--resource", id]),
-                1,
-            );
-            cib::wait(planner, &format!("{id} runs"), 15);
+    for (user, node) in spec.nodes.iter().enumerate() {
+        for device in all.iter().filter(|device| device.target != node.name) {
+            equip(planner, user, device, &change);
         }
+    }
+    for device @ Device { id, .. } in renewed {
+        planner.barrier();
+        planner.step(
+            planner.lead(),
+            format!("clean up {id}"),
+            Job::run("crm_resource", &["--cleanup", "--resource", id]),
+            1,
+        );
+        cib::wait(planner, &format!("{id} runs"), 15);
+        planner.barrier();
+        planner.settle(0, &mark(device));
     }
     Some(change)
 }
 
-/// Gives a node the secrets of a device, and tests it from there. Returns whether a secret is replaced: that happens only after
-/// the new one has worked.
-fn equip(planner: &mut Planner<'_>, user: usize, device: &Device<'_>, change: &cib::Change) -> bool {
+/// Whether a machine has another secret than this host; `None`: it has none.
+fn differs(facts: &Facts, machine: &Machine, path: &str, secret: &Secret) -> Option<bool> {
+    machine.files.get(path).map(|file| facts.secrets.get(secret).is_some_and(|sum| *sum != file.sum))
+}
+
+/// Gives a node the secrets of a device, and tests it from there. A secret is replaced only after the new one has worked.
+fn equip(planner: &mut Planner<'_>, user: usize, device: &Device<'_>, change: &cib::Change) {
     let write = |planner: &mut Planner<'_>, path: &str, secret: &Secret| {
         let job = Job::Write { path: path.to_owned(), mode: 0o600, content: Input::Secret(secret.clone()) };
         planner.step(Place::Node(user), format!("write {path}"), job, 1);
@@ -282,9 +296,8 @@ fn equip(planner: &mut Planner<'_>, user: usize, device: &Device<'_>, change: &c
     let mut test = device.job(if device.is_fabric { "monitor" } else { "status" });
     let mut changed = Vec::new();
     for (path, secret) in &device.secrets {
-        let (new, file) = (format!("{path}-new"), planner.machines[user].files.get(path));
-        let differs = file.map(|file| planner.facts.secrets.get(*secret).is_some_and(|sum| *sum != file.sum));
-        match (differs, &mut test) {
+        let new = format!("{path}-new");
+        match (differs(planner.facts, &planner.machines[user], path, secret), &mut test) {
             (None, _) => write(planner, path, secret),
             (Some(true), Job::Run(_, Input::Text(options))) => {
                 *options = options.replace(&format!("{path}\n"), &format!("{new}\n"));
@@ -303,7 +316,6 @@ fn equip(planner: &mut Planner<'_>, user: usize, device: &Device<'_>, change: &c
         write(planner, path, secret);
         planner.step(Place::Node(user), format!("remove {new}"), Job::Remove(vec![new.clone()]), 1);
     }
-    !changed.is_empty()
 }
 
 /// Changes the CIB. An old device is deleted only after the new ones are there.

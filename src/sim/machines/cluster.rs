@@ -159,6 +159,14 @@ impl SimulatedMachines {
                     self.start_unit(at, "sbd.service")?;
                 }
             }
+            "sbd.service" => {
+                let machine = &mut self.machines[at];
+                let unit = machine.files.get("/etc/systemd/system/sbd.service.d/hatui.conf");
+                let loads =
+                    unit.is_some_and(|unit| String::from_utf8_lossy(&unit.content).contains("modprobe softdog"));
+                machine.watchdog = machine.watchdog.or(loads.then_some(super::SOFTDOG));
+                machine.watchdog.ok_or("Cannot open watchdog device: /dev/watchdog")?;
+            }
             "corosync-qdevice.service" => {
                 self.start_unit(at, "corosync.service")?;
                 self.machines[at]

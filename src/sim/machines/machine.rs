@@ -1,8 +1,9 @@
 //! One machine: its disks and files, which survive a power cut, and what runs on it.
 
-use core::fmt::Write as _;
 use core::net::IpAddr;
 use std::collections::{BTreeMap, BTreeSet};
+
+use sha2::{Digest as _, Sha256};
 
 use super::cluster::Ring;
 use super::config::Section;
@@ -40,6 +41,8 @@ pub(super) struct Machine {
     /// The versions of the DRBD module in memory and on the disk.
     pub(super) module: String,
     pub(super) built: String,
+    /// The name of its watchdog.
+    pub(super) watchdog: Option<&'static str>,
     /// The address of its BMC.
     pub(super) bmc: String,
     pub(super) power: Power,
@@ -140,6 +143,7 @@ impl Machine {
             more_addresses: BTreeSet::new(),
             module: "8.4.11".to_owned(),
             built: "8.4.11".to_owned(),
+            watchdog: Some("i6300ESB timer"),
             bmc: String::new(),
             power: Power::On(on),
             boots: 1,
@@ -270,15 +274,9 @@ impl Machine {
     }
 }
 
-/// A sum with the length of SHA-256, different for different contents. Nobody calculates it elsewhere.
+/// What `sha256sum` prints.
 pub(super) fn sum(content: &[u8]) -> String {
-    let mut text = String::new();
-    for seed in 1..=4_u64 {
-        let step = |sum: u64, byte: &u8| (sum ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3).rotate_left(5);
-        let sum = content.iter().fold(0xcbf2_9ce4_8422_2325_u64.wrapping_mul(2 * seed + 1), step);
-        let _ = write!(text, "{sum:016x}");
-    }
-    text
+    format!("{:x}", Sha256::digest(content))
 }
 
 /// Whether DRBD reads a file as the configuration of resources.

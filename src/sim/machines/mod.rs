@@ -31,6 +31,9 @@ use machine::{Disk, Machine, Power};
 /// The name of the local libvirt host.
 pub const HOST: &str = "libvirt";
 
+/// The name of the kernel's own watchdog.
+const SOFTDOG: &str = "Software Watchdog";
+
 /// From power on to the first login.
 const BOOT: Duration = Duration::from_secs(30);
 
@@ -292,6 +295,11 @@ impl SimulatedMachines {
         }
     }
 
+    /// Takes the watchdogs out of all machines.
+    pub fn remove_watchdogs(&mut self) {
+        self.machines.iter_mut().for_each(|machine| machine.watchdog = None);
+    }
+
     /// Gives a machine one more address.
     pub fn add_address(&mut self, place: &str, address: IpAddr) {
         for machine in self.machines.iter_mut().filter(|machine| machine.name == place && machine.address != address) {
@@ -412,6 +420,7 @@ impl SimulatedMachines {
             machine.power = Power::Off;
             machine.units.values_mut().for_each(|unit| unit.since = None);
             machine.replicas.clear();
+            machine.watchdog.take_if(|name| *name == SOFTDOG);
             (machine.ring, machine.late, machine.mishap) = (None, None, None);
             self.active.retain(|_, active| *active != other);
         }

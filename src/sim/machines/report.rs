@@ -49,7 +49,9 @@ impl SimulatedMachines {
         for address in &machine.more_addresses {
             report.line(&format!("address device=eth1 mac=52:54:00:00:01:{at:02x} net={address}/24"));
         }
-        report.payload("watchdog", b"i6300ESB timer");
+        if let Some(watchdog) = machine.watchdog {
+            report.payload("watchdog", watchdog.as_bytes());
+        }
         for (address, prefix) in self.service_addresses(at) {
             report.line(&format!("address device=eth0 mac=52:54:00:00:00:{at:02x} net={address}/{prefix}"));
         }

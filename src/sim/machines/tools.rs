@@ -103,6 +103,10 @@ impl SimulatedMachines {
                 Said::fine("", 0)
             }
             "ssh-keyscan" => Said::fine(format!("{} ssh-ed25519 AAAAhost\n", words.last().unwrap_or(&"")), 1),
+            "modprobe" if has("softdog") => {
+                self.machines[at].watchdog.get_or_insert(super::SOFTDOG);
+                Said::fine("", 0)
+            }
             "modprobe" | "true" => Said::fine("", 0),
             _ => Said::unknown(name, words),
         }
