@@ -17,7 +17,10 @@ pub async fn events(context: &Context, how: &Looking, follow: bool) -> Result<Ex
 }
 
 async fn print_log(script: &mut Script, context: &Context, json: bool, follow: bool) -> Result<ExitCode, UserError> {
-    if !follow {
+    if follow {
+        // A reader may interrupt as soon as it has the first line.
+        script.listen();
+    } else {
         need_status(script)?;
     }
     let mut next = 0;

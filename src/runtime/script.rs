@@ -29,7 +29,7 @@ pub(crate) struct Script {
     seen: mpsc::Receiver<Event>,
     clock: Clock,
     state: State,
-    /// The signal handlers, installed by the first [`Script::step`]. Before that, signals end the process.
+    /// The signal handlers, installed by [`Script::listen`] or the first step. Before that, signals end the process.
     interrupts: Option<Interrupts>,
     tick: Interval,
     /// Whether the app has ended the session.
@@ -79,12 +79,17 @@ impl Script {
         }
     }
 
+    /// From now on, a signal does not end the process: [`Script::step`] returns it.
+    pub(crate) fn listen(&mut self) {
+        self.interrupts = self.interrupts.take().or_else(|| Interrupts::listen().ok());
+    }
+
     /// Waits for the next event and passes it to the app.
     pub(crate) async fn step(&mut self) -> Step {
         if self.quit {
             return Step::Ended;
         }
-        self.interrupts = self.interrupts.take().or_else(|| Interrupts::listen().ok());
+        self.listen();
         let event = tokio::select! {
             interrupt = asked_to_end(&mut self.interrupts) => return Step::Interrupted(interrupt),
             event = self.seen.recv() => event,
