@@ -39,26 +39,6 @@ fn a_failed_node_is_fenced_and_its_service_is_promoted_elsewhere() {
 }
 
 #[test]
-fn the_wizard_needs_only_enter_on_simulated_machines() {
-    let mut terminal = Terminal::start(&[HATUI, "demo", "provision"], 80, 24, &[]);
-    for page in ["become the nodes", "get fixed addresses", "keeps a copy", "runs on one node", "turned off by libvirt"]
-    {
-        terminal.wait_for(page, 20);
-        assert!(terminal.screen().contains("DEMO"));
-        terminal.keys("\r");
-    }
-    terminal.wait_for("Type yes to start", 20);
-    terminal.keys("yes\r");
-    terminal.wait_for("open the monitor", 240);
-    let report = terminal.screen();
-    assert!(report.contains("(Primary): down ") && report.contains("no record lost"), "{report}");
-    terminal.keys("\r");
-    terminal.wait_for("HEALTHY", 20);
-    terminal.keys("\x03");
-    assert_eq!(terminal.wait_given_back(10), 0);
-}
-
-#[test]
 fn the_screen_always_shows_that_it_is_a_demo() {
     for (columns, rows) in [(80, 24), (120, 30), (200, 60)] {
         let mut terminal = demo(columns, rows, &[]);

@@ -40,8 +40,13 @@ use scenes::Scene;
 
 const SCENES: &[Scene] = &[
     ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
-    ("a new DRBD resource: initial sync, verify, detached disk, resize", AsBefore, replication::new_resource),
     ("a cut link, then a split brain that is ended by keys", AsBefore, split_brain::service_moves),
+];
+
+/// The long form of CI runs these on Debian 12.
+const MORE: &[Scene] = &[
+    ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
+    ("a new DRBD resource: initial sync, verify, detached disk, resize", AsBefore, replication::new_resource),
     ("the node with the service loses power", AsBefore, power::cut),
 ];
 
@@ -56,6 +61,12 @@ const LONG: &[Scene] = &[
 #[test]
 fn hatui_on_virtual_machines() {
     scenes::play(lab::MACHINES, SCENES, |_| (), heal);
+}
+
+#[test]
+#[ignore = "takes ten minutes"]
+fn a_new_resource_and_a_power_cut_on_virtual_machines() {
+    scenes::play(lab::MACHINES, MORE, |_| (), heal);
 }
 
 #[test]

@@ -176,3 +176,24 @@ fn a_wait_without_a_timeout_uses_the_setting() {
     let said = fails("Set WaitTimeout 2s\nType 'echo on; sleep 9'\nEnter\nWait+Screen /(?m)^on$/\nWait");
     assert!(said.contains("waited 2s") && said.contains("a.tape:5:1"), "{said}");
 }
+
+/// It takes as long as the tape, and both mostly wait: here they run side by side.
+#[test]
+fn the_wizard_needs_only_enter_on_simulated_machines() {
+    let mut terminal = terminal::Terminal::start(&[env!("CARGO_BIN_EXE_hatui"), "demo", "provision"], 80, 24, &[]);
+    for page in ["become the nodes", "get fixed addresses", "keeps a copy", "runs on one node", "turned off by libvirt"]
+    {
+        terminal.wait_for(page, 20);
+        assert!(terminal.screen().contains("DEMO"));
+        terminal.keys("\r");
+    }
+    terminal.wait_for("Type yes to start", 20);
+    terminal.keys("yes\r");
+    terminal.wait_for("open the monitor", 240);
+    let report = terminal.screen();
+    assert!(report.contains("(Primary): down ") && report.contains("no record lost"), "{report}");
+    terminal.keys("\r");
+    terminal.wait_for("HEALTHY", 20);
+    terminal.keys("\x03");
+    assert_eq!(terminal.wait_given_back(10), 0);
+}

@@ -5,7 +5,7 @@ use hatui::provision::Draft;
 use super::{CLUSTER, Host, KNOWN_HOSTS, THIRD, done, part, passed};
 
 #[test]
-#[ignore = "takes three quarters of an hour"]
+#[ignore = "takes up to an hour"]
 fn a_running_cluster_is_changed_and_adopted() {
     let Some(host) = Host::up("bookworm", "ready", &CLUSTER.replace("4 GiB", "400 MiB")) else { return };
     host.play(&[
