@@ -1,8 +1,11 @@
 //! The options and commands of the command line. Their doc comments are the text of `--help` and of the manual.
 
+mod scope;
+
 use std::path::PathBuf;
 
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::error::ErrorKind;
+use clap::{Args, CommandFactory as _, FromArgMatches as _, Parser, Subcommand, ValueEnum};
 
 /// Monitor and manage Pacemaker, Corosync and DRBD clusters from a terminal.
 ///
@@ -33,10 +36,20 @@ impl Cli {
     ///
     /// The exit code after such output: 0 for help and version, 64 for every usage error, since 1 to 3 are verdicts.
     pub fn read() -> Result<Self, u8> {
-        Self::try_parse().map_err(|error| {
+        Self::parse_in_scope().map_err(|error| {
             let _ = error.print();
             if error.use_stderr() { 64 } else { 0 }
         })
+    }
+
+    /// Parses the command line, and refuses options that their command would not obey.
+    fn parse_in_scope() -> Result<Self, clap::Error> {
+        let mut command = scope::hide_unused(Self::command());
+        let matches = command.try_get_matches_from_mut(std::env::args_os())?;
+        match scope::misuse(&matches) {
+            Some(misuse) => Err(command.error(ErrorKind::ArgumentConflict, misuse)),
+            None => Self::from_arg_matches(&matches),
+        }
     }
 }
 
@@ -60,7 +73,7 @@ pub struct Options {
     /// Run privileged tools with `sudo -n`; `hatui sudoers` prints the rules for it.
     #[arg(long, global = true, help_heading = "Cluster")]
     pub sudo: bool,
-    /// Disable all actions.
+    /// Refuse every change to a cluster: actions, provisioning and failover tests.
     #[arg(long, global = true, help_heading = "Cluster")]
     pub read_only: bool,
     /// Use this clusters file.
@@ -188,7 +201,7 @@ pub enum Provision {
     },
     /// Write the file of a running cluster, and list what will break its next failover. Changes nothing on the nodes.
     ///
-    /// Name each node with --node. Afterwards `plan` shows where the cluster differs from the file. Exit code: that of `plan`. Never overwrites a file.
+    /// Name each node with --node, or the cluster with --cluster. Afterwards `plan` shows where the cluster differs from the file. Exit code: that of `plan`. Never overwrites a file.
     Adopt {
         /// File to write; `-`: standard output, without the list.
         #[arg(default_value = "cluster.toml", value_name = "FILE")]

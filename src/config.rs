@@ -12,6 +12,7 @@
 //! slow-interval = 30
 //! ```
 
+use core::fmt;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -65,7 +66,7 @@ pub struct ClusterConfig {
     /// Whether privileged tools run with `sudo -n`.
     #[serde(default)]
     pub sudo: bool,
-    /// Whether all actions are disabled.
+    /// Whether every change is refused: actions, provisioning and failover tests.
     #[serde(default)]
     pub read_only: bool,
 }
@@ -120,6 +121,20 @@ impl NodeAddress {
             return bad("the user name is empty or invalid");
         }
         Ok(Self { user, host: host.to_owned(), port })
+    }
+}
+
+impl fmt::Display for NodeAddress {
+    /// Writes `[USER@]HOST[:PORT]`.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(user) = &self.user {
+            write!(f, "{user}@")?;
+        }
+        match self.port {
+            Some(port) if self.host.contains(':') => write!(f, "[{}]:{port}", self.host),
+            Some(port) => write!(f, "{}:{port}", self.host),
+            None => f.write_str(&self.host),
+        }
     }
 }
 
@@ -214,6 +229,9 @@ mod tests {
         assert_eq!(node("u@a:22"), Ok((Some("u".to_owned()), "a".to_owned(), Some(22))));
         assert_eq!(node("fe80::1"), Ok((None, "fe80::1".to_owned(), None)));
         assert_eq!(node("u@[fe80::1]:22"), Ok((Some("u".to_owned()), "fe80::1".to_owned(), Some(22))));
+        for text in ["a", "u@a:22", "fe80::1", "u@[fe80::1]:22"] {
+            assert_eq!(NodeAddress::parse(text).unwrap().to_string(), text);
+        }
         for bad in ["", "@a", "a:", "a:x", "-oProxyCommand=x", "[a", "a b", "u@"] {
             assert!(node(bad).is_err(), "{bad}");
         }

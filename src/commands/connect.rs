@@ -16,7 +16,7 @@ pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, Us
         let (_, named, how) = meant(options, &config, places).await?;
         vec![(named, how)]
     } else {
-        nodes.iter().map(|node| alone(node, options, &config, places)).collect::<Result<_, _>>()?
+        nodes.iter().chain(&options.node).map(|node| alone(node, options, &config, places)).collect::<Result<_, _>>()?
     };
     let mut out = std::io::stderr();
     let mut failed = 0_u8;
@@ -40,7 +40,7 @@ pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, Us
         if let Some(port) = address.port {
             command.arg("-p").arg(port.to_string());
         }
-        let _ = writeln!(out, "{}: connecting …", address.host);
+        let _ = writeln!(out, "{}: connecting {}", address.host, context.ellipsis());
         let status =
             command.arg("--").arg(&address.host).arg("true").status().await.map_err(|error| {
                 UserError::outside("cannot start ssh", error.to_string(), "install the OpenSSH client")

@@ -80,6 +80,11 @@ impl Context {
         self.options.ascii || !self.environment.is_utf8()
     }
 
+    /// The end of a progress line.
+    pub(super) fn ellipsis(&self) -> &'static str {
+        if self.options.ascii { "..." } else { "…" }
+    }
+
     /// Colours and symbols. Local time is `utc_offset_s` seconds ahead of UTC.
     pub(super) fn look(&self, config: &Config, utc_offset_s: i32) -> Look {
         let theme = self.options.theme.or(config.theme).unwrap_or_default();

@@ -97,7 +97,7 @@ async fn acted(
     script.perform(effects);
     let tell = |words: &str| {
         if !how.json {
-            let _ = writeln!(std::io::stderr(), "{words} …");
+            let _ = writeln!(std::io::stderr(), "{words} {}", context.ellipsis());
         }
     };
     until(script, |stage| !stage.is_some_and(Stage::is_running), tell).await;

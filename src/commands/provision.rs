@@ -27,7 +27,7 @@ use crate::model::Text;
 use crate::provision::{Erasure, Facts, Plan, PlanFn, Spec, plan_erasing, replace};
 use crate::report::{Failed, provision_error_json, provision_json, provision_text};
 use crate::runtime::Clock;
-use crate::runtime::provision::{Here, Site};
+use crate::runtime::provision::{Access, Here, Purpose, Site};
 use crate::runtime::script::Script;
 use crate::runtime::state::State;
 
@@ -63,13 +63,13 @@ pub async fn provision(context: &Context, task: Option<&Provision>) -> Result<Ex
 
 /// Prints the plan.
 async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDisks) -> Result<ExitCode, UserError> {
-    let ground = Ground::open(context, file)?;
+    let ground = Ground::open(context, file, Purpose::Read)?;
     let planner = ground.planner(disks, None)?;
     let looked = ground.look(&planner).await;
     ground.site.close().await;
     let (facts, mut plan) = looked?;
     if ground.spec.is_adopted && !plan.is_refused() {
-        Box::pin(foresight::add(&ground, &mut plan)).await;
+        Box::pin(foresight::add(&ground, &mut plan, context.ellipsis())).await;
     }
     print(&if json {
         provision_json(&ground.spec, &facts, &plan)
@@ -90,10 +90,13 @@ struct Ground {
 }
 
 impl Ground {
-    fn open(context: &Context, file: &ClusterFile) -> Result<Self, UserError> {
-        let (spec, clock, folder) = (Arc::new(read_spec(file)?), Clock::start(), own_folder()?);
+    fn open(context: &Context, file: &ClusterFile, purpose: Purpose) -> Result<Self, UserError> {
+        let spec = Arc::new(read_spec(file)?);
+        let access = Access::request(purpose, &spec, &context.options, &context.places)?;
+        let clock = Clock::start();
+        let folder = own_folder()?;
         let known_hosts = known_hosts(&folder, &spec);
-        let site = Site::of(&spec, context.options.ssh_config.as_deref(), known_hosts, &context.places, clock)?;
+        let site = Site::of(&spec, &access, known_hosts, &context.places, clock)?;
         let here = Here::read(context.places.host.clone());
         Ok(Self { spec, site: Arc::new(site), here, clock, folder })
     }
@@ -134,7 +137,8 @@ impl Ground {
     async fn watch(&self, state: State) -> Script {
         let nodes = self.site.watched();
         let keys: Vec<_> = nodes.iter().map(|node| node.key.clone()).collect();
-        let app = App::new(Source::Real, Some(&self.spec.name), &keys, self.clock.now());
+        let app =
+            App::new(Source::Real, Some(&self.spec.name), &keys, self.clock.now()).read_only(self.site.is_read_only());
         let mut script = Script::start(app, nodes, self.clock, state);
         script.gather(Duration::from_secs(15)).await;
         script

@@ -37,7 +37,7 @@ async fn answered(
         return Err(error);
     }
     let (asked, questions) = questions(&script.app, question, names)?;
-    let outlook = inquire(script, asked, questions).await;
+    let outlook = inquire(script, asked, questions, context.ellipsis()).await;
     let text = if how.json {
         report::what_if_json(&script.app, Ok(asked))
     } else {
@@ -79,13 +79,13 @@ fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(Asked, Vec<Qu
 /// Asks the questions and waits for the answers. Shows the progress on standard error if that is a terminal.
 ///
 /// The first interrupt skips the remaining questions and waits for the running one; the second one does not wait.
-pub(super) async fn inquire(script: &mut Script, asked: Asked, questions: Vec<Question>) -> Outlook {
+pub(super) async fn inquire(script: &mut Script, asked: Asked, questions: Vec<Question>, ellipsis: &str) -> Outlook {
     let effects = script.app.inquire(asked, questions);
     script.perform(effects);
     let mut progress = Progress { shown: std::io::stderr().is_terminal(), told: String::new() };
     let mut stopped = false;
     while !script.app.inquiries().is_over(asked) {
-        progress.tell(&script.app, asked);
+        progress.tell(&script.app, asked, ellipsis);
         match script.step().await {
             Step::Told => {}
             Step::Interrupted(_) if !stopped => {
@@ -110,11 +110,11 @@ struct Progress {
 }
 
 impl Progress {
-    fn tell(&mut self, app: &App, asked: Asked) {
+    fn tell(&mut self, app: &App, asked: Asked, ellipsis: &str) {
         let Some(inquiry) = app.inquiries().of(asked).filter(|_| self.shown) else { return };
         let (done, of) = inquiry.matrix.progress();
         let asking = inquiry.matrix.asking().map_or_else(|| "pending actions".to_owned(), Question::title);
-        let words = format!("{done} of {of} done: {asking} …");
+        let words = format!("{done} of {of} done: {asking} {ellipsis}");
         if words != self.told {
             let short: String = words.chars().take(78).collect();
             let _ = write!(std::io::stderr(), "\r\x1b[K{short}");

@@ -46,11 +46,11 @@ pub(crate) struct How {
     pub(crate) ssh_config: Option<PathBuf>,
     pub(crate) ssh_options: Vec<(String, String)>,
     read_only: bool,
-    feeds: FeedOptions,
+    pub(crate) feeds: FeedOptions,
 }
 
 impl How {
-    fn new(options: &Options) -> Self {
+    pub(crate) fn new(options: &Options) -> Self {
         Self {
             ssh_config: options.ssh_config.clone(),
             ssh_options: Vec::new(),
@@ -60,7 +60,7 @@ impl How {
     }
 
     /// Adds the settings of a cluster in the clusters file.
-    fn add(&mut self, cluster: &ClusterConfig) {
+    pub(crate) fn add(&mut self, cluster: &ClusterConfig) {
         if self.ssh_config.is_none() {
             self.ssh_config.clone_from(&cluster.ssh_config);
         }

@@ -63,7 +63,7 @@ user = "operator"         # default user
 port = 22                 # default port
 ssh\-config = "/home/me/.ssh/shop"
 sudo = true               # run privileged tools with sudo \-n
-read\-only = true          # disable all actions
+read\-only = true          # refuse actions, provisioning and failover tests
 ssh\-options = { ProxyJump = "bastion" }
 slow\-interval = 30        # polling interval of data that rarely changes, in seconds
 tool\-limit = 15           # timeout of each tool on a node, in seconds

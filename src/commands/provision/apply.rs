@@ -10,7 +10,7 @@ use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::{Apply, Outcome, PlanFn, State, destroy as plan_to_destroy, is_proved};
 use crate::report::{applied_text, checks_text, provision_summary};
-use crate::runtime::provision::{Lines, Log, carry_out};
+use crate::runtime::provision::{Lines, Log, Purpose, carry_out};
 
 /// What confirms a plan.
 pub(super) enum Asked<'a> {
@@ -34,7 +34,7 @@ pub(super) struct Allowed<'a> {
 
 /// Does what the cluster file describes. A new cluster proves its failover at the end.
 pub(super) async fn apply(context: &Context, file: &ClusterFile, allowed: &Allowed<'_>) -> Result<ExitCode, UserError> {
-    let ground = Ground::open(context, file)?;
+    let ground = Ground::open(context, file, Purpose::Change)?;
     let applied = apply_on(context, &ground, allowed).await;
     ground.site.close().await;
     applied
@@ -72,7 +72,7 @@ pub(super) async fn destroy(
     volumes: &[String],
     confirm: Option<&str>,
 ) -> Result<ExitCode, UserError> {
-    let ground = Ground::open(context, file)?;
+    let ground = Ground::open(context, file, Purpose::Change)?;
     let volumes = volumes.to_vec();
     let planner = ground.checked(move |spec, facts| plan_to_destroy(spec, facts, &volumes));
     let changed = change(context, &ground, &planner, &Asked::Name(confirm)).await;

@@ -8,10 +8,10 @@ use std::path::Path;
 
 use super::super::{Context, print};
 use super::{Ground, known_hosts};
-use crate::config::{ClusterConfig, Config, NodeAddress};
+use crate::config::Config;
 use crate::error::UserError;
 use crate::provision::{Node, Spec};
-use crate::runtime::provision::way;
+use crate::runtime::provision::{shares_a_node, way};
 use crate::transport::private_file;
 
 /// Adds the cluster to the clusters file, or prints its lines if that is not possible, and prints how to monitor it.
@@ -31,7 +31,7 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
     };
     let text = std::fs::read_to_string(path).unwrap_or_default();
     match Config::parse(&text, path).ok().and_then(|mut config| config.clusters.remove(&spec.name)) {
-        Some(known) if is_about(&known, spec) => {
+        Some(known) if shares_a_node(&known, spec) => {
             // Nodes were added, removed or moved. Lines that their owner changed stay.
             let old = lines
                 .replace(&nodes_line(spec.nodes.iter().map(Node::login)), &nodes_line(known.nodes.iter().cloned()));
@@ -83,15 +83,6 @@ fn without(text: &str, lines: &str) -> Option<String> {
     (after.trim().is_empty() || after.trim_start().starts_with('[')).then(|| format!("{before}{}", after.trim_start()))
 }
 
-/// Whether a cluster of the clusters file has one of these nodes, by address or by name.
-fn is_about(cluster: &ClusterConfig, spec: &Spec) -> bool {
-    let mut hosts = cluster.nodes.iter().filter_map(|node| NodeAddress::parse(node).ok()).map(|node| node.host);
-    hosts.any(|host| {
-        let name = host.split('.').next();
-        spec.nodes.iter().any(|node| node.address.to_string() == host || Some(node.name.as_str()) == name)
-    })
-}
-
 /// What to add to the file with this text; `None`: it would not be valid afterwards.
 fn added(text: &str, lines: &str, path: &Path) -> Option<String> {
     let gap = if text.is_empty() { "" } else { "\n" };
@@ -136,7 +127,7 @@ mod tests {
         ] {
             let text = format!("[cluster.my_cluster]\nnodes = [{nodes}]\n");
             let config = Config::parse(&text, Path::new("/home/me/clusters.toml")).unwrap();
-            assert_eq!(is_about(config.cluster("my_cluster").unwrap(), &spec), is_same, "{nodes}");
+            assert_eq!(shares_a_node(config.cluster("my_cluster").unwrap(), &spec), is_same, "{nodes}");
         }
     }
 

@@ -12,6 +12,7 @@ use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::provision::{Facts, Fresh, Input, Job, Place, Seen, Spec, State, Step, expected_host, plan};
 use crate::report::checks_text;
+use crate::runtime::provision::{Access, Purpose};
 
 /// Writes each file that the machines have from hatui or would get to `folder/MACHINE/PATH`, the parts of the CIB among them. Prints their
 /// paths. Secrets are left out. Machines that exist are read, with the errors and exit codes of the plan; for those that hatui
@@ -20,11 +21,12 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
     let spec = read_spec(file)?;
     let is_read = spec.machines.is_none();
     let (facts, plan) = if is_read {
-        let ground = Ground::open(context, file)?;
+        let ground = Ground::open(context, file, Purpose::Read)?;
         let looked = ground.look(&ground.planner(&UsedDisks::default(), None)?).await;
         ground.site.close().await;
         looked?
     } else {
+        Access::request(Purpose::Read, &spec, &context.options, &context.places)?;
         let hosts = vec![Seen::Read(Box::new(expected_host(&spec))); spec.hosts().len()];
         let fresh = Fresh { logins: vec![String::new()], ..Fresh::default() };
         let others = [(Place::Qnetd, Seen::Read(Box::default()))].into();

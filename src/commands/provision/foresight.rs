@@ -8,11 +8,11 @@ use crate::provision::{Check, Level, Plan, Section};
 use crate::runtime::state::State;
 
 /// Adds a check for each node whose loss would leave a service down.
-pub(super) async fn add(ground: &Ground, plan: &mut Plan) {
+pub(super) async fn add(ground: &Ground, plan: &mut Plan, ellipsis: &str) {
     let mut script = ground.watch(State::nowhere()).await;
     let nodes = whatif::members(script.app.situation());
     let questions = nodes.iter().map(|node| Question::NodesDown(vec![node.clone()])).collect();
-    inquire(&mut script, Asked::Matrix, questions).await;
+    inquire(&mut script, Asked::Matrix, questions, ellipsis).await;
     let mut add =
         |level, what, fix| plan.checks.push(Check { level, section: Section::Service, node: None, what, fix });
     if nodes.is_empty() {

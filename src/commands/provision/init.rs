@@ -8,13 +8,13 @@ use std::sync::Arc;
 
 use super::super::{Context, print};
 use crate::cli::{ClusterFile, UsedDisks};
-use crate::config::NodeAddress;
+use crate::config::Config;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::{EXAMPLE, Seen, Spec, adopt, adoption_obstacle};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Site, Target};
-use crate::runtime::select::prepare_ssh;
+use crate::runtime::select::{meant, prepare_ssh};
 
 /// Writes the example.
 pub(super) fn init(file: &Path) -> Result<ExitCode, UserError> {
@@ -39,14 +39,16 @@ fn write(file: &Path, text: &str, task: &str) -> Result<bool, UserError> {
 
 /// Writes the file of a running cluster, and prints its plan.
 pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<ExitCode, UserError> {
-    let names = &context.options.node;
-    if names.is_empty() {
+    let Context { options, places, .. } = context;
+    if options.node.is_empty() && options.cluster.is_none() {
         return Err(UserError::usage("no nodes given", "hatui provision adopt --node root@NAME --node root@NAME"));
     }
-    let ssh = Arc::new(prepare_ssh(context.options.ssh_config.as_deref(), &[], &context.places)?);
-    let targets = names.iter().map(|name| Ok(Target::ssh(NodeAddress::parse(name)?, &ssh)));
-    let site =
-        Site::running(targets.collect::<Result<_, UserError>>()?, names.clone(), &context.places, Clock::start());
+    let config = if options.cluster.is_some() { context.config()? } else { Config::default() };
+    let (_, nodes, settings) = meant(options, &config, places).await?;
+    let names: &Vec<String> = &nodes.iter().map(|node| node.address.to_string()).collect();
+    let ssh = Arc::new(prepare_ssh(settings.ssh_config.as_deref(), &settings.ssh_options, places)?);
+    let targets = nodes.into_iter().map(|node| Target::ssh(node.address, &ssh, settings.feeds.sudo));
+    let site = Site::running(targets.collect(), names.clone(), places, Clock::start());
     let facts = site.read().await;
     site.close().await;
     for (name, node) in names.iter().zip(&facts.nodes) {
@@ -67,6 +69,8 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     if !write(file, &format!("{head}{}", draft.text()), "adopt")? {
         return Ok(ExitCode::SUCCESS);
     }
-    print(&format!("{0} written. `hatui provision plan {0}` compares the cluster with it.\n\n", file.display()))?;
+    let cluster = options.cluster.as_ref().map(|name| format!("--cluster {name} ")).unwrap_or_default();
+    let path = file.display();
+    print(&format!("{path} written. `hatui provision plan {cluster}{path}` compares the cluster with it.\n\n"))?;
     super::plan(context, &ClusterFile { file: file.to_owned() }, false, &UsedDisks::default()).await
 }

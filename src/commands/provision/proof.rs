@@ -18,13 +18,11 @@ use crate::model::{headline, verdict_word};
 use crate::provision::{Facts, Level, Part, Proof, ProofOutcome, Spec, record_proof};
 use crate::report::{checks_text, outages_text, proof_json, proof_text, provision_summary};
 use crate::runtime::Clock;
-use crate::runtime::provision::{Lines, Log, Site, Target, prove, run_all};
+use crate::runtime::provision::{Lines, Log, Purpose, Site, prove, run_all};
 use crate::runtime::script::Script;
-use crate::runtime::select::Places;
 use crate::runtime::state::State;
 use crate::sim::{Scenario, Sim};
-use crate::transport::{SimulatedCluster, Transport};
-use crate::wire::NodeKey;
+use crate::transport::SimulatedCluster;
 
 /// What `hatui provision test` does, and how it reports the result.
 pub(super) struct Wanted<'a> {
@@ -43,7 +41,7 @@ pub(super) async fn test(
     confirm: Option<&str>,
     wanted: &Wanted<'_>,
 ) -> Result<ExitCode, UserError> {
-    let ground = Ground::open(context, file)?;
+    let ground = Ground::open(context, file, Purpose::Change)?;
     let tested = Box::pin(test_on(context, &ground, confirm, wanted)).await;
     ground.site.close().await;
     tested
@@ -98,10 +96,7 @@ pub(super) async fn simulated(
     mut lines: Lines,
 ) -> String {
     let cluster = SimulatedCluster::new(Sim::new(scenario, 1, clock.now()), move || clock.now());
-    let names = spec.names();
-    let target =
-        |name: &String| Target { transport: Transport::Simulated(cluster.clone(), NodeKey::new(name)), sudo: false };
-    let site = Arc::new(Site::running(names.iter().map(target).collect(), names, &Places::default(), clock));
+    let site = Arc::new(Site::simulated_cluster(&cluster, spec.names(), clock));
     let app = App::new(Source::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
     let mut script = Script::start(app, site.watched(), clock, State::nowhere());
     let mut proof =

@@ -12,7 +12,7 @@ use super::super::{Context, print};
 use super::{Ground, clusters, own_folder, proof};
 use crate::error::UserError;
 use crate::provision::{Draft, Erasure, Facts, Input, Job, Plan, Spec, plan_erasing};
-use crate::runtime::provision::{Here, Lines, Own, Performer, Proving, Site, run_wizard};
+use crate::runtime::provision::{Here, Lines, Own, Performer, Proving, Site, refuse_read_only, run_wizard};
 use crate::runtime::{Clock, terminal};
 use crate::wizard::{DEMO_SPEED, Planner, Wizard};
 
@@ -24,6 +24,7 @@ const LIBVIRT: &str = "/run/libvirt/libvirt-sock";
 
 /// Opens the wizard, and the monitor when the cluster is built.
 pub(super) async fn wizard(context: &Context) -> Result<ExitCode, UserError> {
+    refuse_read_only(&context.options, None)?;
     need_terminal()?;
     let config = context.config()?;
     let (clock, folder) = (Clock::start(), own_folder()?);
@@ -36,7 +37,7 @@ pub(super) async fn wizard(context: &Context) -> Result<ExitCode, UserError> {
     });
     let (mut wizard, known) = open(planner)?;
     let own = Own {
-        ssh_config: context.options.ssh_config.clone(),
+        options: context.options.clone(),
         places: context.places.clone(),
         folder: folder.clone(),
         file: PathBuf::from(FILE),

@@ -1,5 +1,6 @@
 //! The machines of `hatui provision`: connections, facts, steps, progress, tests of the failover.
 
+mod access;
 mod carry_out;
 mod demo;
 mod fresh;
@@ -11,6 +12,7 @@ mod site;
 mod step;
 mod wizard;
 
+pub(crate) use access::{Access, Purpose, refuse_read_only, shares_a_node};
 pub(crate) use carry_out::carry_out;
 pub(crate) use here::Here;
 pub(crate) use lines::Lines;

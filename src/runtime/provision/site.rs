@@ -11,6 +11,7 @@ use futures_util::future::join_all;
 use tokio::sync::OnceCell;
 use tokio::time::sleep;
 
+use super::access::{Access, Purpose};
 use super::fresh;
 use super::here::secret_sums;
 use crate::config::NodeAddress;
@@ -26,7 +27,8 @@ use crate::runtime::keeper::{Watched, nonce};
 use crate::runtime::select::{Places, prepare_ssh};
 use crate::sim::machines::HOST;
 use crate::transport::{
-    Connection, Lane, SharedMachines, SshOptions, SshTarget, Transport, private_file, runtime_directory,
+    Connection, Lane, SharedMachines, SimulatedCluster, SshOptions, SshTarget, Transport, private_file,
+    runtime_directory,
 };
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
@@ -49,10 +51,11 @@ pub(crate) struct Target {
 }
 
 impl Target {
-    /// A machine that is reached by ssh. Users other than root need sudo there.
-    pub(crate) fn ssh(address: NodeAddress, options: &Arc<SshOptions>) -> Self {
+    /// A machine that is reached by ssh. Users other than root need sudo there; `sudo`: so does the user of an address that
+    /// names none.
+    pub(crate) fn ssh(address: NodeAddress, options: &Arc<SshOptions>, sudo: bool) -> Self {
         let NodeAddress { user, host, port } = address;
-        let sudo = user.as_deref().is_some_and(|user| user != "root");
+        let sudo = user.as_deref().map_or(sudo, |user| user != "root");
         Self { transport: Transport::Ssh(SshTarget { host, user, port, options: Arc::clone(options) }), sudo }
     }
 }
@@ -63,6 +66,8 @@ pub(crate) struct Site {
     /// `None`: a running cluster that no file describes yet.
     spec: Option<Arc<Spec>>,
     targets: BTreeMap<Place, Target>,
+    /// Whether steps may run.
+    purpose: Purpose,
     /// The names of the nodes.
     names: Vec<String>,
     /// The file for the ssh host keys of the machines that hatui makes.
@@ -77,13 +82,15 @@ impl Site {
     /// The machines of a specification.
     pub(crate) fn of(
         spec: &Arc<Spec>,
-        ssh_config: Option<&Path>,
+        access: &Access,
         known_hosts: PathBuf,
         places: &Places,
         clock: Clock,
     ) -> Result<Self, UserError> {
+        let ssh_config = access.ssh_config.as_deref();
         let mut options = if spec.machines.is_some() { known_hosts_options(&known_hosts) } else { Vec::new() };
         options.extend(way(spec, ssh_config).map(|way| ("ProxyCommand".to_owned(), way)));
+        options.extend(access.ssh_options.iter().cloned());
         let ssh = Arc::new(prepare_ssh(ssh_config, &options, places)?);
         // The user's own known hosts count for the machines that hatui does not make.
         let users = Arc::new(prepare_ssh(ssh_config, &[], places)?);
@@ -91,9 +98,9 @@ impl Site {
         for (place, address) in addresses(spec)? {
             let target = match (address, place.node(spec)) {
                 (None, _) => Target { transport: Transport::Local, sudo: false },
-                (Some(address), None) => Target { sudo: false, ..Target::ssh(address, &users) },
+                (Some(address), None) => Target { sudo: false, ..Target::ssh(address, &users, false) },
                 (Some(address), Some(node)) => {
-                    let target = Target::ssh(address, &ssh);
+                    let target = Target::ssh(address, &ssh, access.sudo);
                     Target { sudo: target.sudo || node.user != "root", ..target }
                 }
             };
@@ -102,16 +109,18 @@ impl Site {
         Ok(Self {
             spec: Some(Arc::clone(spec)),
             targets,
+            purpose: access.purpose(),
             known_hosts,
             ..Self::running(Vec::new(), spec.names(), places, clock)
         })
     }
 
-    /// Machines that exist, without a specification.
+    /// Machines that exist, without a specification. They are only read.
     pub(crate) fn running(nodes: Vec<Target>, names: Vec<String>, places: &Places, clock: Clock) -> Self {
         Self {
             spec: None,
             targets: (0..).map(Place::Node).zip(nodes).collect(),
+            purpose: Purpose::Read,
             names,
             known_hosts: PathBuf::new(),
             places: places.clone(),
@@ -131,9 +140,22 @@ impl Site {
         Self {
             spec: Some(Arc::clone(spec)),
             targets,
+            purpose: Purpose::Change,
             fresh,
             ..Self::running(Vec::new(), spec.names(), &Places::default(), clock)
         }
+    }
+
+    /// The nodes of a simulated cluster, for the failover test of the demo.
+    pub(crate) fn simulated_cluster(cluster: &SimulatedCluster, names: Vec<String>, clock: Clock) -> Self {
+        let transport = |name: &String| Transport::Simulated(cluster.clone(), NodeKey::new(name));
+        let nodes = names.iter().map(|name| Target { transport: transport(name), sudo: false }).collect();
+        Self { purpose: Purpose::Change, ..Self::running(nodes, names, &Places::default(), clock) }
+    }
+
+    /// Whether steps and actions are refused.
+    pub(crate) fn is_read_only(&self) -> bool {
+        self.purpose == Purpose::Read
     }
 
     /// The same machines and connections with another description; `None`: it needs other connections.
@@ -147,6 +169,7 @@ impl Site {
         Some(Self {
             spec: Some(Arc::clone(spec)),
             targets: self.targets.clone(),
+            purpose: self.purpose,
             names: spec.names(),
             known_hosts: self.known_hosts.clone(),
             places: self.places.clone(),

@@ -28,6 +28,9 @@ pub(super) async fn run(
     tell: &(dyn Fn(&[u8]) + Send + Sync),
 ) -> (Exit, Vec<u8>) {
     let mut output = Vec::new();
+    if site.is_read_only() {
+        return (Exit::NotStarted("the cluster is read-only".to_owned()), output);
+    }
     let work = async {
         match step_argv(&step.words, &step.job) {
             Some(argv) => change(site, step, &argv, &mut output, tell).await,

@@ -15,8 +15,9 @@ use tokio::time::{MissedTickBehavior, interval};
 
 use super::carry_out::{self, log_output, log_start, perform};
 use super::demo::Demo;
-use super::{Lines, Log, Site};
+use super::{Access, Lines, Log, Purpose, Site};
 use crate::app::{FaultOffer, Key};
+use crate::cli::Options;
 use crate::error::UserError;
 use crate::provision::{ApplyOrder, Spec};
 use crate::runtime::interrupts::{Interrupt, Interrupts};
@@ -36,8 +37,8 @@ pub(crate) type Proving<'a> = Pin<Box<dyn Future<Output = String> + 'a>>;
 /// Real machines, and the files on this host.
 #[derive(Debug)]
 pub(crate) struct Own {
-    /// The ssh configuration of the command line.
-    pub(crate) ssh_config: Option<PathBuf>,
+    /// The options of the command line.
+    pub(crate) options: Options,
     /// Paths and host name.
     pub(crate) places: Places,
     /// The directory for host keys and logs.
@@ -138,6 +139,7 @@ impl Performer {
                 Site::simulated(spec, &demo.machines, self.clock)
             }
             Ground::Real(own) => {
+                let access = Access::request(Purpose::Change, spec, &own.options, &own.places)?;
                 // Until then, the name may be that of another cluster.
                 let name = if is_final { spec.name.as_str() } else { ".new" };
                 let known_hosts = own.folder.join(format!("{name}.known_hosts"));
@@ -147,7 +149,7 @@ impl Performer {
                     if let Some(old) = self.site.take() {
                         tokio::spawn(async move { old.close().await });
                     }
-                    Site::of(spec, own.ssh_config.as_deref(), known_hosts, &own.places, self.clock)?
+                    Site::of(spec, &access, known_hosts, &own.places, self.clock)?
                 }
             }
         };

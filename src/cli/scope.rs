@@ -1,0 +1,106 @@
+//! The commands for which a global option has no meaning. Their `--help` does not list it.
+
+use clap::{Arg, ArgMatches, Command};
+
+/// The global options that have no meaning for one command, by their ids.
+struct Scope {
+    /// The words of the command.
+    command: &'static str,
+    /// Accepted without an effect: no result depends on them, and a shell alias may add them to every command.
+    unused: &'static [&'static str],
+    /// Usage errors: the command would act on another cluster than the one that they name.
+    refused: &'static [&'static str],
+}
+
+/// The options of the full screen.
+const SCREEN: &[&str] = &["theme", "no_mouse"];
+
+/// The options of commands that connect to a cluster or draw a screen.
+const CLUSTER_AND_SCREEN: &[&str] =
+    &["node", "cluster", "sudo", "read_only", "config", "ssh_config", "theme", "ascii", "no_mouse"];
+
+const SCOPES: &[Scope] = &[
+    Scope { command: "demo", unused: &["node", "cluster", "sudo", "ssh_config"], refused: &[] },
+    Scope { command: "status", unused: SCREEN, refused: &[] },
+    Scope { command: "events", unused: SCREEN, refused: &[] },
+    Scope { command: "plan", unused: SCREEN, refused: &[] },
+    Scope { command: "run", unused: SCREEN, refused: &[] },
+    Scope { command: "what-if", unused: SCREEN, refused: &[] },
+    Scope { command: "why", unused: SCREEN, refused: &[] },
+    Scope { command: "logs", unused: SCREEN, refused: &[] },
+    Scope { command: "provision", unused: &[], refused: &["node", "cluster"] },
+    Scope { command: "provision init", unused: CLUSTER_AND_SCREEN, refused: &[] },
+    Scope { command: "provision adopt", unused: SCREEN, refused: &[] },
+    Scope { command: "provision plan", unused: SCREEN, refused: &["node"] },
+    Scope { command: "provision apply", unused: SCREEN, refused: &["node"] },
+    Scope { command: "provision test", unused: SCREEN, refused: &["node"] },
+    Scope { command: "provision destroy", unused: SCREEN, refused: &["node"] },
+    Scope { command: "connect", unused: &["sudo", "theme", "no_mouse"], refused: &[] },
+    Scope { command: "sudoers", unused: CLUSTER_AND_SCREEN, refused: &[] },
+    Scope { command: "completions", unused: CLUSTER_AND_SCREEN, refused: &[] },
+    Scope { command: "man", unused: CLUSTER_AND_SCREEN, refused: &[] },
+];
+
+fn scope(command: &str) -> Option<&'static Scope> {
+    SCOPES.iter().find(|scope| scope.command == command)
+}
+
+/// Hides in each subcommand the global options that have no meaning there.
+pub(super) fn hide_unused(root: Command) -> Command {
+    let globals: Vec<Arg> = root.get_arguments().filter(|option| option.is_global_set()).cloned().collect();
+    hide_below(root, "", &globals)
+}
+
+/// A subcommand that has its own copy of a global option does not inherit that of its parent.
+fn hide_below(parent: Command, path: &str, globals: &[Arg]) -> Command {
+    parent.mut_subcommands(|command| {
+        let path = format!("{path} {}", command.get_name());
+        let hidden = scope(path.trim_start()).map(|scope| [scope.unused, scope.refused].concat()).unwrap_or_default();
+        let copies = globals.iter().map(|option| option.clone().hide(hidden.contains(&option.get_id().as_str())));
+        hide_below(command.args(copies), &path, globals)
+    })
+}
+
+/// Why the options cannot be used with their command; `None`: they can.
+pub(super) fn misuse(matches: &ArgMatches) -> Option<String> {
+    let mut path = Vec::new();
+    let mut innermost = matches;
+    while let Some((name, below)) = innermost.subcommand() {
+        path.push(name);
+        innermost = below;
+    }
+    let path = path.join(" ");
+    let is_given = |id: &&&str| innermost.try_contains_id(id).unwrap_or(false);
+    if let Some(option) = scope(&path)?.refused.iter().find(is_given) {
+        return Some(format!("--{option} cannot be used with `hatui {path}`: the cluster file names the cluster"));
+    }
+    // clap finds these conflicts only if both options are on the same side of the command.
+    let selectors: Vec<&&str> = ["node", "cluster", "demo"].iter().filter(is_given).collect();
+    match selectors[..] {
+        [first, second, ..] => Some(format!("--{first} cannot be used with --{second}")),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::CommandFactory as _;
+
+    use super::*;
+    use crate::cli::Cli;
+
+    #[test]
+    fn every_command_has_a_scope_of_existing_options() {
+        let root = Cli::command();
+        let mut commands = Vec::new();
+        for command in root.get_subcommands() {
+            commands.push(command.get_name().to_owned());
+            commands
+                .extend(command.get_subcommands().map(|task| format!("{} {}", command.get_name(), task.get_name())));
+        }
+        assert_eq!(commands, SCOPES.iter().map(|scope| scope.command).collect::<Vec<_>>());
+        for id in SCOPES.iter().flat_map(|scope| scope.unused.iter().chain(scope.refused)) {
+            assert!(root.get_arguments().any(|option| option.get_id() == id), "{id}");
+        }
+    }
+}

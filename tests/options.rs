@@ -1,0 +1,169 @@
+//! Global options: each one that `--help` lists for a command works there, and `--read-only` stops every change.
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test with real processes")]
+
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+
+const CLUSTER: &str = r#"
+name = "shop"
+[[node]]
+name = "db-1"
+address = "127.0.0.11"
+[[node]]
+name = "db-2"
+address = "127.0.0.12"
+ssh = "second"
+[[volume]]
+name = "store"
+mount = "/srv/store"
+"#;
+
+/// The commands that change the cluster of `cluster.toml` without a question.
+const CHANGES: [&str; 4] = [
+    "provision apply --yes",
+    "provision apply --yes --replace db-1",
+    "provision test --confirm shop",
+    "provision destroy --confirm shop --delete-data store",
+];
+
+/// A home directory with a cluster file, and an ssh that only records its arguments and its configuration.
+struct Workstation(PathBuf);
+
+struct Call {
+    code: i32,
+    output: String,
+    /// What ssh recorded; empty: hatui did not connect.
+    ssh: String,
+}
+
+impl Workstation {
+    fn new(name: &str, config: &str) -> Self {
+        let home = std::env::temp_dir().join(format!("hatui-options-{name}-{}", std::process::id()));
+        std::fs::create_dir_all(home.join(".config/hatui")).unwrap();
+        std::fs::write(home.join(".config/hatui/clusters.toml"), config).unwrap();
+        std::fs::write(home.join("cluster.toml"), CLUSTER).unwrap();
+        let ssh = "#!/bin/sh\necho \"$*\" >>\"$HOME/ssh.log\"\n\
+                   while [ $# != 0 ]; do [ \"$1\" != -F ] || cat \"$2\" >>\"$HOME/ssh.log\"; shift; done\nexit 255\n";
+        std::fs::write(home.join("ssh"), ssh).unwrap();
+        std::fs::set_permissions(home.join("ssh"), std::fs::Permissions::from_mode(0o755)).unwrap();
+        Self(home)
+    }
+
+    fn hatui(&self, arguments: &str) -> Call {
+        let log = self.0.join("ssh.log");
+        std::fs::write(&log, "").unwrap();
+        let mut command = Command::new(env!("CARGO_BIN_EXE_hatui"));
+        command.args(arguments.split(' ')).current_dir(&self.0).stdin(Stdio::null()).env_clear();
+        command.env("HOME", &self.0).env("PATH", format!("{}:/usr/bin:/bin", self.0.display())).env("LANG", "C.UTF-8");
+        let output = command.output().unwrap();
+        Call {
+            code: output.status.code().unwrap(),
+            output: String::from_utf8([output.stdout, output.stderr].concat()).unwrap(),
+            ssh: std::fs::read_to_string(log).unwrap(),
+        }
+    }
+
+    /// Asserts that a call ends with an exit code and a message before it connects.
+    fn assert_refused(&self, arguments: &str, code: i32, message: &str) {
+        let call = self.hatui(arguments);
+        assert_eq!((call.code, call.ssh.as_str()), (code, ""), "{arguments}\n{}", call.output);
+        assert!(call.output.contains(message), "{arguments}\n{}", call.output);
+    }
+}
+
+impl Drop for Workstation {
+    fn drop(&mut self) {
+        let _ = std::fs::remove_dir_all(&self.0);
+    }
+}
+
+#[test]
+fn read_only_option_refuses_every_provisioning_change() {
+    let workstation = Workstation::new("option", "");
+    for change in CHANGES.into_iter().chain(["provision"]) {
+        workstation.assert_refused(&format!("--read-only {change}"), 64, "remove --read-only");
+        workstation.assert_refused(&format!("{change} --read-only"), 64, "remove --read-only");
+    }
+    assert!(workstation.hatui("--read-only provision plan").ssh.contains("127.0.0.11"));
+}
+
+#[test]
+fn read_only_entry_protects_its_cluster_under_any_name() {
+    for (name, node) in
+        [("shop", "alias"), ("prod", "root@127.0.0.11"), ("prod", "db-2.example.org"), ("prod", "second")]
+    {
+        let workstation = Workstation::new("entry", &format!("[cluster.{name}]\nnodes = ['{node}']\nread-only = true"));
+        for change in CHANGES {
+            workstation.assert_refused(change, 64, &format!("the cluster {name} is read-only"));
+        }
+    }
+    let other = Workstation::new("entry", "[cluster.prod]\nnodes = ['web-1']\nread-only = true");
+    assert!(other.hatui(CHANGES[0]).ssh.contains("127.0.0.11"));
+}
+
+#[test]
+fn unreadable_configuration_refuses_changes_but_not_the_plan() {
+    let workstation = Workstation::new("unreadable", "[cluster.shop]\nnodes = ['db-1']\nreadonly = true");
+    for change in CHANGES {
+        workstation.assert_refused(change, 78, "readonly");
+    }
+    assert!(workstation.hatui("provision plan").ssh.contains("127.0.0.11"));
+    assert!(workstation.hatui("--config new.toml provision apply --yes").ssh.contains("127.0.0.11"));
+}
+
+#[test]
+fn cluster_option_must_name_the_cluster_of_the_file() {
+    let config = "[cluster.staging]\nnodes = ['127.0.0.11']\n[cluster.shop]\nnodes = ['web-1']";
+    let workstation = Workstation::new("other", config);
+    for task in CHANGES.into_iter().chain(["provision plan", "provision plan --out files"]) {
+        workstation.assert_refused(&format!("-c staging {task}"), 64, "the cluster file describes shop");
+        workstation.assert_refused(&format!("-c typo {task}"), 64, "the cluster file describes shop");
+        workstation.assert_refused(&format!("-c shop {task}"), 64, "has other nodes");
+        workstation.assert_refused(&format!("-n web-1 {task}"), 64, "--node cannot be used");
+    }
+    workstation.assert_refused("-c shop provision", 64, "--cluster cannot be used");
+}
+
+#[test]
+fn cluster_option_supplies_nodes_and_ssh_options() {
+    let config = "[cluster.shop]\nnodes = ['127.0.0.11']\nuser = 'admin'\nssh-options = { ProxyJump = 'bastion' }";
+    let workstation = Workstation::new("settings", config);
+    let adopt = workstation.hatui("-c shop provision adopt adopted.toml");
+    assert!(adopt.output.contains("admin@127.0.0.11 cannot be read"), "{}", adopt.output);
+    for call in [adopt, workstation.hatui("-c shop provision plan")] {
+        assert!(call.ssh.contains("127.0.0.11") && call.ssh.contains("bastion"), "{}", call.ssh);
+    }
+}
+
+#[test]
+fn two_selections_conflict_on_both_sides_of_the_command() {
+    let workstation = Workstation::new("conflict", "[cluster.shop]\nnodes = ['127.0.0.11']");
+    workstation.assert_refused("-c shop run --yes -n 127.0.0.12 node standby db-1", 64, "cannot be used with");
+    workstation.assert_refused("-c shop status --demo two-nodes", 64, "cannot be used with");
+}
+
+#[test]
+fn help_lists_only_options_with_an_effect() {
+    let workstation = Workstation::new("help", "");
+    let lists = |command: &str, option: &str| {
+        let help = workstation.hatui(&format!("{command} -h")).output;
+        help.lines().any(|line| line.split([' ', ',']).filter(|word| !word.is_empty()).take(2).any(|it| it == option))
+    };
+    assert!(
+        lists("provision destroy", "--read-only") && lists("provision adopt", "--node") && lists("demo", "--theme")
+    );
+    assert!(!lists("provision destroy", "--node") && !lists("status", "--theme") && !lists("man", "--cluster"));
+    // A shell alias may add them to every command.
+    assert_eq!(workstation.hatui("--theme dark --no-mouse status --demo two-nodes").code, 0);
+    assert_eq!(workstation.hatui("--read-only --sudo -c shop sudoers").code, 0);
+}
+
+#[test]
+fn ascii_option_covers_progress_lines() {
+    let workstation = Workstation::new("ascii", "");
+    for command in ["connect 127.0.0.11", "run --demo two-nodes --yes resource cleanup", "provision plan"] {
+        let output = workstation.hatui(&format!("--ascii {command}")).output;
+        assert!(output.is_ascii() && !output.is_empty(), "{command}\n{output}");
+    }
+}
