@@ -285,7 +285,8 @@ pub enum Provision {
 /// What `hatui provision` may do with disks that are not blank.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct UsedDisks {
-    /// Allow erasing a disk that is not blank, as `plan` names it. Repeat the option for more disks.
+    /// Allow erasing a disk that is not blank, as `plan` names it: each signature with its UUID. Repeat the option for more
+    /// disks.
     #[arg(long, value_name = "NODE:SERIAL:SIGNATURES")]
     pub erase: Vec<String>,
     /// Keep the file system on a disk, as `plan` names it, and replicate it to the other nodes.

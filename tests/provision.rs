@@ -12,6 +12,8 @@ mod adopt;
 mod apply;
 #[path = "provision/destroy.rs"]
 mod destroy;
+#[path = "provision/erase.rs"]
+mod erase;
 #[path = "provision/fencing.rs"]
 mod fencing;
 #[path = "provision/file.rs"]

@@ -4,11 +4,12 @@ folder=/run/hatui record=/etc/hatui/files
 [ "$UID" = 0 ] || folder=${XDG_RUNTIME_DIR:-$HOME/.cache}/hatui-step record=$HOME/.config/hatui/files
 
 # disks [DEVICE]: a line for each disk, partition and volume, or only for DEVICE, and at the end the line `end`:
-#   NAME PATH KIND SIZE SERIAL SIGNATURES USERS
+#   NAME PATH KIND SIZE SERIAL SIGNATURES USERS CONTENT
 # Lists are joined with commas; `-`: empty. A device that cannot be read has the signature `unreadable`.
+# CONTENT is SIGNATURES with the UUID of each one that has one: `ext4=UUID,gpt`.
 disks() {
-  local list name parent path kind size locked serial type mounts file signature names=() files=() held=()
-  declare -A rows users signatures
+  local list name parent path kind size locked serial type mounts file signature uuid content names=() files=() held=()
+  declare -A rows users signatures contents
   list=$(timeout -k 1 10 lsblk -Pbo KNAME,PKNAME,PATH,TYPE,SIZE,RO,SERIAL,PARTTYPE,MOUNTPOINTS "$@") || return
   while IFS='"' read -r _ name _ parent _ path _ kind _ size _ locked _ serial _ type _ mounts _; do
     [ -z "$parent" ] || users[$parent]+=,$path
@@ -29,13 +30,14 @@ disks() {
   # DRBD writes past the cache of the disk below it.
   for name in "${names[@]}"; do [[ ${users[$name]-} != *,/dev/drbd* ]] || held+=("/dev/$name"); done
   [ ${#held[@]} = 0 ] || timeout -k 1 10 blockdev --flushbufs "${held[@]}" 2>/dev/null
-  list=$(timeout -k 1 10 wipefs --noheadings -O DEVICE,TYPE "${files[@]}" 2>/dev/null) || list=$(
+  list=$(timeout -k 1 10 wipefs --noheadings -O DEVICE,TYPE,UUID "${files[@]}" 2>/dev/null) || list=$(
     for file in "${files[@]}"; do
-      timeout -k 1 10 wipefs --noheadings -O DEVICE,TYPE "$file" 2>/dev/null || echo "${file##*/} unreadable"
+      timeout -k 1 10 wipefs --noheadings -O DEVICE,TYPE,UUID "$file" 2>/dev/null || echo "${file##*/} unreadable"
     done
   )
-  while read -r name signature; do
-    [ -z "$name" ] || [[ ${signatures[$name]-}, = *,$signature,* ]] || signatures[$name]+=,$signature
+  while read -r name signature uuid; do
+    [ -n "$name" ] && [[ ${signatures[$name]-}, != *,$signature,* ]] || continue
+    signatures[$name]+=,$signature contents[$name]+=,$signature${uuid:+=${uuid//[^0-9A-Za-z-]/_}}
   done < <(printf '%s\n' "$list")
   for name in "${names[@]}"; do
     signature=${signatures[${name##*!}]-,-} mounts=${users[$name]-,-}
@@ -45,7 +47,8 @@ disks() {
       [ "$type" != SBD_SBD_ ] || signature=,sbd
     fi
     mounts=${mounts//[^!-~]/_}
-    printf '%s %s %s %s\n' "$name" "${rows[$name]}" "${signature#,}" "${mounts#,}"
+    content=${contents[${name##*!}]-$signature}
+    printf '%s %s %s %s %s\n' "$name" "${rows[$name]}" "${signature#,}" "${mounts#,}" "${content#,}"
   done
   echo end
 }

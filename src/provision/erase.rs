@@ -4,17 +4,17 @@ use core::fmt;
 use core::time::Duration;
 
 use super::plan::disks::in_service;
-use super::{Blank, Check, Disk, Facts, Job, Level, Place, Plan, Section, Seen, Spec, Step, plan};
+use super::{Blank, Check, Disk, Facts, Job, Level, Place, Plan, Section, Seen, Spec, Step, plan, signature};
 use crate::wire::Argv;
 
-/// The permission to erase one disk, for one plan: `NODE:DISK:SIGNATURES`. It is void if the disk has other signatures.
+/// The permission to erase one disk, for one plan: `NODE:DISK:SIGNATURES`. It names one content, and is void once that is gone.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Erasure {
     /// The name of the node.
     pub node: String,
     /// The serial number of the disk; its path if it has none.
     pub disk: String,
-    /// The signatures on it, as reported: `ext4`, `gpt`.
+    /// The signatures on it, each with its UUID if it has one: `ext4=UUID`, `gpt`.
     pub signatures: Vec<String>,
     /// Whether its file system is imported instead.
     pub keeps: bool,
@@ -24,15 +24,25 @@ impl Erasure {
     /// The permission that `disk` needs on `node`.
     pub fn of(node: &str, disk: &Disk) -> Self {
         let name = if disk.serial.is_empty() { &disk.path } else { &disk.serial };
-        Self { node: node.to_owned(), disk: name.clone(), signatures: disk.signatures.clone(), keeps: false }
+        Self { node: node.to_owned(), disk: name.clone(), signatures: disk.content(), keeps: false }
     }
 
-    /// Whether it allows importing a disk as it is now. The import itself adds DRBD's metadata.
+    fn is_for_disk_of(&self, other: &Self) -> bool {
+        self.node == other.node && self.disk == other.disk
+    }
+
+    /// Whether it allows importing a disk as it is now. The import itself adds DRBD's metadata. It destroys nothing, so the
+    /// UUID may be left out.
     fn imports(&self, now: &Self) -> bool {
-        let found = now.signatures.iter().filter(|found| *found != "drbd");
-        self.keeps
-            && (&self.node, &self.disk) == (&now.node, &now.disk)
-            && found.eq(self.signatures.iter().filter(|own| *own != "drbd"))
+        let [named, found] = [self, now].map(|one| {
+            one.signatures.iter().filter(|signature| signature::kind(signature) != "drbd").collect::<Vec<_>>()
+        });
+        self.keeps && self.is_for_disk_of(now) && describes(&named, &found)
+    }
+
+    /// Whether it asks to erase a disk as it is now, perhaps without the UUIDs that identify its content.
+    fn asks_for(&self, now: &Self) -> bool {
+        !self.keeps && self.is_for_disk_of(now) && describes(&self.signatures, &now.signatures)
     }
 
     /// Parses `NODE:DISK:SIGNATURES`.
@@ -45,29 +55,43 @@ impl Erasure {
     }
 }
 
+/// Whether each named signature is the one that was found, with its UUID or without any.
+fn describes(named: &[impl AsRef<str>], found: &[impl AsRef<str>]) -> bool {
+    let is_same = |named: &str, found: &str| named == found || named == signature::kind(found);
+    named.len() == found.len() && named.iter().zip(found).all(|(named, found)| is_same(named.as_ref(), found.as_ref()))
+}
+
 impl fmt::Display for Erasure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}:{}", self.node, self.disk, self.signatures.join(","))
     }
 }
 
-/// The plan if these disks may be erased. A disk is erased only if the plan writes to it, and never while it is in use.
+/// The plan if these disks may be erased. A disk is erased only if the plan writes to it, and never while it is in use, has a
+/// copy of a volume under Pacemaker, or cannot be read.
 pub fn plan_erasing(spec: &Spec, facts: &Facts, allowed: &[Erasure]) -> Plan {
     let mut shown = facts.clone();
-    let (mut erased, mut offers) = (Vec::new(), Vec::new());
+    let mut erased = Vec::new();
+    let mut offers = Vec::new();
+    let mut refusals = Vec::new();
     for (at, (node, seen)) in spec.nodes.iter().zip(&mut shown.nodes).enumerate() {
         let Seen::Read(machine) = seen else { continue };
         let copies: Vec<_> = in_service(machine).into_iter().cloned().collect();
         for disk in machine.disks.iter_mut().filter(|disk| !disk.signatures.is_empty()) {
             let erasure = Erasure::of(&node.name, disk);
             disk.is_imported = allowed.iter().any(|one| one.imports(&erasure));
-            if disk.is_imported || !disk.used.is_empty() {
-                continue;
-            }
-            if allowed.contains(&erasure) {
+            let is_asked_for = allowed.iter().any(|one| one.asks_for(&erasure));
+            let is_readable = !disk.signatures.iter().any(|found| found == "unreadable");
+            if copies.iter().any(|copy| copy.path == disk.path) {
+                refusals.extend(is_asked_for.then(|| refuse_copy(&erasure, disk)));
+            } else if disk.is_imported || !disk.used.is_empty() || !is_readable {
+                // The planner names the obstacle.
+            } else if allowed.contains(&erasure) {
                 erased.push((at, disk.clone()));
                 disk.signatures.clear();
-            } else if !copies.contains(disk) && node.disks.values().any(|name| disk.is_named(name)) {
+            } else if is_asked_for {
+                refusals.push(refuse_without_uuid(&erasure, disk));
+            } else if node.disks.values().any(|name| disk.is_named(name)) {
                 offers.push(offer(erasure, disk));
             }
         }
@@ -85,10 +109,27 @@ pub fn plan_erasing(spec: &Spec, facts: &Facts, allowed: &[Erasure]) -> Plan {
             wipe(&mut plan, first, &spec.nodes[at].name, disk);
         }
     }
+    plan.checks.splice(..0, refusals);
     if plan.is_refused() {
         plan.checks.extend(offers);
     }
     plan
+}
+
+fn refusal(erasure: &Erasure, what: String, fix: String) -> Check {
+    Check { level: Level::Refused, section: Section::Storage, node: Some(erasure.node.clone()), what, fix }
+}
+
+/// Refuses to erase the disk of a volume under Pacemaker, also while its service is stopped.
+fn refuse_copy(erasure: &Erasure, disk: &Disk) -> Check {
+    let what = format!("--erase: {} has a copy of a volume of this cluster", disk.path);
+    refusal(erasure, what, "leave out --erase".to_owned())
+}
+
+/// Refuses a permission that would cover any later content of the same kind too.
+fn refuse_without_uuid(erasure: &Erasure, disk: &Disk) -> Check {
+    let what = format!("--erase needs the UUID of the content of {}: {}", disk.path, disk.signatures.join(", "));
+    refusal(erasure, what, format!("if nobody needs its present data: --erase {erasure}"))
 }
 
 /// What allows erasing a disk that the cluster file names.
@@ -112,7 +153,8 @@ fn wipe(plan: &mut Plan, first: usize, node: &str, disk: Disk) {
     let next = &mut plan.steps[first];
     let words = format!("{node}: erase {} ({})", disk.path, disk.signatures.join(", "));
     let argv = Argv::new("wipefs").args(["--all", &disk.path]);
-    let Disk { path, size, serial, signatures, .. } = disk;
+    let signatures = disk.content();
+    let Disk { path, size, serial, .. } = disk;
     let job = Job::Erase(Blank { path, size, serial, signatures, is_kept: false }, argv);
     let step = Step { words, job, lasts: Duration::from_secs(1), ..next.clone() };
     next.after.push(first);

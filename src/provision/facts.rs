@@ -224,6 +224,8 @@ pub struct Disk {
     pub kind: String,
     /// The signatures found on it: `ext4`, `drbd`, `gpt`, or `unreadable`; empty: blank.
     pub signatures: Vec<String>,
+    /// The UUIDs of those signatures that have one, by signature.
+    pub uuids: BTreeMap<String, String>,
     /// Who uses it: mount points, the devices on it, `boot-loader`; `read-only` if nobody can.
     pub used: Vec<String>,
 }

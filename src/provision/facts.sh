@@ -141,13 +141,13 @@ taken() { # ADDRESS
 }
 # Disks, and DRBD on them.
 storage() {
-  local name path kind size serial signatures used link links aliases
+  local name path kind size serial signatures used content link links aliases
   declare -A sizes found
   set +f
   links=(/dev/disk/by-id/* /dev/disk/by-{path,partuuid,partlabel}/* /dev/*/*)
   set -f
   # With a dead disk even a killed tool does not end.
-  while read -r -t $((limit + 5)) name path kind size serial signatures used; do
+  while read -r -t $((limit + 5)) name path kind size serial signatures used content; do
     [ "$name" != end ] || break
     sizes[$path]=$size found[$path]=${signatures#-}
     # The first by name: `ata-`, `scsi-`, `virtio-`; `wwn-` is the last. That of LVM changes with the content.
@@ -159,7 +159,7 @@ storage() {
     [[ $link = /dev/disk/by-id/* ]] || link=
     [ "$used" != - ] || filled "$path" "$signatures"
     say disk path="$path" link="$link" serial="${serial#-}" size="$size" kind="$kind" \
-      signatures="${signatures#-}" used="${used#-}" aliases="$aliases" filled="$said"
+      signatures="${signatures#-}" content="${content#-}" used="${used#-}" aliases="$aliases" filled="$said"
   done < <(disks 2>/dev/null)
   [ "$name" = end ] || unread disks 'lsblk or wipefs: failed, or no answer'
   drbd

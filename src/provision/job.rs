@@ -113,7 +113,8 @@ pub struct Blank {
     pub size: u64,
     /// Its serial number; empty if it has none.
     pub serial: String,
-    /// The signatures on it, in the order of the report; empty unless its owner confirmed them.
+    /// The signatures on it, in the order of the report, each with its UUID if it has one: `ext4=UUID`. Empty unless its owner
+    /// confirmed them.
     pub signatures: Vec<String>,
     /// Whether the data on it stays: only DRBD's metadata is written.
     pub is_kept: bool,
@@ -122,7 +123,7 @@ pub struct Blank {
 impl Blank {
     /// A disk as it is now.
     pub(super) fn of(disk: &Disk) -> Self {
-        let (path, serial, signatures) = (disk.lasting_name().to_owned(), disk.serial.clone(), disk.signatures.clone());
+        let (path, serial, signatures) = (disk.lasting_name().to_owned(), disk.serial.clone(), disk.content());
         Self { path, size: disk.size, serial, signatures, is_kept: false }
     }
 }

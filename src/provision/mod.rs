@@ -12,6 +12,7 @@ mod facts;
 mod job;
 mod plan;
 mod proof;
+pub(crate) mod signature;
 mod spec;
 
 pub use adopt::{adopt, adoption_obstacle};

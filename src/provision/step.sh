@@ -57,9 +57,10 @@ restore() {
   fi
 }
 
-erase() { # PATH SIZE SERIAL SIGNATURES COMMAND...; size 0: any
-  local disk=$1 size serial signatures users
-  read -r _ _ _ size serial signatures users < <(disks "$disk")
+erase() { # PATH SIZE SERIAL SIGNATURES COMMAND...; size 0: any. SIGNATURES: all with their UUIDs, or all without.
+  local disk=$1 size serial signatures users content
+  read -r _ _ _ size serial signatures users content < <(disks "$disk")
+  [[ $4 != *=* ]] || signatures=$content
   # Others can use it unseen, from a container for example: then it cannot be opened exclusively.
   [ "$users" != - ] || perl -MFcntl -e 'sysopen(my $disk, $ARGV[0], O_RDONLY | O_EXCL) or exit 1' "$disk" || users=unknown
   [ "$2" = 0 ] || [ "$size" = "$2" ] && [ "$serial $signatures $users" = "${3:--} ${4:--} -" ] || {

@@ -8,7 +8,7 @@ use crate::app::units::{count, millis, size, whole};
 use crate::app::{Line, Tone};
 use crate::model::Text;
 use crate::provision::{
-    Blank, Check, Facts, Input, Job, Level, Phase, Place, Plan, Spec, State, Step, Value as Parameter,
+    Blank, Check, Facts, Input, Job, Level, Phase, Place, Plan, Spec, State, Step, Value as Parameter, signature,
 };
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -232,7 +232,11 @@ fn disk_text(blank: &Blank) -> String {
     if !blank.serial.is_empty() {
         disk.push(format!("serial {}", blank.serial));
     }
-    disk.push(if blank.signatures.is_empty() { "blank".to_owned() } else { blank.signatures.join(", ") });
+    disk.push(if blank.signatures.is_empty() {
+        "blank".to_owned()
+    } else {
+        signature::kinds(&blank.signatures).join(", ")
+    });
     disk.join(", ")
 }
 
@@ -309,7 +313,8 @@ fn job(spec: &Spec, facts: &Facts, step: &Step) -> Value {
             "disk": disk.path,
             "bytes": disk.size,
             "serial": disk.serial,
-            "signatures": disk.signatures,
+            "signatures": signature::kinds(&disk.signatures),
+            "content": disk.signatures,
             "keeps_data": disk.is_kept,
         }),
         Job::Install(packages) => json!({ "kind": "install", "packages": packages }),

@@ -109,6 +109,9 @@ fn only_the_planned_disk_is_written() {
     refused(erase(size, "", &[], &["echo", "written"]), "signatures ext4,");
     refused(erase(0, "", &[], &["echo", "written"]), "signatures ext4,");
     assert_eq!(erase(size, "", &["ext4"], &["echo", "written"]).1, "written\n");
+    let content = format!("ext4={}", sandbox.script(&format!("blkid -p -o value -s UUID {path}")).trim());
+    assert_eq!(erase(size, "", &[&content], &["mkfs.ext4", "-q", "-F", &path]), DONE);
+    refused(erase(size, "", &[&content], &["echo", "written"]), "signatures ext4=");
     sandbox.script(&format!("mkdir /run/mounted && mount {path} /run/mounted"));
     refused(erase(size, "", &["ext4"], &["echo", "written"]), "used by /run/mounted");
 }

@@ -9,7 +9,7 @@ use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 use super::{Address, Disk, Domain, File, Host, Machine, Parameter, Replica, Unit};
 use crate::observe::node_program;
 use crate::provision::plan::{machines, module};
-use crate::provision::{Net, Spec};
+use crate::provision::{Net, Spec, signature};
 use crate::wire::{Argv, Stamp};
 
 /// The program on a machine.
@@ -189,6 +189,7 @@ impl Machine {
                 size: text("size").parse().unwrap_or_default(),
                 kind: text("kind"),
                 signatures: list("signatures"),
+                uuids: list("content").iter().filter_map(|one| signature::split(one)).collect(),
                 used: list("used"),
             }),
             "unit" => drop(self.units.insert(text("name"), Unit { enabled: is("enabled"), active: is("active") })),

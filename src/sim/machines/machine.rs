@@ -123,6 +123,16 @@ impl Disk {
         [whole, part].map(|disk| Self { link: String::new(), ..disk })
     }
 
+    /// The signatures, with a UUID for each file system.
+    pub(super) fn content(&self) -> Vec<String> {
+        let uuid = self.data.as_ref().map_or(0, |data| data.uuid);
+        let with_uuid = |kind: String| match kind.as_str() {
+            "ext4" | "xfs" => format!("{kind}=00000000-0000-4000-8000-{:012x}", uuid % (1 << 48)),
+            _ => kind,
+        };
+        self.found().into_iter().map(with_uuid).collect()
+    }
+
     /// What `wipefs` finds. DRBD's metadata is at the end of a disk, unless that has grown.
     pub(super) fn found(&self) -> Vec<String> {
         let own = self

@@ -19,6 +19,8 @@ pub(super) struct Data {
     /// Whether DRBD takes it for a complete copy. Otherwise it is Inconsistent.
     pub(super) is_complete: bool,
     pub(super) filesystem: Option<String>,
+    /// The UUID of the file system; 0: it is that of someone else.
+    pub(super) uuid: u64,
     /// The writes of the service that reached it.
     pub(super) writes: BTreeSet<usize>,
     /// Whether its metadata has the format of DRBD 9.
@@ -246,8 +248,10 @@ impl SimulatedMachines {
         let imported = core::mem::take(&mut disk.signatures).pop().filter(|_| disk.filled > 0);
         let (writes, end, size, filled) =
             (imported.iter().map(|_| 0).collect(), disk.size, usable(disk.size), disk.filled);
+        let uuid = disk.data.as_ref().map_or(0, |data| data.uuid);
         let filesystem = disk.data.take().and_then(|data| data.filesystem).or(imported);
-        disk.data = Some(Data { is_new: true, is_complete: false, filesystem, writes, is_nine, end, size, filled });
+        disk.data =
+            Some(Data { is_new: true, is_complete: false, filesystem, uuid, writes, is_nine, end, size, filled });
         Said::fine(
             "initializing activity log\nWriting meta data...\nNew drbd meta data block successfully created.\n",
             2,
@@ -346,7 +350,9 @@ impl SimulatedMachines {
             self.breach(4, format!("{}: mkfs on {device}, which has {old}", self.machines[at].name));
         }
         self.check_erasing(at, device);
+        let uuid = self.now.micros();
         self.replicate(at, &name, |data| {
+            data.uuid = uuid;
             (data.filesystem, data.filled, data.writes) = (Some(kind.to_owned()), data.size, BTreeSet::new());
         });
         Said::fine("", 3)

@@ -87,8 +87,9 @@ impl SimulatedMachines {
         let machine = &self.machines[at];
         for (index, disk) in machine.disks.iter().enumerate() {
             let (signatures, used) = (disk.found().join(","), self.used(at, index).join(","));
+            let content = disk.content().join(",");
             report.line(&format!(
-                "disk path={} link={} serial={} size={} kind={} signatures={signatures} used={used} filled={}",
+                "disk path={} link={} serial={} size={} kind={} signatures={signatures} used={used} content={content} filled={}",
                 disk.path, disk.link, disk.serial, disk.size, disk.kind, disk.filled
             ));
         }

@@ -123,9 +123,10 @@ impl SimulatedMachines {
                 (size.clone(), String::new(), found, if self.serves(at, name) { "mounted" } else { "" }.to_owned())
             }
             (None, Some(disk)) => {
-                let (found, used) = (machine.disks[disk].found().join(","), self.used(at, disk).join(","));
+                let used = self.used(at, disk).join(",");
                 let disk = &machine.disks[disk];
-                (disk.size.to_string(), disk.serial.clone(), found, used)
+                let found = if signatures.contains('=') { disk.content() } else { disk.found() };
+                (disk.size.to_string(), disk.serial.clone(), found.join(","), used)
             }
             (None, None) => return Said::failed(76, format!("{path}: no such device\n")),
         };
