@@ -71,6 +71,20 @@ name! {
     /// The name of a DRBD resource.
     DrbdName
 }
+
+impl DrbdName {
+    /// What `drbdadm` takes this name for, if not for one resource.
+    pub(crate) fn other_meaning(name: &str) -> Option<&'static str> {
+        if name == "all" {
+            Some("drbdadm reads it as all resources of the node")
+        } else if name.strip_prefix("minor-").is_some_and(|number| number.parse::<u32>().is_ok()) {
+            Some("drbdadm reads it as the device with that minor number")
+        } else {
+            name.starts_with('-').then_some("drbdadm reads it as an option")
+        }
+    }
+}
+
 name! {
     /// A ring id of Corosync (`1.4b`): equal on all nodes of a partition, different in other partitions.
     RingId

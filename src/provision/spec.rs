@@ -2,6 +2,7 @@
 
 mod check;
 mod options;
+pub(super) mod reserved;
 
 use core::fmt;
 use core::net::IpAddr;

@@ -6,9 +6,9 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use hatui::provision::{Input, Job, Place, Plan, plan};
+use hatui::provision::{Input, Job, Place, Plan, Spec, plan};
 
-use super::given::{blank, existing, facts};
+use super::given::{EXISTING, blank, existing, facts};
 use super::service::configuration;
 
 /// Whether a file of a package is there.
@@ -66,6 +66,33 @@ fn file<'a>(plan: &'a Plan, path: &str) -> &'a str {
         _ => None,
     });
     text.unwrap_or_else(|| panic!("{path} is not written"))
+}
+
+#[test]
+fn volume_name_is_refused_exactly_if_drbdadm_rejects_it() {
+    if !has("/usr/sbin/drbdadm") {
+        return;
+    }
+    let folder = Folder::new("keywords");
+    let lists = include_str!("../../src/provision/spec/reserved.rs").split('"').skip(1).step_by(2).take(3);
+    let keywords = lists.flat_map(str::split_whitespace).filter(|word| *word != "\\");
+    let names: Vec<&str> = keywords.chain(["data", "none", "drbd0", "quorum"]).collect();
+    assert!(names.len() > 100);
+    for module in ["8.4.11", "9.2.18"] {
+        let text = file(&planned(module), "/etc/drbd.d/store.res").replace(" 192.168.122.220:", " 127.0.0.1:");
+        for name in &names {
+            let is_planned = Spec::parse(&EXISTING.replace("\"store\"", &format!("\"{name}\""))).is_ok_and(|spec| {
+                let mut machines = [blank(&spec, 0), blank(&spec, 1)];
+                machines.iter_mut().for_each(|machine| module.clone_into(&mut machine.drbd.module));
+                !plan(&spec, &facts(machines)).is_refused()
+            });
+            let path = folder.write("named.res", &text.replace("resource store", &format!("resource {name}")));
+            let mut drbdadm = Command::new("/usr/sbin/drbdadm");
+            drbdadm.arg("-c").arg(path).args(["dump", name]);
+            drbdadm.env("__DRBD_NODE__", "ha-node-1").env("DRBD_DRIVER_VERSION_OVERRIDE", module);
+            assert_eq!(is_planned, drbdadm.output().unwrap().status.success(), "{name} with DRBD {module}");
+        }
+    }
 }
 
 #[test]

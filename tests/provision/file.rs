@@ -1,6 +1,6 @@
 //! Wrong values in the cluster file.
 
-use hatui::provision::{Draft, EXAMPLE, FencingDraft, Spec};
+use hatui::provision::{Draft, EXAMPLE, FencingDraft, Spec, VolumeDraft};
 
 /// What is wrong with the example after a change.
 fn wrong(change: impl Fn(&mut Draft)) -> String {
@@ -94,4 +94,27 @@ fn numbers_and_switches_of_a_fence_agent_need_no_quotes() {
             .unwrap()
     };
     assert_eq!([file("1"), file("true")], [file("'1'"), file("'1'")]);
+}
+
+#[test]
+fn names_with_another_meaning_for_drbd_are_refused() {
+    let volume = |name: &str| wrong(|draft| name.clone_into(&mut draft.volumes[0].name));
+    assert_eq!(
+        volume("all"),
+        "volume.0.name: `all`: drbdadm reads it as all resources of the node; choose another name"
+    );
+    assert!(volume("minor-1").contains("the device with that minor number"));
+    assert!(volume("disk").contains("a keyword"));
+    assert!(wrong(|draft| "net".clone_into(&mut draft.nodes[0].name)).contains("a keyword"));
+    for name in ["All", "all-data", "minor-data", "drbd0", "data"] {
+        assert_eq!(volume(name), "", "{name}");
+    }
+    // `drbdadm down all` would stop the other volumes too.
+    let removed = VolumeDraft { name: "all".to_owned(), remove: true, ..VolumeDraft::default() };
+    assert!(wrong(|draft| draft.volumes.push(removed.clone())).contains("all resources"));
+    let adopt = |draft: &mut Draft| {
+        draft.adopted = true;
+        "all".clone_into(&mut draft.volumes[0].name);
+    };
+    assert_eq!(wrong(adopt), "");
 }

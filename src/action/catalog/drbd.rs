@@ -11,8 +11,7 @@ use crate::wire::Argv;
 
 /// The DRBD resource with this name, or a refusal.
 pub(super) fn known<'a>(draft: &mut Draft<'a>, name: &DrbdName) -> Option<&'a ReplicaSet> {
-    // drbdadm would take it as an option, or as all resources of the node.
-    if name.as_str().starts_with('-') || name.as_str() == "all" {
+    if DrbdName::other_meaning(name.as_str()).is_some() {
         draft.refuse(format!("invalid DRBD resource name: {name}"), "rename it in the DRBD configuration");
         return None;
     }

@@ -5,7 +5,9 @@ use core::ops::RangeInclusive;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use super::{Corosync, Filesystem, Machines, Module, Net, Node, Sbd, Service, Spec, Volume, Wrong, options, size};
+use super::{
+    Corosync, Filesystem, Machines, Module, Net, Node, Sbd, Service, Spec, Volume, Wrong, options, reserved, size,
+};
 use crate::provision::{Draft, NodeDraft, ServiceDraft};
 
 /// Collects the wrong values of a draft, and those that may be used only once.
@@ -67,6 +69,13 @@ impl Checker {
                 .then(|| text.to_owned())
         };
         names.iter().filter_map(|text| self.read(key, text, "a Debian package such as `nginx`", package)).collect()
+    }
+
+    /// Reports a name that a tool reads as something else. An adopted cluster is only read, whatever its names are.
+    fn not_reserved(&mut self, file: &Draft, key: &str, name: &str, meaning: fn(&str) -> Option<&'static str>) {
+        if let Some(meaning) = meaning(name).filter(|_| !file.adopted) {
+            self.wrong(key, format!("`{name}`: {meaning}; choose another name"));
+        }
     }
 
     /// Reports a value that was used before for the same kind of thing.
@@ -171,6 +180,7 @@ impl Spec {
         for (at, volume) in draft.volumes.iter().enumerate() {
             let key = format!("volume.{at}.name");
             removed.extend(checker.read(&key, &volume.name, WORD, word).filter(|_| volume.remove));
+            checker.not_reserved(draft, &key, &volume.name, reserved::of_volume);
             // The serial number of a virtual disk is not longer.
             checker.once(&key, "volume", format_args!("{:.20}", volume.name));
         }
@@ -230,6 +240,7 @@ impl Node {
         let name = checker.read(&key("name"), &draft.name, HOST_NAME, host_name);
         if let Some(name) = &name {
             checker.once(&key("name"), "node", name);
+            checker.not_reserved(file, &key("name"), name, reserved::of_node);
         }
         let address = checker.own_ip(&key("address"), &draft.address);
         let link = draft.link.as_ref().and_then(|link| checker.own_ip(&key("link"), link));

@@ -3,6 +3,7 @@
 use super::{NodeCopy, is_nine};
 use crate::provision::plan::resource_file::Resource;
 use crate::provision::plan::{Planner, grow, replace};
+use crate::provision::spec::reserved;
 use crate::provision::{Erasure, Volume};
 
 /// How the names of disks begin that are unique in the world. The serial numbers of virtual disks can be the same.
@@ -40,6 +41,11 @@ fn of_machine(planner: &Planner<'_>, volume: &Volume, at: usize) -> Option<(Stri
     if module.is_empty() && machine.packages.contains_key("drbd-utils") {
         let what = format!("the kernel {} has no DRBD module", machine.kernel);
         return Some((what, format!("on Ubuntu: apt-get install linux-modules-extra-{}", machine.kernel)));
+    }
+    if let Some(keyword) = [name, &planner.spec.nodes[at].name].iter().find(|own| reserved::is_keyword_of(module, own))
+    {
+        let what = format!("`{keyword}` is a keyword in the configuration of DRBD {module}");
+        return Some((what, "choose another name in the cluster file".to_owned()));
     }
     let needs_nine = members.len() > 2 || replica.format == 9 || is_nine(planner, volume);
     if needs_nine && module.starts_with('8') {
