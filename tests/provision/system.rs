@@ -182,6 +182,18 @@ fn with_default_cluster(machine: &mut Machine) {
 }
 
 #[test]
+fn a_module_that_is_built_gets_the_headers_of_libc() {
+    let sum = "0".repeat(64);
+    let tarball = format!("tarball = '/srv/drbd.tar.gz'\nsha256 = '{sum}'");
+    for source in ["git = '/srv/drbd'", &tarball, "packages = ['drbd-dkms']"] {
+        let spec = Spec::parse(&format!("{}[drbd]\nversion = '9.3.3'\n{source}", super::given::EXISTING)).unwrap();
+        let plan = hatui::provision::plan(&spec, &facts([blank(&spec, 0), blank(&spec, 1)]));
+        let installs = |step: &&hatui::provision::Step| matches!(&step.job, Job::Install(packages) if packages.iter().any(|name| name == "libc6-dev"));
+        assert_eq!(plan.steps.iter().filter(installs).count(), 2, "{source}");
+    }
+}
+
+#[test]
 fn a_run_that_is_killed_after_each_step_reaches_the_end() {
     for spec in [existing(), Spec { corosync: udpu(&existing()), ..existing() }] {
         finish(&spec, &mut bare(&spec));

@@ -8,15 +8,21 @@ use crate::wire::Argv;
 
 const PROGRAM: &str = "/etc/hatui/drbd-module";
 
+/// The build of DRBD compiles a helper program. gcc only recommends this package, and hatui installs no recommendations.
+const LIBC: &str = "libc6-dev";
+
 /// The packages that bring or build a module, without the headers of the kernel.
 pub(in crate::provision) fn packages(module: &Module) -> Vec<String> {
     let own: &[&str] = match &module.source {
-        Source::Packages(names) => return names.clone(),
+        Source::Packages(names) => {
+            let is_built = names.iter().any(|name| name.ends_with("dkms"));
+            return names.iter().cloned().chain(is_built.then(|| LIBC.to_owned())).collect();
+        }
         // A tarball contains the patches that these make.
         Source::Git(..) => &["git", "coccinelle", "python3"],
         Source::Tarball(..) => &["curl"],
     };
-    ["dkms", "gcc", "make", "patch", "ca-certificates"].iter().chain(own).map(ToString::to_string).collect()
+    ["dkms", "gcc", LIBC, "make", "patch", "ca-certificates"].iter().chain(own).map(ToString::to_string).collect()
 }
 
 /// The packages that bring the module itself. [`load`] installs them: a node that boots before must still understand its metadata.

@@ -57,6 +57,9 @@ impl SimulatedMachines {
                 machine.folders.insert(version.to_owned());
             }
             ["download", "9.2.12", "drbd-dkms"] => {}
+            ["build", ..] if !has("libc6-dev") => {
+                return Said::failed(1, "fatal error: stdio.h: No such file or directory\n");
+            }
             ["build", version, kernel]
                 if has("dkms") && has(&format!("linux-headers-{kernel}")) && machine.folders.contains(version) =>
             {

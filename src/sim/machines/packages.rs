@@ -46,6 +46,7 @@ pub(super) fn find(name: &str) -> Option<&'static Package> {
     let tools = [
         "dkms",
         "gcc",
+        "libc6-dev",
         "make",
         "patch",
         "ca-certificates",

@@ -1,5 +1,6 @@
 /* Stands in for DRBD 9 in the tests of its installation. It does nothing. */
 #include <linux/module.h>
+#include "stand_in_version.h"
 
 static int begin(void)
 {
@@ -13,4 +14,4 @@ static void end(void)
 module_init(begin);
 module_exit(end);
 MODULE_LICENSE("Dual MIT/GPL");
-MODULE_VERSION("9.99.0");
+MODULE_VERSION(STAND_IN_VERSION);
