@@ -4,8 +4,8 @@ use std::cell::Cell;
 use std::time::{Duration, Instant};
 
 use super::agreement::agrees;
-use super::lab::{Lab, NODES};
-use super::shown::{age, row};
+use hatui_test_harness::lab::{Lab, NODES};
+use hatui_test_harness::shown::{age, row};
 
 /// Repeats `hatui status` until it has the expected exit code.
 fn status_becomes(lab: &Lab, wanted: i32, words: &str) {

@@ -4,9 +4,9 @@
 
 use std::time::{Duration, Instant};
 
-use super::lab::Lab;
-use super::shown::{Instance, instances, node_row};
-use super::terminal::Terminal;
+use hatui_test_harness::lab::Lab;
+use hatui_test_harness::shown::{Instance, instances, node_row};
+use hatui_test_harness::terminal::Terminal;
 
 /// The output of `crm_mon`.
 struct Told {

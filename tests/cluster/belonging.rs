@@ -4,8 +4,8 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use super::agreement::agrees;
-use super::lab::{Lab, NODES};
-use super::shown::row;
+use hatui_test_harness::lab::{Lab, NODES};
+use hatui_test_harness::shown::row;
 
 /// The path of hatui on the node; removed by the next boot.
 const PROGRAM: &str = "/run/hatui";

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use super::agreement::agrees;
-use super::lab::{Lab, NODES};
-use super::shown::{age, per_node, row};
+use hatui_test_harness::lab::{Lab, NODES};
+use hatui_test_harness::shown::{age, per_node, row};
 
 pub(super) fn standby(lab: &Lab) {
     let terminal = lab.watching();

@@ -3,7 +3,7 @@
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use super::lab::{Lab, NODES};
+use hatui_test_harness::lab::{Lab, NODES};
 
 /// The ssh master processes started by the hatui with this PID.
 fn masters(pid: u32) -> Vec<String> {

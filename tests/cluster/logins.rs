@@ -2,8 +2,8 @@
 
 use std::time::{Duration, Instant};
 
-use super::lab::{Lab, NODES};
-use super::shown::row;
+use hatui_test_harness::lab::{Lab, NODES};
+use hatui_test_harness::shown::row;
 
 /// The number of connections of the user `operator` that Corosync on the first node has denied.
 fn refusals(lab: &Lab) -> usize {

@@ -1,6 +1,6 @@
 //! `hatui why` compared with the scores of `crm_simulate` and with `crm_resource --why`, and `hatui logs`.
 
-use super::lab::{Lab, NODES};
+use hatui_test_harness::lab::{Lab, NODES};
 
 /// The score of a node for a primitive in the output of `crm_simulate -s`: the last one counts.
 fn score<'t>(told: &'t str, primitive: &str, node: &str) -> Option<&'t str> {

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::lab::Lab;
+use hatui_test_harness::lab::Lab;
 
 /// Where hatui finds that, its fix is applied; the power cut afterwards shows that it works.
 pub(super) fn fit(lab: &Lab) {

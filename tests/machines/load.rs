@@ -6,7 +6,7 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use super::active;
-use super::lab::Lab;
+use hatui_test_harness::lab::Lab;
 
 /// How long programs run before they are measured: their start costs more.
 const START: Duration = Duration::from_secs(20);

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use super::active;
-use super::lab::Lab;
-use super::shown::row;
+use hatui_test_harness::lab::Lab;
+use hatui_test_harness::shown::row;
 
 pub(super) fn without_stack(lab: &Lab) {
     let terminal = lab.watching();

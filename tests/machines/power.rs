@@ -7,8 +7,8 @@ use std::path::PathBuf;
 use std::process::Child;
 use std::time::Duration;
 
-use super::lab::Lab;
 use super::{active, other, shown, until};
+use hatui_test_harness::lab::Lab;
 
 /// Texts that must not appear while a node is fenced, boots and joins again.
 const LIES: [&str; 5] = ["SPLIT", "cluster split", "about to split", "two primaries", "versions differ"];

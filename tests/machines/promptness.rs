@@ -5,9 +5,9 @@ use std::process::Stdio;
 use std::sync::mpsc::channel;
 use std::time::{Duration, Instant};
 
-use super::lab::Lab;
 use super::replication::{Fresh, is_apart, is_equal};
 use super::{shell, user};
+use hatui_test_harness::lab::Lab;
 
 const SOON: Duration = Duration::from_mins(2);
 

@@ -4,9 +4,9 @@ use std::time::{Duration, Instant};
 
 use regex::Regex;
 
-use super::hand::{Hand, Verdict};
-use super::lab::Lab;
 use super::{shell, user};
+use hatui_test_harness::hand::{Hand, Verdict};
+use hatui_test_harness::lab::Lab;
 
 const FIRST: &str = "ha-node-1";
 const SECOND: &str = "ha-node-2";

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use super::hand::Hand;
-use super::lab::Lab;
 use super::{active, other, shell, until, user};
+use hatui_test_harness::hand::Hand;
+use hatui_test_harness::lab::Lab;
 
 const SOON: Duration = Duration::from_mins(3);
 

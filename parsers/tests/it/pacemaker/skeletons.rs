@@ -1,0 +1,202 @@
+//! Skeletons of CIBs, and how long operations may take by them.
+
+use hatui_parsers::skeleton::{Resource, Skeleton, parse};
+
+use super::fixtures::{crate_root, texts};
+
+fn all_of<'s>(resources: &'s [Resource], into: &mut Vec<&'s Resource>) {
+    for resource in resources {
+        into.push(resource);
+        all_of(&resource.children, into);
+    }
+}
+
+fn named<'s>(skeleton: &'s Skeleton, id: &str) -> &'s Resource {
+    let mut all = Vec::new();
+    all_of(&skeleton.resources, &mut all);
+    all.into_iter().find(|resource| resource.id.as_deref() == Some(id)).unwrap()
+}
+
+/// Ids of primitives with the names of their operations and whether they have a timeout, as an independent reader of
+/// XML reads them from the whole CIB.
+fn theirs(cib: &str) -> Vec<String> {
+    let tree = roxmltree::Document::parse(cib).unwrap();
+    let primitives = tree.descendants().filter(|node| node.has_tag_name("primitive"));
+    let lines = primitives.flat_map(|primitive| {
+        let id = primitive.attribute("id").unwrap();
+        let operations = primitive.descendants().filter(|node| node.has_tag_name("op"));
+        operations.map(move |op| format!("{id} {} {}", op.attribute("name").unwrap(), op.has_attribute("timeout")))
+    });
+    lines.collect()
+}
+
+fn ours(skeleton: &Skeleton) -> Vec<String> {
+    let mut resources = Vec::new();
+    all_of(&skeleton.resources, &mut resources);
+    let lines = resources.iter().flat_map(|resource| {
+        let id = resource.id.as_deref().unwrap();
+        resource
+            .operations
+            .iter()
+            .map(move |op| format!("{id} {} {}", op.name.as_deref().unwrap(), op.timeout.is_some()))
+    });
+    lines.collect()
+}
+
+#[test]
+fn a_skeleton_and_its_whole_cib_tell_the_same_as_an_independent_reader() {
+    let mut compared = 0;
+    for skeleton in texts().iter().filter(|text| text.name.ends_with("/skeleton.txt")) {
+        let situation = skeleton.name.split('/').nth(1).unwrap();
+        let folder = crate_root().join("fixtures/pacemaker-2.1.5-namespaces").join(situation);
+        let node = std::fs::read_dir(folder).unwrap().next().unwrap().unwrap().path();
+        let cib = std::fs::read_to_string(node.join("cibadmin-Q.xml")).unwrap();
+        // The preview takes out the elements that only stand around others.
+        let inside = cib.split_once("<configuration>").unwrap().1.split_once("</configuration>").unwrap().0;
+        let inside = inside.replace("<operations>", "").replace("</operations>", "");
+        let (cut, whole) = (parse(&skeleton.bytes).unwrap(), parse(inside.as_bytes()).unwrap());
+        assert_eq!(cut, whole, "{situation}: what the preview cuts out is all that is read");
+        assert_eq!(ours(&cut), theirs(&cib), "{situation}");
+        assert!(!format!("{whole:?}").contains("S3cret"));
+        compared += ours(&cut).len();
+    }
+    assert!(compared > 30, "only {compared} operations compared");
+}
+
+const MADE: &str = r#"
+<primitive id="web" class="ocf" provider="heartbeat" type="apache" template="slow">
+<op id="w-m" name="monitor" interval="PT10S" timeout="1min" on-fail="restart" role="Started"/>
+<op id="w-s" name="start" interval="0s"/>
+<op id="w-x" name="promote" interval="0" timeout="7s" enabled="false"/>
+<op id="w-d" name="demote" interval="0" timeout="soon"/>
+<op id="w-n" name="notify" interval="0">
+<meta_attributes id="n-meta">
+<nvpair id="n-t" name="timeout" value="33s"/>
+</meta_attributes>
+</op>
+<op id="w-mig" name="migrate" interval="0" timeout="90"/>
+<meta_attributes id="w-meta">
+<nvpair id="w-m1" name="target-role" value="Stopped"/>
+<nvpair id="w-m2" name="my-password" value="S3cret"/>
+</meta_attributes>
+</primitive>
+<group id="g">
+<meta_attributes id="g-meta">
+<nvpair id="g-m1" name="target-role" value="Started"/>
+<nvpair id="g-m2" name="is-managed" value="false"/>
+</meta_attributes>
+<primitive id="in-group" class="systemd" type="x">
+<meta_attributes id-ref="w-meta"/>
+</primitive>
+</group>
+<clone id="c">
+<group id="cg">
+<primitive id="deep" class="ocf" provider="pacemaker" type="Dummy">
+<op id="d-1" name="monitor" interval="30s" timeout="31s"/>
+<op id="d-2" name="monitor" interval="20s" timeout="21s"/>
+</primitive>
+</group>
+</clone>
+<master id="ms">
+<primitive id="old" class="ocf" provider="linbit" type="drbd"/>
+</master>
+<template id="slow" class="ocf" provider="heartbeat" type="apache">
+<op id="t-s" name="stop" interval="0" timeout="500ms"/>
+<op id="t-st" name="start" interval="0" timeout="500s"/>
+<op id="t-p" name="promote" interval="0" timeout="9s"/>
+<meta_attributes id="t-meta">
+<nvpair id="t-m1" name="migration-threshold" value="3"/>
+</meta_attributes>
+</template>
+<op_defaults>
+<meta_attributes id="od-rule" score="100">
+<rule id="r" score="0"/>
+<nvpair id="od-r" name="timeout" value="1s"/>
+</meta_attributes>
+<meta_attributes id="od">
+<nvpair id="od-t" name="timeout" value="45s"/>
+</meta_attributes>
+</op_defaults>
+"#;
+
+#[test]
+fn the_timeout_that_holds_is_found_by_pacemakers_rules() {
+    let it = parse(MADE.as_bytes()).unwrap();
+    let timeouts = it.timeouts();
+    for (primitive, operation, interval, ms) in [
+        ("web", "monitor", 10_000, 60_000),
+        // Of its template.
+        ("web", "stop", 0, 500),
+        // Its own has the same name and interval, so the template's does not count: the defaults do.
+        ("web", "start", 0, 45_000),
+        // Disabled, and so is the template's, which it stands for.
+        ("web", "promote", 0, 45_000),
+        // Not readable.
+        ("web", "demote", 0, 45_000),
+        ("web", "notify", 0, 33_000),
+        ("web", "migrate_to", 0, 90_000),
+        ("deep", "monitor", 30_000, 31_000),
+        ("deep", "monitor", 11, 45_000),
+        ("old", "start", 0, 45_000),
+    ] {
+        assert_eq!(timeouts.of(named(&it, primitive))(operation, interval), ms, "{primitive} {operation}");
+    }
+    let bare = parse(b"<primitive id='a'/>").unwrap();
+    assert_eq!(bare.timeouts().of(&bare.resources[0])("stop", 0), 20_000, "Pacemaker's own");
+}
+
+/// A search for each operation took time that grows with the square of their number.
+#[test]
+fn the_timeouts_of_many_operations_are_found_in_one_pass() {
+    let many = 50_000;
+    let operations: String = (0..many)
+        .map(|number| format!("<op name='monitor' interval='{number}s' timeout='7s'/>"))
+        .collect::<Vec<_>>()
+        .join("\n");
+    let primitives = "<primitive id='b' template='t'/>\n".repeat(many);
+    let document =
+        format!("<template id='t'>{operations}</template>{primitives}<primitive id='a'>{operations}</primitive>");
+    let it = parse(document.as_bytes()).unwrap();
+    let begin = std::time::Instant::now();
+    let timeouts = it.timeouts();
+    for resource in &it.resources {
+        let timeout = timeouts.of(resource);
+        assert_eq!(timeout("monitor", 49_999_000), 7_000);
+        for operation in &resource.operations {
+            assert_eq!(timeout("monitor", operation.interval.unwrap()), 7_000);
+        }
+    }
+    assert!(begin.elapsed().as_secs() < 10, "took {:?}", begin.elapsed());
+}
+
+#[test]
+fn secrets_are_not_kept() {
+    let it = parse(MADE.as_bytes()).unwrap();
+    let pairs = &named(&it, "web").meta[0].pairs;
+    assert_eq!((pairs[0].value.as_deref(), pairs[1].value.as_deref()), (Some("Stopped"), None));
+    assert!(!format!("{it:?}").contains("S3cret"));
+}
+
+#[test]
+fn nesting_is_kept() {
+    let it = parse(MADE.as_bytes()).unwrap();
+    assert_eq!(it.resources[2].children[0].children[0].id.as_deref(), Some("deep"));
+    let kinds: Vec<&str> = it.resources.iter().map(|it| it.kind).collect();
+    assert_eq!(kinds, ["primitive", "group", "clone", "master"]);
+    assert_eq!(it.templates[0].id.as_deref(), Some("slow"));
+}
+
+#[test]
+fn an_error_tells_the_place_and_nothing_else() {
+    for (fragment, line) in [
+        ("<primitive id='S3cret'>", 1),
+        ("<primitive id='a'>\n</group>S3cret", 2),
+        ("<op_defaults>\n\n<S3cret", 3),
+        ("</skeleton>S3cret", 1),
+    ] {
+        let error = parse(fragment.as_bytes()).unwrap_err();
+        assert!(!format!("{error:?}{error}").contains("S3cret"), "{error:?}");
+        assert_eq!(error.line, line, "{fragment:?}: {error}");
+    }
+    assert!(parse(b"").unwrap().resources.is_empty());
+}

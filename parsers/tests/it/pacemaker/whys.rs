@@ -1,0 +1,60 @@
+//! The output of `crm_resource --why`.
+
+use hatui_parsers::why::{Check, parse};
+
+use super::fixtures::crate_root;
+
+fn read(situation: &str) -> Vec<u8> {
+    let name = format!("fixtures/pacemaker-2.1.5-why/{situation}/crm_resource_why.xml");
+    std::fs::read(crate_root().join(name)).unwrap()
+}
+
+/// What keeps it from running.
+fn said(check: &Check<'_>) -> Vec<&'static str> {
+    let findings = [
+        (check.remain_stopped == Some(true), "disabled"),
+        (check.promotable == Some(false), "not-promotable"),
+        (check.unmanaged == Some(true), "unmanaged"),
+        (check.unhealthy == Some(true), "unhealthy"),
+        (check.locked_to.is_some(), "locked"),
+    ];
+    findings.into_iter().filter(|(found, _)| *found).map(|(_, word)| word).collect()
+}
+
+#[test]
+fn each_setting_is_told() {
+    for situation in ["disabled", "not-promotable", "unmanaged", "unhealthy", "running"] {
+        let document = read(situation);
+        let check = parse(&document).unwrap().unwrap().check.unwrap();
+        let expected: &[&str] = if situation == "running" { &[] } else { &[situation] };
+        assert_eq!(said(&check), expected, "{situation}: {check:?}");
+    }
+}
+
+#[test]
+fn all_of_a_node_are_told_one_by_one() {
+    let document = read("of-a-node");
+    let reason = parse(&document).unwrap().unwrap();
+    let resources = reason.resources.unwrap();
+    assert_eq!((reason.check, resources.len()), (None, 5));
+    let cache = &resources[2];
+    assert_eq!(cache.id.as_deref(), Some("cache:1"));
+    assert_eq!(cache.check.as_ref().unwrap().id.as_deref(), Some("cl-cache"));
+}
+
+#[test]
+fn no_answer_is_not_an_answer_without_reasons() {
+    let document = read("no-such-resource");
+    assert_eq!(parse(&document).unwrap(), None);
+    assert!(parse(b"<reason/>").is_err());
+    let empty = parse(b"<pacemaker-result><reason><resources/></reason></pacemaker-result>").unwrap();
+    assert_eq!(empty.unwrap().resources, Some(vec![]));
+}
+
+#[test]
+fn a_lock_that_no_fixture_has_is_understood() {
+    let document =
+        b"<pacemaker-result><reason running_on='a'><check id='r' locked-to='b'/></reason></pacemaker-result>";
+    let check = parse(document).unwrap().unwrap().check.unwrap();
+    assert_eq!((check.locked_to.as_deref(), said(&check)), (Some("b"), vec!["locked"]));
+}

@@ -1,0 +1,83 @@
+//! The what-if matrix and rolling maintenance, compared with what really happens.
+
+use std::time::Duration;
+
+use super::places::Places;
+use hatui_test_harness::hand::Hand;
+use hatui_test_harness::lab::{Lab, NODES};
+
+/// The matrix changes nothing. Then the node with the services fails: they are recovered as in the matrix.
+pub(super) fn node_lost(lab: &Lab) {
+    let before = Places::settled(lab);
+    let node = before.serves("store").to_owned();
+    let mut hand = Hand::on(lab);
+    hand.terminal.keys("W");
+    hand.terminal.wait("the complete matrix", Duration::from_mins(1), |screen| {
+        screen.contains(" cases: ") && screen.contains("· source: ha-node-")
+    });
+    let screen = hand.terminal.screen();
+    let row =
+        |words: &str| screen.lines().find(|line| line.contains(words)).unwrap_or_else(|| panic!("{words}\n{screen}"));
+    assert!(row(&format!("{node} lost")).contains("recovers"), "{screen}");
+    assert!(row("ha-node-1 + ha-node-2 lost").contains("no quorum"), "{screen}");
+    hand.leave();
+    assert_eq!(Places::settled(lab), before, "the matrix moved something");
+    assert!(hand.audit().is_empty(), "the matrix changed something");
+
+    let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
+    let (code, text) = lab.status(&[&["what-if", "node-down", &node, "--json"][..], &nodes].concat());
+    let told: serde_json::Value = serde_json::from_str(&text).unwrap();
+    assert_eq!((code, told["outlook"].as_str()), (0, Some("fine")), "{text}");
+    let answer = &told["answers"][0];
+    assert_eq!(answer["fences"][0]["node"].as_str(), Some(node.as_str()), "{text}");
+    // The node stays off, so that the result can be compared.
+    lab.run(&["fence-fault", &node, "noboot"]);
+    lab.run(&["power", "off", &node]);
+    hand.terminal.wait("the node fenced, and off", Duration::from_mins(1), |screen| {
+        screen.contains(&format!("{node} OFFLINE: fenced by"))
+    });
+    let after = Places::settled(lab);
+    for service in answer["services"].as_array().unwrap() {
+        let id = match service["id"].as_str().unwrap() {
+            "web" => "web-app",
+            "store-clone" => "store",
+            "ping-clone" => "ping",
+            id => id,
+        };
+        let then: Vec<&str> = service["then"].as_array().unwrap().iter().filter_map(|node| node.as_str()).collect();
+        assert_eq!(after.all_that_serve(id), then, "{id}: {text}");
+    }
+}
+
+/// Rolling maintenance of one node: safe to reboot, standby, idle, work, online, healthy again.
+pub(super) fn rolling(lab: &Lab) {
+    let mut hand = Hand::on(lab);
+    hand.press("R", "the first node safe to reboot", |screen| {
+        screen.contains("rolling maintenance") && screen.contains("✓ 1. safe to reboot")
+    });
+    let screen = hand.terminal.screen();
+    let node = NODES.into_iter().find(|node| screen.contains(&format!("▸ {node}  safe to reboot"))).unwrap();
+    let title = format!("standby {node}");
+    hand.terminal.keys("\r");
+    hand.ready(&title);
+    hand.confirm();
+    hand.verdict(&title, Duration::from_mins(1));
+    hand.terminal.keys("\x1b");
+    hand.terminal.wait("the node idle", Duration::from_secs(30), |screen| {
+        screen.contains("✓ 3. idle") && screen.contains("▸ 4. your work")
+    });
+    let places = Places::now(lab);
+    assert!(!places.any_on(node), "{node} is not idle: {places:?}");
+    let title = format!("end standby of {node}");
+    hand.terminal.keys("\r");
+    hand.ready(&title);
+    hand.confirm();
+    hand.verdict(&title, Duration::from_mins(1));
+    hand.terminal.keys("\x1b");
+    hand.terminal.wait("the next node", Duration::from_mins(1), |screen| {
+        screen.contains(&format!("{node}  done")) && screen.contains("✓ 1. safe to reboot")
+    });
+    // The other nodes are not needed.
+    hand.terminal.keys("x");
+    assert_eq!(hand.audit().len(), 2, "{:?}", hand.audit());
+}

@@ -1,0 +1,128 @@
+//! The real binary on a real cluster: three nodes of Corosync, Pacemaker and sshd in namespaces (`tests/lab`).
+//!
+//! One cluster is watched. On another one, keys start actions: the preview and the verdict must be correct, and nothing may be
+//! left over. Both mostly wait, so they run side by side. A scene that fails does not hide the others.
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
+
+mod absent;
+mod agreement;
+mod belonging;
+mod failures;
+mod faults;
+mod foresight;
+mod leaving;
+mod left;
+mod logins;
+mod measure;
+mod moves;
+mod nodes;
+mod places;
+mod program;
+mod trouble;
+mod why;
+
+use std::process::ExitCode;
+use std::time::Duration;
+
+use hatui_test_harness::lab;
+use hatui_test_harness::may_skip;
+use hatui_test_harness::scenes;
+use hatui_test_harness::shown;
+use lab::{Lab, NODES};
+use libtest_mimic::{Arguments, Completion, Trial};
+use scenes::After::{AsBefore, Changed};
+use scenes::Scene;
+
+const WATCHING: &[Scene] = &[
+    ("all nodes and resources appear as in crm_mon", AsBefore, everything_appears),
+    ("hatui status prints the verdict", AsBefore, one_look),
+    ("hatui why has the scores of the scheduler", AsBefore, why::as_the_scheduler),
+    ("hatui logs has the latest lines, without secrets", AsBefore, why::logs),
+    ("standby and online", AsBefore, faults::standby),
+    ("a failed resource", Changed, faults::resource_dies),
+    ("a disconnected link", AsBefore, faults::link_cut),
+    ("a frozen sshd: data late, then missing; other nodes not affected", AsBefore, faults::frozen_sshd),
+    ("a clean stop of a node", Changed, faults::clean_stop),
+    ("a node without power is fenced and recovered", Changed, faults::power_off),
+    ("a split cluster, seen from both sides", Changed, faults::split),
+    ("exit codes of hatui status, and a start while a node is off", Changed, absent::exit_codes_and_late_start),
+    ("a frozen node: data late, missing, fenced, back", Changed, absent::frozen_node),
+    ("a member of haclient, and few failing queries to Corosync", AsBefore, logins::operator),
+    ("a user with sudo sees everything", AsBefore, logins::sudoer),
+    ("a plain user gets a fix, and no false states", AsBefore, logins::plain),
+    ("an unknown host key is never accepted", AsBefore, logins::unknown_host_key),
+    ("hatui on a node finds its cluster", AsBefore, belonging::found_on_a_node),
+    ("nodes of two clusters", Changed, belonging::two_clusters),
+    ("no processes left after q, SIGTERM and SIGKILL", AsBefore, leaving::nothing_stays),
+    ("no processes left without a network", Changed, leaving::nothing_stays_without_a_network),
+];
+
+const ACTING: &[Scene] = &[
+    ("failover of a group", AsBefore, moves::group),
+    ("promotion on another node", AsBefore, moves::promoted_role),
+    ("fencing needs the name of the node", Changed, nodes::fence),
+    ("standby and online", AsBefore, nodes::standby),
+    ("maintenance of a node, a resource, the cluster", AsBefore, nodes::maintenance),
+    ("cleanup after a failure", Changed, failures::cleanup),
+    ("a move blocked by a failed stop", AsBefore, failures::stop_fails),
+    ("the target of a move fails", Changed, trouble::target_dies),
+    ("the configuration changes before the confirmation", AsBefore, trouble::changed_meanwhile),
+    ("connection lost during a command", Changed, trouble::connection_lost),
+    ("connection lost during a command without effect", Changed, trouble::connection_lost_in_vain),
+    ("hatui is killed during a move", AsBefore, trouble::killed),
+    ("a node is lost, with the result of the what-if matrix", Changed, foresight::node_lost),
+    ("rolling maintenance of one node", AsBefore, foresight::rolling),
+    ("read-only mode has no actions", AsBefore, program::read_only),
+    ("exit codes, and plan changes nothing", AsBefore, program::exit_codes),
+    ("adopt, and a drift", AsBefore, program::adopt),
+    ("actions of a haclient member and of a user with sudo", Changed, program::without_root),
+];
+
+/// Measurements for BENCHMARKS.md; run by hand on an idle machine.
+const MEASURING: &[Scene] =
+    &[("time to preview", AsBefore, measure::previews), ("accuracy of the stopwatch", AsBefore, measure::stopwatch)];
+
+/// Unlike the built-in test runner, this one can report a test as ignored when it finds that the lab cannot run.
+fn main() -> ExitCode {
+    let tests = vec![
+        test("watching_a_real_cluster", WATCHING, |_| (), Lab::heal),
+        test("acting_on_a_real_cluster", ACTING, left::nothing, left::heal),
+        test("measuring_a_real_cluster", MEASURING, left::nothing, left::heal).with_ignored_flag(true),
+    ];
+    libtest_mimic::run(&Arguments::from_args(), tests).exit_code()
+}
+
+fn test(name: &str, scenes: &'static [Scene], check: fn(&Lab), heal: fn(&Lab)) -> Trial {
+    Trial::ignorable_test(name, move || {
+        if let Some(obstacle) = lab::cannot(lab::NAMESPACES).filter(|_| may_skip()) {
+            return Ok(Completion::ignored_with(obstacle));
+        }
+        scenes::play(env!("CARGO_BIN_EXE_hatui"), lab::NAMESPACES, scenes, check, heal);
+        Ok(Completion::Completed)
+    })
+}
+
+fn everything_appears(lab: &Lab) {
+    let terminal = lab.watching();
+    agreement::agrees(lab, &terminal, NODES[0], "store Promoted");
+    terminal.wait("how many resources each node runs", Duration::from_secs(20), |screen| {
+        screen.contains("HEALTHY") && NODES.iter().all(|node| shown::row(screen, node, " res "))
+    });
+    // The comparison relies on crm_mon; these resources are known to exist in the lab.
+    for id in ["fence-1", "fence-2", "fence-3", "web-fs", "web-ip", "web-app", "store", "ping", "batch", "slow"] {
+        assert!(terminal.screen().contains(id), "no {id}:\n{}", terminal.screen());
+    }
+    assert!(!String::from_utf8_lossy(&terminal.bytes()).contains("lab-fence-password"));
+}
+
+fn one_look(lab: &Lab) {
+    let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
+    let (code, text) = lab.status(&[&["status"], &nodes[..]].concat());
+    assert!(code == 0 && text.contains("HEALTHY"), "exit {code}\n{text}");
+    let (code, json) = lab.status(&[&["status", "--json"], &nodes[..]].concat());
+    let parsed: serde_json::Value = serde_json::from_str(&json).unwrap();
+    assert_eq!((code, parsed["verdict"].as_str()), (0, Some("healthy")));
+    assert_eq!(parsed["nodes"].as_array().unwrap().len(), 3);
+    let (code, text) = lab.status(&["status", "-n", "no-such-host.invalid"]);
+    assert!(code == 3, "exit {code}\n{text}");
+}

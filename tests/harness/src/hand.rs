@@ -1,0 +1,255 @@
+//! A user at the screen: selects, presses keys, waits, confirms, reads the verdict.
+
+use std::cell::Cell;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use crate::lab::{Lab, NODES};
+use crate::shown::node_row;
+use crate::terminal::Terminal;
+
+/// The time limit for the effect of a key on the screen.
+const SOON: Duration = Duration::from_secs(40);
+
+/// The time limit for an action.
+pub const VERDICT: Duration = Duration::from_mins(1);
+
+thread_local! {
+    static FOLDERS: Cell<u32> = const { Cell::new(0) };
+}
+
+/// A hatui for all nodes, with its own state directory.
+pub struct Hand {
+    pub terminal: Terminal,
+    pub state: PathBuf,
+}
+
+/// A new state directory.
+pub fn folder(lab: &Lab) -> PathBuf {
+    FOLDERS.set(FOLDERS.get() + 1);
+    lab.home().join(format!("state-{}", FOLDERS.get()))
+}
+
+/// A verdict: its first line, and the whole page.
+pub struct Verdict {
+    pub first: String,
+    pub page: String,
+}
+
+impl Verdict {
+    /// Whether the page contains a text, also across folded lines.
+    pub fn says(&self, words: &str) -> bool {
+        let lines = self.page.lines().map(|line| line.trim_matches(['│', '┃', ' ']));
+        lines.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ").contains(words)
+    }
+}
+
+impl Hand {
+    pub fn on(lab: &Lab) -> Self {
+        Self::with(lab, &folder(lab), &[])
+    }
+
+    /// With an existing state directory and more arguments.
+    pub fn with(lab: &Lab, state: &Path, arguments: &[&str]) -> Self {
+        let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
+        let arguments = [arguments, &nodes].concat();
+        let terminal = lab.hatui_keeping(state, &lab.ssh_config(), &arguments, 160, 60);
+        // Waits for the data that plans need. A menu of left-over changes can cover the panes.
+        terminal.wait("three live nodes", Duration::from_secs(40), |screen| {
+            screen.contains("left over from an earlier session")
+                || screen.contains("●●●")
+                    && screen.contains("quorum yes (3/3)")
+                    && screen.contains("slow")
+                    && NODES.iter().all(|node| node_row(screen, node).is_some())
+        });
+        Self { terminal, state: state.join("hatui") }
+    }
+
+    /// Presses keys, and waits for the result on the screen.
+    pub fn press(&mut self, keys: &str, what: &str, wanted: impl Fn(&str) -> bool) {
+        self.terminal.keys(keys);
+        self.terminal.wait(what, SOON, wanted);
+    }
+
+    /// Selects a row of the nodes (pane 1) or the resources (pane 2).
+    pub fn select(&mut self, pane: u8, name: &str) {
+        let title = if pane == 1 { "1 Nodes" } else { "2 Resources" };
+        self.press(&format!("{pane}g"), "the first row selected", |screen| selected(screen, title) == Some(0));
+        for _ in 0..rows(&self.terminal.screen(), title).len() {
+            let screen = self.terminal.screen();
+            let rows = rows(&screen, title);
+            let at = selected(&screen, title).unwrap();
+            if rows[at].split_whitespace().any(|word| word == name) {
+                return;
+            }
+            self.press("j", "the next row selected", |screen| selected(screen, title).is_some_and(|now| now == at + 1));
+        }
+        panic!("no {name} in pane {pane}:\n{}", self.terminal.screen());
+    }
+
+    /// Presses the key of an action, and selects the entry with this label if there is a menu.
+    pub fn choose(&mut self, key: &str, words: &str) {
+        let last = self.offered(key, words);
+        self.terminal.keys(&last);
+    }
+
+    /// Opens the menu of an action; returns the number of the entry with this label. Without a menu (empty `words`), returns
+    /// the key itself.
+    pub fn offered(&mut self, key: &str, words: &str) -> String {
+        if words.is_empty() {
+            return key.to_owned();
+        }
+        self.terminal.keys(key);
+        let number = Cell::new(None);
+        self.terminal.wait(&format!("the menu entry {words}"), SOON, |screen| {
+            number.set(offer(screen, words));
+            number.get().is_some()
+        });
+        number.get().unwrap().to_string()
+    }
+
+    /// Waits until the preview can be confirmed; returns the time it took.
+    pub fn ready(&self, title: &str) -> Duration {
+        self.terminal
+            .wait(&format!("the preview of {title}"), SOON, |screen| screen.contains(title) && can_be_confirmed(screen))
+    }
+
+    /// Selects "Run it" and presses Enter.
+    pub fn confirm(&mut self) {
+        // Checks the screen before each key: the preview can be refreshed at any time.
+        let (cancel, choice) = ("▸[ Cancel ]", "▸[ Run it ]");
+        let (previewing, changed) = ("preview running on", "this page just changed");
+        let mut pressed = 0;
+        loop {
+            assert!(pressed < 10, "the preview is refreshed all the time:\n{}", self.terminal.screen());
+            self.terminal.wait("a preview, or a running action", SOON, |screen| {
+                can_be_confirmed(screen) || pressed > 0 && !screen.contains(previewing)
+            });
+            let screen = self.terminal.screen();
+            if !can_be_confirmed(&screen) {
+                return;
+            }
+            assert!(!screen.contains(" to confirm: "), "it asks for a name:\n{screen}");
+            if screen.contains(cancel) {
+                self.press("\t", "\"Run it\" selected, or another page", |screen| !screen.contains(cancel));
+            }
+            if self.terminal.screen().contains(choice) {
+                pressed += 1;
+                self.terminal.keys("\r");
+                self.terminal
+                    .wait("the effect of Enter", SOON, |screen| !screen.contains(choice) || screen.contains(changed));
+                if self.terminal.screen().contains(changed) {
+                    self.terminal.moment();
+                    // Any key removes the notice.
+                    self.press("\t", "\"Cancel\" selected", |screen| {
+                        screen.contains(cancel) && !screen.contains(changed)
+                    });
+                }
+            }
+        }
+    }
+
+    /// Types a name when the preview asks for `asked`, and presses Enter.
+    pub fn type_name(&mut self, asked: &str, typed: &str) {
+        let prompt = format!("type {asked} to confirm: ");
+        let (empty, filled) = (format!("{prompt}▏"), format!("{prompt}{typed}"));
+        self.terminal.wait(&prompt, VERDICT * 2, |screen| screen.contains(&prompt));
+        // The preview can be refreshed at any time.
+        for _ in 0..10 {
+            self.terminal.moment();
+            let is_busy = |screen: &str| screen.contains("preview running") || screen.contains("check for changes");
+            self.terminal.wait("the preview, or the first step", VERDICT * 2, |screen| !is_busy(screen));
+            let screen = self.terminal.screen();
+            if !screen.contains(&prompt) || asked != typed && screen.contains("wrong name") {
+                return;
+            }
+            let erased = if screen.contains(&empty) { String::new() } else { "\x7f".repeat(asked.len()) };
+            self.terminal.keys(&if screen.contains(&filled) { "\r".to_owned() } else { format!("{erased}{typed}\r") });
+        }
+        panic!("the preview is refreshed all the time:\n{}", self.terminal.screen());
+    }
+
+    /// Waits for the end of the action with this title.
+    pub fn verdict(&self, title: &str, limit: Duration) -> Verdict {
+        let begins = format!("{title}: ");
+        let line = |screen: &str| {
+            let lines = screen.lines().map(|line| line.trim_matches(['│', '┃', ' ']));
+            let mut signed = lines.filter(|line| line.starts_with(['●', '▲', '✗', '○']));
+            signed
+                .find(|line| line[line.chars().next().unwrap().len_utf8()..].trim_start().starts_with(&begins))
+                .map(str::to_owned)
+        };
+        self.terminal.wait(&format!("the verdict of {title}"), limit, |screen| {
+            let running = ["timeout of this step", "↻"].iter().any(|word| screen.contains(word));
+            let undo = ["Undo:", "No undo:"].iter().any(|heading| screen.contains(heading));
+            line(screen).is_some() && undo && !running && footer(screen).contains("Esc back")
+        });
+        let page = self.terminal.screen();
+        Verdict { first: line(&page).unwrap(), page }
+    }
+
+    /// Runs an action: selects, chooses, confirms, and waits for the verdict.
+    pub fn act(&mut self, (pane, name): (u8, &str), key: &str, offer: &str, title: &str) -> Verdict {
+        self.select(pane, name);
+        self.choose(key, offer);
+        self.ready(title);
+        self.confirm();
+        let verdict = self.verdict(title, VERDICT);
+        assert!(verdict.first.contains(": done"), "{}", verdict.page);
+        verdict
+    }
+
+    /// Closes the page of the action.
+    pub fn leave(&mut self) {
+        self.press("\x1b", "the panes again", |screen| screen.contains("1 Nodes") && screen.contains("2 Resources"));
+    }
+
+    /// The lines of a state file.
+    pub fn lines(&self, name: &str) -> Vec<serde_json::Value> {
+        let text = std::fs::read_to_string(self.state.join(name)).unwrap_or_default();
+        text.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
+    }
+
+    /// The commands in the audit.
+    pub fn audit(&self) -> Vec<String> {
+        let words = |line: serde_json::Value| {
+            let argv = line["argv"].as_array().unwrap().clone();
+            argv.iter().filter_map(|word| word.as_str().map(str::to_owned)).collect::<Vec<_>>().join(" ")
+        };
+        self.lines("audit.jsonl").into_iter().map(words).collect()
+    }
+}
+
+/// The keys at the bottom. They are drawn last: once they are correct, the rest of the screen is up to date.
+fn footer(screen: &str) -> &str {
+    screen.trim_end().lines().last().unwrap_or_default()
+}
+
+/// Whether a preview can be confirmed.
+fn can_be_confirmed(screen: &str) -> bool {
+    ["Enter run", "Enter cancel"].iter().any(|key| footer(screen).contains(key))
+}
+
+/// The rows of a pane at the left, with the cursor of the selected one.
+fn rows(screen: &str, title: &str) -> Vec<String> {
+    let from = screen.lines().skip_while(|line| !line.split(['╮', '┓']).next().unwrap_or_default().contains(title));
+    let rows = from.skip(1).take_while(|line| !line.starts_with(['╰', '┗']));
+    rows.filter_map(|line| line.split(['│', '┃']).nth(1))
+        .filter(|row| !row.trim().is_empty())
+        .map(str::to_owned)
+        .collect()
+}
+
+fn selected(screen: &str, title: &str) -> Option<usize> {
+    rows(screen, title).iter().position(|row| row.starts_with('▸'))
+}
+
+/// The number of a menu entry.
+fn offer(screen: &str, words: &str) -> Option<u32> {
+    screen.lines().find_map(|line| {
+        let (before, rest) = line.split_once(words)?;
+        let ends = rest.is_empty() || rest.starts_with([' ', '│', '┃']);
+        let number = before.strip_suffix(' ')?.chars().last()?.to_digit(10)?;
+        ends.then_some(number)
+    })
+}

@@ -1,0 +1,231 @@
+//! The lab for all scenes, with its logs for failed ones.
+
+use std::cell::Cell;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Output, Stdio};
+use std::sync::atomic::{AtomicU8, Ordering};
+use std::time::{Duration, Instant};
+
+use crate::shown::node_row;
+use crate::terminal::Terminal;
+
+pub const NODES: [&str; 3] = ["ha-node-1", "ha-node-2", "ha-node-3"];
+
+/// How many labs this process has started.
+static LABS: AtomicU8 = AtomicU8::new(0);
+
+/// The kind of lab, with its commands: namespaces, or virtual machines with DRBD.
+#[derive(Clone, Copy)]
+pub struct Kind {
+    check: &'static [&'static str],
+    up: &'static [&'static str],
+    nodes: &'static [&'static str],
+}
+
+pub const NAMESPACES: Kind = Kind { check: &["check"], up: &["up", "--nodes", "3", "--set", "demo"], nodes: &NODES };
+pub const MACHINES: Kind =
+    Kind { check: &["check", "--machines"], up: &["up", "--machines"], nodes: NODES.first_chunk::<2>().unwrap() };
+
+/// A running lab. A guard process stops it on drop, and also if this test is killed.
+pub struct Lab {
+    pub directory: PathBuf,
+    pub nodes: &'static [&'static str],
+    /// The path of the binary.
+    hatui: &'static str,
+    /// `None`: the lab ran before, and stays.
+    guard: Option<Child>,
+    started: Cell<u32>,
+}
+
+fn script() -> PathBuf {
+    Path::new(crate::REPOSITORY).join("tests/lab/lab")
+}
+
+impl Lab {
+    pub fn up(kind: Kind, hatui: &'static str) -> Self {
+        if let Some(running) = std::env::var_os("HATUI_RUNNING_LAB") {
+            return Self { directory: running.into(), nodes: kind.nodes, hatui, guard: None, started: Cell::new(0) };
+        }
+        let number = LABS.fetch_add(1, Ordering::Relaxed);
+        let directory = std::env::temp_dir().join(format!("hatui-cluster-{}-{number}", std::process::id()));
+        // In its own session: a signal to the process group of this test must not end the guard.
+        let mut guard = Command::new("setsid");
+        guard.args(["sh", "-c", "trap '' HUP INT TERM; read -r _; exec \"$0\" down"]).arg(script());
+        let guard = guard.env("HATUI_LAB_DIR", &directory).stdin(Stdio::piped()).spawn().unwrap();
+        let lab = Self { directory, nodes: kind.nodes, hatui, guard: Some(guard), started: Cell::new(0) };
+        lab.run(kind.up);
+        lab
+    }
+
+    pub fn output(&self, words: &[&str]) -> Output {
+        Command::new(script()).args(words).env("HATUI_LAB_DIR", &self.directory).output().unwrap()
+    }
+
+    /// Starts a command in the background.
+    pub fn start(&self, words: &[&str], stdout: Stdio) -> Child {
+        Command::new(script()).args(words).env("HATUI_LAB_DIR", &self.directory).stdout(stdout).spawn().unwrap()
+    }
+
+    /// Runs a command that must succeed; returns its output.
+    pub fn run(&self, words: &[&str]) -> String {
+        let output = self.output(words);
+        let text = String::from_utf8_lossy(&output.stdout).into_owned();
+        assert!(output.status.success(), "lab {words:?}: {text}{}", String::from_utf8_lossy(&output.stderr));
+        text
+    }
+
+    pub fn ssh_config(&self) -> String {
+        self.run(&["ssh-config"]).trim().to_owned()
+    }
+
+    /// Starts hatui in the network of the lab.
+    pub fn hatui(&self, arguments: &[&str], columns: u16, rows: u16) -> Terminal {
+        self.hatui_by(&self.ssh_config(), arguments, columns, rows)
+    }
+
+    /// The same, with another ssh configuration.
+    pub fn hatui_by(&self, config: &str, arguments: &[&str], columns: u16, rows: u16) -> Terminal {
+        self.hatui_keeping(&self.home().join("state"), config, arguments, columns, rows)
+    }
+
+    /// The same, with its own state directory.
+    pub fn hatui_keeping(&self, state: &Path, config: &str, arguments: &[&str], columns: u16, rows: u16) -> Terminal {
+        let script = script();
+        let home = self.home();
+        self.started.set(self.started.get() + 1);
+        let log = home.join(format!("hatui-{:03}.log", self.started.get()));
+        let mut words = vec![script.to_str().unwrap(), "enter", self.hatui, "--ssh-config", config];
+        words.extend(["--log", log.to_str().unwrap()]);
+        words.extend(arguments);
+        let directory = self.directory.to_str().unwrap();
+        let home = home.to_str().unwrap();
+        let state = state.to_str().unwrap();
+        let environment =
+            [("HATUI_LAB_DIR", directory), ("HOME", home), ("XDG_CONFIG_HOME", home), ("XDG_STATE_HOME", state)];
+        Terminal::start(&words, columns, rows, &environment)
+    }
+
+    /// Starts hatui on a node, without arguments and without files of this host.
+    pub fn hatui_on(&self, node: &str, program: &str) -> Terminal {
+        let script = script();
+        let words = [script.to_str().unwrap(), "exec", node, program, "--log", "/root/hatui.log"];
+        Terminal::start(&words, 160, 60, &[("HATUI_LAB_DIR", self.directory.to_str().unwrap())])
+    }
+
+    /// The home directory of hatui in this lab.
+    pub fn home(&self) -> PathBuf {
+        let home = self.directory.join("home");
+        std::fs::create_dir_all(&home).unwrap();
+        home
+    }
+
+    /// Runs a command on a node with standard input.
+    pub fn feed(&self, node: &str, command: &[&str], input: Stdio) {
+        let mut words = vec!["exec", node];
+        words.extend(command);
+        let mut run = Command::new(script());
+        let status = run.args(&words).env("HATUI_LAB_DIR", &self.directory).stdin(input).status().unwrap();
+        assert!(status.success(), "lab {words:?}");
+    }
+
+    pub fn watching(&self) -> Terminal {
+        let named: Vec<&str> = self.nodes.iter().flat_map(|node| ["-n", node]).collect();
+        let terminal = self.hatui(&named, 160, 60);
+        let live = "●".repeat(self.nodes.len());
+        terminal.wait("live nodes", Duration::from_mins(1), |screen| {
+            screen.contains(&live) && self.nodes.iter().all(|node| node_row(screen, node).is_some())
+        });
+        terminal
+    }
+
+    pub fn status(&self, arguments: &[&str]) -> (i32, String) {
+        self.status_by(&self.ssh_config(), arguments)
+    }
+
+    pub fn status_by(&self, config: &str, arguments: &[&str]) -> (i32, String) {
+        let home = self.home();
+        let (home, state) = (format!("HOME={}", home.display()), format!("XDG_STATE_HOME={}/state", home.display()));
+        let mut words = vec!["enter", "env", &home, &state, self.hatui, "--ssh-config", config];
+        words.extend(arguments);
+        let output = self.output(&words);
+        (output.status.code().unwrap_or(-1), String::from_utf8_lossy(&output.stdout).into_owned())
+    }
+
+    /// Waits until no process of hatui runs on any node.
+    pub fn wait_no_strays(&self, limit: Duration) -> Duration {
+        let start = Instant::now();
+        loop {
+            let strays: String = self.nodes.iter().map(|node| self.run(&["strays", node])).collect();
+            if strays.trim().is_empty() {
+                return start.elapsed();
+            }
+            assert!(start.elapsed() < limit, "waited {limit:?} for no process on the nodes; left:\n{strays}");
+        }
+    }
+
+    /// Restores the initial state of the cluster.
+    pub fn heal(&self) {
+        for node in NODES {
+            let _ = self.output(&["thaw", node]);
+            let _ = self.output(&["unhang-sshd", node]);
+            let _ = self.output(&["fence-fault", node, "ok"]);
+            for link in ["0", "1", "mgmt"] {
+                let _ = self.output(&["link", "up", node, link]);
+            }
+        }
+        let _ = self.output(&["heal"]);
+        for node in NODES {
+            let _ = self.output(&["power", "on", node]);
+            let _ = self.output(&["rejoin", node]);
+            let _ = self.output(&["stack", "start", node]);
+            let _ = self.output(&["exec", NODES[0], "crm_standby", "-N", node, "-D"]);
+        }
+        for node in NODES {
+            self.run(&["wait-online", node, "90"]);
+        }
+        let _ = self.output(&["exec", NODES[0], "crm_attribute", "-t", "op_defaults", "-n", "on-fail", "-D"]);
+        let _ = self.output(&["exec", NODES[0], "crm_resource", "--cleanup"]);
+        // The next scene must not see the fencing history of this one.
+        let _ = self.output(&["exec", NODES[0], "stonith_admin", "--cleanup", "--history", "*"]);
+        self.run(&["settle", "90"]);
+    }
+
+    /// The number of times that hatui was started.
+    pub fn started(&self) -> u32 {
+        self.started.get()
+    }
+
+    /// Prints the state of the lab, the ends of the nodes' logs, and the logs of hatui since start number `since`.
+    pub fn tell(&self, since: u32) {
+        for words in [&["status"][..], &["tails", "40"][..]] {
+            let output = self.output(words);
+            let text = [output.stdout, output.stderr].concat();
+            eprintln!("--- lab {}\n{}", words[0], String::from_utf8_lossy(&text));
+        }
+        for number in since + 1..=self.started.get() {
+            let text = std::fs::read(self.home().join(format!("hatui-{number:03}.log"))).unwrap_or_default();
+            let text = String::from_utf8_lossy(&text);
+            let lines: Vec<&str> = text.lines().collect();
+            eprintln!("--- the log of hatui {number}, {} lines", lines.len());
+            for line in &lines[lines.len().saturating_sub(60)..] {
+                eprintln!("{}", line.chars().take(300).collect::<String>());
+            }
+        }
+    }
+}
+
+impl Drop for Lab {
+    fn drop(&mut self) {
+        // At the end of its input, the guard stops the lab.
+        if let Some(guard) = &mut self.guard {
+            drop(guard.stdin.take());
+            let _ = guard.wait();
+        }
+    }
+}
+
+/// Why the lab cannot run on this host; `None`: it can.
+pub fn cannot(kind: Kind) -> Option<String> {
+    let output = Command::new(script()).args(kind.check).output().unwrap();
+    (output.status.code() == Some(77)).then(|| String::from_utf8_lossy(&output.stderr).trim().replace("skipped: ", ""))
+}

@@ -1,0 +1,21 @@
+//! What hatui's test programs share: a terminal, the labs, and the report of a test that cannot run.
+#![expect(
+    missing_docs,
+    clippy::missing_panics_doc,
+    clippy::unwrap_used,
+    clippy::disallowed_methods,
+    clippy::print_stderr,
+    reason = "code for tests with real processes"
+)]
+
+pub mod hand;
+pub mod lab;
+mod require;
+pub mod scenes;
+pub mod shown;
+pub mod terminal;
+
+pub use require::{may_skip, require, require_command, require_file, require_pacemaker_2_1_5};
+
+/// The root of the repository.
+const REPOSITORY: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");

@@ -1,0 +1,325 @@
+//! Golden screens of an action from the menu to the verdict, on the simulator in paused time.
+#![expect(clippy::unwrap_used, clippy::expect_used, clippy::disallowed_methods, reason = "a test on the simulator")]
+
+use std::time::Duration;
+
+use crate::support::paint;
+use crate::support::played;
+use hatui::action::{Danger, Intent, Outcome};
+use hatui::app::{App, Event, Key, Overlay, Stage, page};
+use hatui::model::NodeState;
+use hatui::ui::{Look, Symbols, Theme};
+use paint::{golden, painted};
+use played::{Session, has_stood, stage};
+
+const MINUTE: Duration = Duration::from_mins(1);
+const SIZES: [(u16, u16); 2] = [(80, 24), (120, 30)];
+const DARK: Look = Look { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
+
+/// Compares the screen with its golden files, in both sizes.
+fn shown(name: &str, session: &mut Session) {
+    for (columns, rows) in SIZES {
+        session.take(Event::Resize { columns, rows });
+        insta::with_settings!({ snapshot_path => "../../snapshots", prepend_module_to_snapshot => false, omit_expression => true }, {
+            let golden = golden(&painted(&mut session.app, DARK, columns, rows));
+            insta::assert_snapshot!(format!("action-{name}-{columns}x{rows}"), golden);
+        });
+    }
+}
+
+/// Waits until all nodes have sent their data.
+async fn pass(session: &mut Session) {
+    let then = session.app.now() + Duration::from_secs(10);
+    session.until("ten seconds", MINUTE, |app| app.now() >= then).await;
+}
+
+fn keys(words: &str) -> Vec<Key> {
+    words.chars().map(Key::Char).collect()
+}
+
+/// Types a command.
+fn say(session: &mut Session, words: &str) {
+    session.press(&[Key::Char(':')]);
+    session.press(&keys(words));
+    session.press(&[Key::Enter]);
+}
+
+async fn ready(session: &mut Session, words: &str, danger: Danger) {
+    say(session, words);
+    session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
+    let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { panic!("no plan") };
+    assert_eq!(plan.confirmation.danger, danger, "{words}");
+}
+
+async fn over(session: &mut Session, outcome: &Outcome) {
+    session.until("the verdict", 10 * MINUTE, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
+    let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };
+    assert_eq!(verdict.outcome, *outcome, "{verdict:?}");
+}
+
+/// The text and the keys of the page of the action.
+fn told(app: &App) -> (String, Vec<(&'static str, &'static str)>) {
+    let page = page(app, &Overlay::Action { scroll: 0 }, 200).expect("a page");
+    let text: Vec<String> = page.lines.iter().map(hatui::app::Line::words).collect();
+    (text.join("\n"), page.keys.to_vec())
+}
+
+fn begun(app: &App) -> bool {
+    matches!(stage(app), Some(Stage::Running { execution, .. }) if execution.has_begun())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_move_from_the_menu_to_the_verdict() {
+    let mut session = Session::start("two-nodes").await;
+    pass(&mut session).await;
+    session.press(&keys("m"));
+    assert!(matches!(session.app.screen().overlays.last(), Some(Overlay::Choose { .. })));
+    shown("choose", &mut session);
+    session.press(&[Key::Esc]);
+    say(&mut session, "resource move web ha-node-1");
+    assert!(matches!(stage(&session.app), Some(Stage::Refused { .. })));
+    shown("refused", &mut session);
+    assert_eq!(told(&session.app).0, "nothing to do: web already runs on ha-node-1");
+    session.press(&[Key::Esc]);
+    say(&mut session, "resource move web ha-node-2");
+    assert!(matches!(stage(&session.app), Some(Stage::Previewing { .. })));
+    shown("previewing", &mut session);
+    session.press(&[Key::Esc]);
+    ready(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
+    shown("ready-confirm", &mut session);
+    let (text, keys) = told(&session.app);
+    let place = |words: &str| text.find(words).unwrap_or_else(|| panic!("{words} is not in\n{text}"));
+    assert!(place("stop web-app on ha-node-1") < place("demote store on ha-node-1"));
+    assert!(place("demote store on ha-node-1") < place("promote store on ha-node-2"));
+    assert!(text.starts_with("  ▸[ Cancel ]") && text.contains("  web interrupted\n"), "{text}");
+    assert!(keys.contains(&("Enter", "cancel")), "{keys:?}");
+    session.press(&[Key::Tab]);
+    assert!(told(&session.app).1.contains(&("Enter", "run")));
+    session.press(&[Key::Enter]);
+    session.until("the first step", MINUTE, begun).await;
+    shown("running", &mut session);
+    over(&mut session, &Outcome::Done).await;
+    shown("over-done", &mut session);
+    session.press(&[Key::Esc, Key::Char('T')]);
+    shown("times", &mut session);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_preview_scrolls_by_letters_and_shows_the_progress_once_it_is_confirmed() {
+    let mut session = Session::start("two-nodes").await;
+    pass(&mut session).await;
+    ready(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
+    let scrolled = |app: &App| match app.screen().overlays.last() {
+        Some(Overlay::Action { scroll }) => *scroll,
+        other => panic!("not the page of the action: {other:?}"),
+    };
+    let kept = |app: &App| {
+        let plan = stage(app).and_then(Stage::plan);
+        plan.is_some_and(|plan| matches!(plan.intent, Intent::Move { keep: true, .. }))
+    };
+    session.press(&keys("jjjk"));
+    assert_eq!((scrolled(&session.app), kept(&session.app)), (2, false));
+    for (key, keeps) in [(Key::Char('p'), true), (Key::Ctrl('p'), false)] {
+        session.press(&[key]);
+        assert_eq!(kept(&session.app), keeps);
+        session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
+    }
+    session.press(&keys("jjj"));
+    session.press(&[Key::Tab, Key::Enter]);
+    assert!(matches!(stage(&session.app), Some(Stage::Running { .. })), "not confirmed");
+    assert_eq!(scrolled(&session.app), 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_refused_action_is_planned_again_once_it_is_possible() {
+    let mut session = Session::start("two-nodes").await;
+    pass(&mut session).await;
+    session.demo.inject('k').unwrap();
+    let fenced = |app: &App| app.live().picture().nodes.iter().any(|row| row.state == NodeState::Offline);
+    session.until("the fenced node", MINUTE, fenced).await;
+    say(&mut session, "resource move web ha-node-1");
+    let Some(Stage::Refused { refusal, .. }) = stage(&session.app) else { panic!("it is not refused") };
+    let offline = refusal.clone();
+    assert_eq!(offline.reasons[0].words.as_str(), "ha-node-1 is offline");
+    let other = |app: &App| !matches!(stage(app), Some(Stage::Refused { refusal, .. }) if *refusal == offline);
+    session.until("another word", MINUTE, other).await;
+    session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
+    shown("ready-at-last", &mut session);
+    let (text, keys) = told(&session.app);
+    assert!(text.starts_with("  ✗ not possible yet: store on ha-node-1: disk "), "{text}");
+    assert!(!text.contains("possible now") && !keys.iter().any(|(key, _)| *key == "Enter"), "{text}");
+    // The remarks of an open preview are refreshed.
+    let fetched = |app: &App| {
+        let Some(Stage::Ready { plan, .. }) = stage(app) else { return None };
+        let mut words = plan.remarks.iter().map(|remark| remark.words.clone());
+        words.find(|words| words.contains("disk Inconsistent, SyncTarget"))
+    };
+    session.until("a resync", MINUTE, |app| fetched(app).is_some()).await;
+    let first = fetched(&session.app);
+    let further = |app: &App| fetched(app).is_some() && fetched(app) != first;
+    session.until("another percentage", MINUTE, further).await;
+    session.until("a page that stands", MINUTE, has_stood).await;
+    session.press(&[Key::Esc]);
+    assert!(stage(&session.app).is_none(), "the page is still open");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_wrong_name_runs_nothing() {
+    let mut session = Session::start("two-nodes").await;
+    pass(&mut session).await;
+    ready(&mut session, "stonith fence ha-node-2", Danger::Name).await;
+    shown("ready-name", &mut session);
+    session.press(&keys("ha-node-1"));
+    session.press(&[Key::Enter]);
+    assert!(matches!(stage(&session.app), Some(Stage::Ready { .. })), "the action was started");
+    assert!(session.app.screen().notice.as_deref().unwrap().contains("wrong name"));
+    shown("wrong-name", &mut session);
+    session.press(&[Key::Backspace, Key::Char('2'), Key::Enter]);
+    session.until("the first step", MINUTE, begun).await;
+    assert!(matches!(stage(&session.app), Some(Stage::Running { .. })), "the right name was refused");
+}
+
+#[tokio::test(start_paused = true)]
+async fn confirming_a_fenced_node_needs_a_name_and_a_statement() {
+    let mut session = Session::start("two-nodes").await;
+    pass(&mut session).await;
+    // Its fence device is broken: only a person can check that it is off.
+    session.demo.inject('1').unwrap();
+    session.demo.inject('k').unwrap();
+    let unclean = |app: &App| app.live().picture().nodes.iter().any(|row| row.state.is_unclean());
+    session.until("an unclean node", MINUTE, unclean).await;
+    pass(&mut session).await;
+    ready(&mut session, "stonith confirm ha-node-1", Danger::Statement).await;
+    shown("ready-statement", &mut session);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_stopped_move() {
+    let mut session = Session::start("two-nodes").await;
+    pass(&mut session).await;
+    ready(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
+    session.press(&[Key::Tab, Key::Enter]);
+    session.until("the first step", MINUTE, begun).await;
+    session.press(&keys("x"));
+    over(&mut session, &Outcome::Cancelled).await;
+    shown("over-cancelled", &mut session);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_node_fails_during_a_move() {
+    let mut session = Session::start("two-nodes").await;
+    pass(&mut session).await;
+    let moved = Danger::Confirm;
+    ready(&mut session, "resource move web ha-node-2", moved).await;
+    session.press(&[Key::Tab, Key::Enter]);
+    over(&mut session, &Outcome::Done).await;
+    session.press(&[Key::Esc]);
+    pass(&mut session).await;
+    ready(&mut session, "resource move web ha-node-1", moved).await;
+    let (text, _) = told(&session.app);
+    assert!(text.contains("  web down about "), "the first move was timed: {text}");
+    session.press(&[Key::Tab, Key::Enter]);
+    session.until("the first step", MINUTE, begun).await;
+    session.demo.inject('k').unwrap();
+    over(&mut session, &Outcome::NotDone).await;
+    shown("over-not-done", &mut session);
+    let (text, keys) = told(&session.app);
+    assert!(text.contains("  · ha-node-2 failed during \"add temporary constraint"), "{text}");
+    assert!(!text.contains("temporary changes were undone"), "{text}");
+    // It cannot move back to a node that was just fenced.
+    assert!(text.contains("\nNo undo:\n  ha-node-2 is ") && !keys.contains(&("u", "undo")), "{text}");
+}
+
+/// Whether all copies are connected and UpToDate, and no constraint of DRBD's handler is left.
+fn is_healthy_again(app: &App) -> bool {
+    let left = app.situation().location_ids().unwrap_or_default();
+    app.live().picture().replicas.iter().all(hatui::model::ReplicaSet::is_whole)
+        && !left.iter().any(|id| id.starts_with("drbd-fence-by-handler"))
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_split_brain_from_the_finding_to_the_end_of_the_resync() {
+    let mut session = Session::start("split-brain").await;
+    pass(&mut session).await;
+    shown("split-brain-found", &mut session);
+    session.press(&keys("6d"));
+    let read = |app: &App| app.copies().is_some_and(|copies| !copies.is_running());
+    session.until("the copies", MINUTE, read).await;
+    shown("split-brain-copies", &mut session);
+    session.press(&keys("f"));
+    session.until("the files", MINUTE, |app| app.copies().unwrap().files.values().all(Option::is_some)).await;
+    shown("split-brain-files", &mut session);
+    session.press(&[Key::Enter]);
+    session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
+    let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { panic!("no plan") };
+    assert_eq!((plan.confirmation.danger, plan.confirmation.name.as_str()), (Danger::Name, "ha-node-2"));
+    shown("split-brain-plan", &mut session);
+    // The node to keep is the wrong name.
+    session.press(&keys("ha-node-1"));
+    session.press(&[Key::Enter]);
+    assert!(matches!(stage(&session.app), Some(Stage::Ready { .. })), "the action was started");
+    assert!(session.app.screen().notice.as_deref().unwrap().contains("wrong name"));
+    session.press(&[Key::Backspace, Key::Char('2'), Key::Enter]);
+    over(&mut session, &Outcome::Done).await;
+    shown("split-brain-over", &mut session);
+    session.until("both copies", MINUTE, is_healthy_again).await;
+    assert!(session.app.live().picture().replicas[0].is_primary(&"ha-node-1".into()), "the service has moved");
+    session.press(&[Key::Esc]);
+    session.until("the copies, read again", MINUTE, |app| read(app) && app.copies().unwrap().files.is_empty()).await;
+    shown("split-brain-copies-after", &mut session);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_verify_ends_with_its_result_or_fails_with_the_connection() {
+    for (is_cut, outcome, note) in
+        [(false, Outcome::Done, "no differences"), (true, Outcome::NotDone, "connection lost")]
+    {
+        let mut session = Session::start("two-nodes").await;
+        pass(&mut session).await;
+        say(&mut session, "drbd verify store ha-node-1");
+        session.confirm("the verify").await;
+        let is_running =
+            |app: &App| app.live().picture().replicas[0].volumes[0].syncs.iter().any(|sync| sync.done > Some(1000));
+        session.until("progress", MINUTE, is_running).await;
+        assert!(told(&session.app).0.contains("verify at 1"));
+        if is_cut {
+            session.demo.inject('d').unwrap();
+        }
+        session.until("the end", MINUTE * 5, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
+        let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };
+        assert!(verdict.outcome == outcome && verdict.notes[0].ends_with(note), "{verdict:?}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_copy_of_a_lost_node_is_not_compared() {
+    let mut session = Session::start("two-nodes").await;
+    pass(&mut session).await;
+    for fault in ['1', 'k'] {
+        session.demo.inject(fault).unwrap();
+    }
+    let later = session.clock.now() + MINUTE / 2;
+    session.until("half a minute", MINUTE, |app| app.now() >= later).await;
+    session.press(&keys("D"));
+    session.until("the copies", MINUTE, |app| !app.copies().unwrap().is_running()).await;
+    shown("copies-of-a-lost-node", &mut session);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_service_moves_to_the_copy_that_is_kept() {
+    let mut session = Session::start("two-nodes").await;
+    pass(&mut session).await;
+    session.demo.inject('b').unwrap();
+    let split = |app: &App| app.live().picture().replicas[0].split().is_some();
+    session.until("a split brain", MINUTE, split).await;
+    // The copies are read first.
+    say(&mut session, "drbd resolve store --keep ha-node-2");
+    session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
+    let (text, _) = told(&session.app);
+    assert!(text.contains("promote store on ha-node-2") && text.contains("changed on ha-node-1"), "{text}");
+    session.carry_out_until_over("the end of the split brain").await;
+    let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };
+    assert_eq!(verdict.outcome, Outcome::Done, "{verdict:?}");
+    session.until("both copies", MINUTE, is_healthy_again).await;
+    assert!(session.app.live().picture().replicas[0].is_primary(&"ha-node-2".into()), "the service has not moved");
+}

@@ -1,0 +1,193 @@
+//! Running plans with a fault at each step: the commands, temporary changes that are left, and the verdict.
+
+#![expect(clippy::expect_used, reason = "a situation that is written wrongly ends the test")]
+
+mod deeds;
+mod driver;
+mod faults;
+mod watch;
+
+use std::fmt::Write as _;
+
+use crate::support::world;
+use deeds::{DEEDS, Deed, Effect};
+use driver::{Report, drive, version};
+use faults::{FAULTS, Fault};
+use hatui::action::{Execution, Order, Preview, parse, plan};
+use hatui::wire::Exit;
+use world::World;
+
+/// The report as text.
+fn told(report: &Report) -> String {
+    let mut text = format!("  {} after {} s", report.verdict.outcome.word(), report.verdict.took.as_secs());
+    if let hatui::action::Outcome::Moved(moved) = &report.verdict.outcome {
+        for one in moved {
+            let _ = write!(text, "; {one}");
+        }
+    }
+    text.push('\n');
+    for note in &report.verdict.notes {
+        let _ = writeln!(text, "    - {note}");
+    }
+    let mut ran: Vec<String> = Vec::new();
+    for same in report.ran.chunk_by(|a, b| a == b) {
+        let times = if same.len() == 1 { String::new() } else { format!(" ({} times)", same.len()) };
+        ran.push(format!("{} {}{times}", same[0].0 + 1, same[0].1));
+    }
+    let _ = writeln!(text, "    ran: {}", if ran.is_empty() { "nothing".to_owned() } else { ran.join(", ") });
+    if !report.left.is_empty() {
+        let left: Vec<String> = report.left.iter().map(hatui::action::Left::words).collect();
+        let _ = writeln!(text, "    left: {}", left.join(", "));
+    }
+    text
+}
+
+/// The conditions that must hold with any fault.
+fn holds(deed: &str, fault: Fault, step: usize, report: &Report) {
+    let what = format!("{deed}: {fault:?} at step {}: {:?}", step + 1, report.verdict);
+    // A command that may have run is never run again.
+    for (at, (number, _)) in report.ran.iter().enumerate() {
+        let mut before = report.ran[..at].iter().filter(|(other, _)| other == number);
+        assert!(before.all(|(_, exit)| exit.starts_with("not started")), "run again: {what}");
+    }
+    // The action ends.
+    assert!(report.verdict.took.as_secs() < 20 * 60, "it takes too long: {what}");
+    // Each temporary change is undone, or the verdict reports it.
+    let said = report.verdict.notes.iter().any(|note| note.starts_with("not undone: "));
+    assert_eq!(report.left.is_empty(), !said, "the journal and the notes differ: {what}");
+    // A constraint that still exists is in the journal.
+    assert!(!report.lease_there || said || deed == "move-for-good", "constraint left without a note: {what}");
+    // If something had changed since the preview, nothing was run.
+    if matches!(report.verdict.outcome, hatui::action::Outcome::Moved(_)) {
+        assert!(report.ran.is_empty(), "command run after a change: {what}");
+    }
+    // What did not take effect was not undone either.
+    let has = |words: &str| report.verdict.notes.iter().any(|note| note.contains(words));
+    assert!(!has("it did not take effect") || !has("temporary changes were undone"), "contradiction: {what}");
+    // Every verdict except a full success has a note.
+    let moved = matches!(report.verdict.outcome, hatui::action::Outcome::Moved(_));
+    let done = report.verdict.outcome == hatui::action::Outcome::Done;
+    assert!(done || moved || !report.verdict.notes.is_empty(), "no cause given: {what}");
+    assert!(!report.asked_the_victim, "command run on the node to be fenced: {what}");
+}
+
+#[test]
+fn every_step_of_every_plan_survives_every_fault() {
+    for deed in DEEDS {
+        let mut text = format!("{}\n", deed.words);
+        for fault in FAULTS {
+            for step in 0..deed.steps.len() {
+                if fault.once && step > 0 {
+                    continue;
+                }
+                let report = drive(deed, fault.fault, step);
+                holds(deed.name, fault.fault, step, &report);
+                let at =
+                    if deed.steps.len() == 1 || fault.once { String::new() } else { format!(", step {}", step + 1) };
+                let _ = write!(text, "\n> {}{at}\n{}", fault.words, told(&report));
+            }
+        }
+        insta::with_settings!({ snapshot_path => "../../snapshots/plans", prepend_module_to_snapshot => false, omit_expression => true }, {
+            insta::assert_snapshot!(format!("executions-{}", deed.name), text);
+        });
+    }
+}
+
+#[test]
+fn every_plan_succeeds_without_a_fault() {
+    for deed in DEEDS {
+        if deed.name == "drbd-connect" {
+            continue;
+        }
+        let report = drive(deed, Fault::None, 0);
+        assert_eq!(report.verdict.outcome, hatui::action::Outcome::Done, "{}: {:?}", deed.name, report.verdict);
+        assert_eq!(report.ran.len(), deed.steps.len(), "{}", deed.name);
+        assert!(report.left.is_empty(), "{}", deed.name);
+    }
+}
+
+/// The end of a temporary standby does not change the configuration.
+#[test]
+fn a_standby_of_two_nodes_ends_whether_or_not_the_epoch_moves() {
+    let deed = Deed {
+        name: "online-of-two",
+        situation: "plans: two nodes of three are in standby",
+        words: "node online ha-node-2 ha-node-3",
+        steps: &[
+            Effect {
+                told: "nodes = { ha-node-2 = \"online\" }",
+                then: "resources = { \"db-clone+/db\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\", \"Stopped\"] }",
+            },
+            Effect {
+                told: "nodes = { ha-node-3 = \"online\" }",
+                then: "resources = { \"db-clone+/db\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\", \"Unpromoted ha-node-3\"] }",
+            },
+        ],
+    };
+    for fault in [Fault::None, Fault::EpochStays] {
+        let report = drive(&deed, fault, 0);
+        assert_eq!(report.verdict.outcome, hatui::action::Outcome::Done, "{fault:?}: {:?}", report.verdict);
+        assert_eq!(report.ran.len(), 2, "{fault:?}");
+    }
+    // A change by others is still detected.
+    let report = drive(&deed, Fault::ConfigurationMovesBefore, 1);
+    assert_eq!(report.verdict.outcome, hatui::action::Outcome::NotDone, "{:?}", report.verdict);
+    assert_eq!(report.ran.len(), 1);
+}
+
+/// A daemon that restarts refuses queries for a moment.
+#[test]
+fn the_check_before_a_step_is_repeated_after_a_pause_not_at_once() {
+    let mut world = World::named("three nodes, healthy");
+    let intent = parse("node standby ha-node-1", world.situation()).expect("an action");
+    let preview = Preview { revision: Some(version(&world)), ..Preview::default() };
+    let plan = plan(&intent, world.situation()).expect("a plan").previewed(&preview, world.situation());
+    let (mut execution, mut orders) = Execution::start(plan, &preview, world.situation());
+    let mut checks = Vec::new();
+    for second in 0..10 {
+        for order in core::mem::take(&mut orders) {
+            let Order::Run { tag, changes: false, .. } = order else { panic!("run without a check: {order:?}") };
+            checks.push(second);
+            let said = b"Could not connect to controller: Connection refused";
+            let more = execution.ran(tag, &Exit::Code(102), b"", said, world.situation());
+            assert!(more.is_empty(), "no pause: {more:?}");
+        }
+        world.pass(1);
+        orders = execution.look(world.situation());
+    }
+    assert_eq!(checks, [0, 1, 3]);
+    let verdict = execution.verdict().expect("a verdict");
+    assert!(verdict.notes[0].starts_with("CIB version unknown: exit 102"), "{verdict:?}");
+}
+
+/// The status shows the constraints up to some seconds late.
+#[test]
+fn a_move_cancelled_at_once_removes_its_constraint_although_the_status_shows_the_expired_one() {
+    let mut world = World::named("plans: an earlier move left an expired constraint");
+    let intent = parse("resource move web ha-node-2", world.situation()).expect("an action");
+    let preview = Preview { revision: Some(version(&world)), ..Preview::default() };
+    let plan = plan(&intent, world.situation()).expect("a plan").previewed(&preview, world.situation());
+    let (mut execution, mut orders) = Execution::start(plan, &preview, world.situation());
+    let mut ran: Vec<String> = Vec::new();
+    while execution.verdict().is_none() {
+        let Some(order) = orders.pop() else {
+            assert_eq!(ran.len(), 2, "{ran:?}");
+            orders = execution.cancel(world.situation());
+            assert!(!orders.is_empty() || execution.verdict().is_some(), "not cancelled");
+            continue;
+        };
+        let Order::Run { tag, argv, changes, .. } = order else { continue };
+        let mut cib = String::new();
+        if changes {
+            ran.push(argv.to_string());
+            world.bump(1);
+        } else {
+            let version = version(&world);
+            cib =
+                format!("<cib admin_epoch=\"{}\" epoch=\"{}\" num_updates=\"0\"/>", version.admin_epoch, version.epoch);
+        }
+        orders = execution.ran(tag, &Exit::Code(0), cib.as_bytes(), b"", world.situation());
+    }
+    let [_, created, removed] = ran.as_slice() else { panic!("{ran:?}") };
+    assert!(created.starts_with("cibadmin --create") && removed.starts_with("cibadmin --delete"), "{ran:?}");
+}

@@ -1,0 +1,157 @@
+//! Findings, headline and event log for each situation: the cases in `findings/`, run against the model.
+
+#![expect(clippy::unwrap_used, clippy::expect_used, reason = "an invalid situation ends the test")]
+
+mod picture;
+
+use std::collections::BTreeSet;
+
+use crate::support::cases::play;
+use crate::support::cases::situation;
+use play::{Order, play};
+use situation::{Base, Case, File};
+
+/// The cases, by file.
+fn cases() -> Vec<(&'static str, Case)> {
+    let files = [
+        ("well", include_str!("findings/well.toml")),
+        ("nodes", include_str!("findings/nodes.toml")),
+        ("quorum", include_str!("findings/quorum.toml")),
+        ("fencing", include_str!("findings/fencing.toml")),
+        ("resources", include_str!("findings/resources.toml")),
+        ("replication", include_str!("findings/replication.toml")),
+        ("links", include_str!("findings/links.toml")),
+        ("config", include_str!("findings/config.toml")),
+        ("feeds", include_str!("findings/feeds.toml")),
+        ("hosts", include_str!("findings/hosts.toml")),
+        ("log", include_str!("findings/log.toml")),
+    ];
+    let mut all = Vec::new();
+    for (name, text) in files {
+        let file: File = toml::from_str(text).unwrap_or_else(|error| panic!("{name}.toml: {error}"));
+        all.extend(file.case.into_iter().map(|case| (name, case)));
+    }
+    all
+}
+
+fn lines(of: &[String]) -> String {
+    let quoted: Vec<String> = of.iter().map(|line| format!("    {line:?},")).collect();
+    if quoted.is_empty() { "    (nothing)".to_owned() } else { quoted.join("\n") }
+}
+
+#[test]
+fn every_case_has_exactly_its_findings() {
+    let mut wrong: Vec<String> = Vec::new();
+    for (file, case) in cases() {
+        let seen = play(&case, Order::Named);
+        let mut differ = |what: &str, expected: &[String], found: &[String]| {
+            if expected != found {
+                let (expected, found) = (lines(expected), lines(found));
+                wrong.push(format!("{file}.toml: {}\n  {what} expected:\n{expected}\n  found:\n{found}", case.name));
+            }
+        };
+        differ("findings", &case.findings, &seen.findings);
+        if let Some(fix) = &case.fix {
+            let steps: Vec<String> = seen.raw.iter().flat_map(|it| &it.help).map(ToString::to_string).collect();
+            if !steps.contains(fix) {
+                differ("fix", std::slice::from_ref(fix), &steps);
+            }
+        }
+        if let Some(log) = &case.log {
+            differ("log", log, &seen.log);
+        }
+        if let Some(unknown) = &case.unknown {
+            differ("unknown", unknown, &seen.unknown);
+        }
+        if let Some(verdict) = &case.verdict {
+            differ("verdict", std::slice::from_ref(verdict), std::slice::from_ref(&seen.verdict));
+        }
+        if let Some(headline) = &case.headline {
+            differ("headline", std::slice::from_ref(headline), std::slice::from_ref(&seen.headline));
+        }
+    }
+    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn the_order_of_the_nodes_changes_nothing() {
+    for (file, case) in cases() {
+        let first = play(&case, Order::Named);
+        for order in [Order::Reversed, Order::Rotated] {
+            let other = play(&case, order);
+            assert_eq!(first.findings, other.findings, "{file}.toml: {}: {order:?}", case.name);
+            assert_eq!(first.headline, other.headline, "{file}.toml: {}: {order:?}", case.name);
+        }
+    }
+}
+
+#[test]
+fn repeated_data_changes_nothing() {
+    for (file, case) in cases() {
+        let (once, twice) = (play(&case, Order::Named), play(&case, Order::Twice));
+        assert_eq!(once.findings, twice.findings, "{file}.toml: {}", case.name);
+        assert_eq!(once.log, twice.log, "{file}.toml: {}", case.name);
+        assert_eq!(once.since, twice.since, "{file}.toml: {}", case.name);
+    }
+}
+
+#[test]
+fn every_rule_fires_in_some_case() {
+    let fired: BTreeSet<String> = cases()
+        .into_iter()
+        .flat_map(|(_, case)| case.findings)
+        .filter_map(|line| Some(line.split(' ').nth(1)?.to_owned()))
+        .collect();
+    let silent: Vec<&str> = hatui::model::findings::rule_names().filter(|rule| !fired.contains(*rule)).collect();
+    assert!(silent.is_empty(), "no case shows: {silent:?}");
+}
+
+#[test]
+fn without_data_every_rule_is_unknown() {
+    let case = Case { base: Base::Unheard, ..cases().into_iter().next().expect("a case").1 };
+    let unknown: BTreeSet<String> = play(&case, Order::Named).unknown.into_iter().collect();
+    // Rules about hatui's own connections need no data.
+    let own = [
+        "cluster-down",
+        "blind",
+        "views-differ",
+        "other-cluster",
+        "node-refused",
+        "node-silent",
+        "data-stale",
+        "not-permitted",
+        "tool-missing",
+        "service-down",
+        "tool-failed",
+        "unreadable",
+        "nameless",
+        "not-monitored",
+    ];
+    for rule in hatui::model::findings::rule_names().filter(|rule| !own.contains(rule)) {
+        assert!(
+            unknown.iter().any(|line| line.starts_with(&format!("{rule}: "))),
+            "{rule} counts missing data as healthy"
+        );
+    }
+}
+
+#[test]
+fn titles_fit_a_line_of_eighty_columns() {
+    // The list needs two columns for the sign.
+    for (file, case) in cases() {
+        for line in &case.findings {
+            let words = line.split_once(": ").expect("words").1;
+            assert!(words.chars().count() <= 78, "{file}.toml: {} ({} columns)", words, words.chars().count());
+        }
+    }
+}
+
+#[test]
+fn every_finding_has_evidence_or_a_fix() {
+    for (file, case) in cases() {
+        for finding in play(&case, Order::Named).raw {
+            let says = !finding.evidence.is_empty() || !finding.help.is_empty();
+            assert!(says, "{file}.toml: {}: {} has neither evidence nor fix", case.name, finding.key.rule);
+        }
+    }
+}

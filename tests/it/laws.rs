@@ -1,0 +1,310 @@
+//! The five laws of provisioning, for random machines, orders and interruptions.
+//!
+//! Each run tries 512 situations; with `HATUI_LONG=1`, 12,000.
+//!
+//! Laws 4 and 5 are checked by the simulated machines after every command.
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a wrong cluster file ends the test; HATUI_LONG")]
+
+mod changes;
+mod site;
+
+use std::time::Duration;
+
+use crate::support::given;
+use hatui::provision::{Job, Machine, Spec, adopt, plan};
+use hatui::report::provision_text;
+use hatui::sim::machines::{Before, Done, Mishap, Past, SimulatedMachines};
+use hatui::wire::Stamp;
+use proptest::array::uniform2;
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::sample::{select, subsequence};
+use proptest::test_runner::RngSeed;
+use regex::Regex;
+use site::{End, HOSTS, Interruption, Site, Task};
+
+const START: Stamp = Stamp::from_secs(1_800_000_000);
+
+/// Machines that a cluster can be made of.
+#[derive(Debug, Clone)]
+struct Situation {
+    /// Whether hatui makes them. Otherwise they exist, and the rest describes them.
+    is_made: bool,
+    /// Whether each machine that hatui makes has its own libvirt host.
+    is_spread: bool,
+    packages: [Vec<&'static str>; 2],
+    /// Whether the packages started a cluster of their own.
+    has_default: [bool; 2],
+    /// The order of the steps.
+    order: u64,
+}
+
+/// What must not be touched.
+#[derive(Debug, Clone, Copy)]
+enum Obstacle {
+    /// Something is on the data disk.
+    Signature(&'static str),
+    /// Someone uses a cluster on the machine.
+    Cluster,
+}
+
+fn situation() -> impl Strategy<Value = Situation> {
+    let packages = subsequence(vec!["corosync", "drbd-utils", "pacemaker-cli-utils", "psmisc"], 0..=4);
+    (any::<(bool, bool)>(), uniform2(packages), uniform2(any::<bool>()), any::<u64>()).prop_map(
+        |((is_made, is_spread), packages, has_default, order)| Situation {
+            is_made,
+            is_spread,
+            packages,
+            has_default,
+            order,
+        },
+    )
+}
+
+/// The number of a step, and what happens then.
+fn interruption() -> impl Strategy<Value = (usize, Interruption)> {
+    let mishaps = [
+        Mishap::PowerCut(Done::No),
+        Mishap::PowerCut(Done::Half),
+        Mishap::PowerCut(Done::Yes),
+        Mishap::ConnectionLost,
+        Mishap::Fails,
+        Mishap::Hangs,
+        Mishap::FullDisk,
+    ];
+    let all = mishaps.into_iter().map(Interruption::Mishap).chain([Interruption::Killed]);
+    (0..80_usize, select(all.collect::<Vec<_>>()))
+}
+
+fn obstacle() -> impl Strategy<Value = Obstacle> {
+    let signatures = ["ext4", "xfs", "drbd", "LVM2_member", "gpt", "dos"].map(Obstacle::Signature);
+    select(signatures.into_iter().chain([Obstacle::Cluster]).collect::<Vec<_>>())
+}
+
+impl Situation {
+    fn site(&self) -> Site {
+        self.site_with(&[None, None])
+    }
+
+    fn site_with(&self, obstacles: &[Option<Obstacle>; 2]) -> Site {
+        let fresh = given::facts([Machine::default(), Machine::default()]).fresh;
+        let spec = match (self.is_made, self.is_spread) {
+            (true, true) => changes::spec("made pdus hosts"),
+            (true, false) => given::made(),
+            (false, _) => given::existing(),
+        };
+        let world = if self.is_made {
+            let addresses = spec.nodes.iter().map(|node| (node.name.clone(), node.address)).collect();
+            SimulatedMachines::with_hosts(&HOSTS, "debian-12-genericcloud-amd64.qcow2", addresses, START)
+        } else {
+            SimulatedMachines::new(&[0, 1].map(|at| self.before(&spec, at, obstacles[at])), START)
+        };
+        Site::new(spec, world, fresh, self.order)
+    }
+
+    fn before(&self, spec: &Spec, at: usize, obstacle: Option<Obstacle>) -> Before {
+        let (signatures, past) = match obstacle {
+            Some(Obstacle::Signature(signature)) => (vec![signature.to_owned()], Past::None),
+            Some(Obstacle::Cluster) => (Vec::new(), Past::Foreign),
+            None if self.has_default[at] => (Vec::new(), Past::Default),
+            None => (Vec::new(), Past::None),
+        };
+        Before {
+            name: spec.nodes[at].name.clone(),
+            address: spec.nodes[at].address,
+            bmc: format!("10.0.0.{}", 11 + at),
+            disk: 4 << 30,
+            signatures,
+            packages: self.packages[at].iter().map(|name| (*name).to_owned()).collect(),
+            past,
+        }
+    }
+}
+
+/// Whether a law was kept.
+fn keeps(site: &Site, law: u8) -> bool {
+    site.world.breaches().iter().all(|breach| breach.law != law)
+}
+
+/// Turns all machines that do not answer off and on again, and those with a full disk.
+fn repair(site: &mut Site, interruption: Interruption) {
+    for place in site.places() {
+        let is_full = matches!(interruption, Interruption::Mishap(Mishap::FullDisk));
+        if is_full || !site.world.answers(&place) {
+            site.world.repair(&place);
+            site.world.pass(Duration::from_mins(1));
+        }
+    }
+}
+
+fn cases() -> ProptestConfig {
+    let is_long = std::env::var_os("HATUI_LONG").is_some_and(|value| value == "1");
+    // Each change is judged by the same situations; the long form searches for new ones.
+    let (cases, rng_seed) = if is_long { (1500, RngSeed::Random) } else { (64, RngSeed::Fixed(1)) };
+    ProptestConfig { cases, rng_seed, failure_persistence: None, max_shrink_iters: 500, ..ProptestConfig::default() }
+}
+
+/// Simulated machines report all their packages. The program on real ones reports a selection: a package that is not in
+/// it would be installed again and again.
+#[test]
+fn every_package_that_a_plan_installs_is_reported() {
+    let program = include_str!("../../src/provision/facts.sh");
+    let lists = Regex::new(r"matter\+?='([^']*)'").unwrap();
+    let names: String = lists.captures_iter(program).map(|found| found[1].to_owned()).collect();
+    let is_reported = Regex::new(&format!("^({names})$")).unwrap();
+    let situation = Situation {
+        is_made: false,
+        is_spread: false,
+        packages: [Vec::new(), Vec::new()],
+        has_default: [false; 2],
+        order: 0,
+    };
+    let mut site = situation.site();
+    let facts = site.read();
+    let steps = plan(&site.spec, &facts).steps;
+    let installed =
+        steps.iter().filter_map(|step| if let Job::Install(names) = &step.job { Some(names) } else { None });
+    let installed: Vec<&String> = installed.flatten().collect();
+    assert!(!installed.is_empty());
+    let silent: Vec<_> = installed.into_iter().filter(|name| !is_reported.is_match(name)).collect();
+    assert!(silent.is_empty(), "facts.sh does not report {silent:?}");
+}
+
+proptest! {
+    #![proptest_config(cases())]
+
+    #[test]
+    fn law_1_after_apply_the_plan_is_empty_and_the_service_runs(situation in situation()) {
+        let mut site = situation.site();
+        let end = site.apply(None);
+        prop_assert!(end == End::Done && site.world.service().is_ok(), "{}", site.story(&end));
+        site.world.pass(Duration::from_hours(1));
+        let facts = site.read();
+        let later = plan(&site.spec, &facts);
+        prop_assert!(later.steps.is_empty(), "{}", provision_text(&site.spec, &facts, &later));
+    }
+
+    #[test]
+    fn law_2_an_interrupted_run_reaches_the_same_end_or_names_the_machine(
+        situation in situation(),
+        interruptions in vec(interruption(), 1..3),
+    ) {
+        let mut site = situation.site();
+        for (at, interruption) in interruptions {
+            site.apply(Some((at, interruption)));
+            let down = site.places().into_iter().find(|place| !site.world.answers(place));
+            if let Some(down) = down.filter(|down| !situation.is_made || HOSTS.contains(&down.as_str())) {
+                let end = site.apply(None);
+                prop_assert!(Site::names_unread(&end, &down), "{down} is down: {}", site.story(&end));
+            }
+            repair(&mut site, interruption);
+        }
+        let end = site.apply(None);
+        prop_assert!(end == End::Done && site.world.service().is_ok(), "{}", site.story(&end));
+        let mut other = situation.site();
+        other.apply(None);
+        let (found, expected) = (site.result(), other.result());
+        let more: Vec<_> = found.iter().filter(|line| !expected.contains(line)).collect();
+        let less: Vec<_> = expected.iter().filter(|line| !found.contains(line)).collect();
+        prop_assert!(more.is_empty() && less.is_empty(), "new: {more:#?}\nmissing: {less:#?}\n{}", site.story(&end));
+    }
+
+    #[test]
+    fn law_3_a_running_cluster_can_be_described_without_changing_it(situation in situation(), is_own in any::<bool>()) {
+        let mut site = situation.site();
+        let end = site.apply(None);
+        prop_assert!(end == End::Done, "{}", site.story(&end));
+        if !is_own {
+            site.world.disown();
+        }
+        let mut facts = site.read();
+        facts.hosts.clear();
+        let draft = adopt(&facts);
+        let spec = Spec::of(&draft);
+        prop_assert!(spec.is_ok(), "{spec:?}\n{draft:#?}");
+        let spec = spec.unwrap();
+        let plan = plan(&spec, &facts);
+        let text = provision_text(&spec, &facts, &plan);
+        prop_assert!(!plan.is_refused() && plan.steps.is_empty(), "{draft:#?}\n{text}");
+    }
+
+    #[test]
+    fn law_4_nothing_of_someone_else_is_changed(
+        situation in situation(),
+        obstacles in uniform2(proptest::option::of(obstacle())),
+        interruption in interruption(),
+    ) {
+        let situation = Situation { is_made: false, ..situation };
+        let mut site = situation.site_with(&obstacles);
+        let end = site.apply(Some(interruption));
+        if obstacles.iter().any(Option::is_some) {
+            prop_assert!(matches!(end, End::Refused(_)), "{obstacles:?}: {}", site.story(&end));
+        }
+        repair(&mut site, interruption.1);
+        let end = site.apply(None);
+        prop_assert!(keeps(&site, 4), "{}", site.story(&end));
+    }
+
+    #[test]
+    fn law_5_one_complete_copy_has_every_acknowledged_write(
+        situation in situation(),
+        events in vec((0..2_usize, 0..4_u8, interruption()), 1..6),
+    ) {
+        let mut site = situation.site();
+        let mut end = site.apply(None);
+        prop_assert!(end == End::Done, "{}", site.story(&end));
+        for (at, event, interruption) in events {
+            let name = site.spec.nodes[at].name.clone();
+            match event {
+                0 => site.world.cut_power(&name),
+                1 => {
+                    site.world.replace_disk(&name);
+                }
+                2 => repair(&mut site, interruption.1),
+                _ => end = site.apply(Some(interruption)),
+            }
+            site.world.pass(Duration::from_mins(1));
+            // The service writes.
+            site.read();
+        }
+        repair(&mut site, Interruption::Killed);
+        site.apply(None);
+        prop_assert!(keeps(&site, 5), "{}", site.story(&end));
+    }
+
+    #[test]
+    fn an_interrupted_replacement_and_removal_are_completed_without_loss(
+        situation in situation(),
+        dead in 0..2_usize,
+        (first, second) in (interruption(), interruption()),
+    ) {
+        let mut site = situation.site();
+        site.apply(None);
+        let name = site.spec.nodes[dead].name.clone();
+        if situation.is_made {
+            site.world.cut_power(&name);
+            site.world.pass(Duration::from_mins(1));
+            site.renew_keys();
+            site.task = Task::Replace(dead);
+        } else {
+            site.world.replace_disk(&name);
+        }
+        site.apply(Some((first.0 / 2, first.1)));
+        repair(&mut site, first.1);
+        site.task = Task::Apply;
+        let end = site.apply(None);
+        site.world.pass(Duration::from_mins(1));
+        let is_whole = end == End::Done && site.world.service().is_ok() && site.world.breaches().is_empty();
+        // If the only good copy lost its power before the resync, it must be seen first.
+        prop_assume!(!matches!(end, End::Refused(_)) || !site.world.breaches().is_empty());
+        prop_assert!(is_whole, "{}", site.story(&end));
+        site.task = Task::Destroy;
+        site.apply(Some((second.0 / 4, second.1)));
+        repair(&mut site, second.1);
+        let end = site.apply(None);
+        let facts = site.read();
+        let is_left = |machine: &Machine| machine.files.keys().any(|path| path.starts_with("/etc/hatui"));
+        let is_clean = site.spec.places().into_iter().filter_map(|place| facts.machine(place)).all(|one| !is_left(one));
+        prop_assert!(end == End::Done && is_clean && keeps(&site, 4), "{}", site.story(&end));
+    }
+}

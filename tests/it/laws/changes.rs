@@ -1,0 +1,450 @@
+//! The laws for every kind of cluster and of change: a cluster is built from one file, and then changed to another one.
+
+use std::time::Duration;
+
+use hatui::provision::{
+    Apply, ApplyOrder, Draft, Erasure, Facts, File, Job, Level, Machine, Outcome, Plan, Secret, Seen, Spec, State,
+    Step, adopt, destroy, plan, plan_erasing, replace,
+};
+use hatui::report::{provision_summary, provision_text};
+use hatui::sim::machines::{Before, Past, SimulatedMachines};
+use hatui::wire::Exit;
+use proptest::prelude::*;
+
+use super::site::{End, HOSTS, Site};
+use super::{START, given, interruption, repair};
+
+/// The name, the features before (`-`: no cluster yet), the features afterwards, and whether a service is interrupted.
+const CHANGES: &[(&str, &str, &str, bool)] = &[
+    ("three-nodes", "-", "made third volume", false),
+    ("installer", "-", "made installer udpu", false),
+    ("import", "-", "import", false),
+    ("three-copies", "-", "third nine copies", false),
+    ("tiebreaker", "-", "third nine tiebreaker", false),
+    ("diskless-sbd", "-", "qdevice watchdog", false),
+    ("add-node", "made", "made third", false),
+    ("add-fourth-node", "third", "third fourth", false),
+    ("remove-node", "made third", "made third without-third", false),
+    ("remove-node-with-copy", "third", "third without-first", true),
+    ("add-node-and-host", "made pdus hosts", "made pdus third hosts", false),
+    ("remove-node-and-host", "made pdus third hosts", "made pdus third hosts without-third", false),
+    ("add-copy", "third nine", "third nine copies", false),
+    ("add-volume", "made", "made volume", false),
+    ("add-volume-and-node", "", "third volume", false),
+    ("remove-volume", "volume", "volume without-volume", true),
+    ("grow", "made", "made larger", false),
+    ("add-link", "", "link", false),
+    ("remove-link", "link", "", false),
+    ("timeouts", "", "timeouts", false),
+    ("node-address", "", "moved", true),
+    ("transport", "udpu", "", true),
+    ("add-qdevice", "", "qdevice", true),
+    ("remove-qdevice", "qdevice", "", true),
+    ("remove-tiebreaker", "third nine tiebreaker", "third nine without-third", false),
+    ("add-pdus", "", "pdus", false),
+    ("remove-pdus", "pdus", "", false),
+    ("add-sbd", "", "sbd", true),
+    ("remove-sbd", "sbd", "", false),
+    ("to-nine", "", "nine", true),
+    ("to-nine-from-a-tarball", "", "nine-tarball", true),
+    ("to-nine-from-packages", "", "nine-packages", true),
+    ("add-xvm", "", "xvm", false),
+    ("add-scsi", "", "scsi", true),
+    ("pdus-before-the-watchdog", "-", "third pdus diskless", false),
+    ("erase", "-", "erase", false),
+    ("grow-xfs", "made xfs", "made xfs larger", false),
+    ("mount-point", "", "mount", true),
+    ("service-address", "", "service-address", true),
+    ("transport-and-service-address", "udpu", "service-address", true),
+    ("password", "", "password", false),
+    ("software-watchdog", "-", "third diskless softdog", false),
+    ("add-unit", "", "unit", false),
+    ("remove-unit", "unit", "", true),
+    ("add-service-address", "unit no-address", "unit", true),
+];
+
+fn part(text: &str) -> Draft {
+    Draft::parse(text).unwrap()
+}
+
+pub(super) fn spec(features: &str) -> Spec {
+    let is_made = features.contains("made");
+    let mut file = part(if is_made { include_str!("../../libvirt/cluster.toml") } else { given::EXISTING });
+    let text = |text: &str| Some(text.to_owned());
+    for feature in features.split_whitespace() {
+        match feature {
+            "made" | "password" => {}
+            "softdog" => file.sbd.get_or_insert_default().softdog = true,
+            "third" | "fourth" => {
+                let n = file.nodes.len() + 1;
+                let node = format!(
+                    "[[node]]\nname = 'ha-node-{n}'\naddress = '192.168.122.{}'\nfence.ip = '10.0.0.1{n}'",
+                    218 + 2 * n
+                );
+                file.nodes.extend(part(&node).nodes);
+            }
+            "hosts" => {
+                let machines = file.machines.as_mut().unwrap();
+                (machines.network, machines.gateway) = (text("lan"), text("192.168.122.254"));
+                for (node, host) in file.nodes.iter_mut().zip(HOSTS).skip(1) {
+                    node.libvirt = Some(format!("qemu+ssh://{host}/system"));
+                }
+            }
+            "without-first" => file.nodes[0].remove = true,
+            "without-third" => file.nodes[2].remove = true,
+            "volume" => {
+                let mut more = part(
+                    "[[volume]]\nname = 'db'\nsize = '1 GiB'\nmount = '/srv/db'\n[[service]]\nvolume = 'db'\naddress = '192.168.122.231/24'",
+                );
+                for node in file.nodes.iter_mut().rev().take(2) {
+                    more.volumes[0].nodes.push(node.name.clone());
+                    node.disks.extend((!is_made).then(|| ("db".to_owned(), "/dev/disk/by-id/virtio-db".to_owned())));
+                }
+                file.volumes.extend(more.volumes);
+                file.services.extend(more.services);
+            }
+            "without-volume" => file.volumes[1].remove = true,
+            "larger" => file.volumes[0].size = text("6 GiB"),
+            "xfs" => file.volumes[0].filesystem = text("xfs"),
+            "mount" => "/srv/other".clone_into(&mut file.volumes[0].mount),
+            "service-address" => file.services[0].address = text("192.168.122.240/24"),
+            "nine-tarball" => {
+                file.drbd =
+                    part(&format!("[drbd]\nversion = '9.2.12'\ntarball = '/srv/drbd.tgz'\nsha256 = '{:064}'", 0)).drbd;
+            }
+            "nine-packages" => file.drbd = part("[drbd]\nversion = '9.2.12'\npackages = ['drbd-dkms']").drbd,
+            "xvm" => {
+                file.fences = part("[[fence]]\nname = 'xvm'\nagent = 'fence_xvm'\nkey_file = 'file:/xvm.key'").fences;
+            }
+            "scsi" => file.fences = part("[[fence]]\nname = 'san'\nlevel = 1\nagent = 'fence_scsi'").fences,
+            "diskless" => file.sbd = part("[sbd]").sbd,
+            "import" | "erase" => file.nodes[1].disk = text("/dev/vdb"),
+            "copies" => file.volumes[0].nodes = file.nodes.iter().map(|node| node.name.clone()).collect(),
+            "tiebreaker" => file.volumes[0].tiebreaker = text("ha-node-3"),
+            "nine" => file.drbd = part("[drbd]\nversion = '9.2.12'\ngit = 'https://github.com/LINBIT/drbd'").drbd,
+            "installer" => {
+                file.machines =
+                    part("[machines]\nlibvirt = 'qemu:///system'\ninstaller = '/srv/debian-12.iso'").machines;
+            }
+            "link" => file.nodes.iter_mut().zip(1..).for_each(|(node, n)| node.link = Some(format!("10.0.1.{n}"))),
+            "moved" => "192.168.122.122".clone_into(&mut file.nodes[1].address),
+            "udpu" => file.corosync.get_or_insert_default().transport = text("udpu"),
+            "qdevice" => file.corosync.get_or_insert_default().qdevice = text("192.168.122.228"),
+            "timeouts" => {
+                (file.corosync.get_or_insert_default().token, file.services[0].timeout) = (Some(8000), Some(300));
+            }
+            "pdus" => {
+                let pdu = |name| {
+                    format!("[[fence]]\nname = '{name}'\nagent = 'fence_apc'\nip = '{name}'\npassword = 'env:PDU'\n")
+                };
+                file.fences = part(&["pdu-a", "pdu-b"].map(pdu).concat()).fences;
+            }
+            "sbd" => file.sbd = part("sbd.devices = ['/dev/disk/by-id/virtio-shared']").sbd,
+            "watchdog" => (file.sbd, file.fencing) = (part("[sbd]").sbd, None),
+            "unit" => {
+                (file.services[0].units, file.services[0].packages) =
+                    (vec!["nginx.service".to_owned()], vec!["nginx".to_owned()]);
+            }
+            "no-address" => file.services[0].address = None,
+            other => panic!("no feature {other}"),
+        }
+    }
+    Spec::parse(&file.text()).unwrap()
+}
+
+/// Edits the file, and gives the machines the addresses and disks that it names.
+fn edit(site: &mut Site, features: &str) {
+    site.spec = spec(features);
+    for node in &site.spec.nodes {
+        for address in node.link.into_iter().chain([node.address]) {
+            site.world.add_address(&node.name, address);
+        }
+        for disk in node.disks.values().chain(site.spec.sbd.iter().flat_map(|sbd| &sbd.devices)) {
+            if let Some((_, serial)) = disk.split_once("virtio-") {
+                site.world.add_disk(&node.name, serial, 1 << 30);
+            }
+        }
+    }
+    if features.contains("password") {
+        site.secret = b"another secret";
+    }
+    if features.contains("softdog") {
+        site.world.remove_watchdogs();
+    }
+    if features.contains("erase") {
+        site.world.sign("ha-node-2", "/dev/vdb", "gpt");
+        site.world.confirm("ha-node-2", "/dev/vdb");
+        site.allowed.extend(Erasure::parse("ha-node-2:data-ha-node-2:gpt"));
+    }
+    if features.contains("import") {
+        site.world.add_files("ha-node-2", "store");
+        site.world.confirm("ha-node-2", "/dev/vdb");
+        site.allowed = vec![Erasure { keeps: true, ..Erasure::parse("ha-node-2:data-ha-node-2:ext4").unwrap() }];
+    }
+}
+
+/// The machines with the cluster of one file, and another file.
+fn site(before: &str, after: &str, order: u64) -> Site {
+    let machine = |(name, n): (&str, u8)| Before {
+        name: name.to_owned(),
+        address: [192, 168, 122, 218 + 2 * n].into(),
+        bmc: format!("10.0.0.1{n}"),
+        disk: 4 << 30,
+        signatures: Vec::new(),
+        packages: Vec::new(),
+        past: Past::None,
+    };
+    let machines: Vec<_> =
+        ["ha-node-1", "ha-node-2", "ha-node-3", "ha-node-4", "qnetd"].into_iter().zip(1..).map(machine).collect();
+    let world = if after.contains("made") {
+        let addresses = machines.into_iter().map(|one| (one.name, one.address)).collect();
+        SimulatedMachines::with_hosts(&HOSTS, "debian-12-genericcloud-amd64.qcow2", addresses, START)
+    } else {
+        SimulatedMachines::new(&machines, START)
+    };
+    let mut site = Site::new(spec(after), world, given::facts([]).fresh, order);
+    if before != "-" {
+        edit(&mut site, before);
+        complete(&mut site);
+    }
+    edit(&mut site, after);
+    site.copy()
+}
+
+/// Applies the file; then laws 1, 3, 4 and 5 hold.
+fn complete(site: &mut Site) {
+    let end = site.apply(None);
+    site.world.pass(Duration::from_mins(2));
+    assert!(
+        end == End::Done && site.world.service().is_ok() && site.world.breaches().is_empty(),
+        "{}",
+        site.story(&end)
+    );
+    let facts = site.read();
+    for spec in [&site.spec, &Spec::parse(&adopt(&facts).text()).unwrap()] {
+        let plan = plan(spec, &facts);
+        assert!(
+            plan.state() == State::Done && spec.volumes.len() == site.spec.volumes.len(),
+            "{}",
+            provision_text(spec, &facts, &plan)
+        );
+    }
+    for volume in &site.spec.volumes {
+        assert!(site.world.room(&volume.name) > volume.size.map(|size| size / 100 * 99), "{}", site.story(&end));
+    }
+}
+
+#[test]
+fn each_change_says_its_downtime_before() {
+    for (name, before, after, is_down) in CHANGES {
+        let mut site = site(before, after, 0);
+        let (facts, outages) = (site.read(), site.world.outages());
+        let plan = plan_erasing(&site.spec, &facts, &site.allowed);
+        given::golden(&format!("change-{name}"), provision_summary(&site.spec, &facts, &plan));
+        complete(&mut site);
+        assert_eq!(plan.checks.iter().any(|check| check.level == Level::Downtime), *is_down, "{name}");
+        assert!(*is_down || site.world.outages() == outages, "{name}: a service was stopped");
+    }
+}
+
+#[test]
+fn a_change_that_nobody_named_or_that_is_not_safe_is_refused() {
+    let mut text = Vec::new();
+    for (before, after, lost) in [
+        ("third", "", ""),
+        ("volume", "", ""),
+        ("", "third fourth", ""),
+        ("", "third without-first", ""),
+        ("", "larger", ""),
+        ("third", "third copies", ""),
+        ("third nine copies", "third nine", ""),
+        ("", "watchdog", ""),
+        ("qdevice", "third", ""),
+        ("made", "made larger udpu", ""),
+        ("third fourth nine", "third fourth nine copies", ""),
+        ("", "moved", "ha-node-2"),
+        ("", "qdevice", "qnetd"),
+    ] {
+        let mut site = site(before, after, 0);
+        site.world.cut_power(lost);
+        let facts = site.read();
+        let mut plan = plan(&site.spec, &facts);
+        plan.checks.retain(|check| check.level <= Level::Refused);
+        assert!(plan.is_refused(), "{before} to {after}");
+        text.push(format!("[{before}] to [{after}]\n{}", hatui::report::checks_text(&plan.checks)));
+    }
+    given::golden("change-refused", text.join("\n"));
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { max_shrink_iters: 0, ..super::cases() })]
+
+    #[test]
+    fn law_2_an_interrupted_change_reaches_the_same_end(
+        (_, before, after, _) in proptest::sample::select(CHANGES),
+        (order, step) in any::<(u64, usize)>(),
+        (_, interruption) in interruption(),
+    ) {
+        let mut site = site(before, after, order);
+        let mut other = site.copy();
+        complete(&mut other);
+        site.apply(Some((step % other.steps(), interruption)));
+        repair(&mut site, interruption);
+        // Until the copy of a restarted node is connected again, some changes are refused. A minute later none may be.
+        let end = site.apply(None);
+        prop_assert!(matches!(end, End::Done | End::Refused(_)), "{}", site.story(&end));
+        site.world.pass(Duration::from_mins(1));
+        complete(&mut site);
+        let (found, expected) = (site.result(), other.result());
+        // SBD that is not wanted any more runs until the next boot.
+        let differs = |line: &&String| !(found.contains(line) && expected.contains(line) || line.contains("sbd.service: enabled: false"));
+        let different: Vec<_> = found.iter().chain(&expected).filter(differs).collect();
+        prop_assert!(different.is_empty(), "{}\n{different:#?}", site.story(&End::Done));
+    }
+
+    #[test]
+    fn laws_4_and_5_hold_in_a_change_with_a_used_disk_and_power_cuts(
+        (_, before, after, _) in proptest::sample::select(CHANGES),
+        (order, disk) in any::<(u64, Option<usize>)>(),
+        events in proptest::collection::vec((any::<Option<usize>>(), interruption()), 1..3),
+    ) {
+        let mut site = site(before, after, order);
+        let facts = site.read();
+        let steps = plan_erasing(&site.spec, &facts, &site.allowed).steps;
+        let disks: Vec<_> = steps.iter().filter_map(|step| match &step.job {
+            Job::Erase(blank, _) => Some((step.place.name(&site.spec).to_owned(), blank.path.as_str())),
+            _ => None,
+        }).collect();
+        let used = disk.and_then(|at| disks.get(at.checked_rem(disks.len())?));
+        if used.is_some_and(|(node, path)| site.world.sign(node, path, "LVM2_member")) {
+            let end = site.apply(None);
+            prop_assert!(matches!(end, End::Refused(_)), "{used:?}: {}", site.story(&end));
+        }
+        for (node, (step, interruption)) in events {
+            site.apply(Some((step % steps.len(), interruption)));
+            if let Some(at) = node {
+                site.world.cut_power(&site.spec.nodes[at % site.spec.nodes.len()].name);
+            }
+            // The service writes.
+            site.world.pass(Duration::from_mins(1));
+            site.read();
+            repair(&mut site, interruption);
+        }
+        let end = site.apply(None);
+        prop_assert!(site.world.breaches().is_empty(), "{}", site.story(&end));
+    }
+}
+
+/// The plan after something else was changed than the file.
+fn replanned(before: &str, after: &str, change: impl FnOnce(&mut Facts)) -> Plan {
+    let mut site = site(before, after, 0);
+    let mut facts = site.read();
+    change(&mut facts);
+    plan(&site.spec, &facts)
+}
+
+fn node(facts: &mut Facts, at: usize) -> &mut Machine {
+    let Seen::Read(machine) = &mut facts.nodes[at] else { panic!("it was read") };
+    machine
+}
+
+#[test]
+fn only_the_first_service_makes_a_cluster_new() {
+    let is_new = |before, after| replanned(before, after, |_| ()).is_new;
+    assert_eq!([is_new("-", "made"), is_new("", "volume")], [true, false]);
+}
+
+#[test]
+fn a_changed_password_is_tested_before_it_replaces_the_old_one() {
+    let with = |is_same: bool| {
+        replanned("", "", |facts| {
+            let old = node(facts, 0).files["/etc/hatui/fence-ha-node-2.password"].sum.clone();
+            node(facts, 0).failed.push("fence-ha-node-2".to_owned());
+            facts.secrets.insert(Secret::File("/root/ipmi".to_owned()), if is_same { old } else { "new".to_owned() });
+        })
+    };
+    assert_eq!(with(true).state(), State::Done);
+    let plan = with(false);
+    let words: Vec<_> = plan.steps.iter().filter_map(|step| step.words.strip_prefix("ha-node-1: ")).collect();
+    let (path, test) = ("/etc/hatui/fence-ha-node-2.password", "test the fence device fence-ha-node-2");
+    let (cleanup, wait) = ("clean up fence-ha-node-2", "wait until fence-ha-node-2 runs");
+    let [new, old, remove] = [format!("write {path}-new"), format!("write {path}"), format!("remove {path}-new")];
+    let mark = "/etc/hatui/due-cleanup-fence-ha-node-2";
+    let [due, settled] = [format!("write {mark}"), format!("remove {mark}")];
+    assert_eq!(words, [&due, &new, test, &old, &remove, cleanup, wait, &settled]);
+    assert!(format!("{:?}", plan.steps[2].job).contains(&format!("password_script=cat {path}-new")));
+    let resumed = replanned("", "", |facts| drop(node(facts, 0).files.insert(mark.to_owned(), File::default())));
+    assert!(resumed.steps[0].words.ends_with(cleanup), "{resumed:?}");
+}
+
+#[test]
+fn a_service_that_cannot_start_is_no_success() {
+    let plan =
+        replanned("unit", "unit", |facts| node(facts, 0).failed = ["store-nginx", "other"].map(str::to_owned).into());
+    let critical: Vec<_> = plan.checks.iter().filter(|check| check.level == Level::Critical).collect();
+    assert!(matches!(critical[..], [check] if check.what.starts_with("store-nginx Stopped")), "{plan:?}");
+    let mut apply = Apply::new(Vec::new(), std::sync::Arc::new(move |_| plan.clone()));
+    apply.read(&Facts::default(), START);
+    assert!(matches!(apply.outcome(), Some(Outcome::Refused(_))));
+}
+
+#[test]
+fn nodes_that_do_not_find_each_other_are_told_their_ports() {
+    for (words, port) in [("wait for quorum", "UDP 5405"), ("wait until store is connected", "TCP from 7788")] {
+        let mut plan = replanned("-", "", |_| ());
+        plan.steps.retain(|step| step.words.ends_with(words));
+        plan.steps.truncate(1);
+        plan.steps[0].after.clear();
+        let mut apply = Apply::new(Vec::new(), std::sync::Arc::new(move |_| plan.clone()));
+        let [ApplyOrder::Run { tag, .. }] = apply.read(&Facts::default(), START)[..] else { panic!("{words}") };
+        apply.ended(tag, &Exit::Code(1), "", START);
+        assert!(matches!(apply.outcome(), Some(Outcome::Failed(why)) if why.contains(port)), "{:?}", apply.outcome());
+    }
+}
+
+#[test]
+fn a_disk_of_someone_else_is_neither_attached_nor_deleted() {
+    let mut site = site("made", "made volume", 0);
+    let mut facts = site.read();
+    let Seen::Read(host) = &mut facts.hosts[0] else { panic!("it was read") };
+    host.volumes.insert("ha-node-1-db.qcow2".to_owned(), 1 << 30);
+    for plan in [plan(&site.spec, &facts), destroy(&site.spec, &facts, &["db".to_owned()])] {
+        let is_touched = |step: &Step| format!("{:?}", step.job).contains("ha-node-1-db.qcow2");
+        assert!(plan.is_refused() && !plan.steps.iter().any(is_touched), "{plan:?}");
+    }
+}
+
+#[test]
+fn an_old_machine_stays_if_the_new_one_would_be_refused() {
+    let mut site = site("made", "made", 0);
+    site.world.cut_power("ha-node-2");
+    site.renew_keys();
+    let mut facts = site.read();
+    assert_eq!(replace(&site.spec, &facts, "ha-node-2").unwrap().state(), State::Due);
+    "StandAlone".clone_into(&mut node(&mut facts, 0).drbd.replicas.get_mut("store").unwrap().connection);
+    assert_eq!(replace(&site.spec, &facts, "ha-node-2").unwrap().state(), State::Refused);
+}
+
+#[test]
+fn a_new_machine_is_made_before_it_needs_the_disk_of_sbd() {
+    let plan = replanned("-", "made sbd", |_| ());
+    assert!(!plan.is_refused() && plan.checks.iter().any(|check| check.what.contains("no disk")), "{plan:?}");
+}
+
+#[test]
+fn resources_of_someone_else_are_not_started() {
+    let plan = replanned("-", "", |facts| {
+        node(facts, 0).cib = Some("<configuration><primitive id='x'/></configuration>".to_owned());
+    });
+    assert!(plan.is_refused() && plan.checks[0].what.contains("hatui did not configure"), "{plan:?}");
+}
+
+#[test]
+fn the_service_stops_before_its_copies_are_disconnected() {
+    let mut site = site("", "", 0);
+    let mut facts = site.read();
+    assert_eq!(destroy(&site.spec, &facts, &[]).steps[0].words, "ha-node-1: stop all resources");
+    node(&mut facts, 1).drbd.replicas.clear();
+    let warning = &destroy(&site.spec, &facts, &[]).checks[0];
+    assert!(warning.node.as_deref() == Some("ha-node-1") && warning.what.contains("newest data"), "{warning:?}");
+}

@@ -1,0 +1,244 @@
+//! Checks the imports in `src` and `parsers` against the table of ARCHITECTURE.md.
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test that reads the sources")]
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use clap::CommandFactory as _;
+
+/// A layer, the layers of hatui it may import, and the crates.
+struct Layer {
+    name: &'static str,
+    layers: &'static [&'static str],
+    crates: &'static [&'static str],
+}
+
+const LAYERS: &[Layer] = &[
+    Layer { name: "wire", layers: &[], crates: &[] },
+    Layer { name: "model", layers: &["wire"], crates: &["serde"] },
+    Layer { name: "observe", layers: &["model", "wire"], crates: &["hatui_parsers", "serde", "serde_json"] },
+    Layer { name: "steps", layers: &["wire"], crates: &["serde"] },
+    Layer { name: "action", layers: &["model", "observe", "steps", "wire"], crates: &["serde", "strsim"] },
+    Layer {
+        name: "provision",
+        layers: &["action", "model", "observe", "steps", "wire"],
+        crates: &["hatui_parsers", "serde", "serde_json", "strsim", "toml"],
+    },
+    Layer { name: "sim", layers: &["wire"], crates: &["roxmltree", "serde", "toml"] },
+    Layer {
+        name: "transport",
+        layers: &["wire", "sim"],
+        crates: &["tokio", "openssh", "openssh_mux_client_error", "thiserror"],
+    },
+    Layer {
+        name: "app",
+        layers: &["action", "model", "observe", "wire"],
+        crates: &["serde", "strsim", "unicode_width"],
+    },
+    Layer {
+        name: "report",
+        layers: &["action", "app", "model", "provision", "wire"],
+        crates: &["serde", "serde_json", "similar", "unicode_width"],
+    },
+    Layer { name: "wizard", layers: &["app", "model", "observe", "provision", "report", "steps", "wire"], crates: &[] },
+    Layer { name: "ui", layers: &["app", "model", "wire", "wizard"], crates: &["ratatui", "unicode_width"] },
+    Layer { name: "error", layers: &[], crates: &[] },
+    Layer { name: "cli", layers: &[], crates: &["clap", "clap_complete", "serde"] },
+    Layer { name: "config", layers: &["cli", "error"], crates: &["serde", "toml"] },
+];
+
+/// Crates that an import may begin with; anything else is a module or a word in a comment.
+const CRATES: &[&str] = &[
+    "hatui_parsers",
+    "serde",
+    "serde_json",
+    "toml",
+    "tokio",
+    "openssh",
+    "openssh_mux_client_error",
+    "thiserror",
+    "ratatui",
+    "crossterm",
+    "clap",
+    "clap_complete",
+    "futures_util",
+    "rustix",
+    "nom",
+    "memchr",
+    "roxmltree",
+    "unicode_width",
+    "similar",
+    "strsim",
+    "base64",
+];
+
+/// The modules of `action`, from the bottom up: each imports only those that stand before it.
+#[rustfmt::skip]
+const ACTION: &[&str] = &[
+    "intent", "command", "lease", "situation", "expect", "change", "basis", "danger", "remark", "journal", "plan",
+    "preview", "whatif", "rolling", "why", "catalog", "verdict", "execution",
+    "downtime", "evidence", "seen", "stopwatch", "options", "words",
+];
+
+fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
+    for entry in std::fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
+        if path.is_dir() {
+            sources(&path, found);
+        } else if path.extension().is_some_and(|ending| ending == "rs") {
+            found.push(path);
+        }
+    }
+}
+
+/// The code of a file without its comments, and without what is compiled for tests only at its end.
+fn code(path: &Path) -> String {
+    let text = std::fs::read_to_string(path).unwrap();
+    let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default().to_owned();
+    text.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n")
+}
+
+/// What follows each `marker` as a path segment.
+fn segments<'a>(code: &'a str, marker: &'a str) -> impl Iterator<Item = &'a str> {
+    code.match_indices(marker).filter_map(move |(at, _)| {
+        let before = code.get(..at)?.chars().next_back();
+        if before.is_some_and(|c| c.is_alphanumeric() || c == '_') {
+            return None;
+        }
+        let rest = code.get(at + marker.len()..)?;
+        Some(rest.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap_or_default())
+    })
+}
+
+fn imported_layers(code: &str) -> BTreeSet<&str> {
+    let plain = segments(code, "crate::");
+    // `use crate::{a, b::c}` names layers within braces.
+    let braces = code.match_indices("crate::{").flat_map(|(at, marker)| {
+        let rest = code.get(at + marker.len()..).unwrap_or_default();
+        let inside = rest.split('}').next().unwrap_or_default();
+        inside.split(',').map(|part| part.trim().split(':').next().unwrap_or_default())
+    });
+    plain.chain(braces).filter(|word| !word.is_empty()).collect()
+}
+
+fn violations(layer: &Layer, code: &str) -> Vec<String> {
+    let known: BTreeSet<&str> = LAYERS.iter().map(|layer| layer.name).chain(["runtime", "commands", "main"]).collect();
+    let mut bad = Vec::new();
+    for word in imported_layers(code) {
+        if known.contains(word) && word != layer.name && !layer.layers.contains(&word) {
+            bad.push(format!("{} may not import {word}", layer.name));
+        }
+    }
+    for name in CRATES {
+        let used = code.contains(&format!("{name}::")) && segments(code, &format!("{name}::")).next().is_some();
+        if used && !layer.crates.contains(name) && !code.contains(&format!("crate::{name}::")) {
+            bad.push(format!("{} may not use the crate {name}", layer.name));
+        }
+    }
+    bad
+}
+
+#[test]
+fn imports_go_downwards_only() {
+    let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let mut bad = Vec::new();
+    let mut files = 0;
+    for layer in LAYERS {
+        let mut found = Vec::new();
+        let folder = src.join(layer.name);
+        if folder.is_dir() {
+            sources(&folder, &mut found);
+        }
+        let file = src.join(format!("{}.rs", layer.name));
+        if file.is_file() {
+            found.push(file);
+        }
+        assert!(!found.is_empty(), "there is no layer {}", layer.name);
+        files += found.len();
+        for path in found {
+            for words in violations(layer, &code(&path)) {
+                bad.push(format!("{}: {words}", path.display()));
+            }
+        }
+    }
+    assert!(files > 60, "only {files} files were looked at");
+    assert!(bad.is_empty(), "{}", bad.join("\n"));
+}
+
+#[test]
+fn every_folder_of_src_is_a_layer_of_the_table() {
+    let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    for entry in std::fs::read_dir(src).unwrap() {
+        let path = entry.unwrap().path();
+        let name = path.file_stem().unwrap().to_string_lossy().into_owned();
+        let known = LAYERS.iter().any(|layer| layer.name == name)
+            || ["lib", "main", "commands", "runtime"].contains(&name.as_str());
+        assert!(known, "{name} stands in no row of the table");
+    }
+}
+
+#[test]
+fn every_command_of_the_command_line_has_a_file() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/commands");
+    for command in hatui::cli::Cli::command().get_subcommands() {
+        let file = match command.get_name() {
+            "run" => "plan.rs".to_owned(),
+            // They only print what is there.
+            "help" | "completions" | "man" => continue,
+            name => name.replace('-', "_") + ".rs",
+        };
+        assert!(folder.join(&file).is_file(), "there is no src/commands/{file}");
+    }
+}
+
+#[test]
+fn the_modules_of_action_import_no_circle() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/action");
+    let mut found = Vec::new();
+    sources(&folder, &mut found);
+    for path in found {
+        let place = path.strip_prefix(&folder).unwrap().with_extension("");
+        let place: Vec<&str> = place.iter().filter_map(std::ffi::OsStr::to_str).filter(|part| *part != "mod").collect();
+        let Some(own) = place.first() else { continue };
+        let at =
+            ACTION.iter().position(|name| name == own).unwrap_or_else(|| panic!("{own} has no place in the order"));
+        let (code, up) = (code(&path), "super::".repeat(place.len()));
+        for name in
+            segments(&code, &up).chain(segments(&code, "crate::action::")).filter(|name| !name.is_empty())
+        {
+            assert!(ACTION[..=at].contains(&name), "{} may not import {name}", path.display());
+        }
+    }
+}
+
+#[test]
+fn the_parsers_use_nom_memchr_and_roxmltree_and_nothing_else() {
+    let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("parsers/src");
+    let mut found = Vec::new();
+    sources(&src, &mut found);
+    let layer = Layer { name: "parsers", layers: &[], crates: &["nom", "memchr", "roxmltree"] };
+    for path in found {
+        let code = code(&path);
+        for name in CRATES.iter().filter(|name| !layer.crates.contains(name)) {
+            assert!(!code.contains(&format!("{name}::")), "{} uses {name}", path.display());
+        }
+        for word in ["std::fs", "std::env", "std::time", "std::net", "std::process", "std::thread"] {
+            assert!(!code.contains(word), "{} uses {word}", path.display());
+        }
+    }
+}
+
+#[test]
+fn an_upward_import_is_seen_in_every_form() {
+    let layer = LAYERS.iter().find(|layer| layer.name == "model").unwrap();
+    for code in [
+        "use crate::observe::Decoded;",
+        "use crate::{wire::Stamp, observe::Decoded};",
+        "fn f() { crate::ui::draw(); }",
+        "use ratatui::Frame;",
+        "fn f() -> tokio::time::Instant {}",
+    ] {
+        assert_eq!(violations(layer, code).len(), 1, "{code}");
+    }
+    assert!(violations(layer, "use crate::wire::Stamp;\nuse serde::Serialize;").is_empty());
+}

@@ -1,0 +1,398 @@
+//! Temporary changes of an interrupted session: the next session finds and undoes them.
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test with files")]
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use hatui::action::{Intent, JournalEntry, Left};
+use hatui::app::{Aim, App, Effect, Event, Job, Key, Overlay};
+use hatui::model::{Contact, NodeName, ResourceId, Role, Text};
+use hatui::observe::FeedOptions;
+use hatui::runtime::deeds::perform;
+use hatui::runtime::keeper::Watched;
+use hatui::runtime::state::State;
+use hatui::runtime::{Clock, Crew};
+use hatui::transport::Transport;
+use hatui::wire::{Argv, Exit, NodeKey, RunId};
+
+use crate::support::played;
+use played::{Session, has_stood, stage};
+
+const MINUTE: Duration = Duration::from_mins(1);
+
+/// A temporary state folder, removed after the test.
+struct Folder(PathBuf);
+
+impl Folder {
+    fn new(name: &str) -> Self {
+        Self(std::env::temp_dir().join(format!("hatui-left-{name}-{}", std::process::id())))
+    }
+
+    fn state(&self) -> State {
+        State::within(&self.0, "night", "desk").unwrap()
+    }
+
+    fn journal(&self) -> String {
+        std::fs::read_to_string(self.0.join("journal.jsonl")).unwrap_or_default()
+    }
+}
+
+impl Drop for Folder {
+    fn drop(&mut self) {
+        let _ = std::fs::remove_dir_all(&self.0);
+    }
+}
+
+fn web() -> ResourceId {
+    ResourceId::new("web")
+}
+
+/// Previews and confirms an action, without waiting for its result.
+async fn begin(session: &mut Session, intent: &Intent) {
+    for effect in session.app.intend(intent) {
+        session.perform(effect);
+    }
+    session.confirm(&intent.title()).await;
+}
+
+fn leases(app: &App) -> Vec<String> {
+    let views = app.live().views().values();
+    let told = views.filter_map(|view| view.locations.as_ref()).flat_map(|told| &told.value);
+    told.map(|location| location.id.to_string()).filter(|id| id.starts_with("hatui-move-")).collect()
+}
+
+fn offers(app: &App) -> Vec<String> {
+    let offers = app.screen().overlays.iter().find_map(|overlay| match overlay {
+        Overlay::Choose { title, offers, .. } if title.starts_with("left over") => Some(offers),
+        _ => None,
+    });
+    offers.into_iter().flatten().map(|offer| offer.words.clone()).collect()
+}
+
+/// Waits for the offer to undo something, until it accepts keys.
+async fn offered(session: &mut Session) {
+    session.until("the offer", MINUTE, |app| !offers(app).is_empty()).await;
+    session.press(&[Key::Char('1'), Key::Enter]);
+    assert_eq!(offers(&session.app).len(), 1, "a key that was meant for something else");
+    let stands = |app: &App| app.screen().has_stood(Aim::Box, app.now());
+    session.until("an offer that stands", MINUTE, stands).await;
+}
+
+fn runs(app: &App, id: &str, node: &str) -> bool {
+    let mut runs = false;
+    for item in app.live().picture().status.iter().flat_map(|status| &status.resources) {
+        item.each_primitive(&mut |one| runs |= one.id.as_str() == id && one.on.contains(&NodeName::new(node)));
+    }
+    runs
+}
+
+fn target(app: &App, id: &str) -> Option<Role> {
+    let mut target = None;
+    for item in &app.live().picture().status.as_ref().unwrap().resources {
+        item.each_primitive(&mut |primitive| {
+            if primitive.id.as_str() == id {
+                target.clone_from(&primitive.target);
+            }
+        });
+    }
+    target
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_constraint_of_an_interrupted_move_is_removed() {
+    let folder = Folder::new("move");
+    let mut session = Session::start("two-nodes").await;
+    session.state = folder.state();
+    begin(&mut session, &Intent::Move { resource: web(), to: NodeName::new("ha-node-2"), keep: false }).await;
+    // The resource has left its node, so the constraint exists.
+    session.until("web under way", MINUTE, |app| !runs(app, "web-app", "ha-node-1")).await;
+    assert!(folder.journal().contains("\"nodes\":[\"ha-node-1\",\"ha-node-2\"]"), "{}", folder.journal());
+    let mut next = session.killed_and_started(folder.state());
+    // The data arrives in several parts.
+    offered(&mut next).await;
+    assert_eq!(offers(&next.app), ["remove hatui-move-web"]);
+    next.press(&[Key::Enter]);
+    next.carry_out("its removal").await;
+    next.until("no constraint", MINUTE, |app| leases(app).is_empty()).await;
+    assert_eq!(folder.journal(), "", "removed from the journal after the undo");
+    let mut last = next.killed_and_started(folder.state());
+    last.until_heard().await;
+    assert!(offers(&last.app).is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_interrupted_restart_gets_its_target_role_back() {
+    let folder = Folder::new("restart");
+    let mut session = Session::start("two-nodes").await;
+    session.state = folder.state();
+    begin(&mut session, &Intent::Restart(web())).await;
+    session.until("web disabled", MINUTE, |app| target(app, "web-ip") == Some(Role::Stopped)).await;
+    // As if target-role=Started had been set before.
+    let journal = folder.journal();
+    let entry: JournalEntry = serde_json::from_str(journal.trim()).unwrap();
+    let told = Left::TargetRole { resource: web(), before: Some(Text::new("Started")) };
+    let told = JournalEntry::new((&entry.cluster, entry.nodes.clone()), &entry.title, entry.at, &told);
+    folder.state().forget(&entry).unwrap();
+    folder.state().remember(&told).unwrap();
+    let mut next = session.killed_and_started(folder.state());
+    offered(&mut next).await;
+    assert!(matches!(&offers(&next.app)[..], [words] if words.contains("web") && words.ends_with("again")));
+    next.press(&[Key::Enter]);
+    next.carry_out("putting it back").await;
+    assert_eq!(target(&next.app, "web-ip"), Some(Role::Started));
+    assert_eq!(folder.journal(), "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_journal_drops_removed_constraints_and_keeps_those_of_other_clusters() {
+    let folder = Folder::new("others");
+    let left = Left::Constraint { id: Text::new("hatui-move-web") };
+    let ours = JournalEntry::new(("test", vec!["ha-node-1".to_owned()]), "move web", 1, &left);
+    let same_name = JournalEntry::new(("test", vec!["db-1".to_owned()]), "move web", 2, &left);
+    let other = JournalEntry::new(("other", vec!["ha-node-1".to_owned()]), "move web", 3, &left);
+    let runs = Left::TargetRole { resource: web(), before: None };
+    let runs = JournalEntry::new(("test", vec!["ha-node-1".to_owned()]), "restart web", 4, &runs);
+    for entry in [&ours, &same_name, &other, &runs] {
+        folder.state().remember(entry).unwrap();
+    }
+    let session = Session::start("two-nodes").await;
+    let mut next = session.killed_and_started(folder.state());
+    next.until_heard().await;
+    next.until("removed constraints dropped", MINUTE, |_| folder.journal().lines().count() == 2).await;
+    assert!(offers(&next.app).is_empty());
+    let kept: Vec<JournalEntry> = folder.journal().lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    assert_eq!(kept, [same_name, other]);
+}
+
+/// Starts a restart of web, and waits until its resources are disabled.
+async fn restarting(folder: &Folder) -> Session {
+    let mut session = Session::start("two-nodes").await;
+    session.state = folder.state();
+    begin(&mut session, &Intent::Restart(web())).await;
+    session.until("web disabled", MINUTE, |app| target(app, "web-ip") == Some(Role::Stopped)).await;
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn quitting_during_an_action_needs_two_keys_and_undoes_temporary_changes() {
+    for key in [Key::Char('q'), Key::Ctrl('c')] {
+        let folder = Folder::new("leave");
+        let mut session = restarting(&folder).await;
+        // The page is closed; the action keeps running.
+        session.press(&[Key::Esc]);
+        assert!(session.app.aside().is_some_and(|aside| aside.words.starts_with("wait until web is stopped")));
+        session.press(&[key]);
+        assert!(!session.quit, "asked once more");
+        let notice = session.app.screen().notice.clone().unwrap_or_default();
+        assert!(notice.starts_with("action still running: press again to cancel it"), "{notice}");
+        // Any other key: still running; the question comes again.
+        session.press(&[Key::Esc, key]);
+        assert!(!session.quit, "not pressed twice in a row");
+        session.press(&[key]);
+        session.until_quit(Duration::from_secs(9)).await;
+        let parting = session.app.parting();
+        assert!(parting.len() == 1 && parting[0].starts_with("restart web: cancelled"), "{parting:?}");
+        assert_eq!(folder.journal(), "", "it was undone");
+        let mut next = session.killed_and_started(folder.state());
+        next.until("web running", MINUTE, |app| runs(app, "web-app", "ha-node-1")).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn after_a_signal_temporary_changes_are_undone_within_seconds() {
+    let folder = Folder::new("signal");
+    let mut session = restarting(&folder).await;
+    session.take(Event::Terminate);
+    session.take(Event::Terminate);
+    assert!(!session.quit, "a second signal changes nothing: a terminal that goes away sends several");
+    session.until_quit(Duration::from_secs(9)).await;
+    assert_eq!(folder.journal(), "");
+    // If no node answers, hatui prints what is left and the command to undo it, and exits.
+    let mut session = restarting(&folder).await;
+    while session.demo.faults().iter().any(|offer| offer.words.starts_with("freeze")) {
+        session.demo.inject('z').unwrap();
+    }
+    session.take(Event::Terminate);
+    session.until_quit(Duration::from_secs(12)).await;
+    let parting = session.app.parting().join("\n");
+    assert!(parting.contains("restart web: cancelled"), "{parting}");
+    assert!(parting.contains("fix: crm_resource -r web --meta -d target-role"), "{parting}");
+    assert_eq!(folder.journal().lines().count(), 1);
+    let audit = std::fs::read_to_string(folder.0.join("audit.jsonl")).unwrap();
+    assert!(audit.lines().all(|line| line.contains("\"title\":\"restart web\"")), "{audit}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_running_action_is_not_suspended() {
+    let folder = Folder::new("suspend");
+    let mut session = restarting(&folder).await;
+    session.press(&[Key::Esc]);
+    let effects = session.app.update(Event::Key(Key::Ctrl('z')), session.clock.now());
+    assert!(!effects.contains(&Effect::Suspend));
+    let notice = session.app.screen().notice.clone().unwrap_or_default();
+    assert!(notice.starts_with("not suspended"), "{notice}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn quitting_before_the_first_command_changes_nothing() {
+    let mut session = Session::start("two-nodes").await;
+    for effect in session.app.intend(&Intent::Restart(web())) {
+        session.perform(effect);
+    }
+    session.until("the preview", MINUTE, |app| matches!(stage(app), Some(hatui::app::Stage::Ready { .. }))).await;
+    let name = stage(&session.app).and_then(hatui::app::Stage::plan).unwrap().confirmation.name.clone();
+    for effect in session.app.confirm_with(&name, true) {
+        session.perform(effect);
+    }
+    session.take(Event::Terminate);
+    assert_eq!(session.app.parting(), ["restart web: cancelled; nothing was changed"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn without_a_journal_entry_the_command_is_not_run() {
+    let folder = Folder::new("full");
+    let mut session = Session::start("two-nodes").await;
+    session.state = folder.state();
+    std::fs::create_dir(folder.0.join("journal.jsonl")).unwrap();
+    for effect in session.app.intend(&Intent::Restart(web())) {
+        session.perform(effect);
+    }
+    session.carry_out_until_over("the restart").await;
+    let Some(hatui::app::Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("not over") };
+    assert_eq!(verdict.outcome, hatui::action::Outcome::NotDone);
+    let notes = verdict.notes.join("\n");
+    assert!(notes.contains("the journal in ") && notes.contains("nothing was changed"), "{notes}");
+    assert_eq!(target(&session.app, "web-ip"), None);
+}
+
+/// For example, the home directory is on a network file system that hangs for a while.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
+    let folder = Folder::new("hung");
+    let state = folder.state();
+    // All writes wait for this lock.
+    let hung = std::fs::File::create(folder.0.join("lock")).unwrap();
+    hung.lock().unwrap();
+    let (recover, recovers) = std::sync::mpsc::channel::<()>();
+    let home = std::thread::spawn(move || {
+        let _ = recovers.recv_timeout(Duration::from_secs(8));
+        drop(hung);
+    });
+    let node = NodeKey::new("here");
+    let watched = Watched { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
+    let (mut crew, _, mut seen) = Crew::start(vec![watched], Clock::start());
+    while seen.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
+    let left = Left::Constraint { id: Text::new("hatui-move-web") };
+    let entry = JournalEntry::new(("shop", Vec::new()), "move web", 1, &left);
+    let run = |number: u64, first: Option<JournalEntry>| {
+        let job = Job::Ask(Argv::new("true"));
+        Effect::Run { run: RunId(number), node: node.clone(), job, deadline: MINUTE, for_action: true, first }
+    };
+    let start = std::time::Instant::now();
+    // The order in the journal matters: the entry stays if it is removed before it is written.
+    for effect in [Effect::Forget(entry.clone()), run(1, Some(entry)), run(2, None)] {
+        assert_eq!(perform(effect, &mut crew, &state), Ok(None));
+    }
+    assert!(start.elapsed() < Duration::from_secs(4), "the loop waited for the home: {:?}", start.elapsed());
+    let mut ended = async || loop {
+        if let Event::Ran { run, exit, .. } = seen.recv().await.unwrap() {
+            break (run, exit);
+        }
+    };
+    assert_eq!(ended().await, (RunId(2), Exit::Code(0)));
+    let early = tokio::time::timeout(Duration::from_millis(500), ended()).await;
+    assert!(early.is_err() && folder.journal().is_empty(), "it ran before it was written down: {early:?}");
+    recover.send(()).unwrap();
+    assert_eq!(ended().await, (RunId(1), Exit::Code(0)));
+    assert_eq!(folder.journal().lines().count(), 1);
+    home.join().unwrap();
+    crew.stop(seen).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn temporary_changes_of_a_running_session_are_not_offered() {
+    let folder = Folder::new("two");
+    let session = restarting(&folder).await;
+    let mut other = Session::on(session.demo.clone(), session.clock, folder.state());
+    other.until_heard().await;
+    assert!(offers(&other.app).is_empty());
+    assert_eq!(folder.journal().lines().count(), 1, "nor forgotten");
+}
+
+/// Runs the program and sends a signal during the action: its exit code and output.
+fn interrupted(signal: &str) -> (Option<i32>, String) {
+    use std::io::{BufRead as _, BufReader, Read as _};
+    use std::process::{Command, Stdio};
+    // These tests may run under `nohup`.
+    let mut program = Command::new("env")
+        .args(["--default-signal=HUP", env!("CARGO_BIN_EXE_hatui")])
+        .args(["run", "--demo", "two-nodes", "--yes", "resource restart web"])
+        .env("HOME", std::env::temp_dir())
+        .env("LC_ALL", "C.UTF-8")
+        .env_remove("HATUI_CONFIG")
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
+    let mut said = String::new();
+    let mut errors = BufReader::new(program.stderr.take().unwrap());
+    while !said.contains("until web is stopped") {
+        assert!(errors.read_line(&mut said).unwrap() > 0, "it ended: {said}");
+    }
+    // A terminal that is closed sends several signals.
+    let pid = program.id().to_string();
+    let pids = vec![pid; if signal == "-INT" { 1 } else { 3 }];
+    assert!(Command::new("kill").arg(signal).args(pids).status().unwrap().success());
+    errors.read_to_string(&mut said).unwrap();
+    program.stdout.take().unwrap().read_to_string(&mut said).unwrap();
+    (program.wait().unwrap().code(), said)
+}
+
+#[test]
+fn an_interrupted_script_undoes_its_temporary_changes() {
+    for signal in ["-INT", "-TERM", "-HUP"] {
+        let (code, said) = interrupted(signal);
+        assert!(said.contains("interrupted: cancelling"), "{signal}: {said}");
+        // It does not wait until the resource runs again.
+        let (words, outcome) = if said.contains("result unknown") {
+            ("nothing left over", hatui::action::Outcome::Unknown)
+        } else {
+            ("temporary changes were undone", hatui::action::Outcome::Cancelled)
+        };
+        assert!(said.contains(words), "{signal}: {said}");
+        assert_eq!(code, Some(i32::from(outcome.exit_code())), "{signal}: {said}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_demotion_lasts_until_the_undo() {
+    let mut session = Session::start("two-nodes").await;
+    let store = ResourceId::new("store-clone");
+    let promoted = |app: &App| {
+        let mut promoted = false;
+        for item in &app.live().picture().status.as_ref().unwrap().resources {
+            item.each_primitive(&mut |primitive| promoted |= primitive.role == Role::Promoted);
+        }
+        promoted
+    };
+    begin(&mut session, &Intent::Demote(store.clone())).await;
+    let over = |app: &App| matches!(stage(app), Some(hatui::app::Stage::Over { .. }));
+    session.until("the verdict", 5 * MINUTE, over).await;
+    assert!(!promoted(&session.app));
+    // The verdict is still available if the page was closed just before the end.
+    session.press(&[Key::Esc]);
+    assert!(over(&session.app) && session.app.screen().overlays.is_empty(), "{:?}", session.app.screen().overlays);
+    session.until("a verdict that stands", MINUTE, has_stood).await;
+    // `u` on the page undoes the action.
+    session.press(&[Key::Char('a'), Key::Char('u')]);
+    session.carry_out("its undoing").await;
+    session.until("a promoted copy", MINUTE, promoted).await;
+}
+
+#[test]
+fn a_folder_of_another_user_is_an_error() {
+    let folder = Folder::new("file");
+    std::fs::write(&folder.0, "").unwrap();
+    assert!(State::within(Path::new(&folder.0), "night", "desk").is_err());
+    std::fs::remove_file(&folder.0).unwrap();
+}

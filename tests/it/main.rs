@@ -1,0 +1,33 @@
+//! The tests that mostly compute: the library on recorded output, on the simulators, and beside the real tools.
+
+mod action_screens;
+mod docs;
+mod executions;
+mod feeds;
+mod fencing;
+mod findings;
+mod keys;
+mod laws;
+mod layers;
+mod left;
+mod logs;
+mod pace;
+mod pages;
+mod plans;
+mod previews;
+mod provision;
+mod read_only;
+mod report;
+mod scheduler;
+mod screens;
+mod session;
+mod split_brain;
+mod steps;
+mod support;
+mod times;
+mod vocabulary;
+mod whatif;
+mod who;
+mod why;
+mod wizard;
+mod words;

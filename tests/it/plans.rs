@@ -1,0 +1,433 @@
+//! Golden plans: a command of crmsh or pcs in a situation → its plan, or why it is refused.
+
+#![expect(clippy::expect_used, reason = "a situation that is written wrongly ends the test")]
+
+mod rows;
+
+use std::fmt::Write as _;
+use std::time::Duration;
+
+use crate::support::world;
+use hatui::action::preview::Item;
+use hatui::action::{At, Danger, Guard, Left, Level, Plan, Refusal, Request, Step, Undo, parse, plan};
+use hatui::app::{App, Effect, Event, Key, Source, Stage};
+use hatui::model::{Cluster, Contact, Dc, Feed, RingId, Seen};
+use hatui::wire::{Exit, NodeKey};
+use world::{Voice, World};
+
+fn level(level: Level) -> &'static str {
+    match level {
+        Level::Note => "note",
+        Level::Warn => "warn",
+        Level::Raise => "raise",
+        Level::Refuse => "refuse",
+    }
+}
+
+fn remark(text: &mut String, remark: &hatui::action::Remark) {
+    let helps = remark.helps.as_ref().map_or_else(String::new, |helps| format!(" ({helps})"));
+    let _ = writeln!(text, "    {}: {}{helps}", level(remark.level), remark.words);
+}
+
+fn step(text: &mut String, number: usize, step: &Step, plan: &Plan) {
+    let _ = writeln!(text, "  {number}. {}", step.words);
+    let _ = writeln!(text, "       {}", step.argv);
+    let at = match &step.at {
+        At::Asked => format!("on {} (best node)", plan.asked.1),
+        At::Node(node) => format!("on {node}"),
+    };
+    let guard = match &step.guard {
+        Guard::Unchanged(facts) => format!("if {} facts are unchanged", facts.len()),
+        Guard::Holds(states) => {
+            let states: Vec<String> = states.iter().map(hatui::action::Expect::words).collect();
+            if states.is_empty() { "always".to_owned() } else { format!("if {}", states.join("; ")) }
+        }
+        Guard::Always => "always".to_owned(),
+    };
+    let bumps = if step.bumps == 0 { String::new() } else { format!(", epoch +{}", step.bumps) };
+    let _ = writeln!(text, "       {at}, {guard}, within {} s{bumps}", step.deadline.as_secs());
+    let effect: Vec<String> = step.effect.iter().map(hatui::action::Expect::words).collect();
+    let _ = writeln!(text, "       effect: {}", effect.join("; "));
+    if let Some(left) = &step.leaves {
+        let before = match left {
+            Left::TargetRole { before, .. } => format!(" (before: {})", before.as_deref().unwrap_or("nothing")),
+            Left::Constraint { .. } => String::new(),
+        };
+        let _ = writeln!(text, "       temporary: {}{before}; undo: {}", left.words(), left.undo());
+    }
+    if step.releases {
+        let _ = writeln!(text, "       undoes the temporary change");
+    }
+    if let Some(wait) = &step.wait {
+        let until: Vec<String> = wait.until.iter().map(hatui::action::Expect::words).collect();
+        let _ = writeln!(text, "       waits {} ({} s): {}", wait.words, wait.at_most.as_secs(), until.join("; "));
+        let _ = writeln!(text, "       after a cancel: {}", wait.cancel_leaves);
+    }
+}
+
+fn preview(request: &Request) -> String {
+    match request {
+        Request::DryRun(argv) => format!("dry run: {argv}"),
+        Request::None(why) => format!("none: {why}"),
+        Request::Copy(items) => {
+            let item = |item: &Item| match item {
+                Item::Try(argv) => format!("try {argv}"),
+                Item::Attribute(..) | Item::Forget(..) | Item::Lose(..) => item.words().join(" "),
+                Item::Plan(words) if words.is_empty() => "plan".to_owned(),
+                Item::Plan(words) => format!("plan {}", words.join(" ")),
+            };
+            items.iter().map(item).collect::<Vec<_>>().join("; ")
+        }
+    }
+}
+
+fn planned(plan: &Plan) -> String {
+    let confirmation = &plan.confirmation;
+    let typed = match confirmation.danger {
+        Danger::Confirm => "confirm".to_owned(),
+        Danger::Name => format!("type {}", confirmation.name),
+        Danger::Statement => format!("type {}, and confirm: {}", confirmation.name, confirmation.statement),
+    };
+    let mut text = format!("  {} [{typed}]\n", plan.title);
+    for one in &plan.remarks {
+        remark(&mut text, one);
+    }
+    for (at, one) in plan.steps.iter().enumerate() {
+        step(&mut text, at + 1, one, plan);
+    }
+    let expected: Vec<String> = plan.expected.iter().map(hatui::action::Expect::words).collect();
+    let _ = writeln!(text, "  expected: {}", expected.join("; "));
+    let _ = writeln!(text, "  preview: {}", preview(&plan.request));
+    let undo = match &plan.undo {
+        Undo::By(intent) => intent.title(),
+        Undo::Words(words) => words.clone(),
+        Undo::No(why) => format!("none: {why}"),
+    };
+    let _ = writeln!(text, "  undo: {undo}");
+    text
+}
+
+fn refused(refusal: &Refusal) -> String {
+    let mut text = format!("  REFUSED: {}\n", refusal.title);
+    for reason in &refusal.reasons {
+        remark(&mut text, reason);
+    }
+    text
+}
+
+/// The result of a typed command.
+fn row(words: &str, world: &World) -> String {
+    let situation = world.situation();
+    let outcome = match parse(words, situation) {
+        Err(error) => format!("  ERROR: {error}\n"),
+        Ok(intent) => match plan(&intent, situation) {
+            Ok(plan) => planned(&plan),
+            Err(refusal) => refused(&refusal),
+        },
+    };
+    format!("> {words}\n{outcome}")
+}
+
+#[test]
+fn every_intent_in_every_situation_is_planned_or_refused_as_written() {
+    for (name, situation, intents) in rows::ROWS {
+        let world = World::named(situation);
+        let mut text = format!("{}\n", world.name.trim_start_matches("plans: "));
+        for words in *intents {
+            text.push('\n');
+            text.push_str(&row(words, &world));
+        }
+        insta::with_settings!({ snapshot_path => "../../snapshots/plans", prepend_module_to_snapshot => false, omit_expression => true }, {
+            insta::assert_snapshot!(*name, text);
+        });
+    }
+}
+
+#[test]
+fn there_are_enough_rows_without_duplicates() {
+    let mut all: Vec<(&str, &str)> = Vec::new();
+    for (_, situation, intents) in rows::ROWS {
+        all.extend(intents.iter().map(|words| (*situation, *words)));
+    }
+    let before = all.len();
+    all.sort_unstable();
+    all.dedup();
+    assert_eq!(all.len(), before, "duplicate row");
+    assert!(before >= 150, "{before} rows");
+}
+
+/// Every refusal has a reason and a next step. No plan contains a refusal.
+#[test]
+fn every_refusal_has_a_next_step() {
+    for (_, situation, intents) in rows::ROWS {
+        let world = World::named(situation);
+        for words in *intents {
+            let Ok(intent) = parse(words, world.situation()) else { continue };
+            match plan(&intent, world.situation()) {
+                Ok(plan) => {
+                    assert!(!plan.refused(), "{situation}: {words}");
+                    assert!(!plan.steps.is_empty() && !plan.expected.is_empty(), "{situation}: {words}");
+                    assert!(
+                        !plan.not_asked.contains(&plan.asked.1),
+                        "{situation}: {words}: runs on the node to be fenced"
+                    );
+                }
+                Err(refusal) => {
+                    assert!(!refusal.reasons.is_empty(), "{situation}: {words}");
+                    for reason in &refusal.reasons {
+                        let is_done = reason.words.starts_with("nothing to do: ");
+                        assert!(
+                            reason.helps.is_some() || is_done,
+                            "{situation}: {words}: no next step for: {}",
+                            reason.words
+                        );
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_connect_that_may_discard_data_needs_the_name_of_the_node() {
+    let confirmation = |situation: &str| {
+        let world = World::named(situation);
+        let intent = parse("drbd connect store ha-node-1", world.situation()).expect("an action");
+        plan(&intent, world.situation()).expect("a plan").confirmation
+    };
+    let discards = confirmation("plans: a split brain, in which DRBD discards");
+    assert_eq!((discards.danger, discards.name.as_str()), (Danger::Name, "ha-node-2"));
+    let untold = confirmation("plans: a split brain, and no node tells");
+    assert_eq!((untold.danger, untold.name.as_str()), (Danger::Name, "ha-node-1 ha-node-2"));
+    let disconnects = confirmation("Pacemaker is all green while both ends are StandAlone");
+    assert_eq!(disconnects.danger, Danger::Confirm);
+}
+
+#[test]
+fn a_node_that_is_diskless_by_configuration_can_be_promoted_while_it_reaches_a_copy() {
+    let mut world = World::named("plans: DRBD that Pacemaker does not manage, secondary on both");
+    let plan = |world: &World| {
+        let intent = parse("drbd primary store ha-node-2", world.situation()).expect("an action");
+        plan(&intent, world.situation())
+    };
+    world.happens("by = [\"ha-node-2\"]\ndrbd.store = { disk = \"Diskless\", client = true }");
+    let remarks = plan(&world).expect("a plan").remarks;
+    let network = "store on ha-node-2: diskless, reads and writes go over the network";
+    assert!(remarks.iter().any(|remark| remark.words == network), "{remarks:?}");
+    world.happens("drbd.store = { connection = \"Connecting\" }");
+    let refusal = plan(&world).expect_err("no data");
+    let reason = refusal.reasons.iter().find(|reason| reason.words.contains("diskless")).expect("the reason");
+    assert_eq!(reason.words, "store on ha-node-2: diskless, not connected to an UpToDate copy");
+    assert_eq!(reason.helps.as_deref(), Some("connect it: drbd connect store ha-node-2"));
+}
+
+#[test]
+fn neither_side_of_a_likely_split_brain_is_simply_promoted() {
+    let situations = [
+        "Pacemaker is all green while both ends are StandAlone",
+        "one end is StandAlone while the other tries",
+        "DRBD 8.4: the connection is gone from what the nodes tell",
+    ];
+    for situation in situations {
+        let world = World::named(situation);
+        let intent = parse("resource move store-clone ha-node-2", world.situation()).expect("an action");
+        let refusal = plan(&intent, world.situation()).expect_err(situation);
+        let helps = refusal.reasons.iter().filter_map(|reason| reason.helps.as_deref());
+        let way_out = "ha-node-2# drbdadm secondary store; ha-node-2# drbdadm connect --discard-my-data store";
+        assert!(helps.into_iter().any(|helps| helps.contains(way_out)), "{situation}: {refusal:?}");
+    }
+}
+
+#[test]
+fn the_way_out_of_a_split_brain_warns_of_policies_that_overrule_it() {
+    let way_out = |situation: &str| {
+        let world = World::named(situation);
+        let replica = &world.cluster.picture().replicas[0];
+        replica.way_out(replica.split().expect("a split brain"))
+    };
+    // The data of the Secondary is discarded in both cases.
+    assert!(way_out("plans: a split brain, in which DRBD discards").starts_with("to keep the data of ha-node-1 ("));
+    assert!(way_out("plans: a split brain, and no node tells").starts_with("first remove any after-sb-* policy"));
+}
+
+#[test]
+fn a_cleanup_is_named_with_its_key_and_a_command_for_a_shell() {
+    let world = World::named("plans: a resource failed at its threshold");
+    let intent = parse("resource move web ha-node-2", world.situation()).expect("an action");
+    let refusal = plan(&intent, world.situation()).expect_err("a refusal");
+    let helps: Vec<&str> = refusal.reasons.iter().filter_map(|reason| reason.helps.as_deref()).collect();
+    assert!(helps.contains(&"press c, or: crm_resource --cleanup -r web-ip -N ha-node-2"), "{helps:?}");
+}
+
+#[test]
+fn a_failed_fencing_without_a_reason_names_the_failed_device() {
+    let mut world = World::named("a lost node is UNCLEAN, its services wait");
+    world.happens(
+        "by = [\"ha-node-2\", \"ha-node-3\"]\nfencing = [\"reboot ha-node-1 failed by ha-node-2\"]\n\
+         failures = [\"fence-ha-node-1 ha-node-2 start 1 error\"]",
+    );
+    let intent = parse("stonith confirm ha-node-1", world.situation()).expect("an action");
+    let remarks = plan(&intent, world.situation()).expect("a plan").remarks;
+    let words = "fencing of ha-node-1 failed: fence device fence-ha-node-1 failed: start on ha-node-2, rc 1";
+    assert!(remarks.iter().any(|remark| remark.words == words), "{remarks:?}");
+}
+
+/// The expiry time of the temporary constraint in a plan.
+fn lease_ends(world: &World) -> String {
+    let intent = parse("resource move db-clone ha-node-2", world.situation()).expect("an action");
+    let plan = plan(&intent, world.situation()).expect("a plan");
+    let command =
+        plan.steps.iter().map(|step| step.argv.to_string()).find(|argv| argv.contains("end=")).expect("a lease");
+    command.split("end=\"").nth(1).and_then(|rest| rest.split('"').next()).expect("an end").to_owned()
+}
+
+#[test]
+fn a_temporary_constraint_expires_by_the_clocks_of_the_nodes() {
+    let mut world = World::named("three nodes, healthy");
+    let plain = lease_ends(&world);
+    // Small differences are only delay.
+    world.happens("ahead_ms = 20000");
+    assert_eq!(lease_ends(&world), plain);
+    // With two hours, an expiry in one hour by the local clock would already be over there.
+    world.happens("by = [\"ha-node-3\"]\nahead_ms = 7200000");
+    let ahead = lease_ends(&world);
+    assert_eq!((&plain[..10], &plain[13..]), (&ahead[..10], &ahead[13..]));
+    let hour = |ends: &str| ends[11..13].parse::<u32>().expect("an hour");
+    assert_eq!(hour(&ahead), hour(&plain) + 2, "{plain} {ahead}");
+}
+
+#[test]
+fn fencing_a_node_removes_its_votes() {
+    let mut world = World::named("three nodes, healthy");
+    world.happens(
+        "quorum = { members = [\"ha-node-1\", \"ha-node-2\", \"ha-node-3\"], votes = { ha-node-3 = 3 }, expected = 5, needed = 3 }",
+    );
+    let lost_with = |node: &str| {
+        let intent = parse(&format!("fence {node}"), world.situation()).expect("an action");
+        let plan = plan(&intent, world.situation()).expect("a plan");
+        plan.remarks.iter().any(|remark| remark.words == "quorum lost without this node")
+    };
+    assert!(lost_with("ha-node-3") && !lost_with("ha-node-2"));
+}
+
+/// A plan with partial data: one node reports only Pacemaker, the others only Corosync. `change` modifies the data of that node.
+fn half_heard(teller: &str, change: impl Fn(&mut Voice)) -> Result<Plan, Refusal> {
+    let mut world = World::named("three nodes, healthy");
+    world.cluster = Cluster::new(world.voices.keys().map(|name| NodeKey::new(name)), world.now);
+    for (name, voice) in &mut world.voices {
+        let ring = voice.quorum.ring.clone();
+        if name == teller {
+            change(voice);
+        }
+        // If it was in another ring, it reported that earlier, and does not report it now.
+        let before = world.now.before(Duration::from_secs(20));
+        for mut told in voice.all(world.now) {
+            let pacemaker = matches!(
+                told.seen,
+                Seen::Hello(Feed::Pacemaker, _) | Seen::Contact(_) | Seen::Pacemaker(_) | Seen::Cib(_)
+            );
+            if name == teller && !pacemaker {
+                if !matches!(told.seen, Seen::Quorum(_)) || voice.quorum.ring == ring {
+                    continue;
+                }
+                told.at = before;
+            }
+            if name == teller || !matches!(told.seen, Seen::Pacemaker(_) | Seen::Cib(_)) {
+                world.cluster.apply(&told);
+            }
+        }
+    }
+    world.cluster.refresh(world.now);
+    plan(&parse("node standby ha-node-2", world.situation()).expect("words that are understood"), world.situation())
+}
+
+#[test]
+fn a_node_with_an_unknown_ring_is_used_only_with_quorum_and_without_another_ring() {
+    let planned = half_heard("ha-node-1", |_| ()).expect("a plan");
+    assert_eq!(planned.asked.1.as_str(), "ha-node-1");
+    let nobody = |change: fn(&mut Voice)| {
+        let refusal = half_heard("ha-node-1", change).expect_err("a refusal");
+        assert_eq!(refusal.reasons[0].words, "no connected node has a current Pacemaker status");
+    };
+    nobody(|voice| {
+        if let Dc::Node { with_quorum, .. } = &mut voice.status.dc {
+            *with_quorum = Some(false);
+        }
+    });
+    nobody(|voice| voice.quorum.ring = Some(RingId::new("9.99")));
+}
+
+/// Resources on a running node would be started a second time.
+#[test]
+fn only_a_node_that_is_offline_and_in_no_membership_can_be_confirmed_as_off() {
+    let mut world = World::named("plans: one node of two is lost");
+    let refused = |world: &World| -> Vec<String> {
+        let intent = parse("stonith confirm ha-node-1", world.situation()).expect("words that are understood");
+        let refusal = plan(&intent, world.situation()).err();
+        refusal.into_iter().flat_map(|refusal| refusal.reasons).map(|reason| reason.words).collect()
+    };
+    assert!(refused(&world).is_empty(), "{:?}", refused(&world));
+    world.happens("by = [\"ha-node-2\"]\nquorum = { members = [\"ha-node-1\", \"ha-node-2\"] }");
+    assert_eq!(refused(&world), ["ha-node-1 is still in the Corosync membership of ha-node-2"]);
+    world.happens(
+        "by = [\"ha-node-2\"]\nquorum = { members = [\"ha-node-2\"] }\nnodes = { ha-node-1 = \"unclean-online\" }",
+    );
+    assert_eq!(refused(&world), ["ha-node-1 is UNCLEAN (online): it may still run its resources"]);
+}
+
+#[test]
+fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() {
+    let mut world = World::named("three nodes, healthy");
+    world.happens("by = [\"ha-node-1\"]\nsilent = true\ncontact = \"lost Broken\"");
+    world.happens(
+        "by = [\"ha-node-2\", \"ha-node-3\"]\ndc = \"ha-node-2\"\nnodes = { ha-node-1 = \"unclean\" }\nupdates = 99\n\
+         quorum = { members = [\"ha-node-2\", \"ha-node-3\"] }",
+    );
+    let key = NodeKey::new("ha-node-1");
+    let keys: Vec<NodeKey> = world.voices.keys().map(|name| NodeKey::new(name)).collect();
+    let (now, cluster) = (world.now, world.cluster.clone());
+    let lost = cluster.views()[&key].contact.value.clone();
+    let mut app = App::new(Source::Simulated("test".to_owned()), None, &keys, now).with_cluster(cluster);
+    let intent = parse("stonith confirm ha-node-1", app.situation()).expect("words that are understood");
+    // No node can run the preview.
+    let unanswered = |app: &mut App, effects: Vec<Effect>| {
+        for effect in effects {
+            if let Effect::Run { run, for_action, .. } = effect {
+                assert!(for_action, "the preview of an action waits for questions");
+                let (exit, stdout, stderr) = (Exit::Code(1), Vec::new(), b"no".to_vec());
+                app.update(Event::Ran { run, exit, stdout, stderr, nonce: None }, now);
+            }
+        }
+    };
+    let effects = app.intend(&intent);
+    unanswered(&mut app, effects);
+    for key in "ha-node-1".chars() {
+        app.update(Event::Key(Key::Char(key)), now);
+    }
+    let stage = |app: &App| app.acts().current().map(|current| current.stage.clone());
+    let ready = |app: &App| matches!(stage(app), Some(Stage::Ready { plan, .. }) if !plan.refused());
+    assert!(ready(&app), "{:?}", stage(&app));
+    // It reports again; no fact in the cluster has changed.
+    app.update(Event::Contact(key.clone(), Contact::Connected), now);
+    let Some(Stage::Refused { refusal, .. }) = stage(&app) else { panic!("{:?}", stage(&app)) };
+    assert_eq!(refusal.reasons[0].words, "ha-node-1 still reports to hatui: it is not powered off");
+    // A key pressed now was meant for the previous page.
+    for key in [Key::Enter, Key::Char('q')] {
+        app.update(Event::Key(key), now);
+        assert!(matches!(stage(&app), Some(Stage::Refused { .. })), "{:?}", stage(&app));
+    }
+    // It is lost again.
+    let effects = app.update(Event::Contact(key, lost), now);
+    unanswered(&mut app, effects);
+    assert!(ready(&app), "{:?}", stage(&app));
+    let current = app.acts().current().expect("an action");
+    assert_eq!((current.typed.text(), current.stated), ("ha-node-1", false));
+    let reason = current.refreshed.as_ref();
+    assert!(reason.is_some_and(|reason| reason.contains("possible now")), "{reason:?}");
+    // Not before it can have been seen.
+    app.update(Event::Key(Key::Tab), now);
+    app.update(Event::Key(Key::Enter), now + Duration::from_millis(999));
+    assert!(ready(&app), "{:?}", stage(&app));
+    app.update(Event::Key(Key::Enter), now + Duration::from_secs(1));
+    assert!(matches!(stage(&app), Some(Stage::Running { .. })), "{:?}", stage(&app));
+}

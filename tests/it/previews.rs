@@ -1,0 +1,115 @@
+//! Golden previews: a command in a situation, and the simulation of the cluster → the plan with its remarks.
+
+#![expect(clippy::unwrap_used, clippy::expect_used, reason = "what is written wrongly ends the test")]
+#![expect(clippy::disallowed_methods, reason = "the real programs are run, on files, at the real time")]
+
+mod copied;
+mod daemons;
+mod foreseen;
+mod program;
+mod real;
+mod returning;
+mod rows;
+mod time;
+
+use std::fmt::Write as _;
+
+use crate::support::world;
+use hatui::action::preview::phrase;
+use hatui::action::{Danger, Level, Plan, Preview, Situation, parse, plan};
+use hatui::model::{Item, Role};
+use world::World;
+
+/// The plan after its preview, as text.
+fn said(plan: &Plan, preview: &Preview, situation: Situation<'_>) -> String {
+    let mut text = String::new();
+    let danger = match plan.confirmation.danger {
+        _ if plan.refused() => "refused".to_owned(),
+        Danger::Confirm => "confirm".to_owned(),
+        Danger::Name => format!("type {}", plan.confirmation.name),
+        Danger::Statement => format!("type {}, and confirm: {}", plan.confirmation.name, plan.confirmation.statement),
+    };
+    let _ = writeln!(text, "  {} [{danger}]", plan.title);
+    for remark in &plan.remarks {
+        let level = match remark.level {
+            Level::Note => "note",
+            Level::Warn => "warn",
+            Level::Raise => "raise",
+            Level::Refuse => "refuse",
+        };
+        let helps = remark.helps.as_ref().map_or_else(String::new, |helps| format!(" ({helps})"));
+        let _ = writeln!(text, "    {level}: {}{helps}", remark.words);
+    }
+    let phrases = |changes: &[hatui::model::Change]| changes.iter().map(phrase).collect::<Vec<_>>().join("; ");
+    let _ = writeln!(text, "  first: {}", phrases(preview.changes()));
+    if let Some(cleared) = &preview.cleared {
+        let _ = writeln!(text, "  then: {}", phrases(cleared.changes.as_deref().unwrap_or_default()));
+    }
+    if let Some(why) = &preview.then_unknown {
+        let _ = writeln!(text, "  then: unknown: {why}");
+    }
+    let down: Vec<String> = preview.stays_down(situation).iter().map(ToString::to_string).collect();
+    if !down.is_empty() {
+        let _ = writeln!(text, "  stays down: {}", down.join(", "));
+    }
+    let budget = preview.budget(situation).map_or_else(|| "unknown".to_owned(), |it| format!("{} s", it.as_secs()));
+    let _ = writeln!(text, "  at most: {budget}");
+    text
+}
+
+fn row(words: &str, stages: &str, world: &World) -> String {
+    let situation = world.situation();
+    let intent = parse(words, situation).unwrap_or_else(|error| panic!("{words}: {error}"));
+    let outcome = match plan(&intent, situation) {
+        Err(refusal) => format!("  REFUSED WITHOUT A PREVIEW: {refusal}\n"),
+        Ok(plan) => {
+            let preview = Preview::of(foreseen::told(stages, world));
+            said(&plan.previewed(&preview, situation), &preview, situation)
+        }
+    };
+    format!("> {words}\n  cluster: {stages}\n{outcome}")
+}
+
+#[test]
+fn every_preview_is_taken_as_written() {
+    for (name, situation, rows) in rows::ROWS {
+        let world = World::named(situation);
+        let mut text = format!("{}\n", world.name.trim_start_matches("plans: "));
+        for (words, stages) in *rows {
+            text.push('\n');
+            text.push_str(&row(words, stages, &world));
+        }
+        insta::with_settings!({ snapshot_path => "../../snapshots/previews", prepend_module_to_snapshot => false, omit_expression => true }, {
+            insta::assert_snapshot!(*name, text);
+        });
+    }
+}
+
+#[test]
+fn a_copy_that_was_cut_off_from_a_lost_node_may_be_old() {
+    let world = World::named("plans: a node is lost after its copies were disconnected");
+    let text = row("stonith confirm ha-node-1", "promote store ha-node-2", &world);
+    for words in [
+        "raise: store on ha-node-2: StandAlone, may be older than the copy on ha-node-1",
+        "warn: fencing of ha-node-1 failed: No route to host (check the fence device, then try again: fence ha-node-1)",
+    ] {
+        assert!(text.contains(words), "{words} is not in\n{text}");
+    }
+}
+
+#[test]
+fn without_a_preview_a_restart_restores_the_target_role_in_the_status() {
+    let mut world = World::named("three nodes, healthy");
+    world.status(|status| {
+        for item in &mut status.resources {
+            if let Item::Group(group) = item {
+                group.members.iter_mut().for_each(|member| member.target = Some(Role::Started));
+            }
+        }
+    });
+    let situation = world.situation();
+    let intent = parse("resource restart web-ip", situation).unwrap();
+    let plan = plan(&intent, situation).unwrap().previewed(&Preview::missing("not started"), situation);
+    let last = plan.commands().last().unwrap().to_string();
+    assert_eq!(last, "crm_resource -r web-ip --meta -p target-role -v Started");
+}

@@ -1,0 +1,158 @@
+//! The commands of the preview program: none contacts the live daemons, and the copy changes as the cluster would.
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output};
+
+use hatui::action::preview::{Item, PROGRAM};
+use hatui::action::{Request, Situation, parse, plan};
+use hatui_test_harness::require_command;
+
+use super::real::{app, executable, real};
+use crate::support::world::World;
+
+/// All cluster commands that a node may have.
+const TOOLS: [&str; 12] = [
+    "attrd_updater",
+    "cibadmin",
+    "crm",
+    "crm_attribute",
+    "crm_mon",
+    "crm_node",
+    "crm_resource",
+    "crm_shadow",
+    "crm_simulate",
+    "crm_standby",
+    "crmadmin",
+    "pcs",
+];
+
+/// A stub that records its name, `CIB_file` and its arguments. As `cibadmin` it prints a CIB, or the path of a match.
+const STAND_IN: &str = "#!/bin/sh
+printf '%s|%s|%s\\n' \"${0##*/}\" \"$CIB_file\" \"$*\" >>\"${0%/*}/calls\"
+case ${0##*/}:$* in
+  *--node-path*) echo \"/cib/configuration/nodes/node[@id='1']\" ;;
+  cibadmin:-Q) echo '<cib admin_epoch=\"0\" epoch=\"7\" num_updates=\"1\">' ;;
+esac
+";
+
+fn folder(name: &str) -> PathBuf {
+    let folder = std::env::temp_dir().join(format!("hatui-{name}-{}", std::process::id()));
+    let _ = std::fs::remove_dir_all(&folder);
+    std::fs::create_dir_all(&folder).unwrap();
+    folder
+}
+
+/// The arguments of the program, and the first command for the cluster.
+fn asked(words: &str, situation: Situation<'_>) -> (Vec<String>, Vec<String>) {
+    let intent = parse(words, situation).unwrap_or_else(|error| panic!("{words}: {error}"));
+    let plan = plan(&intent, situation).unwrap_or_else(|refusal| panic!("{words}: {refusal}"));
+    let Request::Copy(items) = &plan.request else { panic!("{words}: no preview on a copy") };
+    (items.iter().flat_map(Item::words).collect(), plan.steps[0].argv.words().to_vec())
+}
+
+fn run(folder: &Path, items: &[String]) -> Output {
+    let path = format!("{}:{}", folder.display(), std::env::var("PATH").unwrap_or_default());
+    let mut program = Command::new("sh");
+    program.args(["-c", PROGRAM, "hatui-preview", "0123456789abcdef", "-"]).args(items);
+    program.env("PATH", path).env_remove("CIB_file").output().unwrap()
+}
+
+#[test]
+fn a_preview_runs_nothing_that_could_reach_a_daemon() {
+    let folder = folder("stand-ins");
+    for tool in TOOLS {
+        executable(&folder.join(tool), STAND_IN);
+    }
+    let calls = || std::fs::read_to_string(folder.join("calls")).unwrap();
+    for (situation, words) in [
+        ("three nodes, healthy", "node standby ha-node-1"),
+        ("plans: standby of the second node", "node online ha-node-2"),
+        ("three nodes, healthy", "node maintenance ha-node-1"),
+        ("plans: a node is in maintenance", "node ready ha-node-1"),
+        ("three nodes, healthy", "cluster maintenance on"),
+        ("three nodes, healthy", "resource move web ha-node-2"),
+        ("three nodes, healthy", "resource ban web ha-node-1"),
+        ("three nodes, healthy", "resource stop web"),
+        ("plans: disabled resources", "resource start web-ip"),
+        ("three nodes, healthy", "resource restart web"),
+        ("three nodes, healthy", "resource demote db-clone"),
+        ("three nodes, healthy", "resource unmanage web"),
+        ("plans: a resource failed at its threshold", "resource cleanup web-ip"),
+        ("plans: constraints of all kinds", "constraint remove cli-prefer-db"),
+    ] {
+        let world = World::named(situation);
+        let output = run(&folder, &asked(words, world.situation()).0);
+        let text = String::from_utf8_lossy(&output.stdout);
+        assert!(text.ends_with(" bye why=done\n"), "{words}: {text}{}", String::from_utf8_lossy(&output.stderr));
+        let calls = calls();
+        assert!(calls.lines().count() > 2, "{words}: {calls}");
+        for (at, call) in calls.lines().enumerate() {
+            let parts: Vec<&str> = call.splitn(3, '|').collect();
+            let allowed = match parts[..] {
+                ["cibadmin", "", "-Q"] => at == 0,
+                ["cibadmin", file, _] => file.contains("/hatui-preview."),
+                ["crm_simulate", "", words] => words.contains("--xml-file") && !words.contains("--live"),
+                _ => false,
+            };
+            assert!(allowed, "{words}: {call}");
+        }
+        std::fs::remove_file(folder.join("calls")).unwrap();
+    }
+    // For any input.
+    let output = run(&folder, &["try", "4", "crm_standby", "-N", "ha-node-1", "-D"].map(ToOwned::to_owned));
+    assert_eq!((output.status.code(), calls().as_str()), (Some(64), "cibadmin||-Q\n"));
+    std::fs::remove_dir_all(&folder).unwrap();
+}
+
+#[test]
+fn a_copy_is_changed_as_the_command_changes_the_cluster() {
+    if !require_command(&["crm_simulate", "--version"]) {
+        return;
+    }
+    let cluster = "moved-cli-prefer/node-1";
+    let app = app(cluster);
+    let folder = folder("same");
+    let cib = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let cib = cib.join(format!("parsers/fixtures/pacemaker-2.1.5-namespaces/{cluster}/cibadmin-Q.xml"));
+    let (file, copy) = (folder.join("real.xml"), folder.join("copy.xml"));
+    let cibadmin = real("cibadmin");
+    let live = format!(
+        "#!/bin/sh\n[ -n \"$CIB_file\" ] || exec cat '{}'\nexec {} \"$@\"\n",
+        cib.display(),
+        cibadmin.display()
+    );
+    executable(&folder.join("cibadmin"), &live);
+    // Only the input of the simulation counts here.
+    executable(&folder.join("crm_simulate"), &format!("#!/bin/sh\ncp \"$3\" '{}'\n", copy.display()));
+    let told = |file: &Path| {
+        let output = Command::new(&cibadmin).arg("-Q").env("CIB_file", file).output().unwrap();
+        let text = String::from_utf8(output.stdout).unwrap();
+        let lines: Vec<String> =
+            text.lines().filter(|line| !line.starts_with("<cib ")).map(ToOwned::to_owned).collect();
+        assert!(lines.len() > 10, "{}", String::from_utf8_lossy(&output.stderr));
+        lines
+    };
+    for words in [
+        "node standby node-2",
+        "node maintenance node-2",
+        "cluster maintenance on",
+        "resource stop slow",
+        "resource stop g-web",
+        "resource unmanage ms-db",
+        "resource ban slow node-1",
+    ] {
+        let (items, command) = asked(words, app.situation());
+        std::fs::copy(&cib, &file).unwrap();
+        let changed = Command::new(real(&command[0])).args(&command[1..]).env("CIB_file", &file).output().unwrap();
+        assert!(changed.status.success(), "{words}: {changed:?}");
+        let output = run(&folder, &items);
+        assert!(output.status.success(), "{words}: {output:?}");
+        assert_eq!(told(&copy), told(&file), "{words}");
+        assert_ne!(told(&copy), told(&cib), "{words}");
+        for left in [&file, &copy] {
+            std::fs::remove_file(left).unwrap();
+        }
+        let _ = std::fs::remove_file(folder.join("real.xml.sig"));
+    }
+    std::fs::remove_dir_all(&folder).unwrap();
+}

@@ -1,0 +1,34 @@
+//! A move whose resource would move back after the constraint is removed: it is refused, and keeping the constraint is offered.
+
+use hatui::action::{Intent, Plan, parse};
+use hatui::app::{App, Event, Key, Stage};
+
+use super::real::{answered, app};
+
+fn ready(app: &App) -> &Plan {
+    let Some(Stage::Ready { plan, .. }) = app.acts().current().map(|current| &current.stage) else { panic!("no plan") };
+    plan
+}
+
+#[test]
+fn a_move_that_would_return_is_refused_unless_its_constraint_is_kept() {
+    let cluster = "banned-cli-ban/node-1";
+    let mut app = app(cluster);
+    let intent = parse("resource move g-web node-2", app.situation()).unwrap();
+    let effects = app.intend(&intent);
+    answered(&mut app, cluster, &effects, &[("simulate", "lease-moves"), ("simulate", "lease-ends")]);
+    let plan = ready(&app);
+    assert!(plan.refused(), "{:?}", plan.remarks);
+    let remark = &plan.remarks[0];
+    assert!(remark.words.contains("move vip from node-2 to node-1"), "{remark:?}");
+    let (_, command) = remark.helps.as_ref().unwrap().split_once(": ").unwrap();
+    let kept = parse(command, app.situation()).unwrap();
+    assert!(matches!(kept, Intent::Move { keep: true, .. }), "{kept:?}");
+    // A script cannot bypass the refusal.
+    assert_eq!(app.confirm_with("g-web", true), []);
+    let now = app.now();
+    let effects = app.update(Event::Key(Key::Enter), now);
+    answered(&mut app, cluster, &effects, &[("simulate", "lease-moves")]);
+    let plan = ready(&app);
+    assert!(plan.intent == kept && !plan.refused(), "{:?}", plan.remarks);
+}

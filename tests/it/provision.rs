@@ -1,0 +1,45 @@
+//! Golden plans of `hatui provision`: a cluster file and what the machines report → checks and steps.
+
+#![expect(clippy::unwrap_used, reason = "a wrong cluster file ends the test")]
+
+mod accepted;
+mod accepted_storage;
+mod adopt;
+mod apply;
+mod destroy;
+mod erase;
+mod fencing;
+mod file;
+mod machines;
+mod programs;
+mod proof;
+mod replace;
+mod sandbox;
+mod service;
+mod sites;
+mod storage;
+mod system;
+
+use crate::support::given;
+use given::{blank, existing, facts, golden, made};
+use hatui::provision::{Facts, Seen, Spec, plan};
+
+/// The plan as the user sees it.
+fn shown(spec: &Spec, facts: &Facts) -> String {
+    hatui::report::provision_text(spec, facts, &plan(spec, facts))
+}
+
+#[test]
+fn two_bare_machines() {
+    let spec = existing();
+    golden("bare", shown(&spec, &facts([blank(&spec, 0), blank(&spec, 1)])));
+}
+
+#[test]
+fn machines_that_libvirt_makes() {
+    let spec = made();
+    let mut facts = facts([blank(&spec, 0), blank(&spec, 1)]);
+    facts.nodes = vec![Seen::Absent, Seen::Absent];
+    facts.hosts = vec![Seen::Read(Box::new(given::host()))];
+    golden("libvirt", shown(&spec, &facts));
+}

@@ -1,0 +1,498 @@
+//! [`Apply`] on two small machines: with any fault, the same command has the same result, or prints the reason.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use hatui::provision::{
+    Apply, ApplyOrder, Blank, Check, Erasure, Facts, Input, Job, Level, Machine, Outcome, Phase, Place, Plan, PlanFn,
+    Section, Seen, Step, plan_erasing,
+};
+use hatui::report::{applied_text, progress_lines, provision_json, provision_text};
+use hatui::steps::RunTag;
+use hatui::wire::{Argv, Exit, Stamp};
+
+use crate::support::given::{blank, existing, facts, golden, made};
+
+const START: Stamp = Stamp::from_secs(1_800_000_000);
+
+/// The phase, node and file of each step, and the steps before it.
+const STEPS: [(Phase, usize, &str, &[usize]); 8] = [
+    (Phase::System, 0, "/packages", &[]),
+    (Phase::System, 1, "/packages", &[]),
+    (Phase::Cluster, 0, "/key", &[]),
+    (Phase::Cluster, 1, "/key", &[2]),
+    (Phase::Cluster, 0, "/config", &[2]),
+    (Phase::Storage, 0, "/volume", &[]),
+    (Phase::Storage, 1, "/volume", &[5]),
+    (Phase::Service, 0, "/service", &[]),
+];
+
+/// A fault of a step.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Fault {
+    /// It fails without effect.
+    Fails,
+    /// It times out, and continues.
+    TimesOut,
+    /// The connection is lost before it took effect.
+    LostBefore,
+    /// The connection is lost after it took effect.
+    LostAfter,
+    /// The connection is lost, and the step continues.
+    GoesOn,
+    /// It is not started.
+    NotStarted,
+    /// Its machine loses power.
+    PowerCut,
+    /// The user presses Ctrl-C while it runs.
+    Cancelled,
+    /// hatui is killed before it took effect.
+    KilledBefore,
+    /// hatui is killed after it took effect.
+    KilledAfter,
+    /// hatui is killed, and the step continues.
+    KilledGoesOn,
+    /// It reports success without effect.
+    Lies,
+}
+
+const FAULTS: [Fault; 11] = [
+    Fault::Fails,
+    Fault::TimesOut,
+    Fault::LostBefore,
+    Fault::LostAfter,
+    Fault::GoesOn,
+    Fault::NotStarted,
+    Fault::PowerCut,
+    Fault::Cancelled,
+    Fault::KilledBefore,
+    Fault::KilledAfter,
+    Fault::KilledGoesOn,
+];
+
+/// Plans the steps whose files are missing.
+fn planner() -> PlanFn {
+    Arc::new(|facts: &Facts| {
+        let is_missing = |at: &usize| {
+            let (_, node, file, _) = STEPS[*at];
+            facts.nodes[node].read().is_none_or(|machine| !machine.files.contains_key(file))
+        };
+        let missing: Vec<usize> = (0..STEPS.len()).filter(is_missing).collect();
+        let step = |at: &usize| {
+            let (phase, node, file, after) = STEPS[*at];
+            let after = after.iter().filter_map(|before| missing.iter().position(|at| at == before));
+            Step {
+                phase,
+                place: Place::Node(node),
+                words: format!("node-{node}: write {file}"),
+                job: Job::Write { path: file.to_owned(), mode: 0o644, content: Input::Text("text\n".to_owned()) },
+                after: after.collect(),
+                lasts: Duration::from_secs(20),
+            }
+        };
+        Plan { steps: missing.iter().map(step).collect(), ..Plan::default() }
+    })
+}
+
+/// A running step, or the end of one.
+struct Out {
+    until: Stamp,
+    step: usize,
+    works: bool,
+    report: Option<(RunTag, Exit)>,
+}
+
+struct World {
+    now: Stamp,
+    /// The steps in effect.
+    there: BTreeSet<usize>,
+    /// How often each took effect.
+    times: [u32; STEPS.len()],
+    out: Vec<Out>,
+    /// When the machines report.
+    reads: Vec<Stamp>,
+    boots: [u32; 2],
+    /// Until when each machine is off.
+    off: [Stamp; 2],
+    /// Each comes at the first run of its step.
+    faults: Vec<(Fault, usize)>,
+    cancelled: bool,
+    killed: bool,
+}
+
+impl World {
+    fn new(faults: &[(Fault, usize)]) -> Self {
+        Self {
+            now: START,
+            there: BTreeSet::new(),
+            times: [0; STEPS.len()],
+            out: Vec::new(),
+            reads: Vec::new(),
+            boots: [1; 2],
+            off: [START; 2],
+            faults: faults.to_vec(),
+            cancelled: false,
+            killed: false,
+        }
+    }
+
+    /// The step that runs on a machine.
+    fn busy(&self, node: usize) -> Option<usize> {
+        self.out.iter().find(|out| STEPS[out.step].1 == node && out.works).map(|out| out.step)
+    }
+
+    fn facts(&self) -> Facts {
+        let machine = |node: usize| {
+            if self.now < self.off[node] {
+                return Seen::Unread("timed out".to_owned());
+            }
+            let files = self.there.iter().filter(|step| STEPS[**step].1 == node);
+            Seen::Read(Box::new(Machine {
+                boot: self.boots[node].to_string(),
+                busy: self.busy(node).map(|step| STEPS[step].2.to_owned()),
+                files: files.map(|step| (STEPS[*step].2.to_owned(), hatui::provision::File::default())).collect(),
+                ..Machine::default()
+            }))
+        };
+        Facts { nodes: vec![machine(0), machine(1)], ..Facts::default() }
+    }
+
+    fn obey(&mut self, orders: Vec<ApplyOrder>) {
+        for order in orders {
+            match order {
+                _ if self.killed => {}
+                ApplyOrder::Read => self.reads.push(self.now + Duration::from_secs(2)),
+                ApplyOrder::Run { tag, step, .. } => self.give(tag, &step),
+            }
+        }
+    }
+
+    fn give(&mut self, tag: RunTag, step: &Step) {
+        let is_it =
+            |(_, node, file, _): &(Phase, usize, &str, &[usize])| step.words == format!("node-{node}: write {file}");
+        let at = STEPS.iter().position(is_it).unwrap();
+        let node = STEPS[at].1;
+        assert_eq!(self.busy(node), None, "{} was started while another step ran", step.words);
+        assert!(STEPS[at].3.iter().all(|before| self.there.contains(before)), "{} ran before its turn", step.words);
+        let fault = self.faults.iter().position(|(_, of)| *of == at).map(|found| self.faults.remove(found).0);
+        // Its duration in seconds, whether it takes effect, and its reported result.
+        let ends: Vec<(u64, bool, Option<Exit>)> = match fault {
+            None | Some(Fault::Cancelled) => vec![(20, true, Some(Exit::Code(0)))],
+            Some(Fault::Fails) => vec![(5, false, Some(Exit::Code(1)))],
+            Some(Fault::TimesOut) => vec![(600, false, Some(Exit::TimedOut)), (700, true, None)],
+            Some(Fault::LostBefore | Fault::PowerCut) => vec![(1, false, Some(Exit::Lost))],
+            Some(Fault::LostAfter) => vec![(20, true, Some(Exit::Lost))],
+            Some(Fault::GoesOn) => vec![(1, false, Some(Exit::Lost)), (60, true, None)],
+            Some(Fault::NotStarted) => vec![(1, false, Some(Exit::NotStarted("no connection".to_owned())))],
+            Some(Fault::KilledBefore) => vec![],
+            Some(Fault::KilledAfter) => vec![(0, true, None)],
+            Some(Fault::KilledGoesOn) => vec![(60, true, None)],
+            Some(Fault::Lies) => vec![(20, false, Some(Exit::Code(0)))],
+        };
+        for (after, works, exit) in ends {
+            let until = self.now + Duration::from_secs(after);
+            self.out.push(Out { until, step: at, works, report: exit.map(|exit| (tag, exit)) });
+        }
+        if fault == Some(Fault::PowerCut) {
+            self.boots[node] += 1;
+            self.off[node] = self.now + Duration::from_mins(1);
+        }
+        self.cancelled |= fault == Some(Fault::Cancelled);
+        self.killed |= matches!(fault, Some(Fault::KilledBefore | Fault::KilledAfter | Fault::KilledGoesOn));
+    }
+
+    /// `hatui provision apply`: it first reads the machines.
+    fn begin(&mut self) -> Apply {
+        self.reads = vec![self.now + Duration::from_secs(2)];
+        Apply::new(vec!["node-0".to_owned(), "node-1".to_owned()], planner())
+    }
+
+    /// Passes one second.
+    fn pass(&mut self, apply: &mut Apply) {
+        self.now = self.now + Duration::from_secs(1);
+        let now = self.now;
+        let (over, out): (Vec<Out>, Vec<Out>) =
+            core::mem::take(&mut self.out).into_iter().partition(|out| out.until <= now);
+        self.out = out;
+        for Out { step, works, report, .. } in over {
+            if works {
+                self.times[step] += 1;
+                self.there.insert(step);
+            }
+            if let Some((tag, exit)) = report {
+                let orders = apply.ended(tag, &exit, "", now);
+                self.obey(orders);
+            }
+        }
+        let reads = self.reads.len();
+        self.reads.retain(|read| *read > now);
+        if self.reads.len() < reads {
+            let orders = apply.read(&self.facts(), now);
+            self.obey(orders);
+        }
+        let orders = apply.tick(now);
+        self.obey(orders);
+    }
+
+    /// Runs the command once, and again after it was killed.
+    fn carry_out(&mut self) -> Outcome {
+        let mut apply = self.begin();
+        while apply.outcome().is_none() {
+            assert!(self.now.since(START) < Duration::from_hours(2), "no end");
+            self.pass(&mut apply);
+            if core::mem::take(&mut self.killed) {
+                for out in &mut self.out {
+                    out.report = None;
+                }
+                apply = self.begin();
+            }
+            if core::mem::take(&mut self.cancelled) {
+                let orders = apply.cancel(self.now);
+                assert!(orders.is_empty(), "a step was started after Ctrl-C: {orders:?}");
+            }
+        }
+        apply.outcome().unwrap().clone()
+    }
+}
+
+/// With any faults, the same command leads to the same end. Only a failure and Ctrl-C stop it before.
+fn comes_to_its_end(faults: &[(Fault, usize)]) {
+    let mut world = World::new(faults);
+    let stops = faults.iter().filter(|(fault, _)| matches!(fault, Fault::Fails | Fault::Cancelled)).count();
+    for stopped in 0.. {
+        match world.carry_out() {
+            Outcome::Done => break,
+            Outcome::Cancelled => {}
+            Outcome::Failed(why) if why.ends_with("exit 1") => {}
+            other => panic!("{faults:?}: {other:?}"),
+        }
+        assert!(stopped < stops, "{faults:?}: stopped without a reason");
+    }
+    assert!(world.times.iter().all(|times| *times == 1), "{faults:?}: {:?}", world.times);
+}
+
+fn all_faults() -> Vec<(Fault, usize)> {
+    FAULTS.iter().flat_map(|fault| (0..STEPS.len()).map(|step| (*fault, step))).collect()
+}
+
+#[test]
+fn every_fault_at_every_step_leads_to_the_same_end() {
+    for fault in all_faults() {
+        comes_to_its_end(&[fault]);
+    }
+}
+
+#[test]
+fn so_does_every_pair_of_faults() {
+    for one in all_faults() {
+        for other in all_faults() {
+            comes_to_its_end(&[one, other]);
+        }
+    }
+}
+
+#[test]
+fn a_step_that_succeeds_without_effect_is_named_with_the_missing_fact() {
+    let outcome = World::new(&[(Fault::Lies, 3)]).carry_out();
+    let why = "node-1: write /key: succeeded, but /key does not have the new content";
+    assert_eq!(outcome, Outcome::Failed(why.to_owned()));
+}
+
+#[test]
+fn a_machine_that_stays_away_is_named() {
+    let mut world = World::new(&[]);
+    world.off[1] = START + Duration::from_hours(1);
+    assert_eq!(world.carry_out(), Outcome::Unknown("node-1: cannot be read: timed out".to_owned()));
+    assert!(world.now.since(START) < Duration::from_mins(6), "{:?}", world.now);
+}
+
+#[test]
+fn progress_has_one_line_per_machine() {
+    let spec = made();
+    let (mut world, mut text) = (World::new(&[(Fault::GoesOn, 4)]), String::new());
+    let mut apply = world.begin();
+    while apply.outcome().is_none() {
+        world.pass(&mut apply);
+        if apply.running().len() == 2 {
+            apply.says(RunTag(1), b"Get:1 corosync\nUnpacking \x1b[2Jcorosync\n");
+        }
+        if world.now.secs().is_multiple_of(10) {
+            let lines = progress_lines(&spec, &apply, world.now, 60);
+            text = format!("{text}{} s\n{}\n", world.now.since(START).as_secs(), lines.join("\n"));
+        }
+    }
+    text.push_str(&applied_text(&apply, world.now));
+    golden("apply-progress", text);
+}
+
+/// A step of each kind.
+fn every_job() -> Plan {
+    let argv = |words: &str| Argv::new("tool").args(words.split(' '));
+    let disk = |signatures: &[&str]| Blank {
+        is_kept: false,
+        path: "/dev/vdb".to_owned(),
+        size: 4 << 30,
+        serial: "vdb0".to_owned(),
+        signatures: signatures.iter().map(|&word| word.to_owned()).collect(),
+    };
+    let write = |path: &str, content| Job::Write { path: path.to_owned(), mode: 0o600, content };
+    let jobs = [
+        (Phase::Machines, Place::Host(0), "start ha-node-1", Job::Run(argv("start ha-node-1"), Input::Empty)),
+        (Phase::Machines, Place::Node(0), "wait for ssh", Job::Connect),
+        (
+            Phase::System,
+            Place::Node(0),
+            "install packages",
+            Job::Install(vec!["corosync".to_owned(), "pacemaker".to_owned()]),
+        ),
+        (
+            Phase::System,
+            Place::Node(0),
+            "write names",
+            write("/etc/hosts", Input::Text("127.0.0.1 localhost\n10.0.0.1 a\n".to_owned())),
+        ),
+        (Phase::System, Place::Node(1), "remove a file", Job::Remove(vec!["/etc/old".to_owned()])),
+        (Phase::Cluster, Place::Node(0), "write the key", write("/etc/corosync/authkey", Input::Hidden(vec![7; 256]))),
+        (
+            Phase::Cluster,
+            Place::Node(1),
+            "copy the key",
+            Job::Fetch {
+                from: Place::Node(0),
+                argv: argv("key"),
+                path: "/etc/corosync/authkey".to_owned(),
+                mode: 0o400,
+            },
+        ),
+        (Phase::Cluster, Place::Node(0), "wait for quorum", Job::Await(Duration::from_mins(1), argv("-s"))),
+        (
+            Phase::Cluster,
+            Place::Node(0),
+            "change the CIB",
+            Job::Run(argv("--xml-pipe"), Input::Text("<a/>\n<b/>\n".to_owned())),
+        ),
+        (Phase::Storage, Place::Node(0), "erase the disk", Job::Erase(disk(&["ext4"]), argv("--all"))),
+        (Phase::Storage, Place::Node(0), "create metadata", Job::Erase(disk(&[]), argv("create-md"))),
+    ];
+    let names = ["ha-node-1", "ha-node-2"];
+    let step = |(at, (phase, place, words, job)): (usize, (Phase, Place, &str, Job))| Step {
+        phase,
+        place,
+        words: if let Place::Node(node) = place { format!("{}: {words}", names[node]) } else { words.to_owned() },
+        job,
+        after: if matches!(at, 3 | 10) { vec![at - 1] } else { Vec::new() },
+        lasts: Duration::from_secs(10),
+    };
+    let check = |level, what: &str| Check {
+        level,
+        section: Section::Storage,
+        node: None,
+        what: what.to_owned(),
+        fix: "add more".to_owned(),
+    };
+    Plan {
+        checks: vec![check(Level::Warning, "one link"), check(Level::Note, "ext4 \x1b[2J")],
+        steps: jobs.into_iter().enumerate().map(step).collect(),
+        is_new: false,
+    }
+}
+
+#[test]
+fn a_plan_shows_commands_and_files_and_no_secrets() {
+    let spec = made();
+    let mut machine = blank(&spec, 0);
+    let hosts =
+        hatui::provision::File { text: Some("127.0.0.1 localhost\n10.0.0.9 a\n".to_owned()), ..Default::default() };
+    machine.files.insert("/etc/hosts".to_owned(), hosts);
+    let (facts, plan) = (facts([machine, blank(&spec, 1)]), every_job());
+    // Steps on one machine are parallel here unless they are after each other.
+    assert_eq!(plan.lasts(), Duration::from_mins(1));
+    golden("apply-plan", provision_text(&spec, &facts, &plan));
+    golden("apply-plan-json", provision_json(&spec, &facts, &plan));
+    let done = provision_text(&spec, &facts, &Plan::default());
+    assert_eq!(done, "my_cluster: nothing to do\n");
+}
+
+#[test]
+fn a_disk_is_erased_only_with_the_permission_for_its_signatures() {
+    let mut spec = existing();
+    spec.nodes[0].disks = [("store".to_owned(), "/dev/vdb".to_owned())].into();
+    let mut first = blank(&spec, 0);
+    let disk = first.disks.iter_mut().find(|disk| disk.path == "/dev/vdb").unwrap();
+    disk.signatures = vec!["ext4".to_owned(), "gpt".to_owned()];
+    let facts = facts([first, blank(&spec, 1)]);
+    let erased = |permission: &str| {
+        let plan = plan_erasing(&spec, &facts, &[Erasure::parse(permission).unwrap()]);
+        let is_wipe = |step: &Step| matches!(&step.job, Job::Erase(_, argv) if argv.program() == "wipefs");
+        let wipe = plan.steps.iter().position(is_wipe)?;
+        let Job::Erase(blank, _) = &plan.steps[wipe].job else { return None };
+        assert!(plan.steps[wipe + 1].after.contains(&wipe), "{plan:?}");
+        assert!(
+            plan.steps.iter().enumerate().all(|(at, step)| step.after.iter().all(|before| *before < at)),
+            "{plan:?}"
+        );
+        Some(blank.signatures.join(","))
+    };
+    assert_eq!(erased("ha-node-1:vdb0:ext4,gpt").as_deref(), Some("ext4,gpt"));
+    for other in ["ha-node-1:vdb0:ext4", "ha-node-1:vdb1:ext4,gpt", "ha-node-2:vdb0:ext4,gpt"] {
+        assert_eq!(erased(other), None, "{other}");
+    }
+    for invalid in ["", "ha-node-1", "ha-node-1:vdb0", "ha-node-1:vdb0:", ":vdb0:ext4", "ha-node-1::ext4"] {
+        assert_eq!(Erasure::parse(invalid), None, "{invalid}");
+    }
+}
+
+#[test]
+fn the_example_is_a_valid_file_with_all_its_options() {
+    use hatui::provision::{EXAMPLE, Spec};
+    assert_eq!(Spec::parse(EXAMPLE).unwrap(), made());
+    let all: Vec<&str> = EXAMPLE
+        .lines()
+        .map(|line| line.strip_prefix('#').filter(|line| !line.starts_with(' ')).unwrap_or(line))
+        .collect();
+    let spec = Spec::parse(&all.join("\n")).unwrap();
+    assert_eq!((spec.fencing.unwrap().name.as_str(), spec.nodes[1].link.is_some()), ("fence_ipmilan", true));
+}
+
+#[test]
+fn a_downtime_that_was_not_confirmed_stops_the_run() {
+    use hatui::provision::{Check, Level, Section};
+    let plan = |facts: &Facts| {
+        let (level, section) = (Level::Downtime, Section::Service);
+        let check = Check { level, section, node: None, what: "store down".to_owned(), fix: String::new() };
+        let step = Step {
+            phase: Phase::Machines,
+            place: Place::Node(0),
+            words: facts.nodes.len().to_string(),
+            job: Job::Connect,
+            after: Vec::new(),
+            lasts: Duration::ZERO,
+        };
+        Plan { checks: vec![check; facts.nodes.len()], steps: vec![step], is_new: false }
+    };
+    for is_confirmed in [false, true] {
+        let (mut apply, now) = (Apply::new(Vec::new(), Arc::new(plan)), Stamp::default());
+        let with = |downtimes| Facts { nodes: vec![Seen::Absent; downtimes], ..Facts::default() };
+        let [ApplyOrder::Run { tag, .. }] = apply.read(&with(usize::from(is_confirmed)), now)[..] else {
+            panic!("no step")
+        };
+        apply.ended(tag, &Exit::Code(0), "", now);
+        apply.read(&with(2), now);
+        assert_eq!(matches!(apply.outcome(), Some(Outcome::Refused(_))), !is_confirmed);
+    }
+}
+
+#[test]
+fn one_missing_answer_does_not_end_the_long_wait_for_a_step() {
+    let mut apply = Apply::new(vec!["a".to_owned()], Arc::new(|_| Plan::default()));
+    let mut read = |minutes, seen| {
+        let now = START + Duration::from_mins(minutes);
+        apply.tick(now);
+        apply.read(&Facts { nodes: vec![seen], ..Facts::default() }, now);
+        apply.outcome().is_some()
+    };
+    let busy = Seen::Read(Box::new(Machine { busy: Some("install packages".to_owned()), ..Machine::default() }));
+    let unread = Seen::Unread("timed out".to_owned());
+    assert_eq!([read(0, busy), read(20, unread.clone()), read(26, unread)], [false, false, true]);
+}

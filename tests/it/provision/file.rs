@@ -1,0 +1,120 @@
+//! Wrong values in the cluster file.
+
+use hatui::provision::{Draft, EXAMPLE, FencingDraft, Spec, VolumeDraft};
+
+/// What is wrong with the example after a change.
+fn wrong(change: impl Fn(&mut Draft)) -> String {
+    let mut draft = Draft::parse(EXAMPLE).unwrap();
+    change(&mut draft);
+    let wrong = Spec::of(&draft).err().unwrap_or_default();
+    wrong.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn a_volume_does_not_hide_files_of_the_system() {
+    let mount = |path: &str| wrong(|draft| path.clone_into(&mut draft.volumes[0].mount));
+    for path in
+        ["/", "/etc", "/usr", "/var", "/var/lib", "/home", "/root", "/boot/efi", "/dev/shm", "/run/x", "/tmp", "/srv"]
+    {
+        assert!(mount(path).contains("would hide files of the system"), "{path}: {}", mount(path));
+    }
+    for path in ["/srv/store", "/data", "/mnt", "/var/www", "/var/lib/mysql", "/home/shared", "/etcetera"] {
+        assert_eq!(mount(path), "", "{path}");
+    }
+}
+
+#[test]
+fn each_node_has_its_own_fence_device() {
+    let with = |agent: &str, fence: [&[(&str, &str)]; 2]| {
+        wrong(|draft| {
+            let agent = agent.to_owned();
+            draft.fencing = Some(FencingDraft { agent, ..FencingDraft::default() });
+            for (node, fence) in draft.nodes.iter_mut().zip(fence) {
+                node.fence = fence.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
+            }
+        })
+    };
+    let [one, other] = [("ip", "10.0.0.11"), ("ip", "10.0.0.12")];
+    assert!(
+        with("fence_ipmilan", [&[one], &[one]])
+            .starts_with("ha-node-2: fence.ip: two nodes have the same fence device")
+    );
+    assert!(with("fence_apc", [&[one, ("plug", "1")], &[one, ("plug", "1")]]).contains("same fence device"));
+    assert_eq!(with("fence_ipmilan", [&[one], &[other]]), "");
+    assert_eq!(with("fence_ipmilan", [&[one], &[]]), "ha-node-2: fence.ip: missing: other nodes have one");
+    assert_eq!(with("fence_apc", [&[one, ("plug", "1")], &[one, ("plug", "2")]]), "");
+    // The agent gets the name of the node as its plug.
+    assert_eq!(with("fence_vmware_rest", [&[one], &[one]]), "");
+}
+
+#[test]
+fn a_wrong_value_is_named_with_its_node_and_its_reason() {
+    let address = |text: &str| wrong(|draft| text.clone_into(&mut draft.nodes[1].address));
+    assert_eq!(address("10.0.0.300"), "ha-node-2: address: `10.0.0.300`: not a valid IP address");
+    assert_eq!(address(""), "ha-node-2: address: missing: an IP address");
+    let size = |text: &str| wrong(|draft| draft.volumes[0].size = Some(text.to_owned()));
+    assert_eq!(size("4"), "volume.0.size: `4`: unit missing, for example `4 GiB`");
+    assert_eq!(size("big"), "volume.0.size: `big`: a size such as `4 GiB`");
+}
+
+#[test]
+fn each_example_of_the_documentation_is_valid() {
+    let blocks = include_str!("../../../docs/provision.md").split("```toml\n").skip(1);
+    let texts: Vec<_> = blocks.filter_map(|block| block.split("```").next()).collect();
+    assert!(texts.len() > 3);
+    for text in texts {
+        Spec::parse(&format!("{}{text}", hatui::provision::EXAMPLE)).unwrap();
+    }
+}
+
+#[test]
+fn a_parameter_that_defeats_fencing_is_refused() {
+    let with = |line: &str| {
+        let wrong = Spec::parse(&format!("{EXAMPLE}\n[fencing]\nagent = 'fence_ipmilan'\n{line}")).err();
+        wrong.iter().flatten().map(ToString::to_string).collect::<String>()
+    };
+    for (line, why) in [
+        ("pcmk_host_list = 'ha-node-1 ha-node-2'", "fencing.pcmk_host_list: could fence the wrong node"),
+        ("action = 'off'", "fencing.action: Pacemaker sets the action"),
+        ("pcmk_reboot_action = 'monitor'", "would not stop the node"),
+        ("pasword = 'hunter2'", "a secret does not belong into this file"),
+        ("delay = 1.5", "`delay`: a text in quotes"),
+    ] {
+        assert!(with(line).contains(why), "{line}: {}", with(line));
+    }
+    assert_eq!(with("pcmk_reboot_action = 'off'"), "");
+}
+
+#[test]
+fn numbers_and_switches_of_a_fence_agent_need_no_quotes() {
+    let file = |one: &str| {
+        let pdu = format!("[[fence]]\nname = 'pdu'\nagent = 'fence_apc'\nssh = {one}\nnode.a = {{ plug = {one} }}");
+        let node = format!("[[node]]\nname = 'a'\naddress = '10.0.0.1'\nfence.plug = {one}");
+        Draft::parse(&format!("name = 'c'\n[fencing]\nagent = 'fence_ipmilan'\nlanplus = {one}\n{pdu}\n{node}"))
+            .unwrap()
+    };
+    assert_eq!([file("1"), file("true")], [file("'1'"), file("'1'")]);
+}
+
+#[test]
+fn names_with_another_meaning_for_drbd_are_refused() {
+    let volume = |name: &str| wrong(|draft| name.clone_into(&mut draft.volumes[0].name));
+    assert_eq!(
+        volume("all"),
+        "volume.0.name: `all`: drbdadm reads it as all resources of the node; choose another name"
+    );
+    assert!(volume("minor-1").contains("the device with that minor number"));
+    assert!(volume("disk").contains("a keyword"));
+    assert!(wrong(|draft| "net".clone_into(&mut draft.nodes[0].name)).contains("a keyword"));
+    for name in ["All", "all-data", "minor-data", "drbd0", "data"] {
+        assert_eq!(volume(name), "", "{name}");
+    }
+    // `drbdadm down all` would stop the other volumes too.
+    let removed = VolumeDraft { name: "all".to_owned(), remove: true, ..VolumeDraft::default() };
+    assert!(wrong(|draft| draft.volumes.push(removed.clone())).contains("all resources"));
+    let adopt = |draft: &mut Draft| {
+        draft.adopted = true;
+        "all".clone_into(&mut draft.volumes[0].name);
+    };
+    assert_eq!(wrong(adopt), "");
+}

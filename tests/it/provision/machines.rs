@@ -1,0 +1,222 @@
+//! Machines that libvirt runs: making them, what is refused, and removing them.
+#![expect(clippy::disallowed_methods, clippy::print_stderr, reason = "the real tools read what is written")]
+
+use std::process::Command;
+
+use hatui::provision::{Domain, Facts, Host, Input, Job, Level, Net, Phase, Place, Plan, Seen, Spec, plan, removal};
+use hatui_test_harness::require;
+
+use super::shown;
+use crate::support::given::{blank, facts, golden, host, made};
+
+const VOLUMES: [&str; 2] = ["ha-node-1.qcow2", "ha-node-1-store.qcow2"];
+
+/// A host as it is before the first run, changed.
+fn with(change: impl FnOnce(&mut Host)) -> Facts {
+    let spec = made();
+    let mut host = host();
+    change(&mut host);
+    let mut facts = facts([blank(&spec, 0), blank(&spec, 1)]);
+    facts.nodes = vec![Seen::Absent, Seen::Absent];
+    facts.hosts = vec![Seen::Read(Box::new(host))];
+    facts
+}
+
+fn domain(running: bool) -> Domain {
+    Domain {
+        running,
+        cluster: Some("my_cluster".to_owned()),
+        host_key: "ssh-ed25519 AAAAold".to_owned(),
+        ..Domain::default()
+    }
+}
+
+/// Both machines exist and run; their first boot is over.
+fn finished(host: &mut Host) {
+    for node in ["ha-node-1", "ha-node-2"] {
+        let disks = [("vdb".to_owned(), format!("{node}-store.qcow2"))].into();
+        host.domains.insert(node.to_owned(), Domain { disks, ..domain(true) });
+        host.volumes.insert(format!("{node}.qcow2"), 20 << 30);
+        host.volumes.insert(format!("{node}-store.qcow2"), 4 << 30);
+        host.keys.insert(node.to_owned(), "ssh-ed25519 AAAAfence".to_owned());
+    }
+}
+
+/// The steps of the phase, without those on the nodes if `on_host`.
+fn words(plan: &Plan, on_host: bool) -> Vec<&str> {
+    let steps = plan.steps.iter().filter(|step| step.phase == Phase::Machines);
+    steps.filter(|step| !on_host || step.place == Place::Host(0)).map(|step| step.words.as_str()).collect()
+}
+
+fn refusals(spec: &Spec, facts: &Facts) -> String {
+    let plan = plan(spec, facts);
+    assert!(words(&plan, false).is_empty(), "a refused machine is not touched: {:?}", words(&plan, false));
+    let refused = plan.checks.into_iter().filter(|check| check.level <= Level::Refused);
+    refused.map(|check| format!("{}\n  fix: {}\n", check.what, check.fix)).collect::<Vec<_>>().concat()
+}
+
+#[test]
+fn what_hatui_did_not_make_is_not_touched() {
+    let spec = made();
+    let stranger = with(|host| drop(host.domains.insert("ha-node-1".to_owned(), Domain::default())));
+    assert!(refusals(&spec, &stranger).contains("that hatui did not make"));
+    let other = Domain { cluster: Some("other".to_owned()), ..Domain::default() };
+    let other = with(|host| drop(host.domains.insert("ha-node-2".to_owned(), other)));
+    assert!(refusals(&spec, &other).contains("belongs to the cluster other"));
+    for volume in VOLUMES {
+        let orphan = with(|host| host.volumes.extend([(volume.to_owned(), 1)]));
+        assert!(refusals(&spec, &orphan).contains(&format!("volume {volume} exists, but no machine of hatui uses it")));
+        assert!(removal(&spec, &orphan, &["store".to_owned()]).steps.is_empty());
+    }
+    assert!(removal(&spec, &stranger, &["store".to_owned()]).steps.is_empty());
+}
+
+#[test]
+fn disks_are_named_by_their_files() {
+    let spec = made();
+    let plan = plan(&spec, &with(|_| {}));
+    let Job::Run(_, Input::Text(xml)) = &plan.steps[0].job else { panic!("no description") };
+    for file in ["ha-node-1.qcow2", "ha-node-1-store.qcow2", "ha-node-1-seed.iso"] {
+        assert!(xml.contains(&format!("<source file=\"/var/lib/libvirt/images/{file}\"/>")), "{xml}");
+    }
+    assert!(refusals(&spec, &with(|host| host.pool.clear())).contains("the libvirt pool default is missing or off"));
+}
+
+#[test]
+fn machines_start_with_their_host() {
+    let starts = |facts: &Facts| {
+        let plan = plan(&made(), facts);
+        words(&plan, true).iter().filter(|words| words.ends_with("start it when its host boots")).count()
+    };
+    assert_eq!([starts(&with(|_| {})), starts(&with(finished))], [2, 0]);
+}
+
+#[test]
+fn a_running_machine_without_its_disk_is_left_on() {
+    let lost = with(|host| {
+        finished(host);
+        host.volumes.remove("ha-node-1-store.qcow2");
+    });
+    let refused = refusals(&made(), &lost);
+    assert!(
+        refused.contains("ha-node-1-store.qcow2 is not in the libvirt pool default, but the machine runs"),
+        "{refused}"
+    );
+    assert!(!refused.contains("virsh destroy"), "{refused}");
+}
+
+#[test]
+fn what_cannot_work_is_refused() {
+    let mut all = String::new();
+    let mut add = |spec: &Spec, facts: &Facts| all += &refusals(spec, facts);
+    let spec = made();
+    add(&spec, &with(|host| host.volumes.clear()));
+    add(&spec, &with(|host| host.network.clear()));
+    add(&spec, &with(|host| host.network = vec![Net::parse("10.0.0.1/24").unwrap()]));
+    add(&spec, &with(|host| host.network = vec![Net::parse("192.168.122.220/24").unwrap()]));
+    add(&spec, &with(|host| host.machine.taken = vec![made().nodes[1].address]));
+    add(&spec, &with(|host| host.machine.is_root = false));
+    add(&spec, &with(|host| host.volumes.extend([("debian-12-genericcloud-amd64.qcow2".to_owned(), 30 << 30)])));
+    let mut no_key = with(|_| {});
+    no_key.fresh.logins.clear();
+    add(&spec, &no_key);
+    let mut unread = with(|_| {});
+    unread.hosts = vec![Seen::Unread("connection refused".to_owned())];
+    add(&spec, &unread);
+    let mut linked = made();
+    linked.nodes[0].link = Some(linked.nodes[1].address);
+    add(&linked, &with(|_| {}));
+    golden("machines-refused", all);
+}
+
+#[test]
+fn an_interrupted_machine_is_continued() {
+    let spec = made();
+    // Killed after the description: the host key in it is made again, together with the seed.
+    let described = with(|host| drop(host.domains.insert("ha-node-1".to_owned(), domain(false))));
+    let (again, all) = (plan(&spec, &described), plan(&spec, &with(|_| {})));
+    assert_eq!(words(&again, true), words(&all, true));
+    // Killed before the start: the seed belongs to the description.
+    let unstarted = with(|host| {
+        finished(host);
+        host.domains.get_mut("ha-node-1").unwrap().running = false;
+        host.volumes.insert("ha-node-1-seed.iso".to_owned(), 1 << 18);
+    });
+    let plan = plan(&spec, &unstarted);
+    assert_eq!(words(&plan, true)[0], "ha-node-1: start the machine");
+    let Job::Run(_, Input::Text(xml)) = &plan.steps.iter().find(|step| step.words.contains("without")).unwrap().job
+    else {
+        panic!("no description");
+    };
+    assert!(xml.contains(r#"host-key="ssh-ed25519 AAAAold""#) && !xml.contains("seed"), "{xml}");
+}
+
+#[test]
+fn a_machine_that_is_off_is_started_and_read_before_more_is_planned() {
+    let spec = made();
+    let mut off = with(|host| {
+        finished(host);
+        host.domains.get_mut("ha-node-2").unwrap().running = false;
+    });
+    off.nodes[0] = Seen::Read(Box::new(blank(&spec, 0)));
+    golden("machines-off", shown(&spec, &off));
+    assert_eq!(plan(&spec, &off).steps.len(), 2);
+}
+
+#[test]
+fn removal_leaves_the_data_unless_it_is_named() {
+    let spec = made();
+    let all = with(|host| {
+        finished(host);
+        host.domains.insert("other".to_owned(), Domain::default());
+    });
+    let text = |data: &[String]| {
+        let plan = removal(&spec, &all, data);
+        words(&plan, true).join("\n")
+    };
+    assert!(!text(&[]).contains("disk for store"));
+    assert!(!text(&["other".to_owned()]).contains("disk for store"));
+    golden("machines-removed", text(&["store".to_owned()]));
+    assert!(removal(&spec, &with(|_| {}), &[]).steps.is_empty());
+}
+
+/// The disk for the first boot of the first machine.
+fn seed() -> Vec<u8> {
+    let plan = plan(&made(), &with(|_| {}));
+    let upload = plan.steps.into_iter().find_map(|step| match step.job {
+        Job::Run(argv, Input::Hidden(content)) if argv.words().contains(&"vol-upload".to_owned()) => Some(content),
+        _ => None,
+    });
+    upload.unwrap()
+}
+
+/// The output of a tool; `None`: it is not installed.
+fn output(tool: &str, arguments: &[&str]) -> Option<String> {
+    let output = Command::new(tool).args(arguments).output();
+    require(output.is_ok(), tool);
+    let output = output.ok()?;
+    let text = String::from_utf8_lossy(&output.stdout).into_owned();
+    assert!(output.status.success(), "{tool}: {text}{}", String::from_utf8_lossy(&output.stderr));
+    Some(text)
+}
+
+#[test]
+fn cloud_init_can_read_the_first_disk() {
+    let image = std::env::temp_dir().join(format!("hatui-seed-{}.iso", std::process::id()));
+    let image = image.to_str().unwrap();
+    let content = seed();
+    std::fs::write(image, &content).unwrap();
+    if let Some(found) = output("blkid", &["-p", "-o", "export", image]) {
+        assert!(found.contains("TYPE=iso9660") && found.contains("LABEL=CIDATA"), "{found}");
+    }
+    if let Some(files) = output("isoinfo", &["-f", "-i", image]) {
+        assert_eq!(files, "/META-DATA.;1\n/NETWORK-CONFIG.;1\n/USER-DATA.;1\n");
+    }
+    // Files begin at a sector, and end with zeros.
+    let user = content.chunks(2048).position(|sector| sector.starts_with(b"#cloud-config\n")).unwrap() * 2048;
+    let user = content[user..].split(|byte| *byte == 0).next().unwrap();
+    let parsed: serde_json::Value = serde_json::from_slice(&user[b"#cloud-config\n".len()..]).unwrap();
+    assert_eq!(parsed["ssh_keys"]["ed25519_private"], "PRIVATE host0\n");
+    std::fs::remove_file(image).unwrap();
+    golden("machines-user-data", String::from_utf8_lossy(user));
+}

@@ -1,0 +1,230 @@
+//! The failover tests on a simulated cluster, and the programs that they run on the machines.
+#![expect(clippy::disallowed_methods, reason = "the real tools read what is written")]
+
+use std::io::Write as _;
+use std::process::{Command, Stdio};
+use std::sync::Arc;
+use std::time::Duration;
+
+use hatui::app::{Key, Stage};
+use hatui::model::{NodeName, Sight};
+use hatui::provision::{Input, Job, Part, Proof, ProofNews, ProofOrder, ProofOutcome, Step, writer_argv};
+use hatui::report::{proof_json, proof_text};
+use hatui::wire::{Argv, Stamp};
+use hatui_test_harness::require_command;
+use regex::Regex;
+
+use super::sandbox::Sandbox;
+use crate::support::given::{blank, existing, facts, golden};
+use crate::support::played::{Session, stage};
+
+fn proof(parts: &[Part], now: Stamp) -> Proof {
+    let spec = existing();
+    let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
+    Proof::new(Arc::new(spec), facts, parts, now)
+}
+
+/// Performs the orders of a proof on a simulated cluster. Returns the steps.
+async fn prove(session: &mut Session, proof: &mut Proof) -> Vec<Step> {
+    prove_with(session, proof, |boots| boots.to_string()).await
+}
+
+/// The same, with a boot id for each number of restarts.
+async fn prove_with(session: &mut Session, proof: &mut Proof, id: fn(u32) -> String) -> Vec<Step> {
+    let (mut boots, mut is_lost) = ([0, 0], [false; 2]);
+    let (mut is_writing, mut record, mut restored) = (false, 0, None);
+    let mut steps = Vec::new();
+    while proof.outcome().is_none() {
+        let now = session.clock.now() + Duration::from_millis(500);
+        session.until("half a second", Duration::from_secs(5), |app| app.now() >= now).await;
+        for (at, name) in ["ha-node-1", "ha-node-2"].into_iter().enumerate() {
+            let row = session.app.live().picture().node(&NodeName::new(name));
+            let is_off = row.is_some_and(|row| matches!(row.sight, Sight::Lost { .. }));
+            boots[at] += u32::from(is_lost[at] && !is_off);
+            is_lost[at] = is_off;
+        }
+        if restored.is_some_and(|at| now >= at) {
+            session.demo.inject('h').unwrap();
+            restored = None;
+        }
+        if is_writing {
+            record += 1;
+            proof.hear(ProofNews::Wrote(record), now);
+        }
+        match proof.look(session.app.situation(), session.app.acts().stopwatch()) {
+            Some(ProofOrder::Act(intent)) => {
+                is_writing = false;
+                for effect in session.app.intend(&intent) {
+                    session.perform(effect);
+                }
+                session.carry_out_until_over(&intent.title()).await;
+                let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("not over") };
+                let is_done = verdict.outcome.exit_code() < 2;
+                let ended = if is_done { Ok(String::new()) } else { Err(verdict.notes.join("; ")) };
+                proof.hear(ProofNews::Ended(ended), session.clock.now());
+                session.press(&[Key::Esc]);
+            }
+            Some(ProofOrder::Run(step)) => {
+                is_writing = false;
+                // The demo offers to cut the power of the node with the service only.
+                let name = step.words.rsplit(' ').next().unwrap();
+                let is_offered = session.demo.faults().iter().any(|offer| offer.words == format!("power off {name}"));
+                let ended = if step.words.starts_with("cut the links") {
+                    session.demo.inject('s').unwrap();
+                    restored = Some(now + Duration::from_mins(2));
+                    Ok(String::new())
+                } else if step.words.starts_with("turn ") {
+                    Ok(String::new())
+                } else if is_offered {
+                    session.demo.inject('k').unwrap();
+                    Ok(String::new())
+                } else {
+                    Err("the demo cannot do that".to_owned())
+                };
+                proof.hear(ProofNews::Ended(ended), now);
+                steps.push(*step);
+            }
+            Some(ProofOrder::Check) => {
+                let ids = boots.map(id);
+                let checked = if is_lost == [false; 2] { Ok(ids) } else { Err("a node is off".to_owned()) };
+                proof.hear(ProofNews::Checked(checked.map(Vec::from)), now);
+            }
+            Some(ProofOrder::Write(_)) => {
+                is_writing = true;
+                proof.hear(ProofNews::Found(record), now);
+            }
+            None => {}
+        }
+    }
+    steps
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_failover_of_a_simulated_cluster_is_proved() {
+    let mut session = Session::start("two-nodes").await;
+    let mut proof = proof(&[Part::Move, Part::FenceSecondary, Part::FencePrimary, Part::Power], session.clock.now());
+    prove(&mut session, &mut proof).await;
+    let spec = existing();
+    let now = session.clock.now();
+    let text = proof_text(&spec, &proof, now, false);
+    assert_eq!(proof.outcome(), Some(&ProofOutcome::Proved), "{text}");
+    assert_eq!(proof.exit_code(), 1, "the power of one node was not cut:\n{text}");
+    let numbers = Regex::new(r"\d+(\.\d)?(–\d+)? (s|min|records)\b").unwrap();
+    golden("proof", numbers.replace_all(&text, "N $3"));
+    golden("proof-markdown", numbers.replace_all(&proof_text(&spec, &proof, now, true), "N $3"));
+    let json: serde_json::Value = serde_json::from_str(&proof_json(&spec, &proof, now)).unwrap();
+    assert_eq!((json["state"].as_str(), json["tests"].as_array().map(Vec::len)), (Some("proved"), Some(4)));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_fencing_after_which_the_boot_id_is_the_same_proves_nothing() {
+    let mut session = Session::start("two-nodes").await;
+    let mut proof = proof(&[Part::FenceSecondary], session.clock.now());
+    prove_with(&mut session, &mut proof, |_| "same".to_owned()).await;
+    let Some(ProofOutcome::Failed(why)) = proof.outcome() else { panic!("{:?}", proof.outcome()) };
+    assert!(why.contains("did not restart") && proof.passed().is_empty(), "{why}");
+}
+
+#[test]
+fn sbd_alone_has_no_tested_device() {
+    let mut spec = existing();
+    let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
+    spec.fencing = None;
+    assert!(!Proof::new(Arc::new(spec), facts, &Part::ALL, Stamp::from_secs(0)).has_tested_devices());
+}
+
+#[tokio::test(start_paused = true)]
+async fn cut_links_are_restored_and_the_fenced_node_returns() {
+    let mut session = Session::start("two-nodes").await;
+    let mut proof = proof(&[Part::Links], session.clock.now());
+    let steps = prove(&mut session, &mut proof).await;
+    let text = proof_text(&existing(), &proof, session.clock.now(), false);
+    assert_eq!(proof.outcome(), Some(&ProofOutcome::Proved), "{text}");
+    assert!(
+        text.contains("tests passed") && text.contains("not tested: move, fence-secondary, fence-primary, power\n"),
+        "{text}"
+    );
+    assert_eq!(proof.cleaning().len(), 2, "the volume may be on each node");
+    assert_rules(steps.iter().find(|step| step.words.starts_with("cut the links")).unwrap());
+}
+
+/// The kernel accepts the rules that cut the links.
+fn assert_rules(step: &Step) {
+    let Job::Run(argv, Input::Text(rules)) = &step.job else { panic!("{step:?}") };
+    golden("proof-links", rules);
+    if !require_command(&["unshare", "--net", "ip", "xfrm", "policy", "list"]) {
+        return;
+    }
+    let mut command = Command::new("unshare");
+    command.args(["--net", "sh", "-c", "\"$@\" && ip xfrm policy list", "sh"]).args(argv.words());
+    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    child.stdin.take().unwrap().write_all(rules.as_bytes()).unwrap();
+    let said = String::from_utf8(child.wait_with_output().unwrap().stdout).unwrap();
+    assert_eq!(said.matches("action block").count(), rules.lines().count(), "{said}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn nothing_is_tested_on_a_cluster_that_is_not_healthy() {
+    let mut session = Session::start("two-nodes").await;
+    session.demo.inject('d').unwrap();
+    let mut proof = proof(&[Part::Move], session.clock.now());
+    assert!(prove(&mut session, &mut proof).await.is_empty());
+    let Some(ProofOutcome::Failed(why)) = proof.outcome() else { panic!("{:?}", proof.outcome()) };
+    assert!(why.contains("store: not all copies connected and UpToDate"), "{why}");
+    assert_eq!((proof.passed().len(), proof.exit_code()), (0, 2));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_failed_operation_ends_the_proof_at_once() {
+    let mut session = Session::start("two-nodes").await;
+    session.demo.inject('a').unwrap();
+    let has_failed = |app: &hatui::app::App| !app.live().picture().status.as_ref().unwrap().failures.is_empty();
+    session.until("the failure", Duration::from_mins(1), has_failed).await;
+    let began = session.clock.now();
+    let mut proof = proof(&[Part::Move], began);
+    prove(&mut session, &mut proof).await;
+    assert!(matches!(proof.outcome(), Some(ProofOutcome::Failed(why)) if why.contains("crm_resource --cleanup")));
+    assert!(session.clock.now().since(began) < Duration::from_secs(10));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_cancelled_proof_begins_no_test() {
+    let mut session = Session::start("two-nodes").await;
+    let mut proof = proof(&Part::ALL, session.clock.now());
+    proof.cancel();
+    prove(&mut session, &mut proof).await;
+    assert_eq!((proof.outcome(), proof.exit_code()), (Some(&ProofOutcome::Cancelled), 2));
+    assert!(proof.passed().is_empty() && proof.untested() == Part::ALL);
+}
+
+#[test]
+fn a_record_that_is_missing_after_a_failover_is_lost_data() {
+    let now = Stamp::from_secs(1_800_000_000);
+    for (found, is_lost) in [(6, false), (7, false), (5, true), (0, true)] {
+        let mut proof = proof(&Part::ALL, now);
+        proof.hear(ProofNews::Wrote(6), now);
+        proof.hear(ProofNews::Found(found), now);
+        assert_eq!(matches!(proof.outcome(), Some(ProofOutcome::Failed(_))), is_lost, "{found}");
+    }
+}
+
+#[test]
+fn records_are_numbered_and_written_to_the_volume_only() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    sandbox.script("mkdir -p /run/volume && mount -t tmpfs tmpfs /run/volume");
+    let writer = writer_argv("/run/volume");
+    // Its standard input stays open for a second.
+    let held = Argv::new("sh").args(["-c", "{ cat; sleep 1; } | \"$@\"", "sh"]);
+    let held = held.args(writer.words().iter().cloned()).with_input(writer.input());
+    let run = || {
+        let (code, said) = sandbox.run(&held, b"");
+        assert_eq!(code, Some(0), "{said}");
+        said.lines().map(|line| line.parse().unwrap()).collect::<Vec<u64>>()
+    };
+    let (first, second) = (run(), run());
+    assert!(first.len() > 1 && first[0] == 0, "{first:?}");
+    assert_eq!(first.last(), second.first(), "{first:?}, {second:?}");
+    sandbox.script("umount /run/volume");
+    assert_eq!(sandbox.run(&held, b"").0, Some(69));
+    assert_eq!(sandbox.script("ls -A /run/volume"), "");
+}

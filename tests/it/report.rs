@@ -1,0 +1,236 @@
+//! `hatui status`: text, JSON and exit code.
+
+#![expect(clippy::expect_used, reason = "an invalid situation ends the test")]
+
+use std::collections::BTreeSet;
+
+use crate::support::hostile;
+use crate::support::situations;
+use hatui::model::*;
+use hatui::report::{TextOptions, VERSION, exit_code, json, line, text};
+use serde_json::Value;
+use situations::{Situation, all, named};
+use unicode_width::UnicodeWidthStr;
+
+macro_rules! golden {
+    ($name:expr, $text:expr) => {
+        insta::with_settings!({ snapshot_path => "../../snapshots/report", prepend_module_to_snapshot => false, omit_expression => true }, {
+            insta::assert_snapshot!($name, $text);
+        });
+    };
+}
+
+fn told(situation: &Situation, options: &TextOptions) -> String {
+    text(&situation.cluster, Some("my_cluster"), situation.now, options)
+}
+
+fn read(situation: &Situation) -> Value {
+    let written = json(&situation.cluster, Some("my_cluster"), false, situation.now);
+    assert!(written.ends_with("}\n"));
+    serde_json::from_str(&written).expect("JSON")
+}
+
+#[test]
+fn the_text_starts_with_the_verdict() {
+    let plain = TextOptions::default();
+    for (name, start) in [
+        ("well", "two nodes with DRBD 9, healthy"),
+        ("lost-node", "a lost node is UNCLEAN"),
+        ("split", "a split that both sides tell of"),
+        ("resync", "a resync with the time to redundancy"),
+        ("unheard", "nobody has said a word yet"),
+        ("refused", "a node refuses the login"),
+        ("left-over", "constraints that moves left behind"),
+    ] {
+        let situation = named(start);
+        let text = told(&situation, &plain);
+        golden!(format!("text-{name}"), text);
+        let verdict = situation.cluster.verdict().word();
+        assert!(text.starts_with(verdict), "{name}");
+    }
+}
+
+#[test]
+fn the_text_fits_the_width_and_can_be_ascii() {
+    for situation in all() {
+        for width in [20, 60, 80, 132] {
+            let ascii = TextOptions { ascii: true, width, utc_offset_s: 5400, simulated: true };
+            let text = told(&situation, &ascii);
+            assert!(text.is_ascii(), "{}", situation.name);
+            assert!(text.lines().all(|line| line.len() <= width), "{}: {width}:\n{text}", situation.name);
+            assert!(text.contains("SIMULATED") || width < 40, "{}", situation.name);
+            let text = told(&situation, &TextOptions { width, ..TextOptions::default() });
+            assert!(text.lines().all(|line| line.width() <= width), "{}: {width}", situation.name);
+            assert!(!text.contains(|c: char| c.is_control() && c != '\n'), "{}", situation.name);
+        }
+    }
+}
+
+#[test]
+fn the_text_shows_the_time_zone() {
+    let situation = named("three nodes, healthy");
+    let east = TextOptions { utc_offset_s: 7200, ..TextOptions::default() };
+    assert!(told(&situation, &east).contains(" 10:00:") && told(&situation, &east).contains("+02:00"));
+    assert!(told(&situation, &TextOptions::default()).contains("UTC"));
+}
+
+fn line_of(situation: &Situation, title: &str, options: &TextOptions) -> String {
+    let look = hatui::action::Situation { cluster: &situation.cluster, now: situation.now };
+    line(look, Some(title), options)
+}
+
+#[test]
+fn the_line_for_a_ticket_has_verdict_worst_finding_nodes_quorum_services_and_time() {
+    for (start, rest) in [
+        ("two nodes with DRBD 9, healthy", "2 of 2 nodes online, quorum yes, no service down; 2027-01-15 08:00:30 UTC"),
+        (
+            "a lost node is UNCLEAN",
+            "2 of 3 nodes online, quorum yes, 2 services down: web db-clone; 2027-01-15 08:00:10 UTC",
+        ),
+        ("all nodes fall silent", "status unknown; 2027-01-15 08:00:20 UTC"),
+    ] {
+        let situation = named(start);
+        let cluster = &situation.cluster;
+        let worst = headline(cluster, situation.now);
+        let wanted = format!("{}: {worst}; my_cluster: {rest}\n", cluster.verdict());
+        assert_eq!(line_of(&situation, "my_cluster", &TextOptions::default()), wanted);
+    }
+}
+
+#[test]
+fn the_line_for_a_ticket_is_one_line_of_200_characters_at_most() {
+    let options = TextOptions { ascii: true, utc_offset_s: 5400, simulated: true, ..TextOptions::default() };
+    let evil = "\x1b[2J\u{202e}é".repeat(99);
+    for situation in all().iter().chain([&hostile::cluster()]) {
+        for title in ["my_cluster", evil.as_str()] {
+            for options in [&options, &TextOptions::default()] {
+                let line = line_of(situation, title, options);
+                let text = line.strip_suffix('\n').expect("a line");
+                assert!(
+                    text.chars().count() <= 200 && !text.contains(char::is_control),
+                    "{}: {line:?}",
+                    situation.name
+                );
+                assert!(!options.ascii || (text.is_ascii() && text.ends_with("+01:30")), "{line}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_json_of_a_situation() {
+    for (name, start) in [
+        ("resync", "a resync with the time to redundancy"),
+        ("split", "a split that both sides tell of"),
+        ("unheard", "nobody has said a word yet"),
+    ] {
+        let situation = named(start);
+        golden!(format!("json-{name}"), json(&situation.cluster, Some("my_cluster"), false, situation.now));
+    }
+}
+
+/// Every key of a value, as `nodes[].sight.word`; nested members count once.
+fn keys(value: &Value, path: &str, found: &mut BTreeSet<String>) {
+    match value {
+        Value::Object(map) => {
+            for (key, value) in map {
+                let path = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
+                let path =
+                    path.replace("members[].members", "members").replace("resources[].members[].", "resources[].");
+                found.insert(path.clone());
+                keys(value, &path, found);
+            }
+        }
+        Value::Array(list) => {
+            for value in list {
+                keys(value, &format!("{path}[]"), found);
+            }
+        }
+        _ => {}
+    }
+}
+
+#[test]
+fn the_documentation_lists_exactly_the_keys() {
+    let mut written = BTreeSet::new();
+    let mut situations = all();
+    let mut more = named("a split that both sides tell of");
+    let status = more.cluster.picture().status.clone().expect("a status");
+    let change = LastChange { user: Some("root".into()), ..LastChange::default() };
+    let status = PacemakerStatus { last_change: Some(change), ..(*status).clone() };
+    more.hear("ha-node-1", [Seen::Pacemaker(status.into())]);
+    situations.push(more);
+    for situation in &situations {
+        keys(&read(situation), "", &mut written);
+    }
+    let document = include_str!("../../docs/status-json.md");
+    let documented: BTreeSet<String> = document
+        .lines()
+        .filter_map(|line| line.strip_prefix("| `"))
+        .filter_map(|line| line.split('`').next())
+        .map(ToOwned::to_owned)
+        .collect();
+    let missing: Vec<_> = written.difference(&documented).collect();
+    assert!(missing.is_empty(), "not in the document: {missing:#?}");
+    let stale: Vec<_> = documented.difference(&written).collect();
+    assert!(stale.is_empty(), "only in the document: {stale:#?}");
+}
+
+#[test]
+fn every_key_is_always_there() {
+    let (well, silent) = (read(&named("two nodes with DRBD 9, healthy")), read(&named("nobody has said a word yet")));
+    let names = |value: &Value| value.as_object().expect("an object").keys().cloned().collect::<Vec<_>>();
+    assert_eq!(names(&well), names(&silent));
+    assert_eq!(well["hatui-status"], VERSION);
+    for key in
+        ["cluster", "resources", "failures", "fencing", "constraints", "quorum", "source", "links", "replication"]
+    {
+        assert!(silent[key].is_null(), "{key}: unknown data is null");
+        assert!(!well[key].is_null(), "{key}");
+    }
+}
+
+#[test]
+fn the_json_contains_the_exit_code() {
+    for situation in all() {
+        let value = read(&situation);
+        assert_eq!(value["exit_code"], exit_code(situation.cluster.verdict()), "{}", situation.name);
+        let verdict = situation.cluster.verdict().word().to_lowercase();
+        assert_eq!(value["verdict"], verdict, "{}", situation.name);
+    }
+}
+
+#[test]
+fn control_characters_reach_neither_text_nor_json() {
+    let situation = hostile::cluster();
+    let title = Some("\x1b[2J\u{9b}31m\u{202e}");
+    let wide = TextOptions { width: 100, ..TextOptions::default() };
+    let told = text(&situation.cluster, title, situation.now, &wide);
+    let written = json(&situation.cluster, title, false, situation.now);
+    for words in [told, written] {
+        let steers = |c: char| (c.is_control() && c != '\n') || ('\u{202a}'..='\u{202e}').contains(&c);
+        let line = words.lines().find(|line| line.contains(steers));
+        assert!(line.is_none(), "{line:?}");
+        assert!(!words.contains("\\u00"), "no escaped control characters");
+    }
+    assert!(read(&situation)["nodes"].as_array().is_some_and(|nodes| nodes.len() > 2));
+}
+
+#[test]
+fn old_data_is_marked_before_it_is_shown() {
+    let situation = named("all nodes fall silent");
+    let text = told(&situation, &TextOptions::default());
+    golden!("text-silent", text);
+    let (note, nodes) = (text.find("NO CURRENT STATUS"), text.find("\nNODES"));
+    assert!(note.is_some() && note < nodes, "{text}");
+}
+
+#[test]
+fn disagreements_name_the_sources() {
+    let value = read(&named("a split that both sides tell of"));
+    let list = value["disagreements"].as_array().expect("a list");
+    let ring = list.iter().find(|one| one["fact"] == "ring").expect("the ring");
+    let values: BTreeSet<_> =
+        ring["reports"].as_array().expect("a list").iter().map(|report| report["value"].to_string()).collect();
+    assert!(values.len() > 1, "{ring}");
+}

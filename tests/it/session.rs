@@ -1,0 +1,348 @@
+//! Whole sessions on the simulator, in paused time: connections, faults, repeated inputs.
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test that reads the time")]
+
+use std::time::Duration;
+
+use hatui::app::{App, Effect, Event, Job, Key, Source};
+use hatui::model::{Contact, Freshness, Sight, TroubleKind};
+use hatui::observe::FeedOptions;
+use hatui::runtime::keeper::Watched;
+use hatui::runtime::once;
+use hatui::runtime::{Clock, Crew, fault_offers};
+use hatui::sim::{Scenario, Sim};
+use hatui::transport::{Finished, Lane, SimulatedCluster, Transport};
+use hatui::ui::{Look, Symbols, Theme, draw};
+use hatui::wire::{Argv, Exit, NodeKey, RunId, Stamp};
+use ratatui::Terminal;
+use ratatui::backend::TestBackend;
+use tokio::sync::mpsc::Receiver;
+use tokio::sync::oneshot;
+use tokio::time::{Instant, timeout_at};
+
+/// A session whose time is tokio's paused time.
+struct Session {
+    app: App,
+    crew: Crew,
+    seen: Receiver<Event>,
+    demo: SimulatedCluster,
+    clock: Clock,
+    /// All events of the app, with their times.
+    inputs: Vec<(Stamp, Event)>,
+}
+
+fn nodes(demo: &SimulatedCluster) -> Vec<NodeKey> {
+    demo.nodes()
+}
+
+impl Session {
+    fn start(scenario: &str) -> Self {
+        Self::of(scenario, &Scenario::named(scenario).unwrap())
+    }
+
+    fn of(name: &str, scenario: &Scenario) -> Self {
+        let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
+        let sim = Sim::new(scenario, 7, clock.now());
+        let demo = SimulatedCluster::new(sim, move || clock.now());
+        let watched = nodes(&demo)
+            .into_iter()
+            .map(|key| Watched {
+                transport: Transport::Simulated(demo.clone(), key.clone()),
+                key,
+                options: FeedOptions::default(),
+            })
+            .collect();
+        let app = App::new(Source::Simulated(name.to_owned()), Some("test"), &nodes(&demo), clock.now());
+        let (crew, _, seen) = Crew::start(watched, clock);
+        Self { app, crew, seen, demo, clock, inputs: Vec::new() }
+    }
+
+    fn take(&mut self, event: Event) {
+        let at = self.clock.now();
+        self.inputs.push((at, event.clone()));
+        for effect in self.app.update(event, at) {
+            if let Effect::Inject(key) = effect {
+                self.demo.inject(key).unwrap();
+            }
+        }
+    }
+
+    fn keys(&mut self, keys: &str) {
+        for key in keys.chars() {
+            self.take(Event::Faults(fault_offers(&self.demo.faults())));
+            self.take(Event::Key(Key::Char(key)));
+        }
+    }
+
+    /// Lets time pass until the app is in the wanted state; a timeout prints what was missing.
+    async fn until(&mut self, what: &str, limit: Duration, wanted: impl Fn(&App) -> bool) -> Duration {
+        let start = Instant::now();
+        let mut tick = start;
+        while !wanted(&self.app) {
+            assert!(start.elapsed() < limit, "waited {limit:?} for: {what}\n{}", screen(&self.app, 120, 40));
+            if let Ok(event) = timeout_at(tick, self.seen.recv()).await {
+                self.take(event.unwrap());
+            } else {
+                tick += Duration::from_millis(500);
+                self.take(Event::Tick);
+            }
+        }
+        start.elapsed()
+    }
+
+    async fn all_live(&mut self) {
+        self.until("all nodes live", Duration::from_secs(10), |app| {
+            app.live().picture().nodes.iter().all(|row| matches!(row.sight, Sight::Connected(Freshness::Live, _)))
+                && app.live().picture().status.is_some()
+        })
+        .await;
+    }
+}
+
+fn screen(app: &App, columns: u16, rows: u16) -> String {
+    let look = Look { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
+    let mut terminal = Terminal::new(TestBackend::new(columns, rows)).unwrap();
+    terminal.draw(|frame| draw(frame, app, &look)).unwrap();
+    format!("{:?}", terminal.backend().buffer())
+}
+
+fn sight<'a>(app: &'a App, node: &str) -> &'a Sight {
+    let rows = &app.live().picture().nodes;
+    &rows.iter().find(|row| row.key.as_ref().is_some_and(|key| key.as_str() == node)).unwrap().sight
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_frozen_node_is_late_silent_torn_down_and_comes_back_while_the_others_go_on() {
+    let mut session = Session::start("three-nodes");
+    session.all_live().await;
+    session.keys("!z");
+    let frozen = ["ha-node-1", "ha-node-2", "ha-node-3"];
+    let gone = |app: &App, wanted: fn(&Sight) -> bool| frozen.iter().any(|node| wanted(sight(app, node)));
+    let late = session
+        .until("a node late", Duration::from_secs(5), |app| {
+            gone(app, |sight| matches!(sight, Sight::Connected(Freshness::Late, _)))
+        })
+        .await;
+    let silent = session
+        .until("a node silent", Duration::from_secs(5), |app| {
+            gone(app, |sight| matches!(sight, Sight::Connected(Freshness::Silent, _)))
+        })
+        .await;
+    assert!(late <= Duration::from_secs(4) && late + silent <= Duration::from_secs(7), "{late:?} {silent:?}");
+    session
+        .until("the connection torn down", Duration::from_secs(20), |app| {
+            gone(app, |sight| matches!(sight, Sight::Lost { .. }))
+        })
+        .await;
+    let live = frozen.iter().filter(|node| sight(&session.app, node).is_fresh()).count();
+    assert_eq!(live, 2, "{}", screen(&session.app, 120, 40));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_dead_node_is_lost_with_a_reason_and_returns() {
+    let mut session = Session::start("two-nodes");
+    session.all_live().await;
+    session.keys("!k");
+    session
+        .until("the connection lost", Duration::from_secs(40), |app| {
+            let contact = &app.live().views()[&NodeKey::new("ha-node-1")].contact.value;
+            matches!(contact, Contact::Lost { trouble, .. } if trouble.kind == TroubleKind::Unreachable)
+        })
+        .await;
+    // During later attempts the screen still shows the reason; "connecting" is for the first attempt only.
+    session
+        .until("an attempt that runs", Duration::from_secs(30), |app| screen(app, 120, 40).contains("retrying"))
+        .await;
+    session
+        .until("the attempt ended", Duration::from_secs(30), |app| {
+            let shown = screen(app, 120, 40);
+            assert!(matches!(sight(app, "ha-node-1"), Sight::Lost { .. }) && !shown.contains("connecting"), "{shown}");
+            assert!(shown.contains("unreachable, "), "{shown}");
+            !shown.contains("retrying")
+        })
+        .await;
+    // Its data from before the fencing does not count, and alone in its ring it is no second partition.
+    let is_one = |app: &App| {
+        let rules: Vec<_> = app.live().findings().iter().map(|finding| finding.key.rule).collect();
+        let wrong = ["split-cluster", "drbd-two-primaries", "links-down"];
+        assert!(!rules.iter().any(|rule| wrong.contains(rule)), "{rules:?}");
+        assert!(!app.live().picture().is_partitioned(), "{:?}", app.live().picture().partitions);
+    };
+    let back = |app: &App| {
+        is_one(app);
+        sight(app, "ha-node-1").is_fresh()
+    };
+    session.until("the node back and live", Duration::from_mins(2), back).await;
+    let resync = |app: &App| {
+        is_one(app);
+        app.live().findings().iter().find(|finding| finding.key.rule == "drbd-resync").map(|it| it.words.to_string())
+    };
+    session.until("the resync", Duration::from_mins(1), |app| resync(app).is_some()).await;
+    let begins = resync(&session.app).unwrap();
+    assert!(begins.contains("resync, ") || begins.contains("resync 0.0 %"), "{begins}");
+    let well = |app: &App| {
+        is_one(app);
+        app.live().verdict() == hatui::model::Verdict::Healthy
+    };
+    session.until("healthy again", Duration::from_secs(200), well).await;
+    let log: Vec<String> =
+        session.app.live().log().newest_first().map(|one| format!("{} {}", one.subject, one.words)).collect();
+    for happened in ["ha-node-1 UNCLEAN (offline)", "store Promoted on ha-node-2", "ha-node-1 online"] {
+        assert!(log.iter().any(|line| line == happened), "{happened} is not in {log:#?}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once_and_its_resync_has_progress() {
+    let scenario = format!("drbd_84 = true\n{}", include_str!("../../src/sim/scenarios/two-nodes.toml"));
+    let mut session = Session::of("two-nodes", &Scenario::from_toml(&scenario).unwrap());
+    session.all_live().await;
+    let live = |app: &App| app.live().verdict() == hatui::model::Verdict::Healthy;
+    session.until("healthy", Duration::from_secs(10), live).await;
+    session.keys("!d");
+    let logged =
+        |app: &App| app.live().log().newest_first().any(|one| one.words == "ha-node-2 to ha-node-1 StandAlone");
+    let took = session.until("the event", Duration::from_secs(10), logged).await;
+    assert!(took <= Duration::from_millis(300), "{took:?}");
+    // Only /proc/drbd has these numbers.
+    let volume = |app: &App| app.live().picture().replicas[0].volumes[0].clone();
+    session.until("changes", Duration::from_mins(30), |app| volume(app).out_of_sync_kib > Some(100_000)).await;
+    session.keys("!w!c");
+    let is_halfway = |app: &App| volume(app).syncs.iter().any(|sync| sync.done > Some(3000) && sync.eta_s.is_some());
+    session.until("progress", Duration::from_mins(1), is_halfway).await;
+}
+
+/// Processes events until a command has ended.
+async fn answered(session: &mut Session, mut told: oneshot::Receiver<Finished>) -> (Exit, Duration) {
+    let start = Instant::now();
+    loop {
+        tokio::select! {
+            biased;
+            finished = &mut told => return (finished.unwrap().exit, start.elapsed()),
+            event = session.seen.recv() => session.take(event.unwrap()),
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_command_on_demand_is_always_answered() {
+    let mut session = Session::start("two-nodes");
+    let (first, other) = (NodeKey::new("ha-node-1"), NodeKey::new("ha-node-2"));
+    let ask = |session: &Session, node: &NodeKey, limit: u64| {
+        let name = Argv::new("crm_node").arg("-n");
+        session.crew.start_run(node, name, Lane::Command, Duration::from_secs(limit))
+    };
+    let not_connected = Exit::NotStarted("not connected".to_owned());
+    // While the first attempt to connect runs.
+    let told = ask(&session, &first, 5);
+    assert_eq!(answered(&mut session, told).await, (not_connected.clone(), Duration::ZERO));
+    session.all_live().await;
+    let told = ask(&session, &first, 5);
+    let (exit, took) = answered(&mut session, told).await;
+    assert!(exit == Exit::Code(0) && took < Duration::from_secs(1), "{exit} {took:?}");
+    let told = session.crew.start_run(&NodeKey::new("x"), Argv::new("true"), Lane::Action, Duration::from_secs(1));
+    assert_eq!(answered(&mut session, told).await.0, Exit::NotStarted("node not monitored".to_owned()));
+    // The promoted node freezes: nothing answers there any more.
+    session.keys("!z");
+    let (late, dropped, lost) = (ask(&session, &first, 2), ask(&session, &first, 60), ask(&session, &first, 60));
+    drop(dropped);
+    assert_eq!(answered(&mut session, late).await, (Exit::TimedOut, Duration::from_secs(2)));
+    // What is silent for 15 s is torn down: a command in the middle of its way is lost then at the latest.
+    let (exit, took) = answered(&mut session, lost).await;
+    assert!(exit == Exit::Lost && (1..=15).contains(&took.as_secs()), "{exit} {took:?}");
+    assert!(matches!(session.app.live().views()[&other].contact.value, Contact::Connected));
+    session
+        .until("the loss told", Duration::from_secs(15), |app| matches!(sight(app, "ha-node-1"), Sight::Lost { .. }))
+        .await;
+    let told = ask(&session, &first, 5);
+    assert_eq!(answered(&mut session, told).await, (not_connected, Duration::ZERO));
+    let told = ask(&session, &other, 5);
+    assert_eq!(answered(&mut session, told).await.0, Exit::Code(0));
+}
+
+#[tokio::test(start_paused = true)]
+async fn stopping_takes_no_time_to_speak_of() {
+    let mut session = Session::start("three-nodes");
+    session.all_live().await;
+    let start = Instant::now();
+    session.crew.stop(session.seen).await;
+    assert!(start.elapsed() <= Duration::from_secs(3));
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_same_inputs_give_the_same_screen() {
+    let mut session = Session::start("two-nodes");
+    session.take(Event::Resize { columns: 120, rows: 40 });
+    session.all_live().await;
+    session.keys("2jj!k");
+    session
+        .until("the promotion elsewhere", Duration::from_mins(1), |app| {
+            app.live().log().newest_first().any(|one| one.words == "Promoted on ha-node-2")
+        })
+        .await;
+    session.keys("v");
+    session.take(Event::Tick);
+    let nodes = nodes(&session.demo);
+    let (end, shown) =
+        (session.clock.now(), [(120, 40), (80, 24)].map(|(columns, rows)| screen(&session.app, columns, rows)));
+    let source = Source::Simulated("two-nodes".to_owned());
+    let mut again = App::new(source, Some("test"), &nodes, Stamp::from_secs(1_767_621_600));
+    let inputs = session.inputs;
+    assert!(inputs.len() > 100 && inputs.last().unwrap().0 <= end, "{} inputs", inputs.len());
+    for (at, event) in inputs {
+        again.update(event, at);
+    }
+    assert_eq!([(120, 40), (80, 24)].map(|(columns, rows)| screen(&again, columns, rows)), shown);
+}
+
+/// As DRBD 8.4 does. What comes in here is all that screen, audit and verdicts ever have.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_command_that_prints_a_secret_is_told_without_it() {
+    let node = NodeKey::new("here");
+    let watched = Watched { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
+    let (crew, _, mut seen) = Crew::start(vec![watched], Clock::start());
+    while seen.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
+    let line = "Command 'drbdsetup-84 connect r0 --shared-secret=hunter2 --protocol=C' terminated with exit code 10";
+    let script = format!("echo \"{line}\"; echo \"{line}\" >&2; exit 10");
+    let job = Job::Change(Argv::new("sh").args(["-c", &script]));
+    crew.run(RunId(1), &node, job, Duration::from_secs(20), true, None);
+    let (exit, stdout, stderr) = loop {
+        if let Event::Ran { exit, stdout, stderr, .. } = seen.recv().await.unwrap() {
+            break (exit, stdout, stderr);
+        }
+    };
+    assert_eq!(exit, Exit::Code(10));
+    for told in [stdout, stderr] {
+        assert_eq!(String::from_utf8(told).unwrap().trim_end(), line.replace("hunter2", "*******"));
+    }
+    crew.stop(seen).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn who_looks_once_tells_the_nodes_what_the_app_wants_of_them() {
+    let one = "<primitive id=\"many-N\" class=\"ocf\" provider=\"heartbeat\" type=\"IPaddr2\"><operations>\
+        <op name=\"monitor\" interval=\"10s\" id=\"many-N-monitor-10s\"/></operations></primitive>";
+    let many: String = (0..120).map(|number| one.replace('N', &number.to_string())).collect();
+    let scenario = include_str!("../../src/sim/scenarios/three-nodes.toml");
+    let scenario = scenario.replace("</resources>", &(many + "</resources>"));
+    let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
+    let sim = Sim::new(&Scenario::from_toml(&scenario).unwrap(), 7, clock.now());
+    let demo = SimulatedCluster::new(sim, move || clock.now());
+    let watched = nodes(&demo).into_iter().map(|key| Watched {
+        transport: Transport::Simulated(demo.clone(), key.clone()),
+        key,
+        options: FeedOptions::default(),
+    });
+    let mut app = App::new(Source::Real, None, &nodes(&demo), clock.now());
+    let (crew, _, mut seen) = Crew::start(watched.collect(), clock);
+    let (mut paced, start) = (Vec::new(), Instant::now());
+    once::gather(&mut app, &mut seen, clock, Duration::from_mins(1), |effect| {
+        if let Effect::Pace { node, headers_only } = effect {
+            paced.push((node, headers_only));
+        }
+        None
+    })
+    .await;
+    assert!(start.elapsed() < Duration::from_secs(10), "who sends no status of its own is not waited for");
+    assert_eq!(paced.iter().filter(|(_, headers_only)| *headers_only).count(), 2, "{paced:?}");
+    crew.stop(seen).await;
+}

@@ -1,0 +1,112 @@
+//! Cluster files, and machines as they report themselves.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use hatui::provision::{Address, Disk, Drbd, Facts, Fresh, Host, Input, KeyPair, Machine, Net, Seen, Spec, Unit};
+
+/// Compares a text with its golden file in `snapshots/provision`.
+pub(crate) fn golden(name: &str, text: impl AsRef<str>) {
+    insta::with_settings!({ snapshot_path => "../../../snapshots/provision", prepend_module_to_snapshot => false, omit_expression => true }, {
+        insta::assert_snapshot!(name, text.as_ref());
+    });
+}
+
+/// Two machines that exist, with a BMC each.
+pub(crate) const EXISTING: &str = r#"
+name = "my_cluster"
+[[node]]
+name = "ha-node-1"
+address = "192.168.122.220"
+fence = { ip = "10.0.0.11" }
+[[node]]
+name = "ha-node-2"
+address = "192.168.122.222"
+fence = { ip = "10.0.0.12" }
+[[volume]]
+name = "store"
+mount = "/srv/store"
+[[service]]
+address = "192.168.122.230/24"
+[fencing]
+agent = "fence_ipmilan"
+username = "admin"
+password = "file:/root/ipmi"
+lanplus = "1"
+"#;
+
+pub(crate) fn existing() -> Spec {
+    Spec::parse(EXISTING).unwrap()
+}
+
+/// Two machines that hatui makes: the file of the tutorial.
+pub(crate) fn made() -> Spec {
+    Spec::parse(include_str!("../../libvirt/cluster.toml")).unwrap()
+}
+
+/// A Debian 12 without a cluster, with a blank disk of 4 GiB.
+pub(crate) fn blank(spec: &Spec, at: usize) -> Machine {
+    let node = &spec.nodes[at];
+    let disk = |path: &str, size| Disk {
+        path: path.to_owned(),
+        link: format!("/dev/disk/by-id/virtio-{}{at}", &path[5..]),
+        serial: format!("{}{at}", &path[5..]),
+        size,
+        kind: "disk".to_owned(),
+        ..Disk::default()
+    };
+    let mut system = disk("/dev/vda", 20 << 30);
+    (system.signatures, system.used) = (vec!["gpt".to_owned()], vec!["/".to_owned()]);
+    Machine {
+        system: "debian".to_owned(),
+        version: "12".to_owned(),
+        kernel: "6.1.0-28-cloud-amd64".to_owned(),
+        name: node.name.clone(),
+        id: format!("{at}").repeat(32),
+        boot: format!("boot-{at}"),
+        is_root: true,
+        clock: Some((Duration::from_millis(2), Duration::from_millis(5))),
+        addresses: vec![Address {
+            device: "eth0".to_owned(),
+            mac: format!("52:54:00:00:00:0{at}"),
+            net: Net { address: node.address, prefix: 24 },
+        }],
+        names: spec.nodes.iter().map(|node| (node.name.clone(), vec![node.address])).collect(),
+        disks: vec![system, disk("/dev/vdb", 4 << 30)],
+        units: BTreeMap::from([("ssh.service".to_owned(), Unit { enabled: true, active: true })]),
+        drbd: Drbd { module: "8.4.11".to_owned(), ..Drbd::default() },
+        ..Machine::default()
+    }
+}
+
+/// What is known when the machines exist.
+pub(crate) fn facts(machines: impl IntoIterator<Item = Machine>) -> Facts {
+    let pair = |name: &str| KeyPair {
+        private: Input::Hidden(format!("PRIVATE {name}\n").into_bytes()),
+        public: format!("ssh-ed25519 AAAA{name}"),
+    };
+    Facts {
+        hosts: Vec::new(),
+        others: BTreeMap::new(),
+        secrets: BTreeMap::new(),
+        nodes: machines.into_iter().map(|machine| Seen::Read(Box::new(machine))).collect(),
+        fresh: Fresh {
+            logins: vec!["ssh-ed25519 AAAAlogin admin@desk".to_owned()],
+            host_keys: (0..4).map(|at| (format!("ha-node-{}", at + 1), pair(&format!("host{at}")))).collect(),
+            fence_key: pair("fence"),
+            authkey: Input::Hidden(vec![7; 256]),
+        },
+    }
+}
+
+/// A libvirt host without machines.
+pub(crate) fn host() -> Host {
+    Host {
+        machine: Machine { is_root: true, ..Machine::default() },
+        kvm: true,
+        volumes: BTreeMap::from([("debian-12-genericcloud-amd64.qcow2".to_owned(), 3 << 30)]),
+        pool: "/var/lib/libvirt/images".to_owned(),
+        network: vec![Net::parse("192.168.122.1/24").unwrap()],
+        ..Host::default()
+    }
+}

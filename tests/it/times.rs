@@ -1,0 +1,168 @@
+//! The durations of actions are saved for their cluster. Only completed actions count for an estimate.
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test with files")]
+
+use std::path::PathBuf;
+use std::time::Duration;
+
+use hatui::action::Intent;
+use hatui::app::{App, Key, PastTime, Stage};
+use hatui::model::{NodeName, NodeState, ResourceId, Verdict};
+use hatui::runtime::state::State;
+
+use crate::support::played;
+use played::{Session, stage};
+
+const MINUTE: Duration = Duration::from_mins(1);
+
+/// A temporary state folder, removed after the test.
+struct Folder(PathBuf);
+
+impl Folder {
+    fn state(&self) -> State {
+        State::within(&self.0, "night", "desk").unwrap()
+    }
+}
+
+impl Drop for Folder {
+    fn drop(&mut self) {
+        let _ = std::fs::remove_dir_all(&self.0);
+    }
+}
+
+fn to(node: &str) -> Intent {
+    Intent::Move { resource: ResourceId::new("web"), to: NodeName::new(node), keep: false }
+}
+
+async fn begin(session: &mut Session, intent: &Intent) {
+    for effect in session.app.intend(intent) {
+        session.perform(effect);
+    }
+    session.confirm(&intent.title()).await;
+}
+
+fn told(session: &Session) -> Vec<(String, Option<String>)> {
+    session.app.times().map(|time| (time.title.clone(), time.outcome.clone())).collect()
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_downtime_of_a_power_cut_is_a_narrow_range_that_holds_the_truth() {
+    let mut session = Session::start("two-nodes").await;
+    let quiet = session.app.now() + Duration::from_secs(10);
+    session.until("ten quiet seconds", MINUTE, |app| app.now() >= quiet).await;
+    session.demo.inject('k').unwrap();
+    let cut = session.clock.now();
+    let runs = |app: &App| {
+        let mut log = app.live().log().newest_first();
+        log.any(|one| one.subject == "web-app" && one.words == "Started on ha-node-2")
+    };
+    session.until("the service on the other node", 2 * MINUTE, runs).await;
+    let truth = session.clock.now().since(cut);
+    let course = session.app.acts().stopwatch().latest().unwrap();
+    let (id, downtime) = course.longest(session.app.now()).unwrap();
+    assert_eq!(id.as_str(), "web-app");
+    // The status arrives a few hundredths of a second later.
+    let (least, most) = (downtime.least(), downtime.most() + Duration::from_millis(200));
+    assert!(least <= truth && truth <= most, "down {truth:?}, shown: {downtime}");
+    assert!(downtime.most().saturating_sub(least) <= Duration::from_secs(3), "{downtime}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_headline_begins_with_the_service_and_its_downtime() {
+    let mut session = Session::start("two-nodes").await;
+    session.demo.inject('k').unwrap();
+    let timed = |app: &App| {
+        let words = app.headline();
+        words.starts_with("web unknown ") && words.contains(" s: ha-node-1 lost, ")
+    };
+    session.until("the service with its downtime", MINUTE, timed).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_node_that_joins_again_interrupts_nothing() {
+    let mut session = Session::start("two-nodes").await;
+    session.demo.inject('k').unwrap();
+    let happened = |app: &App, words: &str| {
+        app.live().log().newest_first().any(|one| one.subject == "web-app" && one.words == words)
+    };
+    session.until("the failover", 2 * MINUTE, |app| happened(app, "Started on ha-node-2")).await;
+    let recovered = session.app.now();
+    let state = |app: &App| app.live().picture().node(&NodeName::new("ha-node-1")).map(|row| row.state);
+    session.until("the node back", 3 * MINUTE, |app| state(app) == Some(NodeState::Online)).await;
+    let quiet = session.app.now() + Duration::from_secs(10);
+    session.until("ten quiet seconds", MINUTE, |app| app.now() >= quiet).await;
+    assert!(!happened(&session.app, "Stopped on ha-node-2"));
+    let stopwatch = session.app.acts().stopwatch();
+    let mut outages = stopwatch.over().iter().chain(stopwatch.running()).flat_map(|course| course.down.values());
+    assert!(outages.all(|outage| outage.from.latest <= recovered), "{:?}", stopwatch.latest());
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_downtime_of_a_move_is_shown_as_planned_until_the_service_is_back() {
+    let mut session = Session::start("two-nodes").await;
+    begin(&mut session, &to("ha-node-2")).await;
+    let planned = |app: &App| {
+        let words = app.planned_downtime();
+        words.is_some_and(|words| words.starts_with("web-app down ") && words.ends_with(" s: move web to ha-node-2"))
+    };
+    session.until("the planned downtime", MINUTE, planned).await;
+    let over = |app: &App| {
+        let runs = matches!(stage(app), Some(Stage::Running { .. }));
+        assert!(!runs || app.live().verdict() != Verdict::Critical || planned(app), "{:?}", app.live().findings());
+        !runs
+    };
+    session.until("the verdict", 5 * MINUTE, over).await;
+    assert_eq!(session.app.planned_downtime(), None);
+    // What the preview did not show is an accident, also while an action runs.
+    let mut session = Session::start("two-nodes").await;
+    begin(&mut session, &to("ha-node-2")).await;
+    session.demo.inject('k').unwrap();
+    let critical = |app: &App| app.live().verdict() == Verdict::Critical && app.planned_downtime().is_none();
+    session.until("the accident", MINUTE, critical).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_what_was_done_in_this_cluster_tells_how_long_it_takes() {
+    let folder = Folder(std::env::temp_dir().join(format!("hatui-times-{}", std::process::id())));
+    let elsewhere = PastTime {
+        cluster: "other".to_owned(),
+        at: 5,
+        title: "move web to ha-node-2".to_owned(),
+        kind: "move web".to_owned(),
+        took_ms: 7,
+        down: None,
+        service: None,
+        still_down: false,
+        outcome: None,
+        phases: Vec::new(),
+    };
+    folder.state().keep_time(&elsewhere).unwrap();
+    let mut session = Session::start("two-nodes").await;
+    session.state = folder.state();
+    let past = session.state.read().unwrap();
+    session.take(past);
+    assert!(told(&session).is_empty() && session.app.last_like(&to("ha-node-2")).is_none());
+    begin(&mut session, &to("ha-node-2")).await;
+    session.until("the verdict", 5 * MINUTE, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
+    session.press(&[Key::Esc]);
+    let took = session.app.last_like(&to("ha-node-1")).unwrap().took_ms;
+    assert!(took > 7);
+    let done = ("move web to ha-node-2".to_owned(), Some("done".to_owned()));
+    assert_eq!(told(&session), core::slice::from_ref(&done));
+    let told_gone = |app: &App| {
+        let mut told = app.live().views().values().filter_map(|view| view.locations.as_ref());
+        told.all(|told| told.value.iter().all(|location| !location.id.starts_with("hatui-")))
+    };
+    session.until("no constraint", MINUTE, told_gone).await;
+    // A cancelled one is shown, but does not count.
+    begin(&mut session, &to("ha-node-1")).await;
+    session.press(&[Key::Char('x')]);
+    session.until("the verdict", 5 * MINUTE, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
+    session.until("its time", 5 * MINUTE, |app| app.times().count() == 2).await;
+    let cancelled = ("move web to ha-node-1".to_owned(), Some("cancelled".to_owned()));
+    assert_eq!(told(&session), [cancelled.clone(), done.clone()]);
+    assert_eq!(session.app.last_like(&to("ha-node-1")).unwrap().took_ms, took);
+    // The next session reads the same.
+    let mut next = session.killed_and_started(folder.state());
+    next.until_heard().await;
+    assert_eq!(told(&next), [cancelled, done]);
+}

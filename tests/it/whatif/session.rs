@@ -1,0 +1,97 @@
+//! Rolling maintenance of all nodes in the simulator, controlled by keys; and the program `hatui what-if`.
+
+use std::process::Command;
+use std::time::Duration;
+
+use hatui::action::rolling::{Phase, StopState};
+use hatui::app::{App, Key};
+
+use crate::support::played::Session;
+
+fn phase(app: &App) -> &Phase {
+    app.rolling().expect("a maintenance").phase()
+}
+
+#[tokio::test(start_paused = true)]
+async fn rolling_maintenance_of_a_simulated_cluster_waits_for_its_resyncs() {
+    let mut session = Session::start("two-nodes").await;
+    let minute = Duration::from_mins(1);
+    session.press(&[Key::Char('R')]);
+    for _ in 0..2 {
+        session.until("safe to take away", minute, |app| matches!(phase(app), Phase::Ready(_))).await;
+        let node = session.app.rolling().unwrap().node().unwrap().clone();
+        session.press(&[Key::Enter]);
+        session.carry_out("the standby").await;
+        session.until("the node idle", minute, |app| *phase(app) == Phase::Work).await;
+        let runs = |app: &App| {
+            let mut runs = false;
+            for item in &app.live().picture().status.as_ref().unwrap().resources {
+                item.each_primitive(&mut |primitive| runs |= primitive.on.contains(&node));
+            }
+            runs
+        };
+        assert!(!runs(&session.app), "{node} is idle");
+        session.press(&[Key::Enter]);
+        session.carry_out("the end of the standby").await;
+        let turned = |app: &App| {
+            let stops = app.rolling().unwrap().stops();
+            stops.iter().any(|stop| stop.node == node && stop.state == StopState::Done)
+        };
+        session.until("the node whole again", 10 * minute, turned).await;
+        let replicas = &session.app.live().picture().replicas;
+        let volumes = replicas.iter().flat_map(|replica| &replica.volumes);
+        assert!(volumes.into_iter().all(|volume| volume.up_to_date() == 2), "{replicas:?}");
+    }
+    assert_eq!(*phase(&session.app), Phase::Done);
+}
+
+#[tokio::test(start_paused = true)]
+async fn marks_are_removed_when_the_action_starts() {
+    let mut session = Session::start("three-nodes").await;
+    let marked = |session: &Session| session.app.screen().marked.len();
+    session.press(&[Key::Char(' '), Key::Char('s'), Key::Esc]);
+    assert_eq!(marked(&session), 1, "the action was not started");
+    session.press(&[Key::Char('s')]);
+    session.confirm("the standby").await;
+    assert_eq!(marked(&session), 0);
+}
+
+fn what_if(words: &[&str]) -> (Option<i32>, String, String) {
+    let home = std::env::temp_dir();
+    let output = Command::new(env!("CARGO_BIN_EXE_hatui"))
+        .arg("what-if")
+        .args(words)
+        .env("HOME", &home)
+        .env("LC_ALL", "C.UTF-8")
+        .env_remove("HATUI_CONFIG")
+        .output()
+        .unwrap();
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    (output.status.code(), text(&output.stdout), text(&output.stderr))
+}
+
+#[test]
+fn the_program_answers_with_an_exit_code() {
+    let table: &[(&[&str], i32, &str)] = &[
+        (&["matrix", "--demo", "two-nodes"], 0, ": 9 recover "),
+        (&["matrix", "--demo", "three-nodes"], 2, "quorum lost"),
+        (&["node-down", "ha-node-1", "--demo", "two-nodes"], 0, "promote store on ha-node-2"),
+        (&["node-down", "ha-node-1", "ha-node-2", "--demo", "three-nodes"], 2, "stays down"),
+        (&["link-down", "0", "--demo", "two-nodes"], 0, "only link 1 left"),
+        (&["resource-fail", "web-ip", "--demo", "two-nodes"], 0, "recover web-ip on ha-node-1"),
+        (&["reboot", "ha-node-2", "--demo", "two-nodes"], 0, "ha-node-2: yes"),
+        (&["node-down", "nobody", "--demo", "two-nodes"], 64, "no such node: nobody"),
+        (&["node-down", "--demo", "two-nodes"], 64, "node-down NODE"),
+        (&["link-down", "x", "--demo", "two-nodes"], 64, "link-down NUMBER"),
+        (&["resource-fail", "web", "ha-node-2", "--demo", "two-nodes"], 64, "web does not run on ha-node-2"),
+    ];
+    for (words, code, told) in table {
+        let (exit, out, err) = what_if(words);
+        assert_eq!(exit, Some(*code), "{words:?}\n{out}{err}");
+        assert!(out.contains(told) || err.contains(told), "{words:?}\n{out}{err}");
+    }
+    let (_, out, err) = what_if(&["reboot", "--json", "--demo", "two-nodes"]);
+    let told: serde_json::Value = serde_json::from_str(&out).unwrap();
+    assert_eq!((told["simulated"].as_bool(), told["complete"].as_bool()), (Some(true), Some(true)));
+    assert_eq!(err, "", "no progress output without a terminal");
+}

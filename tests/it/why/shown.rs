@@ -1,0 +1,101 @@
+//! The page and its keys, with prepared answers.
+
+use hatui::app::{App, Effect, Event, Job, Key, Overlay, Subject, page};
+use hatui::wire::{Exit, RunId};
+
+use crate::support::situations::named;
+
+const NONCE: &str = "0123456789abcdef";
+
+const SCORES: &str = "<pacemaker-result api-version=\"2.25\"><allocations>\
+    <node_weight function=\"pcmk__primitive_assign\" node=\"ha-node-1\" score=\"100\" id=\"web-fs\"/>\
+    <node_weight function=\"pcmk__primitive_assign\" node=\"ha-node-2\" score=\"0\" id=\"web-fs\"/>\
+    </allocations><actions/><status code=\"0\" message=\"OK\"/></pacemaker-result>";
+
+const SETTINGS: &str = "<pacemaker-result api-version=\"2.25\"><reason running=\"true\"><check id=\"web\" unmanaged=\"true\"/>\
+    </reason><status code=\"0\" message=\"OK\"/></pacemaker-result>";
+
+fn frame(head: &str, payload: &str) -> String {
+    format!("@hatui {NONCE} {head} bytes={}\n{payload}\n", payload.len())
+}
+
+/// The two questions to the node: the preview program and `crm_resource --why`.
+fn runs(effects: &[Effect]) -> (RunId, RunId) {
+    let [
+        Effect::Run { run: preview, job: Job::Preview(words), .. },
+        Effect::Run { run: tool, job: Job::Ask(argv), .. },
+    ] = effects
+    else {
+        panic!("{effects:?}");
+    };
+    assert_eq!(words[..], ["plan", "1", "--show-scores"]);
+    assert!(argv.words().contains(&"--why".to_owned()), "{argv}");
+    (*preview, *tool)
+}
+
+fn ended(app: &mut App, run: RunId, stdout: String) {
+    let event = Event::Ran {
+        run,
+        exit: Exit::Code(0),
+        stdout: stdout.into_bytes(),
+        stderr: Vec::new(),
+        nonce: Some(NONCE.to_owned()),
+    };
+    let now = app.now();
+    app.update(event, now);
+}
+
+fn press(app: &mut App, keys: &str) -> Vec<Effect> {
+    let now = app.now();
+    let mut effects = Vec::new();
+    for key in keys.chars() {
+        let key = if key == '\n' { Key::Enter } else { Key::Char(key) };
+        effects = app.update(Event::Key(key), now);
+    }
+    effects
+}
+
+fn shown(app: &App) -> String {
+    let overlay = app.screen().overlays.last().expect("a page");
+    let lines = page(app, overlay, 100).expect("a page").lines;
+    lines.iter().map(|line| line.words() + "\n").collect()
+}
+
+#[test]
+fn the_palette_asks_and_the_page_shows_the_answer() {
+    let mut app = named("two nodes with DRBD 9, healthy").app();
+    let effects = press(&mut app, ":why web\n");
+    assert!(matches!(app.screen().overlays.last(), Some(Overlay::Why { .. })));
+    let (preview, tool) = runs(&effects);
+    assert!(shown(&app).contains("refreshing"), "{}", shown(&app));
+    let frames = [
+        format!("@hatui {NONCE} hello v=1 node=ha-node-1\n"),
+        frame("cib rc=0", "<cib admin_epoch=\"0\" epoch=\"12\" num_updates=\"30\"/>"),
+        frame("skeleton", "<resources>\n</resources>"),
+        frame("plan n=1 how=run rc=0", SCORES),
+        format!("@hatui {NONCE} bye why=done\n"),
+    ];
+    ended(&mut app, preview, frames.concat());
+    ended(&mut app, tool, SETTINGS.to_owned());
+    let text = shown(&app);
+    for words in ["ha-node-1  Started", "could run here", "ha-node-1 is preferred: score 100", "web is unmanaged"] {
+        assert!(text.contains(words), "{words} is not in\n{text}");
+    }
+    assert!(!text.contains("refreshing") && !text.contains("no scores"), "{text}");
+    // Once more, and not again for a repeated key.
+    runs(&press(&mut app, "r"));
+    assert_eq!(press(&mut app, "r"), []);
+}
+
+#[test]
+fn the_key_is_about_the_resource_that_is_selected() {
+    let mut app = named("two nodes with DRBD 9, healthy").app();
+    assert!(press(&mut app, "1w").is_empty());
+    assert_eq!(app.screen().notice.as_deref(), Some("select a resource first"));
+    press(&mut app, "2");
+    let Some(Subject::Resource(selected)) = app.selected() else { panic!("{:?}", app.selected()) };
+    runs(&press(&mut app, "w"));
+    assert_eq!(app.explanation().expect("a question").resource, selected.id);
+    press(&mut app, ":why nothing\n");
+    assert_eq!(app.screen().notice.as_deref(), Some("no such resource: nothing"));
+}

@@ -1,0 +1,404 @@
+//! The wizard of `hatui provision`: keys and reports of machines in, screens and effects out.
+#![expect(clippy::unwrap_used, clippy::expect_used, reason = "a session that is not as it should be ends the test")]
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use crate::support::given;
+use crate::support::paint;
+use hatui::app::{FaultOffer, Key};
+use hatui::provision::{ApplyOrder, Draft, Facts, Seen, Spec, plan_erasing};
+use hatui::ui::{Look, Symbols, Theme, draw_wizard};
+use hatui::wire::{Exit, Stamp};
+use hatui::wizard::{Effect, Event, Found, Page, Wizard};
+use ratatui::Terminal;
+use ratatui::backend::TestBackend;
+
+const NOW: Stamp = Stamp::from_secs(1_800_000_000);
+const LOOK: Look = Look { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
+const ADDRESSES: &str = "192.168.122.220 192.168.122.222";
+
+/// The wizard, with machines that answer at once.
+struct Session {
+    wizard: Wizard,
+    /// Changes what the machines report.
+    change: fn(&mut Facts),
+    /// The cluster file.
+    file: String,
+    /// How often Enter was pressed.
+    enters: usize,
+    /// The other effects.
+    effects: VecDeque<Effect>,
+}
+
+impl Session {
+    fn with(wizard: Wizard) -> Self {
+        let mut session = Self { wizard, change: |_| {}, file: String::new(), enters: 0, effects: VecDeque::new() };
+        session.take(Event::Resize { columns: 80, rows: 24 });
+        session
+    }
+
+    /// A new cluster on machines that exist, or on new ones.
+    fn new(libvirt: bool) -> Self {
+        Self::with(Wizard::new(libvirt, Some("cluster.toml".to_owned()), Arc::new(plan_erasing)))
+    }
+
+    /// All questions about machines that exist were answered.
+    fn reviewed() -> Self {
+        let mut session = Self::new(false);
+        session.text(ADDRESSES);
+        (0..4).for_each(|_| session.key(Key::Enter));
+        session.text("10.0.0.11 10.0.0.12");
+        session.key(Key::Enter);
+        session.text("file:/root/ipmi");
+        session.key(Key::Enter);
+        assert_eq!(session.wizard.page(), Page::Review, "{}", session.screen(80, 24));
+        session
+    }
+
+    fn take(&mut self, event: Event) {
+        let mut effects = VecDeque::from(self.wizard.update(event, NOW));
+        while let Some(effect) = effects.pop_front() {
+            match effect {
+                Effect::Read { spec, .. } => {
+                    let found = report(*spec, self.change);
+                    effects.extend(self.wizard.update(Event::Found(Box::new(found)), NOW));
+                }
+                Effect::Save { text, .. } => self.file = text,
+                effect => self.effects.push_back(effect),
+            }
+        }
+    }
+
+    fn key(&mut self, key: Key) {
+        self.enters += usize::from(key == Key::Enter);
+        self.take(Event::Key(key));
+    }
+
+    fn text(&mut self, text: &str) {
+        text.chars().for_each(|c| self.key(Key::Char(c)));
+    }
+
+    fn screen(&mut self, columns: u16, rows: u16) -> String {
+        self.take(Event::Resize { columns, rows });
+        let mut terminal = Terminal::new(TestBackend::new(columns, rows)).unwrap();
+        terminal.draw(|frame| draw_wizard(frame, &self.wizard, &LOOK)).unwrap();
+        paint::words(terminal.backend().buffer())
+    }
+
+    /// Whether the screen shows a text, in any number of lines.
+    fn shows(&mut self, text: &str) -> bool {
+        let screen = self.screen(120, 30).replace('┃', " ");
+        screen.split_whitespace().collect::<Vec<_>>().join(" ").contains(text)
+    }
+
+    fn golden(&mut self, name: &str) {
+        for (columns, rows) in [(80, 24), (120, 30)] {
+            let screen = self.screen(columns, rows);
+            insta::with_settings!({ snapshot_path => "../../snapshots/wizard", prepend_module_to_snapshot => false, omit_expression => true }, {
+                insta::assert_snapshot!(format!("{name}-{columns}x{rows}"), screen);
+            });
+        }
+    }
+
+    /// Ends all steps that run, the first one with this exit.
+    fn end_steps(&mut self, first: &Exit) {
+        let mut exit = first.clone();
+        while let Some(effect) = self.effects.pop_front() {
+            let Effect::Run(ApplyOrder::Run { tag, step, .. }) = effect else { continue };
+            self.take(Event::Said(tag, b"Reading package lists...\nE: No space left\n".to_vec()));
+            let result = format!("{}: {exit}", step.words);
+            self.take(Event::Ended { tag, exit, result, last: "E: No space left".to_owned() });
+            exit = Exit::Code(0);
+        }
+    }
+}
+
+/// Blank machines that are as described, and a libvirt host for new ones.
+fn report(spec: Spec, change: fn(&mut Facts)) -> Found {
+    let mut facts = given::facts([given::blank(&spec, 0), given::blank(&spec, 1)]);
+    let mut images = Vec::new();
+    if spec.machines.is_some() {
+        facts.nodes = vec![Seen::Absent, Seen::Absent];
+        facts.hosts = vec![Seen::Read(Box::new(given::host()))];
+        images.push("debian-12-genericcloud-amd64.qcow2".to_owned());
+    }
+    change(&mut facts);
+    Found { spec, facts, images }
+}
+
+/// Puts a file system on the data disks.
+fn with_data(facts: &mut Facts) {
+    for node in &mut facts.nodes {
+        if let Seen::Read(machine) = node {
+            machine.disks[1].signatures = vec!["ext4".to_owned()];
+        }
+    }
+}
+
+#[test]
+fn at_most_six_questions_lead_to_the_plan() {
+    let session = Session::reviewed();
+    assert!(session.enters <= 6 && session.wizard.spec().is_some(), "{} questions", session.enters);
+    let mut session = Session::new(true);
+    while session.wizard.page() != Page::Review {
+        session.key(Key::Enter);
+    }
+    assert!(session.enters <= 6 && session.wizard.spec().is_some(), "{} questions", session.enters);
+}
+
+#[test]
+fn every_page_for_machines_that_exist() {
+    let mut session = Session::new(false);
+    session.golden("existing-machines");
+    session.text(ADDRESSES);
+    for name in ["network", "storage", "service", "fencing"] {
+        session.key(Key::Enter);
+        session.golden(&format!("existing-{name}"));
+    }
+    session.text("10.0.0.11 10.0.0.12");
+    session.key(Key::Enter);
+    session.key(Key::Char('?'));
+    session.golden("existing-fencing-explained");
+    session.text("file:/root/ipmi");
+    session.key(Key::Enter);
+    session.golden("existing-review");
+    session.key(Key::Tab);
+    session.key(Key::PageDown);
+    session.golden("existing-review-details");
+}
+
+#[test]
+fn every_page_for_new_machines() {
+    let mut session = Session::new(true);
+    session.golden("new-machines");
+    for name in ["network", "storage", "service", "fencing", "review"] {
+        session.key(Key::Enter);
+        session.golden(&format!("new-{name}"));
+    }
+}
+
+#[test]
+fn a_wrong_value_has_its_reason_beside_it_and_stops_the_way_on() {
+    let mut session = Session::new(false);
+    session.text("192.168.122.220 node-2");
+    session.key(Key::Enter);
+    assert_eq!(session.wizard.page(), Page::Machines);
+    session.golden("wrong-address");
+    session.key(Key::Ctrl('u'));
+    session.text("192.168.122.220 192.168.122.220");
+    assert!(session.shows("used twice in this file"));
+    session.key(Key::Backspace);
+    session.text("1");
+    session.key(Key::Enter);
+    assert_eq!(session.wizard.page(), Page::Network);
+}
+
+#[test]
+fn nothing_is_lost_on_the_way_back() {
+    let mut session = Session::new(true);
+    (0..2).for_each(|_| session.key(Key::Enter));
+    session.key(Key::Ctrl('u'));
+    session.text("7 GiB");
+    session.key(Key::Enter);
+    session.key(Key::Ctrl('u'));
+    session.text("192.168.122.240/24");
+    (0..3).for_each(|_| session.key(Key::Esc));
+    assert_eq!(session.wizard.page(), Page::Machines);
+    while session.wizard.page() != Page::Review {
+        session.key(Key::Enter);
+    }
+    let spec = session.wizard.spec().unwrap();
+    assert_eq!(spec.volumes[0].size, Some(7 << 30));
+    assert_eq!(spec.volumes[0].service.address.map(|net| net.to_string()).as_deref(), Some("192.168.122.240/24"));
+}
+
+#[test]
+fn what_was_typed_is_never_replaced() {
+    let mut session = Session::new(true);
+    session.key(Key::Enter);
+    session.key(Key::Ctrl('u'));
+    session.text("10.9.9.1 10.9.9.2");
+    session.key(Key::Enter);
+    assert_eq!(session.wizard.page(), Page::Network);
+    assert!(session.shows("10.9.9.1 is not in the libvirt network default"));
+    assert_eq!(session.wizard.spec().unwrap().nodes[0].address.to_string(), "10.9.9.1");
+
+    // An empty value is an answer too.
+    let mut session = Session::new(true);
+    (0..3).for_each(|_| session.key(Key::Enter));
+    assert!(session.wizard.spec().unwrap().volumes[0].service.address.is_some());
+    session.key(Key::Ctrl('u'));
+    for key in [Key::Esc, Key::Enter, Key::Enter, Key::Esc, Key::Enter, Key::Enter] {
+        session.key(key);
+        assert_eq!(session.wizard.spec().unwrap().volumes[0].service.address, None, "{}", session.wizard.page());
+    }
+    assert_eq!(session.wizard.page(), Page::Review);
+}
+
+#[test]
+fn the_next_session_continues_where_this_one_was_left() {
+    let mut session = Session::new(false);
+    session.text(ADDRESSES);
+    for page in [Page::Network, Page::Storage, Page::Service, Page::Fencing] {
+        session.key(Key::Enter);
+        let draft = Draft::parse(&session.file).unwrap();
+        assert_eq!(draft.text(), session.file);
+        let later = Session::with(Wizard::resume(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
+        assert_eq!((session.wizard.page(), later.wizard.page()), (page, page), "{}", session.file);
+    }
+    let session = Session::reviewed();
+    let draft = Draft::parse(&session.file).unwrap();
+    assert_eq!(Spec::of(&draft).ok(), session.wizard.spec());
+    let later = Session::with(Wizard::resume(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
+    assert_eq!(later.wizard.page(), Page::Review);
+}
+
+#[test]
+fn a_check_is_on_the_page_that_it_is_about() {
+    let mut session = Session::new(false);
+    session.change = with_data;
+    session.text(ADDRESSES);
+    (0..3).for_each(|_| session.key(Key::Enter));
+    assert_eq!(session.wizard.page(), Page::Storage);
+    session.golden("storage-refused");
+    session.change = |facts| facts.nodes[1] = Seen::Unread("timed out".to_owned());
+    (0..2).for_each(|_| session.key(Key::Esc));
+    session.key(Key::Backspace);
+    session.text("3");
+    session.key(Key::Enter);
+    assert_eq!(session.wizard.page(), Page::Machines);
+    assert!(session.shows("cannot be read: timed out"));
+}
+
+#[test]
+fn a_disk_with_data_is_erased_only_after_the_name_was_typed() {
+    let mut session = Session::new(false);
+    session.change = with_data;
+    session.text(ADDRESSES);
+    (0..2).for_each(|_| session.key(Key::Enter));
+    for _ in 0..2 {
+        session.key(Key::Tab);
+        session.key(Key::Char(' '));
+    }
+    assert!(session.shows("ERASE ext4"));
+    (0..2).for_each(|_| session.key(Key::Enter));
+    session.text("10.0.0.11 10.0.0.12");
+    session.key(Key::Enter);
+    session.text("env:IPMI");
+    session.key(Key::Enter);
+    assert!(session.shows("Will be formatted:") && session.shows("on ha-node-1 (4.0 GiB, serial vdb0, ext4)"));
+    assert!(session.shows("Service address: 192.168.122.223/24"));
+    session.golden("review-erases");
+    session.text("yes");
+    session.key(Key::Enter);
+    assert_eq!(session.wizard.page(), Page::Review);
+    (0..3).for_each(|_| session.key(Key::Backspace));
+    session.text("my_cluster");
+    session.key(Key::Enter);
+    assert_eq!(session.wizard.page(), Page::Run);
+}
+
+#[test]
+fn a_refused_plan_does_not_start() {
+    let mut session = Session::reviewed();
+    session.change = with_data;
+    session.text("yes");
+    session.key(Key::Enter);
+    assert_eq!(session.wizard.page(), Page::Review);
+    session.golden("review-refused");
+    session.change = |_| {};
+    session.key(Key::Enter);
+    session.text("yes");
+    session.key(Key::Enter);
+    assert_eq!(session.wizard.page(), Page::Run);
+}
+
+#[test]
+fn a_failed_step_is_shown_and_the_rest_can_be_done_later() {
+    let mut session = Session::reviewed();
+    session.text("yes");
+    session.key(Key::Enter);
+    assert_eq!(session.wizard.page(), Page::Run);
+    session.golden("run");
+    session.end_steps(&Exit::Code(100));
+    session.golden("run-failed");
+    // These keys come before the machines have answered.
+    let keys = [Key::Enter, Key::Char('y'), Key::Char('e'), Key::Char('s')];
+    let effects: Vec<_> = keys.into_iter().flat_map(|key| session.wizard.update(Event::Key(key), NOW)).collect();
+    assert!(session.shows("reading the machines") && !session.shows("steps"));
+    let [Effect::Read { spec, .. }] = effects.as_slice() else { panic!("{effects:?}") };
+    session.take(Event::Found(Box::new(report((**spec).clone(), |_| {}))));
+    assert_eq!(session.wizard.page(), Page::Review);
+    assert!(session.shows("Type yes to start:") && !session.shows("start: yes"));
+}
+
+#[test]
+fn a_cancelled_run_waits_for_its_steps() {
+    let mut session = Session::reviewed();
+    session.text("yes");
+    session.key(Key::Enter);
+    session.key(Key::Ctrl('c'));
+    assert!(session.shows("waiting for the running steps") && !session.effects.contains(&Effect::Quit));
+    session.end_steps(&Exit::Code(0));
+    assert!(session.shows("cancelled") && !session.shows("waiting for the running steps"));
+    session.key(Key::Char('q'));
+    assert_eq!(session.effects.pop_back(), Some(Effect::Quit));
+}
+
+#[test]
+fn a_password_is_neither_shown_nor_saved() {
+    let mut session = Session::new(false);
+    session.text(ADDRESSES);
+    (0..4).for_each(|_| session.key(Key::Enter));
+    assert!(session.shows("the addresses of the BMCs of ha-node-1 and ha-node-2, in this order"));
+    session.text("10.0.0.11 10.0.0.11");
+    assert!(session.shows("two nodes have the same fence device"));
+    session.key(Key::Backspace);
+    session.text("2");
+    session.key(Key::Enter);
+    session.text("hunter2");
+    assert!(session.shows("*******") && session.shows("a secret does not belong into this file"));
+    assert!(!session.shows("hunter2"));
+    session.key(Key::Enter);
+    assert_eq!(session.wizard.page(), Page::Fencing);
+    assert!(!session.file.contains("hunter2"));
+}
+
+#[test]
+fn the_file_of_someone_else_is_overwritten_only_if_the_user_allows_it() {
+    for (answer, is_saved) in [('y', true), ('n', false)] {
+        let mut session = Session::new(true);
+        session.key(Key::Enter);
+        session.file.clear();
+        session.take(Event::Differs);
+        assert!(session.shows("Overwrite it?"));
+        session.key(Key::Char(answer));
+        session.key(Key::Enter);
+        assert_eq!(!session.file.is_empty(), is_saved);
+    }
+}
+
+#[test]
+fn every_size_can_be_drawn() {
+    let mut session = Session::reviewed();
+    for (columns, rows) in [(1, 1), (20, 3), (60, 16), (80, 24), (250, 80)] {
+        session.screen(columns, rows);
+    }
+}
+
+#[test]
+fn the_demo_has_faults_on_keys() {
+    for (file, is_demo) in [(None, true), (Some("cluster.toml".to_owned()), false)] {
+        let mut session = Session::with(Wizard::new(true, file, Arc::new(plan_erasing)));
+        session.take(Event::Faults(vec![FaultOffer { key: 'k', words: "power off a".into(), repairs: false }]));
+        session.text("!");
+        assert_eq!(session.shows("power off a"), is_demo);
+        session.text("x!k");
+        let keys = session
+            .effects
+            .iter()
+            .filter_map(|effect| if let Effect::Inject(key) = effect { Some(*key) } else { None });
+        assert_eq!(keys.collect::<String>(), if is_demo { "k" } else { "" });
+    }
+}

@@ -1,0 +1,53 @@
+//! DRBD from git, with headers and coccinelle. The repository contains a small module that has only the name and the version.
+
+use super::{CLUSTER, Host, KNOWN_HOSTS, NODES, part, script};
+
+#[test]
+#[ignore = "takes half an hour"]
+fn a_module_from_git_is_loaded_also_after_a_kernel_update() {
+    let host = Host::up("bookworm", "build", CLUSTER);
+    host.play(&[
+        ("two machines", Host::with_machines),
+        ("DRBD from git with headers and coccinelle", build),
+        ("a kernel update and a reboot", update),
+    ]);
+}
+
+fn build(host: &Host) {
+    let git = "git -c user.name=test -c user.email=test@example.org";
+    let make = format!(
+        "rm -rf /root/drbd && cp -r \"$0\" /root/drbd && cd /root/drbd && git init -q && git add . && {git} commit -qm source && git tag drbd-9.99.0"
+    );
+    host.run(&["sh", "-c", &make, script().with_file_name("drbd").to_str().unwrap()]);
+    for (at, (_, address)) in NODES.iter().enumerate().take(2) {
+        host.run(&[
+            "scp",
+            "-qr",
+            &format!("-oUserKnownHostsFile={KNOWN_HOSTS}"),
+            "/root/drbd",
+            &format!("{address}:/srv/"),
+        ]);
+        host.on(at, "modprobe drbd");
+    }
+    host.edit(|file| file.drbd = part("[drbd]\nversion = '9.99.0'\ngit = '/srv/drbd'").drbd);
+    // This module can replicate nothing.
+    host.apply_killed(|text| text.contains("ha-node-1: start Corosync …"));
+    for at in [0, 1] {
+        host.on(at, "grep -x 9.99.0 /sys/module/drbd/version && test -e /sys/module/drbd_transport_tcp");
+    }
+}
+
+fn update(host: &Host) {
+    // Any other kernel does: the image has the newest one.
+    let other =
+        "apt-cache pkgnames linux-headers-6.1.0- | grep 'cloud-amd64$' | grep -v $(uname -r) | sort -V | tail -n 1";
+    let kernel = host.on(0, other).trim().replace("linux-headers-", "");
+    let links = format!("ln -sf boot/vmlinuz-{kernel} /vmlinuz && ln -sf boot/initrd.img-{kernel} /initrd.img");
+    host.on(0, &format!("apt-get -qy install linux-image-{kernel} linux-headers-{kernel} && {links} && sync"));
+    host.run(&["virsh", "reset", NODES[0].0]);
+    host.run(&["timeout", "600", "sh", "-c", "until ssh -o ConnectTimeout=20 192.168.122.220 true; do sleep 3; done"]);
+    assert_eq!(host.on(0, "uname -r && modprobe drbd && cat /sys/module/drbd/version"), format!("{kernel}\n9.99.0\n"));
+    // Its Pacemaker may be starting, and not answer yet.
+    let (code, text) = (0..5).map(|_| host.provision(&["plan"])).find(|(code, _)| *code != 3).unwrap();
+    assert!(code == 1 && !text.contains("DRBD 9.99.0"), "{text}");
+}

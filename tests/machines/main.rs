@@ -1,0 +1,136 @@
+//! The real binary on virtual machines, with DRBD under Pacemaker and real power-offs.
+//!
+//! They need the feature `vm-tests`, and fail where no machine can run. One cluster serves all scenes, one after the other; a scene that fails does not hide the others.
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
+
+mod handlers;
+mod libvirt;
+mod load;
+mod nodes;
+mod power;
+mod promptness;
+mod replication;
+mod split_brain;
+
+use std::fs::File;
+use std::time::Duration;
+
+use hatui_test_harness::hand;
+use hatui_test_harness::lab;
+use hatui_test_harness::scenes;
+use hatui_test_harness::shown;
+use lab::Lab;
+use scenes::After::{AsBefore, Changed};
+use scenes::Scene;
+
+const SCENES: &[Scene] = &[
+    ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
+    ("a cut link, then a split brain that is ended by keys", AsBefore, split_brain::service_moves),
+];
+
+/// The long form of CI runs these on Debian 12.
+const MORE: &[Scene] = &[
+    ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
+    ("a new DRBD resource: initial sync, verify, detached disk, resize", AsBefore, replication::new_resource),
+    ("the node with the service loses power", AsBefore, power::cut),
+];
+
+/// The long form of CI runs these on Debian 13.
+const LONG: &[Scene] = &[
+    ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
+    ("the node with the service loses power", Changed, power::cut),
+    ("a node is up without its cluster stack", Changed, nodes::without_stack),
+    ("a split brain that is ended by a command", AsBefore, split_brain::service_stays),
+];
+
+/// Waits until no other test runs virtual machines, in any process: emulated machines need a core each.
+fn lock_machines() -> File {
+    let lock = File::create(std::env::temp_dir().join("hatui-vm-tests.lock")).unwrap();
+    lock.lock().unwrap();
+    lock
+}
+
+fn play(scenes: &[Scene]) {
+    let _lock = lock_machines();
+    scenes::play(env!("CARGO_BIN_EXE_hatui"), lab::MACHINES, scenes, |_| (), heal);
+}
+
+#[test]
+fn hatui_on_virtual_machines() {
+    play(SCENES);
+}
+
+#[test]
+#[ignore = "takes ten minutes"]
+fn a_new_resource_and_a_power_cut_on_virtual_machines() {
+    play(MORE);
+}
+
+#[test]
+#[ignore = "takes a quarter of an hour"]
+fn power_cuts_and_split_brain_on_virtual_machines() {
+    play(LONG);
+}
+
+/// Measurements for BENCHMARKS.md; run by hand on an idle machine.
+#[test]
+#[ignore = "measures, and takes minutes"]
+fn machines_are_measured() {
+    let measures: &[Scene] = &[
+        ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
+        ("time from the kernel's log to the screen", AsBefore, promptness::measure),
+        ("CPU time in a quiet minute", AsBefore, load::quiet),
+        ("CPU time during a failover", Changed, load::failover),
+    ];
+    play(measures);
+}
+
+/// Restores the initial state: nodes online, no failures, both copies UpToDate and connected.
+fn heal(lab: &Lab) {
+    for node in lab.nodes {
+        let _ = lab.output(&["fence-fault", node, "ok"]);
+        lab.run(&["power", "on", node]);
+        lab.run(&["stack", "start", node]);
+    }
+    for node in lab.nodes {
+        lab.run(&["wait-online", node, "60"]);
+    }
+    let _ = lab.output(&["exec", "ha-node-1", "crm_resource", "--cleanup"]);
+    let _ = lab.output(&["exec", "ha-node-1", "stonith_admin", "--cleanup", "--history", "*"]);
+    lab.run(&["settle", "60"]);
+    until("both copies UpToDate", Duration::from_mins(3), || {
+        lab.run(&["exec", "ha-node-1", "drbdadm", "dstate", "store"]).trim() == "UpToDate/UpToDate"
+    });
+}
+
+/// Waits for a condition outside hatui.
+fn until(what: &str, limit: Duration, is_so: impl Fn() -> bool) {
+    let start = std::time::Instant::now();
+    while !is_so() {
+        assert!(start.elapsed() < limit, "waited {limit:?} for: {what}");
+        std::thread::sleep(Duration::from_millis(500));
+    }
+}
+
+/// The node that runs the service.
+fn active(lab: &Lab) -> &'static str {
+    let place = lab.run(&["exec", "ha-node-1", "crm_resource", "-W", "-r", "web-ip", "-Q"]);
+    lab.nodes.iter().find(|node| place.contains(**node)).unwrap()
+}
+
+/// The other node.
+fn other(lab: &Lab, node: &str) -> &'static str {
+    lab.nodes.iter().find(|other| **other != node).unwrap()
+}
+
+/// Runs shell commands on a node, which must succeed; returns their output.
+fn shell(lab: &Lab, node: &str, commands: &str) -> String {
+    lab.run(&["exec", node, "sh", "-ec", commands])
+}
+
+/// A user at the screen of a healthy cluster.
+fn user(lab: &Lab) -> hand::Hand {
+    let terminal = lab.watching();
+    terminal.wait_for("HEALTHY", 90);
+    hand::Hand { terminal, state: lab.home().join("state/hatui") }
+}

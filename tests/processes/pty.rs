@@ -1,0 +1,234 @@
+//! The terminal is always restored: settings, screen and cursor. With a real shell on a real pty.
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test with real processes")]
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
+
+use clap::{CommandFactory as _, Parser as _};
+use hatui::cli::Cli;
+use hatui_test_harness::terminal;
+use terminal::Terminal;
+
+const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
+const LIMIT: Duration = Duration::from_secs(20);
+
+/// Runs hatui, and prints the settings of the terminal before and after.
+fn between_settings(environment: &[(&str, &str)]) -> Terminal {
+    let script = format!("stty -g; {HATUI} demo; echo \"exit=$?\"; stty -g");
+    Terminal::start(&["sh", "-c", &script], 80, 24, environment)
+}
+
+/// The printed settings of the terminal, in order.
+fn settings(terminal: &Terminal) -> Vec<String> {
+    let text = String::from_utf8_lossy(&terminal.bytes()).into_owned();
+    let words = text.split(|c: char| !c.is_ascii_hexdigit() && c != ':');
+    words.filter(|word| word.matches(':').count() > 20).map(str::to_owned).collect()
+}
+
+/// Waits for the end and checks that the terminal is restored; returns the exit code, and the output after hatui.
+fn restored(mut terminal: Terminal, how: &str) -> (String, String) {
+    assert_eq!(terminal.wait_given_back(15), 0, "{how}");
+    let settings = settings(&terminal);
+    assert_eq!(settings.len(), 2, "{how}: {}", terminal.screen());
+    assert_eq!(settings[0], settings[1], "{how}");
+    let bytes = String::from_utf8_lossy(&terminal.bytes()).into_owned();
+    let after = bytes.rsplit("\x1b[?1049l").next().unwrap_or_default().to_owned();
+    for mode in ["1000", "1002", "1003", "1006"] {
+        let (on, off) = (format!("\x1b[?{mode}h"), format!("\x1b[?{mode}l"));
+        assert!(bytes.rfind(&on) <= bytes.rfind(&off), "{how}: mouse reports are still on ({mode})");
+    }
+    let code = after.split("exit=").nth(1).and_then(|rest| rest.split_whitespace().next()).unwrap_or_default();
+    (code.to_owned(), after)
+}
+
+/// The only child of a shell.
+fn child_of(shell: u32) -> u32 {
+    let children = format!("/proc/{shell}/task/{shell}/children");
+    std::fs::read_to_string(children).unwrap().trim().parse().unwrap()
+}
+
+fn signal(name: &str, pid: u32) {
+    assert!(Command::new("kill").args([name, &pid.to_string()]).status().unwrap().success());
+}
+
+#[test]
+fn the_settings_are_restored_after_keys_and_signals() {
+    for keys in ["q", "\x03", "?\x03", ":fen\x03"] {
+        let mut terminal = between_settings(&[]);
+        terminal.wait_for("HEALTHY", 20);
+        terminal.keys(keys);
+        assert_eq!(restored(terminal, keys).0, "0", "{keys:?}");
+    }
+    for name in ["-TERM", "-HUP", "-INT"] {
+        let terminal = between_settings(&[]);
+        terminal.wait_for("HEALTHY", 20);
+        signal(name, child_of(terminal.pid()));
+        assert_eq!(restored(terminal, name).0, "0", "{name}");
+    }
+}
+
+/// Runs a shell command on a terminal in this terminal, which is closed by killing `script`.
+fn closable(command: &str) -> Terminal {
+    Terminal::start(&["script", "-qc", command, "/dev/null"], 120, 40, &[("SHELL", "/bin/sh")])
+}
+
+/// Closes the terminal, and waits until `file` has text.
+fn after_closing(terminal: &Terminal, file: &Path) -> String {
+    signal("-KILL", terminal.pid());
+    let start = Instant::now();
+    loop {
+        let text = std::fs::read_to_string(file).unwrap_or_default();
+        if text.ends_with('\n') {
+            std::fs::remove_file(file).unwrap();
+            return text;
+        }
+        assert!(start.elapsed() < LIMIT, "no end");
+        std::thread::sleep(Duration::from_millis(50));
+    }
+}
+
+#[test]
+fn a_closed_terminal_is_no_panic() {
+    let file = std::env::temp_dir().join(format!("hatui-closed-{}", std::process::id()));
+    let terminal = closable(&format!("trap '' HUP; {HATUI} demo; echo $? >{}", file.display()));
+    terminal.wait_for("HEALTHY", 20);
+    assert_ne!(after_closing(&terminal, &file), "101\n");
+}
+
+/// The kernel sends SIGHUP and SIGCONT.
+#[test]
+fn temporary_changes_are_undone_after_the_terminal_was_closed() {
+    let file = std::env::temp_dir().join(format!("hatui-undone-{}", std::process::id()));
+    let mut terminal = closable(&format!("exec {HATUI} demo two-nodes 2>{}", file.display()));
+    terminal.wait_for("HEALTHY", 20);
+    terminal.keys(":resource restart web\r");
+    terminal.wait_for("Run it", 20);
+    terminal.keys("\t\r");
+    terminal.wait_for("If you cancel now", 20);
+    terminal.keys("\x1b");
+    terminal.wait("the page closed", LIMIT, |screen| !screen.contains("If you cancel now"));
+    let words = after_closing(&terminal, &file);
+    assert!(words.contains("nothing left over") || words.contains("changes were undone"), "{words}");
+}
+
+#[test]
+fn a_panic_while_drawing_restores_the_terminal_and_is_reported() {
+    let terminal = between_settings(&[("HATUI_TEST_PANIC", "drawing")]);
+    let (code, after) = restored(terminal, "a panic while drawing");
+    assert_eq!(code, "101", "{after}");
+    assert!(after.contains("a panic on purpose"), "{after}");
+}
+
+#[test]
+fn a_panic_in_a_task_is_shown_and_hatui_keeps_running() {
+    let mut terminal = between_settings(&[("HATUI_TEST_PANIC", "task")]);
+    terminal.wait_for("a panic on purpose", 10);
+    terminal.wait_for("DEMO", 5);
+    terminal.moment();
+    terminal.keys("\x1b");
+    terminal.wait("the message closed", LIMIT, |screen| !screen.contains("a panic on purpose"));
+    terminal.keys("v");
+    terminal.wait_for("per-node view", 5);
+    terminal.keys("q");
+    terminal.wait("the per-node view closed", LIMIT, |screen| screen.contains("HEALTHY") && screen.contains("Nodes"));
+    terminal.keys("q");
+    assert_eq!(restored(terminal, "a panic in a task").0, "0");
+}
+
+#[test]
+fn an_error_at_the_start_does_not_change_the_terminal() {
+    let script = format!("stty -g; {HATUI} demo no-such-scenario; echo \"exit=$?\"; stty -g");
+    let mut terminal = Terminal::start(&["sh", "-c", &script], 80, 24, &[]);
+    assert_eq!(terminal.wait_given_back(15), 0);
+    let seen = settings(&terminal);
+    assert!(seen.len() == 2 && seen[0] == seen[1], "{}", terminal.screen());
+    assert!(terminal.screen().contains("exit=64"), "{}", terminal.screen());
+    assert!(!terminal.bytes().windows(8).any(|part| part == b"\x1b[?1049h"), "the screen was taken");
+}
+
+#[test]
+fn with_read_only_no_state_directory_is_needed() {
+    let mut terminal = Terminal::start(
+        &[HATUI, "--read-only", "--node", "127.0.0.1:1"],
+        100,
+        30,
+        &[("XDG_STATE_HOME", "/proc/none"), ("HATUI_CONFIG", "/dev/null")],
+    );
+    terminal.wait_for("READ-ONLY", 20);
+    terminal.keys("q");
+    assert_eq!(terminal.wait_given_back(15), 0);
+}
+
+#[test]
+fn ctrl_z_suspends_hatui_and_fg_resumes_it() {
+    let mut terminal = Terminal::start(&["bash", "--norc", "--noprofile", "-i"], 80, 24, &[("PS1", "ready> ")]);
+    terminal.wait_for("ready> ", 10);
+    terminal.keys(&format!("stty -g; {HATUI} demo\r"));
+    terminal.wait_for("HEALTHY", 20);
+    // Redrawing must not wait for an answer of the terminal: this one gives none.
+    terminal.keys("\x0c");
+    for _ in 0..2 {
+        terminal.keys("\x1a");
+        terminal.wait("the shell's prompt, hatui stopped", LIMIT, |screen| {
+            screen.contains("Stopped") && !screen.contains("DEMO")
+        });
+        terminal.keys("fg\r");
+        terminal.wait("the whole screen again", LIMIT, |screen| {
+            screen.contains("DEMO") && screen.contains("HEALTHY") && screen.contains("quit")
+        });
+    }
+    terminal.keys("q");
+    terminal.wait("the shell again", LIMIT, |screen| !screen.contains("DEMO") && screen.contains("ready> "));
+    terminal.keys("stty -g; exit\r");
+    assert_eq!(terminal.wait_given_back(10), 0);
+    let seen = settings(&terminal);
+    assert!(seen.len() == 2 && seen[0] == seen[1], "{seen:?}");
+}
+
+fn printed(arguments: &[&str]) -> String {
+    let output = Command::new(HATUI).args(arguments).stdin(Stdio::null()).output().unwrap();
+    assert!(output.status.success(), "{arguments:?}");
+    String::from_utf8_lossy(&output.stdout).into_owned()
+}
+
+#[test]
+fn completions_and_manual_name_every_option() {
+    let root = Cli::command();
+    let mut options = BTreeSet::new();
+    for command in root.get_subcommands().chain([&root]) {
+        options.extend(command.get_arguments().filter_map(|one| one.get_long()).map(str::to_owned));
+    }
+    assert!(options.len() >= 15, "{options:?}");
+    for arguments in [&["completions", "bash"][..], &["completions", "zsh"], &["completions", "fish"], &["man"]] {
+        let text = printed(arguments).replace("\\-", "-");
+        for option in &options {
+            // Fish names long options without their dashes.
+            let wanted = if arguments.contains(&"fish") { option.clone() } else { format!("--{option}") };
+            assert!(text.contains(&wanted), "{arguments:?} does not name {wanted}");
+        }
+    }
+}
+
+#[test]
+fn every_command_takes_the_nodes_before_and_after_it() {
+    for command in Cli::command().get_subcommands() {
+        let name = command.get_name();
+        if name == "help" {
+            continue;
+        }
+        let more: &[&str] = match name {
+            "completions" => &["bash"],
+            "plan" | "run" => &["node standby ha-node-1"],
+            "what-if" => &["matrix"],
+            "why" | "logs" => &["web"],
+            _ => &[],
+        };
+        let node = ["--node", "root@ha-node-1:22"];
+        for words in [[&["hatui"][..], &node, &[name], more].concat(), [&["hatui", name][..], more, &node].concat()] {
+            let cli = Cli::try_parse_from(&words).unwrap_or_else(|error| panic!("{words:?}: {error}"));
+            assert_eq!(cli.options.node, ["root@ha-node-1:22"], "{words:?}");
+        }
+    }
+}

@@ -1,0 +1,187 @@
+//! The rules of `hatui sudoers --act`: they allow every command that hatui runs by sudo, and none with another option.
+//!
+//! Uses the real sudo as root with the packages of `.ci/packages`; else that test prints `skipped`.
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test that runs sudo")]
+
+use std::os::unix::fs::PermissionsExt as _;
+use std::process::Command;
+use std::time::Duration;
+
+use hatui::action::{DrbdTask, FenceHow, Lease, Of, native};
+use hatui::commands::sudoers::{Allow, text as sudoers};
+use hatui::model::{DrbdName, NodeName, ResourceId};
+use hatui::wire::{Argv, Stamp};
+use regex::Regex;
+
+/// The queries that are run on demand.
+fn looking() -> Vec<Argv> {
+    let web = ResourceId::new("web");
+    vec![
+        native::why(&web, None),
+        native::why(&web, Some(&NodeName::new("ha-node-1"))),
+        native::revision(),
+        native::resources(),
+        native::addresses(),
+        native::drbd_file(),
+        native::drbd_in_force(false),
+        native::drbd_in_force(true),
+        native::whole_cib(),
+        native::check_device(&web),
+    ]
+}
+
+/// Every form of a command that hatui runs, for actions and queries.
+fn acting() -> Vec<Argv> {
+    let (node, web, r0) = (NodeName::new("ha-node-1"), ResourceId::new("web"), DrbdName::new("r0"));
+    let lease = |role, keep| Lease::new(&web, &node, role, keep, Stamp::from_secs(1_800_000_000));
+    let mut all = looking();
+    all.extend([
+        native::standby(&node),
+        native::online(&node),
+        native::node_maintenance(&node, true),
+        native::node_maintenance(&node, false),
+        native::cluster_maintenance(true),
+        native::cluster_maintenance(false),
+        native::meta(&web, "target-role", Some("Stopped")),
+        native::meta(&web, "target-role", None),
+        native::meta(&web, "is-managed", Some("false")),
+        native::meta(&web, "maintenance", Some("true")),
+        native::ban(&web, &node, None),
+        native::ban(&web, &node, Some("Master")),
+        native::ban(&web, &node, Some("Promoted")),
+        lease(None, false).add(),
+        lease(Some("Promoted"), false).add(),
+        lease(Some("Master"), true).add(),
+        lease(None, false).remove(),
+    ]);
+    for of in
+        [Of::Cluster, Of::Node(node.clone()), Of::Resource(web.clone()), Of::ResourceOn(web.clone(), node.clone())]
+    {
+        all.extend([native::cleanup(&of), native::refresh(&of)]);
+    }
+    for how in [FenceHow::Reboot, FenceHow::Off, FenceHow::On, FenceHow::Confirm] {
+        all.push(native::fence(&node, how, Duration::from_mins(1)));
+    }
+    for task in DrbdTask::ALL {
+        let command = native::drbd(task, &r0);
+        all.extend([native::dry_run(&command), command]);
+    }
+    let discard = native::drbd_discard(&r0);
+    all.extend([native::dry_run(&discard), discard]);
+    all.extend([Some(4096), None].map(|size| native::snapshot("store-before-1800000000", size, "vg0/store")));
+    let id = "drbd-fence-by-handler-r0-web";
+    all.extend([true, false].map(|is_there| native::promote_only_on(&node, &web, id, "Master", is_there)));
+    // By the program that reads the copies.
+    let lvs =
+        "--noheadings --nosuffix --units k --separator / -o vg_name,lv_name,lv_size,vg_free,pool_lv /dev/vg0/store";
+    let tools = [("drbdsetup", "get-gi r0 1 0"), ("drbdsetup", "get-gi 0"), ("drbdsetup", "show r0"), ("lvs", lvs)];
+    all.extend(tools.map(|(tool, words)| Argv::new(tool).args(words.split(' '))));
+    all
+}
+
+/// A rule: a tool, and its arguments as text or regular expression.
+fn rules(text: &str) -> Vec<(String, String)> {
+    let rules = text.lines().filter_map(|line| line.split_once("NOPASSWD: ")).map(|(_, rule)| rule);
+    rules.filter_map(|rule| rule.split_once(' ')).map(|(tool, rest)| (tool.to_owned(), rest.to_owned())).collect()
+}
+
+fn fits((tool, arguments): &(String, String), argv: &Argv) -> bool {
+    let line = argv.arguments().join(" ");
+    let same = if arguments.starts_with('^') {
+        Regex::new(arguments).unwrap().is_match(&line)
+    } else {
+        arguments.replace('\\', "") == line
+    };
+    same && *tool == format!("/usr/sbin/{}", argv.program())
+}
+
+#[test]
+fn looking_needs_no_rule_for_acting() {
+    let rules = rules(&sudoers("night", Allow::Preview));
+    for argv in looking() {
+        assert!(rules.iter().any(|rule| fits(rule, &argv)), "no rule for {argv}");
+    }
+}
+
+#[test]
+fn every_command_of_an_action_has_a_rule_and_every_open_rule_a_command() {
+    let (rules, commands) = (rules(&sudoers("night", Allow::Act)), acting());
+    for argv in &commands {
+        assert!(rules.iter().any(|rule| fits(rule, argv)), "no rule for {argv}");
+    }
+    for rule in rules.iter().filter(|(_, arguments)| arguments.starts_with('^')) {
+        assert!(commands.iter().any(|argv| fits(rule, argv)), "nothing needs {rule:?}");
+        // An older sudo takes these for patterns of a shell, where an asterisk matches anything, and a comma or colon is an error.
+        assert!(!rule.1.contains(['*', ',', ':']), "{rule:?}");
+    }
+}
+
+/// The command lines that sudo allows to a user with only these rules. A mount namespace has them for
+/// `/etc/sudoers`, and stand-ins for the tools: this host stays as it is.
+fn allowed(text: &str, lines: &[Vec<String>]) -> Option<Vec<bool>> {
+    let folder = std::env::temp_dir().join(format!("hatui-sudoers-{}", std::process::id()));
+    let at = |name: &str| folder.join(name).display().to_string();
+    let put = |name: &str, text: &str, mode: u32| {
+        std::fs::write(folder.join(name), text).unwrap();
+        std::fs::set_permissions(folder.join(name), std::fs::Permissions::from_mode(mode)).unwrap();
+    };
+    std::fs::create_dir_all(folder.join("sbin")).unwrap();
+    for (tool, _) in rules(text) {
+        put(&tool.replace("/usr/", ""), "#!/bin/sh\n", 0o755);
+    }
+    put("rules", text, 0o440);
+    let (rules, tools) = (at("rules"), at("sbin"));
+    let mut script = format!(
+        "mount --bind {rules} /etc/sudoers || exit 9\n\
+         [ -x /usr/sbin/visudo ] || exit 9\n\
+         /usr/sbin/visudo -c >&2 || exit 8\n\
+         mount --bind {tools} /usr/sbin || exit 9\n"
+    );
+    script.extend(lines.iter().map(|line| {
+        let quoted: Vec<String> = line.iter().map(|word| format!("'{}'", word.replace('\'', "'\\''"))).collect();
+        format!("sudo -l -U nobody -- {} >/dev/null 2>&1; echo $?\n", quoted.join(" "))
+    }));
+    put("script", &script, 0o600);
+    let output = Command::new("unshare").args(["--mount", "sh", &at("script")]).output();
+    std::fs::remove_dir_all(&folder).unwrap();
+    let output = output.ok().filter(|output| matches!(output.status.code(), Some(0 | 8)));
+    hatui_test_harness::require(output.is_some(), "root, unshare and sudo");
+    let output = output?;
+    assert!(output.status.success(), "visudo: {}", String::from_utf8_lossy(&output.stderr));
+    Some(String::from_utf8(output.stdout).unwrap().lines().map(|code| code == "0").collect())
+}
+
+#[test]
+fn sudo_allows_what_hatui_runs_and_no_option_more() {
+    let text = sudoers("nobody", Allow::Act);
+    let line = |tool: &str, arguments: &[String]| [&[tool.to_owned()][..], arguments].concat();
+    let mut wanted: Vec<Vec<String>> =
+        acting().iter().map(|argv| line(&format!("/usr/sbin/{}", argv.program()), argv.arguments())).collect();
+    for (tool, arguments) in rules(&text).into_iter().filter(|(_, arguments)| !arguments.starts_with('^')) {
+        let arguments: Vec<String> = arguments.replace('\\', "").split(' ').map(str::to_owned).collect();
+        wanted.push(line(&tool, &arguments));
+    }
+    let mut attacks = Vec::new();
+    for line in &wanted {
+        for at in 1..=line.len() {
+            for option in ["-x", "--config-file=/tmp/x"] {
+                let mut more = line.clone();
+                more.insert(at, option.to_owned());
+                attacks.push(more);
+            }
+            // In the place of a name.
+            let mut other = line.clone();
+            if let Some(word) = other.get_mut(at) {
+                "-x".clone_into(word);
+                attacks.push(other);
+            }
+        }
+    }
+    let Some(told) = allowed(&text, &[&wanted[..], &attacks[..]].concat()) else { return };
+    assert_eq!(told.len(), wanted.len() + attacks.len());
+    let (wanted_told, attacks_told) = told.split_at(wanted.len());
+    let refused: Vec<_> = wanted.iter().zip(wanted_told).filter(|(_, allowed)| !**allowed).collect();
+    assert!(refused.is_empty(), "refused (sudo 1.9.10 or later is needed): {refused:#?}");
+    let open: Vec<_> = attacks.iter().zip(attacks_told).filter(|(_, allowed)| **allowed).collect();
+    assert!(open.is_empty(), "allowed: {open:#?}");
+}

@@ -1,0 +1,190 @@
+//! Plays `demo.tape` on the real binary in a real terminal.
+//!
+//! `HATUI_CAST=FILE` plays it with pauses and writes an asciicast, and one more for each screenshot; the script `docs/picture`
+//! converts them to pictures.
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test with real processes")]
+
+mod cast;
+mod grammar;
+mod keys;
+mod lexer;
+mod player;
+mod readings;
+mod settings;
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::{Path, PathBuf};
+
+use grammar::{Command, Key, Scope, Tape, read};
+use hatui_test_harness::terminal;
+use player::{Played, Stage, play};
+
+/// A directory that is removed after the test.
+struct Folder(PathBuf);
+
+impl Folder {
+    fn new(name: &str) -> Self {
+        let folder = std::env::temp_dir().join(format!("hatui-tape-{name}-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).unwrap();
+        Self(folder)
+    }
+}
+
+impl Drop for Folder {
+    fn drop(&mut self) {
+        let _ = std::fs::remove_dir_all(&self.0);
+    }
+}
+
+fn demo() -> Tape {
+    let text = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("demo.tape")).unwrap();
+    read(&text).unwrap_or_else(|fault| panic!("demo.tape:{fault}"))
+}
+
+fn perform(tape: &Tape, name: &str, home: &Folder, pace: u32) -> Played {
+    let programs = Path::new(env!("CARGO_BIN_EXE_hatui")).parent().unwrap().to_owned();
+    play(tape, name, &Stage { pace, programs, home: home.0.clone() })
+}
+
+/// The error of a small tape that fails.
+fn fails(tape: &str) -> String {
+    let home = Folder::new("fails");
+    let tape = read(tape).unwrap();
+    let failed = catch_unwind(AssertUnwindSafe(|| perform(&tape, "a.tape", &home, 0)));
+    let Err(said) = failed else { panic!("the tape did not fail") };
+    said.downcast_ref::<String>().cloned().unwrap_or_default()
+}
+
+#[test]
+fn the_demo_tape_runs_to_its_end() {
+    let home = Folder::new("demo");
+    let film = std::env::var_os("HATUI_CAST").map(PathBuf::from);
+    let mut played = perform(&demo(), "demo.tape", &home, u32::from(film.is_some()));
+    for still in &played.stills {
+        assert!(still.rows.iter().any(|row| row.contains("DEMO")), "{}: {:?}", still.path, still.rows);
+    }
+    if let Some(film) = film {
+        played.write(&film);
+    }
+    let shown = |screen: &vt100::Screen| (screen.alternate_screen(), screen.hide_cursor());
+    assert_eq!(played.terminal.look(shown), (false, false), "the terminal is not restored");
+    played.terminal.keys("echo it ended with $?\r");
+    played.terminal.wait_for("it ended with 0", 10);
+    played.terminal.keys("exit\r");
+    assert_eq!(played.terminal.wait_given_back(10), 0);
+}
+
+#[test]
+fn the_demo_tape_needs_only_hatui_and_no_timing() {
+    let tape = demo();
+    assert!(tape.size.is_some());
+    let commands: Vec<&Command> = tape.steps.iter().map(|step| &step.command).collect();
+    let required: Vec<_> = commands
+        .iter()
+        .filter_map(|command| if let Command::Require(name) = command { Some(name) } else { None })
+        .collect();
+    assert_eq!(required, ["hatui"]);
+    for (place, command) in commands.iter().enumerate() {
+        match command {
+            // A terminal sends Escape and the next key like Alt and the key.
+            Command::Press { key: Key::Escape, .. } => {
+                assert!(matches!(commands.get(place + 1), Some(Command::Wait { .. })), "no Wait after Escape");
+            }
+            // On a full screen, the line of the cursor is arbitrary.
+            Command::Wait { scope, pattern, .. } => {
+                assert!(*scope == Scope::Screen || pattern.is_none(), "{command:?}");
+            }
+            Command::Screenshot(path) => assert!(path.starts_with("docs/"), "{path}"),
+            _ => {}
+        }
+    }
+    let last = commands.iter().rfind(|command| matches!(command, Command::Wait { .. }));
+    assert_eq!(
+        last,
+        Some(&&Command::Wait { scope: Scope::Line, limit: None, pattern: None }),
+        "the tape does not end at the prompt"
+    );
+}
+
+#[test]
+fn the_readme_shows_the_pictures_of_the_tape() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let readme = std::fs::read_to_string(folder.join("README.md")).unwrap();
+    for step in demo().steps {
+        let (Command::Output(path) | Command::Screenshot(path)) = step.command else { continue };
+        assert!(readme.contains(&format!("({path})")), "README does not show {path}");
+        assert!(folder.join(&path).is_file(), "no {path}: run docs/picture");
+    }
+}
+
+#[test]
+fn keys_reach_the_shell_and_hidden_parts_take_no_time() {
+    let tape = "# hatui-player: cols=60 rows=10\nEnv WORD 'it is'\nType 'echo [$WORD'\nSpace\nHide\nType 'hexf'\nLeft\n\
+        Backspace\nType 're'\nDelete\nShow\nType \"]\" Ctrl+A Ctrl+E Enter Wait+Screen /(?m)^.it is here.$/ \
+        Copy 'echo c\"\"opied' Paste Enter Wait+Screen /(?m)^copied$/ Wait Screenshot a/b.png";
+    let home = Folder::new("keys");
+    let played = perform(&read(tape).unwrap(), "keys.tape", &home, 0);
+    let film = home.0.join("keys.cast");
+    played.write(&film);
+    let still = std::fs::read_to_string(home.0.join("b.cast")).unwrap();
+    assert!(still.lines().count() == 2 && still.contains("copied"), "{still}");
+    let film = std::fs::read_to_string(film).unwrap();
+    let head: serde_json::Value = serde_json::from_str(film.lines().next().unwrap()).unwrap();
+    assert_eq!((head["width"].as_u64(), head["height"].as_u64()), (Some(60), Some(10)));
+    let events: Vec<(f64, String, String)> =
+        film.lines().skip(1).map(|line| serde_json::from_str(line).unwrap()).collect();
+    assert!(events.windows(2).all(|pair| pair[0].0 <= pair[1].0), "{film}");
+    // The recording ends with the same screen.
+    let mut screen = vt100::Parser::new(10.try_into().unwrap(), 60.try_into().unwrap(), 0);
+    for (_, _, words) in &events {
+        screen.process(words.as_bytes());
+    }
+    assert_eq!(player::rows(screen.screen()), played.terminal.look(player::rows));
+}
+
+#[test]
+fn a_failed_wait_reports_its_place_and_the_screen() {
+    let said = fails("Type 'echo on the screen'\nEnter\nWait+Screen /(?m)^on the screen$/\nWait+Screen@200ms /never/");
+    for word in ["a.tape:4:1", "never", "waited 200ms", "the screen was:", "\non the screen\n"] {
+        assert!(said.contains(word), "{word:?} is not in {said}");
+    }
+}
+
+#[test]
+fn a_wait_fails_when_the_shell_ends() {
+    let said = fails("Type exit Enter Wait+Screen@30m /never/");
+    assert!(said.contains("the shell has ended") && said.contains("a.tape:1:17"), "{said}");
+}
+
+#[test]
+fn a_missing_program_is_reported_first() {
+    let said = fails("Require no-such-program\nType x");
+    assert!(said.contains("a.tape:1: no-such-program not found"), "{said}");
+}
+
+#[test]
+fn a_wait_without_a_timeout_uses_the_setting() {
+    let said = fails("Set WaitTimeout 2s\nType 'echo on; sleep 9'\nEnter\nWait+Screen /(?m)^on$/\nWait");
+    assert!(said.contains("waited 2s") && said.contains("a.tape:5:1"), "{said}");
+}
+
+/// It takes as long as the tape, and both mostly wait: here they run side by side.
+#[test]
+fn the_wizard_needs_only_enter_on_simulated_machines() {
+    let mut terminal = terminal::Terminal::start(&[env!("CARGO_BIN_EXE_hatui"), "demo", "provision"], 80, 24, &[]);
+    for page in ["become the nodes", "get fixed addresses", "keeps a copy", "runs on one node", "turned off by libvirt"]
+    {
+        terminal.wait_for(page, 20);
+        assert!(terminal.screen().contains("DEMO"));
+        terminal.keys("\r");
+    }
+    terminal.wait_for("Type yes to start", 20);
+    terminal.keys("yes\r");
+    terminal.wait_for("open the monitor", 240);
+    let report = terminal.screen();
+    assert!(report.contains("(Primary): down ") && report.contains("no record lost"), "{report}");
+    terminal.keys("\r");
+    terminal.wait_for("HEALTHY", 20);
+    terminal.keys("\x03");
+    assert_eq!(terminal.wait_given_back(10), 0);
+}
