@@ -20,6 +20,7 @@ use serde::Deserialize;
 
 use crate::cli::ThemeChoice;
 use crate::error::UserError;
+use crate::format::{CONFIGURATION, NewerFormat, TomlError};
 
 /// The clusters file.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
@@ -161,8 +162,14 @@ impl Config {
     /// Parses the text of the clusters file `path`.
     pub fn parse(text: &str, path: &Path) -> Result<Self, UserError> {
         let hint = "see CLUSTERS FILE in `hatui man`";
-        let config: Self = toml::from_str(text).map_err(|error| {
-            UserError::config(format!("invalid clusters file {}", path.display()), error.to_string(), hint)
+        let config: Self = CONFIGURATION.parse_toml(text).map_err(|error| match error {
+            TomlError::Newer(newer) => {
+                let what = format!("cannot read the clusters file {}", path.display());
+                UserError::config(what, newer.to_string(), NewerFormat::FIX)
+            }
+            TomlError::Invalid(error) => {
+                UserError::config(format!("invalid clusters file {}", path.display()), error.to_string(), hint)
+            }
         })?;
         for (name, cluster) in &config.clusters {
             let what = || format!("invalid cluster `{name}` in {}", path.display());

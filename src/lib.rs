@@ -25,6 +25,7 @@ pub mod cli;
 pub mod commands;
 pub mod config;
 pub mod error;
+mod format;
 pub mod model;
 pub mod observe;
 pub mod provision;

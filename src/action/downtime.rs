@@ -48,6 +48,11 @@ impl Downtime {
         Self { least_ms: ms(to.earliest.since(from.latest)), most_ms: ms(to.latest.since(from.earliest)) }
     }
 
+    /// A downtime that is known exactly.
+    pub(crate) fn from_millis(milliseconds: u64) -> Self {
+        Self { least_ms: milliseconds, most_ms: milliseconds }
+    }
+
     /// The minimum.
     pub fn least(self) -> Duration {
         Duration::from_millis(self.least_ms)

@@ -6,6 +6,7 @@ use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::Wrong;
+use crate::format::{CLUSTER_FILE, NewerFormat, TomlError};
 
 /// Whether a parameter of a fence agent is a secret, or `password` with a typing error.
 pub(super) fn is_secret(name: &str) -> bool {
@@ -57,10 +58,12 @@ pub struct Draft {
 impl Draft {
     /// Parses the text of a cluster file.
     pub fn parse(text: &str) -> Result<Self, Wrong> {
-        toml::from_str(text).map_err(|error| Wrong {
-            key: "file".to_owned(),
-            node: String::new(),
-            why: error.to_string().trim_end().to_owned(),
+        CLUSTER_FILE.parse_toml(text).map_err(|error| {
+            let why = match error {
+                TomlError::Newer(newer) => format!("{newer}: {}", NewerFormat::FIX),
+                TomlError::Invalid(error) => error.to_string().trim_end().to_owned(),
+            };
+            Wrong { key: "file".to_owned(), node: String::new(), why }
         })
     }
 

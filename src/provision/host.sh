@@ -3,7 +3,7 @@
 # Only what belongs to this cluster is asked for, all in one call: a host can have hundreds of machines.
 pool=$7 network=$8 volumes=${9//,/ }
 host() {
-  local line about= value state= cluster= key= disks= bridge= kvm=no connected= made= active= folder= name questions
+  local line about= value state= cluster= key= version= disks= bridge= kvm=no connected= made= active= folder= name questions
   keys
   case $names$pool$network$volumes in *[!A-Za-z0-9\ /._+:@=-]*) unread libvirt 'unusual names'; return ;; esac
   questions="echo @libvirt; uri; domcapabilities --virttype kvm; echo @network; net-info $network;"
@@ -16,9 +16,9 @@ host() {
       domain*,@*)
         if [ -n "$state" ]; then
           case $state in 'shut off'|crashed) value=no ;; *) value=yes ;; esac
-          tell "$key" domain name="${about#* }" running=$value cluster="$cluster" disks="${disks#,}"
+          tell "$key" domain name="${about#* }" running=$value cluster="$cluster" version="$version" disks="${disks#,}"
         fi
-        state= cluster= key= disks= ;;
+        state= cluster= key= version= disks= ;;
     esac
     case $about,$line in
       *,@*) about=${line#@} ;;
@@ -30,6 +30,7 @@ host() {
       volume*,Capacity:*) value=${line#*: } value=${value// /}; say volume name="${about#* }" size="${value%bytes}" ;;
       domain*,'<machine '*)
         [[ $line =~ \ cluster=[\"\']([^\"\']*) ]] && cluster=${BASH_REMATCH[1]} made=yes
+        [[ $line =~ \ version=[\"\']([0-9]+) ]] && version=${BASH_REMATCH[1]}
         [[ $line =~ \ host-key=[\"\']([^\"\']*) ]] && key=${BASH_REMATCH[1]} ;;
       domain*,vd?\ *) disks+=,${line%% *}:${line##*/} ;;
       domain*,?*) [ -n "$state" ] || state=$line ;;

@@ -303,6 +303,9 @@ impl<'a> Planner<'a> {
 
 /// What has to be done so that the machines are as the specification says.
 pub fn plan(spec: &Spec, facts: &Facts) -> Plan {
+    if let Some(refusal) = record::refuse_newer(spec, facts) {
+        return refusal;
+    }
     let mut planner = Planner::new(spec, facts);
     if spec.is_adopted {
         if checks::are_read(&mut planner) {

@@ -7,9 +7,14 @@ use crate::app::clock::{date, rfc3339, time, zone};
 use crate::app::{App, Context, Line, Tone, reporter};
 use crate::model::{Happening, Severity, Text};
 
+/// The version of the format; it rises when a key is removed or changes its meaning.
+const VERSION: u32 = 1;
+
 /// An event in JSON (`docs/events-json.md`).
 #[derive(Serialize)]
 struct Told<'a> {
+    #[serde(rename = "hatui-events")]
+    version: u32,
     at: String,
     severity: Severity,
     subject: &'a Text,
@@ -28,6 +33,7 @@ pub fn events(app: &App, from: usize, json: bool, ascii: bool) -> String {
         if json {
             let node = context.called(&happening.source);
             let told = Told {
+                version: VERSION,
                 at: rfc3339(*at),
                 severity: *severity,
                 subject,

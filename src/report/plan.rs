@@ -7,6 +7,7 @@ use super::lines::plain;
 use crate::action::{At, Course, Danger, Level, Plan, Preview, Remark, Step, Undo, Verdict, preview::phrase};
 use crate::app::units::millis;
 use crate::app::{App, Stage, action_to_copy};
+use crate::format::{Document, with_deprecated_keys};
 use crate::model::{Change, Simulation};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -112,7 +113,7 @@ pub fn plan_json(app: &App, error: Option<Failed<'_>>) -> String {
         },
         "error": error,
     });
-    format!("{told:#}\n")
+    format!("{:#}\n", with_deprecated_keys(Document::Plan, told))
 }
 
 fn remark(remark: &Remark) -> Value {

@@ -72,6 +72,11 @@ async fn event_loop(session: &mut Session, guard: &mut Guard) -> io::Result<()> 
     let mut changed = session.take(Event::Resize { columns: size.width, rows: size.height }, guard);
     let state = session.state.clone();
     session.crew.tell(async move { state.past().await });
+    let state = session.state.clone();
+    session.crew.tell(async move {
+        let warnings = state.warnings().await;
+        (!warnings.is_empty()).then(|| Event::Failed(Text::from(warnings.join("; "))))
+    });
     let mut last_frame: Option<Instant> = None;
     let mut outcome = Ok(());
     while !changed.quit {

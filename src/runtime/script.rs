@@ -1,6 +1,7 @@
 //! A session without a screen, for the subcommands.
 
 use core::time::Duration;
+use std::io::Write as _;
 
 use tokio::sync::mpsc;
 use tokio::time::{Interval, MissedTickBehavior, interval, timeout};
@@ -60,6 +61,9 @@ impl Script {
     pub(crate) async fn gather(&mut self, wait: Duration) {
         if let Ok(Some(past)) = timeout(PAST, self.state.past()).await {
             self.tell(past);
+            for warning in timeout(PAST, self.state.warnings()).await.unwrap_or_default() {
+                let _ = writeln!(std::io::stderr(), "hatui: {warning}");
+            }
         }
         let Self { app, crew, seen, clock, state, .. } = self;
         once::gather(app, seen, *clock, wait, |effect| perform(effect, crew, state).ok().flatten()).await;

@@ -4,36 +4,29 @@
 #![expect(clippy::disallowed_methods, reason = "these are files")]
 
 mod beside;
+mod lines;
 
-use std::fs::File;
-use std::io::{self, BufRead, BufReader, Read, Seek, SeekFrom, Write};
+use std::io::{self, Write};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinHandle;
 
 pub use beside::Written;
+use lines::{AUDIT, JOURNAL, LineFile, TIMES};
 
 use crate::action::JournalEntry;
 use crate::app::{Audit, Event, PastTime};
+use crate::format::{Document, NewerFormat, with_deprecated_keys};
 use crate::transport::{OwnFolder, private_file};
 
 /// The number of times that are read.
-const TIMES: usize = 200;
+const KEPT_TIMES: usize = 200;
 
 /// The directory with a subdirectory for each running session.
 const SESSIONS: &str = "sessions";
-
-/// The longest line that is read, in bytes.
-const LONGEST: usize = 64 * 1024;
-
-/// The files that are rotated.
-const ROTATED: [&str; 2] = ["audit.jsonl", "times.jsonl"];
-/// The size from which a file is rotated, in bytes. One older file is kept.
-const FULL: u64 = 5 * 1024 * 1024;
 
 /// The state directory, or none (in the demo and in tests).
 #[derive(Debug, Clone, Default)]
@@ -97,33 +90,46 @@ impl State {
     pub fn read(&self) -> Option<Event> {
         let directory = self.directory.as_ref()?;
         let mut times: Vec<PastTime> = Vec::new();
-        let path = directory.join("times.jsonl");
-        for time in lines::<PastTime>(&aside(&path)).into_iter().chain(lines(&path)) {
+        for time in TIMES.read::<PastTime>(directory) {
             // A later line can replace an earlier one about the same interruption.
-            match times.iter_mut().rev().take(TIMES).find(|earlier| earlier.is_same(&time)) {
+            match times.iter_mut().rev().take(KEPT_TIMES).find(|earlier| earlier.is_same(&time)) {
                 Some(earlier) => *earlier = time,
                 None => times.push(time),
             }
         }
-        times.drain(..times.len().saturating_sub(TIMES));
+        times.drain(..times.len().saturating_sub(KEPT_TIMES));
         let sessions = directory.join(SESSIONS);
         let lives = |name: &str| !name.is_empty() && !name.contains('/') && OwnFolder::is_held(&sessions.join(name));
-        let journal: Vec<JournalLine> = lines(&directory.join("journal.jsonl"));
+        let journal: Vec<JournalLine> = JOURNAL.read(directory);
         let left = journal.into_iter().filter(|line| !lives(&line.session)).map(|line| line.entry);
         Some(Event::Past { left: left.collect(), times })
+    }
+
+    /// A message for each file with lines of a later release, which [`State::read`] leaves out.
+    fn newer_formats(&self) -> Vec<String> {
+        let Some(directory) = &self.directory else { return Vec::new() };
+        let message = |file: LineFile| {
+            let newer = file.newer_format(directory)?;
+            Some(format!(
+                "lines of {} not read: {newer}; fix: {}",
+                directory.join(file.name).display(),
+                NewerFormat::FIX
+            ))
+        };
+        [JOURNAL, TIMES].into_iter().filter_map(message).collect()
     }
 
     /// Records a change that may have to be undone. It is on disk when this returns.
     pub fn remember(&self, entry: &JournalEntry) -> io::Result<()> {
         let Some(directory) = &self.directory else { return Ok(()) };
         let session = self.own(directory)?;
-        self.append("journal.jsonl", &JournalLine { entry: entry.clone(), session }, true)
+        self.append(JOURNAL, &JournalLine { entry: entry.clone(), session })
     }
 
     /// Removes the entry of a change that was undone.
     pub fn forget(&self, gone: &JournalEntry) -> io::Result<()> {
         let Some(directory) = &self.directory else { return Ok(()) };
-        let path = directory.join("journal.jsonl");
+        let path = directory.join(JOURNAL.name);
         let lock = private_file(&directory.join("lock"))?;
         lock.lock()?;
         let bytes = match std::fs::read(&path) {
@@ -135,8 +141,8 @@ impl State {
         let mut file = private_file(&new)?;
         file.set_len(0)?;
         for line in bytes.split(|byte| *byte == b'\n').filter(|line| !line.is_empty()) {
-            // Unreadable lines are kept.
-            if serde_json::from_slice::<JournalLine>(line).is_ok_and(|line| line.entry == *gone) {
+            // Damaged lines and those of a later release are kept.
+            if JOURNAL.parse::<JournalLine>(line).is_some_and(|line| line.entry == *gone) {
                 continue;
             }
             file.write_all(line)?;
@@ -171,74 +177,19 @@ impl State {
             plan: &audit.plan,
             title: &audit.title,
         };
-        self.append("audit.jsonl", &line, false)
+        self.append(AUDIT, &with_deprecated_keys(Document::Audit, serde_json::to_value(line)?))
     }
 
     /// Records the time of an action or failover.
     pub fn keep_time(&self, time: &PastTime) -> io::Result<()> {
-        self.append("times.jsonl", time, false)
+        self.append(TIMES, time)
     }
 
-    fn append(&self, name: &str, line: &impl Serialize, at_once: bool) -> io::Result<()> {
+    fn append(&self, file: LineFile, line: &impl Serialize) -> io::Result<()> {
         let Some(directory) = &self.directory else { return Ok(()) };
         let lock = private_file(&directory.join("lock"))?;
         lock.lock()?;
-        if ROTATED.contains(&name) {
-            rotate(&directory.join(name))?;
-        }
-        let mut file = private_file(&directory.join(name))?;
-        let mut text = serde_json::to_string(line)?;
-        text.push('\n');
-        if cut_off(&directory.join(name))? {
-            text.insert(0, '\n');
-        }
-        file.write_all(text.as_bytes())?;
-        if at_once { file.sync_all() } else { Ok(()) }
-    }
-}
-
-/// Renames a file that has reached [`FULL`], and replaces the older one.
-fn rotate(path: &Path) -> io::Result<()> {
-    match std::fs::metadata(path) {
-        Ok(file) if file.len() >= FULL => std::fs::rename(path, aside(path)),
-        Ok(_) => Ok(()),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
-        Err(error) => Err(error),
-    }
-}
-
-/// The name of the older file: `audit.jsonl.1`.
-fn aside(path: &Path) -> PathBuf {
-    let mut name = path.as_os_str().to_owned();
-    name.push(".1");
-    name.into()
-}
-
-/// Whether the last line is incomplete, after a crash or on a full disk.
-fn cut_off(path: &Path) -> io::Result<bool> {
-    let mut file = File::open(path)?;
-    if file.seek(SeekFrom::End(0))? == 0 {
-        return Ok(false);
-    }
-    file.seek(SeekFrom::End(-1))?;
-    let mut last = [0];
-    file.read_exact(&mut last)?;
-    Ok(last != *b"\n")
-}
-
-/// The valid lines of a file. Others are skipped, such as a line cut off by a crash.
-fn lines<T: DeserializeOwned>(path: &Path) -> Vec<T> {
-    let Ok(file) = File::open(path) else { return Vec::new() };
-    let mut reader = BufReader::new(file);
-    let mut found = Vec::new();
-    let mut line = Vec::new();
-    loop {
-        line.clear();
-        let limit = u64::try_from(LONGEST).unwrap_or(u64::MAX);
-        match reader.by_ref().take(limit).read_until(b'\n', &mut line) {
-            Ok(0) | Err(_) => return found,
-            Ok(_) => found.extend(serde_json::from_slice(&line)),
-        }
+        file.append(directory, line)
     }
 }
 
@@ -246,6 +197,7 @@ fn lines<T: DeserializeOwned>(path: &Path) -> Vec<T> {
 mod tests {
     use std::os::unix::fs::PermissionsExt as _;
 
+    use super::lines::FULL;
     use super::*;
     use crate::action::Left;
     use crate::model::Text;
@@ -312,11 +264,11 @@ mod tests {
         state.audit(&audit).unwrap();
         audit.exit = None;
         state.audit(&audit).unwrap();
-        let lines: Vec<serde_json::Value> = lines(&folder.join("audit.jsonl"));
+        let lines: Vec<serde_json::Value> = AUDIT.read(&folder);
         let wanted = serde_json::json!({
             "time": "2027-01-15T08:00:00.000Z", "user": "night", "host": "desk", "cluster": "shop", "node": "ha-node-1",
             "argv": ["crm_standby", "-N", "ha-node-2"], "exit": "exit 1", "stderr": "no such node", "ms": 42,
-            "plan": "6-1", "title": "standby ha-node-2",
+            "plan": "6-1", "title": "standby ha-node-2", "version": 2, "said": "no such node",
         });
         assert_eq!(lines.first(), Some(&wanted));
         assert_eq!(lines.get(1).map(|line| line["exit"].clone()), Some("unknown: hatui ended first".into()));
@@ -331,16 +283,19 @@ mod tests {
         let state = State::within(&folder, "night", "desk").unwrap();
         let length = |name: &str| std::fs::metadata(folder.join(name)).map(|file| file.len()).ok();
         for round in 1..=2 {
-            for name in ["audit.jsonl", "journal.jsonl"] {
-                let file = private_file(&folder.join(name)).unwrap();
-                file.set_len(FULL + round).unwrap();
-                state.append(name, &"line", false).unwrap();
-                state.append(name, &"line", false).unwrap();
+            for file in [AUDIT, JOURNAL] {
+                private_file(&folder.join(file.name)).unwrap().set_len(FULL + round).unwrap();
+                state.append(file, &serde_json::json!({})).unwrap();
+                state.append(file, &serde_json::json!({})).unwrap();
             }
-            assert_eq!(length("audit.jsonl"), Some(14));
+            assert_eq!(length("audit.jsonl"), Some(2 * "{\"version\":2}\n".len() as u64));
             assert_eq!(length("audit.jsonl.1"), Some(FULL + round), "the older file is replaced");
             assert_eq!(length("journal.jsonl.1"), None, "the journal is not rotated");
         }
+        std::fs::write(folder.join("audit.jsonl.1"), "{\"version\":3}").unwrap();
+        private_file(&folder.join("audit.jsonl")).unwrap().set_len(FULL).unwrap();
+        state.append(AUDIT, &serde_json::json!({})).unwrap();
+        assert_eq!(length("audit.jsonl.1"), Some(13), "lines of a later release are not replaced");
         std::fs::remove_dir_all(folder).unwrap();
     }
 }

@@ -203,9 +203,7 @@ fn the_modules_of_action_import_no_circle() {
         let at =
             ACTION.iter().position(|name| name == own).unwrap_or_else(|| panic!("{own} has no place in the order"));
         let (code, up) = (code(&path), "super::".repeat(place.len()));
-        for name in
-            segments(&code, &up).chain(segments(&code, "crate::action::")).filter(|name| !name.is_empty())
-        {
+        for name in segments(&code, &up).chain(segments(&code, "crate::action::")).filter(|name| !name.is_empty()) {
             assert!(ACTION[..=at].contains(&name), "{} may not import {name}", path.display());
         }
     }

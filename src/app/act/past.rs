@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 
 use super::{Acts, KEPT, Stage};
 use crate::action::{Course, Downtime, Intent, Outcome};
@@ -49,20 +49,44 @@ pub struct PastTime {
     /// The duration, in milliseconds.
     pub took_ms: u64,
     /// The longest downtime of a service; `None`: no service was down.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none", alias = "away_ms", deserialize_with = "any_downtime")]
     pub down: Option<Downtime>,
     /// The service with the longest downtime.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub service: Option<String>,
     /// Whether a service was still down at the end: its downtime was longer than measured.
-    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    #[serde(default, skip_serializing_if = "core::ops::Not::not", alias = "still_away")]
     pub still_down: bool,
     /// The outcome of the action; `None`: not by an action, or unknown.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "any_outcome")]
     pub outcome: Option<String>,
     /// The phases, each with its start in milliseconds.
     #[serde(default)]
     pub phases: Vec<(String, u64)>,
+}
+
+/// Reads a downtime of any format. Format 1 had one number, in milliseconds.
+fn any_downtime<'de, D: Deserializer<'de>>(stored: D) -> Result<Option<Downtime>, D::Error> {
+    #[derive(Deserialize)]
+    #[serde(untagged)]
+    enum StoredDowntime {
+        Exact(u64),
+        Range(Downtime),
+    }
+    Ok(Option::deserialize(stored)?.map(|downtime| match downtime {
+        StoredDowntime::Exact(milliseconds) => Downtime::from_millis(milliseconds),
+        StoredDowntime::Range(downtime) => downtime,
+    }))
+}
+
+/// Reads an outcome of any format. Format 1 had other words for three of them.
+fn any_outcome<'de, D: Deserializer<'de>>(stored: D) -> Result<Option<String>, D::Error> {
+    Ok(Option::<String>::deserialize(stored)?.map(|outcome| match outcome.as_str() {
+        "not done" => "failed".to_owned(),
+        "not begun" => "not started".to_owned(),
+        "not known" => "unknown".to_owned(),
+        _ => outcome,
+    }))
 }
 
 /// A duration in milliseconds.

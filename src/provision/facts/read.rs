@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
 use super::{Address, Disk, Domain, File, Host, Machine, Parameter, Replica, Unit};
+use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::observe::node_program;
 use crate::provision::plan::{machines, module};
 use crate::provision::{Net, Spec, signature};
@@ -136,6 +137,10 @@ impl Host {
         match frame.kind.as_str() {
             "kvm" => self.kvm = is(frame, "works"),
             "domain" => {
+                if let Ok(Err(newer)) = text(frame, "version").parse().map(|version| MACHINE_METADATA.check(version)) {
+                    let why = format!("metadata of {}: {newer}: {}", text(frame, "name"), NewerFormat::FIX);
+                    self.machine.unread.push(("libvirt".to_owned(), why));
+                }
                 let cluster = Some(text(frame, "cluster")).filter(|cluster| !cluster.is_empty());
                 let disk =
                     |disk: &String| disk.split_once(':').map(|(device, volume)| (device.to_owned(), volume.to_owned()));

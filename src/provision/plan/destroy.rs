@@ -12,6 +12,9 @@ const OWN: [&str; 6] = ["corosync", "pacemaker", "resource-agents", "fence-", "d
 
 /// The steps that remove a cluster. `delete`: the volumes whose data is deleted too. Nothing is left to do when they ended.
 pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
+    if let Some(refusal) = super::record::refuse_newer(spec, facts) {
+        return refusal;
+    }
     let mut planner = Planner::new(spec, facts);
     planner.phase = if spec.machines.is_some() { Phase::Machines } else { Phase::System };
     if spec.is_adopted {

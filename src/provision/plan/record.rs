@@ -2,7 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Step;
+use super::{Level, Plan, Planner, Step};
+use crate::format::{NODE_RECORD, NewerFormat};
 use crate::provision::{Facts, Job, Machine, Place, Spec};
 
 /// The path of the record.
@@ -13,7 +14,7 @@ pub(super) const RECORD: &str = "/etc/hatui/cluster.json";
 #[serde(default)]
 pub(super) struct Record {
     /// The version of the format.
-    pub(super) version: u32,
+    pub(super) version: u64,
     /// The name of the cluster.
     pub(super) cluster: String,
     /// The name of the node.
@@ -41,15 +42,35 @@ pub(super) struct RecordedDisk {
 }
 
 impl Record {
-    /// The record on a machine; `None`: there is none that can be read.
+    /// The record on a machine; `None`: there is none that this release can read.
     pub(super) fn of(machine: &Machine) -> Option<Self> {
-        serde_json::from_str(machine.text(RECORD)?).ok()
+        serde_json::from_str(machine.text(RECORD)?)
+            .ok()
+            .filter(|record: &Self| NODE_RECORD.check(record.version).is_ok())
     }
 
     /// The text of the file.
     pub(super) fn text(&self) -> String {
         serde_json::to_string_pretty(self).unwrap_or_default() + "\n"
     }
+}
+
+/// The refusal of any plan if a later release has written to a node; `None`: none has. No other check could be trusted then.
+pub(super) fn refuse_newer(spec: &Spec, facts: &Facts) -> Option<Plan> {
+    let mut refusals = Vec::new();
+    for place in spec.places() {
+        let text = facts.machine(place).and_then(|machine| machine.text(RECORD));
+        refusals
+            .extend(text.and_then(|text| NODE_RECORD.check_json(text.as_bytes()).err()).map(|newer| (place, newer)));
+    }
+    if refusals.is_empty() {
+        return None;
+    }
+    let mut planner = Planner::new(spec, facts);
+    for (place, newer) in refusals {
+        planner.check(Level::Refused, Some(place.name(spec)), format!("{RECORD}: {newer}"), NewerFormat::FIX);
+    }
+    Some(planner.done())
 }
 
 /// The records of the nodes.

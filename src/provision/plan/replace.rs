@@ -8,6 +8,9 @@ use crate::provision::{Facts, Input, Machine, Spec};
 
 /// What comes before the ordinary plan, if the machine of a dead node is replaced; `None`: nothing.
 pub fn replace(spec: &Spec, facts: &Facts, name: &str) -> Option<Plan> {
+    if let Some(refusal) = super::record::refuse_newer(spec, facts) {
+        return Some(refusal);
+    }
     let mut planner = Planner::new(spec, facts);
     let Some(at) = spec.nodes.iter().position(|node| node.name == name) else {
         let fix = format!("use {}", spec.names().join(" or "));

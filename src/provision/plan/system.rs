@@ -5,6 +5,7 @@ use core::fmt::Write as _;
 use super::disks::choose;
 use super::record::{RECORD, Record, RecordedDisk};
 use super::{Level, Planner, cluster, module};
+use crate::format::NODE_RECORD;
 use crate::provision::{Agent, File, Filesystem, Job, Machine, Place, Spec};
 
 const HOSTS: &str = "/etc/hosts";
@@ -121,7 +122,7 @@ fn record(planner: &mut Planner<'_>, at: usize, machine: &Machine, missing: &[St
     let spec = planner.spec;
     let now = Record::of(machine);
     let mut record = now.clone().unwrap_or_else(|| Record {
-        version: 1,
+        version: NODE_RECORD.version,
         created: "hatui".to_owned(),
         proof: "due".to_owned(),
         ..Record::default()

@@ -5,6 +5,7 @@
 
 use super::{current, exit_code};
 use crate::app::clock::rfc3339;
+use crate::format::{Document, with_deprecated_keys};
 use crate::model::{Cluster, NodeName, Text, headline};
 use crate::wire::{NodeKey, Stamp};
 
@@ -47,7 +48,7 @@ pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp)
         "links": current::links(cluster, now).then(|| membership::links(cluster)),
         "replication": current::replication(cluster, now).then(|| replication::replication(cluster)),
     });
-    format!("{all:#}\n")
+    format!("{:#}\n", with_deprecated_keys(Document::Status, all))
 }
 
 /// The cluster's name of a node; until that is known, the address given by the user.

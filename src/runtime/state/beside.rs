@@ -48,6 +48,11 @@ impl State {
         self.beside(Self::read).await.ok().flatten()
     }
 
+    /// The messages about lines of a later release, read outside the event loop and without a timeout.
+    pub(crate) async fn warnings(&self) -> Vec<String> {
+        self.beside(Self::newer_formats).await.unwrap_or_default()
+    }
+
     /// Waits for all writes, for at most two seconds. Prints a warning if they are not finished.
     pub async fn finish(&self) {
         if timeout(LAST, self.beside(|_| ())).await.is_err() {

@@ -1,6 +1,7 @@
 //! The description of a machine for libvirt.
 
 use super::Guest;
+use crate::format::MACHINE_METADATA;
 use crate::provision::{Machines, Node, Spec};
 
 /// A number that belongs to a machine: the same in each run, another one in each cluster (FNV-1a).
@@ -83,12 +84,13 @@ pub(super) fn xml(guest: &Guest<'_>, with_seed: bool) -> String {
     }
     // A key that the host reports can contain anything.
     let host_key: String = host_key.chars().filter(|c| c.is_ascii_alphanumeric() || " -+/=".contains(*c)).collect();
+    let version = MACHINE_METADATA.version;
     format!(
         r#"<domain type="{kind}">
   <name>{node}</name>
   <uuid>{uuid}</uuid>
   <metadata>
-    <hatui:machine xmlns:hatui="https://hatui.dev/provision" cluster="{cluster}" node="{node}" host-key="{host_key}"/>
+    <hatui:machine xmlns:hatui="https://hatui.dev/provision" version="{version}" cluster="{cluster}" node="{node}" host-key="{host_key}"/>
   </metadata>
   <memory unit="b">{memory}</memory>
   <vcpu>{cpus}</vcpu>

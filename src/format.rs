@@ -1,0 +1,89 @@
+//! The formats that hatui stores and prints: their versions, and the keys that earlier releases had.
+
+mod deprecated;
+
+use core::fmt;
+
+use serde::Deserialize;
+use toml::de::{DeTable, Deserializer};
+
+pub(crate) use deprecated::{Document, with_deprecated_keys};
+
+/// A stored format.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Format {
+    /// The newest version that this release reads, and the one that it writes.
+    pub(crate) version: u64,
+}
+
+/// `clusters.toml`.
+pub(crate) const CONFIGURATION: Format = Format { version: 1 };
+/// `cluster.toml`.
+pub(crate) const CLUSTER_FILE: Format = Format { version: 1 };
+/// `/etc/hatui` on a node; the version is in `cluster.json`.
+pub(crate) const NODE_RECORD: Format = Format { version: 1 };
+/// hatui's metadata of a libvirt machine.
+pub(crate) const MACHINE_METADATA: Format = Format { version: 1 };
+/// A line of `journal.jsonl`.
+pub(crate) const JOURNAL: Format = Format { version: 1 };
+/// A line of `times.jsonl`.
+pub(crate) const TIMES: Format = Format { version: 2 };
+/// A line of `audit.jsonl`.
+pub(crate) const AUDIT: Format = Format { version: 2 };
+
+/// Data in a format of a later release. It is neither read nor overwritten.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct NewerFormat {
+    found: u64,
+    supported: u64,
+}
+
+impl NewerFormat {
+    /// What helps.
+    pub(crate) const FIX: &str = "upgrade hatui";
+}
+
+impl fmt::Display for NewerFormat {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { found, supported } = self;
+        write!(f, "format version {found} is from a later release; this hatui reads up to version {supported}")
+    }
+}
+
+/// Why a TOML file cannot be read.
+#[derive(Debug)]
+pub(crate) enum TomlError {
+    Newer(NewerFormat),
+    Invalid(toml::de::Error),
+}
+
+/// The only key that is read before the version is known. Data without it is from release 0.1.0 or earlier.
+#[derive(Deserialize)]
+struct Head {
+    #[serde(default)]
+    version: u64,
+}
+
+impl Format {
+    /// Fails for a version of a later release.
+    pub(crate) fn check(self, version: u64) -> Result<(), NewerFormat> {
+        if version > self.version { Err(NewerFormat { found: version, supported: self.version }) } else { Ok(()) }
+    }
+
+    /// Fails for a JSON object of a later release. Damaged text has no version.
+    pub(crate) fn check_json(self, json: &[u8]) -> Result<(), NewerFormat> {
+        serde_json::from_slice(json).map_or(Ok(()), |Head { version }| self.check(version))
+    }
+
+    /// Parses a TOML file that may begin with `version = NUMBER`. `T` does not see that key.
+    pub(crate) fn parse_toml<'a, T: Deserialize<'a>>(self, text: &'a str) -> Result<T, TomlError> {
+        let Head { version } = toml::from_str(text).map_err(TomlError::Invalid)?;
+        self.check(version).map_err(TomlError::Newer)?;
+        let mut table = DeTable::parse(text).map_err(TomlError::Invalid)?;
+        table.get_mut().remove("version");
+        T::deserialize(Deserializer::from(table)).map_err(|mut error| {
+            error.set_input(Some(text));
+            TomlError::Invalid(error)
+        })
+    }
+}
