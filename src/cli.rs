@@ -7,6 +7,9 @@ use std::path::PathBuf;
 use clap::error::ErrorKind;
 use clap::{Args, CommandFactory as _, FromArgMatches as _, Parser, Subcommand, ValueEnum};
 
+/// The version, with the commit where it is known: `0.2.0 (1a2b3c4)`.
+pub(crate) const VERSION: &str = env!("HATUI_VERSION");
+
 /// Monitor and manage Pacemaker, Corosync and DRBD clusters from a terminal.
 ///
 /// Without a command, hatui opens the full-screen monitor. It shows the nodes given with --node or the cluster given with
@@ -44,7 +47,7 @@ impl Cli {
 
     /// Parses the command line, and refuses options that their command would not obey.
     fn parse_in_scope() -> Result<Self, clap::Error> {
-        let mut command = scope::hide_unused(Self::command());
+        let mut command = scope::hide_unused(Self::command().version(VERSION));
         let matches = command.try_get_matches_from_mut(std::env::args_os())?;
         match scope::misuse(&matches) {
             Some(misuse) => Err(command.error(ErrorKind::ArgumentConflict, misuse)),

@@ -2,6 +2,8 @@
 
 use core::fmt;
 
+use color_eyre::eyre::Report;
+
 /// The kind of an error; it determines the exit code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
@@ -47,6 +49,12 @@ impl UserError {
     /// An unknown cluster status.
     pub fn unknown(what: impl Into<String>, cause: impl Into<String>, hint: impl Into<String>) -> Self {
         Self { kind: Kind::Unknown, what: what.into(), cause: cause.into(), hint: hint.into() }
+    }
+
+    /// The error in a report. An unexpected one counts as a failure outside hatui.
+    pub(crate) fn from_report(report: &Report) -> Self {
+        let causes = || report.chain().skip(1).map(ToString::to_string).collect::<Vec<_>>().join(": ");
+        report.downcast_ref().cloned().unwrap_or_else(|| Self::outside(report.to_string(), causes(), ""))
     }
 
     /// The exit code, from `sysexits.h` except for [`Kind::Unknown`].

@@ -2,6 +2,7 @@
 #![expect(clippy::disallowed_methods, reason = "the environment is read here, once")]
 
 use core::time::Duration;
+use std::io::IsTerminal as _;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::PathBuf;
 
@@ -43,6 +44,11 @@ pub(super) struct Target {
 /// An environment variable, if set and not empty.
 fn variable(name: &str) -> Option<String> {
     std::env::var(name).ok().filter(|value| !value.is_empty())
+}
+
+/// Whether standard error is a terminal that shows colours.
+pub(super) fn is_stderr_coloured() -> bool {
+    std::io::stderr().is_terminal() && variable("NO_COLOR").is_none() && variable("TERM").is_some_and(|term| term != "dumb")
 }
 
 /// An XDG base directory: from its variable, else below the home directory.

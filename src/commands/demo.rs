@@ -2,6 +2,8 @@
 
 use std::process::ExitCode;
 
+use color_eyre::eyre;
+
 use super::watch::{session, show};
 use super::{Context, print, provision};
 use crate::error::UserError;
@@ -14,6 +16,11 @@ const PROVISION: &str = "provision";
 
 /// Opens the monitor on a simulated cluster, until the user quits. The wizard builds the cluster first.
 pub async fn demo(context: &Context, scenario: &str, seed: u64) -> Result<ExitCode, UserError> {
+    run_demo(context, scenario, seed).await.map_err(|report| UserError::from_report(&report))
+}
+
+/// [`demo`], with the report of an unexpected error.
+pub(super) async fn run_demo(context: &Context, scenario: &str, seed: u64) -> eyre::Result<ExitCode> {
     let target = if scenario == PROVISION {
         let Some(spec) = Box::pin(provision::demo(context)).await? else { return Ok(ExitCode::SUCCESS) };
         context.simulated("two-nodes", &built(&spec)?, seed, Clock::start().now())

@@ -4,12 +4,14 @@ mod confirming;
 mod connect;
 mod context;
 mod demo;
+mod dispatch;
 mod events;
 mod logs;
 mod plan;
 mod provision;
 mod status;
 pub mod sudoers;
+mod test_panic;
 mod watch;
 mod what_if;
 mod why;
@@ -19,6 +21,8 @@ use std::io::{ErrorKind, Write as _};
 pub use connect::connect;
 pub use context::Context;
 pub use demo::{demo, scenarios};
+#[doc(hidden)]
+pub use dispatch::main;
 pub use events::events;
 pub use logs::logs;
 pub use plan::{plan, run};
@@ -38,7 +42,9 @@ pub fn print(text: &str) -> Result<bool, UserError> {
     match std::io::stdout().write_all(text.as_bytes()) {
         Ok(()) => Ok(true),
         Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(false),
-        Err(error) => Err(error.into()),
+        Err(error) => {
+            Err(UserError::outside("cannot write to standard output", error.to_string(), "check its file or device"))
+        }
     }
 }
 

@@ -16,6 +16,7 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use apply::Allowed;
+use color_eyre::eyre;
 use proof::Wanted;
 
 use super::context::state_folder;
@@ -35,17 +36,22 @@ pub(super) use wizard::demo;
 
 /// Runs a task of `hatui provision`; `None`: opens the wizard.
 pub async fn provision(context: &Context, task: Option<&Provision>) -> Result<ExitCode, UserError> {
+    run_provision(context, task).await.map_err(|report| UserError::from_report(&report))
+}
+
+/// [`provision`], with the report of an unexpected error.
+pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -> eyre::Result<ExitCode> {
     match task {
         None => Box::pin(wizard::wizard(context)).await,
-        Some(Provision::Init { file }) => init::init(file),
-        Some(Provision::Adopt { file }) => init::adopt_cluster(context, file).await,
-        Some(Provision::Plan { file, out: Some(folder), .. }) => files::write_all(context, file, folder).await,
+        Some(Provision::Init { file }) => Ok(init::init(file)?),
+        Some(Provision::Adopt { file }) => Ok(init::adopt_cluster(context, file).await?),
+        Some(Provision::Plan { file, out: Some(folder), .. }) => Ok(files::write_all(context, file, folder).await?),
         Some(Provision::Plan { file, json, disks, .. }) => {
             let outcome = plan(context, file, *json, disks).await;
             if let (true, Err(error)) = (*json, &outcome) {
                 print(&provision_error_json(Failed::of(&error.what, &error.cause, &error.hint)))?;
             }
-            outcome
+            Ok(outcome?)
         }
         Some(Provision::Apply { file, yes, no_proof, disks, replace }) => {
             let allowed = Allowed { disks, replace: replace.as_deref(), yes: *yes, no_proof: *no_proof };

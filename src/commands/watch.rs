@@ -3,7 +3,9 @@
 use std::io::IsTerminal as _;
 use std::process::ExitCode;
 
-use super::Context;
+use color_eyre::eyre::{self, WrapErr as _};
+
+use super::{Context, test_panic};
 use super::context::Target;
 use crate::app::Event;
 use crate::error::UserError;
@@ -13,6 +15,11 @@ use crate::runtime::{Crew, Session, run, terminal};
 
 /// Opens the monitor on the selected cluster, until the user quits.
 pub async fn watch(context: &Context) -> Result<ExitCode, UserError> {
+    run_monitor(context).await.map_err(|report| UserError::from_report(&report))
+}
+
+/// [`watch`], with the report of an unexpected error.
+pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {
     let target = context.cluster().await?;
     show(session(context, target)?).await?;
     Ok(ExitCode::SUCCESS)
@@ -29,7 +36,6 @@ pub(super) fn session(context: &Context, target: Target) -> Result<Session, User
     let (crew, events, seen) = Crew::start(selection.nodes, clock);
     let crew = crew.reaching(selection.host, selection.ssh);
     terminal::install_panic_hook(move |words| {
-        log::error!("{words}");
         let _ = events.try_send(Event::Failed(Text::from(words)));
     });
     let state = match context.state(demo.is_some()) {
@@ -44,28 +50,6 @@ pub(super) fn session(context: &Context, target: Target) -> Result<Session, User
 }
 
 /// Runs a session until the user quits.
-pub(super) fn show(session: Session) -> impl Future<Output = std::io::Result<()>> {
-    with_panic(run(session))
-}
-
-/// The session with a panic half a second after its start, for tests, in debug builds only. `HATUI_TEST_PANIC` selects
-/// the place: `drawing` or `task`.
-#[expect(clippy::disallowed_methods, reason = "a variable for tests only")]
-async fn with_panic(session: impl Future<Output = std::io::Result<()>>) -> std::io::Result<()> {
-    let panic = async {
-        tokio::time::sleep(core::time::Duration::from_millis(500)).await;
-        panic!("a panic on purpose");
-    };
-    let place = if cfg!(debug_assertions) { std::env::var("HATUI_TEST_PANIC").ok() } else { None };
-    match place.as_deref() {
-        Some("drawing") => tokio::select! {
-            outcome = session => outcome,
-            () = panic => Ok(()),
-        },
-        Some("task") => {
-            tokio::spawn(panic);
-            session.await
-        }
-        _ => session.await,
-    }
+pub(super) async fn show(session: Session) -> eyre::Result<()> {
+    Box::pin(test_panic::during(run(session))).await.wrap_err("the monitor cannot use the terminal")
 }

@@ -5,6 +5,7 @@
 pub mod backoff;
 mod clipboard;
 pub mod clock;
+pub(crate) mod crash;
 mod crew;
 pub mod deeds;
 pub mod input;

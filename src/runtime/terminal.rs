@@ -3,6 +3,7 @@
 use core::mem::ManuallyDrop;
 use std::io::{self, Stdout, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, PoisonError};
 
 use crossterm::cursor::{Hide, Show};
 use crossterm::event::{DisableMouseCapture, EnableMouseCapture};
@@ -14,6 +15,9 @@ use ratatui::layout::Rect;
 
 /// Whether the terminal is set up for hatui. Restoring it twice must do nothing.
 static TAKEN: AtomicBool = AtomicBool::new(false);
+
+/// The texts that wait for the terminal to be restored.
+static PENDING: Mutex<Vec<String>> = Mutex::new(Vec::new());
 
 /// The terminal. Dropping the guard restores it.
 #[derive(Debug)]
@@ -80,10 +84,26 @@ pub fn give_back() {
         let _ = disable_raw_mode();
         let _ = out.flush();
     }
+    print_pending();
 }
 
-/// Installs the panic hook. A panic on the drawing thread restores the terminal and is printed there. On any other thread
-/// the screen stays, and the message is passed to `tell`.
+/// Prints a text to standard error: now, or when the terminal is restored.
+pub(super) fn print_when_restored(text: String) {
+    PENDING.lock().unwrap_or_else(PoisonError::into_inner).push(text);
+    if !TAKEN.load(Ordering::SeqCst) {
+        print_pending();
+    }
+}
+
+fn print_pending() {
+    let texts = core::mem::take(&mut *PENDING.lock().unwrap_or_else(PoisonError::into_inner));
+    for text in texts {
+        let _ = writeln!(io::stderr(), "{text}");
+    }
+}
+
+/// Installs the panic hook of a full screen. A panic on the drawing thread restores the terminal and is printed there. On any
+/// other thread the screen stays, and the message is passed to `tell`; the report follows when the screen is closed.
 pub fn install_panic_hook(tell: impl Fn(String) + Send + Sync + 'static) {
     let report = std::panic::take_hook();
     let drawing = std::thread::current().id();
@@ -92,6 +112,7 @@ pub fn install_panic_hook(tell: impl Fn(String) + Send + Sync + 'static) {
             give_back();
             report(info);
         } else {
+            super::crash::report_panic(info);
             tell(info.to_string());
         }
     }));

@@ -118,7 +118,54 @@ fn a_panic_while_drawing_restores_the_terminal_and_is_reported() {
     let terminal = between_settings(&[("HATUI_TEST_PANIC", "drawing")]);
     let (code, after) = restored(terminal, "a panic while drawing");
     assert_eq!(code, "101", "{after}");
-    assert!(after.contains("a panic on purpose"), "{after}");
+    assert_panic_report(&after);
+    assert!(!after.contains("BACKTRACE ━"), "{after}");
+}
+
+/// Asserts that a text has the message and the place of the panic, the version, and what to send in.
+fn assert_panic_report(text: &str) {
+    let version = concat!("This is a bug in hatui ", env!("CARGO_PKG_VERSION"));
+    for part in ["a panic on purpose", "test_panic.rs", version, "RUST_BACKTRACE=1 and --log FILE"] {
+        assert!(text.contains(part), "no {part:?} in:\n{text}");
+    }
+}
+
+#[test]
+fn panic_report_has_function_names_on_request() {
+    let terminal = between_settings(&[("HATUI_TEST_PANIC", "drawing"), ("RUST_BACKTRACE", "1")]);
+    let (_, after) = restored(terminal, "a panic with a backtrace");
+    assert!(after.contains("BACKTRACE ━") && after.contains("hatui::commands::test_panic"), "{after}");
+}
+
+#[test]
+fn every_command_reports_a_panic_without_colours_in_a_pipe() {
+    for command in ["status", "provision", "man"] {
+        let output = Command::new(HATUI).arg(command).env("HATUI_TEST_PANIC", "start").output().unwrap();
+        let stderr = String::from_utf8(output.stderr).unwrap();
+        assert_panic_report(&stderr);
+        assert!(output.status.code() == Some(101) && !stderr.contains('\x1b'), "{stderr}");
+    }
+}
+
+#[test]
+fn unexpected_error_is_reported_with_its_causes() {
+    // The event loop needs more file descriptors.
+    let mut command = Command::new("sh");
+    let output = command.args(["-c", "ulimit -n 4; exec \"$0\" man", HATUI]).output().unwrap();
+    let stderr = String::from_utf8(output.stderr).unwrap();
+    let version = concat!("hatui ", env!("CARGO_PKG_VERSION"));
+    for part in ["0: cannot start the event loop", "1: Too many open files", version, "--log FILE"] {
+        assert!(stderr.contains(part), "no {part:?} in:\n{stderr}");
+    }
+    assert_eq!(output.status.code(), Some(69));
+}
+
+#[test]
+fn user_error_keeps_its_form_with_a_backtrace_requested() {
+    let output = Command::new(HATUI).args(["sudoers", "--user", "a b"]).env("RUST_BACKTRACE", "1").output().unwrap();
+    let stderr = String::from_utf8(output.stderr).unwrap();
+    assert!(stderr.starts_with("hatui: ") && stderr.contains("\n  fix:   "), "{stderr}");
+    assert_eq!((output.status.code(), stderr.lines().count()), (Some(64), 2));
 }
 
 #[test]
@@ -134,7 +181,9 @@ fn a_panic_in_a_task_is_shown_and_hatui_keeps_running() {
     terminal.keys("q");
     terminal.wait("the per-node view closed", LIMIT, |screen| screen.contains("HEALTHY") && screen.contains("Nodes"));
     terminal.keys("q");
-    assert_eq!(restored(terminal, "a panic in a task").0, "0");
+    let (code, after) = restored(terminal, "a panic in a task");
+    assert_eq!(code, "0");
+    assert_panic_report(&after);
 }
 
 #[test]

@@ -3,6 +3,8 @@
 use std::io::{IsTerminal as _, Write as _, stderr, stdin};
 use std::process::ExitCode;
 
+use color_eyre::eyre::{self, WrapErr as _};
+
 use super::super::{Context, print};
 use super::{Ground, clusters, proof};
 use crate::cli::{ClusterFile, UsedDisks};
@@ -33,14 +35,14 @@ pub(super) struct Allowed<'a> {
 }
 
 /// Does what the cluster file describes. A new cluster proves its failover at the end.
-pub(super) async fn apply(context: &Context, file: &ClusterFile, allowed: &Allowed<'_>) -> Result<ExitCode, UserError> {
+pub(super) async fn apply(context: &Context, file: &ClusterFile, allowed: &Allowed<'_>) -> eyre::Result<ExitCode> {
     let ground = Ground::open(context, file, Purpose::Change)?;
     let applied = apply_on(context, &ground, allowed).await;
     ground.site.close().await;
     applied
 }
 
-async fn apply_on(context: &Context, ground: &Ground, allowed: &Allowed<'_>) -> Result<ExitCode, UserError> {
+async fn apply_on(context: &Context, ground: &Ground, allowed: &Allowed<'_>) -> eyre::Result<ExitCode> {
     let planner = ground.planner(allowed.disks, allowed.replace)?;
     let (is_new, was_proved) = match change(context, ground, &planner, &Asked::Yes(allowed.yes)).await? {
         Changed::Done { is_new, was_proved } => {
@@ -57,7 +59,7 @@ async fn apply_on(context: &Context, ground: &Ground, allowed: &Allowed<'_>) -> 
         Changed::Not(code) => return Ok(code),
     };
     if is_new && !allowed.no_proof {
-        return Box::pin(proof::after_apply(context, ground)).await;
+        return Ok(Box::pin(proof::after_apply(context, ground)).await?);
     }
     if !was_proved && !ground.spec.is_adopted {
         let _ = writeln!(stderr(), "failover not tested\n  fix: hatui provision test");
@@ -71,7 +73,7 @@ pub(super) async fn destroy(
     file: &ClusterFile,
     volumes: &[String],
     confirm: Option<&str>,
-) -> Result<ExitCode, UserError> {
+) -> eyre::Result<ExitCode> {
     let ground = Ground::open(context, file, Purpose::Change)?;
     let volumes = volumes.to_vec();
     let planner = ground.checked(move |spec, facts| plan_to_destroy(spec, facts, &volumes));
@@ -100,7 +102,7 @@ enum Changed {
 }
 
 /// Shows the plan, and runs it if it is confirmed.
-async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &Asked<'_>) -> Result<Changed, UserError> {
+async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &Asked<'_>) -> eyre::Result<Changed> {
     let (mut facts, mut plan) = ground.look_when_free(planner).await?;
     loop {
         print(&provision_summary(&ground.spec, &facts, &plan))?;
@@ -125,8 +127,8 @@ async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &As
     let mut lines = Lines::new(&context.environment.term, context.is_ascii());
     let names = ground.spec.names();
     let mut apply = Apply::new(names, PlanFn::clone(planner));
-    carry_out(&mut apply, &facts, (&ground.spec, &ground.site), ground.clock, &log, &mut lines).await?;
-    result(ground, &apply, &log, is_proved(&facts))
+    carry_out(&mut apply, &facts, (&ground.spec, &ground.site), ground.clock, &log, &mut lines).await.wrap_err("cannot listen for signals")?;
+    Ok(result(ground, &apply, &log, is_proved(&facts))?)
 }
 
 /// Prints the result of a run. `was_proved`: whether the failover had been proved before.
@@ -162,24 +164,24 @@ fn result(ground: &Ground, apply: &Apply, log: &Log, was_proved: bool) -> Result
 }
 
 /// Whether the user was asked on the terminal, and agreed. `false`: an option confirmed it.
-pub(super) fn confirmed(asked: &Asked<'_>, cluster: &str) -> Result<bool, UserError> {
+pub(super) fn confirmed(asked: &Asked<'_>, cluster: &str) -> eyre::Result<bool> {
     let (wanted, hint) = match asked {
         Asked::Yes(true) => return Ok(false),
         Asked::Name(Some(name)) if *name == cluster => return Ok(false),
         Asked::Name(Some(name)) => {
             let what = format!("not started: the name to confirm is {cluster}, not {name}");
-            return Err(UserError::usage(what, format!("add --confirm {cluster}")));
+            return Err(UserError::usage(what, format!("add --confirm {cluster}")).into());
         }
         Asked::Yes(false) => ("yes", "add --yes".to_owned()),
         Asked::Name(None) => (cluster, format!("add --confirm {cluster}")),
     };
     if stdin().is_terminal() && stderr().is_terminal() {
-        write!(stderr(), "\nType {wanted} to start: ")?;
+        write!(stderr(), "\nType {wanted} to start: ").wrap_err("cannot ask for the confirmation")?;
         let mut answer = String::new();
-        stdin().read_line(&mut answer)?;
+        stdin().read_line(&mut answer).wrap_err("cannot read the confirmation")?;
         if answer.trim() == wanted {
             return Ok(true);
         }
     }
-    Err(UserError::usage("not started: not confirmed", hint))
+    Err(UserError::usage("not started: not confirmed", hint).into())
 }

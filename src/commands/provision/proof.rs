@@ -7,6 +7,8 @@ use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Arc;
 
+use color_eyre::eyre;
+
 use super::super::{Context, print};
 use super::Ground;
 use super::apply::{Asked, confirmed};
@@ -40,7 +42,7 @@ pub(super) async fn test(
     file: &ClusterFile,
     confirm: Option<&str>,
     wanted: &Wanted<'_>,
-) -> Result<ExitCode, UserError> {
+) -> eyre::Result<ExitCode> {
     let ground = Ground::open(context, file, Purpose::Change)?;
     let tested = Box::pin(test_on(context, &ground, confirm, wanted)).await;
     ground.site.close().await;
@@ -52,7 +54,7 @@ async fn test_on(
     ground: &Ground,
     confirm: Option<&str>,
     wanted: &Wanted<'_>,
-) -> Result<ExitCode, UserError> {
+) -> eyre::Result<ExitCode> {
     let (facts, mut plan) = ground.look_when_free(&ground.planner(&UsedDisks::default(), None)?).await?;
     if ground.spec.is_adopted {
         ground.here.check(&ground.spec, &facts, &mut plan);
@@ -68,7 +70,7 @@ async fn test_on(
     plan.checks.retain(|check| check.level == Level::Critical);
     let _ = write!(stderr(), "{}{}", checks_text(&plan.checks), outages_text(&ground.spec, &parts));
     confirmed(&Asked::Name(confirm), &ground.spec.name)?;
-    Box::pin(run(context, ground, &facts, &parts, wanted)).await
+    Ok(Box::pin(run(context, ground, &facts, &parts, wanted)).await?)
 }
 
 /// The proof at the end of the `apply` that made the cluster. Returns the exit code.

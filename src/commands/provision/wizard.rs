@@ -6,24 +6,28 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 
+use color_eyre::eyre::{self, WrapErr as _};
+
 use super::super::demo::built;
-use super::super::watch::watch;
+use super::super::watch::run_monitor;
 use super::super::{Context, print};
 use super::{Ground, clusters, own_folder, proof};
 use crate::error::UserError;
 use crate::provision::{Draft, Erasure, Facts, Input, Job, Plan, Spec, plan_erasing};
 use crate::runtime::provision::{Here, Lines, Own, Performer, Proving, Site, refuse_read_only, run_wizard};
-use crate::runtime::{Clock, terminal};
+use crate::runtime::Clock;
 use crate::wizard::{DEMO_SPEED, Planner, Wizard};
 
 /// The cluster file, in the current directory.
 const FILE: &str = "cluster.toml";
 
+const TERMINAL_FAILED: &str = "the wizard cannot use the terminal";
+
 /// Where libvirt listens.
 const LIBVIRT: &str = "/run/libvirt/libvirt-sock";
 
 /// Opens the wizard, and the monitor when the cluster is built.
-pub(super) async fn wizard(context: &Context) -> Result<ExitCode, UserError> {
+pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
     refuse_read_only(&context.options, None)?;
     need_terminal()?;
     let config = context.config()?;
@@ -51,7 +55,7 @@ pub(super) async fn wizard(context: &Context) -> Result<ExitCode, UserError> {
         })
     };
     let look = context.look(&config, 0);
-    let is_monitor = run_wizard(&mut wizard, Performer::real(own, clock), look, &prove).await?;
+    let is_monitor = run_wizard(&mut wizard, Performer::real(own, clock), look, &prove).await.wrap_err(TERMINAL_FAILED)?;
     let Some(spec) = wizard.spec().filter(|_| is_monitor) else {
         if Path::new(FILE).exists() {
             print(&format!("Run `hatui provision` again to continue with {FILE}.\n"))?;
@@ -62,7 +66,7 @@ pub(super) async fn wizard(context: &Context) -> Result<ExitCode, UserError> {
         print(&format!("{} is ready. To monitor it, add these lines to the clusters file:\n\n{lines}\n", spec.name))?;
         return Ok(ExitCode::SUCCESS);
     }
-    Box::pin(watch(&context.on(&spec.name))).await
+    Box::pin(run_monitor(&context.on(&spec.name))).await
 }
 
 /// The wizard, with the text of the cluster file if the wizard can write all of it.
@@ -91,7 +95,7 @@ fn open(planner: Planner) -> Result<(Wizard, Option<String>), UserError> {
 }
 
 /// Opens the wizard on simulated machines. Returns the cluster for the monitor; `None`: the user quit.
-pub(in crate::commands) async fn demo(context: &Context) -> Result<Option<Spec>, UserError> {
+pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<Spec>> {
     need_terminal()?;
     let look = context.look(&context.config()?, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
@@ -105,7 +109,7 @@ pub(in crate::commands) async fn demo(context: &Context) -> Result<Option<Spec>,
             }
         })
     };
-    let is_monitor = run_wizard(&mut wizard, Performer::simulated(clock), look, &prove).await?;
+    let is_monitor = run_wizard(&mut wizard, Performer::simulated(clock), look, &prove).await.wrap_err(TERMINAL_FAILED)?;
     Ok(wizard.spec().filter(|_| is_monitor))
 }
 
@@ -127,6 +131,5 @@ fn need_terminal() -> Result<(), UserError> {
         let hint = "in scripts, use `hatui provision init`, `plan` and `apply`";
         return Err(UserError::usage("the wizard needs a terminal", hint));
     }
-    terminal::install_panic_hook(|words| log::error!("{words}"));
-    Ok(())
+        Ok(())
 }

@@ -1,0 +1,31 @@
+//! Sets `HATUI_VERSION`, the version of the package with the commit where it is known, and `HATUI_PROFILE`.
+#![expect(clippy::disallowed_methods, reason = "a build script asks git")]
+
+use std::path::Path;
+use std::process::Command;
+
+fn main() {
+    println!("cargo::rerun-if-changed=build.rs");
+    println!("cargo::rustc-env=HATUI_PROFILE={}", std::env::var("PROFILE").unwrap_or_default());
+    let commit = commit().map(|commit| format!(" ({commit})")).unwrap_or_default();
+    println!("cargo::rustc-env=HATUI_VERSION={}{commit}", env!("CARGO_PKG_VERSION"));
+}
+
+/// The commit of this checkout. Unpacked sources have none, also inside the repository of another project.
+fn commit() -> Option<String> {
+    if !Path::new(".git").exists() {
+        return None;
+    }
+    // The reflog grows with each commit and checkout. Cargo would run this at each build if it named a missing file.
+    for file in ["HEAD", "logs/HEAD"] {
+        if let Some(path) = git(&["rev-parse", "--git-path", file]).filter(|path| Path::new(path).exists()) {
+            println!("cargo::rerun-if-changed={path}");
+        }
+    }
+    git(&["rev-parse", "--short=7", "HEAD"])
+}
+
+fn git(arguments: &[&str]) -> Option<String> {
+    let output = Command::new("git").args(arguments).output().ok().filter(|output| output.status.success())?;
+    Some(String::from_utf8(output.stdout).ok()?.trim().to_owned())
+}

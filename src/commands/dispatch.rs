@@ -1,0 +1,64 @@
+//! The whole program: parses the command line, runs the command, and reports its error.
+
+use core::time::Duration;
+use std::process::ExitCode;
+
+use clap::CommandFactory as _;
+use color_eyre::eyre::{Result, WrapErr as _};
+
+use super::context::is_stderr_coloured;
+use super::demo::run_demo;
+use super::provision::run_provision;
+use super::sudoers::{Allow, sudoers};
+use super::watch::run_monitor;
+use super::{Context, connect, events, logs, plan, print, run, scenarios, status, test_panic, what_if, why};
+use crate::cli::{Cli, Command};
+use crate::runtime::{crash, log_file};
+
+/// Runs hatui with the command line of this process. It is public only for the binary.
+#[doc(hidden)]
+pub fn main() -> ExitCode {
+    crash::install(is_stderr_coloured());
+    let outcome = Cli::read().map_or_else(|code| Ok(ExitCode::from(code)), execute);
+    outcome.unwrap_or_else(|error| ExitCode::from(crash::report_error(error)))
+}
+
+fn execute(Cli { options, command }: Cli) -> Result<ExitCode> {
+    if let Some(path) = &options.log {
+        log_file::start(path)?;
+    }
+    test_panic::at_start();
+    let context = Context::new(options);
+    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
+    let runtime = runtime.wrap_err("cannot start the event loop")?;
+    let outcome = runtime.block_on(dispatch(&context, command));
+    // A blocked read of the terminal must not delay the exit.
+    runtime.shutdown_timeout(Duration::from_millis(200));
+    outcome
+}
+
+async fn dispatch(context: &Context, command: Option<Command>) -> Result<ExitCode> {
+    Ok(match command {
+        None => Box::pin(run_monitor(context)).await?,
+        Some(Command::Demo { list: true, .. }) => scenarios()?,
+        Some(Command::Demo { scenario, seed, .. }) => Box::pin(run_demo(context, &scenario, seed)).await?,
+        Some(Command::Status { line, how }) => status(context, &how, line).await?,
+        Some(Command::Events { follow, how }) => events(context, &how, follow).await?,
+        Some(Command::Plan { action, how }) => plan(context, &action.words(), &how).await?,
+        Some(Command::Run { action, confirming, how }) => run(context, &action.words(), &how, &confirming).await?,
+        Some(Command::WhatIf { question, names, how }) => what_if(context, question, &names, &how).await?,
+        Some(Command::Why { resource, how }) => why(context, &resource, &how).await?,
+        Some(Command::Logs { name, how }) => logs(context, &name, &how).await?,
+        Some(Command::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,
+        Some(Command::Connect { nodes }) => connect(context, &nodes).await?,
+        Some(Command::Sudoers { user, act: true, .. }) => sudoers(&user, Allow::Act)?,
+        Some(Command::Sudoers { user, preview: true, .. }) => sudoers(&user, Allow::Preview)?,
+        Some(Command::Sudoers { user, .. }) => sudoers(&user, Allow::Watch)?,
+        Some(Command::Completions { shell }) => {
+            let mut text = Vec::new();
+            clap_complete::generate(shell, &mut Cli::command(), "hatui", &mut text);
+            print(&String::from_utf8_lossy(&text)).map(|_| ExitCode::SUCCESS)?
+        }
+        Some(Command::Man) => print(include_str!("../../docs/hatui.1")).map(|_| ExitCode::SUCCESS)?,
+    })
+}

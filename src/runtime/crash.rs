@@ -1,0 +1,65 @@
+//! Reports of panics and unexpected errors, by color-eyre. They appear after the terminal is restored.
+
+use std::panic::PanicHookInfo;
+use std::sync::OnceLock;
+
+use color_eyre::Section as _;
+use color_eyre::config::{HookBuilder, PanicHook, Theme};
+use color_eyre::eyre::Report;
+
+use super::terminal;
+use crate::cli::VERSION;
+use crate::error::UserError;
+
+/// Set once the reports are installed.
+static PANIC_HOOK: OnceLock<PanicHook> = OnceLock::new();
+
+/// What to send in.
+fn advice() -> String {
+    format!(
+        "hatui {VERSION} on {}\n\
+         To report this, run the command again with RUST_BACKTRACE=1 and --log FILE. Send the command, this text and that file to\n\
+         the maintainers of hatui. They contain names and addresses of your cluster.",
+        std::env::consts::ARCH
+    )
+}
+
+/// Installs the reports for this process. A panic on the calling thread restores the terminal, since it ends the process.
+pub(crate) fn install(is_coloured: bool) {
+    let theme = if is_coloured { Theme::dark() } else { Theme::new() };
+    let builder = HookBuilder::default().theme(theme).panic_section(format!("This is a bug in {}", advice()));
+    let Ok((panic_hook, error_hook)) = builder.try_into_hooks() else { return };
+    if error_hook.install().is_err() || PANIC_HOOK.set(panic_hook).is_err() {
+        return;
+    }
+    let main = std::thread::current().id();
+    std::panic::set_hook(Box::new(move |panic| {
+        if std::thread::current().id() == main {
+            terminal::give_back();
+        }
+        report_panic(panic);
+    }));
+}
+
+/// Logs a panic and prints its report, if the reports are installed.
+pub(super) fn report_panic(panic: &PanicHookInfo<'_>) {
+    if let Some(hook) = PANIC_HOOK.get() {
+        log::error!("{panic}");
+        terminal::print_when_restored(hook.panic_report(panic).to_string());
+    }
+}
+
+/// Restores the terminal, prints the error that ended a command, and returns its exit code.
+pub(crate) fn report_error(error: Report) -> u8 {
+    terminal::give_back();
+    let is_expected = error.is::<UserError>();
+    let summary = UserError::from_report(&error);
+    let text = if is_expected {
+        format!("hatui: {summary}")
+    } else {
+        log::error!("{error:#}");
+        format!("hatui: unexpected error: {:?}", error.section(advice()))
+    };
+    terminal::print_when_restored(text);
+    summary.exit_code()
+}
