@@ -1,5 +1,5 @@
 //! Measurements for BENCHMARKS.md: time to preview, accuracy of the stopwatch. Run by hand:
-//! `cargo test --test cluster -- --ignored --nocapture`.
+//! `cargo test --test cluster -- --ignored`.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};

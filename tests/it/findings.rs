@@ -9,29 +9,11 @@ use std::collections::BTreeSet;
 use crate::support::cases::play;
 use crate::support::cases::situation;
 use play::{Order, play};
-use situation::{Base, Case, File};
+use situation::{Base, Case};
 
 /// The cases, by file.
 fn cases() -> Vec<(&'static str, Case)> {
-    let files = [
-        ("well", include_str!("findings/well.toml")),
-        ("nodes", include_str!("findings/nodes.toml")),
-        ("quorum", include_str!("findings/quorum.toml")),
-        ("fencing", include_str!("findings/fencing.toml")),
-        ("resources", include_str!("findings/resources.toml")),
-        ("replication", include_str!("findings/replication.toml")),
-        ("links", include_str!("findings/links.toml")),
-        ("config", include_str!("findings/config.toml")),
-        ("feeds", include_str!("findings/feeds.toml")),
-        ("hosts", include_str!("findings/hosts.toml")),
-        ("log", include_str!("findings/log.toml")),
-    ];
-    let mut all = Vec::new();
-    for (name, text) in files {
-        let file: File = toml::from_str(text).unwrap_or_else(|error| panic!("{name}.toml: {error}"));
-        all.extend(file.case.into_iter().map(|case| (name, case)));
-    }
-    all
+    crate::support::cases::FINDINGS.clone()
 }
 
 fn lines(of: &[String]) -> String {

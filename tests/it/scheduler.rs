@@ -37,6 +37,14 @@ struct Tally {
 }
 
 impl Tally {
+    fn merge(mut self, other: Self) -> Self {
+        self.same += other.same;
+        self.outside.extend(other.outside);
+        self.unanswered.extend(other.unanswered);
+        self.different.extend(other.different);
+        self
+    }
+
     fn take(&mut self, name: &str, cib: &str, words: &[&str], folder: &Path) {
         match compare(cib, words, folder, ALL) {
             Outcome::Same => self.same += 1,
@@ -148,19 +156,27 @@ fn recorded_clusters_and_what_is_done_to_them_are_scheduled_as_pacemaker_does() 
     if !require_pacemaker_2_1_5() {
         return;
     }
-    let folder = folder("recorded");
-    let mut tally = Tally::default();
     let fixtures = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("parsers/fixtures");
-    for file in cibs(&fixtures) {
+    let compare_file = |number: usize, file: &Path| {
+        let folder = folder(&format!("recorded-{number}"));
+        let mut tally = Tally::default();
         let name = file.strip_prefix(&fixtures).unwrap().display().to_string();
-        let cib = std::fs::read_to_string(&file).unwrap();
+        let cib = std::fs::read_to_string(file).unwrap();
         if simulate(&cib, &[], true, 0).is_err() {
             tally.take(&name, &cib, &[], &folder);
         } else {
             with_variations(&mut tally, &name, &cib, &folder);
         }
-    }
-    std::fs::remove_dir_all(&folder).unwrap();
+        std::fs::remove_dir_all(&folder).unwrap();
+        tally
+    };
+    // One after the other, this test would run on alone after all others.
+    let files = cibs(&fixtures);
+    let tally = std::thread::scope(|scope| {
+        let start = |(number, file)| scope.spawn(move || compare_file(number, file));
+        let threads: Vec<_> = files.iter().map(PathBuf::as_path).enumerate().map(start).collect();
+        threads.into_iter().map(|thread| thread.join().unwrap()).fold(Tally::default(), Tally::merge)
+    });
     assert!(tally.different.is_empty(), "{} differ:\n{}", tally.different.len(), tally.different.join("\n"));
     assert!(tally.unanswered.is_empty(), "{:?}", tally.unanswered);
     // A bundle; and a failure assumed where no copy of a clone is, on top of all copies.

@@ -1,6 +1,7 @@
 //! The real binary on virtual machines, with DRBD under Pacemaker and real power-offs.
 //!
-//! They need the feature `vm-tests`, and fail where no machine can run. One cluster serves all scenes, one after the other; a scene that fails does not hide the others.
+//! They run only with `--test machines`, and fail where no machine can run.
+//! One cluster serves all scenes, one after the other; a scene that fails does not hide the others.
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
 mod handlers;
@@ -56,6 +57,7 @@ fn play(scenes: &[Scene]) {
 }
 
 #[test]
+#[ignore = "takes seven minutes"]
 fn hatui_on_virtual_machines() {
     play(SCENES);
 }

@@ -4,12 +4,16 @@
 
 use crate::support::cases::play;
 use crate::support::cases::situation;
+use std::sync::LazyLock;
+
+use crate::support::cases::{Cache, FINDINGS};
 use hatui::app::{App, Pane, Source, Subject};
 use hatui::model::{Cluster, Observation, Seen};
 use hatui::wire::{NodeKey, Stamp};
-use situation::{Case, File};
+use situation::Case;
 
 /// A cluster after all steps of a situation.
+#[derive(Clone)]
 pub(crate) struct Situation {
     /// Its name.
     pub(crate) name: String,
@@ -17,22 +21,8 @@ pub(crate) struct Situation {
     pub(crate) now: Stamp,
 }
 
-fn cases() -> Vec<Case> {
-    let files = [
-        include_str!("../findings/well.toml"),
-        include_str!("../findings/nodes.toml"),
-        include_str!("../findings/quorum.toml"),
-        include_str!("../findings/fencing.toml"),
-        include_str!("../findings/resources.toml"),
-        include_str!("../findings/replication.toml"),
-        include_str!("../findings/links.toml"),
-        include_str!("../findings/config.toml"),
-        include_str!("../findings/feeds.toml"),
-        include_str!("../findings/hosts.toml"),
-        include_str!("../findings/log.toml"),
-    ];
-    files.into_iter().flat_map(|text| toml::from_str::<File>(text).expect("a file of cases").case).collect()
-}
+static SITUATIONS: LazyLock<Cache<Situation>> =
+    LazyLock::new(|| Cache::new(FINDINGS.iter().map(|(_, case)| case.clone()), played));
 
 fn played(case: &Case) -> Situation {
     let outcome = play::play(case, play::Order::Named);
@@ -41,14 +31,12 @@ fn played(case: &Case) -> Situation {
 
 /// All of them.
 pub(crate) fn all() -> Vec<Situation> {
-    cases().iter().map(played).collect()
+    SITUATIONS.all()
 }
 
 /// The situation whose name starts with this text.
 pub(crate) fn named(start: &str) -> Situation {
-    let cases = cases();
-    let case = cases.iter().find(|case| case.name.starts_with(start));
-    played(case.unwrap_or_else(|| panic!("no situation begins with `{start}`")))
+    SITUATIONS.named(start)
 }
 
 impl Situation {

@@ -8,12 +8,14 @@ use std::time::Duration;
 
 use crate::support::cases::cluster;
 use crate::support::cases::situation;
+use crate::support::cases::{Cache, FINDINGS, parse};
 pub(crate) use cluster::Voice;
 use cluster::{numbers, voices};
 use hatui::action::Situation;
-use hatui::model::{Cluster, Feed, Item, Location, Observation, PacemakerStatus, Seen};
+use hatui::model::{Cluster, Feed, Item, Observation, PacemakerStatus, Seen};
 use hatui::wire::{NodeKey, Stamp};
-use situation::{Base, Case, File, Step};
+use situation::{Base, Case, Step};
+use std::sync::LazyLock;
 
 const START: u64 = 1_800_000_000;
 
@@ -27,20 +29,11 @@ pub(crate) struct World {
     base: Base,
 }
 
-fn files() -> Vec<Case> {
-    let files = [
-        include_str!("../plans/situations.toml"),
-        include_str!("../findings/well.toml"),
-        include_str!("../findings/nodes.toml"),
-        include_str!("../findings/quorum.toml"),
-        include_str!("../findings/fencing.toml"),
-        include_str!("../findings/resources.toml"),
-        include_str!("../findings/replication.toml"),
-        include_str!("../findings/config.toml"),
-        include_str!("../findings/feeds.toml"),
-    ];
-    files.into_iter().flat_map(|text| toml::from_str::<File>(text).expect("a file of cases").case).collect()
-}
+static WORLDS: LazyLock<Cache<World>> = LazyLock::new(|| {
+    let own = parse("situations", include_str!("../plans/situations.toml"));
+    let shared = FINDINGS.iter().filter(|(file, _)| !["links", "hosts", "log"].contains(file));
+    Cache::new(own.into_iter().chain(shared.map(|(_, case)| case.clone())), World::play)
+});
 
 /// Gives the resource `store` the agent of DRBD: the situations use dummy agents.
 fn by_drbd(voice: &mut Voice) {
@@ -59,13 +52,12 @@ fn by_drbd(voice: &mut Voice) {
 impl World {
     /// The situation whose name starts with `start`, after all its steps.
     pub(crate) fn named(start: &str) -> Self {
-        let case = files().into_iter().find(|case| case.name.starts_with(start));
-        Self::play(&case.unwrap_or_else(|| panic!("no situation starts with `{start}`")))
+        WORLDS.named(start)
     }
 
     /// Every situation.
     pub(crate) fn all() -> Vec<Self> {
-        files().iter().map(Self::play).collect()
+        WORLDS.all()
     }
 
     fn play(case: &Case) -> Self {
