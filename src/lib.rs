@@ -1,9 +1,18 @@
 //! hatui: monitors and manages Pacemaker, Corosync and DRBD clusters from a terminal.
 //!
-//! The layers, from the bottom up. Each may import only those below it; `tests/layers.rs` checks this.
+//! # Stability
+//!
+//! Every documented public item stays in later releases, with its signature; a renamed one keeps its old name too. A struct or
+//! an enum gets a new field or variant only where a new type cannot hold the data; `docs/upgrading.md` lists each. Hidden
+//! items, `Debug` output and texts for people can change at any time.
+//!
+//! # Layers
+//!
+//! The layers, from the bottom up. Each may import only those below it; `tests/it/layers.rs` checks this.
 //!
 //! ```text
 //! wire       node keys, commands, their output, timestamps
+//! format     the versions of stored formats, and deprecated JSON keys (private)
 //! model      the state of the cluster, and findings about it
 //! observe    output of the node-side watcher → observations
 //! steps      commands on nodes: run, undone, resumed

@@ -19,6 +19,12 @@
 //! | [`cmap`] | `corosync-cmapctl -m stats` |
 //! | [`log`] | the journal, log files of Pacemaker, Corosync and syslog, `dmesg -r` |
 //! | [`frame`] | the stream of hatui's watcher and preview → lines and frames |
+//!
+//! # Stability
+//!
+//! Every documented public item stays in later releases, with its signature; a renamed one keeps its old name too. A struct or
+//! an enum gets a new field or variant only where a new type cannot hold the data; hatui's `docs/upgrading.md` lists each.
+//! Hidden items, `Debug` output and the texts of errors can change at any time.
 
 pub mod cfgtool;
 pub mod cib;

@@ -1,4 +1,4 @@
-//! Events in, effects out: plain data, so that sessions can be recorded and replayed.
+//! Events in, effects out: plain data, so that tests need no terminal, clock or connection.
 
 use core::time::Duration;
 

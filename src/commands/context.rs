@@ -48,7 +48,9 @@ fn variable(name: &str) -> Option<String> {
 
 /// Whether standard error is a terminal that shows colours.
 pub(super) fn is_stderr_coloured() -> bool {
-    std::io::stderr().is_terminal() && variable("NO_COLOR").is_none() && variable("TERM").is_some_and(|term| term != "dumb")
+    std::io::stderr().is_terminal()
+        && variable("NO_COLOR").is_none()
+        && variable("TERM").is_some_and(|term| term != "dumb")
 }
 
 /// An XDG base directory: from its variable, else below the home directory.

@@ -5,8 +5,8 @@ use std::process::ExitCode;
 
 use color_eyre::eyre::{self, WrapErr as _};
 
-use super::{Context, test_panic};
 use super::context::Target;
+use super::{Context, test_panic};
 use crate::app::Event;
 use crate::error::UserError;
 use crate::model::Text;

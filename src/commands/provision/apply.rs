@@ -127,7 +127,9 @@ async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &As
     let mut lines = Lines::new(&context.environment.term, context.is_ascii());
     let names = ground.spec.names();
     let mut apply = Apply::new(names, PlanFn::clone(planner));
-    carry_out(&mut apply, &facts, (&ground.spec, &ground.site), ground.clock, &log, &mut lines).await.wrap_err("cannot listen for signals")?;
+    carry_out(&mut apply, &facts, (&ground.spec, &ground.site), ground.clock, &log, &mut lines)
+        .await
+        .wrap_err("cannot listen for signals")?;
     Ok(result(ground, &apply, &log, is_proved(&facts))?)
 }
 

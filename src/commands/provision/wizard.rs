@@ -14,8 +14,8 @@ use super::super::{Context, print};
 use super::{Ground, clusters, own_folder, proof};
 use crate::error::UserError;
 use crate::provision::{Draft, Erasure, Facts, Input, Job, Plan, Spec, plan_erasing};
-use crate::runtime::provision::{Here, Lines, Own, Performer, Proving, Site, refuse_read_only, run_wizard};
 use crate::runtime::Clock;
+use crate::runtime::provision::{Here, Lines, Own, Performer, Proving, Site, refuse_read_only, run_wizard};
 use crate::wizard::{DEMO_SPEED, Planner, Wizard};
 
 /// The cluster file, in the current directory.
@@ -55,7 +55,8 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         })
     };
     let look = context.look(&config, 0);
-    let is_monitor = run_wizard(&mut wizard, Performer::real(own, clock), look, &prove).await.wrap_err(TERMINAL_FAILED)?;
+    let is_monitor =
+        run_wizard(&mut wizard, Performer::real(own, clock), look, &prove).await.wrap_err(TERMINAL_FAILED)?;
     let Some(spec) = wizard.spec().filter(|_| is_monitor) else {
         if Path::new(FILE).exists() {
             print(&format!("Run `hatui provision` again to continue with {FILE}.\n"))?;
@@ -109,7 +110,8 @@ pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<
             }
         })
     };
-    let is_monitor = run_wizard(&mut wizard, Performer::simulated(clock), look, &prove).await.wrap_err(TERMINAL_FAILED)?;
+    let is_monitor =
+        run_wizard(&mut wizard, Performer::simulated(clock), look, &prove).await.wrap_err(TERMINAL_FAILED)?;
     Ok(wizard.spec().filter(|_| is_monitor))
 }
 
@@ -131,5 +133,5 @@ fn need_terminal() -> Result<(), UserError> {
         let hint = "in scripts, use `hatui provision init`, `plan` and `apply`";
         return Err(UserError::usage("the wizard needs a terminal", hint));
     }
-        Ok(())
+    Ok(())
 }

@@ -81,9 +81,18 @@ safe to reboot), 3 unknown or interrupted.
 .br
 \fBhatui provision plan\fR: 0 nothing to do, 1 something to do, 2 refused, 3 a machine cannot be read.
 .br
-\fBhatui provision apply\fR: 0 done or nothing to do, 2 refused, failed or cancelled, 3 a machine cannot be read.
+\fBhatui provision apply\fR: 0 done or nothing to do, 2 refused, failed or cancelled, 3 a machine cannot be read; after a failover test, that of \fBtest\fR.
 .br
-All commands: 64 usage error, 69 failure outside hatui, such as ssh, 78 invalid configuration.
+\fBhatui provision test\fR: 0 passed, 1 passed with warnings, 2 failed or cancelled, 3 cluster status unknown.
+.br
+\fBhatui provision destroy\fR: 0 done or nothing to do, 2 refused, failed or cancelled, 3 a machine cannot be read.
+.br
+An invalid cluster file: 64; in the wizard 78.
+.br
+All commands: 64 usage error, 69 failure outside hatui, such as ssh, or an unexpected error, 78 invalid configuration, 101 panic.
+.SH REPORTING BUGS
+After a panic or an unexpected error, hatui restores the terminal and prints a report. Run the command again with RUST_BACKTRACE=1 and
+\fB\-\-log\fR FILE, and send the command, the report and that file.
 .SH SEE ALSO
 crm_mon(8), drbdsetup(8), corosync\-cfgtool(8), corosync\-quorumtool(8), ssh(1), ssh_config(5)
 "#;

@@ -444,6 +444,15 @@ fn a_host_reports_the_machines_of_the_cluster() {
     }
 
     // The disks of machines that exist cannot be seen.
+    // The metadata as release 0.1.0 wrote it, and as a later one might.
+    let stored = include_str!("../../promises/released/0473c7f/ha-node-1.metadata.xml").trim();
+    let with_metadata = |line: &str| sandbox.script(&format!("sed -i 's|^<machine .*|{line}|' /usr/sbin/virsh"));
+    with_metadata(&stored.replace("<machine ", r#"<machine version="2" "#));
+    assert!(read().unwrap_err().contains("metadata of ha-node-1: format version 2 is from a later release"));
+    with_metadata(stored);
+    let machine = &read().unwrap().domains["ha-node-1"];
+    assert!(machine.cluster.as_deref() == Some("my_cluster") && stored.contains(&format!("\"{}\"", machine.host_key)));
+
     sandbox.script("sed -i 's/^State: .*/State:          inactive/' /usr/sbin/virsh");
     let why = "libvirt: the storage pool default is off or missing: virsh pool-start default";
     assert_eq!(read().unwrap_err(), why);

@@ -1,0 +1,77 @@
+//! The two promises: a program written against a release keeps working, and what a release stored still opens.
+//!
+//! `released/` has what the releases really printed and wrote; see `ORIGIN.md` there. Never change those files, nor a line below
+//! `api/`: a release adds its own.
+#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "tests with files and real processes")]
+
+mod api;
+mod stored;
+mod surface;
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+
+/// Release 0.1.0.
+const RELEASE: &str = "0473c7f";
+/// The release before it.
+const EARLIER_RELEASE: &str = "25b6147";
+
+fn released_path(release: &str, name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/promises/released").join(release).join(name)
+}
+
+/// A file that a release printed or wrote.
+fn released(release: &str, name: &str) -> String {
+    std::fs::read_to_string(released_path(release, name)).unwrap()
+}
+
+/// Each key of a document, and each key with the type of a value that is not null: `nodes[].name`, `nodes[].name string`.
+fn shape(document: &Value) -> BTreeSet<String> {
+    fn add(path: &str, value: &Value, found: &mut BTreeSet<String>) {
+        let kind = match value {
+            Value::Null => None,
+            Value::Bool(_) => Some("bool"),
+            Value::Number(_) => Some("number"),
+            Value::String(_) => Some("string"),
+            Value::Array(_) => Some("list"),
+            Value::Object(_) => Some("object"),
+        };
+        found.insert(path.to_owned());
+        found.extend(kind.map(|kind| format!("{path} {kind}")));
+        for element in value.as_array().into_iter().flatten() {
+            add(&format!("{path}[]"), element, found);
+        }
+        for (key, inner) in value.as_object().into_iter().flatten() {
+            add(&format!("{path}.{key}"), inner, found);
+        }
+    }
+    let mut found = BTreeSet::new();
+    add("", document, &mut found);
+    found
+}
+
+/// A temporary home directory.
+struct Home(PathBuf);
+
+impl Home {
+    fn new(name: &str) -> Self {
+        let path = std::env::temp_dir().join(format!("hatui-promises-{name}-{}", std::process::id()));
+        std::fs::create_dir_all(&path).unwrap();
+        Self(path)
+    }
+
+    /// Runs hatui here, with arguments that are separated by spaces.
+    fn hatui(&self, arguments: &str) -> std::process::Output {
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_hatui"));
+        command.args(arguments.split(' ')).current_dir(&self.0).stdin(std::process::Stdio::null());
+        command.env_clear().env("PATH", "/usr/bin:/bin").env("HOME", &self.0).output().unwrap()
+    }
+}
+
+impl Drop for Home {
+    fn drop(&mut self) {
+        let _ = std::fs::remove_dir_all(&self.0);
+    }
+}

@@ -1,0 +1,212 @@
+//! The files that the releases wrote open whole. Those of a later release are refused by name, and stay as they are.
+
+use std::path::Path;
+use std::time::Duration;
+
+use hatui::action::JournalEntry;
+use hatui::app::{Audit, Event, PastTime};
+use hatui::config::Config;
+use hatui::model::Text;
+use hatui::provision::{
+    Draft, Facts, Job, Level, Seen, Spec, destroy, plan, read_host, read_machine, record_proof, replace,
+};
+use hatui::runtime::state::State;
+use hatui::wire::{Argv, Exit, NodeKey, Stamp};
+use serde_json::{Value, json};
+
+use crate::{EARLIER_RELEASE, Home, RELEASE, released, released_path, shape};
+
+const NODES: [&str; 2] = ["ha-node-1", "ha-node-2"];
+
+/// A state directory with the files of a release.
+fn state_of(release: &str, test: &str) -> (Home, State) {
+    let home = Home::new(&format!("{test}-{release}"));
+    for name in ["times.jsonl", "audit.jsonl", "journal.jsonl"] {
+        std::fs::write(home.0.join(name), released(release, name)).unwrap();
+    }
+    let state = State::within(&home.0, "admin", "desk").unwrap();
+    (home, state)
+}
+
+fn read(state: &State) -> (Vec<JournalEntry>, Vec<PastTime>) {
+    let Some(Event::Past { left, times }) = state.read() else { panic!("no state") };
+    (left, times)
+}
+
+fn json_lines(text: &str) -> Vec<Value> {
+    text.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
+}
+
+#[test]
+fn times_of_the_release_open_whole() {
+    let (_home, state) = state_of(RELEASE, "times");
+    // The second line replaces the first.
+    let stored = &json_lines(&released(RELEASE, "times.jsonl"))[1..];
+    assert_eq!(json!(read(&state).1), json!(stored));
+}
+
+#[test]
+fn times_of_the_earlier_release_open_whole() {
+    let (_home, state) = state_of(EARLIER_RELEASE, "times");
+    let mut expected = json_lines(&released(EARLIER_RELEASE, "times.jsonl")).split_off(1);
+    for line in expected.iter_mut().filter_map(Value::as_object_mut) {
+        if let Some(Value::Number(milliseconds)) = line.remove("away_ms") {
+            line.insert("down".to_owned(), json!({ "least_ms": milliseconds, "most_ms": milliseconds }));
+        }
+    }
+    expected[3]["outcome"] = json!("failed");
+    let times = read(&state).1;
+    assert_eq!(json!(times), json!(expected));
+    assert_eq!(times[0].down.map(|down| down.most()), Some(Duration::from_millis(4057)));
+    // That release wrote this key only while a service was still down.
+    let line = r#"{"cluster":"shop","at":1,"title":"web stopped","kind":"","took_ms":9,"away_ms":9,"still_away":true}"#;
+    assert!(serde_json::from_str::<PastTime>(line).unwrap().still_down);
+}
+
+#[test]
+fn journals_open_whole_and_their_entries_can_be_removed() {
+    for release in [EARLIER_RELEASE, RELEASE] {
+        let (home, state) = state_of(release, "journal");
+        let mut stored = json_lines(&released(release, "journal.jsonl"));
+        stored[0].as_object_mut().unwrap().remove("session");
+        let entries = read(&state).0;
+        assert_eq!(json!(entries), json!(stored));
+        state.forget(&entries[0]).unwrap();
+        assert_eq!(std::fs::read_to_string(home.0.join("journal.jsonl")).unwrap(), "");
+    }
+}
+
+#[test]
+fn audit_logs_stay_whole_and_new_lines_have_all_their_keys() {
+    for release in [EARLIER_RELEASE, RELEASE] {
+        let (home, state) = state_of(release, "audit");
+        let audit = Audit {
+            at: Stamp::from_secs(1_800_000_000),
+            cluster: "shop".to_owned(),
+            node: NodeKey::new("ha-node-1"),
+            argv: Argv::new("crm_standby"),
+            exit: Some(Exit::Code(1)),
+            stderr: Text::new("no such node"),
+            took: Duration::from_millis(42),
+            plan: "6-1".to_owned(),
+            title: "standby ha-node-2".to_owned(),
+        };
+        state.audit(&audit).unwrap();
+        let stored = released(release, "audit.jsonl");
+        let text = std::fs::read_to_string(home.0.join("audit.jsonl")).unwrap();
+        let added = &json_lines(text.strip_prefix(&stored).unwrap())[0];
+        assert!(json_lines(&stored).iter().all(|line| shape(line).is_subset(&shape(added))), "{added}");
+        assert_eq!(added["version"], 2);
+    }
+}
+
+#[test]
+fn lines_of_a_later_release_are_named_and_kept() {
+    let home = Home::new("later-lines");
+    let directory = home.0.join(".local/state/hatui");
+    let state = State::within(&directory, "admin", "desk").unwrap();
+    let later = |name: &str| released(RELEASE, name).replace("{\"cluster\"", "{\"version\":9,\"cluster\"");
+    for name in ["times.jsonl", "journal.jsonl"] {
+        std::fs::write(directory.join(name), later(name)).unwrap();
+    }
+    assert_eq!(read(&state), (Vec::new(), Vec::new()));
+    state.forget(&serde_json::from_str(&released(RELEASE, "journal.jsonl")).unwrap()).unwrap();
+    let stderr = String::from_utf8(home.hatui("run --node 127.0.0.1:1 --wait 1 resource cleanup").stderr).unwrap();
+    for name in ["times.jsonl", "journal.jsonl"] {
+        assert!(stderr.contains(&format!("{name} not read: format version 9 is from a later release")), "{stderr}");
+        assert_eq!(std::fs::read_to_string(directory.join(name)).unwrap(), later(name));
+    }
+}
+
+#[test]
+fn configurations_open_whole() {
+    let parse = |text: &str| Config::parse(text, Path::new("clusters.toml"));
+    let earlier = parse(&released(EARLIER_RELEASE, "clusters.toml")).unwrap();
+    let shop = earlier.cluster("shop").unwrap();
+    assert_eq!(shop.nodes, ["ha-node-1", "admin@ha-node-2:2222"]);
+    assert!(shop.sudo && shop.read_only && shop.user.is_some() && shop.ssh_options["ProxyJump"] == "bastion");
+    let text = released(RELEASE, "clusters.toml");
+    let config = parse(&text).unwrap();
+    let cluster = config.cluster("my_cluster").unwrap();
+    assert_eq!(cluster.nodes, ["root@192.168.122.220", "root@192.168.122.222"]);
+    assert!(cluster.ssh_options["UserKnownHostsFile"].ends_with("provision/my_cluster.known_hosts\""));
+    assert_eq!(parse(&format!("version = 1\n{text}")).unwrap(), config);
+    let later = parse(&format!("version = 2\nnew-key = true\n{text}")).unwrap_err();
+    assert!(later.cause.starts_with("format version 2 is from a later release") && later.exit_code() == 78, "{later}");
+}
+
+#[test]
+fn cluster_files_open_whole() {
+    for name in ["cluster.toml", "adopted.toml"] {
+        let text = released(RELEASE, name);
+        let draft = Draft::parse(&text).unwrap();
+        assert_eq!(draft.text().parse::<toml::Table>(), text.parse::<toml::Table>(), "{name}");
+        Spec::of(&draft).unwrap();
+        assert_eq!(Draft::parse(&format!("version = 1\n{text}")).unwrap(), draft);
+        let later = Draft::parse(&format!("version = 2\nnew-key = true\n{text}")).unwrap_err();
+        assert!(later.why.starts_with("format version 2 is from a later release"), "{later}");
+    }
+}
+
+/// The cluster that the release built, with a change to the text of each report.
+fn built_cluster(change: impl Fn(String) -> String) -> (Spec, Facts) {
+    let report = |name: &str| change(released(RELEASE, &format!("{name}.report"))).into_bytes();
+    // The clocks differ, as they did for the recorded plan: that is a warning.
+    let now = Stamp::default();
+    let node = |name: &str| Seen::Read(Box::new(read_machine("00000000", &report(name), now, now).unwrap()));
+    let host = read_host("00000000", &report("host"), now, now);
+    let host = host.map_or_else(Seen::Unread, |host| Seen::Read(Box::new(host)));
+    let facts = Facts { hosts: vec![host], nodes: NODES.map(node).into(), ..Facts::default() };
+    (Spec::parse(&released(RELEASE, "cluster.toml")).unwrap(), facts)
+}
+
+#[test]
+fn cluster_of_the_release_needs_no_step_and_is_known_as_own() {
+    let (spec, facts) = built_cluster(|report| report);
+    let plan = plan(&spec, &facts);
+    assert_eq!((plan.exit_code(), plan.steps.len()), (0, 0), "{plan:?}");
+    let removal = destroy(&spec, &facts, &["store".to_owned()]);
+    assert!(!removal.is_refused() && removal.steps.len() > 6, "{removal:?}");
+    let json = serde_json::from_str(&hatui::report::provision_json(&spec, &facts, &plan)).unwrap();
+    assert!(shape(&serde_json::from_str(&released(RELEASE, "provision-plan.json")).unwrap()).is_subset(&shape(&json)));
+    for (node, line) in spec.nodes.iter().zip(released(RELEASE, "provision/my_cluster.known_hosts").lines()) {
+        let key = line.strip_prefix(&format!("{} ", node.address)).unwrap();
+        assert!(hatui::provision::host_key(&spec, &facts, node).unwrap().starts_with(key));
+    }
+}
+
+#[test]
+fn etc_hatui_of_the_release_opens_whole() {
+    let (spec, facts) = built_cluster(|report| report);
+    let machine = facts.nodes[0].read().unwrap();
+    for line in released(RELEASE, "etc/hatui/files").lines() {
+        let (sum, path) = line.split_once("  ").unwrap();
+        assert_eq!(machine.files[path].written.as_deref(), Some(sum), "{path}");
+        let stored = std::fs::read_to_string(released_path(RELEASE, &path[1..])).ok();
+        assert!(stored.is_none() || machine.text(path) == stored.as_deref(), "{path}");
+    }
+    // The record is written again without a loss.
+    let steps = record_proof(&spec, &facts, "due");
+    let Job::Write { content, .. } = &steps[0].job else { panic!("{steps:?}") };
+    assert_eq!(*content, hatui::provision::Input::Text(released(RELEASE, "etc/hatui/cluster.json")));
+}
+
+#[test]
+fn node_of_a_later_release_refuses_every_plan() {
+    let (spec, facts) = built_cluster(|report| report.replace("\"version\": 1,", "\"version\": 2,"));
+    for plan in [plan(&spec, &facts), destroy(&spec, &facts, &[]), replace(&spec, &facts, NODES[0]).unwrap()] {
+        assert!(plan.steps.is_empty() && plan.checks.len() == NODES.len(), "{plan:?}");
+        assert_eq!(plan.checks[0].level, Level::Refused);
+        assert!(plan.checks[0].what.starts_with("/etc/hatui/cluster.json: format version 2 is from a later release"));
+    }
+    assert_eq!(record_proof(&spec, &facts, "due"), []);
+}
+
+#[test]
+fn machine_of_a_later_release_is_not_changed() {
+    let (spec, facts) = built_cluster(|report| report.replace(" domain name=", " domain version=2 name="));
+    for plan in [plan(&spec, &facts), destroy(&spec, &facts, &[])] {
+        assert_eq!((plan.state(), plan.exit_code()), (hatui::provision::State::Unknown, 3));
+        assert!(plan.checks[0].what.contains("metadata of ha-node-1: format version 2 is from a later"), "{plan:?}");
+    }
+}

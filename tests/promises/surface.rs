@@ -1,0 +1,111 @@
+//! Commands, options, exit codes, JSON keys and finding ids of the releases.
+
+use std::collections::BTreeSet;
+
+use clap::CommandFactory as _;
+use serde_json::Value;
+
+use crate::{EARLIER_RELEASE, Home, RELEASE, released, shape};
+
+/// Adds a line for a command, each spelling of its options and each of their values, and does the same for its subcommands.
+fn describe(path: &str, command: &clap::Command, lines: &mut BTreeSet<String>) {
+    lines.insert(format!("command {path}"));
+    for option in command.get_arguments() {
+        let position = || format!("#{}", option.get_index().unwrap());
+        let name = option.get_long().map_or_else(position, |long| format!("--{long}"));
+        let mut forms = vec![name.clone()];
+        forms.extend(option.get_short().map(|short| format!("-{short}")));
+        forms.extend(option.get_env().map(|variable| format!("{name} ${}", variable.display())));
+        if option.get_action().takes_values() {
+            forms.push(format!("{name} VALUE"));
+            forms.extend(option.get_possible_values().iter().map(|value| format!("{name} {}", value.get_name())));
+        }
+        lines.extend(forms.iter().map(|form| format!("option {path} {form}")));
+    }
+    for subcommand in command.get_subcommands() {
+        describe(&format!("{path} {}", subcommand.get_name()), subcommand, lines);
+    }
+}
+
+#[test]
+fn commands_options_findings_and_scenarios_of_the_release_exist() {
+    let mut command = hatui::cli::Cli::command();
+    command.build();
+    let mut present = BTreeSet::new();
+    describe("hatui", &command, &mut present);
+    present.extend(hatui::model::findings::rule_names().map(|id| format!("finding {id}")));
+    present.extend(hatui::sim::Scenario::names().iter().map(|name| format!("scenario {name}")));
+    let promised = released(RELEASE, "names.txt");
+    let gone: Vec<&str> = promised.lines().filter(|line| !present.contains(*line)).collect();
+    assert!(gone.is_empty() && promised.lines().count() > 700, "gone: {gone:#?}");
+}
+
+/// Repeats the recorded calls of a release. Each is `$ ARGUMENTS`, its exit code if that is promised, and the shape of its JSON.
+fn assert_calls(release: &str) {
+    let home = Home::new(&format!("calls-{release}"));
+    std::fs::write(home.0.join("invalid.toml"), "name = ").unwrap();
+    let recorded = released(release, "calls.txt");
+    let calls: Vec<&str> = recorded.split("$ ").skip(1).collect();
+    assert!(calls.len() > 5);
+    for call in calls {
+        let (arguments, promised) = call.split_once('\n').unwrap();
+        let output = home.hatui(arguments);
+        let documents = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Value>().map_while(Result::ok);
+        let mut present: BTreeSet<String> = documents.flat_map(|document| shape(&document)).collect();
+        present.insert(format!("exit {}", output.status.code().unwrap()));
+        let gone: Vec<&str> = promised.lines().filter(|line| !present.contains(*line)).collect();
+        assert!(gone.is_empty(), "hatui {arguments}: {}: gone: {gone:#?}", output.status);
+    }
+}
+
+#[test]
+fn calls_of_the_release_keep_their_exit_codes_and_json_keys() {
+    assert_calls(RELEASE);
+}
+
+#[test]
+fn calls_of_the_earlier_release_keep_their_json_keys() {
+    assert_calls(EARLIER_RELEASE);
+}
+
+/// The simulator does not print every key. Other tests hold these documents to the output for all situations.
+#[test]
+fn documented_json_keys_of_the_release_are_still_documented() {
+    let promised = released(RELEASE, "documented-keys.txt");
+    assert!(promised.lines().count() > 300);
+    for line in promised.lines() {
+        let (document, key) = line.split_once(' ').unwrap();
+        let text = std::fs::read_to_string(format!("{}/docs/{document}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        assert!(text.contains(&format!("\n| `{key}`")), "{line}");
+    }
+}
+
+#[test]
+fn every_json_document_has_its_version() {
+    let home = Home::new("versions");
+    for (arguments, key) in [
+        ("status --json --demo two-nodes", "hatui-status"),
+        ("events --json --demo split-brain", "hatui-events"),
+        ("logs web --json --demo two-nodes", "hatui-logs"),
+        ("why web --json --demo two-nodes", "hatui-why"),
+        ("what-if link-down 0 --json --demo two-nodes", "hatui-what-if"),
+        ("plan resource cleanup --json --demo two-nodes", "hatui_plan"),
+        ("provision plan --json", "hatui_provision"),
+    ] {
+        let stdout = home.hatui(arguments).stdout;
+        let first = serde_json::Deserializer::from_slice(&stdout).into_iter::<Value>().next();
+        assert!(first.unwrap().unwrap()[key].is_u64(), "{arguments}");
+    }
+}
+
+#[test]
+fn version_names_the_commit_of_a_checkout() {
+    let repository = env!("CARGO_MANIFEST_DIR");
+    let version = String::from_utf8(Home::new("version").hatui("--version").stdout).unwrap();
+    let commit = version.strip_prefix(concat!("hatui ", env!("CARGO_PKG_VERSION"))).unwrap().trim_end();
+    if std::path::Path::new(repository).join(".git").exists() {
+        assert!(regex::Regex::new(r"^ \([0-9a-f]{7,}\)$").unwrap().is_match(commit), "{version}");
+    } else {
+        assert_eq!(commit, "");
+    }
+}
