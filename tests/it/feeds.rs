@@ -4,11 +4,14 @@
 use std::path::Path;
 use std::time::Duration;
 
+use crate::support::paint;
+use hatui::app::{App, Source};
 use hatui::model::{
     Cluster, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeName, NodeState, Observation, PeerVolume,
     Seen, Severity, Sight, Text, TroubleKind, Verdict,
 };
 use hatui::observe::{Decoded, FeedDecoder, RawOutput, read_preview};
+use hatui::ui::{Look, Symbols, Theme};
 use hatui::wire::{NodeKey, Stamp};
 
 mod mesh;
@@ -580,4 +583,27 @@ fn the_age_of_a_feed_is_that_of_its_last_update() {
     assert!(!fresh(&cluster));
     assert_eq!(cluster.verdict(), Verdict::Unknown, "old data is never healthy");
     assert!(cluster.views().values().all(|view| view.versions.contains(&(Text::new("corosync"), Text::new("3.1.7")))));
+}
+
+/// `tests/lab/bench` reads the screen of the lab, whose output these fixtures are.
+#[test]
+fn benchmarks_find_their_texts_on_the_screen() {
+    if !hatui_test_harness::require_command(&["python3", "--version"]) {
+        return;
+    }
+    let missing = |situation: &str, nodes: &[&str]| {
+        let cluster = cluster(&nodes.iter().map(|node| both(situation, node)).collect::<Vec<_>>());
+        let mut app = App::new(Source::Real, Some("lab"), &[], at(10)).with_cluster(cluster);
+        let look = Look { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
+        let screen = paint::words(&paint::painted(&mut app, look, 200, 60));
+        let mut reader = std::process::Command::new("python3");
+        reader.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lab/lib/hatui_screen.py")).env("PYTHONUTF8", "1");
+        let output = reader.args([&screen, "ha-node-1", "ha-node-2", "ha-node-3"]).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        (String::from_utf8(output.stdout).unwrap(), screen)
+    };
+    let (lines, screen) = missing("healthy", &["ha-node-1", "ha-node-3"]);
+    assert_eq!(lines, "", "{screen}");
+    let (lines, screen) = missing("node-standby", &["ha-node-1"]);
+    assert!(lines.contains("all nodes online"), "{lines}\n{screen}");
 }

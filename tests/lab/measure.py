@@ -12,6 +12,7 @@ import threading
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "lib"))
+from hatui_screen import FIRST_FRAME, HEALTHY, missing, of_hatui, running  # noqa: E402
 from screens import Program, pump  # noqa: E402
 
 HOME = os.path.dirname(os.path.abspath(__file__))
@@ -71,27 +72,6 @@ def tell(what, values, unit="ms", scale=1000):
 
 # --- content of a screen ---------------------------------------------------------------------------------------------
 
-ROLE = r"(Started|Stopped|Promoted|Unpromoted|Starting|Stopping|Promoting|Demoting|FAILED|Failed|failed|blocked|Monitoring)"
-OURS = re.compile(r"[│┃][ ▸]\s*(\S) ([a-z][\w-]*)\s+([A-Za-z]\S*)(?:\s+(ha-node-\d))?")
-NODE = re.compile(r"[│┃][ ▸]\s*\S (ha-node-\d)\s+(.*?)\s+(?:\d+ res|[●◐○◌]|[│┃])")
-
-
-def of_hatui(text):
-    """(words of the nodes, places of the resources, whether something is said to be wrong)"""
-    nodes, places = {}, []
-    for line in text.splitlines():
-        left = line[:100]
-        match = NODE.search(left)
-        if match:
-            nodes[match[1]] = re.sub(r"\s+DC\b|\bDC\s+", "", match[2]).strip()
-            continue
-        match = OURS.search(left)
-        if match and match[2] not in ("quorum", "link", "has"):
-            places.append((match[2], match[3], match[4] or ""))
-    lines = text.splitlines()
-    return nodes, sorted(places, key=str), "HEALTHY" not in (lines[0] if lines else "")
-
-
 def of_crm_mon(text):
     nodes, places, clone, failed, listing = {}, [], None, False, False
     for line in text.splitlines():
@@ -130,11 +110,6 @@ def of_crm_mon(text):
 
 def said(program):
     return (of_hatui if program.name == "hatui" else of_crm_mon)(program.screen.text())
-
-
-def running(places):
-    """What runs where, for comparison between programs."""
-    return sorted(place for place in places if place[1] in ("Started", "Promoted", "Unpromoted"))
 
 
 class Watcher:
@@ -214,13 +189,9 @@ def measure_start(rounds):
 
         def seen(program, moment):
             text = program.screen.text()
-            if "Nodes" in text and "first" not in moments:
+            if FIRST_FRAME in text and "first" not in moments:
                 moments["first"] = moment
-            nodes, places, _ = of_hatui(text)
-            online = [node for node in NODES if nodes.get(node, "").startswith("online")]
-            complete = len(online) == len(NODES) and len(running(places)) >= 10 and "has quorum" in text \
-                and len(re.findall(r"link \d .*? connected", text)) >= len(NODES) * (len(NODES) - 1) \
-                and "no DRBD" in text and "HEALTHY" in text and "fencing 3" in text
+            complete = not missing(text, NODES)
             if complete:
                 moments["whole"] = moment
             return complete
@@ -228,10 +199,10 @@ def measure_start(rounds):
         done = pump([program], 15, seen)
         loads.append(load())
         if not done:
-            print("  never complete; the screen:\n" + program.screen.text().replace("\n\n", "\n"))
-        else:
-            first.append(moments["first"] - program.started)
-            whole.append(moments["whole"] - program.started)
+            text = program.screen.text()
+            raise SystemExit(f"the screen never showed: {', '.join(missing(text, NODES))}\n{text}")
+        first.append(moments["first"] - program.started)
+        whole.append(moments["whole"] - program.started)
         program.write("q")
         pump([program], 1)
         program.end()
@@ -559,7 +530,7 @@ def measure_load(count):
         print(f"  {what}: {len(moments)}")
     print(f"  load average {started[0]:.1f} to {load():.1f}")
     for program in programs:
-        while done and time.time() - done < 30 and "HEALTHY" not in program.screen.lines()[0]:
+        while done and time.time() - done < 30 and HEALTHY not in program.screen.lines()[0]:
             pump(programs, 0.1)
         print(f"  hatui, {time.time() - (done or began):.1f} s after: {program.screen.lines()[0].strip()}")
         program.write("q")
