@@ -3,49 +3,30 @@
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 use clap::CommandFactory as _;
 
 /// A layer, the layers of hatui it may import, and the crates.
 struct Layer {
     name: &'static str,
-    layers: &'static [&'static str],
-    crates: &'static [&'static str],
+    layers: Vec<&'static str>,
+    crates: Vec<String>,
 }
 
-const LAYERS: &[Layer] = &[
-    Layer { name: "wire", layers: &[], crates: &[] },
-    Layer { name: "model", layers: &["wire"], crates: &["serde"] },
-    Layer { name: "observe", layers: &["model", "wire"], crates: &["hatui_parsers", "serde", "serde_json"] },
-    Layer { name: "steps", layers: &["wire"], crates: &["serde"] },
-    Layer { name: "action", layers: &["model", "observe", "steps", "wire"], crates: &["serde", "strsim"] },
-    Layer {
-        name: "provision",
-        layers: &["action", "model", "observe", "steps", "wire"],
-        crates: &["hatui_parsers", "serde", "serde_json", "strsim", "toml"],
-    },
-    Layer { name: "sim", layers: &["wire"], crates: &["roxmltree", "serde", "toml"] },
-    Layer {
-        name: "transport",
-        layers: &["wire", "sim"],
-        crates: &["tokio", "openssh", "openssh_mux_client_error", "thiserror"],
-    },
-    Layer {
-        name: "app",
-        layers: &["action", "model", "observe", "wire"],
-        crates: &["serde", "strsim", "unicode_width"],
-    },
-    Layer {
-        name: "report",
-        layers: &["action", "app", "model", "provision", "wire"],
-        crates: &["serde", "serde_json", "similar", "unicode_width"],
-    },
-    Layer { name: "wizard", layers: &["app", "model", "observe", "provision", "report", "steps", "wire"], crates: &[] },
-    Layer { name: "ui", layers: &["app", "model", "wire", "wizard"], crates: &["ratatui", "unicode_width"] },
-    Layer { name: "error", layers: &[], crates: &[] },
-    Layer { name: "cli", layers: &[], crates: &["clap", "clap_complete", "serde"] },
-    Layer { name: "config", layers: &["cli", "error"], crates: &["serde", "toml"] },
-];
+/// The rows of the table whose imports are limited.
+static LAYERS: LazyLock<Vec<Layer>> = LazyLock::new(|| {
+    let list = |cell: &'static str| cell.split(", ").filter(|name| *name != "–");
+    let layer = |row: &'static str| match row.split(" | ").collect::<Vec<_>>()[..] {
+        [name, _, layers, crates] if layers != "all" => Some(Layer {
+            name: name.strip_prefix("| `")?.strip_suffix('`')?,
+            layers: list(layers).collect(),
+            crates: list(crates.trim_end_matches(" |")).map(|name| name.replace('-', "_")).collect(),
+        }),
+        _ => None,
+    };
+    include_str!("../../ARCHITECTURE.md").lines().filter_map(layer).filter(|layer| layer.name != "parsers/").collect()
+});
 
 /// Crates that an import may begin with; anything else is a module or a word in a comment.
 const CRATES: &[&str] = &[
@@ -70,6 +51,7 @@ const CRATES: &[&str] = &[
     "similar",
     "strsim",
     "base64",
+    "color_eyre",
 ];
 
 /// The modules of `action`, from the bottom up: each imports only those that stand before it.
@@ -131,7 +113,7 @@ fn violations(layer: &Layer, code: &str) -> Vec<String> {
     }
     for name in CRATES {
         let used = code.contains(&format!("{name}::")) && segments(code, &format!("{name}::")).next().is_some();
-        if used && !layer.crates.contains(name) && !code.contains(&format!("crate::{name}::")) {
+        if used && !layer.crates.iter().any(|own| own == name) && !code.contains(&format!("crate::{name}::")) {
             bad.push(format!("{} may not use the crate {name}", layer.name));
         }
     }
@@ -143,7 +125,7 @@ fn imports_go_downwards_only() {
     let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let mut bad = Vec::new();
     let mut files = 0;
-    for layer in LAYERS {
+    for layer in &*LAYERS {
         let mut found = Vec::new();
         let folder = src.join(layer.name);
         if folder.is_dir() {
@@ -172,7 +154,7 @@ fn every_folder_of_src_is_a_layer_of_the_table() {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_string_lossy().into_owned();
         let known = LAYERS.iter().any(|layer| layer.name == name)
-            || ["lib", "main", "commands", "runtime"].contains(&name.as_str());
+            || ["lib", "main", "compat", "commands", "runtime"].contains(&name.as_str());
         assert!(known, "{name} stands in no row of the table");
     }
 }
@@ -214,10 +196,9 @@ fn the_parsers_use_nom_memchr_and_roxmltree_and_nothing_else() {
     let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("parsers/src");
     let mut found = Vec::new();
     sources(&src, &mut found);
-    let layer = Layer { name: "parsers", layers: &[], crates: &["nom", "memchr", "roxmltree"] };
     for path in found {
         let code = code(&path);
-        for name in CRATES.iter().filter(|name| !layer.crates.contains(name)) {
+        for name in CRATES.iter().filter(|name| !["nom", "memchr", "roxmltree"].contains(name)) {
             assert!(!code.contains(&format!("{name}::")), "{} uses {name}", path.display());
         }
         for word in ["std::fs", "std::env", "std::time", "std::net", "std::process", "std::thread"] {
