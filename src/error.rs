@@ -26,7 +26,7 @@ pub struct UserError {
     pub what: String,
     /// The cause; empty if unknown.
     pub cause: String,
-    /// A command or step that helps; empty if there is none.
+    /// The fix: a command or step; empty if there is none.
     pub hint: String,
 }
 

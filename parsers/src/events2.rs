@@ -112,7 +112,7 @@ pub struct Connection<'a> {
     pub connection: Option<&'a str>,
     /// The role of the peer.
     pub role: Option<&'a str>,
-    /// The writes on their way to the peer, in sectors of 512 bytes (DRBD 9).
+    /// The writes in flight to the peer, in sectors of 512 bytes (DRBD 9).
     pub in_flight: Option<u64>,
 }
 

@@ -155,7 +155,7 @@ fn sets(e: Element<'_, '_>) -> Vec<Set> {
 
 fn pair(e: Element<'_, '_>) -> Pair {
     let (name, value) = (owned(e, "name"), owned(e, "value"));
-    // Without a name it may be a secret.
+    // A value without a name may be a secret.
     let secret = name.as_deref().is_none_or(is_secret);
     Pair { name, value: value.filter(|_| !secret) }
 }
@@ -193,7 +193,7 @@ impl Timeouts<'_> {
         let default = self.default;
         let own = known(&primitive.operations, default);
         let template = primitive.template.as_deref().and_then(|id| self.templates.get(id));
-        // Its own operation replaces that of the template, also if it is disabled.
+        // An operation of the primitive replaces that of the template, also if it is disabled.
         let find = move |name: &str, interval: u64| {
             let operation = (name, interval);
             own.get(&operation).or_else(|| template?.get(&operation)).copied().flatten()

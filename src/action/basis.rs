@@ -16,7 +16,7 @@ pub struct Basis {
     pub facts: BTreeMap<FactKey, Option<Fact>>,
 }
 
-/// A change since then.
+/// A change since the plan was made.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Moved {
     /// What changed: the configuration, or a fact.

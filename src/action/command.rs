@@ -6,7 +6,7 @@ use super::intent::{DrbdTask, FenceHow, Of};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
 use crate::wire::Argv;
 
-/// All commands that change something, and the questions around them.
+/// All commands that change something, and the related queries.
 pub mod native {
     use super::{Argv, DrbdName, DrbdTask, Duration, FenceHow, NodeName, Of, ResourceId, Text};
 
@@ -104,7 +104,7 @@ pub mod native {
     pub fn drbd(task: DrbdTask, resource: &DrbdName) -> Argv {
         match task {
             DrbdTask::FirstSync => tool("drbdadm", &["primary", "--force", resource.as_str()]),
-            // Else it continues where an aborted verify ended.
+            // Without `--start=0`, DRBD continues where an aborted verify ended.
             DrbdTask::Verify => tool("drbdadm", &["--", "--start=0", "verify", resource.as_str()]),
             task => tool("drbdadm", &[task.word(), resource.as_str()]),
         }

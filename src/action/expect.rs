@@ -92,7 +92,7 @@ impl Held {
     }
 }
 
-/// Places as text: `Started on ha-node-1`.
+/// Placements as text: `Started on ha-node-1`.
 fn words(places: &BTreeSet<(NodeName, Role)>) -> String {
     if places.is_empty() {
         return "stopped".to_owned();
@@ -140,7 +140,7 @@ impl Expect {
         }
     }
 
-    /// Whether it holds in this situation.
+    /// Whether the expected state holds in this situation.
     pub fn holds(&self, situation: Situation<'_>) -> Held {
         match self {
             Self::DrbdConnected(..)

@@ -34,7 +34,7 @@ impl Left {
         }
     }
 
-    /// Whether it was undone already, by someone else. If unknown, it counts as not undone.
+    /// Whether the change was undone already, by someone else. If unknown, it counts as not undone.
     pub fn is_gone(&self, situation: Situation<'_>) -> bool {
         match self {
             Self::Constraint { id } => situation.location_ids().is_some_and(|ids| !ids.contains(id)),
@@ -98,7 +98,7 @@ impl Entry {
         entry
     }
 
-    /// Whether it belongs to the cluster with this name and these members. If a name is missing, the members decide: the
+    /// Whether the entry belongs to the cluster with this name and these members. If a name is missing, the members decide: the
     /// name may become known only after the start of an action.
     pub fn is_of<'a>(&self, cluster: &str, members: impl IntoIterator<Item = &'a NodeName>) -> bool {
         let known = |member: &NodeName| self.nodes.iter().any(|node| node == member.as_str());

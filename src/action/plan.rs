@@ -19,7 +19,7 @@ use crate::wire::{Argv, NodeKey};
 pub struct Plan {
     /// What the operator wants to do.
     pub intent: Intent,
-    /// The same as text.
+    /// The intent as text.
     pub title: String,
     /// The state that the plan was made for.
     pub basis: Basis,

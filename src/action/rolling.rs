@@ -147,7 +147,7 @@ impl Rolling {
         self.asked = false;
     }
 
-    /// Continues after news from the model. `acting`: an action is running, or waits for its confirmation.
+    /// Continues after an update of the model. `acting`: an action is running, or waits for its confirmation.
     pub fn look(&mut self, situation: Situation<'_>, acting: bool) -> Next {
         let Some(node) = self.node().cloned() else {
             if let Phase::Aborted(Some(left)) = &self.phase

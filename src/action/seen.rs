@@ -1,4 +1,4 @@
-//! What the stopwatch observes: the places of all services, and the events between two observations.
+//! What the stopwatch observes: the placements of all services, and the events between two observations.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};

@@ -306,7 +306,7 @@ impl<'a> Situation<'a> {
         keys.iter().map(|key| (key.clone(), held.get(key).map(|reported| reported.fact.clone()))).collect()
     }
 
-    /// The keys of the facts that a plan for these resources relies on: nodes, quorum, maintenance mode, places, DRBD.
+    /// The keys of the facts that a plan for these resources relies on: nodes, quorum, maintenance mode, placements, DRBD.
     pub(super) fn keys(&self, resources: &[&ResourceId]) -> Vec<FactKey> {
         let mut keys = vec![FactKey::Quorate, FactKey::Maintenance];
         keys.extend(self.nodes().into_iter().map(|node| FactKey::Node(node.clone())));
@@ -408,7 +408,7 @@ impl<'a> Situation<'a> {
         self.cluster.picture().replicas.iter().filter_map(of).collect()
     }
 
-    /// The places of all primitives.
+    /// The placements of all primitives.
     pub(super) fn places(&self) -> crate::model::Places {
         self.status().map(|status| places_of(&status.resources)).unwrap_or_default()
     }

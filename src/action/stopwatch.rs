@@ -21,7 +21,7 @@ pub struct Mark {
     pub at: Stamp,
 }
 
-/// The downtime of a service, once or several times in the same course.
+/// The downtime of a service, once or several times in the same outage.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Outage {
     /// The last stop.
@@ -56,7 +56,7 @@ impl Outage {
     }
 }
 
-/// One interruption, from the command or the first event to the last recovery.
+/// One outage, from the command or the first event to the last recovery.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Course {
     /// The title of the action, or the first event.
@@ -65,7 +65,7 @@ pub struct Course {
     pub by_action: bool,
     /// The start.
     pub began: Stamp,
-    /// The events in order; of a long course only the first.
+    /// The events in order; of a long outage only the first.
     pub marks: Vec<Mark>,
     /// The number of further events.
     pub more: usize,
@@ -126,7 +126,7 @@ impl Course {
         self.down.retain(|id, outage| outage.back.is_some() || seen.wanted.contains(id));
     }
 
-    /// Notes recoveries after the end of the course; returns whether there was one.
+    /// Notes recoveries after the end of the outage; returns whether there was one.
     fn close(&mut self, seen: &Seen, at: Stamp) -> bool {
         let runs = |id: &ResourceId| seen.serving.get(id).is_some_and(|on| !on.is_empty());
         let mut closed = false;
@@ -180,21 +180,21 @@ impl Course {
     }
 }
 
-/// The number of interruptions to keep.
+/// The number of outages to keep.
 const KEPT: usize = 50;
 
-/// The number of events to keep per interruption.
+/// The number of events to keep per outage.
 const MARKS: usize = 200;
 
-/// The time without events after which a course ends although a service is still down. It is longer than any wait of an
-/// action. Later events belong to another interruption.
+/// The time without events after which an outage ends although a service is still down. It is longer than any wait of an
+/// action. Later events belong to another outage.
 const LONG: Duration = Duration::from_mins(31);
 
 /// The maximum runtime between two stops that count as one: nodes report one after the other, and a report may be older
 /// than the previous one of another node.
 const FLICKER: Duration = Duration::from_secs(1);
 
-/// How long a course waits for the first successful monitor after the last recovery.
+/// How long an outage stays open for the first successful monitor after the last recovery.
 const PATIENCE: Duration = Duration::from_mins(2);
 
 /// The maximum delay of the status from a node that has just taken over from a lost one.
@@ -207,7 +207,7 @@ const CATCHING_UP: Duration = Duration::from_secs(10);
 #[derive(Debug, Clone, Default)]
 pub struct Stopwatch {
     before: Option<Seen>,
-    /// The time of that observation.
+    /// The time of the previous observation.
     seen_at: Stamp,
     /// The last report from any node.
     reported: Stamp,
@@ -215,27 +215,27 @@ pub struct Stopwatch {
     gap: Option<(Stamp, Stamp)>,
     running: Option<Course>,
     over: Vec<Course>,
-    /// Courses that ended or changed, for the next call of [`Self::take_news`].
+    /// Outages that ended or changed, for the next call of [`Self::take_news`].
     news: Vec<Course>,
 }
 
 impl Stopwatch {
-    /// The current interruption.
+    /// The current outage.
     pub fn running(&self) -> Option<&Course> {
         self.running.as_ref()
     }
 
-    /// The finished interruptions, oldest first.
+    /// The finished outages, oldest first.
     pub fn over(&self) -> &[Course] {
         &self.over
     }
 
-    /// The current interruption, else the last one.
+    /// The current outage, else the last one.
     pub fn latest(&self) -> Option<&Course> {
         self.running.as_ref().or_else(|| self.over.last())
     }
 
-    /// The course of the action that started at this time.
+    /// The outage of the action that started at this time.
     pub fn of_action(&self, began: Stamp) -> Option<&Course> {
         let mut all = self.running.iter().chain(self.over.iter().rev());
         all.find(|course| course.by_action && course.began >= began)
@@ -243,7 +243,7 @@ impl Stopwatch {
 
     /// The longest downtime of a service since a time at which all ran; `None`: none was down.
     pub fn down_since(&self, since: Stamp, now: Stamp) -> Option<Downtime> {
-        // A course can be older: that of a lost node without services stays open for a while.
+        // An outage can be older: that of a lost node without services stays open for a while.
         let courses = self.over.iter().chain(&self.running);
         let outages = courses.flat_map(|course| course.down.values().map(|outage| (course.began, outage)));
         let spans = outages.filter_map(|(began, outage)| {
@@ -254,7 +254,7 @@ impl Stopwatch {
         spans.max_by_key(|down| down.most())
     }
 
-    /// Starts the course of an action. All events from now on belong to it.
+    /// Starts the outage of an action. All events from now on belong to it.
     pub fn begin(&mut self, title: &str, at: Stamp) {
         if let Some(mut course) = self.running.take() {
             if let Some(seen) = &self.before {
@@ -269,7 +269,7 @@ impl Stopwatch {
         self.running = Some(course);
     }
 
-    /// Ends the course of an action, unless a service is still down. The first successful monitor may still be added.
+    /// Ends the outage of an action, unless a service is still down. The first successful monitor may still be added.
     pub fn settle(&mut self, at: Stamp) {
         if let (Some(course), Some(seen)) = (&mut self.running, &self.before) {
             course.drop_unwanted(seen);
@@ -281,7 +281,7 @@ impl Stopwatch {
         }
     }
 
-    /// Drops the course of an action that was not started. Services that went down meanwhile get their own course.
+    /// Drops the outage of an action that was not started. Services that went down meanwhile get their own.
     pub fn abandon(&mut self) {
         let Some(mut course) = self.running.take_if(|course| course.by_action) else { return };
         course.marks.retain(|mark| mark.phase != Phase::Command);
@@ -293,7 +293,7 @@ impl Stopwatch {
         }
     }
 
-    /// The courses that ended since the last call. A course is repeated if its first successful monitor came later.
+    /// The outages that ended since the last call. One is repeated if its first successful monitor came later.
     pub fn take_news(&mut self) -> Vec<Course> {
         core::mem::take(&mut self.news)
     }
@@ -345,7 +345,7 @@ impl Stopwatch {
         let waited = back.is_some_and(|back| now.since(back) >= PATIENCE);
         let over = !course.is_down() && !course.down.is_empty() && (healthy || waited);
         let nothing = quiet && !course.by_action && course.down.is_empty();
-        // A node was lost without any service: no interruption.
+        // A node was lost without any service: no outage.
         if nothing {
             self.running = None;
         } else if given_up && let Some(course) = self.running.take() {
@@ -372,7 +372,7 @@ impl Stopwatch {
         self.gap = self.gap.filter(|(_, again)| report.since(*again) <= CATCHING_UP);
     }
 
-    /// Reopens a course that ended too early.
+    /// Reopens an outage that ended too early.
     fn reopen(&mut self, gone: &[Gone<'_>], at: Stamp) {
         let flickers = |course: &mut Course| {
             let just = course.ended.is_some_and(|ended| at.since(ended) <= FLICKER);

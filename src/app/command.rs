@@ -151,7 +151,7 @@ const fn entry(
 use Group::{Act, Look, Move, Program};
 use Key::Char;
 
-/// The table.
+/// The table of commands.
 pub const COMMANDS: &[Entry] = &[
     entry(Command::Failover, &[Char('f')], "fail-over", "move the selected resources to another node", Act, "failover"),
     entry(Command::Promote, &[Char('p')], "promote-here", "promote a clone on a node", Act, "promote"),
@@ -245,7 +245,7 @@ pub const COMMANDS: &[Entry] = &[
 ];
 
 impl Command {
-    /// Its row.
+    /// The entry of this command in the table.
     pub fn entry(self) -> Option<&'static Entry> {
         COMMANDS.iter().find(|entry| entry.command == self)
     }

@@ -6,7 +6,7 @@ use crate::action::Situation;
 use crate::model::{CibVersion, Cluster, NodeName, Text};
 use crate::wire::Stamp;
 
-/// The shared state. Each part owns the rest of what it needs.
+/// The state shared by all parts of the app. Each part owns the rest of its state.
 #[derive(Debug)]
 pub(super) struct Desk {
     /// The cluster as it is now, paused or not.
@@ -59,7 +59,7 @@ impl Desk {
         self.screen.notice = Some(words.into());
     }
 
-    /// Whether a key comes too soon after a change of the screen: it may be meant for what was there before. Shows a notice
+    /// Whether a key comes too soon after a change of the screen: it may be aimed at the previous content. Shows a notice
     /// then.
     pub(super) fn is_too_soon(&mut self, aim: Aim) -> bool {
         let soon = !self.screen.has_stood(aim, self.now);

@@ -101,13 +101,13 @@ pub enum Key {
     Backspace,
     /// Delete.
     Delete,
-    /// An arrow.
+    /// Arrow up.
     Up,
-    /// An arrow.
+    /// Arrow down.
     Down,
-    /// An arrow.
+    /// Arrow left.
     Left,
-    /// An arrow.
+    /// Arrow right.
     Right,
     /// Page up.
     PageUp,
@@ -181,7 +181,7 @@ pub enum Job {
 }
 
 impl core::fmt::Display for Job {
-    /// As the log of commands shows it.
+    /// Formats the job for the log of commands.
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         match self {
             Self::Ask(argv) | Self::Change(argv) => write!(f, "{argv}"),
@@ -216,9 +216,9 @@ pub enum Effect {
         job: Job,
         /// The time limit.
         deadline: Duration,
-        /// Whether an action waits for it: then it never waits for commands that only answer a question.
+        /// Whether an action waits for the command: then it is never queued behind read-only queries.
         for_action: bool,
-        /// What the command leaves over: written to the journal first. If that fails, the command is not run.
+        /// The temporary change that the command makes: written to the journal first. If that fails, the command is not run.
         first: Option<JournalEntry>,
     },
     /// Remove an undone change from the journal.

@@ -23,7 +23,7 @@ pub(super) struct Feeds {
     pub(super) named: Vec<NodeKey>,
     /// Nodes of other clusters: their data is ignored.
     pub(super) dismissed: BTreeSet<NodeKey>,
-    /// Whether the picture of the cluster has to be rebuilt.
+    /// Whether the cluster state has to be rebuilt.
     pub(super) stale: bool,
 }
 
@@ -33,7 +33,7 @@ impl Feeds {
         Self { named: nodes.to_vec(), ..Self::default() }
     }
 
-    /// Takes a tick of the clock.
+    /// Handles a tick of the clock.
     pub(super) fn tick(&mut self, desk: &mut Desk) {
         let keys: Vec<NodeKey> = desk.cluster.views().keys().cloned().collect();
         for key in keys {
@@ -42,13 +42,13 @@ impl Feeds {
         self.stale = true;
     }
 
-    /// Takes an observation of a node.
+    /// Handles an observation of a node.
     pub(super) fn observe(&mut self, node: NodeKey, seen: Seen, desk: &mut Desk) {
         desk.cluster.apply(&Observation { node, at: desk.now, seen });
         self.stale = true;
     }
 
-    /// Takes the start of a feed; its frames carry this nonce.
+    /// Handles the start of a feed; its frames carry this nonce.
     pub(super) fn start(&mut self, node: NodeKey, feed: Feed, nonce: &str, desk: &mut Desk) {
         let Some(decoder) = FeedDecoder::new(node.clone(), feed, nonce) else { return };
         if feed == Feed::Pacemaker {
@@ -59,7 +59,7 @@ impl Feeds {
         self.decoders.insert((node, feed), decoder);
     }
 
-    /// Takes output of a feed.
+    /// Handles output of a feed.
     pub(super) fn bytes(&mut self, feed: &(NodeKey, Feed), bytes: &[u8], desk: &mut Desk) {
         let mut told = Vec::new();
         if let Some(decoder) = self.decoders.get_mut(feed) {
@@ -68,7 +68,7 @@ impl Feeds {
         self.hear(told, desk);
     }
 
-    /// Takes the end of a feed.
+    /// Handles the end of a feed.
     pub(super) fn end(&mut self, node: NodeKey, feed: Feed, exit: &Exit, desk: &mut Desk) {
         let mut told = Vec::new();
         if let Some(mut decoder) = self.decoders.remove(&(node.clone(), feed)) {
@@ -153,7 +153,7 @@ impl Feeds {
         for partition in &picture.partitions {
             let mut able = partition.sources.iter().filter(tells).peekable();
             let first = able.peek().copied();
-            // The current sender stays, so that the duty does not jump between nodes.
+            // The current sender stays, so that the role does not switch between nodes.
             let sender = able.find(|key| self.paces.get(*key) == Some(&false)).or(first);
             for key in &partition.sources {
                 wanted.insert(key.clone(), large && sender.is_some_and(|sender| sender != key));

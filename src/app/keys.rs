@@ -4,7 +4,7 @@ use super::{Aim, App, Command, Effect, Group, Key, LineEdit, Overlay, Source, Su
 use crate::wire::NodeKey;
 
 impl App {
-    /// Takes a key.
+    /// Handles a key.
     pub(super) fn press(&mut self, key: Key) {
         self.desk.screen.notice = None;
         // A terminal that is too small does not show what a key does: only quitting works there.
@@ -134,7 +134,7 @@ impl App {
         }
     }
 
-    /// An action key: opens the preview of the only possible action, or a menu.
+    /// Handles an action key: opens the preview of the only possible action, or a menu.
     fn act(&mut self, command: Command) {
         if self.live().picture().status.is_none() {
             return self.desk.say("no cluster status yet");
@@ -203,7 +203,7 @@ impl App {
         }
     }
 
-    /// Takes a key on the page of the action.
+    /// Handles a key on the page of the action.
     fn press_action(&mut self, key: Key) {
         if self.asks_for_commands(key) {
             self.copy();
@@ -214,7 +214,7 @@ impl App {
         }
     }
 
-    /// Takes a key while a failure of hatui is shown: only Enter, Esc and q close it.
+    /// Handles a key while a failure of hatui is shown: only Enter, Esc and q close it.
     fn press_failure(&mut self, key: Key) {
         if matches!(key, Key::Enter | Key::Esc | Key::Char('q')) && !self.desk.is_too_soon(Aim::Box) {
             self.desk.screen.overlays.pop();

@@ -39,7 +39,7 @@ impl LineEdit {
         self.text.char_indices().nth(place).map_or(self.text.len(), |(at, _)| at)
     }
 
-    /// Takes a key; `false` if the field does not use it.
+    /// Handles a key; `false` if the field does not use it.
     pub fn press(&mut self, key: Key) -> bool {
         match key {
             Key::Char(c) if !c.is_control() && self.text.chars().count() < LONGEST => {

@@ -1,6 +1,6 @@
 //! The state of hatui: one event in, effects out. No I/O, no clock, no colours.
 //!
-//! Feeds, actions, inquiries and rolling maintenance own their state and share one `Desk`. `App` passes events to them and
+//! Feeds, actions, queries and rolling maintenance own their state and share one `Desk`. `App` passes events to them and
 //! collects the effects.
 
 mod act;
@@ -203,7 +203,7 @@ impl App {
         core::mem::take(&mut self.desk.effects)
     }
 
-    /// Takes an event at the time `at` and returns the effects.
+    /// Handles an event at the time `at` and returns the effects.
     pub fn update(&mut self, event: Event, at: Stamp) -> Vec<Effect> {
         self.desk.now = self.desk.now.max(at);
         if let Event::Contact(node, _)
@@ -214,7 +214,7 @@ impl App {
         {
             return Vec::new();
         }
-        // Bytes change the screen only if they decode to news; every other event may.
+        // Bytes change the screen only if they decode to new data; every other event may.
         self.changed |= !matches!(event, Event::FeedBytes { .. } | Event::Logged(_));
         let (feeds, desk) = (&mut self.feeds, &mut self.desk);
         let page = desk.screen.filtered_page();
@@ -258,7 +258,7 @@ impl App {
         self.take_effects()
     }
 
-    /// Takes the end of a command that hatui ran.
+    /// Handles the end of a command that hatui ran.
     fn ran(&mut self, run: RunId, ended: &Ended) {
         if self.desk.ended(run, ended) {
             self.acts.ran(run, ended, &mut self.desk);
@@ -269,7 +269,7 @@ impl App {
         }
     }
 
-    /// Rebuilds the picture of the cluster and lets every part react to it.
+    /// Rebuilds the cluster state and lets every part react to it.
     fn refresh(&mut self) {
         let before = self.pointed();
         self.desk.cluster.refresh(self.desk.now);

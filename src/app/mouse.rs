@@ -3,7 +3,7 @@
 use super::{Aim, App, Hit, Mouse};
 
 impl App {
-    /// Takes a mouse event.
+    /// Handles a mouse event.
     pub(super) fn mouse(&mut self, mouse: Mouse) {
         match mouse {
             _ if self.screen().is_too_small() => {}

@@ -154,7 +154,7 @@ impl App {
     pub(super) fn run_words(&mut self, words: &str) {
         match command_of(words) {
             _ if words.is_empty() => return,
-            // As a typed command it ends hatui, not only the page below.
+            // As a typed command, quit ends hatui, not only the page below.
             Some(Command::Quit) => return self.leave(),
             Some(command) => return self.run(command),
             None => {}
@@ -182,7 +182,7 @@ impl App {
         self.desk.say(format!("unknown command `{words}`{near}"));
     }
 
-    /// Whether the words are an action without all its arguments.
+    /// Whether the input is an action without all its arguments.
     pub(super) fn wants_more(&self, words: &str) -> bool {
         command_of(words).is_none()
             && matches!(action::parse(words, self.situation()), Err(action::WordsError::Wrong { .. }))
@@ -194,7 +194,7 @@ impl App {
         rows.filter(|row| row.sight == Sight::NotMonitored).map(|row| &row.name)
     }
 
-    /// Monitors a member that was not named by the user. ssh must know it by this name.
+    /// Monitors a member that was not named by the user. The name must work as an ssh destination.
     fn watch(&mut self, name: &str) {
         if !self.not_watched().any(|known| known.as_str() == name) {
             return self.desk.say(format!("already monitored, or no such node: {name}"));

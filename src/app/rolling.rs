@@ -19,7 +19,7 @@ impl App {
         }
         let name = |subject: &Subject| if let Subject::Node(name) = subject { Some(name.clone()) } else { None };
         let marked: Vec<NodeName> = self.screen().marked.iter().filter_map(name).collect();
-        // Nodes can also be marked after the first look at the page.
+        // Nodes can also be marked after the page was first opened.
         let replaced = |rolling: &Rolling| rolling.is_over() || (!marked.is_empty() && rolling.is_untouched());
         if self.rolling.as_ref().is_none_or(replaced) {
             let rolling = Rolling::new(self.situation(), &marked);
@@ -32,7 +32,7 @@ impl App {
         self.look_at_rolling();
     }
 
-    /// Continues the sequence after news of the cluster.
+    /// Continues the sequence after an update of the cluster state.
     pub(super) fn look_at_rolling(&mut self) {
         if let Some(rolling) = &mut self.rolling
             && *rolling.phase() == Phase::Checking
@@ -45,7 +45,7 @@ impl App {
         self.roll(Rolling::look);
     }
 
-    /// Takes a key on the page; `false`: it has its usual meaning. A key only controls the sequence: each action still needs
+    /// Handles a key on the page; `false`: it has its usual meaning. A key only controls the sequence: each action still needs
     /// its own confirmation.
     pub(super) fn press_rolling(&mut self, key: Key) -> bool {
         match key {

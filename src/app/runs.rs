@@ -32,9 +32,9 @@ pub(super) struct Runs {
 struct Run {
     at: Stamp,
     line: CommandLine,
-    /// Its entry in the audit, if it changes something.
+    /// The entry in the audit, if the command changes something.
     audit: Option<Audit>,
-    /// The journal entry that was written before it.
+    /// The journal entry that was written before the command.
     first: Option<JournalEntry>,
 }
 
@@ -66,12 +66,12 @@ impl Ended {
 }
 
 impl Desk {
-    /// Runs the preview program with these arguments, to answer a question.
+    /// Runs the preview program with these arguments, for a query.
     pub(super) fn preview(&mut self, node: NodeKey, words: Vec<String>) -> RunId {
         self.ask(node, Job::Preview(words), PREVIEW_LIMIT)
     }
 
-    /// Runs a command that changes nothing, to answer a question.
+    /// Runs a command that changes nothing, for a query.
     pub(super) fn ask(&mut self, node: NodeKey, job: Job, deadline: Duration) -> RunId {
         self.start(node, job, deadline, false, None)
     }
@@ -122,7 +122,7 @@ impl Desk {
         self.runs.log.push_back((self.now, line));
     }
 
-    /// Takes the end of a command: updates the log, and the audit if it changed something. `false`: no such command was
+    /// Handles the end of a command: updates the log, and the audit if it changed something. `false`: no such command was
     /// running.
     pub(super) fn ended(&mut self, run: RunId, ended: &Ended) -> bool {
         let Some(Run { at, line, audit, first }) = self.runs.out.remove(&run) else { return false };

@@ -113,7 +113,7 @@ pub(crate) fn disk_means(disk: &DiskState) -> &'static str {
     }
 }
 
-/// The explanation of a DRBD state that hatui does not know; the state itself is shown as DRBD writes it.
+/// The explanation of a DRBD state that hatui does not recognize; the state itself is shown as DRBD writes it.
 const UNKNOWN_WORD: &str = "a DRBD state unknown to hatui";
 
 /// The tone of a DRBD connection state.
@@ -162,7 +162,7 @@ pub(crate) fn replication_means(state: &Replication) -> &'static str {
     }
 }
 
-/// That the copies of a DRBD resource are not equal, and since when: `copies differ for 12 min`; `None`: they are equal.
+/// Describes unequal copies of a DRBD resource, with the duration: `copies differ for 12 min`; `None`: they are equal.
 pub(crate) fn apart(replica: &ReplicaSet, now: Stamp) -> Option<String> {
     let since = match replica.equality() {
         Equality::Equal => return None,

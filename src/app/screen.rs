@@ -33,17 +33,17 @@ pub struct Screen {
     pub closed: BTreeSet<ResourcePath>,
     /// The filter of the panes: text that rows must contain; empty: no filter.
     pub filter: String,
-    /// The filter of the page on top, which ends with it: a page always opens with all its lines.
+    /// The filter of the page on top, cleared when the page closes: a page always opens with all its lines.
     pub page_filter: String,
     /// The pages and boxes over the overview, the last on top.
     pub overlays: Vec<Overlay>,
     /// A message in the footer, until the next key.
     pub notice: Option<String>,
-    /// When the target of a key last changed without a key.
+    /// When each key target last changed without user input.
     pub turned: BTreeMap<Aim, Stamp>,
 }
 
-/// The target of a key that can change without a key.
+/// What a key acts on; it can change without user input.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Aim {
     /// The marked rows, or the selected one.
@@ -60,7 +60,7 @@ impl Screen {
         self.size.0 < NEEDED.0 || self.size.1 < NEEDED.1
     }
 
-    /// Whether the target has not changed for a second, the time to see it. Before that, a key may be meant for the old one.
+    /// Whether the target has not changed for a second, the time to see it. Before that, a key may be aimed at the old one.
     pub fn has_stood(&self, aim: Aim, now: Stamp) -> bool {
         self.turned.get(&aim).is_none_or(|since| now.since(*since) >= Duration::from_secs(1))
     }
@@ -175,7 +175,7 @@ pub enum Overlay {
         /// Lines scrolled; a value past the end means the end.
         scroll: usize,
     },
-    /// A split brain: the copies side by side, and the way out.
+    /// A split brain: the copies side by side, and how to resolve it.
     Copies {
         /// The DRBD resource.
         name: DrbdName,

@@ -80,7 +80,7 @@ impl<'a> Branch<'a> {
         }
     }
 
-    /// Whether it is managed, disabled, in maintenance; `None`: unknown.
+    /// Whether the resource is managed, disabled, in maintenance; `None`: unknown.
     pub(crate) fn flags(self) -> [Option<bool>; 3] {
         match self {
             Self::Member(one) | Self::Item(Item::Primitive(one)) => {
@@ -92,7 +92,7 @@ impl<'a> Branch<'a> {
         }
     }
 
-    /// The primitives in it, in order.
+    /// The primitives of the resource, in order.
     pub(crate) fn primitives(self) -> Vec<&'a Primitive> {
         let mut found = Vec::new();
         match self {

@@ -116,7 +116,7 @@ impl Context {
         Ok(Target::new(Source::Real, selection, Clock::start(), None))
     }
 
-    /// A simulated cluster. It stands still while the machine is suspended.
+    /// A simulated cluster. Its clock stops while the machine is suspended.
     pub(super) fn scenario(&self, name: &str, seed: u64, start: Stamp) -> Result<Target, UserError> {
         let scenario = Scenario::named(name).ok_or_else(|| {
             let hint = format!("choose one of: {}", Scenario::names().join(", "));

@@ -116,7 +116,7 @@ async fn acted(
     }))
 }
 
-/// The error for words that are not an action, with the usage of the command or of the closest one.
+/// The error for arguments that are not an action, with the usage of the command or of the closest one.
 fn no_action(error: WordsError, words: &str) -> UserError {
     let (what, usage) = match error {
         WordsError::Wrong { what, usage } => (what, Some(usage)),

@@ -85,7 +85,7 @@ async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDis
     Ok(ExitCode::from(plan.exit_code()))
 }
 
-/// The cluster of a file and its machines.
+/// The specification of a cluster file, and the connections to its machines.
 struct Ground {
     spec: Arc<Spec>,
     site: Arc<Site>,
@@ -155,7 +155,7 @@ impl Ground {
         self.plan(planner, self.site.inspect().await).await
     }
 
-    /// The same, after the steps of an earlier run have ended.
+    /// Reads the machines and plans, after the steps of an earlier run have ended.
     async fn look_when_free(&self, planner: &PlanFn) -> Result<(Facts, Plan), UserError> {
         let tell = |step: &str| {
             let _ = writeln!(stderr(), "waiting for a step of an earlier run: {}", Text::new(step));
@@ -163,7 +163,7 @@ impl Ground {
         self.plan(planner, self.site.read_when_free(tell).await).await
     }
 
-    /// Plans. Keys are made only if there is something to do.
+    /// Makes the plan. New keys are generated only if there is something to do.
     async fn plan(&self, planner: &PlanFn, mut facts: Facts) -> Result<(Facts, Plan), UserError> {
         let mut plan = planner(&facts);
         if plan.exit_code() != 0 && !self.spec.is_adopted {
@@ -174,7 +174,7 @@ impl Ground {
     }
 }
 
-/// The directory for what `hatui provision` remembers on this host.
+/// The directory for the state of `hatui provision` on this host.
 fn own_folder() -> Result<PathBuf, UserError> {
     let folder = state_folder().ok_or_else(|| UserError::outside("no home directory", "", "set XDG_STATE_HOME"))?;
     let folder = folder.join("provision");

@@ -102,7 +102,7 @@ mod tests {
         Stamp::from_secs(1000 + second)
     }
 
-    /// Its view: current at `now`, unchanged since `since`.
+    /// The view of a node: current at `now`, unchanged since `since`.
     fn view(says: &Says<'_>, since: Stamp, now: Stamp) -> View {
         let mut view = View::new(Contact::Connected, since);
         let member = |(name, id): &(&str, u32)| Member { id: Some(NodeId(*id)), ..Member::named(name) };

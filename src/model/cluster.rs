@@ -47,7 +47,7 @@ pub struct Cluster {
     /// The last known DC, and the one before the last of these changes.
     dc: Option<NodeName>,
     dc_before: Option<NodeName>,
-    /// When a short change there and back was last left out.
+    /// When a short DC change that was reverted was last ignored.
     dc_returned: Option<Stamp>,
     log: EventLog,
     /// Whether the log already contains the history.
@@ -74,7 +74,7 @@ impl Cluster {
         &self.views
     }
 
-    /// The combined picture, as of the last [`refresh`](Self::refresh).
+    /// The combined cluster state, as of the last [`refresh`](Self::refresh).
     pub fn picture(&self) -> &Picture {
         &self.picture
     }
@@ -121,7 +121,7 @@ impl Cluster {
         &self.log
     }
 
-    /// Whether the cluster is split. While a membership changes, the picture also has several partitions for a moment.
+    /// Whether the cluster is split. While a membership changes, the cluster state also has several partitions for a moment.
     pub fn is_split(&self) -> bool {
         self.findings.iter().any(|finding| finding.key.rule == "split-cluster")
     }
@@ -158,7 +158,7 @@ impl Cluster {
         }
     }
 
-    /// Adds an observation. The picture changes with the next [`refresh`](Self::refresh).
+    /// Adds an observation. The cluster state changes with the next [`refresh`](Self::refresh).
     pub fn apply(&mut self, observation: &Observation) {
         let view = self
             .views
@@ -312,7 +312,7 @@ impl Cluster {
         }
     }
 
-    /// Keeps since when facts differ between the nodes.
+    /// Records since when facts differ between the nodes.
     fn note_differences(&mut self, now: Stamp) {
         let mut differing = differing(&self.facts, &self.views, now);
         differing.retain(|key| !key.is_own());

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use super::{NodeName, PacemakerStatus, ResourceId, Role, places_of};
 
-/// How long such a status is held back, and so the longest time that it can hide an outage.
+/// How long an incomplete status is held back, and so the longest time that it can hide an outage.
 pub(super) const HELD: Duration = Duration::from_secs(5);
 
 impl PacemakerStatus {
@@ -23,13 +23,13 @@ impl PacemakerStatus {
             let Some(now) = after.get(id) else { return false };
             let (before, now) = (nodes_of(before), nodes_of(now));
             let lacks = |node: &NodeName| there.contains(node) && self.has_done(id, node) && !next.has_done(id, node);
-            // One that already runs elsewhere was really moved.
+            // A resource that already runs elsewhere was really moved.
             now.is_subset(&before) && before.difference(&now).any(|node| lacks(node))
         })
     }
 
-    /// Whether it can be such a status although there is none to compare it with: resources should run, none does, and none ever
-    /// did.
+    /// Whether this status may be incomplete, without an earlier one to compare it with: resources should run, none does, and
+    /// none ever did.
     pub(super) fn is_blank(&self) -> bool {
         self.operations.is_empty()
             && self.primitives().all(|part| part.on.is_empty())

@@ -56,7 +56,7 @@ impl DrbdSetting {
 
     /// Whether the value in force is another one than that of the file.
     pub fn differs(&self) -> bool {
-        // The file names a resource there, the kernel a device.
+        // For `resync-after` the file names a resource, the kernel a device.
         self.in_force.name != "resync-after"
             && self.file.as_ref().is_none_or(|file| !is_same(file, &self.in_force.value))
     }

@@ -111,7 +111,7 @@ pub enum Fact {
 }
 
 impl Fact {
-    /// Whether the node reports that it does not know: that contradicts no other node.
+    /// Whether the node reports the state as unknown: that contradicts no other node.
     pub fn is_ignorance(&self) -> bool {
         matches!(self, Self::Word(word) if matches!(word.as_str(), "DUnknown" | "Unknown" | "unknown" | "Consistent"))
     }
@@ -215,7 +215,7 @@ fn link_facts(view: &View, me: &NodeName, facts: &mut BTreeMap<FactKey, Fact>) {
     }
 }
 
-/// The name of the node with this id, as `view` knows it.
+/// The name of the node with this id, from the data in `view`.
 pub(super) fn known_name(view: &View, id: NodeId) -> Option<NodeName> {
     let member = || view.status()?.members.iter().find(|member| member.id == Some(id)).map(|member| &member.name);
     let voter = || view.quorum.as_ref()?.value.members.iter().find(|voter| voter.id == id).map(|voter| &voter.name);

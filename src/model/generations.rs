@@ -89,7 +89,7 @@ pub fn compare(a: &Generations, b: &Generations) -> Relation {
 }
 
 impl Relation {
-    /// The same, from the other copy.
+    /// The relation as seen from the other copy.
     #[must_use]
     pub fn reversed(self) -> Self {
         match self {
@@ -99,7 +99,7 @@ impl Relation {
         }
     }
 
-    /// What it means for the copies on two nodes, in one clause.
+    /// Describes the relation of the copies on two nodes, in one clause.
     pub fn explain(self, a: &NodeName, b: &NodeName) -> String {
         match self {
             Self::Equal => format!("{a} and {b} have the same generation of the data"),
@@ -166,7 +166,7 @@ mod tests {
             "E5A4D39D1E5DA108:0000000000000000:E5A4D39D1E5DA108:0000000000000000",
             Relation::AheadOf,
         );
-        // The kernel's own words about these two: target-use-bitmap by rule=bitmap-peer.
+        // The kernel logs for these two: target-use-bitmap by rule=bitmap-peer.
         check(
             "444730D8B657D27E:0000000000000000:077A883108368B6E:CC8A88060AC56C92",
             "312D77742A894E5B:444730D8B657D27F:1C40BB213B9ECB1C:077A883108368B6E",

@@ -95,7 +95,7 @@ impl EventLog {
         for (key, reported) in changes {
             if let Some((pair, word)) = of_pair(key, &reported.fact) {
                 let known = self.told.insert(pair, word.clone());
-                // Each end that gives up is an event.
+                // Each end that becomes StandAlone is an event.
                 if word != "StandAlone" && known == Some(word) {
                     continue;
                 }

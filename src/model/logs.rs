@@ -1,4 +1,4 @@
-//! Log lines and resource parameters. Both are read on demand and are not part of the picture.
+//! Log lines and resource parameters. Both are read on demand and are not part of the cluster state.
 
 use std::collections::BTreeMap;
 

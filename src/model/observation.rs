@@ -34,7 +34,7 @@ macro_rules! facts {
             Contact(Contact),
             /// A feed started: new data replaces the data of its last run.
             Hello(Feed, Identity),
-            /// A sign of life from a feed.
+            /// A heartbeat of a feed.
             Beat(Feed),
             /// A feed ended, with the reason.
             Ended(Feed, Text),

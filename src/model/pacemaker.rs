@@ -266,7 +266,7 @@ pub struct FenceEvent {
     pub origin: Option<NodeName>,
     /// When it ended, by the clock of the delegate, as text.
     pub completed: Option<Text>,
-    /// The same in seconds since 1970.
+    /// When it ended, in seconds since 1970.
     pub completed_epoch: Option<u64>,
     /// Why it failed; reported since Pacemaker 2.1.3.
     pub reason: Option<Text>,

@@ -1,4 +1,4 @@
-//! The picture: the combined state of the cluster from the data of all nodes.
+//! The combined state of the cluster from the data of all nodes.
 
 use core::cmp::Reverse;
 use core::time::Duration;
@@ -234,7 +234,7 @@ fn partitions(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<Partition> {
 
 /// How long a newer status from another node is preferred to that of the DC.
 const NEWS: Duration = Duration::from_secs(2);
-/// The same, at most, if the DC is slow.
+/// The longest time that a newer status from another node is preferred, if the DC is slow.
 const SLOWEST: Duration = Duration::from_secs(15);
 /// How much later than the query of the DC the query of another node must begin to count as newer.
 const ECHO: Duration = Duration::from_millis(100);
@@ -257,7 +257,7 @@ fn source(views: &BTreeMap<NodeKey, View>, shown: Option<&NodeKey>, now: Stamp) 
     let since = |view: &View| view.pacemaker.as_ref().map(|said| said.since);
     let has_quorum = |view: &View| match view.status().map(|status| &status.dc) {
         Some(Dc::Node { with_quorum, .. }) => *with_quorum == Some(true),
-        // During an election only Corosync knows the quorum.
+        // During an election only Corosync reports the quorum.
         Some(Dc::None) => view.quorum.as_ref().is_some_and(|said| said.value.quorate == Some(true)),
         Some(Dc::Unknown) | None => false,
     };
@@ -354,7 +354,7 @@ fn links(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<LinkRow> {
         let (Some(me), Some(links)) = (view.name(), &view.links) else { continue };
         for link in &links.value {
             for (id, state) in &link.peers {
-                // A node that has just booted does not know the names of the others yet.
+                // A node that has just booted has no names for the others yet.
                 let named = |view| known_name(view, *id);
                 let Some(peer) = named(view).or_else(|| views.values().find_map(named)) else { continue };
                 let first = *me < peer;

@@ -1,4 +1,4 @@
-//! What hatui remembers about replication: how resyncs and verifies went on, and when copies were last equal.
+//! The history of replication: the progress of resyncs and verifies, and when copies were last equal.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,7 +17,7 @@ const SHORTEST_MS: u64 = 2000;
 /// less: DRBD 8.4 counts small resyncs in large steps.
 const AGAIN: u16 = 1000;
 
-/// The past of replication. It stays while a resource is not reported.
+/// The history of replication. It is kept while a resource is not reported.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Progress {
     /// Each volume between each two nodes, by resource.
@@ -37,14 +37,14 @@ struct Past {
     run: Option<Run>,
 }
 
-/// A resync or verify, as it went on.
+/// The progress of one resync or verify over time.
 #[derive(Debug, Clone)]
 struct Run {
     verify: bool,
     source: NodeName,
-    /// Whether hatui saw its start.
+    /// Whether its start was observed.
     is_whole: bool,
-    /// The data to go at its start, in KiB.
+    /// The data left at its start, in KiB.
     total_kib: u64,
     done: Option<u16>,
     /// The data left in KiB, oldest first: the last 30 s, but at least two values.
@@ -53,7 +53,7 @@ struct Run {
 }
 
 impl Progress {
-    /// Completes the picture with what was seen before, and remembers it.
+    /// Completes the DRBD resources with values from the history, and updates the history.
     pub(super) fn follow(&mut self, replicas: &mut [ReplicaSet], now: Stamp) {
         if self.pasts.len() > RESOURCES {
             let known: BTreeSet<&DrbdName> = replicas.iter().map(|replica| &replica.name).collect();
@@ -95,7 +95,7 @@ impl Progress {
 }
 
 impl Past {
-    /// `known`: whether the pair was seen before.
+    /// Updates the pair and its history. `known`: whether the pair was observed before.
     fn follow(&mut self, pair: &mut Pair, copies: &[Copy], sync: Option<&mut Sync>, known: bool, now: Stamp) {
         if pair.is_equal(copies) {
             self.equal_at = Some(now);
@@ -108,7 +108,7 @@ impl Past {
             run.follow(sync, now);
             self.run = Some(run);
         } else if self.run.take().is_some_and(|run| run.verify) {
-            // It ends early if the connection is lost.
+            // A verify ends early if the connection is lost.
             let ended = |state: &Replication| *state == Replication::Established;
             let whole = pair.reports().any(|(.., says)| says.replication.as_ref().is_some_and(ended));
             let found_kib = pair.reports().filter_map(|(.., says)| says.out_of_sync_kib).max().filter(|_| whole);
@@ -139,7 +139,7 @@ impl Run {
         self.verify == sync.verify && self.source == sync.source && !fell && !begins
     }
 
-    /// Completes a resync or verify: progress, average rate, time left, and since when it stands still.
+    /// Completes a resync or verify: progress, average rate, time left, and since when it has made no progress.
     fn follow(&mut self, sync: &mut Sync, now: Stamp) {
         if let Some(left) = sync.left_kib {
             self.note(left, sync, now);

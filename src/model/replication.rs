@@ -92,7 +92,7 @@ pub struct Peer {
     pub connection: Option<ConnectionState>,
     /// The role of the peer.
     pub role: Option<DrbdRole>,
-    /// The writes on their way to the peer, in KiB; DRBD 8.4 does not report it.
+    /// The writes in flight to the peer, in KiB; DRBD 8.4 does not report it.
     pub in_flight_kib: Option<u64>,
     /// Whether DRBD reported a split brain since they were last connected. Only events contain it.
     pub split: bool,

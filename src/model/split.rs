@@ -94,7 +94,7 @@ pub enum Loss {
     NoCopy(u32),
 }
 
-/// A way out of a split brain.
+/// One way to resolve a split brain.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Choice {
     /// The node whose data is kept.
@@ -188,7 +188,7 @@ impl ReplicaSet {
 }
 
 impl Cluster {
-    /// What a node last reported about its copies of a DRBD resource; `None`: it was not asked, or the copies
+    /// What a node last reported about its copies of a DRBD resource; `None`: it was not queried, or the copies
     /// became equal or different since.
     pub fn copy_report(&self, node: &NodeName, name: &DrbdName) -> Option<&CopyReport> {
         let view = self.views().values().find(|view| view.name() == Some(node))?;
@@ -211,7 +211,7 @@ impl Cluster {
         let read = report.side(peer, volume.number);
         let mut reports = volume.pairs.iter().flat_map(Pair::reports);
         let now = reports.find(|(by, of, _)| *by == node && *of == peer).and_then(|(.., now)| now.out_of_sync_kib);
-        // Its first write without the peer began a new generation.
+        // The first write of the node without the peer began a new generation.
         let was_writing = report.status.role == Some(DrbdRole::Primary) && read.changed_kib > Some(0);
         let generations = read.generations.filter(|_| was_writing || now <= read.changed_kib);
         Side { generations, changed_kib: read.changed_kib.map(|read| read.max(now.unwrap_or(0))) }
@@ -244,7 +244,7 @@ impl Cluster {
         !tie.split_reported && relations.len() == replica.volumes.len() && relations.iter().all(follows)
     }
 
-    /// The ways out of a split brain, by the node that is kept. With more than two copies, only those that discard one.
+    /// The ways to resolve a split brain, by the node that is kept. With more than two copies, only those that discard one.
     pub fn choices(&self, replica: &ReplicaSet) -> Vec<Choice> {
         let mut holders: Vec<&NodeName> = replica.holders().into_iter().collect();
         // Of several connected nodes, the Primary stands for all.

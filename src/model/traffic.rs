@@ -71,7 +71,7 @@ impl Meter {
                 return;
             }
             let millis = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
-            // It starts again at 0 with a new connection or disk.
+            // The counter restarts at 0 with a new connection or disk.
             self.kib_s = told.saturating_sub(before).saturating_mul(1000) / millis;
         }
         self.value = Some((told, at));

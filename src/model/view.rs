@@ -191,7 +191,7 @@ impl View {
             Seen::Ended(feed, why) => {
                 self.ended.insert(*feed, Stamped { value: why.clone(), since: at });
             }
-            // It was sent before the node switched to headers.
+            // This status was sent before the node switched to headers.
             Seen::Pacemaker(_) | Seen::NoPacemaker(_) if self.headers_only => {}
             Seen::Pacemaker(status) => {
                 let was_collected = self.collected.take().is_some();
@@ -258,8 +258,8 @@ impl View {
         }
     }
 
-    /// Without permission for `crm_mon` there is none for `cibadmin`, which then reports no connection (102), as if
-    /// Pacemaker was stopped.
+    /// Marks other Pacemaker tools as denied too. Without permission for `crm_mon` there is none for `cibadmin`, which then
+    /// reports no connection (102), as if Pacemaker was stopped.
     fn believe_refusals(&mut self) {
         let refused = |failing: &Failing| failing.value.kind == TroubleKind::Denied;
         let told = self.failing.iter().find(|((feed, _), said)| *feed == Feed::Pacemaker && refused(said));

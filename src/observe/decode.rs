@@ -44,7 +44,7 @@ pub struct FeedDecoder {
     frames: WatchFrames,
     /// The DRBD state so far: `/proc/drbd` has only minor numbers, which the events assign to volumes.
     drbd: Arc<DrbdStatus>,
-    /// Whether it is incomplete: a dump is missing or in progress.
+    /// Whether the DRBD state is incomplete: a dump is missing or in progress.
     dumping: bool,
     /// Whether the limits for DRBD resources were exceeded.
     crowded: bool,
@@ -53,9 +53,9 @@ pub struct FeedDecoder {
     local: Option<NodeId>,
     /// The last lines of `events2`, for the raw view.
     lines: Vec<u8>,
-    /// Their number.
+    /// The number of `events2` lines received so far.
     lines_seen: u64,
-    /// The command that prints them.
+    /// The command that prints these lines.
     streamed: &'static str,
 }
 
@@ -382,7 +382,7 @@ impl FeedDecoder {
         match events2::parse_line(line) {
             Err(error) => each(self.unreadable(&error, at)),
             Ok(events2::Line::DumpEnd) => {
-                // Without resources, this is all of it.
+                // Without resources, a dump consists of this line only.
                 if !self.dumping {
                     self.begin_dump();
                 }

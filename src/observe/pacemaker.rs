@@ -63,7 +63,7 @@ fn versions_differ(members: &[Member]) -> bool {
     sets.any(|set| Some(set) != first)
 }
 
-/// The trouble if a status is empty, because Pacemaker has just started and no DC is elected yet.
+/// The error if a status is empty, because Pacemaker has just started and no DC is elected yet.
 ///
 /// The CIB then contains only the configuration. `crm_mon` shows every node as UNCLEAN or OFFLINE, including its own, and
 /// every resource as stopped. In a later election, active nodes stay online.
@@ -131,7 +131,7 @@ pub(super) fn member(node: &crm_mon::Node<'_>) -> Option<Member> {
         unclean: node.unclean,
         health: node.health.as_deref().and_then(Health::named),
         shutdown: node.shutdown,
-        // Pacemaker does not keep it for remote nodes.
+        // Pacemaker does not keep `expected_up` for remote nodes.
         expected_up: node.expected_up.filter(|_| kind == NodeKind::Member),
         resources_running: node.resources_running,
         feature_set: text(node.feature_set.as_ref()),
@@ -168,7 +168,7 @@ pub(super) fn item(resource: &crm_mon::Resource<'_>) -> Option<Item> {
     })
 }
 
-/// `place`: its number, if it has none itself.
+/// Converts a replica of a bundle. Its position is its number if it has no numeric id.
 fn replica((replica, place): (&crm_mon::Resource<'_>, u32)) -> Replica {
     let number = replica.id.as_ref().and_then(|id| id.parse().ok()).unwrap_or(place);
     Replica { number, members: primitives(replica) }

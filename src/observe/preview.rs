@@ -94,7 +94,7 @@ fn base(id: &str) -> ResourceId {
     }
 }
 
-/// `how`: the mode of `crm_simulate`. Only `simulate` prints the resulting state.
+/// Converts the output of `crm_simulate` in the given mode. Only the mode `simulate` prints the resulting state.
 fn simulation(found: &simulate::Simulation<'_>, how: Option<&str>) -> Simulation {
     let mut told = Simulation { status_stays: how != Some("simulate"), ..Simulation::default() };
     if how == Some("text") {

@@ -211,7 +211,7 @@ mod tests {
         for (raw, clean) in cases {
             assert_eq!(redact(raw), clean);
         }
-        // The one list is the parser's.
+        // The list of secret names is shared with the parser.
         for name in ["bypass_password", "authkey", "pin", "snmp-priv-key", "login_pwd"] {
             let raw = format!("<nvpair name=\"{name}\" value=\"hunter2\"/>");
             assert!(!redact(&raw).contains("hunter2"), "{name}");
@@ -220,7 +220,7 @@ mod tests {
 
     #[test]
     fn values_of_secret_options_are_hidden_to_their_end() {
-        // What stands between two bars is the secret.
+        // The text between two bars is the secret.
         for marked in [
             "Command 'drbdsetup-84 connect r0 --protocol=C --shared-secret=|hunter2|' terminated with exit code 10\n",
             "Command 'drbdsetup-84 connect r0 --shared-secret=|it's 2 -- x|' terminated with exit code 10\n",

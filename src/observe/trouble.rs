@@ -2,7 +2,7 @@
 
 use crate::model::{PERMIT, Text, Trouble, TroubleKind};
 
-/// The trouble of a tool with this exit code and error output.
+/// Classifies the failure of a tool by its exit code and error output.
 ///
 /// Exit codes: Pacemaker 2.1 (4 and 77 privileges, 102 not connected), shells and `timeout` (124, 127, 137). Messages:
 /// Corosync's `API error 11` (access) and `2` (no daemon).
@@ -68,7 +68,7 @@ pub fn permit_reading(output: &[u8]) -> &'static str {
     if denied { "; fix: install the rules of `hatui sudoers --preview` on each node" } else { "" }
 }
 
-/// The trouble behind the error of ssh for a failed or lost connection to `host`.
+/// Classifies the error of ssh for a failed or lost connection to `host`.
 pub fn connection_trouble(host: &str, words: &str) -> Trouble {
     let said = words.to_ascii_lowercase();
     let any = |parts: &[&str]| parts.iter().any(|part| said.contains(part));

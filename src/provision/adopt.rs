@@ -16,7 +16,7 @@ use super::plan::{Level, Planner};
 use super::{Facts, Machine, Seen, Spec};
 use crate::observe::read_fence_setup;
 
-/// Whether a machine belongs to a cluster that hatui did not make. The package of Corosync brings one on the loopback address.
+/// Whether a machine belongs to a cluster that hatui did not make. The Corosync package's default cluster does not count.
 pub(super) fn is_foreign(machine: &Machine) -> bool {
     let is_real =
         |node: &BTreeMap<String, String>| node.get("ring0_addr").is_some_and(|address| address != "127.0.0.1");
@@ -35,7 +35,7 @@ pub(super) fn fstab<'a>(machine: &'a Machine, mount: &str) -> Option<&'a str> {
     lines.find(|line| line.split_whitespace().nth(1) == Some(mount))
 }
 
-/// Why the machines that were read cannot be described as one cluster, and what helps.
+/// Why the machines that were read cannot be described as one cluster, and the fix.
 pub fn adoption_obstacle(facts: &Facts) -> Option<(String, String)> {
     let machines: Vec<_> = facts.nodes.iter().filter_map(Seen::read).collect();
     machines.iter().find_map(|machine| {
@@ -96,7 +96,7 @@ pub(super) fn compare(planner: &mut Planner<'_>) {
     planner.check(Level::Note, None, "adopted: hatui compares this cluster with its file, and never changes it", "");
 }
 
-/// The resources and constraints, except those that come and go.
+/// The resources and constraints, without temporary constraints.
 fn configured<'c, 'a>(cib: &'c Entry<'a>) -> impl Iterator<Item = &'c Entry<'a>> {
     let constraints = cib.all("constraints").into_iter().flat_map(|all| &all.children);
     let lasts = |one: &&Entry<'_>| {
@@ -105,7 +105,7 @@ fn configured<'c, 'a>(cib: &'c Entry<'a>) -> impl Iterator<Item = &'c Entry<'a>>
     cib.all("primitive").into_iter().chain(constraints.filter(lasts))
 }
 
-/// Shows what operators did in a cluster that hatui made.
+/// Reports the manual changes in a cluster that hatui made.
 pub(super) fn show_own(planner: &mut Planner<'_>) {
     let files = planner
         .machines

@@ -1,7 +1,7 @@
 //! Carries out a plan: facts → plan → steps of the first phase → facts → … until nothing is left. A state machine without I/O.
 //!
 //! Each phase is verified by the next facts, and a run that was interrupted continues in the same way. A step with an unknown
-//! result is never repeated blindly: the facts tell whether it still runs and whether it took effect.
+//! result is never repeated blindly: the facts show whether it still runs and whether it took effect.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ use crate::wire::{Exit, NodeKey, Stamp};
 /// The pause before the machines are read again.
 const PAUSE: Duration = Duration::from_secs(5);
 
-/// That pause after a long wait.
+/// The longest pause between two readings, reached after a long wait.
 const LONGEST_PAUSE: Duration = Duration::from_mins(1);
 
 /// How often a step is tried in one run.
@@ -43,12 +43,12 @@ pub enum ApplyOrder {
     },
 }
 
-/// How it ended.
+/// The result of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Outcome {
     /// Nothing is left to do.
     Done,
-    /// The plan was refused, or what is left needs the operator: the checks tell why.
+    /// The plan was refused, or what is left needs the operator: the checks give the reasons.
     Refused(Vec<Check>),
     /// A machine cannot be read, or still runs a step, with the reason.
     Unknown(String),
@@ -90,7 +90,7 @@ pub struct Apply {
 /// What is waited for before the next plan.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Wait {
-    /// An answer that a busy machine owes.
+    /// A fact that a busy machine has not reported yet.
     Answer,
     /// A machine that cannot be read: it may be starting.
     Machine,
@@ -111,7 +111,7 @@ impl Wait {
 enum State {
     /// The machines are being read.
     Reading,
-    /// They are read again at this time.
+    /// The machines are read again at this time.
     Waiting(Stamp),
     /// The steps of a phase run.
     Running(Box<Running>),
@@ -267,7 +267,7 @@ impl Apply {
         }
     }
 
-    /// Passes the end of a step. `said`: the end of its output, without secrets.
+    /// Handles the end of a step. `said`: the end of its output, without secrets.
     pub fn ended(&mut self, tag: RunTag, exit: &Exit, said: &str, now: Stamp) -> Vec<ApplyOrder> {
         let State::Running(running) = &mut self.state else { return Vec::new() };
         let is_it = |stage: &Stage| matches!(stage, Stage::Running { tag: out, .. } if *out == tag);
@@ -276,7 +276,7 @@ impl Apply {
         let result = Ended { exit, stdout: b"", message: said }.words();
         let is_known = match exit {
             Exit::Code(code) => !CHANGED.contains(code),
-            // It changes nothing.
+            // Waiting for ssh changes nothing, so its timeout is a known result.
             Exit::TimedOut => step.job == Job::Connect,
             _ => false,
         };
@@ -294,7 +294,7 @@ impl Apply {
         self.go_on(orders, now)
     }
 
-    /// Passes the time. Call it every second or so.
+    /// Advances the time. Call it about once a second.
     pub fn tick(&mut self, now: Stamp) -> Vec<ApplyOrder> {
         match self.state {
             State::Waiting(next) if now >= next => {
@@ -354,7 +354,7 @@ impl Apply {
         Vec::new()
     }
 
-    /// The end; `None`: not yet.
+    /// The result; `None`: the run has not ended.
     pub fn outcome(&self) -> Option<&Outcome> {
         if let State::Over(outcome) = &self.state { Some(outcome) } else { None }
     }
@@ -419,7 +419,7 @@ fn deadline(step: &Step) -> Duration {
     least.max(step.lasts * 10).max(Duration::from_mins(10))
 }
 
-/// What a wait for other nodes needs from the network, for the end of its failure. A firewall between them shows only then.
+/// The firewall hint for the error of a wait for other nodes. A firewall between them is noticed only at this point.
 fn ports(job: &Job) -> &'static str {
     let Job::Await(_, argv) = job else { return "" };
     match argv.program() {
@@ -444,7 +444,7 @@ fn not_shown(job: &Job) -> String {
     }
 }
 
-/// What a run asks about its steps. Only the next facts tell whether a step took effect.
+/// The checks for the step runner. Only the next facts show whether a step took effect.
 struct Judge(Stamp);
 
 impl Checks<usize> for Judge {

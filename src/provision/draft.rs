@@ -1,4 +1,4 @@
-//! The cluster file as its owner writes it: text only, checked by [`super::Spec::of`].
+//! The cluster file as the user writes it: text only, checked by [`super::Spec::of`].
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! The owner's permission to use a disk that is not blank: to erase it, or to import its file system.
+//! The user's permission to use a disk that is not blank: to erase it, or to import its file system.
 
 use core::fmt;
 use core::time::Duration;
@@ -85,7 +85,7 @@ pub fn plan_erasing(spec: &Spec, facts: &Facts, allowed: &[Erasure]) -> Plan {
             if copies.iter().any(|copy| copy.path == disk.path) {
                 refusals.extend(is_asked_for.then(|| refuse_copy(&erasure, disk)));
             } else if disk.is_imported || !disk.used.is_empty() || !is_readable {
-                // The planner names the obstacle.
+                // The planner reports the obstacle.
             } else if allowed.contains(&erasure) {
                 erased.push((at, disk.clone()));
                 disk.signatures.clear();
@@ -132,7 +132,7 @@ fn refuse_without_uuid(erasure: &Erasure, disk: &Disk) -> Check {
     refusal(erasure, what, format!("if nobody needs its present data: --erase {erasure}"))
 }
 
-/// What allows erasing a disk that the cluster file names.
+/// The note with the option that allows erasing a disk of the cluster file.
 fn offer(erasure: Erasure, disk: &Disk) -> Check {
     let what = format!("{} can be erased if nobody needs its data: {}", disk.path, disk.signatures.join(", "));
     let has_files = disk.signatures.iter().any(|found| matches!(found.as_str(), "ext4" | "xfs"));

@@ -40,7 +40,7 @@ impl Facts {
         }
     }
 
-    /// Adds what was seen of a machine that is no libvirt host. Nodes are added in their order.
+    /// Adds the report of a machine that is not a libvirt host. Nodes are added in their order.
     pub fn add(&mut self, place: Place, seen: Seen<Machine>) {
         if let Place::Node(_) = place { self.nodes.push(seen) } else { drop(self.others.insert(place, seen)) }
     }
@@ -68,12 +68,12 @@ pub struct KeyPair {
     pub public: String,
 }
 
-/// A machine, as far as it can be seen.
+/// The result of reading a machine.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Seen<T> {
-    /// It does not exist yet, or is off.
+    /// The machine does not exist yet, or is off.
     Absent,
-    /// It could not be read, with the reason.
+    /// The machine could not be read, with the reason.
     Unread(String),
     /// Its report.
     Read(Box<T>),
@@ -208,13 +208,13 @@ pub struct Address {
 pub struct Disk {
     /// Its name in `/dev`: `/dev/vdb`.
     pub path: String,
-    /// Its lasting name in `/dev/disk/by-id`; empty if it has none.
+    /// Its persistent name in `/dev/disk/by-id`; empty if it has none.
     pub link: String,
     /// Its other names: `/dev/vg/store`.
     pub aliases: Vec<String>,
     /// The size of the file system on an unused disk in bytes; 0: none or unknown.
     pub filled: u64,
-    /// Whether its owner allowed that its file system becomes that of a volume. No machine reports this.
+    /// Whether the user allowed importing its file system into a volume. No machine reports this.
     pub is_imported: bool,
     /// The serial number of the disk; empty if it has none.
     pub serial: String,
@@ -226,7 +226,7 @@ pub struct Disk {
     pub signatures: Vec<String>,
     /// The UUIDs of those signatures that have one, by signature.
     pub uuids: BTreeMap<String, String>,
-    /// Who uses it: mount points, the devices on it, `boot-loader`; `read-only` if nobody can.
+    /// What uses it: mount points, the devices on it, `boot-loader`; `read-only` if it cannot be written.
     pub used: Vec<String>,
 }
 
@@ -284,7 +284,7 @@ pub struct Drbd {
     pub replicas: BTreeMap<String, Replica>,
 }
 
-/// The copy of a DRBD resource on one machine, in DRBD's words. Empty: unknown, because it is down.
+/// The copy of a DRBD resource on one machine, with DRBD's state names. Empty: unknown, because it is down.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Replica {
     /// The format of its metadata: 8 or 9; 0: none or unknown.

@@ -47,7 +47,7 @@ impl Place {
 pub enum Job {
     /// Run a command, with this standard input.
     Run(Argv, Input),
-    /// The same, if the disk is still as it was planned. The only way to write to a disk.
+    /// Run a command, if the disk is still as it was planned. The only way to write to a disk.
     Erase(Blank, Argv),
     /// Install packages without starting their daemons.
     Install(Vec<String>),
@@ -113,7 +113,7 @@ pub struct Blank {
     pub size: u64,
     /// Its serial number; empty if it has none.
     pub serial: String,
-    /// The signatures on it, in the order of the report, each with its UUID if it has one: `ext4=UUID`. Empty unless its owner
+    /// The signatures on it, in the order of the report, each with its UUID if it has one: `ext4=UUID`. Empty unless the user
     /// confirmed them.
     pub signatures: Vec<String>,
     /// Whether the data on it stays: only DRBD's metadata is written.
@@ -153,7 +153,7 @@ impl fmt::Debug for Input {
     }
 }
 
-/// The command that does a job on a machine. `words` describe the step there while it runs. Its input follows on standard
+/// The command that does a job on a machine. `words` describes the step there while it runs. Its input follows on standard
 /// input. `None`: [`Job::Connect`] has no command.
 pub fn step_argv(words: &str, job: &Job) -> Option<Argv> {
     let program = node_program("hatui-step", PROGRAM).arg(words);

@@ -94,9 +94,9 @@ pub struct Check {
     pub section: Section,
     /// The node; `None`: the cluster or the libvirt host.
     pub node: Option<String>,
-    /// What is wrong, with the fact that proves it: `disk /dev/vdb is not blank: ext4, mounted on /data`.
+    /// What is wrong, with the evidence: `disk /dev/vdb is not blank: ext4, mounted on /data`.
     pub what: String,
-    /// What would allow it, or what helps.
+    /// The fix, or what would allow the change.
     pub fix: String,
 }
 
@@ -105,7 +105,7 @@ pub struct Check {
 pub enum Level {
     /// A machine could not be read: nothing is known, and nothing is done.
     Unread,
-    /// Nothing is done until it is solved.
+    /// Nothing is done until the problem is solved.
     Refused,
     /// The steps interrupt a service that runs.
     Downtime,
@@ -113,9 +113,9 @@ pub enum Level {
     Critical,
     /// An adopted cluster differs from its file.
     Drift,
-    /// It is done, but the owner should know.
+    /// The plan can run, but the user should be warned.
     Warning,
-    /// A choice that was made for the owner.
+    /// A choice that hatui made for the user.
     Note,
 }
 
@@ -213,7 +213,7 @@ impl<'a> Planner<'a> {
         Self { spec, facts, machines, barrier: 0, is_stopping: false, plan: Plan::default(), phase, section }
     }
 
-    /// The node whose Pacemaker answers for the cluster; `None`: it runs nowhere.
+    /// The node whose Pacemaker status is used for the cluster; `None`: Pacemaker runs nowhere.
     fn leader(&self) -> Option<usize> {
         let online = self.spec.each().rev().filter(|at| !self.machines[*at].online.is_empty());
         online.max_by_key(|at| (self.machines[*at].quorate, self.machines[*at].online.len()))
@@ -227,7 +227,7 @@ impl<'a> Planner<'a> {
     /// The configuration of Pacemaker as XML; empty: there is none.
     pub(super) fn cib(&self) -> &str {
         let leader = self.leader().and_then(|at| self.machines[at].cib.as_deref());
-        // That of a node that never joined is almost empty.
+        // The CIB of a node that never joined is almost empty.
         let longest = || self.machines.iter().filter_map(|machine| machine.cib.as_deref()).max_by_key(|cib| cib.len());
         leader.filter(|cib| cib.contains("<primitive")).or_else(longest).unwrap_or_default()
     }

@@ -1,4 +1,4 @@
-//! The proof: tests of the failover on the real cluster, one after the other. A state machine without I/O.
+//! The failover test: a sequence of tests on the real cluster. A state machine without I/O.
 //!
 //! A test begins only while the cluster is healthy, and its result counts when the cluster is healthy again. Meanwhile records
 //! are written to the replicated volume: the last one that was on the disk must be found after each failover.
@@ -25,7 +25,7 @@ pub use steps::writer_argv;
 /// The longest wait for a healthy cluster. An emulated machine needs minutes to start.
 const LIMIT: Duration = Duration::from_mins(15);
 
-/// The pause between two looks at the machines themselves.
+/// The pause between two direct checks of the machines.
 const PAUSE: Duration = Duration::from_secs(5);
 
 /// After this time, a machine without power is turned on, if the cluster did not do it.
@@ -50,7 +50,7 @@ pub enum ProofOrder {
     Write(usize),
 }
 
-/// News for [`Proof::hear`].
+/// An event for [`Proof::hear`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ProofNews {
     /// An action or step ended: what was not as expected (empty: nothing), or why it failed.
@@ -65,7 +65,7 @@ pub enum ProofNews {
     Silent(String),
 }
 
-/// How a proof ended.
+/// The result of a failover test.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ProofOutcome {
     /// All tests that could run are passed.
@@ -127,15 +127,15 @@ impl Records {
 
 #[derive(Debug)]
 enum Stage {
-    /// It waits for a healthy cluster.
+    /// Waiting for a healthy cluster.
     Settling,
-    /// It waits for the end of an order.
+    /// Waiting for the end of an order.
     Busy,
-    /// The machines themselves were looked at.
+    /// The machines were checked directly.
     Checked(Result<Vec<String>, String>),
 }
 
-/// The proof of a cluster.
+/// The failover test of a cluster.
 #[derive(Debug)]
 pub struct Proof {
     spec: Arc<Spec>,
@@ -151,11 +151,11 @@ pub struct Proof {
     /// Turns the target of the last power cut on again, if the cluster does not.
     on: Option<Box<Step>>,
     stage: Stage,
-    /// Since when it waits for a healthy cluster.
+    /// The start of the wait for a healthy cluster.
     since: Stamp,
-    /// What is missing for that.
+    /// What is missing for a healthy cluster.
     missing: String,
-    /// When to look at the machines again.
+    /// When to check the machines again.
     next_check: Stamp,
     /// The boot ids before the running test.
     boots: Vec<String>,
@@ -167,7 +167,7 @@ pub struct Proof {
 }
 
 impl Proof {
-    /// The proof with these parts. `facts`: the machines of the finished cluster.
+    /// A failover test with these parts. `facts`: the machines of the finished cluster.
     pub fn new(spec: Arc<Spec>, facts: Facts, parts: &[Part], now: Stamp) -> Self {
         let mut left = VecDeque::new();
         for at in 0..spec.volumes.len() {
@@ -203,12 +203,12 @@ impl Proof {
         &self.spec.volumes[self.volume]
     }
 
-    /// Takes the news of an order.
+    /// Handles an event that results from an order.
     pub fn hear(&mut self, news: ProofNews, at: Stamp) {
         match news {
             ProofNews::Ended(ended) => self.acted(ended, at),
             ProofNews::Checked(checked) => self.stage = Stage::Checked(checked),
-            // The writer on the volume before may still report.
+            // The writer on the previous volume may still report.
             ProofNews::Wrote(_) if self.volume > 0 && self.records.last.is_none() => {}
             ProofNews::Wrote(number) => self.records.wrote(number, at),
             ProofNews::Silent(why) => self.records.trouble = why,
@@ -259,7 +259,7 @@ impl Proof {
         self.is_cancelled = true;
     }
 
-    /// Decides what to do now. Call it after news, and every second or so.
+    /// Returns the next order, if any. Call it after each event, and about once a second.
     pub fn look(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<ProofOrder> {
         if self.outcome.is_some() || matches!(self.stage, Stage::Busy) {
             return None;
@@ -316,7 +316,7 @@ impl Proof {
         Ok(Some(ProofOrder::Check))
     }
 
-    /// Lets the records be written where the service runs. `Ok(None)`: they are.
+    /// Starts the writer on the node with the service, if needed. `Ok(None)`: it is writing.
     fn write(&mut self, active: usize, now: Stamp) -> Result<Option<ProofOrder>, String> {
         let records = &mut self.records;
         let started = records.writer.filter(|(at, _)| *at == active).map(|(_, started)| started);
@@ -376,21 +376,21 @@ impl Proof {
         Ok(())
     }
 
-    /// Begins the next test that is possible, or ends the proof.
+    /// Begins the next test that is possible, or ends the failover test.
     fn begin(&mut self, situation: Situation<'_>, active: usize) -> Option<ProofOrder> {
         if self.outcome.is_some() || self.is_cancelled {
             return None;
         }
         while let Some((volume, test)) = self.left.pop_front() {
             if volume != self.volume {
-                // Its writer starts first.
+                // The writer on the next volume starts first.
                 self.left.push_front((volume, test));
                 (self.volume, self.earlier, self.records) = (volume, self.records(), Records::default());
                 return None;
             }
             let target = test.target(&self.spec, self.volume(), active);
             let mut words = test.words(&self.spec, self.volume(), target);
-            // Their downtime is part of the result.
+            // The downtime of other services on the target is part of the result.
             let others =
                 self.spec.volumes.iter().filter(|other| test != Test::Move && other.name != self.volume().name);
             for other in others.filter(|other| health::active(&self.spec, &other.name, situation) == Some(target)) {
@@ -443,7 +443,7 @@ impl Proof {
         })
     }
 
-    /// How it ended; `None`: not yet.
+    /// The result; `None`: the failover test has not ended.
     pub fn outcome(&self) -> Option<&ProofOutcome> {
         self.outcome.as_ref()
     }
@@ -464,7 +464,7 @@ impl Proof {
         self.outcome == Some(ProofOutcome::Proved) && self.passed.iter().any(is_loss)
     }
 
-    /// The parts that were not asked for, or that the proof did not complete.
+    /// The parts that were not requested, or not completed.
     pub fn untested(&self) -> Vec<Part> {
         let open = || self.left.iter().map(|(_, test)| *test).chain(self.current.iter().map(|current| current.test));
         let is_open = |part: &Part| open().any(|test| part.tests(&self.spec, 0).contains(&test));
@@ -495,7 +495,7 @@ impl Proof {
         written.flat_map(|volume| volume.nodes.iter().map(|at| steps::clean(volume, *at))).collect()
     }
 
-    /// The exit code: 0 proved, 1 proved with warnings, 2 failed or cancelled, 3 unknown.
+    /// The exit code: 0 passed, 1 passed with warnings, 2 failed or cancelled, 3 unknown.
     pub fn exit_code(&self) -> u8 {
         match &self.outcome {
             Some(ProofOutcome::Proved) => u8::from(self.checks.iter().any(|check| check.level == Level::Warning)),

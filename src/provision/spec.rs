@@ -108,7 +108,7 @@ impl Spec {
         self.agents().flat_map(|agent| agent.parameters.iter().chain(agent.nodes.values().flatten()))
     }
 
-    /// The secrets among them.
+    /// The secrets among the fence parameters.
     pub fn secrets(&self) -> impl Iterator<Item = &Secret> {
         self.fence_parameters().filter_map(|(_, value)| if let Value::Secret(one) = value { Some(one) } else { None })
     }
@@ -286,7 +286,7 @@ pub struct Agent {
 }
 
 impl Agent {
-    /// The names of the parameter that tells an agent what to do.
+    /// The names of the parameter that selects the action of an agent.
     pub const ACTION: [&str; 2] = ["action", "option"];
 
     /// Its parameters for the device that targets a node.
@@ -299,7 +299,7 @@ impl Agent {
     pub fn outlet(&self, node: &str) -> Option<[Option<&Value>; 6]> {
         let all = self.parameters_of(node);
         let outlet = ["plug", "port", "ip", "ipaddr", "ipport", "target"].map(|name| all.get(name).copied());
-        // IPMI has no use for that name.
+        // IPMI does not use the name of the node.
         outlet.iter().take(if self.is_ipmi() { 4 } else { 2 }).any(Option::is_some).then_some(outlet)
     }
 
@@ -376,7 +376,7 @@ impl fmt::Display for Net {
     }
 }
 
-/// A wrong value in the cluster file.
+/// An invalid value in the cluster file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Wrong {
     /// Where: `node.1.address`. Lists count from 0.

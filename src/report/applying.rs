@@ -36,7 +36,7 @@ pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> V
     lines.into_iter().map(|line| cut(&line, width)).collect()
 }
 
-/// How long it took, in all and per phase: `6 min (machines 2 min, system 70 s)`.
+/// The duration of a run, in total and per phase: `6 min (machines 2 min, system 70 s)`.
 pub fn applied_text(apply: &Apply, now: Stamp) -> String {
     let times = apply.times(now);
     let all: Duration = times.iter().map(|(_, took)| *took).sum();

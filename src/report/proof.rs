@@ -90,7 +90,7 @@ fn headline(proof: &Proof) -> String {
     }
 }
 
-/// The same as JSON.
+/// The result of a failover test as JSON.
 pub fn proof_json(spec: &Spec, proof: &Proof, now: Stamp) -> String {
     let test = |test: &Passed| {
         json!({

@@ -22,12 +22,12 @@ pub fn provision_text(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
     text(&provision_lines(spec, facts, plan, true))
 }
 
-/// The same without commands and files, but with what is written to disks.
+/// The plan as text without commands and files, but with what is written to disks.
 pub fn provision_summary(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
     text(&provision_lines(spec, facts, plan, false))
 }
 
-/// The same as lines. Without `details`, commands and files are left out, but not what is written to disks.
+/// The plan as lines. Without `details`, commands and files are left out, but not what is written to disks.
 pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Vec<Line> {
     let steps = count(plan.steps.len(), "step");
     let of = |level| plan.checks.iter().filter(|check| check.level == level).count();
@@ -111,7 +111,7 @@ pub fn answer_lines(spec: &Spec, plan: &Plan) -> Vec<Line> {
     lines
 }
 
-/// The checks, each with what helps.
+/// The checks as text, each with its fix.
 pub fn checks_text(checks: &[Check]) -> String {
     text(&check_lines(checks))
 }
@@ -132,7 +132,7 @@ fn put(lines: &mut Vec<Line>, tone: Tone, text: &str) {
     lines.extend(text.lines().map(|line| Line::of(tone, Text::new(&line.replace('\t', "    ")).trim_end())));
 }
 
-/// The checks, each with what helps, as lines.
+/// The checks as lines, each with its fix.
 pub fn check_lines(checks: &[Check]) -> Vec<Line> {
     let mut lines = Vec::new();
     for check in checks {
@@ -144,7 +144,7 @@ pub fn check_lines(checks: &[Check]) -> Vec<Line> {
         };
         put(&mut lines, tone, &format!("{}: {node}{}", level(check.level), check.what));
         if !check.fix.is_empty() {
-            // Nothing is wrong after a note.
+            // A note reports no problem, so it has no `fix:` label.
             let label = if check.level == Level::Note { "" } else { "fix: " };
             put(&mut lines, Tone::Dim, &format!("  {label}{}", check.fix));
         }
@@ -289,7 +289,7 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
     format!("{told:#}\n")
 }
 
-/// The same format for an error before the plan.
+/// An error before the plan, in the JSON format of the plan.
 pub fn provision_error_json(failed: Failed<'_>) -> String {
     let told = json!({
         "hatui_provision": VERSION,

@@ -39,7 +39,7 @@ impl Clock {
         Self { base, started: Instant::now(), follows: false, speed: 1 }
     }
 
-    /// The same clock, `speed` times as fast: the demo does not last as long as reality.
+    /// This clock, `speed` times as fast: the demo runs faster than real time.
     #[must_use]
     pub fn faster(self, speed: u32) -> Self {
         Self { speed, ..self }

@@ -1,4 +1,4 @@
-//! The connections to all nodes. Each is kept by a task, the keeper.
+//! The connections to all nodes. Each has its own node task.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -23,7 +23,7 @@ use crate::wire::{Argv, Exit, NodeKey, RunId};
 /// The queue length for events from nodes. A node that sends too much has to wait; keys use another channel.
 const WAITING: usize = 64;
 
-/// The keepers of all nodes.
+/// The tasks of all nodes.
 #[derive(Debug)]
 pub struct Crew {
     keepers: BTreeMap<NodeKey, Keeper>,
@@ -45,7 +45,7 @@ struct Keeper {
 }
 
 impl Crew {
-    /// Starts a keeper for each node. Their events arrive on the returned channel.
+    /// Starts a task for each node. Their events arrive on the returned channel.
     pub fn start(nodes: Vec<Watched>, clock: Clock) -> (Self, mpsc::Sender<Event>, mpsc::Receiver<Event>) {
         let (events, seen) = mpsc::channel(WAITING);
         let mut ways = nodes.iter().map(|node| &node.transport);
@@ -99,7 +99,7 @@ impl Crew {
         true
     }
 
-    /// Sends an order to the keeper of a node. If that is not possible, a command ends as not started.
+    /// Sends an order to the task of a node. If that is not possible, a command ends as not started.
     pub fn order(&self, node: &NodeKey, order: Order) {
         hand(self.keepers.get(node).map(|keeper| &keeper.orders), order);
     }
@@ -170,7 +170,7 @@ impl Crew {
         }
     }
 
-    /// Stops all keepers and waits for them, for at most three seconds.
+    /// Stops all node tasks and waits for them, for at most three seconds.
     ///
     /// This closes the standard input of the watchers on the nodes, which ends them, and stops the ssh masters.
     pub async fn stop(self, mut seen: mpsc::Receiver<Event>) {
@@ -187,7 +187,7 @@ impl Crew {
     }
 }
 
-/// Sends an order to a keeper, or refuses it.
+/// Sends an order to a node task, or refuses it.
 fn hand(orders: Option<&mpsc::Sender<Order>>, order: Order) {
     let Some(orders) = orders else {
         order.refuse("node not monitored");

@@ -1,6 +1,6 @@
-//! The keeper, one task per node: connects, runs the watchers, closes a silent connection, and reconnects.
+//! The node task, one per node: connects, runs the watchers, closes a silent connection, and reconnects.
 //!
-//! Keepers share only the channel to the app, so that one node cannot delay another.
+//! Node tasks share only the channel to the app, so that one node cannot delay another.
 
 use core::future::poll_fn;
 use core::task::Poll;
@@ -38,7 +38,7 @@ pub struct Watched {
     pub options: FeedOptions,
 }
 
-/// An order to a keeper.
+/// An order to a node task.
 #[derive(Debug)]
 pub enum Order {
     /// Run a command.
@@ -119,7 +119,7 @@ async fn refuse_all(orders: &mut mpsc::Receiver<Order>) {
 }
 
 enum Ended {
-    /// The app is gone, or the keeper was stopped.
+    /// The app has ended, or the node task was stopped.
     Closed,
     /// The connection failed or was lost.
     Failed(Trouble),

@@ -31,7 +31,7 @@ impl Environment {
     }
 }
 
-/// The look for the requested theme and the environment.
+/// The appearance for the requested theme and the environment.
 pub fn look_of(theme: ThemeChoice, ascii: bool, environment: &Environment, utc_offset: i32) -> Look {
     let theme = match theme {
         ThemeChoice::Dark => Theme::Dark,

@@ -10,7 +10,7 @@ use super::clock::instant;
 use crate::transport::{Connection, Finished, Lane};
 use crate::wire::{Argv, Exit};
 
-/// How long a command may wait for its keeper. A later start could be after the verdict of its action.
+/// How long a command may wait for its node task. A later start could be after the verdict of its action.
 const LATEST: Duration = Duration::from_secs(20);
 
 /// A command to run on a node.

@@ -70,7 +70,7 @@ impl Script {
         self.tell(Event::Tick);
     }
 
-    /// Waits until each problem is a finding or has passed, at most [`SETTLES`]: this may be the only look.
+    /// Waits until each problem is a finding or has passed, at most [`SETTLES`]: the state may be read only once.
     pub(crate) async fn settle(&mut self) {
         let end = instant() + SETTLES;
         while self.app.live().is_settling() && instant() < end {

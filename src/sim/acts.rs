@@ -11,7 +11,7 @@ use super::xml::Element;
 use crate::wire::{Argv, Exit, Output, RunId};
 
 impl World {
-    /// The result of a command on a node; `None`: it ends later, with what it waits for.
+    /// Runs a command on a node. `None`: the command ends later, when the event that it waits for occurs.
     pub(super) fn act(&mut self, id: RunId, node: Ix, argv: &Argv) -> Option<Answer> {
         let (program, words) = bare(argv);
         let acted = match program {
@@ -119,7 +119,7 @@ impl World {
         Answer::text(out, 420)
     }
 
-    /// Removes failures; whether there were any.
+    /// Removes the failures of a resource on a node. Returns whether there were any.
     fn forget_failures(&mut self, node: Ix, rsc: &str) -> bool {
         let machine = &mut self.machines[node];
         machine.calls += 1;
@@ -144,7 +144,7 @@ impl World {
         known
     }
 
-    /// `stonith_admin`: ends with the fencing.
+    /// Runs `stonith_admin`. The command ends when the fencing does.
     fn asked_to_fence(&mut self, id: RunId, node: Ix, words: &[&str]) -> Option<Answer> {
         let actions = [("--reboot", "reboot"), ("--fence", "off"), ("--unfence", "on"), ("--confirm", "confirm")];
         let asked = actions.iter().find_map(|(option, action)| Some((value(words, &[*option])?, *action)));

@@ -103,7 +103,7 @@ impl World {
         None
     }
 
-    /// The error if a file system on the device is mounted.
+    /// Demotes one end. Fails if a file system on the device is mounted.
     fn demote(&mut self, index: usize, end: usize) -> Option<Refusal> {
         let device = format!("/dev/drbd{}", self.disks[index].spec.minor);
         let copy = &mut self.disks[index].copies[end];
@@ -165,7 +165,7 @@ mod tests {
         bench.wait(20_000);
         bench.breaks(What::Data(0));
         bench.wait(2000);
-        // Without it the connection is StandAlone again.
+        // Without `--discard-my-data`, the connection becomes StandAlone again.
         for node in ["ha-node-2", "ha-node-1"] {
             bench.ask(node, &["drbdadm", "connect", "store"]);
         }

@@ -25,7 +25,7 @@ impl Edited {
     }
 }
 
-/// The word after one of these options.
+/// The argument after one of these options.
 pub(super) fn value<'a>(words: &[&'a str], options: &[&str]) -> Option<&'a str> {
     let place = words.iter().position(|word| options.contains(word))?;
     words.get(place + 1).copied()
@@ -123,7 +123,7 @@ fn replace(cib: &mut Element, text: &str) -> Edited {
     Edited::changed(String::new())
 }
 
-/// An unknown id is not an error.
+/// Deletes a constraint by its id. An unknown id is not an error.
 fn delete(cib: &mut Element, text: &str) -> Edited {
     let Ok(element) = Element::parse(text) else {
         return Edited::refused("Call failed: Update does not conform to the configured schema\n", 78);
@@ -184,7 +184,7 @@ fn option(cib: &mut Element, name: &str, value: Option<&str>) -> Edited {
     Edited::changed(told.unwrap_or_default())
 }
 
-/// The resource whose attributes are changed: for the member of a clone, the clone.
+/// The resource whose attributes are changed (for the member of a clone, the clone), and the tool's notice about that.
 fn owner(cib: &Element, rsc: &str) -> Option<(String, String)> {
     let resources = cib.child("configuration")?.child("resources")?;
     let clone = |top: &&Element| matches!(top.name.as_str(), "clone" | "master");

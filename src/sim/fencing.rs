@@ -32,7 +32,7 @@ impl World {
         }
     }
 
-    /// Begins an attempt to fence `target`; its number.
+    /// Begins an attempt to fence `target`, and returns its number.
     pub(super) fn begin_fencing(
         &mut self,
         id: u64,
@@ -98,7 +98,7 @@ impl World {
         }
     }
 
-    /// Takes the end of an attempt to fence, on the node that requested it.
+    /// Handles the end of an attempt to fence, on the node that requested it.
     pub(super) fn fenced(&mut self, id: u64, origin: Ix) {
         let now = self.now;
         if self.machines[origin].frozen {

@@ -40,7 +40,7 @@ fn cut(text: &str) -> &str {
     text.get(..2000).unwrap_or(text)
 }
 
-/// Removes COUNT and as many words from the front.
+/// Removes COUNT and that many arguments from the front, and returns the arguments.
 fn counted<'a>(words: &mut &'a [String]) -> Option<&'a [String]> {
     let (count, rest) = words.split_first()?;
     let count: usize = count.parse().ok()?;
@@ -50,7 +50,7 @@ fn counted<'a>(words: &mut &'a [String]) -> Option<&'a [String]> {
 }
 
 impl World {
-    /// Starts the preview program; whether the command is one.
+    /// Starts the preview program. Returns `false` for any other command.
     pub(super) fn preview(&mut self, id: RunId, node: Ix, argv: &Argv) -> bool {
         let words = argv.words();
         let Some(place) = words.iter().position(|word| word == "hatui-preview") else { return false };
@@ -162,7 +162,7 @@ fn attribute(copy: &mut Element, words: &[String], number: usize, talk: &mut Tal
     Some(tried(copy, program, &words, number, talk))
 }
 
-/// Runs a tool on the copy; whether it failed.
+/// Runs a tool on the copy. Returns whether it failed.
 fn tried(copy: &mut Element, program: &str, words: &[&str], number: usize, talk: &mut Talk) -> bool {
     let (code, text) = match edit(copy, program, words) {
         Some(edited) => (edited.code, edited.out + &edited.err),

@@ -126,7 +126,7 @@ impl Disk {
         self.copies.iter().position(|copy| copy.node == node)
     }
 
-    /// The same, if DRBD runs there.
+    /// Which of the two copies is on the node, if DRBD runs there.
     pub(super) fn end_up(&self, node: Ix) -> Option<usize> {
         self.end(node).filter(|end| self.copies[*end].up)
     }
@@ -170,7 +170,7 @@ impl Disk {
         }
     }
 
-    /// A resync is paused. A verify cannot be.
+    /// Whether a resync is paused. A verify cannot be paused.
     pub(super) fn is_paused(&self) -> bool {
         self.paused.contains(&true) && self.resync.as_ref().is_some_and(|resync| !resync.verify)
     }
@@ -191,7 +191,7 @@ impl Disk {
         (self.rate() / 100 * (90 + rng.below(21))).max(1)
     }
 
-    /// KiB/s.
+    /// The resync rate in KiB/s.
     pub(super) const fn rate(&self) -> u64 {
         if self.slow { self.spec.rate_kib / 8 } else { self.spec.rate_kib }
     }
@@ -290,7 +290,7 @@ impl World {
         }
     }
 
-    /// Takes the loss of power of a machine with copies.
+    /// Updates the copies on a machine that lost its power.
     pub(super) fn drbd_power_lost(&mut self, node: Ix) {
         for index in 0..self.disks.len() {
             let disk = self.disk(index);

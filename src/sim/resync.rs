@@ -6,7 +6,7 @@ use super::replication::{Connection, Data, Disk, Resync};
 use super::world::{Event, World};
 
 impl World {
-    /// The network connection of DRBD between the ends of a disk.
+    /// Whether the network connection of DRBD between the ends of a disk works.
     fn replication_wire(&self, disk: &Disk) -> bool {
         let [a, b] = &disk.copies;
         let alive = [a, b].iter().all(|copy| copy.up && self.machines[copy.node].runs());

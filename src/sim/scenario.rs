@@ -47,7 +47,7 @@ fn xml<'de, D: Deserializer<'de>>(text: D) -> Result<Element, D::Error> {
     Element::parse(&String::deserialize(text)?).map_err(D::Error::custom)
 }
 
-/// A node; its Corosync node id is its place, from 1.
+/// A node; its Corosync node id is its position, from 1.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct NodeSpec {

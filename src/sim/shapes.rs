@@ -8,7 +8,7 @@ use super::{Scenario, What};
 use crate::wire::{Exit, RunId};
 
 /// Elements of `crm_mon --output-as=xml` with the attributes they were seen with, in this order; `?` may be absent.
-/// From documents of a three-node cluster with Pacemaker 2.1.5 on Debian 12, healthy and in 34 kinds of trouble.
+/// From documents of a three-node cluster with Pacemaker 2.1.5 on Debian 12, healthy and with 34 kinds of faults.
 const CRM_MON: [(&str, &str); 27] = [
     ("pacemaker-result", "api-version request"),
     ("pacemakerd", "sys_from state last_updated"),

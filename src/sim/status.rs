@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::wire::Stamp;
 
-/// A node, by its place in the scenario.
+/// A node, by its index in the scenario.
 pub(super) type Ix = usize;
 
 /// The fail count after a start that failed.
@@ -174,7 +174,7 @@ impl NodeStatus {
     }
 }
 
-/// The status of all nodes, by their place in the scenario.
+/// The status of all nodes, by their index in the scenario.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Status {
     pub(super) nodes: BTreeMap<Ix, NodeStatus>,

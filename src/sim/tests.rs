@@ -6,7 +6,7 @@ use super::xml::Element;
 use super::{Fault, Scenario, Sim, What};
 use crate::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 
-/// The nodes by their places in the scenarios.
+/// The indexes of the nodes in the scenarios.
 pub(super) const NODE_1: usize = 0;
 pub(super) const NODE_2: usize = 1;
 pub(super) const NODE_3: usize = 2;
@@ -82,7 +82,7 @@ impl Bench {
         lines.join("\n")
     }
 
-    /// Waits until `crm_mon` on the node shows `text`; how long that took.
+    /// Waits until `crm_mon` on the node shows `text`, and returns the time that took.
     pub(super) fn until(&mut self, node: &str, text: &str, seconds: u64) -> Duration {
         let began = self.now;
         let mut last = String::new();

@@ -162,7 +162,7 @@ impl World {
         self.scenario.configuration.primitive(rsc).map_or(0, |(_, primitive)| primitive.monitor_ms(role))
     }
 
-    /// The agents' scores for promotion, and the attribute of a ping clone.
+    /// Sets the node attributes of an agent: the promotion score, or the attribute of a ping clone.
     pub(super) fn offer_promotion(&mut self, node: Ix, rsc: &str) {
         let Some((top, member)) = self.scenario.configuration.primitive(rsc) else { return };
         let role = self.machines[node].lrm.get(rsc).map_or(Role::Stopped, |instance| instance.role);

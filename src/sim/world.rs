@@ -147,7 +147,7 @@ pub(super) struct World {
     pub(super) scenario: Scenario,
     pub(super) now: Stamp,
     pub(super) rng: Rng,
-    /// In the order of the scenario; the Corosync node id of each is its place, from 1.
+    /// In the order of the scenario; the Corosync node id of each is its position, from 1.
     pub(super) machines: Vec<Machine>,
     pub(super) sides: BTreeMap<u64, Side>,
     /// Ports that are unplugged: node, link.
@@ -163,7 +163,7 @@ pub(super) struct World {
     pub(super) said: Vec<(Stamp, RunId, Output)>,
     /// Runs that wait for a fencing to end, by its number.
     pub(super) waiting: BTreeMap<u64, RunId>,
-    /// Changes with the output of Corosync's tools.
+    /// A counter that increases whenever the output of Corosync's tools changes.
     pub(super) corosync_moves: u64,
     queue: BTreeMap<(Stamp, u64), Event>,
     counter: u64,
@@ -289,7 +289,7 @@ impl World {
         }
     }
 
-    /// Takes a change in the status half of a partition's CIB.
+    /// Records a change in the status half of a partition's CIB, and wakes the watchers.
     pub(super) fn touch(&mut self, id: u64) {
         if let Some(side) = self.sides.get_mut(&id) {
             side.updates += 1;

@@ -17,7 +17,7 @@ pub const GRACE: Duration = Duration::from_secs(10);
 /// The number of attempts for a query, or for a job that did not start.
 const TRIES: u32 = 3;
 
-/// The pause after so many failed attempts: 1 s, 2 s, 4 s, 5 s. A daemon that restarts refuses everything for a moment.
+/// The pause after `tries` failed attempts: 1 s, 2 s, 4 s, 5 s. A daemon that restarts refuses everything for a moment.
 fn pause(tries: u32) -> Duration {
     Duration::from_secs(1 << tries.saturating_sub(1).min(3)).min(Duration::from_secs(5))
 }
@@ -35,7 +35,7 @@ pub struct Run<J> {
     pub failed: Option<String>,
     /// What remains after a cancel; `None`: not cancelled.
     pub cancelled: Option<String>,
-    /// Whether it is unknown for any step if it took effect.
+    /// Whether there is a step for which it is unknown if it took effect.
     pub unknown: bool,
     /// Notes, in the order of events.
     pub notes: Vec<String>,
@@ -107,7 +107,7 @@ pub enum Stage {
         /// How long to wait for the result of the check.
         patience: Duration,
     },
-    /// It was not started, or its query failed. It is retried after a pause; an undo step when a node is connected.
+    /// The job was not started, or its query failed. It is retried after a pause; an undo step when a node is connected.
     Reaching {
         /// The start.
         since: Stamp,
@@ -116,7 +116,7 @@ pub enum Stage {
         /// The reason of the last failure.
         why: String,
     },
-    /// It took effect; its expected result is awaited.
+    /// The step took effect; its expected result is awaited.
     Waiting {
         /// The start.
         since: Stamp,

@@ -111,7 +111,7 @@ mod tests {
         std::fs::set_permissions(&runtime, std::fs::Permissions::from_mode(0o770)).unwrap();
         assert_eq!(choose(uid), own, "others may write above it");
         assert_eq!(choose(uid), own, "the same the next time");
-        // To another user all this is somebody else's, as after `su`.
+        // For another user, all these folders have a foreign owner, as after `su`.
         DirBuilder::new().mode(0o700).create(shared.join(format!("hatui-{}", uid + 1))).unwrap();
         let (first, second) = (choose(uid + 1), choose(uid + 1));
         assert!(first != second && first.parent() == Some(&*shared) && is_own(&first, uid, 0o077), "{first:?}");
@@ -136,7 +136,7 @@ mod tests {
         };
         make("4194999-1", false);
         make("4194998-1", true);
-        // A number that another process has now: 1 always is one.
+        // A process id that another process has now: 1 always exists.
         make("1-1", true);
         make("notes", true);
         std::os::unix::fs::symlink("/proc", directory.join("4194996")).unwrap();
@@ -151,7 +151,7 @@ mod tests {
         left.sort();
         wanted.sort();
         assert_eq!(left, wanted);
-        // Let go, it is gone with the next that begins.
+        // Once its lock is released, the next session removes the folder.
         let path = alive.path.clone();
         drop(alive);
         let fourth = OwnFolder::create(&directory).unwrap();

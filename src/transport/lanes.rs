@@ -1,5 +1,5 @@
-//! Limits the number of programs per connection: sshd allows ten channels by default. Watchers, questions, checks and changes
-//! have separate limits, nine in total, so that one kind never waits for another. A place is in use until its program has
+//! Limits the number of programs per connection: sshd allows ten channels by default. Watchers, queries, checks and changes
+//! have separate limits, nine in total, so that one kind never waits for another. A permit is in use until its program has
 //! ended on the node, even if hatui no longer waits for it, because its channel stays open.
 
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use crate::wire::Exit;
 pub enum Lane {
     /// A watcher, which runs all the time. Three per node.
     Stream,
-    /// A short command that answers a question: logs, what-if, parameters. Three at once.
+    /// A short query: logs, what-if, parameters. Three at once.
     Command,
     /// A short command that an action waits for: its preview and its checks. Two at once.
     Check,
@@ -43,12 +43,12 @@ impl Default for Lanes {
     }
 }
 
-/// A place in a lane, released when dropped.
+/// A permit for a lane, released when dropped.
 #[derive(Debug)]
 pub(super) struct Place(#[expect(dead_code, reason = "held for its drop")] OwnedSemaphorePermit);
 
 impl Lanes {
-    /// Waits for a free place, for at most `limit`.
+    /// Waits for a free permit, for at most `limit`.
     pub(super) async fn enter(&self, lane: Lane, limit: Duration, mut gone: Gone) -> Result<Place, Exit> {
         let (semaphore, full) = match lane {
             Lane::Stream => (&self.streams, "three watchers already running there"),

@@ -11,7 +11,7 @@ use super::streams::{Gone, Streams, streams};
 use crate::sim::machines::SimulatedMachines;
 use crate::wire::{Argv, Exit, Output, Stamp};
 
-/// The longest pause between two looks at the clock, which can be a fast one.
+/// The longest pause between two readings of the clock, which may run faster than real time.
 const PAUSE: Duration = Duration::from_millis(100);
 
 /// The time between two queries of a step that waits.
@@ -40,7 +40,7 @@ impl SharedMachines {
         Self { shared: Arc::new(Shared { machines: Mutex::new(machines), now: Box::new(now) }) }
     }
 
-    /// Looks at the machines as they are now, or changes them.
+    /// Advances the machines to the current time, then calls `act` to read or change them.
     pub fn at_now<T>(&self, act: impl FnOnce(&mut SimulatedMachines) -> T) -> T {
         let mut machines = self.shared.machines.lock().unwrap_or_else(PoisonError::into_inner);
         let passed = self.now().since(machines.now());
@@ -89,13 +89,13 @@ impl SharedMachines {
         if lines.is_empty() {
             self.pass(lasts).await;
         }
-        // It may have lost power meanwhile.
+        // The machine may have lost power meanwhile.
         if self.at_now(|machines| machines.answers(place)) { exit } else { Exit::Lost }
     }
 }
 
-/// A step that waits for something, as a single query, and its time limit: the machines themselves would let the time of all
-/// pass for it. `None`: another command.
+/// Splits an `await` step into a single query and its time limit: the simulator would advance the time of all machines while
+/// it waits. `None`: another command.
 fn one_query(argv: &Argv) -> Option<(Argv, Duration)> {
     let mut words = argv.words().to_vec();
     let step = words.iter().position(|word| word == "hatui-step")?;

@@ -64,7 +64,7 @@ impl Master {
         self.folder.join("master")
     }
 
-    /// Stops it, with all programs that still run over it.
+    /// Stops the master, with all programs that still run over it.
     pub(super) async fn end(&self) {
         self.ended.store(true, Ordering::Relaxed);
         let mut command = tokio::process::Command::from(exit(&self.socket()));

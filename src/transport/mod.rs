@@ -1,7 +1,8 @@
 //! The only access to the nodes: argv in, bytes and an exit code out.
 //!
-//! Transports with the same interface: SSH, the local host, the simulated cluster and simulated machines. A program is abandoned when its [`Process`]
-//! is dropped: a watcher then ends because its standard input is closed; other programs run to their end.
+//! Transports with the same interface: SSH, the local host, the simulated cluster and simulated machines. A program is
+//! abandoned when its [`Process`] is dropped: a watcher then ends because its standard input is closed; other programs run
+//! to their end.
 
 mod folder;
 mod lanes;
@@ -45,7 +46,7 @@ const PIECE: usize = 32 * 1024;
 /// The maximum output of a command, in bytes. The rest is dropped.
 const LONGEST_OUTPUT: usize = 16 * 1024 * 1024;
 
-/// How long a program waits for a place in its lane. A full lane must lead to an error, not to an endless wait.
+/// How long a program waits for a permit for its lane. A full lane must lead to an error, not to an endless wait.
 const LANE: Duration = Duration::from_secs(8);
 
 /// The transport to a node.
@@ -201,7 +202,7 @@ impl Process {
         poll_fn(|context| self.poll_next(context)).await
     }
 
-    /// The same, to poll several processes at once.
+    /// The polling form of [`Self::next`], to poll several processes at once.
     pub(crate) fn poll_next(&mut self, context: &mut core::task::Context<'_>) -> Poll<Output> {
         self.output.poll_recv(context).map(|output| output.unwrap_or(Output::Exit(Exit::Lost)))
     }

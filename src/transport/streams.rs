@@ -27,7 +27,7 @@ pub(super) fn streams() -> (Streams, Ends) {
 pub(super) struct Gone(watch::Receiver<bool>);
 
 impl Gone {
-    /// A new signal, and its sender. It is given by `true`, or when the sender is dropped.
+    /// A new signal, and its sender. The signal fires when `true` is sent or the sender is dropped.
     pub(super) fn sign() -> (watch::Sender<bool>, Self) {
         let (closed, sign) = watch::channel(false);
         (closed, Self(sign))
@@ -38,7 +38,7 @@ impl Gone {
     }
 }
 
-/// Transfers the input and output of a program until it ends or the connection is closed. Only then its place is released:
+/// Transfers the input and output of a program until it ends or the connection is closed. Only then is its permit released:
 /// an abandoned program still uses its channel.
 pub(super) async fn carry<W, O, E>(
     (stdin, stdout, stderr): (Option<W>, Option<O>, Option<E>),

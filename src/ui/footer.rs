@@ -73,7 +73,7 @@ fn rank(entry: &Entry) -> usize {
     }
 }
 
-/// Whether it is an action on the selected or marked rows.
+/// Whether the entry is an action on the selected or marked rows.
 fn has_target(entry: &Entry) -> bool {
     entry.group == Group::Act && entry.command != Command::Unmove
 }
@@ -106,7 +106,7 @@ fn words(columns: u16, scene: &Scene<'_>) -> Vec<Word> {
         }
     }
     let kept: Vec<&Entry> = entries.into_iter().filter(|entry| kept.contains(&entry.command)).collect();
-    // Preferably at the key that does most harm on the wrong node.
+    // The target is preferably named at the key that does most harm on the wrong node.
     let first = |command: Command| kept.iter().find(|entry| entry.command == command);
     let named = first(Command::Fence).or_else(|| first(Command::Standby));
     let named = named.or_else(|| kept.iter().find(|entry| has_target(entry))).map(|entry| entry.command);
@@ -144,7 +144,7 @@ fn strip_places(regions: &Regions, scene: &Scene<'_>) -> Vec<(Pane, Rect)> {
     let mut places = Vec::new();
     for (index, pane) in regions.hidden.iter().enumerate() {
         let wanted = strip_words(*pane, scene).columns();
-        // The next ones need room for their key and title.
+        // The following panes need room for their key and title.
         let later: usize = regions.hidden.iter().skip(index + 1).map(|pane| width(pane.title()) + 5).sum();
         let room = usize::from(end.saturating_sub(x)).saturating_sub(later);
         let wide = u16::try_from(wanted.min(room)).unwrap_or(0);

@@ -87,7 +87,7 @@ struct Need {
     pane: Pane,
     rows: Vec<Row>,
     least: u16,
-    /// Enough to be useful, though not all rows are visible.
+    /// A height that is useful, though not all rows are visible.
     fair: u16,
     wanted: u16,
     /// The assigned height, with the frame; `None`: hidden.

@@ -31,19 +31,19 @@ pub enum Event {
         tag: RunTag,
         /// Its exit.
         exit: Exit,
-        /// The result in words.
+        /// The description of the result.
         result: String,
         /// The last line of its output, without secrets.
         last: String,
     },
-    /// The test of the failover.
+    /// The progress of the failover test.
     Proof {
         /// What was tested, with the measured downtimes.
         lines: Vec<String>,
         /// Whether it ended.
         is_over: bool,
     },
-    /// The cluster file has another content than the wizard read or wrote: it was not saved.
+    /// The cluster file differs from what the wizard read or wrote: it was not saved.
     Differs,
     /// The faults that the demo offers now.
     Faults(Vec<FaultOffer>),
@@ -58,7 +58,7 @@ pub enum Effect {
     Read {
         /// The description.
         spec: Box<Spec>,
-        /// Whether it is complete. Before, nothing is remembered about its machines.
+        /// Whether the description is complete. Until then, nothing is stored about its machines.
         is_final: bool,
     },
     /// Carry out an order of the run.

@@ -152,7 +152,7 @@ impl Field {
         }
     }
 
-    /// Whether a wrong value with this key is in this field.
+    /// Whether an error with this key belongs to this field.
     fn owns(self, key: &str, draft: &Draft) -> bool {
         let of_node = |name: &str| ["node.0.", "node.1."].iter().any(|node| key.strip_prefix(node) == Some(name));
         let option = || key.strip_prefix("fencing.");
@@ -179,7 +179,7 @@ impl Field {
         }
     }
 
-    /// Why its value cannot stay. `wrong`: the wrong values of the draft.
+    /// Why the value of this field is invalid. `wrong`: the errors of the draft.
     pub(super) fn problem(self, draft: &Draft, wrong: &[Wrong]) -> Option<String> {
         let names = Self::Names.get(draft).replace(' ', " and ");
         let devices = format!("the addresses of the BMCs of {names}, in this order");
@@ -236,7 +236,7 @@ impl Field {
         }
     }
 
-    /// Puts a text into the draft, right or wrong.
+    /// Puts a text into the draft, valid or not.
     pub(super) fn set(self, draft: &mut Draft, text: &str) {
         let value = text.trim();
         match self {
@@ -372,7 +372,7 @@ fn set_machines(draft: &mut Draft, text: &str) {
         text.clone_into(&mut draft.machines.get_or_insert_default().libvirt);
     } else {
         if draft.machines.take().is_some() {
-            // That of the disks counts.
+            // On existing machines, the size of the disks counts.
             draft.volumes.iter_mut().for_each(|volume| volume.size = None);
         }
         set_both(draft, text, |node, value| {

@@ -1,4 +1,4 @@
-//! The wizard of `hatui provision`: questions, plan, run, proof. One event in, effects out; no I/O and no clock.
+//! The wizard of `hatui provision`: questions, plan, run, failover test. One event in, effects out; no I/O and no clock.
 //!
 //! From the first page on, the answers are a cluster file. At the end of each page the machines are read: their report fills in
 //! the next pages, and what cannot work is refused on its own page.
@@ -223,14 +223,14 @@ impl Wizard {
         core::mem::take(&mut self.effects)
     }
 
-    /// Continues the run, and starts the proof after it.
+    /// Continues the run, and starts the failover test after it.
     fn go_on(&mut self, act: impl FnOnce(&mut Run) -> Vec<ApplyOrder>) {
         let Some(run) = &mut self.run else { return };
         let was_over = run.apply.outcome().is_some();
         let orders = act(run);
         run.note(&orders);
         if !was_over && run.apply.outcome().is_some() {
-            // It was about the running steps.
+            // The notice was about the running steps.
             self.notice.clear();
         }
         self.effects.extend(orders.into_iter().map(Effect::Run));
@@ -269,7 +269,7 @@ impl Wizard {
         }
     }
 
-    /// Quits. A run is cancelled first, and the second time it is left.
+    /// Quits. During a run, the first call cancels the run, and the second quits without waiting.
     fn leave(&mut self) {
         let now = self.now;
         let is_running = self.page == Page::Run && self.run.as_ref().is_some_and(|run| run.apply.outcome().is_none());
@@ -288,9 +288,9 @@ impl Wizard {
         Spec::of(&self.draft).err().unwrap_or_default()
     }
 
-    /// A key on a page with questions.
+    /// Handles a key on a page with questions.
     fn answer(&mut self, key: Key) {
-        // Who types does not want to go on.
+        // A key press cancels the pending move to the next page.
         self.goal = Goal::Stay;
         let fields = self.fields();
         let count = fields.len().max(1);
@@ -348,12 +348,12 @@ impl Wizard {
         self.plan = None;
     }
 
-    /// Whether the machines may fill in a field of a page: nobody has answered it.
+    /// Whether a field of a page is unanswered, so that the report of the machines may fill it in.
     fn is_open(&self, page: Page, field: Field) -> bool {
         !self.answered.contains(&page) && !self.typed.contains(&field)
     }
 
-    /// Goes to the next page when this one is right, also for the machines.
+    /// Goes to the next page if the values of this one are valid, and no check of the machines refuses them.
     fn advance(&mut self) {
         let mut wrong = self.wrong();
         let is_proposed = self.page < Page::Service && self.is_open(Page::Service, Field::Address);
@@ -399,7 +399,7 @@ impl Wizard {
         self.select(0);
     }
 
-    /// Has the machines read.
+    /// Requests the facts of the machines.
     fn look(&mut self, goal: Goal) {
         let Some(spec) = self.spec() else { return };
         self.goal = goal;
@@ -409,7 +409,7 @@ impl Wizard {
         }
     }
 
-    /// Takes the report of the machines.
+    /// Handles the report of the machines.
     fn found(&mut self, found: Found) {
         if self.asked.as_ref() != Some(&found.spec) {
             return;
@@ -421,7 +421,7 @@ impl Wizard {
         let is_same = plan == self.plan;
         (self.found, self.plan) = (Some(found), plan);
         if self.page == Page::Review && !is_same {
-            // It confirmed another plan.
+            // The typed confirmation was for another plan.
             self.line = LineEdit::new("");
         }
         match goal {
@@ -431,7 +431,7 @@ impl Wizard {
             Goal::Start if is_same => self.start(),
             Goal::Start => "the machines changed meanwhile: this is the new plan".clone_into(&mut self.notice),
         }
-        // What was filled in is on the screen too.
+        // Shows a filled-in value in the selected field too.
         if self.fields().get(self.field).is_some_and(|field| field.get(&self.draft) != self.line.text().trim()) {
             self.select(self.field);
         }
@@ -480,7 +480,7 @@ impl Wizard {
         }
     }
 
-    /// A key on the page of the run.
+    /// Handles a key on the page of the run.
     fn watch(&mut self, key: Key) {
         let is_over = self.run.as_ref().is_none_or(|run| run.apply.outcome().is_some());
         match key {
@@ -494,7 +494,7 @@ impl Wizard {
         }
     }
 
-    /// A key on the last page.
+    /// Handles a key on the page of the failover test.
     fn end(&mut self, key: Key) {
         match key {
             Key::Enter if self.proof.is_over => self.effects.push(Effect::Monitor),

@@ -137,7 +137,7 @@ impl Wizard {
         view
     }
 
-    /// Adds a field, and why its value cannot stay.
+    /// Adds a field, with its error if the value is invalid.
     fn put_field(&self, field: Field, is_selected: bool, wrong: &[Wrong], view: &mut View) {
         let choices = field.choices(&self.draft, self.found.as_ref());
         let (sign, tone) = if is_selected { ("▸ ", Tone::Title) } else { ("  ", Tone::Plain) };

@@ -1,4 +1,4 @@
-//! The review page: the plan is read, and the run starts when the user typed what is wanted.
+//! The review page: it shows the plan, and the run starts when the user has typed the confirmation.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use crate::app::Key;
 use crate::provision::{Facts, Job};
 
 impl Wizard {
-    /// A key on the review page.
+    /// Handles a key on the review page.
     pub(super) fn review(&mut self, key: Key) {
         let last = self.last_scroll();
         match key {
@@ -26,7 +26,7 @@ impl Wizard {
         }
     }
 
-    /// Starts the run if the user typed what is wanted. The machines are read again: the answer took a while.
+    /// Starts the run if the user typed the confirmation. The machines are read again: they may have changed meanwhile.
     fn confirm(&mut self) {
         let plan = self.plan.as_ref().filter(|plan| !plan.is_refused());
         let Some(plan) = plan else { return self.look(Goal::Stay) };

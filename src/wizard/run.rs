@@ -54,7 +54,7 @@ impl Run {
         }
     }
 
-    /// Takes output of a step.
+    /// Adds output of a step.
     pub(super) fn says(&mut self, tag: RunTag, bytes: &[u8]) {
         self.apply.says(tag, bytes);
         let Some((machine, open)) = self.open.get_mut(&tag) else { return };
@@ -73,7 +73,7 @@ impl Run {
         self.output.drain(..more);
     }
 
-    /// Takes the end of a step. `result`: the result in words; `last`: the last line of its output.
+    /// Handles the end of a step. `result`: the description of the result; `last`: the last line of its output.
     pub(super) fn ended(&mut self, tag: RunTag, exit: &Exit, result: &str, last: &str, now: Stamp) -> Vec<ApplyOrder> {
         self.open.remove(&tag);
         let tone = if exit.success() { Tone::Good } else { Tone::Warn };
@@ -115,7 +115,7 @@ impl Run {
         lines
     }
 
-    /// How long it took, in all and per phase.
+    /// The duration of the run, in total and per phase.
     pub(super) fn took(&self, now: Stamp) -> String {
         applied_text(&self.apply, now)
     }

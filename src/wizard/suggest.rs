@@ -1,4 +1,4 @@
-//! What the machines report fills in the fields that nobody has answered yet.
+//! Fills in the unanswered fields from the reports of the machines.
 
 use core::net::{IpAddr, Ipv4Addr};
 

@@ -52,7 +52,7 @@ pub(super) fn sudoer(lab: &Lab) {
 
 pub(super) fn plain(lab: &Lab) {
     let terminal = lab.hatui(&["-n", "ha-node-1.plain"], 160, 60);
-    // Without rights, cibadmin fails with the same error as if Pacemaker were stopped. hatui must tell them apart.
+    // Without rights, cibadmin fails with the same error as if Pacemaker were stopped. hatui must distinguish the two.
     terminal.wait("missing rights, and nothing shown as stopped", Duration::from_secs(20), |screen| {
         ["UNKNOWN", "no permission to run", "cibadmin", "crm_mon"].iter().all(|word| screen.contains(word))
             && !screen.contains("does not run")

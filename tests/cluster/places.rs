@@ -49,7 +49,7 @@ impl Places {
         self.0.values().flatten().any(|(on, _)| on == node)
     }
 
-    /// A node where it does not run.
+    /// A node where the resource does not run.
     pub(super) fn elsewhere(&self, id: &str) -> &'static str {
         NODES.into_iter().find(|node| *node != self.serves(id)).unwrap()
     }

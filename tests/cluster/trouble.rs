@@ -70,7 +70,7 @@ pub(super) fn changed_meanwhile(lab: &Lab) {
     });
     assert!(hand.audit().is_empty() && constraints(lab).is_empty(), "something was run");
     assert_eq!(Places::settled(lab), before);
-    // Again, without a key: the preview is refreshed by itself.
+    // A second change, without a key press: the preview is refreshed automatically.
     hand.press("\x1b", "the page closed", |screen| !screen.contains("[ Run it ]"));
     hand.choose("f", &format!("move slow to {to}"));
     hand.ready(&title);

@@ -27,7 +27,7 @@ fn shown(name: &str, session: &mut Session) {
     }
 }
 
-/// Waits until all nodes have sent their data.
+/// Waits 10 s, so that all nodes have sent their data.
 async fn pass(session: &mut Session) {
     let then = session.app.now() + Duration::from_secs(10);
     session.until("ten seconds", MINUTE, |app| app.now() >= then).await;

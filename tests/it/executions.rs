@@ -42,7 +42,7 @@ fn told(report: &Report) -> String {
     text
 }
 
-/// The conditions that must hold with any fault.
+/// Asserts the conditions that must hold with any fault.
 fn holds(deed: &str, fault: Fault, step: usize, report: &Report) {
     let what = format!("{deed}: {fault:?} at step {}: {:?}", step + 1, report.verdict);
     // A command that may have run is never run again.

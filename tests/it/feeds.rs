@@ -1,4 +1,4 @@
-//! From the bytes of a feed to the picture: real output in the frames of the watcher, split at any position.
+//! From the bytes of a feed to the cluster state: real output in the frames of the watcher, split at any position.
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test that reads fixtures")]
 
 use std::path::Path;
@@ -294,7 +294,7 @@ fn while_the_dc_collects_the_history_again_no_resource_counts_as_stopped() {
     let stops = |cluster: &Cluster| {
         cluster.log().newest_first().filter(|event| !event.from_history && event.words.starts_with("Stopped")).count()
     };
-    // It lasts a moment. If it lasts longer, the resources are really stopped.
+    // Collecting the history takes a moment. If it takes longer, the resources are really stopped.
     let mut cluster = start();
     for observation in &told(&collected) {
         cluster.apply(observation);
@@ -325,7 +325,7 @@ fn one_node(options: &str, resources: &str) -> Cluster {
     cluster(&[("a", vec![(Feed::Pacemaker, bytes)])])
 }
 
-/// The rules of its findings.
+/// The rules of the findings of [`one_node`].
 fn rules_of_one_node(options: &str, resources: &str) -> Vec<&'static str> {
     one_node(options, resources).findings().iter().map(|finding| finding.key.rule).collect()
 }

@@ -223,7 +223,7 @@ const TABLE: &[(&str, &str, Then)] = &[
     (WELL, "", Hides("F fence")),
     (LOST, "", Shows("F fence ha-node-1")),
     (LOST, "j", Hides("F fence")),
-    // What does not help there is not offered.
+    // The footer does not offer actions that are of no use for the selected row.
     (WELL, "", Shows("f move all away s standby ha-node-1")),
     (LOST, "", Hides("f move all away")),
     ("a node that left cleanly", "jj", Shows("s standby ha-node-3")),

@@ -39,12 +39,12 @@ struct Situation {
     order: u64,
 }
 
-/// What must not be touched.
+/// Foreign state that provisioning must not change.
 #[derive(Debug, Clone, Copy)]
 enum Obstacle {
-    /// Something is on the data disk.
+    /// The data disk has a signature.
     Signature(&'static str),
-    /// Someone uses a cluster on the machine.
+    /// The machine belongs to a foreign cluster.
     Cluster,
 }
 
@@ -61,7 +61,7 @@ fn situation() -> impl Strategy<Value = Situation> {
     )
 }
 
-/// The number of a step, and what happens then.
+/// The number of a step, and the interruption at that step.
 fn interruption() -> impl Strategy<Value = (usize, Interruption)> {
     let mishaps = [
         Mishap::PowerCut(Done::No),
@@ -139,7 +139,7 @@ fn repair(site: &mut Site, interruption: Interruption) {
 
 fn cases() -> ProptestConfig {
     let is_long = std::env::var_os("HATUI_LONG").is_some_and(|value| value == "1");
-    // Each change is judged by the same situations; the long form searches for new ones.
+    // Each commit is tested with the same situations; the long form searches for new ones.
     let (cases, rng_seed) = if is_long { (1500, RngSeed::Random) } else { (64, RngSeed::Fixed(1)) };
     ProptestConfig { cases, rng_seed, failure_persistence: None, max_shrink_iters: 500, ..ProptestConfig::default() }
 }
@@ -295,7 +295,7 @@ proptest! {
         let end = site.apply(None);
         site.world.pass(Duration::from_mins(1));
         let is_whole = end == End::Done && site.world.service().is_ok() && site.world.breaches().is_empty();
-        // If the only good copy lost its power before the resync, it must be seen first.
+        // If the only good copy lost power before the resync, the plan is refused until that copy can be read.
         prop_assume!(!matches!(end, End::Refused(_)) || !site.world.breaches().is_empty());
         prop_assert!(is_whole, "{}", site.story(&end));
         site.task = Task::Destroy;

@@ -54,7 +54,7 @@ const CRATES: &[&str] = &[
     "color_eyre",
 ];
 
-/// The modules of `action`, from the bottom up: each imports only those that stand before it.
+/// The modules of `action`, from the bottom up: each imports only those listed before it.
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
     "intent", "command", "lease", "situation", "expect", "change", "basis", "danger", "remark", "journal", "plan",
@@ -165,7 +165,7 @@ fn every_command_of_the_command_line_has_a_file() {
     for command in hatui::cli::Cli::command().get_subcommands() {
         let file = match command.get_name() {
             "run" => "plan.rs".to_owned(),
-            // They only print what is there.
+            // These commands only print static text.
             "help" | "completions" | "man" => continue,
             name => name.replace('-', "_") + ".rs",
         };

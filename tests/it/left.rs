@@ -69,7 +69,7 @@ fn offers(app: &App) -> Vec<String> {
     offers.into_iter().flatten().map(|offer| offer.words.clone()).collect()
 }
 
-/// Waits for the offer to undo something, until it accepts keys.
+/// Waits until the offer to undo a left-over change is shown and accepts keys.
 async fn offered(session: &mut Session) {
     session.until("the offer", MINUTE, |app| !offers(app).is_empty()).await;
     session.press(&[Key::Char('1'), Key::Enter]);
@@ -265,7 +265,7 @@ async fn without_a_journal_entry_the_command_is_not_run() {
     assert_eq!(target(&session.app, "web-ip"), None);
 }
 
-/// For example, the home directory is on a network file system that hangs for a while.
+/// A home directory can hang for a while, for example on a network file system.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
     let folder = Folder::new("hung");
@@ -353,7 +353,7 @@ fn an_interrupted_script_undoes_its_temporary_changes() {
     for signal in ["-INT", "-TERM", "-HUP"] {
         let (code, said) = interrupted(signal);
         assert!(said.contains("interrupted: cancelling"), "{signal}: {said}");
-        // It does not wait until the resource runs again.
+        // hatui does not wait until the resource runs again.
         let (words, outcome) = if said.contains("result unknown") {
             ("nothing left over", hatui::action::Outcome::Unknown)
         } else {

@@ -1,4 +1,4 @@
-//! The tests that mostly compute: the library on recorded output, on the simulators, and beside the real tools.
+//! The tests that mostly compute: the library on recorded output, on the simulators, and compared with the real tools.
 
 mod action_screens;
 mod docs;

@@ -7,7 +7,7 @@ use hatui::wire::{Exit, NodeKey, Stamp};
 const NONCE: &str = "0123456789abcdef";
 /// 500 instances on four nodes.
 const DOCUMENT: &str = include_str!("../../parsers/fixtures/pacemaker-2.1.5-rendered/500-resources/crm_mon.xml");
-/// Of other nodes, but only the ring counts here.
+/// Quorum output recorded on other nodes; only its ring id matters here.
 const QUORUM: &str =
     include_str!("../../parsers/fixtures/corosync-3.1.7/node-offline-clean/node-1/corosync-quorumtool_s.txt");
 const NODES: [&str; 4] = ["db-north-1", "db-north-2", "db-south-1", "db-south-2"];
@@ -15,7 +15,7 @@ const NODES: [&str; 4] = ["db-north-1", "db-north-2", "db-south-1", "db-south-2"
 struct Session {
     app: App,
     at: Stamp,
-    /// The orders to the nodes, in order.
+    /// Each `Effect::Pace` so far: the node, and whether it must send headers only.
     told: Vec<(String, bool)>,
 }
 
@@ -90,7 +90,7 @@ fn one_node_sends_documents_and_what_the_others_said_does_not_grow_old() {
     let sender = session.have_status();
     assert_eq!(sender.len(), 1, "{sender:?}");
     let sender = sender[0].to_owned();
-    // The others' documents that were on their way, and news from the sender, who is not the DC perhaps.
+    // Another node's document was still in transit. Then the sender, which may not be the DC, reports a change.
     let other = NODES.into_iter().find(|node| *node != sender).expect("another");
     session.document(other, DOCUMENT);
     session.document(&sender, &DOCUMENT.replace("standby=\"false\"", "standby=\"true\""));

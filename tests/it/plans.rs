@@ -319,7 +319,7 @@ fn half_heard(teller: &str, change: impl Fn(&mut Voice)) -> Result<Plan, Refusal
         if name == teller {
             change(voice);
         }
-        // If it was in another ring, it reported that earlier, and does not report it now.
+        // If the node was in another ring, it reported that earlier, and does not report it now.
         let before = world.now.before(Duration::from_secs(20));
         for mut told in voice.all(world.now) {
             let pacemaker = matches!(
@@ -357,7 +357,7 @@ fn a_node_with_an_unknown_ring_is_used_only_with_quorum_and_without_another_ring
     nobody(|voice| voice.quorum.ring = Some(RingId::new("9.99")));
 }
 
-/// Resources on a running node would be started a second time.
+/// If a running node were confirmed as off, its resources would be started a second time.
 #[test]
 fn only_a_node_that_is_offline_and_in_no_membership_can_be_confirmed_as_off() {
     let mut world = World::named("plans: one node of two is lost");
@@ -407,7 +407,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     let stage = |app: &App| app.acts().current().map(|current| current.stage.clone());
     let ready = |app: &App| matches!(stage(app), Some(Stage::Ready { plan, .. }) if !plan.refused());
     assert!(ready(&app), "{:?}", stage(&app));
-    // It reports again; no fact in the cluster has changed.
+    // The lost node reports again; no fact in the cluster has changed.
     app.update(Event::Contact(key.clone(), Contact::Connected), now);
     let Some(Stage::Refused { refusal, .. }) = stage(&app) else { panic!("{:?}", stage(&app)) };
     assert_eq!(refusal.reasons[0].words, "ha-node-1 still reports to hatui: it is not powered off");
@@ -416,7 +416,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
         app.update(Event::Key(key), now);
         assert!(matches!(stage(&app), Some(Stage::Refused { .. })), "{:?}", stage(&app));
     }
-    // It is lost again.
+    // The node is lost again.
     let effects = app.update(Event::Contact(key, lost), now);
     unanswered(&mut app, effects);
     assert!(ready(&app), "{:?}", stage(&app));
@@ -424,7 +424,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     assert_eq!((current.typed.text(), current.stated), ("ha-node-1", false));
     let reason = current.refreshed.as_ref();
     assert!(reason.is_some_and(|reason| reason.contains("possible now")), "{reason:?}");
-    // Not before it can have been seen.
+    // The refreshed plan cannot be confirmed for 1 s, so that the user can see it first.
     app.update(Event::Key(Key::Tab), now);
     app.update(Event::Key(Key::Enter), now + Duration::from_millis(999));
     assert!(ready(&app), "{:?}", stage(&app));

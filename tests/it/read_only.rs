@@ -26,7 +26,7 @@ fn told(app: &mut App, event: Event) -> Vec<Effect> {
     app.update(event, now)
 }
 
-/// The cluster, with something that an earlier session left.
+/// A read-only app, with a constraint left over from an earlier session.
 fn read_only() -> App {
     let mut app = scene(WELL).read_only(true);
     let left = Left::Constraint { id: Text::new("hatui-move-web") };
@@ -42,7 +42,7 @@ fn shown(app: &mut App) -> String {
     words(&painted(app, LOOK, 200, 60))
 }
 
-/// Nothing was requested, offered or started; the refusal is shown.
+/// Asserts that nothing was requested, offered or started, and that the refusal is shown.
 fn refused(app: &mut App, effects: &[Effect], how: &str) {
     assert!(effects.is_empty(), "{how}: {effects:?}");
     assert!(app.acts().current().is_none() && app.rolling().is_none(), "{how}");

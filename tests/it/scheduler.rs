@@ -81,7 +81,7 @@ fn edit(folder: &Path, cib: &str, words: &[&str]) -> String {
     std::fs::read_to_string(&file).unwrap()
 }
 
-/// A cluster before and after each change by an operator.
+/// Compares a cluster before and after each change by an operator.
 fn with_variations(tally: &mut Tally, name: &str, cib: &str, folder: &Path) {
     let document = roxmltree::Document::parse(cib).unwrap();
     let named = |tag: &str, key: &str| -> Vec<String> {
@@ -179,7 +179,7 @@ fn recorded_clusters_and_what_is_done_to_them_are_scheduled_as_pacemaker_does() 
     });
     assert!(tally.different.is_empty(), "{} differ:\n{}", tally.different.len(), tally.different.join("\n"));
     assert!(tally.unanswered.is_empty(), "{:?}", tally.unanswered);
-    // A bundle; and a failure assumed where no copy of a clone is, on top of all copies.
+    // Unsupported: a bundle; and a failure injected on a node without an instance of a clone, which exceeds clone-max.
     let stated =
         |why: &String| why.ends_with(": httpd: a bundle") || why.contains("more copies of cache than configured");
     assert!(tally.outside.iter().all(stated), "{:?}", tally.outside);
@@ -200,7 +200,7 @@ fn cibs(folder: &Path) -> Vec<PathBuf> {
     found
 }
 
-/// The CIB that the lab loads its set `demo` into, with three nodes that have just joined.
+/// A CIB with the lab's resource set `demo`, and three nodes that have just joined.
 fn lab_cib() -> String {
     let script = "node_count() { echo 3; }; . tests/lab/lib/config.sh; set_demo";
     let output = Command::new("bash").args(["-c", script]).current_dir(env!("CARGO_MANIFEST_DIR")).output().unwrap();

@@ -160,7 +160,7 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
             !shown.contains("retrying")
         })
         .await;
-    // Its data from before the fencing does not count, and alone in its ring it is no second partition.
+    // The node's data from before the fencing does not count. Alone in its ring, it is not a second partition.
     let is_one = |app: &App| {
         let rules: Vec<_> = app.live().findings().iter().map(|finding| finding.key.rule).collect();
         let wrong = ["split-cluster", "drbd-two-primaries", "links-down"];
@@ -246,7 +246,7 @@ async fn a_command_on_demand_is_always_answered() {
     let (late, dropped, lost) = (ask(&session, &first, 2), ask(&session, &first, 60), ask(&session, &first, 60));
     drop(dropped);
     assert_eq!(answered(&mut session, late).await, (Exit::TimedOut, Duration::from_secs(2)));
-    // What is silent for 15 s is torn down: a command in the middle of its way is lost then at the latest.
+    // A connection without data for 15 s is closed: a running command is reported as lost by then.
     let (exit, took) = answered(&mut session, lost).await;
     assert!(exit == Exit::Lost && (1..=15).contains(&took.as_secs()), "{exit} {took:?}");
     assert!(matches!(session.app.live().views()[&other].contact.value, Contact::Connected));
@@ -294,7 +294,7 @@ async fn the_same_inputs_give_the_same_screen() {
     assert_eq!([(120, 40), (80, 24)].map(|(columns, rows)| screen(&again, columns, rows)), shown);
 }
 
-/// As DRBD 8.4 does. What comes in here is all that screen, audit and verdicts ever have.
+/// DRBD 8.4 prints the secret in its errors. The screen, the audit log and verdicts get output only through this event.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_command_that_prints_a_secret_is_told_without_it() {
     let node = NodeKey::new("here");

@@ -35,7 +35,7 @@ struct Disk {
     held: BTreeSet<u32>,
     /// The blocks that are marked as changed without the peer.
     marks: BTreeSet<usize>,
-    /// Whether some of them may not have been changed.
+    /// Whether some of the marked blocks may be unchanged.
     blurred: bool,
     recent: Vec<usize>,
     crashed: bool,
@@ -220,7 +220,7 @@ impl World {
         self.choice_by(self, discard)
     }
 
-    /// The same, if the copies were read at an earlier moment.
+    /// The choice that discards a copy, if the copies were read in the state `earlier`.
     fn choice_by(&self, earlier: &Self, discard: usize) -> Choice {
         let cluster = self.seen(earlier);
         cluster.choices(&cluster.picture().replicas[0]).swap_remove(1 - discard)

@@ -99,7 +99,7 @@ fn steps() -> Vec<Step<Job>> {
     steps
 }
 
-/// The expected result.
+/// The steps that must be in effect at the end.
 const WANTED: [usize; 6] = [2, 3, 6, 7, 8, 9];
 
 /// A job on a machine.
@@ -116,7 +116,7 @@ struct World {
     steps: Vec<Step<Job>>,
     /// The steps in effect.
     there: BTreeSet<usize>,
-    /// How often each took effect.
+    /// How often each step took effect.
     times: Vec<u32>,
     out: Vec<Out>,
     journal: Vec<String>,
@@ -194,7 +194,7 @@ impl World {
         let takes = if self.steps[step].lingers { 60 } else { 2 };
         let fault = self.faults.iter().position(|(_, at)| *at == step).map(|at| self.faults.remove(at).0);
         let not_started = || Exit::NotStarted("no connection".to_owned());
-        // Its duration in seconds, whether it takes effect, and its reported result.
+        // The job's duration in seconds, whether it takes effect, and its reported result.
         let ends: Vec<(u64, bool, Option<Exit>)> = match fault {
             None | Some(Fault::Cancelled) => vec![(takes, true, Some(Exit::Code(0)))],
             Some(Fault::Fails) => vec![(1, false, Some(Exit::Code(1)))],
@@ -263,7 +263,7 @@ impl World {
     }
 }
 
-/// With any faults, starting again after each stop leads to the same result.
+/// Asserts that with these faults, starting again after each stop leads to the expected result.
 fn comes_to_its_end(faults: &[(Fault, usize)]) {
     let mut world = World::new(faults);
     for stops in 0.. {
@@ -314,7 +314,7 @@ fn independent_steps_run_in_parallel() {
     assert!(took < Duration::from_mins(2), "the packages were installed on one after the other: {took:?}");
 }
 
-/// As from a daemon that restarts.
+/// A daemon that restarts refuses connections for a moment.
 #[test]
 fn a_step_that_could_not_start_is_tried_again_after_growing_pauses() {
     let mut world = World::new(&[]);

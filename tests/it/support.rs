@@ -1,4 +1,4 @@
-//! What several of these tests share.
+//! Fixtures and helpers shared by the tests.
 
 pub(crate) mod cases;
 pub(crate) mod generate;

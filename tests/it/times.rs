@@ -112,7 +112,7 @@ async fn the_downtime_of_a_move_is_shown_as_planned_until_the_service_is_back() 
     };
     session.until("the verdict", 5 * MINUTE, over).await;
     assert_eq!(session.app.planned_downtime(), None);
-    // What the preview did not show is an accident, also while an action runs.
+    // Downtime that the preview did not show is unplanned, also while an action runs.
     let mut session = Session::start("two-nodes").await;
     begin(&mut session, &to("ha-node-2")).await;
     session.demo.inject('k').unwrap();
@@ -153,7 +153,7 @@ async fn only_what_was_done_in_this_cluster_tells_how_long_it_takes() {
         told.all(|told| told.value.iter().all(|location| !location.id.starts_with("hatui-")))
     };
     session.until("no constraint", MINUTE, told_gone).await;
-    // A cancelled one is shown, but does not count.
+    // A cancelled action is shown, but does not count.
     begin(&mut session, &to("ha-node-1")).await;
     session.press(&[Key::Char('x')]);
     session.until("the verdict", 5 * MINUTE, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
@@ -161,7 +161,7 @@ async fn only_what_was_done_in_this_cluster_tells_how_long_it_takes() {
     let cancelled = ("move web to ha-node-1".to_owned(), Some("cancelled".to_owned()));
     assert_eq!(told(&session), [cancelled.clone(), done.clone()]);
     assert_eq!(session.app.last_like(&to("ha-node-1")).unwrap().took_ms, took);
-    // The next session reads the same.
+    // The next session reads the same times.
     let mut next = session.killed_and_started(folder.state());
     next.until_heard().await;
     assert_eq!(told(&next), [cancelled, done]);

@@ -143,7 +143,7 @@ async fn the_first_named_node_selects_the_cluster() {
     let out = left_out(&session.app);
     assert_eq!(keys(&out), ["a-base-1", "b-base-2"]);
     assert!(out[0].1.contains("not in its node list"), "{out:?}");
-    // Their data is gone.
+    // The data of the other cluster's nodes is dropped.
     let picture = session.app.live().picture();
     assert_eq!(picture.status.as_ref().unwrap().members.len(), 2);
     assert!(live(&session.app, "ha-node-1") && live(&session.app, "ha-node-2"));
@@ -237,7 +237,7 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     assert_eq!(asks(":watch far"), []);
     assert_eq!(asks(":watch box"), []);
     assert_eq!(asks(":watch ha-node-2"), [Effect::Watch(NodeKey::new("ha-node-2"))]);
-    // Its row changes only when a connection starts: its address may be unknown.
+    // The node's row changes only when a connection starts: its address may be unknown.
     app.update(Event::Tick, now);
     assert_eq!(app.live().picture().node(&NodeName::new("ha-node-2")).unwrap().sight, Sight::NotMonitored);
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use hatui_test_harness::lab::Lab;
 
-/// Where hatui finds that, its fix is applied; the power cut afterwards shows that it works.
+/// Applies the fix where hatui reports broken handlers; the power cut afterwards shows that it works.
 pub(super) fn fit(lab: &Lab) {
     let terminal = lab.watching();
     // The DRBD configuration is read once a minute.

@@ -112,7 +112,7 @@ impl Host {
         self.run(&["ssh", "-o", &format!("UserKnownHostsFile={KNOWN_HOSTS}"), NODES[at].1, command])
     }
 
-    /// Builds the cluster without its proof. A second run has no steps.
+    /// Builds the cluster without the failover test. A second run has no steps.
     fn build(&self) {
         let text = done(self.provision(&["apply", "--yes", "--no-proof"]));
         eprintln!("       {}", text.lines().find(|line| line.starts_with("my_cluster: done")).unwrap());
@@ -161,12 +161,12 @@ impl Host {
         usize::from(!self.on(0, "drbdadm role store").starts_with("Primary"))
     }
 
-    /// Runs a proof, which must pass so many tests.
+    /// Runs the failover test, which must report this number of passed tests.
     fn prove(&self, words: &[&str], tests: usize) {
         passed(&done(self.provision(words)), tests);
     }
 
-    /// Whether nothing is left of what hatui made.
+    /// Asserts that nothing is left of what hatui made.
     fn is_clean(&self) {
         assert_eq!(self.run(&["virsh", "list", "--all", "--name"]).trim(), "");
         assert_eq!(self.run(&["virsh", "pool-list", "--all", "--name"]).trim(), "default");
@@ -210,7 +210,7 @@ fn done((code, text): (i32, String)) -> String {
     text
 }
 
-/// Checks that the report of a proof has so many passed tests, and prints them.
+/// Checks that the report of a failover test has this number of passed tests, and prints them.
 fn passed(text: &str, tests: usize) {
     let report = text.split_once("failover proved\n").or(text.split_once("tests passed"));
     let report = report.unwrap_or_else(|| panic!("{text}")).1;
@@ -252,7 +252,7 @@ fn three_kills_the_whole_proof_and_a_deleted_machine() {
 
 fn kill_three_times(host: &Host) {
     host.run(&["sh", "-c", "cd /root/.ssh; cp id_ed25519.pub authorized_keys; ssh-keyscan 192.168.122.1 >known_hosts"]);
-    // Other steps in each run; they are printed. None comes after the service is configured: no proof would follow.
+    // The steps differ in each run, and are printed. None is after the service is configured: no failover test would follow.
     let seed = usize::try_from(std::process::id()).unwrap();
     for steps in [seed, seed / 14, seed / 196].map(|number| 8 + number % 14) {
         host.apply_killed(|text| text.matches(" …\n").count() >= steps);

@@ -12,7 +12,7 @@ const FIRST: &str = "ha-node-1";
 const SECOND: &str = "ha-node-2";
 const SOON: Duration = Duration::from_mins(2);
 
-/// Its resync has a fixed rate.
+/// The resource file, with a fixed resync rate.
 const FILE: &str = "resource fresh {
   device /dev/drbd1; disk /dev/lab/fresh; meta-disk internal;
   net { verify-alg crc32c; }
@@ -93,7 +93,7 @@ pub(super) fn is_apart(screen: &str) -> bool {
     screen.lines().nth(1).is_some_and(|line| line.contains("fresh: "))
 }
 
-/// Chooses a command of DRBD in the menu of the resource, and confirms it. `typed`: the name that it asks for.
+/// Chooses a command of DRBD in the menu of the resource, and confirms it. `typed`: the name to confirm with.
 fn run(hand: &mut Hand, offer: &str, typed: Option<&str>) -> Verdict {
     hand.press("3g", "the resource selected", |screen| screen.contains("▸fresh"));
     hand.terminal.moment();

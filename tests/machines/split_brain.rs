@@ -1,4 +1,4 @@
-//! A real split brain under Pacemaker, and the way out.
+//! A real split brain under Pacemaker, and its resolution.
 
 use std::time::Duration;
 
@@ -11,10 +11,10 @@ const SOON: Duration = Duration::from_mins(3);
 /// The checksums of all files in a directory.
 const SUMS: &str = "find . -type f | sort | xargs sha256sum";
 
-/// What the way out must leave as it was.
+/// Prints the configuration, which the resolution must not change.
 const CONFIGURATION: &str = "cibadmin -Q -o resources; cibadmin -Q -o constraints; cat /etc/drbd.d/store.res";
 
-/// By keys, with the data of the node that does not run the service.
+/// Resolves a split brain by keys, and keeps the data of the node that does not run the service.
 pub(super) fn service_moves(lab: &Lab) {
     let mut hand = user(lab);
     let victim = active(lab);
@@ -46,7 +46,7 @@ pub(super) fn service_moves(lab: &Lab) {
     check(lab, &hand, kept, &sums, &before);
 }
 
-/// By a command, with the data of the node that runs the service.
+/// Resolves a split brain by a command, and keeps the data of the node that runs the service.
 pub(super) fn service_stays(lab: &Lab) {
     let hand = user(lab);
     let kept = active(lab);
@@ -75,7 +75,7 @@ fn make(lab: &Lab, hand: &Hand, runs: &str) -> [String; 2] {
         screen.contains("ha-node-1 Connecting ⇔ ha-node-2 Connecting") && screen.contains("not replicated for")
     });
     let write = |node: &str, at: &str| format!("cd {at}; head -c 2M /dev/urandom >only-on-{node}; sync; {SUMS}; cd /");
-    // It waits for DRBD's fence handler.
+    // The write waits for DRBD's fence handler.
     let first = shell(lab, runs, &write(runs, "/srv/store"));
     let maintenance = format!("crm_attribute --node {forced} --name maintenance");
     shell(lab, forced, &format!("{maintenance} --update true; crm_resource --wait"));

@@ -33,7 +33,7 @@ struct Workstation(PathBuf);
 struct Call {
     code: i32,
     output: String,
-    /// What ssh recorded; empty: hatui did not connect.
+    /// The log of the ssh stub; empty: hatui did not connect.
     ssh: String,
 }
 

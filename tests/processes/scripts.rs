@@ -114,7 +114,7 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
         "",
     ),
     ("events|--demo|two-nodes", 0, "  info      web-app Started on ha-node-1 (history, source: ha-node-", ""),
-    // Shown, and not done.
+    // Without confirmation, the plan is printed and not run.
     (
         "run|--demo|two-nodes|node standby ha-node-2",
         64,
@@ -139,7 +139,7 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
         "● fence ha-node-2 (reboot): done in",
         "power ha-node-2 off and on …",
     ),
-    // A name makes no statement.
+    // The name alone does not confirm the statement.
     (
         "run|--demo|two-nodes|--yes|--confirm|ha-node-1 ha-node-2|node standby ha-node-1 ha-node-2",
         64,

@@ -71,7 +71,7 @@ fn acting() -> Vec<Argv> {
     all.extend([Some(4096), None].map(|size| native::snapshot("store-before-1800000000", size, "vg0/store")));
     let id = "drbd-fence-by-handler-r0-web";
     all.extend([true, false].map(|is_there| native::promote_only_on(&node, &web, id, "Master", is_there)));
-    // By the program that reads the copies.
+    // The commands of the program that reads the copies.
     let lvs =
         "--noheadings --nosuffix --units k --separator / -o vg_name,lv_name,lv_size,vg_free,pool_lv /dev/vg0/store";
     let tools = [("drbdsetup", "get-gi r0 1 0"), ("drbdsetup", "get-gi 0"), ("drbdsetup", "show r0"), ("lvs", lvs)];

@@ -168,7 +168,7 @@ fn a_wait_without_a_timeout_uses_the_setting() {
     assert!(said.contains("waited 2s") && said.contains("a.tape:5:1"), "{said}");
 }
 
-/// It takes as long as the tape, and both mostly wait: here they run side by side.
+/// This test takes as long as the tape, and both mostly wait: here they run in parallel.
 #[test]
 fn the_wizard_needs_only_enter_on_simulated_machines() {
     let mut terminal = terminal::Terminal::start(&[env!("CARGO_BIN_EXE_hatui"), "demo", "provision"], 80, 24, &[]);

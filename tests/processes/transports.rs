@@ -41,7 +41,7 @@ async fn contract(connection: &Connection) {
     let odd = ["a b", "$HOME", "it's", "*", "!x", "é;rm", "", "\\", "\"", "-n", "a\nb", "`id`", "$(id)"];
     let run = connection.run(&Argv::new("printf").arg("<%s>").args(odd), Lane::Command, LIMIT).await;
     assert_eq!(String::from_utf8_lossy(&run.stdout), odd.map(|word| format!("<{word}>")).concat());
-    // Bytes come unchanged, whatever and however many they are.
+    // All byte values and large outputs arrive unchanged.
     let run = connection
         .run(
             &shell("i=0; while [ $i -lt 256 ]; do printf \"\\\\$(printf %o $i)\"; i=$((i+1)); done"),
@@ -64,14 +64,14 @@ async fn contract(connection: &Connection) {
     // Both outputs are separate.
     let run = connection.run(&shell("echo out; echo err >&2"), Lane::Command, LIMIT).await;
     assert_eq!((run.stdout.as_slice(), run.stderr.as_slice()), (&b"out\n"[..], &b"err\n"[..]));
-    // A deadline is one. Over ssh, its place is free again when the program has ended.
+    // The timeout is enforced. Over ssh, the channel is free again when the program has ended.
     let start = Instant::now();
     assert_eq!(
         connection.run(&Argv::new("sleep").arg("2"), Lane::Command, Duration::from_millis(300)).await.exit,
         Exit::TimedOut
     );
     assert!(start.elapsed() < Duration::from_secs(5));
-    // Input arrives, and its end ends.
+    // Input arrives, and closing it ends the program.
     let mut cat = connection.start(&Argv::new("cat"), Lane::Stream).await.unwrap();
     assert!(cat.write(b"one\n"));
     assert_eq!(cat.next().await, Output::Stdout(b"one\n".to_vec()));
@@ -113,7 +113,7 @@ async fn given_up_programs_take_nobody_elses_place(connection: &Connection) {
         drop(connection.start(&shell("sleep 0.2"), Lane::Stream).await.unwrap());
         assert_eq!(connection.run(&Argv::new("true"), Lane::Action, LIMIT).await.exit, Exit::Code(0));
     }
-    // When they have ended their places are free again.
+    // When the programs have ended, their channels are free again.
     for _ in 0..3 {
         assert_eq!(connection.run(&Argv::new("true"), Lane::Command, LIMIT).await.exit, Exit::Code(0));
     }
@@ -157,7 +157,7 @@ async fn a_program_of_this_host_that_is_given_up_is_killed_after_two_seconds() {
         until("the program killed", LIMIT, || processes_with("hatui-given-up").is_empty()).await;
         assert!((2..4).contains(&start.elapsed().as_secs()), "{:?}", start.elapsed());
     }
-    // What changes something runs to its end, whoever still waits for it.
+    // An action runs to its end, even if its handle is dropped.
     let done = std::env::temp_dir().join(format!("hatui-done-{}", std::process::id()));
     let begun = done.with_extension("begun");
     let change = format!("touch {}; sleep 3; touch {}", begun.display(), done.display());
@@ -168,7 +168,7 @@ async fn a_program_of_this_host_that_is_given_up_is_killed_after_two_seconds() {
     for file in [done, begun] {
         std::fs::remove_file(file).unwrap();
     }
-    // With its connection it goes at once, unless it changes something.
+    // Closing the connection kills a command at once, but not an action.
     let command = connection.start(&hangs("hatui-a-command"), Lane::Command).await.unwrap();
     let action = connection.start(&shell("read -r word; : hatui-an-action"), Lane::Action).await.unwrap();
     until("the command to run", LIMIT, || !processes_with("hatui-a-command").is_empty()).await;
@@ -201,7 +201,7 @@ async fn ssh_keeps_the_contract_and_leaves_no_master() {
     connection.close().await;
     let connection = sshd.transport("user", "known").connect(LIMIT).await.unwrap();
     watcher_dies_with_its_stream(&connection, "a0a0a0a0a0a0a0a2").await;
-    // Also with a stream that still runs.
+    // The master also ends while a stream still runs.
     let stream = connection.start(&Argv::new("cat"), Lane::Stream).await.unwrap();
     connection.close().await;
     until("no ssh master", LIMIT, || sshd.masters() == 0).await;
@@ -243,7 +243,7 @@ async fn ssh_never_accepts_a_host_key_by_itself_and_tells_what_is_wrong() {
     assert!(option.connect(LIMIT).await.is_err());
 }
 
-/// As on a node that hatui found itself, and where the user has no login.
+/// The case of a node that hatui discovered, and where the user has no login.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_that_refuses_the_login_is_told_as_such_and_not_asked_again_and_again() {
     let Some(sshd) = Sshd::start("login-refused") else { return };
@@ -301,7 +301,7 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
         sshd.processes().iter().filter(|(_, line)| line.starts_with("sleep 30")).count() == 3
     })
     .await;
-    // Changes go on, and the feeds.
+    // Actions and feeds are not blocked.
     let (start, before) = (Instant::now(), beats.load(Ordering::Relaxed));
     for _ in 0..10 {
         let finished = ask("echo done", Lane::Action, LIMIT).await.unwrap();
@@ -316,10 +316,10 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
         Exit::NotStarted("three commands already running there, none ended within 0.3 s".to_owned())
     );
     until("beats of all feeds", LIMIT, || beats.load(Ordering::Relaxed) > before + 6).await;
-    // One is given up.
+    // One command is cancelled.
     let [first, second, third] = three;
     drop(first);
-    // The connection breaks in the middle.
+    // The connection breaks while two commands run.
     sshd.break_connections();
     for told in [second, third] {
         assert_eq!(timeout(LIMIT, told).await.unwrap().unwrap().exit, Exit::Lost);
@@ -328,7 +328,7 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
     assert!(matches!(lost, Contact::Lost { .. }), "{lost:?}");
     let finished = ask("true", Lane::Action, LIMIT).await.unwrap();
     assert_eq!(finished.exit, Exit::NotStarted("not connected".to_owned()));
-    // And comes again.
+    // The connection is re-established.
     assert_eq!(timeout(LIMIT, contacts.recv()).await.unwrap(), Some(Contact::Connected));
     assert_eq!(ask("true", Lane::Action, LIMIT).await.unwrap().exit, Exit::Code(0));
     let (_, closed) = tokio::sync::mpsc::channel(1);
@@ -363,7 +363,7 @@ async fn a_hung_sshd_is_lost_in_bounded_time_and_leaves_no_master() {
     };
     let (lost, again, left) = tokio::join!(lost, again, left);
     eprintln!("lost after {lost:.1?}, a new connection given up after {again:.1?}, one closed in {left:.1?}");
-    // Three questions without an answer, 3 s each, and what is open of the fourth.
+    // Three unanswered keepalives, 3 s each, and the rest of the fourth interval.
     assert!(lost < Duration::from_secs(14) && again < Duration::from_secs(14), "{lost:?} {again:?}");
     assert!(left < Duration::from_secs(2), "{left:?}");
     connections[0].close().await;
@@ -385,7 +385,7 @@ async fn a_login_that_hangs_is_given_up_and_leaves_no_ssh() {
 }
 
 /// An orphaned master ends itself after 10 s without a program; the watchers end with their input; the folder
-/// of sockets goes when the next hatui begins.
+/// of sockets is removed when the next hatui starts.
 #[test]
 fn nothing_stays_after_hatui_was_killed() {
     let Some(sshd) = Sshd::start("killed") else { return };

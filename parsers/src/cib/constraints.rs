@@ -103,7 +103,7 @@ fn location<'a>(e: Element<'_, 'a>) -> Location<'a> {
     let rules: Vec<_> = e.each("rule").chain(lifetimes).collect();
     let only = if let [rule] = rules.as_slice() { Some(*rule) } else { None };
     let ends: Option<Vec<_>> = rules.iter().copied().map(end_of).collect();
-    // The scheduler reads its own role only if it has a node and a score, otherwise that of each rule.
+    // The scheduler reads the role of the constraint only if it has a node and a score, otherwise that of each rule.
     let limits = if e.text("node").and(e.text("score")).is_some() { Some(e) } else { only };
     let is_limit = |role: &Text<'a>| !["started", "unpromoted", "slave"].contains(&role.to_ascii_lowercase().as_str());
     Location {

@@ -28,12 +28,12 @@ impl Entry<'_> {
         core::iter::once(self).chain(self.children.iter().flat_map(Self::tree)).collect()
     }
 
-    /// Those of them with this name.
+    /// The elements of the tree with this name.
     pub fn all(&self, name: &str) -> Vec<&Self> {
         self.tree().into_iter().filter(|entry| entry.name == name).collect()
     }
 
-    /// The one of them with this id.
+    /// The element of the tree with this id.
     pub fn find(&self, id: &str) -> Option<&Self> {
         if self.get("id") == id { Some(self) } else { self.children.iter().find_map(|child| child.find(id)) }
     }
@@ -44,7 +44,7 @@ impl Entry<'_> {
         pairs.map(|pair| (pair.get("name"), pair.get("value")))
     }
 
-    /// The first of these values with this name.
+    /// The first value with this name in the sets of this element.
     pub fn value(&self, name: &str) -> Option<&str> {
         self.pairs().find(|(own, _)| *own == name).map(|(_, value)| value)
     }

@@ -61,7 +61,7 @@ pub(super) fn properties<'a>(e: Element<'_, 'a>, set: &str) -> Vec<Property<'a>>
 
 fn property<'a>(e: Element<'_, 'a>) -> Property<'a> {
     let name = e.text("name");
-    // Without a name it may be a secret.
+    // A value without a name may be a secret.
     let secret = name.as_deref().is_none_or(is_secret);
     let value = e.text("value").map(|text| if secret { Value::Redacted } else { Value::Plain(text) });
     Property { name, value }

@@ -29,7 +29,7 @@ fn whole(stream: &str) -> (Vec<Item>, Option<String>) {
 
 const SMALL: Bounds = Bounds { line: 48, payload: 8 };
 
-/// Everything that a stream can hold, against [`SMALL`].
+/// Every kind of item and error that a stream can contain, with the bounds [`SMALL`].
 fn sample() -> Vec<u8> {
     let lines = [
         "Last login: today\r\n",
@@ -106,7 +106,7 @@ fn any_two_cuts_of_the_sample_give_the_same_items() {
     for first in 0..=sample.len() {
         for second in first..=sample.len() {
             let parts = [&sample[..first], &sample[first..second], &sample[second..]];
-            // Comparing is dearer than reading: skip the text of it.
+            // Comparing costs more than parsing, so the results are not formatted.
             assert!(read(&parts, SMALL) == expected, "cut at {first} and {second}");
         }
     }

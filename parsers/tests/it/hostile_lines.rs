@@ -58,7 +58,7 @@ fn every_grammar(input: &[u8]) {
 fn damage(fits: impl Fn(&str) -> bool, check: fn(&[u8])) {
     let some = if long() { usize::MAX } else { 4 };
     let mut found = fixtures(fits);
-    // The ends of the alphabet differ most.
+    // The first and the last fixtures by name differ most.
     let last = found.len().min(2);
     found.rotate_right(last);
     for (_, input) in found.iter().take(some) {
@@ -72,7 +72,7 @@ fn damaged_events2_lines_do_no_harm() {
     let mut lines = std::collections::BTreeSet::new();
     for (_, stream) in fixtures(|name| name.contains("events2")) {
         for line in stream.split(|&b| b == b'\n') {
-            // One of each shape, digits apart.
+            // One line of each shape, ignoring digits.
             let shape: Vec<u8> = line.iter().filter(|b| !b.is_ascii_digit()).copied().collect();
             if lines.insert(shape) {
                 damaged(line, events2_all);

@@ -7,7 +7,7 @@ fn text(name: &str) -> String {
     String::from_utf8_lossy(&fixture(&format!("logs-debian-12/{name}"))).into_owned()
 }
 
-/// Program, level and text of the entry that holds some words.
+/// Program, level and text of the first entry that contains the given text.
 fn found<'a>(entries: &[Entry<'a>], words: &str) -> (&'a str, Option<u8>, &'a str) {
     let entry = entries.iter().find(|entry| entry.text.contains(words));
     entry.map_or_else(|| panic!("no entry has {words}"), |entry| (entry.program, entry.level, entry.text))

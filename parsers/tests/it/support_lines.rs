@@ -1,4 +1,4 @@
-//! What the tests of the line-wise grammars share: fixtures, goldens, damage. It must not know a grammar.
+//! Helpers for the tests of the line-wise grammars: fixtures, goldens, damage. They must not depend on a grammar.
 #![allow(dead_code, reason = "every test program uses a part")]
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on fails")]
 #![expect(clippy::disallowed_methods, reason = "tests read fixtures, and are told by the environment to bless goldens")]
@@ -14,7 +14,7 @@ pub(crate) fn fixture(path: &str) -> Vec<u8> {
     std::fs::read(root().join("fixtures").join(path)).unwrap_or_else(|error| panic!("fixture {path}: {error}"))
 }
 
-/// The folders of what Corosync and DRBD print; what Pacemaker prints has tests of its own.
+/// The folders with output of Corosync and DRBD; the output of Pacemaker has its own tests.
 const FOLDERS: [&str; 5] = ["corosync-3.1.7", "drbd-8.4.11", "drbd-9.2.18", "drbd-9.2.18-pacemaker", "hand-made"];
 
 /// The fixtures whose path fits, in order; at least one.
@@ -72,7 +72,7 @@ pub(crate) fn without_none(debug: &str) -> String {
     text + rest
 }
 
-/// A pretty debug text with what stands in parentheses on one line.
+/// A pretty debug text with the content of parentheses on one line.
 pub(crate) fn compact(pretty: &str) -> String {
     let mut text = String::with_capacity(pretty.len());
     for line in pretty.lines() {
@@ -105,8 +105,8 @@ impl Numbers {
     }
 }
 
-/// Hands out `input` cut short and with single bytes replaced: everywhere if it is small (or in a long run), otherwise
-/// at a sample of places.
+/// Calls `check` with `input` truncated and with single bytes replaced: at every offset if it is small (or in a long run),
+/// otherwise at a sample of offsets.
 pub(crate) fn damaged(input: &[u8], mut check: impl FnMut(&[u8])) {
     let mut numbers = Numbers(input.len() as u64);
     let all = input.len() <= 4096 || long();
@@ -119,7 +119,7 @@ pub(crate) fn damaged(input: &[u8], mut check: impl FnMut(&[u8])) {
     for at in places {
         check(&input[..at]);
         let byte = copy[at];
-        // One byte that grammars care about, and any one.
+        // One byte that is significant to the grammars, and one arbitrary byte.
         for new in [b"\n \t:=(),.-0\x00\xff"[numbers.below(13)], numbers.below(256).to_le_bytes()[0]] {
             copy[at] = new;
             check(&copy);

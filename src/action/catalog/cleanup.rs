@@ -103,7 +103,7 @@ fn found_dead(situation: super::Situation<'_>, of: &Of) -> Vec<Item> {
     all.into_iter().map(|(id, node)| Item::Lose(id.clone(), node.clone())).collect()
 }
 
-/// What the preview removes from the copy: of a group or clone, each part.
+/// The failures that the preview removes from the copy: of a group or clone, those of each part.
 fn forgotten(situation: super::Situation<'_>, of: &Of) -> Vec<Item> {
     let parts = |id: &ResourceId| -> Vec<ResourceId> {
         let found = situation.find(id);

@@ -84,11 +84,11 @@ pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, node: &NodeName, task:
     if task == DrbdTask::Verify
         && let Some(wait) = draft.steps.last_mut().and_then(|step| step.wait.as_mut())
     {
-        // Before it starts, it looks finished.
+        // Before a verify starts, the state is the same as after its end.
         wait.at_least = NEWS;
     }
     if task == DrbdTask::FirstSync {
-        // Pacemaker decides where it is promoted.
+        // Pacemaker decides where the resource is promoted.
         let secondary = Expect::DrbdRole(replica.name.clone(), node.clone(), DrbdRole::Secondary);
         let (argv, guard) = (native::drbd(DrbdTask::Secondary, &replica.name), Guard::Holds(vec![expect.clone()]));
         draft.steps.push(step(node, argv, guard, vec![secondary.clone()]));

@@ -81,7 +81,7 @@ pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, how: FenceHow) -> Resu
     };
     let guard = Guard::Unchanged(draft.keys.clone());
     let fence = Step::new(words, native::fence(node, how, limit), guard, vec![expect.clone()]);
-    // With levels, Pacemaker gives each device a fifth more than the limit. Four are a BMC, two PDUs and SBD.
+    // With levels, Pacemaker gives each device a fifth more than the limit. At most four count: a BMC, two PDUs and SBD.
     let devices = situation.primitives().filter(|primitive| primitive.is_fence_device()).take(4);
     let longest = devices.map(|_| limit * 6 / 5).sum::<Duration>().max(limit);
     draft.steps.push(Step { deadline: longest + Duration::from_secs(20), ..fence });

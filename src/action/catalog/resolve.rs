@@ -1,4 +1,4 @@
-//! The way out of a split brain: the data of one node is kept, the service runs on it, and DRBD resyncs the other node.
+//! The resolution of a split brain: the data of one node is kept, the service runs on it, and DRBD resyncs the other node.
 //!
 //! The order matters. DRBD applies the policies `after-sb-*` before `--discard-my-data`: any other than `disconnect` could
 //! overwrite the data to keep. And a copy in use cannot be replaced: Pacemaker moves the service first.
@@ -112,7 +112,7 @@ fn other_node<'a>(draft: &mut Draft<'_>, replica: &'a ReplicaSet, keep: &'a Node
     None
 }
 
-/// Refuses unless DRBD resolves no split brain by itself.
+/// Refuses unless all `after-sb-*` policies are `disconnect`: DRBD must not resolve a split brain by itself.
 fn policies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) {
     let name = &replica.name;
     for node in [keep, discard] {
@@ -134,7 +134,7 @@ fn policies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) 
     }
 }
 
-/// What the nodes reported about their copies, and what is lost.
+/// Checks the reports about both copies, and notes which data would be lost.
 fn copies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) {
     let (situation, name) = (draft.situation, &replica.name);
     for (node, peer) in [(keep, discard), (discard, keep)] {

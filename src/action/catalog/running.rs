@@ -104,7 +104,7 @@ pub(super) fn stop(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan, 
     draft.finish(Undo::By(Intent::Start(id)))
 }
 
-/// Its own target role as far as the status shows it. The preview has the exact value.
+/// The resource's own target role, as far as the status shows it. The preview has the exact value.
 fn own_role(found: &Found<'_>, situation: super::Situation<'_>) -> Option<Text> {
     let own = match found.root {
         Resource::Clone(set) => set.target.as_ref(),

@@ -1,4 +1,4 @@
-//! The answers to the runner's questions about the steps of a plan, from the state of the cluster.
+//! The checks that the runner needs for the steps of a plan, from the state of the cluster.
 
 use super::super::basis::Moved;
 use super::super::catalog::QUICK;
@@ -16,7 +16,7 @@ use crate::wire::{Argv, NodeKey, Stamp};
 /// The exit codes of `cibadmin --create` if the id exists already (1.1: errno; 2.0 and later: its own codes).
 const EXISTS: [u8; 3] = [17, 76, 108];
 
-/// The judge, and the cluster at a moment.
+/// The checks of the steps: the verifier of the plan, and the cluster at a moment.
 pub(super) struct Look<'a> {
     pub(super) judge: &'a mut Judge,
     pub(super) situation: Situation<'a>,

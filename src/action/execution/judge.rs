@@ -27,7 +27,7 @@ pub(super) struct Judge {
     pub(super) predicted: Vec<(Expect, bool)>,
     /// The previewed state before the last step.
     pub(super) predicted_first: Vec<(Expect, bool)>,
-    /// The places of all resources, and since when they are unchanged.
+    /// The placements of all resources, and since when they are unchanged.
     still: Option<(Places, Stamp)>,
     budget: Option<Duration>,
     pub(super) asked: NodeKey,
@@ -139,7 +139,7 @@ impl Judge {
         situation.replica(resource)
     }
 
-    /// The end of a wait whose states are reached. That of a verify has its result.
+    /// The end of a wait whose states are reached. After a verify, it includes the result of the verify.
     pub(super) fn reached(&self, since: Stamp, situation: Situation<'_>) -> Waited {
         let (Intent::Drbd { task: DrbdTask::Verify, node, .. }, Some(replica)) =
             (&self.plan.intent, self.replica(situation))

@@ -163,7 +163,7 @@ impl Execution {
         }
     }
 
-    /// Continues after news from the model, or after some time.
+    /// Continues after an update of the model, or after some time.
     pub fn look(&mut self, situation: Situation<'_>) -> Vec<Order> {
         let mut orders = Vec::new();
         self.latch(situation);

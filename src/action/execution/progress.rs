@@ -38,7 +38,7 @@ impl Execution {
         Progress { step: self.step(), words, since, until, cancel_leaves }
     }
 
-    /// The resyncs or verifies that it waits for, unless they are stalled.
+    /// The resyncs or verifies that the action waits for, unless they are stalled.
     pub fn syncs<'a>(&self, situation: Situation<'a>) -> Vec<&'a Sync> {
         self.judge.syncs(situation)
     }

@@ -21,8 +21,8 @@ pub(super) fn of(simulation: &Simulation, skeleton: &Skeleton, fencing: Duration
     Some(fencing + changes(simulation.changes.as_ref()?, skeleton, tasks))
 }
 
-/// The same for the stage that undoes this one, if it could not be simulated: stopped resources start, demoted ones are
-/// promoted.
+/// The sum of the operation timeouts of the stage that undoes this one, if it could not be simulated: stopped resources start,
+/// demoted ones are promoted.
 pub(super) fn back(simulation: &Simulation, skeleton: &Skeleton) -> Duration {
     changes(simulation.changes.as_deref().unwrap_or_default(), skeleton, |kind| match kind {
         ChangeKind::Stop => &["start", "promote"],

@@ -1,4 +1,4 @@
-//! The state of the DRBD copies that the cluster would promote. Pacemaker does not know it.
+//! The state of the DRBD copies that the cluster would promote. Pacemaker does not track this state.
 //!
 //! The level of the remark depends on the action:
 //!

@@ -12,7 +12,7 @@ pub fn interrupted(changes: &[Change], situation: Situation<'_>) -> Vec<(Resourc
             Item::Clone(_) => part.role == Role::Promoted,
             _ => !part.is_fence_device(),
         };
-        // On a lost node it is down already.
+        // A resource on a lost node is down already.
         let stops = |part: &Primitive, change: &Change| {
             let node = change.from.as_ref().or(change.to.as_ref());
             let runs =

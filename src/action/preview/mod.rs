@@ -88,7 +88,7 @@ impl Preview {
         self.simulation.as_ref().and_then(|simulation| simulation.changes.as_deref()).unwrap_or_default()
     }
 
-    /// The places of all resources in the end, by the last simulation.
+    /// The placements of all resources in the end, by the last simulation.
     pub fn places(&self) -> Option<Places> {
         self.afterwards().map(Afterwards::places)
     }
@@ -106,7 +106,7 @@ impl Preview {
         }
     }
 
-    /// The places of all resources before the constraint of a move is removed.
+    /// The placements of all resources before the constraint of a move is removed.
     pub fn places_at_first(&self) -> Option<Places> {
         Some(self.simulation.as_ref()?.after.as_ref()?.places())
     }

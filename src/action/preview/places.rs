@@ -1,10 +1,10 @@
-//! The places of all resources after a simulation, for versions of Pacemaker that print only the changes.
+//! The placements of all resources after a simulation, for versions of Pacemaker that print only the changes.
 
 use std::collections::BTreeSet;
 
 use crate::model::{Change, ChangeKind, NodeName, Places, Role};
 
-/// The places of all primitives after these changes.
+/// The placements of all primitives after these changes.
 pub(in crate::action) fn moved(now: &Places, changes: &[Change]) -> Places {
     let mut places = now.clone();
     for change in changes.iter().filter(|change| !change.blocked) {

@@ -227,7 +227,7 @@ impl Answer {
         self.services.iter().filter(|service| service.fate == Fate::Down).map(|service| &service.id).collect()
     }
 
-    /// A summary: services that stay down, or the new places of the others.
+    /// A summary: services that stay down, or the new nodes of the others.
     pub fn summary(&self) -> String {
         let down = self.stays_down();
         if !down.is_empty() {

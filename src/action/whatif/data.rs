@@ -1,4 +1,4 @@
-//! The DRBD copies that remain when nodes are lost. The scheduler does not know them.
+//! The DRBD copies that remain when nodes are lost. The scheduler does not consider them.
 
 use super::super::intent::list;
 use super::super::situation::{Situation, done, is_drbd};

@@ -1,4 +1,4 @@
-//! The result for a top-level resource: its places now and after the simulation.
+//! The result for a top-level resource: its placements now and after the simulation.
 
 use std::collections::BTreeSet;
 
@@ -30,7 +30,7 @@ pub(super) fn serving(root: &Item, places: &Places) -> BTreeSet<NodeName> {
     of.filter(|(_, role)| *role == Role::Promoted).map(|(node, _)| node.clone()).collect()
 }
 
-/// The places of all primitives afterwards. Lost nodes are left out: without fencing, the simulation still shows resources
+/// The placements of all primitives afterwards. Lost nodes are left out: without fencing, the simulation still shows resources
 /// there.
 pub(super) fn places_after(simulation: &Simulation, now: &Places, lost: &[NodeName]) -> Places {
     let mut places = match &simulation.after {

@@ -1,4 +1,4 @@
-//! The loss of a Corosync link, answered from the model: the scheduler does not know links.
+//! The loss of a Corosync link, answered from the model: the scheduler does not consider links.
 
 use std::collections::{BTreeMap, BTreeSet};
 

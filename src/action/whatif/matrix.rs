@@ -18,7 +18,7 @@ pub struct Row {
 /// The pending question.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Out {
-    /// What the cluster does anyway, and the configuration.
+    /// The initial query: the changes that the cluster is about to make anyway, and the configuration.
     Ground,
     /// The question of a row.
     Row(usize),

@@ -1,4 +1,4 @@
-//! What-if questions. The cluster's own scheduler answers them on a copy of the CIB. It does not know votes, links and DRBD
+//! What-if questions. The cluster's own scheduler answers them on a copy of the CIB. It does not consider votes, links and DRBD
 //! copies: hatui counts those itself.
 
 mod answer;
@@ -67,7 +67,7 @@ impl Question {
         }
     }
 
-    /// The way to answer it; `skeleton` is the configuration of the resources.
+    /// The way to answer the question; `skeleton` is the configuration of the resources.
     pub(super) fn way(&self, situation: Situation<'_>, skeleton: &Skeleton) -> Way {
         match self {
             Self::NodesDown(nodes) => {

@@ -25,7 +25,7 @@ pub(super) fn judged(answer: Answer, node: &NodeName, situation: Situation<'_>) 
     left_alone(node, situation, &mut reasons);
     replication(node, situation, &mut reasons);
     let answer = answer.with(reasons);
-    // The scheduler does not know DRBD: what it would promote may fail. Its changes are shown only if the reboot is safe.
+    // The scheduler ignores DRBD's state: what it would promote may fail. Its changes are shown only if the reboot is safe.
     if answer.outlook >= Outlook::Unknown {
         return answer;
     }

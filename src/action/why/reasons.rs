@@ -191,14 +191,14 @@ fn family(root: &Item) -> BTreeSet<&ResourceId> {
     ids
 }
 
-/// The data for the search.
+/// The data in which the reasons are searched.
 pub(super) struct Look<'a> {
     situation: Situation<'a>,
     previewed: &'a Previewed,
     simulation: Option<&'a Simulation>,
     relations: Option<&'a Relations>,
     locations: Option<&'a Stamped<Vec<Location>>>,
-    /// The places of all resources after the simulation; if unknown, the current ones.
+    /// The placements of all resources after the simulation; if unknown, the current ones.
     after: Places,
 }
 

@@ -96,7 +96,7 @@ impl Reason {
         }
     }
 
-    /// The constraint behind it.
+    /// The constraint that causes the reason.
     pub fn constraint(&self) -> Option<&Text> {
         match &self.cause {
             Cause::With { constraint, .. }
@@ -123,7 +123,7 @@ impl Reason {
         if let Cause::Ban { age, .. } = &self.cause { *age } else { None }
     }
 
-    /// The command that removes it on a node; `None`: no command is safe without more knowledge.
+    /// The command that removes the reason on a node; `None`: no command is safe without more knowledge.
     pub fn fix(&self, node: &NodeName) -> Option<String> {
         let id = &self.resource;
         Some(match &self.cause {

@@ -15,7 +15,7 @@ const WIDE: usize = 4000;
 const NARROW: usize = 80;
 
 impl App {
-    /// Whether a key copies the commands. While a name is typed, `Y` is a letter of it.
+    /// Whether a key copies the commands. While a name is typed, `Y` is text input.
     pub(in crate::app) fn asks_for_commands(&self, key: Key) -> bool {
         let typing = match self.acts().current().map(|current| &current.stage) {
             Some(Stage::Ready { plan, .. }) => !plan.refused() && plan.confirmation.danger > Danger::Confirm,

@@ -1,4 +1,4 @@
-//! The course of an action: intent → preview → confirmation → commands → verdict.
+//! The stages of an action: intent → preview → confirmation → commands → verdict.
 
 use core::time::Duration;
 
@@ -61,7 +61,7 @@ impl Acts {
         self.current = Some(Current { stage, typed, stated: false, chosen: false, refreshed: reason });
     }
 
-    /// Takes the end of a command of the action.
+    /// Handles the end of a command of the action.
     pub(in crate::app) fn ran(&mut self, run: RunId, ended: &Ended, desk: &mut Desk) {
         let Some(current) = &self.current else { return };
         match (self.runs.remove(&run), &current.stage) {
@@ -181,7 +181,7 @@ impl Acts {
         self.obey(orders, desk);
     }
 
-    /// Reacts to news of the cluster: advances the execution, or refreshes an outdated preview.
+    /// Reacts to an update of the cluster state: advances the execution, or refreshes an outdated preview.
     pub(in crate::app) fn look(&mut self, desk: &mut Desk) {
         self.stopwatch.observe(desk.situation());
         self.keep_times(desk);

@@ -25,7 +25,7 @@ pub(super) enum Leaving {
 }
 
 impl Acts {
-    /// Quits; while an action runs, or if a node is `left` in standby, only after a second press.
+    /// Quits; while an action runs, or if a node (`left`) stays in standby, only after a second press.
     pub(super) fn leave(&mut self, left: Option<&NodeName>, desk: &mut Desk) {
         match (self.leaving, left) {
             (Leaving::No, _) if self.is_running() => {
@@ -42,7 +42,7 @@ impl Acts {
         }
     }
 
-    /// Quits without a question, for signals.
+    /// Quits without confirmation, for signals.
     pub(in crate::app) fn terminate(&mut self, desk: &mut Desk) {
         match self.leaving {
             _ if !self.is_running() => desk.quit(),

@@ -39,7 +39,7 @@ impl Acts {
         self.forget(&void, desk);
     }
 
-    /// Takes the state files of earlier sessions, for all clusters.
+    /// Loads the state files of earlier sessions, for all clusters.
     pub(in crate::app) fn remember(&mut self, left: Vec<JournalEntry>, times: Vec<PastTime>) {
         (self.left, self.times, self.offered) = (left, times.into(), false);
     }

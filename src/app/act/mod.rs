@@ -32,7 +32,7 @@ const KEPT: usize = 200;
 pub struct Acts {
     stopwatch: Stopwatch,
     current: Option<Current>,
-    /// Its running commands, with the tag that the execution gave them; the preview has none.
+    /// The running commands of the current action, with the tag that the execution gave them; the preview has none.
     runs: BTreeMap<RunId, Option<RunTag>>,
     /// The number of the current preview.
     plans: u64,

@@ -314,7 +314,7 @@ fn is_promotable(item: &Item) -> bool {
     matches!(item, Item::Clone(set) if set.promotable)
 }
 
-/// Whether a resource contains such a primitive.
+/// Whether a primitive of the resource matches the predicate.
 fn has(item: &Item, such: impl Fn(&Primitive) -> bool) -> bool {
     let mut has = false;
     item.each_primitive(&mut |primitive| has |= such(primitive));
@@ -358,7 +358,7 @@ fn is_in_maintenance(of: &Of, situation: Situation<'_>) -> bool {
     match of {
         Of::Cluster => status.options.maintenance_mode == Some(true),
         Of::Node(node) => status.members.iter().any(|member| member.name == *node && member.maintenance == Some(true)),
-        // Older versions of crm_mon report it only as unmanaged.
+        // Older versions of crm_mon report a resource in maintenance only as unmanaged.
         Of::Resource(id) | Of::ResourceOn(id, _) => {
             Expect::ResourceMaintenance(id.clone(), true).holds(situation) == Held::Yes
         }

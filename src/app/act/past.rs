@@ -106,7 +106,7 @@ impl PastTime {
         self.outcome.as_ref().is_none_or(|outcome| done.contains(&outcome.as_str()))
     }
 
-    /// The duration of a course of the stopwatch.
+    /// The duration of an outage measured by the stopwatch.
     pub fn of(cluster: &str, kind: &str, course: &Course) -> Self {
         let end = course.ended.unwrap_or(course.began);
         let longest = course.longest(end);
@@ -163,7 +163,7 @@ impl App {
 }
 
 impl Acts {
-    /// Stores ended courses of the stopwatch; a more complete one replaces the stored one.
+    /// Stores ended outages of the stopwatch; a more complete one replaces the stored one.
     pub(super) fn keep_times(&mut self, desk: &mut Desk) {
         for course in self.stopwatch.take_news() {
             self.keep_time(&course, desk);

@@ -7,7 +7,7 @@ use crate::app::desk::Desk;
 use crate::app::{Aim, Key, LineEdit, Overlay};
 
 impl Acts {
-    /// Takes a key; `false`: it can only scroll.
+    /// Handles a key; `false`: not handled, and the caller may only scroll with it.
     pub(in crate::app) fn press(&mut self, key: Key, desk: &mut Desk) -> bool {
         if self.is_too_soon(key, desk) {
             return true;
@@ -19,7 +19,7 @@ impl Acts {
         match &current.stage {
             Stage::Ready { plan, .. } if !plan.refused() => match (plan.confirmation.danger, key) {
                 (_, Key::Esc) | (Danger::Confirm, Key::Char('n' | 'q')) => self.drop_current(desk),
-                // While a name is typed, `p` is a letter of it.
+                // While a name is typed, `p` is text input.
                 (Danger::Confirm, Key::Char('p')) | (_, Key::Ctrl('p')) => self.toggle_keep(desk),
                 (Danger::Confirm, Key::Left | Key::Right | Key::Tab | Key::BackTab | Key::Char('h' | 'l')) => {
                     current.chosen = !current.chosen;
@@ -39,7 +39,7 @@ impl Acts {
                     current.typed.press(key);
                 }
             },
-            // This only starts another preview.
+            // Enter only starts another preview here.
             Stage::Ready { plan, preview }
                 if key == Key::Enter && preview.returns(plan, desk.situation()).is_some() =>
             {
@@ -70,7 +70,7 @@ impl Acts {
         true
     }
 
-    /// Whether the page has just changed by itself: the key may be meant for the old one.
+    /// Whether the page has just changed by itself: the key may be aimed at the old one.
     fn is_too_soon(&self, key: Key, desk: &mut Desk) -> bool {
         let Some(Current { stage, .. }) = &self.current else { return false };
         if desk.screen.has_stood(Aim::Action, desk.now) {
@@ -90,7 +90,7 @@ impl Acts {
             (_, Key::Enter) => desk.is_too_soon(Aim::Action),
             (_, Key::Char(_)) => {
                 desk.is_too_soon(Aim::Action);
-                // The time starts again with each letter typed for the old page.
+                // The delay restarts with each letter typed for the old page.
                 desk.screen.turned.insert(Aim::Action, desk.now);
                 true
             }

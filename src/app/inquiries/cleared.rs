@@ -44,7 +44,7 @@ impl Inquiries {
         self.cleared = Some(Removal { id, run, revision: None, outcome: None });
     }
 
-    /// Takes the end of a command.
+    /// Handles the end of a command.
     pub(super) fn cleared_ended(&mut self, run: RunId, ended: &Ended) {
         let Some(asked) = self.cleared.as_mut().filter(|asked| asked.run == run) else { return };
         let preview = Preview::of(ended.previewed());

@@ -16,7 +16,7 @@ use crate::wire::{NodeKey, RunId, Stamp};
 /// How long copies that were read need not be read again.
 const RECENT: Duration = Duration::from_mins(1);
 
-/// The shortest time between two readings without a key.
+/// The shortest time between two automatic readings.
 const PAUSE: Duration = Duration::from_secs(10);
 
 /// The reading of the copies of a DRBD resource. What was read is part of the cluster.
@@ -58,7 +58,7 @@ impl Copies {
 impl Inquiries {
     /// Reads the copies on all nodes with a disk for the resource.
     pub(in crate::app) fn ask_copies(&mut self, name: &DrbdName, desk: &mut Desk) {
-        // A repeated key must not fill the places for commands on the nodes.
+        // A repeated key must not use up the command slots of the nodes.
         if self
             .copies
             .as_ref()
@@ -93,7 +93,7 @@ impl Inquiries {
         });
     }
 
-    /// Reads the copies that are shown again, if what was read no longer counts.
+    /// Rereads the copies that are shown, if their data is no longer valid.
     pub(super) fn look_at_copies(&mut self, desk: &mut Desk) {
         let (Some(Overlay::Copies { name, .. }), Some(copies)) = (desk.screen.overlays.last(), &self.copies) else {
             return;
@@ -132,7 +132,7 @@ impl Inquiries {
         }
     }
 
-    /// Takes the end of a command. Returns whether the data of the copies changed.
+    /// Handles the end of a command. Returns whether the data of the copies changed.
     pub(in crate::app) fn copies_ended(&mut self, run: RunId, ended: &Ended, desk: &mut Desk) -> bool {
         let Some(copies) = &mut self.copies else { return false };
         let Some((key, node, what)) = copies.waiting.remove(&run) else { return false };
@@ -152,7 +152,7 @@ impl Inquiries {
             let mut lost = lines.filter(|line| {
                 let rest = line.text.strip_prefix(drbd.as_str());
                 let rest = rest.filter(|rest| rest.starts_with([':', ' ', '/']));
-                // DRBD 8.4 has other words for Connected during a resync or verify.
+                // DRBD 8.4 has other state names for Connected during a resync or verify.
                 let was_connected = |from: &str| {
                     ["Connected", "Sync", "PausedSync", "Verify"].iter().any(|word| from.starts_with(word))
                 };
@@ -246,7 +246,7 @@ impl App {
         selected.or_else(|| proposal(&choices)).map(|choice| choice.keep.clone())
     }
 
-    /// Takes a key on the page about a split brain; `false`: it has its usual meaning.
+    /// Handles a key on the page about a split brain; `false`: it has its usual meaning.
     pub(in crate::app) fn press_copies(&mut self, key: Key) -> bool {
         let Some(Overlay::Copies { name, keep, .. }) = self.desk.screen.overlays.last().cloned() else { return false };
         let replicas = &self.live().picture().replicas;

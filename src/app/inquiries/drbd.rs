@@ -28,7 +28,7 @@ fn queries() -> [Argv; 3] {
 pub(super) struct Options {
     resource: DrbdName,
     since: Stamp,
-    /// The running queries: the node, and the place in [`queries`].
+    /// The running queries: the node, and the index in [`queries`].
     waiting: BTreeMap<RunId, (NodeName, usize)>,
     /// The answers of nodes whose other answers are missing.
     parts: BTreeMap<(NodeName, usize), Result<Vec<DrbdOption>, Text>>,
@@ -38,7 +38,7 @@ pub(super) struct Options {
 impl Inquiries {
     /// Reads the options that are shown, on every node that has the resource. The old ones stay until the new ones arrive.
     ///
-    /// Other nodes are not asked: `drbdsetup` would load the kernel module there.
+    /// Other nodes are not queried: `drbdsetup` would load the kernel module there.
     pub(super) fn look_at_drbd(&mut self, desk: &mut Desk) {
         let Some(Overlay::Details { subject, .. }) = desk.screen.overlays.last() else { return };
         let Some(name) = subject.replica().cloned() else { return };
@@ -65,7 +65,7 @@ impl Inquiries {
         self.drbd = Some(Options { resource: name, since: desk.now, waiting, parts: BTreeMap::new(), settings });
     }
 
-    /// A command ended.
+    /// Handles the end of a command.
     pub(super) fn drbd_ended(&mut self, run: RunId, ended: &Ended, desk: &Desk) {
         let Some(asked) = &mut self.drbd else { return };
         let Some((node, place)) = asked.waiting.remove(&run) else { return };
@@ -88,7 +88,7 @@ impl Inquiries {
 }
 
 impl Options {
-    /// Whether to read them again.
+    /// Whether to read the options again.
     fn is_old(&self, now: Stamp) -> bool {
         self.waiting.is_empty() && now.since(self.since) >= PAUSE
     }

@@ -21,7 +21,7 @@ type Use = (ResourceId, NodeName);
 /// Why a check failed.
 #[derive(Debug)]
 pub(in crate::app) enum Failure {
-    /// The user may not run it: the device can work all the same.
+    /// The user may not run the check: the device may still work.
     Denied(Text),
     Device(Text),
 }
@@ -33,7 +33,7 @@ pub(in crate::app) struct Board {
     /// The checks that are still to run. One runs at a time: many devices allow only one login.
     waiting: Vec<Use>,
     running: Option<(RunId, Use)>,
-    /// The end of the last check of each, and why it failed.
+    /// When the last check of each device and node ended, and why it failed.
     pub(in crate::app) checked: BTreeMap<Use, (Stamp, Result<(), Failure>)>,
 }
 
@@ -48,7 +48,7 @@ impl Board {
         self.waiting.contains(which) || self.running.as_ref().is_some_and(|(_, running)| running == which)
     }
 
-    /// Reads the configuration while the board is open, and starts the next check. Closing it cancels the others.
+    /// Reads the configuration while the board is open, and starts the next check. Closing the board cancels the waiting checks.
     pub(super) fn look(&mut self, desk: &mut Desk) {
         if !matches!(desk.screen.overlays.last(), Some(Overlay::Fencing { .. })) {
             return self.waiting.clear();
@@ -66,7 +66,7 @@ impl Board {
         }
     }
 
-    /// A command ended.
+    /// Handles the end of a command.
     pub(super) fn ended(&mut self, run: RunId, ended: &Ended, desk: &mut Desk) {
         if self.setup.as_mut().is_some_and(|setup| setup.ended(run, ended, read_fence_setup)) {
             // The devices may have other parameters now.
@@ -98,7 +98,7 @@ impl App {
         self.inquiries.fencing.look(&mut self.desk);
     }
 
-    /// Takes a key on the board; `false`: it has its usual meaning.
+    /// Handles a key on the board; `false`: it has its usual meaning.
     pub(in crate::app) fn press_fencing(&mut self, key: Key) -> bool {
         let nodes = self.fencers();
         match (key, self.board().setup()) {

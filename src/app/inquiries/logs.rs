@@ -47,9 +47,10 @@ impl Logs {
 }
 
 impl Inquiries {
-    /// Reads the logs of one node, or those of all nodes for a resource. Earlier lines of the same subject stay until the answer arrives.
+    /// Reads the logs of one node, or those of all nodes for a resource. Earlier lines of the same subject stay until the answer
+    /// arrives.
     fn ask_logs(&mut self, of: LogsOf, desk: &mut Desk) {
-        // A repeated key must not fill the places for commands on the nodes.
+        // A repeated key must not use up the command slots of the nodes.
         if self.logs.as_ref().is_some_and(|logs| logs.of == of && !logs.waiting.is_empty()) {
             return;
         }
@@ -74,7 +75,7 @@ impl Inquiries {
         self.logs = Some(Logs { of, since: desk.now, lines, missing, answered: false, waiting });
     }
 
-    /// A command ended.
+    /// Handles the end of a command.
     pub(super) fn logs_ended(&mut self, run: RunId, ended: &Ended, desk: &Desk) {
         let Some(logs) = &mut self.logs else { return };
         let Some(node) = logs.waiting.remove(&run) else { return };

@@ -55,7 +55,7 @@ pub struct Inquiry {
 }
 
 impl Inquiry {
-    /// Whether it has ended, and the cluster has changed since it started, or no node could run it.
+    /// Whether the series has ended, and either the cluster has changed since its start or no node could run it.
     fn is_outdated(&self, desk: &Desk) -> bool {
         let changed = desk.cib().zip(self.matrix.revision()).is_some_and(|(now, then)| now > then);
         self.matrix.is_over() && (changed || self.node.is_none() || self.findings != findings(desk))
@@ -132,7 +132,7 @@ impl Inquiries {
         }
     }
 
-    /// Reacts to news of the cluster: continues waiting simulations, refreshes outdated ones.
+    /// Reacts to an update of the cluster state: continues waiting simulations, refreshes outdated ones.
     pub(super) fn look(&mut self, desk: &mut Desk) {
         self.look_at_details(false, desk);
         self.look_at_parameters(desk);
@@ -143,7 +143,7 @@ impl Inquiries {
         self.ask_why_again(desk);
     }
 
-    /// Takes the end of a command; whether it belonged to a series.
+    /// Handles the end of a command; whether it belonged to a series.
     pub(super) fn ran(&mut self, run: RunId, ended: &Ended, desk: &mut Desk) -> bool {
         self.cleared_ended(run, ended);
         self.why_ended(run, ended, desk);
@@ -203,7 +203,7 @@ impl App {
         self.inquiries.ask(Asked::Reboots, questions, &mut self.desk);
     }
 
-    /// Takes a key on the matrix; `false`: it has its usual meaning.
+    /// Handles a key on the matrix; `false`: it has its usual meaning.
     pub(super) fn press_matrix(&mut self, key: Key) -> bool {
         let rows = self.inquiries.of(Asked::Matrix).map_or(0, |inquiry| inquiry.matrix.rows().len());
         let (width, height) = self.desk.screen.size;
@@ -230,7 +230,7 @@ impl App {
         true
     }
 
-    /// Takes a key on the list of reboots; `false`: it has its usual meaning.
+    /// Handles a key on the list of reboots; `false`: it has its usual meaning.
     pub(super) fn press_reboots(&mut self, key: Key) -> bool {
         match key {
             Key::Char('r') => self.open_reboots(),

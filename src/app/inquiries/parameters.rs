@@ -32,7 +32,7 @@ pub(super) struct Configured<T = Parameters> {
 }
 
 impl<T> Configured<T> {
-    /// Reads the answer, if this is its command. Returns whether it is.
+    /// Parses the output if `run` is the command of this query. Returns whether it is.
     pub(super) fn ended(&mut self, run: RunId, ended: &Ended, read: fn(&[u8]) -> Result<T, Text>) -> bool {
         if self.run == run {
             let error = || Err(Text::from(ended.trouble() + permit_reading(&ended.stderr)));
@@ -70,7 +70,7 @@ impl Inquiries {
         }
     }
 
-    /// A command ended.
+    /// Handles the end of a command.
     pub(super) fn parameters_ended(&mut self, run: RunId, ended: &Ended) {
         for asked in self.parameters.iter_mut().chain(&mut self.addresses) {
             asked.ended(run, ended, read_parameters);

@@ -36,7 +36,7 @@ pub struct Explanation {
 }
 
 impl Explanation {
-    /// Whether it is complete.
+    /// Whether the explanation is complete.
     pub fn is_over(&self) -> bool {
         self.preview.is_none() && self.tool.is_none()
     }
@@ -45,7 +45,7 @@ impl Explanation {
 impl Inquiries {
     /// Explains a resource. The old result stays until the new one is there.
     fn ask_why(&mut self, resource: &ResourceId, desk: &mut Desk) {
-        // A repeated key must not fill the places for commands on the node.
+        // A repeated key must not use up the command slots of the node.
         if self.why.as_ref().is_some_and(|asked| asked.resource == *resource && !asked.is_over()) {
             return;
         }
@@ -64,7 +64,7 @@ impl Inquiries {
         self.why = Some(asked);
     }
 
-    /// Takes the end of a command.
+    /// Handles the end of a command.
     pub(super) fn why_ended(&mut self, run: RunId, ended: &Ended, desk: &Desk) {
         let Some(asked) = &mut self.why else { return };
         if asked.preview.take_if(|out| *out == run).is_some() {

@@ -17,7 +17,7 @@ type Keys = &'static [(&'static str, &'static str)];
 
 const COPY: Keys = &[("Y", "copy")];
 
-/// For a move that would be reversed after its temporary constraint is removed.
+/// The keys for a move that would be reversed after its temporary constraint is removed.
 const KEEP: Keys = &[("Enter", "keep the constraint"), ("Y", "copy")];
 
 /// The layout of commands.
@@ -29,7 +29,7 @@ pub(super) enum Commands {
     Whole,
 }
 
-/// The page.
+/// The page of the current action.
 pub(super) fn page(app: &App, width: usize, how: Commands) -> Page {
     let Some(current) = app.acts().current() else { return Page::without("action", "no action running", width) };
     let mut sheet = Sheet::new(width);
@@ -285,7 +285,7 @@ fn lines_of(sheet: &mut Sheet, simulation: &Simulation) {
 
 /// Nodes that would be fenced or shut down, and changes to resources.
 pub(super) fn moves(sheet: &mut Sheet, nodes: &[(NodeName, Text, Option<Text>)], changes: &[Change]) {
-    // The reason for a fencing is that of the simulation, not what is so now.
+    // The reason for a fencing is left out: it describes the simulation, not the current state.
     for (node, task, _) in nodes {
         sheet.item(2, Line::of(Tone::Bad, format!("{node}: {task}")));
     }
@@ -313,7 +313,7 @@ pub(super) fn if_cleared(app: &App, key: &FindingKey, width: usize) -> Vec<Line>
         return Vec::new();
     }
     let mut sheet = Sheet::new(width);
-    // A sheet does not begin with an empty line.
+    // The builder drops an empty line at the top, so it is added below.
     sheet.put(Line::of(Tone::Title, "If removed now (u), the cluster would:"));
     match app.if_cleared(&key.subject) {
         None if app.is_read_only() => return Vec::new(),

@@ -8,7 +8,7 @@ use crate::app::clock::{span, time};
 use crate::app::units::count;
 use crate::model::Contact;
 
-/// The page.
+/// The page of the command log.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     let mut sheet = Sheet::new(width);
     let mut number = 0_usize;

@@ -12,7 +12,7 @@ use crate::wire::Stamp;
 const KEYS: &[(&str, &str)] =
     &[("Tab", "select"), ("Enter", "plan"), ("f", "files"), ("r", "refresh"), ("d", "commands")];
 
-/// The page. `keep`: the selected node.
+/// The page that compares the copies. `keep`: the selected node.
 pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Option<&NodeName>, width: usize) -> Page {
     let replicas = &context.cluster.picture().replicas;
     let Some(replica) = replicas.iter().find(|replica| replica.name == *name) else {

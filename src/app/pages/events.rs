@@ -12,7 +12,7 @@ pub(crate) fn reporter(context: &Context<'_>, happening: &Happening) -> String {
     if happening.from_history { format!(" (history, source: {called})") } else { format!(" (source: {called})") }
 }
 
-/// The page.
+/// The page of all events.
 pub(super) fn page(context: &Context<'_>, width: usize) -> Page {
     let log = context.cluster.log();
     let mut sheet = Sheet::new(width);

@@ -8,7 +8,7 @@ use crate::model::units::list;
 use crate::model::{FenceDevice, FenceSetup, FenceStatus, NodeName, PacemakerStatus};
 use crate::wire::Stamp;
 
-/// The page.
+/// The page of the fencing board.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     let title = "fencing";
     let status = context.cluster.picture().status.as_deref().filter(|_| context.status_is_fresh());
@@ -83,7 +83,7 @@ impl<'a> Board<'a> {
         self.nodes.iter().copied().filter(|user| *user != target && is_up(user)).collect()
     }
 
-    /// Those of them that have a way to fence it, without a failed check.
+    /// The other nodes that are up and can fence the target, without a failed check.
     fn able(&self, target: &NodeName) -> Vec<&'a NodeName> {
         let ways = self.setup.ways(target);
         let works = |user: &NodeName| {

@@ -53,7 +53,7 @@ const TERMS: &[(&str, &str)] = &[
     ("unknown", "not reported by any node; never means no"),
 ];
 
-/// The page.
+/// The help page.
 pub(super) fn page(source: &Source, read_only: bool, width: usize) -> Page {
     let demo = matches!(source, Source::Simulated(_));
     let mut sheet = Sheet::new(width);

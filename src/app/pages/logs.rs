@@ -5,7 +5,7 @@ use crate::app::App;
 use crate::app::clock::date;
 use crate::model::{LogLevel, NodeName};
 
-/// The page.
+/// The page of log lines.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     let Some(logs) = app.logs() else { return Page::without("logs", "no logs yet", width) };
     let mut sheet = Sheet::new(width);

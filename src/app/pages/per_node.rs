@@ -12,7 +12,7 @@ use crate::wire::NodeKey;
 /// The smallest width of a node's column.
 const NARROW: usize = 6;
 
-/// The page.
+/// The page of the per-node view.
 pub(super) fn page(context: &Context<'_>, only_different: bool, width: usize) -> Page {
     let per_node = context.cluster.per_node(context.now);
     let differing = per_node.rows.iter().filter(|row| row.differs).count();

@@ -60,7 +60,7 @@ pub(super) fn page(app: &App, context: &Context<'_>, node: &NodeKey, which: usiz
     }
 }
 
-/// Puts a line on the sheet, folded with `\` at the edge; returns the number of extra rows.
+/// Puts a line on the page, folded with `\` at the edge; returns the number of extra rows.
 fn folded(line: &str, sheet: &mut Sheet) -> usize {
     let width = sheet.width().saturating_sub(1).max(1);
     let shown = visible(line, FOLDS * width);

@@ -14,7 +14,7 @@ type Keys = &'static [(&'static str, &'static str)];
 /// The steps for each node, in order.
 const STEPS: [&str; 6] = ["safe to reboot", "standby", "idle", "your work", "online", "healthy again"];
 
-/// The page.
+/// The page of rolling maintenance.
 pub(super) fn page(app: &App, width: usize) -> Page {
     let title = "rolling maintenance";
     let Some(rolling) = app.rolling() else { return Page::without(title, "no rolling maintenance", width) };

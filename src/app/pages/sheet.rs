@@ -116,7 +116,7 @@ pub(crate) fn padded(words: &str, width: usize) -> String {
     text
 }
 
-/// The builder.
+/// The builder for the lines of a page.
 #[derive(Debug)]
 pub(crate) struct Sheet {
     width: usize,
@@ -124,12 +124,12 @@ pub(crate) struct Sheet {
 }
 
 impl Sheet {
-    /// An empty sheet of `width` columns, at least 1.
+    /// An empty page of `width` columns, at least 1.
     pub(crate) fn new(width: usize) -> Self {
         Self { width: width.max(1), lines: Vec::new() }
     }
 
-    /// Its columns.
+    /// The width of the page, in columns.
     pub(crate) fn width(&self) -> usize {
         self.width
     }

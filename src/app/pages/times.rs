@@ -8,7 +8,7 @@ use crate::app::clock::date;
 use crate::app::{App, units};
 use crate::wire::Stamp;
 
-/// The page.
+/// The page of durations.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     let mut sheet = Sheet::new(width);
     if let Some(course) = app.acts().stopwatch().running() {

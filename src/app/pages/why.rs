@@ -6,7 +6,7 @@ use crate::app::clock::span;
 use crate::app::{App, say};
 use crate::model::findings::by_hand;
 
-/// The page.
+/// The why page.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     let Some(asked) = app.explanation() else { return Page::without("why", "no resource selected", width) };
     let mut sheet = Sheet::new(width);

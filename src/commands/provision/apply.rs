@@ -28,13 +28,13 @@ pub(super) struct Allowed<'a> {
     pub(super) disks: &'a UsedDisks,
     /// The dead node whose machine is replaced.
     pub(super) replace: Option<&'a str>,
-    /// Whether it starts without a question.
+    /// Whether the run starts without a prompt.
     pub(super) yes: bool,
-    /// Whether the failover of a new cluster is not tested.
+    /// Whether the failover test of a new cluster is skipped.
     pub(super) no_proof: bool,
 }
 
-/// Does what the cluster file describes. A new cluster proves its failover at the end.
+/// Applies the cluster file. The failover of a new cluster is tested at the end.
 pub(super) async fn apply(context: &Context, file: &ClusterFile, allowed: &Allowed<'_>) -> eyre::Result<ExitCode> {
     let ground = Ground::open(context, file, Purpose::Change)?;
     let applied = apply_on(context, &ground, allowed).await;
@@ -97,7 +97,7 @@ enum Changed {
     },
     /// There was nothing to do.
     Needless { was_proved: bool },
-    /// No.
+    /// The plan was not completed: the exit code.
     Not(ExitCode),
 }
 
@@ -114,7 +114,7 @@ async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &As
         if !confirmed(asked, &ground.spec.name)? {
             break;
         }
-        // The answer took a while.
+        // The machines may have changed while the prompt was open.
         let (new_facts, new_plan) = ground.look_when_free(planner).await?;
         let is_same = new_plan == plan;
         (facts, plan) = (new_facts, new_plan);
@@ -133,7 +133,7 @@ async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &As
     Ok(result(ground, &apply, &log, is_proved(&facts))?)
 }
 
-/// Prints the result of a run. `was_proved`: whether the failover had been proved before.
+/// Prints the result of a run. `was_proved`: whether the failover had been tested before.
 fn result(ground: &Ground, apply: &Apply, log: &Log, was_proved: bool) -> Result<Changed, UserError> {
     let (name, log) = (&ground.spec.name, log.path().display());
     let again = "run the same command again: it continues from there";

@@ -32,7 +32,7 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
     let text = std::fs::read_to_string(path).unwrap_or_default();
     match Config::parse(&text, path).ok().and_then(|mut config| config.clusters.remove(&spec.name)) {
         Some(known) if shares_a_node(&known, spec) => {
-            // Nodes were added, removed or moved. Lines that their owner changed stay.
+            // Nodes were added, removed or moved. Lines that the user edited stay.
             let old = lines
                 .replace(&nodes_line(spec.nodes.iter().map(Node::login)), &nodes_line(known.nodes.iter().cloned()));
             let is_own = known
@@ -51,7 +51,7 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
     }
 }
 
-/// Removes the host keys of a destroyed cluster, and its lines in the clusters file unless their owner changed them.
+/// Removes the host keys of a destroyed cluster, and its lines in the clusters file unless the user edited them.
 pub(super) fn forget(context: &Context, Ground { spec, folder, .. }: &Ground) {
     let keys = known_hosts(folder, spec);
     let lines = entry(spec, &keys, way(spec, context.options.ssh_config.as_deref()));

@@ -61,7 +61,7 @@ fn written<'a>(spec: &'a Spec, facts: &'a Facts) -> impl Iterator<Item = (PathBu
     let nodes = spec.nodes.iter().zip(&facts.nodes).filter_map(|(node, seen)| Some((&node.name, seen.read()?)));
     nodes.flat_map(|(name, machine)| {
         machine.files.iter().filter(|(_, file)| file.written.is_some()).filter_map(move |(path, file)| {
-            // A node chooses these paths.
+            // These paths come from a node, and are not trusted.
             let path = Path::new(path.trim_start_matches('/'));
             let is_below = path.components().all(|part| matches!(part, Component::Normal(_)));
             Some((Path::new(name).join(path), file.text.as_deref().filter(|_| is_below)?))

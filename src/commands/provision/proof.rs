@@ -1,4 +1,4 @@
-//! The proof: the failover is tested on the real machines, at the end of the `apply` that created a cluster and by
+//! The failover test on the real machines. It runs at the end of the `apply` that created a cluster, and with
 //! `hatui provision test`.
 #![expect(clippy::disallowed_methods, reason = "this writes the report")]
 
@@ -28,7 +28,7 @@ use crate::transport::SimulatedCluster;
 
 /// What `hatui provision test` does, and how it reports the result.
 pub(super) struct Wanted<'a> {
-    /// The words of the parts; empty: all.
+    /// The names of the parts to run; empty: all.
     pub(super) only: &'a [String],
     /// The file for the report as Markdown.
     pub(super) report: Option<&'a Path>,
@@ -73,14 +73,14 @@ async fn test_on(
     Ok(Box::pin(run(context, ground, &facts, &parts, wanted)).await?)
 }
 
-/// The proof at the end of the `apply` that made the cluster. Returns the exit code.
+/// Runs the failover test at the end of the `apply` that made the cluster. Returns the exit code.
 pub(super) async fn after_apply(context: &Context, ground: &Ground) -> Result<ExitCode, UserError> {
     let _ = write!(stderr(), "{}", outages_text(&ground.spec, &Part::ALL));
     let (facts, wanted) = (ground.site.read().await, Wanted { only: &[], report: None, json: false });
     Box::pin(run(context, ground, &facts, &Part::ALL, &wanted)).await
 }
 
-/// The same on a page of the wizard. Returns the report.
+/// Runs the failover test on a page of the wizard. Returns the report.
 pub(super) async fn on_page(context: &Context, ground: &Ground, mut lines: Lines) -> String {
     let facts = ground.site.read().await;
     match Box::pin(tested(context, ground, &facts, &Part::ALL, &mut lines)).await {
@@ -89,7 +89,7 @@ pub(super) async fn on_page(context: &Context, ground: &Ground, mut lines: Lines
     }
 }
 
-/// The same in the demo: a move and two fencings on a simulated cluster, in faster time.
+/// Runs the failover test of the demo: a move and two fencings on a simulated cluster, in faster time.
 pub(super) async fn simulated(
     spec: Arc<Spec>,
     facts: Facts,
@@ -131,7 +131,7 @@ async fn run(
     Ok(ExitCode::from(proof.exit_code()))
 }
 
-/// Tests the failover. Returns the proof, and the state of the cluster afterwards.
+/// Tests the failover. Returns the finished test, and the state of the cluster afterwards.
 async fn tested(
     context: &Context,
     ground: &Ground,

@@ -17,7 +17,7 @@ fn subject(replica: &ReplicaSet, volume: &ReplicaVolume) -> String {
     if replica.volumes.len() > 1 { format!("{}/{}", replica.name, volume.number) } else { replica.name.to_string() }
 }
 
-/// A new resource without an initial sync: DRBD cannot know which copy to keep.
+/// A new resource without an initial sync: DRBD cannot decide which copy to keep.
 fn never_synced(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Judgement {
     let (id, name) = (subject(replica, volume), &replica.name);
     let words = format!("DRBD {id}: no initial sync yet, all copies Inconsistent");

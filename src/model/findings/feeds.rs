@@ -183,7 +183,7 @@ fn feed(look: &Look<'_>, key: &NodeKey, view: &View) -> Option<Judgement> {
 /// A failing tool: feed, name, reason.
 type Failing<'a> = (Feed, &'a str, &'a Trouble);
 
-/// Failing tools: one finding for each node and kind of trouble.
+/// Failing tools: one finding for each node and kind of error.
 pub(super) fn tools(look: &Look<'_>) -> Vec<Judgement> {
     let mut judgements = Vec::new();
     if cluster_down(look).is_some() {

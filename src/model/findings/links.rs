@@ -26,7 +26,7 @@ fn is_down(row: &LinkRow) -> bool {
     !row.disputed() && row.state().is_some_and(|state| *state != LinkState::Connected)
 }
 
-/// Whether both ends report their state now. If one is silent, it may have lost power.
+/// Whether both ends report their state now. An end without data may have lost power.
 fn both_report(look: &Look<'_>, row: &LinkRow) -> bool {
     let reports = |name: &NodeName, says: Option<&LinkState>| {
         says.is_some() || look.picture.node(name).is_none_or(|row| row.sight == Sight::NotMonitored)

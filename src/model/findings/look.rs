@@ -13,7 +13,7 @@ pub(super) use crate::model::units::{count, list, percent, size, whole as span};
 pub(in crate::model) struct Look<'a> {
     /// The data of each node.
     pub(in crate::model) cluster: &'a Cluster,
-    /// The combined picture.
+    /// The combined cluster state.
     pub(in crate::model) picture: &'a Picture,
     /// The moment of the check.
     pub(in crate::model) now: Stamp,
@@ -57,7 +57,7 @@ impl<'a> Look<'a> {
     /// one.
     pub(super) fn pause(&self, finding: &Finding, seconds: u64) -> u64 {
         let first = self.cluster.first_status() == Some(self.now);
-        // The findings of the moment before.
+        // The findings of the previous refresh.
         let shown = self.cluster.findings().iter().any(|known| known.key == finding.key);
         if first || shown { 0 } else { seconds }
     }
@@ -72,7 +72,7 @@ impl<'a> Look<'a> {
         (self.status_is_fresh() && self.state(name).is_gone()) || self.is_unreachable(name)
     }
 
-    /// The same for the node with the address `key`.
+    /// Whether the node with the address `key` is offline, UNCLEAN or unreachable.
     pub(super) fn key_is_gone(&self, key: &NodeKey) -> bool {
         self.row(key).is_some_and(|row| self.is_gone(&row.name))
     }

@@ -179,7 +179,7 @@ pub(super) struct Settled {
 /// Sorts the results: one finding for each key, each with the moment it began.
 ///
 /// `since` keeps the first moment of each finding, also of those not shown yet. Evidence that is also in `old`, the
-/// findings of the moment before, keeps its age.
+/// findings of the previous refresh, keeps its age.
 pub(super) fn settle(
     judgements: Vec<Judgement>,
     since: &mut BTreeMap<FindingKey, Stamp>,
@@ -238,7 +238,7 @@ states! {
 }
 
 impl Verdict {
-    /// The verdict for a picture with these findings.
+    /// The verdict for a cluster state with these findings.
     pub fn of(picture: &Picture, findings: &[Finding]) -> Self {
         let fresh = picture.source.as_ref().is_some_and(|(_, freshness)| *freshness <= super::Freshness::Late);
         if findings.iter().any(|finding| finding.key.rule == "cluster-down") {

@@ -101,7 +101,7 @@ fn unclean(look: &Look<'_>, member: &Member) -> Finding {
         services => format!(", {} may run twice", list(services)),
     };
     let named = named(&services);
-    // The cluster has lost the node, but hatui has not.
+    // The cluster has lost the node, but hatui still receives its data.
     let speaks = look.cluster.is_split() && look.picture.node(name).is_some_and(|row| row.sight.is_fresh());
     let up = if speaks { ". The node is up: hatui receives its data" } else { "" };
     let finding = |words: String| critical("node-unclean", name, words);
@@ -225,7 +225,7 @@ pub(super) fn health(look: &Look<'_>) -> Vec<Judgement> {
                 (warning("node-health", name, words), "health=red")
             }
         };
-        // crm_mon does not show these attributes.
+        // crm_mon does not show the `#health` attributes.
         let help = "repair the cause, shown by: cibadmin -Q --xpath \"//nvpair[starts-with(@name,'#health')]\"";
         Some(fires(look.by_source(finding.help(help), said)))
     });

@@ -14,7 +14,7 @@ pub(super) fn fail_counts(look: &Look<'_>) -> Vec<Judgement> {
         let failure = status.failures.iter().any(|failure| failure.resource == *id && failure.node == *node);
         // With a threshold of 0 the resource never has to leave.
         let threshold = told.threshold.filter(|threshold| *threshold > Count::Of(0));
-        // A rule of its own: it begins with the last failure, not with the first.
+        // A reached threshold is a separate rule: its finding begins with the last failure, not with the first.
         let is_reached = threshold.is_some_and(|threshold| told.count >= threshold);
         let rule = if is_reached { "fail-count-reached" } else { "fail-count" };
         let (severity, words) = match (told.count, threshold) {

@@ -105,7 +105,7 @@ pub(super) fn failed(look: &Look<'_>) -> Vec<Judgement> {
 /// at the first status either: it may be the only one.
 fn pause(look: &Look<'_>) -> u64 {
     const MOVE: u64 = 3;
-    // The findings of the moment before.
+    // The findings of the previous refresh.
     let critical = look.cluster.findings().iter().any(|finding| finding.severity == Severity::Critical);
     let first = look.cluster.first_status().is_none_or(|since| look.now.since(since).as_secs() < MOVE);
     if critical || first { 0 } else { MOVE }

@@ -42,7 +42,7 @@ pub enum Doubt<'a> {
     NotUpToDate(Option<&'a DiskState>, Option<&'a Sync>),
     /// A split brain on this connection.
     Split(&'a Tie),
-    /// It may be old: not connected to the Primary on this node.
+    /// The copy may be old: not connected to the Primary on this node.
     Apart(&'a NodeName),
 }
 
@@ -186,7 +186,7 @@ impl Replica {
         self.ends(node).filter_map(|end| end.report).all(|state| *state == ConnectionState::StandAlone)
     }
 
-    /// The peers of a node that have given up their connection to it.
+    /// The peers of a node whose connection to it is StandAlone.
     pub fn given_up_on(&self, node: &NodeName) -> impl Iterator<Item = &NodeName> {
         self.ends(node).filter(|end| end.peer_report == Some(&ConnectionState::StandAlone)).map(|end| end.peer)
     }
@@ -272,7 +272,7 @@ impl Replica {
             }
             let copy = volume.copy(node);
             if copy.is_some_and(|copy| copy.client) {
-                // It can be Primary: it reads and writes over the network.
+                // A diskless client can be Primary: it reads and writes over the network.
                 let reaches = |copy: &Copy| copy.is_good() && self.are_connected(node, &copy.node);
                 if !volume.copies.iter().any(reaches) {
                     return Some(Doubt::NoData);

@@ -138,9 +138,9 @@ pub struct Tie {
     pub a_report: Option<ConnectionState>,
     /// The state on the other end.
     pub b_report: Option<ConnectionState>,
-    /// The writes on their way between them, in KiB; `None`: unknown, as in DRBD 8.4.
+    /// The writes in flight between the ends, in KiB; `None`: unknown, as in DRBD 8.4.
     pub in_flight_kib: Option<u64>,
-    /// Whether DRBD reported a split brain since they were last connected. `false`: not while hatui was watching.
+    /// Whether DRBD reported a split brain since they were last connected. `false`: none since hatui started.
     pub split_reported: bool,
 }
 
@@ -201,7 +201,7 @@ fn policies(views: &BTreeMap<NodeKey, View>, name: &DrbdName, now: Stamp) -> BTr
         .collect()
 }
 
-/// What is known from other sources than DRBD; it helps to find the names of peers.
+/// Data from other sources than DRBD, used to find the names of peers.
 struct Known<'a> {
     /// The cluster node names by host name.
     hosts: &'a BTreeMap<Text, NodeName>,

@@ -52,7 +52,7 @@ pub fn adopt(facts: &Facts) -> Draft {
     found.0
 }
 
-/// A resource or constraint in one line, without secrets and without what operators switch.
+/// A resource or constraint in one line, without secrets and without the meta attributes that operators set.
 fn summary(cib: &Entry<'_>, entry: &Entry<'_>) -> String {
     let mut words = Vec::new();
     if entry.name == "primitive" {

@@ -9,7 +9,7 @@ use crate::model::{FenceSetup, NodeName};
 use crate::provision::plan::{Level, Planner};
 use crate::provision::{Spec, Value};
 
-/// The values of a description that the machines show, by their names.
+/// The values of a specification that can be compared with the machines, by name.
 fn values(spec: &Spec) -> BTreeMap<String, String> {
     let mut all = BTreeMap::new();
     let mut put = |of: &str, key: &str, value: Option<String>| {

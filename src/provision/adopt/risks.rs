@@ -53,7 +53,7 @@ pub(super) fn find(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetu
     }
 }
 
-/// Resources that Pacemaker has given up. It has nothing left to do then, as after a successful start.
+/// Reports resources whose start failed everywhere. Pacemaker is idle then, as after a successful start.
 pub(super) fn failed(planner: &mut Planner<'_>, matters: &dyn Fn(&str) -> bool) {
     let ids: BTreeSet<_> = planner.machines.iter().flat_map(|machine| machine.failed.clone()).collect();
     for id in ids.iter().filter(|id| matters(id)) {
@@ -62,7 +62,7 @@ pub(super) fn failed(planner: &mut Planner<'_>, matters: &dyn Fn(&str) -> bool) 
     }
 }
 
-/// Nodes that were removed from Corosync only.
+/// Reports nodes that were removed from Corosync only.
 pub(super) fn stray_nodes(planner: &mut Planner<'_>, cib: &Entry<'_>) {
     let (spec, file) = (planner.spec, planner.machines.iter().find_map(Conf::on));
     let Some(file) = file.filter(|file| !file.is_default()) else { return };
@@ -161,7 +161,7 @@ fn fencing(planner: &mut Planner<'_>, setup: &FenceSetup) {
     }
 }
 
-/// What DRBD does when a node is lost.
+/// Checks what DRBD does when a node is lost.
 fn policies(planner: &mut Planner<'_>, machine: &Machine, file: &Resource) {
     let (name, is_nine) = (&file.name, machine.drbd.module.starts_with('9'));
     let mut add = |level, what: &str, lines: &str| {
@@ -215,7 +215,7 @@ fn policies(planner: &mut Planner<'_>, machine: &Machine, file: &Resource) {
     }
 }
 
-/// Whether a node can take over a volume. `file`: the resource on the node `source`.
+/// Checks that a node can take over a volume. `file`: the resource on the node `source`.
 fn copy(planner: &mut Planner<'_>, machine: &Machine, file: &Resource, source: &str) {
     let (name, node, replica) = (&file.name, Some(machine.name.as_str()), machine.replica(&file.name));
     if Resource::on(machine, name).as_ref() != Some(file) {
@@ -239,7 +239,7 @@ fn copy(planner: &mut Planner<'_>, machine: &Machine, file: &Resource, source: &
     }
 }
 
-/// Whether the file system follows the promoted copy, and may run on each node with one.
+/// Checks that the file system follows the promoted copy, and may run on each node with a copy.
 fn placement(planner: &mut Planner<'_>, cib: &Entry<'_>, drbd: &Entry<'_>, file: &Resource, members: &[&Machine]) {
     let (clone, mount) = (root(cib, drbd), mount_of(cib, file));
     let (id, group) = (clone.get("id"), mount.map(|mount| root(cib, mount)));
@@ -339,7 +339,7 @@ fn quorum(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetup) {
     }
 }
 
-/// What a node needs to take over, and to come back after it was fenced.
+/// Checks what a node needs to take over, and to rejoin after it was fenced.
 fn node(planner: &mut Planner<'_>, at: usize, machine: &Machine, first: &Machine) {
     let spec = planner.spec;
     let mut add = |level, what: &str, fix: &str| planner.check(level, Some(&spec.nodes[at].name), what, fix);

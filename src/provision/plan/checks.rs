@@ -1,4 +1,4 @@
-//! Checks before anything is changed: what cannot work is refused, with the fact that proves it.
+//! Checks before anything is changed: what cannot work is refused, with the evidence.
 
 use core::net::IpAddr;
 use core::time::Duration;
@@ -48,7 +48,7 @@ fn check_unread(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     let is_adopted = planner.spec.is_adopted;
     for (what, why) in &machine.unread {
         let level = match what.split('-').next().unwrap_or_default() {
-            // They are checked where they are used.
+            // These facts are checked where they are used.
             "drbd" | "disks" | "replica" if !is_adopted => continue,
             "clock" | "taken" if is_adopted => continue,
             "clock" | "taken" | "configuration" => Level::Warning,
@@ -142,7 +142,7 @@ fn check_owner(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     }
 }
 
-/// Names what else on the machine can disturb a new cluster.
+/// Reports other software on the machine that can disturb a new cluster.
 fn check_site(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     let spec = planner.spec;
     let name = Some(node.name.as_str());

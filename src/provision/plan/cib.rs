@@ -23,7 +23,7 @@ pub(super) struct Change {
     has_drifted: bool,
     /// The names and ids of the elements to delete; constraints before their resources, and those in the reverse order of their start.
     stale: Vec<(String, String)>,
-    /// The ids of what operators added to them, or made depend on them.
+    /// The ids of what operators added to the stale elements, or made depend on them.
     entangled: Vec<String>,
     /// The ids of the resources that Pacemaker stops for this change, in the order of the configuration.
     pub(super) stops: Vec<String>,

@@ -82,7 +82,7 @@ fn corosync(planner: &mut Planner<'_>) -> Vec<usize> {
     started
 }
 
-/// Stops the cluster that Debian's packages start, and forgets it. Its node would stay in the CIB.
+/// Stops the cluster that Debian's packages start, and deletes its CIB. Otherwise its node would stay in the CIB.
 pub(super) fn remove_default(planner: &mut Planner<'_>, at: usize) {
     let machine = &mut planner.machines[at];
     let is_used = machine.cib.as_ref().is_some_and(|cib| cib.contains("<primitive"));

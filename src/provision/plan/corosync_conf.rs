@@ -11,9 +11,9 @@ pub(in crate::provision) const PATH: &str = "/etc/corosync/corosync.conf";
 /// The values in the file.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(in crate::provision) struct Conf {
-    /// Those outside the node list, of all sections.
+    /// The values outside the node list, of all sections.
     pub(in crate::provision) options: BTreeMap<String, String>,
-    /// Those of each node.
+    /// The values of each node.
     pub(in crate::provision) nodes: Vec<BTreeMap<String, String>>,
 }
 
@@ -46,7 +46,7 @@ impl Conf {
         self.options.get(key).map_or("", String::as_str)
     }
 
-    /// What a running Corosync cannot change on the way from this file to another one; `None`: it can change all.
+    /// A difference from `other` that a running Corosync cannot reload; `None`: it can reload all.
     pub(super) fn fixed_against(&self, other: &Self) -> Option<&'static str> {
         let differs = |key: &str| self.option(key) != other.option(key);
         // A link can be added and removed.

@@ -7,7 +7,7 @@ use crate::provision::adopt::is_foreign;
 use crate::provision::{Blank, Disk, Facts, Input, Job, Machine, Module, Place, Seen, Source, Spec};
 use crate::wire::Argv;
 
-/// How the names of the packages begin that only a cluster needs. Purging others would purge the programs that need them.
+/// The prefixes of the packages that only a cluster needs. Purging others would purge the programs that need them.
 const OWN: [&str; 6] = ["corosync", "pacemaker", "resource-agents", "fence-", "drbd", "sbd"];
 
 /// The steps that remove a cluster. `delete`: the volumes whose data is deleted too. Nothing is left to do when they ended.
@@ -97,10 +97,10 @@ fn record(planner: &mut Planner<'_>, at: usize) -> Option<Record> {
     record
 }
 
-/// Lets the data that stays be the same on all disks, or names the newest copy.
+/// Keeps the remaining data identical on all disks, or reports the newest copy.
 fn keep_in_sync(planner: &mut Planner<'_>, delete: &[String]) {
     let spec = planner.spec;
-    // A cluster that is not whole may never finish the stop, and must be removed all the same.
+    // With a node offline, the stop may never finish. The cluster must be removed all the same.
     let is_whole = planner.machines.iter().all(|machine| machine.online.len() >= spec.nodes.len());
     let can_stop = is_whole && !restart::is_unmanaged(planner);
     for volume in spec.volumes.iter().filter(|volume| !delete.contains(&volume.name)) {
@@ -195,7 +195,7 @@ pub(super) fn clean(planner: &mut Planner<'_>, place: Place, machine: &Machine, 
         planner.step(place, "remove the files that hatui wrote", Job::Remove(paths), 1);
     }
     if machine.packages.contains_key("pacemaker") {
-        // Purging the package leaves it, and the next cluster would start with it.
+        // Purging the package leaves the CIB, and the next cluster would start with it.
         planner.step(place, "remove the configuration of Pacemaker", cluster::delete_cib(), 1);
     }
     let packages = record.packages.iter().map(String::as_str);

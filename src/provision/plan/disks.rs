@@ -10,7 +10,7 @@ use crate::provision::{Disk, Machine, Spec, Volume};
 const SMALLEST: u64 = 320 << 20;
 
 /// The disk for the copy of a node: the one with the copy, the one in the cluster file, or the only free one. Otherwise what
-/// is wrong, and what helps.
+/// is wrong, and the fix.
 pub(super) fn choose<'a>(
     spec: &Spec,
     volume: &Volume,

@@ -30,7 +30,7 @@ const SBD_LEVEL: u8 = 9;
 const SCRIPTS: [(&str, &str); 3] =
     [("password", "password_script"), ("passwd", "passwd_script"), ("snmp_priv_passwd", "snmp_priv_passwd_script")];
 
-/// When a lost node is noticed, in seconds: after the token timeout and the consensus timeout, which is 1.2 times as long.
+/// The time to detect a lost node, in seconds: the token timeout plus the consensus timeout, which is 1.2 times as long.
 pub(super) fn noticed(spec: &Spec) -> u32 {
     let token = spec.corosync.token.as_millis() + 650 * spec.nodes.len().saturating_sub(2) as u128;
     u32::try_from(token * 11 / 5000).unwrap_or_default()
@@ -248,7 +248,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::Change> {
             "",
         );
     }
-    // With its old password, a device has failed since that was changed.
+    // A device that still has its old password has been failing since the password changed: it needs a cleanup.
     let mark = |device: &Device<'_>| format!("cleanup-{}", device.id);
     let mut renewed = Vec::new();
     for device in &all {
@@ -329,7 +329,7 @@ pub(super) fn configure(planner: &mut Planner<'_>, change: &cib::Change) {
     change.record(planner);
 }
 
-/// Gives all nodes the same key, and a way to the libvirt hosts and to no other one. A new node gets the key from another one,
+/// Gives all nodes the same key, and ssh access to the libvirt hosts and no others. A new node gets the key from another one,
 /// because the hosts accept no other.
 fn trust_hosts(planner: &mut Planner<'_>) {
     let (spec, key) = (planner.spec, &planner.facts.fresh.fence_key);

@@ -4,7 +4,7 @@ use super::{Level, Planner};
 use crate::provision::{File, Input, Job, Place};
 
 impl Planner<'_> {
-    /// Writes a text file that everybody may read, unless the node has it. A file that somebody changed is named, and one that
+    /// Writes a text file that everybody may read, unless the node has it. A file that somebody changed is reported, and one that
     /// hatui did not write is refused.
     pub(super) fn file(&mut self, at: usize, path: &str, text: &str) -> Option<usize> {
         let spec = self.spec;
@@ -51,7 +51,7 @@ impl Planner<'_> {
         self.machines[at].files.contains_key(&mark(name))
     }
 
-    /// Records that such a command has run.
+    /// Removes the marker file of [`Self::is_due`], after its command has run.
     pub(super) fn settle(&mut self, at: usize, name: &str) {
         self.remove(at, &[&mark(name)]);
     }

@@ -11,7 +11,7 @@ use crate::wire::Argv;
 /// Succeeds if a device has at least this size. `drbdadm resize` ends before the other nodes have answered.
 const HAS_GROWN: &str = r#"test "$(blockdev --getsize64 "$1")" -ge "$2""#;
 
-/// More than DRBD's metadata needs on a disk of this size, in bytes: a bit for each 4 KiB and each of three peers.
+/// An upper bound for DRBD's metadata on a disk of this size, in bytes: a bit for each 4 KiB and each of three peers.
 pub(super) fn metadata(size: u64) -> u64 {
     size / 8192 + (1 << 20)
 }

@@ -1,6 +1,6 @@
 //! Virtual machines that libvirt runs. hatui touches only those that it made.
 //!
-//! The description of a machine comes first: its metadata tells whose the volumes with its name are. The system disk comes
+//! The definition of a machine comes first: its metadata shows who owns the volumes with its name. The system disk comes
 //! last, so that a machine with a system disk is complete, and one without is made again.
 
 mod checks;
@@ -39,7 +39,7 @@ static IMAGES: [(&str, &str, &str, &str); 4] = [
 /// The packages that a host needs for an installer.
 pub(in crate::provision) const INSTALLER: [&str; 2] = ["virtinst", "cpio"];
 
-/// Whether a volume of a libvirt pool is a cloud image that hatui knows, by its name.
+/// Whether a volume of a libvirt pool is a supported cloud image, by its name.
 pub fn is_image(volume: &str) -> bool {
     IMAGES.iter().any(|(part, ..)| volume.contains(part))
 }
@@ -59,7 +59,7 @@ struct Guest<'a> {
     name: &'a str,
     /// The machine of this name, whoever made it.
     found: Option<&'a Domain>,
-    /// The same, if hatui made it for this cluster.
+    /// The machine of this name, only if hatui made it for this cluster.
     domain: Option<&'a Domain>,
     /// Whether it is complete.
     is_made: bool,
@@ -104,7 +104,7 @@ impl<'a> Guest<'a> {
         self.domain.is_some_and(|domain| domain.disks.values().any(|own| own == file)) || self.is_attaching(file)
     }
 
-    /// Whether the host has the record that shows whose a new disk is, until its machine does.
+    /// Whether the host has the marker file that shows who owns a new disk until it is attached.
     fn is_attaching(&self, file: &str) -> bool {
         self.host.machine.files.contains_key(&mark(file))
     }
@@ -324,7 +324,7 @@ fn data_disk(
             planner.machines[at].disks.push(wanted);
         }
     } else if size.is_some_and(|size| *size < wanted.size) && is_read {
-        // While DRBD is down, nobody would find its metadata on the larger disk.
+        // While DRBD is down, its metadata would not be found on the larger disk.
         let is_known = |disk: &&mut Disk| disk.serial == wanted.serial && (disk.is_free() || !disk.used.is_empty());
         if let Some(disk) = planner.machines[at].disks.iter_mut().find(is_known) {
             disk.size = wanted.size;

@@ -1,4 +1,4 @@
-//! A DRBD module from source or from a vendor. It counts when it is loaded, and when the next boot will load it too.
+//! A DRBD module from source or from a vendor. It is complete when it is loaded, and the next boot will load it too.
 
 use std::collections::BTreeMap;
 
@@ -33,7 +33,7 @@ pub(super) fn from_vendor(spec: &Spec) -> &[String] {
     }
 }
 
-/// Those of them that a machine lacks.
+/// The vendor's packages that a machine lacks.
 fn missing<'a>(spec: &'a Spec, machine: &Machine) -> Vec<&'a str> {
     from_vendor(spec).iter().filter(|name| !machine.packages.contains_key(*name)).map(String::as_str).collect()
 }

@@ -96,7 +96,7 @@ pub(super) fn start(planner: &mut Planner<'_>, started: &[usize]) {
     }
 }
 
-/// Waits for its vote. The services do not wait for it: all nodes together have quorum.
+/// Waits for the vote of the qdevice. The services do not wait for it: all nodes together have quorum.
 pub(super) fn wait(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     let lacking: Vec<_> =

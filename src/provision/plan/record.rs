@@ -25,7 +25,7 @@ pub(super) struct Record {
     pub(super) packages: Vec<String>,
     /// The disks of replicated volumes.
     pub(super) disks: Vec<RecordedDisk>,
-    /// The proof of the failover: `due`, or its time.
+    /// The failover test: `due`, or the time when it passed.
     pub(super) proof: String,
 }
 
@@ -83,12 +83,12 @@ pub fn is_recorded(facts: &Facts) -> bool {
     records(facts).iter().all(Option::is_some)
 }
 
-/// Whether the failover was proved once. A replaced node has no record of that.
+/// Whether a failover test has ever passed. A replaced node has no record of that.
 pub fn is_proved(facts: &Facts) -> bool {
     records(facts).iter().flatten().any(|record| record.proof.starts_with(|c: char| c.is_ascii_digit()))
 }
 
-/// The steps that write the time of a proof into the records.
+/// The steps that write the time of a failover test into the records.
 pub fn record_proof(spec: &Spec, facts: &Facts, proof: &str) -> Vec<Step> {
     let mut steps = Vec::new();
     for (at, record) in records(facts).into_iter().enumerate() {

@@ -10,7 +10,7 @@ use super::resource_file::{self, Resource};
 use super::{Level, Planner, cib, destroy, machines, restart, service};
 use crate::provision::{Job, Machine, Place};
 
-/// Removes a node until the controller has forgotten it. `crm_node` of Pacemaker 2.0.5 to 2.1.6 can hang up before its request is
+/// Removes a node until the controller no longer lists it. `crm_node` of Pacemaker 2.0.5 to 2.1.6 can exit before its request is
 /// read, on a busy machine four times in five; the node then returns to the CIB at the next election.
 const FORGET: &str = r#"for _ in $(seq 100); do
 crm_node --force --remove "$1" && nodes=$(crm_node --list) || exit
@@ -130,7 +130,7 @@ pub(super) fn volumes(planner: &mut Planner<'_>) {
             );
             planner.step(planner.lead(), format!("stop {id}"), job, 1);
             cib::wait(planner, &format!("{name} has stopped"), 20);
-            // DRBD's handler can have added it during the stop.
+            // DRBD's handler may have added its fence constraint during the stop.
             let job = cib::delete("rsc_location", &format!("drbd-fence-by-handler-{name}-{id}"));
             planner.step(planner.lead(), format!("delete the fence constraint of {name}"), job, 1);
         }

@@ -49,7 +49,7 @@ pub fn replace(spec: &Spec, facts: &Facts, name: &str) -> Option<Plan> {
     (!planner.plan.checks.is_empty() || !planner.plan.steps.is_empty()).then(|| planner.done())
 }
 
-/// Why the other node cannot replace the data of a dead one, and what helps.
+/// Why the other node cannot replace the data of a dead one, and the fix.
 fn obstacle(planner: &Planner<'_>, volume: &str, machine: &Machine, dead: &str) -> Option<(String, String)> {
     let replica = machine.replica(volume);
     let status = format!("drbdadm status {volume}");
@@ -64,7 +64,7 @@ fn obstacle(planner: &Planner<'_>, volume: &str, machine: &Machine, dead: &str) 
     if let Some(reason) = still_counts(machine, volume, dead) {
         return Some(reason);
     }
-    // Pacemaker promotes the other copy only after it has fenced the dead node. A virtual machine is seen on its host.
+    // Pacemaker promotes the other copy only after it has fenced the dead node. A virtual machine is checked on its host.
     if planner.spec.machines.is_none()
         && !planner.machines.iter().any(|machine| machine.name != dead && machine.replica(volume).is_primary())
     {
@@ -74,7 +74,7 @@ fn obstacle(planner: &Planner<'_>, volume: &str, machine: &Machine, dead: &str) 
     None
 }
 
-/// Why Pacemaker on a machine does not give up the copy that a dead node had, and what helps.
+/// Why Pacemaker on a machine still relies on the copy of a dead node, and the fix.
 pub(super) fn still_counts(machine: &Machine, volume: &str, dead: &str) -> Option<(String, String)> {
     if machine.unclean.iter().any(|name| name == dead) {
         let fix = format!("wait until it is fenced; if that fails and it is off: stonith_admin --confirm {dead}");
@@ -89,7 +89,7 @@ pub(super) fn still_counts(machine: &Machine, volume: &str, dead: &str) -> Optio
     })
 }
 
-/// Whether a constraint whose id begins like this names a node. In doubt it does.
+/// Whether a constraint with this id prefix names a node. `true` if the CIB cannot be parsed.
 fn prefers(cib: &str, id: &str, node: &str) -> bool {
     let Ok(configuration) = configuration(cib.as_bytes()) else { return true };
     let constraints = configuration.children.iter().filter(|section| section.name == "constraints");

@@ -88,7 +88,7 @@ impl Resource {
         blocks.filter_map(of).collect()
     }
 
-    /// The one with this name.
+    /// The resource with this name on a machine.
     pub(in crate::provision) fn on(machine: &Machine, name: &str) -> Option<Self> {
         Self::all(machine).into_iter().find(|resource| resource.name == name)
     }

@@ -15,7 +15,7 @@ pub(super) const STOP: &str = "hatui-provision-apply";
 
 const MODULE: &str = "the DRBD module";
 
-/// What needs the stop: `the address of a node`.
+/// The change that requires the stop: `the address of a node`.
 fn reason(planner: &Planner<'_>) -> Option<&'static str> {
     let spec = planner.spec;
     let wanted = Conf::read(&corosync_conf::text(spec, &planner.machines));

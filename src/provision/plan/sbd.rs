@@ -1,4 +1,4 @@
-//! SBD: a watchdog resets a node that has lost its quorum, or that finds an order on a shared disk.
+//! SBD: a watchdog resets a node that has lost its quorum, or that finds a fence message on a shared disk.
 
 use super::{Level, Planner, Section, cluster, fencing};
 use crate::provision::{Blank, Job, Machine, Place, Sbd, Spec};
@@ -49,7 +49,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
     }
     for at in spec.each() {
         let (machine, place) = (planner.machines[at].clone(), Place::Node(at));
-        // Its package enables it. With the configuration of the package, Corosync may not start after a reboot.
+        // The sbd package enables its unit. With the configuration of the package, Corosync may not start after a reboot.
         if !machine.files.contains_key(TIMEOUT)
             && (!machine.packages.contains_key("sbd") || machine.unit("sbd").enabled)
         {
@@ -91,7 +91,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
     }
 }
 
-/// How to remove the header, which `wipefs` does not know.
+/// The hint for removing the SBD header, which `wipefs` does not recognize.
 pub(super) fn to_clear(disk: &str) -> String {
     format!("if no cluster uses it: dd if=/dev/zero of={disk} bs=4096 count=1 oflag=direct")
 }

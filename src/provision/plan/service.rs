@@ -24,7 +24,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
             prepare(planner, volume, at, &change);
         }
         let (stops, runs) = (&change.stops, planner.active(name).is_some());
-        // After a restart of the cluster it runs again, and is then stopped a second time.
+        // After a restart of the cluster the service runs again, and is then stopped a second time.
         let ran = planner.facts.nodes.iter().filter_map(Seen::read).any(|machine| machine.replica(name).is_primary());
         if ran && !stops.is_empty() {
             restart::need_managed(planner);
@@ -66,7 +66,7 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, at: usize, change: &cib::
             check_missing(planner, volume, at, name);
         }
         let unit = planner.machines[at].unit(name);
-        // Before Pacemaker starts it, it must not run.
+        // The unit must not run before Pacemaker starts it.
         let is_new = !planner.cib().contains(&format!("id=\"{}\"", unit_id(volume, name)));
         if is_new && planner.cib().contains(&format!("type=\"{}\"", name.trim_end_matches(".service"))) {
             planner.refuse(
@@ -108,7 +108,7 @@ fn has_services(cib: &str) -> bool {
 
 /// Whether Pacemaker manages the DRBD resource of a volume.
 pub(super) fn manages(cib: &str, volume: &str) -> bool {
-    // In doubt it does.
+    // If the CIB cannot be parsed, the volume counts as managed.
     cib.contains(volume)
         && parameters(cib.as_bytes()).map_or(true, |primitives| {
             primitives.iter().flat_map(|primitive| &primitive.properties).any(|pair| {

@@ -125,7 +125,7 @@ pub(super) fn wait_for_resync(planner: &mut Planner<'_>, volume: &Volume) {
     }
 }
 
-/// Tells what was chosen for a new volume.
+/// Adds notes about the choices made for a new volume.
 fn tell_choices(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
     let name = &volume.name;
     let least = copies.iter().map(|copy| copy.disk.size).min().unwrap_or_default();

@@ -32,8 +32,8 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         let machine = planner.machines[at].clone();
         let is_missing = |name: &String| !machine.packages.contains_key(name);
         let mut missing: Vec<String> = packages(spec, at, &machine).into_iter().filter(is_missing).collect();
-        // First of all: it tells what hatui did here, and what `destroy` purges. That must not be the service: some packages
-        // delete their data then.
+        // The record comes first: it lists what hatui did here, and what `destroy` purges. It omits the service: some packages
+        // delete their data when purged.
         record(planner, at, &machine, &missing);
         missing.retain(|name| !module::from_vendor(spec).contains(name));
         missing.extend(
@@ -44,7 +44,7 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
             let words = if missing.is_empty() { "complete an interrupted installation" } else { "install packages" };
             planner.step(Place::Node(at), words, Job::Install(missing), 90);
         }
-        // It would start DRBD beside Pacemaker, and wait for the other node at boot.
+        // drbd.service would start DRBD outside Pacemaker, and wait for the other node at boot.
         if is_drbd_new || machine.unit("drbd").enabled {
             let job = Job::run("systemctl", &["disable", "drbd.service"]);
             planner.step(Place::Node(at), "leave DRBD to Pacemaker", job, 1);
@@ -67,7 +67,7 @@ fn packages(spec: &Spec, at: usize, machine: &Machine) -> Vec<String> {
     let resource_agents = if is_ubuntu { "resource-agents-base" } else { "resource-agents" };
     // The agent for file systems needs psmisc, but Debian 12 does not install it.
     let mut packages = vec!["corosync", "pacemaker", "pacemaker-cli-utils", resource_agents, "psmisc", "drbd-utils"];
-    // It has the agent for file systems.
+    // On Ubuntu, this package has the agent for file systems.
     packages.extend(is_ubuntu.then_some("resource-agents-extra"));
     packages.extend(spec.volumes_on(at).any(|volume| volume.filesystem == Filesystem::Xfs).then_some("xfsprogs"));
     packages.extend(spec.corosync.qdevice.map(|_| "corosync-qdevice"));
@@ -155,7 +155,7 @@ fn hosts(planner: &mut Planner<'_>, at: usize, machine: &Machine) {
     let now = match machine.files.get(HOSTS) {
         None => "127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n",
         Some(File { text: Some(text), .. }) => text.as_str(),
-        // Its other names must not be lost.
+        // The other names in the file must not be lost.
         Some(_) => {
             let what =
                 format!("{HOSTS} needs the addresses of the nodes, but not everybody may read it, or it is too long");

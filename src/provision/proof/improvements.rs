@@ -1,4 +1,4 @@
-//! What to improve in a cluster, for the report of the proof.
+//! What to improve in a cluster, for the report of the failover test.
 
 use core::time::Duration;
 

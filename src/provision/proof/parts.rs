@@ -1,11 +1,11 @@
-//! The parts of the proof, their tests, and the node that each test is done to.
+//! The parts of the failover test, their tests, and the target node of each test.
 
 use super::steps;
 use crate::model::states;
 use crate::provision::{Spec, Volume};
 
 states! {
-    /// A part of the proof, in this order.
+    /// A part of the failover test, in this order.
     Part {
         /// The service is moved to the other node.
         Move = "move",
@@ -34,7 +34,7 @@ impl Part {
         }
     }
 
-    /// What it does to the service, for those who must allow it.
+    /// The effect of this part on the service, shown before the confirmation.
     pub fn outage(self) -> String {
         match self {
             Self::Move => "move the service to the other node: down for some seconds".to_owned(),
@@ -70,7 +70,7 @@ impl Test {
         matches!(self, Self::Move | Self::Fence(Role::Primary) | Self::Power(Role::Primary))
     }
 
-    /// The node to which something is done, if the service runs on `active`.
+    /// The target node of the test, if the service runs on `active`.
     pub(super) fn target(self, spec: &Spec, volume: &Volume, active: usize) -> usize {
         let nth = match self {
             Self::Fence(Role::Primary) | Self::Power(Role::Primary) => return active,

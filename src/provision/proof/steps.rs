@@ -1,4 +1,4 @@
-//! What the proof does on the machines.
+//! The steps of the failover test on the machines.
 
 use core::fmt::Write as _;
 use core::net::IpAddr;

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::provision::{Draft, NodeDraft, ServiceDraft};
 
-/// Collects the wrong values of a draft, and those that may be used only once.
+/// Collects the errors of a draft, and the values that may be used only once.
 pub(super) struct Checker(Vec<Wrong>, BTreeSet<String>);
 
 impl Checker {

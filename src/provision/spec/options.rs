@@ -46,7 +46,7 @@ impl Machines {
             if !draft.image.is_empty() {
                 checker.wrong(key, "either `image` or `installer`");
             }
-            // It is deleted with its cluster, and another one on that host can have the same name.
+            // The image is deleted with its cluster, and another cluster on that host can have the same name.
             Some(format!("hatui_{}_{}.qcow2", file.name, file.nodes.first().map_or("", |node| &node.name)))
         } else {
             checker.read("machines.image", &draft.image, "a volume of the pool, or a path on the host", image)
@@ -182,7 +182,7 @@ impl Sbd {
             checker.wrong("sbd.devices", "at most 3 disks");
         }
         let devices: Vec<_> = draft.devices.iter().filter_map(|text| checker.device("sbd.devices", text)).collect();
-        // Corosync stands still for up to 30 s while it waits for the qdevice.
+        // Corosync blocks for up to 30 s while it waits for the qdevice.
         let (least, unit) = if has_qdevice { (35, "with a qdevice: seconds") } else { (5, "seconds") };
         let timeout = checker.within("sbd.timeout", draft.timeout, unit, least..=120).unwrap_or(least);
         Self { devices, timeout, softdog: draft.softdog }

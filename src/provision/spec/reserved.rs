@@ -9,7 +9,7 @@ const KEYWORDS: &str = "\
     minor minor-count net no on options outside proxy resource sci sdp skip ssocks stacked-on-top-of startup syncer \
     udev-always-use-vnr usage-count volume yes";
 
-/// More such words, with the module 8.4 only.
+/// More keywords, with the module 8.4 only.
 const KEYWORDS_OF_8: &str = "\
     after after-resync-target after-sb-0pri after-sb-1pri after-sb-2pri al-extents al-updates allow-two-primaries \
     alternate-link-address always-asbp become-primary-on before-resync-source before-resync-target bwlimit \
@@ -24,7 +24,7 @@ const KEYWORDS_OF_8: &str = "\
     socket-check-timeout split-brain stacked-timeouts tcp-cork timeout unfence-peer unplug-watermark use-bmbv \
     use-rle verify-alg wait-after-sb wfc-timeout";
 
-/// More such words, with the module 9 only.
+/// More keywords, with the module 9 only.
 const KEYWORDS_OF_9: &str = "\
     connection connection-mesh host hosts node-id path port require-drbd-module-version-eq \
     require-drbd-module-version-ge require-drbd-module-version-gt require-drbd-module-version-le \

@@ -25,7 +25,7 @@ pub(crate) struct Access {
     pub(crate) ssh_config: Option<PathBuf>,
     /// The ssh options for the nodes.
     pub(crate) ssh_options: Vec<(String, String)>,
-    /// Whether a user whose name only ssh knows needs sudo.
+    /// Whether sudo is needed for a user that is named only in the ssh configuration.
     pub(crate) sudo: bool,
 }
 
@@ -57,7 +57,7 @@ impl Access {
         Ok(Self { purpose, ssh_config, ssh_options, sudo: feeds.sudo })
     }
 
-    /// What it was requested for.
+    /// The purpose that the access was requested for.
     pub(crate) fn purpose(&self) -> Purpose {
         self.purpose
     }

@@ -1,4 +1,4 @@
-//! Carries out a plan on the machines: performs the orders of [`Apply`], shows the progress, and handles Ctrl-C.
+//! Runs a plan on the machines: performs the orders of [`Apply`], shows the progress, and handles Ctrl-C.
 
 use core::time::Duration;
 use std::sync::Arc;
@@ -19,7 +19,7 @@ use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::steps::RunTag;
 use crate::wire::{Argv, Exit};
 
-/// What the machines report.
+/// A report from the machines: facts, output of a step, or its end.
 pub(super) enum Event {
     Read(Box<Facts>),
     Said(RunTag, Vec<u8>),

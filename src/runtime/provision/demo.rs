@@ -1,4 +1,4 @@
-//! The simulated machines of `hatui demo provision`, and what can happen to them.
+//! The simulated machines of `hatui demo provision`, and their faults.
 
 use crate::app::FaultOffer;
 use crate::model::Text;
@@ -14,7 +14,7 @@ const IMAGE: &str = "debian-12-genericcloud-amd64.qcow2";
 pub(super) struct Demo {
     pub(super) machines: SharedMachines,
     nodes: [String; 2],
-    /// Whether something was changed there: then later descriptions are about the same machines.
+    /// Whether the machines were changed: then later descriptions are about the same machines.
     pub(super) is_used: bool,
     /// Whether the first node was powered off.
     is_off: bool,
@@ -32,7 +32,7 @@ impl Demo {
         Self { machines: SharedMachines::new(machines, move || clock.now()), nodes, is_used: false, is_off: false }
     }
 
-    /// What can happen now. Before the run, nothing can.
+    /// The faults that are possible now; none before the run.
     pub(super) fn faults(&self) -> Vec<FaultOffer> {
         let [first, second] = &self.nodes;
         let is_there = |name: &str| self.is_used && self.machines.at_now(|machines| machines.answers(name));
@@ -46,7 +46,7 @@ impl Demo {
         possible.map(|(_, key, words, repairs)| FaultOffer { key, words: Text::from(words), repairs }).collect()
     }
 
-    /// Lets a fault happen.
+    /// Injects a fault.
     pub(super) fn inject(&mut self, key: char) {
         let [first, second] = &self.nodes;
         self.machines.at_now(|machines| match key {

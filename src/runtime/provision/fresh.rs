@@ -36,7 +36,7 @@ pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String]
     Ok(Fresh { logins: logins(&here, home).await, host_keys, fence_key, authkey: Input::Hidden(authkey) })
 }
 
-/// Keys that open nothing, for simulated machines.
+/// Dummy keys, for simulated machines.
 pub(super) fn simulated(names: &[String]) -> Fresh {
     let pair = |name: &str| KeyPair {
         private: Input::Hidden(format!("PRIVATE {name}\n").into_bytes()),
@@ -60,7 +60,7 @@ async fn pair(here: &Connection, folder: &Path, name: &str) -> Result<KeyPair, S
     }
     let read = |path: &Path| std::fs::read(path).map_err(|error| format!("{}: {error}", path.display()));
     let public = read(&folder.join(format!("key-{name}.pub")))?;
-    // Without the comment: who compares keys must not depend on it.
+    // The comment is dropped: comparisons of keys must not depend on it.
     let public = String::from_utf8_lossy(&public).split_whitespace().take(2).collect::<Vec<_>>().join(" ");
     Ok(KeyPair { private: Input::Hidden(read(&path)?), public })
 }

@@ -24,7 +24,7 @@ impl Here {
         Self { name, id }
     }
 
-    /// Adds to a plan what this host refuses.
+    /// Adds the checks of this host to a plan: it must not be a node, and the secrets must be readable.
     pub(crate) fn check(&self, spec: &Spec, facts: &Facts, plan: &mut Plan) {
         for (node, seen) in spec.nodes.iter().zip(&facts.nodes) {
             let id = seen.read().map_or("", |machine| machine.id.as_str());

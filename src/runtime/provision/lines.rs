@@ -22,7 +22,7 @@ pub(crate) struct Lines {
 }
 
 impl Lines {
-    /// `term`: the type of the terminal.
+    /// Lines on standard error. `term`: the type of the terminal.
     pub(crate) fn new(term: &str, is_ascii: bool) -> Self {
         Self { is_terminal: stderr().is_terminal() && !matches!(term, "" | "dumb"), is_ascii, shown: 0, page: None }
     }
@@ -32,7 +32,7 @@ impl Lines {
         Self { is_terminal: true, is_ascii: false, shown: 0, page: Some((page, Vec::new())) }
     }
 
-    /// Whether they are on a page.
+    /// Whether the lines go to a page of the wizard.
     pub(crate) fn is_page(&self) -> bool {
         self.page.is_some()
     }

@@ -29,7 +29,7 @@ impl Log {
         Ok(Self { file, path: path.to_owned(), clock })
     }
 
-    /// Where it is.
+    /// The path of the log.
     pub(crate) fn path(&self) -> &Path {
         &self.path
     }

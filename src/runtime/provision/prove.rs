@@ -24,10 +24,10 @@ use crate::runtime::script::{self, Script};
 use crate::transport::Lane;
 use crate::wire::{Exit, Output, Stamp};
 
-/// The timeout of a short question.
+/// The timeout of a short query.
 const ASK: Duration = Duration::from_secs(10);
 
-/// The timeout for a scheduler that plans nothing: it waits itself for 20 s.
+/// The timeout of the wait for an idle scheduler: `crm_resource --wait` itself waits for 20 s.
 const IDLE: Duration = Duration::from_secs(40);
 
 /// The timeout of a step.
@@ -35,7 +35,7 @@ const STEP: Duration = Duration::from_mins(2);
 
 type News = (ProofNews, Stamp);
 
-/// Runs a proof to its end. Without an outcome afterwards, the user left during a test.
+/// Runs a failover test to its end. Without an outcome afterwards, the user left during a test.
 pub(crate) async fn prove(
     proof: &mut Proof,
     script: &mut Script,
@@ -196,7 +196,7 @@ async fn write(site: Arc<Site>, at: usize, mount: String, events: UnboundedSende
     let _ = events.send((ProofNews::Silent(why), clock.now()));
 }
 
-/// Returns why the writer ended.
+/// Runs the writer, and returns why it ended.
 async fn written(site: &Site, place: Place, mount: &str, events: &UnboundedSender<News>, clock: Clock) -> String {
     // This opens a new connection, if the node was restarted.
     if let Err(why) = site.ask(place, &tool_path("true"), ASK).await {
@@ -217,7 +217,7 @@ async fn written(site: &Site, place: Place, mount: &str, events: &UnboundedSende
             Output::Stdout(bytes) => {
                 for byte in bytes {
                     if byte != b'\n' {
-                        // No number is longer.
+                        // A `u64` has at most 20 digits.
                         if line.len() < 20 {
                             line.push(byte);
                         }

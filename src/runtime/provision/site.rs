@@ -158,7 +158,7 @@ impl Site {
         self.purpose == Purpose::Read
     }
 
-    /// The same machines and connections with another description; `None`: it needs other connections.
+    /// These machines and connections with another description; `None`: that description needs other connections.
     pub(crate) fn described(&self, spec: &Arc<Spec>, known_hosts: &Path) -> Option<Self> {
         let old = self.spec.as_ref()?;
         let has_other_keys = spec.machines.is_some() && (self.known_hosts != known_hosts || self.names != spec.names());
@@ -209,7 +209,7 @@ impl Site {
         self.read_all(true).await
     }
 
-    /// The same for a report. A finished machine that runs but does not answer counts as unreadable, not as booting.
+    /// Reads all machines for a report. A finished machine that runs but does not answer counts as unreadable, not as booting.
     pub(crate) async fn inspect(&self) -> Facts {
         self.read_all(false).await
     }
@@ -239,7 +239,7 @@ impl Site {
         self.names.len()
     }
 
-    /// The same, when no step of an earlier run runs any more. `tell` gets the first one that still runs.
+    /// Reads all machines once no step of an earlier run is running. `tell` gets the first step that still runs.
     pub(crate) async fn read_when_free(&self, tell: impl Fn(&str)) -> Facts {
         let mut is_told = false;
         loop {
@@ -343,7 +343,7 @@ impl Site {
         }
     }
 
-    /// Adds random material for what does not exist yet. It is made once, and is part of all later facts.
+    /// Adds random keys for what does not exist yet. They are made once, and are part of all later facts.
     pub(crate) async fn add_fresh(&self, facts: &mut Facts) -> Result<(), UserError> {
         let make = async {
             let directory = runtime_directory(self.places.xdg_runtime.as_deref()).map_err(|error| error.to_string())?;
@@ -403,7 +403,7 @@ fn addresses(spec: &Spec) -> Result<Vec<(Place, Option<NodeAddress>)>, UserError
     places.map(|place| Ok((place, address(place)?))).collect()
 }
 
-/// Why a machine cannot be reached, and what helps.
+/// Why a machine cannot be reached, and the fix.
 pub(super) fn words(trouble: &Trouble) -> String {
     format!("{}; {}", trouble.cause, trouble.hint)
 }

@@ -49,14 +49,14 @@ pub(crate) struct Own {
     pub(crate) known: Option<String>,
 }
 
-/// Where the machines are.
+/// The machines of the wizard: real or simulated.
 enum Ground {
     Real(Own),
     /// `None`: not described yet.
     Simulated(Option<Demo>),
 }
 
-/// What the event loop waits for.
+/// An event that the event loop waits for.
 enum Seen {
     Wizard(Event),
     Machines(carry_out::Event),
@@ -80,12 +80,12 @@ pub(crate) struct Performer {
 }
 
 impl Performer {
-    /// On real machines.
+    /// A performer for real machines.
     pub(crate) fn real(own: Own, clock: Clock) -> Self {
         Self::on(Ground::Real(own), clock)
     }
 
-    /// On simulated machines, which run by `clock`.
+    /// A performer for simulated machines, which run by `clock`.
     pub(crate) fn simulated(clock: Clock) -> Self {
         Self::on(Ground::Simulated(None), clock)
     }
@@ -96,7 +96,7 @@ impl Performer {
     }
 
     fn tell(&self, event: Event) {
-        // The receiver is in this value too.
+        // Sending cannot fail: the performer owns the receiver too.
         let _ = self.events.send(Seen::Wizard(event));
     }
 
@@ -123,7 +123,7 @@ impl Performer {
                     demo.inject(key);
                 }
             }
-            // For the event loop.
+            // The event loop handles these effects.
             Effect::Prove | Effect::Monitor | Effect::Quit => {}
         }
     }
@@ -140,7 +140,7 @@ impl Performer {
             }
             Ground::Real(own) => {
                 let access = Access::request(Purpose::Change, spec, &own.options, &own.places)?;
-                // Until then, the name may be that of another cluster.
+                // Until the description is final, its name may be that of another cluster.
                 let name = if is_final { spec.name.as_str() } else { ".new" };
                 let known_hosts = own.folder.join(format!("{name}.known_hosts"));
                 if let Some(site) = self.site.as_ref().and_then(|site| site.described(spec, &known_hosts)) {
@@ -216,7 +216,7 @@ impl Performer {
         }
     }
 
-    /// New faults of the demo.
+    /// The faults of the demo as an event, if they changed.
     fn new_faults(&mut self) -> Option<Event> {
         let Ground::Simulated(Some(demo)) = &self.ground else { return None };
         let faults = demo.faults();
@@ -297,7 +297,7 @@ async fn event_loop<'a>(
                     Effect::Quit => return Ok(false),
                     Effect::Monitor => return Ok(true),
                     Effect::Prove => {
-                        // The test has the log for itself.
+                        // The failover test opens and locks the log itself.
                         performer.log = None;
                         let site = performer.site.clone();
                         proving = site.map(|site| prove(site, Lines::on_page(page.clone())));

@@ -80,7 +80,7 @@ pub(super) fn quorum(world: &World, node: Ix) -> Answer {
     Answer { code: if quorate { 0 } else { 2 }, ..Answer::text(out, 20) }
 }
 
-/// A number that changes slowly, and depends only on place and time.
+/// A pseudo-random number that changes slowly, and depends only on the link and the time.
 fn wander(seed: u64, node: Ix, peer: Ix, link: usize, moment: u64) -> u64 {
     let place = (node as u64) << 40 ^ (peer as u64) << 32 ^ (link as u64) << 24;
     Rng::new(seed ^ place ^ moment.wrapping_mul(0x9e37_79b9)).next()

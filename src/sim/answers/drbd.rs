@@ -98,7 +98,7 @@ fn suspended(disk: &Disk, end: usize) -> &'static str {
     }
 }
 
-/// Whether an end may be promoted, and the score for that. The peer is `known` while DRBD counts it as connected.
+/// Whether an end may be promoted, and its promotion score. The flag is set while DRBD counts the peer as connected.
 fn promotion(disk: &Disk, end: usize, known: bool) -> (bool, u32) {
     let [own, peer] = [&disk.copies[end], &disk.copies[1 - end]];
     let own_good = own.data == Data::UpToDate;

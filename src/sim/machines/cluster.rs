@@ -10,7 +10,7 @@ use super::{Said, SimulatedMachines};
 use crate::sim::xml::Element;
 use crate::wire::Stamp;
 
-/// Until a daemon has found the others, and until the first election (`dc-deadtime`).
+/// The time until a daemon has found its peers, and until the first election (`dc-deadtime`).
 const JOIN: Duration = Duration::from_secs(2);
 const ELECTION: Duration = Duration::from_secs(20);
 
@@ -271,7 +271,7 @@ impl SimulatedMachines {
             let machine = &mut self.machines[*at];
             let Some(old) = machine.ring.take() else { continue };
             let new = machine.start_corosync(old.since).ok().and(machine.ring.take());
-            // All else is ignored, as is a file in which a link has another address.
+            // Other settings are ignored, as is a file in which a link has another address.
             let new =
                 new.filter(|new| new.nodes.iter().all(|(name, own)| old.nodes.get(name).is_none_or(|was| was == own)));
             let Ring { nodes, has_two_nodes, .. } = new.unwrap_or_else(|| old.clone());
@@ -284,7 +284,7 @@ impl SimulatedMachines {
         }
     }
 
-    /// `crm_node --remove NAME`: only for nodes that are not there.
+    /// `crm_node --remove NAME`: refused for a node that is online.
     pub(super) fn remove_node(&mut self, at: usize, words: &[&str]) -> Said {
         let name = words.iter().position(|word| ["-R", "--remove"].contains(word)).and_then(|at| words.get(at + 1));
         let Some(name) = name.copied() else { return Said::unknown("crm_node", words) };

@@ -1,4 +1,4 @@
-//! What only some clusters have: a qdevice, SBD, a DRBD module from source.
+//! Optional parts of a cluster: a qdevice, SBD, a DRBD module from source.
 
 use super::machine::Machine;
 use super::{Said, SimulatedMachines};

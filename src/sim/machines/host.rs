@@ -37,7 +37,7 @@ impl Volume {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Domain {
     uuid: String,
-    /// The cluster that it was made for; empty: someone else made it.
+    /// The cluster that the machine was created for; empty: hatui did not create it.
     pub(super) cluster: String,
     pub(super) key: String,
     /// The device, volume and serial number of each disk.
@@ -191,7 +191,7 @@ impl SimulatedMachines {
         }
     }
 
-    /// Starts, turns off or forgets a virtual machine of a host.
+    /// Starts, destroys or undefines a virtual machine of a host.
     fn control(&mut self, host: usize, verb: &str, name: &str, domain: &Domain) -> Said {
         if domain.cluster.is_empty() {
             self.breach(4, format!("`virsh {verb} {name}`: a machine of someone else"));
@@ -240,7 +240,7 @@ impl SimulatedMachines {
             {
                 machine.disks.push(Disk::new(&format!("/dev/{device}"), serial, data.size));
             }
-            // Without its seed, it has no address and no key.
+            // Without its cloud-init seed, the machine has no address and no key.
             if volume("vdz").is_some_and(|(seed, _)| seed.is_written) {
                 machine.put("/etc/cloud/cloud-init.disabled", 0o644, b"");
             }

@@ -14,7 +14,7 @@ use super::{Before, Mishap, Past};
 use crate::sim::xml::Element;
 use crate::wire::Stamp;
 
-/// The configuration that Debian's package brings: a cluster of its own.
+/// The default configuration of Debian's package: a one-node cluster.
 const DEFAULT_COROSYNC: &str = "totem {\n\tversion: 2\n\tcluster_name: debian\n\tcrypto_cipher: none\n}\n\
      quorum {\n\tprovider: corosync_votequorum\n}\n\
      nodelist {\n\tnode {\n\t\tname: node1\n\t\tnodeid: 1\n\t\tring0_addr: 127.0.0.1\n\t}\n}\n";
@@ -29,7 +29,7 @@ pub(super) enum Power {
     Off,
     /// On since this time; it can be reached a while later.
     On(Stamp),
-    /// On, but it does not react.
+    /// On, but unresponsive.
     Hung,
 }
 
@@ -62,11 +62,11 @@ pub(super) struct Machine {
     /// Pacemaker's configuration on its system disk.
     pub(super) cib: Option<Element>,
     pub(super) replicas: BTreeMap<String, Up>,
-    /// A step that goes on after its connection was lost.
+    /// A step that keeps running after its connection was lost.
     pub(super) late: Option<Late>,
-    /// What happens during the next step.
+    /// The fault to inject during the next step.
     pub(super) mishap: Option<Mishap>,
-    /// Whether a cluster was here that hatui did not make.
+    /// Whether the machine had a cluster that hatui did not create.
     pub(super) is_foreign: bool,
 }
 
@@ -90,11 +90,11 @@ pub(super) struct Disk {
     pub(super) serial: String,
     pub(super) size: u64,
     pub(super) kind: &'static str,
-    /// What others left on it.
+    /// The signatures of foreign data on the disk.
     pub(super) signatures: Vec<String>,
-    /// The size of their file system, if it leaves room.
+    /// The size of the foreign file system, if it is smaller than the disk.
     pub(super) filled: u64,
-    /// Where the system mounted it, or what is on it.
+    /// The mount points of the disk, or the devices on it.
     pub(super) used: Vec<String>,
     /// The copy of a replicated volume, with DRBD's metadata.
     pub(super) data: Option<Data>,
@@ -177,7 +177,7 @@ impl Machine {
         machine
     }
 
-    /// A machine as its owner describes it.
+    /// Creates a machine from its initial description.
     pub(super) fn of(before: &Before, on: Stamp) -> Self {
         let mut machine = Self::new(&before.name, before.address, on);
         machine.bmc.clone_from(&before.bmc);
@@ -256,7 +256,7 @@ impl Machine {
         self.files.keys().filter_map(name).filter(|name| self.resource(name).is_some()).collect()
     }
 
-    /// Its disk with this path or lasting name.
+    /// The index of the disk with this path or persistent name.
     pub(super) fn disk(&self, path: &str) -> Option<usize> {
         self.disks.iter().position(|disk| disk.path == path || (disk.link == path && !path.is_empty()))
     }

@@ -1,4 +1,4 @@
-//! Machines before they are a cluster, and libvirt hosts that make some: they run what `hatui provision` sends them.
+//! Machines that are not yet a cluster, and libvirt hosts that create machines. They run the commands of `hatui provision`.
 //!
 //! They are as strict as real ones: packages bring a cluster of their own, Corosync refuses a configuration without this
 //! host, DRBD refuses what would lose data, and nothing starts without fencing. After each command they check laws 4 and 5
@@ -37,7 +37,7 @@ const SOFTDOG: &str = "Software Watchdog";
 /// From power on to the first login.
 const BOOT: Duration = Duration::from_secs(30);
 
-/// A machine before hatui was there: Debian 12 with an empty system and one data disk.
+/// A machine before provisioning: Debian 12 with an empty system and one data disk.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Before {
     /// The host name. Commands are sent to this name.
@@ -56,7 +56,7 @@ pub struct Before {
     pub past: Past,
 }
 
-/// A cluster on a machine before hatui was there.
+/// The cluster on a machine before provisioning.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Past {
     /// None.
@@ -67,16 +67,16 @@ pub enum Past {
     Foreign,
 }
 
-/// What happens during a step.
+/// A fault during a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mishap {
     /// The machine loses power, and stays off.
     PowerCut(Done),
-    /// The connection is lost, and the step goes on.
+    /// The connection is lost, and the step keeps running.
     ConnectionLost,
     /// The command fails without effect.
     Fails,
-    /// The machine does not react any more, and did nothing.
+    /// The machine hangs before the step has any effect.
     Hangs,
     /// The system disk is full from now on.
     FullDisk,
@@ -102,7 +102,7 @@ pub struct Breach {
     pub what: String,
 }
 
-/// What a command printed, its exit code, and how long it took.
+/// The output, exit code and duration of a command.
 #[derive(Debug, Clone, Default)]
 struct Said {
     code: u8,
@@ -132,7 +132,7 @@ pub struct SimulatedMachines {
     /// The machines that are libvirt hosts, by their index.
     hosts: BTreeMap<usize, Host>,
     machines: Vec<Machine>,
-    /// Where the service of each volume runs, and why one does not.
+    /// The machine that runs the service of each volume, and the reason if a service does not run.
     active: BTreeMap<String, usize>,
     idle: String,
     /// How often Pacemaker stopped or moved a service.
@@ -163,7 +163,7 @@ impl SimulatedMachines {
         }
     }
 
-    /// Machines that exist, and run for a day.
+    /// Creates existing machines with an uptime of one day.
     pub fn new(machines: &[Before], now: Stamp) -> Self {
         let since = now.before(Duration::from_hours(24));
         let mut world =
@@ -205,13 +205,13 @@ impl SimulatedMachines {
         self.now
     }
 
-    /// Lets time pass.
+    /// Advances the time.
     pub fn pass(&mut self, time: Duration) {
         self.now = self.now + time;
         self.settle();
     }
 
-    /// How long the last command took. Its effects are there at once.
+    /// The duration of the last command. Its effects apply immediately.
     pub fn lasted(&self) -> Duration {
         self.lasted
     }
@@ -246,14 +246,14 @@ impl SimulatedMachines {
         (exit, said.out)
     }
 
-    /// What happens during the next step on a machine.
+    /// Injects a fault into the next step on a machine.
     pub fn prepare(&mut self, place: &str, mishap: Mishap) {
         if let Some(machine) = self.machines.iter_mut().find(|machine| machine.name == place) {
             machine.mishap = Some(mishap);
         }
     }
 
-    /// Someone repairs a machine: turns it off and on again, and makes room on its system disk.
+    /// Repairs a machine: turns it off and on again, and frees space on its system disk.
     pub fn repair(&mut self, place: &str) {
         if let Some(at) = self.machines.iter().position(|machine| machine.name == place) {
             self.power_off(at);
@@ -269,7 +269,7 @@ impl SimulatedMachines {
         }
     }
 
-    /// Puts a blank data disk in the place of a dead one. `false`: it has the only good copy, and stays.
+    /// Replaces a failed data disk with a blank one. `false`: the disk has the only good copy, and stays.
     pub fn replace_disk(&mut self, place: &str) -> bool {
         let Some(at) = self.machines.iter().position(|machine| machine.name == place) else { return false };
         let is_spare = !self.acknowledged.is_empty() && self.has_all_writes(Some(at));
@@ -281,8 +281,8 @@ impl SimulatedMachines {
         true
     }
 
-    /// Gives a machine one more disk, with the lasting name `/dev/disk/by-id/virtio-SERIAL`, or enlarges that disk. All disks with
-    /// the serial number `shared` are one.
+    /// Adds a disk with the persistent name `/dev/disk/by-id/virtio-SERIAL` to a machine, or enlarges that disk. All disks with
+    /// the serial number `shared` are the same disk.
     pub fn add_disk(&mut self, place: &str, serial: &str, size: u64) {
         for machine in self.machines.iter_mut().filter(|machine| machine.name == place) {
             if let Some(disk) = machine.disks.iter_mut().find(|disk| disk.serial == serial) {
@@ -317,7 +317,7 @@ impl SimulatedMachines {
         self.acknowledged.entry(volume.to_owned()).or_default().insert(0);
     }
 
-    /// Puts something of someone else on a disk: `LVM2_member`. `false`: there is no such disk, or it is not blank.
+    /// Puts a foreign signature such as `LVM2_member` on a disk. `false`: there is no such disk, or it is not blank.
     pub fn sign(&mut self, place: &str, path: &str, signature: &str) -> bool {
         let machine = self.machines.iter_mut().find(|machine| machine.name == place);
         let disk = machine.and_then(|machine| machine.disk(path).map(|at| &mut machine.disks[at]));
@@ -334,7 +334,7 @@ impl SimulatedMachines {
         Some(self.machines[*self.active.get(volume)?].copy(volume)?.filled)
     }
 
-    /// Removes everything that tells that hatui made the cluster: now it is one of someone else.
+    /// Removes all records that hatui created the cluster, which makes it a foreign one.
     pub fn disown(&mut self) {
         for machine in &mut self.machines {
             machine.record.clear();
@@ -348,7 +348,7 @@ impl SimulatedMachines {
         (0..self.machines.len()).any(|at| self.machines[at].name == place && self.is_up(at))
     }
 
-    /// The owner allows to erase a disk.
+    /// Records the owner's permission to erase a disk.
     pub fn confirm(&mut self, place: &str, disk: &str) {
         self.confirmed.insert((place.to_owned(), disk.to_owned()));
     }
@@ -386,14 +386,14 @@ impl SimulatedMachines {
         })
     }
 
-    /// Law 5.
+    /// Checks law 5: one complete copy has every acknowledged write.
     fn check_copies(&mut self) {
         if !self.has_all_writes(None) {
             self.breach(5, "no copy has every acknowledged write".to_owned());
         }
     }
 
-    /// Lets happen what time and the last command brought.
+    /// Applies the consequences of the elapsed time and of the last command.
     fn settle(&mut self) {
         self.end_late_steps();
         self.join();
@@ -405,13 +405,13 @@ impl SimulatedMachines {
         self.machines[at].power != Power::Off
     }
 
-    /// Whether a machine has booted and reacts.
+    /// Whether a machine has booted and is responsive.
     fn is_up(&self, at: usize) -> bool {
         matches!(self.machines[at].power, Power::On(since) if self.now >= since + BOOT)
     }
 
     fn power_off(&mut self, at: usize) {
-        // A host takes its machines along.
+        // The guests of a host lose power with it.
         let is_guest = |name: &str| self.hosts.get(&at).is_some_and(|host| host.domains.contains_key(name));
         for (other, machine) in self.machines.iter_mut().enumerate() {
             if other != at && !is_guest(&machine.name) {
@@ -446,7 +446,7 @@ impl SimulatedMachines {
         self.now = now;
     }
 
-    /// Who uses a disk: mount points, and devices on it.
+    /// The users of a disk: mount points, and devices on it.
     fn used(&self, at: usize, disk: usize) -> Vec<String> {
         let machine = &self.machines[at];
         let above = machine.replicas.values().filter(|up| up.disk == disk).map(|up| up.device.clone());

@@ -7,7 +7,7 @@ use super::machine::{Machine, NO_DISK};
 use super::{Said, SimulatedMachines};
 use crate::wire::Stamp;
 
-/// Until two nodes are connected, and until a copy is synchronized.
+/// The time until two nodes are connected, and until a copy is synchronized.
 const CONNECT: Duration = Duration::from_secs(2);
 const RESYNC: Duration = Duration::from_secs(20);
 
@@ -47,7 +47,7 @@ pub(super) struct Up {
     pub(super) disk: usize,
     pub(super) device: String,
     pub(super) is_primary: bool,
-    /// Whether it gave up its connection, because both copies have writes that the other lacks.
+    /// Whether the connection is StandAlone, because both copies have writes that the other lacks.
     is_alone: bool,
 }
 
@@ -61,7 +61,7 @@ impl Machine {
         self.disks.get_mut(self.replicas.get(name)?.disk)?.data.as_mut()
     }
 
-    /// A word of DRBD 9 that 8.4 cannot read.
+    /// A keyword of DRBD 9 in the configuration that the loaded DRBD 8.4 cannot parse.
     fn unreadable(&self, name: &str) -> Option<&'static str> {
         let (resource, host) = self.resource(name).filter(|_| !self.is_nine())?;
         let newer =
@@ -142,7 +142,7 @@ impl SimulatedMachines {
             None => "",
             Some(data) if !data.is_complete => "Inconsistent",
             Some(_) if is_primary || !self.peers(at, name).is_empty() => "UpToDate",
-            // It may be older than the copy that it cannot see.
+            // This copy may be older than that of the unreachable peer.
             Some(_) => "Consistent",
         }
     }
@@ -216,7 +216,7 @@ impl SimulatedMachines {
             }
             "cstate" => Said::fine(format!("{}\n", self.connection(at, name)), 1),
             "dstate" => Said::fine(format!("{}\n", self.disk_state(at, name)), 1),
-            // They wait by themselves, for as long as the configuration says.
+            // These commands wait by themselves, for the configured time.
             "wait-connect" | "wait-con-int" if self.connection(at, name) != "Connected" => Said::failed(5, ""),
             "wait-connect" | "wait-con-int" | "dump" | "sh-resources" => Said::fine("", 1),
             _ => Said::unknown("drbdadm", words),
@@ -276,7 +276,7 @@ impl SimulatedMachines {
             let Some(data) = disk.data.as_mut().filter(|data| data.is_nine == is_nine) else {
                 return Said::failed(10, "0: Failure: (119) No valid meta-data signature found.\n");
             };
-            // drbdadm moves it on a disk that has grown.
+            // drbdadm moves the metadata on a disk that has grown.
             data.end = disk.size;
         }
         let up = Up { since: self.now, hosts, disk, device, is_primary: false, is_alone: false };
@@ -358,7 +358,7 @@ impl SimulatedMachines {
         Said::fine("", 3)
     }
 
-    /// Before metadata is written to a disk: notes what must not be overwritten.
+    /// Checks a disk before metadata is written to it, and records a violation if it must not be overwritten.
     pub(super) fn overwrite(&mut self, at: usize, index: usize) {
         let machine = &self.machines[at];
         let disk = &machine.disks[index];
@@ -376,7 +376,7 @@ fn usable(size: u64) -> u64 {
     size - size / 32768 - (36 << 10)
 }
 
-/// How DRBD refuses a change of its state.
+/// The error output of DRBD for a refused state change.
 fn refused(verb: &str, name: &str, why: &str, code: u8) -> Said {
     let failed = format!("Command 'drbdsetup {verb} {name}' terminated with exit code {code}\n");
     Said::failed(code, format!("{name}: State change failed: {why}\n{failed}"))

@@ -26,7 +26,7 @@ fn yes(is: bool) -> &'static str {
 }
 
 impl SimulatedMachines {
-    /// The report of a machine. `words`: the nonce, the names to resolve, and the addresses to look for, with commas.
+    /// The report of a machine. Arguments: the nonce, the names to resolve, the addresses to probe; lists are comma-separated.
     pub(super) fn report(&self, at: usize, words: &[String]) -> Vec<u8> {
         let word = |at: usize| words.get(at).map_or("", String::as_str);
         let list = |at: usize| word(at).split(',').filter(|word| !word.is_empty());

@@ -39,7 +39,7 @@ fn volumes(configuration: &Element) -> impl Iterator<Item = (&str, &Element)> {
     resources(configuration).filter_map(|clone| Some((value(clone, "drbd_resource")?, clone)))
 }
 
-/// What must run where a clone is promoted.
+/// The primitives that must run where a clone is promoted.
 fn followers<'a>(configuration: &'a Element, clone: &Element) -> Vec<&'a Element> {
     let ties = constraints(configuration, "rsc_colocation").filter(|tie| {
         tie.get("with-rsc") == clone.get("id") && matches!(tie.get("with-rsc-role"), Some("Promoted" | "Master"))
@@ -180,7 +180,7 @@ impl SimulatedMachines {
         Err(why)
     }
 
-    /// A node of the configuration that no machine is: Pacemaker wants to fence it first, and cannot.
+    /// A configured node without a machine: Pacemaker must fence it first, and cannot.
     fn unclean(&self, at: usize) -> Option<&str> {
         let nodes = self.machines[at].cib.as_ref()?.child("configuration")?.child("nodes")?;
         let mut names = nodes.children.iter().filter_map(|node| node.get("uname"));

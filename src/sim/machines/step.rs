@@ -1,4 +1,4 @@
-//! The program that does the steps on a machine: `hatui-step WORDS VERB ARGUMENT…`, and what can happen to it.
+//! The program that runs the steps on a machine, `hatui-step WORDS VERB ARGUMENT…`, and its injected faults.
 
 use core::fmt::Write as _;
 use core::time::Duration;
@@ -8,10 +8,10 @@ use super::tools::plain;
 use super::{Done, Mishap, Said, SimulatedMachines, packages};
 use crate::wire::{Exit, Stamp};
 
-/// How long a step goes on after its connection was lost.
+/// How long a step keeps running after its connection was lost.
 const LATE: Duration = Duration::from_secs(30);
 
-/// A step that goes on without a connection.
+/// A step that keeps running without a connection.
 #[derive(Debug, Clone)]
 pub(super) struct Late {
     pub(super) words: Vec<String>,
@@ -20,7 +20,7 @@ pub(super) struct Late {
 }
 
 impl SimulatedMachines {
-    /// Does a step, or what a mishap leaves of it.
+    /// Runs a step, or the part of it that an injected fault allows.
     pub(super) fn step(&mut self, at: usize, words: &[String], input: &[u8]) -> (Exit, Said) {
         if let Some(late) = &self.machines[at].late {
             let said = format!("another step runs: {}\n", late.words.first().map_or("", String::as_str));
@@ -55,7 +55,7 @@ impl SimulatedMachines {
         (Exit::Code(said.code), said)
     }
 
-    /// Ends the steps that went on without a connection.
+    /// Finishes the steps that kept running without a connection.
     pub(super) fn end_late_steps(&mut self) {
         for at in 0..self.machines.len() {
             if let Some(late) = self.machines[at].late.take_if(|late| late.until <= self.now) {
@@ -89,7 +89,7 @@ impl SimulatedMachines {
         }
     }
 
-    /// What is left of a step when the power fails in its middle.
+    /// Applies the partial effect of a step that a power cut interrupts.
     fn half(&mut self, at: usize, words: &[String]) {
         let Some((verb, words)) = words.split_first() else { return };
         let machine = &mut self.machines[at];

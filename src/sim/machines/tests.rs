@@ -44,7 +44,7 @@ fn two(change: impl FnOnce(&mut [Before; 2])) -> SimulatedMachines {
     SimulatedMachines::new(&machines, Stamp::from_secs(1_800_000_000))
 }
 
-/// Does a step, and lets its time pass.
+/// Runs a step, and advances the time by its duration.
 fn step(world: &mut SimulatedMachines, at: usize, words: &str, input: &str) -> (Exit, String) {
     let argv = Argv::new("bash").args(["-c", "eval", "hatui-step", "a step"]).args(words.split(' '));
     let (exit, output) = world.run(NAMES[at], &argv, input.as_bytes());
@@ -52,7 +52,7 @@ fn step(world: &mut SimulatedMachines, at: usize, words: &str, input: &str) -> (
     (exit, String::from_utf8(output).unwrap())
 }
 
-/// The same for steps that must succeed.
+/// Runs a step that must succeed.
 fn done(world: &mut SimulatedMachines, at: usize, words: &str, input: &str) {
     let (exit, said) = step(world, at, words, input);
     assert_eq!(exit, Exit::Code(0), "{words}: {said}");
@@ -138,7 +138,7 @@ fn the_service_moves_with_its_data_when_a_node_dies() {
     world.pass(Duration::from_mins(2));
     assert_eq!(world.service(), Ok("n2"));
     assert!(world.breaches().is_empty(), "{:?}", world.breaches());
-    // It has every write again.
+    // n1 has every write again.
     world.cut_power("n2");
     world.pass(Duration::from_mins(1));
     assert_eq!(world.service(), Ok("n1"));

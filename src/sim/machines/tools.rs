@@ -96,7 +96,7 @@ impl SimulatedMachines {
                 Said::fine("", 0)
             }
             "find" if words == ["/var/lib/pacemaker/cib", "-type", "f", "-delete"] => {
-                // A running Pacemaker writes it again.
+                // A running Pacemaker writes its CIB again.
                 if !self.machines[at].runs("pacemaker.service") {
                     self.machines[at].cib = None;
                 }

@@ -7,9 +7,9 @@ pub(super) use super::super::status::Role;
 /// `INFINITY`: always; negative: never.
 pub(super) const INFINITY: i32 = 1_000_000;
 
-/// A node by its place in [`Cluster::nodes`].
+/// A node by its index in [`Cluster::nodes`].
 pub(super) type NodeIx = usize;
-/// A resource by its place in [`Cluster::rscs`].
+/// A resource by its index in [`Cluster::rscs`].
 pub(super) type RscIx = usize;
 
 /// Adds scores like Pacemaker: infinity wins, and minus infinity wins over infinity.
@@ -118,9 +118,9 @@ pub(super) struct Meta {
 #[derive(Debug, Clone, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "what is true of a resource is independent of each other")]
 pub(super) struct Rsc {
-    /// With the number of its instance, if it is one.
+    /// The id, with the instance number for an instance of a clone.
     pub(super) id: String,
-    /// As configured.
+    /// The id as configured.
     pub(super) name: String,
     /// `ocf:heartbeat:IPaddr2`.
     pub(super) agent: String,

@@ -77,7 +77,7 @@ pub(super) struct Action {
     pub(super) node: Option<NodeIx>,
     pub(super) task: Task,
     pub(super) interval_ms: u64,
-    /// It is optional.
+    /// Whether the transition does not require this action.
     pub(super) optional: bool,
     pub(super) runnable: bool,
     /// Nothing is executed: it is a mark, or implied by fencing.
@@ -93,7 +93,7 @@ pub(super) struct Bond {
     pub(super) implies_then: bool,
     /// If the second is required, so is the first.
     pub(super) implies_first: bool,
-    /// The same, if the resource of the second is promoted.
+    /// Like `implies_first`, but only if the resource of the second is promoted.
     pub(super) promoted_implies_first: bool,
     /// The second is possible only if the first is.
     pub(super) runnable_left: bool,
@@ -166,7 +166,7 @@ impl Graph {
         at
     }
 
-    /// Whether an action is possible, by its node, its resource and quorum.
+    /// Marks an action as unrunnable if its node, its resource or the quorum prevents it.
     fn judge(&mut self, cluster: &mut Cluster, at: usize) {
         let action = &mut self.actions[at];
         let Some(rsc) = action.rsc else { return };

@@ -197,7 +197,7 @@ fn resource(cluster: &mut Cluster, node: NodeIx, history: &Element) -> Result<()
     Ok(())
 }
 
-/// Takes a history for which the clone has no instance left: nothing is active there, or `clone-max` was lowered.
+/// Handles a history for which the clone has no instance left: nothing is active there, or `clone-max` was lowered.
 fn surplus(cluster: &mut Cluster, node: NodeIx, name: &str, operations: &[&Element]) -> Result<(), String> {
     let idle = |op: &&&Element| op.get("operation") == Some("stop") || op.get("rc-code") == Some("7");
     if !operations.last().is_some_and(|op| idle(&op)) {

@@ -257,8 +257,8 @@ const SPENT: i32 = -(INFINITY + 1);
 /// How the scores of colocated resources are added.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Merge {
-    /// Not at all, if no node would be left.
+    /// Discards the sums if no node would be left.
     pub(super) rollback: bool,
-    /// Only as far as scores do not become negative.
+    /// Adds scores only as far as the sums do not become negative.
     pub(super) positive: bool,
 }

@@ -159,7 +159,7 @@ pub(super) fn apply(cib: &mut Element, graph: &Graph, cluster: &Cluster, order: 
     }
 }
 
-/// The state of a node that is confirmed to be off.
+/// Sets the state of a node that is confirmed to be off.
 pub(super) fn gone(state: &mut Element) {
     for (key, value) in [("in_ccm", "false"), ("crmd", "offline"), ("join", "down"), ("expected", "down")] {
         state.set(key, value);

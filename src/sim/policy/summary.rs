@@ -1,4 +1,4 @@
-//! The changes of a transition for each resource, in the words of `crm_simulate`.
+//! The changes of a transition for each resource, in the terms of `crm_simulate`.
 
 use super::cluster::{Cluster, NodeIx, Role, RscIx};
 use super::graph::{Graph, Task};

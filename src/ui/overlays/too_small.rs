@@ -26,7 +26,7 @@ pub(in crate::ui) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
         (Tone::Plain, format!("this terminal has {} x {}", area.width, area.height)),
         (Tone::Dim, "columns x rows; q: quit".to_owned()),
     ];
-    // The question when quitting during an action.
+    // The notice asks for confirmation when quitting during an action.
     let asked = scene.app.screen().notice.iter();
     let asked = asked.flat_map(|notice| wrap(notice, usize::from(area.width), 4));
     for ((tone, words), line) in asked.map(|line| (Tone::Warn, line)).chain(words).zip(lines) {

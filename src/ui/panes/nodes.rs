@@ -13,7 +13,7 @@ pub(super) struct Columns {
     state: usize,
     gap: usize,
     running: bool,
-    /// How short connections are shown: 0: in full; 1: of live data only the age; 2: also no time of the next retry.
+    /// How much the connection text is shortened: 0: in full; 1: of live data only the age; 2: also no time of the next retry.
     brief: u8,
 }
 

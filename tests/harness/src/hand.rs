@@ -93,7 +93,7 @@ impl Hand {
         self.terminal.keys(&last);
     }
 
-    /// Opens the menu of an action; returns the number of the entry with this label. Without a menu (empty `words`), returns
+    /// Opens the menu of an action; returns the number of the entry with this label. Without a menu (empty label), returns
     /// the key itself.
     pub fn offered(&mut self, key: &str, words: &str) -> String {
         if words.is_empty() {
@@ -149,7 +149,7 @@ impl Hand {
         }
     }
 
-    /// Types a name when the preview asks for `asked`, and presses Enter.
+    /// Types a name when the preview prompts for the expected one, and presses Enter.
     pub fn type_name(&mut self, asked: &str, typed: &str) {
         let prompt = format!("type {asked} to confirm: ");
         let (empty, filled) = (format!("{prompt}▏"), format!("{prompt}{typed}"));

@@ -83,12 +83,12 @@ impl Lab {
         self.hatui_by(&self.ssh_config(), arguments, columns, rows)
     }
 
-    /// The same, with another ssh configuration.
+    /// Starts hatui with the given ssh configuration.
     pub fn hatui_by(&self, config: &str, arguments: &[&str], columns: u16, rows: u16) -> Terminal {
         self.hatui_keeping(&self.home().join("state"), config, arguments, columns, rows)
     }
 
-    /// The same, with its own state directory.
+    /// Starts hatui with the given state directory and ssh configuration.
     pub fn hatui_keeping(&self, state: &Path, config: &str, arguments: &[&str], columns: u16, rows: u16) -> Terminal {
         let script = script();
         let home = self.home();

@@ -1,4 +1,4 @@
-//! The requirements of a test. A test that cannot run says so, also when the test runner captures its output.
+//! The requirements of a test. A test that cannot run reports it, also when the test runner captures its output.
 
 use std::io::Write as _;
 use std::path::Path;

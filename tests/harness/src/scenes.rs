@@ -8,16 +8,16 @@ use crate::lab::{Kind, Lab, cannot};
 /// The state of the cluster after a scene.
 #[derive(Clone, Copy, PartialEq)]
 pub enum After {
-    /// As before.
+    /// The cluster is unchanged.
     AsBefore,
-    /// Changed: it must be restored.
+    /// The cluster was changed and must be restored.
     Changed,
 }
 
 /// A scene: its name, the state after it, and its function.
 pub type Scene = (&'static str, After, fn(&Lab));
 
-/// Runs all scenes whose name contains `HATUI_SCENE`; `look` checks the cluster after each one.
+/// Runs all scenes whose name contains `HATUI_SCENE`, and checks the cluster after each one.
 pub fn play(hatui: &'static str, kind: Kind, scenes: &[Scene], look: fn(&Lab), heal: fn(&Lab)) {
     assert_eq!(cannot(kind), None, "the lab cannot run here");
     let began = Instant::now();

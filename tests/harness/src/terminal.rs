@@ -19,7 +19,7 @@ pub struct Terminal {
 struct Shown {
     parser: vt100::Parser,
     bytes: Vec<u8>,
-    /// When bytes came, and how many there were then.
+    /// The time of each read, and the total number of bytes after it.
     arrivals: Vec<(Instant, usize)>,
     ended: bool,
 }
@@ -82,7 +82,7 @@ impl Terminal {
         self.shared.0.lock().unwrap_or_else(PoisonError::into_inner).bytes.clone()
     }
 
-    /// When bytes came, and how many there were then.
+    /// The time of each read, and the total number of bytes after it.
     pub fn arrivals(&self) -> Vec<(Instant, usize)> {
         self.shared.0.lock().unwrap_or_else(PoisonError::into_inner).arrivals.clone()
     }
@@ -92,13 +92,13 @@ impl Terminal {
         look(self.shared.0.lock().unwrap_or_else(PoisonError::into_inner).parser.screen())
     }
 
-    /// Types.
+    /// Sends keys to the program.
     pub fn keys(&mut self, keys: &str) {
         self.writer.write_all(keys.as_bytes()).unwrap();
         self.writer.flush().unwrap();
     }
 
-    /// Gives the terminal another size.
+    /// Resizes the terminal.
     pub fn resize(&mut self, columns: u16, rows: u16) {
         let mut shown = self.shared.0.lock().unwrap_or_else(PoisonError::into_inner);
         shown.parser.screen_mut().set_size(cells(rows), cells(columns));

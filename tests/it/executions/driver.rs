@@ -8,7 +8,7 @@ use super::deeds::Deed;
 use super::faults::Fault;
 use crate::support::world::World;
 
-/// The result.
+/// The result of running a plan.
 #[derive(Debug)]
 pub(crate) struct Report {
     pub(crate) verdict: Verdict,

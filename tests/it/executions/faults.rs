@@ -47,13 +47,13 @@ pub(crate) enum Fault {
     QuorumLost,
     /// Another constraint with the same id exists: the command fails.
     LeaseOfAnother,
-    /// The same with a lost connection.
+    /// Another constraint with the same id exists, and the connection is lost.
     LeaseOfAnotherLost,
     /// No command increases the epoch of the CIB.
     EpochStays,
 }
 
-/// A fault, whether it is the same at each step, and its name.
+/// A fault with its description. With `once`, it does not depend on the step, and is tested at the first one only.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Named {
     pub(crate) fault: Fault,

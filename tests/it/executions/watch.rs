@@ -28,7 +28,7 @@ fn seconds(downtime: Downtime) -> String {
     if downtime.least() == downtime.most() { format!("{} s", downtime.most().as_secs()) } else { downtime.to_string() }
 }
 
-/// The course as text: each event with its second, and the downtimes.
+/// The interruption as text: each event with its second, and the downtimes.
 fn told(course: &Course) -> String {
     let mut marks: Vec<String> = Vec::new();
     for mark in &course.marks {
@@ -61,7 +61,7 @@ fn a_move_is_timed_from_the_command_to_the_first_healthy_monitor() {
     assert!(it.running().is_none(), "nothing is down");
     assert_eq!(it.take_news().len(), 1, "it is over");
     assert!(!watch(&mut it, &mut world, 1), "nothing more is seen");
-    // A monitor after the verdict still counts: the course is repeated exactly once.
+    // A monitor after the verdict still counts: the interruption is reported again, exactly once.
     world.status(|status| monitored(status, &["web-fs", "web-ip"], "ha-node-2"));
     assert!(watch(&mut it, &mut world, 1));
     assert!(!watch(&mut it, &mut world, 1));
@@ -81,7 +81,7 @@ fn an_action_that_is_not_started_has_no_course() {
     it.abandon();
     assert!(it.take_news().is_empty());
     assert_eq!((it.running(), it.over().len()), (None, 0));
-    // Services that went down meanwhile have their own course.
+    // Services that went down meanwhile get their own interruption.
     it.begin("move web to ha-node-2", world.now);
     world.happens("resources = { \"web/web-ip\" = \"Stopped\" }");
     watch(&mut it, &mut world, 2);
@@ -280,7 +280,7 @@ fn the_cluster_history_gives_the_times_of_a_gap_without_data() {
     assert!(!watch(&mut it, &mut world, 30), "it is told once");
 }
 
-/// Operations of the group `web` on ha-node-1, as the history has them.
+/// Adds an operation of each member of the group `web` on ha-node-1 to the history.
 fn did(status: &mut PacemakerStatus, task: Task) {
     for id in ["web-fs", "web-ip"] {
         let (resource, node) = (ResourceId::new(id), NodeName::new("ha-node-1"));
@@ -288,7 +288,7 @@ fn did(status: &mut PacemakerStatus, task: Task) {
     }
 }
 
-/// The group `web` as it looks while the cluster collects the history again.
+/// Makes the group `web` appear as it does while the cluster collects the history again.
 fn without_history(status: &mut PacemakerStatus) {
     status.operations.clear();
     for item in &mut status.resources {
@@ -479,7 +479,7 @@ fn the_loss_of_a_clone_instance_is_no_interruption() {
     world.happens("resources = { \"dlm-clone*/dlm\" = [\"Started ha-node-1\", \"Started ha-node-2\", \"Stopped\"], \"db-clone+/db\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\", \"Stopped\"] }");
     watch(&mut it, &mut world, 3);
     assert_eq!((it.running(), it.over().len()), (None, 0));
-    // Nor is the loss of its node: its course is dropped after some time.
+    // The loss of the instance's node is no interruption either: its record is dropped after some time.
     world.happens("nodes = { ha-node-3 = \"unclean\" }");
     watch(&mut it, &mut world, 1);
     assert_eq!(it.running().map(|course| course.title.as_str().to_owned()).as_deref(), Some("ha-node-3 lost"));
@@ -531,7 +531,7 @@ fn a_resource_that_is_stopped_on_purpose_is_not_down() {
     it.settle(world.now);
     assert_eq!(it.running(), None);
     assert!(it.over()[0].down.is_empty());
-    // The same by someone else: it first counts as an interruption, and is then dropped.
+    // A stop by someone else first counts as an interruption, and is then dropped.
     let (mut world, mut it) = (World::named("three nodes, healthy"), Stopwatch::default());
     watch(&mut it, &mut world, 1);
     world.happens(

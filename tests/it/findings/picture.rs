@@ -1,4 +1,4 @@
-//! The combined picture: its sources, and the age of its data.
+//! The combined cluster state: its sources, and the age of its data.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -131,7 +131,7 @@ fn an_older_status_never_replaces_a_newer_one() {
         }
         cluster.refresh(at);
     };
-    // Its query began before that of the second node: it is older, although it arrives later.
+    // The DC's query began before that of the second node: its status is older, although it arrives later.
     tells(&mut seen.cluster, times[1], 2000, 7);
     assert_eq!(node_3(&seen.cluster), NodeState::Standby, "an older status arrives late");
     // The CIB header of the status that is shown may arrive after that of the DC.

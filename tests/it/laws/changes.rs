@@ -335,7 +335,7 @@ proptest! {
     }
 }
 
-/// The plan after something else was changed than the file.
+/// The plan after a change of the facts instead of the file.
 fn replanned(before: &str, after: &str, change: impl FnOnce(&mut Facts)) -> Plan {
     let mut site = site(before, after, 0);
     let mut facts = site.read();

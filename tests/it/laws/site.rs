@@ -23,18 +23,18 @@ pub(crate) enum End {
     Done,
     /// The plan was refused.
     Refused(Vec<Check>),
-    /// It was interrupted.
+    /// The run was interrupted.
     Interrupted,
     /// A step failed without a reason, or the plan does not become empty.
     Failed(String),
 }
 
-/// What interrupts a run.
+/// The cause of an interrupted run.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Interruption {
     /// hatui is killed before a step.
     Killed,
-    /// Something happens on the machine during a step.
+    /// A fault occurs on the machine during a step.
     Mishap(Mishap),
 }
 
@@ -60,12 +60,12 @@ pub(crate) struct Site {
     fresh: Fresh,
     /// Decides which step runs first where several can.
     order: u64,
-    /// Whether something happened on a machine in this run.
+    /// Whether a fault was injected on a machine in this run.
     is_hurt: bool,
     rounds: Vec<Round>,
 }
 
-/// What was known, what was planned, and what ran.
+/// One round of a run: its facts, its plan, and the steps that ran.
 struct Round {
     facts: Facts,
     plan: Plan,
@@ -113,7 +113,7 @@ impl Site {
                 return End::Refused(checks);
             }
             let Some(phase) = phase else { return End::Done };
-            // As `Apply` does.
+            // Like `Apply`, fails if a completed step is planned again.
             for step in steps.iter().filter(|step| step.phase == phase) {
                 if done.contains(&(step.words.clone(), step.job.clone())) && !self.is_hurt {
                     return End::Failed(format!("planned again: {}", step.words));
@@ -135,7 +135,7 @@ impl Site {
         interruption: &mut Option<(usize, Interruption)>,
     ) -> Result<(), End> {
         let mut open: Vec<usize> = (0..steps.len()).filter(|at| steps[*at].phase == phase).collect();
-        // Queries that wait for what other steps are still to do.
+        // Await steps whose condition depends on other open steps.
         let mut waiting = Vec::new();
         while !open.is_empty() {
             let is_ready = |at: &usize| !waiting.contains(at) && !steps[*at].after.iter().any(|one| open.contains(one));
@@ -190,7 +190,7 @@ impl Site {
             _ => Vec::new(),
         };
         let (exit, output) = self.world.run(&place, &argv, &input);
-        // Others work while this one waits.
+        // A failed await takes no time: other steps run while it waits.
         if exit.success() || !matches!(step.job, Job::Await(..)) {
             self.world.pass(self.world.lasted());
         }
@@ -211,7 +211,7 @@ impl Site {
         place.name(&self.spec).to_owned()
     }
 
-    /// All machines of the site.
+    /// The names of all machines.
     pub(crate) fn places(&self) -> Vec<String> {
         // A removed virtual machine may be gone.
         let exists = |place: &Place| self.spec.machines.is_none() || !matches!(place, Place::Leaving(_));
@@ -239,7 +239,7 @@ impl Site {
         self.read()
     }
 
-    /// What the machines report now.
+    /// Reads the current facts of all machines.
     pub(crate) fn read(&mut self) -> Facts {
         let sum = format!("{:x}", Sha256::digest(self.secret));
         let secrets = self.spec.secrets().map(|secret| (secret.clone(), sum.clone())).collect();
@@ -291,7 +291,7 @@ impl Site {
         })
     }
 
-    /// What has to be the same whichever way led there: one line for each fact.
+    /// The final state, which must not depend on order or interruptions: one line for each fact.
     pub(crate) fn result(&mut self) -> Vec<String> {
         // A resync may still run.
         self.world.pass(Duration::from_mins(1));
@@ -320,7 +320,7 @@ impl Site {
         lines
     }
 
-    /// The same machines, without their story.
+    /// A copy of the machines, without the history of rounds.
     pub(crate) fn copy(&self) -> Self {
         Self {
             allowed: self.allowed.clone(),
@@ -329,7 +329,7 @@ impl Site {
         }
     }
 
-    /// The whole story, for a failed test.
+    /// The history of all rounds, for the message of a failed test.
     pub(crate) fn story(&self, end: &End) -> String {
         let mut text = String::new();
         for (number, round) in self.rounds.iter().enumerate() {
@@ -353,7 +353,7 @@ impl Site {
     }
 }
 
-/// The facts that decide about a plan.
+/// Describes the facts that affect a plan.
 fn tell(machine: &Machine) -> String {
     let mut text = String::new();
     let packages = machine.packages.keys().cloned().collect::<Vec<_>>().join(" ");

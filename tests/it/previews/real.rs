@@ -132,7 +132,7 @@ fn printed(cluster: &str, words: &[String], simulations: &[(&str, &str)]) -> Str
     out + &format!("@hatui {NONCE} bye why=done\n")
 }
 
-/// Answers the question of the app.
+/// Answers the app's preview request with recorded output.
 pub(crate) fn answered(app: &mut App, cluster: &str, effects: &[Effect], simulations: &[(&str, &str)]) {
     let (run, asked) = asked(effects);
     let stdout = printed(cluster, &asked, simulations).into_bytes();

@@ -1,4 +1,4 @@
-//! The real tools accept what a plan writes for DRBD and Pacemaker, and the fence-peer handler understands every Pacemaker.
+//! The real tools accept what a plan writes for DRBD and Pacemaker, and the fence-peer handler works with every Pacemaker.
 #![expect(clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
 use std::os::unix::fs::PermissionsExt as _;
@@ -11,7 +11,7 @@ use hatui_test_harness::require_file;
 use super::service::configuration;
 use crate::support::given::{EXISTING, blank, existing, facts};
 
-/// A folder of its own, removed when the test is over.
+/// A temporary folder, removed after the test.
 struct Folder(PathBuf);
 
 impl Folder {
@@ -165,7 +165,7 @@ fn the_fence_peer_handler_sees_that_the_peer_was_fenced() {
             bash.env(key, value);
         }
         bash.output().unwrap();
-        // Without the change it repeats the question until its timeout.
+        // The unpatched handler repeats the query until its timeout.
         let calls = std::fs::read_to_string(folder.0.join("calls")).unwrap();
         assert_eq!(calls.lines().filter(|call| call.starts_with("-Q -t")).count(), 1, "{name}: {calls}");
     }

@@ -128,7 +128,7 @@ fn a_secret_under_a_misspelled_name_is_not_copied() {
     assert!(!text.contains("hunter2") && Spec::parse(&text).is_ok(), "{text}");
 }
 
-/// What is wrong in the configuration: a text, and what stands there instead.
+/// Mistakes in the configuration: a text, and its replacement.
 const MISTAKES: &[(&str, &str)] = &[
     (r#"enabled" value="true""#, r#"enabled" value="false""#),
     (r#"list" value="ha-node-2""#, r#"list" value="node-2""#),
@@ -167,7 +167,7 @@ const MISTAKES: &[(&str, &str)] = &[
 
 type Fault = (&'static str, fn(&mut Machine));
 
-/// What is wrong on the second node.
+/// Faults on the second node.
 const FAULTS: &[Fault] = &[
     ("unit missing", |node| node.units.retain(|name, _| name != "nginx.service")),
     ("units at boot", |node| node.units.values_mut().for_each(|unit| unit.enabled = !unit.enabled)),

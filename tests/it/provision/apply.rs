@@ -31,29 +31,29 @@ const STEPS: [(Phase, usize, &str, &[usize]); 8] = [
 /// A fault of a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Fault {
-    /// It fails without effect.
+    /// The step fails without effect.
     Fails,
-    /// It times out, and continues.
+    /// The step times out, and continues.
     TimesOut,
-    /// The connection is lost before it took effect.
+    /// The connection is lost before the step took effect.
     LostBefore,
-    /// The connection is lost after it took effect.
+    /// The connection is lost after the step took effect.
     LostAfter,
     /// The connection is lost, and the step continues.
     GoesOn,
-    /// It is not started.
+    /// The step is not started.
     NotStarted,
-    /// Its machine loses power.
+    /// The machine of the step loses power.
     PowerCut,
-    /// The user presses Ctrl-C while it runs.
+    /// The user presses Ctrl-C while the step runs.
     Cancelled,
-    /// hatui is killed before it took effect.
+    /// hatui is killed before the step took effect.
     KilledBefore,
-    /// hatui is killed after it took effect.
+    /// hatui is killed after the step took effect.
     KilledAfter,
     /// hatui is killed, and the step continues.
     KilledGoesOn,
-    /// It reports success without effect.
+    /// The step reports success without effect.
     Lies,
 }
 
@@ -107,15 +107,15 @@ struct World {
     now: Stamp,
     /// The steps in effect.
     there: BTreeSet<usize>,
-    /// How often each took effect.
+    /// How often each step took effect.
     times: [u32; STEPS.len()],
     out: Vec<Out>,
-    /// When the machines report.
+    /// The times at which pending reads of the facts finish.
     reads: Vec<Stamp>,
     boots: [u32; 2],
     /// Until when each machine is off.
     off: [Stamp; 2],
-    /// Each comes at the first run of its step.
+    /// The pending faults; each occurs at the first run of its step.
     faults: Vec<(Fault, usize)>,
     cancelled: bool,
     killed: bool,
@@ -176,7 +176,7 @@ impl World {
         assert_eq!(self.busy(node), None, "{} was started while another step ran", step.words);
         assert!(STEPS[at].3.iter().all(|before| self.there.contains(before)), "{} ran before its turn", step.words);
         let fault = self.faults.iter().position(|(_, of)| *of == at).map(|found| self.faults.remove(found).0);
-        // Its duration in seconds, whether it takes effect, and its reported result.
+        // For each end of the step: the duration in seconds, whether it takes effect, and the reported result.
         let ends: Vec<(u64, bool, Option<Exit>)> = match fault {
             None | Some(Fault::Cancelled) => vec![(20, true, Some(Exit::Code(0)))],
             Some(Fault::Fails) => vec![(5, false, Some(Exit::Code(1)))],
@@ -208,7 +208,7 @@ impl World {
         Apply::new(vec!["node-0".to_owned(), "node-1".to_owned()], planner())
     }
 
-    /// Passes one second.
+    /// Advances the time by one second.
     fn pass(&mut self, apply: &mut Apply) {
         self.now = self.now + Duration::from_secs(1);
         let now = self.now;

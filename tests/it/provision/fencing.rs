@@ -10,7 +10,7 @@ use std::process::{Command, Output, Stdio};
 
 const PROGRAM: &str = include_str!("../../../src/provision/plan/machines/fence.sh");
 
-/// Answers like `virsh`, and writes down what it was asked.
+/// A stub of `virsh` that logs its arguments.
 const VIRSH: &str = r#"#!/bin/bash
 cd "${0%/*}" && shift 2 && echo "$*" >>asked
 case $1 in
@@ -53,7 +53,7 @@ impl Host {
             .stderr(Stdio::piped())
             .spawn()
             .unwrap();
-        // It may have ended already.
+        // The program may have ended already.
         let _ = child.stdin.take().unwrap().write_all(input.as_bytes());
         child.wait_with_output().unwrap()
     }
@@ -114,7 +114,7 @@ fn the_key_allows_nothing_else() {
     assert_eq!(said.matches("error: refused").count(), 9, "{said}");
     assert_eq!(host.asked(), "domstate ha-node-1\n");
     assert!(!host.0.join("pwned").exists());
-    // Without a terminal nothing is answered.
+    // Without a terminal, no command is run.
     assert!(!host.run(ssh, &[], "virsh destroy ha-node-1\n").status.success());
     assert_eq!(host.asked(), "domstate ha-node-1\n");
 }

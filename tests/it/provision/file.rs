@@ -1,8 +1,8 @@
-//! Wrong values in the cluster file.
+//! Invalid values in the cluster file.
 
 use hatui::provision::{Draft, EXAMPLE, FencingDraft, Spec, VolumeDraft};
 
-/// What is wrong with the example after a change.
+/// The errors in the example file after a change.
 fn wrong(change: impl Fn(&mut Draft)) -> String {
     let mut draft = Draft::parse(EXAMPLE).unwrap();
     change(&mut draft);

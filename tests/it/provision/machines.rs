@@ -11,7 +11,7 @@ use crate::support::given::{blank, facts, golden, host, made};
 
 const VOLUMES: [&str; 2] = ["ha-node-1.qcow2", "ha-node-1-store.qcow2"];
 
-/// A host as it is before the first run, changed.
+/// The facts of a libvirt host before the first run, with a change applied.
 fn with(change: impl FnOnce(&mut Host)) -> Facts {
     let spec = made();
     let mut host = host();

@@ -322,7 +322,7 @@ fn a_disk_is_free_only_if_nobody_needs_it() {
     ];
     assert_eq!(shown.collect::<Vec<_>>(), expected);
     assert_eq!(disks[3].serial, "disk_one");
-    // Its content would be old.
+    // The buffers are flushed: the cached content of the disk would be stale.
     assert_eq!(sandbox.script("cat /run/flushed"), "--flushbufs /dev/vdb\n");
 }
 
@@ -341,7 +341,7 @@ fn a_tool_that_hangs_does_not_stop_the_report() {
     }
 }
 
-/// What the real `virsh` prints to the questions of the program.
+/// A stub with the output of the real `virsh` for the queries of the program.
 const VIRSH: &str = r#"mkdir -p /run/home/.ssh
 cat >/run/home/.ssh/authorized_keys <<'END'
 ssh-ed25519 AAAAlogin admin@desk
@@ -465,7 +465,7 @@ fn a_host_reports_the_machines_of_the_cluster() {
 #[test]
 fn what_is_in_a_report() {
     let at = |micros: u64| Stamp::from_micros(1_000_000_000 + micros);
-    // It took 3 s, of which 2 s on the machine, whose clock is 10 s ahead.
+    // The read took 3 s, of which 2 s on the machine, whose clock is 10 s ahead.
     let report = format!(
         "Welcome!\r\n\
          @hatui {NONCE} system id=debian version=12 root=no now=1010500000\n\

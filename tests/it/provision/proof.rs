@@ -24,12 +24,12 @@ fn proof(parts: &[Part], now: Stamp) -> Proof {
     Proof::new(Arc::new(spec), facts, parts, now)
 }
 
-/// Performs the orders of a proof on a simulated cluster. Returns the steps.
+/// Performs the orders of a failover test on a simulated cluster. Returns the steps.
 async fn prove(session: &mut Session, proof: &mut Proof) -> Vec<Step> {
     prove_with(session, proof, |boots| boots.to_string()).await
 }
 
-/// The same, with a boot id for each number of restarts.
+/// Runs a failover test; `id` gives the boot id for each number of restarts.
 async fn prove_with(session: &mut Session, proof: &mut Proof, id: fn(u32) -> String) -> Vec<Step> {
     let (mut boots, mut is_lost) = ([0, 0], [false; 2]);
     let (mut is_writing, mut record, mut restored) = (false, 0, None);
@@ -213,7 +213,7 @@ fn records_are_numbered_and_written_to_the_volume_only() {
     let Some(sandbox) = Sandbox::start() else { return };
     sandbox.script("mkdir -p /run/volume && mount -t tmpfs tmpfs /run/volume");
     let writer = writer_argv("/run/volume");
-    // Its standard input stays open for a second.
+    // The standard input of the writer stays open for a second.
     let held = Argv::new("sh").args(["-c", "{ cat; sleep 1; } | \"$@\"", "sh"]);
     let held = held.args(writer.words().iter().cloned()).with_input(writer.input());
     let run = || {

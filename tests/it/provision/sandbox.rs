@@ -45,7 +45,7 @@ impl Sandbox {
         command.args(["--mount", "--target", &self.0.id().to_string()]).args(argv.words());
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.spawn().unwrap();
-        // It may end without reading its input.
+        // The command may end without reading its input.
         let _ = child.stdin.take().unwrap().write_all(&[argv.input().as_bytes(), input].concat());
         child
     }
@@ -72,7 +72,7 @@ impl Sandbox {
         self.facts_within(None, 30)
     }
 
-    /// The same for a cluster file, and with another time limit for each tool, in seconds.
+    /// Reads the facts for a cluster file, with a time limit for each tool, in seconds.
     pub(crate) fn facts_within(&self, spec: Option<&Spec>, limit: u64) -> Machine {
         let argv = facts_argv(NONCE, spec);
         let limited = Argv::new("env").arg(format!("HATUI_LIMIT={limit}")).args(argv.words().iter().cloned());

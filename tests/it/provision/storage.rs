@@ -45,7 +45,7 @@ pub(crate) fn with_files(spec: &Spec, mut machines: [Machine; 2]) -> [Machine; 2
     machines
 }
 
-/// Gives a machine a copy, in DRBD's words: `new` or `data`, its file system, and if it is up its role, disk and connection.
+/// Gives a machine a copy, in DRBD's terms: `new` or `data`, its file system, and if it is up its role, disk and connection.
 pub(crate) fn copy(machine: &mut Machine, words: &str) {
     let pick =
         |known: &[&str]| words.split(' ').find(|word| known.contains(word)).map(str::to_owned).unwrap_or_default();
@@ -118,7 +118,7 @@ fn a_run_continues_where_the_last_one_ended() {
 
 type Change = fn(&mut Spec, &mut [Machine; 2]);
 
-/// What can be wrong before anything is written.
+/// Conditions that are refused before anything is written.
 const REFUSED: &[(&str, Change)] = &[
     ("a disk with data", |_, machines| machines[0].disks[1].signatures = vec!["ext4".to_owned()]),
     ("a named disk with data", |spec, machines| {

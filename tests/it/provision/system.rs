@@ -11,7 +11,7 @@ use crate::support::given::{blank, existing, facts, golden, host, made};
 
 const COROSYNC: &str = "/etc/corosync/corosync.conf";
 
-/// What Debian's package brings.
+/// The default `corosync.conf` of Debian's package.
 const DEFAULT: &str = "totem {\n\tversion: 2\n\tcluster_name: debian\n\tcrypto_cipher: none\n}\n\nnodelist {\n\t# Change it.\n\t\
                        node {\n\t\tname: node1\n\t\tnodeid: 1\n\t\tring0_addr: 127.0.0.1\n\t\t#ring1_addr: 192.168.1.1\n\t}\n}\n";
 
@@ -120,7 +120,7 @@ fn run(facts: &mut Facts, at: usize, argv: &Argv, input: &Input) {
     }
 }
 
-/// Which nodes see each other. The cluster that the package brings has one node.
+/// Updates the membership of both nodes. The default cluster of the package has one node.
 fn join(facts: &mut Facts) {
     let runs = |machine: &Machine, unit: &str| machine.units.get(unit).is_some_and(|unit| unit.active);
     let is_ours = |machine: &Machine| machine.files.get(COROSYNC).is_some_and(|file| file.written.is_some());
@@ -258,7 +258,7 @@ fn a_cluster_of_someone_else_is_refused() {
     let foreign = File { sum: "x".to_owned(), written: None, text: Some(text) };
     machine(&mut facts, 0).files.insert(COROSYNC.to_owned(), foreign);
     assert!(plan(&spec, &facts).is_refused());
-    // Also one that kept the default name and address.
+    // A foreign cluster with the default name and address is refused too.
     let mut facts = bare(&spec);
     with_default_cluster(machine(&mut facts, 0));
     machine(&mut facts, 0).cib =
@@ -342,7 +342,7 @@ fn other_names_are_never_lost() {
     let mut facts = bare(&spec);
     let hosts = |text: Option<&str>| File { text: text.map(str::to_owned), ..File::default() };
     machine(&mut facts, 0).names.insert("HA-Node-1".to_owned(), vec!["127.0.1.1".parse().unwrap()]);
-    // Names have no case.
+    // Host names are case-insensitive.
     machine(&mut facts, 0)
         .files
         .insert("/etc/hosts".to_owned(), hosts(Some("127.0.1.1 ha-node-1\n10.0.0.8 printer\n")));
@@ -350,7 +350,7 @@ fn other_names_are_never_lost() {
     let written = own(&planned).find(|step| step.words.contains("/etc/hosts")).map(|step| step.job.input());
     let expected = "10.0.0.8 printer\n192.168.122.220 HA-Node-1\n192.168.122.222 ha-node-2\n";
     assert_eq!(written, Some(&Input::Text(expected.to_owned())));
-    // Its text is unknown.
+    // The content of the file is unknown.
     machine(&mut facts, 0).files.insert("/etc/hosts".to_owned(), hosts(None));
     let refused = plan(&spec, &facts);
     assert!(

@@ -84,14 +84,14 @@ pub(crate) fn compare(cib: &str, words: &[&str], folder: &Path, depth: Depth) ->
     command.args(["--simulate", "--output-as=xml", "--xml-file"]).arg(&file).args(words);
     let output = command.output().unwrap();
     let real = String::from_utf8_lossy(&output.stdout).into_owned();
-    // The real tool finds its own transition impossible now and then: a circle of orders.
+    // The real tool sometimes fails to run its own transition because of an ordering cycle.
     let circle = real.contains("Transition failed");
     if !output.status.success() && !circle {
         return Outcome::NoAnswer(format!("{} {}", output.status, String::from_utf8_lossy(&output.stderr)));
     }
     let mut text = String::new();
     for name in ["cluster_status", "modifications"] {
-        // The moment of a failure is that of the run.
+        // The time of a failure is the time of the run, so it differs.
         let kept = |line: &str| !line.contains("last-failure-");
         text += &differences(name, &sorted(section(&ours.out, name), kept), &sorted(section(&real, name), kept));
     }

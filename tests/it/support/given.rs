@@ -39,7 +39,7 @@ pub(crate) fn existing() -> Spec {
     Spec::parse(EXISTING).unwrap()
 }
 
-/// Two machines that hatui makes: the file of the tutorial.
+/// Two machines that hatui creates: the file of the tutorial.
 pub(crate) fn made() -> Spec {
     Spec::parse(include_str!("../../libvirt/cluster.toml")).unwrap()
 }
@@ -79,7 +79,7 @@ pub(crate) fn blank(spec: &Spec, at: usize) -> Machine {
     }
 }
 
-/// What is known when the machines exist.
+/// The facts for machines that already exist.
 pub(crate) fn facts(machines: impl IntoIterator<Item = Machine>) -> Facts {
     let pair = |name: &str| KeyPair {
         private: Input::Hidden(format!("PRIVATE {name}\n").into_bytes()),

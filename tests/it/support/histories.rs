@@ -10,7 +10,7 @@ fn operation(node: usize, rsc: &str, call: usize, task: &str, interval: u32, rc:
         ("monitor", interval) if interval > 0 => format!("{rsc}_monitor_{interval}"),
         _ => format!("{rsc}_last_0"),
     };
-    // What the real tools compute of no parameters; with another, the scheduler would take the parameters for changed.
+    // The digest that the real tools compute for no parameters. With another, the scheduler treats the parameters as changed.
     let digest = if interval > 0 { "4811cef7f7f94e3a35a70be7916cb2fd" } else { "f2317cad3d54cec5d7d7aa7d0bf35cf8" };
     format!(
         "<lrm_rsc_op id=\"{id}\" operation_key=\"{rsc}_{task}_{interval}\" operation=\"{task}\" crm_feature_set=\"3.16.1\" op-digest=\"{digest}\" \

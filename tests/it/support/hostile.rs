@@ -7,7 +7,7 @@ use hatui::model::*;
 
 use crate::support::situations::{Situation, named};
 
-/// The cluster.
+/// A resync situation with hostile text in the names and messages of one node.
 pub(crate) fn cluster() -> Situation {
     let mut situation = named("a resync with the time to redundancy");
     let evil = |salt: &str| {

@@ -29,7 +29,7 @@ pub(crate) struct Session {
 }
 
 impl Session {
-    /// On a new cluster. Returns when all nodes have sent data.
+    /// Starts a session on a new cluster. Returns when all nodes have sent data.
     pub(crate) async fn start(scenario: &str) -> Self {
         let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
         let sim = Sim::new(&Scenario::named(scenario).unwrap(), 7, clock.now());
@@ -39,7 +39,7 @@ impl Session {
         session
     }
 
-    /// On an existing cluster, with the state of earlier sessions. No node has sent data yet.
+    /// Starts a session on an existing cluster, with the state of earlier sessions. No node has sent data yet.
     pub(crate) fn on(demo: SimulatedCluster, clock: Clock, state: State) -> Self {
         let watched = demo.nodes().into_iter().map(|key| Watched {
             transport: Transport::Simulated(demo.clone(), key.clone()),
@@ -96,7 +96,7 @@ impl Session {
         }
     }
 
-    /// Waits until hatui leaves.
+    /// Waits until hatui quits.
     pub(crate) async fn until_quit(&mut self, limit: Duration) {
         let start = Instant::now();
         while !self.quit {
@@ -134,7 +134,7 @@ impl Session {
         self.press(&[Key::Esc]);
     }
 
-    /// The same; its verdict stays on the screen.
+    /// Confirms the previewed action, and waits for its verdict, which stays on the screen.
     pub(crate) async fn carry_out_until_over(&mut self, what: &str) {
         self.confirm(what).await;
         let minutes = Duration::from_mins(5);

@@ -13,7 +13,7 @@ fn node(number: u32) -> NodeName {
     NodeName::new(&format!("ha-node-{number}"))
 }
 
-/// The resource as a node reports it: all is well, the first node is Primary.
+/// The resource as a node reports it: healthy, with the first node as Primary.
 fn healthy(own: u32, nodes: u32, volumes: u32) -> DrbdResource {
     let role = |number: u32| Some(if number == 1 { DrbdRole::Primary } else { DrbdRole::Secondary });
     let volume = |number: u32| {
@@ -42,7 +42,7 @@ fn healthy(own: u32, nodes: u32, volumes: u32) -> DrbdResource {
     }
 }
 
-/// The seconds that a cluster is played, and the one with the change.
+/// The last simulated second; `CHANGE` is the first second with the change.
 const END: u64 = 10;
 const CHANGE: u64 = 4;
 

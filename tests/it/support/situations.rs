@@ -29,7 +29,7 @@ fn played(case: &Case) -> Situation {
     Situation { name: case.name.clone(), cluster: outcome.cluster, now: outcome.now }
 }
 
-/// All of them.
+/// All situations.
 pub(crate) fn all() -> Vec<Situation> {
     SITUATIONS.all()
 }
@@ -48,7 +48,7 @@ impl Situation {
         self.cluster.refresh(self.now);
     }
 
-    /// hatui showing it.
+    /// An app that shows this situation.
     pub(crate) fn app(&self) -> App {
         App::new(Source::Real, Some("my_cluster"), &[], self.now).with_cluster(self.cluster.clone())
     }

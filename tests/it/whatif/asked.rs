@@ -10,7 +10,7 @@ use hatui::wire::{Exit, RunId};
 
 pub(crate) const NONCE: &str = "0123456789abcdef";
 
-/// A question to a node: the run, and the arguments of the program.
+/// The preview query among the effects: its run id, and the arguments of the program.
 pub(crate) fn run_of(effects: &[Effect]) -> Option<(RunId, Vec<String>)> {
     let mut runs = effects.iter().filter_map(|effect| match effect {
         Effect::Run { run, job: Job::Preview(words), .. } => Some((*run, words.clone())),

@@ -163,7 +163,7 @@ fn a_failure_that_the_scheduler_ignores_is_unknown() {
     let mut app = named(THREE).app();
     let questions = whatif::failures(app.situation(), &"web-fs".into(), None).unwrap();
     let effects = app.inquire(Asked::Matrix, questions);
-    // It answers without the failure.
+    // The scheduler's output ignores the failure.
     answer_with(&mut app, effects, |app, _| super::asked::reply(app, &["plan".into(), "0".into()]));
     let answer = app.inquiries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(answer.outlook, Outlook::Unknown, "{:?}", answer.reasons);
@@ -234,7 +234,7 @@ fn one_question_is_pending_at_a_time_and_a_cancel_ends_the_list() {
     let first = app.inquire(Asked::Matrix, questions);
     let (run, words) = run_of(&first).unwrap();
     assert_eq!(words, ["plan", "0"]);
-    // Another inquiry waits for the pending question.
+    // Another query waits for the pending one.
     let reboots = whatif::reboots(app.situation(), None).unwrap();
     assert_eq!(app.inquire(Asked::Reboots, reboots), [], "one at a time");
     let stdout = super::asked::reply(&app, &words);

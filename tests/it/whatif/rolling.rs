@@ -127,7 +127,7 @@ fn one_node_after_the_other_the_dc_last() {
         press(&mut stage.app, Key::Esc);
         type_words(&mut stage.app, "rolling");
         assert_eq!(*phase(&stage.app), Phase::Work);
-        // Only after it is a member again.
+        // The standby can end only after the node is a member again.
         stage.tell(|status| {
             status.members.iter_mut().filter(|member| member.name.as_str() == node).for_each(|member| {
                 member.online = Some(false);
@@ -296,7 +296,7 @@ fn a_node_counts_as_healthy_only_with_up_to_date_copies() {
     stage.tell(|status| standby(status, "ha-node-2", true));
     stage.tell(|status| leave(status, "ha-node-2"));
     assert_eq!(*phase(&stage.app), Phase::Work);
-    // It is back, but the resync is still running.
+    // The node is back, but the resync is still running.
     let resync = named("a resync with the time");
     let status = resync.cluster.picture().status.clone().unwrap();
     stage.situation = resync;

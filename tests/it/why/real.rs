@@ -92,7 +92,7 @@ impl Oracle {
     }
 }
 
-/// The errors in the answer for one node.
+/// Whether the reasons for one node contradict the scheduler, or are missing.
 fn wrong(place: &Place, is_placed: bool, is_never: bool) -> bool {
     let kept_away = place.reasons.iter().any(|reason| !reason.cause.is_preference());
     let explained = !place.reasons.is_empty() && place.reasons.iter().all(|reason| reason.kind() != "unexplained");

@@ -19,7 +19,7 @@ fn frame(head: &str, payload: &str) -> String {
     format!("@hatui {NONCE} {head} bytes={}\n{payload}\n", payload.len())
 }
 
-/// The two questions to the node: the preview program and `crm_resource --why`.
+/// The two queries on the node: the preview program and `crm_resource --why`.
 fn runs(effects: &[Effect]) -> (RunId, RunId) {
     let [
         Effect::Run { run: preview, job: Job::Preview(words), .. },
@@ -82,7 +82,7 @@ fn the_palette_asks_and_the_page_shows_the_answer() {
         assert!(text.contains(words), "{words} is not in\n{text}");
     }
     assert!(!text.contains("refreshing") && !text.contains("no scores"), "{text}");
-    // Once more, and not again for a repeated key.
+    // `r` refreshes the page; a second `r` starts no further query.
     runs(&press(&mut app, "r"));
     assert_eq!(press(&mut app, "r"), []);
 }

@@ -27,7 +27,7 @@ fn build(host: &Host) {
     host.on(host.primary(), "cd /srv/store && head -c 5M /dev/urandom >data && sha256sum data >sum && sync");
 }
 
-/// Applies a change whose plan says `downtime`. The data stays. Returns whether `store` was mounted all the time.
+/// Applies a change whose plan contains `downtime`. The data stays. Returns whether `store` was mounted all the time.
 fn change(host: &Host, downtime: &str, edit: impl FnOnce(&mut Draft)) -> bool {
     let mounts = || {
         let look = "cd /srv/store && sha256sum --check sum && dumpe2fs -h /dev/drbd0 | grep '^Mount count'";
@@ -75,7 +75,7 @@ fn third(host: &Host) {
 
 fn fence(host: &Host) {
     let (code, text) = host.provision(&["test", "--only", "fence-secondary", "--confirm", "my_cluster"]);
-    // While a third emulated node boots, Pacemaker can need minutes to start a fence device elsewhere. hatui must say so.
+    // While a third emulated node boots, Pacemaker can need minutes to start a fence device elsewhere. hatui must report it.
     let is_late = |line: &&str| line.contains("not as previewed: fence-ha-node-") && line.ends_with(" is stopped");
     let warnings: Vec<_> = text.lines().filter(|line| line.starts_with("warning: ")).collect();
     assert!(warnings.iter().all(is_late) && code == i32::from(!warnings.is_empty()), "exit {code}\n{text}");

@@ -47,7 +47,7 @@ fn update(host: &Host) {
     host.run(&["virsh", "reset", NODES[0].0]);
     host.run(&["timeout", "600", "sh", "-c", "until ssh -o ConnectTimeout=20 192.168.122.220 true; do sleep 3; done"]);
     assert_eq!(host.on(0, "uname -r && modprobe drbd && cat /sys/module/drbd/version"), format!("{kernel}\n9.99.0\n"));
-    // Its Pacemaker may be starting, and not answer yet.
+    // Pacemaker on the rebooted node may still be starting.
     let (code, text) = (0..5).map(|_| host.provision(&["plan"])).find(|(code, _)| *code != 3).unwrap();
     assert!(code == 1 && !text.contains("DRBD 9.99.0"), "{text}");
 }

@@ -54,7 +54,7 @@ pub(crate) enum Command {
     Ctrl { alt: bool, shift: bool, key: Held },
     /// Press a key, or type a text, with Alt held down.
     Alt(Held),
-    /// The same with Shift.
+    /// Press a key, or type a text, with Shift held down.
     Shift(Held),
     /// Do nothing for a while.
     Sleep(Duration),

@@ -22,12 +22,12 @@ pub(crate) fn command(program: &str, arguments: &[&str]) {
 }
 
 impl Sshd {
-    /// `None`: there is no sshd here, which is printed.
+    /// Starts an sshd. `None`: sshd is not installed, and the test is reported as skipped.
     pub(crate) fn start(name: &str) -> Option<Self> {
         Self::start_with(name, "")
     }
 
-    /// The same with more lines of configuration, which come first and take precedence.
+    /// Starts an sshd with more lines of configuration, which come first and take precedence.
     pub(crate) fn start_with(name: &str, more: &str) -> Option<Self> {
         if !hatui_test_harness::require_file("/usr/sbin/sshd") {
             return None;

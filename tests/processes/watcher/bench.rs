@@ -67,7 +67,7 @@ pub(crate) fn until(awaited: &str, met: impl FnMut() -> bool) {
     until_seen(|| awaited.to_owned(), met);
 }
 
-/// The same, with a description of the state for a failure.
+/// Waits until `met`; on a timeout, `awaited` describes the current state.
 fn until_seen(awaited: impl Fn() -> String, mut met: impl FnMut() -> bool) {
     let started = Instant::now();
     while !met() {
@@ -152,7 +152,7 @@ impl Node {
         self.wakers_files().len()
     }
 
-    /// The pid files of these processes.
+    /// The pid files of the started daemons.
     pub(crate) fn wakers_files(&self) -> Vec<PathBuf> {
         let calls = fs::read_to_string(self.dir.join("calls")).unwrap();
         let wakers = calls.lines().filter_map(|line| line.strip_prefix("begin crm_mon -d_"));
@@ -166,7 +166,7 @@ impl Node {
 
     /// Sends a line to a stub.
     pub(crate) fn say(&self, fifo: &str, line: &str) {
-        // Opened for both, so that it never blocks.
+        // Opened for reading and writing, so that it never blocks.
         let mut pipe = fs::OpenOptions::new().read(true).write(true).open(self.dir.join(fifo)).unwrap();
         pipe.write_all(line.as_bytes()).unwrap();
         // Kept open until the line is read: a FIFO loses its content when both ends are closed.
@@ -220,7 +220,7 @@ pub(crate) fn run_in_our_group() -> std::process::Output {
 
 impl Drop for Node {
     fn drop(&mut self) {
-        // Whatever a failed case left.
+        // Kills the processes that a failed case left.
         for (pid, _) in self.processes() {
             kill(pid, "KILL");
         }

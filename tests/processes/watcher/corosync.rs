@@ -34,7 +34,7 @@ fn each_source_is_sent_when_it_differs() {
         let units = watcher.nth("units", 1).text();
         assert!(units.starts_with("corosync Corosync Cluster Engine, version '3.1.7'\npacemakerd Pacemaker 2.1.5\n"));
         assert!(units.contains("\ndrbdadm DRBDADM_VERSION=9.22.0"), "{units}");
-        // Only root is asked for the token: others would be refused.
+        // The token is queried only as root: other users would be refused.
         let root = std::os::unix::fs::MetadataExt::uid(&std::fs::metadata("/proc/self").unwrap()) == 0;
         assert_eq!(units.contains("\ntoken 1650"), root, "{units}");
         assert_eq!(watcher.nth("links", 1).text(), "LINK ID 0 udp\n");
@@ -58,7 +58,7 @@ fn the_clock_is_told_now_and_then_and_what_is_started_at_boot_when_it_differs() 
         assert!(units.contains("\nsystemctl disabled"), "{units}");
         assert_eq!(node.calls("systemctl is-enabled_drbd.service"), 1);
         let now = || std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs();
-        // Each minute with intervals of ten seconds: here each 6 s.
+        // The clock is sent each minute with intervals of ten seconds: here every 6 s.
         for told in 1..=2 {
             let clock = watcher.nth("clock", told);
             let s: u64 = clock.keys.trim().strip_prefix("s=").unwrap().parse().unwrap();
@@ -99,11 +99,11 @@ fn a_line_of_the_log_tells_when_to_ask() {
         say("Dec 17 [KNET  ] link: host: 2 link: 0 is down\n");
         let keys = format!("logging.logfile (str) = {}\nlogging.to_logfile (str) = yes\n", log.display());
         node.put("corosync-cmapctl.logging..out", &keys);
-        // Only root may ask where it is.
+        // Only root may query the path of the log.
         if std::os::unix::fs::MetadataExt::uid(&std::fs::metadata("/proc/self").unwrap()) != 0 {
             return;
         }
-        // Nothing is looked at without a reason within this test.
+        // The interval is so long that no periodic query runs during this test.
         let watcher = node.watch_as("corosync", "-", "document", "2,2,100");
         watcher.nth("latency", 1);
         until("who reads the log", || node.processes().iter().any(|(_, line)| line.starts_with("tail ")));

@@ -12,7 +12,7 @@ fn drbd(node: &Node, module: &str, tools: &str) {
         &format!("DRBDADM_API_VERSION=2\nDRBDADM_VERSION_CODE=0x091600\nDRBDADM_VERSION={tools}\n"),
     );
     node.put("drbdsetup.out", "exists resource name:r0 role:Primary\nexists -\n");
-    // Last: a watcher that runs asks the tools as soon as it sees the module.
+    // Written last: a running watcher calls the tools as soon as it detects the module.
     node.put("proc-drbd", &format!("version: {module} (api:2/proto:118-124)\n"));
 }
 
@@ -164,7 +164,7 @@ fn with_sudo_drbdsetup_is_a_fixed_command() {
         let watcher = node.watch_as("drbd", "sudo", "document", FIGURES);
         watcher.nth("", 2);
         assert_eq!(node.calls("sudo -n /usr/sbin/drbdsetup events2 --full --poll"), 1);
-        // The stream of 8.4 ends by a signal alone, which root's programs do not take.
+        // Only a signal ends the event stream of 8.4, and the watcher cannot signal a program that runs as root.
         let node = node.like();
         drbd(&node, "8.4.11", "9.22.0");
         let watcher = node.watch_as("drbd", "sudo", "document", FIGURES);

@@ -108,7 +108,7 @@ fn few_processes_with_short_lines_tell_who_looks() {
             let line = |pid: u32| std::fs::read(format!("/proc/{pid}/cmdline")).unwrap_or_default();
             let own = String::from_utf8(line(watcher.pid())).unwrap().replace('\0', " ");
             assert!(own.ends_with(&format!(" hatui-watch {feed} for root@10.0.0.5 ")), "{own}");
-            // A tool may be at work at the moment.
+            // A tool may be running at the moment.
             until("few processes", || node.processes().len() <= most);
             let bytes: usize = node.processes().into_iter().map(|(pid, _)| line(pid).len()).sum();
             assert!(bytes < 800, "{bytes} bytes in the output of ps");
@@ -128,7 +128,7 @@ fn nothing_is_left_when_any_of_its_processes_was_killed_and_the_connection_ends(
         let count = processes(node).len();
         assert!(count >= 4, "{:?}", processes(node));
         drop(first);
-        // Each one's victim is the next of its processes, in the order of their birth.
+        // Each thread kills a different process of its watcher, in the order of their pids.
         std::thread::scope(|scope| {
             for victim in 0..count {
                 scope.spawn(move || {

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 const LOOK: &str = "crm_mon -1_--output-as=xml_-r_-R_--fence-history=3";
 const HEADER: &str = "cibadmin -Q_-n";
-/// The triggers if `crm_mon` cannot print XML as a daemon.
+/// The call of `crm_mon` that triggers queries if it cannot print XML as a daemon.
 const TEXT: &str = "crm_mon -N_-i_10";
 
 /// The file that controls the queries: `hang`, `out`, `rc`.
@@ -76,7 +76,7 @@ fn a_payload_is_what_the_tool_printed_byte_for_byte() {
 #[test]
 fn what_the_daemon_brings_is_sent_at_once_though_the_header_did_not_move() {
     under_each_shell(|node| {
-        // Nothing is looked at without a reason within this test.
+        // The interval is so long that no periodic query runs during this test.
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         until("its first word", || node.calls("brought") == 1);
         watcher.beats(3);
@@ -87,7 +87,7 @@ fn what_the_daemon_brings_is_sent_at_once_though_the_header_did_not_move() {
         let looks = node.calls(LOOK);
         watcher.beats(1);
         assert_eq!((node.calls(LOOK), watcher.of("document").len()), (looks, 1), "quiet");
-        // No look comes to an end meanwhile.
+        // Status queries hang meanwhile: only the daemon can deliver a document.
         node.put(&of_look("hang"), "");
         node.nudge("draw");
         assert!(watcher.nth("document", 2).text() == second, "byte for byte");
@@ -141,7 +141,7 @@ fn what_the_daemon_brings_is_followed_by_a_look() {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         until("its first word", || node.calls("brought") == 1);
         watcher.beats(3);
-        // Computed before the last query, and late.
+        // A late document of the daemon, computed before the last query.
         node.put("crm_mon.out", &document("so it was"));
         node.nudge("draw");
         assert!(watcher.nth("document", 2).text().contains("so it was"));
@@ -194,7 +194,7 @@ fn a_daemon_that_has_said_much_is_replaced() {
 fn where_crm_mon_is_no_such_daemon_its_text_wakes() {
     under_each_shell(|node| {
         node.put("crm_mon.old", "");
-        // Nothing is looked at without a reason within this test.
+        // The interval is so long that no periodic query runs during this test.
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         until("crm_mon as a text", || node.calls(TEXT) == 1);
         watcher.beats(3);
@@ -223,7 +223,7 @@ fn three_nodes(node: &Node, dc: &str, nodes: u32, what: &str) {
 #[test]
 fn the_first_node_that_is_not_the_dc_looks_before_the_others() {
     under_each_shell(|node| {
-        // This is the DC: ha-node-3 precedes it.
+        // This node is the DC: ha-node-3 queries first.
         three_nodes(node, "ha-node-1", 3, "first");
         node.put("crm_mon.old", "");
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
@@ -247,9 +247,9 @@ fn what_the_daemon_brings_is_not_sent_by_the_dc_of_more_than_two_nodes() {
             three_nodes(&node, dc, nodes, "first");
             let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
             until("its first word", || node.calls("brought") == 1);
-            // For 3 s the header is polled: what is brought in the middle of that is looked at instead.
+            // For 3 s the header is polled: a document of the daemon during a poll triggers a query instead.
             watcher.beats(3);
-            // No look comes to an end.
+            // Status queries hang.
             node.put(&of_look("hang"), "");
             let looks = node.calls(LOOK);
             three_nodes(&node, dc, nodes, "second");
@@ -468,7 +468,7 @@ fn at_the_pace_of_headers_no_status_is_computed() {
         watcher.nth("document", 1);
         until("the waker", || node.wakers() == 1);
         watcher.say("h");
-        // It ends with its next output.
+        // The daemon ends with its next output.
         until("the end of the daemon", || {
             node.nudge("draw");
             !node.processes().iter().any(|(_, line)| line.contains("awk ") || line.contains("crm_mon -d"))
@@ -478,7 +478,7 @@ fn at_the_pace_of_headers_no_status_is_computed() {
     });
 }
 
-/// After its start it sleeps, and wakes almost only for heartbeats.
+/// Asserts that the watcher sleeps after its start, and wakes almost only for heartbeats.
 fn rests(watcher: &Watcher) {
     let woken = || -> u32 {
         let status = std::fs::read_to_string(format!("/proc/{}/status", watcher.pid())).unwrap();
@@ -489,7 +489,7 @@ fn rests(watcher: &Watcher) {
     let before = woken();
     watcher.beats(2);
     let woken = woken() - before;
-    // A look is some ten of them.
+    // One status query causes about ten context switches.
     assert!(woken <= 100, "woke {woken} times in some 4 s for nothing");
 }
 

@@ -32,7 +32,7 @@ pub(crate) fn all() -> Vec<Fixture> {
     found
 }
 
-/// Text of `crm_simulate` and skeletons of CIBs, in the order of the names: a part of one may be whole.
+/// Text output of `crm_simulate` and skeletons of CIBs, sorted by name. A truncated one may still be valid.
 pub(crate) fn texts() -> Vec<Fixture> {
     let root = crate_root().join("fixtures");
     let mut found = Vec::new();
@@ -62,17 +62,17 @@ impl Fixture {
         self.name.rsplit('/').next().unwrap()
     }
 
-    /// Reads it with the grammar of its tool and gives what was read to be looked at.
+    /// Parses the fixture with the grammar of its tool, and returns the result as debug text.
     pub(crate) fn facts(&self) -> Result<String, ParseError> {
         read_as(self.file(), &self.bytes)
     }
 
-    /// Whether other bytes can be read as if they were in this file.
+    /// Whether other bytes can be parsed with the grammar of this fixture.
     pub(crate) fn reads(&self, bytes: &[u8]) -> bool {
         read_quietly(self.file(), bytes).is_ok()
     }
 
-    /// Reads other bytes as if they were in this file; only that it ends matters.
+    /// Parses other bytes with the grammar of this fixture, only to check that the parser returns.
     pub(crate) fn survives(&self, bytes: &[u8]) {
         drop(read_quietly(self.file(), bytes));
     }

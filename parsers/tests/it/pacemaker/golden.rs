@@ -1,11 +1,11 @@
-//! Every fixture gives the facts in the file beside it. `HATUI_BLESS=1` writes these files.
+//! Compares the facts of every fixture with its golden file. `HATUI_BLESS=1` writes these files.
 
 use std::fmt::Write as _;
 use std::fs;
 
 use super::fixtures::{all, crate_root, texts};
 
-/// What fits on a line is put on one.
+/// The maximum width of a value that is put on one line.
 const WIDTH: usize = 300;
 
 #[test]
@@ -49,7 +49,7 @@ fn no_golden_facts_hold_a_password() {
     }
 }
 
-/// Pretty `Debug` output without what is absent, and with short things on one line.
+/// Pretty `Debug` output without absent fields, and with short values on one line.
 fn compact(pretty: &str) -> String {
     let mut lines =
         pretty.lines().map(str::trim).filter(|line| !line.ends_with(": None,") && !line.ends_with(": [],")).peekable();

@@ -216,7 +216,7 @@ fn a_lifetime_and_a_node_are_found_in_rules() {
     assert_eq!(locations[3].score.as_deref(), Some("#red"));
 }
 
-/// As `crm_simulate` treats them.
+/// The expected roles are those that `crm_simulate` applies.
 #[test]
 fn the_role_of_a_location_is_that_of_its_rule_or_its_own_without_rules() {
     let node = r##"<expression id="e" attribute="#uname" operation="eq" value="n1"/>"##;

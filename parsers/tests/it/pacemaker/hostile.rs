@@ -1,16 +1,16 @@
-//! Nothing panics and nothing hangs, whatever is read. `HATUI_LONG=1` tries every place of every fixture but the largest.
+//! No input makes a parser panic or hang. `HATUI_LONG=1` tries every offset of every fixture but the largest.
 
 use proptest::prelude::*;
 
 use super::fixtures::{Fixture, all, texts};
 
-/// Fixtures of [`EXHAUSTIVE`] up to this size are tried at every place, others at some.
+/// Fixtures of [`EXHAUSTIVE`] up to this size are tried at every offset, others at a sample.
 const SMALL: usize = 4096;
-/// The time for all places grows with the square of the size. Larger fixtures repeat one resource hundreds of times.
+/// The time for all offsets grows with the square of the size. Larger fixtures repeat one resource hundreds of times.
 const LARGE: usize = 64 << 10;
-/// Where the fixtures are that are tried at every place.
+/// The folder of the fixtures that are tried at every offset.
 const EXHAUSTIVE: &str = "pacemaker-2.1.5-namespaces/";
-/// At how many places another one is tried.
+/// The number of offsets at which any other fixture is tried.
 const SAMPLES: usize = 12;
 
 /// A file of each grammar.
@@ -21,8 +21,8 @@ fn long() -> bool {
     std::env::var_os("HATUI_LONG").is_some()
 }
 
-/// Does `check` with the fixture's bytes at places that are the same in every run, or at all of them: by all
-/// processors, as that is billions of bytes to read.
+/// Calls `check` with the fixture's bytes at offsets that are the same in every run, or at all offsets. A long run uses
+/// all processors, because it parses billions of bytes.
 fn at_places(fixture: &Fixture, seed: usize, check: impl Fn(&mut Vec<u8>, usize) + Sync) {
     let length = fixture.bytes.len();
     if long() || (length <= SMALL && fixture.name.starts_with(EXHAUSTIVE)) {
@@ -59,7 +59,7 @@ fn every_truncation_is_an_error_or_only_lacks_white_space() {
 fn a_corrupted_byte_never_panics() {
     let replacements = [0, b'<', b'>', b'"', b'&', b'/', b'=', b' ', b'9', 0x1b, 0x80, 0xff];
     for (seed, fixture) in all().iter().enumerate() {
-        // One replacement in eight is tried at a place; all are, over the places.
+        // One replacement in eight is tried at each offset; all offsets together cover every replacement.
         let stride = if long() && fixture.bytes.len() <= 2 * SMALL { 1 } else { 8 };
         at_places(fixture, seed + 1000, |bytes, at| {
             let was = bytes[at];
@@ -105,7 +105,7 @@ fn nesting_attributes_and_size_have_bounds_and_a_document_type_is_refused() {
     assert!(!reads("<crm_mon/><crm_mon/>") && !reads("<html/>"));
 }
 
-/// Such as the output of an agent in a log or an exit reason.
+/// Such text occurs in the output of an agent, in a log or an exit reason.
 #[test]
 fn a_text_with_many_equals_signs_does_not_count_as_attributes() {
     let reads = |document: &str| hatui_parsers::crm_mon::parse(document.as_bytes()).is_ok();

@@ -17,7 +17,7 @@ fn resources<'s>(it: &'s Simulation<'_>) -> Vec<&'s ResourceAction<'s>> {
     actions.filter_map(|action| if let Action::Resource(it) = action { Some(it) } else { None }).collect()
 }
 
-/// What is done, with what, from where, to where.
+/// One line per action: verb, resource, source node, destination node.
 fn lines(it: &Simulation<'_>) -> Vec<String> {
     let line = |a: &ResourceAction<'_>| {
         let (from, to) = (a.from().unwrap_or("-"), a.to().unwrap_or("-"));

@@ -1,4 +1,4 @@
-//! Skeletons of CIBs, and how long operations may take by them.
+//! Skeletons of CIBs, and the operation timeouts that they define.
 
 use hatui_parsers::skeleton::{Resource, Skeleton, parse};
 
@@ -51,7 +51,7 @@ fn a_skeleton_and_its_whole_cib_tell_the_same_as_an_independent_reader() {
         let folder = crate_root().join("fixtures/pacemaker-2.1.5-namespaces").join(situation);
         let node = std::fs::read_dir(folder).unwrap().next().unwrap().unwrap().path();
         let cib = std::fs::read_to_string(node.join("cibadmin-Q.xml")).unwrap();
-        // The preview takes out the elements that only stand around others.
+        // The preview removes the elements that only wrap others.
         let inside = cib.split_once("<configuration>").unwrap().1.split_once("</configuration>").unwrap().0;
         let inside = inside.replace("<operations>", "").replace("</operations>", "");
         let (cut, whole) = (parse(&skeleton.bytes).unwrap(), parse(inside.as_bytes()).unwrap());
@@ -125,13 +125,13 @@ fn the_timeout_that_holds_is_found_by_pacemakers_rules() {
     let timeouts = it.timeouts();
     for (primitive, operation, interval, ms) in [
         ("web", "monitor", 10_000, 60_000),
-        // Of its template.
+        // Inherited from the template.
         ("web", "stop", 0, 500),
-        // Its own has the same name and interval, so the template's does not count: the defaults do.
+        // The primitive's operation has the same name and interval as the template's and hides it: the defaults apply.
         ("web", "start", 0, 45_000),
-        // Disabled, and so is the template's, which it stands for.
+        // The primitive's operation is disabled, and still hides the template's.
         ("web", "promote", 0, 45_000),
-        // Not readable.
+        // The timeout is invalid.
         ("web", "demote", 0, 45_000),
         ("web", "notify", 0, 33_000),
         ("web", "migrate_to", 0, 90_000),

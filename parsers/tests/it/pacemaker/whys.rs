@@ -9,7 +9,7 @@ fn read(situation: &str) -> Vec<u8> {
     std::fs::read(crate_root().join(name)).unwrap()
 }
 
-/// What keeps it from running.
+/// The reasons why the resource does not run.
 fn said(check: &Check<'_>) -> Vec<&'static str> {
     let findings = [
         (check.remain_stopped == Some(true), "disabled"),

@@ -5,7 +5,7 @@ use crate::app::clock::span;
 use crate::app::say::severity_tone;
 use crate::model::{FindingKey, View};
 
-/// Writes the page.
+/// Writes the details of a finding.
 pub(super) fn write(context: &Context<'_>, key: &FindingKey, sheet: &mut Sheet) {
     let Some(finding) = context.cluster.findings().iter().find(|finding| finding.key == *key) else {
         sheet.put(Line::of(Tone::Good, format!("{} {}: no longer a problem", key.rule, key.subject)));

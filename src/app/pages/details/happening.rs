@@ -4,10 +4,10 @@ use super::{Context, Line, Sheet, Tone};
 use crate::app::clock::{self, date, span, zone};
 use crate::app::say::severity_tone;
 
-/// The number of events shown before and after it.
+/// The number of events shown before and after the selected one.
 const AROUND: usize = 5;
 
-/// Writes the page.
+/// Writes the details of an event.
 pub(super) fn write(context: &Context<'_>, at: usize, sheet: &mut Sheet) {
     let log = context.cluster.log();
     let Some(happening) = log.get(at) else {

@@ -5,7 +5,7 @@ use crate::app::say::{self, known};
 use crate::app::units::{count, latency};
 use crate::model::{LinkState, NodeId, NodeName, ReachedLink, View};
 
-/// Writes the page.
+/// Writes the details of a link.
 pub(super) fn write(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeName, sheet: &mut Sheet) {
     let rows = &context.cluster.picture().links;
     let Some(row) = rows.iter().find(|row| row.number == number && row.a == *a && row.b == *b) else {

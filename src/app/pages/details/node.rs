@@ -9,7 +9,7 @@ use crate::model::{
     NodeRow, NodeState, PacemakerStatus, ResourceId, View,
 };
 
-/// Writes the page.
+/// Writes the details of a node.
 pub(super) fn write(context: &Context<'_>, name: &NodeName, sheet: &mut Sheet) {
     let picture = context.cluster.picture();
     let Some(row) = picture.node(name) else {

@@ -11,7 +11,7 @@ use crate::model::{
     ResourceId, Text,
 };
 
-/// Writes the page.
+/// Writes the details of a resource.
 pub(super) fn write(
     context: &Context<'_>,
     path: &ResourcePath,
@@ -109,13 +109,13 @@ fn single(context: &Context<'_>, primitive: &Primitive, sheet: &mut Sheet) {
     }
 }
 
-/// The group, clone or bundle that contains it.
+/// The group, clone or bundle that contains the resource.
 fn above<'a>(status: &'a PacemakerStatus, place: &[usize]) -> Vec<&'a ResourceId> {
     let above = (1..place.len()).filter_map(|depth| Branch::at(&status.resources, place.get(..depth)?));
     above.map(Branch::id).collect()
 }
 
-/// Its members, with their nodes.
+/// The members of a group, clone or bundle, with their nodes.
 fn places(context: &Context<'_>, branch: Branch<'_>, primitives: &[&Primitive], sheet: &mut Sheet) {
     if branch.primitive().is_some() {
         return;
@@ -224,7 +224,7 @@ fn fail_count(count: &FailCount, of: &str, sheet: &mut Sheet) {
     sheet.item(2, Line::of(tone, format!("{of}: fail count {}", count.count)).then(format!(": {limit}{when}")));
 }
 
-/// The constraints on it, on its parents and on its members.
+/// The constraints on the resource, on its parents and on its members.
 fn constraints(context: &Context<'_>, status: &PacemakerStatus, bearing: &BTreeSet<&ResourceId>, sheet: &mut Sheet) {
     let views = context.cluster.views();
     let told = context.cluster.source().into_iter().chain(views.values()).find_map(|view| view.locations.as_ref());

@@ -4,7 +4,7 @@ use super::{Guest, IMAGES, INSTALLER, domain, first_new, volumes_of};
 use crate::provision::plan::{Level, Planner, Section};
 use crate::provision::{Machines, Net, Place, Seen, Spec};
 
-/// What helps if nothing is known about the host.
+/// The fix if a libvirt host cannot be read.
 const LIBVIRT_WORKS: &str = "`virsh -c qemu:///system list --all` must work on the libvirt host";
 
 /// The name of a host for a check; `None`: it is the only one.

@@ -4,7 +4,7 @@ use super::Guest;
 use crate::format::MACHINE_METADATA;
 use crate::provision::{Machines, Node, Spec};
 
-/// A number that belongs to a machine: the same in each run, another one in each cluster (FNV-1a).
+/// A hash that identifies a machine: the same in each run, different in each cluster (FNV-1a).
 fn number(spec: &Spec, node: &Node) -> String {
     let name = format!("{}/{}", spec.name, node.name);
     let hash = name.bytes().fold(0x6c62_272e_07bb_0142_62b8_2175_6295_c58d_u128, |hash, byte| {

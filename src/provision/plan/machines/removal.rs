@@ -35,7 +35,7 @@ pub(in crate::provision::plan) fn without(spec: &Spec, facts: &Facts, node: &Nod
     after
 }
 
-/// Removes the machine of a node, and names the data that stays.
+/// Removes the machine of a node, and reports the data that stays.
 pub(in crate::provision::plan) fn remove_node<'a>(planner: &mut Planner<'a>, node: &'a Node, data: &[String]) {
     let Some(guest) = Guest::of(planner.spec, planner.facts, node) else { return };
     if guest.domain.is_some() {
@@ -73,7 +73,7 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
     }
     let log = Job::Remove(vec![domain::console(name)]);
     planner.step(Place::Host(guest.node.host), format!("{name}: delete the log of its console"), log, 1);
-    // Last: until then, its metadata tells whose the disks are.
+    // The machine is deleted last: until then, its metadata shows who owns the disks.
     guest.step(planner, "delete the machine", &["undefine", name]);
 }
 

@@ -1,4 +1,4 @@
-//! What makes a machine itself at its first boot: a disk for cloud-init, in the format of its data source `NoCloud`.
+//! The identity of a machine for its first boot: a disk for cloud-init, in the format of its data source `NoCloud`.
 
 use std::borrow::Cow;
 

@@ -6,10 +6,10 @@ use crate::provision::plan::{Planner, grow, replace};
 use crate::provision::spec::reserved;
 use crate::provision::{Erasure, Volume};
 
-/// How the names of disks begin that are unique in the world. The serial numbers of virtual disks can be the same.
+/// The prefixes of globally unique disk names. The serial numbers of virtual disks can be the same.
 const WORLD_WIDE: [&str; 3] = ["/dev/disk/by-id/scsi-3", "/dev/disk/by-id/wwn-", "/dev/disk/by-id/nvme-eui."];
 
-/// The node, what is wrong, and what helps.
+/// The node, what is wrong, and the fix.
 type Obstacle = (Option<usize>, String, String);
 
 pub(super) fn obstacle(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCopy]) -> Option<Obstacle> {

@@ -186,7 +186,7 @@ impl Voice {
         Feed::ALL.map(|feed| Seen::Hello(feed, identity.clone()))
     }
 
-    /// Its facts.
+    /// The node's current Pacemaker, Corosync and DRBD data.
     pub(crate) fn facts(&self) -> Vec<Seen> {
         let versions = self.versions.iter().map(|(component, version)| (text(component), text(version))).collect();
         let mut seen = vec![
@@ -219,13 +219,13 @@ impl Voice {
         seen
     }
 
-    /// Its sign of life.
+    /// A heartbeat of each feed that is not silent.
     pub(crate) fn beat(&self, at: Stamp) -> Vec<Observation> {
         let feeds = Feed::ALL.into_iter().filter(|feed| !self.silent.contains(feed));
         self.say(feeds.map(Seen::Beat), at)
     }
 
-    /// Its data as observations.
+    /// Wraps data as observations of this node.
     pub(crate) fn say(&self, seen: impl IntoIterator<Item = Seen>, at: Stamp) -> Vec<Observation> {
         seen.into_iter().map(|seen| Observation { node: self.key(), at, seen }).collect()
     }

@@ -13,15 +13,15 @@ use super::situation::{Base, Case};
 pub(crate) enum Order {
     /// By name.
     Named,
-    /// The other way round.
+    /// By name, in reverse.
     Reversed,
-    /// The last first.
+    /// By name, but the last node first.
     Rotated,
     /// By name, everything twice.
     Twice,
 }
 
-/// The results.
+/// The results of a case.
 #[derive(Debug)]
 pub(crate) struct Outcome {
     pub(crate) findings: Vec<String>,

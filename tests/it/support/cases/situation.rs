@@ -64,7 +64,7 @@ pub(crate) enum Base {
     Three,
     /// Two nodes, two links, DRBD 9.
     Two,
-    /// The same with DRBD 8.4, which reports no names of peers.
+    /// Two nodes, two links, DRBD 8.4, which reports no names of peers.
     Two84,
     /// Three nodes that have not sent any data.
     Unheard,
@@ -124,13 +124,13 @@ pub(crate) struct Step {
     pub(crate) silent: Option<bool>,
     /// Feeds that stop sending data.
     pub(crate) silent_feeds: Option<Vec<String>>,
-    /// Failing tools: `feed tool` → kind of trouble, or `works`.
+    /// Failing tools: `feed tool` → kind of error, or `works`.
     pub(crate) tools: BTreeMap<String, String>,
     /// Feeds that end, with the reason.
     pub(crate) ended: BTreeMap<String, String>,
     /// Feeds with unreadable output.
     pub(crate) unreadable: BTreeMap<String, String>,
-    /// Why there is no Pacemaker status: the kind of trouble.
+    /// Why there is no Pacemaker status: the kind of error.
     pub(crate) no_status: Option<String>,
     /// Versions of components.
     pub(crate) versions: BTreeMap<String, String>,
@@ -162,9 +162,9 @@ pub(crate) struct Report {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(untagged)]
 pub(crate) enum Words {
-    /// One.
+    /// One line.
     One(String),
-    /// Several.
+    /// Several lines.
     Many(Vec<String>),
 }
 

@@ -321,7 +321,7 @@ pub(crate) fn feed(word: &str) -> Feed {
     Feed::ALL.into_iter().find(|feed| feed.word() == word).unwrap_or_else(|| panic!("no such feed: {word}"))
 }
 
-/// Trouble of a kind.
+/// An error of the named kind.
 pub(crate) fn trouble(kind: &str) -> Trouble {
     let kind = match kind {
         "HostKey" => TroubleKind::HostKey,

@@ -50,7 +50,7 @@ pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, sheet: &mut S
     for (node, why) in settings.iter().filter_map(|(node, all)| Some((node, all.as_ref().err()?))) {
         sheet.item(2, Line::of(Tone::Warn, format!("{node}: unknown: {why}")));
     }
-    // On others, the command would also connect and attach.
+    // On a disconnected or detached resource, the command would also connect and attach.
     if differing > 0 && replica.is_whole() {
         let differs = |all: &Result<Vec<DrbdSetting>, Text>| all.iter().flatten().any(DrbdSetting::differs);
         let nodes = settings.iter().filter(|(_, all)| differs(all)).map(|(node, _)| node);
@@ -64,7 +64,7 @@ fn shown(value: &str) -> String {
     if value.is_empty() { "none".to_owned() } else { cut(value, WIDEST) }
 }
 
-/// What the places have in common: `on ha-node-1`, `volume 1`.
+/// The node, volume or peer that all rows have in common: `on ha-node-1`, `volume 1`.
 fn place(replica: &ReplicaSet, settings: &DrbdSettings, places: &[Place<'_>]) -> String {
     let mut words = Vec::new();
     if let Some(Some(volume)) = common(places.iter().map(|(_, option)| option.volume)) {

@@ -9,7 +9,7 @@ use crate::app::pages::{Context, Line, Sheet, Tone};
 use crate::app::{say, units};
 use crate::model::{ConnectionState, NodeName, Pair, PeerVolume, ReplicaSet, Replication, Sync, Tie};
 
-/// If more connections than this are without trouble, they are counted, not drawn.
+/// If more connections than this are healthy, they are counted, not drawn.
 const MANY: usize = 6;
 
 /// The widest name of a node.
@@ -65,7 +65,7 @@ fn pairs<'a>(replica: &'a ReplicaSet, tie: &Tie) -> impl Iterator<Item = (u32, &
     all.filter(move |(_, pair)| pair.a == tie.a && pair.b == tie.b)
 }
 
-/// Whether there is nothing to show but that it is Connected.
+/// Whether a connection is Connected, with nothing else to show.
 fn is_quiet(replica: &ReplicaSet, tie: &Tie) -> bool {
     let mut reports = pairs(replica, tie).flat_map(|(_, pair)| pair.reports());
     tie.is_connected() && syncs(replica, tie).is_empty() && reports.all(|(.., says)| differences(says).is_none())
@@ -113,7 +113,7 @@ fn draw(replica: &ReplicaSet, tie: &Tie) -> Vec<Drawn> {
 }
 
 impl Between {
-    /// Its least width, in columns.
+    /// The smallest width of the drawing, in columns.
     fn least(&self) -> usize {
         match self {
             Self::Whole(word, _) => columns(word) + 9,
@@ -209,7 +209,7 @@ fn differences(says: &PeerVolume) -> Option<(u64, &'static str)> {
     Some((kib, why))
 }
 
-/// Whether two ends report the same. The ends of a resync use different words.
+/// Whether two ends report the same. The ends of a resync report different state names.
 fn agree(a: &Replication, b: &Replication) -> bool {
     let pairs = [
         (Replication::SyncSource, Replication::SyncTarget),

@@ -1,4 +1,4 @@
-//! The traffic of a DRBD resource, and what the nodes wait for.
+//! The traffic of a DRBD resource, and the lag of its connections.
 
 use core::cmp::Reverse;
 
@@ -30,7 +30,7 @@ const RATES: [(&str, Rate); 3] = [
     ("network", |traffic| traffic.sent.saturating_add(traffic.received)),
 ];
 
-/// Writes the rates of the busiest copies with their course, and the lag of the connections; nothing without traffic.
+/// Writes the rates of the busiest copies with their history, and the lag of the connections; nothing without traffic.
 pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, sheet: &mut Sheet) {
     let mut rows: Vec<(String, &[Traffic])> = Vec::new();
     for volume in &replica.volumes {
@@ -78,7 +78,7 @@ fn course(rates: &[u64], chart: usize) -> String {
     format!("{last:>RATE$} {}", units::sparkline(&points, chart, LEAST))
 }
 
-/// What two nodes wait for; `None`: nothing, or unknown.
+/// The lag of a connection: data in flight and open requests; `None`: none, or unknown.
 fn lag(replica: &ReplicaSet, tie: &Tie) -> Option<String> {
     let sum = |of: fn(&PeerVolume) -> Option<u64>| {
         let pairs = replica.volumes.iter().flat_map(|volume| &volume.pairs);
