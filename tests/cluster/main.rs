@@ -25,13 +25,13 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use hatui_test_harness::lab;
+use hatui_test_harness::lab::{Lab, NODES};
 use hatui_test_harness::may_skip;
 use hatui_test_harness::scenes;
+use hatui_test_harness::scenes::After::{AsBefore, Changed};
+use hatui_test_harness::scenes::Scene;
 use hatui_test_harness::shown;
-use lab::{Lab, NODES};
 use libtest_mimic::{Arguments, Completion, Trial};
-use scenes::After::{AsBefore, Changed};
-use scenes::Scene;
 
 const WATCHING: &[Scene] = &[
     ("all nodes and resources appear as in crm_mon", AsBefore, everything_appears),

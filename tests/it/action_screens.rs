@@ -1,16 +1,13 @@
 //! Golden screens of an action from the menu to the verdict, on the simulator in paused time.
-#![expect(clippy::unwrap_used, clippy::expect_used, clippy::disallowed_methods, reason = "a test on the simulator")]
 
 use std::time::Duration;
 
-use crate::support::paint;
-use crate::support::played;
+use crate::support::paint::{golden, painted};
+use crate::support::played::{Session, has_stood, stage};
 use hatui::action::{Danger, Intent, Outcome};
 use hatui::app::{App, Event, Key, Overlay, Stage, page};
 use hatui::model::NodeState;
 use hatui::ui::{Look, Symbols, Theme};
-use paint::{golden, painted};
-use played::{Session, has_stood, stage};
 
 const MINUTE: Duration = Duration::from_mins(1);
 const SIZES: [(u16, u16); 2] = [(80, 24), (120, 30)];

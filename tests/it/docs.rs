@@ -1,5 +1,4 @@
 //! The documents match the code.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test that reads documents")]
 
 mod manual;
 

@@ -1,7 +1,5 @@
 //! Running plans with a fault at each step: the commands, temporary changes that are left, and the verdict.
 
-#![expect(clippy::expect_used, reason = "a situation that is written wrongly ends the test")]
-
 mod deeds;
 mod driver;
 mod faults;
@@ -9,13 +7,12 @@ mod watch;
 
 use std::fmt::Write as _;
 
-use crate::support::world;
+use crate::support::world::World;
 use deeds::{DEEDS, Deed, Effect};
 use driver::{Report, drive, version};
 use faults::{FAULTS, Fault};
 use hatui::action::{Execution, Order, Preview, parse, plan};
 use hatui::wire::Exit;
-use world::World;
 
 /// The report as text.
 fn told(report: &Report) -> String {

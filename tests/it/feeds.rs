@@ -1,5 +1,4 @@
 //! From the bytes of a feed to the cluster state: real output in the frames of the watcher, split at any position.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test that reads fixtures")]
 
 use std::path::Path;
 use std::time::Duration;

@@ -1,17 +1,14 @@
 //! The fencing board: who can fence whom, checks of the devices, and a drill.
-#![expect(clippy::expect_used, clippy::unwrap_used, reason = "a test that is not as it should be ends")]
-#![expect(clippy::disallowed_methods, reason = "the session reads tokio's clock, which stands still")]
 
 use std::time::Duration;
 
 use crate::support::paint;
-use crate::support::played;
+use crate::support::played::Session;
 use hatui::action::Phase;
 use hatui::app::{App, Key, Line, page};
 use hatui::model::NodeName;
 use hatui::observe::read_fence_setup;
 use hatui::ui::{Look, Symbols, Theme};
-use played::Session;
 
 fn shown(app: &App) -> String {
     let page = app.screen().overlays.last().and_then(|top| page(app, top, 200)).unwrap_or_default();

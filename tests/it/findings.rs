@@ -1,15 +1,11 @@
 //! Findings, headline and event log for each situation: the cases in `findings/`, run against the model.
 
-#![expect(clippy::unwrap_used, clippy::expect_used, reason = "an invalid situation ends the test")]
-
 mod picture;
 
 use std::collections::BTreeSet;
 
-use crate::support::cases::play;
-use crate::support::cases::situation;
-use play::{Order, play};
-use situation::{Base, Case};
+use crate::support::cases::play::{Order, play};
+use crate::support::cases::situation::{Base, Case};
 
 /// The cases, by file.
 fn cases() -> Vec<(&'static str, Case)> {

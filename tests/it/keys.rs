@@ -1,17 +1,15 @@
 //! Keys in, screen or effects out: one line for each case.
 
-#![expect(clippy::expect_used, reason = "a situation that is not as it should be ends the test")]
-
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::support::paint::{painted, words};
+use crate::support::scenes::{demo, scene};
+use crate::support::situations::named;
 use hatui::app::{App, Command, Effect, Event, FaultOffer, Hit, Key, Mouse, Overlay, Pane, Subject};
 use hatui::model::{Cluster, Contact, Seen};
 use hatui::ui::{Look, Symbols, Theme};
 use hatui::wire::NodeKey;
-use paint::{painted, words};
-use scenes::{demo, scene};
-use situations::named;
 
 const LOOK: Look = Look { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
 const LOST: &str = "a lost node is UNCLEAN";
@@ -62,9 +60,6 @@ enum Then {
     /// The last key has exactly this effect.
     Asks(Effect),
 }
-use crate::support::paint;
-use crate::support::scenes;
-use crate::support::situations;
 use Then::{Asks, Hides, Shows};
 
 const TABLE: &[(&str, &str, Then)] = &[

@@ -3,7 +3,6 @@
 //! Each run tries 512 situations; with `HATUI_LONG=1`, 12,000.
 //!
 //! Laws 4 and 5 are checked by the simulated machines after every command.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a wrong cluster file ends the test; HATUI_LONG")]
 
 mod changes;
 mod site;

@@ -1,5 +1,4 @@
 //! Checks the imports in `src` and `parsers` against the table of ARCHITECTURE.md.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test that reads the sources")]
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

@@ -1,5 +1,4 @@
 //! Temporary changes of an interrupted session: the next session finds and undoes them.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test with files")]
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -15,8 +14,7 @@ use hatui::runtime::{Clock, Crew};
 use hatui::transport::Transport;
 use hatui::wire::{Argv, Exit, NodeKey, RunId};
 
-use crate::support::played;
-use played::{Session, has_stood, stage};
+use crate::support::played::{Session, has_stood, stage};
 
 const MINUTE: Duration = Duration::from_mins(1);
 

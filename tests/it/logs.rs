@@ -1,19 +1,14 @@
 //! Logs, parameters and DRBD options: the pages, missing permissions, and secrets.
-#![expect(clippy::expect_used, clippy::unwrap_used, reason = "a test that is not as it should be ends")]
-#![expect(clippy::disallowed_methods, reason = "the session reads tokio's clock, which stands still")]
 
 use std::time::Duration;
 
-use crate::support::paint;
-use crate::support::played;
-use crate::support::situations;
+use crate::support::paint::{painted, words};
+use crate::support::played::Session;
+use crate::support::situations::named;
 use hatui::app::{App, Effect, Event, Job, Key, Line, Overlay, Page, Tone, page};
 use hatui::model::ResourceId;
 use hatui::ui::{Look, Symbols, Theme};
 use hatui::wire::{Exit, RunId};
-use paint::{painted, words};
-use played::Session;
-use situations::named;
 
 const WELL: &str = "two nodes with DRBD 9, healthy";
 const NONCE: &str = "0123456789abcdef";

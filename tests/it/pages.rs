@@ -1,18 +1,14 @@
 //! The text pages over the overview: their text in various situations, and that they fit.
 
-#![expect(clippy::expect_used, reason = "a situation that is not as it should be ends the test")]
-
 use std::sync::Arc;
 use std::time::Duration;
 
 use crate::support::hostile;
-use crate::support::replicated;
-use crate::support::situations;
+use crate::support::replicated::{between, replicated};
+use crate::support::situations::{Situation, all, named};
 use hatui::app::{App, CommandLine, Event, Overlay, Page, Pane, ResourcePath, Source, Subject, Tone, page};
 use hatui::model::*;
 use hatui::wire::{Exit, NodeKey, Stamp};
-use replicated::{between, replicated};
-use situations::{Situation, all, named};
 use unicode_width::UnicodeWidthStr;
 
 fn show(app: &App, overlay: &Overlay, width: usize) -> Page {

@@ -1,19 +1,16 @@
 //! Golden plans: a command of crmsh or pcs in a situation → its plan, or why it is refused.
 
-#![expect(clippy::expect_used, reason = "a situation that is written wrongly ends the test")]
-
 mod rows;
 
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use crate::support::world;
+use crate::support::world::{Voice, World};
 use hatui::action::preview::Item;
 use hatui::action::{At, Danger, Guard, Left, Level, Plan, Refusal, Request, Step, Undo, parse, plan};
 use hatui::app::{App, Effect, Event, Key, Source, Stage};
 use hatui::model::{Cluster, Contact, Dc, Feed, RingId, Seen};
 use hatui::wire::{Exit, NodeKey};
-use world::{Voice, World};
 
 fn level(level: Level) -> &'static str {
     match level {

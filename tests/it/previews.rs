@@ -1,8 +1,5 @@
 //! Golden previews: a command in a situation, and the simulation of the cluster → the plan with its remarks.
 
-#![expect(clippy::unwrap_used, clippy::expect_used, reason = "what is written wrongly ends the test")]
-#![expect(clippy::disallowed_methods, reason = "the real programs are run, on files, at the real time")]
-
 mod copied;
 mod daemons;
 mod foreseen;
@@ -14,11 +11,10 @@ mod time;
 
 use std::fmt::Write as _;
 
-use crate::support::world;
+use crate::support::world::World;
 use hatui::action::preview::phrase;
 use hatui::action::{Danger, Level, Plan, Preview, Situation, parse, plan};
 use hatui::model::{Item, Role};
-use world::World;
 
 /// The plan after its preview, as text.
 fn said(plan: &Plan, preview: &Preview, situation: Situation<'_>) -> String {

@@ -1,7 +1,5 @@
 //! Golden plans of `hatui provision`: a cluster file and what the machines report → checks and steps.
 
-#![expect(clippy::unwrap_used, reason = "a wrong cluster file ends the test")]
-
 mod accepted;
 mod accepted_storage;
 mod adopt;
@@ -21,7 +19,7 @@ mod storage;
 mod system;
 
 use crate::support::given;
-use given::{blank, existing, facts, golden, made};
+use crate::support::given::{blank, existing, facts, golden, made};
 use hatui::provision::{Facts, Seen, Spec, plan};
 
 /// The plan as the user sees it.

@@ -1,22 +1,14 @@
 //! A cluster that is read-only has no actions: not in the footer, the help or the palette, on no key, by no click, and not
 //! from the command line.
 
-#![expect(
-    clippy::expect_used,
-    clippy::disallowed_methods,
-    reason = "a situation that is not as it should be ends the test"
-)]
-
 use std::process::Command as Process;
 
-use crate::support::paint;
-use crate::support::scenes;
+use crate::support::paint::{painted, words};
+use crate::support::scenes::scene;
 use hatui::action::{JournalEntry, Left};
 use hatui::app::{App, COMMANDS, Command, Effect, Event, Group, Hit, Key, Mouse, Overlay, completions, page};
 use hatui::model::Text;
 use hatui::ui::{Look, Symbols, Theme};
-use paint::{painted, words};
-use scenes::scene;
 
 const LOOK: Look = Look { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
 const WELL: &str = "two nodes with DRBD 9, healthy";

@@ -1,15 +1,12 @@
 //! `hatui status`: text, JSON and exit code.
 
-#![expect(clippy::expect_used, reason = "an invalid situation ends the test")]
-
 use std::collections::BTreeSet;
 
 use crate::support::hostile;
-use crate::support::situations;
+use crate::support::situations::{Situation, all, named};
 use hatui::model::*;
 use hatui::report::{TextOptions, VERSION, exit_code, json, line, text};
 use serde_json::Value;
-use situations::{Situation, all, named};
 use unicode_width::UnicodeWidthStr;
 
 macro_rules! golden {

@@ -1,7 +1,6 @@
 //! Compares the simulator's scheduler with the real one, for the same CIBs.
 //!
 //! `HATUI_SEEDS=2000` compares that many generated clusters instead of 400.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
 mod compare;
 

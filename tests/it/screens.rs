@@ -1,22 +1,19 @@
 //! Golden screens of situations, and rules for all screens.
 
-#![expect(clippy::expect_used, reason = "a situation that is not as it should be ends the test")]
-
 mod goldens;
 
 use std::sync::Arc;
 
 use crate::support::hostile;
 use crate::support::paint;
-use crate::support::scenes;
+use crate::support::paint::{painted, words};
+use crate::support::scenes::{SCENES, demo, denied, many, press, scene};
 use crate::support::situations;
+use crate::support::situations::{all, named};
 use hatui::app::{App, Hit, Key, NEEDED, Pane, Subject};
 use hatui::model::{Item, Latency, NodeId, PacemakerStatus, Primitive, Seen, Text};
 use hatui::ui::{self, Look, Symbols, Theme};
-use paint::{painted, words};
 use ratatui::style::{Color, Modifier};
-use scenes::{SCENES, demo, denied, many, press, scene};
-use situations::{all, named};
 use unicode_width::UnicodeWidthStr;
 
 const SIZES: [(u16, u16); 3] = [(80, 24), (120, 30), (200, 60)];

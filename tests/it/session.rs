@@ -1,5 +1,4 @@
 //! Whole sessions on the simulator, in paused time: connections, faults, repeated inputs.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test that reads the time")]
 
 use std::time::Duration;
 

@@ -1,6 +1,5 @@
 //! Which copy to keep after a split brain: random histories of writes, cuts, crashes and reconnects on two small disks. And the
 //! program that reads the copies on a node.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test that runs a shell with stub tools")]
 
 use std::collections::BTreeSet;
 use std::os::unix::fs::PermissionsExt as _;

@@ -1,5 +1,4 @@
 //! The step runner on two simulated machines, with faults at each step: it reaches the same result, or stops with a reason.
-#![expect(clippy::unwrap_used, reason = "a step that is in no list, or a journal that cannot be read, ends the test")]
 
 use std::collections::BTreeSet;
 use std::time::Duration;

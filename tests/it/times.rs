@@ -1,5 +1,4 @@
 //! The durations of actions are saved for their cluster. Only completed actions count for an estimate.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test with files")]
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -9,8 +8,7 @@ use hatui::app::{App, Key, PastTime, Stage};
 use hatui::model::{NodeName, NodeState, ResourceId, Verdict};
 use hatui::runtime::state::State;
 
-use crate::support::played;
-use played::{Session, stage};
+use crate::support::played::{Session, stage};
 
 const MINUTE: Duration = Duration::from_mins(1);
 

@@ -1,7 +1,6 @@
 //! Terms that must not be used, with their replacements.
 //!
 //! Searched in strings and comments of the code, in shell programs, in the documents and in the golden screens.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test that reads files")]
 
 use std::path::{Path, PathBuf};
 

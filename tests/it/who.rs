@@ -1,5 +1,4 @@
 //! Identity of nodes: names, clusters and members, on simulated clusters in paused time.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test")]
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,5 +1,4 @@
 //! The wizard of `hatui provision`: keys and reports of machines in, screens and effects out.
-#![expect(clippy::unwrap_used, clippy::expect_used, reason = "a session that is not as it should be ends the test")]
 
 use std::collections::VecDeque;
 use std::sync::Arc;

@@ -1,14 +1,11 @@
 //! Commands of crmsh and pcs → intents, their completions, and random input.
 
-#![expect(clippy::expect_used, reason = "a situation that is written wrongly ends the test")]
-
 use std::sync::OnceLock;
 
-use crate::support::world;
+use crate::support::world::World;
 use hatui::action::{DrbdTask, FenceHow, Intent, Of, Switch, WordsError, completions, parse, plan};
 use hatui::model::{DrbdName, NodeName, ResourceId, Text};
 use proptest::prelude::*;
-use world::World;
 
 fn id(id: &str) -> ResourceId {
     ResourceId::new(id)

@@ -18,11 +18,11 @@ use std::time::Duration;
 
 use hatui_test_harness::hand;
 use hatui_test_harness::lab;
+use hatui_test_harness::lab::Lab;
 use hatui_test_harness::scenes;
+use hatui_test_harness::scenes::After::{AsBefore, Changed};
+use hatui_test_harness::scenes::Scene;
 use hatui_test_harness::shown;
-use lab::Lab;
-use scenes::After::{AsBefore, Changed};
-use scenes::Scene;
 
 const SCENES: &[Scene] = &[
     ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),

@@ -1,12 +1,10 @@
 //! The real binary in a real terminal: `hatui demo`, and that the terminal is always restored.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test with real processes")]
 
 use std::io::Read as _;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use hatui_test_harness::terminal;
-use terminal::Terminal;
+use hatui_test_harness::terminal::Terminal;
 
 const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
 

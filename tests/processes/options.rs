@@ -1,5 +1,4 @@
 //! Global options: each one that `--help` lists for a command works there, and `--read-only` stops every change.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test with real processes")]
 
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;

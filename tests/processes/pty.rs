@@ -1,5 +1,4 @@
 //! The terminal is always restored: settings, screen and cursor. With a real shell on a real pty.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test with real processes")]
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -8,8 +7,7 @@ use std::time::{Duration, Instant};
 
 use clap::{CommandFactory as _, Parser as _};
 use hatui::cli::Cli;
-use hatui_test_harness::terminal;
-use terminal::Terminal;
+use hatui_test_harness::terminal::Terminal;
 
 const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
 const LIMIT: Duration = Duration::from_secs(20);

@@ -1,5 +1,4 @@
 //! `hatui status`, `events`, `plan`, `run` and `what-if` in scripts: exit codes, standard output and standard error.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test with real processes")]
 
 use std::collections::BTreeSet;
 use std::io::{BufRead as _, BufReader};

@@ -1,7 +1,6 @@
 //! The rules of `hatui sudoers --act`: they allow every command that hatui runs by sudo, and none with another option.
 //!
 //! Uses the real sudo as root with the packages of `.ci/packages`; else that test prints `skipped`.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test that runs sudo")]
 
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;

@@ -2,7 +2,6 @@
 //!
 //! `HATUI_CAST=FILE` plays it with pauses and writes an asciicast, and one more for each screenshot; the script `docs/picture`
 //! converts them to pictures.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "a test with real processes")]
 
 mod cast;
 mod grammar;

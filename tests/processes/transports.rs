@@ -1,5 +1,4 @@
 //! One contract for all transports: SSH (a temporary sshd on loopback), this host, and the simulator.
-#![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
 mod sshd;
 

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::time::Duration;
 
-use hatui::action::JournalEntry;
+use hatui::action::{Downtime, JournalEntry};
 use hatui::app::{Audit, Event, PastTime};
 use hatui::config::Config;
 use hatui::model::Text;
@@ -57,7 +57,7 @@ fn times_of_the_earlier_release_open_whole() {
     expected[3]["outcome"] = json!("failed");
     let times = read(&state).1;
     assert_eq!(json!(times), json!(expected));
-    assert_eq!(times[0].down.map(|down| down.most()), Some(Duration::from_millis(4057)));
+    assert_eq!(times[0].down.map(Downtime::most), Some(Duration::from_millis(4057)));
     // That release wrote this key only while a service was still down.
     let line = r#"{"cluster":"shop","at":1,"title":"web stopped","kind":"","took_ms":9,"away_ms":9,"still_away":true}"#;
     assert!(serde_json::from_str::<PastTime>(line).unwrap().still_down);

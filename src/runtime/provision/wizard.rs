@@ -51,7 +51,7 @@ pub(crate) struct Own {
 
 /// The machines of the wizard: real or simulated.
 enum Ground {
-    Real(Own),
+    Real(Box<Own>),
     /// `None`: not described yet.
     Simulated(Option<Demo>),
 }
@@ -82,7 +82,7 @@ pub(crate) struct Performer {
 impl Performer {
     /// A performer for real machines.
     pub(crate) fn real(own: Own, clock: Clock) -> Self {
-        Self::on(Ground::Real(own), clock)
+        Self::on(Ground::Real(Box::new(own)), clock)
     }
 
     /// A performer for simulated machines, which run by `clock`.

@@ -1,7 +1,5 @@
 //! The real tools accept what a plan writes.
 
-#![expect(clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
-
 use std::path::PathBuf;
 use std::process::{Command, Output};
 

@@ -1,5 +1,4 @@
 //! The real tools accept what a plan writes for DRBD and Pacemaker, and the fence-peer handler works with every Pacemaker.
-#![expect(clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
@@ -73,7 +72,9 @@ fn volume_name_is_refused_exactly_if_drbdadm_rejects_it() {
         for name in &names {
             let is_planned = Spec::parse(&EXISTING.replace("\"store\"", &format!("\"{name}\""))).is_ok_and(|spec| {
                 let mut machines = [blank(&spec, 0), blank(&spec, 1)];
-                machines.iter_mut().for_each(|machine| module.clone_into(&mut machine.drbd.module));
+                for machine in &mut machines {
+                    module.clone_into(&mut machine.drbd.module);
+                }
                 !plan(&spec, &facts(machines)).is_refused()
             });
             let path = folder.write("named.res", &text.replace("resource store", &format!("resource {name}")));

@@ -1,5 +1,4 @@
 //! The program on the libvirt host through which nodes fence each other: with the real `fence_virsh`, and attackers.
-#![expect(clippy::disallowed_methods, reason = "a test that runs a shell program")]
 
 use hatui_test_harness::require_file;
 use std::fs::{create_dir, create_dir_all, read_to_string, remove_dir_all, set_permissions, write};

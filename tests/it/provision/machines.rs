@@ -1,5 +1,4 @@
 //! Machines that libvirt runs: making them, what is refused, and removing them.
-#![expect(clippy::disallowed_methods, clippy::print_stderr, reason = "the real tools read what is written")]
 
 use std::process::Command;
 

@@ -1,5 +1,4 @@
 //! The failover tests on a simulated cluster, and the programs that they run on the machines.
-#![expect(clippy::disallowed_methods, reason = "the real tools read what is written")]
 
 use std::io::Write as _;
 use std::process::{Command, Stdio};

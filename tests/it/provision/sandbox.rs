@@ -1,6 +1,5 @@
 //! A place where the programs for machines run for real: a mount namespace in which all changes stay in memory. Where this is not
 //! possible, a test prints `skipped`.
-#![expect(clippy::disallowed_methods, clippy::print_stderr, reason = "tests that run programs")]
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::process::{Child, Command, Stdio};

@@ -1,16 +1,13 @@
 //! The situations of the findings, played to their end, for other tests.
 
-#![expect(clippy::unwrap_used, reason = "a situation that is written wrongly ends the test")]
-
 use crate::support::cases::play;
-use crate::support::cases::situation;
 use std::sync::LazyLock;
 
+use crate::support::cases::situation::Case;
 use crate::support::cases::{Cache, FINDINGS};
 use hatui::app::{App, Pane, Source, Subject};
 use hatui::model::{Cluster, Observation, Seen};
 use hatui::wire::{NodeKey, Stamp};
-use situation::Case;
 
 /// A cluster after all steps of a situation.
 #[derive(Clone)]

@@ -1,20 +1,16 @@
 //! A cluster for plans: a situation after all its steps, in which further changes are possible.
 
-#![expect(clippy::unwrap_used, reason = "a situation that is written wrongly ends the test")]
-
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::support::cases::cluster;
-use crate::support::cases::situation;
+pub(crate) use crate::support::cases::cluster::Voice;
+use crate::support::cases::cluster::{numbers, voices};
+use crate::support::cases::situation::{Base, Case, Step};
 use crate::support::cases::{Cache, FINDINGS, parse};
-pub(crate) use cluster::Voice;
-use cluster::{numbers, voices};
 use hatui::action::Situation;
 use hatui::model::{Cluster, Feed, Item, Observation, PacemakerStatus, Seen};
 use hatui::wire::{NodeKey, Stamp};
-use situation::{Base, Case, Step};
 use std::sync::LazyLock;
 
 const START: u64 = 1_800_000_000;
