@@ -32,6 +32,7 @@ pub mod action;
 pub mod app;
 pub mod cli;
 pub mod commands;
+mod compat;
 pub mod config;
 pub mod error;
 mod format;

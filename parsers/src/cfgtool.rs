@@ -121,8 +121,8 @@ impl Link {
         let value = |key: &str| line.trim_start().strip_prefix(key)?.trim_start().strip_prefix('=').map(str::trim);
         if let Some(addr) = value("addr").or_else(|| value("id")) {
             self.addr = Some(addr.to_owned());
-        } else if let Some(words) = value("status") {
-            self.whole = Some(state(words));
+        } else if let Some(status) = value("status") {
+            self.whole = Some(state(status));
         } else if let Ok((_, node)) = node_link(line) {
             self.nodes.push(node);
         }
@@ -130,13 +130,13 @@ impl Link {
 }
 
 /// The state in any layout.
-fn state(words: &str) -> String {
-    let state = match words.trim() {
+fn state(text: &str) -> String {
+    let state = match text.trim() {
         "OK" | "link enabled:1\tlink connected:1" => "connected",
         "link enabled:1\tlink connected:0" => "disconnected",
-        words if words.contains("active with no faults") => "connected",
-        words if words.ends_with("(not enabled)") || words.starts_with("link enabled:0") => "not enabled",
-        words => words,
+        text if text.contains("active with no faults") => "connected",
+        text if text.ends_with("(not enabled)") || text.starts_with("link enabled:0") => "not enabled",
+        text => text,
     };
     state.to_owned()
 }
@@ -145,14 +145,14 @@ fn state(words: &str) -> String {
 fn node_link(line: &str) -> IResult<&str, (NodeRef, String)> {
     let id = delimited((space1, tag("nodeid"), opt(char(':')), space1), number, char(':')).map(NodeRef::Id);
     let place = delimited((space1, tag("node"), space1), number, char(':')).map(NodeRef::Place);
-    let (words, node) = alt((id, place)).parse(line)?;
-    Ok(("", (node, state(words))))
+    let (rest, node) = alt((id, place)).parse(line)?;
+    Ok(("", (node, state(rest))))
 }
 
 /// `nodeid: 2 reachable   onwire (min/max/cur): 0, 1, 1`
 fn neighbour(line: &str) -> IResult<&str, Neighbour> {
-    let (words, node) = preceded((tag("nodeid:"), space0), number).parse(line)?;
-    let reachable = words.split_whitespace().any(|word| word == "reachable");
+    let (rest, node) = preceded((tag("nodeid:"), space0), number).parse(line)?;
+    let reachable = rest.split_whitespace().any(|word| word == "reachable");
     Ok(("", Neighbour { node, reachable, links: Vec::new() }))
 }
 
@@ -160,8 +160,8 @@ fn neighbour(line: &str) -> IResult<&str, Neighbour> {
 fn neighbour_link(line: &str) -> IResult<&str, NeighbourLink> {
     let id = preceded((space1, tag("LINK:"), space1), number);
     let ends = delimited((take_until("("), char('(')), take_until(")"), char(')'));
-    let (words, (id, ends)) = (id, ends).parse(line)?;
+    let (rest, (id, ends)) = (id, ends).parse(line)?;
     let (from, to) = ends.split_once("->").map_or((ends, None), |(from, to)| (from, Some(to.to_owned())));
-    let mtu = words.split_once("mtu: ").and_then(|(_, mtu)| mtu.trim().parse().ok()).filter(|mtu: &u32| *mtu != 0);
+    let mtu = rest.split_once("mtu: ").and_then(|(_, mtu)| mtu.trim().parse().ok()).filter(|mtu: &u32| *mtu != 0);
     Ok(("", NeighbourLink { id, from: from.to_owned(), to, mtu }))
 }

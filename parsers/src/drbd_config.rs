@@ -36,19 +36,19 @@ pub fn parse(input: &[u8]) -> Result<Block, ParseError> {
     let error =
         |rest: &str, expected| ParseError::at("DRBD configuration", text.as_bytes(), text.len() - rest.len(), expected);
     let mut open = vec![Block::default()];
-    let mut words: Vec<String> = Vec::new();
+    let mut tokens: Vec<String> = Vec::new();
     let mut rest = without_comments(&text);
     while let Some(first) = rest.chars().next() {
         match first {
             '{' if open.len() > DEEPEST => return Err(error(rest, "fewer nested blocks")),
-            '{' => open.push(Block { head: core::mem::take(&mut words), ..Block::default() }),
+            '{' => open.push(Block { head: core::mem::take(&mut tokens), ..Block::default() }),
             '}' => {
                 let inner = open.pop().unwrap_or_default();
                 let Some(outer) = open.last_mut() else { return Err(error(rest, "an open block")) };
                 outer.blocks.push(inner);
             }
             ';' => {
-                let option = core::mem::take(&mut words);
+                let option = core::mem::take(&mut tokens);
                 let is_public = option.first().is_some_and(|name| !is_secret(name));
                 if let Some(block) = open.last_mut().filter(|_| is_public) {
                     block.options.push(option);
@@ -56,7 +56,7 @@ pub fn parse(input: &[u8]) -> Result<Block, ParseError> {
             }
             _ => {
                 let Some((word, after)) = next_word(rest) else { return Err(error(rest, "a closed quote")) };
-                words.push(word);
+                tokens.push(word);
                 rest = without_comments(after);
                 continue;
             }
@@ -64,7 +64,7 @@ pub fn parse(input: &[u8]) -> Result<Block, ParseError> {
         rest = without_comments(rest.get(1..).unwrap_or(""));
     }
     match open.pop() {
-        Some(all) if open.is_empty() && words.is_empty() => Ok(all),
+        Some(all) if open.is_empty() && tokens.is_empty() => Ok(all),
         _ => Err(error("", "the end of a block or option")),
     }
 }

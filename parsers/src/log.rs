@@ -146,7 +146,7 @@ fn leveled(text: &str) -> (Option<u8>, &str) {
 
 /// The syslog number of a level, as spelled by Pacemaker, Corosync and resource agents.
 fn number_of(word: &str) -> Option<u8> {
-    const WORDS: [&str; 9] = ["emerg", "alert", "crit", "error", "warning", "notice", "info", "debug", "trace"];
-    let at = WORDS.iter().position(|known| word.eq_ignore_ascii_case(known))?;
+    const LEVELS: [&str; 9] = ["emerg", "alert", "crit", "error", "warning", "notice", "info", "debug", "trace"];
+    let at = LEVELS.iter().position(|known| word.eq_ignore_ascii_case(known))?;
     u8::try_from(at.min(7)).ok()
 }

@@ -72,7 +72,7 @@ pub fn status(input: &[u8]) -> Result<Status, ParseError> {
             highest_expected: digits("Highest expected"),
             total,
             quorum,
-            blocked: value("Quorum").is_some_and(|words| words.contains("blocked")),
+            blocked: value("Quorum").is_some_and(|line_value| line_value.contains("blocked")),
             flags: value("Flags").unwrap_or_default().split_whitespace().map(str::to_owned).collect(),
         }),
         (None, ..) => return Err(lacks("`Expected votes:` and a number")),

@@ -136,7 +136,7 @@ fn owned(e: Element<'_, '_>, name: &str) -> Option<String> {
 
 /// A boolean in any notation of Pacemaker.
 pub fn truth(word: &str) -> Option<bool> {
-    let is = |words: [&str; 5]| words.iter().any(|known| known.eq_ignore_ascii_case(word));
+    let is = |spellings: [&str; 5]| spellings.iter().any(|known| known.eq_ignore_ascii_case(word));
     match (is(["true", "yes", "on", "y", "1"]), is(["false", "no", "off", "n", "0"])) {
         (true, _) => Some(true),
         (_, true) => Some(false),

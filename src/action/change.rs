@@ -87,15 +87,15 @@ pub enum Owner {
 
 impl Item {
     /// The arguments for the preview program.
-    pub fn words(&self) -> Vec<String> {
-        let counted = |name: &str, words: &[String]| {
-            let mut all = vec![name.to_owned(), words.len().to_string()];
-            all.extend(words.iter().cloned());
+    pub fn args(&self) -> Vec<String> {
+        let counted = |name: &str, args: &[String]| {
+            let mut all = vec![name.to_owned(), args.len().to_string()];
+            all.extend(args.iter().cloned());
             all
         };
         match self {
-            Self::Try(argv) => counted("try", argv.words()),
-            Self::Plan(words) => counted("plan", words),
+            Self::Try(argv) => counted("try", argv.as_slice()),
+            Self::Plan(args) => counted("plan", args),
             Self::Attribute(owner, name, value) => {
                 let (kind, id) = match owner {
                     Owner::Node(node) => ("node", node.as_str()),

@@ -13,8 +13,8 @@ pub mod native {
     /// The meta attribute that stops, demotes or starts a resource.
     pub(in crate::action) const TARGET_ROLE: &str = "target-role";
 
-    fn tool(name: &str, words: &[&str]) -> Argv {
-        Argv::new(name).args(words.iter().copied())
+    fn tool(name: &str, args: &[&str]) -> Argv {
+        Argv::new(name).args(args.iter().copied())
     }
 
     /// Puts a node in standby, until [`online`].
@@ -227,9 +227,9 @@ mod tests {
             native::remove_constraint("a\"<b"),
             native::why(&web, Some(&node)),
         ];
-        let words: Vec<String> = all.iter().map(ToString::to_string).collect();
+        let lines: Vec<String> = all.iter().map(ToString::to_string).collect();
         assert_eq!(
-            words,
+            lines,
             [
                 "crm_standby -N ha-node-1 -v on",
                 "crm_attribute -t crm_config -n maintenance-mode -D",

@@ -70,8 +70,8 @@ impl Confirmation {
 
     /// Whether `typed` is the name; several names match in any order.
     pub fn is_named(&self, typed: &str) -> bool {
-        let names = |words: &str| -> BTreeSet<String> {
-            words.split([' ', ',']).filter(|name| !name.is_empty()).map(ToOwned::to_owned).collect()
+        let names = |text: &str| -> BTreeSet<String> {
+            text.split([' ', ',']).filter(|name| !name.is_empty()).map(ToOwned::to_owned).collect()
         };
         !self.name.is_empty() && names(typed) == names(&self.name)
     }

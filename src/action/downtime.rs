@@ -124,8 +124,8 @@ mod tests {
             (down(1_800_000, 1_800_001), "30 min", "about 30 min"),
             (down(9_000_000, 9_000_000), "2 h", "about 2 h"),
         ];
-        for (downtime, words, about) in table {
-            assert_eq!((downtime.to_string().as_str(), downtime.about().as_str()), (words, about));
+        for (downtime, text, about) in table {
+            assert_eq!((downtime.to_string().as_str(), downtime.about().as_str()), (text, about));
         }
     }
 

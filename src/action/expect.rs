@@ -93,7 +93,7 @@ impl Held {
 }
 
 /// Placements as text: `Started on ha-node-1`.
-fn words(places: &BTreeSet<(NodeName, Role)>) -> String {
+fn describe_placements(places: &BTreeSet<(NodeName, Role)>) -> String {
     if places.is_empty() {
         return "stopped".to_owned();
     }
@@ -102,10 +102,10 @@ fn words(places: &BTreeSet<(NodeName, Role)>) -> String {
 
 impl Expect {
     /// The expected state as a clause: `web runs on ha-node-2`.
-    pub fn words(&self) -> String {
-        let not = |on: bool, words: &str| if on { format!("is {words}") } else { format!("is not {words}") };
+    pub fn description(&self) -> String {
+        let not = |on: bool, state: &str| if on { format!("is {state}") } else { format!("is not {state}") };
         match self {
-            Self::Placed(id, places) => format!("{id} is {}", words(places)),
+            Self::Placed(id, places) => format!("{id} is {}", describe_placements(places)),
             Self::Serves(id, node) => format!("{id} runs on {node}"),
             Self::Promoted(id, node, on) => format!("{id} {} on {node}", not(*on, "promoted")),
             Self::Stopped(id) => format!("{id} is stopped"),
@@ -161,9 +161,9 @@ impl Expect {
                 let found = situation.places().remove(id).unwrap_or_default();
                 // The status shows a failed resource at its old place until the cluster has recovered it.
                 if situation.primitives().any(|primitive| primitive.id == *id && primitive.has_failed()) {
-                    return Held::No(format!("{id} failed, {}", words(&found)));
+                    return Held::No(format!("{id} failed, {}", describe_placements(&found)));
                 }
-                Held::of(found == *places, || format!("{id} is {}", words(&found)))
+                Held::of(found == *places, || format!("{id} is {}", describe_placements(&found)))
             }
             Self::Serves(..) | Self::Promoted(..) | Self::Stopped(_) | Self::Runs(_) | Self::NotOn(..) => {
                 self.runs_hold(situation)
@@ -223,7 +223,7 @@ impl Expect {
             for primitive in found.parts() {
                 on.extend(primitive.on.iter().map(|node| (node.clone(), primitive.role.clone())));
             }
-            format!("{id} is {}", words(&on))
+            format!("{id} is {}", describe_placements(&on))
         };
         match self {
             Self::Serves(_, node) => {

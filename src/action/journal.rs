@@ -45,7 +45,7 @@ impl Left {
     }
 
     /// The change as a noun phrase.
-    pub fn words(&self) -> String {
+    pub fn description(&self) -> String {
         match self {
             Self::Constraint { id } => format!("constraint {id}"),
             Self::TargetRole { resource, .. } => format!("{resource} stopped for a restart"),

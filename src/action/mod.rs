@@ -23,10 +23,10 @@ pub mod rolling;
 mod seen;
 mod situation;
 mod stopwatch;
+mod syntax;
 mod verdict;
 pub mod whatif;
 pub mod why;
-mod words;
 
 pub use basis::{Basis, Moved};
 pub use catalog::plan;
@@ -44,8 +44,10 @@ pub use remark::{Level, Refusal, Remark};
 pub use seen::Phase;
 pub use situation::{Situation, Still};
 pub use stopwatch::{Course, Mark, Outage, Stopwatch};
+pub use syntax::{SyntaxError, completions, nearest, parse};
 pub use verdict::{Outcome, Verdict};
 pub use whatif::interrupted;
-pub use words::{WordsError, completions, nearest, parse};
 
 pub use crate::steps::RunTag;
+
+pub use crate::compat::action::*;

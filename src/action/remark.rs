@@ -36,21 +36,21 @@ const NO_SUCH: &str = "no such ";
 
 impl Remark {
     /// The refusal of an action without effect: its target state is already reached.
-    pub(super) fn needless(words: &str) -> Self {
-        Self::new(Level::Refuse, format!("{NEEDLESS}{words}"))
+    pub(super) fn needless(message: &str) -> Self {
+        Self::new(Level::Refuse, format!("{NEEDLESS}{message}"))
     }
 }
 
 impl<L> Remark<L> {
     /// A remark.
-    pub fn new(level: L, words: impl Into<String>) -> Self {
-        Self { level, words: words.into(), helps: None }
+    pub fn new(level: L, message: impl Into<String>) -> Self {
+        Self { level, words: message.into(), helps: None }
     }
 
     /// Adds the next step.
     #[must_use]
-    pub fn help(mut self, words: impl Into<String>) -> Self {
-        self.helps = Some(words.into());
+    pub fn help(mut self, fix: impl Into<String>) -> Self {
+        self.helps = Some(fix.into());
         self
     }
 }
@@ -66,8 +66,8 @@ pub struct Refusal {
 
 impl Refusal {
     /// A refusal with one reason.
-    pub fn because(title: impl Into<String>, words: impl Into<String>, helps: impl Into<String>) -> Self {
-        Self { title: title.into(), reasons: vec![Remark::new(Level::Refuse, words).help(helps)] }
+    pub fn because(title: impl Into<String>, message: impl Into<String>, helps: impl Into<String>) -> Self {
+        Self { title: title.into(), reasons: vec![Remark::new(Level::Refuse, message).help(helps)] }
     }
 
     /// Whether the target state is already reached, and nothing is wrong.

@@ -285,10 +285,10 @@ mod tests {
     #[test]
     fn keys_and_names_are_unique() {
         let mut keys = Vec::new();
-        let mut words = BTreeSet::new();
+        let mut names = BTreeSet::new();
         for entry in COMMANDS {
             assert!(!entry.keys.is_empty() && !entry.doc.is_empty(), "{}", entry.word);
-            assert!(words.insert(entry.word), "{} is there twice", entry.word);
+            assert!(names.insert(entry.word), "{} is there twice", entry.word);
             for key in entry.keys {
                 assert!(!keys.contains(key), "{} is there twice", key.label());
                 keys.push(*key);

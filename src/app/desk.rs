@@ -55,8 +55,8 @@ impl Desk {
     }
 
     /// Shows a notice until the next key.
-    pub(super) fn say(&mut self, words: impl Into<String>) {
-        self.screen.notice = Some(words.into());
+    pub(super) fn say(&mut self, message: impl Into<String>) {
+        self.screen.notice = Some(message.into());
     }
 
     /// Whether a key comes too soon after a change of the screen: it may be aimed at the previous content. Shows a notice

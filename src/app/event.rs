@@ -185,8 +185,8 @@ impl core::fmt::Display for Job {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         match self {
             Self::Ask(argv) | Self::Change(argv) => write!(f, "{argv}"),
-            Self::Preview(words) => {
-                write!(f, "sh -c '…' hatui-preview {}", Argv::new("on a copy:").args(words.iter().cloned()))
+            Self::Preview(args) => {
+                write!(f, "sh -c '…' hatui-preview {}", Argv::new("on a copy:").args(args.iter().cloned()))
             }
             Self::Logs => f.write_str("sh -c '…' hatui-logs"),
             Self::Files(volumes) => write!(f, "sh -c '…' hatui-files {}", volumes.join(" ")),

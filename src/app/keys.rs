@@ -330,13 +330,13 @@ impl App {
             }
             Key::Enter => {
                 let picked = chosen.and_then(|at| offered.get(at)).map(|completion| completion.words.clone());
-                let words = picked.as_deref().unwrap_or(line.text()).trim().to_owned();
+                let input = picked.as_deref().unwrap_or(line.text()).trim().to_owned();
                 // An action without its arguments is completed, not run.
-                if picked.is_some() && self.wants_more(&words) {
-                    return self.type_command(LineEdit::new(&format!("{words} ")));
+                if picked.is_some() && self.wants_more(&input) {
+                    return self.type_command(LineEdit::new(&format!("{input} ")));
                 }
                 self.desk.screen.overlays.pop();
-                self.run_words(&words);
+                self.run_input(&input);
             }
             key => {
                 line.press(key);

@@ -10,6 +10,7 @@ mod command;
 mod desk;
 mod event;
 mod feeds;
+mod filter_text;
 mod inquiries;
 mod keys;
 mod line;
@@ -22,7 +23,6 @@ mod runs;
 pub(crate) mod say;
 mod screen;
 mod subject;
-mod words;
 
 pub use act::{Acts, Aside, Audit, Current, Offer, PastTime, Stage};
 pub use command::{COMMANDS, Command, Entry, Group};
@@ -239,8 +239,8 @@ impl App {
                 }
                 self.faults = faults;
             }
-            Event::Failed(words) => {
-                let failure = Overlay::Failure { words: words.to_string() };
+            Event::Failed(message) => {
+                let failure = Overlay::Failure { words: message.to_string() };
                 // On a full disk, each line that cannot be written fails in the same way.
                 if !desk.screen.overlays.contains(&failure) {
                     desk.screen.pop_up(failure, desk.now);

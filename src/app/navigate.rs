@@ -1,7 +1,7 @@
 //! Navigation: focus, selection, branches, scrolling.
 
+use super::filter_text::search_text;
 use super::subject::{self, Branch, Pane, ResourcePath, Row, Subject};
-use super::words::words;
 use super::{App, Command, Overlay};
 use crate::model::{DrbdName, NodeName, Severity, Tie};
 
@@ -45,8 +45,8 @@ impl App {
 
     /// Whether a row matches the filter.
     fn matches(&self, row: &Row) -> bool {
-        let words = words(self.cluster(), &row.subject).unwrap_or_default();
-        words.to_lowercase().contains(&self.screen().filter.to_lowercase())
+        let text = search_text(self.cluster(), &row.subject).unwrap_or_default();
+        text.to_lowercase().contains(&self.screen().filter.to_lowercase())
     }
 
     /// The index of the selected row of a pane; `None`: the pane is empty.

@@ -48,10 +48,10 @@ const FOREIGN: &[(&str, Command)] = &[
 ];
 
 /// The command with this name; `None`: an action, or unknown.
-fn command_of(words: &str) -> Option<Command> {
-    let words = words.to_lowercase();
-    let foreign = || FOREIGN.iter().find(|(known, _)| *known == words).map(|(_, command)| *command);
-    Command::of_word(&words).or_else(foreign)
+fn command_of(input: &str) -> Option<Command> {
+    let input = input.to_lowercase();
+    let foreign = || FOREIGN.iter().find(|(known, _)| *known == input).map(|(_, command)| *command);
+    Command::of_word(&input).or_else(foreign)
 }
 
 /// The completions on the screen, best first.
@@ -62,16 +62,16 @@ pub fn completions(app: &App) -> Vec<Completion> {
 
 /// All possible completions, before the match with the typed text.
 fn offers(app: &App, typed: &str) -> Vec<Completion> {
-    let offer = |words: String, doc: &str| Completion { words, doc: doc.to_owned() };
+    let offer = |text: String, doc: &str| Completion { words: text, doc: doc.to_owned() };
     let own = COMMANDS.iter().filter(|entry| {
         let allowed = entry.group != Group::Act || !app.is_read_only();
         (entry.command != Command::Faults || app.is_simulated()) && allowed && !is_step(entry.command)
     });
     let mut offers: Vec<Completion> = own.map(|entry| offer(entry.word.to_owned(), entry.doc)).collect();
-    let foreign = FOREIGN.iter().filter_map(|(words, command)| Some(offer((*words).to_owned(), command.entry()?.doc)));
+    let foreign = FOREIGN.iter().filter_map(|(text, command)| Some(offer((*text).to_owned(), command.entry()?.doc)));
     offers.extend(foreign);
     if !app.is_read_only() {
-        offers.extend(action::completions(typed, app.situation()).into_iter().map(|(words, doc)| offer(words, doc)));
+        offers.extend(action::completions(typed, app.situation()).into_iter().map(|(text, doc)| offer(text, doc)));
     }
     offers.extend(app.not_watched().map(|name| offer(format!("watch {name}"), &format!("monitor node {name}"))));
     let (mut shown, mut questions) = (BTreeSet::new(), Vec::new());
@@ -126,8 +126,8 @@ fn distance(command: &str, typed: &str) -> Option<usize> {
     if command.starts_with(typed) || command.split(' ').any(|word| word == typed) {
         return Some(0);
     }
-    let words: Vec<&str> = typed.split_whitespace().collect();
-    let (verb, rest) = words.split_at(command.split(' ').count().min(words.len()));
+    let tokens: Vec<&str> = typed.split_whitespace().collect();
+    let (verb, rest) = tokens.split_at(command.split(' ').count().min(tokens.len()));
     let verb = verb.join(" ");
     let differ = strsim::levenshtein(&verb, command);
     (differ * 2 <= verb.chars().count()).then_some(differ + rest.len())
@@ -151,20 +151,20 @@ impl App {
     }
 
     /// Runs a typed or chosen command.
-    pub(super) fn run_words(&mut self, words: &str) {
-        match command_of(words) {
-            _ if words.is_empty() => return,
+    pub(super) fn run_input(&mut self, input: &str) {
+        match command_of(input) {
+            _ if input.is_empty() => return,
             // As a typed command, quit ends hatui, not only the page below.
             Some(Command::Quit) => return self.leave(),
             Some(command) => return self.run(command),
             None => {}
         }
-        match action::parse(words, self.situation()) {
+        match action::parse(input, self.situation()) {
             Ok(intent) => return self.begin(&intent),
-            Err(action::WordsError::NoAction) => {}
+            Err(action::SyntaxError::NoAction) => {}
             Err(wrong) => return self.desk.say(wrong.to_string()),
         }
-        match words.split_once(' ').map(|(verb, name)| (verb, name.trim())) {
+        match input.split_once(' ').map(|(verb, name)| (verb, name.trim())) {
             Some(("watch", name)) => return self.watch(name),
             Some(("why", name)) => return self.show_why(&ResourceId::new(name)),
             Some(("logs", name)) => match self.logs_of(name) {
@@ -174,18 +174,18 @@ impl App {
             Some(("show", name)) if self.show(name) => return,
             _ => {}
         }
-        let near = ranked(self, words, distance);
+        let near = ranked(self, input, distance);
         let best = near.first().map_or(0, |(distance, _)| *distance);
         let near = near.into_iter().filter(|(distance, _)| *distance <= best + 1).map(|(_, offer)| offer.words);
         let near = near.take(NAMED).collect::<Vec<_>>().join(", ");
         let near = if near.is_empty() { near } else { format!("; nearest: {near}") };
-        self.desk.say(format!("unknown command `{words}`{near}"));
+        self.desk.say(format!("unknown command `{input}`{near}"));
     }
 
     /// Whether the input is an action without all its arguments.
-    pub(super) fn wants_more(&self, words: &str) -> bool {
-        command_of(words).is_none()
-            && matches!(action::parse(words, self.situation()), Err(action::WordsError::Wrong { .. }))
+    pub(super) fn wants_more(&self, input: &str) -> bool {
+        command_of(input).is_none()
+            && matches!(action::parse(input, self.situation()), Err(action::SyntaxError::Wrong { .. }))
     }
 
     /// The members that are not monitored.

@@ -67,8 +67,8 @@ impl Ended {
 
 impl Desk {
     /// Runs the preview program with these arguments, for a query.
-    pub(super) fn preview(&mut self, node: NodeKey, words: Vec<String>) -> RunId {
-        self.ask(node, Job::Preview(words), PREVIEW_LIMIT)
+    pub(super) fn preview(&mut self, node: NodeKey, args: Vec<String>) -> RunId {
+        self.ask(node, Job::Preview(args), PREVIEW_LIMIT)
     }
 
     /// Runs a command that changes nothing, for a query.

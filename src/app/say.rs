@@ -205,9 +205,9 @@ fn age(freshness: Freshness, last_update: Stamp, now: Stamp) -> String {
 /// The age of the data of one feed of a node.
 pub(crate) fn feed_age(view: &View, feed: Feed, now: Stamp) -> (Tone, String) {
     let fresh = view.feed_freshness(feed, now);
-    let words =
+    let age_text =
         view.updated.get(&feed).map_or_else(|| "no data yet".to_owned(), |last_update| age(fresh, *last_update, now));
-    (freshness_tone(fresh), words)
+    (freshness_tone(fresh), age_text)
 }
 
 /// The connection to a node in one line, and a fix if there is a problem.
@@ -224,8 +224,8 @@ pub(crate) fn sight(sight: &Sight, now: Stamp, utc_offset_s: i32) -> (Tone, Stri
             (freshness_tone(*fresh), age(*fresh, *last_update, now), help)
         }
         Sight::Refused(trouble) => {
-            let words = format!("{}: {}", trouble.kind.word(), trouble.cause);
-            (Tone::Bad, words, (!trouble.hint.is_empty()).then(|| trouble.hint.to_string()))
+            let text = format!("{}: {}", trouble.kind.word(), trouble.cause);
+            (Tone::Bad, text, (!trouble.hint.is_empty()).then(|| trouble.hint.to_string()))
         }
         Sight::Lost { trouble, last_update, retry_at } => {
             let last_update = last_update.map_or_else(
@@ -236,8 +236,8 @@ pub(crate) fn sight(sight: &Sight, now: Stamp, utc_offset_s: i32) -> (Tone, Stri
             );
             let next =
                 if *retry_at > now { format!("retry in {}", span(retry_at.since(now))) } else { "retrying".to_owned() };
-            let words = format!("{}: {}; {last_update}; {next}", trouble.kind.word(), trouble.cause);
-            (Tone::Bad, words, (!trouble.hint.is_empty()).then(|| trouble.hint.to_string()))
+            let text = format!("{}: {}; {last_update}; {next}", trouble.kind.word(), trouble.cause);
+            (Tone::Bad, text, (!trouble.hint.is_empty()).then(|| trouble.hint.to_string()))
         }
     }
 }

@@ -29,7 +29,7 @@ pub(super) fn missing(given: &Confirming, asked: &Confirmation) -> Option<UserEr
     if !is_wrong && asked.is_given(name, stated) {
         return None;
     }
-    let words = if is_wrong {
+    let message = if is_wrong {
         format!("the name to confirm is {}, not {name}", asked.name)
     } else if name.is_empty() {
         format!("confirm it with the name {}", asked.name)
@@ -41,7 +41,7 @@ pub(super) fn missing(given: &Confirming, asked: &Confirmation) -> Option<UserEr
     if asked.danger == Danger::Statement {
         hint = format!("{hint} {}", flag(&asked.statement));
     }
-    Some(UserError::usage(format!("not started: {words}"), hint))
+    Some(UserError::usage(format!("not started: {message}"), hint))
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use super::confirming::{is_stated, missing};
 use super::{Context, need_status, print, tell_json};
-use crate::action::{Outcome, Refusal, WordsError, nearest, parse};
+use crate::action::{Outcome, Refusal, SyntaxError, nearest, parse};
 use crate::app::{Copies, Event, Key, Stage};
 use crate::cli::{Confirming, Looking};
 use crate::error::UserError;
@@ -14,28 +14,28 @@ use crate::runtime::interrupts::Interrupt;
 use crate::runtime::script::{Script, Step};
 
 /// Prints the preview of an action.
-pub async fn plan(context: &Context, words: &[String], how: &Looking) -> Result<ExitCode, UserError> {
-    act(context, words, how, None).await
+pub async fn plan(context: &Context, action: &[String], how: &Looking) -> Result<ExitCode, UserError> {
+    act(context, action, how, None).await
 }
 
 /// Runs an action, if it is confirmed as its plan requires.
 pub async fn run(
     context: &Context,
-    words: &[String],
+    action: &[String],
     how: &Looking,
     given: &Confirming,
 ) -> Result<ExitCode, UserError> {
-    act(context, words, how, Some(given)).await
+    act(context, action, how, Some(given)).await
 }
 
 async fn act(
     context: &Context,
-    words: &[String],
+    action: &[String],
     how: &Looking,
     given: Option<&Confirming>,
 ) -> Result<ExitCode, UserError> {
     let mut script = context.session(how, true).await?;
-    let outcome = acted(&mut script, context, &words.join(" "), how, given).await;
+    let outcome = acted(&mut script, context, &action.join(" "), how, given).await;
     script.stop().await;
     outcome
 }
@@ -43,7 +43,7 @@ async fn act(
 async fn acted(
     script: &mut Script,
     context: &Context,
-    words: &str,
+    action: &str,
     how: &Looking,
     given: Option<&Confirming>,
 ) -> Result<ExitCode, UserError> {
@@ -51,7 +51,7 @@ async fn acted(
         tell_json(how, &error, |failed| report::plan_json(&script.app, Some(failed)));
         return Err(error);
     }
-    let intent = parse(words, script.app.situation()).map_err(|error| no_action(error, words))?;
+    let intent = parse(action, script.app.situation()).map_err(|error| no_action(error, action))?;
     let effects = script.app.intend(&intent);
     script.perform(effects);
     // The end of a split brain is planned after the copies are read.
@@ -95,15 +95,15 @@ async fn acted(
     let stated = is_stated(given, &plan.confirmation);
     let effects = script.app.confirm_with(given.confirm.as_deref().unwrap_or_default(), stated);
     script.perform(effects);
-    let tell = |words: &str| {
+    let tell = |action: &str| {
         if !how.json {
-            let _ = writeln!(std::io::stderr(), "{words} {}", context.ellipsis());
+            let _ = writeln!(std::io::stderr(), "{action} {}", context.ellipsis());
         }
     };
     until(script, |stage| !stage.is_some_and(Stage::is_running), tell).await;
     if stage(script).is_some_and(Stage::is_running) {
-        for words in script.app.parting() {
-            let _ = writeln!(std::io::stderr(), "hatui: {words}");
+        for action in script.app.parting() {
+            let _ = writeln!(std::io::stderr(), "hatui: {action}");
         }
     }
     show(script)?;
@@ -117,10 +117,10 @@ async fn acted(
 }
 
 /// The error for arguments that are not an action, with the usage of the command or of the closest one.
-fn no_action(error: WordsError, words: &str) -> UserError {
+fn no_action(error: SyntaxError, action: &str) -> UserError {
     let (what, usage) = match error {
-        WordsError::Wrong { what, usage } => (what, Some(usage)),
-        WordsError::NoAction => (WordsError::NoAction.to_string(), nearest(words)),
+        SyntaxError::Wrong { what, usage } => (what, Some(usage)),
+        SyntaxError::NoAction => (SyntaxError::NoAction.to_string(), nearest(action)),
     };
     let hint = usage.map_or_else(
         || "hatui plan resource move RESOURCE NODE; press : and Tab in the monitor for all actions".to_owned(),
@@ -143,10 +143,10 @@ async fn until(script: &mut Script, wanted: impl Fn(Option<&Stage>) -> bool, tel
     let mut interrupted = false;
     while !wanted(stage(script)) {
         if let Some(Stage::Running { execution, .. }) = stage(script) {
-            let words = execution.progress(script.app.now()).words;
-            if words != told {
-                tell(&words);
-                told = words;
+            let message = execution.progress(script.app.now()).words;
+            if message != told {
+                tell(&message);
+                told = message;
             }
         }
         let running = stage(script).is_some_and(Stage::is_running);

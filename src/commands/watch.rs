@@ -35,8 +35,8 @@ pub(super) fn session(context: &Context, target: Target) -> Result<Session, User
     let Target { app, selection, clock, demo } = target;
     let (crew, events, seen) = Crew::start(selection.nodes, clock);
     let crew = crew.reaching(selection.host, selection.ssh);
-    terminal::install_panic_hook(move |words| {
-        let _ = events.try_send(Event::Failed(Text::from(words)));
+    terminal::install_panic_hook(move |message| {
+        let _ = events.try_send(Event::Failed(Text::from(message)));
     });
     let state = match context.state(demo.is_some()) {
         // On a broken node whose disk is read-only, hatui must still show the cluster.

@@ -50,8 +50,8 @@ async fn answered(
 /// The questions that the command line asks.
 fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(Asked, Vec<Question>), UserError> {
     let situation = app.situation();
-    let wrong = |words: String| UserError::usage(words, "`hatui status` lists nodes, resources and links");
-    let usage = |words: &str| UserError::usage(format!("usage: hatui what-if {words}"), "see `hatui what-if --help`");
+    let wrong = |text: String| UserError::usage(text, "`hatui status` lists nodes, resources and links");
+    let usage = |text: &str| UserError::usage(format!("usage: hatui what-if {text}"), "see `hatui what-if --help`");
     let nodes: Vec<NodeName> = names.iter().map(|name| NodeName::new(name)).collect();
     let questions = match (what, names) {
         (WhatIf::NodeDown, [_, ..]) => vec![whatif::nodes_down(situation, &nodes).map_err(wrong)?],
@@ -92,8 +92,8 @@ pub(super) async fn inquire(script: &mut Script, asked: Asked, questions: Vec<Qu
                 stopped = true;
                 script.app.stop_inquiring(asked);
                 progress.clear();
-                let words = "hatui: interrupted: waiting for the running simulation (interrupt again to quit now)";
-                let _ = writeln!(std::io::stderr(), "{words}");
+                let message = "hatui: interrupted: waiting for the running simulation (interrupt again to quit now)";
+                let _ = writeln!(std::io::stderr(), "{message}");
             }
             Step::Interrupted(_) | Step::Ended => break,
         }
@@ -114,11 +114,11 @@ impl Progress {
         let Some(inquiry) = app.inquiries().of(asked).filter(|_| self.shown) else { return };
         let (done, of) = inquiry.matrix.progress();
         let asking = inquiry.matrix.asking().map_or_else(|| "pending actions".to_owned(), Question::title);
-        let words = format!("{done} of {of} done: {asking} {ellipsis}");
-        if words != self.told {
-            let short: String = words.chars().take(78).collect();
+        let message = format!("{done} of {of} done: {asking} {ellipsis}");
+        if message != self.told {
+            let short: String = message.chars().take(78).collect();
             let _ = write!(std::io::stderr(), "\r\x1b[K{short}");
-            self.told = words;
+            self.told = message;
         }
     }
 

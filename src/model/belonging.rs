@@ -18,8 +18,8 @@ pub fn strangers(node: &View, other: &View, now: Stamp) -> Option<Text> {
     }
     let (me, peer) = (node.name()?, other.name()?);
     if node.status().is_some() && other.status().is_some() && !knows(node, peer) && !knows(other, me) {
-        let words = format!("not in the node list of {peer}, and {peer} not in its node list");
-        return Some(Text::from(words));
+        let reason = format!("not in the node list of {peer}, and {peer} not in its node list");
+        return Some(Text::from(reason));
     }
     let rings = match (ring(node), ring(other)) {
         _ if !node.is_fresh(Feed::Corosync, now) || !other.is_fresh(Feed::Corosync, now) => None,
@@ -35,13 +35,13 @@ pub fn strangers(node: &View, other: &View, now: Stamp) -> Option<Text> {
         return Some(Text::from(format!("cluster name {mine}, but {theirs} on {peer}")));
     }
     if apart && let Some((name, mine, theirs)) = other_number(node, other) {
-        let words = format!("{name} has node id {mine}, but {theirs} on {peer}");
-        return Some(Text::from(words));
+        let reason = format!("{name} has node id {mine}, but {theirs} on {peer}");
+        return Some(Text::from(reason));
     }
     // One node with two addresses is in one membership.
     if apart && me == peer && rings.is_some_and(|(_, since)| now.since(since) >= STANDS) {
-        let words = format!("node name {me} also used by a node in another membership");
-        return Some(Text::from(words));
+        let reason = format!("node name {me} also used by a node in another membership");
+        return Some(Text::from(reason));
     }
     None
 }

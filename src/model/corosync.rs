@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::words::words;
+use super::state_macros::words;
 use super::{NodeId, NodeName, RingId, Text};
 
 /// The quorum status of one node (`corosync-quorumtool -s`).

@@ -192,16 +192,16 @@ fn pacemaker_facts(view: &View, facts: &mut BTreeMap<FactKey, Fact>) {
     }
     for failure in &status.failures {
         let key = FactKey::Failure(failure.resource.clone(), failure.node.clone());
-        facts.insert(key, Fact::Word(Text::from(failure.words())));
+        facts.insert(key, Fact::Word(Text::from(failure.description())));
     }
     // The history is sorted newest first: in reverse order the latest fencing of each node replaces the others.
     for event in status.fencing.iter().flatten().rev() {
         let failed = status.failed_fencing(&event.target).filter(|_| event.status == FenceStatus::Pending);
-        let words = match failed {
-            Some(failed) => Text::from(format!("{}, last attempt {}", event.words(), failed.outcome())),
-            None => event.words(),
+        let description = match failed {
+            Some(failed) => Text::from(format!("{}, last attempt {}", event.description(), failed.outcome())),
+            None => event.description(),
         };
-        facts.insert(FactKey::Fencing(event.target.clone()), Fact::Word(words));
+        facts.insert(FactKey::Fencing(event.target.clone()), Fact::Word(description));
     }
 }
 

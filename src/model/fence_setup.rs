@@ -122,6 +122,6 @@ impl FenceSetup {
             (one != other || one.is_some_and(|delay| delay.contains(':')), "a fixed delay selects the winner"),
             (first.iter().flatten().any(|device| device.has_random_delay), "a random delay selects the winner"),
         ];
-        guards.into_iter().find(|(is_there, _)| *is_there).map(|(_, words)| words)
+        guards.into_iter().find(|(is_there, _)| *is_there).map(|(_, description)| description)
     }
 }

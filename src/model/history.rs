@@ -12,11 +12,11 @@ pub(super) fn read(
     source: &NodeKey,
     when: impl Fn(&NodeName, u64) -> Stamp,
 ) -> Vec<Happening> {
-    let event = |at: Stamp, subject: &str, words: String, severity: Severity| Happening {
+    let event = |at: Stamp, subject: &str, description: String, severity: Severity| Happening {
         at,
         source: source.clone(),
         subject: Text::new(subject),
-        words: Text::from(words),
+        words: Text::from(description),
         severity,
         from_history: true,
     };
@@ -26,13 +26,13 @@ pub(super) fn read(
         let Some(completed) = fencing.completed_epoch else { continue };
         let by = fencing.delegate.as_ref().or(fencing.origin.as_ref()).unwrap_or(&fencing.target);
         let severity = if fencing.status == FenceStatus::Failed { Severity::Critical } else { Severity::Warning };
-        let words = format!("fencing: {}", fencing.words());
-        events.push(event(when(by, completed), fencing.target.as_str(), words, severity));
+        let description = format!("fencing: {}", fencing.description());
+        events.push(event(when(by, completed), fencing.target.as_str(), description, severity));
     }
     for one in &status.operations {
-        let words = format!("{} {}", one.task.done(), one.node);
+        let description = format!("{} {}", one.task.done(), one.node);
         let ended = when(&one.node, one.began_epoch) + one.took;
-        events.push(event(ended, one.resource.as_str(), words, Severity::Info));
+        events.push(event(ended, one.resource.as_str(), description, Severity::Info));
     }
     events.sort_by_key(|event| event.at);
     events.split_off(events.len().saturating_sub(READ))

@@ -117,8 +117,15 @@ impl EventLog {
     }
 
     fn tell(&mut self, lines: Vec<Line>, source: &NodeKey, at: Stamp) {
-        for (subject, words, severity) in lines {
-            self.push(Happening { at, source: source.clone(), subject, words, severity, from_history: false });
+        for (subject, description, severity) in lines {
+            self.push(Happening {
+                at,
+                source: source.clone(),
+                subject,
+                words: description,
+                severity,
+                from_history: false,
+            });
         }
     }
 }
@@ -171,8 +178,8 @@ fn of_pair(key: &FactKey, fact: &Fact) -> Option<(FactKey, Text)> {
 /// A line of the log: subject, event, severity.
 type Line = (Text, Text, Severity);
 
-fn line(subject: impl AsRef<str>, words: impl AsRef<str>, severity: Severity) -> Line {
-    (Text::new(subject.as_ref()), Text::new(words.as_ref()), severity)
+fn line(subject: impl AsRef<str>, description: impl AsRef<str>, severity: Severity) -> Line {
+    (Text::new(subject.as_ref()), Text::new(description.as_ref()), severity)
 }
 
 /// The log lines for a change of a fact.
@@ -216,11 +223,13 @@ fn word_changed(key: &FactKey, known: bool, word: Option<&str>) -> Option<Line> 
         (FactKey::Node(name), Some(word)) if word.starts_with("UNCLEAN") => line(name, word, Critical),
         (FactKey::Node(name), Some(word)) if word != "online" => line(name, word, Warning),
         // Fencing from before the start comes from the history.
-        (FactKey::Fencing(name), Some(words)) if known || words.contains("pending") => {
-            let severity = if words.contains("failed") { Critical } else { Warning };
-            line(name, format!("fencing: {words}"), severity)
+        (FactKey::Fencing(name), Some(description)) if known || description.contains("pending") => {
+            let severity = if description.contains("failed") { Critical } else { Warning };
+            line(name, format!("fencing: {description}"), severity)
         }
-        (FactKey::Failure(id, node), Some(words)) => line(id, format!("failed on {node}: {words}"), Warning),
+        (FactKey::Failure(id, node), Some(description)) => {
+            line(id, format!("failed on {node}: {description}"), Warning)
+        }
         (FactKey::Failure(id, node), None) => line(id, format!("failure on {node} cleaned up"), Info),
         (FactKey::DrbdRole(resource, node), Some(word)) if known => line(resource, format!("{word} on {node}"), Info),
         (FactKey::Disk(resource, volume, node), Some(word)) if known || badness(word) > Info => {

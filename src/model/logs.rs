@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::words::states;
+use super::state_macros::states;
 use super::{ResourceId, Text};
 use crate::wire::Stamp;
 

@@ -1,6 +1,6 @@
 //! The nodes of the cluster in the Pacemaker status.
 
-use super::words::states;
+use super::state_macros::states;
 use super::{NodeId, NodeName, ResourceId, Text};
 
 /// A node of the cluster. The flags are independent of each other.

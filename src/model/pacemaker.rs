@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use super::words::{states, words};
+use super::state_macros::{states, words};
 use super::{Count, Item, Member, NodeName, Primitive, ResourceId, Role, Text};
 
 /// The status of the cluster, as one node reports it.
@@ -167,7 +167,7 @@ impl Failure {
     }
 
     /// The operation and its result: `monitor rc 7, not running`.
-    pub(super) fn words(&self) -> String {
+    pub(super) fn description(&self) -> String {
         let task = self.task.as_deref().unwrap_or("operation");
         let code = self.code.map_or_else(String::new, |code| format!(" rc {code}"));
         let status = self.status.as_deref().filter(|status| *status != "complete" && *status != "done");
@@ -274,7 +274,7 @@ pub struct FenceEvent {
 
 impl FenceEvent {
     /// Action and status: `reboot done by ha-node-2`.
-    pub(crate) fn words(&self) -> Text {
+    pub(crate) fn description(&self) -> Text {
         Text::from(format!("{} {}", self.action, self.outcome()))
     }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::bounds::{PEERS, RESOURCES, VOLUMES};
-use super::words::words;
+use super::state_macros::words;
 use super::{DrbdName, NodeName, Text};
 
 /// The DRBD resources of one node.

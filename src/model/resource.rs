@@ -1,6 +1,6 @@
 //! The resources in the Pacemaker status, as a tree.
 
-use super::words::words;
+use super::state_macros::words;
 use super::{NodeName, ResourceId, Text};
 
 words! {

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::Text;
-use super::words::states;
+use super::state_macros::states;
 use crate::wire::Stamp;
 
 states! {

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::words::words;
+use super::state_macros::words;
 use super::{CibVersion, Item, Member, NodeName, ResourceId, Role, Score, Text};
 
 /// The nodes where each primitive is active, with its role; an empty set: stopped.

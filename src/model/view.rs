@@ -228,8 +228,8 @@ impl View {
             Seen::ToolFailed(feed, tool, _, _)
                 if self.failing.len() >= TOOLS && !self.failing.contains_key(&(*feed, tool.clone())) =>
             {
-                let words = format!("more than {TOOLS} failing tools: the rest ignored");
-                self.unreadable.insert(*feed, Stamped { value: Text::from(words), since: at });
+                let message = format!("more than {TOOLS} failing tools: the rest ignored");
+                self.unreadable.insert(*feed, Stamped { value: Text::from(message), since: at });
             }
             Seen::ToolFailed(feed, tool, kind, trouble) => {
                 let new = || Failing { value: trouble.clone(), since: at, lacks: BTreeSet::new() };

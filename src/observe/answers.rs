@@ -30,13 +30,13 @@ pub fn read_parameters(output: &[u8]) -> Result<Parameters, Text> {
 /// The reasons in the output of `crm_resource --why --output-as=xml`, each without a full stop.
 pub fn read_why(output: &[u8]) -> Vec<Text> {
     let Ok(Some(reason)) = why::parse(output) else { return Vec::new() };
-    let mut words = Vec::new();
+    let mut reasons = Vec::new();
     let mut check = |check: Option<&why::Check<'_>>, of: Option<&str>| {
         let Some(check) = check else { return };
         let of = check.id.as_deref().or(of).unwrap_or("the resource");
         let mut say = |yes: bool, sentence: String| {
             if yes {
-                words.push(Text::from(sentence));
+                reasons.push(Text::from(sentence));
             }
         };
         say(check.remain_stopped == Some(true), format!("{of} is configured to remain stopped"));
@@ -44,14 +44,14 @@ pub fn read_why(output: &[u8]) -> Vec<Text> {
         say(check.unmanaged == Some(true), format!("{of} is unmanaged"));
         say(check.unhealthy == Some(true), format!("{of} avoids the node because of its health"));
         if let Some(node) = &check.locked_to {
-            words.push(Text::from(format!("{of} is locked to {node}, which was shut down")));
+            reasons.push(Text::from(format!("{of} is locked to {node}, which was shut down")));
         }
     };
     check(reason.check.as_ref(), None);
     for resource in reason.resources.iter().flatten() {
         check(resource.check.as_ref(), resource.id.as_deref());
     }
-    words
+    reasons
 }
 
 #[cfg(test)]

@@ -129,7 +129,7 @@ impl FeedDecoder {
         match item {
             Item::Frame(frame) => self.frame(&frame, at, each),
             Item::Raw(line) => self.line(&line, at, each),
-            Item::Error(words) => each(self.seen(Seen::Unreadable(self.feed, Text::from(words)), at)),
+            Item::Error(message) => each(self.seen(Seen::Unreadable(self.feed, Text::from(message)), at)),
         }
     }
 
@@ -274,8 +274,8 @@ impl FeedDecoder {
                         self.end_dump(at, each);
                     }
                     Err(error) => {
-                        let words = format!("drbdsetup status --json: {error}");
-                        each(self.seen(Seen::Unreadable(self.feed, Text::from(words)), at));
+                        let message = format!("drbdsetup status --json: {error}");
+                        each(self.seen(Seen::Unreadable(self.feed, Text::from(message)), at));
                     }
                 }
             }
@@ -314,9 +314,9 @@ impl FeedDecoder {
         let status = document.status.as_ref();
         let said: Vec<_> = status.iter().flat_map(|status| &status.errors).map(AsRef::as_ref).collect();
         let message = status.and_then(|status| status.message.as_deref()).unwrap_or("no status");
-        let words = if said.is_empty() { message.to_owned() } else { said.join("; ") };
+        let details = if said.is_empty() { message.to_owned() } else { said.join("; ") };
         let code = status.and_then(|status| status.code).map(i64::from).or(code);
-        let mut trouble = tool_trouble("crm_mon", code, words.as_bytes());
+        let mut trouble = tool_trouble("crm_mon", code, details.as_bytes());
         if code == Some(0) {
             trouble = Trouble {
                 kind: TroubleKind::Failed,
@@ -357,10 +357,10 @@ impl FeedDecoder {
 
     /// The observation that the limits for DRBD resources were exceeded.
     fn crowd(&self, at: Stamp) -> Decoded {
-        let words = format!(
+        let message = format!(
             "more than {RESOURCES} DRBD resources, or {VOLUMES} volumes or {PEERS} peers per resource: the rest is ignored"
         );
-        self.seen(Seen::Unreadable(Feed::Drbd, Text::from(words)), at)
+        self.seen(Seen::Unreadable(Feed::Drbd, Text::from(message)), at)
     }
 
     /// A line outside frames: an event, if it comes from the DRBD watcher.

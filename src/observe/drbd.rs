@@ -8,8 +8,8 @@ use hatui_parsers::proc_drbd;
 use crate::model::{DrbdName, DrbdResource, DrbdStatus, NodeName, Peer, PeerVolume, Text, Volume};
 
 /// Why something is suspended: `no`, or reasons separated by commas.
-pub(super) fn reasons(words: &str) -> Vec<Text> {
-    words.split(',').filter(|word| *word != "no").map(Text::new).collect()
+pub(super) fn reasons(text: &str) -> Vec<Text> {
+    text.split(',').filter(|word| *word != "no").map(Text::new).collect()
 }
 
 /// The node id of the peer. DRBD 8.4 has only one peer, which gets 0.

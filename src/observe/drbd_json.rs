@@ -112,11 +112,11 @@ fn suspended(resource: &Resource) -> Option<Vec<Text>> {
         (resource.suspended_fencing, "fencing"),
         (resource.suspended_quorum, "quorum"),
     ];
-    let mut words: Vec<_> = reasons.iter().filter(|(is, _)| *is).map(|(_, word)| Text::new(word)).collect();
-    if resource.suspended? && words.is_empty() {
-        words.push(Text::new("another reason"));
+    let mut active: Vec<_> = reasons.iter().filter(|(is, _)| *is).map(|(_, word)| Text::new(word)).collect();
+    if resource.suspended? && active.is_empty() {
+        active.push(Text::new("another reason"));
     }
-    Some(words)
+    Some(active)
 }
 
 fn volume(device: &Device) -> Volume {

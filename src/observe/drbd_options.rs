@@ -41,8 +41,8 @@ pub fn read_drbd_options(output: &[u8], resource: &DrbdName, host: &str) -> Resu
 /// Adds the options of a block and of those in it, as far as they apply to this node.
 fn read<'a>(block: &'a Block, place: Place<'a>, found: &mut Vec<DrbdOption>) {
     let has_options = block.head.first().is_some_and(|kind| ["net", "disk", "options"].contains(&kind.as_str()));
-    for words in &block.options {
-        let Some((name, values)) = words.split_first() else { continue };
+    for tokens in &block.options {
+        let Some((name, values)) = tokens.split_first() else { continue };
         // Elsewhere are addresses and names, which DRBD prints in several forms, and the backing device.
         if name.starts_with('_') || !(has_options || name == "disk") {
             continue;
@@ -69,7 +69,7 @@ fn read<'a>(block: &'a Block, place: Place<'a>, found: &mut Vec<DrbdOption>) {
 /// The name of the peer of a connection.
 fn peer(connection: &Block) -> Option<&str> {
     let options = connection.blocks.iter().filter(|block| block.head == ["net"]).flat_map(|block| &block.options);
-    options.filter_map(|words| words.split_first()).find(|(name, _)| *name == "_name")?.1.first().map(String::as_str)
+    options.filter_map(|tokens| tokens.split_first()).find(|(name, _)| *name == "_name")?.1.first().map(String::as_str)
 }
 
 #[cfg(test)]
@@ -125,7 +125,7 @@ resource store {
 resource other { net { protocol A; } }
 "#;
 
-    fn words(options: &[DrbdOption]) -> Vec<String> {
+    fn describe(options: &[DrbdOption]) -> Vec<String> {
         let place = |it: &DrbdOption| match (&it.volume, &it.peer) {
             (None, None) => String::new(),
             (volume, peer) => format!(" {volume:?} {peer:?}"),
@@ -137,7 +137,7 @@ resource other { net { protocol A; } }
     fn the_options_for_this_node_are_read_without_secrets() {
         let found = read_drbd_options(FILE.as_bytes(), &DrbdName::new("store"), "a").unwrap();
         assert_eq!(
-            words(&found),
+            describe(&found),
             [
                 "protocol=C",
                 "max-buffers=4000",

@@ -55,7 +55,7 @@ quorum           majority;
 ";
         let all = policies(dump);
         let store = &all[&DrbdName::new("store")];
-        let text = |words: &str| Some(Text::new(words));
+        let text = |value: &str| Some(Text::new(value));
         assert_eq!(store.fence_peer, text("/usr/lib/drbd/crm-fence-peer.9.sh --timeout 90"));
         assert_eq!(store.fencing, text("resource-and-stonith"));
         assert_eq!(store.after_split, [text("discard-zero-changes"), text("discard-secondary"), None]);

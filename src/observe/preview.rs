@@ -35,8 +35,8 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> Previewe
         return told;
     };
     let mut done = false;
-    let fail = |told: &mut Previewed, words: String| {
-        told.failed.get_or_insert_with(|| Text::from(words));
+    let fail = |told: &mut Previewed, message: String| {
+        told.failed.get_or_insert_with(|| Text::from(message));
     };
     let mut frames = WatchFrames::new(&nonce, Bounds::default());
     frames.push(output);
@@ -50,7 +50,7 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> Previewe
             }
         };
         let payload = frame.payload.as_deref().unwrap_or_default();
-        let (rc, words) = (frame.number("rc").unwrap_or(-1), || Text::from_bytes(payload));
+        let (rc, message) = (frame.number("rc").unwrap_or(-1), || Text::from_bytes(payload));
         match (frame.kind.as_str(), rc) {
             ("cib", 0) => match cib::parse(payload) {
                 Ok(document) => {
@@ -60,7 +60,7 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> Previewe
                 Err(error) => fail(&mut told, format!("unreadable CIB header: {error}")),
             },
             ("cib", _) => {
-                let (said, fix) = (words(), permit_reading(payload));
+                let (said, fix) = (message(), permit_reading(payload));
                 fail(&mut told, format!("cibadmin could not read the CIB (exit {rc}): {said}{fix}"));
             }
             ("skeleton", _) => match skeleton::parse(payload) {
@@ -68,12 +68,12 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> Previewe
                 Err(error) => fail(&mut told, format!("unreadable configuration: {error}")),
             },
             ("tried", 0) => {}
-            ("tried", _) => fail(&mut told, format!("change failed on the copy (exit {rc}): {}", words())),
+            ("tried", _) => fail(&mut told, format!("change failed on the copy (exit {rc}): {}", message())),
             ("plan", 0) => match simulate::parse(payload) {
                 Ok(found) => told.simulations.push(simulation(&found, frame.text("how"))),
                 Err(error) => fail(&mut told, format!("unreadable output of crm_simulate: {error}")),
             },
-            ("plan", _) => fail(&mut told, format!("crm_simulate failed (exit {rc}): {}", words())),
+            ("plan", _) => fail(&mut told, format!("crm_simulate failed (exit {rc}): {}", message())),
             ("bye", _) => done = true,
             _ => {}
         }

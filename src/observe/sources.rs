@@ -50,8 +50,8 @@ pub fn watch_argv(feed: Feed, nonce: &Nonce, options: FeedOptions) -> Argv {
     let pace = if options.headers_only { "header" } else { "document" };
     let intervals = format!("20,{},{}", options.limit_s.unwrap_or(15), options.slow_s.unwrap_or(10));
     let rest = (script.len() - START.len()).to_string();
-    let words = [nonce.as_str(), feed.word(), sudo, pace, &intervals, &rest];
-    program(tool_path("sh"), "hatui-watch", START.len(), script).args(words)
+    let args = [nonce.as_str(), feed.word(), sudo, pace, &intervals, &rest];
+    program(tool_path("sh"), "hatui-watch", START.len(), script).args(args)
 }
 
 /// A shell program for a node: `shell` reads the first `length` bytes of `text` from its standard input and runs them as

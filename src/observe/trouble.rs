@@ -7,8 +7,8 @@ use crate::model::{PERMIT, Text, Trouble, TroubleKind};
 /// Exit codes: Pacemaker 2.1 (4 and 77 privileges, 102 not connected), shells and `timeout` (124, 127, 137). Messages:
 /// Corosync's `API error 11` (access) and `2` (no daemon).
 pub fn tool_trouble(tool: &str, code: Option<i64>, stderr: &[u8]) -> Trouble {
-    let words = Text::from_bytes(stderr.trim_ascii());
-    let said = words.to_ascii_lowercase();
+    let message = Text::from_bytes(stderr.trim_ascii());
+    let said = message.to_ascii_lowercase();
     let any = |parts: &[&str]| parts.iter().any(|part| said.contains(part));
     let refusals = ["permission denied", "insufficient privileges", "api error 11", "cs_err_access"];
     let denied = matches!(code, Some(4 | 77))
@@ -26,10 +26,10 @@ pub fn tool_trouble(tool: &str, code: Option<i64>, stderr: &[u8]) -> Trouble {
         _ if said.contains("not found") && said.contains("command") => TroubleKind::Missing,
         _ => TroubleKind::Failed,
     };
-    let cause = if words.is_empty() {
+    let cause = if message.is_empty() {
         Text::from(code.map_or_else(|| format!("{tool} failed"), |code| format!("{tool} failed with exit code {code}")))
     } else {
-        words
+        message
     };
     Trouble { kind, cause, hint: Text::new(tool_hint(tool, kind)) }
 }
@@ -69,8 +69,8 @@ pub fn permit_reading(output: &[u8]) -> &'static str {
 }
 
 /// Classifies the error of ssh for a failed or lost connection to `host`.
-pub fn connection_trouble(host: &str, words: &str) -> Trouble {
-    let said = words.to_ascii_lowercase();
+pub fn connection_trouble(host: &str, stderr: &str) -> Trouble {
+    let said = stderr.to_ascii_lowercase();
     let any = |parts: &[&str]| parts.iter().any(|part| said.contains(part));
     let log_in = format!("log in with `hatui connect {host}`");
     let (kind, hint) = if any(&["host key", "remote host identification"]) {
@@ -90,7 +90,7 @@ pub fn connection_trouble(host: &str, words: &str) -> Trouble {
     } else {
         (TroubleKind::Failed, log_in)
     };
-    Trouble { kind, cause: Text::new(words.trim()), hint: Text::from(hint) }
+    Trouble { kind, cause: Text::new(stderr.trim()), hint: Text::from(hint) }
 }
 
 #[cfg(test)]
@@ -126,7 +126,7 @@ mod tests {
 
     #[test]
     fn what_ssh_says_is_told_with_what_helps() {
-        let kind = |words| connection_trouble("alpha", words).kind;
+        let kind = |stderr| connection_trouble("alpha", stderr).kind;
         assert_eq!(kind("Host key verification failed."), TroubleKind::HostKey);
         assert_eq!(
             kind("No ED25519 host key is known for alpha and you have requested strict checking."),

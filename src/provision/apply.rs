@@ -251,13 +251,13 @@ impl Apply {
 
     /// Why a step must not run again. The facts show no effect of a step that succeeded, unless a node was restarted since.
     fn stuck(&self, step: &Step, boots: &[String]) -> Option<String> {
-        let words = &step.words;
-        let mut before = self.tries.iter().filter(|before| before.step.words == *words);
+        let description = &step.words;
+        let mut before = self.tries.iter().filter(|before| before.step.words == *description);
         if before.clone().any(|before| before.succeeded && before.step.job == step.job && before.boots == *boots) {
-            return Some(format!("{words}: succeeded, but {}", not_shown(&step.job)));
+            return Some(format!("{description}: succeeded, but {}", not_shown(&step.job)));
         }
         let last = before.nth(TRIES - 1)?;
-        Some(format!("{words}: tried {TRIES} times; last result: {}", last.result))
+        Some(format!("{description}: tried {TRIES} times; last result: {}", last.result))
     }
 
     /// Adds output of a running step, split at any place.
@@ -273,7 +273,7 @@ impl Apply {
         let is_it = |stage: &Stage| matches!(stage, Stage::Running { tag: out, .. } if *out == tag);
         let Some(at) = running.run.stages().position(is_it) else { return Vec::new() };
         let step = running.steps[at].clone();
-        let result = Ended { exit, stdout: b"", message: said }.words();
+        let result = Ended { exit, stdout: b"", message: said }.summary();
         let is_known = match exit {
             Exit::Code(code) => !CHANGED.contains(code),
             // Waiting for ssh changes nothing, so its timeout is a known result.
@@ -424,7 +424,7 @@ fn ports(job: &Job) -> &'static str {
     let Job::Await(_, argv) = job else { return "" };
     match argv.program() {
         "corosync-quorumtool" => "; a firewall between the nodes must allow UDP 5405 and 5406",
-        _ if argv.words().iter().any(|word| word == "wait-connect") => {
+        _ if argv.as_slice().iter().any(|word| word == "wait-connect") => {
             "; a firewall between the nodes must allow TCP from 7788 on"
         }
         _ => "",

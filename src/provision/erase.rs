@@ -151,12 +151,12 @@ fn wipe(plan: &mut Plan, first: usize, node: &str, disk: Disk) {
         *before += usize::from(*before >= first);
     }
     let next = &mut plan.steps[first];
-    let words = format!("{node}: erase {} ({})", disk.path, disk.signatures.join(", "));
+    let description = format!("{node}: erase {} ({})", disk.path, disk.signatures.join(", "));
     let argv = Argv::new("wipefs").args(["--all", &disk.path]);
     let signatures = disk.content();
     let Disk { path, size, serial, .. } = disk;
     let job = Job::Erase(Blank { path, size, serial, signatures, is_kept: false }, argv);
-    let step = Step { words, job, lasts: Duration::from_secs(1), ..next.clone() };
+    let step = Step { words: description, job, lasts: Duration::from_secs(1), ..next.clone() };
     next.after.push(first);
     plan.steps.insert(first, step);
 }

@@ -153,22 +153,22 @@ impl fmt::Debug for Input {
     }
 }
 
-/// The command that does a job on a machine. `words` describes the step there while it runs. Its input follows on standard
+/// The command that does a job on a machine. `description` describes the step there while it runs. Its input follows on standard
 /// input. `None`: [`Job::Connect`] has no command.
-pub fn step_argv(words: &str, job: &Job) -> Option<Argv> {
-    let program = node_program("hatui-step", PROGRAM).arg(words);
+pub fn step_argv(description: &str, job: &Job) -> Option<Argv> {
+    let program = node_program("hatui-step", PROGRAM).arg(description);
     Some(match job {
-        Job::Run(argv, _) => program.arg("run").args(argv.words().iter().cloned()),
+        Job::Run(argv, _) => program.arg("run").args(argv.as_slice().iter().cloned()),
         Job::Erase(blank, argv) => program
             .args(["erase", &blank.path, &blank.size.to_string(), &blank.serial, &blank.signatures.join(",")])
-            .args(argv.words().iter().cloned()),
+            .args(argv.as_slice().iter().cloned()),
         Job::Install(packages) => program.arg("install").args(packages.iter().cloned()),
         Job::Write { path, mode, .. } | Job::Fetch { path, mode, .. } => {
             program.args(["write".to_owned(), format!("{mode:o}"), path.clone()])
         }
         Job::Remove(paths) => program.arg("remove").args(paths.iter().cloned()),
         Job::Await(limit, argv) => {
-            program.args(["await", &limit.as_secs().to_string()]).args(argv.words().iter().cloned())
+            program.args(["await", &limit.as_secs().to_string()]).args(argv.as_slice().iter().cloned())
         }
         Job::Connect => return None,
     })

@@ -184,8 +184,8 @@ pub struct Step {
 
 impl Step {
     /// A step outside a plan.
-    pub(super) fn alone(place: Place, words: String, job: Job) -> Self {
-        Self { phase: Phase::Service, place, words, job, after: Vec::new(), lasts: Duration::from_secs(5) }
+    pub(super) fn alone(place: Place, description: String, job: Job) -> Self {
+        Self { phase: Phase::Service, place, words: description, job, after: Vec::new(), lasts: Duration::from_secs(5) }
     }
 }
 
@@ -275,10 +275,10 @@ impl<'a> Planner<'a> {
     }
 
     /// Adds a step after all earlier ones at the same place, and returns its index. `seconds`: how long it normally takes.
-    pub(super) fn step(&mut self, place: Place, words: impl Into<String>, job: Job, seconds: u64) -> usize {
-        let words = match place {
-            Place::Host(_) if self.spec.hosts().len() < 2 => words.into(),
-            _ => format!("{}: {}", place.name(self.spec), words.into()),
+    pub(super) fn step(&mut self, place: Place, description: impl Into<String>, job: Job, seconds: u64) -> usize {
+        let description = match place {
+            Place::Host(_) if self.spec.hosts().len() < 2 => description.into(),
+            _ => format!("{}: {}", place.name(self.spec), description.into()),
         };
         let phase = self.phase;
         let last =
@@ -287,7 +287,14 @@ impl<'a> Planner<'a> {
             Some(before) if before >= self.barrier => vec![before],
             _ => self.spec.places().into_iter().filter_map(|place| last(place, self.barrier)).collect(),
         };
-        self.plan.steps.push(Step { phase, place, words, job, after, lasts: Duration::from_secs(seconds) });
+        self.plan.steps.push(Step {
+            phase,
+            place,
+            words: description,
+            job,
+            after,
+            lasts: Duration::from_secs(seconds),
+        });
         self.plan.steps.len() - 1
     }
 

@@ -94,7 +94,7 @@ pub struct Passed {
 #[derive(Debug)]
 struct Current {
     test: Test,
-    words: String,
+    description: String,
     target: usize,
     /// Where the service ran before.
     active: usize,
@@ -231,16 +231,16 @@ impl Proof {
         if core::mem::replace(&mut current.has_acted, true) {
             return;
         }
-        let (test, words) = (current.test, current.words.clone());
+        let (test, description) = (current.test, current.description.clone());
         (self.since, self.missing) = (at, String::new());
         match ended {
             Ok(remark) if remark.is_empty() => {}
-            Ok(remark) => self.warn(format!("{words}: {remark}")),
-            Err(why) if matches!(test, Test::Move | Test::Fence(_)) => self.fail(format!("{words}: {why}")),
+            Ok(remark) => self.warn(format!("{description}: {remark}")),
+            Err(why) if matches!(test, Test::Move | Test::Fence(_)) => self.fail(format!("{description}: {why}")),
             Err(why) => {
                 // The power may be off all the same: `self.on` stays.
                 self.current = None;
-                self.warn(format!("not tested: {words}: {why}"));
+                self.warn(format!("not tested: {description}: {why}"));
             }
         }
     }
@@ -272,7 +272,7 @@ impl Proof {
             Ok(order) => order,
             Err(missing) => {
                 let idle = if self.passed.is_empty() { "before the first test" } else { "between two tests" };
-                let after = self.current.as_ref().map_or(idle, |current| current.words.as_str());
+                let after = self.current.as_ref().map_or(idle, |current| current.description.as_str());
                 if health::failure(situation).as_ref() == Some(&missing) {
                     self.fail(format!("{after}: {missing}"));
                 } else if situation.now.since(self.since) >= LIMIT {
@@ -354,17 +354,17 @@ impl Proof {
             }
         }
         self.boots = boots;
-        let Some(Current { test, words, active: before, began, .. }) = self.current.take() else { return Ok(()) };
+        let Some(Current { test, description, active: before, began, .. }) = self.current.take() else { return Ok(()) };
         let is_moved = active != before;
         if test.moves() && !is_moved {
-            self.fail(format!("{words}: the service did not start on another node"));
+            self.fail(format!("{description}: the service did not start on another node"));
             return Ok(());
         }
         if is_moved && !test.moves() {
-            self.warn(format!("{words}: the service moved to {}", spec.nodes[active].name));
+            self.warn(format!("{description}: the service moved to {}", spec.nodes[active].name));
         }
         if restarts > usize::from(test != Test::Move) {
-            self.warn(format!("{words}: a node restarted that should not"));
+            self.warn(format!("{description}: a node restarted that should not"));
         }
         let pause = core::mem::take(&mut self.records.pause);
         // While the links are cut, the other node reports the service as lost, although it runs. An unmount ends the writer.
@@ -372,7 +372,7 @@ impl Proof {
         let has_stayed = test == Test::Links && !is_moved && !restarted[active];
         let has_run = |down: &Downtime| has_stayed && (is_same_writer || down.least().is_zero());
         let down = stopwatch.down_since(began, now).filter(|down| !has_run(down));
-        self.passed.push(Passed { words, down, pause, test });
+        self.passed.push(Passed { words: description, down, pause, test });
         Ok(())
     }
 
@@ -389,24 +389,24 @@ impl Proof {
                 return None;
             }
             let target = test.target(&self.spec, self.volume(), active);
-            let mut words = test.words(&self.spec, self.volume(), target);
+            let mut description = test.description(&self.spec, self.volume(), target);
             // The downtime of other services on the target is part of the result.
             let others =
                 self.spec.volumes.iter().filter(|other| test != Test::Move && other.name != self.volume().name);
             for other in others.filter(|other| health::active(&self.spec, &other.name, situation) == Some(target)) {
-                words = format!("{words}, with the service of {}", other.name);
+                description = format!("{description}, with the service of {}", other.name);
             }
             let order = match self.order(test, target, situation, active) {
                 Ok(order) => order,
                 Err(why) => {
-                    self.warn(format!("not tested: {words}: {why}"));
+                    self.warn(format!("not tested: {description}: {why}"));
                     continue;
                 }
             };
             let on = matches!(test, Test::Power(_)).then(|| steps::power_on(&self.spec, &self.facts, target));
             self.on = on.flatten().map(Box::new);
             let began = situation.now;
-            self.current = Some(Current { test, words, target, active, began, has_acted: false });
+            self.current = Some(Current { test, description, target, active, began, has_acted: false });
             self.records.pause = Duration::ZERO;
             self.stage = Stage::Busy;
             return Some(order);
@@ -450,7 +450,7 @@ impl Proof {
 
     /// The running test, since when hatui waits for a healthy cluster, and what is missing for that.
     pub fn progress(&self) -> (&str, Stamp, &str) {
-        (self.current.as_ref().map_or("", |current| current.words.as_str()), self.since, &self.missing)
+        (self.current.as_ref().map_or("", |current| current.description.as_str()), self.since, &self.missing)
     }
 
     /// The passed tests, in order.

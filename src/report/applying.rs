@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::fmt::Write as _;
 
-use super::provision::own_words;
+use super::provision::short_description;
 use crate::app::cut;
 use crate::app::units::whole;
 use crate::model::Text;
@@ -21,7 +21,8 @@ pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> V
         let mut line = format!("{:column$}  ", place.name(spec));
         if let Some(current) = running.iter().find(|current| current.step.place == place) {
             let (took, usual) = (now.since(current.since).as_secs(), current.step.lasts.as_secs().max(1));
-            let _ = write!(line, "{}: {} of about {}", own_words(spec, current.step), whole(took), whole(usual));
+            let _ =
+                write!(line, "{}: {} of about {}", short_description(spec, current.step), whole(took), whole(usual));
             if !current.line.is_empty() {
                 let _ = write!(line, "  {}", Text::from_bytes(current.line));
             }

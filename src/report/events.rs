@@ -29,7 +29,7 @@ pub fn events(app: &App, from: usize, json: bool, ascii: bool) -> String {
     let (log, offset) = (cluster.log(), app.utc_offset_s());
     let context = Context { cluster, now: app.now(), utc_offset_s: offset, filter: "" };
     let told = |happening: &Happening| {
-        let Happening { at, subject, words, severity, from_history, .. } = happening;
+        let Happening { at, subject, words: description, severity, from_history, .. } = happening;
         if json {
             let node = context.called(&happening.source);
             let told = Told {
@@ -37,14 +37,14 @@ pub fn events(app: &App, from: usize, json: bool, ascii: bool) -> String {
                 at: rfc3339(*at),
                 severity: *severity,
                 subject,
-                event: words,
+                event: description,
                 node,
                 from_history: *from_history,
             };
             return serde_json::to_string(&told).unwrap_or_default();
         }
         let when = format!("{} {} {}", date(*at, offset), time(*at, offset), zone(offset));
-        format!("{when}  {:8}  {subject} {words}{}", severity.word(), reporter(&context, happening))
+        format!("{when}  {:8}  {subject} {description}{}", severity.word(), reporter(&context, happening))
     };
     let numbers = log.numbers();
     let new = (from.max(numbers.start)..numbers.end).filter_map(|number| log.get(number));

@@ -13,7 +13,7 @@ pub struct Failed<'a> {
 impl<'a> Failed<'a> {
     /// What failed, the cause and the fix; empty texts become `null`.
     pub fn of(what: &'a str, why: &'a str, helps: &'a str) -> Self {
-        let some = |words: &'a str| (!words.is_empty()).then_some(words);
+        let some = |text: &'a str| (!text.is_empty()).then_some(text);
         Self { what, why: some(why), helps: some(helps) }
     }
 }

@@ -13,12 +13,12 @@ const LONGEST: usize = 200;
 /// The longest cluster name and the longest list of services, in characters.
 const NAME: usize = 30;
 
-/// `words`, shortened with `…` to at most `most` characters.
-fn cut(words: &str, most: usize) -> String {
-    if words.chars().count() <= most {
-        return words.to_owned();
+/// `text`, shortened with `…` to at most `most` characters.
+fn cut(text: &str, most: usize) -> String {
+    if text.chars().count() <= most {
+        return text.to_owned();
     }
-    words.chars().take(most.saturating_sub(1)).chain(['…']).collect()
+    text.chars().take(most.saturating_sub(1)).chain(['…']).collect()
 }
 
 /// The line about the cluster, called `title`: verdict, worst finding, nodes, quorum, services and time.

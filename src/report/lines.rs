@@ -7,11 +7,11 @@ use crate::app::ascii::to_ascii;
 pub(super) fn plain(lines: impl IntoIterator<Item = Line>, ascii: bool) -> String {
     let mut text = String::new();
     for line in lines {
-        let words = line.words();
+        let content = line.text();
         if ascii {
-            text.extend(words.trim_end().chars().map(to_ascii));
+            text.extend(content.trim_end().chars().map(to_ascii));
         } else {
-            text.push_str(words.trim_end());
+            text.push_str(content.trim_end());
         }
         text.push('\n');
     }

@@ -104,7 +104,7 @@ pub fn plan_json(app: &App, error: Option<Failed<'_>>) -> String {
         "preview": preview,
         "undo": plan.and_then(|plan| match &plan.undo {
             Undo::By(intent) => Some(intent.title()),
-            Undo::Words(words) => Some(words.clone()),
+            Undo::Words(description) => Some(description.clone()),
             Undo::No(_) => None,
         }),
         "verdict": match stage {
@@ -122,7 +122,7 @@ fn remark(remark: &Remark) -> Value {
 
 fn command(plan: &Plan, step: &Step) -> Value {
     let node = if let At::Node(node) = &step.at { node } else { &plan.asked.1 };
-    json!({ "words": step.words, "node": node, "argv": step.argv.words() })
+    json!({ "words": step.words, "node": node, "argv": step.argv.as_slice() })
 }
 
 /// The current action as text of at most `width` columns. Commands are not wrapped.

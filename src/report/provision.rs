@@ -66,7 +66,7 @@ pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -
             }
             for step in steps {
                 let tone = if let Job::Erase(blank, _) = &step.job { erased(blank).0 } else { Tone::Plain };
-                put(&mut lines, tone, &format!("    {}", own_words(spec, step)));
+                put(&mut lines, tone, &format!("    {}", short_description(spec, step)));
                 for (tone, text) in job_lines(spec, facts, step) {
                     if details || tone != Tone::Dim {
                         put(&mut lines, tone, &format!("      {text}"));
@@ -117,7 +117,7 @@ pub fn checks_text(checks: &[Check]) -> String {
 }
 
 fn text(lines: &[Line]) -> String {
-    lines.iter().map(|line| line.words() + "\n").collect()
+    lines.iter().map(|line| line.text() + "\n").collect()
 }
 
 /// A text without what could control the terminal.
@@ -153,8 +153,8 @@ pub fn check_lines(checks: &[Check]) -> Vec<Line> {
 }
 
 /// The description of a step without the name of its machine.
-pub(super) fn own_words<'a>(spec: &Spec, step: &'a Step) -> &'a str {
-    let own = step.words.strip_prefix(step.place.name(spec)).and_then(|words| words.strip_prefix(": "));
+pub(super) fn short_description<'a>(spec: &Spec, step: &'a Step) -> &'a str {
+    let own = step.words.strip_prefix(step.place.name(spec)).and_then(|rest| rest.strip_prefix(": "));
     own.unwrap_or(&step.words)
 }
 
@@ -306,10 +306,10 @@ pub fn provision_error_json(failed: Failed<'_>) -> String {
 fn job(spec: &Spec, facts: &Facts, step: &Step) -> Value {
     let input = if let Input::Text(text) = step.job.input() { Some(text) } else { None };
     match &step.job {
-        Job::Run(argv, _) => json!({ "kind": "run", "argv": argv.words(), "input": input }),
+        Job::Run(argv, _) => json!({ "kind": "run", "argv": argv.as_slice(), "input": input }),
         Job::Erase(disk, argv) => json!({
             "kind": "erase",
-            "argv": argv.words(),
+            "argv": argv.as_slice(),
             "disk": disk.path,
             "bytes": disk.size,
             "serial": disk.serial,
@@ -329,11 +329,11 @@ fn job(spec: &Spec, facts: &Facts, step: &Step) -> Value {
         Job::Fetch { from, argv, path, mode } => json!({
             "kind": "fetch",
             "from": from.name(spec),
-            "argv": argv.words(),
+            "argv": argv.as_slice(),
             "path": path,
             "mode": format!("{mode:04o}"),
         }),
-        Job::Await(limit, argv) => json!({ "kind": "await", "argv": argv.words(), "limit_ms": millis(*limit) }),
+        Job::Await(limit, argv) => json!({ "kind": "await", "argv": argv.as_slice(), "limit_ms": millis(*limit) }),
         Job::Connect => json!({ "kind": "connect" }),
     }
 }

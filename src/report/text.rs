@@ -47,7 +47,7 @@ pub fn text(cluster: &Cluster, title: Option<&str>, now: Stamp, options: &TextOp
 
 /// A table row without colours.
 fn row<const N: usize>(cells: [&str; N]) -> Vec<(Tone, String)> {
-    cells.map(|words| (Tone::Plain, words.to_owned())).into()
+    cells.map(|cell| (Tone::Plain, cell.to_owned())).into()
 }
 
 fn head(context: &Context<'_>, title: Option<&str>, options: &TextOptions, sheet: &mut Sheet) {
@@ -149,9 +149,9 @@ fn resources(context: &Context<'_>, sheet: &mut Sheet) {
     for failure in &status.failures {
         let task = failure.task.as_deref().unwrap_or("an operation");
         let code = failure.code.map_or_else(|| "code unknown".to_owned(), |code| format!("code {code}"));
-        let words = [&failure.code_words, &failure.status, &failure.reason];
-        let words = units::joined(words.into_iter().flatten().filter(|word| !word.is_empty()), ", ");
-        let line = format!("{} on {}: {task} failed, {code}: {words}", failure.resource, failure.node);
+        let details = [&failure.code_words, &failure.status, &failure.reason];
+        let details = units::joined(details.into_iter().flatten().filter(|word| !word.is_empty()), ", ");
+        let line = format!("{} on {}: {task} failed, {code}: {details}", failure.resource, failure.node);
         sheet.item(2, Line::plain(line));
     }
 }
@@ -283,9 +283,9 @@ fn missing_data(context: &Context<'_>, sheet: &mut Sheet) {
     let mut lines = Vec::new();
     for row in &context.cluster.picture().nodes {
         if !row.sight.is_fresh() {
-            let (_, words, help) = say::sight(&row.sight, context.now, context.utc_offset_s);
+            let (_, description, help) = say::sight(&row.sight, context.now, context.utc_offset_s);
             let help = help.map_or_else(String::new, |help| format!("; fix: {help}"));
-            lines.push(format!("{}: {words}{help}", row.name));
+            lines.push(format!("{}: {description}{help}", row.name));
         }
     }
     for (key, view) in context.cluster.views() {

@@ -16,7 +16,7 @@ fn on_node(place: &Place) -> Value {
         json!({
             "kind": reason.kind(),
             "resource": reason.resource,
-            "words": reason.words(),
+            "words": reason.description(),
             "keeps_away": !reason.cause.is_preference(),
             "constraint": reason.constraint(),
             "left_by": reason.origin(),

@@ -130,7 +130,7 @@ impl Crew {
         let (argv, lane, nonce) = match job {
             Job::Ask(argv) => (tool_argv(&argv, sudo), asks, None),
             Job::Change(argv) => (tool_argv(&argv, sudo), Lane::Action, None),
-            Job::Preview(words) => (preview_argv(PROGRAM, &own, sudo, &words), asks, Some(own)),
+            Job::Preview(args) => (preview_argv(PROGRAM, &own, sudo, &args), asks, Some(own)),
             Job::Logs => (logs_argv(&own), asks, Some(own)),
             Job::Copies(name) => (copies_argv(&own, sudo, &name), asks, Some(own)),
             Job::Files(volumes) => (files_argv(&own, &volumes), asks, Some(own)),

@@ -17,8 +17,8 @@ pub fn perform(effect: Effect, crew: &mut Crew, state: &State) -> Result<Option<
         }
         Effect::Watch(node) => {
             let watched = crew.watch(&node);
-            let words = "no connection settings for this node: add it with --node";
-            (!watched).then(|| Event::Failed(Text::new(words)))
+            let message = "no connection settings for this node: add it with --node";
+            (!watched).then(|| Event::Failed(Text::new(message)))
         }
         Effect::Dismiss(node, _) => {
             crew.dismiss(&node);
@@ -41,9 +41,9 @@ pub fn perform(effect: Effect, crew: &mut Crew, state: &State) -> Result<Option<
 /// Writes a line without waiting for it. A failure is sent to the app.
 fn keep(crew: &Crew, line: Written) -> Option<Event> {
     crew.tell(async move {
-        let words = line.wait().await.err()?;
-        log::error!("{words}");
-        Some(Event::Failed(Text::from(words)))
+        let message = line.wait().await.err()?;
+        log::error!("{message}");
+        Some(Event::Failed(Text::from(message)))
     });
     None
 }

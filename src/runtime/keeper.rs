@@ -223,8 +223,8 @@ impl Feeds<'_> {
                 }
                 () = sleep_until(next.min(silent)) => {
                     if instant() >= silent && self.running.values().any(|running| running.process.is_some()) {
-                        let words = format!("closed after {} s without data", STREAM_DEADLINE.as_secs());
-                        return Ended::Failed(connection_trouble(self.watched.key.as_str(), &words));
+                        let message = format!("closed after {} s without data", STREAM_DEADLINE.as_secs());
+                        return Ended::Failed(connection_trouble(self.watched.key.as_str(), &message));
                     }
                 }
             }
@@ -250,8 +250,8 @@ impl Feeds<'_> {
         let argv = watch_argv(feed, &parsed, self.watched.options);
         let node = self.watched.key.clone();
         self.send(Event::FeedStarted { node: node.clone(), feed, nonce }).await?;
-        let words = Text::from(format!("sh -c '…' hatui-watch {feed}"));
-        self.send(Event::Logged(CommandLine { node, words, ended: None })).await?;
+        let command = Text::from(format!("sh -c '…' hatui-watch {feed}"));
+        self.send(Event::Logged(CommandLine { node, words: command, ended: None })).await?;
         let started = timeout(Duration::from_secs(10), self.connection.start(&argv, Lane::Stream)).await;
         let now = instant();
         match started {
@@ -316,11 +316,11 @@ impl Feeds<'_> {
             running.start_at = now + pause(running.failures + 1, self.watched.jitter(running.failures));
         }
         let lost = exit == Exit::Lost || matches!(exit, Exit::NotStarted(_));
-        let words = exit.to_string();
-        log::info!("{node}: {feed} ended: {words}");
+        let message = exit.to_string();
+        log::info!("{node}: {feed} ended: {message}");
         self.send(Event::FeedEnded { node, feed, exit }).await?;
         if lost && self.running.values().all(|running| running.process.is_none()) {
-            return Err(Ended::Failed(connection_trouble(self.watched.key.as_str(), &words)));
+            return Err(Ended::Failed(connection_trouble(self.watched.key.as_str(), &message)));
         }
         Ok(())
     }

@@ -52,8 +52,8 @@ pub async fn run(mut session: Session) -> io::Result<()> {
     let mut guard = Guard::take(session.mouse)?;
     let outcome = event_loop(&mut session, &mut guard).await;
     drop(guard);
-    for words in session.app.parting() {
-        let _ = writeln!(io::stderr(), "hatui: {words}");
+    for message in session.app.parting() {
+        let _ = writeln!(io::stderr(), "hatui: {message}");
     }
     session.crew.stop(session.seen).await;
     session.state.finish().await;

@@ -218,8 +218,8 @@ pub(crate) fn prepare_ssh(
     let what = "cannot create the directory for ssh control sockets";
     let hint = "check the permissions of $XDG_RUNTIME_DIR and /tmp";
     if let Some(path) = config.filter(|path| !path.is_file()) {
-        let words = format!("no such ssh configuration: {}", path.display());
-        return Err(UserError::usage(words, "check --ssh-config, or `ssh-config` in the clusters file"));
+        let message = format!("no such ssh configuration: {}", path.display());
+        return Err(UserError::usage(message, "check --ssh-config, or `ssh-config` in the clusters file"));
     }
     let config = match config {
         Some(config) => std::path::absolute(config).ok(),
@@ -306,9 +306,9 @@ fn found(name: &str, list: &str) -> Option<Vec<Named>> {
 fn members(list: &str) -> Vec<String> {
     list.lines()
         .filter_map(|line| {
-            let mut words = line.split_whitespace();
-            words.next()?.parse::<u32>().ok().filter(|number| *number > 0)?;
-            words.next().filter(|name| *name != "(null)").map(str::to_owned)
+            let mut tokens = line.split_whitespace();
+            tokens.next()?.parse::<u32>().ok().filter(|number| *number > 0)?;
+            tokens.next().filter(|name| *name != "(null)").map(str::to_owned)
         })
         .collect()
 }

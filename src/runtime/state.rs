@@ -170,7 +170,7 @@ impl State {
             host: &self.host,
             cluster: &audit.cluster,
             node: audit.node.as_str(),
-            argv: audit.argv.words(),
+            argv: audit.argv.as_slice(),
             exit: &audit.exit.as_ref().map_or_else(|| "unknown: hatui ended first".to_owned(), ToString::to_string),
             stderr: audit.stderr.as_str(),
             ms: audit.took.as_millis(),

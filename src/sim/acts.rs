@@ -13,26 +13,26 @@ use crate::wire::{Argv, Exit, Output, RunId};
 impl World {
     /// Runs a command on a node. `None`: the command ends later, when the event that it waits for occurs.
     pub(super) fn act(&mut self, id: RunId, node: Ix, argv: &Argv) -> Option<Answer> {
-        let (program, words) = bare(argv);
+        let (program, args) = bare(argv);
         let acted = match program {
-            "crm_resource" if has(&words, &["--cleanup", "-C", "--refresh", "-R"]) => Some(self.clean_up(node, &words)),
-            "crm_resource" if has(&words, &["--wait"]) => Some(Answer::text("", 2000)),
-            "bash" if has(&words, &["hatui-proof"]) => {
+            "crm_resource" if has(&args, &["--cleanup", "-C", "--refresh", "-R"]) => Some(self.clean_up(node, &args)),
+            "crm_resource" if has(&args, &["--wait"]) => Some(Answer::text("", 2000)),
+            "bash" if has(&args, &["hatui-proof"]) => {
                 self.write_record(id, 0);
                 return None;
             }
-            "cibadmin" | "crm_standby" | "crm_attribute" | "crm_resource" => self.configure(node, program, &words),
-            "stonith_admin" if words.first() == Some(&"--query") => {
+            "cibadmin" | "crm_standby" | "crm_attribute" | "crm_resource" => self.configure(node, program, &args),
+            "stonith_admin" if args.first() == Some(&"--query") => {
                 let is_broken =
-                    self.fence_broken.iter().any(|target| self.device_of(*target).as_deref() == words.last().copied());
+                    self.fence_broken.iter().any(|target| self.device_of(*target).as_deref() == args.last().copied());
                 return Some(Answer::error("", u8::from(is_broken), 400));
             }
-            "stonith_admin" => return self.asked_to_fence(id, node, &words),
-            "drbdadm" => self.drbdadm(node, &words),
+            "stonith_admin" => return self.asked_to_fence(id, node, &args),
+            "drbdadm" => self.drbdadm(node, &args),
             _ => None,
         };
         // All other commands are queries.
-        Some(acted.unwrap_or_else(|| answers::answer(self, node, program, &words)))
+        Some(acted.unwrap_or_else(|| answers::answer(self, node, program, &args)))
     }
 
     /// The writer of a failover test: adds `more` records to the first volume, and prints the last one.
@@ -51,11 +51,11 @@ impl World {
     }
 
     /// Changes the configuration; `None`: it is another command.
-    fn configure(&mut self, node: Ix, program: &str, words: &[&str]) -> Option<Answer> {
+    fn configure(&mut self, node: Ix, program: &str, args: &[&str]) -> Option<Answer> {
         let side = answers::pacemaker(self, node);
         let connected = side.is_some();
         let mut copy = side.map_or_else(Element::default, |side| cib::document(self, side));
-        let edited = edit(&mut copy, program, words)?;
+        let edited = edit(&mut copy, program, args)?;
         let client = if program == "crm_standby" { "crm_attribute" } else { program };
         if !connected {
             let tool = if client == "cibadmin" { String::new() } else { format!("{client}: ") };
@@ -78,14 +78,14 @@ impl World {
     }
 
     /// `crm_resource --cleanup` and `--refresh`: removes failures, and probes the resources again.
-    fn clean_up(&mut self, node: Ix, words: &[&str]) -> Answer {
+    fn clean_up(&mut self, node: Ix, args: &[&str]) -> Answer {
         let Some(side) = answers::pacemaker(self, node) else {
             let err = "crm_resource: Could not connect to the CIB: Transport endpoint is not connected\n\
                        Error performing operation: Not connected\n";
             return Answer::error(err, 102, 20);
         };
-        let all = has(words, &["--refresh", "-R"]);
-        let (rsc, at) = (value(words, &["-r", "--resource"]), value(words, &["-N", "--node"]));
+        let all = has(args, &["--refresh", "-R"]);
+        let (rsc, at) = (value(args, &["-r", "--resource"]), value(args, &["-N", "--node"]));
         let named = |(top, member): &(&Element, &Element)| rsc.is_none_or(|rsc| rsc == member.id() || rsc == top.id());
         let members = side.configuration.primitives().filter(named).map(|(_, member)| member.id().to_owned());
         let members: Vec<String> = members.collect();
@@ -145,9 +145,9 @@ impl World {
     }
 
     /// Runs `stonith_admin`. The command ends when the fencing does.
-    fn asked_to_fence(&mut self, id: RunId, node: Ix, words: &[&str]) -> Option<Answer> {
+    fn asked_to_fence(&mut self, id: RunId, node: Ix, args: &[&str]) -> Option<Answer> {
         let actions = [("--reboot", "reboot"), ("--fence", "off"), ("--unfence", "on"), ("--confirm", "confirm")];
-        let asked = actions.iter().find_map(|(option, action)| Some((value(words, &[*option])?, *action)));
+        let asked = actions.iter().find_map(|(option, action)| Some((value(args, &[*option])?, *action)));
         let (name, action) = asked.unwrap_or_default();
         let refuse =
             |why: &str, code| Some(Answer::error(format!("stonith_admin: Couldn't fence {name}: {why}\n"), code, 30));

@@ -55,7 +55,7 @@ fn the_promoted_role_moves_and_what_depends_on_it_follows() {
 fn what_the_preview_tells_is_what_happens() {
     let ban = "<rsc_location id=\"cli-ban-db-clone-on-ha-node-2\" rsc=\"db-clone\" role=\"Promoted\" node=\"ha-node-2\" \
                score=\"-INFINITY\"/>";
-    for (scenario, words, on_copy) in [
+    for (scenario, args, on_copy) in [
         (
             "two-nodes",
             vec!["crm_standby", "-N", "ha-node-1", "-v", "on"],
@@ -89,11 +89,11 @@ fn what_the_preview_tells_is_what_happens() {
         let foretold = foretold.unwrap().split("</resources>").next().unwrap().to_owned();
         let before = bench.ask("ha-node-2", &["cibadmin", "-Q", "-n"]).0;
         assert!(before.contains("epoch=\"24\""), "the preview changed the cluster: {before}");
-        bench.ask("ha-node-2", &words);
+        bench.ask("ha-node-2", &args);
         bench.wait(40_000);
         let (text, _) = bench.ask("ha-node-2", &["crm_mon", "-1", "--output-as=xml", "-r"]);
         let real = text.split("<resources>").nth(1).unwrap().split("</resources>").next().unwrap();
-        assert_eq!(placed(real), placed(&foretold), "{words:?}");
+        assert_eq!(placed(real), placed(&foretold), "{args:?}");
     }
 }
 

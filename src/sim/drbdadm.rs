@@ -12,7 +12,7 @@ const NO_GOOD_DATA: Refusal = ("(-2) Need access to UpToDate data", 17);
 
 impl World {
     /// Runs `drbdadm VERB RESOURCE`; `None`: it is a query.
-    pub(super) fn drbdadm(&mut self, node: Ix, words: &[&str]) -> Option<Answer> {
+    pub(super) fn drbdadm(&mut self, node: Ix, args: &[&str]) -> Option<Answer> {
         let verbs = [
             "connect",
             "disconnect",
@@ -25,21 +25,21 @@ impl World {
             "attach",
             "resize",
         ];
-        let verb = words.iter().copied().find(|word| verbs.contains(word))?;
-        let name = words.iter().copied().rfind(|word| !word.starts_with('-') && *word != verb)?;
+        let verb = args.iter().copied().find(|word| verbs.contains(word))?;
+        let name = args.iter().copied().rfind(|word| !word.starts_with('-') && *word != verb)?;
         let found = self.disk_named(name).and_then(|index| Some((index, self.disks[index].end(node)?)));
         let Some((index, end)) = found else {
             return Some(Answer::error(format!("'{name}' not defined in your config (for this host).\n"), 1, 8));
         };
-        if words.iter().any(|word| matches!(*word, "-d" | "--dry-run")) {
-            let discards = if words.contains(&"--discard-my-data") { " --discard-my-data" } else { "" };
+        if args.iter().any(|word| matches!(*word, "-d" | "--dry-run")) {
+            let discards = if args.contains(&"--discard-my-data") { " --discard-my-data" } else { "" };
             let out = self.dry_run(index, end, verb, name);
             return Some(Answer::text(format!("{}{discards}\n", out.trim_end()), 8));
         }
         self.disk(index);
         let refusal = match verb {
             "connect" => {
-                self.connect(index, end, words.contains(&"--discard-my-data"));
+                self.connect(index, end, args.contains(&"--discard-my-data"));
                 None
             }
             "disconnect" => {

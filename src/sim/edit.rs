@@ -26,46 +26,46 @@ impl Edited {
 }
 
 /// The argument after one of these options.
-pub(super) fn value<'a>(words: &[&'a str], options: &[&str]) -> Option<&'a str> {
-    let place = words.iter().position(|word| options.contains(word))?;
-    words.get(place + 1).copied()
+pub(super) fn value<'a>(args: &[&'a str], options: &[&str]) -> Option<&'a str> {
+    let place = args.iter().position(|word| options.contains(word))?;
+    args.get(place + 1).copied()
 }
 
-pub(super) fn has(words: &[&str], options: &[&str]) -> bool {
-    words.iter().any(|word| options.contains(word))
+pub(super) fn has(args: &[&str], options: &[&str]) -> bool {
+    args.iter().any(|word| options.contains(word))
 }
 
 /// Runs a command on a CIB; `None`: it does not change the configuration.
-pub(super) fn edit(cib: &mut Element, program: &str, words: &[&str]) -> Option<Edited> {
+pub(super) fn edit(cib: &mut Element, program: &str, args: &[&str]) -> Option<Edited> {
     let before = cib.clone();
     let edited = match program {
-        "cibadmin" if has(words, &["--create", "-C"]) => create(cib, value(words, &["--xml-text", "-X"])?),
-        "cibadmin" if has(words, &["--replace", "-R"]) => replace(cib, value(words, &["--xml-text", "-X"])?),
-        "cibadmin" if has(words, &["--delete", "-D"]) => delete(cib, value(words, &["--xml-text", "-X"])?),
+        "cibadmin" if has(args, &["--create", "-C"]) => create(cib, value(args, &["--xml-text", "-X"])?),
+        "cibadmin" if has(args, &["--replace", "-R"]) => replace(cib, value(args, &["--xml-text", "-X"])?),
+        "cibadmin" if has(args, &["--delete", "-D"]) => delete(cib, value(args, &["--xml-text", "-X"])?),
         "crm_standby" => {
-            let node = value(words, &["-N", "--node"])?;
-            node_attribute(cib, node, "standby", value(words, &["-v", "--update"]))
+            let node = value(args, &["-N", "--node"])?;
+            node_attribute(cib, node, "standby", value(args, &["-v", "--update"]))
         }
         "crm_attribute" => {
-            let name = value(words, &["-n", "--name"])?;
-            let set = value(words, &["-v", "--update"]);
-            match value(words, &["-N", "--node"]) {
+            let name = value(args, &["-n", "--name"])?;
+            let set = value(args, &["-v", "--update"]);
+            match value(args, &["-N", "--node"]) {
                 Some(node) => node_attribute(cib, node, name, set),
-                None if value(words, &["-t", "--type"]) == Some("crm_config") => option(cib, name, set),
+                None if value(args, &["-t", "--type"]) == Some("crm_config") => option(cib, name, set),
                 None => return None,
             }
         }
-        "crm_resource" if has(words, &["--meta", "-m"]) => {
-            let rsc = value(words, &["-r", "--resource"])?;
-            match (value(words, &["-p", "--set-parameter"]), value(words, &["-d", "--delete-parameter"])) {
-                (Some(name), _) => set_meta(cib, rsc, name, value(words, &["-v", "--parameter-value"])?),
+        "crm_resource" if has(args, &["--meta", "-m"]) => {
+            let rsc = value(args, &["-r", "--resource"])?;
+            match (value(args, &["-p", "--set-parameter"]), value(args, &["-d", "--delete-parameter"])) {
+                (Some(name), _) => set_meta(cib, rsc, name, value(args, &["-v", "--parameter-value"])?),
                 (None, Some(name)) => delete_meta(cib, rsc, name),
                 (None, None) => return None,
             }
         }
-        "crm_resource" if has(words, &["--ban", "-B"]) => {
-            let promoted = has(words, &["--promoted", "--master"]);
-            ban(cib, value(words, &["-r", "--resource"])?, value(words, &["-N", "--node"])?, promoted)
+        "crm_resource" if has(args, &["--ban", "-B"]) => {
+            let promoted = has(args, &["--promoted", "--master"]);
+            ban(cib, value(args, &["-r", "--resource"])?, value(args, &["-N", "--node"])?, promoted)
         }
         _ => return None,
     };

@@ -128,8 +128,8 @@ impl World {
     /// The faults and repairs that are possible now.
     pub(super) fn offers(&self) -> Vec<FaultOffer> {
         let mut offers = Vec::new();
-        let mut offer = |key: char, repairs: bool, words: String, what: What| {
-            offers.push(FaultOffer { key, words, fault: Fault { what, repairs } });
+        let mut offer = |key: char, repairs: bool, label: String, what: What| {
+            offers.push(FaultOffer { key, words: label, fault: Fault { what, repairs } });
         };
         let first = |wanted: fn(&Machine) -> bool| {
             let place = self.machines.iter().position(wanted);

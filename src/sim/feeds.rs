@@ -28,11 +28,11 @@ fn lasting(payload: &[u8]) -> Vec<u8> {
 impl Watch {
     /// The watcher that a command starts; `None` if it is another command.
     pub(super) fn from_argv(argv: &Argv, now: Stamp) -> Option<Self> {
-        let mut words = argv.words().iter().skip_while(|word| *word != "hatui-watch").skip(1);
-        let (nonce, feed) = (words.next()?.clone(), words.next()?);
+        let mut args = argv.as_slice().iter().skip_while(|word| *word != "hatui-watch").skip(1);
+        let (nonce, feed) = (args.next()?.clone(), args.next()?);
         let feeds = [Feed::Pacemaker, Feed::Corosync, Feed::Drbd];
         let feed = feeds.into_iter().find(|known| known.word() == feed)?;
-        let headers_only = words.nth(1).is_some_and(|pace| pace == "header");
+        let headers_only = args.nth(1).is_some_and(|pace| pace == "header");
         Some(Self { nonce, feed, headers_only, heard: now, ready: now + GREETED, ..Self::default() })
     }
 
@@ -47,8 +47,8 @@ impl Watch {
 
     /// A frame with the output of a tool, if it changed. A tool that fails without output is reported as
     /// `fail`, once, and as `ok` when it works again.
-    fn report(&mut self, (world, node): (&World, Ix), kind: &'static str, tool: &str, words: &[&str]) -> Vec<u8> {
-        let answer = answers::answer(world, node, tool, words);
+    fn report(&mut self, (world, node): (&World, Ix), kind: &'static str, tool: &str, args: &[&str]) -> Vec<u8> {
+        let answer = answers::answer(world, node, tool, args);
         if answer.code != 0 && answer.out.is_empty() {
             self.sent.remove(kind);
             if self.failing.insert(kind, answer.code) == Some(answer.code) {
@@ -79,8 +79,8 @@ impl Watch {
         }
         let mut text = self.report(here, "cib", "cibadmin", &["-Q", "-n"]);
         if !self.headers_only {
-            let words = ["-1", "--output-as=xml", "-r", "-R", "--fence-history=3"];
-            text.extend(self.report(here, "document", "crm_mon", &words));
+            let args = ["-1", "--output-as=xml", "-r", "-R", "--fence-history=3"];
+            text.extend(self.report(here, "document", "crm_mon", &args));
         }
         let epoch = Some((machine.side, epoch));
         if core::mem::replace(&mut self.epoch, epoch) != epoch {

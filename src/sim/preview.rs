@@ -41,20 +41,20 @@ fn cut(text: &str) -> &str {
 }
 
 /// Removes COUNT and that many arguments from the front, and returns the arguments.
-fn counted<'a>(words: &mut &'a [String]) -> Option<&'a [String]> {
-    let (count, rest) = words.split_first()?;
+fn counted<'a>(args: &mut &'a [String]) -> Option<&'a [String]> {
+    let (count, rest) = args.split_first()?;
     let count: usize = count.parse().ok()?;
     let taken = rest.get(..count)?;
-    *words = rest.get(count..)?;
+    *args = rest.get(count..)?;
     Some(taken)
 }
 
 impl World {
     /// Starts the preview program. Returns `false` for any other command.
     pub(super) fn preview(&mut self, id: RunId, node: Ix, argv: &Argv) -> bool {
-        let words = argv.words();
-        let Some(place) = words.iter().position(|word| word == "hatui-preview") else { return false };
-        let rest = words.get(place + 1..).unwrap_or(&[]);
+        let args = argv.as_slice();
+        let Some(place) = args.iter().position(|word| word == "hatui-preview") else { return false };
+        let rest = args.get(place + 1..).unwrap_or(&[]);
         let (Some(nonce), Some(items)) = (rest.first(), rest.get(2..)) else { return false };
         let mut talk = Talk { nonce: nonce.clone(), said: Vec::new() };
         let refused = self.talk(node, items, &mut talk).is_none();
@@ -74,9 +74,9 @@ impl World {
     fn talk(&self, node: Ix, items: &[String], talk: &mut Talk) -> Option<()> {
         talk.say(BEGUN_MS, &format!("hello v=1 node={}", self.name(node)));
         let Some(side) = answers::pacemaker(self, node) else {
-            let words = "Could not connect to the CIB: Transport endpoint is not connected\n\
+            let args = "Could not connect to the CIB: Transport endpoint is not connected\n\
                          Init failed, could not perform requested operations\n";
-            talk.frame(TOOL_MS, "cib rc=102", words);
+            talk.frame(TOOL_MS, "cib rc=102", args);
             talk.say(0, "bye why=failed");
             return Some(());
         };
@@ -85,23 +85,23 @@ impl World {
         talk.frame(TOOL_MS, "cib rc=0", &header.to_string());
         talk.frame(2, "skeleton", &skeleton(&copy));
         let (mut rest, mut number) = (items, 0);
-        while let Some((item, words)) = rest.split_first() {
+        while let Some((item, args)) = rest.split_first() {
             number += 1;
-            rest = words;
+            rest = args;
             let failed = match item.as_str() {
                 "try" => {
-                    let words = counted(&mut rest)?;
-                    let (program, words) = words.split_first()?;
+                    let args = counted(&mut rest)?;
+                    let (program, args) = args.split_first()?;
                     if program != "cibadmin" {
                         return None;
                     }
-                    let words: Vec<&str> = words.iter().map(String::as_str).collect();
-                    tried(&mut copy, program, &words, number, talk)
+                    let args: Vec<&str> = args.iter().map(String::as_str).collect();
+                    tried(&mut copy, program, &args, number, talk)
                 }
                 "set" | "unset" => {
-                    let (words, left) = rest.split_at_checked(if item == "set" { 4 } else { 3 })?;
+                    let (args, left) = rest.split_at_checked(if item == "set" { 4 } else { 3 })?;
                     rest = left;
-                    attribute(&mut copy, words, number, talk)?
+                    attribute(&mut copy, args, number, talk)?
                 }
                 "forget" | "lose" => {
                     let ([rsc, node], left) = rest.split_first_chunk::<2>()?;
@@ -123,9 +123,9 @@ impl World {
         Some(())
     }
 
-    fn planned(&self, copy: &mut Element, words: &[String], number: usize, talk: &mut Talk) -> bool {
-        let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        match policy::simulate(&copy.to_string(), &words, true, self.now.secs()) {
+    fn planned(&self, copy: &mut Element, args: &[String], number: usize, talk: &mut Talk) -> bool {
+        let args: Vec<&str> = args.iter().map(String::as_str).collect();
+        match policy::simulate(&copy.to_string(), &args, true, self.now.secs()) {
             Ok(simulated) if simulated.code == 0 => {
                 talk.frame(SIMULATION_MS, &format!("plan n={number} how=simulate rc=0"), &simulated.out);
                 if let Some(next) = simulated.next.and_then(|next| Element::parse(&next).ok()) {
@@ -139,8 +139,8 @@ impl World {
                 true
             }
             Err(outside) => {
-                let words = format!("crm_simulate: the simulator cannot tell: {}\n", outside.0);
-                talk.frame(3 * SIMULATION_MS, &format!("plan n={number} how=text rc=70"), &words);
+                let args = format!("crm_simulate: the simulator cannot tell: {}\n", outside.0);
+                talk.frame(3 * SIMULATION_MS, &format!("plan n={number} how=text rc=70"), &args);
                 true
             }
         }
@@ -148,23 +148,23 @@ impl World {
 }
 
 /// Sets or removes an attribute: the same as the command on the live cluster. Returns whether it failed.
-fn attribute(copy: &mut Element, words: &[String], number: usize, talk: &mut Talk) -> Option<bool> {
-    let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    let &[kind, id, name, ref value @ ..] = words.as_slice() else { return None };
+fn attribute(copy: &mut Element, args: &[String], number: usize, talk: &mut Talk) -> Option<bool> {
+    let args: Vec<&str> = args.iter().map(String::as_str).collect();
+    let &[kind, id, name, ref value @ ..] = args.as_slice() else { return None };
     let value = value.first().copied();
-    let (program, mut words) = match kind {
+    let (program, mut args) = match kind {
         "node" => ("crm_attribute", vec!["-N", id, "-n", name]),
         "cluster" => ("crm_attribute", vec!["-t", "crm_config", "-n", name]),
         "resource" => ("crm_resource", vec!["-r", id, "--meta", if value.is_some() { "-p" } else { "-d" }, name]),
         _ => return None,
     };
-    words.extend(value.map(|value| ["-v", value]).into_iter().flatten());
-    Some(tried(copy, program, &words, number, talk))
+    args.extend(value.map(|value| ["-v", value]).into_iter().flatten());
+    Some(tried(copy, program, &args, number, talk))
 }
 
 /// Runs a tool on the copy. Returns whether it failed.
-fn tried(copy: &mut Element, program: &str, words: &[&str], number: usize, talk: &mut Talk) -> bool {
-    let (code, text) = match edit(copy, program, words) {
+fn tried(copy: &mut Element, program: &str, args: &[&str], number: usize, talk: &mut Talk) -> bool {
+    let (code, text) = match edit(copy, program, args) {
         Some(edited) => (edited.code, edited.out + &edited.err),
         None => (127, format!("{program}: not found\n")),
     };

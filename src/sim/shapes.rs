@@ -252,8 +252,8 @@ fn each_document_that_is_sent_differs_from_the_one_before() {
 #[test]
 fn a_feed_of_headers_sends_documents_when_asked_to() {
     let mut bench = Bench::new("two-nodes", 1);
-    let words = ["env", "sh", "-c", "…", "hatui-watch", "0123456789abcdef", "pacemaker", "-", "header"];
-    let run = bench.start("ha-node-1", &words);
+    let args = ["env", "sh", "-c", "…", "hatui-watch", "0123456789abcdef", "pacemaker", "-", "header"];
+    let run = bench.start("ha-node-1", &args);
     keep(&mut bench, run, "k", 3);
     assert_eq!(counts(&bench.printed(run)).get("document"), None);
     keep(&mut bench, run, "d", 1);

@@ -27,9 +27,9 @@ impl Bench {
         Self { sim: Sim::new(&scenario, seed, START), now: START, runs: 0, heard: Vec::new() }
     }
 
-    pub(super) fn start(&mut self, node: &str, words: &[&str]) -> RunId {
+    pub(super) fn start(&mut self, node: &str, args: &[&str]) -> RunId {
         self.runs += 1;
-        let argv = Argv::new(words[0]).args(words[1..].iter().copied());
+        let argv = Argv::new(args[0]).args(args[1..].iter().copied());
         self.sim.start(RunId(self.runs), &NodeKey::new(node), &argv);
         RunId(self.runs)
     }
@@ -47,15 +47,15 @@ impl Bench {
     }
 
     /// Runs a command, and returns its output and its end.
-    pub(super) fn ask(&mut self, node: &str, words: &[&str]) -> (String, Exit) {
-        let run = self.start(node, words);
+    pub(super) fn ask(&mut self, node: &str, args: &[&str]) -> (String, Exit) {
+        let run = self.start(node, args);
         for _ in 0..40 {
             self.wait(100);
             if let Some(exit) = self.exit(run) {
                 return (self.printed(run), exit);
             }
         }
-        panic!("waited 4 s for the end of {words:?} on {node}");
+        panic!("waited 4 s for the end of {args:?} on {node}");
     }
 
     pub(super) fn printed(&self, run: RunId) -> String {

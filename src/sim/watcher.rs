@@ -174,16 +174,16 @@ impl World {
         }
         let now = self.now;
         let Some(watch) = self.runs.get_mut(&id).and_then(|run| run.watch.as_mut()) else { return };
-        let mut words = Vec::new();
+        let mut lines = Vec::new();
         for byte in bytes {
             if *byte == b'\n' {
-                words.push(core::mem::take(&mut watch.line));
+                lines.push(core::mem::take(&mut watch.line));
             } else if watch.line.len() < 64 {
                 watch.line.push(*byte);
             }
         }
         let (mut looks, mut beats) = (false, 0);
-        for word in words {
+        for word in lines {
             watch.heard = now;
             match (word.as_slice(), watch.feed) {
                 (b"d", Feed::Pacemaker) => (watch.headers_only, watch.seen) = (false, None),

@@ -39,11 +39,12 @@ impl<J: Clone> Run<J> {
     pub fn resume(steps: Vec<Step<J>>, journal: &[Record], now: Stamp) -> Self {
         let mut run = Self::new(steps);
         for record in journal {
-            let (Record::Begins { step: words, .. } | Record::Done { step: words } | Record::Gone { step: words }) =
-                record;
-            let Some(part) = run.parts.iter_mut().find(|part| part.step.words == *words) else {
+            let (Record::Begins { step: description, .. }
+            | Record::Done { step: description }
+            | Record::Gone { step: description }) = record;
+            let Some(part) = run.parts.iter_mut().find(|part| part.step.words == *description) else {
                 if let Record::Begins { .. } = record {
-                    run.notes.push(format!("unknown step in the journal: \"{words}\""));
+                    run.notes.push(format!("unknown step in the journal: \"{description}\""));
                 }
                 continue;
             };

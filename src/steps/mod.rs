@@ -67,7 +67,7 @@ pub struct Ended<'a> {
 
 impl Ended<'_> {
     /// The result in one line.
-    pub fn words(&self) -> String {
+    pub fn summary(&self) -> String {
         if self.message.is_empty() { self.exit.to_string() } else { format!("{}: {}", self.exit, self.message) }
     }
 }
@@ -126,7 +126,7 @@ pub trait Checks<J> {
 
     /// Whether a step may start, after a query.
     fn answered(&mut self, _step: usize, end: &Ended<'_>) -> Gate<J> {
-        if end.exit.success() { Gate::Open } else { Gate::Shut(end.words()) }
+        if end.exit.success() { Gate::Open } else { Gate::Shut(end.summary()) }
     }
 
     /// The state of the wait that began at `_since`.

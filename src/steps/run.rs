@@ -372,11 +372,11 @@ impl<J: Clone> Run<J> {
             Exit::Code(0) => self.took_effect(at, checks),
             Exit::NotStarted(why) => self.not_started(at, why, checks),
             Exit::Code(code) => {
-                if let Some(words) = checks.refused(at, *code) {
+                if let Some(message) = checks.refused(at, *code) {
                     self.gone(at);
-                    self.come_to_nothing(at, &format!("{words}: {}", end.words()), checks);
+                    self.come_to_nothing(at, &format!("{message}: {}", end.summary()), checks);
                 } else {
-                    self.doubt(at, end.words(), Missed::Failed, checks);
+                    self.doubt(at, end.summary(), Missed::Failed, checks);
                 }
             }
             Exit::Lost | Exit::TimedOut | Exit::Cancelled => {
@@ -397,8 +397,8 @@ impl<J: Clone> Run<J> {
         } else {
             self.parts[at].effect = Effect::No;
             self.gone(at);
-            let words = format!("\"{}\" not started: {why}", self.parts[at].step.words);
-            self.try_again(at, words, checks);
+            let message = format!("\"{}\" not started: {why}", self.parts[at].step.words);
+            self.try_again(at, message, checks);
         }
     }
 
@@ -412,8 +412,8 @@ impl<J: Clone> Run<J> {
                 self.parts[at].stage = Stage::Due;
             }
         } else if now.since(*since) >= LOST {
-            let words = format!("command not started: {why}");
-            self.come_to_nothing(at, &words, checks);
+            let message = format!("command not started: {why}");
+            self.come_to_nothing(at, &message, checks);
         } else if now >= next
             && let Some(node) = checks.node(at, self.parts[at].tries)
         {
@@ -512,7 +512,7 @@ impl<J: Clone> Run<J> {
         let absent = absent.or(Some(now)).filter(|_| holds == Some(false));
         let waited = now.since(since);
         let told = waited >= settled && absent.is_some_and(|absent| now.since(absent) >= NEWS);
-        let words = match missed {
+        let message = match missed {
             Missed::Failed if told || holds == Some(true) => format!("\"{step}\" failed: {why}"),
             Missed::Lost if told => {
                 format!("{why} during \"{step}\": it did not take effect, and was not repeated")
@@ -533,6 +533,6 @@ impl<J: Clone> Run<J> {
                 return;
             }
         };
-        self.come_to_nothing(at, &words, checks);
+        self.come_to_nothing(at, &message, checks);
     }
 }

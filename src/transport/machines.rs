@@ -97,14 +97,14 @@ impl SharedMachines {
 /// Splits an `await` step into a single query and its time limit: the simulator would advance the time of all machines while
 /// it waits. `None`: another command.
 fn one_query(argv: &Argv) -> Option<(Argv, Duration)> {
-    let mut words = argv.words().to_vec();
-    let step = words.iter().position(|word| word == "hatui-step")?;
-    if words.get(step + 2)? != "await" {
+    let mut args = argv.as_slice().to_vec();
+    let step = args.iter().position(|word| word == "hatui-step")?;
+    if args.get(step + 2)? != "await" {
         return None;
     }
-    let limit = core::mem::replace(words.get_mut(step + 3)?, "0".to_owned());
+    let limit = core::mem::replace(args.get_mut(step + 3)?, "0".to_owned());
     let limit = Duration::from_secs(limit.parse().ok()?);
-    Some((Argv::new(argv.program()).args(words.into_iter().skip(1)), limit))
+    Some((Argv::new(argv.program()).args(args.into_iter().skip(1)), limit))
 }
 
 #[derive(Debug)]
@@ -123,12 +123,12 @@ impl MachineConnection {
     }
 
     pub(super) fn start(&self, argv: &Argv, lane: Place, mut gone: Gone) -> Streams {
-        let (streams, (sender, mut words)) = streams();
+        let (streams, (sender, mut stdin)) = streams();
         let (machines, place, argv) = (self.machines.clone(), self.place.clone(), argv.clone());
         tokio::spawn(async move {
             let work = async {
                 let mut input = Vec::new();
-                while let Some(bytes) = words.recv().await {
+                while let Some(bytes) = stdin.recv().await {
                     input.extend(bytes);
                 }
                 machines.run(&place, &argv, &input, &sender).await

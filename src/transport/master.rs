@@ -55,8 +55,8 @@ impl Master {
         let said = tokio::fs::read(&log).await.unwrap_or_default();
         master.ended.store(true, Ordering::Relaxed);
         let _ = std::fs::remove_dir_all(&master.folder);
-        let words = said_words(&String::from_utf8_lossy(&said));
-        Err(ConnectError(if words.is_empty() { format!("ssh failed: {status}") } else { words }))
+        let message = error_message(&String::from_utf8_lossy(&said));
+        Err(ConnectError(if message.is_empty() { format!("ssh failed: {status}") } else { message }))
     }
 
     /// The control socket.
@@ -97,7 +97,7 @@ fn exit(socket: &Path) -> std::process::Command {
 }
 
 /// The error message of ssh: the last 2000 characters of its log, since a banner may come first.
-fn said_words(log: &str) -> String {
+fn error_message(log: &str) -> String {
     let log = log.trim();
     let start = log.char_indices().rev().nth(1999).map_or(0, |(at, _)| at);
     let log = log.get(start..).unwrap_or(log);

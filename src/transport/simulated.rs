@@ -137,8 +137,8 @@ impl SimulatedConnection {
             match piece {
                 Output::Exit(Exit::Code(_)) => return Ok(Self { cluster, node }),
                 Output::Exit(exit) => {
-                    let words = if let Exit::NotStarted(why) = exit { why } else { exit.to_string() };
-                    return Err(ConnectError(words));
+                    let message = if let Exit::NotStarted(why) = exit { why } else { exit.to_string() };
+                    return Err(ConnectError(message));
                 }
                 Output::Stdout(_) | Output::Stderr(_) => {}
             }
@@ -149,7 +149,7 @@ impl SimulatedConnection {
 
     pub(super) fn start(&self, argv: &Argv, place: Place, mut gone: Gone) -> Streams {
         let (mut from_sim, run) = self.cluster.start(&self.node, argv);
-        let (streams, (sender, mut words)) = streams();
+        let (streams, (sender, mut stdin)) = streams();
         let cluster = self.cluster.clone();
         tokio::spawn(async move {
             let guard = CancelOnDrop { cluster: cluster.clone(), run };
@@ -172,7 +172,7 @@ impl SimulatedConnection {
                             break;
                         }
                     }
-                    bytes = words.recv(), if listening => {
+                    bytes = stdin.recv(), if listening => {
                         cluster.shared.advance();
                         if let Some(bytes) = bytes {
                             cluster.shared.lock().sim.stdin(run, &bytes);

@@ -123,7 +123,7 @@ fn not_started(error: &openssh::Error) -> Exit {
         | CommandHasEnv
         | CommandHasCwd
         | ChildIo(_)
-        | SshMux(RequestFailure(_) | PermissionDenied(_)) => Exit::NotStarted(words(error)),
+        | SshMux(RequestFailure(_) | PermissionDenied(_)) => Exit::NotStarted(error_message(error)),
         _ => Exit::Lost,
     }
 }
@@ -139,7 +139,7 @@ fn ended(error: &openssh::Error) -> Exit {
 }
 
 /// An error with its causes, each once.
-fn words(error: &openssh::Error) -> String {
+fn error_message(error: &openssh::Error) -> String {
     let mut text = error.to_string();
     let mut cause = std::error::Error::source(error);
     while let Some(deeper) = cause {

@@ -18,8 +18,8 @@ pub(super) type Ends = (mpsc::Sender<Output>, mpsc::Receiver<Vec<u8>>);
 /// Both ends of a program's streams.
 pub(super) fn streams() -> (Streams, Ends) {
     let (sender, output) = mpsc::channel(WAITING);
-    let (input, words) = mpsc::channel(WAITING);
-    ((output, input), (sender, words))
+    let (input, receiver) = mpsc::channel(WAITING);
+    ((output, input), (sender, receiver))
 }
 
 /// The signal that the connection is closed.
@@ -42,7 +42,7 @@ impl Gone {
 /// an abandoned program still uses its channel.
 pub(super) async fn carry<W, O, E>(
     (stdin, stdout, stderr): (Option<W>, Option<O>, Option<E>),
-    (sender, words): Ends,
+    (sender, input): Ends,
     end: impl Future<Output = Exit>,
     place: Place,
     mut gone: Gone,
@@ -58,7 +58,7 @@ pub(super) async fn carry<W, O, E>(
         end.await
     };
     let reading = async {
-        feed(stdin, words).await;
+        feed(stdin, input).await;
         core::future::pending::<()>().await;
     };
     let exit = tokio::select! {
@@ -76,9 +76,9 @@ pub(super) fn exit_of(status: ExitStatus) -> Exit {
 }
 
 /// Writes to the standard input of a program until either end is closed.
-async fn feed<W: AsyncWrite + Unpin>(pipe: Option<W>, mut words: mpsc::Receiver<Vec<u8>>) {
+async fn feed<W: AsyncWrite + Unpin>(pipe: Option<W>, mut input: mpsc::Receiver<Vec<u8>>) {
     let Some(mut pipe) = pipe else { return };
-    while let Some(bytes) = words.recv().await {
+    while let Some(bytes) = input.recv().await {
         if pipe.write_all(&bytes).await.is_err() || pipe.flush().await.is_err() {
             break;
         }

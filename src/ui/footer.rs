@@ -28,7 +28,7 @@ struct Word {
 pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
     if let Some(area) = regions.strip.filter(|_| !overlays::hide_overview(scene)) {
         for (pane, place) in strip_places(regions, scene) {
-            put_line(buffer, place.intersection(area), &strip_words(pane, scene), scene);
+            put_line(buffer, place.intersection(area), &strip_line(pane, scene), scene);
         }
     }
     if let Some(area) = regions.status.filter(|_| !overlays::hide_overview(scene)) {
@@ -45,7 +45,7 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
     if !scene.app.screen().overlays.is_empty() {
         return;
     }
-    for word in words(regions.footer.width, scene) {
+    for word in key_hints(regions.footer.width, scene) {
         let place = Rect { x: word.x, width: word.wide, ..regions.footer };
         let line = Line::of(Tone::Key, word.key).and(Tone::Plain, format!(" {}", word.doc));
         put_line(buffer, place, &line, scene);
@@ -58,8 +58,8 @@ pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> 
     if !regions.footer.contains(at) || !screen.overlays.is_empty() || screen.notice.is_some() {
         return None;
     }
-    let words = words(regions.footer.width, scene);
-    words.into_iter().find(|word| (word.x..word.x + word.wide).contains(&at.x)).map(|word| word.command)
+    let hints = key_hints(regions.footer.width, scene);
+    hints.into_iter().find(|word| (word.x..word.x + word.wide).contains(&at.x)).map(|word| word.command)
 }
 
 /// The priority of a key; smaller is shown first.
@@ -79,7 +79,7 @@ fn has_target(entry: &Entry) -> bool {
 }
 
 /// The keys that fit; those of the program itself are always shown. The target is named once.
-fn words(columns: u16, scene: &Scene<'_>) -> Vec<Word> {
+fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<Word> {
     let demo = scene.app.is_simulated();
     let acts = |entry: &Entry| entry.group != Group::Act || scene.app.is_offered(entry.command);
     let hidden = scene.app.not_advertised();
@@ -111,18 +111,18 @@ fn words(columns: u16, scene: &Scene<'_>) -> Vec<Word> {
     let named = first(Command::Fence).or_else(|| first(Command::Standby));
     let named = named.or_else(|| kept.iter().find(|entry| has_target(entry))).map(|entry| entry.command);
     let mut x = 1;
-    let mut words = Vec::new();
+    let mut hints = Vec::new();
     for entry in kept {
         let doc =
             if named == Some(entry.command) { format!("{}{target}", word(entry)) } else { word(entry).to_owned() };
         let key = label(entry);
         let Ok(wide) = u16::try_from(width(&key) + 1 + width(&doc)) else { continue };
         if x + wide <= columns {
-            words.push(Word { key, doc, command: entry.command, x, wide });
+            hints.push(Word { key, doc, command: entry.command, x, wide });
             x += wide + 2;
         }
     }
-    words
+    hints
 }
 
 /// The hidden pane at a place of the strip.
@@ -131,9 +131,9 @@ pub(super) fn strip_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> Op
     strip_places(regions, scene).into_iter().find(|(_, place)| place.contains(at)).map(|(pane, _)| pane)
 }
 
-fn strip_words(pane: Pane, scene: &Scene<'_>) -> Line {
-    let (tone, words) = summary::of(pane, scene);
-    Line::of(Tone::Key, format!("{} ", pane.number())).and(Tone::Title, format!("{} ", pane.title())).and(tone, words)
+fn strip_line(pane: Pane, scene: &Scene<'_>) -> Line {
+    let (tone, text) = summary::of(pane, scene);
+    Line::of(Tone::Key, format!("{} ", pane.number())).and(Tone::Title, format!("{} ", pane.title())).and(tone, text)
 }
 
 /// The places of the hidden panes in the strip.
@@ -143,7 +143,7 @@ fn strip_places(regions: &Regions, scene: &Scene<'_>) -> Vec<(Pane, Rect)> {
     let end = area.x + area.width;
     let mut places = Vec::new();
     for (index, pane) in regions.hidden.iter().enumerate() {
-        let wanted = strip_words(*pane, scene).columns();
+        let wanted = strip_line(*pane, scene).columns();
         // The following panes need room for their key and title.
         let later: usize = regions.hidden.iter().skip(index + 1).map(|pane| width(pane.title()) + 5).sum();
         let room = usize::from(end.saturating_sub(x)).saturating_sub(later);
@@ -155,7 +155,7 @@ fn strip_places(regions: &Regions, scene: &Scene<'_>) -> Vec<(Pane, Rect)> {
 }
 
 /// The status line of an action whose page is closed.
-fn action_words(aside: &Aside, scene: &Scene<'_>) -> Line {
+fn action_line(aside: &Aside, scene: &Scene<'_>) -> Line {
     let sign = match aside.tone {
         Tone::Good => symbols::GOOD,
         Tone::Warn => symbols::WARN,
@@ -175,12 +175,12 @@ fn draw_status(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     if let Some(since) = scene.app.paused_since() {
         let age = units::whole(scene.app.now().since(since).as_secs());
         let at = clock::time(since, scene.clock);
-        let words = format!(" PAUSED at {at}, {age} ago (P: resume) ");
+        let text = format!(" PAUSED at {at}, {age} ago (P: resume) ");
         buffer.set_style(area, scene.part(Part::Paused));
-        rest = put(buffer, rest, &words, scene.part(Part::Paused));
+        rest = put(buffer, rest, &text, scene.part(Part::Paused));
     }
     if let Some(aside) = scene.app.aside() {
-        let line = action_words(&aside, scene);
+        let line = action_line(&aside, scene);
         put_line(buffer, rest, &line, scene);
         rest = after(rest, columns(&line).saturating_add(2).min(rest.width));
     }

@@ -26,8 +26,8 @@ pub(super) fn banners(scene: &Scene<'_>, short: bool) -> Vec<(Part, String)> {
     let mut banners = Vec::new();
     if let Some(since) = scene.app.paused_since() {
         let at = clock::time(since, scene.clock);
-        let words = if short { format!(" PAUSED {at} ") } else { format!(" PAUSED since {at} ") };
-        banners.push((Part::Paused, words));
+        let text = if short { format!(" PAUSED {at} ") } else { format!(" PAUSED since {at} ") };
+        banners.push((Part::Paused, text));
     }
     if scene.app.is_read_only() {
         banners.push((Part::Banner, " READ-ONLY ".to_owned()));
@@ -55,22 +55,21 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
         _ => format!(" {} ", clock::time(scene.app.now(), scene.clock)),
     };
     let banners = banners(scene, short);
-    let right: usize = width(&clock) + banners.iter().map(|(_, words)| width(words) + 1).sum::<usize>();
+    let right: usize = width(&clock) + banners.iter().map(|(_, text)| width(text) + 1).sum::<usize>();
     let right = u16::try_from(right).unwrap_or(area.width).min(area.width);
     let left = Rect { width: area.width - right, ..area };
-    let (tone, sign, word, words) = if let Some(words) = scene.app.planned_downtime() {
-        (Tone::Warn, symbols::WARN, "PLANNED", words)
+    let (tone, sign, word, text) = if let Some(text) = scene.app.planned_downtime() {
+        (Tone::Warn, symbols::WARN, "PLANNED", text)
     } else {
         let (tone, sign) = symbols::verdict(scene.cluster.verdict());
         (tone, sign, verdict_word(scene.cluster), scene.app.headline())
     };
     let name = fit(name(scene), usize::from(left.width) / 3);
-    let line =
-        Line::of(Tone::Title, format!(" {name}  ")).and(tone, format!("{sign} {word}  ")).and(Tone::Plain, words);
+    let line = Line::of(Tone::Title, format!(" {name}  ")).and(tone, format!("{sign} {word}  ")).and(Tone::Plain, text);
     put_line(buffer, left, &line, scene);
     let mut rest = Rect { x: left.x + left.width, width: right, ..area };
-    for (part, words) in banners {
-        rest = after(put(buffer, rest, &words, scene.part(part)), 1);
+    for (part, text) in banners {
+        rest = after(put(buffer, rest, &text, scene.part(part)), 1);
     }
     put(buffer, rest, &clock, scene.tone(Tone::Plain));
 }
@@ -139,8 +138,8 @@ fn copies(scene: &Scene<'_>) -> Line {
     };
     let others = scene.picture.replicas.iter().filter(|other| other.equality() != Equality::Equal).count() - 1;
     let others = if others > 0 { format!(" (+{others} more)") } else { String::new() };
-    let words = say::apart(replica, scene.now).unwrap_or_default();
-    Line::of(Tone::Dim, format!("{}: ", fit(&replica.name, NAME))).and(Tone::Warn, format!("{words}{others}"))
+    let text = say::apart(replica, scene.now).unwrap_or_default();
+    Line::of(Tone::Dim, format!("{}: ", fit(&replica.name, NAME))).and(Tone::Warn, format!("{text}{others}"))
 }
 
 fn dc(scene: &Scene<'_>) -> Line {

@@ -155,9 +155,9 @@ mod tests {
     fn the_help_explains_every_sign() {
         let app = App::new(Source::Real, None, &[], Stamp::from_secs(1));
         let help = page(&app, &Overlay::Help { scroll: 0 }, 78).unwrap_or_default();
-        let words: String = help.lines.iter().map(|line| line.words() + "\n").collect();
+        let text: String = help.lines.iter().map(|line| line.text() + "\n").collect();
         for sign in ALL {
-            assert!(words.contains(&format!("  {sign} ")) || words.contains(&format!("{sign}  ")), "{sign}");
+            assert!(text.contains(&format!("  {sign} ")) || text.contains(&format!("{sign}  ")), "{sign}");
         }
     }
 

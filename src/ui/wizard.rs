@@ -29,16 +29,16 @@ fn paint(buffer: &mut Buffer, wizard: &Wizard, theme: Theme) -> Option<Position>
     let area = buffer.area;
     let row = |y: u16| Rect { y: area.y + y, height: 1, ..area };
     if area.width < NEEDED.0 || area.height < NEEDED.1 {
-        let words = format!("hatui needs {} x {}; Ctrl-C: quit", NEEDED.0, NEEDED.1);
-        put(buffer, row(0).intersection(area), &words, theme.tone(Tone::Title));
+        let message = format!("hatui needs {} x {}; Ctrl-C: quit", NEEDED.0, NEEDED.1);
+        put(buffer, row(0).intersection(area), &message, theme.tone(Tone::Title));
         return None;
     }
     let heading = Line::of(Tone::Title, " hatui provision  ").and(Tone::Accent, wizard.title());
     put_line(buffer, row(0), &heading, theme);
     if wizard.is_demo() {
-        let words = " DEMO ";
-        let left = area.width.saturating_sub(u16::try_from(width(words)).unwrap_or(u16::MAX));
-        put(buffer, after(row(0), left), words, theme.part(Part::Banner));
+        let message = " DEMO ";
+        let left = area.width.saturating_sub(u16::try_from(width(message)).unwrap_or(u16::MAX));
+        put(buffer, after(row(0), left), message, theme.part(Part::Banner));
     }
     put_line(buffer, row(1), &wizard.steps(), theme);
     let view = wizard.view();

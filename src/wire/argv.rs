@@ -52,7 +52,7 @@ impl Argv {
     }
 
     /// The program and its arguments.
-    pub fn words(&self) -> &[String] {
+    pub fn as_slice(&self) -> &[String] {
         &self.words
     }
 }

@@ -43,7 +43,7 @@ pub(super) enum Field {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Choice {
     pub(super) value: String,
-    pub(super) words: String,
+    pub(super) label: String,
     /// The permission that it needs, if data is destroyed.
     pub(super) erasure: Option<Erasure>,
 }
@@ -291,7 +291,7 @@ impl Field {
 
     /// The values to choose from; empty: the value is typed.
     pub(super) fn choices(self, draft: &Draft, found: Option<&Found>) -> Vec<Choice> {
-        let plain = |value: &str| Choice { value: value.to_owned(), words: value.to_owned(), erasure: None };
+        let plain = |value: &str| Choice { value: value.to_owned(), label: value.to_owned(), erasure: None };
         match self {
             Self::Filesystem => ["ext4", "xfs"].map(plain).into(),
             Self::Image => {
@@ -326,16 +326,16 @@ impl Field {
 }
 
 fn disk_choice(node: &str, disk: &Disk) -> Choice {
-    let mut words = format!("{}  {}", disk.path, size(disk.size / 1024));
+    let mut label = format!("{}  {}", disk.path, size(disk.size / 1024));
     if !disk.serial.is_empty() {
-        words = format!("{words}  serial {}", disk.serial);
+        label = format!("{label}  serial {}", disk.serial);
     }
     let erasure = (!disk.signatures.is_empty()).then(|| Erasure::of(node, disk));
     if erasure.is_some() {
-        words = format!("{words}  ERASE {}", disk.signatures.join(", "));
+        label = format!("{label}  ERASE {}", disk.signatures.join(", "));
     }
     let value = if disk.link.is_empty() { &disk.path } else { &disk.link };
-    Choice { value: value.clone(), words, erasure }
+    Choice { value: value.clone(), label, erasure }
 }
 
 /// The values of both nodes, with a space between them.

@@ -29,8 +29,8 @@ pub struct View {
 /// Adds lines that wrap, and keep their indent.
 fn wrap(sheet: &mut Sheet, lines: Vec<Line>) {
     for line in lines {
-        let words = line.words();
-        sheet.item(words.len() - words.trim_start().len(), line);
+        let text = line.text();
+        sheet.item(text.len() - text.trim_start().len(), line);
     }
 }
 
@@ -146,14 +146,14 @@ impl Wizard {
         let is_shown = field != Field::Password || is_reference(&value);
         let line = if !choices.is_empty() {
             let chosen = field.chosen(&self.draft, &choices).and_then(|at| choices.get(at));
-            let words = chosen.map_or("-", |choice| choice.words.as_str());
+            let text = chosen.map_or("-", |choice| choice.label.as_str());
             let tone = if chosen.is_some_and(|choice| choice.erasure.is_some()) { Tone::Bad } else { Tone::Plain };
             let more = if is_selected && choices.len() > 1 {
                 format!("   Space: next of {}", choices.len())
             } else {
                 String::new()
             };
-            label.and(tone, words).and(Tone::Dim, more)
+            label.and(tone, text).and(Tone::Dim, more)
         } else if is_selected {
             let line = if is_shown { self.line.clone() } else { self.line.masked() };
             view.input = Some((LABEL + 2, view.lines.len(), line));
@@ -179,8 +179,8 @@ impl Wizard {
         let nodes = self.found.iter().filter(|_| is_network).flat_map(|found| &found.facts.nodes);
         for machine in nodes.filter_map(Seen::read) {
             let addresses: Vec<String> = machine.addresses.iter().map(|own| own.net.to_string()).collect();
-            let words = format!("{}: {} {}, {}", machine.name, machine.system, machine.version, addresses.join(", "));
-            lines.push(Line::of(Tone::Good, "● ").then(words));
+            let summary = format!("{}: {} {}, {}", machine.name, machine.system, machine.version, addresses.join(", "));
+            lines.push(Line::of(Tone::Good, "● ").then(summary));
         }
         let section = self.section();
         let checks = self.plan.iter().flat_map(|plan| &plan.checks);
@@ -291,7 +291,7 @@ impl Wizard {
     }
 
     fn faults_view(&self) -> View {
-        let fault = |key: char, words: &str| Line::of(Tone::Key, format!("  {key}  ")).then(words);
+        let fault = |key: char, label: &str| Line::of(Tone::Key, format!("  {key}  ")).then(label);
         let mut lines: Vec<Line> = self.faults.iter().map(|offer| fault(offer.key, &offer.words)).collect();
         if lines.is_empty() {
             lines.push(Line::of(Tone::Dim, "no faults available now"));

@@ -92,7 +92,7 @@ impl Run {
             let usual = if self.apply.outcome().is_none() { format!(", of about {usual}") } else { String::new() };
             sheet.put(Line::plain(format!("{}{usual}", self.took(now))));
         }
-        let stopped = |words: &str| Line::of(Tone::Bad, words.to_owned());
+        let stopped = |message: &str| Line::of(Tone::Bad, message.to_owned());
         match self.apply.outcome() {
             None | Some(Outcome::Done) => {}
             Some(Outcome::Refused(checks)) => {

@@ -8,15 +8,15 @@ use hatui_test_harness::lab::{Lab, NODES};
 use hatui_test_harness::shown::{age, row};
 
 /// Repeats `hatui status` until it has the expected exit code.
-fn status_becomes(lab: &Lab, wanted: i32, words: &str) {
+fn status_becomes(lab: &Lab, wanted: i32, expected_text: &str) {
     let start = Instant::now();
     loop {
         let (code, text) = lab.status(&["status", "--wait", "6", "-n", NODES[0], "-n", NODES[1], "-n", NODES[2]]);
-        if code == wanted && text.contains(words) {
+        if code == wanted && text.contains(expected_text) {
             return;
         }
         let in_time = start.elapsed() < Duration::from_secs(40);
-        assert!(in_time, "expected exit {wanted} and {words}, got {code}:\n{text}");
+        assert!(in_time, "expected exit {wanted} and {expected_text}, got {code}:\n{text}");
     }
 }
 
@@ -55,17 +55,17 @@ pub(super) fn frozen_node(lab: &Lab) {
     // Without the delay, the cluster would fence it before its data is old.
     lab.run(&["fence-fault", "ha-node-3", "delay=8"]);
     lab.run(&["freeze", "ha-node-3"]);
-    let seen = |words: &str, limit: u64| {
+    let seen = |label: &str, limit: u64| {
         let first = Cell::new(None);
-        terminal.wait(&format!("`{words}` for ha-node-3 only"), Duration::from_secs(20), |screen| {
+        terminal.wait(&format!("`{label}` for ha-node-3 only"), Duration::from_secs(20), |screen| {
             for node in &NODES[..2] {
                 assert!(!row(screen, node, "no data"), "{node} is affected too:\n{screen}");
             }
-            first.set(age(screen, NODES[2], words));
+            first.set(age(screen, NODES[2], label));
             first.get().is_some()
         });
         let first = first.get().unwrap();
-        assert!(first <= limit, "`{words}` only after {first} s:\n{}", terminal.screen());
+        assert!(first <= limit, "`{label}` only after {first} s:\n{}", terminal.screen());
     };
     seen("last update", 4);
     seen("no data for", 7);

@@ -30,15 +30,15 @@ pub(super) fn cleanup(lab: &Lab) {
     foretold.is_shown(&hand.terminal.screen());
     hand.confirm();
     let verdict = hand.verdict(title, VERDICT);
-    eprintln!("       {}; foretold: {:?}", verdict.first, foretold.words);
+    eprintln!("       {}; foretold: {:?}", verdict.first, foretold.operations);
     assert!(verdict.first.contains(": done"), "{}", verdict.page);
     foretold.came(lab);
     assert_eq!(says(lab, "resource", "batch", "failed").as_deref(), Some("false"));
 }
 
-fn feed(lab: &Lab, words: &[&str], xml: &str) {
-    let words = [&["exec", running_node(lab), "cibadmin"], words, &["--xml-text", xml]].concat();
-    lab.run(&words);
+fn feed(lab: &Lab, args: &[&str], xml: &str) {
+    let args = [&["exec", running_node(lab), "cibadmin"], args, &["--xml-text", xml]].concat();
+    lab.run(&args);
 }
 
 /// The verdict shows the blocked resource and the reason; the temporary constraint is removed.
@@ -65,8 +65,8 @@ pub(super) fn stop_fails(lab: &Lab) {
         "it is held and does not let go".to_owned(),
         "temporary changes were undone".to_owned(),
     ];
-    for words in wanted {
-        assert!(verdict.says(&words), "{words:?} is missing:\n{}", verdict.page);
+    for expected in wanted {
+        assert!(verdict.says(&expected), "{expected:?} is missing:\n{}", verdict.page);
     }
     assert_eq!(constraints(lab), Vec::<String>::new());
     let audit = hand.audit();

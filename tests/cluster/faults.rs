@@ -59,15 +59,15 @@ pub(super) fn link_cut(lab: &Lab) {
 pub(super) fn frozen_sshd(lab: &Lab) {
     let terminal = lab.watching();
     lab.run(&["hang-sshd", "ha-node-3"]);
-    let at_first = |words: &str, limit: u64| {
+    let at_first = |label: &str, limit: u64| {
         let first = std::cell::Cell::new(None);
-        terminal.wait(&format!("`{words}` for ha-node-3"), Duration::from_secs(20), |screen| {
-            first.set(age(screen, "ha-node-3", words));
+        terminal.wait(&format!("`{label}` for ha-node-3"), Duration::from_secs(20), |screen| {
+            first.set(age(screen, "ha-node-3", label));
             first.get().is_some()
         });
         // Measured by hatui: this test may be delayed itself.
         let first = first.get().unwrap();
-        assert!(first <= limit, "`{words}` only after {first} s:\n{}", terminal.screen());
+        assert!(first <= limit, "`{label}` only after {first} s:\n{}", terminal.screen());
     };
     at_first("last update", 4);
     at_first("no data for", 7);

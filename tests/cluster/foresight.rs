@@ -17,7 +17,7 @@ pub(super) fn node_lost(lab: &Lab) {
     });
     let screen = hand.terminal.screen();
     let row =
-        |words: &str| screen.lines().find(|line| line.contains(words)).unwrap_or_else(|| panic!("{words}\n{screen}"));
+        |label: &str| screen.lines().find(|line| line.contains(label)).unwrap_or_else(|| panic!("{label}\n{screen}"));
     assert!(row(&format!("{node} lost")).contains("recovers"), "{screen}");
     assert!(row("ha-node-1 + ha-node-2 lost").contains("no quorum"), "{screen}");
     hand.leave();

@@ -47,7 +47,7 @@ pub(super) fn heal(lab: &Lab) {
     lab.heal();
     no_dawdling(lab);
     let on = running_node(lab);
-    let exec = |words: &[&str]| drop(lab.output(&[&["exec", on], words].concat()));
+    let exec = |args: &[&str]| drop(lab.output(&[&["exec", on], args].concat()));
     exec(&["crm_attribute", "-t", "crm_config", "-n", "maintenance-mode", "-D"]);
     exec(&["crm_resource", "-r", "slow", "--meta", "-d", "maintenance"]);
     exec(&["cibadmin", "--delete", "--scope", "resources", "--xml-text", "<primitive id=\"stubborn\"/>"]);

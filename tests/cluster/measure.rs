@@ -53,8 +53,8 @@ pub(super) fn previews(lab: &Lab) {
 
 /// The time of a line in Pacemaker's log, in milliseconds of the day, and its text.
 fn line(text: &str) -> Option<(i64, &str)> {
-    let mut words = text.splitn(4, ' ').filter(|word| !word.is_empty());
-    let (_, _, time, rest) = (words.next()?, words.next()?, words.next()?, words.next()?);
+    let mut fields = text.splitn(4, ' ').filter(|word| !word.is_empty());
+    let (_, _, time, rest) = (fields.next()?, fields.next()?, fields.next()?, fields.next()?);
     let mut parts = time.split([':', '.']).map(|part| part.parse::<i64>().ok());
     let mut next = || parts.next().flatten();
     Some((((next()? * 60 + next()?) * 60 + next()?) * 1000 + next()?, rest))
@@ -87,9 +87,9 @@ impl Logs {
         let mut back: BTreeMap<String, i64> = BTreeMap::new();
         for (node, text) in Self::read(lab) {
             let from = self.0.get(&node).copied().unwrap_or(0);
-            for (at, words) in text.get(from..).unwrap_or_default().lines().filter_map(line) {
+            for (at, message) in text.get(from..).unwrap_or_default().lines().filter_map(line) {
                 let of = |begins: &str| {
-                    let rest = words.split_once(begins)?.1;
+                    let rest = message.split_once(begins)?.1;
                     rest.split([' ', ':']).next().map(str::to_owned)
                 };
                 let first = |map: &mut BTreeMap<String, i64>, id: String| {
@@ -103,7 +103,7 @@ impl Logs {
                 } else if let Some(id) = of("Requesting local execution of demote operation for ") {
                     first(&mut gone, id);
                 } else if let Some(id) =
-                    of("Result of monitor operation for ").filter(|_| words.contains(": not running"))
+                    of("Result of monitor operation for ").filter(|_| message.contains(": not running"))
                 {
                     first(&mut gone, id);
                 } else if let Some(id) = of("Result of start operation for ").filter(|id| id != "store") {
@@ -126,13 +126,13 @@ fn least_ms(downtime: &serde_json::Value) -> i64 {
 pub(super) fn stopwatch(lab: &Lab) {
     let mut differences: Vec<i64> = Vec::new();
     let mut compare = |what: &str, told: &[(String, i64)], logged: &BTreeMap<String, i64>| {
-        let mut words = Vec::new();
+        let mut args = Vec::new();
         for (id, down) in told {
             let Some(log) = logged.get(id) else { continue };
             differences.push(down - log);
-            words.push(format!("{id} {down} (log {log})"));
+            args.push(format!("{id} {down} (log {log})"));
         }
-        eprintln!("       {what}: {}", words.join(", "));
+        eprintln!("       {what}: {}", args.join(", "));
     };
     let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
     for round in 0..4 {
@@ -140,8 +140,8 @@ pub(super) fn stopwatch(lab: &Lab) {
             let part = if id == "web" { "web-ip" } else { id.trim_end_matches("-clone") };
             let to = Places::settled(lab).elsewhere(part);
             let logs = Logs::from_now(lab);
-            let words = ["run", "--yes", "--json", "resource", "move", id, to];
-            let (code, text) = lab.status(&[&words, &nodes[..]].concat());
+            let args = ["run", "--yes", "--json", "resource", "move", id, to];
+            let (code, text) = lab.status(&[&args, &nodes[..]].concat());
             assert_eq!(code, 0, "{text}");
             lab.run(&["settle", "60"]);
             let told: serde_json::Value = serde_json::from_str(&text).unwrap();

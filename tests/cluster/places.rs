@@ -86,16 +86,16 @@ pub(super) struct Foretold {
     /// The expected nodes of all resources.
     pub(super) places: Places,
     /// The text of each operation, as on the screen.
-    pub(super) words: Vec<String>,
+    pub(super) operations: Vec<String>,
     pub(super) plan: serde_json::Value,
 }
 
 /// The preview of `hatui plan` for the current state.
-pub(super) fn foretold(lab: &Lab, words: &[&str]) -> Foretold {
+pub(super) fn foretold(lab: &Lab, args: &[&str]) -> Foretold {
     let mut places = Places::settled(lab);
     let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
-    let (code, text) = lab.status(&[&["plan", "--json"], words, &nodes].concat());
-    assert_eq!(code, 0, "{words:?}: {text}");
+    let (code, text) = lab.status(&[&["plan", "--json"], args, &nodes].concat());
+    assert_eq!(code, 0, "{args:?}: {text}");
     let plan: serde_json::Value = serde_json::from_str(&text).unwrap();
     let preview = &plan["preview"];
     assert!(preview["missing"].is_null(), "{text}");
@@ -108,20 +108,20 @@ pub(super) fn foretold(lab: &Lab, words: &[&str]) -> Foretold {
             told.extend((!in_order).then(|| change["words"].as_str().unwrap().to_owned()));
         }
     }
-    Foretold { places, words: told, plan }
+    Foretold { places, operations: told, plan }
 }
 
 impl Foretold {
     /// Checks that the screen shows the same preview.
     pub(super) fn is_shown(&self, screen: &str) {
-        for words in &self.words {
-            assert!(screen.contains(words.as_str()), "{words:?} is not on the screen:\n{screen}");
+        for operation in &self.operations {
+            assert!(screen.contains(operation.as_str()), "{operation:?} is not on the screen:\n{screen}");
         }
     }
 
     /// Checks that the result is as in the preview.
     pub(super) fn came(&self, lab: &Lab) {
-        assert_eq!(Places::settled(lab), self.places, "not as in the preview: {:#?}", self.words);
+        assert_eq!(Places::settled(lab), self.places, "not as in the preview: {:#?}", self.operations);
     }
 }
 

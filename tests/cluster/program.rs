@@ -42,12 +42,12 @@ pub(super) fn read_only(lab: &Lab) {
     }
     hand.press("?", "the help", |screen| screen.contains("Views") && screen.contains("Navigation"));
     let help = hand.terminal.screen();
-    for words in ["fence the selected node", "move the selected resources", "put nodes in standby"] {
-        assert!(!help.contains(words), "{words} is in the help:\n{help}");
+    for phrase in ["fence the selected node", "move the selected resources", "put nodes in standby"] {
+        assert!(!help.contains(phrase), "{phrase} is in the help:\n{help}");
     }
     hand.press("\x1b", "the panes", |screen| screen.contains("1 Nodes"));
-    for words in ["resource move slow", "node standby", "stonith fence", "fence-node"] {
-        hand.press(&format!(":{words}"), "the typed text", |screen| screen.contains(words));
+    for phrase in ["resource move slow", "node standby", "stonith fence", "fence-node"] {
+        hand.press(&format!(":{phrase}"), "the typed text", |screen| screen.contains(phrase));
         let screen = hand.terminal.screen();
         for doc in ["move a resource to a node", "put nodes in standby", "fence a node", "fence the selected node"] {
             assert!(!screen.contains(doc), "{doc} is offered:\n{screen}");
@@ -66,7 +66,7 @@ pub(super) fn read_only(lab: &Lab) {
 
 /// The exit codes of `plan` and `run`; `plan` changes nothing.
 pub(super) fn exit_codes(lab: &Lab) {
-    let run = |words: &[&str]| lab.status(&[words, &EVERYONE].concat());
+    let run = |args: &[&str]| lab.status(&[args, &EVERYONE].concat());
     let places = Places::settled(lab);
     let (to, from) = (places.elsewhere("slow"), places.serves("slow").to_owned());
     let before = epoch(lab);
@@ -105,10 +105,10 @@ pub(super) fn without_root(lab: &Lab) {
     for (user, more) in [("operator", &[][..]), ("sudoer", &["--sudo"][..])] {
         let nodes = NODES.map(|node| format!("{node}.{user}"));
         let named = ["-n", &nodes[0], "-n", &nodes[1], "-n", &nodes[2]];
-        let outcome = |words: &[&str]| lab.status(&[&["run", "--yes"], more, words, &named].concat());
-        let run = |words: &[&str]| {
-            let (code, text) = outcome(words);
-            assert_eq!(code, 0, "{user}, {words:?}: {text}");
+        let outcome = |args: &[&str]| lab.status(&[&["run", "--yes"], more, args, &named].concat());
+        let run = |args: &[&str]| {
+            let (code, text) = outcome(args);
+            assert_eq!(code, 0, "{user}, {args:?}: {text}");
         };
         let places = Places::settled(lab);
         let (to, node) = (places.elsewhere("slow"), places.serves("slow").to_owned());

@@ -4,8 +4,8 @@ use hatui_test_harness::lab::{Lab, NODES};
 
 /// The score of a node for a primitive in the output of `crm_simulate -s`: the last one counts.
 fn score<'t>(told: &'t str, primitive: &str, node: &str) -> Option<&'t str> {
-    let words = format!(": {primitive} allocation score on {node}: ");
-    told.lines().rev().find_map(|line| Some(line.split_once(&words)?.1))
+    let prefix = format!(": {primitive} allocation score on {node}: ");
+    told.lines().rev().find_map(|line| Some(line.split_once(&prefix)?.1))
 }
 
 pub(super) fn as_the_scheduler(lab: &Lab) {

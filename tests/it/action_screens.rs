@@ -30,22 +30,22 @@ async fn pass(session: &mut Session) {
     session.until("ten seconds", MINUTE, |app| app.now() >= then).await;
 }
 
-fn keys(words: &str) -> Vec<Key> {
-    words.chars().map(Key::Char).collect()
+fn keys(text: &str) -> Vec<Key> {
+    text.chars().map(Key::Char).collect()
 }
 
 /// Types a command.
-fn say(session: &mut Session, words: &str) {
+fn say(session: &mut Session, command: &str) {
     session.press(&[Key::Char(':')]);
-    session.press(&keys(words));
+    session.press(&keys(command));
     session.press(&[Key::Enter]);
 }
 
-async fn ready(session: &mut Session, words: &str, danger: Danger) {
-    say(session, words);
+async fn ready(session: &mut Session, command: &str, danger: Danger) {
+    say(session, command);
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { panic!("no plan") };
-    assert_eq!(plan.confirmation.danger, danger, "{words}");
+    assert_eq!(plan.confirmation.danger, danger, "{command}");
 }
 
 async fn over(session: &mut Session, outcome: &Outcome) {
@@ -57,7 +57,7 @@ async fn over(session: &mut Session, outcome: &Outcome) {
 /// The text and the keys of the page of the action.
 fn told(app: &App) -> (String, Vec<(&'static str, &'static str)>) {
     let page = page(app, &Overlay::Action { scroll: 0 }, 200).expect("a page");
-    let text: Vec<String> = page.lines.iter().map(hatui::app::Line::words).collect();
+    let text: Vec<String> = page.lines.iter().map(hatui::app::Line::text).collect();
     (text.join("\n"), page.keys.to_vec())
 }
 
@@ -85,7 +85,7 @@ async fn a_move_from_the_menu_to_the_verdict() {
     ready(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
     shown("ready-confirm", &mut session);
     let (text, keys) = told(&session.app);
-    let place = |words: &str| text.find(words).unwrap_or_else(|| panic!("{words} is not in\n{text}"));
+    let place = |needle: &str| text.find(needle).unwrap_or_else(|| panic!("{needle} is not in\n{text}"));
     assert!(place("stop web-app on ha-node-1") < place("demote store on ha-node-1"));
     assert!(place("demote store on ha-node-1") < place("promote store on ha-node-2"));
     assert!(text.starts_with("  ▸[ Cancel ]") && text.contains("  web interrupted\n"), "{text}");
@@ -148,8 +148,8 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
     // The remarks of an open preview are refreshed.
     let fetched = |app: &App| {
         let Some(Stage::Ready { plan, .. }) = stage(app) else { return None };
-        let mut words = plan.remarks.iter().map(|remark| remark.words.clone());
-        words.find(|words| words.contains("disk Inconsistent, SyncTarget"))
+        let mut messages = plan.remarks.iter().map(|remark| remark.words.clone());
+        messages.find(|messages| messages.contains("disk Inconsistent, SyncTarget"))
     };
     session.until("a resync", MINUTE, |app| fetched(app).is_some()).await;
     let first = fetched(&session.app);

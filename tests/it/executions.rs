@@ -33,7 +33,7 @@ fn told(report: &Report) -> String {
     }
     let _ = writeln!(text, "    ran: {}", if ran.is_empty() { "nothing".to_owned() } else { ran.join(", ") });
     if !report.left.is_empty() {
-        let left: Vec<String> = report.left.iter().map(hatui::action::Left::words).collect();
+        let left: Vec<String> = report.left.iter().map(hatui::action::Left::description).collect();
         let _ = writeln!(text, "    left: {}", left.join(", "));
     }
     text
@@ -59,7 +59,7 @@ fn holds(deed: &str, fault: Fault, step: usize, report: &Report) {
         assert!(report.ran.is_empty(), "command run after a change: {what}");
     }
     // What did not take effect was not undone either.
-    let has = |words: &str| report.verdict.notes.iter().any(|note| note.contains(words));
+    let has = |text: &str| report.verdict.notes.iter().any(|note| note.contains(text));
     assert!(!has("it did not take effect") || !has("temporary changes were undone"), "contradiction: {what}");
     // Every verdict except a full success has a note.
     let moved = matches!(report.verdict.outcome, hatui::action::Outcome::Moved(_));
@@ -71,7 +71,7 @@ fn holds(deed: &str, fault: Fault, step: usize, report: &Report) {
 #[test]
 fn every_step_of_every_plan_survives_every_fault() {
     for deed in DEEDS {
-        let mut text = format!("{}\n", deed.words);
+        let mut text = format!("{}\n", deed.command);
         for fault in FAULTS {
             for step in 0..deed.steps.len() {
                 if fault.once && step > 0 {
@@ -81,7 +81,7 @@ fn every_step_of_every_plan_survives_every_fault() {
                 holds(deed.name, fault.fault, step, &report);
                 let at =
                     if deed.steps.len() == 1 || fault.once { String::new() } else { format!(", step {}", step + 1) };
-                let _ = write!(text, "\n> {}{at}\n{}", fault.words, told(&report));
+                let _ = write!(text, "\n> {}{at}\n{}", fault.description, told(&report));
             }
         }
         insta::with_settings!({ snapshot_path => "../../snapshots/plans", prepend_module_to_snapshot => false, omit_expression => true }, {
@@ -109,7 +109,7 @@ fn a_standby_of_two_nodes_ends_whether_or_not_the_epoch_moves() {
     let deed = Deed {
         name: "online-of-two",
         situation: "plans: two nodes of three are in standby",
-        words: "node online ha-node-2 ha-node-3",
+        command: "node online ha-node-2 ha-node-3",
         steps: &[
             Effect {
                 told: "nodes = { ha-node-2 = \"online\" }",

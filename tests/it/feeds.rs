@@ -149,8 +149,8 @@ fn the_links_to_a_lost_node_are_in_the_log_once() {
         cluster.refresh(at(10));
     }
     let links = cluster.log().newest_first().filter(|event| event.subject.starts_with("link "));
-    let words: Vec<_> = links.map(|event| event.words.as_str()).collect();
-    assert_eq!(words, ["ha-node-1 to ha-node-3 disconnected"; 2]);
+    let messages: Vec<_> = links.map(|event| event.words.as_str()).collect();
+    assert_eq!(messages, ["ha-node-1 to ha-node-3 disconnected"; 2]);
 }
 
 #[test]
@@ -231,7 +231,7 @@ fn a_stream_that_ends_within_a_document_is_reported() {
     bytes.extend(format!("@hatui {NONCE} document rc=0 bytes=1000\n<pacemaker").bytes());
     let (seen, _) = decode(Feed::Pacemaker, "a", &bytes, 9);
     assert!(
-        matches!(&seen.last().unwrap().seen, Seen::Unreadable(_, words) if words.contains("10 of 1000")),
+        matches!(&seen.last().unwrap().seen, Seen::Unreadable(_, message) if message.contains("10 of 1000")),
         "{seen:?}"
     );
 }
@@ -563,13 +563,13 @@ fn json_with_missing_or_new_keys_is_parsed_and_invalid_json_is_reported() {
         let mut bytes = hello(Feed::Drbd, "alpha");
         bytes.extend(frame("status", "rc=0", Some(bad.as_bytes())));
         let seen = decode(Feed::Drbd, "alpha", &bytes, 1000).0;
-        let words = seen.iter().find_map(|one| match &one.seen {
-            Seen::Unreadable(_, words) => Some(words.to_string()),
+        let message = seen.iter().find_map(|one| match &one.seen {
+            Seen::Unreadable(_, message) => Some(message.to_string()),
             _ => None,
         });
-        let words = words.unwrap_or_else(|| panic!("{bad:?} was read"));
-        assert!(words.starts_with("drbdsetup status --json: ") && words.contains("line"), "{words}");
-        assert!(!words.contains(|c: char| c.is_control()), "{words:?}");
+        let message = message.unwrap_or_else(|| panic!("{bad:?} was read"));
+        assert!(message.starts_with("drbdsetup status --json: ") && message.contains("line"), "{message}");
+        assert!(!message.contains(|c: char| c.is_control()), "{message:?}");
     }
 }
 
@@ -594,7 +594,7 @@ fn benchmarks_find_their_texts_on_the_screen() {
         let cluster = cluster(&nodes.iter().map(|node| both(situation, node)).collect::<Vec<_>>());
         let mut app = App::new(Source::Real, Some("lab"), &[], at(10)).with_cluster(cluster);
         let look = Look { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
-        let screen = paint::words(&paint::painted(&mut app, look, 200, 60));
+        let screen = paint::screen_text(&paint::painted(&mut app, look, 200, 60));
         let mut reader = std::process::Command::new("python3");
         reader.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lab/lib/hatui_screen.py")).env("PYTHONUTF8", "1");
         let output = reader.args([&screen, "ha-node-1", "ha-node-2", "ha-node-3"]).output().unwrap();

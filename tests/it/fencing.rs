@@ -12,7 +12,7 @@ use hatui::ui::{Look, Symbols, Theme};
 
 fn shown(app: &App) -> String {
     let page = app.screen().overlays.last().and_then(|top| page(app, top, 200)).unwrap_or_default();
-    page.lines.iter().map(Line::words).collect()
+    page.lines.iter().map(Line::text).collect()
 }
 
 /// Presses a key, waits for a text, and compares the screen with its golden file.
@@ -22,7 +22,7 @@ async fn golden(session: &mut Session, key: char, text: &str, name: &str) {
         .until(name, Duration::from_mins(3), |app| shown(app).contains(text) && !shown(app).contains("running"))
         .await;
     let look = Look { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
-    let screen = paint::words(&paint::painted(&mut session.app, look, 80, 24));
+    let screen = paint::screen_text(&paint::painted(&mut session.app, look, 80, 24));
     let screen = regex::Regex::new(r"\d\d:\d\d:\d\d").unwrap().replace_all(&screen, "hh:mm:ss");
     // The header counts seconds.
     let screen = screen.lines().skip(2).collect::<Vec<_>>().join("\n");

@@ -118,8 +118,8 @@ fn titles_fit_a_line_of_eighty_columns() {
     // The list needs two columns for the sign.
     for (file, case) in cases() {
         for line in &case.findings {
-            let words = line.split_once(": ").expect("words").1;
-            assert!(words.chars().count() <= 78, "{file}.toml: {} ({} columns)", words, words.chars().count());
+            let title = line.split_once(": ").expect("words").1;
+            assert!(title.chars().count() <= 78, "{file}.toml: {} ({} columns)", title, title.chars().count());
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::support::paint::{painted, words};
+use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::{demo, scene};
 use crate::support::situations::named;
 use hatui::app::{App, Command, Effect, Event, FaultOffer, Hit, Key, Mouse, Overlay, Pane, Subject};
@@ -271,7 +271,7 @@ fn after(app: &mut App, pressed: &str) -> (String, Vec<Effect>) {
         let now = app.now();
         effects = app.update(Event::Key(key), now);
     }
-    let screen = words(&painted(app, LOOK, 120, 40));
+    let screen = screen_text(&painted(app, LOOK, 120, 40));
     (screen.split_whitespace().collect::<Vec<_>>().join(" "), effects)
 }
 

@@ -58,7 +58,7 @@ const CRATES: &[&str] = &[
 const ACTION: &[&str] = &[
     "intent", "command", "lease", "situation", "expect", "change", "basis", "danger", "remark", "journal", "plan",
     "preview", "whatif", "rolling", "why", "catalog", "verdict", "execution",
-    "downtime", "evidence", "seen", "stopwatch", "options", "words",
+    "downtime", "evidence", "seen", "stopwatch", "options", "syntax",
 ];
 
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
@@ -137,8 +137,8 @@ fn imports_go_downwards_only() {
         assert!(!found.is_empty(), "there is no layer {}", layer.name);
         files += found.len();
         for path in found {
-            for words in violations(layer, &code(&path)) {
-                bad.push(format!("{}: {words}", path.display()));
+            for violation in violations(layer, &code(&path)) {
+                bad.push(format!("{}: {violation}", path.display()));
             }
         }
     }

@@ -134,7 +134,7 @@ async fn an_interrupted_restart_gets_its_target_role_back() {
     folder.state().remember(&told).unwrap();
     let mut next = session.killed_and_started(folder.state());
     offered(&mut next).await;
-    assert!(matches!(&offers(&next.app)[..], [words] if words.contains("web") && words.ends_with("again")));
+    assert!(matches!(&offers(&next.app)[..], [label] if label.contains("web") && label.ends_with("again")));
     next.press(&[Key::Enter]);
     next.carry_out("putting it back").await;
     assert_eq!(target(&next.app, "web-ip"), Some(Role::Started));
@@ -352,12 +352,12 @@ fn an_interrupted_script_undoes_its_temporary_changes() {
         let (code, said) = interrupted(signal);
         assert!(said.contains("interrupted: cancelling"), "{signal}: {said}");
         // hatui does not wait until the resource runs again.
-        let (words, outcome) = if said.contains("result unknown") {
+        let (expected, outcome) = if said.contains("result unknown") {
             ("nothing left over", hatui::action::Outcome::Unknown)
         } else {
             ("temporary changes were undone", hatui::action::Outcome::Cancelled)
         };
-        assert!(said.contains(words), "{signal}: {said}");
+        assert!(said.contains(expected), "{signal}: {said}");
         assert_eq!(code, Some(i32::from(outcome.exit_code())), "{signal}: {said}");
     }
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::support::paint::{painted, words};
+use crate::support::paint::{painted, screen_text};
 use crate::support::played::Session;
 use crate::support::situations::named;
 use hatui::app::{App, Effect, Event, Job, Key, Line, Overlay, Page, Tone, page};
@@ -16,14 +16,14 @@ const NONCE: &str = "0123456789abcdef";
 /// The output of the program on a real node while its peer was fenced.
 const REAL: &str = include_str!("../../parsers/fixtures/logs-debian-12/hatui-logs.txt");
 
-fn keys(words: &str) -> Vec<Key> {
-    words.chars().map(|key| if key == '\n' { Key::Enter } else { Key::Char(key) }).collect()
+fn keys(text: &str) -> Vec<Key> {
+    text.chars().map(|key| if key == '\n' { Key::Enter } else { Key::Char(key) }).collect()
 }
 
-fn press(app: &mut App, words: &str) -> Vec<Effect> {
+fn press(app: &mut App, text: &str) -> Vec<Effect> {
     let now = app.now();
     let mut effects = Vec::new();
-    for key in keys(words) {
+    for key in keys(text) {
         effects = app.update(Event::Key(key), now);
     }
     effects
@@ -50,7 +50,7 @@ fn on_top(app: &App) -> Page {
 }
 
 fn shown(app: &App) -> String {
-    on_top(app).lines.iter().map(|line| line.words() + "\n").collect()
+    on_top(app).lines.iter().map(|line| line.text() + "\n").collect()
 }
 
 /// The output of the program for entries of the journal: seconds, program and message.
@@ -78,11 +78,11 @@ fn the_logs_of_a_node_are_merged_by_time_and_errors_are_coloured() {
         "pacemaker-schedulerd: warning: Scheduling node node-2 for fencing",
         "pacemaker-fenced: error: pcmk_delay_base: empty value in mapping",
     ];
-    let places: Vec<usize> = order.iter().map(|words| text.find(words).expect(words)).collect();
+    let places: Vec<usize> = order.iter().map(|entry| text.find(entry).expect(entry)).collect();
     assert!(places.is_sorted(), "{places:?}\n{text}");
     assert!(!text.contains("best link") && !text.contains("reading"), "{text}");
     let bad = |line: &Line| line.0.iter().any(|(tone, _)| *tone == Tone::Bad);
-    assert!(on_top(&app).lines.iter().all(|line| bad(line) == line.words().contains(": error: ")), "{text}");
+    assert!(on_top(&app).lines.iter().all(|line| bad(line) == line.text().contains(": error: ")), "{text}");
     // The page opens at its end, where the newest line is; `k` scrolls up by one line.
     press(&mut app, "k");
     let Some(Overlay::Logs { scroll }) = app.screen().overlays.last().cloned() else { panic!("{:?}", app.screen()) };
@@ -162,7 +162,7 @@ async fn the_list_of_resources_shows_their_addresses() {
     assert_eq!(asked(&session.app), 0, "no terminal, no list");
     painted(&mut session.app, LOOK, 200, 60);
     session.until("the address", minute, |app| app.address_of(&ip).is_some()).await;
-    let screen = words(&painted(&mut session.app, LOOK, 200, 60));
+    let screen = screen_text(&painted(&mut session.app, LOOK, 200, 60));
     assert!(screen.lines().any(|line| line.contains("web-ip") && line.contains("10.10.0.100")), "{screen}");
     let later = session.app.now() + minute / 2;
     session.until("half a minute", minute, |app| app.now() >= later).await;
@@ -189,17 +189,17 @@ fn options_in_force_are_compared_with_the_file() {
     });
     let queries: Vec<_> = queries.collect();
     assert_eq!(queries.len(), 6, "{queries:?}");
-    for (run, node, words) in queries {
+    for (run, node, command) in queries {
         if node.as_str() == "ha-node-2" {
             answer(&mut app, run, Exit::Code(20), "");
         } else {
-            answer(&mut app, run, Exit::Code(0), if words.contains("drbdadm") { FILE } else { IN_FORCE });
+            answer(&mut app, run, Exit::Code(0), if command.contains("drbdadm") { FILE } else { IN_FORCE });
         }
     }
     let text = shown(&app);
-    let words: Vec<String> = text.lines().map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ")).collect();
+    let command: Vec<String> = text.lines().map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ")).collect();
     for row in ["▲ resync-rate not set 300M", "verify-alg crc32c crc32c", "disk /dev/vdb /dev/vdb"] {
-        assert!(words.iter().any(|line| line == row), "no `{row}`: {text}");
+        assert!(command.iter().any(|line| line == row), "no `{row}`: {text}");
     }
     assert!(text.contains("ha-node-2: unknown: ") && text.contains("fix: apply the file:"), "{text}");
     assert!(!text.contains("hunter2") && !text.contains("shared-secret"), "{text}");

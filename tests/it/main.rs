@@ -7,6 +7,7 @@
 )]
 
 mod action_screens;
+mod command_syntax;
 mod docs;
 mod executions;
 mod feeds;
@@ -36,4 +37,3 @@ mod whatif;
 mod who;
 mod why;
 mod wizard;
-mod words;

@@ -19,7 +19,7 @@ fn written(page: &Page) -> String {
     let keys: Vec<String> = page.keys.iter().map(|(key, word)| format!("{key} {word}")).collect();
     let mut text = format!("[{}]  fixed {}  keys: {}\n", page.title, page.fixed, keys.join(", "));
     for line in &page.lines {
-        text += &line.words();
+        text += &line.text();
         text.push('\n');
     }
     text
@@ -102,8 +102,8 @@ fn details_mark_uncertain_states() {
     let situation = named("a lost node is UNCLEAN");
     for subject in [node("ha-node-1"), resource(&situation, "web-fs"), resource(&situation, "web")] {
         let text = written(&show(&situation.app(), &details(subject.clone()), 78));
-        let words = text.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(words.contains("resource state unknown until the node is fenced"), "{subject:?}: {text}");
+        let flat = text.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(flat.contains("resource state unknown until the node is fenced"), "{subject:?}: {text}");
         assert!(text.contains("was Started"), "{subject:?}: {text}");
     }
     let situation = named("all nodes fall silent");
@@ -121,10 +121,11 @@ fn a_disconnected_copy_is_not_shown_as_current() {
 #[test]
 fn a_command_ends_with_its_connection() {
     let mut app = named("all nodes fall silent").app();
-    let line =
-        |words: &str| Event::Logged(CommandLine { node: NodeKey::new("ha-node-1"), words: words.into(), ended: None });
-    for words in ["sh hatui-watch drbd", "sh hatui-watch pacemaker", "sh hatui-watch pacemaker"] {
-        app.update(line(words), app.now());
+    let line = |command: &str| {
+        Event::Logged(CommandLine { node: NodeKey::new("ha-node-1"), words: command.into(), ended: None })
+    };
+    for command in ["sh hatui-watch drbd", "sh hatui-watch pacemaker", "sh hatui-watch pacemaker"] {
+        app.update(line(command), app.now());
     }
     let text = written(&show(&app, &Overlay::CommandLog { scroll: 0 }, 78));
     assert!(text.contains("pacemaker (ended: restarted)"), "{text}");
@@ -189,7 +190,7 @@ fn of_many_volumes_and_connections_the_worst_are_first() {
         });
     });
     let text = replication("many", &situation);
-    let at = |words: &str| text.find(words).unwrap_or_else(|| panic!("no `{words}`: {text}"));
+    let at = |needle: &str| text.find(needle).unwrap_or_else(|| panic!("no `{needle}`: {text}"));
     assert!(at("\n  9 ") < at("\n  0-8, 10-15 "), "{text}");
     assert!(at("⇒ ha-node-3") < at(" Connected ") && at("copies differ for 7 s") < at("Volumes:"), "{text}");
     assert!(text.contains("volume 9: 62.5 % done, 1.5 GiB left"), "{text}");
@@ -225,7 +226,7 @@ fn after_a_split_brain_the_changes_of_both_ends_are_shown() {
     for changed in ["ha-node-1: 4.0 MiB changed since", "ha-node-2: 8.0 MiB changed since"] {
         assert!(text.contains(changed), "{text}");
     }
-    let at = |words: &str| text.find(words).unwrap_or_else(|| panic!("no `{words}`: {text}"));
+    let at = |needle: &str| text.find(needle).unwrap_or_else(|| panic!("no `{needle}`: {text}"));
     assert!(at("critical: ") < at("Volumes:") && at("Connections:") < at("fix: "), "{text}");
 }
 
@@ -348,7 +349,7 @@ fn the_per_node_view_shows_differences_first() {
     let number = rows.iter().filter(|line| lit(line)).count();
     assert!(number > 0 && rows.iter().take(number).all(lit), "differences are not first");
     let lost = show(&named("a lost node is UNCLEAN").app(), &per_node(false), 78);
-    assert!(lost.lines[lost.fixed].words().starts_with("node ha-node-1"), "the worst state is not first: {lost:?}");
+    assert!(lost.lines[lost.fixed].text().starts_with("node ha-node-1"), "the worst state is not first: {lost:?}");
     assert_eq!(lost.title, "per-node view: ha-node-2 and ha-node-3 agree; ha-node-1: 9.0 s old");
     let only = show(&app, &per_node(true), 78);
     assert_eq!(only.lines.len() - only.fixed, number, "d does not show exactly the differences");
@@ -378,8 +379,8 @@ fn the_help_lists_every_command_in_one_or_two_columns() {
 fn the_log_shows_the_end_of_each_command() {
     let mut app = named("three nodes, healthy").app();
     let now = app.now();
-    let log = |words: &str, ended| {
-        let line = CommandLine { node: NodeKey::new("ha-node-1"), words: words.into(), ended };
+    let log = |command: &str, ended| {
+        let line = CommandLine { node: NodeKey::new("ha-node-1"), words: command.into(), ended };
         Event::Logged(line)
     };
     app.update(log("sh hatui-watch pacemaker", None), now);
@@ -456,12 +457,12 @@ fn check(app: &App, overlay: &Overlay, width: usize, of: &str) {
     let page = show(app, overlay, width);
     assert!(page.fixed <= page.lines.len());
     for line in &page.lines {
-        let words = line.words();
-        assert!(words.width() <= width && line.columns() <= width, "{of}: {overlay:?}: {width}: {words:?}");
+        let text = line.text();
+        assert!(text.width() <= width && line.columns() <= width, "{of}: {overlay:?}: {width}: {text:?}");
         let steers = |c: char| {
             c.is_control() || ('\u{200b}'..='\u{200f}').contains(&c) || ('\u{202a}'..='\u{202e}').contains(&c)
         };
-        assert!(!words.contains(steers), "{of}: {overlay:?}: {words:?}");
+        assert!(!text.contains(steers), "{of}: {overlay:?}: {text:?}");
     }
 }
 

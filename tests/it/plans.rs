@@ -36,27 +36,27 @@ fn step(text: &mut String, number: usize, step: &Step, plan: &Plan) {
     let guard = match &step.guard {
         Guard::Unchanged(facts) => format!("if {} facts are unchanged", facts.len()),
         Guard::Holds(states) => {
-            let states: Vec<String> = states.iter().map(hatui::action::Expect::words).collect();
+            let states: Vec<String> = states.iter().map(hatui::action::Expect::description).collect();
             if states.is_empty() { "always".to_owned() } else { format!("if {}", states.join("; ")) }
         }
         Guard::Always => "always".to_owned(),
     };
     let bumps = if step.bumps == 0 { String::new() } else { format!(", epoch +{}", step.bumps) };
     let _ = writeln!(text, "       {at}, {guard}, within {} s{bumps}", step.deadline.as_secs());
-    let effect: Vec<String> = step.effect.iter().map(hatui::action::Expect::words).collect();
+    let effect: Vec<String> = step.effect.iter().map(hatui::action::Expect::description).collect();
     let _ = writeln!(text, "       effect: {}", effect.join("; "));
     if let Some(left) = &step.leaves {
         let before = match left {
             Left::TargetRole { before, .. } => format!(" (before: {})", before.as_deref().unwrap_or("nothing")),
             Left::Constraint { .. } => String::new(),
         };
-        let _ = writeln!(text, "       temporary: {}{before}; undo: {}", left.words(), left.undo());
+        let _ = writeln!(text, "       temporary: {}{before}; undo: {}", left.description(), left.undo());
     }
     if step.releases {
         let _ = writeln!(text, "       undoes the temporary change");
     }
     if let Some(wait) = &step.wait {
-        let until: Vec<String> = wait.until.iter().map(hatui::action::Expect::words).collect();
+        let until: Vec<String> = wait.until.iter().map(hatui::action::Expect::description).collect();
         let _ = writeln!(text, "       waits {} ({} s): {}", wait.words, wait.at_most.as_secs(), until.join("; "));
         let _ = writeln!(text, "       after a cancel: {}", wait.cancel_leaves);
     }
@@ -69,9 +69,9 @@ fn preview(request: &Request) -> String {
         Request::Copy(items) => {
             let item = |item: &Item| match item {
                 Item::Try(argv) => format!("try {argv}"),
-                Item::Attribute(..) | Item::Forget(..) | Item::Lose(..) => item.words().join(" "),
-                Item::Plan(words) if words.is_empty() => "plan".to_owned(),
-                Item::Plan(words) => format!("plan {}", words.join(" ")),
+                Item::Attribute(..) | Item::Forget(..) | Item::Lose(..) => item.args().join(" "),
+                Item::Plan(args) if args.is_empty() => "plan".to_owned(),
+                Item::Plan(args) => format!("plan {}", args.join(" ")),
             };
             items.iter().map(item).collect::<Vec<_>>().join("; ")
         }
@@ -92,12 +92,12 @@ fn planned(plan: &Plan) -> String {
     for (at, one) in plan.steps.iter().enumerate() {
         step(&mut text, at + 1, one, plan);
     }
-    let expected: Vec<String> = plan.expected.iter().map(hatui::action::Expect::words).collect();
+    let expected: Vec<String> = plan.expected.iter().map(hatui::action::Expect::description).collect();
     let _ = writeln!(text, "  expected: {}", expected.join("; "));
     let _ = writeln!(text, "  preview: {}", preview(&plan.request));
     let undo = match &plan.undo {
         Undo::By(intent) => intent.title(),
-        Undo::Words(words) => words.clone(),
+        Undo::Words(command) => command.clone(),
         Undo::No(why) => format!("none: {why}"),
     };
     let _ = writeln!(text, "  undo: {undo}");
@@ -113,16 +113,16 @@ fn refused(refusal: &Refusal) -> String {
 }
 
 /// The result of a typed command.
-fn row(words: &str, world: &World) -> String {
+fn row(command: &str, world: &World) -> String {
     let situation = world.situation();
-    let outcome = match parse(words, situation) {
+    let outcome = match parse(command, situation) {
         Err(error) => format!("  ERROR: {error}\n"),
         Ok(intent) => match plan(&intent, situation) {
             Ok(plan) => planned(&plan),
             Err(refusal) => refused(&refusal),
         },
     };
-    format!("> {words}\n{outcome}")
+    format!("> {command}\n{outcome}")
 }
 
 #[test]
@@ -130,9 +130,9 @@ fn every_intent_in_every_situation_is_planned_or_refused_as_written() {
     for (name, situation, intents) in rows::ROWS {
         let world = World::named(situation);
         let mut text = format!("{}\n", world.name.trim_start_matches("plans: "));
-        for words in *intents {
+        for command in *intents {
             text.push('\n');
-            text.push_str(&row(words, &world));
+            text.push_str(&row(command, &world));
         }
         insta::with_settings!({ snapshot_path => "../../snapshots/plans", prepend_module_to_snapshot => false, omit_expression => true }, {
             insta::assert_snapshot!(*name, text);
@@ -144,7 +144,7 @@ fn every_intent_in_every_situation_is_planned_or_refused_as_written() {
 fn there_are_enough_rows_without_duplicates() {
     let mut all: Vec<(&str, &str)> = Vec::new();
     for (_, situation, intents) in rows::ROWS {
-        all.extend(intents.iter().map(|words| (*situation, *words)));
+        all.extend(intents.iter().map(|command| (*situation, *command)));
     }
     let before = all.len();
     all.sort_unstable();
@@ -158,24 +158,24 @@ fn there_are_enough_rows_without_duplicates() {
 fn every_refusal_has_a_next_step() {
     for (_, situation, intents) in rows::ROWS {
         let world = World::named(situation);
-        for words in *intents {
-            let Ok(intent) = parse(words, world.situation()) else { continue };
+        for command in *intents {
+            let Ok(intent) = parse(command, world.situation()) else { continue };
             match plan(&intent, world.situation()) {
                 Ok(plan) => {
-                    assert!(!plan.refused(), "{situation}: {words}");
-                    assert!(!plan.steps.is_empty() && !plan.expected.is_empty(), "{situation}: {words}");
+                    assert!(!plan.refused(), "{situation}: {command}");
+                    assert!(!plan.steps.is_empty() && !plan.expected.is_empty(), "{situation}: {command}");
                     assert!(
                         !plan.not_asked.contains(&plan.asked.1),
-                        "{situation}: {words}: runs on the node to be fenced"
+                        "{situation}: {command}: runs on the node to be fenced"
                     );
                 }
                 Err(refusal) => {
-                    assert!(!refusal.reasons.is_empty(), "{situation}: {words}");
+                    assert!(!refusal.reasons.is_empty(), "{situation}: {command}");
                     for reason in &refusal.reasons {
                         let is_done = reason.words.starts_with("nothing to do: ");
                         assert!(
                             reason.helps.is_some() || is_done,
-                            "{situation}: {words}: no next step for: {}",
+                            "{situation}: {command}: no next step for: {}",
                             reason.words
                         );
                     }
@@ -265,8 +265,8 @@ fn a_failed_fencing_without_a_reason_names_the_failed_device() {
     );
     let intent = parse("stonith confirm ha-node-1", world.situation()).expect("an action");
     let remarks = plan(&intent, world.situation()).expect("a plan").remarks;
-    let words = "fencing of ha-node-1 failed: fence device fence-ha-node-1 failed: start on ha-node-2, rc 1";
-    assert!(remarks.iter().any(|remark| remark.words == words), "{remarks:?}");
+    let expected = "fencing of ha-node-1 failed: fence device fence-ha-node-1 failed: start on ha-node-2, rc 1";
+    assert!(remarks.iter().any(|remark| remark.words == expected), "{remarks:?}");
 }
 
 /// The expiry time of the temporary constraint in a plan.

@@ -53,9 +53,9 @@ fn said(plan: &Plan, preview: &Preview, situation: Situation<'_>) -> String {
     text
 }
 
-fn row(words: &str, stages: &str, world: &World) -> String {
+fn row(command: &str, stages: &str, world: &World) -> String {
     let situation = world.situation();
-    let intent = parse(words, situation).unwrap_or_else(|error| panic!("{words}: {error}"));
+    let intent = parse(command, situation).unwrap_or_else(|error| panic!("{command}: {error}"));
     let outcome = match plan(&intent, situation) {
         Err(refusal) => format!("  REFUSED WITHOUT A PREVIEW: {refusal}\n"),
         Ok(plan) => {
@@ -63,7 +63,7 @@ fn row(words: &str, stages: &str, world: &World) -> String {
             said(&plan.previewed(&preview, situation), &preview, situation)
         }
     };
-    format!("> {words}\n  cluster: {stages}\n{outcome}")
+    format!("> {command}\n  cluster: {stages}\n{outcome}")
 }
 
 #[test]
@@ -71,9 +71,9 @@ fn every_preview_is_taken_as_written() {
     for (name, situation, rows) in rows::ROWS {
         let world = World::named(situation);
         let mut text = format!("{}\n", world.name.trim_start_matches("plans: "));
-        for (words, stages) in *rows {
+        for (command, stages) in *rows {
             text.push('\n');
-            text.push_str(&row(words, stages, &world));
+            text.push_str(&row(command, stages, &world));
         }
         insta::with_settings!({ snapshot_path => "../../snapshots/previews", prepend_module_to_snapshot => false, omit_expression => true }, {
             insta::assert_snapshot!(*name, text);
@@ -85,11 +85,11 @@ fn every_preview_is_taken_as_written() {
 fn a_copy_that_was_cut_off_from_a_lost_node_may_be_old() {
     let world = World::named("plans: a node is lost after its copies were disconnected");
     let text = row("stonith confirm ha-node-1", "promote store ha-node-2", &world);
-    for words in [
+    for expected in [
         "raise: store on ha-node-2: StandAlone, may be older than the copy on ha-node-1",
         "warn: fencing of ha-node-1 failed: No route to host (check the fence device, then try again: fence ha-node-1)",
     ] {
-        assert!(text.contains(words), "{words} is not in\n{text}");
+        assert!(text.contains(expected), "{expected} is not in\n{text}");
     }
 }
 

@@ -3,7 +3,7 @@
 
 use std::process::Command as Process;
 
-use crate::support::paint::{painted, words};
+use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::scene;
 use hatui::action::{JournalEntry, Left};
 use hatui::app::{App, COMMANDS, Command, Effect, Event, Group, Hit, Key, Mouse, Overlay, completions, page};
@@ -31,7 +31,7 @@ fn read_only() -> App {
 }
 
 fn shown(app: &mut App) -> String {
-    words(&painted(app, LOOK, 200, 60))
+    screen_text(&painted(app, LOOK, 200, 60))
 }
 
 /// Asserts that nothing was requested, offered or started, and that the refusal is shown.
@@ -101,8 +101,8 @@ fn no_page_names_an_action_and_every_screen_says_why() {
             told(&mut app, Event::Key(Key::Char(c)));
         }
         let offered: Vec<String> = completions(&app).into_iter().map(|completion| completion.words).collect();
-        let acts = |words: &String| {
-            acts().any(|(_, _, word)| word == words) || words.starts_with("node standby") || words.contains("move")
+        let acts = |label: &String| {
+            acts().any(|(_, _, word)| word == label) || label.starts_with("node standby") || label.contains("move")
         };
         assert!(!offered.iter().any(acts), "{start}: {offered:?}");
         told(&mut app, Event::Key(Key::Esc));
@@ -111,15 +111,15 @@ fn no_page_names_an_action_and_every_screen_says_why() {
 
 #[test]
 fn the_command_line_plans_and_runs_nothing() {
-    for words in [&["plan"][..], &["run", "--yes"]] {
+    for args in [&["plan"][..], &["run", "--yes"]] {
         let output = Process::new(env!("CARGO_BIN_EXE_hatui"))
-            .args(words)
+            .args(args)
             .args(["node standby ha-node-1", "--demo", "two-nodes", "--read-only"])
             .env_remove("HATUI_CONFIG")
             .output()
             .expect("hatui runs");
         let said = String::from_utf8_lossy(&output.stderr);
-        assert_eq!(output.status.code(), Some(64), "{words:?}: {said}");
-        assert!(said.contains("read-only"), "{words:?}: {said}");
+        assert_eq!(output.status.code(), Some(64), "{args:?}: {said}");
+        assert!(said.contains("read-only"), "{args:?}: {said}");
     }
 }

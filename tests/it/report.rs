@@ -207,11 +207,11 @@ fn control_characters_reach_neither_text_nor_json() {
     let wide = TextOptions { width: 100, ..TextOptions::default() };
     let told = text(&situation.cluster, title, situation.now, &wide);
     let written = json(&situation.cluster, title, false, situation.now);
-    for words in [told, written] {
+    for output in [told, written] {
         let steers = |c: char| (c.is_control() && c != '\n') || ('\u{202a}'..='\u{202e}').contains(&c);
-        let line = words.lines().find(|line| line.contains(steers));
+        let line = output.lines().find(|line| line.contains(steers));
         assert!(line.is_none(), "{line:?}");
-        assert!(!words.contains("\\u00"), "no escaped control characters");
+        assert!(!output.contains("\\u00"), "no escaped control characters");
     }
     assert!(read(&situation)["nodes"].as_array().is_some_and(|nodes| nodes.len() > 2));
 }

@@ -44,12 +44,12 @@ impl Tally {
         self
     }
 
-    fn take(&mut self, name: &str, cib: &str, words: &[&str], folder: &Path) {
-        match compare(cib, words, folder, ALL) {
+    fn take(&mut self, name: &str, cib: &str, args: &[&str], folder: &Path) {
+        match compare(cib, args, folder, ALL) {
             Outcome::Same => self.same += 1,
             Outcome::Outside(why) => self.outside.push(format!("{name}: {why}")),
             Outcome::NoAnswer(why) => self.unanswered.push(format!("{name}: {why}")),
-            Outcome::Different(text) => self.different.push(format!("{name} {words:?}\n{text}")),
+            Outcome::Different(text) => self.different.push(format!("{name} {args:?}\n{text}")),
         }
     }
 }
@@ -72,11 +72,11 @@ fn made_up_clusters_are_scheduled_as_pacemaker_does() {
 }
 
 /// Runs a tool of Pacemaker on a copy of a CIB.
-fn edit(folder: &Path, cib: &str, words: &[&str]) -> String {
+fn edit(folder: &Path, cib: &str, args: &[&str]) -> String {
     let file = folder.join("edited.xml");
     std::fs::write(&file, cib).unwrap();
-    let output = Command::new(words[0]).args(&words[1..]).env("CIB_file", &file).env("LC_ALL", "C").output().unwrap();
-    assert!(output.status.success(), "{words:?}: {}", String::from_utf8_lossy(&output.stderr));
+    let output = Command::new(args[0]).args(&args[1..]).env("CIB_file", &file).env("LC_ALL", "C").output().unwrap();
+    assert!(output.status.success(), "{args:?}: {}", String::from_utf8_lossy(&output.stderr));
     std::fs::read_to_string(&file).unwrap()
 }
 
@@ -245,9 +245,9 @@ fn the_set_of_the_lab_and_what_is_done_to_it_are_scheduled_as_pacemaker_does() {
 }
 
 /// The result of a command on a simulated node: standard output, standard error, exit code.
-fn ask(sim: &mut Sim, now: &mut Stamp, words: &[&str]) -> (String, String, Exit) {
+fn ask(sim: &mut Sim, now: &mut Stamp, args: &[&str]) -> (String, String, Exit) {
     let run = RunId(now.secs());
-    sim.start(run, &NodeKey::new("ha-node-1"), &Argv::new(words[0]).args(words[1..].iter().copied()));
+    sim.start(run, &NodeKey::new("ha-node-1"), &Argv::new(args[0]).args(args[1..].iter().copied()));
     let (mut out, mut err) = (Vec::new(), Vec::new());
     for _ in 0..60 {
         *now = *now + std::time::Duration::from_millis(500);
@@ -263,7 +263,7 @@ fn ask(sim: &mut Sim, now: &mut Stamp, words: &[&str]) -> (String, String, Exit)
             }
         }
     }
-    panic!("{words:?} does not end");
+    panic!("{args:?} does not end");
 }
 
 /// The configuration, an element a line; empty sets are left out.
@@ -324,18 +324,18 @@ fn commands_change_the_simulated_cluster_as_they_change_a_real_cib() {
     ];
     let mut now = Stamp::from_secs(1_795_418_384);
     let mut sim = Sim::new(&Scenario::named("three-nodes").unwrap(), 3, now);
-    for words in &commands {
+    for args in &commands {
         let before = ask(&mut sim, &mut now, &["cibadmin", "-Q"]).0;
         let file = folder.join("cib.xml");
         let _ = std::fs::remove_file(folder.join("cib.xml.sig"));
         std::fs::write(&file, &before).unwrap();
-        let real = Command::new(words[0]).args(&words[1..]).env("CIB_file", &file).env("LC_ALL", "C").output().unwrap();
-        let (out, err, exit) = ask(&mut sim, &mut now, words);
+        let real = Command::new(args[0]).args(&args[1..]).env("CIB_file", &file).env("LC_ALL", "C").output().unwrap();
+        let (out, err, exit) = ask(&mut sim, &mut now, args);
         let after = ask(&mut sim, &mut now, &["cibadmin", "-Q"]).0;
-        assert_eq!(exit, Exit::Code(u8::try_from(real.status.code().unwrap()).unwrap()), "{words:?}");
-        assert_eq!(out, String::from_utf8_lossy(&real.stdout), "{words:?}");
-        assert_eq!(err, String::from_utf8_lossy(&real.stderr), "{words:?}");
-        assert_eq!(configuration(&after), configuration(&std::fs::read_to_string(&file).unwrap()), "{words:?}");
+        assert_eq!(exit, Exit::Code(u8::try_from(real.status.code().unwrap()).unwrap()), "{args:?}");
+        assert_eq!(out, String::from_utf8_lossy(&real.stdout), "{args:?}");
+        assert_eq!(err, String::from_utf8_lossy(&real.stderr), "{args:?}");
+        assert_eq!(configuration(&after), configuration(&std::fs::read_to_string(&file).unwrap()), "{args:?}");
     }
     std::fs::remove_dir_all(&folder).unwrap();
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crate::support::hostile;
 use crate::support::paint;
-use crate::support::paint::{painted, words};
+use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::{SCENES, demo, denied, many, press, scene};
 use crate::support::situations;
 use crate::support::situations::{all, named};
@@ -164,7 +164,7 @@ fn every_screen_of_the_demo_says_so() {
                 continue;
             }
             let buffer = painted(&mut app, DARK, columns, rows);
-            assert!(paint::row(&buffer, 0).contains("DEMO"), "{keys:?} {columns}x{rows}: {}", words(&buffer));
+            assert!(paint::row(&buffer, 0).contains("DEMO"), "{keys:?} {columns}x{rows}: {}", screen_text(&buffer));
         }
     }
 }
@@ -178,37 +178,39 @@ fn old_data_never_looks_live() {
     };
     assert!(green(&good) > 0);
     let old = painted(&mut app, DARK, 120, 30);
-    assert_eq!(green(&old), 0, "{}", words(&old));
-    let words = words(&old);
+    assert_eq!(green(&old), 0, "{}", screen_text(&old));
+    let text = screen_text(&old);
     for said in ["OLD", "was online", "was Started"] {
-        assert!(words.contains(said), "{said} is missing:\n{words}");
+        assert!(text.contains(said), "{said} is missing:\n{text}");
     }
 }
 
 #[test]
 fn a_cluster_is_not_degraded_by_a_lost_connection_of_hatui() {
-    let words = words(&painted(&mut scene("a node that the cluster holds for well"), DARK, 120, 30));
-    assert!(words.contains("PARTLY MONITORED") && !words.contains("DEGRADED"), "{words}");
+    let text = screen_text(&painted(&mut scene("a node that the cluster holds for well"), DARK, 120, 30));
+    assert!(text.contains("PARTLY MONITORED") && !text.contains("DEGRADED"), "{text}");
 }
 
 #[test]
 fn the_header_tells_since_when_copies_differ_beside_what_is_worse() {
     for (columns, rows) in [(80, 24), (120, 30)] {
-        let text = words(&painted(&mut scene("a resync with the time"), DARK, columns, rows));
+        let text = screen_text(&painted(&mut scene("a resync with the time"), DARK, columns, rows));
         let mut lines = text.lines();
         assert!(lines.next().is_some_and(|line| line.contains("DEGRADED") && line.contains("resync 62.5 %")), "{text}");
         assert!(lines.next().is_some_and(|line| line.contains("store: copies differ")), "{text}");
     }
-    assert!(!words(&painted(&mut scene("two nodes with DRBD 9, healthy"), DARK, 120, 30)).contains("copies differ"));
+    assert!(
+        !screen_text(&painted(&mut scene("two nodes with DRBD 9, healthy"), DARK, 120, 30)).contains("copies differ")
+    );
 }
 
 #[test]
 fn missing_rights_are_shown_with_a_fix() {
-    let words = words(&painted(&mut denied(), DARK, 80, 24));
+    let text = screen_text(&painted(&mut denied(), DARK, 80, 24));
     for said in ["Pacemaker (cibadmin, crm_mon)", "`hatui sudoers --user USER`", "/etc/sudoers.d/hatui"] {
-        assert!(words.contains(said), "{said} is missing:\n{words}");
+        assert!(text.contains(said), "{said} is missing:\n{text}");
     }
-    assert!(!words.contains("Signon"), "a tool is quoted:\n{words}");
+    assert!(!text.contains("Signon"), "a tool is quoted:\n{text}");
 }
 
 #[test]
@@ -219,10 +221,10 @@ fn a_disconnected_link_shows_no_latency() {
     situation.hear("ha-node-2", [Seen::Latency(measured.into())]);
     let mut app = situation.app();
     press(&mut app, &[Key::Char('4'), Key::Char('z')]);
-    let words = words(&painted(&mut app, DARK, 80, 24));
-    let of = |state: &str| words.lines().find(|row| row.contains("link 0") && row.contains(state)).map(str::to_owned);
-    assert!(of(" connected").is_some_and(|row| row.contains("0.21 ms")), "{words}");
-    assert!(of("disconnected").is_some_and(|row| !row.contains(" ms")), "{words}");
+    let text = screen_text(&painted(&mut app, DARK, 80, 24));
+    let of = |state: &str| text.lines().find(|row| row.contains("link 0") && row.contains(state)).map(str::to_owned);
+    assert!(of(" connected").is_some_and(|row| row.contains("0.21 ms")), "{text}");
+    assert!(of("disconnected").is_some_and(|row| !row.contains(" ms")), "{text}");
 }
 
 #[test]
@@ -258,8 +260,8 @@ fn spare_rows_show_details_of_the_selection() {
     let mut app = scene("two nodes with DRBD 9, healthy");
     for (name, key) in [("node ha-node-1", '1'), ("resource web", '2'), ("replication store", '3')] {
         press(&mut app, &[Key::Char(key)]);
-        let words = words(&painted(&mut app, DARK, 200, 60));
-        assert!(words.contains(&format!("╭ {name} ─")), "{name}:\n{words}");
+        let text = screen_text(&painted(&mut app, DARK, 200, 60));
+        assert!(text.contains(&format!("╭ {name} ─")), "{name}:\n{text}");
     }
     assert!(ui::layout((80, 24), &app).aside.is_none());
     let mut app = many(1000);
@@ -275,7 +277,7 @@ fn the_selected_one_of_a_thousand_resources_is_visible() {
         press(&mut app, &keys);
         let buffer = painted(&mut app, DARK, 80, 24);
         let Some(Subject::Resource(path)) = app.selected() else { panic!("no resource is selected") };
-        let row = words(&buffer).lines().find(|row| row.starts_with('▸')).map(str::to_owned);
+        let row = screen_text(&buffer).lines().find(|row| row.starts_with('▸')).map(str::to_owned);
         assert!(row.as_ref().is_some_and(|row| row.contains(path.id.as_str())), "{path:?}: {row:?}");
     }
 }
@@ -305,7 +307,7 @@ fn the_focus_is_visible_without_colours() {
     let first = painted(&mut app, plain, 120, 30);
     press(&mut app, &[Key::Tab]);
     let second = painted(&mut app, plain, 120, 30);
-    assert_ne!(words(&first), words(&second));
+    assert_ne!(screen_text(&first), screen_text(&second));
     let reversed = |buffer: &ratatui::buffer::Buffer| {
         buffer.content().iter().any(|cell| cell.modifier.contains(Modifier::REVERSED))
     };
@@ -315,7 +317,7 @@ fn the_focus_is_visible_without_colours() {
 #[test]
 fn a_terminal_that_is_too_small_shows_the_needed_size() {
     let mut app = demo("three nodes");
-    let words = words(&painted(&mut app, DARK, NEEDED.0 - 1, NEEDED.1));
-    assert!(words.contains("needs 60 x 16") && words.contains("has 59 x 16"), "{words}");
+    let text = screen_text(&painted(&mut app, DARK, NEEDED.0 - 1, NEEDED.1));
+    assert!(text.contains("needs 60 x 16") && text.contains("has 59 x 16"), "{text}");
     assert_eq!(ui::hit(&app, &DARK, 3, 3), Hit::Nothing);
 }

@@ -54,8 +54,8 @@ enum Job {
     Write { path: String, content: Input },
 }
 
-fn run(program: &str, words: &[&str]) -> Job {
-    Job::Run { argv: Argv::new(program).args(words.iter().copied()) }
+fn run(program: &str, args: &[&str]) -> Job {
+    Job::Run { argv: Argv::new(program).args(args.iter().copied()) }
 }
 
 fn write(path: &str, content: &str) -> Job {
@@ -64,8 +64,8 @@ fn write(path: &str, content: &str) -> Job {
 
 /// Packages, a key and a service on two machines. Services are blocked during the set-up, and must be released at the end.
 fn steps() -> Vec<Step<Job>> {
-    let step = |words: &str, on: &str, job: Job, after: &[usize]| Step {
-        words: format!("{words} on {on}"),
+    let step = |description: &str, on: &str, job: Job, after: &[usize]| Step {
+        words: format!("{description} on {on}"),
         job,
         after: after.to_vec(),
         deadline: Duration::from_secs(20),

@@ -69,8 +69,8 @@ async fn the_headline_begins_with_the_service_and_its_downtime() {
     let mut session = Session::start("two-nodes").await;
     session.demo.inject('k').unwrap();
     let timed = |app: &App| {
-        let words = app.headline();
-        words.starts_with("web unknown ") && words.contains(" s: ha-node-1 lost, ")
+        let headline = app.headline();
+        headline.starts_with("web unknown ") && headline.contains(" s: ha-node-1 lost, ")
     };
     session.until("the service with its downtime", MINUTE, timed).await;
 }
@@ -79,8 +79,8 @@ async fn the_headline_begins_with_the_service_and_its_downtime() {
 async fn a_node_that_joins_again_interrupts_nothing() {
     let mut session = Session::start("two-nodes").await;
     session.demo.inject('k').unwrap();
-    let happened = |app: &App, words: &str| {
-        app.live().log().newest_first().any(|one| one.subject == "web-app" && one.words == words)
+    let happened = |app: &App, message: &str| {
+        app.live().log().newest_first().any(|one| one.subject == "web-app" && one.words == message)
     };
     session.until("the failover", 2 * MINUTE, |app| happened(app, "Started on ha-node-2")).await;
     let recovered = session.app.now();
@@ -99,8 +99,8 @@ async fn the_downtime_of_a_move_is_shown_as_planned_until_the_service_is_back() 
     let mut session = Session::start("two-nodes").await;
     begin(&mut session, &to("ha-node-2")).await;
     let planned = |app: &App| {
-        let words = app.planned_downtime();
-        words.is_some_and(|words| words.starts_with("web-app down ") && words.ends_with(" s: move web to ha-node-2"))
+        let label = app.planned_downtime();
+        label.is_some_and(|label| label.starts_with("web-app down ") && label.ends_with(" s: move web to ha-node-2"))
     };
     session.until("the planned downtime", MINUTE, planned).await;
     let over = |app: &App| {

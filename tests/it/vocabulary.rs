@@ -78,8 +78,8 @@ const CODE: &str = r##"(?s)r#".*?"#|//[^\n]*|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])'"
 fn searched(file: &str, code: Option<&Regex>) -> String {
     let parts = code.map(|code| code.find_iter(file).map(|part| part.as_str()).collect::<Vec<_>>().join(" "));
     let text = parts.as_deref().unwrap_or(file).to_lowercase();
-    let words = text.split(|c: char| c.is_whitespace() || "/!#\\┃│".contains(c)).filter(|word| !word.is_empty());
-    words.collect::<Vec<_>>().join(" ")
+    let tokens = text.split(|c: char| c.is_whitespace() || "/!#\\┃│".contains(c)).filter(|word| !word.is_empty());
+    tokens.collect::<Vec<_>>().join(" ")
 }
 
 /// The text from the first use of `term` on; part of a longer word is no use.

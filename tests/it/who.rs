@@ -117,8 +117,8 @@ async fn a_node_has_its_cluster_node_name_at_any_address() {
     assert_eq!(told, [("ha-node-1", "ha-node-2"), ("ha-node-2", "192.0.2.7")]);
     // The data of a node appears under its cluster node name.
     let copies = &session.app.live().picture().replicas[0].volumes[0].copies;
-    let words: Vec<_> = copies.iter().map(|copy| copy.node.as_str()).collect();
-    assert_eq!(words, ["ha-node-1", "ha-node-2"]);
+    let names: Vec<_> = copies.iter().map(|copy| copy.node.as_str()).collect();
+    assert_eq!(names, ["ha-node-1", "ha-node-2"]);
 }
 
 fn keys(left_out: &[(String, String)]) -> Vec<&str> {
@@ -147,7 +147,7 @@ async fn the_first_named_node_selects_the_cluster() {
     assert_eq!(picture.status.as_ref().unwrap().members.len(), 2);
     assert!(live(&session.app, "ha-node-1") && live(&session.app, "ha-node-2"));
     let findings: Vec<_> = session.app.live().findings().iter().map(|finding| finding.words.to_string()).collect();
-    assert!(findings.iter().any(|words| words == "a-base-1 belongs to another cluster: not monitored"), "{findings:?}");
+    assert!(findings.iter().any(|title| title == "a-base-1 belongs to another cluster: not monitored"), "{findings:?}");
     assert!(session.app.raw_of(&NodeKey::new("a-base-1")).next().is_none());
 }
 
@@ -221,15 +221,15 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     let told: Vec<_> = cluster.findings().iter().filter(|finding| finding.key.rule == "not-monitored").collect();
     assert_eq!(told.len(), 1, "{told:?}");
     let mut app = App::new(Source::Real, None, &[], now).with_cluster(cluster);
-    let mut typed = |words: &str| -> Vec<Effect> {
-        words.chars().map(Key::Char).flat_map(|key| app.update(Event::Key(key), now)).collect()
+    let mut typed = |text: &str| -> Vec<Effect> {
+        text.chars().map(Key::Char).flat_map(|key| app.update(Event::Key(key), now)).collect()
     };
     typed(":watch");
     let offers: Vec<_> = completions(&app).into_iter().map(|offer| offer.words).collect();
-    assert_eq!(offers.iter().filter(|words| words.starts_with("watch ")).collect::<Vec<_>>(), ["watch ha-node-2"]);
-    let mut asks = |words: &str| -> Vec<Effect> {
+    assert_eq!(offers.iter().filter(|text| text.starts_with("watch ")).collect::<Vec<_>>(), ["watch ha-node-2"]);
+    let mut asks = |text: &str| -> Vec<Effect> {
         let mut effects = app.update(Event::Key(Key::Esc), now);
-        effects.extend(words.chars().flat_map(|key| app.update(Event::Key(Key::Char(key)), now)));
+        effects.extend(text.chars().flat_map(|key| app.update(Event::Key(Key::Char(key)), now)));
         effects.extend(app.update(Event::Key(Key::Enter), now));
         effects
     };

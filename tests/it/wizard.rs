@@ -82,7 +82,7 @@ impl Session {
         self.take(Event::Resize { columns, rows });
         let mut terminal = Terminal::new(TestBackend::new(columns, rows)).unwrap();
         terminal.draw(|frame| draw_wizard(frame, &self.wizard, &LOOK)).unwrap();
-        paint::words(terminal.backend().buffer())
+        paint::screen_text(terminal.backend().buffer())
     }
 
     /// Whether the screen shows a text, in any number of lines.

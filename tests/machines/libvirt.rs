@@ -59,41 +59,41 @@ impl Host {
         self.directory.join("cluster.toml")
     }
 
-    fn command(&self, words: &[&str]) -> Command {
+    fn command(&self, args: &[&str]) -> Command {
         let mut command = Command::new(script());
-        command.arg("enter").arg(&self.directory).args(words).current_dir(&self.directory);
+        command.arg("enter").arg(&self.directory).args(args).current_dir(&self.directory);
         command.env("HOME", "/root").env_remove("XDG_STATE_HOME").env_remove("XDG_CONFIG_HOME");
         command
     }
 
-    fn output(&self, words: &[&str]) -> Output {
-        self.command(words).output().unwrap()
+    fn output(&self, args: &[&str]) -> Output {
+        self.command(args).output().unwrap()
     }
 
     /// Runs a command that must succeed; returns its output.
-    fn run(&self, words: &[&str]) -> String {
-        let output = self.output(words);
+    fn run(&self, args: &[&str]) -> String {
+        let output = self.output(args);
         let text = String::from_utf8_lossy(&output.stdout).into_owned();
-        assert!(output.status.success(), "{words:?}: {text}{}", String::from_utf8_lossy(&output.stderr));
+        assert!(output.status.success(), "{args:?}: {text}{}", String::from_utf8_lossy(&output.stderr));
         text
     }
 
     /// `hatui provision`: its exit code and all it prints.
-    fn provision(&self, words: &[&str]) -> (i32, String) {
+    fn provision(&self, args: &[&str]) -> (i32, String) {
         let start = Instant::now();
-        let output = self.output(&[&[env!("CARGO_BIN_EXE_hatui"), "provision"], words].concat());
+        let output = self.output(&[&[env!("CARGO_BIN_EXE_hatui"), "provision"], args].concat());
         let text = [output.stdout, output.stderr].concat();
         assert!(!String::from_utf8_lossy(&text).contains("connection lost after 0 s"), "an idle connection was closed");
-        eprintln!("       provision {}: {:.1} s", words.join(" "), start.elapsed().as_secs_f32());
+        eprintln!("       provision {}: {:.1} s", args.join(" "), start.elapsed().as_secs_f32());
         (output.status.code().unwrap_or(-1), String::from_utf8_lossy(&text).into_owned())
     }
 
     /// Runs `hatui provision apply` until its output is as wanted, and kills it there.
     fn apply_killed(&self, is_due: impl Fn(&str) -> bool) {
-        let words = [env!("CARGO_BIN_EXE_hatui"), "provision", "apply", "--yes", "--no-proof"];
+        let args = [env!("CARGO_BIN_EXE_hatui"), "provision", "apply", "--yes", "--no-proof"];
         let log = self.directory.join("killed.log");
         let file = std::fs::File::create(&log).unwrap();
-        let mut child = self.command(&words).stdout(file.try_clone().unwrap()).stderr(file).spawn().unwrap();
+        let mut child = self.command(&args).stdout(file.try_clone().unwrap()).stderr(file).spawn().unwrap();
         let start = Instant::now();
         let text = || String::from_utf8_lossy(&std::fs::read(&log).unwrap()).replace("...", "…");
         while !is_due(&text()) {
@@ -162,8 +162,8 @@ impl Host {
     }
 
     /// Runs the failover test, which must report this number of passed tests.
-    fn prove(&self, words: &[&str], tests: usize) {
-        passed(&done(self.provision(words)), tests);
+    fn prove(&self, args: &[&str], tests: usize) {
+        passed(&done(self.provision(args)), tests);
     }
 
     /// Asserts that nothing is left of what hatui made.
@@ -228,8 +228,8 @@ fn a_cluster_is_built_proved_and_removed() {
     host.apply_killed(|text| text.contains("ha-node-1: start Corosync …"));
     host.on(1, "cloud-init schema --config-file /var/lib/cloud/instance/user-data.txt");
     host.build();
-    for (words, told) in [(&["test"][..], "interrupts its service"), (&["destroy", "--confirm", "yes"], "not yes")] {
-        let (code, text) = host.provision(words);
+    for (args, told) in [(&["test"][..], "interrupts its service"), (&["destroy", "--confirm", "yes"], "not yes")] {
+        let (code, text) = host.provision(args);
         assert!(code == 64 && text.contains(told) && text.contains("--confirm my_cluster"), "exit {code}\n{text}");
     }
     host.prove(&["test", "--only", "move,fence-primary", "--confirm", "my_cluster"], 2);

@@ -27,7 +27,7 @@ pub(super) fn cut(lab: &Lab) {
     terminal.wait("the service of the lost node", Duration::from_mins(10), |screen| {
         look(screen);
         let said = [format!("{victim} lost, "), "web unknown".to_owned()];
-        screen.contains("CRITICAL") && said.iter().all(|words| screen.contains(words))
+        screen.contains("CRITICAL") && said.iter().all(|text| screen.contains(text))
     });
     terminal.wait("the service shown as down", Duration::from_mins(10), |screen| {
         look(screen);
@@ -78,8 +78,8 @@ struct Ping {
 impl Ping {
     fn start(lab: &Lab) -> Self {
         let log = lab.home().join("ping.log");
-        let words = ["enter", "ping", "-n", "-D", "-i", "0.2", "10.77.0.100"];
-        Self { child: lab.start(&words, File::create(&log).unwrap().into()), log }
+        let args = ["enter", "ping", "-n", "-D", "-i", "0.2", "10.77.0.100"];
+        Self { child: lab.start(&args, File::create(&log).unwrap().into()), log }
     }
 
     /// The times of the answers, in seconds since 1970.

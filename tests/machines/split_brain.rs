@@ -29,7 +29,7 @@ pub(super) fn service_moves(lab: &Lab) {
     hand.terminal.wait("the evidence", SOON, |screen| {
         ["each choice loses data", "Promoted, runs web", "/srv/store", "were both Primary"]
             .iter()
-            .all(|words| screen.contains(words))
+            .all(|text| screen.contains(text))
     });
     hand.terminal.keys("f");
     hand.terminal.wait("the newest files of each copy", SOON, |screen| {
@@ -55,9 +55,9 @@ pub(super) fn service_stays(lab: &Lab) {
     let [sums, _] = make(lab, &hand, kept);
     let resolve = |confirmed: &str| {
         // An emulated node can need more than the usual 10 s for its first report.
-        let words =
+        let args =
             format!("run -n {kept} -n {victim} --wait 60 --yes --confirm {confirmed} drbd resolve store --keep {kept}");
-        lab.status(&words.split(' ').collect::<Vec<_>>())
+        lab.status(&args.split(' ').collect::<Vec<_>>())
     };
     assert_eq!(resolve(kept).0, 64);
     assert_eq!(shell(lab, victim, "drbdadm cstate store").trim(), "StandAlone");

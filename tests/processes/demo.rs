@@ -132,8 +132,8 @@ fn run(arguments: &[&str]) -> (i32, String, String) {
 
 #[test]
 fn without_a_terminal_the_error_names_hatui_status() {
-    let (code, _, words) = run(&["demo"]);
-    assert!(code == 64 && words.contains("hatui status"), "{code} {words}");
+    let (code, _, stderr) = run(&["demo"]);
+    assert!(code == 64 && stderr.contains("hatui status"), "{code} {stderr}");
 }
 
 #[test]
@@ -149,17 +149,17 @@ fn the_status_of_a_scenario_is_text_or_json() {
 fn errors_have_a_cause_and_a_fix() {
     let file = std::env::temp_dir().join(format!("hatui-bad-{}.toml", std::process::id()));
     std::fs::write(&file, "[cluster.a]\nnodez = []\n").unwrap();
-    let (code, _, words) = run(&["status", "--config", file.to_str().unwrap(), "--cluster", "a"]);
+    let (code, _, stderr) = run(&["status", "--config", file.to_str().unwrap(), "--cluster", "a"]);
     std::fs::remove_file(&file).unwrap();
-    assert!(code == 78 && words.contains("line 2") && words.contains("fix:"), "{code} {words}");
+    assert!(code == 78 && stderr.contains("line 2") && stderr.contains("fix:"), "{code} {stderr}");
     for (arguments, wanted) in [
         (&["demo", "no-such-scenario"][..], "two-nodes"),
         (&["status", "--node", "a:99999"], "port"),
         (&["status", "--cluster", "nowhere", "--config", "/dev/null"], "nowhere"),
         (&["sudoers", "--user", "a b"], "invalid user name"),
     ] {
-        let (code, _, words) = run(arguments);
-        assert!(code == 64 && words.contains(wanted) && words.contains("fix:"), "{arguments:?}: {code} {words}");
+        let (code, _, stderr) = run(arguments);
+        assert!(code == 64 && stderr.contains(wanted) && stderr.contains("fix:"), "{arguments:?}: {code} {stderr}");
     }
 }
 
@@ -175,8 +175,11 @@ fn a_wrong_command_line_ends_with_64() {
         &["plan"],
         &["what-if", "never"],
     ] {
-        let (code, text, words) = run(arguments);
-        assert!(code == 64 && text.is_empty() && words.starts_with("error: "), "{arguments:?}: {code} {text} {words}");
+        let (code, text, stderr) = run(arguments);
+        assert!(
+            code == 64 && text.is_empty() && stderr.starts_with("error: "),
+            "{arguments:?}: {code} {text} {stderr}"
+        );
     }
     let (code, text, _) = run(&["status", "--help"]);
     assert!(code == 0 && text.contains("--json"), "{code} {text}");
@@ -187,8 +190,8 @@ fn the_selection_stands_before_or_after_the_command() {
     for arguments in
         [["--node", "nowhere.invalid", "status", "--wait=3"], ["status", "--node", "nowhere.invalid", "--wait=3"]]
     {
-        let (code, text, words) = run(&arguments);
-        assert!(code == 3 && text.contains("nowhere.invalid"), "{code} {text} {words}");
+        let (code, text, stderr) = run(&arguments);
+        assert!(code == 3 && text.contains("nowhere.invalid"), "{code} {text} {stderr}");
     }
 }
 

@@ -21,8 +21,8 @@ fn between_settings(environment: &[(&str, &str)]) -> Terminal {
 /// The printed settings of the terminal, in order.
 fn settings(terminal: &Terminal) -> Vec<String> {
     let text = String::from_utf8_lossy(&terminal.bytes()).into_owned();
-    let words = text.split(|c: char| !c.is_ascii_hexdigit() && c != ':');
-    words.filter(|word| word.matches(':').count() > 20).map(str::to_owned).collect()
+    let tokens = text.split(|c: char| !c.is_ascii_hexdigit() && c != ':');
+    tokens.filter(|word| word.matches(':').count() > 20).map(str::to_owned).collect()
 }
 
 /// Waits for the end and checks that the terminal is restored; returns the exit code, and the output after hatui.
@@ -107,8 +107,8 @@ fn temporary_changes_are_undone_after_the_terminal_was_closed() {
     terminal.wait_for("If you cancel now", 20);
     terminal.keys("\x1b");
     terminal.wait("the page closed", LIMIT, |screen| !screen.contains("If you cancel now"));
-    let words = after_closing(&terminal, &file);
-    assert!(words.contains("nothing left over") || words.contains("changes were undone"), "{words}");
+    let stderr = after_closing(&terminal, &file);
+    assert!(stderr.contains("nothing left over") || stderr.contains("changes were undone"), "{stderr}");
 }
 
 #[test]
@@ -273,9 +273,9 @@ fn every_command_takes_the_nodes_before_and_after_it() {
             _ => &[],
         };
         let node = ["--node", "root@ha-node-1:22"];
-        for words in [[&["hatui"][..], &node, &[name], more].concat(), [&["hatui", name][..], more, &node].concat()] {
-            let cli = Cli::try_parse_from(&words).unwrap_or_else(|error| panic!("{words:?}: {error}"));
-            assert_eq!(cli.options.node, ["root@ha-node-1:22"], "{words:?}");
+        for args in [[&["hatui"][..], &node, &[name], more].concat(), [&["hatui", name][..], more, &node].concat()] {
+            let cli = Cli::try_parse_from(&args).unwrap_or_else(|error| panic!("{args:?}: {error}"));
+            assert_eq!(cli.options.node, ["root@ha-node-1:22"], "{args:?}");
         }
     }
 }

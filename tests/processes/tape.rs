@@ -135,8 +135,8 @@ fn keys_reach_the_shell_and_hidden_parts_take_no_time() {
     assert!(events.windows(2).all(|pair| pair[0].0 <= pair[1].0), "{film}");
     // The recording ends with the same screen.
     let mut screen = vt100::Parser::new(10.try_into().unwrap(), 60.try_into().unwrap(), 0);
-    for (_, _, words) in &events {
-        screen.process(words.as_bytes());
+    for (_, _, output) in &events {
+        screen.process(output.as_bytes());
     }
     assert_eq!(player::rows(screen.screen()), played.terminal.look(player::rows));
 }

@@ -102,7 +102,7 @@ async fn given_up_programs_take_nobody_elses_place(connection: &Connection) {
         let soon = Duration::from_millis(150);
         match connection.run(&shell("trap '' TERM PIPE; sleep 3"), Lane::Command, soon).await.exit {
             Exit::TimedOut => given_up += 1,
-            Exit::NotStarted(words) if words.starts_with("three commands already running there") => full += 1,
+            Exit::NotStarted(reason) if reason.starts_with("three commands already running there") => full += 1,
             other => panic!("a command that does not end: {other}"),
         }
         assert_eq!(connection.run(&Argv::new("true"), Lane::Action, LIMIT).await.exit, Exit::Code(0));
@@ -463,8 +463,8 @@ async fn the_simulator_keeps_what_of_the_contract_it_can() {
         streams.push(connection.start(&argv, Lane::Stream).await.unwrap());
     }
     let start = Instant::now();
-    let Err(Exit::NotStarted(words)) = connection.start(&argv, Lane::Stream).await else { panic!("a fourth stream") };
-    assert_eq!(words, "three watchers already running there, none ended within 8 s");
+    let Err(Exit::NotStarted(reason)) = connection.start(&argv, Lane::Stream).await else { panic!("a fourth stream") };
+    assert_eq!(reason, "three watchers already running there, none ended within 8 s");
     assert!((8..9).contains(&start.elapsed().as_secs()));
     drop(streams);
     connection.start(&argv, Lane::Stream).await.unwrap();

@@ -44,7 +44,7 @@ pub(super) fn read(output: &[u8]) -> Result<Simulation<'_>, ParseError> {
     // Whether the current section contains the plan.
     let mut planning = None;
     for line in text.lines() {
-        let begins = |words: &str| line.get(..words.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(words));
+        let begins = |heading: &str| line.get(..heading.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(heading));
         if begins("transition summary") {
             planning = Some(true);
             it.actions.get_or_insert_default();
@@ -147,7 +147,7 @@ fn places<'a>(details: &'a str, it: &mut ResourceAction<'a>) -> Option<()> {
 }
 
 /// A role and a node; one of them may be missing. A node is unlikely to have the name of a role.
-fn place(words: &str) -> Option<(Option<Text<'_>>, Option<Text<'_>>)> {
-    let (roles, nodes): (Vec<&str>, Vec<&str>) = words.split_whitespace().partition(|word| ROLES.contains(word));
+fn place(text: &str) -> Option<(Option<Text<'_>>, Option<Text<'_>>)> {
+    let (roles, nodes): (Vec<&str>, Vec<&str>) = text.split_whitespace().partition(|word| ROLES.contains(word));
     (nodes.len() < 2).then(|| (roles.last().copied().map(Text::from), nodes.first().copied().map(Text::from)))
 }

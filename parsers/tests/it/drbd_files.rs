@@ -46,7 +46,7 @@ fn drbd_9_lists_no_devices() {
 
 /// All options below a block, as `block > block > option value`.
 fn options(block: &Block, above: &str, found: &mut Vec<String>) {
-    found.extend(block.options.iter().map(|words| format!("{above}{}", words.join(" "))));
+    found.extend(block.options.iter().map(|tokens| format!("{above}{}", tokens.join(" "))));
     for inner in &block.blocks {
         options(inner, &format!("{above}{} > ", inner.head.join(" ")), found);
     }

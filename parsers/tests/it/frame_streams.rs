@@ -76,7 +76,7 @@ fn what_is_wrong_is_told_and_the_stream_goes_on() {
         .map(|item| match item {
             Item::Frame(frame) => format!("{} {:?}", frame.kind, frame.payload.as_deref().map(String::from_utf8_lossy)),
             Item::Raw(line) => format!("raw {}", String::from_utf8_lossy(line)),
-            Item::Error(words) => words.clone(),
+            Item::Error(message) => message.clone(),
         })
         .collect();
     let expected = [
@@ -189,8 +189,8 @@ fn lines_with_our_nonce_that_are_not_in_the_grammar_are_told() {
         ["", "9x", "Doc", "doc ", "doc  a=1", "doc a", "doc A=1", "doc =1", "doc a=1 a=2", "doc bytes=", "doc\ta=1"]
     {
         let (items, _) = whole(&format!("@hatui 01234567 {bad}\n@hatui 01234567 end\n"));
-        let [Item::Error(words), Item::Frame(end)] = items.as_slice() else { panic!("{bad:?}: {items:?}") };
-        assert!(words.starts_with("hatui watcher: expected") && end.kind == "end", "{bad:?}: {items:?}");
+        let [Item::Error(message), Item::Frame(end)] = items.as_slice() else { panic!("{bad:?}: {items:?}") };
+        assert!(message.starts_with("hatui watcher: expected") && end.kind == "end", "{bad:?}: {items:?}");
     }
 }
 

@@ -38,8 +38,8 @@ fn frames_all(input: &[u8]) {
     let mut frames = WatchFrames::new(&Nonce::new("01234567").unwrap(), Bounds { line: 300, payload: 300 });
     frames.push(input);
     while let Some(item) = frames.next() {
-        if let Item::Error(words) = item {
-            assert!(!words.chars().any(char::is_control), "{words:?}");
+        if let Item::Error(message) = item {
+            assert!(!message.chars().any(char::is_control), "{message:?}");
         }
     }
     let _ = frames.finish();
@@ -108,7 +108,7 @@ fn damaged_drbd_files_do_no_harm() {
 
 /// Bytes that look like the tools' output without being it.
 fn near() -> impl Strategy<Value = Vec<u8>> {
-    let words = [
+    let fragments = [
         "exists",
         "change",
         " device",
@@ -168,7 +168,7 @@ fn near() -> impl Strategy<Value = Vec<u8>> {
         "\u{e4}",
     ];
     let piece = prop_oneof![
-        8 => proptest::sample::select(words.to_vec()).prop_map(|word| word.as_bytes().to_vec()),
+        8 => proptest::sample::select(fragments.to_vec()).prop_map(|word| word.as_bytes().to_vec()),
         3 => Just(b"\n".to_vec()),
         1 => proptest::collection::vec(any::<u8>(), 0..8),
     ];

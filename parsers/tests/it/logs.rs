@@ -8,9 +8,9 @@ fn text(name: &str) -> String {
 }
 
 /// Program, level and text of the first entry that contains the given text.
-fn found<'a>(entries: &[Entry<'a>], words: &str) -> (&'a str, Option<u8>, &'a str) {
-    let entry = entries.iter().find(|entry| entry.text.contains(words));
-    entry.map_or_else(|| panic!("no entry has {words}"), |entry| (entry.program, entry.level, entry.text))
+fn found<'a>(entries: &[Entry<'a>], needle: &str) -> (&'a str, Option<u8>, &'a str) {
+    let entry = entries.iter().find(|entry| entry.text.contains(needle));
+    entry.map_or_else(|| panic!("no entry has {needle}"), |entry| (entry.program, entry.level, entry.text))
 }
 
 fn wall(hour: u64, minute: u64, millis: u64) -> When {

@@ -123,8 +123,8 @@ fn forgotten(situation: super::Situation<'_>, of: &Of) -> Vec<Item> {
     }
 }
 
-fn step(words: String, argv: crate::wire::Argv, draft: &Draft<'_>, effect: Vec<Expect>) -> Step {
-    Step { deadline: QUICK * 3, ..Step::new(words, argv, Guard::Unchanged(draft.relied_on()), effect) }
+fn step(description: String, argv: crate::wire::Argv, draft: &Draft<'_>, effect: Vec<Expect>) -> Step {
+    Step { deadline: QUICK * 3, ..Step::new(description, argv, Guard::Unchanged(draft.relied_on()), effect) }
 }
 
 /// Deletes all history: the cluster then probes the current state.
@@ -134,8 +134,8 @@ pub(super) fn refresh(mut draft: Draft<'_>, of: &Of) -> Result<Plan, Refusal> {
     draft.name = name(of);
     let all = matches!(of, Of::Cluster);
     let level = if all { Level::Raise } else { Level::Warn };
-    let words = "starts new probes: on a loaded cluster, monitors may time out";
-    draft.remark(level, words, "use cleanup to delete failures only");
+    let message = "starts new probes: on a loaded cluster, monitors may time out";
+    draft.remark(level, message, "use cleanup to delete failures only");
     let expect = Expect::NoFailures(of.clone());
     draft.steps.push(step(format!("refresh {of}"), native::refresh(of), &draft, vec![expect.clone()]));
     draft.wait("until no failures are left", vec![expect.clone()], "the cluster finishes the probes");

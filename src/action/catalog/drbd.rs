@@ -31,8 +31,8 @@ pub(super) fn needs_a_connection(draft: &mut Draft<'_>, node: &NodeName) {
 
 /// A command on a node that does not change the configuration.
 pub(super) fn step(node: &NodeName, argv: Argv, guard: Guard, effect: Vec<Expect>) -> Step {
-    let words = format!("run {argv} on {node}");
-    Step { at: At::Node(node.clone()), deadline: QUICK * 2, ..Step::new(words, argv, guard, effect) }
+    let description = format!("run {argv} on {node}");
+    Step { at: At::Node(node.clone()), deadline: QUICK * 2, ..Step::new(description, argv, guard, effect) }
 }
 
 /// Runs a task of `drbdadm` on a node.
@@ -80,7 +80,7 @@ pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, node: &NodeName, task:
     if task == DrbdTask::Connect {
         connect_the_others(&mut draft, replica, node);
     }
-    draft.wait(format!("until {}", expect.words()), vec![expect.clone()], "DRBD continues");
+    draft.wait(format!("until {}", expect.description()), vec![expect.clone()], "DRBD continues");
     if task == DrbdTask::Verify
         && let Some(wait) = draft.steps.last_mut().and_then(|step| step.wait.as_mut())
     {
@@ -92,7 +92,7 @@ pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, node: &NodeName, task:
         let secondary = Expect::DrbdRole(replica.name.clone(), node.clone(), DrbdRole::Secondary);
         let (argv, guard) = (native::drbd(DrbdTask::Secondary, &replica.name), Guard::Holds(vec![expect.clone()]));
         draft.steps.push(step(node, argv, guard, vec![secondary.clone()]));
-        draft.wait(format!("until {}", secondary.words()), vec![secondary], "DRBD continues the resync");
+        draft.wait(format!("until {}", secondary.description()), vec![secondary], "DRBD continues the resync");
     }
     draft.expected.push(expect);
     draft.finish(undo)
@@ -103,14 +103,14 @@ fn connect_the_others(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeNa
     for peer in replica.given_up_on(node) {
         let begun = Expect::DrbdConnects(replica.name.clone(), node.clone());
         if draft.situation.key_of(peer).is_none() {
-            let words = format!("{peer} is also StandAlone and must be connected too");
-            draft.remark(Level::Warn, words, format!("then run: drbd connect {} {peer}", replica.name));
+            let message = format!("{peer} is also StandAlone and must be connected too");
+            draft.remark(Level::Warn, message, format!("then run: drbd connect {} {peer}", replica.name));
             continue;
         }
         if let Some(first) = draft.steps.first_mut() {
             first.effect = vec![begun.clone()];
         }
-        draft.wait(format!("until {}", begun.words()), vec![begun.clone()], "DRBD continues to connect");
+        draft.wait(format!("until {}", begun.description()), vec![begun.clone()], "DRBD continues to connect");
         let effect = Expect::DrbdConnects(replica.name.clone(), peer.clone());
         let argv = native::drbd(DrbdTask::Connect, &replica.name);
         draft.steps.push(step(peer, argv, Guard::Holds(vec![begun]), vec![effect]));
@@ -163,8 +163,8 @@ fn split(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) {
         draft.name = lost.iter().map(|node| node.as_str()).collect::<Vec<_>>().join(" ");
         draft.remark(Level::Warn, format!("DRBD may discard the data of {} ({why})", list(&lost)), way_out);
     } else if split.is_some() {
-        let words = "possible split brain: DRBD would go StandAlone again";
-        draft.remark(Level::Warn, words, way_out);
+        let message = "possible split brain: DRBD would go StandAlone again";
+        draft.remark(Level::Warn, message, way_out);
     }
 }
 
@@ -230,8 +230,8 @@ fn pause(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName, pause: bo
     if !resyncs(replica, node) {
         draft.needless(&format!("no resync of {} on {node}", replica.name));
     } else if pause == paused {
-        let words = if paused { "already paused" } else { "not paused" };
-        draft.needless(&format!("resync of {} is {words}", replica.name));
+        let state = if paused { "already paused" } else { "not paused" };
+        draft.needless(&format!("resync of {} is {state}", replica.name));
     } else if !pause && !replica.is_paused_on(node) {
         let name = &replica.name;
         let other = replica.holders().into_iter().find(|other| replica.is_paused_on(other));
@@ -326,8 +326,8 @@ fn first_sync(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> U
         draft.refuse(format!("{name} is not new: its copies have data"), "see its state: press 3");
     }
     if let Some(manager) = draft.situation.manager_of(name) {
-        let words = format!("{name} is Primary for a moment: Pacemaker may count that as a failure of {manager}");
-        draft.remark(Level::Warn, words, format!("then: resource cleanup {manager}"));
+        let message = format!("{name} is Primary for a moment: Pacemaker may count that as a failure of {manager}");
+        draft.remark(Level::Warn, message, format!("then: resource cleanup {manager}"));
     }
     // The other copies are overwritten.
     let others: Vec<&NodeName> = replica.holders().into_iter().filter(|holder| *holder != node).collect();

@@ -74,23 +74,23 @@ pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, how: FenceHow) -> Resu
     }
     let expect = Expect::Fenced(node.clone(), situation.last_fenced(node));
     let limit = situation.fencing_limit();
-    let words = match how {
+    let description = match how {
         FenceHow::Reboot => format!("power {node} off and on"),
         FenceHow::Off => format!("power {node} off"),
         _ => format!("power {node} on"),
     };
     let guard = Guard::Unchanged(draft.keys.clone());
-    let fence = Step::new(words, native::fence(node, how, limit), guard, vec![expect.clone()]);
+    let fence = Step::new(description, native::fence(node, how, limit), guard, vec![expect.clone()]);
     // With levels, Pacemaker gives each device a fifth more than the limit. At most four count: a BMC, two PDUs and SBD.
     let devices = situation.primitives().filter(|primitive| primitive.is_fence_device()).take(4);
     let longest = devices.map(|_| limit * 6 / 5).sum::<Duration>().max(limit);
     draft.steps.push(Step { deadline: longest + Duration::from_secs(20), ..fence });
     let leaves = "fencing cannot be undone";
-    let words = match how {
+    let description = match how {
         FenceHow::On => format!("until the fencing history shows that {node} was powered on"),
         _ => format!("until {node} is fenced and its services are recovered"),
     };
-    draft.wait(words, vec![expect.clone()], leaves);
+    draft.wait(description, vec![expect.clone()], leaves);
     draft.expected.push(expect);
     draft.request = match how {
         FenceHow::On => Request::None("no preview for powering a node on".to_owned()),
@@ -223,9 +223,9 @@ fn confirm(mut draft: Draft<'_>, node: &NodeName, state: NodeState) -> Result<Pl
         }
     }
     let expect = Expect::NotUnclean(node.clone());
-    let words = format!("confirm to the cluster that {node} is off");
+    let description = format!("confirm to the cluster that {node} is off");
     let argv = native::fence(node, FenceHow::Confirm, Duration::ZERO);
-    draft.steps.push(Step::new(words, argv, Guard::Unchanged(draft.keys.clone()), vec![expect.clone()]));
+    draft.steps.push(Step::new(description, argv, Guard::Unchanged(draft.keys.clone()), vec![expect.clone()]));
     draft.wait(format!("until {node} is no longer UNCLEAN"), vec![expect.clone()], "the cluster continues");
     draft.expected.push(expect);
     draft.request = Request::Copy(vec![Item::Plan(vec!["--node-down".to_owned(), node.to_string()])]);

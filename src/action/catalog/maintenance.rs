@@ -14,19 +14,20 @@ pub(super) fn plan(mut draft: Draft<'_>, of: &[Of], on: Switch) -> Result<Plan, 
     draft.name = of.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
     let mut until = Vec::new();
     for one in of {
-        let (expect, words, change) = match one {
+        let (expect, description, change) = match one {
             Of::Cluster => {
                 "cluster".clone_into(&mut draft.name);
-                let words = if wanted { "start maintenance of the cluster" } else { "end maintenance of the cluster" };
-                (Expect::ClusterMaintenance(wanted), words.to_owned(), Change::cluster_maintenance(wanted))
+                let description =
+                    if wanted { "start maintenance of the cluster" } else { "end maintenance of the cluster" };
+                (Expect::ClusterMaintenance(wanted), description.to_owned(), Change::cluster_maintenance(wanted))
             }
             Of::Node(node) => {
                 if situation.state(node).is_none() {
                     draft.no_such_node(node);
                 }
-                let words =
+                let description =
                     if wanted { format!("start maintenance of {node}") } else { format!("end maintenance of {node}") };
-                (Expect::NodeMaintenance(node.clone(), wanted), words, Change::node_maintenance(node, wanted))
+                (Expect::NodeMaintenance(node.clone(), wanted), description, Change::node_maintenance(node, wanted))
             }
             Of::Resource(id) | Of::ResourceOn(id, _) => {
                 let root = root_id(&draft.find(id)?);
@@ -39,10 +40,10 @@ pub(super) fn plan(mut draft: Draft<'_>, of: &[Of], on: Switch) -> Result<Plan, 
                 }
                 draft.about.push(root.clone());
                 draft.keys.extend(situation.keys(&[&root]));
-                let words =
+                let description =
                     if wanted { format!("start maintenance of {root}") } else { format!("end maintenance of {root}") };
                 let change = Change::meta(&root, "maintenance", wanted.then_some("true"));
-                (Expect::ResourceMaintenance(root, wanted), words, change)
+                (Expect::ResourceMaintenance(root, wanted), description, change)
             }
         };
         if expect.holds(situation) == super::super::expect::Held::Yes {
@@ -50,12 +51,12 @@ pub(super) fn plan(mut draft: Draft<'_>, of: &[Of], on: Switch) -> Result<Plan, 
         }
         until.push(expect.clone());
         draft.expected.push(expect.clone());
-        draft.change(words, change, vec![expect]);
+        draft.change(description, change, vec![expect]);
     }
     draft.needs_a_dc();
     if situation.has_quorum() == Some(false) {
-        let words = "no quorum: the change may be refused, or lost when other nodes join";
-        draft.remark(Level::Warn, words, "bring more nodes online");
+        let description = "no quorum: the change may be refused, or lost when other nodes join";
+        draft.remark(Level::Warn, description, "bring more nodes online");
     }
     if wanted {
         draft.warn("the cluster does not recover failures during maintenance");
@@ -125,8 +126,8 @@ pub(super) fn manage(mut draft: Draft<'_>, resource: &ResourceId, on: Switch) ->
             format!("press c, or: crm_resource --cleanup -r {root}"),
         );
     }
-    let words = format!("{} {root}", if wanted { "manage" } else { "unmanage" });
-    draft.change(words, Change::meta(&root, "is-managed", (!wanted).then_some("false")), vec![expect.clone()]);
+    let description = format!("{} {root}", if wanted { "manage" } else { "unmanage" });
+    draft.change(description, Change::meta(&root, "is-managed", (!wanted).then_some("false")), vec![expect.clone()]);
     draft.wait("until the status shows it", vec![expect.clone()], format!("{root} stays {state}"));
     draft.expected.push(expect);
     draft.request = draft.simulated();

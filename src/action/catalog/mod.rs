@@ -65,9 +65,9 @@ pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<Plan, Refusal> 
 
 impl Step {
     /// A short command on the best connected node, which does not change the configuration.
-    fn new(words: impl Into<String>, argv: Argv, guard: Guard, effect: Vec<Expect>) -> Self {
+    fn new(description: impl Into<String>, argv: Argv, guard: Guard, effect: Vec<Expect>) -> Self {
         Self {
-            words: words.into(),
+            words: description.into(),
             argv,
             at: At::Asked,
             deadline: QUICK,
@@ -122,8 +122,8 @@ impl<'a> Draft<'a> {
         }
     }
 
-    fn remark(&mut self, level: Level, words: impl Into<String>, helps: impl Into<String>) {
-        let mut remark = Remark::new(level, words);
+    fn remark(&mut self, level: Level, message: impl Into<String>, helps: impl Into<String>) {
+        let mut remark = Remark::new(level, message);
         let helps = helps.into();
         if !helps.is_empty() {
             remark = remark.help(helps);
@@ -131,27 +131,27 @@ impl<'a> Draft<'a> {
         self.remarks.push(remark);
     }
 
-    fn refuse(&mut self, words: impl Into<String>, helps: impl Into<String>) {
-        self.remark(Level::Refuse, words, helps);
+    fn refuse(&mut self, message: impl Into<String>, helps: impl Into<String>) {
+        self.remark(Level::Refuse, message, helps);
     }
 
     /// Refuses an action without effect: its target state is already reached.
-    fn needless(&mut self, words: &str) {
-        self.remarks.push(Remark::needless(words));
+    fn needless(&mut self, message: &str) {
+        self.remarks.push(Remark::needless(message));
     }
 
     /// Refuses an action on a node that does not exist.
     fn no_such_node(&mut self, node: &NodeName) {
-        let (words, helps) = no_such_node(self.situation, node);
-        self.refuse(words, helps);
+        let (message, helps) = no_such_node(self.situation, node);
+        self.refuse(message, helps);
     }
 
-    fn warn(&mut self, words: impl Into<String>) {
-        self.remark(Level::Warn, words, "");
+    fn warn(&mut self, message: impl Into<String>) {
+        self.remark(Level::Warn, message, "");
     }
 
-    fn note(&mut self, words: impl Into<String>) {
-        self.remark(Level::Note, words, "");
+    fn note(&mut self, message: impl Into<String>) {
+        self.remark(Level::Note, message, "");
     }
 
     /// The resource, or a refusal if it does not exist.
@@ -231,7 +231,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Adds a step that changes the CIB. It runs only if the facts of the plan have not changed.
-    fn change(&mut self, words: impl Into<String>, change: Change, effect: Vec<Expect>) {
+    fn change(&mut self, description: impl Into<String>, change: Change, effect: Vec<Expect>) {
         let keys = self.relied_on();
         self.own.extend(effect.iter().filter_map(|expect| match expect {
             Expect::Standby(node, _) | Expect::NodeMaintenance(node, _) => Some(FactKey::Node(node.clone())),
@@ -239,14 +239,15 @@ impl<'a> Draft<'a> {
             _ => None,
         }));
         self.on_copy.push(change.on_copy);
-        self.steps.push(Step { bumps: 1, ..Step::new(words, change.argv, Guard::Unchanged(keys), effect) });
+        self.steps.push(Step { bumps: 1, ..Step::new(description, change.argv, Guard::Unchanged(keys), effect) });
     }
 
     /// Sets what to wait for after the last step.
-    fn wait(&mut self, words: impl Into<String>, until: Vec<Expect>, cancel_leaves: impl Into<String>) {
+    fn wait(&mut self, description: impl Into<String>, until: Vec<Expect>, cancel_leaves: impl Into<String>) {
         if let Some(step) = self.steps.last_mut() {
-            let (words, cancel_leaves) = (words.into(), cancel_leaves.into());
-            step.wait = Some(Wait { words, until, at_least: Duration::ZERO, at_most: WAIT, cancel_leaves });
+            let (description, cancel_leaves) = (description.into(), cancel_leaves.into());
+            step.wait =
+                Some(Wait { words: description, until, at_least: Duration::ZERO, at_most: WAIT, cancel_leaves });
         }
     }
 
@@ -263,12 +264,12 @@ impl<'a> Draft<'a> {
         let not: Vec<&NodeName> = self.not_asked.iter().collect();
         let asked = self.situation.asked(&not);
         if asked.is_none() {
-            let words = if not.is_empty() {
+            let message = if not.is_empty() {
                 "no connected node has a current Pacemaker status".to_owned()
             } else {
                 format!("no connected node except {} has a current Pacemaker status", super::intent::list(&not))
             };
-            self.refuse(words, "connect one: `:watch NODE`, or see `:nodes`");
+            self.refuse(message, "connect one: `:watch NODE`, or see `:nodes`");
         }
         self.remarks.sort_by_key(|remark| core::cmp::Reverse(remark.level));
         let (reasons, remarks): (Vec<_>, Vec<_>) =
@@ -306,7 +307,7 @@ fn cannot_take(situation: Situation<'_>, node: &NodeName) -> Option<(String, Str
     if situation.member(node).is_some_and(|member| member.shutdown == Some(true) && member.state().is_up()) {
         return Some((format!("{node} is shutting down"), format!("start {node} again first")));
     }
-    let (words, helps) = match situation.state(node) {
+    let (state_text, helps) = match situation.state(node) {
         None => return Some(no_such_node(situation, node)),
         Some(NodeState::Online) => return None,
         Some(NodeState::Standby) => ("in standby", format!("node online {node}")),
@@ -324,7 +325,7 @@ fn cannot_take(situation: Situation<'_>, node: &NodeName) -> Option<(String, Str
         }
         Some(_) => ("in an unknown state", "wait until a node reports".to_owned()),
     };
-    Some((format!("{node} is {words}"), helps))
+    Some((format!("{node} is {state_text}"), helps))
 }
 
 /// The id of the whole group or clone that contains the resource.
@@ -339,8 +340,8 @@ fn data(draft: &mut Draft<'_>, node: &NodeName) {
         draft.remark(Level::Raise, format!("{name} on {node}: {why}"), helps);
     }
     for (name, done) in situation.fetches(node) {
-        let words = format!("{name} on {node}: target of a resync{done}, which resumes when the node is back");
-        draft.remark(Level::Warn, words, "wait for the resync");
+        let message = format!("{name} on {node}: target of a resync{done}, which resumes when the node is back");
+        draft.remark(Level::Warn, message, "wait for the resync");
     }
 }
 

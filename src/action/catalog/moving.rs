@@ -32,8 +32,8 @@ pub(super) fn plan(mut draft: Draft<'_>, resource: &ResourceId, to: &NodeName, k
     if found.primitives().iter().all(|primitive| primitive.is_fence_device()) {
         draft.warn(format!("{root} is a fence device: all nodes can use it, wherever it runs"));
     }
-    if let Some((words, helps)) = cannot_take(situation, to) {
-        draft.refuse(words, helps);
+    if let Some((description, helps)) = cannot_take(situation, to) {
+        draft.refuse(description, helps);
     }
     let from = found.serves_on();
     if from.contains(to) {
@@ -63,12 +63,12 @@ pub(super) fn plan(mut draft: Draft<'_>, resource: &ResourceId, to: &NodeName, k
     } else {
         (Expect::Serves(root.clone(), to.clone()), "runs")
     };
-    let words = if keep {
+    let description = if keep {
         format!("add constraint {}", lease.id)
     } else {
         format!("add temporary constraint {} (expires in 1 h)", lease.id)
     };
-    draft.change(words, Change::constraint(lease.add()), vec![there.clone()]);
+    draft.change(description, Change::constraint(lease.add()), vec![there.clone()]);
     if let Some(step) = draft.steps.last_mut() {
         // An expired constraint has no effect: its removal moves nothing.
         step.guard = Guard::Unchanged(relies_on);
@@ -119,9 +119,9 @@ fn left_before<'a>(draft: &mut Draft<'a>, lease: &Lease) -> Option<&'a Location>
 
 /// The last step of a move with a temporary constraint.
 fn release(lease: &Lease) -> Step {
-    let words = format!("remove temporary constraint {}", lease.id);
+    let description = format!("remove temporary constraint {}", lease.id);
     let gone = vec![Expect::Constraint(lease.id.clone(), false)];
-    Step { bumps: 1, releases: true, ..Step::new(words, lease.remove(), Guard::Always, gone) }
+    Step { bumps: 1, releases: true, ..Step::new(description, lease.remove(), Guard::Always, gone) }
 }
 
 /// Notes on other constraints of the resource: they stay, and may move it back. `own` is removed by the plan.
@@ -148,8 +148,8 @@ fn obstacles(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName) {
     let situation = draft.situation;
     let root = found.root.id();
     let parts = found.primitives();
-    if let Some((words, helps)) = left_alone(situation, found, root) {
-        draft.refuse(words, helps);
+    if let Some((message, helps)) = left_alone(situation, found, root) {
+        draft.refuse(message, helps);
     }
     if is_disabled(found) {
         draft.refuse(format!("{root} is disabled (target-role=Stopped)"), format!("resource start {root}"));
@@ -204,8 +204,8 @@ fn disks(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName) {
     if !found.is_promotable() {
         // The effect of colocations is only in the preview.
         for copy in copies_in_use(situation, &found.serves_on(), to) {
-            let words = format!("{}; resources that need it cannot run there", copy.words);
-            draft.remark(Level::Warn, words, copy.helps.unwrap_or_default());
+            let message = format!("{}; resources that need it cannot run there", copy.words);
+            draft.remark(Level::Warn, message, copy.helps.unwrap_or_default());
         }
         return;
     }
@@ -267,9 +267,9 @@ pub(super) fn ban(
     }
     let on = if promoted_only { found.serves_on() } else { found.runs_on() };
     if on.contains(node)
-        && let Some((words, helps)) = left_alone(situation, &found, &root)
+        && let Some((message, helps)) = left_alone(situation, &found, &root)
     {
-        draft.refuse(words, helps);
+        draft.refuse(message, helps);
     }
     if found.is_promotable() && found.primitives().iter().any(|primitive| super::super::situation::is_drbd(primitive)) {
         for (name, why, helps) in situation.hangs_on(node) {

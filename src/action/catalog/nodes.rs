@@ -17,8 +17,8 @@ pub(super) fn standby(mut draft: Draft<'_>, nodes: &[NodeName], on: Switch) -> R
         draft.refuse("no current Pacemaker status", "wait until a node reports");
     }
     if situation.has_quorum() == Some(false) {
-        let words = "no quorum: the cluster moves nothing, and the change may be lost when other nodes join";
-        draft.refuse(words, "bring more nodes online");
+        let message = "no quorum: the cluster moves nothing, and the change may be lost when other nodes join";
+        draft.refuse(message, "bring more nodes online");
     }
     draft.needs_a_dc();
     let options = situation.status().map(|status| &status.options);
@@ -76,8 +76,8 @@ pub(super) fn standby(mut draft: Draft<'_>, nodes: &[NodeName], on: Switch) -> R
         let is = Expect::Standby(node.clone(), wanted);
         until.push(is.clone());
         draft.expected.push(is.clone());
-        let words = if wanted { format!("put {node} in standby") } else { format!("end standby of {node}") };
-        draft.change(words, Change::standby(node, wanted), vec![is]);
+        let message = if wanted { format!("put {node} in standby") } else { format!("end standby of {node}") };
+        draft.change(message, Change::standby(node, wanted), vec![is]);
     }
     let all = super::super::intent::list(nodes);
     let (are, stay) = if nodes.len() == 1 { ("is", "stays") } else { ("are", "stay") };
@@ -101,8 +101,8 @@ fn withdrawn(draft: &mut Draft<'_>, nodes: &[NodeName]) {
     for replica in &situation.cluster.picture().replicas {
         for volume in &replica.volumes {
             if volume.up_to_date() > 0 && replica.without(volume, nodes).current.is_empty() {
-                let words = format!("no UpToDate copy of {} would stay online", replica.name);
-                draft.remark(Level::Raise, words, "keep one node online");
+                let message = format!("no UpToDate copy of {} would stay online", replica.name);
+                draft.remark(Level::Raise, message, "keep one node online");
             }
         }
     }
@@ -121,14 +121,18 @@ fn stays(draft: &mut Draft<'_>, node: &NodeName) {
     let (blocked, unmanaged) = (ids(|it| it.blocked == Some(true)), ids(|it| it.managed == Some(false)));
     let whole = draft.situation.status().and_then(|status| status.options.maintenance_mode) == Some(true);
     if let Some(first) = blocked.first() {
-        let words = format!("blocked, and would stay on {node}: {}", super::super::intent::list(&blocked));
-        draft.remark(Level::Warn, words, format!("fix the cause, then press c, or: crm_resource --cleanup -r {first}"));
+        let message = format!("blocked, and would stay on {node}: {}", super::super::intent::list(&blocked));
+        draft.remark(
+            Level::Warn,
+            message,
+            format!("fix the cause, then press c, or: crm_resource --cleanup -r {first}"),
+        );
     }
     if let Some(first) = unmanaged.first()
         && !whole
         && draft.situation.state(node) != Some(NodeState::Maintenance)
     {
-        let words = format!("unmanaged, and would stay on {node}: {}", super::super::intent::list(&unmanaged));
-        draft.remark(Level::Warn, words, format!("resource manage {first}"));
+        let message = format!("unmanaged, and would stay on {node}: {}", super::super::intent::list(&unmanaged));
+        draft.remark(Level::Warn, message, format!("resource manage {first}"));
     }
 }

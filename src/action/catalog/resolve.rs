@@ -51,10 +51,11 @@ pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, keep: &NodeName, snaps
     if let Some(id) = &constraint {
         let gone = Expect::Constraint(id.clone(), false);
         let synced = Guard::Holds(vec![Expect::DrbdSynced(name.clone(), discard.clone())]);
-        let words = format!("remove constraint {id}");
-        draft
-            .steps
-            .push(Step { bumps: 1, ..Step::new(words, native::remove_constraint(id), synced, vec![gone.clone()]) });
+        let description = format!("remove constraint {id}");
+        draft.steps.push(Step {
+            bumps: 1,
+            ..Step::new(description, native::remove_constraint(id), synced, vec![gone.clone()])
+        });
         draft.wait("until the constraint is removed", vec![gone.clone()], format!("constraint {id} stays"));
         draft.expected.push(gone);
     }
@@ -86,8 +87,8 @@ fn other_node<'a>(draft: &mut Draft<'_>, replica: &'a ReplicaSet, keep: &'a Node
         }
         [one] => *one,
         several => {
-            let words = format!("the data of several nodes would be discarded: {}", list(several));
-            draft.refuse(words, format!("keep one of them: drbd resolve {name} --keep NODE"));
+            let message = format!("the data of several nodes would be discarded: {}", list(several));
+            draft.refuse(message, format!("keep one of them: drbd resolve {name} --keep NODE"));
             return None;
         }
     };
@@ -101,8 +102,8 @@ fn other_node<'a>(draft: &mut Draft<'_>, replica: &'a ReplicaSet, keep: &'a Node
         return Some(discard);
     };
     if let Some((older, disk)) = replica.older_end(end.tie) {
-        let words = format!("no split brain: the copy on {older} is {}, DRBD resyncs it by itself", disk.word());
-        draft.refuse(words, format!("drbd connect {name}"));
+        let message = format!("no split brain: the copy on {older} is {}, DRBD resyncs it by itself", disk.word());
+        draft.refuse(message, format!("drbd connect {name}"));
     } else if end.report.is_some() && end.peer_report.is_some() {
         draft.refuse(format!("no split brain: {name} is connecting"), "check the network between the nodes");
     } else {
@@ -126,10 +127,11 @@ fn policies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) 
         let all = [configured, in_force].into_iter().flat_map(|told| told.iter().enumerate());
         let mut set = all.filter_map(|(primaries, policy)| Some((primaries, policy.as_ref()?)));
         if let Some((primaries, policy)) = set.find(|(_, policy)| **policy != "disconnect") {
-            let words = format!("after-sb-{primaries}pri is {policy} on {node}: DRBD could discard the data of {keep}");
+            let message =
+                format!("after-sb-{primaries}pri is {policy} on {node}: DRBD could discard the data of {keep}");
             let helps =
                 format!("on both nodes: remove this policy from the DRBD configuration, then: drbdadm adjust {name}");
-            draft.refuse(words, helps);
+            draft.refuse(message, helps);
         }
     }
 }
@@ -217,14 +219,14 @@ fn make_secondary(draft: &mut Draft<'_>, split: Split<'_>) -> Option<Text> {
         let report = situation.cluster.copy_report(discard, name);
         let mut uses = report.into_iter().flat_map(|report| report.uses.values());
         if let Some(used) = uses.find_map(|used| used.mounts.first().or(used.holders.first())) {
-            let words = format!("{name} is in use on {discard} ({used}), but not by Pacemaker");
-            draft.refuse(words, format!("on {discard}: stop what uses it, and unmount it"));
+            let message = format!("{name} is in use on {discard} ({used}), but not by Pacemaker");
+            draft.refuse(message, format!("on {discard}: stop what uses it, and unmount it"));
         }
         let secondary = Expect::DrbdRole(name.clone(), discard.clone(), DrbdRole::Secondary);
         let argv = native::drbd(DrbdTask::Secondary, name);
         let guard = Guard::Unchanged(draft.relied_on());
         draft.steps.push(step(discard, argv, guard, vec![secondary.clone()]));
-        draft.wait(format!("until {}", secondary.words()), vec![secondary], "nothing else was changed");
+        draft.wait(format!("until {}", secondary.description()), vec![secondary], "nothing else was changed");
     }
     before.map(|location| location.id.clone())
 }
@@ -244,12 +246,12 @@ fn promote_on_the_other(
 ) -> Text {
     let (situation, clone, name) = (draft.situation, root_id(found), &replica.name);
     draft.needs_a_working_cluster();
-    if let Some((words, helps)) = cannot_take(situation, keep).or_else(|| left_alone(situation, found, &clone)) {
-        draft.refuse(words, helps);
+    if let Some((message, helps)) = cannot_take(situation, keep).or_else(|| left_alone(situation, found, &clone)) {
+        draft.refuse(message, helps);
     }
     if is_consistent(replica, keep) {
-        let words = format!("the copy on {keep} is Consistent: it cannot be promoted before it is connected");
-        draft.refuse(words, format!("stop the services first: resource demote {clone}; promote it again afterwards"));
+        let message = format!("the copy on {keep} is Consistent: it cannot be promoted before it is connected");
+        draft.refuse(message, format!("stop the services first: resource demote {clone}; promote it again afterwards"));
     }
     if situation.locations().is_none() {
         draft.refuse("constraints unknown", "wait until a node reports them");
@@ -305,9 +307,9 @@ fn keep_snapshots(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split
         let snapshot = format!("{}-before-{}", lvm.name, report.at.secs());
         let argv = native::snapshot(&snapshot, size, &format!("{}/{}", lvm.group, lvm.name));
         let secondary = Expect::DrbdRole(name.clone(), discard.clone(), DrbdRole::Secondary);
-        let words = format!("keep the data of {discard} in snapshot {snapshot}");
+        let description = format!("keep the data of {discard} in snapshot {snapshot}");
         let guard = Guard::Holds(vec![secondary]);
-        draft.steps.push(Step { words, ..step(discard, argv, guard, Vec::new()) });
+        draft.steps.push(Step { words: description, ..step(discard, argv, guard, Vec::new()) });
         kept.push(format!("{}/{snapshot}", lvm.group));
     }
     kept
@@ -322,7 +324,7 @@ fn reconnect(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>)
     if !replica.is_alone(discard) {
         let argv = native::drbd(DrbdTask::Disconnect, name);
         draft.steps.push(step(discard, argv, Guard::Holds(vec![secondary.clone()]), vec![alone.clone()]));
-        draft.wait(format!("until {}", alone.words()), vec![alone.clone()], format!("{name} stays disconnected"));
+        draft.wait(format!("until {}", alone.description()), vec![alone.clone()], format!("{name} stays disconnected"));
     }
     for peer in replica.given_up_on(discard) {
         let begun = Expect::DrbdConnects(name.clone(), peer.clone());
@@ -331,14 +333,14 @@ fn reconnect(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>)
             if replica.ends(peer).count() > 1 { DrbdName::new(&format!("{name}:{discard}")) } else { name.clone() };
         let argv = native::drbd(DrbdTask::Connect, &resource);
         draft.steps.push(step(peer, argv, Guard::Holds(vec![secondary.clone()]), vec![begun.clone()]));
-        draft.wait(format!("until {}", begun.words()), vec![begun], format!("{peer} waits for {discard}"));
+        draft.wait(format!("until {}", begun.description()), vec![begun], format!("{peer} waits for {discard}"));
     }
     let good = if is_consistent(replica, keep) { Expect::DrbdAttached } else { Expect::DrbdUpToDate };
     let good = good(name.clone(), keep.clone());
     let begun = Expect::DrbdConnects(name.clone(), discard.clone());
     let guard = Guard::Holds(vec![secondary, alone, good]);
-    let words = format!("discard the changes on {discard}, and connect it");
-    draft.steps.push(Step { words, ..step(discard, native::drbd_discard(name), guard, vec![begun]) });
+    let description = format!("discard the changes on {discard}, and connect it");
+    draft.steps.push(Step { words: description, ..step(discard, native::drbd_discard(name), guard, vec![begun]) });
     let synced = vec![
         Expect::DrbdConnected(name.clone(), discard.clone(), true),
         Expect::DrbdSynced(name.clone(), discard.clone()),

@@ -28,8 +28,8 @@ fn begin(draft: &mut Draft<'_>, resource: &ResourceId) -> Result<(ResourceId, bo
     draft.needs_a_working_cluster();
     let part = id != root_id(&found);
     let found = if part { found } else { draft.find(&id)? };
-    if let Some((words, helps)) = left_alone(situation, &found, &id) {
-        draft.refuse(words, helps);
+    if let Some((message, helps)) = left_alone(situation, &found, &id) {
+        draft.refuse(message, helps);
     }
     if let Some(stuck) = found.parts().iter().find(|primitive| primitive.blocked == Some(true)) {
         let helps = format!("fix the cause, then press c, or: crm_resource --cleanup -r {}", stuck.id);
@@ -91,8 +91,8 @@ pub(super) fn stop(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan, 
     }
     let found = draft.find(&id)?;
     if found.parts().iter().any(|primitive| primitive.is_fence_device()) {
-        let words = format!("{id} is a fence device: fencing may fail without it");
-        draft.remark(Level::Raise, words, "put the node in standby or maintenance instead");
+        let message = format!("{id} is a fence device: fencing may fail without it");
+        draft.remark(Level::Raise, message, "put the node in standby or maintenance instead");
     }
     draft.warn(format!("{id} stays stopped until it is started again"));
     let disabled = Expect::ToldToStop(id.clone(), true);
@@ -165,13 +165,13 @@ pub(super) fn put_back(mut draft: Draft<'_>, resource: &ResourceId, role: Option
         told.push(Expect::ToldToDemote(id.clone(), to_demote));
     }
     let after = if to_stop { Expect::Stopped(id.clone()) } else { Expect::Runs(id.clone()) };
-    let words = role.map_or_else(
+    let description = role.map_or_else(
         || format!("remove target-role of {id}"),
         |role| format!("set target-role of {id} back to {role}"),
     );
-    draft.change(words, Change::meta(&id, TARGET_ROLE, role.map(|role| &**role)), told.clone());
+    draft.change(description, Change::meta(&id, TARGET_ROLE, role.map(|role| &**role)), told.clone());
     told.push(after.clone());
-    draft.wait(format!("until {}", after.words()), told, format!("the target-role of {id} stays restored"));
+    draft.wait(format!("until {}", after.description()), told, format!("the target-role of {id} stays restored"));
     draft.expected.push(after);
     draft.request = draft.simulated();
     let undo = match (stopped, is_promotion_disabled(&found)) {

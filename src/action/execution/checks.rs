@@ -37,9 +37,9 @@ impl Look<'_> {
     }
 
     fn moved(&mut self, moved: Vec<Moved>) -> Gate<Argv> {
-        let words = format!("unexpected change during the action: {}", list(&moved));
+        let message = format!("unexpected change during the action: {}", list(&moved));
         self.judge.moved = Some(moved);
-        Gate::Shut(words)
+        Gate::Shut(message)
     }
 
     /// The changed facts, among those that a step relies on.
@@ -80,8 +80,8 @@ impl Checks<Argv> for Look<'_> {
     fn may_begin(&mut self, step: usize) -> Gate<Argv> {
         let releases = self.step(step).is_some_and(|step| step.releases);
         if releases && self.judge.is_lease_foreign(self.situation) {
-            let words = "the constraint with this id is not from this action: not removed";
-            return Gate::Skip(Some(words.to_owned()));
+            let message = "the constraint with this id is not from this action: not removed";
+            return Gate::Skip(Some(message.to_owned()));
         }
         if let Some(Step { guard: Guard::Holds(states), effect, .. }) = self.step(step) {
             return self.states_hold(states, effect);
@@ -98,7 +98,7 @@ impl Checks<Argv> for Look<'_> {
 
     fn answered(&mut self, step: usize, end: &Ended<'_>) -> Gate<Argv> {
         let Some(found) = read_revision(end.stdout).filter(|_| end.exit.success()) else {
-            return Gate::Unknown(format!("CIB version unknown: {}", end.words()));
+            return Gate::Unknown(format!("CIB version unknown: {}", end.summary()));
         };
         // The facts may have changed during the query.
         let mut moved = self.facts_moved(step);
@@ -158,10 +158,10 @@ impl Checks<Argv> for Look<'_> {
 
     fn stays(&mut self, step: usize, why: &str) -> (String, bool) {
         let left = || self.judge.plan.steps.iter().filter_map(|step| step.leaves.as_ref());
-        let words = list(&left().map(Left::words).collect::<Vec<_>>());
+        let leftovers = list(&left().map(Left::description).collect::<Vec<_>>());
         let by_hand = self.step(step).map_or_else(String::new, |step| step.argv.to_string());
         // A move is successful even if its constraint stays until it expires. A restart is not if the resource stays stopped.
         let fails = left().any(|left| matches!(left, Left::TargetRole { .. }));
-        (format!("not undone: {words}: {why}; fix: {by_hand}"), fails)
+        (format!("not undone: {leftovers}: {why}; fix: {by_hand}"), fails)
     }
 }

@@ -152,8 +152,8 @@ impl Judge {
             return Waited::Failed(format!("verify of {} did not reach the end: connection lost", replica.name));
         }
         let kib = replica.volumes.iter().filter_map(|volume| volume.out_of_sync_kib).fold(0, u64::saturating_add);
-        let words = || format!("{} differ between the copies; the findings have the fix", units::size(kib));
-        Waited::Over((kib > 0).then(words))
+        let note = || format!("{} differ between the copies; the findings have the fix", units::size(kib));
+        Waited::Over((kib > 0).then(note))
     }
 
     /// Notes since when the cluster is idle. An idle cluster makes no further changes by itself.
@@ -244,7 +244,7 @@ impl Judge {
         })?;
         let mut failures = situation.status().into_iter().flat_map(|status| &status.failures);
         let why = failures.find(|failure| failure.resource == blocked.id);
-        let why = why.map_or_else(|| "cause unknown".to_owned(), words);
+        let why = why.map_or_else(|| "cause unknown".to_owned(), describe_failure);
         Some(format!("{} is blocked: {why}", blocked.id))
     }
 
@@ -255,7 +255,7 @@ impl Judge {
         if let Intent::Cleanup(of) = &self.plan.intent {
             let again =
                 new.find(|failure| of.iter().any(|of| is_of(of, &failure.resource, &failure.node, situation)))?;
-            return Some(format!("failed again: {}", words(again)));
+            return Some(format!("failed again: {}", describe_failure(again)));
         }
         let out = |failure: &&Failure, node: &NodeName| {
             let found = situation.find(&failure.resource);
@@ -265,7 +265,7 @@ impl Judge {
             let failure = new.find(|failure| {
                 failure.node == *target && self.plan.is_about(&failure.resource, situation) && out(failure, target)
             })?;
-            return Some(words(failure));
+            return Some(describe_failure(failure));
         }
         let runs = self.plan.expected.iter().any(|expect| matches!(expect, Expect::Runs(_)));
         let nowhere = |failure: &&Failure| {
@@ -274,7 +274,7 @@ impl Judge {
         };
         let failure =
             new.find(|failure| runs && self.plan.is_about(&failure.resource, situation) && nowhere(failure))?;
-        Some(format!("no node left to start on: {}", words(failure)))
+        Some(format!("no node left to start on: {}", describe_failure(failure)))
     }
 }
 
@@ -305,7 +305,7 @@ pub(super) fn late(predicted: &[(Expect, bool)], situation: Situation<'_>) -> Ve
 }
 
 /// A failure as text: `start of web-ip failed on ha-node-2: no such address`.
-fn words(failure: &Failure) -> String {
+fn describe_failure(failure: &Failure) -> String {
     let reason = failure.reason.as_ref().filter(|reason| !reason.is_empty()).or(failure.code_words.as_ref());
     let reason = reason.map_or_else(String::new, |reason| format!(": {reason}"));
     let task = failure.task.as_ref().map_or("an operation", |task| task.as_str());

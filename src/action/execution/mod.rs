@@ -153,7 +153,7 @@ impl Execution {
             }
             Stage::Diagnosing { tag: due, .. } if *due == tag => {
                 if exit.success() {
-                    self.run.notes.extend(read_why(stdout).into_iter().map(|words| words.to_string()));
+                    self.run.notes.extend(read_why(stdout).into_iter().map(|reason| reason.to_string()));
                 }
                 self.finish(situation);
                 Vec::new()
@@ -215,8 +215,8 @@ impl Execution {
 
     /// Translates an order of the runner. Of its journal, only temporary changes are recorded.
     fn order(&self, order: steps::Order<Argv>) -> Option<Order> {
-        let left = |words: &str| {
-            let mut steps = self.plan().steps.iter().filter(|step| step.words == words);
+        let left = |description: &str| {
+            let mut steps = self.plan().steps.iter().filter(|step| step.words == description);
             steps.find_map(|step| step.leaves.clone())
         };
         match order {
@@ -311,14 +311,14 @@ impl Execution {
         } else {
             notes.extend(self.run.cancelled.clone());
         }
-        let words: Vec<&str> = self.done().map(|step| step.words.as_str()).collect();
+        let descriptions: Vec<&str> = self.done().map(|step| step.words.as_str()).collect();
         if self.run.is_stopped() && self.done().any(|step| step.releases) {
             // A change that did not take effect was not undone either.
             if self.run.unknown || self.done().any(|step| step.leaves.is_some()) {
                 notes.push("temporary changes were undone".to_owned());
             }
-        } else if self.run.is_stopped() && !words.is_empty() {
-            notes.push(format!("still in effect: {}", words.join("; ")));
+        } else if self.run.is_stopped() && !descriptions.is_empty() {
+            notes.push(format!("still in effect: {}", descriptions.join("; ")));
         }
         notes.extend(self.left_to_do());
         if outcome == Outcome::Done && matches!(self.plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {

@@ -25,7 +25,7 @@ impl Execution {
     /// The progress at `now`.
     pub fn progress(&self, now: Stamp) -> Progress {
         let at_most = self.judge.at_most(self.step());
-        let (words, since, until, cancel) = match &self.stage {
+        let (description, since, until, cancel) = match &self.stage {
             Stage::Steps => self.progress_of_step(now),
             Stage::Settling { since } => {
                 let leaves = "completed steps stay in effect; the result is not checked";
@@ -35,7 +35,7 @@ impl Execution {
             Stage::Ended(verdict) => (verdict.outcome.word().to_owned(), now, now, None),
         };
         let cancel_leaves = cancel.filter(|_| !self.run.is_stopped());
-        Progress { step: self.step(), words, since, until, cancel_leaves }
+        Progress { step: self.step(), words: description, since, until, cancel_leaves }
     }
 
     /// The resyncs or verifies that the action waits for, unless they are stalled.
@@ -55,12 +55,12 @@ impl Execution {
                 ("check for changes since the preview".to_owned(), *since, *until, Some(so_far.to_owned()))
             }
             Some(steps::Stage::Running { since, until, .. }) => {
-                let words = step.map_or_else(String::new, |step| step.words.clone());
+                let description = step.map_or_else(String::new, |step| step.words.clone());
                 // An undo cannot be cancelled.
                 let leaves = step
                     .filter(|step| !step.releases)
                     .map(|_| wait.map_or_else(|| stays.to_owned(), |wait| wait.cancel_leaves.clone()));
-                (words, *since, *until, leaves)
+                (description, *since, *until, leaves)
             }
             Some(steps::Stage::Unsure { since, why, patience, .. }) => {
                 (format!("check whether it took effect: {why}"), *since, *since + *patience, None)
@@ -72,10 +72,10 @@ impl Execution {
                 (format!("wait for a node to undo temporary changes: {why}"), *since, *since + LOST, None)
             }
             Some(steps::Stage::Waiting { since }) => {
-                let words = wait.map_or_else(String::new, |wait| format!("wait {}", wait.words));
+                let description = wait.map_or_else(String::new, |wait| format!("wait {}", wait.words));
                 let leaves = wait.map(|wait| wait.cancel_leaves.clone());
                 let last = self.judge.synced.map_or(*since, |synced| synced.max(*since));
-                (words, *since, last + self.judge.at_most(at), leaves)
+                (description, *since, last + self.judge.at_most(at), leaves)
             }
             Some(steps::Stage::Due | steps::Stage::Over) | None => (String::new(), now, now, None),
         }

@@ -97,8 +97,8 @@ pub(in crate::action) fn promotions<'a>(
         if let Some(replica) = situation.replica_of(primitive) {
             remarks.extend(copy_remark(replica, node).map(|remark| (Some(replica.name.clone()), remark)));
         } else if is_drbd(primitive) {
-            let words = format!("{} would be promoted on {node}: its DRBD resource is unknown", change.resource);
-            remarks.push((None, Remark::new(Level::Warn, words)));
+            let message = format!("{} would be promoted on {node}: its DRBD resource is unknown", change.resource);
+            remarks.push((None, Remark::new(Level::Warn, message)));
         }
     }
     remarks
@@ -125,22 +125,22 @@ fn alone(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
         let is_alone = end.report == Some(&ConnectionState::StandAlone) && end.peer_report.is_none();
         is_alone && replica.older_end(end.tie).is_none()
     })?;
-    let words = format!("{} on {node}: StandAlone, may be older than the copy on {}", replica.name, end.peer);
-    Some(Remark::new(Level::Raise, words).help(format!("connect it first: drbd connect {} {node}", replica.name)))
+    let message = format!("{} on {node}: StandAlone, may be older than the copy on {}", replica.name, end.peer);
+    Some(Remark::new(Level::Raise, message).help(format!("connect it first: drbd connect {} {node}", replica.name)))
 }
 
 /// The remark on promoting the copy on a node that the operator chose.
 pub(in crate::action) fn chosen_copy(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
     let is_diskless = || replica.copies_on(node).any(|copy| copy.client);
-    let words = || format!("{} on {node}: diskless, reads and writes go over the network", replica.name);
-    copy_remark(replica, node).or_else(|| is_diskless().then(|| Remark::new(Level::Warn, words())))
+    let message = || format!("{} on {node}: diskless, reads and writes go over the network", replica.name);
+    copy_remark(replica, node).or_else(|| is_diskless().then(|| Remark::new(Level::Warn, message())))
 }
 
 /// The remark against promoting the copy on `node`; `None`: nothing is known against it.
 fn copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
     let name = &replica.name;
     let Some(doubt) = replica.doubt(node) else { return alone(replica, node) };
-    let (words, helps) = match doubt {
+    let (message, helps) = match doubt {
         Doubt::New => (
             format!("{name} was never synchronized: no copy has valid data"),
             format!("on the node with the right data: drbdadm primary --force {name}"),
@@ -160,5 +160,5 @@ fn copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
             format!("connect it and wait until it is UpToDate: drbd connect {name} {node}"),
         ),
     };
-    Some(Remark::new(Level::Refuse, words).help(helps))
+    Some(Remark::new(Level::Refuse, message).help(helps))
 }

@@ -179,8 +179,8 @@ impl Preview {
     pub fn remarks(&self, plan: &Plan, situation: Situation<'_>) -> Vec<Remark> {
         let mut remarks = Vec::new();
         if let Some(why) = &self.missing {
-            let words = format!("no preview from the cluster, only hatui's own checks: {why}");
-            remarks.push(Remark::new(Level::Raise, words));
+            let message = format!("no preview from the cluster, only hatui's own checks: {why}");
+            remarks.push(Remark::new(Level::Raise, message));
             return remarks;
         }
         let Some(simulation) = &self.simulation else { return remarks };
@@ -199,11 +199,11 @@ impl Preview {
         if !devices.is_empty() {
             // A device that may not run on the node it fences cannot run if that is the only node left.
             let names = list(&devices);
-            let words = match plan.intent.emptied() {
+            let message = match plan.intent.emptied() {
                 [] => format!("{names}: no node left to run on"),
                 nodes => format!("{names} down until {} is online again", units::joined(nodes, " or ")),
             };
-            remarks.push(Remark::new(Level::Note, words));
+            remarks.push(Remark::new(Level::Note, message));
         }
         if !unmeant.is_empty() {
             let names = list(&unmeant);
@@ -212,8 +212,8 @@ impl Preview {
         let absent: Vec<&ResourceId> = absent.iter().filter(|id| plan.is_about(id, situation)).collect();
         if !absent.is_empty() && plan.lets_run() {
             let names = list(&absent);
-            let words = format!("{names} would still not run");
-            remarks.push(Remark::new(Level::Warn, words).help("check its failures and bans"));
+            let message = format!("{names} would still not run");
+            remarks.push(Remark::new(Level::Warn, message).help("check its failures and bans"));
         }
         for change in self.changes().iter().filter(|change| change.blocked) {
             remarks.push(Remark::new(Level::Warn, format!("{} of {} is blocked", change.kind.word(), change.resource)));
@@ -247,9 +247,9 @@ impl Preview {
         if let Intent::Resolve { keep, .. } = &plan.intent
             && self.arrives(plan, situation) == Some(false)
         {
-            let words =
+            let message =
                 format!("the cluster would not promote DRBD on {keep}: another constraint or score prevents it");
-            remarks.push(Remark::new(Level::Refuse, words).help("see why (w)"));
+            remarks.push(Remark::new(Level::Refuse, message).help("see why (w)"));
         }
         remarks
     }
@@ -270,7 +270,7 @@ fn stays_away(plan: &Plan, situation: Situation<'_>) -> Remark {
 /// The operations of a simulation in the order of the cluster: `stop web-ip on ha-node-1`. Monitors are left out.
 pub fn in_order(simulation: &Simulation) -> Vec<String> {
     const TOLD: [&str; 7] = ["start", "stop", "promote", "demote", "reload", "migrate_to", "migrate_from"];
-    let words = |step: &SimulatedStep| match step {
+    let describe = |step: &SimulatedStep| match step {
         SimulatedStep::Operation { task, resource, node, interval_ms: 0 } if TOLD.contains(&task.as_str()) => {
             let node = node.as_ref().map_or_else(String::new, |node| format!(" on {node}"));
             Some(format!("{task} {resource}{node}"))
@@ -278,14 +278,14 @@ pub fn in_order(simulation: &Simulation) -> Vec<String> {
         SimulatedStep::Operation { .. } => None,
         SimulatedStep::Fence(how, node) => Some(format!("fence {node} ({how})")),
     };
-    simulation.steps.iter().flatten().filter_map(words).collect()
+    simulation.steps.iter().flatten().filter_map(describe).collect()
 }
 
 /// The remark on a last step that could not be simulated.
 fn then_unknown(plan: &Plan, why: &Text) -> Remark {
     if matches!(plan.intent, Intent::Move { .. }) {
-        let words = format!("unknown whether it moves back after the constraint is removed: {why}");
-        Remark::new(Level::Raise, words).help("keep the constraint")
+        let message = format!("unknown whether it moves back after the constraint is removed: {why}");
+        Remark::new(Level::Raise, message).help("keep the constraint")
     } else {
         Remark::new(Level::Warn, format!("unknown where it starts again: {why}"))
     }

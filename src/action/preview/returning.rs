@@ -24,9 +24,9 @@ impl Preview {
         let changes = self.cleared.as_ref()?.changes.iter().flatten();
         let back: Vec<String> = changes.filter(interrupts).map(phrase).collect();
         (!back.is_empty()).then(|| {
-            let words = format!("after the temporary constraint is removed, the cluster would {}", back.join(", "));
+            let message = format!("after the temporary constraint is removed, the cluster would {}", back.join(", "));
             let helps = format!("keep the constraint: resource move-with-constraint {resource} {to}");
-            Remark::new(Level::Refuse, words).help(helps)
+            Remark::new(Level::Refuse, message).help(helps)
         })
     }
 }

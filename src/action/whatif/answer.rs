@@ -139,9 +139,9 @@ impl Answer {
 
     /// The answer if there is no simulation, with the reason.
     pub(in crate::action) fn unknown(question: Question, situation: Situation<'_>, why: &str) -> Self {
-        let words = format!("no simulation from the cluster: {why}");
+        let message = format!("no simulation from the cluster: {why}");
         let votes = Votes::without(situation, question.lost());
-        let mut reasons = vec![Reason::new(Outlook::Unknown, words)];
+        let mut reasons = vec![Reason::new(Outlook::Unknown, message)];
         // Votes and copies do not need the simulation.
         if !question.lost().is_empty() {
             reasons.push(votes.reason());

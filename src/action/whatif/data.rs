@@ -9,8 +9,8 @@ use crate::model::{DiskState, NodeName, ReplicaSet, ReplicaVolume};
 pub(in crate::action) fn without(situation: Situation<'_>, lost: &[NodeName]) -> Vec<Reason> {
     let replicas = &situation.cluster.picture().replicas;
     if replicas.is_empty() && situation.primitives().any(is_drbd) {
-        let words = "state of the DRBD copies unknown";
-        return vec![Reason::new(Outlook::Unknown, words)];
+        let message = "state of the DRBD copies unknown";
+        return vec![Reason::new(Outlook::Unknown, message)];
     }
     replicas.iter().flat_map(|replica| of_replica(replica, lost)).collect()
 }
@@ -35,13 +35,13 @@ fn of_volume(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[N
     let mut reasons = Vec::new();
     match left.current.as_slice() {
         [] if rest.iter().any(|copy| copy.disk.is_none()) => {
-            let words = format!("state of the remaining copies of {name} unknown");
-            reasons.push(Reason::new(Outlook::Unknown, words));
+            let message = format!("state of the remaining copies of {name} unknown");
+            reasons.push(Reason::new(Outlook::Unknown, message));
         }
         [] if !left.maybe_old.is_empty() => {
-            let words =
+            let message =
                 format!("remaining copies of {name} are not connected and may be outdated: {}", list(&left.maybe_old));
-            reasons.push(Reason::new(Outlook::Down, words).help("connect them and wait until they are UpToDate"));
+            reasons.push(Reason::new(Outlook::Down, message).help("connect them and wait until they are UpToDate"));
         }
         [] if rest.is_empty() => {
             reasons.push(Reason::new(Outlook::Down, format!("no copy of {name} would be left")));
@@ -51,22 +51,22 @@ fn of_volume(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[N
                 format!("{} {}", copy.node, copy.disk.as_ref().map_or("unknown", DiskState::word))
             };
             let states: Vec<String> = rest.iter().map(is).collect();
-            let words = format!("no UpToDate copy of {name} would be left: {}", list(&states));
-            reasons.push(Reason::new(Outlook::Down, words).help("wait until another copy is UpToDate"));
+            let message = format!("no UpToDate copy of {name} would be left: {}", list(&states));
+            reasons.push(Reason::new(Outlook::Down, message).help("wait until another copy is UpToDate"));
         }
         [one] => {
             reasons.push(Reason::new(Outlook::Fine, format!("1 UpToDate copy of {name} left: {one}")));
         }
         more => {
-            let words = format!("{} UpToDate copies of {name} left: {}", more.len(), list(more));
-            reasons.push(Reason::new(Outlook::Fine, words));
+            let message = format!("{} UpToDate copies of {name} left: {}", more.len(), list(more));
+            reasons.push(Reason::new(Outlook::Fine, message));
         }
     }
     for sync in volume.resyncs() {
         let (source, target) = (lost.contains(&sync.source), lost.contains(&sync.target));
         if source || target {
-            let words = format!("resync of {name} from {} to {}{} would stop", sync.source, sync.target, done(sync));
-            reasons.push(Reason::new(Outlook::Degraded, words).help("wait for the resync"));
+            let message = format!("resync of {name} from {} to {}{} would stop", sync.source, sync.target, done(sync));
+            reasons.push(Reason::new(Outlook::Degraded, message).help("wait for the resync"));
         }
     }
     reasons

@@ -12,8 +12,8 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Answer {
     let question = Question::LinkDown(number);
     let rows = &situation.cluster.picture().links;
     if rows.is_empty() {
-        let words = "Corosync links unknown";
-        return Answer::of_reasons(question, situation, vec![Reason::new(Outlook::Unknown, words)]);
+        let message = "Corosync links unknown";
+        return Answer::of_reasons(question, situation, vec![Reason::new(Outlook::Unknown, message)]);
     }
     let mut left: BTreeMap<(&NodeName, &NodeName), Vec<u32>> = BTreeMap::new();
     for row in rows {
@@ -36,8 +36,8 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Answer {
     let mut kept = Some(true);
     if !broken.is_empty() {
         for (a, b) in &broken {
-            let words = format!("{a} and {b}: no link left");
-            reasons.push(Reason::new(Outlook::Degraded, words).help("repair another link first, see `:quorum`"));
+            let message = format!("{a} and {b}: no link left");
+            reasons.push(Reason::new(Outlook::Degraded, message).help("repair another link first, see `:quorum`"));
         }
         let nodes: BTreeSet<&NodeName> = left.keys().flat_map(|(a, b)| [*a, *b]).collect();
         let joined: Vec<(&NodeName, &NodeName)> =
@@ -68,18 +68,18 @@ fn parts(nodes: &BTreeSet<&NodeName>, joined: &[(&NodeName, &NodeName)]) -> Vec<
 /// The reasons if some pairs do not reach each other, and whether any partition keeps quorum.
 fn partitioned(parts: &[Vec<NodeName>], situation: Situation<'_>) -> (Vec<Reason>, Option<bool>) {
     if parts.len() < 2 {
-        let words = "Corosync needs a link between every pair: unknown which nodes would stay together";
-        return (vec![Reason::new(Outlook::Unknown, words)], None);
+        let message = "Corosync needs a link between every pair: unknown which nodes would stay together";
+        return (vec![Reason::new(Outlook::Unknown, message)], None);
     }
     let mut reasons = Vec::new();
     let sides = votes::sides(situation, parts);
     for (side, votes) in &sides {
-        let words = match votes.kept {
+        let message = match votes.kept {
             Some(true) => format!("{side} would be a partition with quorum"),
             Some(false) => format!("{side} would be a partition without quorum: it stops its services or is fenced"),
             None => format!("{side} would be a partition, quorum unknown: {}", votes.why),
         };
-        reasons.push(Reason::new(Outlook::Degraded, words));
+        reasons.push(Reason::new(Outlook::Degraded, message));
     }
     let with = sides.iter().filter(|(_, votes)| votes.kept == Some(true)).count();
     let unknown = sides.iter().any(|(_, votes)| votes.kept.is_none());
@@ -95,13 +95,13 @@ fn partitioned(parts: &[Vec<NodeName>], situation: Situation<'_>) -> (Vec<Reason
         1 => {
             let winner = sides.iter().find(|(_, votes)| votes.kept == Some(true)).map_or("", |(side, _)| side.as_str());
             let losers: Vec<&NodeName> = parts.iter().filter(|part| list(part) != winner).flatten().collect();
-            let words = format!("{winner} would fence {} and recover the resources there", list(&losers));
-            reasons.push(Reason::new(Outlook::Degraded, words).help("see `hatui what-if node-down NODE…`"));
+            let message = format!("{winner} would fence {} and recover the resources there", list(&losers));
+            reasons.push(Reason::new(Outlook::Degraded, message).help("see `hatui what-if node-down NODE…`"));
             Some(true)
         }
         _ => {
-            let words = "several partitions keep quorum: they fence each other, the first one wins";
-            reasons.push(Reason::new(Outlook::Degraded, words));
+            let message = "several partitions keep quorum: they fence each other, the first one wins";
+            reasons.push(Reason::new(Outlook::Degraded, message));
             Some(true)
         }
     };

@@ -71,15 +71,15 @@ impl Question {
     pub(super) fn way(&self, situation: Situation<'_>, skeleton: &Skeleton) -> Way {
         match self {
             Self::NodesDown(nodes) => {
-                let mut words: Vec<String> = Vec::new();
+                let mut args: Vec<String> = Vec::new();
                 for node in nodes {
-                    words.extend(["--node-fail".to_owned(), node.to_string()]);
+                    args.extend(["--node-fail".to_owned(), node.to_string()]);
                 }
                 // The scheduler does not count votes, and would use the current quorum state of the CIB.
                 if let Some(kept) = Votes::without(situation, nodes).kept {
-                    words.extend(["--quorum".to_owned(), if kept { "1" } else { "0" }.to_owned()]);
+                    args.extend(["--quorum".to_owned(), if kept { "1" } else { "0" }.to_owned()]);
                 }
-                Way::Simulated(vec![Item::Plan(words)])
+                Way::Simulated(vec![Item::Plan(args)])
             }
             Self::LinkDown(number) => Way::Known(Box::new(links::answer(*number, situation))),
             Self::ResourceFails(resource, node) => match monitor(situation, skeleton, resource, node) {
@@ -106,8 +106,8 @@ fn monitor(
         return Err(Reason::new(Outlook::Unknown, format!("{resource} does not run on {node}")));
     };
     let Some(configured) = skeleton.resources.get(resource) else {
-        let words = format!("monitor of {resource} unknown");
-        return Err(Reason::new(Outlook::Unknown, words));
+        let message = format!("monitor of {resource} unknown");
+        return Err(Reason::new(Outlook::Unknown, message));
     };
     // A monitor without a role applies to all roles that have no monitor of their own.
     let exact = |role: &Option<Role>| role.as_ref().is_some_and(|role| same_role(role, &here.role));
@@ -117,8 +117,8 @@ fn monitor(
         return Ok(interval.as_millis());
     }
     let weight = if here.is_fence_device() { Outlook::Degraded } else { Outlook::Down };
-    let words = format!("failure not detected: no monitor for {resource} in role {}", here.role);
-    Err(Reason::new(weight, words).help("configure a recurring monitor for this role"))
+    let message = format!("failure not detected: no monitor for {resource} in role {}", here.role);
+    Err(Reason::new(weight, message).help("configure a recurring monitor for this role"))
 }
 
 /// Whether a configured role matches the one in the status. Some versions show an unpromoted instance as `Started`.

@@ -29,14 +29,14 @@ pub(super) fn fencing(
     }
     let enabled = situation.status().and_then(|status| status.options.fencing_enabled);
     if enabled == Some(false) {
-        let words = "fencing disabled: if a lost node still runs, services run twice";
-        reasons.push(Reason::new(Outlook::Degraded, words).help("configure fencing"));
+        let message = "fencing disabled: if a lost node still runs, services run twice";
+        reasons.push(Reason::new(Outlook::Degraded, message).help("configure fencing"));
     } else if votes.kept != Some(false) {
         let spared: Vec<&NodeName> =
             lost.iter().filter(|node| !simulation.nodes.iter().any(|(fenced, ..)| fenced == *node)).collect();
         if !spared.is_empty() {
-            let words = format!("{} would not be fenced", list(&spared));
-            reasons.push(Reason::new(Outlook::Degraded, words));
+            let message = format!("{} would not be fenced", list(&spared));
+            reasons.push(Reason::new(Outlook::Degraded, message));
         }
         let failed: BTreeSet<&ResourceId> = situation
             .primitives()
@@ -44,11 +44,11 @@ pub(super) fn fencing(
             .map(|primitive| &primitive.id)
             .collect();
         if !failed.is_empty() {
-            let words = format!(
+            let message = format!(
                 "{} not working: if fencing fails, nothing is recovered",
                 list(&failed.into_iter().collect::<Vec<_>>())
             );
-            reasons.push(Reason::new(Outlook::Degraded, words).help("repair it first"));
+            reasons.push(Reason::new(Outlook::Degraded, message).help("repair it first"));
         }
     }
     reasons
@@ -95,8 +95,8 @@ pub(super) fn fewer_copies(
         let gone: Vec<NodeName> = active(root, now).difference(&active(root, after)).cloned().collect();
         let beyond: Vec<&NodeName> = gone.iter().filter(|node| !question.lost().contains(node)).collect();
         if !beyond.is_empty() {
-            let words = format!("{} loses its instance on {}", service.id, list(&beyond));
-            reasons.push(Reason::new(Outlook::Degraded, words));
+            let message = format!("{} loses its instance on {}", service.id, list(&beyond));
+            reasons.push(Reason::new(Outlook::Degraded, message));
         }
     }
     reasons
@@ -128,8 +128,8 @@ pub(super) fn failed(id: &ResourceId, node: &NodeName, simulation: &Simulation) 
     }
     Some(match left {
         Some(true) => {
-            let words = format!("the cluster would not recover {id}");
-            Reason::new(Outlook::Down, words).help("check its on-fail, maintenance and is-managed")
+            let message = format!("the cluster would not recover {id}");
+            Reason::new(Outlook::Down, message).help("check its on-fail, maintenance and is-managed")
         }
         _ => Reason::new(
             Outlook::Unknown,

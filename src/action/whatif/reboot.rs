@@ -30,23 +30,23 @@ pub(super) fn judged(answer: Answer, node: &NodeName, situation: Situation<'_>) 
         return answer;
     }
     let moved: Vec<String> = answer.changes.iter().map(phrase).collect();
-    let words =
+    let message =
         if moved.is_empty() { "nothing moves".to_owned() } else { format!("the cluster would {}", moved.join(", ")) };
-    answer.with(vec![Reason::new(Outlook::Fine, words)])
+    answer.with(vec![Reason::new(Outlook::Fine, message)])
 }
 
 fn own_state(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reason>) {
     if !situation.is_fresh() {
-        let words = "no current Pacemaker status";
-        reasons.push(Reason::new(Outlook::Unknown, words).help("wait until a node reports"));
+        let message = "no current Pacemaker status";
+        reasons.push(Reason::new(Outlook::Unknown, message).help("wait until a node reports"));
     }
     match situation.state(node) {
         None | Some(NodeState::Unknown) => {
             reasons.push(Reason::new(Outlook::Unknown, format!("state of {node} unknown")));
         }
         Some(state) if state.is_unclean() => {
-            let words = format!("{node} is {}: the cluster waits for its fencing", state.word());
-            reasons.push(Reason::new(Outlook::Down, words));
+            let message = format!("{node} is {}: the cluster waits for its fencing", state.word());
+            reasons.push(Reason::new(Outlook::Down, message));
         }
         Some(state) if !state.is_up() => {
             reasons.push(
@@ -61,13 +61,13 @@ fn others(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reason>) 
     for other in situation.nodes().into_iter().filter(|other| *other != node) {
         match situation.state(other) {
             Some(state) if state.is_unclean() => {
-                let words = format!("{other} is {}: it must be fenced first", state.word());
-                reasons.push(Reason::new(Outlook::Down, words).help("wait for the fencing"));
+                let message = format!("{other} is {}: it must be fenced first", state.word());
+                reasons.push(Reason::new(Outlook::Down, message).help("wait for the fencing"));
             }
             Some(NodeState::Online) => {}
             Some(state) => {
-                let words = format!("{other} is {}: redundancy already reduced", state.word());
-                reasons.push(Reason::new(Outlook::Degraded, words).help("bring it online first"));
+                let message = format!("{other} is {}: redundancy already reduced", state.word());
+                reasons.push(Reason::new(Outlook::Degraded, message).help("bring it online first"));
             }
             None => {}
         }
@@ -88,16 +88,16 @@ fn left_alone(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reaso
     }
     if whole || own {
         let what = if whole { "the cluster".to_owned() } else { node.to_string() };
-        let words = format!("{what} is in maintenance: resources on {node} go down and are not recovered");
-        reasons.push(Reason::new(Outlook::Down, words).help("end the maintenance first"));
+        let message = format!("{what} is in maintenance: resources on {node} go down and are not recovered");
+        reasons.push(Reason::new(Outlook::Down, message).help("end the maintenance first"));
         return;
     }
     let mut unmanaged: Vec<_> =
         here.iter().filter(|primitive| primitive.managed == Some(false)).map(|primitive| &primitive.id).collect();
     unmanaged.dedup();
     if !unmanaged.is_empty() {
-        let words = format!("unmanaged, and not moved away: {}", list(&unmanaged));
-        reasons.push(Reason::new(Outlook::Down, words).help("manage it again, or stop it by hand"));
+        let message = format!("unmanaged, and not moved away: {}", list(&unmanaged));
+        reasons.push(Reason::new(Outlook::Down, message).help("manage it again, or stop it by hand"));
     }
 }
 
@@ -105,13 +105,13 @@ fn left_alone(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reaso
 fn replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reason>) {
     for replica in &situation.cluster.picture().replicas {
         if replica.split().is_some() {
-            let words = format!("{}: copies differ (split brain)", replica.name);
-            reasons.push(Reason::new(Outlook::Down, words).help("resolve the split brain first"));
+            let message = format!("{}: copies differ (split brain)", replica.name);
+            reasons.push(Reason::new(Outlook::Down, message).help("resolve the split brain first"));
         }
         if let Some(sync) = replica.resyncs().find(|sync| !sync.is_of(node)) {
-            let words =
+            let message =
                 format!("resync of {} running from {} to {}{}", replica.name, sync.source, sync.target, done(sync));
-            reasons.push(Reason::new(Outlook::Degraded, words).help("wait for the resync"));
+            reasons.push(Reason::new(Outlook::Degraded, message).help("wait for the resync"));
         }
     }
 }

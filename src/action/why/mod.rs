@@ -4,7 +4,7 @@
 //! dropped, and a score without a known reason is shown as unexplained.
 
 mod reasons;
-mod words;
+mod text;
 
 use std::collections::BTreeSet;
 
@@ -80,7 +80,7 @@ impl Standing {
 
 /// The input for the preview program: the scores, and the next changes of the cluster.
 pub fn question() -> Vec<String> {
-    Step::Plan(vec!["--show-scores".to_owned()]).words()
+    Step::Plan(vec!["--show-scores".to_owned()]).args()
 }
 
 /// The answer from the output of the preview program to [`question`]; `None`: no such resource.

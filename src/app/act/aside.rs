@@ -23,7 +23,7 @@ impl App {
     pub fn aside(&self) -> Option<Aside> {
         let current = self.acts.current.as_ref().filter(|_| !self.desk.screen.shows_action())?;
         let title = current.stage.plan().map_or_else(String::new, |plan| plan.title.clone());
-        let (tone, words, since) = match &current.stage {
+        let (tone, message, since) = match &current.stage {
             Stage::Running { execution, .. } => {
                 (Tone::Key, execution.progress(self.desk.now).words, Some(execution.began()))
             }
@@ -40,6 +40,6 @@ impl App {
             Stage::Previewing { since, .. } => (Tone::Key, "preview running".to_owned(), Some(*since)),
             Stage::Ready { .. } => (Tone::Warn, "preview refreshed, not confirmed".to_owned(), None),
         };
-        Some(Aside { tone, title, words, since })
+        Some(Aside { tone, title, words: message, since })
     }
 }

@@ -50,13 +50,13 @@ impl App {
         };
         let (mut text, mut copied) = (page.title, 0);
         for line in &page.lines {
-            let words = line.words();
-            let words = words.trim_end();
-            if text.len() + 1 + words.len() > MOST {
+            let line_text = line.text();
+            let line_text = line_text.trim_end();
+            if text.len() + 1 + line_text.len() > MOST {
                 break;
             }
             text.push('\n');
-            text.push_str(words);
+            text.push_str(line_text);
             copied += 1;
         }
         let all = page.lines.len();

@@ -234,8 +234,8 @@ fn ask(plan: &Plan, desk: &mut Desk) -> Option<RunId> {
     let asked = plan.asked.0.clone();
     match &plan.request {
         Request::Copy(items) => {
-            let words = items.iter().flat_map(Item::words).collect();
-            Some(desk.check(asked, Job::Preview(words), PREVIEW_LIMIT))
+            let args = items.iter().flat_map(Item::args).collect();
+            Some(desk.check(asked, Job::Preview(args), PREVIEW_LIMIT))
         }
         Request::DryRun(argv) => {
             let tried = plan.steps.iter().find(|step| native::dry_run(&step.argv) == *argv);

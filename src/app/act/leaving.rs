@@ -83,10 +83,10 @@ impl App {
     /// Messages for the shell after quitting: the result of the action, and what is left over, with its fix.
     pub fn parting(&self) -> Vec<String> {
         let Leaving::Since(_) = self.acts.leaving else { return Vec::new() };
-        let mut words = Vec::new();
+        let mut messages = Vec::new();
         if let Some(current) = &self.acts.current {
             let title = current.stage.plan().map(|plan| plan.title.clone()).unwrap_or_default();
-            words.push(match &current.stage {
+            messages.push(match &current.stage {
                 Stage::Over { verdict, .. } => {
                     let notes: Vec<String> = verdict.notes.iter().map(|note| format!("; {note}")).collect();
                     format!("{title}: {}{}", verdict.outcome.word(), notes.concat())
@@ -102,8 +102,12 @@ impl App {
             });
         }
         for left in self.acts.own.iter().filter_map(JournalEntry::left) {
-            words.push(format!("left over: {}; fix: {}; or start hatui again and press U", left.words(), left.undo()));
+            messages.push(format!(
+                "left over: {}; fix: {}; or start hatui again and press U",
+                left.description(),
+                left.undo()
+            ));
         }
-        words
+        messages
     }
 }

@@ -72,14 +72,14 @@ impl Acts {
     fn left_over_offers(&self, desk: &Desk) -> Vec<Offer> {
         let mut offers = Vec::new();
         for entry in self.left_behind(desk) {
-            let (words, intent) = match entry.left() {
+            let (label, intent) = match entry.left() {
                 Some(Left::Constraint { id }) => (format!("remove {id}"), Intent::Clear(vec![id])),
                 Some(Left::TargetRole { resource, before }) => {
                     (format!("start {resource} again"), Intent::PutBack { resource, role: before })
                 }
                 None => continue,
             };
-            offers.push(Offer { intent, words, doc: format!("from: {}", entry.title) });
+            offers.push(Offer { intent, words: label, doc: format!("from: {}", entry.title) });
         }
         // Stopped resources come first.
         offers.sort_by_key(|offer| matches!(offer.intent, Intent::Clear(_)));

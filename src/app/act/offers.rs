@@ -20,14 +20,14 @@ pub struct Offer {
     pub doc: String,
 }
 
-fn offer(intent: Intent, words: impl Into<String>, doc: &str) -> Offer {
-    Offer { intent, words: words.into(), doc: doc.to_owned() }
+fn offer(intent: Intent, label: impl Into<String>, doc: &str) -> Offer {
+    Offer { intent, words: label.into(), doc: doc.to_owned() }
 }
 
 /// An offer with the title of the action as its label.
 fn titled(intent: Intent, doc: &str) -> Offer {
-    let words = intent.title();
-    offer(intent, words, doc)
+    let label = intent.title();
+    offer(intent, label, doc)
 }
 
 impl App {
@@ -183,8 +183,8 @@ impl App {
         }
         let mut offers = Vec::new();
         if !of.is_empty() {
-            let words = of.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
-            offers.push(offer(Intent::Cleanup(of.clone()), format!("clean up {words}"), "removes the failure history"));
+            let names = of.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
+            offers.push(offer(Intent::Cleanup(of.clone()), format!("clean up {names}"), "removes the failure history"));
         }
         if !status.failures.is_empty() {
             offers.push(offer(
@@ -211,8 +211,8 @@ impl App {
             offers.push(titled(Intent::Stop(id.clone()), "stays stopped until started"));
             offers.push(titled(Intent::Restart(id.clone()), ""));
             if is_promotable(root) && Expect::ToldToDemote(id.clone(), true).holds(self.situation()) == Held::Yes {
-                let words = format!("allow promotion of {id} again");
-                offers.push(offer(Intent::PutBack { resource: id, role: None }, words, ""));
+                let label = format!("allow promotion of {id} again");
+                offers.push(offer(Intent::PutBack { resource: id, role: None }, label, ""));
             } else if is_promotable(root) {
                 offers.push(titled(Intent::Demote(id), "no promotion until allowed again"));
             }

@@ -14,13 +14,13 @@ impl App {
     /// The line beside the verdict. If it begins with a service that does not run: with the time since then, such as
     /// `web unknown 23.1 s: ha-node-1 lost, must be fenced`.
     pub fn headline(&self) -> String {
-        let words = headline(self.cluster(), self.shown_at()).to_string();
-        self.with_downtime(&words).unwrap_or(words)
+        let text = headline(self.cluster(), self.shown_at()).to_string();
+        self.with_downtime(&text).unwrap_or(text)
     }
 
     /// The headline with the downtime of its first service; `None`: there is none, or it is unknown.
-    fn with_downtime(&self, words: &str) -> Option<String> {
-        let (state, cause) = words.split_once(": ").filter(|_| self.desk.paused.is_none())?;
+    fn with_downtime(&self, headline: &str) -> Option<String> {
+        let (state, cause) = headline.split_once(": ").filter(|_| self.desk.paused.is_none())?;
         let (services, _) = state.rsplit_once(' ').filter(|(_, word)| STATES.contains(word))?;
         let service = services.split([' ', ',']).next()?;
         let items = self.desk.cluster.picture().status.iter().flat_map(|status| &status.resources);

@@ -40,7 +40,7 @@ impl Inquiries {
         let id = key.subject.clone();
         let Ok(plan) = plan(&Intent::Clear(vec![id.clone()]), desk.situation()) else { return };
         let Request::Copy(items) = plan.request else { return };
-        let run = desk.preview(plan.asked.0, items.iter().flat_map(Item::words).collect());
+        let run = desk.preview(plan.asked.0, items.iter().flat_map(Item::args).collect());
         self.cleared = Some(Removal { id, run, revision: None, outcome: None });
     }
 

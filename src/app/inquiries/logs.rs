@@ -94,8 +94,8 @@ impl Inquiries {
         logs.lines.retain(|(of, _)| *of != node);
         let names = &logs.of.names;
         for mut line in told.lines {
-            let words = format!("{} {}", line.program, line.text);
-            if names.is_empty() || names.iter().any(|name| mentions(&words, name)) {
+            let text = format!("{} {}", line.program, line.text);
+            if names.is_empty() || names.iter().any(|name| mentions(&text, name)) {
                 let rest = Duration::from_micros(line.at.micros() % 1_000_000);
                 line.at = desk.cluster.by_clock_of(&node, line.at.secs()) + rest;
                 logs.lines.push((node.clone(), line));
@@ -113,9 +113,9 @@ impl App {
         self.inquiries.logs.as_ref()
     }
 
-    /// The first resource or node named in `words`.
-    pub fn logs_of(&self, words: &str) -> Option<LogsOf> {
-        words.split([' ', ',', '/']).find_map(|word| {
+    /// The first resource or node named in `text`.
+    pub fn logs_of(&self, text: &str) -> Option<LogsOf> {
+        text.split([' ', ',', '/']).find_map(|word| {
             let names = self.names_in_logs(word);
             if !names.is_empty() {
                 return Some(LogsOf { name: Text::new(word), names });

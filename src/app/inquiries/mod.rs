@@ -126,7 +126,7 @@ impl Inquiries {
                 continue;
             };
             inquiry.node = Some(name);
-            let run = desk.preview(key, items.iter().flat_map(Item::words).collect());
+            let run = desk.preview(key, items.iter().flat_map(Item::args).collect());
             self.out = Some((run, Some(*asked)));
             return;
         }

@@ -40,8 +40,8 @@ pub(super) fn page(app: &App, width: usize, how: Commands) -> Page {
             (refusal.title.clone(), &[])
         }
         Stage::Previewing { plan, since } => {
-            let words = format!("preview running on {} … {}", plan.asked.1, span(app.now().since(*since)));
-            sheet.put(Line::of(Tone::Accent, words));
+            let text = format!("preview running on {} … {}", plan.asked.1, span(app.now().since(*since)));
+            sheet.put(Line::of(Tone::Accent, text));
             commands(&mut sheet, plan, None, how);
             (plan.title.clone(), COPY)
         }
@@ -126,8 +126,8 @@ fn undo_now(undo: &Undo, situation: Situation<'_>) -> Undo {
     }
 }
 
-fn remark(sheet: &mut Sheet, tone: Tone, sign: &str, words: &str, helps: Option<&str>) {
-    sheet.hung(Line::of(tone, format!("  {sign} ")), Line::plain(words));
+fn remark(sheet: &mut Sheet, tone: Tone, sign: &str, text: &str, helps: Option<&str>) {
+    sheet.hung(Line::of(tone, format!("  {sign} ")), Line::plain(text));
     if let Some(helps) = helps.filter(|helps| !helps.is_empty()) {
         sheet.hung(Line::plain("    "), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, helps));
     }
@@ -175,11 +175,11 @@ fn ready(app: &App, current: &Current, (plan, preview): (&Plan, &Preview), sheet
         sheet.item(2, Line::plain(format!("operation timeouts on this path: {}", span(budget))));
         if let Some(last) = app.last_like(&plan.intent) {
             let took = span(core::time::Duration::from_millis(last.took_ms));
-            let mut words = format!("last time: {took}");
+            let mut text = format!("last time: {took}");
             if let (Some(downtime), Some(service)) = (last.down, &last.service) {
-                words = format!("{words}, {service} down {downtime}");
+                text = format!("{text}, {service} down {downtime}");
             }
-            sheet.item(2, Line::plain(words));
+            sheet.item(2, Line::plain(text));
         }
     }
     put_undo(sheet, &plan.undo, false);
@@ -193,12 +193,12 @@ fn interruption(app: &App, plan: &Plan, preview: &Preview, sheet: &mut Sheet) {
     let down = preview.stays_down(app.situation());
     let moves = matches!(plan.intent, Intent::Move { .. } | Intent::Standby(..));
     let services = interrupted(preview.changes(), app.situation());
-    let words = |(id, parts): &(ResourceId, Vec<ResourceId>)| {
+    let describe = |(id, parts): &(ResourceId, Vec<ResourceId>)| {
         let downtime = app.last_downtime(parts).filter(|_| moves);
         downtime.map_or_else(|| format!("{id} interrupted"), |downtime| format!("{id} down {}", downtime.about()))
     };
     let back = services.iter().filter(|(_, parts)| !parts.iter().any(|part| down.contains(part)));
-    let told = units::joined(back.map(words), ", ");
+    let told = units::joined(back.map(describe), ", ");
     let mut nodes = app.live().picture().nodes.iter();
     let empties = nodes.any(|row| row.state.is_up() && plan.intent.emptied().contains(&row.name));
     if !told.is_empty() {
@@ -218,7 +218,7 @@ fn confirmation(sheet: &mut Sheet, current: &Current, plan: &Plan) -> usize {
         Danger::Confirm => {
             let (no, yes) = if current.chosen { (Tone::Dim, Tone::Bad) } else { (Tone::Title, Tone::Dim) };
             let mark =
-                |chosen: bool, words: &str| if chosen { format!("▸[ {words} ]") } else { format!(" [ {words} ]") };
+                |chosen: bool, label: &str| if chosen { format!("▸[ {label} ]") } else { format!(" [ {label} ]") };
             let line = Line::plain("  ").and(no, mark(!current.chosen, "Cancel")).then("   ");
             sheet.verbatim(line.and(yes, mark(current.chosen, "Run it")));
         }
@@ -393,7 +393,7 @@ fn put_undo(sheet: &mut Sheet, undo: &Undo, is_over: bool) {
     let (heading, line) = match undo {
         Undo::By(intent) if is_over => ("Undo:", Line::plain(intent.title()).and(Tone::Key, "  (u)")),
         Undo::By(intent) => ("Undo:", Line::plain(intent.title())),
-        Undo::Words(words) => ("Undo:", Line::plain(words.as_str())),
+        Undo::Words(text) => ("Undo:", Line::plain(text.as_str())),
         Undo::No(why) if is_over => ("No undo:", Line::plain(why.as_str())),
         Undo::No(why) => ("No undo:", Line::of(Tone::Warn, why.as_str())),
     };
@@ -425,12 +425,12 @@ pub(super) fn stopwatch(sheet: &mut Sheet, course: &Course, now: Stamp, utc_offs
     }
     for (id, outage) in &course.down {
         let downtime = outage.span(now);
-        let words = match outage.back {
+        let line = match outage.back {
             Some(_) => Line::plain(format!("{id} down ")).and(Tone::Accent, downtime.to_string()),
             None => Line::of(Tone::Bad, format!("{id} still down, {downtime} so far")),
         };
         let why = course.unsure_start(id).map_or_else(String::new, |why| format!(" ({why})"));
-        sheet.item(2, words.and(Tone::Dim, why));
+        sheet.item(2, line.and(Tone::Dim, why));
     }
 }
 

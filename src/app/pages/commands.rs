@@ -30,8 +30,8 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
         }
         number += 1;
         let start = Line::of(Tone::Dim, format!("{} ", time(*at, app.utc_offset_s())));
-        let words = Line::of(Tone::Accent, line.node.to_string()).then(format!(" {}", line.words));
-        sheet.hung(start, words.then(" ").and(tone, format!("({ended})")));
+        let body = Line::of(Tone::Accent, line.node.to_string()).then(format!(" {}", line.words));
+        sheet.hung(start, body.then(" ").and(tone, format!("({ended})")));
     }
     if newer.is_empty() {
         sheet.put(Line::of(Tone::Dim, "no commands yet"));

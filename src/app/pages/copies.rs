@@ -105,7 +105,7 @@ type Row = Vec<(Tone, String)>;
 fn row(label: &str, nodes: &[&NodeName], cell: &dyn Fn(&NodeName) -> Option<String>) -> Row {
     let mut row = vec![(Tone::Dim, label.to_owned())];
     row.extend(nodes.iter().map(|node| match cell(node) {
-        Some(words) => (Tone::Plain, words),
+        Some(text) => (Tone::Plain, text),
         None => (Tone::Dim, "unknown".to_owned()),
     }));
     row
@@ -114,8 +114,8 @@ fn row(label: &str, nodes: &[&NodeName], cell: &dyn Fn(&NodeName) -> Option<Stri
 /// Names of what uses the volumes.
 fn used(report: &CopyReport, of: fn(&VolumeUse) -> Vec<&Text>) -> Option<String> {
     let all: Vec<&Text> = report.uses.values().flat_map(of).collect();
-    let words = if all.is_empty() { "no".to_owned() } else { units::joined(all, ", ") };
-    (!report.uses.is_empty()).then_some(words)
+    let text = if all.is_empty() { "no".to_owned() } else { units::joined(all, ", ") };
+    (!report.uses.is_empty()).then_some(text)
 }
 
 /// The evidence: one column for each node.

@@ -36,8 +36,8 @@ pub(super) fn page(context: &Context<'_>, width: usize) -> Page {
         };
         let tone = severity_tone(happening.severity);
         let start = Line::of(Tone::Dim, format!("{} ", context.time(happening.at))).and(tone, sign);
-        let words = Line::of(tone, format!("{} {}", happening.subject, happening.words)).and(Tone::Dim, source);
-        sheet.hung(start, words);
+        let body = Line::of(tone, format!("{} {}", happening.subject, happening.words)).and(Tone::Dim, source);
+        sheet.hung(start, body);
     }
     if log.is_empty() {
         sheet.put(Line::of(Tone::Dim, "no events since hatui started"));

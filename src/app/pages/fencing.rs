@@ -49,19 +49,19 @@ impl<'a> Board<'a> {
         if !self.setup.is_enabled {
             return self.sheet.put(Line::of(Tone::Bad, "fencing disabled: the cluster fences no lost node"));
         }
-        let (tone, words, fix) = match (self.needs_majority(), self.nodes.as_slice()) {
+        let (tone, risk, fix) = match (self.needs_majority(), self.nodes.as_slice()) {
             (None, _) => (Tone::Warn, "unknown: no votes reported".to_owned(), None),
             (Some(true), _) => (Tone::Good, "none: only a majority of the votes can fence".to_owned(), None),
             (_, &[one, other]) if let Some(guard) = self.setup.race_guard([one, other]) => {
                 (Tone::Good, format!("low: {guard}"), None)
             }
             (_, &[one, other]) => {
-                let words = "high: no delay; after a lost link both nodes can be fenced";
-                (Tone::Warn, words.to_owned(), self.setup.race_fix([one, other]))
+                let risk = "high: no delay; after a lost link both nodes can be fenced";
+                (Tone::Warn, risk.to_owned(), self.setup.race_fix([one, other]))
             }
             _ => (Tone::Warn, "high: a partition without a majority can fence".to_owned(), None),
         };
-        self.sheet.field("race risk", Line::of(tone, words));
+        self.sheet.field("race risk", Line::of(tone, risk));
         if let Some(fix) = fix {
             self.sheet.fix(4, &[fix.into()]);
         }
@@ -127,8 +127,8 @@ impl<'a> Board<'a> {
             let label = level.map_or_else(|| "device".to_owned(), |level| format!("level {level}"));
             self.sheet.field(&label, Line::plain(format!("{} ({})", device.id, device.agent)).and(tone, remark));
             for user in users.iter().filter(|user| device.serves(user)) {
-                let (tone, words) = self.check(device, user);
-                self.sheet.field("  last check", Line::of(tone, format!("from {user}: {words}")));
+                let (tone, result) = self.check(device, user);
+                self.sheet.field("  last check", Line::of(tone, format!("from {user}: {result}")));
             }
         }
     }
@@ -144,12 +144,12 @@ impl<'a> Board<'a> {
                 let when = event
                     .completed_epoch
                     .map(|at| moment(Stamp::from_secs(at), self.context.now, self.context.utc_offset_s));
-                Line::plain(format!("{}, {}", event.words(), when.as_deref().unwrap_or("time unknown")))
+                Line::plain(format!("{}, {}", event.description(), when.as_deref().unwrap_or("time unknown")))
             }
         };
         self.sheet.field("last success", line);
         if let Some(failed) = self.status.failed_fencing(target) {
-            self.sheet.field("last attempt", Line::of(Tone::Bad, failed.words().as_str()));
+            self.sheet.field("last attempt", Line::of(Tone::Bad, failed.description().as_str()));
             self.sheet.fix(4, &[format!("find the cause: stonith_admin --history {target} --verbose").into()]);
         }
     }

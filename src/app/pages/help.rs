@@ -94,17 +94,17 @@ pub(super) fn page(source: &Source, read_only: bool, width: usize) -> Page {
 
 /// The keys of a command, as many as fit.
 fn keys(entry: &Entry) -> String {
-    let mut words = String::new();
+    let mut labels = String::new();
     for label in entry.keys.iter().copied().map(Key::label) {
-        if !words.is_empty() && words.len() + 1 + label.len() >= KEYS {
+        if !labels.is_empty() && labels.len() + 1 + label.len() >= KEYS {
             break;
         }
-        if !words.is_empty() {
-            words.push(' ');
+        if !labels.is_empty() {
+            labels.push(' ');
         }
-        words.push_str(&label);
+        labels.push_str(&label);
     }
-    words
+    labels
 }
 
 /// A key, sign or term with its explanation.

@@ -18,15 +18,15 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
             LogLevel::Error | LogLevel::Critical => Tone::Bad,
         };
         let level = if tone == Tone::Plain { String::new() } else { format!("{}: ", line.level) };
-        let words = format!("{}: {level}{}", line.program, line.text);
-        if !context.matches(&format!("{node} {words}")) {
+        let message = format!("{}: {level}{}", line.program, line.text);
+        if !context.matches(&format!("{node} {message}")) {
             continue;
         }
         shown += 1;
         let its = date(line.at, context.utc_offset_s);
         let day = if its == today { String::new() } else { format!("{its} ") };
         let start = Line::of(Tone::Dim, format!("{day}{} ", context.time(line.at)));
-        sheet.hung(start.and(Tone::Accent, format!("{node} ")), Line::of(tone, words));
+        sheet.hung(start.and(Tone::Accent, format!("{node} ")), Line::of(tone, message));
     }
     let waiting: Vec<&str> = logs.waiting().map(NodeName::as_str).collect();
     if shown == 0 && !logs.lines.is_empty() {

@@ -77,8 +77,8 @@ fn state(app: &App, context: &Context<'_>, inquiry: &Inquiry, sheet: &mut Sheet)
     let (done, of) = matrix.progress();
     let node = inquiry.node.as_ref().map_or("unknown", NodeName::as_str);
     if matrix.is_cancelled() {
-        let words = format!("▲ stopped: {done} of {of} cases simulated");
-        sheet.put(Line::of(Tone::Warn, words));
+        let text = format!("▲ stopped: {done} of {of} cases simulated");
+        sheet.put(Line::of(Tone::Warn, text));
     } else if matrix.is_over() {
         // The list of safe reboots has nodes only.
         let reboots = matrix.rows().iter().all(|row| matches!(row.question, Question::Reboot(_)));
@@ -106,9 +106,9 @@ fn state(app: &App, context: &Context<'_>, inquiry: &Inquiry, sheet: &mut Sheet)
         sheet.put(line.and(Tone::Dim, when));
     } else {
         let running = matrix.asking().map_or_else(|| "current state".to_owned(), Question::title);
-        let words = format!("{done} of {of} simulated; now: {running} …");
+        let text = format!("{done} of {of} simulated; now: {running} …");
         let since = span(app.now().since(inquiry.since));
-        sheet.put(Line::of(Tone::Accent, words).and(Tone::Dim, format!(" {since}")));
+        sheet.put(Line::of(Tone::Accent, text).and(Tone::Dim, format!(" {since}")));
     }
     let newest = app.live().picture().partitions.first().and_then(|partition| partition.cib);
     let of_another = match (newest, matrix.revision()) {
@@ -193,8 +193,8 @@ impl<'a> Grid<'a> {
         let title = padded(&cut_middle(&short_title(&row.question, self.prefix), self.title), self.title);
         let line = Line::of(Tone::Accent, cursor).and(tone, title).then("  ");
         let Some(answer) = &row.answer else {
-            let words = if asking { "running …" } else { "" };
-            return line.and(Tone::Accent, words);
+            let text = if asking { "running …" } else { "" };
+            return line.and(Tone::Accent, text);
         };
         let (tone, sign) = sign(answer.outlook);
         let mut line = line.and(tone, padded(&format!("{sign} {}", verdict(answer)), VERDICT));
@@ -202,15 +202,15 @@ impl<'a> Grid<'a> {
             return line.then(" ").and(Tone::Plain, shortened(&answer.summary(), self.prefix));
         }
         for (id, width) in &self.services {
-            let (tone, words) = cell(answer, id, self.prefix);
-            line = line.then(" ").and(tone, padded(&cut_middle(&words, *width), *width));
+            let (tone, text) = cell(answer, id, self.prefix);
+            line = line.then(" ").and(tone, padded(&cut_middle(&text, *width), *width));
         }
         line
     }
 }
 
-fn shortened(words: &str, prefix: &str) -> String {
-    if prefix.is_empty() { words.to_owned() } else { words.replace(prefix, "…") }
+fn shortened(text: &str, prefix: &str) -> String {
+    if prefix.is_empty() { text.to_owned() } else { text.replace(prefix, "…") }
 }
 
 fn short_title(question: &Question, prefix: &str) -> String {
@@ -307,15 +307,15 @@ pub(super) fn put_reason(reason: &Reason, indent: usize, sheet: &mut Sheet) {
 
 /// Whether a node is safe to reboot, with the expected downtime, from the last move: `yes; web down about 7 s`.
 pub(super) fn safe(app: &App, answer: &Answer) -> String {
-    let mut words = answer.outlook.safe().to_owned();
+    let mut text = answer.outlook.safe().to_owned();
     if answer.outlook <= Outlook::Degraded {
         for (id, parts) in interrupted(answer, app.situation()) {
             let downtime = app.last_downtime(&parts);
             let long = downtime.map_or_else(|| "during the move".to_owned(), Downtime::about);
-            words = format!("{words}; {id} down {long}");
+            text = format!("{text}; {id} down {long}");
         }
     }
-    words
+    text
 }
 
 /// Which nodes are safe to reboot, and why.

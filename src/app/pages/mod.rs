@@ -55,14 +55,14 @@ pub struct Line(pub Vec<(Tone, String)>);
 
 impl Line {
     /// A line with one piece.
-    pub fn of(tone: Tone, words: impl Into<String>) -> Self {
-        Self(vec![(tone, words.into())])
+    pub fn of(tone: Tone, text: impl Into<String>) -> Self {
+        Self(vec![(tone, text.into())])
     }
 
     /// The line with one more piece.
     #[must_use]
-    pub fn and(mut self, tone: Tone, words: impl Into<String>) -> Self {
-        self.0.push((tone, words.into()));
+    pub fn and(mut self, tone: Tone, text: impl Into<String>) -> Self {
+        self.0.push((tone, text.into()));
         self
     }
 }
@@ -114,8 +114,8 @@ impl<'a> Context<'a> {
     }
 
     /// Whether a text matches the filter.
-    pub(crate) fn matches(&self, words: &str) -> bool {
-        self.filter.is_empty() || words.to_lowercase().contains(&self.filter.to_lowercase())
+    pub(crate) fn matches(&self, text: &str) -> bool {
+        self.filter.is_empty() || text.to_lowercase().contains(&self.filter.to_lowercase())
     }
 
     /// The filter, for the title of a page.

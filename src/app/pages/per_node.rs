@@ -71,14 +71,14 @@ pub(super) fn page(context: &Context<'_>, only_different: bool, width: usize) ->
         let prefix = if row.cells.iter().zip(&widths).all(fits) { "" } else { prefix };
         let alike = row.differs && cut_alike(&row.cells, &widths);
         for ((cell, (_, fresh)), width) in row.cells.iter().zip(&per_node.nodes).zip(&widths) {
-            let (cell_tone, words) = match cell {
+            let (cell_tone, text) = match cell {
                 None => (Tone::Dim, "-".to_owned()),
                 Some(fact) if *fresh > Freshness::Late => (Tone::Dim, short(fact, prefix)),
                 Some(fact) if fact.is_ignorance() => (Tone::Dim, short(fact, prefix)),
                 Some(fact) => (tone, short(fact, prefix)),
             };
-            let words = if alike { cut_front(&words, *width) } else { words };
-            line = line.then(" ").and(cell_tone, padded(&words, *width));
+            let text = if alike { cut_front(&text, *width) } else { text };
+            line = line.then(" ").and(cell_tone, padded(&text, *width));
         }
         sheet.verbatim(line);
     }
@@ -121,15 +121,15 @@ fn agreement(context: &Context<'_>, per_node: &PerNodeView) -> String {
 
 /// The label of a fact, with `…` for the common start of node names; resource names stay complete.
 fn label(key: &FactKey, prefix: &str) -> String {
-    let words = key.to_string();
+    let text = key.to_string();
     let of_resource = matches!(key, FactKey::Resource(_) | FactKey::Failure(..));
-    if prefix.is_empty() || of_resource { words } else { words.replace(prefix, "…") }
+    if prefix.is_empty() || of_resource { text } else { text.replace(prefix, "…") }
 }
 
 /// The value of a fact, with `…` for the common start of node names.
 fn short(fact: &Fact, prefix: &str) -> String {
-    let words = fact.to_string();
-    if prefix.is_empty() { words } else { words.replace(prefix, "…") }
+    let text = fact.to_string();
+    if prefix.is_empty() { text } else { text.replace(prefix, "…") }
 }
 
 /// The common start of several names; empty if it is too short, or a whole name.
@@ -147,8 +147,8 @@ fn cut_alike(cells: &[Option<Fact>], widths: &[usize]) -> bool {
     let narrowest = widths.iter().copied().min().unwrap_or(0);
     let told: Vec<(String, String)> =
         cells.iter().flatten().map(|fact| (fact.to_string(), cut(&fact.to_string(), narrowest))).collect();
-    told.iter().enumerate().any(|(at, (words, shown))| {
-        told.iter().skip(at + 1).any(|(other, other_shown)| words != other && shown == other_shown)
+    told.iter().enumerate().any(|(at, (value, shown))| {
+        told.iter().skip(at + 1).any(|(other, other_shown)| value != other && shown == other_shown)
     })
 }
 

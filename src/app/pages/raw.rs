@@ -49,8 +49,8 @@ pub(super) fn page(app: &App, context: &Context<'_>, node: &NodeKey, which: usiz
         sheet.verbatim(Line::of(Tone::Dim, context.no_match()));
     }
     if rows >= LINES || raw.printed > raw.bytes.len() {
-        let words = format!("cut here: full output has {} bytes", raw.printed);
-        sheet.verbatim(Line::of(Tone::Warn, words));
+        let message = format!("cut here: full output has {} bytes", raw.printed);
+        sheet.verbatim(Line::of(Tone::Warn, message));
     }
     Page {
         title: format!("raw output of {}{}", context.called(node), context.only()),

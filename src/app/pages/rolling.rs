@@ -27,14 +27,14 @@ pub(super) fn page(app: &App, width: usize) -> Page {
 fn nodes(rolling: &Rolling, sheet: &mut Sheet) {
     let widest = rolling.stops().iter().map(|stop| super::sheet::columns(stop.node.as_str())).max().unwrap_or(0);
     for stop in rolling.stops() {
-        let (tone, sign, words) = match stop.state {
+        let (tone, sign, label) = match stop.state {
             StopState::Waiting => (Tone::Dim, "·", "waiting".to_owned()),
             StopState::Now => (Tone::Accent, "▸", now(rolling.phase()).to_owned()),
             StopState::Done => (Tone::Good, "●", "done".to_owned()),
             StopState::Skipped => (Tone::Dim, "○", format!("skipped: {}", stop.why)),
         };
         let start = Line::of(tone, format!("  {sign} ")).then(padded(stop.node.as_str(), widest + 2));
-        sheet.hung(start, Line::of(tone, words));
+        sheet.hung(start, Line::of(tone, label));
     }
 }
 
@@ -130,13 +130,13 @@ fn still(rolling: &Rolling, situation: Situation<'_>, sheet: &mut Sheet) {
 
 fn steps(node: &str, at: usize, sheet: &mut Sheet) {
     sheet.heading(&format!("{node}:"));
-    for (number, words) in STEPS.iter().enumerate() {
-        let (tone, sign, of_words) = match number.cmp(&at) {
+    for (number, label) in STEPS.iter().enumerate() {
+        let (tone, sign, label_tone) = match number.cmp(&at) {
             core::cmp::Ordering::Less => (Tone::Good, "✓", Tone::Plain),
             core::cmp::Ordering::Equal => (Tone::Accent, "▸", Tone::Title),
             core::cmp::Ordering::Greater => (Tone::Dim, " ", Tone::Dim),
         };
-        sheet.hung(Line::of(tone, format!("  {sign} {}. ", number + 1)), Line::of(of_words, *words));
+        sheet.hung(Line::of(tone, format!("  {sign} {}. ", number + 1)), Line::of(label_tone, *label));
     }
 }
 

@@ -14,30 +14,30 @@ const LABEL: usize = 15;
 const DENSEST: usize = 4;
 
 /// The width of a text on a terminal, in columns.
-pub(crate) fn columns(words: &str) -> usize {
-    UnicodeWidthStr::width(words)
+pub(crate) fn columns(text: &str) -> usize {
+    UnicodeWidthStr::width(text)
 }
 
 impl Line {
     /// Its width on a terminal, in columns.
     pub fn columns(&self) -> usize {
-        self.0.iter().map(|(_, words)| columns(words)).sum()
+        self.0.iter().map(|(_, text)| columns(text)).sum()
     }
 
     /// Its text without tones.
-    pub fn words(&self) -> String {
-        self.0.iter().map(|(_, words)| words.as_str()).collect()
+    pub fn text(&self) -> String {
+        self.0.iter().map(|(_, text)| text.as_str()).collect()
     }
 
     /// A line with one plain piece.
-    pub(crate) fn plain(words: impl Into<String>) -> Self {
-        Self::of(Tone::Plain, words)
+    pub(crate) fn plain(text: impl Into<String>) -> Self {
+        Self::of(Tone::Plain, text)
     }
 
     /// The line with one more plain piece.
     #[must_use]
-    pub(crate) fn then(self, words: impl Into<String>) -> Self {
-        self.and(Tone::Plain, words)
+    pub(crate) fn then(self, text: impl Into<String>) -> Self {
+        self.and(Tone::Plain, text)
     }
 
     /// The line with another line appended.
@@ -47,71 +47,71 @@ impl Line {
         self
     }
 
-    fn push(&mut self, tone: Tone, words: &str) {
+    fn push(&mut self, tone: Tone, piece: &str) {
         match self.0.last_mut() {
-            Some((last, text)) if *last == tone => text.push_str(words),
-            _ => self.0.push((tone, words.to_owned())),
+            Some((last, text)) if *last == tone => text.push_str(piece),
+            _ => self.0.push((tone, piece.to_owned())),
         }
     }
 
     fn clean(self) -> Self {
-        Self(self.0.into_iter().map(|(tone, words)| (tone, Text::new(&words).to_string())).collect())
+        Self(self.0.into_iter().map(|(tone, text)| (tone, Text::new(&text).to_string())).collect())
     }
 }
 
-/// The longest start of `words` that fits into `width` columns, and the rest.
-pub(crate) fn split(words: &str, width: usize) -> (&str, &str) {
+/// The longest start of `text` that fits into `width` columns, and the rest.
+pub(crate) fn split(text: &str, width: usize) -> (&str, &str) {
     let (mut end, mut used) = (0, 0);
-    for (count, (at, c)) in words.char_indices().enumerate() {
+    for (count, (at, c)) in text.char_indices().enumerate() {
         let own = UnicodeWidthChar::width(c).unwrap_or(0);
         let next = at + c.len_utf8();
         // A character without a width can change the width of the one before it: then the whole piece is measured.
-        let whole = if own == 0 { words.get(..next).map_or(used, columns) } else { used + own };
+        let whole = if own == 0 { text.get(..next).map_or(used, columns) } else { used + own };
         if whole > width || count >= width.max(1) * DENSEST {
             break;
         }
         (end, used) = (next, whole);
     }
-    words.split_at_checked(end).unwrap_or((words, ""))
+    text.split_at_checked(end).unwrap_or((text, ""))
 }
 
-/// `words` in at most `width` columns, with `…` at the end if cut.
-pub(crate) fn cut(words: &str, width: usize) -> String {
-    let (all, rest) = split(words, width);
+/// `text` in at most `width` columns, with `…` at the end if cut.
+pub(crate) fn cut(text: &str, width: usize) -> String {
+    let (all, rest) = split(text, width);
     if rest.is_empty() {
         return all.to_owned();
     }
-    let (start, _) = split(words, width.saturating_sub(1));
+    let (start, _) = split(text, width.saturating_sub(1));
     if width == 0 { String::new() } else { format!("{start}…") }
 }
 
-/// `words` in at most `width` columns, with `…` in the middle if cut: for names with the same beginning.
-pub(crate) fn cut_middle(words: &str, width: usize) -> String {
-    if split(words, width).1.is_empty() || width < 3 {
-        return cut(words, width);
+/// `text` in at most `width` columns, with `…` in the middle if cut: for names with the same beginning.
+pub(crate) fn cut_middle(text: &str, width: usize) -> String {
+    if split(text, width).1.is_empty() || width < 3 {
+        return cut(text, width);
     }
-    let (start, rest) = split(words, width / 2);
+    let (start, rest) = split(text, width / 2);
     format!("{start}…{}", tail(rest, width - 1 - columns(start)))
 }
 
-/// `words` in at most `width` columns, with `…` at the front if cut.
-pub(crate) fn cut_front(words: &str, width: usize) -> String {
-    if split(words, width).1.is_empty() || width == 0 {
-        return cut(words, width);
+/// `text` in at most `width` columns, with `…` at the front if cut.
+pub(crate) fn cut_front(text: &str, width: usize) -> String {
+    if split(text, width).1.is_empty() || width == 0 {
+        return cut(text, width);
     }
-    format!("…{}", tail(words, width - 1))
+    format!("…{}", tail(text, width - 1))
 }
 
-/// The longest end of `words` that fits into `width` columns.
-fn tail(words: &str, width: usize) -> &str {
-    let starts = words.char_indices().rev().take(width.max(1) * DENSEST).map(|(at, _)| at);
-    let fitting = starts.take_while(|at| words.get(*at..).is_some_and(|end| columns(end) <= width));
-    fitting.last().and_then(|at| words.get(at..)).unwrap_or("")
+/// The longest end of `text` that fits into `width` columns.
+fn tail(text: &str, width: usize) -> &str {
+    let starts = text.char_indices().rev().take(width.max(1) * DENSEST).map(|(at, _)| at);
+    let fitting = starts.take_while(|at| text.get(*at..).is_some_and(|end| columns(end) <= width));
+    fitting.last().and_then(|at| text.get(at..)).unwrap_or("")
 }
 
-/// `words` in exactly `width` columns: cut, or padded with spaces.
-pub(crate) fn padded(words: &str, width: usize) -> String {
-    let mut text = cut(words, width);
+/// `content` in exactly `width` columns: cut, or padded with spaces.
+pub(crate) fn padded(content: &str, width: usize) -> String {
+    let mut text = cut(content, width);
     text.extend(core::iter::repeat_n(' ', width.saturating_sub(columns(&text))));
     text
 }
@@ -147,9 +147,9 @@ impl Sheet {
     }
 
     /// Puts a heading, with an empty line above.
-    pub(crate) fn heading(&mut self, words: &str) {
+    pub(crate) fn heading(&mut self, text: &str) {
         self.blank();
-        self.put(Line::of(Tone::Title, words));
+        self.put(Line::of(Tone::Title, text));
     }
 
     /// Puts text at the left edge.
@@ -183,8 +183,8 @@ impl Sheet {
     }
 
     /// Puts dim text, two columns from the left.
-    pub(crate) fn note(&mut self, words: &str) {
-        self.item(2, Line::of(Tone::Dim, words));
+    pub(crate) fn note(&mut self, text: &str) {
+        self.item(2, Line::of(Tone::Dim, text));
     }
 
     /// Puts a label with its value.
@@ -204,9 +204,9 @@ impl Sheet {
         let mut kept = Line::default();
         let line = line.clean();
         let whole = line.columns();
-        for (tone, words) in &line.0 {
+        for (tone, text) in &line.0 {
             let room = if whole > self.width { rest.saturating_sub(1) } else { rest };
-            let (start, more) = split(words, room);
+            let (start, more) = split(text, room);
             kept.push(*tone, start);
             rest = rest.saturating_sub(columns(start));
             if !more.is_empty() {
@@ -226,7 +226,7 @@ impl Sheet {
 
     /// Puts rows with aligned columns; if they do not fit, as running text.
     pub(crate) fn table(&mut self, indent: usize, rows: Vec<Vec<(Tone, String)>>) {
-        let widest = |at: usize| rows.iter().filter_map(|row| row.get(at)).map(|(_, words)| columns(words)).max();
+        let widest = |at: usize| rows.iter().filter_map(|row| row.get(at)).map(|(_, text)| columns(text)).max();
         let mut widths: Vec<usize> = (0..).map_while(widest).collect();
         let last = widths.pop().unwrap_or(0);
         let before = indent + widths.iter().map(|width| width + 2).sum::<usize>();
@@ -234,18 +234,18 @@ impl Sheet {
         for row in rows {
             if !aligned {
                 let mut line = Line::default();
-                for (tone, words) in row.into_iter().filter(|(_, words)| !words.is_empty()) {
-                    line = line.and(tone, words).then(" ");
+                for (tone, text) in row.into_iter().filter(|(_, text)| !text.is_empty()) {
+                    line = line.and(tone, text).then(" ");
                 }
                 self.item(indent, line);
                 continue;
             }
             let mut prefix = Line::plain(" ".repeat(indent));
             let mut rest = Line::default();
-            for (at, (tone, words)) in row.into_iter().enumerate() {
+            for (at, (tone, text)) in row.into_iter().enumerate() {
                 match widths.get(at) {
-                    Some(width) => prefix = prefix.and(tone, format!("{}  ", padded(&words, *width))),
-                    None => rest = rest.and(tone, words),
+                    Some(width) => prefix = prefix.and(tone, format!("{}  ", padded(&text, *width))),
+                    None => rest = rest.and(tone, text),
                 }
             }
             self.wrap(prefix, before, rest);
@@ -262,8 +262,8 @@ impl Sheet {
         }
         let mut bare = true;
         let mut spaced = false;
-        for (tone, words) in body.clean().0 {
-            for (at, word) in words.split(' ').enumerate() {
+        for (tone, text) in body.clean().0 {
+            for (at, word) in text.split(' ').enumerate() {
                 spaced |= at > 0;
                 if word.is_empty() {
                     continue;
@@ -312,9 +312,9 @@ impl Sheet {
 
 /// The line without trailing spaces.
 fn trimmed(mut line: Line) -> Line {
-    while let Some((_, words)) = line.0.last_mut() {
-        words.truncate(words.trim_end_matches(' ').len());
-        if !words.is_empty() {
+    while let Some((_, text)) = line.0.last_mut() {
+        text.truncate(text.trim_end_matches(' ').len());
+        if !text.is_empty() {
             break;
         }
         line.0.pop();
@@ -326,10 +326,10 @@ fn trimmed(mut line: Line) -> Line {
 mod tests {
     use super::*;
 
-    fn wrapped(width: usize, words: &str) -> Vec<String> {
+    fn wrapped(width: usize, text: &str) -> Vec<String> {
         let mut sheet = Sheet::new(width);
-        sheet.item(2, Line::plain(words));
-        sheet.into_lines().iter().map(Line::words).collect()
+        sheet.item(2, Line::plain(text));
+        sheet.into_lines().iter().map(Line::text).collect()
     }
 
     #[test]

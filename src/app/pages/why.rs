@@ -23,8 +23,8 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     }
     if !asked.settings.is_empty() {
         sheet.heading("crm_resource --why");
-        for words in &asked.settings {
-            sheet.item(2, Line::plain(words.to_string()));
+        for setting in &asked.settings {
+            sheet.item(2, Line::plain(setting.to_string()));
         }
     }
     let title = format!("why {}", asked.resource);
@@ -44,12 +44,12 @@ fn answer(why: &Why, sheet: &mut Sheet) {
     let widest = why.nodes.iter().map(|place| super::sheet::columns(place.node.as_str())).max().unwrap_or(0);
     for place in &why.nodes {
         sheet.blank();
-        let (tone, words) = standing(place, why);
+        let (tone, text) = standing(place, why);
         // The score of a follower is -INFINITY until the other resource is promoted there.
         let score = place.score.filter(|_| !matches!(place.standing, Standing::Follows(_)));
         let score = score.map_or_else(String::new, |score| format!("  score {score}"));
         let start = Line::of(Tone::Accent, padded(place.node.as_str(), widest + 2));
-        sheet.hung(start, Line::of(tone, words).and(Tone::Dim, score));
+        sheet.hung(start, Line::of(tone, text).and(Tone::Dim, score));
         for reason in &place.reasons {
             put(reason, place, sheet);
         }
@@ -80,7 +80,7 @@ fn standing(place: &Place, why: &Why) -> (Tone, String) {
 
 /// A reason, its constraint, and its fix.
 fn put(reason: &Reason, place: &Place, sheet: &mut Sheet) {
-    sheet.item(2, Line::plain(reason.words()));
+    sheet.item(2, Line::plain(reason.description()));
     if let Some(constraint) = reason.constraint() {
         let origin = reason.origin().map_or_else(String::new, |left| format!(", {}", say::left_over(left)));
         let age = reason.age().map_or_else(String::new, |age| format!(", at least {} old", span(age)));

@@ -12,19 +12,19 @@ pub(super) fn modes(look: &Look<'_>) -> Vec<Judgement> {
     let Some(options) = look.status_options() else { return Vec::new() };
     let mut judgements = Vec::new();
     if options.maintenance_mode == Some(true) {
-        let words = "maintenance mode on: resources are not monitored or recovered";
-        let finding = warning("maintenance-mode", "cluster", words).help("crm_attribute -n maintenance-mode -v false");
+        let title = "maintenance mode on: resources are not monitored or recovered";
+        let finding = warning("maintenance-mode", "cluster", title).help("crm_attribute -n maintenance-mode -v false");
         judgements.push(fires(look.by_source(finding, "maintenance-mode=true")));
     }
     if options.stop_all_resources == Some(true) {
-        let words = "stop-all-resources=true: the cluster stops all resources";
-        let finding = critical("stop-all-resources", "cluster", words).help("crm_attribute -n stop-all-resources -D");
+        let title = "stop-all-resources=true: the cluster stops all resources";
+        let finding = critical("stop-all-resources", "cluster", title).help("crm_attribute -n stop-all-resources -D");
         judgements.push(fires(look.by_source(finding, "stop-all-resources=true")));
     }
     match options.no_quorum_policy.as_deref() {
         Some("ignore") => {
-            let words = "no-quorum-policy=ignore: a cluster split runs resources twice";
-            let finding = warning("quorum-ignored", "cluster", words)
+            let title = "no-quorum-policy=ignore: a cluster split runs resources twice";
+            let finding = warning("quorum-ignored", "cluster", title)
                 .meaning("Both sides of a split run all resources; with DRBD this causes a split brain")
                 .help("with two nodes set two_node: 1 in corosync.conf; then: crm_attribute -n no-quorum-policy -D");
             judgements.push(fires(look.by_source(finding, "no-quorum-policy=ignore")));
@@ -69,7 +69,7 @@ fn left(look: &Look<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Optio
     let expires = if location.is_over(look.now) { "expired" } else { "expires" };
     let ends = location.ends.as_ref().map_or_else(String::new, |ends| format!("; {expires} {ends}"));
     let pinned = format!("{resource}{role} pinned to {node} by constraint {id}");
-    let (severity, words, meaning) = match kind {
+    let (severity, title, meaning) = match kind {
         LeftOver::Ban => (
             Severity::Warning,
             format!("{resource}{role} banned from {node} by constraint {id}"),
@@ -113,7 +113,7 @@ fn left(look: &Look<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Optio
     let score = location.score.map_or_else(|| "by rule".to_owned(), |score| score.to_string());
     // The creation time of a constraint by hatui follows from its expiry.
     let since = location.lease_began().map_or(look.now, |began| began.min(look.now));
-    let finding = Finding::new(name, id, severity, words).since(since).meaning(format!("{meaning}{ends}")).help(help);
+    let finding = Finding::new(name, id, severity, title).since(since).meaning(format!("{meaning}{ends}")).help(help);
     Some(brews(finding.evidence(key, at, format!("rsc_location {id}, score {score}")), if of_handler { 5 } else { 0 }))
 }
 
@@ -132,10 +132,10 @@ pub(super) fn shutdown_lock(look: &Look<'_>) -> Vec<Judgement> {
     }
     let judged = kept.into_iter().map(|(node, held)| {
         let held: Vec<&ResourceId> = held.into_iter().collect();
-        let words = format!("{} stopped until {node} is back (shutdown-lock)", list(&held));
+        let title = format!("{} stopped until {node} is back (shutdown-lock)", list(&held));
         let release = held.iter().map(|id| format!("crm_resource --refresh -r {id} --node {node}"));
         let release = release.collect::<Vec<_>>().join("; ");
-        let finding = critical("shutdown-lock", node, words)
+        let finding = critical("shutdown-lock", node, title)
             .meaning("The node was shut down cleanly: the cluster keeps its resources for it")
             .help(format!("start {node}, or start them elsewhere: {release}"));
         fires(look.by_source(finding, format!("locked_to {node}")))
@@ -154,8 +154,8 @@ pub(super) fn quorum_disputed(look: &Look<'_>) -> Vec<Judgement> {
         return Vec::new();
     }
     let yes = |quorate: bool| if quorate { "quorum" } else { "no quorum" };
-    let words = format!("Corosync reports {}, Pacemaker {}", yes(by_corosync), yes(*by_pacemaker));
-    let finding = warning("quorum-disputed", "cluster", words)
+    let title = format!("Corosync reports {}, Pacemaker {}", yes(by_corosync), yes(*by_pacemaker));
+    let finding = warning("quorum-disputed", "cluster", title)
         .evidence(key, look.now, format!("corosync-quorumtool: {}, crm_mon: {}", yes(by_corosync), yes(*by_pacemaker)))
         .help(format!("on {dc}: journalctl -u pacemaker"));
     vec![brews(finding, 5)]

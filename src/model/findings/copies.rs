@@ -20,17 +20,17 @@ fn subject(replica: &ReplicaSet, volume: &ReplicaVolume) -> String {
 /// A new resource without an initial sync: DRBD cannot decide which copy to keep.
 fn never_synced(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Judgement {
     let (id, name) = (subject(replica, volume), &replica.name);
-    let words = format!("DRBD {id}: no initial sync yet, all copies Inconsistent");
-    let finding = critical("drbd-never-synced", &id, words)
+    let title = format!("DRBD {id}: no initial sync yet, all copies Inconsistent");
+    let finding = critical("drbd-never-synced", &id, title)
         .meaning("No copy can be used yet. The initial sync overwrites the copies on the other nodes")
         .help(format!(
             "only on the node whose data you keep: drbdadm primary --force {name}; drbdadm secondary {name}"
         ));
-    fires(look.by(Feed::Drbd, finding, own_words(volume)))
+    fires(look.by(Feed::Drbd, finding, disk_evidence(volume)))
 }
 
 /// The state of each copy that its own node reports.
-fn own_words(volume: &ReplicaVolume) -> impl Iterator<Item = (&NodeName, String)> {
+fn disk_evidence(volume: &ReplicaVolume) -> impl Iterator<Item = (&NodeName, String)> {
     let told = volume.copies.iter().filter(|copy| copy.self_reported);
     told.map(|copy| (&copy.node, format!("disk: {}", copy.disk.as_ref().map_or("unknown", DiskState::word))))
 }
@@ -84,8 +84,8 @@ pub(super) fn copies(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
                 ("drbd-not-up-to-date", Severity::Warning, ", not UpToDate", help)
             }
         };
-        let words = format!("DRBD {id}: copy on {node} {}{what}", disk.word());
-        let finding = Finding::new(rule, &format!("{id} {node}"), severity, words).help(help);
+        let title = format!("DRBD {id}: copy on {node} {}{what}", disk.word());
+        let finding = Finding::new(rule, &format!("{id} {node}"), severity, title).help(help);
         let source = copy.self_reported.then(|| (node, format!("disk: {}", disk.word())));
         // These states are normal for some seconds.
         let passing = matches!(
@@ -96,23 +96,23 @@ pub(super) fn copies(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
     }
     let out_of_sight = list(&out_of_reach);
     if good == 0 && wanted > 0 {
-        let words = format!("DRBD {id}: no UpToDate copy known (0 of {wanted})");
+        let title = format!("DRBD {id}: no UpToDate copy known (0 of {wanted})");
         let help = format!("first start the node with the newest data; then on each node: drbdadm status {name}");
-        let finding = critical("drbd-no-good-copy", &id, words).meaning("No copy is safe to use").help(help);
+        let finding = critical("drbd-no-good-copy", &id, title).meaning("No copy is safe to use").help(help);
         judgements.push(fires(finding));
     } else if good + told < wanted {
         let down = out_of_reach.iter().all(|node| is_down(look, replica, node));
         let how = if down { "DRBD down on" } else { "no data from" };
-        let words = format!("DRBD {id}: {good} of {wanted} copies UpToDate, {how} {out_of_sight}");
+        let title = format!("DRBD {id}: {good} of {wanted} copies UpToDate, {how} {out_of_sight}");
         let help = match (down, look.manages_drbd()) {
             (false, _) => format!("start {out_of_sight}, or restore the connection"),
             (true, false) => format!("on {out_of_sight}: drbdadm up {name}"),
             (true, true) => format!("let Pacemaker start it on {out_of_sight}; what prevents it: crm_mon -1rfL"),
         };
-        let finding = warning("drbd-copies-missing", &id, words)
+        let finding = warning("drbd-copies-missing", &id, title)
             .meaning("Redundancy reduced: the next failure can stop the service and lose data")
             .help(help);
-        judgements.push(brews(look.by(Feed::Drbd, finding, own_words(volume)), 1));
+        judgements.push(brews(look.by(Feed::Drbd, finding, disk_evidence(volume)), 1));
     }
     judgements
 }
@@ -143,9 +143,9 @@ pub(super) fn resync(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
     }
     if sync.is_held() {
         let held: Vec<&str> = sync.held_back.iter().map(Text::as_str).collect();
-        let words = format!("DRBD {id}: resync to {node} {}{at}", sync.pause());
+        let title = format!("DRBD {id}: resync to {node} {}{at}", sync.pause());
         let on = if sync.paused_on.is_empty() { sync.source.to_string() } else { list(&sync.paused_on) };
-        let finding = warning("drbd-resync-paused", &key, words)
+        let finding = warning("drbd-resync-paused", &key, title)
             .meaning(format!("The copy on {node} cannot be used alone until the resync ends"))
             .help(match held.first() {
                 Some(&"dependency") => "wait: another resync runs first (resync-after)".to_owned(),
@@ -161,8 +161,8 @@ pub(super) fn resync(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
     let (good, wanted) = (volume.up_to_date(), volume.wanted());
     // The time left comes first, so that it is visible in the header of a narrow screen.
     let to = if volume.syncs.len() > 1 { format!(" to {node}") } else { String::new() };
-    let words = format!("DRBD {id}: resync{to}{done}{left}, {good} of {wanted} copies UpToDate");
-    let finding = warning("drbd-resync", &key, words)
+    let title = format!("DRBD {id}: resync{to}{done}{left}, {good} of {wanted} copies UpToDate");
+    let finding = warning("drbd-resync", &key, title)
         .meaning(format!("The copy on {node} cannot be used alone until the resync ends"));
     fires(look.by(Feed::Drbd, finding, both_ends(volume, sync)))
 }
@@ -223,7 +223,7 @@ pub(super) fn verified(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVo
     let differing: Vec<_> = reports.filter(|(.., says)| says.out_of_sync_kib > Some(0)).collect();
     let last = volume.pairs.iter().filter_map(|pair| pair.verified).max_by_key(|verified| verified.at);
     if let Some(kib) = differing.iter().filter_map(|(.., says)| says.out_of_sync_kib).max() {
-        let words = format!("DRBD {name}: {} differ between UpToDate copies (volume {number})", size(kib));
+        let title = format!("DRBD {name}: {} differ between UpToDate copies (volume {number})", size(kib));
         let found = match last {
             Some(Verified { at, .. }) => {
                 format!("Found by the verify that ended {} ago", span(look.now.since(at).as_secs()))
@@ -233,7 +233,7 @@ pub(super) fn verified(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVo
         let said = differing.iter().map(|(node, peer, says)| {
             (*node, format!("out-of-sync with {peer}: {}", size(says.out_of_sync_kib.unwrap_or_default())))
         });
-        let finding = warning("drbd-differs", &id, words)
+        let finding = warning("drbd-differs", &id, title)
             .meaning(format!(
                 "{found}. After a failover the service may read other data. DRBD does not resync it by itself"
             ))
@@ -241,12 +241,12 @@ pub(super) fn verified(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVo
         return Some(brews(look.by(Feed::Drbd, finding, said), 10));
     }
     let last = last.filter(|last| look.now.since(last.at) < RESULT && volume.syncs.is_empty())?;
-    let words = match last.found_kib {
+    let title = match last.found_kib {
         Some(0) => format!("DRBD {name}: verify ended, no differences (volume {number})"),
         Some(_) => return None,
         None => format!("DRBD {name}: verify did not reach the end (volume {number})"),
     };
-    Some(fires(info("drbd-verified", &id, words).help(format!("next verify: drbdadm verify {name}"))))
+    Some(fires(info("drbd-verified", &id, title).help(format!("next verify: drbdadm verify {name}"))))
 }
 
 /// The commands that resync differences between UpToDate copies, for each two nodes that differ. They keep the copy of the

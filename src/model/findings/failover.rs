@@ -75,8 +75,8 @@ fn fence_handler(policies: &DrbdPolicies) -> Option<&str> {
 
 fn hangs(look: &Look<'_>, replica: &ReplicaSet, node: &NodeName, handler: &str) -> Judgement {
     let name = &replica.name;
-    let words = format!("DRBD {name}: next failover will hang: drbd-utils too old for this Pacemaker");
-    let finding = critical("failover-hangs", name, words)
+    let title = format!("DRBD {name}: next failover will hang: drbd-utils too old for this Pacemaker");
+    let finding = critical("failover-hangs", name, title)
         .meaning(
             "The fence-peer handler of drbd-utils before 9.28 cannot read the node states of Pacemaker 2.1.7 and \
              later. It never sees that the lost node was fenced: the promotion times out, and the service stays down \
@@ -91,8 +91,8 @@ fn hangs(look: &Look<'_>, replica: &ReplicaSet, node: &NodeName, handler: &str) 
 
 fn unfenced(look: &Look<'_>, replica: &ReplicaSet, node: &NodeName, policies: &DrbdPolicies) -> Judgement {
     let name = &replica.name;
-    let words = format!("DRBD {name}: fencing not configured: a failover can lose the last writes");
-    let finding = warning("drbd-unfenced", name, words)
+    let title = format!("DRBD {name}: fencing not configured: a failover can lose the last writes");
+    let finding = warning("drbd-unfenced", name, title)
         .meaning("After a lost connection the older copy can be promoted, since DRBD does not mark it as Outdated")
         .help(format!(
             "in the resource file on all nodes: fencing resource-and-stonith, and the handlers crm-fence-peer and \

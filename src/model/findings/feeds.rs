@@ -22,7 +22,7 @@ pub(super) fn blind(look: &Look<'_>) -> Vec<Judgement> {
     let Some((_, view)) = look.source() else {
         let whys: Vec<String> =
             look.cluster.views().iter().filter_map(|(key, view)| why_no_status(look, key, view)).collect();
-        let words = match whys.first() {
+        let title = match whys.first() {
             Some(why) => format!("cluster status unknown: {why}"),
             None => "cluster status unknown: no data from any node yet".to_owned(),
         };
@@ -35,14 +35,14 @@ pub(super) fn blind(look: &Look<'_>) -> Vec<Judgement> {
         } else {
             "restore the connection to one node; its own finding shows how"
         };
-        let finding = critical("blind", "cluster", words).help(help);
+        let finding = critical("blind", "cluster", title).help(help);
         let known = !whys.is_empty() && whys.len() == look.cluster.views().len();
         return vec![if known { fires(finding) } else { brews(finding, PATIENCE) }];
     };
     let last_update = view.updated.get(&Feed::Pacemaker).copied();
     let age = last_update.map_or_else(String::new, |at| format!("{} ", span(look.now.since(at).as_secs())));
-    let words = format!("cluster status {age}old: no Pacemaker data from any node");
-    let finding = critical("blind", "cluster", words)
+    let title = format!("cluster status {age}old: no Pacemaker data from any node");
+    let finding = critical("blind", "cluster", title)
         .since(last_update.unwrap_or(look.now))
         .meaning("Everything shown may have changed since then")
         .help("on a node: crm_mon -1");
@@ -63,7 +63,7 @@ fn cluster_down(look: &Look<'_>) -> Option<Judgement> {
         said.extend(trouble.filter(|trouble| down(trouble.kind)).map(|trouble| (key, pacemaker.since, trouble)));
     }
     let since = said.iter().map(|(_, since, _)| *since).max()?;
-    let new = |words: &str| critical("cluster-down", "cluster", words).since(since);
+    let new = |title: &str| critical("cluster-down", "cluster", title).since(since);
     let mut finding = if said.iter().any(|(.., trouble)| trouble.kind == TroubleKind::Starting) {
         new("Pacemaker starting: no DC elected yet")
             .meaning("A starting node waits up to 20 s for a DC (dc-deadtime), then the nodes elect one")
@@ -103,13 +103,13 @@ fn node(look: &Look<'_>, key: &NodeKey, view: &View, blind: bool) -> Option<Judg
     match &view.contact.value {
         Contact::NotMonitored => return None,
         Contact::Refused(trouble) if trouble.kind == TroubleKind::OtherCluster => {
-            let words = format!("{name} belongs to another cluster: not monitored");
-            let finding = warning("other-cluster", name, words).evidence(key, view.contact.since, &*trouble.cause);
+            let title = format!("{name} belongs to another cluster: not monitored");
+            let finding = warning("other-cluster", name, title).evidence(key, view.contact.since, &*trouble.cause);
             return Some(fires(finding.help("start hatui with the nodes of one cluster only")));
         }
         Contact::Refused(trouble) => {
-            let words = format!("no connection to {name}: {}", trouble.kind.word());
-            let finding = warning("node-refused", name, words).meaning(format!("Last error: {}", trouble.cause));
+            let title = format!("no connection to {name}: {}", trouble.kind.word());
+            let finding = warning("node-refused", name, title).meaning(format!("Last error: {}", trouble.cause));
             let help = if trouble.hint.is_empty() { format!("hatui connect {key}") } else { trouble.hint.to_string() };
             return Some(fires(finding.help(help)));
         }
@@ -141,14 +141,14 @@ fn node(look: &Look<'_>, key: &NodeKey, view: &View, blind: bool) -> Option<Judg
         }
         Freshness::Never => {
             let ssh = format!("ssh {key} true");
-            let (words, help, after) = match &view.contact.value {
+            let (title, help, after) = match &view.contact.value {
                 Contact::Lost { trouble, .. } => {
-                    let words = format!("no connection to {name}: {}{reported}", trouble.kind.word());
-                    (words, if trouble.hint.is_empty() { ssh } else { trouble.hint.to_string() }, 0)
+                    let title = format!("no connection to {name}: {}{reported}", trouble.kind.word());
+                    (title, if trouble.hint.is_empty() { ssh } else { trouble.hint.to_string() }, 0)
                 }
                 _ => (format!("no data from {name} yet{reported}"), ssh, PATIENCE),
             };
-            Some(brews(warning("node-silent", name, words).help(help), after))
+            Some(brews(warning("node-silent", name, title).help(help), after))
         }
     }
 }
@@ -163,13 +163,13 @@ fn feed(look: &Look<'_>, key: &NodeKey, view: &View) -> Option<Judgement> {
     let silent: Vec<Feed> = Feed::ALL.into_iter().filter(is_silent).collect();
     let first = *silent.first()?;
     let name = look.called(key);
-    let words: Vec<&str> = silent.iter().map(|feed| feed.word()).collect();
+    let feed_names: Vec<&str> = silent.iter().map(|feed| feed.word()).collect();
     let (why, seconds) = match view.ended.get(&first) {
         Some(said) => (format!(": {}", said.value), 0),
         None if view.updated.contains_key(&first) => (String::new(), 0),
         None => (String::new(), PATIENCE),
     };
-    let finding = warning("data-stale", name, format!("{name}: no data from {}{why}", list(&words)));
+    let finding = warning("data-stale", name, format!("{name}: no data from {}{why}", list(&feed_names)));
     let finding = match view.updated.get(&first) {
         Some(last_update) => finding.since(*last_update),
         None => finding,
@@ -222,7 +222,7 @@ fn tool(look: &Look<'_>, key: &NodeKey, failing: &[Failing<'_>]) -> Option<Judge
     let tools = list(&names);
     let pacemaker = failing.iter().any(|(feed, ..)| *feed == Feed::Pacemaker);
     let others = failing.iter().any(|(feed, ..)| *feed != Feed::Pacemaker);
-    let (rule, words, help) = match *kind {
+    let (rule, title, help) = match *kind {
         TroubleKind::Denied => ("not-permitted", format!("{name}: no permission to run {tools}"), PERMIT.to_owned()),
         TroubleKind::Missing => {
             ("tool-missing", format!("{name}: {tools} not installed"), format!("install it on {name}"))
@@ -243,7 +243,7 @@ fn tool(look: &Look<'_>, key: &NodeKey, failing: &[Failing<'_>]) -> Option<Judge
         other => ("tool-failed", format!("{name}: {tools} {}", other.word()), String::new()),
     };
     let help = if hint.is_empty() || *kind == TroubleKind::Denied { help } else { hint.to_string() };
-    let mut finding = warning(rule, name, words);
+    let mut finding = warning(rule, name, title);
     if !help.is_empty() {
         finding = finding.help(help);
     }
@@ -261,9 +261,9 @@ pub(super) fn unreadable(look: &Look<'_>) -> Vec<Judgement> {
     for (key, view) in look.cluster.views() {
         for (feed, said) in &view.unreadable {
             let name = look.called(key);
-            let words = format!("{name}: unreadable {feed} output: {}", said.value);
+            let title = format!("{name}: unreadable {feed} output: {}", said.value);
             judgements.push(fires(
-                warning("unreadable", &format!("{name} {feed}"), words)
+                warning("unreadable", &format!("{name} {feed}"), title)
                     .since(said.since)
                     .evidence(key, said.since, &*said.value)
                     .help("press y for the output; report it with the version of the tool"),
@@ -280,9 +280,9 @@ pub(super) fn unknown_nodes(look: &Look<'_>) -> Vec<Judgement> {
         let remote =
             row.member.as_ref().is_some_and(|member| matches!(member.kind, NodeKind::Remote | NodeKind::Guest(_)));
         if !remote {
-            let words = format!("{} not monitored: state known from other nodes only", row.name);
+            let title = format!("{} not monitored: state known from other nodes only", row.name);
             let help = format!(":watch {0}, or start hatui with --node {0} too", row.name);
-            judgements.push(fires(info("not-monitored", &row.name, words).help(help)));
+            judgements.push(fires(info("not-monitored", &row.name, title).help(help)));
         }
     }
     for (key, view) in look.cluster.views() {
@@ -290,8 +290,8 @@ pub(super) fn unknown_nodes(look: &Look<'_>) -> Vec<Judgement> {
         // Without Pacemaker the name is unknown.
         let stopped = view.pacemaker.as_ref().is_some_and(|said| said.value.is_err());
         if speaks && view.name().is_none() && !stopped {
-            let words = format!("{key}: cluster node name unknown, shown as a separate node");
-            judgements.push(brews(warning("nameless", key.as_str(), words).help(format!("ssh {key} crm_node -n")), 5));
+            let title = format!("{key}: cluster node name unknown, shown as a separate node");
+            judgements.push(brews(warning("nameless", key.as_str(), title).help(format!("ssh {key} crm_node -n")), 5));
         }
     }
     judgements

@@ -16,7 +16,7 @@ pub(super) fn available(look: &Look<'_>) -> Vec<Judgement> {
     if look.members().len() < 2 || (enabled && (by_watchdog || nodes < 2 || !look.fence_devices().is_empty())) {
         return Vec::new();
     }
-    let (words, meaning, help, why) = if enabled {
+    let (title, meaning, help, why) = if enabled {
         (
             "no fence device: resources of a lost node are not recovered",
             "The cluster waits for fencing before it starts them elsewhere",
@@ -24,12 +24,12 @@ pub(super) fn available(look: &Look<'_>) -> Vec<Judgement> {
             "no stonith resource",
         )
     } else {
-        let words = match nodes {
+        let title = match nodes {
             2 if look.replicates() => "fencing disabled: a cluster split can cause a DRBD split brain",
             _ => "fencing disabled: resources of a lost node can run twice",
         };
         (
-            words,
+            title,
             "Only fencing ensures that the resources of a lost node have stopped",
             "configure a fence device for each node, then: crm_attribute -n stonith-enabled -v true",
             "stonith-enabled=false",
@@ -41,7 +41,7 @@ pub(super) fn available(look: &Look<'_>) -> Vec<Judgement> {
         _ if enabled => ("no-fence-device", Severity::Warning),
         _ => ("fencing-disabled", Severity::Warning),
     };
-    let finding = Finding::new(rule, "cluster", severity, words).meaning(meaning).help(help);
+    let finding = Finding::new(rule, "cluster", severity, title).meaning(meaning).help(help);
     vec![fires(look.by_source(finding, why))]
 }
 
@@ -85,19 +85,19 @@ pub(super) fn devices(look: &Look<'_>) -> Vec<Judgement> {
             (finding, if has_failed { format!("{} failed", device.role) } else { device.role.to_string() })
         } else if let Some(failure) = failure {
             let what = failure.task.as_deref().unwrap_or("operation");
-            let words = format!("fence device {id} runs again after a failure ({what} on {})", failure.node);
+            let title = format!("fence device {id} runs again after a failure ({what} on {})", failure.node);
             let finding =
-                warning("fence-device-failed", id, words).help(format!("press c, or: crm_resource --cleanup -r {id}"));
+                warning("fence-device-failed", id, title).help(format!("press c, or: crm_resource --cleanup -r {id}"));
             (finding, "failure not cleaned up".to_owned())
         } else if stopped && device.target == Some(Role::Stopped) {
-            let words = format!("fence device {id} disabled (target-role=Stopped)");
-            let finding = warning("fence-device-stopped", id, words)
+            let title = format!("fence device {id} disabled (target-role=Stopped)");
+            let finding = warning("fence-device-stopped", id, title)
                 .meaning("A disabled device is never used for fencing")
                 .help(format!("crm_resource -r {id} --meta -d target-role"));
             (finding, "Stopped, target-role Stopped".to_owned())
         } else if stopped {
-            let words = format!("fence device {id} stopped: not monitored");
-            let finding = warning("fence-device-stopped", id, words).help(format!("crm_resource --why -r {id}"));
+            let title = format!("fence device {id} stopped: not monitored");
+            let finding = warning("fence-device-stopped", id, title).help(format!("crm_resource --why -r {id}"));
             let pause = look.pause(&finding, 5);
             if !waits_for_node(look, device) {
                 judgements.push(brews(look.by_source(finding, "Stopped"), pause));
@@ -107,9 +107,9 @@ pub(super) fn devices(look: &Look<'_>) -> Vec<Judgement> {
             && options.maintenance_mode != Some(true)
             && !in_maintenance(look, &device.on)
         {
-            let words = format!("fence device {id} unmanaged: not restarted after a failure");
+            let title = format!("fence device {id} unmanaged: not restarted after a failure");
             let help = format!("crm_resource -r {id} --meta -d is-managed");
-            (warning("fence-device-unwatched", id, words).help(help), "unmanaged".to_owned())
+            (warning("fence-device-unwatched", id, title).help(help), "unmanaged".to_owned())
         } else {
             continue;
         };
@@ -160,8 +160,8 @@ fn of_target(look: &Look<'_>, status: &PacemakerStatus, target: &NodeName) -> Op
             (None, Some(origin)) => (Severity::Warning, format!(", requested by {origin})")),
             (None, None) => (Severity::Warning, ")".to_owned()),
         };
-        let words = format!("fencing of {target} pending ({}{details}", event.action);
-        let finding = Finding::new("fencing-pending", target, severity, words)
+        let title = format!("fencing of {target} pending ({}{details}", event.action);
+        let finding = Finding::new("fencing-pending", target, severity, title)
             .meaning("Resources of the node recover only after it")
             .help(format!("wait; progress: stonith_admin --history {target} --verbose"));
         return Some(fires(look.by_source(finding, format!("{} pending", event.action))));

@@ -37,8 +37,8 @@ pub(super) fn clocks(look: &Look<'_>) -> Vec<Judgement> {
         finding
     };
     if fastest - slowest > APART {
-        let words = format!("clocks differ: {} {}", look.called(fast), ahead_of(fastest - slowest, look.called(slow)));
-        let finding = warning("clocks-apart", "cluster", words)
+        let title = format!("clocks differ: {} {}", look.called(fast), ahead_of(fastest - slowest, look.called(slow)));
+        let finding = warning("clocks-apart", "cluster", title)
             .meaning("The logs of the nodes cannot be compared, and constraints expire at different times")
             .help("use one time source for all nodes; on each node: chronyc tracking, or timedatectl");
         found.push(fires(said(finding)));
@@ -48,8 +48,8 @@ pub(super) fn clocks(look: &Look<'_>) -> Vec<Judgement> {
     // If all nodes differ from this machine in the same direction, its own clock is wrong.
     let own = if slowest > OWN { Some(-slowest) } else { (fastest < -OWN).then_some(-fastest) };
     if let Some(own) = own {
-        let words = format!("clock of this machine {}", ahead_of(own, "the nodes"));
-        let finding = info("own-clock", "hatui", words)
+        let title = format!("clock of this machine {}", ahead_of(own, "the nodes"));
+        let finding = info("own-clock", "hatui", title)
             .meaning("hatui shows times by this clock, but temporary constraints expire by the clocks of the nodes")
             .help("on this machine: timedatectl set-ntp true");
         found.push(fires(said(finding)));
@@ -71,8 +71,8 @@ pub(super) fn drbd_service(look: &Look<'_>) -> Vec<Judgement> {
         if !word.starts_with("enabled") {
             return None;
         }
-        let words = format!("drbd.service enabled on {name}, but Pacemaker manages DRBD");
-        let finding = warning("drbd-service", name, words)
+        let title = format!("drbd.service enabled on {name}, but Pacemaker manages DRBD");
+        let finding = warning("drbd-service", name, title)
             .meaning("systemd starts DRBD at boot and stops it at shutdown, without Pacemaker")
             .help(format!("on {name}: systemctl disable drbd.service"))
             .evidence(key, look.now, format!("systemctl is-enabled drbd.service: {word}"));

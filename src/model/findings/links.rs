@@ -56,8 +56,8 @@ pub(super) fn down(look: &Look<'_>) -> Vec<Judgement> {
     for ((a, b), rows) in pairs {
         if rows.iter().all(|row| is_down(row) && both_report(look, row)) {
             let what = if rows.len() == 1 { "link down" } else { "all links down" };
-            let words = format!("{a} and {b}: {what}, cluster about to split");
-            let finding = critical("links-down", &format!("{a} {b}"), words)
+            let title = format!("{a} and {b}: {what}, cluster about to split");
+            let finding = critical("links-down", &format!("{a} {b}"), title)
                 .help("check cables, switch and firewall between them; state: corosync-cfgtool -s");
             judgements.push(fires(said(look, finding, rows)));
             continue;
@@ -74,8 +74,8 @@ pub(super) fn down(look: &Look<'_>) -> Vec<Judgement> {
             (_, Some(node)) => format!("to {node}"),
             (rows, None) => format!("between {} of nodes", count(rows.len(), "pair")),
         };
-        let words = format!("link {number} down {what}: redundancy reduced");
-        let finding = warning("link-down", &format!("link {number}"), words)
+        let title = format!("link {number} down {what}: redundancy reduced");
+        let finding = warning("link-down", &format!("link {number}"), title)
             .meaning("The cluster uses its other links; the next link failure can split it")
             .help("check cables, switch and addresses of this network; state: corosync-cfgtool -s");
         judgements.push(fires(said(look, finding, rows)));
@@ -96,8 +96,8 @@ fn faulty(look: &Look<'_>) -> Vec<Judgement> {
     }
     let judged = by_number.into_iter().map(|(number, told)| {
         let nodes: Vec<&str> = told.iter().map(|(key, _)| look.called(key)).collect();
-        let words = format!("link {number} FAULTY on {}: redundancy reduced", list(&nodes));
-        let finding = warning("link-down", &format!("link {number}"), words)
+        let title = format!("link {number} FAULTY on {}: redundancy reduced", list(&nodes));
+        let finding = warning("link-down", &format!("link {number}"), title)
             .help("repair the network, then: corosync-cfgtool -r");
         fires(told.into_iter().fold(finding, |finding, (key, state)| {
             finding.evidence(key, look.now, format!("link {number}: {}", state.word()))
@@ -111,8 +111,8 @@ pub(super) fn disputed(look: &Look<'_>) -> Vec<Judgement> {
     let judged = between_present(look).filter(|row| row.disputed()).map(|row| {
         let word = |says: &Option<LinkState>| says.as_ref().map_or("unknown", LinkState::word).to_owned();
         let (number, a, b) = (row.number, &row.a, &row.b);
-        let words = format!("link {number}: {} on {a}, {} on {b}", word(&row.a_report), word(&row.b_report));
-        let finding = warning("link-disputed", &format!("link {number} {a} {b}"), words)
+        let title = format!("link {number}: {} on {a}, {} on {b}", word(&row.a_report), word(&row.b_report));
+        let finding = warning("link-disputed", &format!("link {number} {a} {b}"), title)
             .meaning(
                 "Packets pass in one direction only: the cluster can lose a node although one end shows the link as up",
             )
@@ -140,8 +140,8 @@ pub(super) fn slow(look: &Look<'_>) -> Vec<Judgement> {
     let slow = measured.into_iter().filter(|(_, average)| average.saturating_mul(SLOW_PART) >= token_us);
     let judged = slow.map(|(row, average)| {
         let (ms, token, number, a, b) = (average / 1000, token_us / 1000, row.number, &row.a, &row.b);
-        let words = format!("link {number} {a} to {b} slow: {ms} ms, token timeout {token} ms");
-        let finding = warning("link-slow", &format!("link {number} {a} {b}"), words)
+        let title = format!("link {number} {a} to {b} slow: {ms} ms, token timeout {token} ms");
+        let finding = warning("link-slow", &format!("link {number} {a} {b}"), title)
             .meaning("Corosync soon marks such a link as down, and then the node as lost")
             .help("reduce the load of network and hosts, or set a longer token in corosync.conf");
         fires(finding)

@@ -203,27 +203,27 @@ impl<'a> Look<'a> {
         mut finding: Finding,
         said: impl IntoIterator<Item = (&'n NodeName, String)>,
     ) -> Finding {
-        for (name, words) in said {
+        for (name, text) in said {
             let Some((key, view)) = self.fresh(feed).find(|(_, view)| view.name() == Some(name)) else { continue };
             let since = match feed {
                 Feed::Pacemaker => view.pacemaker.as_ref().map(|said| said.since),
                 Feed::Corosync => view.links.as_ref().map(|said| said.since),
                 Feed::Drbd => view.drbd.as_ref().map(|said| said.since),
             };
-            finding = finding.evidence(key, since.unwrap_or(self.now), words);
+            finding = finding.evidence(key, since.unwrap_or(self.now), text);
         }
         finding
     }
 
     /// Adds a fact from the Pacemaker status, with its subject: the source reports it about others too.
-    pub(super) fn by_source(&self, finding: Finding, words: impl AsRef<str>) -> Finding {
+    pub(super) fn by_source(&self, finding: Finding, text: impl AsRef<str>) -> Finding {
         let Some((key, view)) = self.source() else { return finding };
         let at = view.pacemaker.as_ref().map_or(self.now, |said| said.since);
-        let (subject, words) = (finding.key.subject.clone(), words.as_ref());
-        if subject == "cluster" || words.contains(subject.as_str()) {
-            finding.evidence(key, at, words)
+        let (subject, text) = (finding.key.subject.clone(), text.as_ref());
+        if subject == "cluster" || text.contains(subject.as_str()) {
+            finding.evidence(key, at, text)
         } else {
-            finding.evidence(key, at, format!("{subject} {words}"))
+            finding.evidence(key, at, format!("{subject} {text}"))
         }
     }
 }

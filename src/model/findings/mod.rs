@@ -5,7 +5,7 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::words::states;
+use super::state_macros::states;
 use super::{Picture, ReplicaSet, Text};
 use crate::wire::{NodeKey, Stamp};
 
@@ -92,11 +92,11 @@ pub enum Judgement {
 
 impl Finding {
     /// A finding without evidence and fix, which begins when it is first found.
-    pub fn new(rule: &'static str, subject: &str, severity: Severity, words: impl AsRef<str>) -> Self {
+    pub fn new(rule: &'static str, subject: &str, severity: Severity, title: impl AsRef<str>) -> Self {
         Self {
             key: FindingKey { rule, subject: Text::new(subject) },
             severity,
-            words: Text::new(words.as_ref()),
+            words: Text::new(title.as_ref()),
             meaning: None,
             evidence: Vec::new(),
             since: Stamp::from_micros(u64::MAX),
@@ -112,22 +112,22 @@ impl Finding {
 
     /// Adds a fact that a node has reported since `at`.
     #[must_use]
-    pub fn evidence(mut self, node: &NodeKey, at: Stamp, words: impl AsRef<str>) -> Self {
-        self.evidence.push(Evidence { node: node.clone(), at, words: Text::new(words.as_ref()) });
+    pub fn evidence(mut self, node: &NodeKey, at: Stamp, text: impl AsRef<str>) -> Self {
+        self.evidence.push(Evidence { node: node.clone(), at, words: Text::new(text.as_ref()) });
         self
     }
 
     /// Sets the consequence.
     #[must_use]
-    pub fn meaning(mut self, words: impl AsRef<str>) -> Self {
-        self.meaning = Some(Text::new(words.as_ref()));
+    pub fn meaning(mut self, text: impl AsRef<str>) -> Self {
+        self.meaning = Some(Text::new(text.as_ref()));
         self
     }
 
     /// Adds a line to the fix.
     #[must_use]
-    pub fn help(mut self, words: impl AsRef<str>) -> Self {
-        self.help.push(Text::new(words.as_ref()));
+    pub fn help(mut self, line: impl AsRef<str>) -> Self {
+        self.help.push(Text::new(line.as_ref()));
         self
     }
 
@@ -139,14 +139,14 @@ impl Finding {
 }
 
 // One constructor for each severity.
-fn critical(rule: &'static str, subject: &str, words: impl AsRef<str>) -> Finding {
-    Finding::new(rule, subject, Severity::Critical, words)
+fn critical(rule: &'static str, subject: &str, title: impl AsRef<str>) -> Finding {
+    Finding::new(rule, subject, Severity::Critical, title)
 }
-fn warning(rule: &'static str, subject: &str, words: impl AsRef<str>) -> Finding {
-    Finding::new(rule, subject, Severity::Warning, words)
+fn warning(rule: &'static str, subject: &str, title: impl AsRef<str>) -> Finding {
+    Finding::new(rule, subject, Severity::Warning, title)
 }
-fn info(rule: &'static str, subject: &str, words: impl AsRef<str>) -> Finding {
-    Finding::new(rule, subject, Severity::Info, words)
+fn info(rule: &'static str, subject: &str, title: impl AsRef<str>) -> Finding {
+    Finding::new(rule, subject, Severity::Info, title)
 }
 
 /// Found, and shown at once.

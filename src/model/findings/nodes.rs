@@ -104,7 +104,7 @@ fn unclean(look: &Look<'_>, member: &Member) -> Finding {
     // The cluster has lost the node, but hatui still receives its data.
     let speaks = look.cluster.is_split() && look.picture.node(name).is_some_and(|row| row.sight.is_fresh());
     let up = if speaks { ". The node is up: hatui receives its data" } else { "" };
-    let finding = |words: String| critical("node-unclean", name, words);
+    let finding = |title: String| critical("node-unclean", name, title);
     let ignored = look.status_options().is_some_and(|options| options.no_quorum_policy.as_deref() == Some("ignore"));
     // Without quorum the cluster does not fence such a node. It may be on a side with quorum: fencing it by hand would then
     // stop the services.
@@ -204,8 +204,8 @@ pub(super) fn corosync_only(look: &Look<'_>) -> Vec<Judgement> {
     let voting = look.members().iter().filter(there).filter(|member| runs_corosync_only(look, member));
     let judged = voting.map(|member| {
         let name = &member.name;
-        let words = format!("{name} runs Corosync without Pacemaker: has a vote, runs no resources");
-        let finding = warning("no-pacemaker", name, words).help(format!("on {name}: systemctl start pacemaker"));
+        let title = format!("{name} runs Corosync without Pacemaker: has a vote, runs no resources");
+        let finding = warning("no-pacemaker", name, title).help(format!("on {name}: systemctl start pacemaker"));
         let pause = look.pause(&finding, 3);
         let set = member.feature_set.as_ref().map_or_else(String::new, |set| format!(", feature set {set}"));
         brews(look.by_source(finding, format!("{}{set}", member.state().word())), pause)
@@ -221,8 +221,8 @@ pub(super) fn health(look: &Look<'_>) -> Vec<Judgement> {
             Health::Green => return None,
             Health::Yellow => (info("node-health", name, format!("{name}: node health yellow")), "health=yellow"),
             Health::Red => {
-                let words = format!("{name}: node health red, resources may move away");
-                (warning("node-health", name, words), "health=red")
+                let title = format!("{name}: node health red, resources may move away");
+                (warning("node-health", name, title), "health=red")
             }
         };
         // crm_mon does not show the `#health` attributes.
@@ -268,8 +268,8 @@ pub(super) fn versions(look: &Look<'_>) -> Vec<Judgement> {
         if each.len() < 2 {
             continue;
         }
-        let words = format!("{component} versions differ: {}", list(&each));
-        let finding = warning("versions-mixed", component, words).help(FINISH);
+        let title = format!("{component} versions differ: {}", list(&each));
+        let finding = warning("versions-mixed", component, title).help(FINISH);
         let finding = told
             .into_iter()
             .fold(finding, |finding, (key, version)| finding.evidence(key, look.now, format!("{component} {version}")));

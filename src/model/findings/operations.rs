@@ -17,13 +17,13 @@ pub(super) fn fail_counts(look: &Look<'_>) -> Vec<Judgement> {
         // A reached threshold is a separate rule: its finding begins with the last failure, not with the first.
         let is_reached = threshold.is_some_and(|threshold| told.count >= threshold);
         let rule = if is_reached { "fail-count-reached" } else { "fail-count" };
-        let (severity, words) = match (told.count, threshold) {
+        let (severity, title) = match (told.count, threshold) {
             (count, Some(threshold)) if is_reached => {
                 (Severity::Warning, format!("{id} cannot run on {node}: fail count {count}, threshold {threshold}"))
             }
             (Count::Of(count), Some(Count::Of(threshold))) if count + 1 == threshold => {
-                let words = format!("{id} leaves {node} after one more failure (fail count {count} of {threshold})");
-                (Severity::Warning, words)
+                let title = format!("{id} leaves {node} after one more failure (fail count {count} of {threshold})");
+                (Severity::Warning, title)
             }
             (count, _) if !failure => {
                 (Severity::Info, format!("{id}: earlier failures on {node} (fail count {count})"))
@@ -31,7 +31,7 @@ pub(super) fn fail_counts(look: &Look<'_>) -> Vec<Judgement> {
             _ => continue,
         };
         let threshold = told.threshold.map_or_else(|| "unknown".to_owned(), |threshold| threshold.to_string());
-        let finding = Finding::new(rule, &format!("{id} on {node}"), severity, words)
+        let finding = Finding::new(rule, &format!("{id} on {node}"), severity, title)
             .help(format!("press c, or: crm_resource --cleanup -r {id} -N {node}"));
         let said = format!("fail-count {}, migration-threshold {threshold}", told.count);
         judgements.push(fires(look.by_source(finding, said)));
@@ -52,8 +52,8 @@ pub(super) fn slow(look: &Look<'_>) -> Vec<Judgement> {
         };
         let Some(instance) = instances.iter().find(moving) else { continue };
         let doing = instance.pending.as_ref().map_or_else(|| instance.role.to_string(), ToString::to_string);
-        let words = format!("{id} {doing}{} for more than {LONG} s", on(&instance.on));
-        let finding = warning("operation-slow", id, words).help(format!(
+        let title = format!("{id} {doing}{} for more than {LONG} s", on(&instance.on));
+        let finding = warning("operation-slow", id, title).help(format!(
             "crm_resource --list-all-operations -r {id}; log{}: journalctl -u pacemaker",
             on(&instance.on)
         ));

@@ -20,7 +20,7 @@ pub(super) fn partitioned(look: &Look<'_>) -> Vec<Judgement> {
     let sources = rings.iter().flat_map(|partition| &partition.sources);
     let told: Vec<(&NodeKey, &Stamped<QuorumStatus>)> =
         sources.filter_map(|key| Some((key, look.cluster.views().get(key)?.quorum.as_ref()?))).collect();
-    let words = format!("cluster split: {}", sides.join(" | "));
+    let title = format!("cluster split: {}", sides.join(" | "));
     let quorate = told.iter().filter(|(_, said)| said.value.quorate == Some(true)).map(|(_, said)| &said.value.ring);
     let meaning = if quorate.collect::<BTreeSet<_>>().len() > 1 {
         "Each side sees the other as lost, and has quorum. Only fencing keeps them from running the same resources"
@@ -28,7 +28,7 @@ pub(super) fn partitioned(look: &Look<'_>) -> Vec<Judgement> {
         "Each side sees the other as lost. Only a side with quorum may run resources, and only fencing ensures that the \
          other side has stopped"
     };
-    let mut finding = critical("split-cluster", "cluster", words)
+    let mut finding = critical("split-cluster", "cluster", title)
         .since(told.iter().map(|(_, said)| said.since).max().unwrap_or(look.now))
         .meaning(meaning)
         .help("repair the network between the sides, shown by: corosync-cfgtool -s")
@@ -41,8 +41,8 @@ pub(super) fn partitioned(look: &Look<'_>) -> Vec<Judgement> {
     for row in &look.picture.links {
         let mut ends = [(&row.a, &row.b, &row.a_report), (&row.b, &row.a, &row.b_report)].into_iter();
         let down = ends.find(|(.., report)| report.as_ref().is_some_and(|state| state.word() != "connected"));
-        let words = down.map(|(from, to, _)| (from, format!("link {} {from} to {to} down", row.number)));
-        finding = look.by(Feed::Corosync, finding, words);
+        let title = down.map(|(from, to, _)| (from, format!("link {} {from} to {to} down", row.number)));
+        finding = look.by(Feed::Corosync, finding, title);
     }
     // While a membership changes, nodes report different rings for a moment: then the members overlap. The last ring of
     // a lost node counts until its data is old.
@@ -120,8 +120,8 @@ pub(super) fn no_quorum(look: &Look<'_>) -> Vec<Judgement> {
     if quorum.has_flag("WaitForAll") && enough {
         let seen = quorum.total_votes.unwrap_or_default();
         let expected = quorum.expected_votes.map_or_else(String::new, |votes| format!(" of {votes}"));
-        let words = format!("no quorum until all nodes have joined (wait_for_all): {seen}{expected} votes");
-        let finding = critical("waits-for-all", "cluster", words)
+        let title = format!("no quorum until all nodes have joined (wait_for_all): {seen}{expected} votes");
+        let finding = critical("waits-for-all", "cluster", title)
             .since(said.since)
             .evidence(key, said.since, "Quorate: No, Flags: WaitForAll")
             .meaning("After a full stop the cluster starts no resources until every node has joined once")
@@ -168,7 +168,7 @@ pub(super) fn fragile(look: &Look<'_>) -> Vec<Judgement> {
     let votes = if missing { format!("{total} of {expected} votes") } else { format!("{total} votes") };
     let any = if missing { "one more node" } else { "any node" };
     let which = if fatal.len() < quorum.members.len() { fatal.join(" or ") } else { any.to_owned() };
-    let words = format!("quorum at risk: lost if {which} fails ({votes}, {needed} needed)");
+    let title = format!("quorum at risk: lost if {which} fails ({votes}, {needed} needed)");
     let help = if missing {
         "start the missing nodes"
     } else if expected == 2 {
@@ -177,7 +177,7 @@ pub(super) fn fragile(look: &Look<'_>) -> Vec<Judgement> {
         "add a node or a quorum device, or give all nodes the same votes"
     };
     vec![fires(
-        warning("quorum-fragile", "cluster", words)
+        warning("quorum-fragile", "cluster", title)
             .since(said.since)
             .evidence(key, said.since, format!("Total votes: {total}, Quorum: {needed}"))
             .help(help),
@@ -207,8 +207,8 @@ pub(super) fn dc_restless(look: &Look<'_>) -> Vec<Judgement> {
     let mut names: Vec<&str> = recent.iter().map(|(_, name)| name.as_str()).collect();
     names.sort_unstable();
     names.dedup();
-    let words = format!("DC changed {} in 10 min: {}", count(recent.len(), "time"), list(&names));
-    let finding = warning("dc-restless", "cluster", words)
+    let title = format!("DC changed {} in 10 min: {}", count(recent.len(), "time"), list(&names));
+    let finding = warning("dc-restless", "cluster", title)
         .since(*first)
         .meaning("Usual causes are an overloaded node and packet loss")
         .help("check load and link latency; on these nodes: journalctl -u corosync -u pacemaker");

@@ -17,11 +17,11 @@ pub(super) fn replication(look: &Look<'_>) -> Vec<Judgement> {
             judgements.extend(copies::verified(look, replica, volume));
         }
     }
-    judgements.extend(own_words(look));
+    judgements.extend(drbd_quorum(look));
     judgements
 }
 
-fn tie_words(tie: &Tie) -> Vec<(&NodeName, String)> {
+fn connection_evidence(tie: &Tie) -> Vec<(&NodeName, String)> {
     let said = [(&tie.a, &tie.b, &tie.a_report), (&tie.b, &tie.a, &tie.b_report)];
     let told = said.into_iter().filter_map(|(from, to, says)| Some((from, to, says.as_ref()?)));
     told.map(|(from, to, state)| (from, format!("connection to {to}: {}", state.word()))).collect()
@@ -53,10 +53,13 @@ fn connection(look: &Look<'_>, replica: &ReplicaSet, tie: &Tie) -> Option<Judgem
         let both = tie.a_report == tie.b_report;
         // One end is StandAlone for a moment whenever DRBD 8.4 starts there.
         let judged = |finding| {
-            brews(look.by(Feed::Drbd, finding, tie_words(tie)), if both || tie.split_reported { 0 } else { 2 })
+            brews(
+                look.by(Feed::Drbd, finding, connection_evidence(tie)),
+                if both || tie.split_reported { 0 } else { 2 },
+            )
         };
         if replica.is_split(tie) && !look.cluster.is_only_apart(replica, tie) {
-            let words = match (both, tie.split_reported) {
+            let title = match (both, tie.split_reported) {
                 (true, true) => format!("DRBD {name}: split brain, do not fail over; both ends StandAlone"),
                 (true, false) => format!("DRBD {name}: split brain likely, do not fail over; both ends StandAlone"),
                 (false, true) => format!("DRBD {name}: split brain, do not fail over; {} StandAlone", alone(tie)),
@@ -65,7 +68,7 @@ fn connection(look: &Look<'_>, replica: &ReplicaSet, tie: &Tie) -> Option<Judgem
                 }
             };
             let doubt = if tie.split_reported { "" } else { ". A disconnect by hand looks the same as a split brain" };
-            let finding = critical("drbd-split-brain", &subject, words)
+            let finding = critical("drbd-split-brain", &subject, title)
                 .meaning(format!(
                     "Do not fail over the service now: the other copy misses the latest writes{doubt}{}. Before the \
                      changes of a node are discarded, stop its services",
@@ -95,7 +98,7 @@ fn connection(look: &Look<'_>, replica: &ReplicaSet, tie: &Tie) -> Option<Judgem
         warning("drbd-disconnected", &subject, format!("DRBD {name}: {pair} not connected ({})", state.word()))
             .meaning("Writes reach one copy only. DRBD reconnects by itself when the network is back")
             .help("check the network, the firewall and the DRBD port between the nodes");
-    Some(brews(look.by(Feed::Drbd, finding, tie_words(tie)), 2))
+    Some(brews(look.by(Feed::Drbd, finding, connection_evidence(tie)), 2))
 }
 
 /// Whether one end reports nothing, and its copy has a finding of its own.
@@ -125,8 +128,8 @@ fn primaries(look: &Look<'_>, replica: &ReplicaSet) -> Option<Judgement> {
     } else {
         (Severity::Warning, "needs a cluster file system")
     };
-    let words = format!("DRBD {name}: Primary on {}, {what}", list(&primary));
-    let finding = Finding::new("drbd-two-primaries", name, severity, words)
+    let title = format!("DRBD {name}: Primary on {}, {what}", list(&primary));
+    let finding = Finding::new("drbd-two-primaries", name, severity, title)
         .help(format!("on the node that should not use it: unmount it, then: drbdadm secondary {name}"));
     Some(fires(look.by(Feed::Drbd, finding, primary.into_iter().map(|node| (node, "role: Primary".to_owned())))))
 }
@@ -137,21 +140,21 @@ fn suspended(look: &Look<'_>, replica: &ReplicaSet) -> Option<Judgement> {
     let name = &replica.name;
     let nodes: Vec<&str> = replica.suspended.keys().map(NodeName::as_str).collect();
     let why: Vec<&str> = why.iter().map(Text::as_str).collect();
-    let words = format!("DRBD {name}: I/O suspended on {} ({})", list(&nodes), why.join(", "));
+    let title = format!("DRBD {name}: I/O suspended on {} ({})", list(&nodes), why.join(", "));
     let help = match why.first() {
         Some(&"user") => format!("on {first}: drbdadm resume-io {name}"),
         Some(&"fencing") => "wait for the fencing of the peer; I/O resumes after it".to_owned(),
         Some(&"quorum") => "start the missing peers; I/O resumes with quorum".to_owned(),
         _ => format!("on {first}: drbdadm status {name}; cause: journalctl -k | grep drbd"),
     };
-    let finding = critical("drbd-suspended", name, words)
+    let finding = critical("drbd-suspended", name, title)
         .meaning("Processes that use the device hang until I/O resumes")
         .help(help);
     Some(fires(look.by(Feed::Drbd, finding, [(first, format!("suspended: {}", why.join(",")))])))
 }
 
 /// DRBD quorum: each node reports it for itself only.
-fn own_words(look: &Look<'_>) -> Vec<Judgement> {
+fn drbd_quorum(look: &Look<'_>) -> Vec<Judgement> {
     let mut judgements = Vec::new();
     for (_, view) in look.fresh(Feed::Drbd) {
         let (Some(me), Some(drbd)) = (view.name(), &view.drbd) else { continue };
@@ -162,8 +165,8 @@ fn own_words(look: &Look<'_>) -> Vec<Judgement> {
                 let primary = resource.role == Some(DrbdRole::Primary);
                 let severity = if primary { Severity::Critical } else { Severity::Warning };
                 let what = if primary { "I/O fails or hangs" } else { "cannot be promoted" };
-                let words = format!("DRBD {name}: no quorum on {me}: {what}");
-                let finding = Finding::new("drbd-no-quorum", &format!("{name} {me}"), severity, words)
+                let title = format!("DRBD {name}: no quorum on {me}: {what}");
+                let finding = Finding::new("drbd-no-quorum", &format!("{name} {me}"), severity, title)
                     .help(format!("start the missing peers; state: drbdadm status {name}"));
                 let said = [(me, format!("quorum: no ({})", count(lost, "volume")))];
                 judgements.push(fires(look.by(Feed::Drbd, finding, said)));

@@ -53,15 +53,16 @@ pub(super) fn failed(look: &Look<'_>) -> Vec<Judgement> {
     };
     for failure in failures.iter().filter(|failure| !listed(failure)) {
         let id = &failure.resource;
-        let words = format!("{id} failed on {} ({})", failure.node, failure.words());
+        let title = format!("{id} failed on {} ({})", failure.node, failure.description());
         let finding =
-            warning("resource-failed", id, words).help(format!("press c, or: crm_resource --cleanup -r {id}"));
+            warning("resource-failed", id, title).help(format!("press c, or: crm_resource --cleanup -r {id}"));
         judgements.push(fires(look.by_source(finding, "failure not cleaned up")));
     }
     for (id, instances) in instances {
         let of_it: Vec<&Failure> = failures.iter().filter(|failure| is_of(failure, id)).collect();
-        let what =
-            of_it.first().map_or_else(String::new, |failure| format!(" on {} ({})", failure.node, failure.words()));
+        let what = of_it
+            .first()
+            .map_or_else(String::new, |failure| format!(" on {} ({})", failure.node, failure.description()));
         // A restarting resource does not run yet.
         let mut running = instances.clone();
         running.retain(|instance| !matches!(instance.role, Role::Starting | Role::Stopping));
@@ -83,16 +84,16 @@ pub(super) fn failed(look: &Look<'_>) -> Vec<Judgement> {
         } else if of_it.is_empty() {
             continue;
         } else if places.is_empty() {
-            let words = format!("{id} down: failed{what}");
-            (critical("resource-failed", id, words), "failure not cleaned up")
+            let title = format!("{id} down: failed{what}");
+            (critical("resource-failed", id, title), "failure not cleaned up")
         } else {
-            let words = format!("{id} runs on {}, failed{what}", list(&places));
-            (warning("resource-failed", id, words), "failure not cleaned up")
+            let title = format!("{id} runs on {}, failed{what}", list(&places));
+            (warning("resource-failed", id, title), "failure not cleaned up")
         };
         let help = format!("repair the cause, then press c, or: crm_resource --cleanup -r {id}");
         let mut finding = look.by_source(finding.help(help), said);
         for failure in of_it {
-            finding = look.by_source(finding, format!("{} on {}", failure.words(), failure.node));
+            finding = look.by_source(finding, format!("{} on {}", failure.description(), failure.node));
         }
         judgements.push(fires(finding));
     }
@@ -123,13 +124,13 @@ pub(super) fn stopped(look: &Look<'_>) -> Vec<Judgement> {
     // One finding if no node can run resources.
     let nowhere = !look.picture.nodes.iter().any(|row| matches!(row.state, NodeState::Online | NodeState::Unknown));
     if nowhere && stopped.len() > 1 {
-        let words = format!("no node can run resources: {} stopped", count(stopped.len(), "service"));
+        let title = format!("no node can run resources: {} stopped", count(stopped.len(), "service"));
         let standby = look.picture.nodes.iter().find(|row| row.state == NodeState::Standby);
         let help = standby.map_or_else(
             || "start a node, or end its standby or maintenance".to_owned(),
             |row| format!("crm_standby -N {} -D", row.name),
         );
-        let finding = critical("resource-stopped", "cluster", words).help(help);
+        let finding = critical("resource-stopped", "cluster", title).help(help);
         return vec![brews(look.by_source(finding, "no node online"), pause(look))];
     }
     stopped
@@ -158,9 +159,9 @@ fn item_stopped(look: &Look<'_>, item: &Item) -> Option<Judgement> {
                 .filter(|replica| replica.members.iter().any(|member| wanted(member) && is_down(look, member)))
                 .collect();
             let first = stopped.first()?.members.iter().find(|member| is_down(look, member))?;
-            let words = format!("{}: {} of {} replicas stopped", bundle.id, stopped.len(), bundle.replicas.len());
+            let title = format!("{}: {} of {} replicas stopped", bundle.id, stopped.len(), bundle.replicas.len());
             let severity = if stopped.len() == bundle.replicas.len() { Severity::Critical } else { Severity::Warning };
-            let finding = Finding::new("resource-stopped", &bundle.id, severity, words)
+            let finding = Finding::new("resource-stopped", &bundle.id, severity, title)
                 .help(format!("crm_resource --why -r {}", first.id));
             look.by_source(finding, "Stopped")
         }
@@ -178,11 +179,11 @@ fn down(look: &Look<'_>, service: &ResourceId, primitive: &Primitive) -> Finding
         None if starting => "Starting".to_owned(),
         None => "Stopped".to_owned(),
     };
-    let words = match waits_for(look, service, id).filter(|_| !starting) {
+    let title = match waits_for(look, service, id).filter(|_| !starting) {
         Some(first) => format!("{service} DOWN: waits for {first}"),
         None => format!("{service} DOWN: {part}{state}"),
     };
-    let finding = critical("resource-down", service, words).help(format!("crm_resource --why -r {id}"));
+    let finding = critical("resource-down", service, title).help(format!("crm_resource --why -r {id}"));
     look.by_source(finding, state)
 }
 
@@ -238,7 +239,7 @@ fn clone_stopped(look: &Look<'_>, clone: &CloneSet) -> Option<Judgement> {
     let mut bans = look.status().into_iter().flat_map(|status| &status.bans);
     let banned = bans.any(|ban| !ban.promoted_only && of_it(&ban.resource));
     let told = parts().any(|part| has_trouble(look, part));
-    let (severity, words) = if running == 0 && !told {
+    let (severity, title) = if running == 0 && !told {
         (Severity::Critical, format!("{id}: 0 of {all} instances running"))
     } else if clone.promotable && promoted == 0 && running > 0 && clone.target != Some(Role::Unpromoted) {
         (Severity::Critical, format!("{id}: no instance promoted"))
@@ -247,7 +248,7 @@ fn clone_stopped(look: &Look<'_>, clone: &CloneSet) -> Option<Judgement> {
     } else {
         return None;
     };
-    let finding = Finding::new("resource-stopped", id, severity, words)
+    let finding = Finding::new("resource-stopped", id, severity, title)
         .help(format!("crm_resource --why -r {id}; scores: crm_simulate -sL"));
     let pause = if severity == Severity::Critical { pause(look) } else { look.pause(&finding, 3) };
     Some(brews(look.by_source(finding, format!("{running} of {all} running, {promoted} promoted")), pause))
@@ -264,9 +265,9 @@ pub(super) fn disabled(look: &Look<'_>) -> Vec<Judgement> {
     });
     let judged = told.map(|item| {
         let id = item.id();
-        let words = format!("{id} disabled (target-role=Stopped)");
+        let title = format!("{id} disabled (target-role=Stopped)");
         let help = format!("crm_resource -r {id} --meta -d target-role");
-        fires(look.by_source(info("resource-disabled", id, words).help(help), "target-role Stopped"))
+        fires(look.by_source(info("resource-disabled", id, title).help(help), "target-role Stopped"))
     });
     judged.collect()
 }
@@ -277,16 +278,16 @@ pub(super) fn strange(look: &Look<'_>) -> Vec<Judgement> {
     // Until an UNCLEAN node is fenced, a device can be shown there and on another node.
     for device in look.fence_devices().into_iter().filter(|device| device.on.len() > 1 && !look.any_unclean()) {
         let (id, on) = (&device.id, &device.on);
-        let words = format!("fence device {id} active on {} nodes: {}", on.len(), list(on));
-        let finding = warning("resource-twice", id, words).help(format!("crm_resource --refresh -r {id}"));
+        let title = format!("fence device {id} active on {} nodes: {}", on.len(), list(on));
+        let finding = warning("resource-twice", id, title).help(format!("crm_resource --refresh -r {id}"));
         judgements.push(fires(look.by_source(finding, format!("active on {} nodes", on.len()))));
     }
     let all_unmanaged = look.status_options().and_then(|options| options.maintenance_mode) == Some(true);
     for (id, instances) in instances(look) {
         let places = places(look, &instances);
         if instances.iter().any(|instance| is(instance.orphaned)) {
-            let words = format!("{id} orphaned{}: no longer configured", on(&places));
-            let finding = warning("resource-orphaned", id, words)
+            let title = format!("{id} orphaned{}: no longer configured", on(&places));
+            let finding = warning("resource-orphaned", id, title)
                 .help(format!("stop it by hand{}, then: crm_resource --refresh -r {id}", on(&places)));
             judgements.push(fires(look.by_source(finding, "orphaned")));
         }
@@ -301,9 +302,9 @@ pub(super) fn strange(look: &Look<'_>) -> Vec<Judgement> {
             let maintenance = instances.iter().any(|instance| is(instance.maintenance));
             let (why, attribute) =
                 if maintenance { ("in maintenance", "maintenance") } else { ("unmanaged", "is-managed") };
-            let words = format!("{id} {why}: the cluster does not start, stop or recover it");
+            let title = format!("{id} {why}: the cluster does not start, stop or recover it");
             let mut finding =
-                warning("resource-unmanaged", id, words).help(format!("crm_resource -r {id} --meta -d {attribute}"));
+                warning("resource-unmanaged", id, title).help(format!("crm_resource -r {id} --meta -d {attribute}"));
             // Before 2.1.6 the status does not contain the maintenance of resources.
             if instances.iter().all(|instance| instance.maintenance.is_none()) {
                 finding = finding.help(format!("if it stays unmanaged: crm_resource -r {id} --meta -d maintenance"));
@@ -328,8 +329,8 @@ fn twice(look: &Look<'_>, instance: &Primitive) -> Option<Judgement> {
     let (id, on) = (&instance.id, look.picture.active_twice(instance));
     let [keep, others @ ..] = on.as_slice() else { return None };
     let risk = if instance.agent.ends_with(":Filesystem") { ", data corruption possible" } else { "" };
-    let words = format!("{id} active on {} nodes: {}{risk}", on.len(), list(&on));
-    let finding = critical("resource-twice", id, words)
+    let title = format!("{id} active on {} nodes: {}{risk}", on.len(), list(&on));
+    let finding = critical("resource-twice", id, title)
         .meaning("A resource that must run only once can destroy data when it runs twice")
         .help(format!("to keep it on {keep} (or swap the nodes):"))
         .steps(others.iter().map(|node| format!("{node}# crm_resource --force-stop -r {id}")))

@@ -54,17 +54,17 @@ pub fn adopt(facts: &Facts) -> Draft {
 
 /// A resource or constraint in one line, without secrets and without the meta attributes that operators set.
 fn summary(cib: &Entry<'_>, entry: &Entry<'_>) -> String {
-    let mut words = Vec::new();
+    let mut tokens = Vec::new();
     if entry.name == "primitive" {
-        words.push(["class", "provider", "type"].map(|key| entry.get(key)).join(":").replace("::", ":"));
+        tokens.push(["class", "provider", "type"].map(|key| entry.get(key)).join(":").replace("::", ":"));
         // Any other value, such as a command line or a URL, can contain a password.
         let is_plain = |value: &str| value.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:".contains(c));
-        words.extend(
+        tokens.extend(
             parameters(entry)
                 .iter()
                 .map(|(name, value)| format!("{name}={}", if is_plain(value) { value } else { "(hidden)" })),
         );
-        words.extend(
+        tokens.extend(
             Some(root(cib, entry))
                 .filter(|outer| outer.name != "primitive")
                 .map(|outer| format!("in {}", outer.get("id"))),
@@ -72,14 +72,14 @@ fn summary(cib: &Entry<'_>, entry: &Entry<'_>) -> String {
     } else {
         for part in entry.tree() {
             let attributes = part.attributes.iter().filter(|(name, _)| **name != "id" || part.name == "resource_ref");
-            words.extend(
+            tokens.extend(
                 [part.name.to_owned()]
                     .into_iter()
                     .chain(attributes.map(|(name, value)| format!("{name}={}", &**value))),
             );
         }
     }
-    words.join(" ")
+    tokens.join(" ")
 }
 
 /// The operations of a resource in one line: `monitor interval=10s, stop timeout=60s`.

@@ -48,12 +48,12 @@ fn device<'a>(
     pairs: impl Iterator<Item = (&'a str, &'a String)>,
 ) -> (String, String) {
     let level = (at > 0).then(|| format!("at level {level}"));
-    let words: Vec<_> = [agent.to_owned()]
+    let tokens: Vec<_> = [agent.to_owned()]
         .into_iter()
         .chain(pairs.map(|(name, value)| format!("{name}={value}")))
         .chain(level)
         .collect();
-    (format!("fence device {} of {node}", at + 1), words.join(" "))
+    (format!("fence device {} of {node}", at + 1), tokens.join(" "))
 }
 
 /// Adds a check for each value that differs. `found`: the description of the cluster now.

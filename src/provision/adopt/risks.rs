@@ -260,9 +260,9 @@ fn placement(planner: &mut Planner<'_>, cib: &Entry<'_>, drbd: &Entry<'_>, file:
     }
     let (Some(mount), Some(group)) = (mount, group) else { return };
     let then = group.get("id");
-    let has = |kind: &str, words: &[&str]| {
+    let has = |kind: &str, values: &[&str]| {
         let parts = between(cib, kind, &[clone, group]).into_iter().flat_map(Entry::tree);
-        parts.flat_map(|part| part.attributes.values()).any(|value| words.contains(&&**value))
+        parts.flat_map(|part| part.attributes.values()).any(|value| values.contains(&&**value))
     };
     let create = |xml: String| format!("cibadmin --create -o constraints --xml-text '{xml}'");
     if !has("rsc_colocation", &["Promoted", "Master"]) {

@@ -105,8 +105,8 @@ impl Change {
         let old: Vec<_> = spec.each().filter(is_old).collect();
         let written = old.contains(&lead).then(|| planner.write(lead, path, &self.wanted));
         for at in old.into_iter().filter(|at| *at != lead) {
-            let words = format!("copy {path} from {}", spec.nodes[lead].name);
-            let copied = planner.step(Place::Node(at), words, Job::copy(Place::Node(lead), path, path, 0o644), 1);
+            let description = format!("copy {path} from {}", spec.nodes[lead].name);
+            let copied = planner.step(Place::Node(at), description, Job::copy(Place::Node(lead), path, path, 0o644), 1);
             planner.after(copied, written.as_slice());
         }
     }

@@ -94,8 +94,8 @@ pub(super) fn remove_default(planner: &mut Planner<'_>, at: usize) {
     let has_configuration = machine.cib.take().is_some();
     set_stopped(machine);
     if runs {
-        let words = "stop the cluster that came with the packages";
-        planner.step(Place::Node(at), words, Job::run("systemctl", &["stop", "pacemaker", "corosync"]), 2);
+        let description = "stop the cluster that came with the packages";
+        planner.step(Place::Node(at), description, Job::run("systemctl", &["stop", "pacemaker", "corosync"]), 2);
     }
     if runs || has_configuration {
         planner.step(Place::Node(at), "delete its configuration", delete_cib(), 1);

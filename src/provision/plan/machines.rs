@@ -116,12 +116,12 @@ impl<'a> Guest<'a> {
     }
 
     /// Adds a step with `virsh` on its host.
-    fn step(&self, planner: &mut Planner<'_>, words: &str, arguments: &[&str]) -> usize {
-        self.step_with(planner, words, virsh(arguments), Input::Empty)
+    fn step(&self, planner: &mut Planner<'_>, description: &str, arguments: &[&str]) -> usize {
+        self.step_with(planner, description, virsh(arguments), Input::Empty)
     }
 
-    fn step_with(&self, planner: &mut Planner<'_>, words: &str, argv: Argv, input: Input) -> usize {
-        planner.step(Place::Host(self.node.host), format!("{}: {words}", self.name), Job::Run(argv, input), 1)
+    fn step_with(&self, planner: &mut Planner<'_>, description: &str, argv: Argv, input: Input) -> usize {
+        planner.step(Place::Host(self.node.host), format!("{}: {description}", self.name), Job::Run(argv, input), 1)
     }
 }
 
@@ -244,8 +244,8 @@ fn first_new<'g, 'a>(guests: &'g [Guest<'a>]) -> impl Iterator<Item = &'g Guest<
 }
 
 /// `virsh` on the libvirt host.
-pub(in crate::provision) fn virsh(words: &[&str]) -> Argv {
-    Argv::new("virsh").args(["-c", "qemu:///system"]).args(words.iter().copied())
+pub(in crate::provision) fn virsh(args: &[&str]) -> Argv {
+    Argv::new("virsh").args(["-c", "qemu:///system"]).args(args.iter().copied())
 }
 
 /// Makes what is missing of a machine and starts it. Returns the step that starts it.
@@ -370,9 +370,9 @@ fn end_first_boot(planner: &mut Planner<'_>, at: usize, guest: &Guest<'_>) -> us
     let done = Job::Await(Duration::from_mins(10), Argv::new("test").args(["-e", seed::DONE]));
     let seconds = if guest.host.kvm { 10 } else { 60 };
     let booted = planner.step(Place::Node(at), "wait for the end of its first boot", done, seconds);
-    let words = "define the machine without the disk for its first boot";
+    let description = "define the machine without the disk for its first boot";
     let defined =
-        guest.step_with(planner, words, virsh(&["define", "/dev/stdin"]), Input::Text(domain::xml(guest, false)));
+        guest.step_with(planner, description, virsh(&["define", "/dev/stdin"]), Input::Text(domain::xml(guest, false)));
     planner.after(defined, &[booted]);
     let delete = ["vol-delete", "--pool", &guest.machines.pool, &domain::seed(guest.name)];
     guest.step(planner, "delete that disk, which contains the ssh host key", &delete)

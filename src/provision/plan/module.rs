@@ -67,14 +67,14 @@ pub(super) fn is_other(spec: &Spec, machine: &Machine) -> bool {
 }
 
 /// A command of `module.sh`, which is written to the node first.
-pub(super) fn command(planner: &mut Planner<'_>, at: usize, words: &[&str]) -> Argv {
+pub(super) fn command(planner: &mut Planner<'_>, at: usize, args: &[&str]) -> Argv {
     planner.file(at, PROGRAM, include_str!("module.sh"));
-    Argv::new("bash").arg(PROGRAM).args(words.iter().copied())
+    Argv::new("bash").arg(PROGRAM).args(args.iter().copied())
 }
 
-fn run(planner: &mut Planner<'_>, at: usize, words: String, arguments: &[&str], seconds: u64) {
+fn run(planner: &mut Planner<'_>, at: usize, description: String, arguments: &[&str], seconds: u64) {
     let argv = command(planner, at, arguments);
-    planner.step(Place::Node(at), words, Job::Run(argv, Input::Empty), seconds);
+    planner.step(Place::Node(at), description, Job::Run(argv, Input::Empty), seconds);
 }
 
 /// Builds the module for each kernel that would load another one. It is not installed yet: a node that boots now must still

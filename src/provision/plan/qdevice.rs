@@ -41,11 +41,11 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
             continue;
         }
         let (here, node) = (Place::Node(at), &spec.nodes[at].name);
-        let tool = |words: &[&str]| Job::run("corosync-qdevice-net-certutil", words);
+        let tool = |args: &[&str]| Job::run("corosync-qdevice-net-certutil", args);
         let pass = |from, source: String| Job::copy(from, &source, PASSED, 0o644);
         let remove = || Job::Remove(vec![PASSED.to_owned()]);
         let probe = Argv::new("bash").args(["-c", r#"exec 3<>"/dev/tcp/$1/5403""#, "port", &address.to_string()]);
-        for (place, words, job) in [
+        for (place, args, job) in [
             (here, "connect to TCP 5403 of qnetd", Job::Await(Duration::from_secs(20), probe)),
             (here, "copy the certificate of qnetd", pass(Place::Qnetd, authority.clone())),
             (here, "delete earlier certificates for the qdevice", forget()),
@@ -68,7 +68,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
             (here, "record which qnetd signed it", Job::copy(Place::Qnetd, &authority, SIGNER, 0o644)),
         ] {
             planner.barrier();
-            planner.step(place, words, job, 1);
+            planner.step(place, args, job, 1);
         }
         if planner.machines[at].unit(UNIT).active {
             planner.step(here, "restart the qdevice", Job::run("systemctl", &["restart", UNIT]), 2);

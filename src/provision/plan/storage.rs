@@ -189,8 +189,8 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, at: usize, copy: Option<&
         }
         _ => None,
     };
-    if let Some((words, job)) = start {
-        planner.step(place, format!("{words} {name}"), job, 2);
+    if let Some((verb, job)) = start {
+        planner.step(place, format!("{verb} {name}"), job, 2);
     }
     planner.settle(at, &mark);
 }
@@ -201,10 +201,10 @@ fn forget_peers(planner: &mut Planner<'_>, name: &str, at: usize) {
     for (node, id) in
         planner.spec.leaving.iter().filter_map(|node| Some((&node.name, file.number(&node.name, "node-id")?)))
     {
-        for (verb, words) in [("del-peer", "disconnect"), ("forget-peer", "forget")] {
+        for (verb, label) in [("del-peer", "disconnect"), ("forget-peer", "forget")] {
             planner.step(
                 Place::Node(at),
-                format!("let {name} {words} {node}"),
+                format!("let {name} {label} {node}"),
                 Job::run("drbdsetup", &[verb, name, &id.to_string()]),
                 1,
             );

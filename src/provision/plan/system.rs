@@ -41,8 +41,9 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         );
         let is_drbd_new = missing.iter().any(|name| name == "drbd-utils");
         if !missing.is_empty() || machine.packages_broken {
-            let words = if missing.is_empty() { "complete an interrupted installation" } else { "install packages" };
-            planner.step(Place::Node(at), words, Job::Install(missing), 90);
+            let description =
+                if missing.is_empty() { "complete an interrupted installation" } else { "install packages" };
+            planner.step(Place::Node(at), description, Job::Install(missing), 90);
         }
         // drbd.service would start DRBD outside Pacemaker, and wait for the other node at boot.
         if is_drbd_new || machine.unit("drbd").enabled {
@@ -172,9 +173,9 @@ fn with_nodes(spec: &Spec, text: &str) -> String {
     let mut new = String::new();
     let is_node = |word: &str| spec.nodes.iter().any(|node| node.name.eq_ignore_ascii_case(word));
     for line in text.lines() {
-        let words: Vec<&str> = line.split('#').next().unwrap_or_default().split_whitespace().collect();
-        let others: Vec<&str> = words.iter().copied().filter(|word| !is_node(word)).collect();
-        if others.len() == words.len() {
+        let tokens: Vec<&str> = line.split('#').next().unwrap_or_default().split_whitespace().collect();
+        let others: Vec<&str> = tokens.iter().copied().filter(|word| !is_node(word)).collect();
+        if others.len() == tokens.len() {
             let _ = writeln!(new, "{line}");
         } else if others.len() > 1 {
             let _ = writeln!(new, "{}", others.join(" "));

@@ -81,7 +81,7 @@ impl Test {
         nodes.filter(|at| *at != active).nth(nth).unwrap_or(active)
     }
 
-    pub(super) fn words(self, spec: &Spec, volume: &Volume, at: usize) -> String {
+    pub(super) fn description(self, spec: &Spec, volume: &Volume, at: usize) -> String {
         let other = if volume.nodes.contains(&at) { "Secondary" } else { "no copy" };
         let (target, role) = (&spec.nodes[at].name, if self.moves() { "Primary" } else { other });
         let of = if spec.volumes.len() > 1 { format!(" of {}", volume.name) } else { String::new() };

@@ -15,18 +15,18 @@ pub(super) const CUT: u64 = 120;
 /// Cuts the power of a node: of a virtual machine on its host, else by the fence device. `None`: the device is unknown.
 pub(super) fn power_off(spec: &Spec, facts: &Facts, at: usize) -> Option<Step> {
     let name = spec.nodes[at].name.as_str();
-    let words = format!("cut the power of {name}");
+    let description = format!("cut the power of {name}");
     if spec.machines.is_some() {
         let argv = machines::virsh(&["destroy", name]);
-        return Some(Step::alone(Place::Host(spec.nodes[at].host), words, Job::Run(argv, Input::Empty)));
+        return Some(Step::alone(Place::Host(spec.nodes[at].host), description, Job::Run(argv, Input::Empty)));
     }
-    Some(Step::alone(Place::Node(usize::from(at == 0)), words, fencing::power(spec, facts, at, "off")?))
+    Some(Step::alone(Place::Node(usize::from(at == 0)), description, fencing::power(spec, facts, at, "off")?))
 }
 
 /// Turns a node on by its fence device. That changes nothing if the cluster did it already.
 pub(super) fn power_on(spec: &Spec, facts: &Facts, at: usize) -> Option<Step> {
-    let words = format!("turn {} on", spec.nodes[at].name);
-    Some(Step::alone(Place::Node(usize::from(at == 0)), words, fencing::power(spec, facts, at, "on")?))
+    let description = format!("turn {} on", spec.nodes[at].name);
+    Some(Step::alone(Place::Node(usize::from(at == 0)), description, fencing::power(spec, facts, at, "on")?))
 }
 
 /// Drops the traffic of Corosync and DRBD between the nodes, in both directions, on one of them. The kernel removes each rule

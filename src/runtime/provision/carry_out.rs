@@ -23,7 +23,7 @@ use crate::wire::{Argv, Exit};
 pub(super) enum Event {
     Read(Box<Facts>),
     Said(RunTag, Vec<u8>),
-    Ended { tag: RunTag, words: String, took: Duration, exit: Exit, output: Vec<u8> },
+    Ended { tag: RunTag, description: String, took: Duration, exit: Exit, output: Vec<u8> },
 }
 
 /// Runs `apply` to its end, starting with `facts`. Without an outcome afterwards, the user left while steps were running.
@@ -55,8 +55,8 @@ pub(crate) async fn carry_out(
                     apply.says(tag, &bytes);
                     Vec::new()
                 }
-                Event::Ended { tag, words, took, exit, output } => {
-                    let result = result(&words, took, &exit);
+                Event::Ended { tag, description, took, exit, output } => {
+                    let result = result(&description, took, &exit);
                     let last = log_output(&output, &result, Some(log));
                     if lines.width().is_none() {
                         lines.tell(&result);
@@ -83,9 +83,9 @@ pub(crate) async fn carry_out(
 }
 
 /// The result of a step in one line.
-pub(super) fn result(words: &str, took: Duration, exit: &Exit) -> String {
+pub(super) fn result(description: &str, took: Duration, exit: &Exit) -> String {
     let result = if exit.success() { "done".to_owned() } else { exit.to_string() };
-    format!("{words}: {result} after {}", whole(took.as_secs()))
+    format!("{description}: {result} after {}", whole(took.as_secs()))
 }
 
 /// Logs the output and the result of a step. Returns the last line of the output.
@@ -108,8 +108,8 @@ fn begins(step: &Step, log: &Log, lines: &mut Lines) {
 pub(super) fn log_start(step: &Step, log: &Log) {
     let argv = step_argv(&step.words, &step.job);
     // The program itself and the description come first.
-    let words = argv.iter().flat_map(Argv::words).skip_while(|word| *word != "hatui-step").skip(2);
-    let job: Vec<&str> = words.map(String::as_str).collect();
+    let args = argv.iter().flat_map(Argv::as_slice).skip_while(|word| *word != "hatui-step").skip(2);
+    let job: Vec<&str> = args.map(String::as_str).collect();
     log.write(&format!("{} [{}]", step.words, job.join(" ")));
 }
 
@@ -128,7 +128,7 @@ pub(super) fn perform<E: From<Event> + Send + 'static>(
                 let began = clock.now();
                 let tell = |bytes: &[u8]| drop(events.send(Event::Said(tag, bytes.to_vec()).into()));
                 let (exit, output) = step::run(&site, &step, deadline, &tell).await;
-                Event::Ended { tag, words: step.words, took: clock.now().since(began), exit, output }
+                Event::Ended { tag, description: step.words, took: clock.now().since(began), exit, output }
             }
         };
         // The receiver is closed after the user left.

@@ -43,7 +43,9 @@ impl Demo {
             (is_there(second), 'f', format!("let the next step on {second} fail"), false),
         ];
         let possible = offers.into_iter().filter(|(is_possible, ..)| *is_possible);
-        possible.map(|(_, key, words, repairs)| FaultOffer { key, words: Text::from(words), repairs }).collect()
+        possible
+            .map(|(_, key, description, repairs)| FaultOffer { key, words: Text::from(description), repairs })
+            .collect()
     }
 
     /// Injects a fault.

@@ -9,7 +9,7 @@ use tokio::task::JoinHandle;
 
 use super::lines::Lines;
 use super::log::Log;
-use super::site::{Site, words};
+use super::site::{Site, describe_error};
 use super::step;
 use crate::action::{Level, Outcome};
 use crate::app::units::whole;
@@ -205,7 +205,7 @@ async fn written(site: &Site, place: Place, mount: &str, events: &UnboundedSende
     }
     let connection = match site.connection(place).await {
         Ok(connection) => connection,
-        Err(trouble) => return words(&trouble),
+        Err(trouble) => return describe_error(&trouble),
     };
     let mut process = match connection.start(&site.as_root(place, &writer_argv(mount)), Lane::Command).await {
         Ok(process) => process,

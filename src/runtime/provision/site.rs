@@ -294,7 +294,7 @@ impl Site {
     pub(super) async fn ask(&self, place: Place, argv: &Argv, limit: Duration) -> Result<Vec<u8>, String> {
         let mut is_again = false;
         loop {
-            let connection = self.connection(place).await.map_err(|trouble| words(&trouble))?;
+            let connection = self.connection(place).await.map_err(|trouble| describe_error(&trouble))?;
             let done = connection.run(&self.as_root(place, argv), Lane::Command, limit).await;
             match done.exit {
                 Exit::Code(0) => return Ok(done.stdout),
@@ -337,7 +337,7 @@ impl Site {
     pub(super) fn as_root(&self, place: Place, argv: &Argv) -> Argv {
         match self.targets.get(&place) {
             Some(target) if target.sudo => {
-                Argv::new("sudo").arg("-n").args(argv.words().iter().cloned()).with_input(argv.input())
+                Argv::new("sudo").arg("-n").args(argv.as_slice().iter().cloned()).with_input(argv.input())
             }
             _ => argv.clone(),
         }
@@ -404,7 +404,7 @@ fn addresses(spec: &Spec) -> Result<Vec<(Place, Option<NodeAddress>)>, UserError
 }
 
 /// Why a machine cannot be reached, and the fix.
-pub(super) fn words(trouble: &Trouble) -> String {
+pub(super) fn describe_error(trouble: &Trouble) -> String {
     format!("{}; {}", trouble.cause, trouble.hint)
 }
 
@@ -433,8 +433,8 @@ fn known_hosts_options(path: &Path) -> Vec<(String, String)> {
 
 /// A line of a known hosts file; empty without a key.
 fn known_host(address: IpAddr, key: &str) -> String {
-    let mut words = key.split_whitespace();
-    match (words.next(), words.next()) {
+    let mut tokens = key.split_whitespace();
+    match (tokens.next(), tokens.next()) {
         (Some(kind), Some(key)) => format!("{address} {kind} {key}\n"),
         _ => String::new(),
     }

@@ -5,7 +5,7 @@ use core::time::Duration;
 use tokio::time::{sleep, timeout};
 
 use super::here::read_secret;
-use super::site::{Site, words};
+use super::site::{Site, describe_error};
 use crate::observe::{tool_path, without_secrets};
 use crate::provision::{Input, Job, Place, Step, step_argv};
 use crate::transport::Lane;
@@ -57,10 +57,10 @@ async fn change(
     };
     let connection = match site.connection(step.place).await {
         Ok(connection) => connection,
-        Err(trouble) => return Exit::NotStarted(words(&trouble)),
+        Err(trouble) => return Exit::NotStarted(describe_error(&trouble)),
     };
     let length = format!("HATUI_INPUT={}", input.len());
-    let argv = Argv::new("env").arg(length).args(argv.words().iter().cloned()).with_input(argv.input());
+    let argv = Argv::new("env").arg(length).args(argv.as_slice().iter().cloned()).with_input(argv.input());
     let mut process = match connection.start(&site.as_root(step.place, &argv), Lane::Action).await {
         Ok(process) => process,
         Err(exit) => return exit,

@@ -186,9 +186,9 @@ impl Performer {
                         Ok(log) => self.log = Some(log),
                         Err(error) => {
                             let output = format!("{}; {}", error.what, error.hint).into_bytes();
-                            let (tag, words) = (*tag, step.words.clone());
+                            let (tag, description) = (*tag, step.words.clone());
                             let (took, exit) = (Duration::ZERO, Exit::Code(1));
-                            let ended = carry_out::Event::Ended { tag, words, took, exit, output };
+                            let ended = carry_out::Event::Ended { tag, description, took, exit, output };
                             let _ = self.events.send(ended.into());
                             return;
                         }
@@ -208,8 +208,8 @@ impl Performer {
             Seen::Wizard(event) => event,
             Seen::Machines(carry_out::Event::Read(facts)) => Event::Read(facts),
             Seen::Machines(carry_out::Event::Said(tag, bytes)) => Event::Said(tag, bytes),
-            Seen::Machines(carry_out::Event::Ended { tag, words, took, exit, output }) => {
-                let result = carry_out::result(&words, took, &exit);
+            Seen::Machines(carry_out::Event::Ended { tag, description, took, exit, output }) => {
+                let result = carry_out::result(&description, took, &exit);
                 let last = log_output(&output, &result, self.log.as_ref()).to_string();
                 Event::Ended { tag, exit, result, last }
             }
@@ -236,8 +236,8 @@ impl Performer {
 
 /// An error in one line.
 fn failed(error: &UserError) -> Event {
-    let words = [&error.what, &error.cause, &error.hint].map(|words| words.trim().replace('\n', "; "));
-    Event::Failed(words.into_iter().filter(|words| !words.is_empty()).collect::<Vec<_>>().join("; "))
+    let parts = [&error.what, &error.cause, &error.hint].map(|parts| parts.trim().replace('\n', "; "));
+    Event::Failed(parts.into_iter().filter(|parts| !parts.is_empty()).collect::<Vec<_>>().join("; "))
 }
 
 /// Writes the cluster file, unless someone else changed it.
@@ -387,7 +387,7 @@ mod tests {
         }
 
         fn screen(&self) -> String {
-            self.wizard.view().lines.iter().map(|line| line.words() + "\n").collect()
+            self.wizard.view().lines.iter().map(|line| line.text() + "\n").collect()
         }
 
         /// Lets time pass until the wizard is as wanted.

@@ -11,17 +11,17 @@ use super::{Answer, pacemaker, quoted};
 use crate::wire::Stamp;
 
 /// The output of `cibadmin -Q …`.
-pub(super) fn answer(world: &World, node: Ix, words: &[&str]) -> Answer {
+pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> Answer {
     let Some(side) = pacemaker(world, node) else {
         let err = "Could not connect to the CIB: Transport endpoint is not connected\n\
                    Init failed, could not perform requested operations\n";
         return Answer::error(err, 102, 14);
     };
-    if let Some(path) = value(words, &["--xpath"]) {
+    if let Some(path) = value(args, &["--xpath"]) {
         return primitives(side, path);
     }
-    let found = match value(words, &["-o"]) {
-        None if words.contains(&"-n") => header(world, side),
+    let found = match value(args, &["-o"]) {
+        None if args.contains(&"-n") => header(world, side),
         None => document(world, side),
         Some(scope) => match side.configuration.child(scope) {
             Some(section) => section.clone(),

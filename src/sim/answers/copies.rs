@@ -39,8 +39,8 @@ fn uses(world: &World, node: Ix, disk: &Disk) -> Vec<(&'static str, String)> {
 /// The copies of a resource on a node.
 pub(super) fn copies(world: &World, node: Ix, nonce: &str, name: &str) -> Answer {
     let mut out = format!("@hatui {nonce} hello v=1\n");
-    let mut say = |words: &str| {
-        let _ = writeln!(out, "@hatui {nonce} {words}");
+    let mut say = |line: &str| {
+        let _ = writeln!(out, "@hatui {nonce} {line}");
     };
     let events = drbd::dump(&drbd::objects(world, node));
     let events = events.trim_end();

@@ -10,8 +10,8 @@ use super::time::ctime;
 use super::{Answer, document, failed, quoted, shown_on};
 
 /// The document, or the error if the cluster is not running.
-pub(super) fn answer(world: &World, node: Ix, words: &[&str]) -> Answer {
-    let request = format!("crm_mon {}", words.join(" "));
+pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> Answer {
+    let request = format!("crm_mon {}", args.join(" "));
     let Some(side) = shown_on(world, node) else {
         let errors = [
             "error: Could not connect to launcher: Connection refused",

@@ -61,9 +61,9 @@ const SINCE_9: [&str; 12] = [
 
 /// A part of an object's line, as with DRBD 8.4.
 fn of_84(part: &str) -> String {
-    let (sign, words) = part.split_at(1);
+    let (sign, fields) = part.split_at(1);
     let known = |word: &&str| word.split(':').next().is_none_or(|key| !SINCE_9.contains(&key));
-    format!("{sign}{}", words.split(' ').filter(known).collect::<Vec<_>>().join(" "))
+    format!("{sign}{}", fields.split(' ').filter(known).collect::<Vec<_>>().join(" "))
 }
 
 /// The key fields of the connection of an end.

@@ -67,25 +67,25 @@ fn shown_on(world: &World, node: Ix) -> Option<Cow<'_, Side>> {
 
 /// The program and its arguments, without `env A=B …`, `sudo -n` and directories.
 pub(super) fn bare(argv: &Argv) -> (&str, Vec<&str>) {
-    let mut words = argv.words().iter().map(String::as_str).peekable();
-    while let Some(word) = words.peek() {
+    let mut args = argv.as_slice().iter().map(String::as_str).peekable();
+    while let Some(word) = args.peek() {
         match word.rsplit('/').next() {
             Some("env" | "sudo") => {
-                words.next();
-                while words.next_if(|word| word.starts_with('-') || word.contains('=')).is_some() {}
+                args.next();
+                while args.next_if(|word| word.starts_with('-') || word.contains('=')).is_some() {}
             }
             _ => break,
         }
     }
-    let program = words.next().unwrap_or("");
-    (program.rsplit('/').next().unwrap_or(program), words.collect())
+    let program = args.next().unwrap_or("");
+    (program.rsplit('/').next().unwrap_or(program), args.collect())
 }
 
 /// The output of a command on a node at this moment.
-pub(super) fn answer(world: &World, node: Ix, program: &str, words: &[&str]) -> Answer {
-    match (program, words) {
-        ("crm_mon", _) => crm_mon::answer(world, node, words),
-        ("cibadmin", _) => cib::answer(world, node, words),
+pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> Answer {
+    match (program, args) {
+        ("crm_mon", _) => crm_mon::answer(world, node, args),
+        ("cibadmin", _) => cib::answer(world, node, args),
         ("corosync-cfgtool", ["-s", ..]) => corosync::status(world, node),
         ("corosync-cfgtool", ["-n", ..]) => corosync::reach(world, node),
         ("corosync-quorumtool", _) => corosync::quorum(world, node),
@@ -93,7 +93,7 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, words: &[&str]) -> 
         ("drbdsetup", ["events2", ..]) => Answer::text(drbd::dump(&drbd::objects(world, node)), 4),
         ("drbdsetup", ["show", ..]) => Answer::text(drbd::in_force(world, node), 4),
         ("drbdadm", ["dump"]) => Answer::text(drbd::file(world, node), 12),
-        ("crm_resource", _) if words.contains(&"--why") => why::answer(world, node, words),
+        ("crm_resource", _) if args.contains(&"--why") => why::answer(world, node, args),
         ("timeout", [.., "hatui-logs", nonce]) => logs::logs(world, node, nonce),
         ("timeout", [.., "hatui-copies", nonce, _, name]) => copies::copies(world, node, nonce, name),
         ("sh", [.., "hatui-files", nonce, volume]) => copies::files(world, node, nonce, volume),

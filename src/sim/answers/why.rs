@@ -6,14 +6,14 @@ use super::super::world::World;
 use super::{Answer, document, failed, pacemaker};
 
 /// The reasons that this tool reports for a running or stopped resource.
-pub(super) fn answer(world: &World, node: Ix, words: &[&str]) -> Answer {
-    let request = format!("crm_resource {}", words.join(" "));
+pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> Answer {
+    let request = format!("crm_resource {}", args.join(" "));
     let Some(side) = pacemaker(world, node) else {
         let error = "crm_resource: Could not connect to the CIB: Transport endpoint is not connected\n\
                      Error performing operation: Not connected";
         return failed(&request, 102, "Not connected", &[error]);
     };
-    let rsc = value(words, &["-r", "--resource"]).unwrap_or_default();
+    let rsc = value(args, &["-r", "--resource"]).unwrap_or_default();
     let Some((top, _)) = side.configuration.primitives().find(|(top, member)| top.id() == rsc || member.id() == rsc)
     else {
         let error = format!("crm_resource: Resource '{rsc}' not found\nError performing operation: No such object");
@@ -21,7 +21,7 @@ pub(super) fn answer(world: &World, node: Ix, words: &[&str]) -> Answer {
     };
     let runs = |place: &&Ix| top.members().any(|member| side.status.role(member.id(), **place) != Role::Stopped);
     let mut places = side.status.nodes.keys().filter(runs);
-    let reason = match value(words, &["-N", "--node"]) {
+    let reason = match value(args, &["-N", "--node"]) {
         Some(name) if places.any(|place| world.name(*place) == name) => format!(" running_on='{name}'"),
         Some(_) => String::new(),
         None => format!(" running='{}'", places.next().is_some()),

@@ -213,20 +213,20 @@ impl SimulatedMachines {
     }
 
     /// `cibadmin`: `--modify` merges elements with the same id, `--delete` removes one.
-    pub(super) fn cibadmin(&mut self, at: usize, words: &[&str], input: &[u8]) -> Said {
-        let has = |options: [&str; 2]| words.iter().any(|word| options.contains(word));
+    pub(super) fn cibadmin(&mut self, at: usize, args: &[&str], input: &[u8]) -> Said {
+        let has = |options: [&str; 2]| args.iter().any(|word| options.contains(word));
         let online = self.online(at);
         let Some(old) = self.machines[at].cib.clone().filter(|_| !online.is_empty()) else {
             return Said::failed(102, "Could not connect to the CIB: Transport endpoint is not connected\n");
         };
-        if let Some(path) = words.iter().position(|word| *word == "--xpath").and_then(|at| words.get(at + 1)) {
+        if let Some(path) = args.iter().position(|word| *word == "--xpath").and_then(|at| args.get(at + 1)) {
             return self.find_states(path, &online);
         }
         if has(["--query", "-Q"]) {
             return Said::fine(old.to_string(), 1);
         }
-        let text = words.iter().position(|word| ["--xml-text", "-X"].contains(word));
-        let text = text.and_then(|at| words.get(at + 1)).copied().or(core::str::from_utf8(input).ok());
+        let text = args.iter().position(|word| ["--xml-text", "-X"].contains(word));
+        let text = text.and_then(|at| args.get(at + 1)).copied().or(core::str::from_utf8(input).ok());
         let Some(update) = text.and_then(|text| Element::parse(text).ok()) else {
             return Said::failed(65, "Couldn't parse input file: standard input\n");
         };
@@ -235,7 +235,7 @@ impl SimulatedMachines {
         if has(["--delete", "-D"]) {
             delete(configuration, &update);
         } else if !has(["--modify", "-M"]) || !has(["--allow-create", "-c"]) {
-            return Said::unknown("cibadmin", words);
+            return Said::unknown("cibadmin", args);
         } else if update.name == "configuration" {
             merge(configuration, &update);
         } else {
@@ -285,9 +285,9 @@ impl SimulatedMachines {
     }
 
     /// `crm_node --remove NAME`: refused for a node that is online.
-    pub(super) fn remove_node(&mut self, at: usize, words: &[&str]) -> Said {
-        let name = words.iter().position(|word| ["-R", "--remove"].contains(word)).and_then(|at| words.get(at + 1));
-        let Some(name) = name.copied() else { return Said::unknown("crm_node", words) };
+    pub(super) fn remove_node(&mut self, at: usize, args: &[&str]) -> Said {
+        let name = args.iter().position(|word| ["-R", "--remove"].contains(word)).and_then(|at| args.get(at + 1));
+        let Some(name) = name.copied() else { return Said::unknown("crm_node", args) };
         let online = self.online(at);
         let Some(mut cib) = self.machines[at].cib.clone().filter(|_| !online.is_empty()) else {
             return Said::failed(102, "crm_node: Connection to cluster failed\n");

@@ -12,12 +12,12 @@ impl Section {
     /// Reads a file in which `end` ends a value: a line feed for Corosync, `;` for DRBD. `None`: a brace is missing.
     pub(super) fn parse(text: &str, end: char) -> Option<Self> {
         let mut open = vec![Self::default()];
-        let mut words = String::new();
+        let mut pending = String::new();
         let lines = text.lines().map(|line| line.split('#').next().unwrap_or_default());
         for c in lines.flat_map(|line| line.chars().chain(['\n'])) {
             match c {
                 '{' => {
-                    let name = core::mem::take(&mut words).trim().to_owned();
+                    let name = core::mem::take(&mut pending).trim().to_owned();
                     open.push(Self { name, ..Self::default() });
                 }
                 '}' => {
@@ -25,17 +25,17 @@ impl Section {
                     open.last_mut()?.sections.push(section);
                 }
                 c if c == end => {
-                    let words = core::mem::take(&mut words);
-                    let words = words.trim();
-                    let split = words.split_once(|c: char| c == ':' || c.is_whitespace());
-                    let (key, value) = split.unwrap_or((words, ""));
+                    let pending = core::mem::take(&mut pending);
+                    let pending = pending.trim();
+                    let split = pending.split_once(|c: char| c == ':' || c.is_whitespace());
+                    let (key, value) = split.unwrap_or((pending, ""));
                     if !key.is_empty() {
                         open.last_mut()?.values.push((key.to_owned(), value.trim().to_owned()));
                     }
                 }
                 '"' => {}
-                '\n' => words.push(' '),
-                c => words.push(c),
+                '\n' => pending.push(' '),
+                c => pending.push(c),
             }
         }
         let file = open.pop()?;

@@ -7,10 +7,10 @@ const CLIENT: &str = "/etc/corosync/qdevice/net/nssdb";
 
 impl Machine {
     /// `corosync-qdevice-net-certutil` and `corosync-qnetd-certutil`. A certificate fits only the request that it was made for.
-    pub(super) fn certutil(&mut self, words: &[&str]) -> Said {
+    pub(super) fn certutil(&mut self, args: &[&str]) -> Said {
         let (database, request) = (format!("{CLIENT}/cert9.db"), format!("{CLIENT}/qdevice-net-node.crq"));
         let exists = self.files.contains_key(&database);
-        let (path, text) = match words {
+        let (path, text) = match args {
             ["-i", "-c", file] if !exists && self.text(file) == "authority" => (database, String::new()),
             ["-r", "-n", _] if exists => (request, format!("request of {}", self.name)),
             ["-s", "-c", file, "-n", name] => {
@@ -46,13 +46,13 @@ impl SimulatedMachines {
     }
 
     /// `/etc/hatui/drbd-module`.
-    pub(super) fn module(&mut self, at: usize, words: &[&str]) -> Said {
-        if let ["convert", path] = words {
+    pub(super) fn module(&mut self, at: usize, args: &[&str]) -> Said {
+        if let ["convert", path] = args {
             self.check_erasing(at, path);
         }
         let machine = &mut self.machines[at];
         let has = |package: &str| machine.packages.contains(package);
-        match *words {
+        match *args {
             ["git" | "tarball", version, ..] if has("git") || has("curl") => {
                 machine.folders.insert(version.to_owned());
             }
@@ -79,7 +79,7 @@ impl SimulatedMachines {
             _ => {
                 return Said::failed(
                     1,
-                    format!("drbd-module {}: a tool is missing, or the module is in use\n", words.join(" ")),
+                    format!("drbd-module {}: a tool is missing, or the module is in use\n", args.join(" ")),
                 );
             }
         }

@@ -68,9 +68,9 @@ impl Domain {
 
 impl Host {
     /// Attaches or enlarges a disk. Returns its serial number and size.
-    fn change_disk(&mut self, verb: &str, words: &[&str]) -> Option<(String, u64)> {
-        let disks = &mut self.domains.get_mut(*words.first()?)?.disks;
-        match (verb, words) {
+    fn change_disk(&mut self, verb: &str, args: &[&str]) -> Option<(String, u64)> {
+        let disks = &mut self.domains.get_mut(*args.first()?)?.disks;
+        match (verb, args) {
             ("attach-disk", [_, path, device, "--subdriver", "qcow2", "--serial", serial, "--persistent"]) => {
                 let volume = path.rsplit('/').next().filter(|_| disks.iter().all(|[own, ..]| own != device))?;
                 let size = self.volumes.get(volume)?.size;
@@ -89,14 +89,14 @@ impl Host {
 }
 
 /// The arguments that belong to no option.
-fn positional<'a>(words: &[&'a str]) -> Vec<&'a str> {
+fn positional<'a>(args: &[&'a str]) -> Vec<&'a str> {
     let mut after_option = false;
     let is_plain = |word: &&'a str| {
         let is_option = word.starts_with("--");
         let is_value = core::mem::replace(&mut after_option, is_option);
         !is_option && !is_value
     };
-    words.iter().copied().filter(is_plain).collect()
+    args.iter().copied().filter(is_plain).collect()
 }
 
 impl SimulatedMachines {
@@ -109,9 +109,9 @@ impl SimulatedMachines {
     }
 
     /// `hatui-fence allow CLUSTER NODE…`, with the public key on standard input, and `hatui-fence forbid CLUSTER NODE…`.
-    pub(super) fn fence_keys(&mut self, at: usize, words: &[&str], input: &[u8]) -> Said {
+    pub(super) fn fence_keys(&mut self, at: usize, args: &[&str], input: &[u8]) -> Said {
         let is_there = self.machines[at].files.contains_key("/usr/local/sbin/hatui-fence");
-        match (self.hosts.get_mut(&at), words) {
+        match (self.hosts.get_mut(&at), args) {
             (Some(host), ["allow", _, nodes @ ..]) if is_there => {
                 let key = String::from_utf8_lossy(input).trim().to_owned();
                 host.keys = nodes.iter().map(|node| ((*node).to_owned(), key.clone())).collect();
@@ -126,9 +126,9 @@ impl SimulatedMachines {
     }
 
     /// `virsh -c qemu:///system VERB …`.
-    pub(super) fn virsh(&mut self, at: usize, words: &[&str], input: &[u8]) -> Said {
-        let words = if words.first() == Some(&"-c") { words.get(2..).unwrap_or_default() } else { words };
-        let Some((&verb, rest)) = words.split_first() else { return Said::failed(1, "") };
+    pub(super) fn virsh(&mut self, at: usize, args: &[&str], input: &[u8]) -> Said {
+        let args = if args.first() == Some(&"-c") { args.get(2..).unwrap_or_default() } else { args };
+        let Some((&verb, rest)) = args.split_first() else { return Said::failed(1, "") };
         let Some(host) = self.hosts.get_mut(&at) else {
             return Said::failed(127, "virsh: command not found\n");
         };
@@ -187,7 +187,7 @@ impl SimulatedMachines {
                 Some(domain) => self.control(at, verb, name, &domain),
                 None => failed(format!("failed to get domain '{name}'")),
             },
-            _ => Said::unknown("virsh", words),
+            _ => Said::unknown("virsh", args),
         }
     }
 

@@ -119,8 +119,8 @@ impl Said {
         Self { code, out: out.into(), lasts: Duration::from_secs(1) }
     }
 
-    fn unknown(program: &str, words: &[&str]) -> Self {
-        Self::failed(127, format!("not simulated: {program} {}\n", words.join(" ")))
+    fn unknown(program: &str, args: &[&str]) -> Self {
+        Self::failed(127, format!("not simulated: {program} {}\n", args.join(" ")))
     }
 }
 
@@ -219,22 +219,21 @@ impl SimulatedMachines {
     /// Runs a command: a program of hatui, or a tool. Returns how it ended, and its output.
     pub fn run(&mut self, place: &str, argv: &Argv, input: &[u8]) -> (Exit, Vec<u8>) {
         self.settle();
-        let words = argv.words();
-        let program =
-            words.iter().position(|word| ["hatui-facts", "hatui-host", "hatui-step"].contains(&word.as_str()));
+        let args = argv.as_slice();
+        let program = args.iter().position(|word| ["hatui-facts", "hatui-host", "hatui-step"].contains(&word.as_str()));
         let at = self.machines.iter().position(|machine| machine.name == place);
         let (exit, said) = match (at, program) {
             (Some(at), _) if self.machines[at].power == Power::Hung => (Exit::TimedOut, Said::failed(0, "")),
             (Some(at), Some(program)) if self.is_up(at) => {
-                let (name, words) = (&words[program], &words[program + 1..]);
+                let (name, args) = (&args[program], &args[program + 1..]);
                 if name == "hatui-step" {
-                    self.step(at, words, input)
+                    self.step(at, args, input)
                 } else {
-                    (Exit::Code(0), Said::fine(self.report(at, words), 1))
+                    (Exit::Code(0), Said::fine(self.report(at, args), 1))
                 }
             }
             (Some(at), None) if self.is_up(at) => {
-                let said = self.tool(at, words, input);
+                let said = self.tool(at, args, input);
                 (Exit::Code(said.code), said)
             }
             _ => (Exit::NotStarted(format!("connect to {place}: No route to host")), Said::default()),

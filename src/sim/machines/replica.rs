@@ -179,8 +179,8 @@ impl SimulatedMachines {
     }
 
     /// `drbdadm VERB RESOURCE`.
-    pub(super) fn drbdadm(&mut self, at: usize, words: &[&str]) -> Said {
-        let mut plain = words.iter().filter(|word| !word.starts_with('-'));
+    pub(super) fn drbdadm(&mut self, at: usize, args: &[&str]) -> Said {
+        let mut plain = args.iter().filter(|word| !word.starts_with('-'));
         let (Some(&verb), Some(&name)) = (plain.next(), plain.next()) else {
             return Said::failed(1, "drbdadm: a command and a resource are missing\n");
         };
@@ -191,7 +191,7 @@ impl SimulatedMachines {
         let Some((disk, device)) = self.machines[at].backing(name) else {
             return Said::failed(1, format!("'{name}' not defined in your config (for this host).\n"));
         };
-        let has = |option: &str| words.contains(&option);
+        let has = |option: &str| args.contains(&option);
         match verb {
             "create-md" => self.create_metadata(at, disk, has("--force")),
             "wipe-md" if self.machines[at].replicas.contains_key(name) => Said::failed(20, "Device is configured!\n"),
@@ -219,7 +219,7 @@ impl SimulatedMachines {
             // These commands wait by themselves, for the configured time.
             "wait-connect" | "wait-con-int" if self.connection(at, name) != "Connected" => Said::failed(5, ""),
             "wait-connect" | "wait-con-int" | "dump" | "sh-resources" => Said::fine("", 1),
-            _ => Said::unknown("drbdadm", words),
+            _ => Said::unknown("drbdadm", args),
         }
     }
 
@@ -328,8 +328,8 @@ impl SimulatedMachines {
     }
 
     /// `mkfs.ext4` and `mkfs.xfs` on a replicated device.
-    pub(super) fn mkfs(&mut self, at: usize, kind: &str, words: &[&str]) -> Said {
-        let device = words.last().copied().unwrap_or_default();
+    pub(super) fn mkfs(&mut self, at: usize, kind: &str, args: &[&str]) -> Said {
+        let device = args.last().copied().unwrap_or_default();
         let found = self.machines[at].replicas.iter().find(|(_, up)| up.device == device);
         let Some((name, up)) = found.map(|(name, up)| (name.clone(), up.clone())) else {
             return Said::failed(1, format!("mkfs.{kind}: {device} is not a replicated device that is up\n"));
@@ -339,7 +339,7 @@ impl SimulatedMachines {
         }
         // mkfs.ext4 asks only at a terminal.
         let old = self.machines[at].copy(&name).and_then(|data| data.filesystem.clone());
-        if let (Some(old), "xfs", false) = (&old, kind, words.contains(&"-f")) {
+        if let (Some(old), "xfs", false) = (&old, kind, args.contains(&"-f")) {
             let why = "Use the -f option to force overwrite.\n";
             return Said::failed(
                 1,

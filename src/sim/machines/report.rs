@@ -27,8 +27,8 @@ fn yes(is: bool) -> &'static str {
 
 impl SimulatedMachines {
     /// The report of a machine. Arguments: the nonce, the names to resolve, the addresses to probe; lists are comma-separated.
-    pub(super) fn report(&self, at: usize, words: &[String]) -> Vec<u8> {
-        let word = |at: usize| words.get(at).map_or("", String::as_str);
+    pub(super) fn report(&self, at: usize, args: &[String]) -> Vec<u8> {
+        let word = |at: usize| args.get(at).map_or("", String::as_str);
         let list = |at: usize| word(at).split(',').filter(|word| !word.is_empty());
         let machine = &self.machines[at];
         let mut report = Report { nonce: word(0).to_owned(), out: Vec::new() };
@@ -66,7 +66,7 @@ impl SimulatedMachines {
             report.line(&format!("unit name={name} enabled={enabled} active={active}"));
         }
         if let Some(late) = &machine.late {
-            report.payload("busy", late.words.first().map_or("", String::as_str).as_bytes());
+            report.payload("busy", late.args.first().map_or("", String::as_str).as_bytes());
         }
         self.report_disks(at, &mut report);
         self.report_files(at, &mut report);

@@ -14,19 +14,19 @@ const LATE: Duration = Duration::from_secs(30);
 /// A step that keeps running without a connection.
 #[derive(Debug, Clone)]
 pub(super) struct Late {
-    pub(super) words: Vec<String>,
+    pub(super) args: Vec<String>,
     input: Vec<u8>,
     until: Stamp,
 }
 
 impl SimulatedMachines {
     /// Runs a step, or the part of it that an injected fault allows.
-    pub(super) fn step(&mut self, at: usize, words: &[String], input: &[u8]) -> (Exit, Said) {
+    pub(super) fn step(&mut self, at: usize, args: &[String], input: &[u8]) -> (Exit, Said) {
         if let Some(late) = &self.machines[at].late {
-            let said = format!("another step runs: {}\n", late.words.first().map_or("", String::as_str));
+            let said = format!("another step runs: {}\n", late.args.first().map_or("", String::as_str));
             return (Exit::Code(75), Said { lasts: Duration::from_secs(10), ..Said::failed(75, said) });
         }
-        let command = words.get(1..).unwrap_or_default();
+        let command = args.get(1..).unwrap_or_default();
         let lost = (Exit::Lost, Said::default());
         match self.machines[at].mishap.take() {
             Some(Mishap::PowerCut(done)) => {
@@ -39,7 +39,7 @@ impl SimulatedMachines {
                 return lost;
             }
             Some(Mishap::ConnectionLost) => {
-                let late = Late { words: words.to_vec(), input: input.to_vec(), until: self.now + LATE };
+                let late = Late { args: args.to_vec(), input: input.to_vec(), until: self.now + LATE };
                 self.machines[at].late = Some(late);
                 return lost;
             }
@@ -59,50 +59,50 @@ impl SimulatedMachines {
     pub(super) fn end_late_steps(&mut self) {
         for at in 0..self.machines.len() {
             if let Some(late) = self.machines[at].late.take_if(|late| late.until <= self.now) {
-                self.verb(at, late.words.get(1..).unwrap_or_default(), &late.input);
+                self.verb(at, late.args.get(1..).unwrap_or_default(), &late.input);
             }
         }
     }
 
-    fn verb(&mut self, at: usize, words: &[String], input: &[u8]) -> Said {
-        let Some((verb, words)) = words.split_first() else { return Said::failed(64, "") };
+    fn verb(&mut self, at: usize, args: &[String], input: &[u8]) -> Said {
+        let Some((verb, args)) = args.split_first() else { return Said::failed(64, "") };
         if self.machines[at].is_foreign && verb != "await" {
-            let what = format!("{}: `{verb} {}` in a cluster of someone else", self.machines[at].name, words.join(" "));
+            let what = format!("{}: `{verb} {}` in a cluster of someone else", self.machines[at].name, args.join(" "));
             self.breach(4, what);
         }
-        match (verb.as_str(), words) {
-            ("run", _) => self.tool(at, words, input),
+        match (verb.as_str(), args) {
+            ("run", _) => self.tool(at, args, input),
             ("erase", [path, size, serial, signatures, command @ ..]) => {
                 self.erase(at, [path, size, serial, signatures], command)
             }
-            ("install", _) => self.install(at, words),
+            ("install", _) => self.install(at, args),
             ("write", [mode, path]) => self.write(at, mode, path, input),
             ("remove", _) => {
-                for path in words {
+                for path in args {
                     self.machines[at].files.remove(path);
                     self.machines[at].record.remove(path);
                 }
                 Said::fine("", 1)
             }
             ("await", [limit, command @ ..]) => self.repeat(at, limit, command),
-            _ => Said::failed(64, format!("hatui-step: {verb} with {} arguments\n", words.len())),
+            _ => Said::failed(64, format!("hatui-step: {verb} with {} arguments\n", args.len())),
         }
     }
 
     /// Applies the partial effect of a step that a power cut interrupts.
-    fn half(&mut self, at: usize, words: &[String]) {
-        let Some((verb, words)) = words.split_first() else { return };
+    fn half(&mut self, at: usize, args: &[String]) {
+        let Some((verb, args)) = args.split_first() else { return };
         let machine = &mut self.machines[at];
-        match (verb.as_str(), words) {
+        match (verb.as_str(), args) {
             ("install", _) => {
-                for package in words.iter().take(words.len().div_ceil(2)) {
+                for package in args.iter().take(args.len().div_ceil(2)) {
                     machine.install(package);
                 }
                 machine.is_broken = true;
             }
             ("remove", [path, ..]) => drop(machine.files.remove(path)),
             ("run", _) => {
-                let tool: Vec<&str> = plain(words).iter().map(String::as_str).collect();
+                let tool: Vec<&str> = plain(args).iter().map(String::as_str).collect();
                 match tool.as_slice() {
                     ["systemctl", "restart", unit] => self.stop_unit(at, &format!("{unit}.service")),
                     ["systemctl", verb, first, _, ..] => drop(self.systemctl(at, &[*verb, *first])),

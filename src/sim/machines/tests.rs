@@ -45,17 +45,17 @@ fn two(change: impl FnOnce(&mut [Before; 2])) -> SimulatedMachines {
 }
 
 /// Runs a step, and advances the time by its duration.
-fn step(world: &mut SimulatedMachines, at: usize, words: &str, input: &str) -> (Exit, String) {
-    let argv = Argv::new("bash").args(["-c", "eval", "hatui-step", "a step"]).args(words.split(' '));
+fn step(world: &mut SimulatedMachines, at: usize, command: &str, input: &str) -> (Exit, String) {
+    let argv = Argv::new("bash").args(["-c", "eval", "hatui-step", "a step"]).args(command.split(' '));
     let (exit, output) = world.run(NAMES[at], &argv, input.as_bytes());
     world.pass(world.lasted());
     (exit, String::from_utf8(output).unwrap())
 }
 
 /// Runs a step that must succeed.
-fn done(world: &mut SimulatedMachines, at: usize, words: &str, input: &str) {
-    let (exit, said) = step(world, at, words, input);
-    assert_eq!(exit, Exit::Code(0), "{words}: {said}");
+fn done(world: &mut SimulatedMachines, at: usize, command: &str, input: &str) {
+    let (exit, said) = step(world, at, command, input);
+    assert_eq!(exit, Exit::Code(0), "{command}: {said}");
 }
 
 fn install(world: &mut SimulatedMachines) {
@@ -249,8 +249,8 @@ fn a_libvirt_host_makes_a_machine_from_its_seed() {
     let xml = "<domain><name>n1</name><uuid>1</uuid><metadata><m cluster=\"c\" host-key=\"ssh-ed25519 A\"/></metadata><devices>\
         <disk><source file=\"/images/n1.qcow2\"/><target dev=\"vda\"/></disk>\
         <disk><source file=\"/images/n1-seed.iso\"/><target dev=\"vdz\"/></disk></devices></domain>";
-    let mut virsh = |words: &str, input: &str| {
-        let argv = Argv::new("virsh").args(["-c", "qemu:///system"]).args(words.split(' '));
+    let mut virsh = |command: &str, input: &str| {
+        let argv = Argv::new("virsh").args(["-c", "qemu:///system"]).args(command.split(' '));
         let (exit, said) = world.run(HOST, &argv, input.as_bytes());
         (exit.success(), String::from_utf8(said).unwrap())
     };

@@ -3,83 +3,83 @@
 use super::{Said, SimulatedMachines, packages};
 
 /// A command without `env NAME=VALUE` and `sudo -n` before it.
-pub(super) fn plain(words: &[String]) -> &[String] {
+pub(super) fn plain(args: &[String]) -> &[String] {
     let is_before = |word: &String| {
         let name = word.split_once('=').map_or("", |(name, _)| name);
         let is_variable = !name.is_empty() && name.chars().all(|c| c.is_ascii_uppercase() || c == '_');
         is_variable || ["env", "sudo", "-n"].contains(&word.as_str())
     };
-    let start = words.iter().position(|word| !is_before(word)).unwrap_or(words.len());
-    &words[start..]
+    let start = args.iter().position(|word| !is_before(word)).unwrap_or(args.len());
+    &args[start..]
 }
 
 impl SimulatedMachines {
-    pub(super) fn tool(&mut self, at: usize, words: &[String], input: &[u8]) -> Said {
-        let words: Vec<&str> = plain(words).iter().map(String::as_str).collect();
-        let Some((program, words)) = words.split_first() else { return Said::failed(64, "") };
+    pub(super) fn tool(&mut self, at: usize, args: &[String], input: &[u8]) -> Said {
+        let args: Vec<&str> = plain(args).iter().map(String::as_str).collect();
+        let Some((program, args)) = args.split_first() else { return Said::failed(64, "") };
         let name = program.rsplit('/').next().unwrap_or_default();
         if packages::with_tool(name).is_some_and(|package| !self.machines[at].packages.contains(package)) {
             return Said::failed(127, format!("{name}: command not found\n"));
         }
-        let has = |option: &str| words.contains(&option);
+        let has = |option: &str| args.contains(&option);
         match name {
-            "systemctl" => self.systemctl(at, words),
+            "systemctl" => self.systemctl(at, args),
             "corosync-quorumtool" => self.quorum(at),
-            "cibadmin" => self.cibadmin(at, words, input),
+            "cibadmin" => self.cibadmin(at, args, input),
             "corosync-cfgtool" if has("-R") => self.reload(at),
             "crm_resource" if has("--wait") => self.wait_for_cluster(at),
             "crm_resource" if has("--refresh") || has("--cleanup") => Said::fine("", 1),
             "crm_resource" if has("Stopped") => {
-                let id = words.get(1).unwrap_or(&"");
+                let id = args.get(1).unwrap_or(&"");
                 let pair = format!(r#"<nvpair id="{id}-role" name="target-role" value="Stopped"/>"#);
                 let xml = format!(
                     r#"<resources><clone id="{id}"><meta_attributes id="{id}-meta_attributes">{pair}</meta_attributes></clone></resources>"#
                 );
                 self.cibadmin(at, &["-M", "-c"], xml.as_bytes())
             }
-            "corosync-qdevice-net-certutil" | "corosync-qnetd-certutil" => self.machines[at].certutil(words),
-            "sbd" if has("create") => self.create_sbd(at, words.get(1).unwrap_or(&"")),
+            "corosync-qdevice-net-certutil" | "corosync-qnetd-certutil" => self.machines[at].certutil(args),
+            "sbd" if has("create") => self.create_sbd(at, args.get(1).unwrap_or(&"")),
             "bash" if has("port") => {
                 Said::failed(u8::from(!self.machines.iter().any(|one| one.runs("corosync-qnetd.service"))), "")
             }
             "drbdsetup" if has("del-peer") || has("forget-peer") => Said::fine("", 1),
-            "bash" if words.first().is_none_or(|path| !self.machines[at].files.contains_key(*path)) => {
-                Said::unknown(name, words)
+            "bash" if args.first().is_none_or(|path| !self.machines[at].files.contains_key(*path)) => {
+                Said::unknown(name, args)
             }
-            "bash" if has("/etc/hatui/drbd-module") => self.module(at, &words[1..]),
+            "bash" if has("/etc/hatui/drbd-module") => self.module(at, &args[1..]),
             "bash" if has("/etc/hatui/install-image") => {
-                self.virsh(at, &[&["vol-create-as"], words.get(2..5).unwrap_or_default()].concat(), b"")
+                self.virsh(at, &[&["vol-create-as"], args.get(2..5).unwrap_or_default()].concat(), b"")
             }
             "sh" if has("votes") => Said::failed(u8::from(!self.has_vote(at)), ""),
             "sh" if has("grown") => Said::fine("", 1),
-            "resize2fs" => self.grow_filesystem(at, words.last().unwrap_or(&"")),
+            "resize2fs" => self.grow_filesystem(at, args.last().unwrap_or(&"")),
             "xfs_growfs" => {
-                let device = self.mounted(at, words.last().unwrap_or(&"")).unwrap_or_default().to_owned();
+                let device = self.mounted(at, args.last().unwrap_or(&"")).unwrap_or_default().to_owned();
                 self.grow_filesystem(at, &device)
             }
             "rm" => {
-                self.machines[at].files.retain(|path, _| words.last().is_none_or(|folder| !path.starts_with(folder)));
+                self.machines[at].files.retain(|path, _| args.last().is_none_or(|folder| !path.starts_with(folder)));
                 Said::fine("", 0)
             }
             "apt-get" if has("purge") => {
                 self.machines[at].packages.retain(|package| !has(package));
                 Said::fine("", 10)
             }
-            "crm_node" => self.remove_node(at, words),
-            "sh" if has("forget") => self.remove_node(at, &["--remove", words.last().unwrap_or(&"")]),
-            "drbdadm" => self.drbdadm(at, words),
+            "crm_node" => self.remove_node(at, args),
+            "sh" if has("forget") => self.remove_node(at, &["--remove", args.last().unwrap_or(&"")]),
+            "drbdadm" => self.drbdadm(at, args),
             "sh" if has("synced") => {
-                let state = self.disk_state(at, words.last().copied().unwrap_or_default());
+                let state = self.disk_state(at, args.last().copied().unwrap_or_default());
                 Said::failed(u8::from(state != "UpToDate"), "")
             }
-            "mkfs.ext4" => self.mkfs(at, "ext4", words),
-            "mkfs.xfs" => self.mkfs(at, "xfs", words),
-            "wipefs" if has("--all") || has("-a") => self.wipe(at, words.last().copied().unwrap_or_default()),
-            "virsh" => self.virsh(at, words, input),
-            "hatui-fence" => self.fence_keys(at, words, input),
+            "mkfs.ext4" => self.mkfs(at, "ext4", args),
+            "mkfs.xfs" => self.mkfs(at, "xfs", args),
+            "wipefs" if has("--all") || has("-a") => self.wipe(at, args.last().copied().unwrap_or_default()),
+            "virsh" => self.virsh(at, args, input),
+            "hatui-fence" => self.fence_keys(at, args, input),
             _ if name.starts_with("fence_") => self.fence(at, name, input),
             "cat" | "test" => {
-                let path = words.last().copied().unwrap_or_default();
+                let path = args.last().copied().unwrap_or_default();
                 let machine = &self.machines[at];
                 match machine.files.get(path) {
                     Some(file) if name == "cat" => Said::fine(file.content.clone(), 0),
@@ -91,29 +91,29 @@ impl SimulatedMachines {
                 }
             }
             "mkdir" => {
-                let folders = words.iter().filter(|word| word.starts_with('/')).map(|word| (*word).to_owned());
+                let folders = args.iter().filter(|word| word.starts_with('/')).map(|word| (*word).to_owned());
                 self.machines[at].folders.extend(folders);
                 Said::fine("", 0)
             }
-            "find" if words == ["/var/lib/pacemaker/cib", "-type", "f", "-delete"] => {
+            "find" if args == ["/var/lib/pacemaker/cib", "-type", "f", "-delete"] => {
                 // A running Pacemaker writes its CIB again.
                 if !self.machines[at].runs("pacemaker.service") {
                     self.machines[at].cib = None;
                 }
                 Said::fine("", 0)
             }
-            "ssh-keyscan" => Said::fine(format!("{} ssh-ed25519 AAAAhost\n", words.last().unwrap_or(&"")), 1),
+            "ssh-keyscan" => Said::fine(format!("{} ssh-ed25519 AAAAhost\n", args.last().unwrap_or(&"")), 1),
             "modprobe" if has("softdog") => {
                 self.machines[at].watchdog.get_or_insert(super::SOFTDOG);
                 Said::fine("", 0)
             }
             "modprobe" | "true" => Said::fine("", 0),
-            _ => Said::unknown(name, words),
+            _ => Said::unknown(name, args),
         }
     }
 
-    pub(super) fn systemctl(&mut self, at: usize, words: &[&str]) -> Said {
-        let mut plain = words.iter().filter(|word| !word.starts_with('-'));
+    pub(super) fn systemctl(&mut self, at: usize, args: &[&str]) -> Said {
+        let mut plain = args.iter().filter(|word| !word.starts_with('-'));
         let verb = plain.next().copied().unwrap_or_default();
         for unit in plain {
             let unit = if unit.contains('.') { (*unit).to_owned() } else { format!("{unit}.service") };
@@ -126,9 +126,9 @@ impl SimulatedMachines {
                 "is-active" if known.since.is_none() => return Said::failed(3, "inactive\n"),
                 "is-enabled" if !known.is_enabled => return Said::failed(1, "disabled\n"),
                 "is-active" | "is-enabled" | "start" | "stop" | "restart" => {}
-                _ => return Said::unknown("systemctl", words),
+                _ => return Said::unknown("systemctl", args),
             }
-            let is_now = words.contains(&"--now");
+            let is_now = args.contains(&"--now");
             // Pacemaker needs Corosync, and systemd restarts it too.
             let dependent = "pacemaker.service";
             let restarts = verb == "restart" && unit == "corosync.service" && self.machines[at].runs(dependent);

@@ -54,18 +54,18 @@ pub struct Outside(
 
 /// Computes the transition for a CIB at `now`, seconds since 1970, with the assumptions in the arguments of
 /// `crm_simulate`. `simulate`: also simulates its execution.
-pub fn simulate(cib: &str, words: &[&str], simulate: bool, now: u64) -> Result<Simulated, Outside> {
+pub fn simulate(cib: &str, args: &[&str], simulate: bool, now: u64) -> Result<Simulated, Outside> {
     let outside = |why: String| Outside(why);
     let mut cib = Element::parse(cib).map_err(|error| Outside(error.to_string()))?;
     let mut root = Element::new("pacemaker-result", &[("api-version", "2.25")]);
-    let request = format!("crm_simulate {}", words.join(" "));
+    let request = format!("crm_simulate {}", args.join(" "));
     root.set("request", &request);
-    let shows_scores = words.contains(&"--show-scores");
-    let words: Vec<&str> = words.iter().copied().filter(|word| *word != "--show-scores").collect();
+    let shows_scores = args.contains(&"--show-scores");
+    let args: Vec<&str> = args.iter().copied().filter(|word| *word != "--show-scores").collect();
     let before = read::cluster(&cib, now).map_err(outside)?;
     root.children.push(render::status(&before, "cluster_status"));
-    if !words.is_empty() {
-        match whatif::assume(&mut cib, &words, now) {
+    if !args.is_empty() {
+        match whatif::assume(&mut cib, &args, now) {
             Ok(told) if told.children.is_empty() => {}
             Ok(told) => root.children.push(told),
             Err(whatif::Refused::NoSuchNode) => {

@@ -126,23 +126,23 @@ fn resource(
         "clone" | "master" => Kind::Clone,
         other => return Err(format!("{id}: a {other}")),
     };
-    let mut words = meta_of(element)?;
+    let mut attributes = meta_of(element)?;
     for (name, value) in inherited {
-        words.entry(name.clone()).or_insert_with(|| value.clone());
+        attributes.entry(name.clone()).or_insert_with(|| value.clone());
     }
-    let mut handed_down = words.clone();
+    let mut handed_down = attributes.clone();
     // Copies of a clone stay where they are by default.
-    let sticky = |words: &BTreeMap<String, String>| words.contains_key("resource-stickiness");
-    if kind == Kind::Clone && !sticky(&words) && !sticky(defaults) {
+    let sticky = |attributes: &BTreeMap<String, String>| attributes.contains_key("resource-stickiness");
+    if kind == Kind::Clone && !sticky(&attributes) && !sticky(defaults) {
         handed_down.insert("resource-stickiness".to_owned(), "1".to_owned());
     }
     for (name, value) in defaults {
-        words.entry(name.clone()).or_insert_with(|| value.clone());
+        attributes.entry(name.clone()).or_insert_with(|| value.clone());
     }
     if element.name == "master" {
-        words.insert("promotable".to_owned(), "true".to_owned());
+        attributes.insert("promotable".to_owned(), "true".to_owned());
     }
-    let meta = meta(cluster, id, kind, &words)?;
+    let meta = meta(cluster, id, kind, &attributes)?;
     let nodes = cluster.nodes.len();
     let rsc = Rsc {
         id: id.to_owned(),
@@ -181,8 +181,8 @@ fn resource(
     Ok(at)
 }
 
-fn meta(cluster: &Cluster, id: &str, kind: Kind, words: &BTreeMap<String, String>) -> Result<Meta, String> {
-    let word = |name: &str| words.get(name).map(String::as_str);
+fn meta(cluster: &Cluster, id: &str, kind: Kind, attributes: &BTreeMap<String, String>) -> Result<Meta, String> {
+    let word = |name: &str| attributes.get(name).map(String::as_str);
     for name in ["allow-migrate", "globally-unique", "ordered", "critical"] {
         let wanted = name == "critical";
         if word(name).is_some_and(|value| truth(value) != wanted) {
@@ -190,7 +190,7 @@ fn meta(cluster: &Cluster, id: &str, kind: Kind, words: &BTreeMap<String, String
         }
     }
     for name in ["multiple-active", "requires", "failure-timeout", "container", "remote-node", "clone-min"] {
-        if words.contains_key(name) {
+        if attributes.contains_key(name) {
             return Err(format!("{id}: {name}"));
         }
     }

@@ -184,7 +184,7 @@ fn line(cluster: &Cluster, change: &Change) -> Element {
     let roles = one.role > Role::Started || one.next > Role::Unpromoted;
     let same = one.role == one.next;
     let mut element = Element::new("rsc_action", &[("action", change.action), ("resource", &one.id)]);
-    let words: Vec<(&str, &str)> = match (change.from, change.to) {
+    let attributes: Vec<(&str, &str)> = match (change.from, change.to) {
         (None, None) => vec![],
         (None, Some(to)) if roles => vec![("role", role), ("next-role", next), ("dest", name(to))],
         (None, Some(node)) => vec![("node", name(node))],
@@ -203,7 +203,7 @@ fn line(cluster: &Cluster, change: &Change) -> Element {
             vec![("role", role), ("source", name(from)), ("next-role", next), ("dest", name(to))]
         }
     };
-    for (key, value) in words {
+    for (key, value) in attributes {
         element.set(key, value);
     }
     if let Some(reason) = &change.reason {

@@ -14,19 +14,19 @@ pub(super) enum Refused {
 }
 
 /// Applies the assumptions in the arguments, and returns the element that lists them.
-pub(super) fn assume(cib: &mut Element, words: &[&str], now: u64) -> Result<Element, Refused> {
+pub(super) fn assume(cib: &mut Element, args: &[&str], now: u64) -> Result<Element, Refused> {
     let mut told = Element::new("modifications", &[]);
-    let mut words = words.iter().copied();
+    let mut args = args.iter().copied();
     let (mut operations, mut quorum) = (Vec::new(), None);
-    while let Some(word) = words.next() {
+    while let Some(word) = args.next() {
         match word {
             "--node-down" | "-d" => {
-                let name = words.next().unwrap_or_default();
+                let name = args.next().unwrap_or_default();
                 gone(state(cib, name).ok_or(Refused::NoSuchNode)?);
                 told.children.push(Element::new("modify_node", &[("action", "Offline"), ("node", name)]));
             }
             "--node-fail" | "-f" => {
-                let name = words.next().unwrap_or_default();
+                let name = args.next().unwrap_or_default();
                 let state = state(cib, name).ok_or(Refused::NoSuchNode)?;
                 for (key, value) in [("in_ccm", "false"), ("crmd", "offline"), ("join", "down"), ("expected", "member")]
                 {
@@ -34,9 +34,9 @@ pub(super) fn assume(cib: &mut Element, words: &[&str], now: u64) -> Result<Elem
                 }
                 told.children.push(Element::new("modify_node", &[("action", "Failing"), ("node", name)]));
             }
-            "--op-inject" | "-i" => operations.push(words.next().unwrap_or_default()),
+            "--op-inject" | "-i" => operations.push(args.next().unwrap_or_default()),
             "--quorum" | "-q" => {
-                quorum = words.next();
+                quorum = args.next();
             }
             other => return Err(Refused::Word(other.to_owned())),
         }

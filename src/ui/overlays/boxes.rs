@@ -51,8 +51,9 @@ pub(super) fn small(overlay: &Overlay, room: Rect, scene: &Scene<'_>) -> Option<
             (Line::of(Tone::Key, format!(" {title} ")), lines.collect())
         }
         Overlay::Faults => (Line::of(Tone::Key, " Break or repair the simulated cluster "), faults(rows, scene)),
-        Overlay::Failure { words } => {
-            let mut lines: Vec<Line> = wrap(words, usize::from(room.width), 10).into_iter().map(Line::plain).collect();
+        Overlay::Failure { words: message } => {
+            let mut lines: Vec<Line> =
+                wrap(message, usize::from(room.width), 10).into_iter().map(Line::plain).collect();
             lines.push(Line::default());
             lines.push(Line::of(Tone::Dim, "hatui keeps running. The cluster is not affected."));
             (Line::of(Tone::Bad, format!(" {} Error in hatui ", symbols::BAD)), lines)

@@ -16,12 +16,12 @@ pub(in crate::ui) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let (tone, sign) = symbols::verdict(scene.cluster.verdict());
     if let Some(line) = lines.next() {
         let mut rest = line;
-        for (part, words) in header::banners(scene, true) {
-            rest = put(buffer, rest, &words, scene.part(part));
+        for (part, text) in header::banners(scene, true) {
+            rest = put(buffer, rest, &text, scene.part(part));
         }
         put(buffer, rest, &format!(" {sign} {}", verdict_word(scene.cluster)), scene.tone(tone));
     }
-    let words = [
+    let text = [
         (Tone::Title, format!("hatui needs {} x {}", NEEDED.0, NEEDED.1)),
         (Tone::Plain, format!("this terminal has {} x {}", area.width, area.height)),
         (Tone::Dim, "columns x rows; q: quit".to_owned()),
@@ -29,8 +29,8 @@ pub(in crate::ui) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     // The notice asks for confirmation when quitting during an action.
     let asked = scene.app.screen().notice.iter();
     let asked = asked.flat_map(|notice| wrap(notice, usize::from(area.width), 4));
-    for ((tone, words), line) in asked.map(|line| (Tone::Warn, line)).chain(words).zip(lines) {
-        let wide = u16::try_from(width(&words)).unwrap_or(u16::MAX).min(line.width);
-        put(buffer, after(line, (line.width - wide) / 2), &words, scene.tone(tone));
+    for ((tone, text), line) in asked.map(|line| (Tone::Warn, line)).chain(text).zip(lines) {
+        let wide = u16::try_from(width(&text)).unwrap_or(u16::MAX).min(line.width);
+        put(buffer, after(line, (line.width - wide) / 2), &text, scene.tone(tone));
     }
 }

@@ -20,7 +20,7 @@ type Toned = (Tone, String);
 
 /// The lines of an empty pane with `room` columns: the reason, and a fix.
 pub(super) fn lines(pane: Pane, room: usize, scene: &Scene<'_>) -> Vec<Line> {
-    let wrapped = |(tone, words): Toned| wrap(&words, room, MOST).into_iter().map(move |line| Line::of(tone, line));
+    let wrapped = |(tone, text): Toned| wrap(&text, room, MOST).into_iter().map(move |line| Line::of(tone, line));
     why(pane, scene).into_iter().flat_map(wrapped).collect()
 }
 
@@ -153,8 +153,8 @@ fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<Toned>> {
             Feed::Corosync => "Corosync",
             Feed::Drbd => "DRBD",
         };
-        let words = format!("not permitted on {nodes}: the login user cannot query {stack} ({tools})");
-        return Some(vec![(Tone::Warn, words), (Tone::Accent, format!("fix: {PERMIT}"))]);
+        let text = format!("not permitted on {nodes}: the login user cannot query {stack} ({tools})");
+        return Some(vec![(Tone::Warn, text), (Tone::Accent, format!("fix: {PERMIT}"))]);
     }
     let (name, tool, trouble) =
         failing.iter().find(|(_, tool, _)| *tool == STATUS).or_else(|| failing.first()).copied()?;

@@ -35,7 +35,7 @@ impl Columns {
 pub(super) fn line(at: usize, columns: &Columns, scene: &Scene<'_>) -> Line {
     let Some(happening) = scene.cluster.log().get(at) else { return Line::default() };
     let (tone, sign) = symbols::severity(happening.severity);
-    let words_tone = if tone == Tone::Dim { Tone::Plain } else { tone };
+    let text_tone = if tone == Tone::Dim { Tone::Plain } else { tone };
     let source = if happening.from_history { " (history)" } else { "" };
     Line::of(Tone::Dim, format!("{:>1$}", scene.when(happening.at), columns.when))
         .space(1)
@@ -43,6 +43,6 @@ pub(super) fn line(at: usize, columns: &Columns, scene: &Scene<'_>) -> Line {
         .space(1)
         .cell(columns.subject, Tone::Plain, &happening.subject)
         .space(1)
-        .and(words_tone, happening.words.as_str())
+        .and(text_tone, happening.words.as_str())
         .and(Tone::Dim, source)
 }

@@ -151,6 +151,6 @@ fn folded(first: Line, second: Line, is_one: bool, indent: usize) -> Vec<Line> {
 }
 
 /// The width of the widest text, at most `most` columns.
-fn widest<'a>(words: impl Iterator<Item = &'a str>, most: usize) -> usize {
-    words.map(width).max().unwrap_or(0).min(most)
+fn widest<'a>(texts: impl Iterator<Item = &'a str>, most: usize) -> usize {
+    texts.map(width).max().unwrap_or(0).min(most)
 }

@@ -91,8 +91,8 @@ fn head(replica: &ReplicaSet) -> Line {
         line.and(tone, format!("  {whole} of {wanted} copies UpToDate"))
     };
     for (node, why) in &replica.suspended {
-        let words = format!("  {} I/O suspended on {node}: {}", symbols::BAD, units::joined(why, ", "));
-        line = line.and(Tone::Bad, words);
+        let text = format!("  {} I/O suspended on {node}: {}", symbols::BAD, units::joined(why, ", "));
+        line = line.and(Tone::Bad, text);
     }
     line
 }
@@ -158,23 +158,23 @@ fn sync(sync: &Sync, columns: &Columns, room: usize, scene: &Scene<'_>) -> Vec<L
         }
         None => cells.and(tone, "progress unknown"),
     };
-    let mut words: Vec<(Tone, String)> = Vec::new();
+    let mut parts: Vec<(Tone, String)> = Vec::new();
     if held {
-        words.push((Tone::Warn, sync.pause()));
+        parts.push((Tone::Warn, sync.pause()));
     } else if let Some(still) = still {
-        words.push((Tone::Warn, format!("no progress for {}", units::whole(still.as_secs()))));
+        parts.push((Tone::Warn, format!("no progress for {}", units::whole(still.as_secs()))));
     }
     if let Some(rate) = sync.rate_kib_s.filter(|_| !held && still.is_none()) {
-        words.push((Tone::Plain, units::rate(rate)));
+        parts.push((Tone::Plain, units::rate(rate)));
     }
     if let Some(left) = sync.left_kib {
-        words.push((Tone::Plain, format!("{} left", units::size(left))));
+        parts.push((Tone::Plain, format!("{} left", units::size(left))));
     }
     if let Some(eta) = sync.eta_s.filter(|_| !held && still.is_none()) {
-        words.push((Tone::Accent, format!("done in {}", units::whole(eta))));
+        parts.push((Tone::Accent, format!("done in {}", units::whole(eta))));
     }
     let mut second = Line::of(Tone::Dim, sync.state.word());
-    for (tone, word) in words {
+    for (tone, word) in parts {
         second = second.and(Tone::Plain, "  ").and(tone, word);
     }
     // The height of the row is computed from the width of the pane, which is one column more.

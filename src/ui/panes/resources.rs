@@ -66,12 +66,12 @@ pub(super) fn line(path: &ResourcePath, row: &Row, columns: &Columns, room: usiz
             cells = cells.cell(columns.agent, Tone::Dim, &primitive.agent).space(2);
         }
         let left = room.saturating_sub(cells.columns());
-        let wanted: usize = state.notes.iter().map(|(_, words)| width(words) + 2).sum();
-        for (at, (tone, words)) in state.notes.into_iter().enumerate() {
+        let wanted: usize = state.notes.iter().map(|(_, text)| width(text) + 2).sum();
+        for (at, (tone, text)) in state.notes.into_iter().enumerate() {
             // If the names do not fit, their number is shown.
-            let cut = wanted > left + 2 && words.starts_with(ALSO);
-            let words = if cut { format!("on {} nodes", on.len()) } else { words };
-            cells = cells.and(Tone::Plain, if at > 0 { ", " } else { "" }).and(tone, words);
+            let cut = wanted > left + 2 && text.starts_with(ALSO);
+            let text = if cut { format!("on {} nodes", on.len()) } else { text };
+            cells = cells.and(Tone::Plain, if at > 0 { ", " } else { "" }).and(tone, text);
         }
         // A truncated address would be a different one.
         let gap = if wanted > 0 { 2 } else { 0 };
@@ -94,8 +94,8 @@ pub(super) fn line(path: &ResourcePath, row: &Row, columns: &Columns, room: usiz
         .cell(name_room, Tone::Title, branch.id().as_str())
         .space(2)
         .and(Tone::Dim, kind);
-    for (tone, words) in summary(branch, row.open != Some(true), scene) {
-        cells = cells.space(2).and(tone, words);
+    for (tone, text) in summary(branch, row.open != Some(true), scene) {
+        cells = cells.space(2).and(tone, text);
     }
     cells
 }

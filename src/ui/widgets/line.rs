@@ -151,7 +151,7 @@ mod tests {
 
     #[test]
     fn columns_are_aligned() {
-        let row = |name: &str| Line::default().cell(6, Tone::Plain, name).right(4, Tone::Plain, "7").space(1).words();
+        let row = |name: &str| Line::default().cell(6, Tone::Plain, name).right(4, Tone::Plain, "7").space(1).text();
         assert_eq!([row("a"), row("much longer")], ["a        7 ", "much…    7 "]);
     }
 }

@@ -38,9 +38,9 @@ pub struct Verdict {
 
 impl Verdict {
     /// Whether the page contains a text, also across folded lines.
-    pub fn says(&self, words: &str) -> bool {
+    pub fn says(&self, text: &str) -> bool {
         let lines = self.page.lines().map(|line| line.trim_matches(['│', '┃', ' ']));
-        lines.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ").contains(words)
+        lines.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ").contains(text)
     }
 }
 
@@ -88,21 +88,21 @@ impl Hand {
     }
 
     /// Presses the key of an action, and selects the entry with this label if there is a menu.
-    pub fn choose(&mut self, key: &str, words: &str) {
-        let last = self.offered(key, words);
+    pub fn choose(&mut self, key: &str, label: &str) {
+        let last = self.offered(key, label);
         self.terminal.keys(&last);
     }
 
     /// Opens the menu of an action; returns the number of the entry with this label. Without a menu (empty label), returns
     /// the key itself.
-    pub fn offered(&mut self, key: &str, words: &str) -> String {
-        if words.is_empty() {
+    pub fn offered(&mut self, key: &str, label: &str) -> String {
+        if label.is_empty() {
             return key.to_owned();
         }
         self.terminal.keys(key);
         let number = Cell::new(None);
-        self.terminal.wait(&format!("the menu entry {words}"), SOON, |screen| {
-            number.set(offer(screen, words));
+        self.terminal.wait(&format!("the menu entry {label}"), SOON, |screen| {
+            number.set(offer(screen, label));
             number.get().is_some()
         });
         number.get().unwrap().to_string()
@@ -212,11 +212,11 @@ impl Hand {
 
     /// The commands in the audit.
     pub fn audit(&self) -> Vec<String> {
-        let words = |line: serde_json::Value| {
+        let command = |line: serde_json::Value| {
             let argv = line["argv"].as_array().unwrap().clone();
             argv.iter().filter_map(|word| word.as_str().map(str::to_owned)).collect::<Vec<_>>().join(" ")
         };
-        self.lines("audit.jsonl").into_iter().map(words).collect()
+        self.lines("audit.jsonl").into_iter().map(command).collect()
     }
 }
 
@@ -245,9 +245,9 @@ fn selected(screen: &str, title: &str) -> Option<usize> {
 }
 
 /// The number of a menu entry.
-fn offer(screen: &str, words: &str) -> Option<u32> {
+fn offer(screen: &str, label: &str) -> Option<u32> {
     screen.lines().find_map(|line| {
-        let (before, rest) = line.split_once(words)?;
+        let (before, rest) = line.split_once(label)?;
         let ends = rest.is_empty() || rest.starts_with([' ', '│', '┃']);
         let number = before.strip_suffix(' ')?.chars().last()?.to_digit(10)?;
         ends.then_some(number)

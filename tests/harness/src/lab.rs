@@ -57,20 +57,20 @@ impl Lab {
         lab
     }
 
-    pub fn output(&self, words: &[&str]) -> Output {
-        Command::new(script()).args(words).env("HATUI_LAB_DIR", &self.directory).output().unwrap()
+    pub fn output(&self, args: &[&str]) -> Output {
+        Command::new(script()).args(args).env("HATUI_LAB_DIR", &self.directory).output().unwrap()
     }
 
     /// Starts a command in the background.
-    pub fn start(&self, words: &[&str], stdout: Stdio) -> Child {
-        Command::new(script()).args(words).env("HATUI_LAB_DIR", &self.directory).stdout(stdout).spawn().unwrap()
+    pub fn start(&self, args: &[&str], stdout: Stdio) -> Child {
+        Command::new(script()).args(args).env("HATUI_LAB_DIR", &self.directory).stdout(stdout).spawn().unwrap()
     }
 
     /// Runs a command that must succeed; returns its output.
-    pub fn run(&self, words: &[&str]) -> String {
-        let output = self.output(words);
+    pub fn run(&self, args: &[&str]) -> String {
+        let output = self.output(args);
         let text = String::from_utf8_lossy(&output.stdout).into_owned();
-        assert!(output.status.success(), "lab {words:?}: {text}{}", String::from_utf8_lossy(&output.stderr));
+        assert!(output.status.success(), "lab {args:?}: {text}{}", String::from_utf8_lossy(&output.stderr));
         text
     }
 
@@ -94,22 +94,22 @@ impl Lab {
         let home = self.home();
         self.started.set(self.started.get() + 1);
         let log = home.join(format!("hatui-{:03}.log", self.started.get()));
-        let mut words = vec![script.to_str().unwrap(), "enter", self.hatui, "--ssh-config", config];
-        words.extend(["--log", log.to_str().unwrap()]);
-        words.extend(arguments);
+        let mut args = vec![script.to_str().unwrap(), "enter", self.hatui, "--ssh-config", config];
+        args.extend(["--log", log.to_str().unwrap()]);
+        args.extend(arguments);
         let directory = self.directory.to_str().unwrap();
         let home = home.to_str().unwrap();
         let state = state.to_str().unwrap();
         let environment =
             [("HATUI_LAB_DIR", directory), ("HOME", home), ("XDG_CONFIG_HOME", home), ("XDG_STATE_HOME", state)];
-        Terminal::start(&words, columns, rows, &environment)
+        Terminal::start(&args, columns, rows, &environment)
     }
 
     /// Starts hatui on a node, without arguments and without files of this host.
     pub fn hatui_on(&self, node: &str, program: &str) -> Terminal {
         let script = script();
-        let words = [script.to_str().unwrap(), "exec", node, program, "--log", "/root/hatui.log"];
-        Terminal::start(&words, 160, 60, &[("HATUI_LAB_DIR", self.directory.to_str().unwrap())])
+        let args = [script.to_str().unwrap(), "exec", node, program, "--log", "/root/hatui.log"];
+        Terminal::start(&args, 160, 60, &[("HATUI_LAB_DIR", self.directory.to_str().unwrap())])
     }
 
     /// The home directory of hatui in this lab.
@@ -121,11 +121,11 @@ impl Lab {
 
     /// Runs a command on a node with standard input.
     pub fn feed(&self, node: &str, command: &[&str], input: Stdio) {
-        let mut words = vec!["exec", node];
-        words.extend(command);
+        let mut args = vec!["exec", node];
+        args.extend(command);
         let mut run = Command::new(script());
-        let status = run.args(&words).env("HATUI_LAB_DIR", &self.directory).stdin(input).status().unwrap();
-        assert!(status.success(), "lab {words:?}");
+        let status = run.args(&args).env("HATUI_LAB_DIR", &self.directory).stdin(input).status().unwrap();
+        assert!(status.success(), "lab {args:?}");
     }
 
     pub fn watching(&self) -> Terminal {
@@ -145,9 +145,9 @@ impl Lab {
     pub fn status_by(&self, config: &str, arguments: &[&str]) -> (i32, String) {
         let home = self.home();
         let (home, state) = (format!("HOME={}", home.display()), format!("XDG_STATE_HOME={}/state", home.display()));
-        let mut words = vec!["enter", "env", &home, &state, self.hatui, "--ssh-config", config];
-        words.extend(arguments);
-        let output = self.output(&words);
+        let mut args = vec!["enter", "env", &home, &state, self.hatui, "--ssh-config", config];
+        args.extend(arguments);
+        let output = self.output(&args);
         (output.status.code().unwrap_or(-1), String::from_utf8_lossy(&output.stdout).into_owned())
     }
 
@@ -197,10 +197,10 @@ impl Lab {
 
     /// Prints the state of the lab, the ends of the nodes' logs, and the logs of hatui since start number `since`.
     pub fn tell(&self, since: u32) {
-        for words in [&["status"][..], &["tails", "40"][..]] {
-            let output = self.output(words);
+        for args in [&["status"][..], &["tails", "40"][..]] {
+            let output = self.output(args);
             let text = [output.stdout, output.stderr].concat();
-            eprintln!("--- lab {}\n{}", words[0], String::from_utf8_lossy(&text));
+            eprintln!("--- lab {}\n{}", args[0], String::from_utf8_lossy(&text));
         }
         for number in since + 1..=self.started.get() {
             let text = std::fs::read(self.home().join(format!("hatui-{number:03}.log"))).unwrap_or_default();

@@ -5,26 +5,26 @@ fn pane<'s>(screen: &'s str, title: &str) -> Vec<Vec<&'s str>> {
     let from = screen.lines().skip_while(|line| !line.split(['╮', '┓']).next().unwrap_or_default().contains(title));
     let rows = from.skip(1).take_while(|line| !line.starts_with(['╰', '┗']));
     let inside = rows.filter_map(|line| line.split(['│', '┃']).nth(1));
-    let words = inside.map(|line| line.trim_start_matches('▸').split_whitespace().collect());
-    words
-        .filter(|words: &Vec<&str>| words.first().is_some_and(|sign| !sign.chars().any(char::is_alphanumeric)))
+    let tokens = inside.map(|line| line.trim_start_matches('▸').split_whitespace().collect());
+    tokens
+        .filter(|tokens: &Vec<&str>| tokens.first().is_some_and(|sign| !sign.chars().any(char::is_alphanumeric)))
         .collect()
 }
 
 /// The row of a node in the pane of nodes, from its name on, with single spaces.
 pub fn node_row(screen: &str, node: &str) -> Option<String> {
-    pane(screen, "1 Nodes").into_iter().find_map(|words| (words.get(1) == Some(&node)).then(|| words[1..].join(" ")))
+    pane(screen, "1 Nodes").into_iter().find_map(|tokens| (tokens.get(1) == Some(&node)).then(|| tokens[1..].join(" ")))
 }
 
 /// Whether the row of a node contains a text.
-pub fn row(screen: &str, node: &str, words: &str) -> bool {
-    node_row(screen, node).is_some_and(|row| row.contains(words))
+pub fn row(screen: &str, node: &str, text: &str) -> bool {
+    node_row(screen, node).is_some_and(|row| row.contains(text))
 }
 
 /// The age of a node's data in whole seconds: the number after `last update` or `no data for` in its row.
-pub fn age(screen: &str, node: &str, words: &str) -> Option<u64> {
+pub fn age(screen: &str, node: &str, label: &str) -> Option<u64> {
     let row = node_row(screen, node)?;
-    row.split_once(words)?.1.split_whitespace().next()?.parse().ok()
+    row.split_once(label)?.1.split_whitespace().next()?.parse().ok()
 }
 
 /// A resource as shown in the pane of resources.
@@ -40,15 +40,15 @@ pub struct Instance {
 /// The resources with these IDs in the pane of resources, sorted.
 pub fn instances(screen: &str, ids: &[String], nodes: &[String]) -> Vec<Instance> {
     let rows = pane(screen, "2 Resources").into_iter();
-    let rows = rows.filter(|words| words.get(1).is_some_and(|id| ids.iter().any(|known| known == id)));
+    let rows = rows.filter(|tokens| tokens.get(1).is_some_and(|id| ids.iter().any(|known| known == id)));
     let mut all: Vec<Instance> = rows
-        .map(|words| {
-            let doubtful = words.get(2) == Some(&"was");
+        .map(|tokens| {
+            let doubtful = tokens.get(2) == Some(&"was");
             let at = if doubtful { 3 } else { 2 };
-            let node = words.get(at + 1).filter(|word| nodes.iter().any(|node| node == *word));
+            let node = tokens.get(at + 1).filter(|word| nodes.iter().any(|node| node == *word));
             Instance {
-                id: words[1].to_owned(),
-                word: words.get(at).copied().unwrap_or_default().to_owned(),
+                id: tokens[1].to_owned(),
+                word: tokens.get(at).copied().unwrap_or_default().to_owned(),
                 doubtful,
                 node: node.map(|node| (*node).to_owned()),
             }

@@ -30,15 +30,16 @@ pub(crate) fn page() -> std::io::Result<String> {
 
 /// The options and arguments of one subcommand.
 fn options(name: &str, command: &clap::Command) -> String {
-    let words = |styled: Option<&clap::builder::StyledStr>| roff(&styled.map(ToString::to_string).unwrap_or_default());
-    let mut text = format!(".SS hatui {}\n{}\n", roff(name), words(command.get_about()));
+    let escaped =
+        |styled: Option<&clap::builder::StyledStr>| roff(&styled.map(ToString::to_string).unwrap_or_default());
+    let mut text = format!(".SS hatui {}\n{}\n", roff(name), escaped(command.get_about()));
     for argument in command.get_arguments().filter(|argument| !argument.is_global_set() && argument.get_id() != "help")
     {
         let values = argument.get_value_names().unwrap_or_default().iter().map(ToString::to_string);
         let values =
             if argument.get_action().takes_values() { values.collect::<Vec<_>>().join(" ") } else { String::new() };
         let name = argument.get_long().map(|long| format!("--{long} ")).unwrap_or_default() + &values;
-        let _ = writeln!(text, ".TP\n\\fB{}\\fR\n{}", roff(name.trim()), words(argument.get_help()));
+        let _ = writeln!(text, ".TP\n\\fB{}\\fR\n{}", roff(name.trim()), escaped(argument.get_help()));
     }
     text
 }

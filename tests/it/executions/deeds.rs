@@ -15,7 +15,7 @@ pub(crate) struct Deed {
     /// The name of the snapshot.
     pub(crate) name: &'static str,
     pub(crate) situation: &'static str,
-    pub(crate) words: &'static str,
+    pub(crate) command: &'static str,
     pub(crate) steps: &'static [Effect],
 }
 
@@ -30,25 +30,25 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "move",
         situation: "three nodes, healthy",
-        words: "resource move web ha-node-2",
+        command: "resource move web ha-node-2",
         steps: &[effect(LEASE, WEB_ON_2), effect("locations = []", "")],
     },
     Deed {
         name: "move-after-one-that-is-over",
         situation: "plans: an earlier move left an expired constraint",
-        words: "resource move web ha-node-2",
+        command: "resource move web ha-node-2",
         steps: &[effect("locations = []", ""), effect(LEASE, WEB_ON_2), effect("locations = []", "")],
     },
     Deed {
         name: "move-for-good",
         situation: "three nodes, healthy",
-        words: "resource move-with-constraint web ha-node-2",
+        command: "resource move-with-constraint web ha-node-2",
         steps: &[effect("locations = [\"hatui-move-web web ha-node-2 INFINITY\"]", WEB_ON_2)],
     },
     Deed {
         name: "promote",
         situation: "two nodes with DRBD 9, healthy",
-        words: "resource promote store-clone ha-node-2",
+        command: "resource promote store-clone ha-node-2",
         steps: &[
             effect(
                 "locations = [\"hatui-move-store-clone store-clone ha-node-2 INFINITY Promoted until={until}\"]",
@@ -60,13 +60,13 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "ban",
         situation: "three nodes, healthy",
-        words: "resource ban web ha-node-1",
+        command: "resource ban web ha-node-1",
         steps: &[effect("locations = [\"cli-ban-web-on-ha-node-1 web ha-node-1 -INFINITY\"]", WEB_ON_2)],
     },
     Deed {
         name: "clear",
         situation: "plans: constraints of all kinds",
-        words: "constraint remove cli-ban-web-on-ha-node-2 cli-prefer-db",
+        command: "constraint remove cli-ban-web-on-ha-node-2 cli-prefer-db",
         steps: &[
             effect(
                 "locations = [\"cli-prefer-db db-clone ha-node-1 INFINITY Promoted\", \"web-likes-1 web ha-node-1 100\"]",
@@ -78,7 +78,7 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "standby",
         situation: "three nodes, healthy",
-        words: "node standby ha-node-1",
+        command: "node standby ha-node-1",
         steps: &[effect(
             "nodes = { ha-node-1 = \"standby\" }",
             "resources = { \"web/web-fs\" = \"Started ha-node-2\", \"web/web-ip\" = \"Started ha-node-2\", \
@@ -89,7 +89,7 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "standby-of-two",
         situation: "three nodes, healthy",
-        words: "node standby ha-node-2 ha-node-3",
+        command: "node standby ha-node-2 ha-node-3",
         steps: &[
             effect("nodes = { ha-node-2 = \"standby\" }", "resources = { fence-ha-node-1 = \"Started ha-node-3\" }"),
             effect(
@@ -102,7 +102,7 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "online",
         situation: "plans: standby of the second node",
-        words: "node online ha-node-2",
+        command: "node online ha-node-2",
         steps: &[effect(
             "nodes = { ha-node-2 = \"online\" }",
             "resources = { \"store-clone+/store\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\"] }",
@@ -111,7 +111,7 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "fence",
         situation: "three nodes, healthy",
-        words: "fence ha-node-3",
+        command: "fence ha-node-3",
         steps: &[effect(
             "fencing = [\"reboot ha-node-3 success by ha-node-1 at 1800000001\"]\nnodes = { ha-node-3 = \"offline\" }",
             "resources = { \"db-clone+/db\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\", \"Stopped\"], \
@@ -121,7 +121,7 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "confirm",
         situation: "plans: one node of two is lost",
-        words: "stonith confirm ha-node-1",
+        command: "stonith confirm ha-node-1",
         steps: &[effect(
             "nodes = { ha-node-1 = \"offline\" }",
             "resources = { \"web/web-fs\" = \"Started ha-node-2\", \"web/web-ip\" = \"Started ha-node-2\", \
@@ -131,19 +131,19 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "node-maintenance",
         situation: "three nodes, healthy",
-        words: "node maintenance ha-node-2",
+        command: "node maintenance ha-node-2",
         steps: &[effect("nodes = { ha-node-2 = \"maintenance\" }", "")],
     },
     Deed {
         name: "cluster-maintenance",
         situation: "three nodes, healthy",
-        words: "cluster maintenance on",
+        command: "cluster maintenance on",
         steps: &[effect("cluster = { maintenance-mode = \"true\" }", "")],
     },
     Deed {
         name: "unmanage",
         situation: "three nodes, healthy",
-        words: "resource unmanage web",
+        command: "resource unmanage web",
         steps: &[effect(
             "resources = { \"web/web-fs\" = \"Started ha-node-1 unmanaged\", \"web/web-ip\" = \"Started ha-node-1 unmanaged\" }",
             "",
@@ -152,7 +152,7 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "stop",
         situation: "three nodes, healthy",
-        words: "resource stop web",
+        command: "resource stop web",
         steps: &[effect(
             "resources = { \"web/web-fs\" = \"Started ha-node-1 target=Stopped\", \"web/web-ip\" = \"Stopping ha-node-1 target=Stopped\" }",
             "resources = { \"web/web-fs\" = \"Stopped target=Stopped\", \"web/web-ip\" = \"Stopped target=Stopped\" }",
@@ -161,7 +161,7 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "start",
         situation: "plans: disabled resources",
-        words: "resource start web-ip",
+        command: "resource start web-ip",
         steps: &[effect(
             "resources = { \"web/web-ip\" = \"Starting ha-node-1\" }",
             "resources = { \"web/web-ip\" = \"Started ha-node-1\" }",
@@ -170,7 +170,7 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "restart",
         situation: "three nodes, healthy",
-        words: "resource restart web",
+        command: "resource restart web",
         steps: &[
             effect(
                 "resources = { \"web/web-fs\" = \"Started ha-node-1 target=Stopped\", \"web/web-ip\" = \"Stopping ha-node-1 target=Stopped\" }",
@@ -185,7 +185,7 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "demote",
         situation: "two nodes with DRBD 9, healthy",
-        words: "resource demote store-clone",
+        command: "resource demote store-clone",
         steps: &[effect(
             "resources = { \"store-clone+/store\" = [\"Promoted ha-node-1 target=Unpromoted\", \"Unpromoted ha-node-2 target=Unpromoted\"] }",
             "resources = { \"store-clone+/store\" = [\"Unpromoted ha-node-1 target=Unpromoted\", \"Unpromoted ha-node-2 target=Unpromoted\"], \"web/web-fs\" = \"Stopped\", \"web/web-ip\" = \"Stopped\" }",
@@ -194,7 +194,7 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "put-back",
         situation: "plans: a clone with disabled promotion",
-        words: "promote db-clone",
+        command: "promote db-clone",
         steps: &[effect(
             "resources = { \"db-clone+/db\" = [\"Unpromoted ha-node-1\", \"Unpromoted ha-node-2\", \"Unpromoted ha-node-3\"] }",
             "resources = { \"db-clone+/db\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\", \"Unpromoted ha-node-3\"] }",
@@ -203,25 +203,25 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "cleanup",
         situation: "plans: a resource failed at its threshold",
-        words: "resource cleanup web-ip",
+        command: "resource cleanup web-ip",
         steps: &[effect("failures = []\nfail_counts = []", "resources = { \"web/web-ip\" = \"Started ha-node-1\" }")],
     },
     Deed {
         name: "refresh",
         situation: "three nodes, healthy",
-        words: "resource refresh web",
+        command: "resource refresh web",
         steps: &[effect("", "")],
     },
     Deed {
         name: "drbd-connect",
         situation: "one end is StandAlone while the other tries",
-        words: "drbd connect store ha-node-2",
+        command: "drbd connect store ha-node-2",
         steps: &[effect("", "")],
     },
     Deed {
         name: "drbd-resolve",
         situation: "plans: a split brain after which only the first node",
-        words: "drbd resolve store --keep ha-node-1 --no-snapshot",
+        command: "drbd resolve store --keep ha-node-1 --no-snapshot",
         steps: &[
             effect("by = [\"ha-node-1\"]\ndrbd.store = { connection = \"Connecting\" }", ""),
             effect(
@@ -233,7 +233,7 @@ pub(crate) const DEEDS: &[Deed] = &[
     Deed {
         name: "drbd-disconnect",
         situation: "two nodes with DRBD 9, healthy",
-        words: "drbd disconnect store ha-node-2",
+        command: "drbd disconnect store ha-node-2",
         steps: &[effect(
             "by = [\"ha-node-2\"]\ndrbd.store = { connection = \"StandAlone\", peer_disk = \"DUnknown\", peer_role = \"Unknown\", replication = \"Off\" }",
             "",

@@ -72,8 +72,8 @@ pub(crate) fn version(world: &World) -> CibVersion {
 
 /// The expiry time of the temporary constraint, as written in the plan.
 fn until(plan: &Plan) -> String {
-    let words: Vec<String> = plan.steps.iter().map(|step| step.argv.to_string()).collect();
-    let end = words.iter().find_map(|words| words.split("end=\"").nth(1)?.split('"').next());
+    let commands: Vec<String> = plan.steps.iter().map(|step| step.argv.to_string()).collect();
+    let end = commands.iter().find_map(|commands| commands.split("end=\"").nth(1)?.split('"').next());
     end.unwrap_or("never").replace(' ', "_")
 }
 
@@ -97,7 +97,7 @@ struct Run<'a> {
 /// Runs an action with a fault at a step (counted from 0).
 pub(crate) fn drive(deed: &Deed, fault: Fault, at: usize) -> Report {
     let mut world = World::named(deed.situation);
-    let intent = parse(deed.words, world.situation()).unwrap_or_else(|error| panic!("{}: {error}", deed.words));
+    let intent = parse(deed.command, world.situation()).unwrap_or_else(|error| panic!("{}: {error}", deed.command));
     let plan = plan(&intent, world.situation()).unwrap_or_else(|refusal| panic!("{refusal}"));
     let preview = preview(deed, &world);
     let plan = plan.previewed(&preview, world.situation());
@@ -178,8 +178,8 @@ impl Run<'_> {
     }
 
     fn answer(&mut self, tag: RunTag, argv: &Argv) {
-        let words = argv.to_string();
-        if words.starts_with("cibadmin") {
+        let command = argv.to_string();
+        if command.starts_with("cibadmin") {
             let number = self.ran.iter().map(|(number, _)| number + 1).max().unwrap_or(0);
             if self.fault == Fault::ConfigurationMovesBefore && number == self.at {
                 self.world.bump(1);

@@ -58,15 +58,15 @@ pub(crate) enum Fault {
 pub(crate) struct Named {
     pub(crate) fault: Fault,
     pub(crate) once: bool,
-    pub(crate) words: &'static str,
+    pub(crate) description: &'static str,
 }
 
-const fn each(fault: Fault, words: &'static str) -> Named {
-    Named { fault, once: false, words }
+const fn each(fault: Fault, description: &'static str) -> Named {
+    Named { fault, once: false, description }
 }
 
-const fn once(fault: Fault, words: &'static str) -> Named {
-    Named { fault, once: true, words }
+const fn once(fault: Fault, description: &'static str) -> Named {
+    Named { fault, once: true, description }
 }
 
 pub(crate) const FAULTS: &[Named] = &[

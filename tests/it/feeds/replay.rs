@@ -116,33 +116,33 @@ impl Play {
             let role = replica.roles.get(&copy.node).map_or("?", |role| role.word());
             format!("{role} {}", copy.disk.as_ref().map_or("?", |disk| disk.word()))
         });
-        let mut words: Vec<String> = copies.collect();
+        let mut parts: Vec<String> = copies.collect();
         for tie in &replica.ties {
             let [a, b] = [&tie.a_report, &tie.b_report].map(|says| says.as_ref().map_or("?", ConnectionState::word));
-            words.push(if a == b { a.to_owned() } else { format!("{a} {b}") });
+            parts.push(if a == b { a.to_owned() } else { format!("{a} {b}") });
         }
         if let Some(tie) = replica.split() {
-            words.push(if tie.split_reported { "split brain" } else { "split brain?" }.to_owned());
+            parts.push(if tie.split_reported { "split brain" } else { "split brain?" }.to_owned());
         }
         for sync in &volume.syncs {
             let what = if sync.verify { "verify".to_owned() } else { format!("resync to {}", sync.target) };
             let held = if sync.is_held() { " paused" } else { "" };
-            words.push(format!("{what}{held} {} %", sync.done.unwrap() / 100));
+            parts.push(format!("{what}{held} {} %", sync.done.unwrap() / 100));
         }
         if volume.is_new() {
-            words.push("new".to_owned());
-            return words.join(", ");
+            parts.push("new".to_owned());
+            return parts.join(", ");
         }
         if let Some(kib) = volume.out_of_sync_kib.filter(|kib| *kib > 0 && volume.syncs.is_empty()) {
-            words.push(format!("{} differ", size(kib)));
+            parts.push(format!("{} differ", size(kib)));
         }
         let equality = match replica.equality() {
             Equality::Equal => "equal",
             Equality::Until(_) => "no longer equal",
             Equality::NotSeen => "never equal",
         };
-        words.push(equality.to_owned());
-        words.join(", ")
+        parts.push(equality.to_owned());
+        parts.join(", ")
     }
 }
 
@@ -288,8 +288,9 @@ fn the_life_of_a_resource_is_seen_in_both_versions() {
     assert!(apart.until("s30-both", 0).contains(", StandAlone, "), "{}", apart.state());
     assert_eq!(apart.until("streams off", 0), WELL);
     let mut sync = Play::new("drbd-8.4.11", "sc11-initial-sync");
-    for (moment, words) in [("s12-", "resync to node-2 4 %"), ("s14-", "paused"), ("s15-", "paused"), ("s17-", WELL)] {
-        assert!(sync.until(moment, 0).contains(words), "{moment}: {}", sync.state());
+    for (moment, expected) in [("s12-", "resync to node-2 4 %"), ("s14-", "paused"), ("s15-", "paused"), ("s17-", WELL)]
+    {
+        assert!(sync.until(moment, 0).contains(expected), "{moment}: {}", sync.state());
     }
     // The Primary was invalidated.
     let mut again = Play::new("drbd-8.4.11", "sc25-invalidate");

@@ -365,13 +365,13 @@ fn a_changed_password_is_tested_before_it_replaces_the_old_one() {
     };
     assert_eq!(with(true).state(), State::Done);
     let plan = with(false);
-    let words: Vec<_> = plan.steps.iter().filter_map(|step| step.words.strip_prefix("ha-node-1: ")).collect();
+    let steps: Vec<_> = plan.steps.iter().filter_map(|step| step.words.strip_prefix("ha-node-1: ")).collect();
     let (path, test) = ("/etc/hatui/fence-ha-node-2.password", "test the fence device fence-ha-node-2");
     let (cleanup, wait) = ("clean up fence-ha-node-2", "wait until fence-ha-node-2 runs");
     let [new, old, remove] = [format!("write {path}-new"), format!("write {path}"), format!("remove {path}-new")];
     let mark = "/etc/hatui/due-cleanup-fence-ha-node-2";
     let [due, settled] = [format!("write {mark}"), format!("remove {mark}")];
-    assert_eq!(words, [&due, &new, test, &old, &remove, cleanup, wait, &settled]);
+    assert_eq!(steps, [&due, &new, test, &old, &remove, cleanup, wait, &settled]);
     assert!(format!("{:?}", plan.steps[2].job).contains(&format!("password_script=cat {path}-new")));
     let resumed = replanned("", "", |facts| drop(node(facts, 0).files.insert(mark.to_owned(), File::default())));
     assert!(resumed.steps[0].words.ends_with(cleanup), "{resumed:?}");
@@ -390,13 +390,13 @@ fn a_service_that_cannot_start_is_no_success() {
 
 #[test]
 fn nodes_that_do_not_find_each_other_are_told_their_ports() {
-    for (words, port) in [("wait for quorum", "UDP 5405"), ("wait until store is connected", "TCP from 7788")] {
+    for (description, port) in [("wait for quorum", "UDP 5405"), ("wait until store is connected", "TCP from 7788")] {
         let mut plan = replanned("-", "", |_| ());
-        plan.steps.retain(|step| step.words.ends_with(words));
+        plan.steps.retain(|step| step.words.ends_with(description));
         plan.steps.truncate(1);
         plan.steps[0].after.clear();
         let mut apply = Apply::new(Vec::new(), std::sync::Arc::new(move |_| plan.clone()));
-        let [ApplyOrder::Run { tag, .. }] = apply.read(&Facts::default(), START)[..] else { panic!("{words}") };
+        let [ApplyOrder::Run { tag, .. }] = apply.read(&Facts::default(), START)[..] else { panic!("{description}") };
         apply.ended(tag, &Exit::Code(1), "", START);
         assert!(matches!(apply.outcome(), Some(Outcome::Failed(why)) if why.contains(port)), "{:?}", apply.outcome());
     }

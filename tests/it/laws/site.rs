@@ -100,9 +100,9 @@ impl Site {
                 Task::Destroy => Some(destroy(&self.spec, &facts, &[])),
             };
             let plan = first.unwrap_or_else(|| plan_erasing(&self.spec, &facts, &self.allowed));
-            let words: std::collections::BTreeSet<_> = plan.steps.iter().map(|step| &step.words).collect();
+            let descriptions: std::collections::BTreeSet<_> = plan.steps.iter().map(|step| &step.words).collect();
             assert!(
-                plan.is_refused() || words.len() == plan.steps.len(),
+                plan.is_refused() || descriptions.len() == plan.steps.len(),
                 "{}",
                 provision_text(&self.spec, &facts, &plan)
             );

@@ -5,9 +5,9 @@ use hatui::app::{App, Effect, Event, Key, Stage};
 
 use super::real::{answered, app};
 
-fn at_rest(words: &str) -> App {
+fn at_rest(command: &str) -> App {
     let mut app = app("moved-cli-prefer/node-1");
-    let intent: Intent = parse(words, app.situation()).unwrap();
+    let intent: Intent = parse(command, app.situation()).unwrap();
     let effects = app.intend(&intent);
     answered(&mut app, "moved-cli-prefer/node-1", &effects, &[("simulate", "standby"), ("simulate", "nothing-to-do")]);
     app

@@ -43,11 +43,11 @@ fn folder(name: &str) -> PathBuf {
 }
 
 /// The arguments of the program, and the first command for the cluster.
-fn asked(words: &str, situation: Situation<'_>) -> (Vec<String>, Vec<String>) {
-    let intent = parse(words, situation).unwrap_or_else(|error| panic!("{words}: {error}"));
-    let plan = plan(&intent, situation).unwrap_or_else(|refusal| panic!("{words}: {refusal}"));
-    let Request::Copy(items) = &plan.request else { panic!("{words}: no preview on a copy") };
-    (items.iter().flat_map(Item::words).collect(), plan.steps[0].argv.words().to_vec())
+fn asked(line: &str, situation: Situation<'_>) -> (Vec<String>, Vec<String>) {
+    let intent = parse(line, situation).unwrap_or_else(|error| panic!("{line}: {error}"));
+    let plan = plan(&intent, situation).unwrap_or_else(|refusal| panic!("{line}: {refusal}"));
+    let Request::Copy(items) = &plan.request else { panic!("{line}: no preview on a copy") };
+    (items.iter().flat_map(Item::args).collect(), plan.steps[0].argv.as_slice().to_vec())
 }
 
 fn run(folder: &Path, items: &[String]) -> Output {
@@ -64,7 +64,7 @@ fn a_preview_runs_nothing_that_could_reach_a_daemon() {
         executable(&folder.join(tool), STAND_IN);
     }
     let calls = || std::fs::read_to_string(folder.join("calls")).unwrap();
-    for (situation, words) in [
+    for (situation, command) in [
         ("three nodes, healthy", "node standby ha-node-1"),
         ("plans: standby of the second node", "node online ha-node-2"),
         ("three nodes, healthy", "node maintenance ha-node-1"),
@@ -81,20 +81,20 @@ fn a_preview_runs_nothing_that_could_reach_a_daemon() {
         ("plans: constraints of all kinds", "constraint remove cli-prefer-db"),
     ] {
         let world = World::named(situation);
-        let output = run(&folder, &asked(words, world.situation()).0);
+        let output = run(&folder, &asked(command, world.situation()).0);
         let text = String::from_utf8_lossy(&output.stdout);
-        assert!(text.ends_with(" bye why=done\n"), "{words}: {text}{}", String::from_utf8_lossy(&output.stderr));
+        assert!(text.ends_with(" bye why=done\n"), "{command}: {text}{}", String::from_utf8_lossy(&output.stderr));
         let calls = calls();
-        assert!(calls.lines().count() > 2, "{words}: {calls}");
+        assert!(calls.lines().count() > 2, "{command}: {calls}");
         for (at, call) in calls.lines().enumerate() {
             let parts: Vec<&str> = call.splitn(3, '|').collect();
             let allowed = match parts[..] {
                 ["cibadmin", "", "-Q"] => at == 0,
                 ["cibadmin", file, _] => file.contains("/hatui-preview."),
-                ["crm_simulate", "", words] => words.contains("--xml-file") && !words.contains("--live"),
+                ["crm_simulate", "", command] => command.contains("--xml-file") && !command.contains("--live"),
                 _ => false,
             };
-            assert!(allowed, "{words}: {call}");
+            assert!(allowed, "{command}: {call}");
         }
         std::fs::remove_file(folder.join("calls")).unwrap();
     }
@@ -132,7 +132,7 @@ fn a_copy_is_changed_as_the_command_changes_the_cluster() {
         assert!(lines.len() > 10, "{}", String::from_utf8_lossy(&output.stderr));
         lines
     };
-    for words in [
+    for input in [
         "node standby node-2",
         "node maintenance node-2",
         "cluster maintenance on",
@@ -141,14 +141,14 @@ fn a_copy_is_changed_as_the_command_changes_the_cluster() {
         "resource unmanage ms-db",
         "resource ban slow node-1",
     ] {
-        let (items, command) = asked(words, app.situation());
+        let (items, command) = asked(input, app.situation());
         std::fs::copy(&cib, &file).unwrap();
         let changed = Command::new(real(&command[0])).args(&command[1..]).env("CIB_file", &file).output().unwrap();
-        assert!(changed.status.success(), "{words}: {changed:?}");
+        assert!(changed.status.success(), "{input}: {changed:?}");
         let output = run(&folder, &items);
-        assert!(output.status.success(), "{words}: {output:?}");
-        assert_eq!(told(&copy), told(&file), "{words}");
-        assert_ne!(told(&copy), told(&cib), "{words}");
+        assert!(output.status.success(), "{input}: {output:?}");
+        assert_eq!(told(&copy), told(&file), "{input}");
+        assert_ne!(told(&copy), told(&cib), "{input}");
         for left in [&file, &copy] {
             std::fs::remove_file(left).unwrap();
         }

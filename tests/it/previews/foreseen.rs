@@ -12,14 +12,14 @@ use hatui::model::{
 
 use crate::support::world::World;
 
-fn change(words: &str) -> Change {
-    let (words, reason) = match words.split_once(" because ") {
-        Some((words, reason)) => (words, Some(Text::new(reason))),
-        None => (words, None),
+fn change(text: &str) -> Change {
+    let (text, reason) = match text.split_once(" because ") {
+        Some((text, reason)) => (text, Some(Text::new(reason))),
+        None => (text, None),
     };
-    let (words, blocked) = words.strip_suffix(" blocked").map_or((words, false), |words| (words, true));
-    let words: Vec<&str> = words.split(' ').collect();
-    let [kind, resource, nodes @ ..] = words.as_slice() else { panic!("no change: {words:?}") };
+    let (text, blocked) = text.strip_suffix(" blocked").map_or((text, false), |text| (text, true));
+    let text: Vec<&str> = text.split(' ').collect();
+    let [kind, resource, nodes @ ..] = text.as_slice() else { panic!("no change: {text:?}") };
     let kind = match *kind {
         "start" => ChangeKind::Start,
         "stop" => ChangeKind::Stop,

@@ -3,10 +3,10 @@
 use std::path::PathBuf;
 use std::process::{Command, Output};
 
-fn hatui(words: &[&str]) -> Output {
+fn hatui(args: &[&str]) -> Output {
     let home: PathBuf = std::env::temp_dir().join(format!("hatui-plan-{}", std::process::id()));
     Command::new(env!("CARGO_BIN_EXE_hatui"))
-        .args(words)
+        .args(args)
         .env("HOME", &home)
         .env_remove("XDG_STATE_HOME")
         .env_remove("XDG_CONFIG_HOME")
@@ -49,10 +49,10 @@ fn the_dry_run_of_drbdadm_is_in_the_json_too() {
 /// A wrong name means that the caller expects another target.
 #[test]
 fn a_wrong_name_is_always_refused() {
-    let run = |confirm: &[&str], words: &str| {
-        said(&hatui(&[&["run", "--demo", "two-nodes", "--yes"], confirm, &[words]].concat()))
+    let run = |confirm: &[&str], command: &str| {
+        said(&hatui(&[&["run", "--demo", "two-nodes", "--yes"], confirm, &[command]].concat()))
     };
-    for (confirm, words, about) in [
+    for (confirm, command, about) in [
         (&["--confirm", "ha-node-2"][..], "node standby ha-node-1", "the name to confirm is ha-node-1, not ha-node-2"),
         (
             &["--confirm", "ha-node-1"],
@@ -63,8 +63,8 @@ fn a_wrong_name_is_always_refused() {
         (&["--confirm", "ha-node-2"], "node fence ha-node-1", "the name to confirm is ha-node-1, not ha-node-2"),
         (&[], "node fence ha-node-1", "confirm it with the name ha-node-1"),
     ] {
-        let (code, text, error) = run(confirm, words);
-        assert_eq!(code, 64, "{words}: {text}{error}");
-        assert!(error.contains(about), "{words}: {error}");
+        let (code, text, error) = run(confirm, command);
+        assert_eq!(code, 64, "{command}: {text}{error}");
+        assert!(error.contains(about), "{command}: {error}");
     }
 }

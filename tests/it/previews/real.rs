@@ -93,14 +93,14 @@ fn app_at(cluster: &str, now: Stamp) -> App {
 
 fn asked(effects: &[Effect]) -> (RunId, Vec<String>) {
     let asked = effects.iter().find_map(|effect| match effect {
-        Effect::Run { run, job: Job::Preview(words), .. } => Some((*run, words.clone())),
+        Effect::Run { run, job: Job::Preview(args), .. } => Some((*run, args.clone())),
         _ => None,
     });
     asked.unwrap_or_else(|| panic!("the cluster is not asked: {effects:?}"))
 }
 
 /// The output of the preview program for this output of `crm_simulate`.
-fn printed(cluster: &str, words: &[String], simulations: &[(&str, &str)]) -> String {
+fn printed(cluster: &str, args: &[String], simulations: &[(&str, &str)]) -> String {
     let cib = fixture(&format!("pacemaker-2.1.5-namespaces/{cluster}/cibadmin-Q.xml"));
     let head = cib.lines().find(|line| line.starts_with("<cib ")).unwrap().replace('>', "/>");
     let mut out = format!("@hatui {NONCE} hello v=1 node=node-1\n") + &frame("cib rc=0", &head);
@@ -110,16 +110,16 @@ fn printed(cluster: &str, words: &[String], simulations: &[(&str, &str)]) -> Str
         out += &frame("skeleton", &skeleton);
     }
     let mut left = simulations.iter();
-    let (mut number, mut words) = (0, words.iter());
-    while let Some(word) = words.next() {
+    let (mut number, mut args) = (0, args.iter());
+    while let Some(word) = args.next() {
         number += 1;
         let count: usize = match word.as_str() {
             "set" => 4,
             "unset" => 3,
-            _ => words.next().unwrap().parse().unwrap(),
+            _ => args.next().unwrap().parse().unwrap(),
         };
         for _ in 0..count {
-            words.next();
+            args.next();
         }
         if word == "plan" {
             let (how, what) = left.next().unwrap();
@@ -143,15 +143,15 @@ pub(crate) fn answered(app: &mut App, cluster: &str, effects: &[Effect], simulat
 
 #[test]
 fn the_output_of_the_real_scheduler_gives_the_golden_previews() {
-    for (name, cluster, words, simulations) in ROWS {
+    for (name, cluster, command, simulations) in ROWS {
         let mut app = app(cluster);
-        let intent = parse(words, app.situation()).unwrap_or_else(|error| panic!("{words}: {error}"));
+        let intent = parse(command, app.situation()).unwrap_or_else(|error| panic!("{command}: {error}"));
         let effects = app.intend(&intent);
         if let Some(Stage::Refused { refusal, .. }) = app.acts().current().map(|current| &current.stage) {
-            panic!("{words}: {refusal}");
+            panic!("{command}: {refusal}");
         }
         answered(&mut app, cluster, &effects, simulations);
-        let text = format!("> {words}\n\n{}", plan_text(&app, 100, false));
+        let text = format!("> {command}\n\n{}", plan_text(&app, 100, false));
         insta::with_settings!({ snapshot_path => "../../../snapshots/previews", prepend_module_to_snapshot => false, omit_expression => true }, {
             insta::assert_snapshot!(*name, text);
         });
@@ -196,7 +196,7 @@ fn if_the_scheduler_aborts_the_last_stage_is_unknown() {
     let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap();
     let mut app = app_at(cluster, Stamp::from_secs(now.as_secs()));
     let intent = parse("resource move g-web node-3", app.situation()).unwrap();
-    let (_, words) = asked(&app.intend(&intent));
+    let (_, args) = asked(&app.intend(&intent));
     for aborts in [false, true] {
         let folder = std::env::temp_dir().join(format!("hatui-previews-{}", std::process::id()));
         std::fs::create_dir_all(&folder).unwrap();
@@ -204,7 +204,7 @@ fn if_the_scheduler_aborts_the_last_stage_is_unknown() {
         let path = format!("{}:{}:/usr/sbin:/sbin", folder.display(), std::env::var("PATH").unwrap_or_default());
         let output = Command::new("sh")
             .args(["-c", PROGRAM, "hatui-preview", NONCE, "-"])
-            .args(&words)
+            .args(&args)
             .env("PATH", path)
             .env_remove("CIB_file")
             .output()

@@ -92,7 +92,7 @@ fn drbdadm_accepts_the_resource_file() {
         return;
     }
     let folder = Folder::new("drbdadm");
-    for (module, words) in [("8.4.11", "after-resync-target"), ("9.2.18", "node-id 1;")] {
+    for (module, expected) in [("8.4.11", "after-resync-target"), ("9.2.18", "node-id 1;")] {
         let plan = planned(module);
         let text = file(&plan, "/etc/drbd.d/store.res");
         for node in &existing().nodes {
@@ -103,7 +103,7 @@ fn drbdadm_accepts_the_resource_file() {
             drbdadm.env("__DRBD_NODE__", &node.name).env("DRBD_DRIVER_VERSION_OVERRIDE", module);
             let output = drbdadm.output().unwrap();
             let (dump, errors) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
-            assert!(output.status.success() && dump.contains(words), "DRBD {module}: {errors}{dump}");
+            assert!(output.status.success() && dump.contains(expected), "DRBD {module}: {errors}{dump}");
         }
     }
 }

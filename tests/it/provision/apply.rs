@@ -328,7 +328,7 @@ fn progress_has_one_line_per_machine() {
 
 /// A step of each kind.
 fn every_job() -> Plan {
-    let argv = |words: &str| Argv::new("tool").args(words.split(' '));
+    let argv = |args: &str| Argv::new("tool").args(args.split(' '));
     let disk = |signatures: &[&str]| Blank {
         is_kept: false,
         path: "/dev/vdb".to_owned(),
@@ -376,10 +376,10 @@ fn every_job() -> Plan {
         (Phase::Storage, Place::Node(0), "create metadata", Job::Erase(disk(&[]), argv("create-md"))),
     ];
     let names = ["ha-node-1", "ha-node-2"];
-    let step = |(at, (phase, place, words, job)): (usize, (Phase, Place, &str, Job))| Step {
+    let step = |(at, (phase, place, args, job)): (usize, (Phase, Place, &str, Job))| Step {
         phase,
         place,
-        words: if let Place::Node(node) = place { format!("{}: {words}", names[node]) } else { words.to_owned() },
+        words: if let Place::Node(node) = place { format!("{}: {args}", names[node]) } else { args.to_owned() },
         job,
         after: if matches!(at, 3 | 10) { vec![at - 1] } else { Vec::new() },
         lasts: Duration::from_secs(10),

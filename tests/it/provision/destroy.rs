@@ -118,10 +118,10 @@ fn the_service_stops_before_its_machines_are_removed() {
     let mut facts = facts([node(&spec, 0), node(&spec, 1)]);
     facts.hosts = vec![Seen::Read(Box::new(host()))];
     let plan = destroy(&spec, &facts, &[]);
-    let words: Vec<&str> = plan.steps.iter().take(4).map(|step| step.words.as_str()).collect();
+    let steps: Vec<&str> = plan.steps.iter().take(4).map(|step| step.words.as_str()).collect();
     let stopped = ["pacemaker", "corosync"]
         .map(|unit| ["ha-node-1", "ha-node-2"].map(|node| format!("{node}: stop and disable {unit}")));
-    assert_eq!(words, stopped.concat());
+    assert_eq!(steps, stopped.concat());
     assert!(plan.steps.iter().all(|step| step.phase == Phase::Machines));
     assert_eq!(plan.steps[3].after, [0, 1], "Corosync stops when Pacemaker has stopped on both nodes");
 }

@@ -42,14 +42,18 @@ fn finished(host: &mut Host) {
 }
 
 /// The steps of the phase, without those on the nodes if `on_host`.
-fn words(plan: &Plan, on_host: bool) -> Vec<&str> {
+fn descriptions(plan: &Plan, on_host: bool) -> Vec<&str> {
     let steps = plan.steps.iter().filter(|step| step.phase == Phase::Machines);
     steps.filter(|step| !on_host || step.place == Place::Host(0)).map(|step| step.words.as_str()).collect()
 }
 
 fn refusals(spec: &Spec, facts: &Facts) -> String {
     let plan = plan(spec, facts);
-    assert!(words(&plan, false).is_empty(), "a refused machine is not touched: {:?}", words(&plan, false));
+    assert!(
+        descriptions(&plan, false).is_empty(),
+        "a refused machine is not touched: {:?}",
+        descriptions(&plan, false)
+    );
     let refused = plan.checks.into_iter().filter(|check| check.level <= Level::Refused);
     refused.map(|check| format!("{}\n  fix: {}\n", check.what, check.fix)).collect::<Vec<_>>().concat()
 }
@@ -85,7 +89,10 @@ fn disks_are_named_by_their_files() {
 fn machines_start_with_their_host() {
     let starts = |facts: &Facts| {
         let plan = plan(&made(), facts);
-        words(&plan, true).iter().filter(|words| words.ends_with("start it when its host boots")).count()
+        descriptions(&plan, true)
+            .iter()
+            .filter(|description| description.ends_with("start it when its host boots"))
+            .count()
     };
     assert_eq!([starts(&with(|_| {})), starts(&with(finished))], [2, 0]);
 }
@@ -134,7 +141,7 @@ fn an_interrupted_machine_is_continued() {
     // Killed after the description: the host key in it is made again, together with the seed.
     let described = with(|host| drop(host.domains.insert("ha-node-1".to_owned(), domain(false))));
     let (again, all) = (plan(&spec, &described), plan(&spec, &with(|_| {})));
-    assert_eq!(words(&again, true), words(&all, true));
+    assert_eq!(descriptions(&again, true), descriptions(&all, true));
     // Killed before the start: the seed belongs to the description.
     let unstarted = with(|host| {
         finished(host);
@@ -142,7 +149,7 @@ fn an_interrupted_machine_is_continued() {
         host.volumes.insert("ha-node-1-seed.iso".to_owned(), 1 << 18);
     });
     let plan = plan(&spec, &unstarted);
-    assert_eq!(words(&plan, true)[0], "ha-node-1: start the machine");
+    assert_eq!(descriptions(&plan, true)[0], "ha-node-1: start the machine");
     let Job::Run(_, Input::Text(xml)) = &plan.steps.iter().find(|step| step.words.contains("without")).unwrap().job
     else {
         panic!("no description");
@@ -171,7 +178,7 @@ fn removal_leaves_the_data_unless_it_is_named() {
     });
     let text = |data: &[String]| {
         let plan = removal(&spec, &all, data);
-        words(&plan, true).join("\n")
+        descriptions(&plan, true).join("\n")
     };
     assert!(!text(&[]).contains("disk for store"));
     assert!(!text(&["other".to_owned()]).contains("disk for store"));
@@ -183,7 +190,7 @@ fn removal_leaves_the_data_unless_it_is_named() {
 fn seed() -> Vec<u8> {
     let plan = plan(&made(), &with(|_| {}));
     let upload = plan.steps.into_iter().find_map(|step| match step.job {
-        Job::Run(argv, Input::Hidden(content)) if argv.words().contains(&"vol-upload".to_owned()) => Some(content),
+        Job::Run(argv, Input::Hidden(content)) if argv.as_slice().contains(&"vol-upload".to_owned()) => Some(content),
         _ => None,
     });
     upload.unwrap()

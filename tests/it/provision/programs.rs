@@ -13,8 +13,8 @@ use hatui_test_harness::require_command;
 use super::sandbox::{NONCE, Sandbox, sized};
 use crate::support::given::{blank, existing, facts, made};
 
-fn run(words: &[&str]) -> Job {
-    let (program, arguments) = words.split_first().unwrap();
+fn run(args: &[&str]) -> Job {
+    let (program, arguments) = args.split_first().unwrap();
     Job::Run(Argv::new(program).args(arguments.iter().copied()), Input::Empty)
 }
 
@@ -91,10 +91,10 @@ fn a_step_continues_without_its_connection_and_the_next_one_waits() {
 fn only_the_planned_disk_is_written() {
     let Some(sandbox) = Sandbox::start() else { return };
     let Some(path) = sandbox.disk() else { return };
-    let erase = |size, serial: &str, signatures: &[&str], words: &[&str]| {
+    let erase = |size, serial: &str, signatures: &[&str], args: &[&str]| {
         let signatures = signatures.iter().copied().map(str::to_owned).collect();
         let blank = Blank { path: path.clone(), size, serial: serial.to_owned(), signatures, is_kept: false };
-        let Job::Run(argv, _) = run(words) else { unreachable!() };
+        let Job::Run(argv, _) = run(args) else { unreachable!() };
         sandbox.step(&Job::Erase(blank, argv), "")
     };
     let size = 32 << 20;
@@ -272,8 +272,8 @@ fn a_node_reports_its_cluster() {
     assert_eq!(node.files["/etc/drbd.d/store.res"].text.as_deref(), Some("# a resource\n"));
     let replica = &node.drbd.replicas["store"];
     assert!(replica.format == 8 && replica.is_new, "{replica:?}");
-    let words = [&replica.role, &replica.disk, &replica.connection, &replica.filesystem];
-    assert_eq!(words, ["Primary", "UpToDate", "Connected", "ext4"]);
+    let fields = [&replica.role, &replica.disk, &replica.connection, &replica.filesystem];
+    assert_eq!(fields, ["Primary", "UpToDate", "Connected", "ext4"]);
 }
 
 /// What `lsblk` and `wipefs` print on a machine from a cloud image, with more disks.
@@ -411,7 +411,7 @@ fn a_host_reports_the_machines_of_the_cluster() {
     let Some(sandbox) = Sandbox::start() else { return };
     sandbox.script(VIRSH);
     let argv = host_argv(NONCE, &made());
-    let argv = Argv::new("env").arg("HOME=/run/home").args(argv.words().iter().cloned()).with_input(argv.input());
+    let argv = Argv::new("env").arg("HOME=/run/home").args(argv.as_slice().iter().cloned()).with_input(argv.input());
     let read = || {
         let (code, said) = sandbox.run(&argv, b"");
         assert_eq!(code, Some(0), "{said}");
@@ -486,8 +486,8 @@ fn what_is_in_a_report() {
     (spec.volumes[0].service.units, spec.volumes[0].service.packages) =
         (vec!["nginx.service".to_owned()], vec!["nginx".to_owned()]);
     let argv = facts_argv(NONCE, Some(&spec));
-    let words = [NONCE, "ha-node-1,ha-node-2", "192.168.122.230", "nginx.service", "nginx", "fence_ipmilan"];
-    assert!(argv.words().ends_with(&words.map(str::to_owned)));
+    let args = [NONCE, "ha-node-1,ha-node-2", "192.168.122.230", "nginx.service", "nginx", "fence_ipmilan"];
+    assert!(argv.as_slice().ends_with(&args.map(str::to_owned)));
 }
 
 #[test]

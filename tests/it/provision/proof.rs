@@ -155,7 +155,7 @@ fn assert_rules(step: &Step) {
         return;
     }
     let mut command = Command::new("unshare");
-    command.args(["--net", "sh", "-c", "\"$@\" && ip xfrm policy list", "sh"]).args(argv.words());
+    command.args(["--net", "sh", "-c", "\"$@\" && ip xfrm policy list", "sh"]).args(argv.as_slice());
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     child.stdin.take().unwrap().write_all(rules.as_bytes()).unwrap();
     let said = String::from_utf8(child.wait_with_output().unwrap().stdout).unwrap();
@@ -214,7 +214,7 @@ fn records_are_numbered_and_written_to_the_volume_only() {
     let writer = writer_argv("/run/volume");
     // The standard input of the writer stays open for a second.
     let held = Argv::new("sh").args(["-c", "{ cat; sleep 1; } | \"$@\"", "sh"]);
-    let held = held.args(writer.words().iter().cloned()).with_input(writer.input());
+    let held = held.args(writer.as_slice().iter().cloned()).with_input(writer.input());
     let run = || {
         let (code, said) = sandbox.run(&held, b"");
         assert_eq!(code, Some(0), "{said}");

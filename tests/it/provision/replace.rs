@@ -56,8 +56,9 @@ fn a_dead_node_is_replaced_only_if_no_data_can_be_lost() {
     let mut text = String::new();
     let mut add = |name: &str, spec: &Spec, facts: &Facts, node: &str| {
         let plan = replace(spec, facts, node);
-        let words = plan.as_ref().map_or("  the ordinary plan\n".to_owned(), |plan| told(spec, plan, Phase::Machines));
-        let _ = writeln!(text, "{name}\n{words}");
+        let summary =
+            plan.as_ref().map_or("  the ordinary plan\n".to_owned(), |plan| told(spec, plan, Phase::Machines));
+        let _ = writeln!(text, "{name}\n{summary}");
         plan
     };
     assert_eq!(add("new machine", &spec, &lost(&spec, None), "ha-node-1"), None);
@@ -93,8 +94,9 @@ fn a_new_node_has_its_copy_before_pacemaker_starts_and_is_resynced() {
             .to_owned(),
     );
     let steps = plan(&spec, &facts).steps;
-    let place =
-        |words: &str| steps.iter().position(|step| step.words.starts_with(&format!("ha-node-1: {words}"))).unwrap();
+    let place = |description: &str| {
+        steps.iter().position(|step| step.words.starts_with(&format!("ha-node-1: {description}"))).unwrap()
+    };
     assert!(
         ["create DRBD metadata", "start Corosync", "start Pacemaker", "wait for the resync"].map(place).is_sorted()
     );

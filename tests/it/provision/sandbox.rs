@@ -41,7 +41,7 @@ impl Sandbox {
     /// Starts a command with this standard input after its program.
     pub(crate) fn spawn(&self, argv: &Argv, input: &[u8]) -> Child {
         let mut command = Command::new("nsenter");
-        command.args(["--mount", "--target", &self.0.id().to_string()]).args(argv.words());
+        command.args(["--mount", "--target", &self.0.id().to_string()]).args(argv.as_slice());
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.spawn().unwrap();
         // The command may end without reading its input.
@@ -74,7 +74,7 @@ impl Sandbox {
     /// Reads the facts for a cluster file, with a time limit for each tool, in seconds.
     pub(crate) fn facts_within(&self, spec: Option<&Spec>, limit: u64) -> Machine {
         let argv = facts_argv(NONCE, spec);
-        let limited = Argv::new("env").arg(format!("HATUI_LIMIT={limit}")).args(argv.words().iter().cloned());
+        let limited = Argv::new("env").arg(format!("HATUI_LIMIT={limit}")).args(argv.as_slice().iter().cloned());
         let (code, output) = self.run(&limited.with_input(argv.input()), b"");
         assert_eq!(code, Some(0), "{output}");
         read_machine(NONCE, output.as_bytes(), Stamp::from_secs(0), Stamp::from_secs(1)).unwrap()
@@ -107,7 +107,7 @@ impl Drop for Sandbox {
 /// The command of a job whose input has this size.
 pub(crate) fn sized(job: &Job, size: usize) -> Argv {
     let argv = step_argv("a step", job).unwrap();
-    Argv::new("env").arg(format!("HATUI_INPUT={size}")).args(argv.words().iter().cloned()).with_input(argv.input())
+    Argv::new("env").arg(format!("HATUI_INPUT={size}")).args(argv.as_slice().iter().cloned()).with_input(argv.input())
 }
 
 fn skip<T>(what: &str) -> Option<T> {

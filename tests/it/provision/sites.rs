@@ -61,7 +61,7 @@ fn the_real_tools_accept_each_kind_of_cluster() {
                     sandbox.step(job, text)
                 }
                 Job::Run(argv, _) if argv.program() == "cibadmin" => sandbox.run(
-                    &Argv::new("env").arg("CIB_file=/run/cib.xml").args(argv.words().iter().cloned()),
+                    &Argv::new("env").arg("CIB_file=/run/cib.xml").args(argv.as_slice().iter().cloned()),
                     text.as_bytes(),
                 ),
                 _ => continue,
@@ -79,7 +79,7 @@ fn the_real_tools_accept_each_kind_of_cluster() {
             done
             crm_simulate -S -q true $up -x $CIB_file -O /run/after.xml; crm_verify -VV -x /run/after.xml; cat $CIB_file"#
         ));
-        assert!(expected.iter().all(|words| said.contains(words)), "{expected:?}\n{said}");
+        assert!(expected.iter().all(|part| said.contains(part)), "{expected:?}\n{said}");
     }
 }
 
@@ -103,7 +103,9 @@ fn each_node_is_fenced_over_its_own_host_and_without_it() {
     };
     assert!(refusals(planned("")).contains("whose libvirt host has failed"));
     let plan = planned(PDUS);
-    let job = |words: &str| format!("{:?}", plan.steps.iter().find(|step| step.words.starts_with(words)).unwrap().job);
+    let job = |description: &str| {
+        format!("{:?}", plan.steps.iter().find(|step| step.words.starts_with(description)).unwrap().job)
+    };
     assert!(job("root@kvm-2: ha-node-2: define").contains("<name>ha-node-2<"));
     assert!(job("root@kvm-2: allow").contains(r#""my_cluster", "ha-node-2"]"#));
     assert!(job("ha-node-1: test the fence device fence-ha-node-2").contains("ip=192.168.122.2\\n"));
@@ -139,7 +141,7 @@ fn metadata_is_converted_once_and_keeps_its_generation() {
     let Some(sandbox) = Sandbox::start().filter(|_| require_command(&["drbdadm", "--version"])) else { return };
     let Some(disk) = sandbox.disk() else { return };
     let meta =
-        |version: &str, words: &str| sandbox.script(&format!("drbdmeta --force 9 {version} {disk} internal {words}"));
+        |version: &str, args: &str| sandbox.script(&format!("drbdmeta --force 9 {version} {disk} internal {args}"));
     sandbox.script(&format!("mkdir -p /run/lock && mkfs.ext4 -q {disk} 16M"));
     meta("v08", "create-md");
     meta("v08", "set-gi 00000000000ABCD0:0:0:0:1:1");
@@ -166,7 +168,7 @@ fn source_from_git_and_from_a_tarball_is_laid_out_for_dkms() {
          mkdir /usr/src/drbd-9.3 && sha256sum </run/drbd.tgz",
         env!("CARGO_MANIFEST_DIR")
     ));
-    let fetch = |words: [&str; 4]| sandbox.run(&Argv::new("bash").args(["-c", MODULE, "module"]).args(words), b"").1;
+    let fetch = |args: [&str; 4]| sandbox.run(&Argv::new("bash").args(["-c", MODULE, "module"]).args(args), b"").1;
     fetch(["git", "9.1", "/run/drbd-9", "v9"]);
     assert!(fetch(["tarball", "9.2", "/run/drbd.tgz", &"0".repeat(64)]).contains("has another SHA-256 sum"));
     fetch(["tarball", "9.2", "/run/drbd.tgz", &sum[..64]]);

@@ -46,9 +46,9 @@ pub(crate) fn with_files(spec: &Spec, mut machines: [Machine; 2]) -> [Machine; 2
 }
 
 /// Gives a machine a copy, in DRBD's terms: `new` or `data`, its file system, and if it is up its role, disk and connection.
-pub(crate) fn copy(machine: &mut Machine, words: &str) {
+pub(crate) fn copy(machine: &mut Machine, state: &str) {
     let pick =
-        |known: &[&str]| words.split(' ').find(|word| known.contains(word)).map(str::to_owned).unwrap_or_default();
+        |known: &[&str]| state.split(' ').find(|word| known.contains(word)).map(str::to_owned).unwrap_or_default();
     let replica = Replica {
         format: 8,
         peers: 1,
@@ -104,9 +104,9 @@ fn a_run_continues_where_the_last_one_ended() {
     let mut text = String::new();
     for (name, first, second) in COPIES {
         let mut machines = files.clone();
-        for (machine, words) in machines.iter_mut().zip([first, second]) {
-            if !words.is_empty() {
-                copy(machine, words);
+        for (machine, state) in machines.iter_mut().zip([first, second]) {
+            if !state.is_empty() {
+                copy(machine, state);
             }
         }
         let plan = plan(&spec, machines.clone());
@@ -206,6 +206,6 @@ fn a_changed_resource_file_is_written_again_and_applied() {
             "apply the configuration of store",
             "remove /etc/hatui/due-adjust-store"
         ]
-        .map(|words| format!("ha-node-1: {words}"))
+        .map(|description| format!("ha-node-1: {description}"))
     );
 }

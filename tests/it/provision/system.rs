@@ -95,8 +95,8 @@ fn install(machine: &mut Machine, names: &[String]) {
 }
 
 fn run(facts: &mut Facts, at: usize, argv: &Argv, input: &Input) {
-    let words: Vec<&str> = argv.words().iter().map(String::as_str).collect();
-    match (words.as_slice(), input) {
+    let args: Vec<&str> = argv.as_slice().iter().map(String::as_str).collect();
+    match (args.as_slice(), input) {
         (["systemctl", verb, units @ ..], _) => {
             for unit in units {
                 let name = format!("{}.service", unit.trim_end_matches(".service"));
@@ -282,7 +282,7 @@ fn changes_by_others_are_named_and_undone() {
     // A running cluster is not restarted.
     assert!(
         !own(&planned)
-            .any(|step| matches!(&step.job, Job::Run(argv, _) if argv.words().contains(&"restart".to_owned())))
+            .any(|step| matches!(&step.job, Job::Run(argv, _) if argv.as_slice().contains(&"restart".to_owned())))
     );
     finish(&spec, &mut facts);
 }

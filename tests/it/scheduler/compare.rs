@@ -71,9 +71,9 @@ pub(crate) struct Depth {
     pub(crate) transition: bool,
 }
 
-pub(crate) fn compare(cib: &str, words: &[&str], folder: &Path, depth: Depth) -> Outcome {
+pub(crate) fn compare(cib: &str, args: &[&str], folder: &Path, depth: Depth) -> Outcome {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
-    let ours = match simulate(cib, words, true, now) {
+    let ours = match simulate(cib, args, true, now) {
         Ok(simulated) => simulated,
         Err(outside) => return Outcome::Outside(outside.0),
     };
@@ -81,7 +81,7 @@ pub(crate) fn compare(cib: &str, words: &[&str], folder: &Path, depth: Depth) ->
     std::fs::write(&file, cib).unwrap();
     let mut command = Command::new("crm_simulate");
     command.env("CIB_shadow_dir", folder).env("LC_ALL", "C").env("TZ", "UTC");
-    command.args(["--simulate", "--output-as=xml", "--xml-file"]).arg(&file).args(words);
+    command.args(["--simulate", "--output-as=xml", "--xml-file"]).arg(&file).args(args);
     let output = command.output().unwrap();
     let real = String::from_utf8_lossy(&output.stdout).into_owned();
     // The real tool sometimes fails to run its own transition because of an ordering cycle.

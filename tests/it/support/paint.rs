@@ -25,7 +25,7 @@ pub(crate) fn row(buffer: &Buffer, y: u16) -> String {
 }
 
 /// The text of all rows, without trailing spaces.
-pub(crate) fn words(buffer: &Buffer) -> String {
+pub(crate) fn screen_text(buffer: &Buffer) -> String {
     (0..buffer.area.height).map(|y| row(buffer, y).trim_end().to_owned() + "\n").collect()
 }
 
@@ -71,5 +71,5 @@ pub(crate) fn golden(buffer: &Buffer) -> String {
     }
     let mut meanings: Vec<_> = legend.into_iter().map(|(style, letter)| format!("{letter} {style}")).collect();
     meanings.sort();
-    format!("{}---\n{map}---\n. plain\n{}\n", words(buffer), meanings.join("\n"))
+    format!("{}---\n{map}---\n. plain\n{}\n", screen_text(buffer), meanings.join("\n"))
 }

@@ -33,7 +33,7 @@ pub(crate) fn demo(start: &str) -> App {
     let situation = named(start);
     let app = App::new(Source::Simulated("two-nodes".to_owned()), Some("my_cluster"), &[], situation.now);
     let mut app = app.with_cluster(situation.cluster);
-    let offer = |key, words: &str, repairs| FaultOffer { key, words: Text::new(words), repairs };
+    let offer = |key, label: &str, repairs| FaultOffer { key, words: Text::new(label), repairs };
     let offers = vec![
         offer('k', "power off ha-node-1", false),
         offer('l', "cut link 0 of ha-node-2", false),
@@ -71,12 +71,12 @@ pub(crate) fn talkative(mut app: App) -> App {
     let now = app.now();
     let node = NodeKey::new("ha-node-2");
     let ended = |exit, millis| Some((exit, Duration::from_millis(millis)));
-    for (words, ended) in [
+    for (command, ended) in [
         ("sh hatui-watch pacemaker", None),
         ("sh hatui-watch drbd", ended(Exit::Code(20), 5200)),
         ("crm_node -n", ended(Exit::Code(0), 140)),
     ] {
-        let line = CommandLine { node: node.clone(), words: words.into(), ended };
+        let line = CommandLine { node: node.clone(), words: command.into(), ended };
         app.update(Event::Logged(line), now);
     }
     let nonce = "0123456789abcdef".to_owned();

@@ -13,7 +13,7 @@ pub(crate) const NONCE: &str = "0123456789abcdef";
 /// The preview query among the effects: its run id, and the arguments of the program.
 pub(crate) fn run_of(effects: &[Effect]) -> Option<(RunId, Vec<String>)> {
     let mut runs = effects.iter().filter_map(|effect| match effect {
-        Effect::Run { run, job: Job::Preview(words), .. } => Some((*run, words.clone())),
+        Effect::Run { run, job: Job::Preview(args), .. } => Some((*run, args.clone())),
         _ => None,
     });
     let run = runs.next();
@@ -32,9 +32,9 @@ pub(crate) fn answer_with(
     reply: impl Fn(&App, &[String]) -> Vec<u8>,
 ) -> Vec<Vec<String>> {
     let mut asked = Vec::new();
-    while let Some((run, words)) = run_of(&effects) {
-        let stdout = reply(app, &words);
-        asked.push(words);
+    while let Some((run, args)) = run_of(&effects) {
+        let stdout = reply(app, &args);
+        asked.push(args);
         effects = ran(app, run, stdout);
     }
     asked
@@ -51,13 +51,13 @@ pub(crate) fn frame(head: &str, payload: &str) -> String {
 }
 
 /// The output of the program for these arguments.
-pub(crate) fn reply(app: &App, words: &[String]) -> Vec<u8> {
+pub(crate) fn reply(app: &App, args: &[String]) -> Vec<u8> {
     let status = app.live().picture().status.clone().expect("a status");
     let mut out = format!("@hatui {NONCE} hello v=1 node=ha-node-1\n");
     out += &frame("cib rc=0", "<cib admin_epoch=\"0\" epoch=\"12\" num_updates=\"30\"/>");
     out += &frame("skeleton", &skeleton(&status));
     let mut wanted = Wanted::default();
-    let mut rest = words.iter().map(String::as_str).peekable();
+    let mut rest = args.iter().map(String::as_str).peekable();
     while let Some(word) = rest.next() {
         match word {
             "--node-fail" => wanted.lost.push(rest.next().expect("a node").to_owned()),
@@ -67,13 +67,13 @@ pub(crate) fn reply(app: &App, words: &[String]) -> Vec<u8> {
             _ => {}
         }
     }
-    let plans = words.iter().filter(|word| *word == "plan").count();
-    assert_eq!(plans, 1, "{words:?}");
-    if words[0] == "set" {
+    let plans = args.iter().filter(|word| *word == "plan").count();
+    assert_eq!(plans, 1, "{args:?}");
+    if args[0] == "set" {
         out += &frame("tried n=1 rc=0", "");
     }
     out +=
-        &frame(&format!("plan n={} how=simulate rc=0", usize::from(words[0] == "set") + 1), &wanted.simulate(&status));
+        &frame(&format!("plan n={} how=simulate rc=0", usize::from(args[0] == "set") + 1), &wanted.simulate(&status));
     let _ = writeln!(out, "@hatui {NONCE} bye why=done");
     out.into_bytes()
 }

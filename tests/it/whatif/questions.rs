@@ -30,8 +30,8 @@ fn fate<'a>(answer: &'a Answer, id: &str) -> &'a Fate {
     &answer.services.iter().find(|service| service.id.as_str() == id).expect("the service").fate
 }
 
-fn says(answer: &Answer, words: &str) -> bool {
-    answer.reasons.iter().any(|reason| reason.words.contains(words))
+fn says(answer: &Answer, text: &str) -> bool {
+    answer.reasons.iter().any(|reason| reason.words.contains(text))
 }
 
 #[test]
@@ -134,7 +134,7 @@ fn a_resource_that_fails_is_found_by_the_monitor_of_its_role() {
     assert_eq!(questions.len(), 3, "each copy");
     let effects = app.inquire(Asked::Matrix, questions);
     let asked = answer_all(&mut app, effects);
-    let specs: Vec<&str> = asked.iter().filter_map(|words| words.get(3)).map(String::as_str).collect();
+    let specs: Vec<&str> = asked.iter().filter_map(|args| args.get(3)).map(String::as_str).collect();
     assert_eq!(
         specs,
         ["db_monitor_10000@ha-node-1=7", "db_monitor_11000@ha-node-2=7", "db_monitor_11000@ha-node-3=7"],
@@ -232,18 +232,18 @@ fn one_question_is_pending_at_a_time_and_a_cancel_ends_the_list() {
     let questions = whatif::everything(app.situation());
     let of = questions.len();
     let first = app.inquire(Asked::Matrix, questions);
-    let (run, words) = run_of(&first).unwrap();
-    assert_eq!(words, ["plan", "0"]);
+    let (run, args) = run_of(&first).unwrap();
+    assert_eq!(args, ["plan", "0"]);
     // Another query waits for the pending one.
     let reboots = whatif::reboots(app.situation(), None).unwrap();
     assert_eq!(app.inquire(Asked::Reboots, reboots), [], "one at a time");
-    let stdout = super::asked::reply(&app, &words);
+    let stdout = super::asked::reply(&app, &args);
     let next = ran(&mut app, run, stdout);
-    let (run, words) = run_of(&next).unwrap();
+    let (run, args) = run_of(&next).unwrap();
     app.stop_inquiring(Asked::Matrix);
     app.stop_inquiring(Asked::Reboots);
-    assert!(!app.inquiries().is_over(Asked::Matrix) || words == ["plan", "0"]);
-    let stdout = super::asked::reply(&app, &words);
+    assert!(!app.inquiries().is_over(Asked::Matrix) || args == ["plan", "0"]);
+    let stdout = super::asked::reply(&app, &args);
     assert_eq!(ran(&mut app, run, stdout), [], "nothing more");
     let matrix = &app.inquiries().of(Asked::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.is_cancelled());
@@ -254,9 +254,9 @@ fn one_question_is_pending_at_a_time_and_a_cancel_ends_the_list() {
 fn an_answer_to_an_earlier_question_is_ignored() {
     let mut app = named(THREE).app();
     let old = app.inquire(Asked::Matrix, vec![lost(&["ha-node-1"])]);
-    let (run, words) = run_of(&old).unwrap();
+    let (run, args) = run_of(&old).unwrap();
     assert_eq!(app.inquire(Asked::Matrix, vec![lost(&["ha-node-2"])]), []);
-    let stdout = super::asked::reply(&app, &words);
+    let stdout = super::asked::reply(&app, &args);
     let next = ran(&mut app, run, stdout);
     assert_eq!(run_of(&next).unwrap().1, ["plan", "0"], "asked from the start");
 }
@@ -361,9 +361,9 @@ fn safe_to_reboot_or_not_with_every_reason() {
         ("no quorum anywhere", "ha-node-1", Outlook::Down, "no quorum even now"),
     ];
     let mut wrong = Vec::new();
-    for (start, name, outlook, words) in table {
+    for (start, name, outlook, reason) in table {
         let answer = reboot(start, name);
-        if answer.outlook != *outlook || !says(&answer, words) {
+        if answer.outlook != *outlook || !says(&answer, reason) {
             wrong.push(format!("{start}, {name}: {:?}\n  {:#?}", answer.outlook, answer.reasons));
         }
     }

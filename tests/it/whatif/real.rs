@@ -34,16 +34,16 @@ fn stub() -> PathBuf {
     folder
 }
 
-fn run(folder: &Path, words: &[String]) -> Vec<u8> {
+fn run(folder: &Path, args: &[String]) -> Vec<u8> {
     let path = format!("{}:{}:/usr/sbin:/sbin", folder.display(), std::env::var("PATH").unwrap_or_default());
     let output = Command::new("sh")
         .args(["-c", PROGRAM, "hatui-preview", NONCE, "-"])
-        .args(words)
+        .args(args)
         .env("PATH", path)
         .env_remove("CIB_file")
         .output()
         .unwrap();
-    assert!(output.status.success(), "{words:?}: {}", String::from_utf8_lossy(&output.stderr));
+    assert!(output.status.success(), "{args:?}: {}", String::from_utf8_lossy(&output.stderr));
     output.stdout
 }
 
@@ -84,7 +84,7 @@ fn the_real_scheduler_answers_every_question() {
     let questions = whatif::everything(app.situation());
     let of = questions.len();
     let effects = app.inquire(Asked::Matrix, questions);
-    let asked = answer_with(&mut app, effects, |_, words| run(&folder, words));
+    let asked = answer_with(&mut app, effects, |_, args| run(&folder, args));
     assert_eq!(asked.len(), of + 1, "each once, after what it does anyway");
     let matrix = &app.inquiries().of(Asked::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.busy().is_empty(), "{:?}", matrix.busy());
@@ -124,7 +124,7 @@ fn the_real_scheduler_answers_every_question() {
     // A reboot.
     let questions = whatif::reboots(app.situation(), Some(&node("node-1"))).unwrap();
     let effects = app.inquire(Asked::Reboots, questions);
-    let asked = answer_with(&mut app, effects, |_, words| run(&folder, words));
+    let asked = answer_with(&mut app, effects, |_, args| run(&folder, args));
     assert_eq!(asked[1][..5], ["set", "node", "node-1", "standby", "on"]);
     let reboot = app.inquiries().of(Asked::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(reboot.outlook, Outlook::Fine, "{:?}", reboot.reasons);

@@ -17,9 +17,9 @@ fn press(app: &mut App, key: Key) -> Vec<Effect> {
     app.update(Event::Key(key), now)
 }
 
-fn type_words(app: &mut App, words: &str) -> Vec<Effect> {
+fn type_command(app: &mut App, command: &str) -> Vec<Effect> {
     press(app, Key::Char(':'));
-    for c in words.chars() {
+    for c in command.chars() {
         press(app, Key::Char(c));
     }
     press(app, Key::Enter)
@@ -102,7 +102,7 @@ fn leave(status: &mut PacemakerStatus, node: &str) {
 fn one_node_after_the_other_the_dc_last() {
     let mut stage = Stage::new(THREE);
     let before = (**stage.situation.cluster.picture().status.as_ref().unwrap()).clone();
-    let effects = type_words(&mut stage.app, "rolling");
+    let effects = type_command(&mut stage.app, "rolling");
     assert_eq!(*phase(&stage.app), Phase::Checking);
     let asked = answer_all(&mut stage.app, effects);
     assert!(asked[1].contains(&"standby".to_owned()), "{asked:?}");
@@ -114,8 +114,8 @@ fn one_node_after_the_other_the_dc_last() {
         // Enter starts a normal action: plan, preview, confirmation.
         let effects = press(&mut stage.app, Key::Enter);
         assert!(matches!(stage.app.screen().overlays.last(), Some(Overlay::Action { .. })));
-        let (_, words) = run_of(&effects).expect("a preview");
-        assert!(words.contains(&node.to_owned()), "{words:?}");
+        let (_, args) = run_of(&effects).expect("a preview");
+        assert!(args.contains(&node.to_owned()), "{args:?}");
         assert_eq!(*phase(&stage.app), Phase::Leaving);
         // A standby by someone else counts too: the state of the cluster decides.
         stage.tell(|status| standby(status, node, true));
@@ -125,7 +125,7 @@ fn one_node_after_the_other_the_dc_last() {
         press(&mut stage.app, Key::Esc);
         // The page was closed and opened again.
         press(&mut stage.app, Key::Esc);
-        type_words(&mut stage.app, "rolling");
+        type_command(&mut stage.app, "rolling");
         assert_eq!(*phase(&stage.app), Phase::Work);
         // The standby can end only after the node is a member again.
         stage.tell(|status| {
@@ -135,7 +135,7 @@ fn one_node_after_the_other_the_dc_last() {
         });
         press(&mut stage.app, Key::Enter);
         assert_eq!(*phase(&stage.app), Phase::Work);
-        assert!(stage.app.screen().notice.as_ref().is_some_and(|words| words.contains("back in the cluster")));
+        assert!(stage.app.screen().notice.as_ref().is_some_and(|args| args.contains("back in the cluster")));
         stage.tell(|status| {
             status.members.iter_mut().filter(|member| member.name.as_str() == node).for_each(|member| {
                 member.online = Some(true);
@@ -154,7 +154,7 @@ fn one_node_after_the_other_the_dc_last() {
 #[test]
 fn resources_that_stay_on_a_node_are_shown_with_the_reason() {
     let mut stage = Stage::new(THREE);
-    let effects = type_words(&mut stage.app, "rolling");
+    let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     press(&mut stage.app, Key::Enter);
     press(&mut stage.app, Key::Esc);
@@ -170,8 +170,8 @@ fn resources_that_stay_on_a_node_are_shown_with_the_reason() {
         first(status, &|one| one.blocked = Some(true));
     });
     assert_eq!(*phase(&stage.app), Phase::Leaving);
-    let words = shown(&stage.app);
-    assert!(words.contains("still running: blocked"), "{words}");
+    let text = shown(&stage.app);
+    assert!(text.contains("still running: blocked"), "{text}");
     // Unmanaged resources are no reason to wait, and are shown while the operator works there.
     stage.tell(|status| {
         let kept = status.resources.clone();
@@ -187,8 +187,8 @@ fn resources_that_stay_on_a_node_are_shown_with_the_reason() {
         });
     });
     assert_eq!(*phase(&stage.app), Phase::Work);
-    let words = shown(&stage.app);
-    assert!(words.contains("still running: unmanaged"), "{words}");
+    let text = shown(&stage.app);
+    assert!(text.contains("still running: unmanaged"), "{text}");
 }
 
 /// The text of the page.
@@ -201,7 +201,7 @@ fn shown(app: &App) -> String {
 #[test]
 fn an_action_that_is_not_confirmed_leads_back_to_the_check() {
     let mut stage = Stage::new(THREE);
-    let effects = type_words(&mut stage.app, "rolling");
+    let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     press(&mut stage.app, Key::Enter);
     press(&mut stage.app, Key::Esc);
@@ -213,20 +213,20 @@ fn an_action_that_is_not_confirmed_leads_back_to_the_check() {
 #[test]
 fn the_sequence_continues_after_a_standby_by_someone_else() {
     let mut stage = Stage::new(THREE);
-    let effects = type_words(&mut stage.app, "rolling");
+    let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     assert!(matches!(phase(&stage.app), Phase::Ready(_)), "{:?}", phase(&stage.app));
     stage.tell(|status| standby(status, "ha-node-2", true));
     assert_eq!(*phase(&stage.app), Phase::Leaving);
     press(&mut stage.app, Key::Char('n'));
-    let words = stage.app.screen().notice.clone().unwrap_or_default();
-    assert!(words.contains("already in standby"), "a node in standby cannot be skipped: {words}");
+    let notice = stage.app.screen().notice.clone().unwrap_or_default();
+    assert!(notice.contains("already in standby"), "a node in standby cannot be skipped: {notice}");
 }
 
 #[test]
 fn an_unsafe_node_can_be_skipped_or_checked_again() {
     let mut stage = Stage::new("a resync with the time");
-    let effects = type_words(&mut stage.app, "rolling");
+    let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     // ha-node-2 is the target: allowed with a warning. ha-node-1 is the source: not allowed.
     let first = stage.app.rolling().unwrap().node().unwrap().clone();
@@ -247,7 +247,7 @@ fn an_unsafe_node_can_be_skipped_or_checked_again() {
 #[test]
 fn after_a_cancel_a_node_in_standby_is_shown_and_can_be_brought_online() {
     let mut stage = Stage::new(THREE);
-    let effects = type_words(&mut stage.app, "rolling");
+    let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     press(&mut stage.app, Key::Enter);
     stage.tell(|status| standby(status, "ha-node-2", true));
@@ -266,13 +266,13 @@ fn after_a_cancel_a_node_in_standby_is_shown_and_can_be_brought_online() {
 #[test]
 fn quitting_asks_again_while_a_node_is_in_standby() {
     let mut stage = Stage::new(THREE);
-    let effects = type_words(&mut stage.app, "rolling");
+    let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     stage.tell(|status| standby(status, "ha-node-2", true));
     press(&mut stage.app, Key::Esc);
     let effects = press(&mut stage.app, Key::Char('q'));
-    let words = stage.app.screen().notice.clone().unwrap_or_default();
-    assert!(!effects.contains(&Effect::Quit) && words.contains("ha-node-2 stays in standby"), "{effects:?}, {words}");
+    let notice = stage.app.screen().notice.clone().unwrap_or_default();
+    assert!(!effects.contains(&Effect::Quit) && notice.contains("ha-node-2 stays in standby"), "{effects:?}, {notice}");
     assert!(press(&mut stage.app, Key::Char('q')).contains(&Effect::Quit));
 }
 
@@ -290,7 +290,7 @@ fn the_matrix_is_asked_again_after_a_change_of_the_cluster() {
 #[test]
 fn a_node_counts_as_healthy_only_with_up_to_date_copies() {
     let mut stage = Stage::new("two nodes with DRBD 9, healthy");
-    let effects = type_words(&mut stage.app, "rolling");
+    let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     press(&mut stage.app, Key::Enter);
     stage.tell(|status| standby(status, "ha-node-2", true));
@@ -302,7 +302,7 @@ fn a_node_counts_as_healthy_only_with_up_to_date_copies() {
     stage.situation = resync;
     stage.hear([Seen::Pacemaker(status)]);
     let Phase::Settling(missing) = phase(&stage.app) else { panic!("{:?}", phase(&stage.app)) };
-    assert!(missing.iter().any(|words| words.contains("store: disk Inconsistent")), "{missing:?}");
+    assert!(missing.iter().any(|reason| reason.contains("store: disk Inconsistent")), "{missing:?}");
     stage.situation = named("two nodes with DRBD 9, healthy");
     let status = stage.situation.cluster.picture().status.clone().unwrap();
     stage.hear([Seen::Pacemaker(status)]);

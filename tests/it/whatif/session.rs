@@ -56,11 +56,11 @@ async fn marks_are_removed_when_the_action_starts() {
     assert_eq!(marked(&session), 0);
 }
 
-fn what_if(words: &[&str]) -> (Option<i32>, String, String) {
+fn what_if(args: &[&str]) -> (Option<i32>, String, String) {
     let home = std::env::temp_dir();
     let output = Command::new(env!("CARGO_BIN_EXE_hatui"))
         .arg("what-if")
-        .args(words)
+        .args(args)
         .env("HOME", &home)
         .env("LC_ALL", "C.UTF-8")
         .env_remove("HATUI_CONFIG")
@@ -85,10 +85,10 @@ fn the_program_answers_with_an_exit_code() {
         (&["link-down", "x", "--demo", "two-nodes"], 64, "link-down NUMBER"),
         (&["resource-fail", "web", "ha-node-2", "--demo", "two-nodes"], 64, "web does not run on ha-node-2"),
     ];
-    for (words, code, told) in table {
-        let (exit, out, err) = what_if(words);
-        assert_eq!(exit, Some(*code), "{words:?}\n{out}{err}");
-        assert!(out.contains(told) || err.contains(told), "{words:?}\n{out}{err}");
+    for (args, code, told) in table {
+        let (exit, out, err) = what_if(args);
+        assert_eq!(exit, Some(*code), "{args:?}\n{out}{err}");
+        assert!(out.contains(told) || err.contains(told), "{args:?}\n{out}{err}");
     }
     let (_, out, err) = what_if(&["reboot", "--json", "--demo", "two-nodes"]);
     let told: serde_json::Value = serde_json::from_str(&out).unwrap();

@@ -73,8 +73,8 @@ fn the_matrix_while_it_is_asked_and_cancelled() {
     let mut app = sized(THREE, size);
     let mut effects = press(&mut app, Key::Char('W'));
     for _ in 0..5 {
-        let (run, words) = run_of(&effects).unwrap();
-        let stdout = reply(&app, &words);
+        let (run, args) = run_of(&effects).unwrap();
+        let stdout = reply(&app, &args);
         effects = super::asked::ran(&mut app, run, stdout);
     }
     golden!("what-if-asking", app, DARK, size);
@@ -117,7 +117,7 @@ fn every_width_fits() {
     for width in 1..160 {
         for overlay in [Overlay::Matrix { chosen: 1, scroll: 0 }, Overlay::Answer { row: 3, scroll: 0 }] {
             for line in page(&app, &overlay, width).unwrap().lines {
-                assert!(line.columns() <= width, "{width}: {:?}", line.words());
+                assert!(line.columns() <= width, "{width}: {:?}", line.text());
             }
         }
     }
@@ -135,9 +135,9 @@ fn safe_to_reboot() {
 #[test]
 fn a_reboot_that_moves_a_service_tells_its_downtime() {
     let mut app = asked(THREE, 'b', (80, 24));
-    let says = |app: &App, words: &str| {
+    let says = |app: &App, expected: &str| {
         let text = what_if_text(app, Asked::Reboots, 100, true);
-        assert!(text.contains(words), "{words} is not in\n{text}");
+        assert!(text.contains(expected), "{expected} is not in\n{text}");
     };
     says(&app, "ha-node-1: yes; web down during the move; db-clone down during the move");
     says(&app, "ha-node-2: yes\n");

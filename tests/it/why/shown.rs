@@ -21,15 +21,13 @@ fn frame(head: &str, payload: &str) -> String {
 
 /// The two queries on the node: the preview program and `crm_resource --why`.
 fn runs(effects: &[Effect]) -> (RunId, RunId) {
-    let [
-        Effect::Run { run: preview, job: Job::Preview(words), .. },
-        Effect::Run { run: tool, job: Job::Ask(argv), .. },
-    ] = effects
+    let [Effect::Run { run: preview, job: Job::Preview(args), .. }, Effect::Run { run: tool, job: Job::Ask(argv), .. }] =
+        effects
     else {
         panic!("{effects:?}");
     };
-    assert_eq!(words[..], ["plan", "1", "--show-scores"]);
-    assert!(argv.words().contains(&"--why".to_owned()), "{argv}");
+    assert_eq!(args[..], ["plan", "1", "--show-scores"]);
+    assert!(argv.as_slice().contains(&"--why".to_owned()), "{argv}");
     (*preview, *tool)
 }
 
@@ -58,7 +56,7 @@ fn press(app: &mut App, keys: &str) -> Vec<Effect> {
 fn shown(app: &App) -> String {
     let overlay = app.screen().overlays.last().expect("a page");
     let lines = page(app, overlay, 100).expect("a page").lines;
-    lines.iter().map(|line| line.words() + "\n").collect()
+    lines.iter().map(|line| line.text() + "\n").collect()
 }
 
 #[test]
@@ -78,8 +76,8 @@ fn the_palette_asks_and_the_page_shows_the_answer() {
     ended(&mut app, preview, frames.concat());
     ended(&mut app, tool, SETTINGS.to_owned());
     let text = shown(&app);
-    for words in ["ha-node-1  Started", "could run here", "ha-node-1 is preferred: score 100", "web is unmanaged"] {
-        assert!(text.contains(words), "{words} is not in\n{text}");
+    for expected in ["ha-node-1  Started", "could run here", "ha-node-1 is preferred: score 100", "web is unmanaged"] {
+        assert!(text.contains(expected), "{expected} is not in\n{text}");
     }
     assert!(!text.contains("refreshing") && !text.contains("no scores"), "{text}");
     // `r` refreshes the page; a second `r` starts no further query.

@@ -137,14 +137,14 @@ impl World {
         let seen = Situation { cluster: &situation.cluster, now: situation.now };
         let why = explain(seen, &ResourceId::new(resource), &self.previewed).unwrap();
         let place = why.nodes.iter().find(|place| place.node.as_str() == node).unwrap();
-        let mut words: Vec<String> = why.fencing.iter().map(|node| format!("waits for fencing of {node}")).collect();
-        words.push(place.standing.word().to_owned());
-        words.extend(place.reasons.iter().map(Reason::words));
+        let mut lines: Vec<String> = why.fencing.iter().map(|node| format!("waits for fencing of {node}")).collect();
+        lines.push(place.standing.word().to_owned());
+        lines.extend(place.reasons.iter().map(Reason::description));
         if !place.unpromoted.is_empty() {
-            words.push("unpromoted".to_owned());
-            words.extend(place.unpromoted.iter().map(Reason::words));
+            lines.push("unpromoted".to_owned());
+            lines.extend(place.unpromoted.iter().map(Reason::description));
         }
-        words
+        lines
     }
 }
 

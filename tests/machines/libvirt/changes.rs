@@ -121,7 +121,7 @@ fn adopt(host: &Host) {
     eprintln!("{text}");
     let critical: Vec<_> = text.lines().filter(|line| line.starts_with("critical: ")).collect();
     let expected = ["no DRBD fencing", "no order", "without two_node"];
-    assert!(critical.len() == 3 && critical.iter().zip(expected).all(|(line, words)| line.contains(words)));
+    assert!(critical.len() == 3 && critical.iter().zip(expected).all(|(line, part)| line.contains(part)));
     let fix =
         text.lines().find_map(|line| line.strip_prefix("  fix: ").filter(|fix| fix.contains("rsc_order"))).unwrap();
     host.on(0, &format!("{fix} && crm_resource -r store-ip -p ip -v 192.168.122.240 && crm_resource -r store-ip --meta -p target-role -v Stopped"));

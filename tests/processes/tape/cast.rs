@@ -28,7 +28,7 @@ pub(crate) fn film(
     bytes: &[u8],
 ) -> String {
     let mut film = format!("{}\n", header(size));
-    let (mut told, mut words) = (0, String::new());
+    let (mut told, mut output) = (0, String::new());
     for (place, (at, length)) in arrivals.iter().enumerate() {
         let time = film_time(*at, start, cuts);
         let rest = bytes.get(told..*length).unwrap_or_default();
@@ -37,14 +37,14 @@ pub(crate) fn film(
             Err(error) if error.error_len().is_none() => error.valid_up_to(),
             _ => rest.len(),
         };
-        words += &String::from_utf8_lossy(&rest[..whole]);
+        output += &String::from_utf8_lossy(&rest[..whole]);
         told += whole;
         let next = arrivals.get(place + 1).map(|(at, _)| film_time(*at, start, cuts));
-        if words.is_empty() || next.is_some_and(|next| next - time < 1e-6) {
+        if output.is_empty() || next.is_some_and(|next| next - time < 1e-6) {
             continue;
         }
-        let _ = writeln!(film, "{}", json!([(time * 1e6).round() / 1e6, "o", words]));
-        words.clear();
+        let _ = writeln!(film, "{}", json!([(time * 1e6).round() / 1e6, "o", output]));
+        output.clear();
     }
     film
 }

@@ -12,18 +12,18 @@ use super::settings::{self, Setting};
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Fault {
     place: Place,
-    words: String,
+    message: String,
 }
 
 impl Fault {
-    pub(crate) fn at(place: Place, words: String) -> Self {
-        Self { place, words }
+    pub(crate) fn at(place: Place, message: String) -> Self {
+        Self { place, message }
     }
 }
 
 impl fmt::Display for Fault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}:{}: {}", self.place.line, self.place.column, self.words)
+        write!(f, "{}:{}: {}", self.place.line, self.place.column, self.message)
     }
 }
 
@@ -182,9 +182,9 @@ impl Parser {
         found
     }
 
-    pub(super) fn word(&mut self, words: &[&str]) -> Option<String> {
+    pub(super) fn word(&mut self, choices: &[&str]) -> Option<String> {
         let found = self.peek().filter(|token| matches!(token.kind, Kind::Keyword | Kind::Text));
-        let found = found.filter(|token| words.contains(&token.text.as_str())).map(|token| token.text.clone())?;
+        let found = found.filter(|token| choices.contains(&token.text.as_str())).map(|token| token.text.clone())?;
         self.next();
         Some(found)
     }
@@ -223,8 +223,8 @@ impl Parser {
 
     pub(super) fn pattern(&mut self) -> Result<Pattern, Fault> {
         let token = self.kind(&Kind::Pattern, "expected a /pattern/")?;
-        let words = |error: regex::Error| Fault::at(token.place, format!("/{}/: {error}", token.text));
-        Regex::new(&token.text).map(Pattern).map_err(words)
+        let to_fault = |error: regex::Error| Fault::at(token.place, format!("/{}/: {error}", token.text));
+        Regex::new(&token.text).map(Pattern).map_err(to_fault)
     }
 
     fn pause(&mut self) -> Result<Option<Duration>, Fault> {
@@ -245,8 +245,8 @@ impl Parser {
         if endings.iter().any(|ending| token.text.ends_with(ending)) {
             return Ok(token.text);
         }
-        let words = format!("{command}: expected a path that ends in {}, not {:?}", endings.join(" or "), token.text);
-        Err(Fault::at(token.place, words))
+        let message = format!("{command}: expected a path that ends in {}, not {:?}", endings.join(" or "), token.text);
+        Err(Fault::at(token.place, message))
     }
 
     fn press(&mut self, key: Key) -> Result<Command, Fault> {
@@ -366,8 +366,8 @@ impl Parser {
 fn size(comment: &Token) -> Result<Option<(u16, u16)>, Fault> {
     let Some(told) = comment.text.trim().strip_prefix("hatui-player:") else { return Ok(None) };
     let fault = || Fault::at(comment.place, format!("expected cols=… rows=… (20 to 500, 5 to 200), not {told:?}"));
-    let words: Vec<&str> = told.split_whitespace().collect();
-    let [columns, rows] = words[..] else { return Err(fault()) };
+    let fields: Vec<&str> = told.split_whitespace().collect();
+    let [columns, rows] = fields[..] else { return Err(fault()) };
     let columns = columns.strip_prefix("cols=").and_then(|number| number.parse().ok());
     let rows = rows.strip_prefix("rows=").and_then(|number| number.parse().ok());
     match (columns, rows) {
@@ -400,8 +400,8 @@ pub(crate) fn read(tape: &str) -> Result<Tape, Fault> {
     let mut parser = Parser { rest: rest.into(), place: Place { line: 1, column: 1 } };
     while let Some(first) = parser.next() {
         let command = parser.command(&first)?;
-        if let Some(words) = misplaced(&command).filter(|_| playing) {
-            return Err(Fault::at(first.place, words.to_owned()));
+        if let Some(message) = misplaced(&command).filter(|_| playing) {
+            return Err(Fault::at(first.place, message.to_owned()));
         }
         playing |= !matches!(command, Command::Set(_) | Command::Output(_) | Command::Require(_));
         steps.push(Step { place: first.place, command });

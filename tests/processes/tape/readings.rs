@@ -26,7 +26,7 @@ const fn ms(count: u64) -> Duration {
 
 #[test]
 fn type_joins_strings_and_takes_a_pause() {
-    let typed = |pause, words: &str| Command::Type { pause, text: text(words) };
+    let typed = |pause, string: &str| Command::Type { pause, text: text(string) };
     assert_eq!(commands("Type \"a b\""), [typed(None, "a b")]);
     assert_eq!(commands("Type@10ms one 'two'\n`three`"), [typed(Some(ms(10)), "one two three")]);
     assert_eq!(commands("Type@.5 ''"), [typed(Some(ms(500)), "")]);
@@ -61,7 +61,7 @@ fn keys_take_a_pause_and_a_count() {
 #[test]
 fn keys_take_modifiers() {
     let ctrl = |alt, shift, key| Command::Ctrl { alt, shift, key };
-    let held = |words: &str| Held::Text(text(words));
+    let held = |string: &str| Held::Text(text(string));
     assert_eq!(commands("Ctrl+C"), [ctrl(false, false, held("C"))]);
     assert_eq!(commands("Ctrl+\"s\" Ctrl+["), [ctrl(false, false, held("s")), ctrl(false, false, held("["))]);
     assert_eq!(commands("Ctrl+Alt+Shift+Left"), [ctrl(true, true, Held::Key(Key::Left))]);
@@ -197,9 +197,10 @@ fn errors_have_a_place() {
 
 /// Words of tapes, and others, in any order.
 fn scraps() -> impl Strategy<Value = String> {
-    let words = "Type|Sleep|Wait|Set|Ctrl|Alt|Shift|Enter|Env|Output|Screenshot|Theme|TypingSpeed|LoopOffset|\\+|@|\
+    let tokens = "Type|Sleep|Wait|Set|Ctrl|Alt|Shift|Enter|Env|Output|Screenshot|Theme|TypingSpeed|LoopOffset|\\+|@|\
         [0-9.]{1,9}|ms|s|m|%|/[a-z(\\[\\\\]{0,4}/?|\"[ -~]{0,5}\"?|\\{.{0,5}\\}?|#.{0,9}|# hatui-player: cols=[0-9]{1,7} rows=9|\\n";
-    proptest::collection::vec(proptest::string::string_regex(words).unwrap(), 0..30).prop_map(|words| words.join(" "))
+    proptest::collection::vec(proptest::string::string_regex(tokens).unwrap(), 0..30)
+        .prop_map(|tokens| tokens.join(" "))
 }
 
 proptest! {

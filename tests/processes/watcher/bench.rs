@@ -156,7 +156,7 @@ impl Node {
     pub(crate) fn wakers_files(&self) -> Vec<PathBuf> {
         let calls = fs::read_to_string(self.dir.join("calls")).unwrap();
         let wakers = calls.lines().filter_map(|line| line.strip_prefix("begin crm_mon -d_"));
-        wakers.map(|words| words.split('_').find_map(|word| word.strip_prefix("--pid-file=")).unwrap().into()).collect()
+        wakers.map(|args| args.split('_').find_map(|word| word.strip_prefix("--pid-file=")).unwrap().into()).collect()
     }
 
     /// Makes `crm_mon` or `corosync-quorumtool -m` print, which wake the watcher.
@@ -184,7 +184,7 @@ impl Node {
     }
 
     /// Starts a feed with these arguments, as hatui does: the program comes first on its standard input.
-    pub(crate) fn start(&self, feed: &str, words: [&str; 5]) -> Child {
+    pub(crate) fn start(&self, feed: &str, args: [&str; 5]) -> Child {
         let mut command = Command::new("env");
         command.arg("-i").arg("LC_ALL=C").arg("TZ=UTC");
         command.arg(format!("PATH={}", self.dir.join("bin").display()));
@@ -194,7 +194,7 @@ impl Node {
         let dir = self.dir.display();
         let script = script(feed).replace("/proc/drbd", &format!("{dir}/proc-drbd"));
         let script = script.replace("in /dev/shm /tmp ", &format!("in {dir}/none {dir}/shm "));
-        command.arg("hatui-watch").args(words).arg(script.len().to_string());
+        command.arg("hatui-watch").args(args).arg(script.len().to_string());
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
         let mut child = command.spawn().unwrap();
         child.stdin.as_mut().unwrap().write_all(format!("{START}{script}").as_bytes()).unwrap();

@@ -35,11 +35,11 @@ pub(super) fn write(context: &Context<'_>, at: usize, sheet: &mut Sheet) {
     let from = at.saturating_sub(AROUND);
     for near in (from..=at.saturating_add(AROUND)).rev() {
         let Some(other) = log.get(near) else { continue };
-        let words = format!("{} {}", other.subject, other.words);
+        let text = format!("{} {}", other.subject, other.words);
         let tone = if near == at { Tone::Accent } else { severity_tone(other.severity) };
         let mark = if near == at { "  > " } else { "    " };
         let start =
             Line::of(Tone::Dim, format!("{mark}{} ", clock::moment(other.at, context.now, context.utc_offset_s)));
-        sheet.hung(start, Line::of(tone, words).and(Tone::Dim, format!(" ({})", context.called(&other.source))));
+        sheet.hung(start, Line::of(tone, text).and(Tone::Dim, format!(" ({})", context.called(&other.source))));
     }
 }

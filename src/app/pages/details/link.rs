@@ -61,26 +61,26 @@ fn measured(context: &Context<'_>, number: u32, here: &NodeName, there: &NodeNam
         return;
     };
     let of = |micros: Option<u32>| micros.map_or_else(|| "unknown".to_owned(), latency);
-    let words = format!(
+    let text = format!(
         "average {}, maximum {}, {} samples, down {} since Corosync started",
         of(told.average_us),
         of(told.max_us),
         known(told.samples),
         told.down_count.map_or_else(|| "unknown times".to_owned(), |times| count(times as usize, "time")),
     );
-    sheet.item(2, start.then(words));
+    sheet.item(2, start.then(text));
 }
 
 /// The range of the averages since hatui started.
 fn trail(trail: &[u32], sheet: &mut Sheet) {
     let (Some(least), Some(most)) = (trail.iter().min(), trail.iter().max()) else { return };
-    let words = format!(
+    let text = format!(
         "{} since hatui started, from {} to {}",
         count(trail.len(), "average"),
         latency(*least),
         latency(*most)
     );
-    sheet.item(2, Line::of(Tone::Dim, words));
+    sheet.item(2, Line::of(Tone::Dim, text));
 }
 
 /// Addresses and MTU, from `corosync-cfgtool -n`.
@@ -92,13 +92,13 @@ fn others(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeName, sheet:
     };
     sheet.heading("Path:");
     for (here, there) in [(a, b), (b, a)] {
-        let words = match reached(here, there) {
+        let text = match reached(here, there) {
             Some(link) => {
                 let mtu = link.mtu.map_or_else(|| "unknown".to_owned(), |mtu| format!("{mtu} bytes"));
                 format!("from {} to {}, MTU {mtu}", known(link.from), known(link.to))
             }
             None => "unknown".to_owned(),
         };
-        sheet.item(2, Line::of(Tone::Accent, here.to_string()).then(format!(": {words}")));
+        sheet.item(2, Line::of(Tone::Accent, here.to_string()).then(format!(": {text}")));
     }
 }

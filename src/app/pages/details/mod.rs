@@ -72,7 +72,7 @@ fn reported_by_nodes(context: &Context<'_>, keys: &[FactKey], sheet: &mut Sheet)
             let view = context.cluster.views().get(key);
             let (age_tone, age) = view
                 .map_or((Tone::Dim, "no data yet".to_owned()), |view| say::feed_age(view, row.key.feed(), context.now));
-            let (tone, words) = match cell {
+            let (tone, text) = match cell {
                 None => (Tone::Dim, "not reported".to_owned()),
                 Some(fact) if *fresh > Freshness::Late => (Tone::Dim, fact.to_string()),
                 Some(fact) if row.differs => (Tone::Differs, fact.to_string()),
@@ -81,7 +81,7 @@ fn reported_by_nodes(context: &Context<'_>, keys: &[FactKey], sheet: &mut Sheet)
             let age_tone = if age_tone == Tone::Good { Tone::Dim } else { age_tone };
             lines.push(vec![
                 (Tone::Accent, format!("{} reports:", context.called(key))),
-                (tone, words),
+                (tone, text),
                 (age_tone, age),
             ]);
         }
@@ -117,8 +117,8 @@ fn finding_line(context: &Context<'_>, finding: &Finding) -> Line {
 
 /// A line for each flag that has the given value.
 fn flags<const N: usize>(flags: [(Option<bool>, bool, &str); N], sheet: &mut Sheet) {
-    for (_, _, words) in flags.into_iter().filter(|(flag, value, _)| *flag == Some(*value)) {
-        sheet.item(2, Line::of(Tone::Warn, words));
+    for (_, _, label) in flags.into_iter().filter(|(flag, value, _)| *flag == Some(*value)) {
+        sheet.item(2, Line::of(Tone::Warn, label));
     }
 }
 

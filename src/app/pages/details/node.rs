@@ -61,8 +61,8 @@ fn state(context: &Context<'_>, row: &NodeRow, sheet: &mut Sheet) {
             sheet.item(2, Line::plain(format!("node health {}", format!("{health:?}").to_lowercase())));
         }
     }
-    let (tone, words, help) = say::sight(&row.sight, context.now, context.utc_offset_s);
-    sheet.field("connection", Line::of(tone, words));
+    let (tone, text, help) = say::sight(&row.sight, context.now, context.utc_offset_s);
+    sheet.field("connection", Line::of(tone, text));
     if let Some(help) = help {
         sheet.field("fix", Line::of(Tone::Accent, help));
     }
@@ -93,30 +93,30 @@ fn identity(row: &NodeRow, view: Option<&View>, sheet: &mut Sheet) {
         sheet.field("feature set", Line::plain(known(member.feature_set.as_ref())));
     }
     let versions = view.map(|view| view.versions.as_slice()).unwrap_or_default();
-    let words = units::joined(versions.iter().map(|(tool, version)| format!("{tool} {version}")), ", ");
-    sheet.field("versions", Line::plain(if words.is_empty() { "unknown".to_owned() } else { words }));
+    let text = units::joined(versions.iter().map(|(tool, version)| format!("{tool} {version}")), ", ");
+    sheet.field("versions", Line::plain(if text.is_empty() { "unknown".to_owned() } else { text }));
 }
 
 fn feeds(context: &Context<'_>, view: &View, sheet: &mut Sheet) {
     sheet.heading("Data from this node:");
     let rows = Feed::ALL.map(|feed| {
-        let (tone, words) = say::feed_age(view, feed, context.now);
+        let (tone, age) = say::feed_age(view, feed, context.now);
         let how = match view.drbd_mode.filter(|_| feed == Feed::Drbd) {
             Some(DrbdMode::Events) => ", live events",
             Some(DrbdMode::Polled) => ", polled: this DRBD version has no live events",
             Some(DrbdMode::Absent) => ", no DRBD",
             None => "",
         };
-        vec![(Tone::Plain, feed.word().to_owned()), (tone, format!("{words}{how}"))]
+        vec![(Tone::Plain, feed.word().to_owned()), (tone, format!("{age}{how}"))]
     });
     sheet.table(2, rows.into());
     for (feed, said) in &view.ended {
-        let words = format!("{feed} not running: {}, {}", said.value, context.since(said.since));
-        sheet.item(2, Line::of(Tone::Bad, words));
+        let age = format!("{feed} not running: {}, {}", said.value, context.since(said.since));
+        sheet.item(2, Line::of(Tone::Bad, age));
     }
     for ((_, tool), said) in &view.failing {
-        let words = format!("{tool} {}: ", said.value.kind.word());
-        let line = Line::of(Tone::Bad, words)
+        let age = format!("{tool} {}: ", said.value.kind.word());
+        let line = Line::of(Tone::Bad, age)
             .then(format!("{},", said.value.cause))
             .and(Tone::Dim, format!(" {}", context.since(said.since)));
         sheet.item(2, line);
@@ -125,12 +125,12 @@ fn feeds(context: &Context<'_>, view: &View, sheet: &mut Sheet) {
         }
     }
     if let Some(Err(trouble)) = view.pacemaker.as_ref().map(|said| said.value.as_ref()) {
-        let words = format!("no Pacemaker status: {}", trouble.cause);
-        sheet.item(2, Line::of(Tone::Bad, words));
+        let age = format!("no Pacemaker status: {}", trouble.cause);
+        sheet.item(2, Line::of(Tone::Bad, age));
     }
     for (feed, said) in &view.unreadable {
-        let words = format!("invalid data from {feed}: {}, {}", said.value, context.since(said.since));
-        sheet.item(2, Line::of(Tone::Warn, words));
+        let age = format!("invalid data from {feed}: {}, {}", said.value, context.since(said.since));
+        sheet.item(2, Line::of(Tone::Warn, age));
     }
 }
 
@@ -171,8 +171,8 @@ fn fencing(status: &PacemakerStatus, name: &NodeName, sheet: &mut Sheet) {
     }
     sheet.heading("Fencing history, newest first:");
     for event in events {
-        let (tone, words) = fence(event);
-        sheet.item(2, Line::of(tone, words));
+        let (tone, text) = fence(event);
+        sheet.item(2, Line::of(tone, text));
     }
 }
 
@@ -184,17 +184,17 @@ fn fence(event: &FenceEvent) -> (Tone, String) {
         FenceStatus::Failed => (Tone::Bad, "failed".to_owned()),
         FenceStatus::Other(word) => (Tone::Warn, word.to_string()),
     };
-    let mut words = vec![format!("{} {done}", event.action)];
-    words.extend(event.delegate.as_ref().map(|node| format!("by {node}")));
-    words.extend(match (&event.client, &event.origin) {
+    let mut parts = vec![format!("{} {done}", event.action)];
+    parts.extend(event.delegate.as_ref().map(|node| format!("by {node}")));
+    parts.extend(match (&event.client, &event.origin) {
         (Some(client), Some(origin)) => Some(format!("requested by {client} on {origin}")),
         (Some(client), None) => Some(format!("requested by {client}")),
         (None, Some(origin)) => Some(format!("requested on {origin}")),
         (None, None) => None,
     });
-    words.extend(event.completed.as_ref().map(|at| format!("completed at {at} (clock of that node)")));
-    words.extend(event.reason.as_ref().map(|why| format!("reason: {why}")));
-    (tone, words.join(", "))
+    parts.extend(event.completed.as_ref().map(|at| format!("completed at {at} (clock of that node)")));
+    parts.extend(event.reason.as_ref().map(|why| format!("reason: {why}")));
+    (tone, parts.join(", "))
 }
 
 fn links(context: &Context<'_>, name: &NodeName, sheet: &mut Sheet) {

@@ -42,12 +42,12 @@ pub(super) fn write(
     if findings.is_empty() {
         sheet.put(summary(replica));
     }
-    if let Some(words) = say::apart(replica, context.now) {
-        sheet.put(Line::of(Tone::Warn, words));
+    if let Some(text) = say::apart(replica, context.now) {
+        sheet.put(Line::of(Tone::Warn, text));
     }
     for (node, why) in &replica.suspended {
-        let words = format!("I/O suspended on {node}: {}", units::joined(why, ", "));
-        sheet.put(Line::of(Tone::Bad, words));
+        let text = format!("I/O suspended on {node}: {}", units::joined(why, ", "));
+        sheet.put(Line::of(Tone::Bad, text));
     }
     volumes::write(replica, sheet);
     connections::write(context, replica, sheet);
@@ -161,16 +161,16 @@ fn contradictions(context: &Context<'_>, replica: &ReplicaSet, sheet: &mut Sheet
 
 /// Puts rows with aligned columns, cut at the right edge.
 fn grid(rows: &[Vec<(Tone, String)>], sheet: &mut Sheet) {
-    let width = |at: usize| rows.iter().filter_map(|row| row.get(at)).map(|(_, words)| columns(words)).max();
+    let width = |at: usize| rows.iter().filter_map(|row| row.get(at)).map(|(_, text)| columns(text)).max();
     let widths: Vec<usize> = (0..).map_while(width).collect();
     for row in rows {
-        let last = row.iter().rposition(|(_, words)| !words.is_empty()).unwrap_or(0);
+        let last = row.iter().rposition(|(_, text)| !text.is_empty()).unwrap_or(0);
         let mut line = Line::plain("  ");
-        for (at, ((tone, words), width)) in row.iter().zip(&widths).enumerate().take(last + 1) {
+        for (at, ((tone, text), width)) in row.iter().zip(&widths).enumerate().take(last + 1) {
             line = match width {
                 0 => line,
-                _ if at == last => line.and(*tone, words.as_str()),
-                width => line.and(*tone, padded(words, *width)).then("  "),
+                _ if at == last => line.and(*tone, text.as_str()),
+                width => line.and(*tone, padded(text, *width)).then("  "),
             };
         }
         sheet.verbatim(line);

@@ -47,7 +47,7 @@ pub(super) fn write(
 const MAINTENANCE: &str = "maintenance: not started, stopped or monitored";
 
 fn kind(branch: Branch<'_>, sheet: &mut Sheet) {
-    let words = match branch {
+    let text = match branch {
         Branch::Member(_) | Branch::Item(Item::Primitive(_)) => return,
         Branch::Item(Item::Group(_)) => "group: members run on one node, started in this order".to_owned(),
         Branch::Item(Item::Clone(clone)) if clone.promotable => {
@@ -56,7 +56,7 @@ fn kind(branch: Branch<'_>, sheet: &mut Sheet) {
         Branch::Item(Item::Clone(_)) => "clone: instances on several nodes".to_owned(),
         Branch::Item(Item::Bundle(bundle)) => format!("bundle: {} containers, image {}", bundle.kind, bundle.image),
     };
-    sheet.put(Line::plain(words));
+    sheet.put(Line::plain(text));
     let [managed, disabled, maintenance] = branch.flags();
     let set = [
         (managed, false, "unmanaged: not started or stopped by the cluster"),
@@ -195,13 +195,13 @@ fn failure(failure: &Failure, of: &str, sheet: &mut Sheet) {
         Some(ms) => format!(" (interval {} s)", ms / 1000),
     };
     let code = failure.code.map_or_else(|| "code unknown".to_owned(), |code| format!("code {code}"));
-    let words = failure.code_words.as_ref().map_or_else(String::new, |words| format!(" {words}"));
+    let code_text = failure.code_words.as_ref().map_or_else(String::new, |code_text| format!(" {code_text}"));
     let became = failure.status.as_ref().filter(|status| **status != "complete");
     let became = became.map_or_else(String::new, |status| format!(", {status}"));
     let when = failure.last_change.as_ref().map_or_else(String::new, |at| format!(", at {at} (clock of that node)"));
     sheet.item(
         2,
-        Line::of(Tone::Bad, format!("{of}: {task}{every} failed")).then(format!(": {code}{words}{became}{when}")),
+        Line::of(Tone::Bad, format!("{of}: {task}{every} failed")).then(format!(": {code}{code_text}{became}{when}")),
     );
     if let Some(reason) = failure.reason.as_ref().filter(|reason| !reason.is_empty()) {
         sheet.item(4, Line::of(Tone::Dim, "agent: ").then(reason.to_string()));
@@ -242,8 +242,8 @@ fn constraints(context: &Context<'_>, status: &PacemakerStatus, bearing: &BTreeS
         }
         any = true;
         let role = if ban.promoted_only { " (promoted only)" } else { "" };
-        let words = format!("{}: {} not on {}{role}, score {}", ban.id, ban.resource, ban.node, ban.weight);
-        sheet.item(2, Line::of(Tone::Warn, words));
+        let text = format!("{}: {} not on {}{role}, score {}", ban.id, ban.resource, ban.node, ban.weight);
+        sheet.item(2, Line::of(Tone::Warn, text));
     }
     any |= relations(context, bearing, sheet);
     if !any {
@@ -287,15 +287,15 @@ fn one_location(location: &Location, sheet: &mut Sheet) {
     let node = location.node.as_ref().map_or_else(|| "nodes by rule".to_owned(), ToString::to_string);
     let role = location.role.as_ref().map_or_else(String::new, |role| format!(" as {role}"));
     let ends = location.ends.as_ref().map_or_else(String::new, |ends| format!(", until {ends}"));
-    let words = format!("{}: {resource}{role} on {node}, score {}{ends}", location.id, say::score(location.score));
+    let text = format!("{}: {resource}{role} on {node}, score {}{ends}", location.id, say::score(location.score));
     match location.left_by_move() {
-        None => sheet.item(2, Line::plain(words)),
+        None => sheet.item(2, Line::plain(text)),
         Some(left) => {
-            sheet.item(2, Line::of(Tone::Warn, words));
+            sheet.item(2, Line::of(Tone::Warn, text));
             sheet.item(4, Line::of(Tone::Dim, say::left_over(left)));
             if left != LeftOver::DrbdHandler {
-                let words = format!("u, or :constraint remove {}", location.id);
-                sheet.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, words));
+                let text = format!("u, or :constraint remove {}", location.id);
+                sheet.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, text));
             }
         }
     }

@@ -63,8 +63,8 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
     let data = data.filter(|(file, _)| guest.owns(file));
     let own =
         [(domain::system(name), "system disk".to_owned()), (domain::seed(name), "disk for its first boot".to_owned())];
-    for (volume, words) in own.into_iter().chain(data).filter(|(volume, _)| guest.host.volumes.contains_key(volume)) {
-        guest.step(planner, &format!("delete the {words}"), &["vol-delete", "--pool", &guest.machines.pool, &volume]);
+    for (volume, label) in own.into_iter().chain(data).filter(|(volume, _)| guest.host.volumes.contains_key(volume)) {
+        guest.step(planner, &format!("delete the {label}"), &["vol-delete", "--pool", &guest.machines.pool, &volume]);
     }
     for file in guest.spec.volume_names().map(|volume| domain::data(name, volume)) {
         if guest.is_attaching(&file) {

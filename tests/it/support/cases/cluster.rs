@@ -8,7 +8,7 @@ use hatui::model::*;
 use hatui::wire::{NodeKey, Stamp};
 
 use super::situation::{Base, Case, Drbd, Step};
-use super::{replication, words};
+use super::{observations, replication};
 
 /// The data of a node.
 #[derive(Debug, Clone)]
@@ -41,8 +41,8 @@ pub(crate) fn numbers(base: Base) -> Vec<(u32, &'static str)> {
     }
 }
 
-fn text(words: &str) -> Text {
-    Text::new(words)
+fn text(value: &str) -> Text {
+    Text::new(value)
 }
 
 /// The data of the nodes of a healthy cluster.
@@ -83,13 +83,13 @@ fn voice(case: &Case, id: u32, name: &str, nodes: &[(u32, &str)]) -> Voice {
     };
     for (at, (_, node)) in nodes.iter().enumerate() {
         let (_, host) = nodes[(at + 1) % nodes.len()];
-        words::resource(&mut status, &format!("fence-{node}"), &[&format!("Started {host}")]);
+        observations::resource(&mut status, &format!("fence-{node}"), &[&format!("Started {host}")]);
     }
-    words::resource(&mut status, "web/web-fs", &["Started ha-node-1"]);
-    words::resource(&mut status, "web/web-ip", &["Started ha-node-1"]);
+    observations::resource(&mut status, "web/web-fs", &["Started ha-node-1"]);
+    observations::resource(&mut status, "web/web-ip", &["Started ha-node-1"]);
     let copies = ["Promoted ha-node-1", "Unpromoted ha-node-2", "Unpromoted ha-node-3"];
     let clone = if two { "store-clone+/store" } else { "db-clone+/db" };
-    words::resource(&mut status, clone, &copies[..nodes.len()]);
+    observations::resource(&mut status, clone, &copies[..nodes.len()]);
     let voters = nodes.iter().map(|(id, name)| Voter { id: NodeId(*id), votes: Some(1), name: NodeName::new(name) });
     let count = u32::try_from(nodes.len()).unwrap();
     let quorum = QuorumStatus {
@@ -233,19 +233,19 @@ impl Voice {
     /// Applies a step. Returns the observations.
     pub(crate) fn step(&mut self, step: &Step, base: Base, at: Stamp) -> Vec<Observation> {
         let before: Vec<Seen> = self.facts();
-        words::pacemaker(&mut self.status, step);
+        observations::pacemaker(&mut self.status, step);
         self.cib.num_updates = step.updates.unwrap_or(self.cib.num_updates);
-        words::corosync(self, step, &numbers(base));
+        observations::corosync(self, step, &numbers(base));
         for (option, value) in &step.options {
             let options = self.options.get_or_insert_default();
             options.retain(|(known, _)| *known != option.as_str());
             options.push((text(option), text(value)));
         }
         if let Some(lines) = &step.locations {
-            self.locations = Some(lines.iter().map(|line| words::location(line)).collect());
+            self.locations = Some(lines.iter().map(|line| observations::location(line)).collect());
         }
         if let Some(lines) = &step.orders {
-            self.orders = lines.iter().map(|line| words::order(line)).collect();
+            self.orders = lines.iter().map(|line| observations::order(line)).collect();
         }
         let id = self.quorum.local.map_or(0, |id| id.0);
         for (resource, change) in &step.drbd {
@@ -260,11 +260,11 @@ impl Voice {
             self.silent = if silent { Feed::ALL.into() } else { BTreeSet::new() };
         }
         if let Some(feeds) = &step.silent_feeds {
-            self.silent = feeds.iter().map(|feed| words::feed(feed)).collect();
+            self.silent = feeds.iter().map(|feed| observations::feed(feed)).collect();
         }
         let mut seen: Vec<Seen> = Vec::new();
         if let Some(contact) = &step.contact {
-            seen.push(Seen::Contact(words::contact(contact, at)));
+            seen.push(Seen::Contact(observations::contact(contact, at)));
         }
         if step.greets {
             seen.extend(self.greetings());
@@ -272,14 +272,19 @@ impl Voice {
         for (tool, kind) in &step.tools {
             let (feed, tool) = tool.split_once(' ').expect("feed and tool");
             seen.push(match kind.as_str() {
-                "works" => Seen::ToolWorks(words::feed(feed), text(tool), text(brings(tool))),
-                kind => Seen::ToolFailed(words::feed(feed), text(tool), text(brings(tool)), words::trouble(kind)),
+                "works" => Seen::ToolWorks(observations::feed(feed), text(tool), text(brings(tool))),
+                kind => Seen::ToolFailed(
+                    observations::feed(feed),
+                    text(tool),
+                    text(brings(tool)),
+                    observations::trouble(kind),
+                ),
             });
         }
-        seen.extend(step.ended.iter().map(|(feed, why)| Seen::Ended(words::feed(feed), text(why))));
-        seen.extend(step.unreadable.iter().map(|(feed, why)| Seen::Unreadable(words::feed(feed), text(why))));
+        seen.extend(step.ended.iter().map(|(feed, why)| Seen::Ended(observations::feed(feed), text(why))));
+        seen.extend(step.unreadable.iter().map(|(feed, why)| Seen::Unreadable(observations::feed(feed), text(why))));
         if let Some(kind) = &step.no_status {
-            seen.push(Seen::NoPacemaker(words::trouble(kind)));
+            seen.push(Seen::NoPacemaker(observations::trouble(kind)));
         }
         seen.extend(step.copies.iter().map(|(name, told)| {
             let status = self.drbd.as_ref().and_then(|drbd| drbd.resources.get(&DrbdName::new(name)));

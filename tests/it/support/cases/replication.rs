@@ -7,13 +7,13 @@ use hatui::wire::Stamp;
 
 use super::situation::{Drbd, Report};
 
-fn text(words: &str) -> Text {
-    Text::new(words)
+fn text(value: &str) -> Text {
+    Text::new(value)
 }
 
 /// The configuration of a resource.
-pub(crate) fn policies(words: &BTreeMap<String, String>) -> DrbdPolicies {
-    let of = |key: &str| words.get(key).map(|word| text(word));
+pub(crate) fn policies(options: &BTreeMap<String, String>) -> DrbdPolicies {
+    let of = |key: &str| options.get(key).map(|word| text(word));
     DrbdPolicies {
         fencing: of("fencing"),
         fence_peer: of("fence-peer"),
@@ -60,7 +60,7 @@ pub(crate) fn change(status: &mut DrbdStatus, name: &str, change: &Drbd, id: u32
         status.resources.remove(&name);
         return;
     }
-    let texts = |words: &Vec<String>| words.iter().map(|word| text(word)).collect::<Vec<_>>();
+    let texts = |values: &Vec<String>| values.iter().map(|word| text(word)).collect::<Vec<_>>();
     let peer = change.peer.unwrap_or(if id == 1 { 2 } else { 1 });
     let peer_id = if old { 0 } else { peer - 1 };
     let peer_name = (!old).then(|| NodeName::new(&format!("ha-node-{peer}")));

@@ -81,7 +81,7 @@ pub(crate) struct Step {
     /// Node states by name.
     pub(crate) nodes: BTreeMap<String, String>,
     /// Resources by path (`group/member`, `clone*/member`, `clone+/member` if promotable).
-    pub(crate) resources: BTreeMap<String, Words>,
+    pub(crate) resources: BTreeMap<String, OneOrMany>,
     /// Failed operations: `resource node task code words…`.
     pub(crate) failures: Option<Vec<String>>,
     /// Fail counts: `resource node count/threshold`.
@@ -161,14 +161,14 @@ pub(crate) struct Report {
 /// One or several lines.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(untagged)]
-pub(crate) enum Words {
+pub(crate) enum OneOrMany {
     /// One line.
     One(String),
     /// Several lines.
     Many(Vec<String>),
 }
 
-impl Words {
+impl OneOrMany {
     /// All lines.
     pub(crate) fn lines(&self) -> Vec<&str> {
         match self {

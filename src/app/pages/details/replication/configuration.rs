@@ -41,8 +41,8 @@ pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, sheet: &mut S
         let (tone, sign) = if *same { (Tone::Plain, "") } else { (Tone::Differs, "▲") };
         let several = rows.keys().filter(|(_, other, ..)| other == name).count() > 1;
         let place = if several { place(replica, settings, places) } else { String::new() };
-        let words = [sign, name, file, in_force].map(|words| (tone, words.to_owned()));
-        table.push(words.into_iter().chain([(Tone::Dim, place)]).collect());
+        let cells = [sign, name, file, in_force].map(|cells| (tone, cells.to_owned()));
+        table.push(cells.into_iter().chain([(Tone::Dim, place)]).collect());
     }
     if !rows.is_empty() {
         grid(&table, sheet);
@@ -66,19 +66,19 @@ fn shown(value: &str) -> String {
 
 /// The node, volume or peer that all rows have in common: `on ha-node-1`, `volume 1`.
 fn place(replica: &ReplicaSet, settings: &DrbdSettings, places: &[Place<'_>]) -> String {
-    let mut words = Vec::new();
+    let mut parts = Vec::new();
     if let Some(Some(volume)) = common(places.iter().map(|(_, option)| option.volume)) {
-        words.push(format!("volume {volume}"));
+        parts.push(format!("volume {volume}"));
     }
     if let Some(node) = common(places.iter().map(|(node, _)| *node)).filter(|_| settings.len() > 1) {
-        words.push(format!("on {node}"));
+        parts.push(format!("on {node}"));
     }
     if let Some(Some(peer)) = common(places.iter().map(|(_, option)| option.peer.as_ref()))
         && replica.ties.len() > 1
     {
-        words.push(format!("to {peer}"));
+        parts.push(format!("to {peer}"));
     }
-    words.join(" ")
+    parts.join(" ")
 }
 
 /// The value that all have; `None`: they differ.

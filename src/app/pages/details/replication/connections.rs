@@ -166,8 +166,8 @@ fn notes(context: &Context<'_>, replica: &ReplicaSet, tie: &Tie, sheet: &mut She
     }
     if replica.is_split(tie) {
         let how = if tie.split_reported { "reported by DRBD" } else { "likely" };
-        let words = format!("split brain {how}: each node may have data that the other lacks");
-        sheet.item(4, Line::of(Tone::Bad, words));
+        let text = format!("split brain {how}: each node may have data that the other lacks");
+        sheet.item(4, Line::of(Tone::Bad, text));
     }
     let mut states: Vec<&ConnectionState> = [&tie.a_report, &tie.b_report].into_iter().flatten().collect();
     states.dedup();
@@ -187,8 +187,8 @@ fn notes(context: &Context<'_>, replica: &ReplicaSet, tie: &Tie, sheet: &mut She
         if let (true, Some(a), Some(b)) = (connected, state(&pair.a_report), state(&pair.b_report))
             && !agree(&a, &b)
         {
-            let words = format!("volume {volume}: {} reports {}, {} {}", tie.a, a.word(), tie.b, b.word());
-            sheet.item(4, Line::of(Tone::Differs, words));
+            let text = format!("volume {volume}: {} reports {}, {} {}", tie.a, a.word(), tie.b, b.word());
+            sheet.item(4, Line::of(Tone::Differs, text));
         }
     }
     for ((node, why), kib) in sums {
@@ -225,19 +225,19 @@ fn agree(a: &Replication, b: &Replication) -> bool {
 /// The progress of a resync or verify, in one line.
 pub(super) fn progress(context: &Context<'_>, volume: u32, sync: &Sync) -> Line {
     let done = sync.done.map_or_else(|| "progress unknown".to_owned(), |done| format!("{} done", units::percent(done)));
-    let mut words = vec![(Tone::Plain, done)];
-    words.extend(sync.left_kib.map(|left| (Tone::Plain, format!("{} left", units::size(left)))));
+    let mut parts = vec![(Tone::Plain, done)];
+    parts.extend(sync.left_kib.map(|left| (Tone::Plain, format!("{} left", units::size(left)))));
     if sync.is_held() {
-        words.push((Tone::Warn, sync.pause()));
+        parts.push((Tone::Warn, sync.pause()));
     } else if let Some(still) = sync.stalled(context.now) {
-        words.push((Tone::Bad, format!("no progress for {}", span(still))));
+        parts.push((Tone::Bad, format!("no progress for {}", span(still))));
     } else {
-        words.extend(sync.rate_kib_s.map(|rate| (Tone::Plain, units::rate(rate))));
+        parts.extend(sync.rate_kib_s.map(|rate| (Tone::Plain, units::rate(rate))));
         let end = if sync.verify { "done in" } else { "redundant again in" };
-        words.extend(sync.eta_s.map(|eta| (Tone::Accent, format!("{end} {}", span(Duration::from_secs(eta))))));
+        parts.extend(sync.eta_s.map(|eta| (Tone::Accent, format!("{end} {}", span(Duration::from_secs(eta))))));
     }
     let mut line = Line::of(Tone::Dim, format!("volume {volume}:"));
-    for (at, (tone, word)) in words.into_iter().enumerate() {
+    for (at, (tone, word)) in parts.into_iter().enumerate() {
         line = line.then(if at == 0 { " " } else { ", " }).and(tone, word);
     }
     line

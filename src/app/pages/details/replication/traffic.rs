@@ -86,7 +86,7 @@ fn lag(replica: &ReplicaSet, tie: &Tie) -> Option<String> {
         reports.filter_map(|(.., says)| of(says)).fold(0, u64::saturating_add)
     };
     let requests = |number: u64, state: &str| (number > 0).then(|| format!("{number} {state}"));
-    let words: Vec<String> = [
+    let parts: Vec<String> = [
         tie.in_flight_kib.filter(|kib| *kib > 0).map(|kib| format!("{} in flight", units::size(kib))),
         requests(sum(|says| says.pending), "requests pending"),
         requests(sum(|says| says.unacked), "requests unacknowledged"),
@@ -94,5 +94,5 @@ fn lag(replica: &ReplicaSet, tie: &Tie) -> Option<String> {
     .into_iter()
     .flatten()
     .collect();
-    (!words.is_empty()).then(|| format!("lag between {} and {}: {}", tie.a, tie.b, words.join(", ")))
+    (!parts.is_empty()).then(|| format!("lag between {} and {}: {}", tie.a, tie.b, parts.join(", ")))
 }

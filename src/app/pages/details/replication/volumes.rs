@@ -37,7 +37,7 @@ pub(super) fn write(replica: &ReplicaSet, sheet: &mut Sheet) {
     }
     sheet.heading("Volumes:");
     let rows = rows(replica, &nodes);
-    let first = |words: [String; FIRST]| words.map(|words| (Tone::Dim, words));
+    let first = |text: [String; FIRST]| text.map(|text| (Tone::Dim, text));
     let is_out_of_sync = rows.iter().any(|row| row.out_of_sync_kib > 0);
     let title = if is_out_of_sync { "out of sync" } else { "" };
     let names = nodes.iter().map(|node| (Tone::Accent, cut_middle(node, WIDEST)));
@@ -50,7 +50,7 @@ pub(super) fn write(replica: &ReplicaSet, sheet: &mut Sheet) {
         let out_of_sync = if row.out_of_sync_kib > 0 { units::size(row.out_of_sync_kib) } else { String::new() };
         table.push(first([ranges(&row.numbers), size, out_of_sync]).into_iter().chain(row.copies).collect());
     }
-    let widest = |at: usize| table.iter().filter_map(|row| row.get(at)).map(|(_, words)| columns(words) + 2).max();
+    let widest = |at: usize| table.iter().filter_map(|row| row.get(at)).map(|(_, text)| columns(text) + 2).max();
     let taken: usize = 2 + (0..FIRST).filter_map(widest).sum::<usize>();
     let column = (FIRST..).map_while(widest).max().unwrap_or(1);
     // Nodes without room go below.

@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use crate::support::world::World;
-use hatui::action::{DrbdTask, FenceHow, Intent, Of, Switch, WordsError, completions, parse, plan};
+use hatui::action::{DrbdTask, FenceHow, Intent, Of, Switch, SyntaxError, completions, parse, plan};
 use hatui::model::{DrbdName, NodeName, ResourceId, Text};
 use proptest::prelude::*;
 
@@ -116,8 +116,8 @@ fn table() -> Vec<(&'static str, Intent)> {
 #[test]
 fn every_command_has_its_intent() {
     let world = World::named("two nodes with DRBD 9, healthy");
-    for (words, intent) in table() {
-        assert_eq!(parse(words, world.situation()), Ok(intent), "{words}");
+    for (command, intent) in table() {
+        assert_eq!(parse(command, world.situation()), Ok(intent), "{command}");
     }
 }
 
@@ -130,7 +130,7 @@ fn every_completed_command_is_in_the_table() {
             || verb == "resource unmove"
             || table()
                 .iter()
-                .any(|(words, _)| words.trim_start_matches("crm ").trim_start_matches("pcs ").starts_with(verb))
+                .any(|(command, _)| command.trim_start_matches("crm ").trim_start_matches("pcs ").starts_with(verb))
     };
     for (verb, doc) in completions("", world.situation()) {
         assert!(known(&verb), "`{verb}` is not tested");
@@ -141,20 +141,20 @@ fn every_completed_command_is_in_the_table() {
 #[test]
 fn left_over_constraints_of_a_resource_are_cleared() {
     let world = World::named("plans: constraints of all kinds");
-    let cleared = |words: &str| match parse(words, world.situation()) {
+    let cleared = |command: &str| match parse(command, world.situation()) {
         Ok(Intent::Clear(ids)) => ids.iter().map(|id| id.as_str().to_owned()).collect::<Vec<_>>(),
-        other => panic!("{words}: {other:?}"),
+        other => panic!("{command}: {other:?}"),
     };
     assert_eq!(cleared("resource clear web"), ["cli-ban-web-on-ha-node-2"]);
     assert_eq!(cleared("resource clear web-ip ha-node-2"), ["cli-ban-web-on-ha-node-2"]);
     assert_eq!(cleared("resource unmove db"), ["cli-prefer-db", "hatui-move-db-clone"]);
-    assert!(matches!(parse("resource clear web ha-node-1", world.situation()), Err(WordsError::Wrong { .. })));
+    assert!(matches!(parse("resource clear web ha-node-1", world.situation()), Err(SyntaxError::Wrong { .. })));
 }
 
 #[test]
 fn errors_include_the_usage() {
     let world = World::named("three nodes, healthy");
-    let said = |words: &str| parse(words, world.situation()).expect_err(words).to_string();
+    let said = |command: &str| parse(command, world.situation()).expect_err(command).to_string();
     assert_eq!(said("make coffee"), "unknown command");
     assert_eq!(said(""), "unknown command");
     assert_eq!(said("resource move"), "missing argument: RESOURCE; usage: resource move RESOURCE [NODE]");
@@ -181,16 +181,16 @@ fn errors_include_the_usage() {
 #[test]
 fn unknown_options_are_refused() {
     let world = World::named("two nodes with DRBD 9, healthy");
-    for words in [
+    for command in [
         "node standby --all",
         "fence ha-node-1 --force-off",
         "resource stop web --simulate",
         "fence ha-node-1 on --off",
     ] {
-        assert!(matches!(parse(words, world.situation()), Err(WordsError::Wrong { .. })), "{words}");
+        assert!(matches!(parse(command, world.situation()), Err(SyntaxError::Wrong { .. })), "{command}");
     }
-    for words in ["resource stop web --off", "stonith confirm ha-node-1 --off", "stonith confirm ha-node-1 off"] {
-        assert!(matches!(parse(words, world.situation()), Err(WordsError::Wrong { .. })), "{words}");
+    for command in ["resource stop web --off", "stonith confirm ha-node-1 --off", "stonith confirm ha-node-1 off"] {
+        assert!(matches!(parse(command, world.situation()), Err(SyntaxError::Wrong { .. })), "{command}");
     }
 }
 
@@ -199,29 +199,29 @@ fn every_completion_is_valid_or_needs_another_argument() {
     for situation in ["two nodes with DRBD 9, healthy", "plans: constraints of all kinds", "plans: a resync runs"] {
         let world = World::named(situation);
         let mut typed: Vec<String> = vec![String::new()];
-        typed.extend(completions("", world.situation()).into_iter().map(|(words, _)| format!("{words} ")));
+        typed.extend(completions("", world.situation()).into_iter().map(|(command, _)| format!("{command} ")));
         let second: Vec<String> = typed
             .iter()
             .flat_map(|typed| completions(typed, world.situation()))
-            .map(|(words, _)| format!("{words} "))
+            .map(|(command, _)| format!("{command} "))
             .collect();
         typed.extend(second);
         typed.sort();
         typed.dedup();
         for typed in typed {
-            for (words, _) in completions(&typed, world.situation()) {
-                match parse(&words, world.situation()) {
+            for (command, _) in completions(&typed, world.situation()) {
+                match parse(&command, world.situation()) {
                     Ok(_) => {}
-                    Err(WordsError::Wrong { what, .. }) => {
+                    Err(SyntaxError::Wrong { what, .. }) => {
                         let open = what.starts_with("missing argument: ")
                             || what.starts_with("no left-over constraint of")
                             || what.contains("nodes: ")
                             || what.contains("does not run")
                             || what.contains("no other node")
                             || what.contains("no promoted role");
-                        assert!(open, "`{words}`, offered for `{typed}`: {what}");
+                        assert!(open, "`{command}`, offered for `{typed}`: {what}");
                     }
-                    Err(WordsError::NoAction) => panic!("`{words}`, offered for `{typed}`, is no action"),
+                    Err(SyntaxError::NoAction) => panic!("`{command}`, offered for `{typed}`, is no action"),
                 }
             }
         }
@@ -232,9 +232,10 @@ fn every_completion_is_valid_or_needs_another_argument() {
 fn names_are_completed() {
     let world = World::named("two nodes with DRBD 9, healthy");
     let offers =
-        |typed: &str| completions(typed, world.situation()).into_iter().map(|(words, _)| words).collect::<Vec<_>>();
-    let has =
-        |typed: &str, words: &str| assert!(offers(typed).iter().any(|it| it == words), "{typed}: {:?}", offers(typed));
+        |typed: &str| completions(typed, world.situation()).into_iter().map(|(command, _)| command).collect::<Vec<_>>();
+    let has = |typed: &str, command: &str| {
+        assert!(offers(typed).iter().any(|it| it == command), "{typed}: {:?}", offers(typed))
+    };
     has("resource move ", "resource move web");
     has("resource move web ", "resource move web ha-node-2");
     has("resource move web", "resource move web");
@@ -267,15 +268,15 @@ fn a_drbd_name_is_no_option_and_does_not_mean_all_resources() {
 #[test]
 fn every_command_is_planned_or_refused_in_every_situation() {
     for world in worlds() {
-        for (words, _) in table() {
-            let Ok(intent) = parse(words, world.situation()) else { continue };
+        for (command, _) in table() {
+            let Ok(intent) = parse(command, world.situation()) else { continue };
             match plan(&intent, world.situation()) {
-                Ok(plan) => assert!(!plan.refused() && !plan.steps.is_empty(), "{}: {words}", world.name),
+                Ok(plan) => assert!(!plan.refused() && !plan.steps.is_empty(), "{}: {command}", world.name),
                 Err(refusal) => {
                     for reason in &refusal.reasons {
                         assert!(
                             reason.helps.is_some() || reason.words.starts_with("nothing to do: "),
-                            "{}: {words}: {}",
+                            "{}: {command}: {}",
                             world.name,
                             reason.words
                         );
@@ -360,18 +361,18 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 3000, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn random_commands_are_harmless(words in proptest::collection::vec(word(), 0..6), which in any::<proptest::sample::Index>()) {
+    fn random_commands_are_harmless(command in proptest::collection::vec(word(), 0..6), which in any::<proptest::sample::Index>()) {
         let world = which.get(worlds());
-        let words = words.join(" ");
-        let _ = completions(&words, world.situation());
-        if let Ok(intent) = parse(&words, world.situation()) {
+        let command = command.join(" ");
+        let _ = completions(&command, world.situation());
+        if let Ok(intent) = parse(&command, world.situation()) {
             match plan(&intent, world.situation()) {
                 Ok(plan) => {
                     prop_assert!(!plan.refused());
                     prop_assert!(!plan.steps.is_empty());
                     // Typed text is a single argument, and never an option of the tool.
                     for step in &plan.steps {
-                        prop_assert!(step.argv.words().iter().all(|word| !word.contains('\n') && !word.contains('\0')));
+                        prop_assert!(step.argv.as_slice().iter().all(|word| !word.contains('\n') && !word.contains('\0')));
                     }
                 }
                 Err(refusal) => prop_assert!(!refusal.reasons.is_empty()),

@@ -10,7 +10,7 @@ fn names<'a>(nodes: impl IntoIterator<Item = &'a NodeName>) -> String {
 }
 
 /// The searched text of a subject; `None`: it no longer exists.
-pub(super) fn words(cluster: &Cluster, subject: &Subject) -> Option<String> {
+pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String> {
     let picture = cluster.picture();
     let replica = |name: &DrbdName| picture.replicas.iter().find(|replica| replica.name == *name);
     Some(match subject {
@@ -27,11 +27,11 @@ pub(super) fn words(cluster: &Cluster, subject: &Subject) -> Option<String> {
         }
         Subject::Resource(path) => match path.find(&picture.status.as_deref()?.resources)?.1 {
             Branch::Member(one) | Branch::Item(Item::Primitive(one)) => {
-                let mut words = format!("{} {} {} {}", one.id, one.agent, one.role, names(&one.on));
+                let mut text = format!("{} {} {} {}", one.id, one.agent, one.role, names(&one.on));
                 let disabled = (one.target == Some(Role::Stopped)).then_some("disabled");
                 let maintenance = (one.maintenance == Some(true)).then_some("maintenance");
-                words.extend(one.troubles().chain(disabled).chain(maintenance).flat_map(|word| [" ", word]));
-                words
+                text.extend(one.troubles().chain(disabled).chain(maintenance).flat_map(|word| [" ", word]));
+                text
             }
             Branch::Item(Item::Group(_)) => format!("{} group", path.id),
             Branch::Item(Item::Clone(set)) if set.promotable => format!("{} promotable", path.id),

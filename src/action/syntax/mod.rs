@@ -11,7 +11,7 @@ use verbs::{Arg, Entry, VERBS, Verb};
 
 /// Why a typed command is not an action.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum WordsError {
+pub enum SyntaxError {
     /// The command is unknown.
     NoAction,
     /// The arguments are missing or wrong.
@@ -23,7 +23,7 @@ pub enum WordsError {
     },
 }
 
-impl core::fmt::Display for WordsError {
+impl core::fmt::Display for SyntaxError {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         match self {
             Self::NoAction => f.write_str("unknown command"),
@@ -79,8 +79,8 @@ impl Arg {
     }
 }
 
-fn usage(words: &str, args: &[Arg]) -> String {
-    let mut usage = words.to_owned();
+fn usage(name: &str, args: &[Arg]) -> String {
+    let mut usage = name.to_owned();
     for arg in args {
         usage.push(' ');
         usage.push_str(&arg.label());
@@ -89,19 +89,19 @@ fn usage(words: &str, args: &[Arg]) -> String {
 }
 
 /// The command at the start of the words, and its arguments.
-fn verb<'a>(words: &'a [&'a str]) -> Option<(&'static Entry, &'a [&'a str])> {
+fn verb<'a>(tokens: &'a [&'a str]) -> Option<(&'static Entry, &'a [&'a str])> {
     let best = VERBS.iter().filter_map(|entry| {
         let own: Vec<&str> = entry.0.split(' ').collect();
-        let rest = words.get(own.len()..)?;
-        let begins = words.iter().zip(&own).all(|(word, own)| word.eq_ignore_ascii_case(own));
+        let rest = tokens.get(own.len()..)?;
+        let begins = tokens.iter().zip(&own).all(|(word, own)| word.eq_ignore_ascii_case(own));
         begins.then_some((own.len(), entry, rest))
     });
     best.max_by_key(|(length, ..)| *length).map(|(_, entry, rest)| (entry, rest))
 }
 
 /// The usage of the command closest to a misspelled one; `None`: none is close.
-pub fn nearest(words: &str) -> Option<String> {
-    let typed: Vec<&str> = words.split_whitespace().skip_while(|word| matches!(*word, "crm" | "pcs")).collect();
+pub fn nearest(command: &str) -> Option<String> {
+    let typed: Vec<&str> = command.split_whitespace().skip_while(|word| matches!(*word, "crm" | "pcs")).collect();
     let near = VERBS.iter().filter_map(|(name, _, args, _)| {
         let own = typed.get(..name.split(' ').count())?.join(" ").to_lowercase();
         let differ = strsim::levenshtein(&own, name);
@@ -114,14 +114,14 @@ pub fn nearest(words: &str) -> Option<String> {
 ///
 /// # Errors
 ///
-/// [`WordsError::NoAction`] for an unknown command, [`WordsError::Wrong`] for wrong arguments.
-pub fn parse(words: &str, situation: Situation<'_>) -> Result<Intent, WordsError> {
-    let mut all: Vec<&str> = words.split_whitespace().collect();
+/// [`SyntaxError::NoAction`] for an unknown command, [`SyntaxError::Wrong`] for wrong arguments.
+pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxError> {
+    let mut all: Vec<&str> = command.split_whitespace().collect();
     if matches!(all.first(), Some(&("crm" | "pcs"))) {
         all.remove(0);
     }
-    let Some(((name, verb, args, _), rest)) = verb(&all) else { return Err(WordsError::NoAction) };
-    let wrong = |what: String| WordsError::Wrong { what, usage: usage(name, args) };
+    let Some(((name, verb, args, _), rest)) = verb(&all) else { return Err(SyntaxError::NoAction) };
+    let wrong = |what: String| SyntaxError::Wrong { what, usage: usage(name, args) };
     // Options of pcs and crmsh. `--force` and `--wait` have no effect here.
     let (mut off, mut promoted, mut snapshot) = (false, false, true);
     let mut told: Vec<&str> = Vec::new();
@@ -324,11 +324,11 @@ fn left_of(resource: &ResourceId, node: Option<&NodeName>, situation: Situation<
 /// Completions for a typed command, each with its description: first the commands, then their arguments.
 pub fn completions(typed: &str, situation: Situation<'_>) -> Vec<(String, &'static str)> {
     let typed = typed.trim_start();
-    let words: Vec<&str> = typed.split_whitespace().collect();
-    let (prefix, own): (&str, &[&str]) = match words.split_first() {
+    let tokens: Vec<&str> = typed.split_whitespace().collect();
+    let (prefix, own): (&str, &[&str]) = match tokens.split_first() {
         Some((&"crm", rest)) => ("crm ", rest),
         Some((&"pcs", rest)) => ("pcs ", rest),
-        _ => ("", &words),
+        _ => ("", &tokens),
     };
     let mut offers = Vec::new();
     for (name, _, args, doc) in VERBS {

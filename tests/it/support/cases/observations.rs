@@ -8,8 +8,8 @@ use hatui::wire::Stamp;
 use super::cluster::Voice;
 use super::situation::Step;
 
-fn text(words: &str) -> Text {
-    Text::new(words)
+fn text(value: &str) -> Text {
+    Text::new(value)
 }
 
 /// A resource, or the instances of a cloned one; `gone` removes it.
@@ -198,8 +198,8 @@ fn node(member: &mut Member, word: &str) {
 }
 
 fn failure(line: &str) -> Failure {
-    let mut words = line.splitn(5, ' ');
-    let mut next = || words.next().expect("resource node task code words");
+    let mut tokens = line.splitn(5, ' ');
+    let mut next = || tokens.next().expect("resource node task code words");
     Failure {
         resource: ResourceId::new(next()),
         node: NodeName::new(next()),
@@ -215,15 +215,15 @@ fn failure(line: &str) -> Failure {
 }
 
 fn fail_count(line: &str) -> FailCount {
-    let words: Vec<&str> = line.split(' ').collect();
+    let tokens: Vec<&str> = line.split(' ').collect();
     let read = |word: &str| match word {
         "INFINITY" => Count::Infinity,
         number => Count::new(number.parse().expect("a count")),
     };
-    let (count, threshold) = words[2].split_once('/').expect("count/threshold");
+    let (count, threshold) = tokens[2].split_once('/').expect("count/threshold");
     FailCount {
-        resource: ResourceId::new(words[0]),
-        node: NodeName::new(words[1]),
+        resource: ResourceId::new(tokens[0]),
+        node: NodeName::new(tokens[1]),
         count: read(count),
         threshold: (threshold != "?").then(|| read(threshold)),
         last_failure: None,
@@ -232,12 +232,12 @@ fn fail_count(line: &str) -> FailCount {
 
 fn fence_event(line: &str) -> FenceEvent {
     let (line, reason) = line.split_once(" because ").map_or((line, None), |(line, why)| (line, Some(text(why))));
-    let words: Vec<&str> = line.split(' ').collect();
-    let after = |word: &str| words.iter().position(|at| *at == word).map(|at| words[at + 1]);
+    let tokens: Vec<&str> = line.split(' ').collect();
+    let after = |word: &str| tokens.iter().position(|at| *at == word).map(|at| tokens[at + 1]);
     FenceEvent {
-        action: text(words[0]),
-        target: NodeName::new(words[1]),
-        status: words[2].into(),
+        action: text(tokens[0]),
+        target: NodeName::new(tokens[1]),
+        status: tokens[2].into(),
         delegate: after("by").map(NodeName::new),
         client: None,
         origin: after("from").map(NodeName::new),
@@ -248,29 +248,29 @@ fn fence_event(line: &str) -> FenceEvent {
 }
 
 fn ban(line: &str) -> Ban {
-    let words: Vec<&str> = line.split(' ').collect();
-    let (resource, node) = (ResourceId::new(words[1]), NodeName::new(words[2]));
-    Ban { id: text(words[0]), resource, node, weight: -1_000_000, promoted_only: false }
+    let tokens: Vec<&str> = line.split(' ').collect();
+    let (resource, node) = (ResourceId::new(tokens[1]), NodeName::new(tokens[2]));
+    Ban { id: text(tokens[0]), resource, node, weight: -1_000_000, promoted_only: false }
 }
 
 /// `id resource node score [role] [until=moment]`, the moment with `_` for a space
 pub(crate) fn location(line: &str) -> Location {
-    let words: Vec<&str> = line.split(' ').collect();
+    let tokens: Vec<&str> = line.split(' ').collect();
     Location {
-        id: text(words[0]),
-        resource: Some(ResourceId::new(words[1])),
-        node: (words[2] != "-").then(|| NodeName::new(words[2])),
-        score: Score::parse(words[3]),
-        role: words[4..].iter().find(|word| !word.starts_with("until=")).map(|role| text(role)),
-        ends: words[4..].iter().find_map(|word| word.strip_prefix("until=")).map(|ends| text(&ends.replace('_', " "))),
+        id: text(tokens[0]),
+        resource: Some(ResourceId::new(tokens[1])),
+        node: (tokens[2] != "-").then(|| NodeName::new(tokens[2])),
+        score: Score::parse(tokens[3]),
+        role: tokens[4..].iter().find(|word| !word.starts_with("until=")).map(|role| text(role)),
+        ends: tokens[4..].iter().find_map(|word| word.strip_prefix("until=")).map(|ends| text(&ends.replace('_', " "))),
     }
 }
 
 /// `first start|promote then`
 pub(crate) fn order(line: &str) -> StartOrder {
-    let words: Vec<&str> = line.split(' ').collect();
-    let (first, then) = (ResourceId::new(words[0]), ResourceId::new(words[2]));
-    StartOrder { id: text("order"), first, promoted: words[1] == "promote", then }
+    let tokens: Vec<&str> = line.split(' ').collect();
+    let (first, then) = (ResourceId::new(tokens[0]), ResourceId::new(tokens[2]));
+    StartOrder { id: text("order"), first, promoted: tokens[1] == "promote", then }
 }
 
 /// Applies a step to quorum and links.
@@ -294,23 +294,23 @@ pub(crate) fn corosync(voice: &mut Voice, step: &Step, numbers: &[(u32, &str)]) 
         }
     }
     for line in &step.links {
-        let words: Vec<&str> = line.splitn(3, ' ').collect();
-        let state = LinkState::from(words[2]);
-        let wanted: u32 = words[0].parse().expect("a number");
+        let tokens: Vec<&str> = line.splitn(3, ' ').collect();
+        let state = LinkState::from(tokens[2]);
+        let wanted: u32 = tokens[0].parse().expect("a number");
         let link = voice.links.iter_mut().find(|link| link.number == wanted).expect("a link");
-        if words[1] == "whole" {
+        if tokens[1] == "whole" {
             link.peers.clear();
             link.whole = Some(state);
-        } else if words[1] != voice.name {
-            link.peers.insert(number(words[1]), state);
+        } else if tokens[1] != voice.name {
+            link.peers.insert(number(tokens[1]), state);
         }
     }
     for line in &step.latency {
-        let words: Vec<&str> = line.split(' ').collect();
-        if words[1] != voice.name {
-            let average = words[2].parse().ok();
+        let tokens: Vec<&str> = line.split(' ').collect();
+        if tokens[1] != voice.name {
+            let average = tokens[2].parse().ok();
             let latency = Latency { average_us: average, ..Latency::default() };
-            voice.latency.insert((number(words[1]), words[0].parse().expect("a number")), latency);
+            voice.latency.insert((number(tokens[1]), tokens[0].parse().expect("a number")), latency);
         }
     }
     voice.token = step.token_ms.map(Duration::from_millis).or(voice.token);
@@ -340,11 +340,11 @@ pub(crate) fn trouble(kind: &str) -> Trouble {
 }
 
 /// `connected`, `lost KIND`, `refused KIND`.
-pub(crate) fn contact(words: &str, at: Stamp) -> Contact {
-    match words.split_once(' ') {
-        None if words == "connected" => Contact::Connected,
+pub(crate) fn contact(line: &str, at: Stamp) -> Contact {
+    match line.split_once(' ') {
+        None if line == "connected" => Contact::Connected,
         Some(("lost", kind)) => Contact::Lost { trouble: trouble(kind), retry_at: at + Duration::from_secs(5) },
         Some(("refused", kind)) => Contact::Refused(trouble(kind)),
-        _ => panic!("no such contact: {words}"),
+        _ => panic!("no such contact: {line}"),
     }
 }

@@ -8,7 +8,7 @@ use crate::model::{LeftOver, NodeName, NodeState, Role, Score, Text};
 
 impl Reason {
     /// The reason as text: `web must run with db (Promoted), which is on ha-node-1`.
-    pub fn words(&self) -> String {
+    pub fn description(&self) -> String {
         let id = &self.resource;
         match &self.cause {
             Cause::StopAll => "stop-all-resources is set".to_owned(),
@@ -26,7 +26,7 @@ impl Reason {
             }
             Cause::Apart { with, .. } => format!("{id} must not run with {with}, which is there"),
             Cause::Follower { because, .. } => {
-                format!("{} must run with {id}, and {}", because.resource, because.words())
+                format!("{} must run with {id}, and {}", because.resource, because.description())
             }
             Cause::After { first, promoted, .. } => {
                 let state = if *promoted { "is not promoted" } else { "does not run" };

@@ -1,0 +1,55 @@
+//! The public names of release 0.1.0 that have changed. Each public module re-exports its part of them.
+#![expect(missing_docs, reason = "each deprecation names the item that is documented")]
+
+pub(crate) mod action {
+    pub use crate::action::SyntaxError as WordsError;
+}
+
+impl crate::action::Expect {
+    #[deprecated(since = "0.2.0", note = "use `description`")]
+    pub fn words(&self) -> String {
+        self.description()
+    }
+}
+
+impl crate::action::Left {
+    #[deprecated(since = "0.2.0", note = "use `description`")]
+    pub fn words(&self) -> String {
+        self.description()
+    }
+}
+
+impl crate::action::preview::Item {
+    #[deprecated(since = "0.2.0", note = "use `args`")]
+    pub fn words(&self) -> Vec<String> {
+        self.args()
+    }
+}
+
+impl crate::action::why::Reason {
+    #[deprecated(since = "0.2.0", note = "use `description`")]
+    pub fn words(&self) -> String {
+        self.description()
+    }
+}
+
+impl crate::app::Line {
+    #[deprecated(since = "0.2.0", note = "use `text`")]
+    pub fn words(&self) -> String {
+        self.text()
+    }
+}
+
+impl crate::steps::Ended<'_> {
+    #[deprecated(since = "0.2.0", note = "use `summary`")]
+    pub fn words(&self) -> String {
+        self.summary()
+    }
+}
+
+impl crate::wire::Argv {
+    #[deprecated(since = "0.2.0", note = "use `as_slice`")]
+    pub fn words(&self) -> &[String] {
+        self.as_slice()
+    }
+}
