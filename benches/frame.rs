@@ -30,7 +30,7 @@ fn start() -> Stamp {
     Stamp::from_secs(1_795_416_400)
 }
 
-fn tell(what: &str, times: &[f64]) {
+fn print_times(what: &str, times: &[f64]) {
     println!(
         "{what}: median {:.3} ms, p95 {:.3} ms of CPU ({} times, load {})",
         quantile(times, 0.5) * 1e3,
@@ -64,7 +64,7 @@ fn frames(criterion: &mut Criterion) {
             app.update(Event::Key(if round % 50 == 49 { Key::PageDown } else { Key::Down }), now);
             times.push(time(|| draw(&mut terminal, &app)));
         }
-        tell(&format!("a frame of 200×60, 1,000 resources, {name}"), &times);
+        print_times(&format!("a frame of 200×60, 1,000 resources, {name}"), &times);
         criterion.bench_function(&format!("frame 200x60, 1,000 resources, {name}"), |bencher| {
             bencher.iter(|| draw(&mut terminal, &app));
         });
@@ -85,14 +85,14 @@ fn updates(criterion: &mut Criterion) {
         time(|| app.update(event, now))
     };
     let times: Vec<f64> = (0..100).map(|_| next(&mut app)).collect();
-    tell("App::update with a whole document of 1,000 resources, one of them changed", &times);
+    print_times("App::update with a whole document of 1,000 resources, one of them changed", &times);
     let ticks: Vec<f64> = (0..ROUNDS)
         .map(|second| {
             let now = start() + Duration::from_secs(60 + second);
             time(|| app.update(Event::Tick, now))
         })
         .collect();
-    tell("App::update with a tick", &ticks);
+    print_times("App::update with a tick", &ticks);
     criterion
         .bench_function("App::update, a whole document of 1,000 resources", |bencher| bencher.iter(|| next(&mut app)));
 }

@@ -40,6 +40,13 @@ impl crate::app::Line {
     }
 }
 
+impl crate::provision::Apply {
+    #[deprecated(since = "0.2.0", note = "use `push_output`")]
+    pub fn says(&mut self, tag: crate::action::RunTag, bytes: &[u8]) {
+        self.push_output(tag, bytes);
+    }
+}
+
 impl crate::steps::Ended<'_> {
     #[deprecated(since = "0.2.0", note = "use `summary`")]
     pub fn words(&self) -> String {

@@ -140,8 +140,8 @@ fn fraction(digits: &str) -> Option<u64> {
 /// Parses the level at the start of a text, `notice: text`, if there is one, and returns the rest.
 fn leveled(text: &str) -> (Option<u8>, &str) {
     let text = text.trim_start();
-    let told = text.split_once(':').and_then(|(word, rest)| Some((number_of(word)?, rest.trim_start())));
-    told.map_or((None, text), |(level, rest)| (Some(level), rest))
+    let prefix = text.split_once(':').and_then(|(word, rest)| Some((number_of(word)?, rest.trim_start())));
+    prefix.map_or((None, text), |(level, rest)| (Some(level), rest))
 }
 
 /// The syslog number of a level, as spelled by Pacemaker, Corosync and resource agents.

@@ -222,7 +222,7 @@ fn known(operations: &[Operation], default: u64) -> Known<'_> {
 /// The timeout in the sets without a rule: from the set with the highest score, then the first.
 fn timeout_in(sets: &[Set]) -> Option<u64> {
     let is = |pair: &&Pair| pair.name.as_deref() == Some("timeout") && pair.value.is_some();
-    let told = sets.iter().filter(|set| !set.conditional && set.pairs.iter().any(|pair| is(&pair)));
+    let candidates = sets.iter().filter(|set| !set.conditional && set.pairs.iter().any(|pair| is(&pair)));
     // `max_by_key` returns the last maximum, which is the first set because of `rev`.
-    milliseconds(told.rev().max_by_key(|set| set.score.unwrap_or(0))?.pairs.iter().find(is)?.value.as_deref()?)
+    milliseconds(candidates.rev().max_by_key(|set| set.score.unwrap_or(0))?.pairs.iter().find(is)?.value.as_deref()?)
 }

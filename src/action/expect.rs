@@ -374,10 +374,10 @@ fn in_maintenance(situation: Situation<'_>, id: &ResourceId, wanted: bool) -> He
         Item::Bundle(bundle) => bundle.maintenance,
         Item::Primitive(_) => None,
     };
-    let told: Vec<bool> = found.parts().iter().filter_map(|primitive| primitive.maintenance).collect();
-    let is = if own == Some(true) || told.contains(&true) {
+    let reported: Vec<bool> = found.parts().iter().filter_map(|primitive| primitive.maintenance).collect();
+    let is = if own == Some(true) || reported.contains(&true) {
         true
-    } else if own.is_some() || !told.is_empty() {
+    } else if own.is_some() || !reported.is_empty() {
         false
     } else {
         return managed(situation, id, !wanted);
@@ -388,12 +388,12 @@ fn in_maintenance(situation: Situation<'_>, id: &ResourceId, wanted: bool) -> He
 fn managed(situation: Situation<'_>, id: &ResourceId, wanted: bool) -> Held {
     let Some(found) = situation.find(id) else { return Held::No(format!("no such resource: {id}")) };
     let parts = found.parts();
-    let told: Vec<bool> = parts.iter().filter_map(|primitive| primitive.managed).collect();
-    if told.is_empty() {
+    let reported: Vec<bool> = parts.iter().filter_map(|primitive| primitive.managed).collect();
+    if reported.is_empty() {
         return Held::Unknown(format!("is-managed of {id} unknown"));
     }
     let word = if wanted { "unmanaged" } else { "managed" };
-    Held::of(told.iter().all(|is| *is == wanted), || format!("{id} is {word}"))
+    Held::of(reported.iter().all(|is| *is == wanted), || format!("{id} is {word}"))
 }
 
 /// Whether a resource has this target role.

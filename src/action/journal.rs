@@ -138,14 +138,18 @@ mod tests {
     #[test]
     fn a_cluster_is_known_by_its_name_and_a_node() {
         let left = Left::Constraint { id: Text::new("hatui-move-web") };
-        let told =
+        let with_nodes =
             Entry::new(("hacluster", vec!["ha-node-1".to_owned(), "ha-node-2".to_owned()]), "move web", 5, &left);
         let untold = Entry::new(("hacluster", Vec::new()), "move web", 5, &left);
         let (ours, others) = ([NodeName::new("ha-node-2"), NodeName::new("ha-node-3")], [NodeName::new("db-1")]);
-        assert!(told.is_of("hacluster", &ours) && untold.is_of("hacluster", &others));
-        assert!(!told.is_of("hacluster", &others) && !told.is_of("shop", &ours) && !told.is_of("hacluster", []));
+        assert!(with_nodes.is_of("hacluster", &ours) && untold.is_of("hacluster", &others));
+        assert!(
+            !with_nodes.is_of("hacluster", &others)
+                && !with_nodes.is_of("shop", &ours)
+                && !with_nodes.is_of("hacluster", [])
+        );
         let early = Entry::new(("", vec!["ha-node-1".to_owned(), "ha-node-2".to_owned()]), "move web", 5, &left);
         assert!(early.is_of("hacluster", &ours) && !early.is_of("hacluster", &others));
-        assert!(told.is_of("", &ours) && !untold.is_of("", &ours));
+        assert!(with_nodes.is_of("", &ours) && !untold.is_of("", &ours));
     }
 }

@@ -7,15 +7,15 @@ use super::situation::Situation;
 impl<'a> Situation<'a> {
     /// The value of a cluster option, by any of its names.
     pub(super) fn option(&self, names: &[&str]) -> Option<&'a str> {
-        let told = self.cluster.views().values().filter_map(|view| view.options.as_ref());
-        let mut options = told.flat_map(|said| &said.value);
+        let reports = self.cluster.views().values().filter_map(|view| view.options.as_ref());
+        let mut options = reports.flat_map(|report| &report.value);
         options.find(|(name, _)| names.contains(&name.as_str())).map(|(_, value)| value.as_str())
     }
 
     /// The timeout for fencing: the cluster's own, at least a minute.
     pub(super) fn fencing_limit(&self) -> Duration {
-        let told = self.option(&["stonith-timeout", "fencing-timeout"]).and_then(span);
-        told.unwrap_or(LEAST).clamp(LEAST, LONGEST)
+        let configured = self.option(&["stonith-timeout", "fencing-timeout"]).and_then(span);
+        configured.unwrap_or(LEAST).clamp(LEAST, LONGEST)
     }
 }
 

@@ -65,10 +65,10 @@ impl<'a> Found<'a> {
 
     /// The parts that should run. In a group, members after a disabled one should not.
     pub(super) fn wanted(&self) -> Vec<&'a Primitive> {
-        let told_to_run = |primitive: &&&Primitive| primitive.target != Some(Role::Stopped);
+        let is_enabled = |primitive: &&&Primitive| primitive.target != Some(Role::Stopped);
         match self.root {
-            Item::Group(_) => self.parts.iter().take_while(told_to_run).copied().collect(),
-            _ => self.parts.iter().filter(told_to_run).copied().collect(),
+            Item::Group(_) => self.parts.iter().take_while(is_enabled).copied().collect(),
+            _ => self.parts.iter().filter(is_enabled).copied().collect(),
         }
     }
 }
@@ -185,7 +185,7 @@ impl<'a> Situation<'a> {
                 return None;
             }
             let quorate = matches!(status.dc, Dc::Node { with_quorum: Some(true), .. });
-            let ring = view.quorum.as_ref().and_then(|said| said.value.ring.as_ref());
+            let ring = view.quorum.as_ref().and_then(|report| report.value.ring.as_ref());
             let within = match (ring, shown) {
                 (_, None) => true,
                 (Some(ring), Some(shown)) => ring == shown,
@@ -234,9 +234,9 @@ impl<'a> Situation<'a> {
     /// The location constraints; `None`: unknown.
     pub(super) fn locations(&self) -> Option<&'a [Location]> {
         let views = self.cluster.views();
-        let told = |view: &'a View| view.locations.as_ref().map(|said| said.value.as_slice());
+        let locations_of = |view: &'a View| view.locations.as_ref().map(|report| report.value.as_slice());
         let mut fresh = views.values().filter(|view| view.feed_freshness(Feed::Pacemaker, self.now) <= Freshness::Late);
-        self.cluster.source().and_then(told).or_else(|| fresh.find_map(told))
+        self.cluster.source().and_then(locations_of).or_else(|| fresh.find_map(locations_of))
     }
 
     /// The ids of the location constraints; `None`: unknown.

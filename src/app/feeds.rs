@@ -61,25 +61,25 @@ impl Feeds {
 
     /// Handles output of a feed.
     pub(super) fn bytes(&mut self, feed: &(NodeKey, Feed), bytes: &[u8], desk: &mut Desk) {
-        let mut told = Vec::new();
+        let mut decoded = Vec::new();
         if let Some(decoder) = self.decoders.get_mut(feed) {
-            decoder.push(bytes, desk.now, |one| told.push(one));
+            decoder.push(bytes, desk.now, |one| decoded.push(one));
         }
-        self.hear(told, desk);
+        self.hear(decoded, desk);
     }
 
     /// Handles the end of a feed.
     pub(super) fn end(&mut self, node: NodeKey, feed: Feed, exit: &Exit, desk: &mut Desk) {
-        let mut told = Vec::new();
+        let mut decoded = Vec::new();
         if let Some(mut decoder) = self.decoders.remove(&(node.clone(), feed)) {
-            decoder.finish(desk.now, |one| told.push(one));
+            decoder.finish(desk.now, |one| decoded.push(one));
         }
-        self.hear(told, desk);
+        self.hear(decoded, desk);
         self.observe(node, Seen::Ended(feed, Text::from(exit.to_string())), desk);
     }
 
-    fn hear(&mut self, told: Vec<Decoded>, desk: &mut Desk) {
-        for one in told {
+    fn hear(&mut self, decoded: Vec<Decoded>, desk: &mut Desk) {
+        for one in decoded {
             match one {
                 Decoded::Observed(observation) => {
                     desk.cluster.apply(&observation);
@@ -144,14 +144,14 @@ impl Feeds {
         if !large && self.paces.values().all(|headers| !headers) {
             return;
         }
-        let tells = |key: &&NodeKey| {
+        let has_status = |key: &&NodeKey| {
             desk.cluster.views().get(*key).is_some_and(|view| {
                 view.status().is_some() && view.feed_freshness(Feed::Pacemaker, desk.now) <= Freshness::Late
             })
         };
         let mut wanted: BTreeMap<NodeKey, bool> = BTreeMap::new();
         for partition in &picture.partitions {
-            let mut able = partition.sources.iter().filter(tells).peekable();
+            let mut able = partition.sources.iter().filter(has_status).peekable();
             let first = able.peek().copied();
             // The current sender stays, so that the role does not switch between nodes.
             let sender = able.find(|key| self.paces.get(*key) == Some(&false)).or(first);

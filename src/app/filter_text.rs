@@ -48,8 +48,9 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
         Subject::Sync(name, _, from, to) => format!("{name} {from} {to} resync"),
         Subject::Tie(name, a, b) => {
             let tie = replica(name)?.ties.iter().find(|tie| tie.a == *a && tie.b == *b)?;
-            let says = [&tie.a_report, &tie.b_report].map(|says| says.as_ref().map_or("", ConnectionState::word));
-            format!("{name} {a} {b} {}", says.join(" "))
+            let reports =
+                [&tie.a_report, &tie.b_report].map(|reports| reports.as_ref().map_or("", ConnectionState::word));
+            format!("{name} {a} {b} {}", reports.join(" "))
         }
         Subject::Quorum => "quorum votes ring".to_owned(),
         Subject::Partition(at) => format!("partition {}", names(&picture.partitions.get(*at)?.members)),

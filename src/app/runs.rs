@@ -60,8 +60,8 @@ impl Ended {
 
     /// The exit status and error output of a failed command.
     pub(super) fn trouble(&self) -> String {
-        let said = Text::from_bytes(self.stderr.trim_ascii());
-        if said.is_empty() { self.exit.to_string() } else { format!("{}: {said}", self.exit) }
+        let stderr = Text::from_bytes(self.stderr.trim_ascii());
+        if stderr.is_empty() { self.exit.to_string() } else { format!("{}: {stderr}", self.exit) }
     }
 }
 

@@ -58,7 +58,7 @@ fn need_status(script: &Script) -> Result<(), UserError> {
 }
 
 /// Prints an error as JSON too, if JSON was requested.
-fn tell_json(how: &Looking, error: &UserError, json: impl FnOnce(Failed<'_>) -> String) {
+fn print_json_error(how: &Looking, error: &UserError, json: impl FnOnce(Failed<'_>) -> String) {
     if how.json {
         let _ = print(&json(Failed::of(&error.what, &error.cause, &error.hint)));
     }

@@ -4,7 +4,7 @@ use std::io::Write as _;
 use std::process::ExitCode;
 
 use super::confirming::{is_stated, missing};
-use super::{Context, need_status, print, tell_json};
+use super::{Context, need_status, print, print_json_error};
 use crate::action::{Outcome, Refusal, SyntaxError, nearest, parse};
 use crate::app::{Copies, Event, Key, Stage};
 use crate::cli::{Confirming, Looking};
@@ -48,7 +48,7 @@ async fn acted(
     given: Option<&Confirming>,
 ) -> Result<ExitCode, UserError> {
     if let Err(error) = need_status(script) {
-        tell_json(how, &error, |failed| report::plan_json(&script.app, Some(failed)));
+        print_json_error(how, &error, |failed| report::plan_json(&script.app, Some(failed)));
         return Err(error);
     }
     let intent = parse(action, script.app.situation()).map_err(|error| no_action(error, action))?;
@@ -74,7 +74,7 @@ async fn acted(
             let refusal = if let Some(Stage::Refused { refusal, .. }) = other { Some(refusal) } else { None };
             if let Some(wrong) = refusal.and_then(Refusal::no_such_name) {
                 let error = UserError::usage(wrong.words.as_str(), wrong.helps.as_deref().unwrap_or_default());
-                tell_json(how, &error, |failed| report::plan_json(&script.app, Some(failed)));
+                print_json_error(how, &error, |failed| report::plan_json(&script.app, Some(failed)));
                 return Err(error);
             }
             let is_needless = refusal.is_some_and(Refusal::is_needless);
@@ -95,12 +95,12 @@ async fn acted(
     let stated = is_stated(given, &plan.confirmation);
     let effects = script.app.confirm_with(given.confirm.as_deref().unwrap_or_default(), stated);
     script.perform(effects);
-    let tell = |action: &str| {
+    let on_progress = |action: &str| {
         if !how.json {
             let _ = writeln!(std::io::stderr(), "{action} {}", context.ellipsis());
         }
     };
-    until(script, |stage| !stage.is_some_and(Stage::is_running), tell).await;
+    until(script, |stage| !stage.is_some_and(Stage::is_running), on_progress).await;
     if stage(script).is_some_and(Stage::is_running) {
         for action in script.app.parting() {
             let _ = writeln!(std::io::stderr(), "hatui: {action}");
@@ -134,19 +134,19 @@ fn stage(script: &Script) -> Option<&Stage> {
     script.app.acts().current().map(|current| &current.stage)
 }
 
-/// Waits until `wanted` accepts the stage, and passes each new step to `tell`.
+/// Waits until `wanted` accepts the stage, and passes each new step to `on_progress`.
 ///
 /// The first signal stops the action and waits until its temporary changes are undone, or the app gives up. A second Ctrl-C
 /// does not wait. Other signals change nothing more: a terminal that is closed sends several.
-async fn until(script: &mut Script, wanted: impl Fn(Option<&Stage>) -> bool, tell: impl Fn(&str)) {
-    let mut told = String::new();
+async fn until(script: &mut Script, wanted: impl Fn(Option<&Stage>) -> bool, on_progress: impl Fn(&str)) {
+    let mut last_message = String::new();
     let mut interrupted = false;
     while !wanted(stage(script)) {
         if let Some(Stage::Running { execution, .. }) = stage(script) {
             let message = execution.progress(script.app.now()).words;
-            if message != told {
-                tell(&message);
-                told = message;
+            if message != last_message {
+                on_progress(&message);
+                last_message = message;
             }
         }
         let running = stage(script).is_some_and(Stage::is_running);
@@ -154,16 +154,16 @@ async fn until(script: &mut Script, wanted: impl Fn(Option<&Stage>) -> bool, tel
             Step::Told => {}
             Step::Interrupted(Interrupt::Key) if interrupted => {
                 // As in the monitor: the running command is written to the audit log without an exit.
-                script.tell(Event::Key(Key::Ctrl('c')));
+                script.send(Event::Key(Key::Ctrl('c')));
                 break;
             }
             Step::Interrupted(_) => {
-                script.tell(Event::Terminate);
+                script.send(Event::Terminate);
                 if !running {
                     break;
                 }
                 if !core::mem::replace(&mut interrupted, true) {
-                    tell("interrupted: cancelling, and undoing temporary changes (interrupt again to quit now)");
+                    on_progress("interrupted: cancelling, and undoing temporary changes (interrupt again to quit now)");
                 }
             }
             Step::Ended => break,

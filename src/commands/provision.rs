@@ -157,10 +157,10 @@ impl Ground {
 
     /// Reads the machines and plans, after the steps of an earlier run have ended.
     async fn look_when_free(&self, planner: &PlanFn) -> Result<(Facts, Plan), UserError> {
-        let tell = |step: &str| {
+        let on_wait = |step: &str| {
             let _ = writeln!(stderr(), "waiting for a step of an earlier run: {}", Text::new(step));
         };
-        self.plan(planner, self.site.read_when_free(tell).await).await
+        self.plan(planner, self.site.read_when_free(on_wait).await).await
     }
 
     /// Makes the plan. New keys are generated only if there is something to do.

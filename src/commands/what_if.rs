@@ -3,7 +3,7 @@
 use std::io::{IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
-use super::{Context, need_status, print, tell_json};
+use super::{Context, need_status, print, print_json_error};
 use crate::action::whatif::{self, Outlook, Question};
 use crate::app::{App, Asked};
 use crate::cli::{Looking, WhatIf};
@@ -33,7 +33,7 @@ async fn answered(
     how: &Looking,
 ) -> Result<ExitCode, UserError> {
     if let Err(error) = need_status(script) {
-        tell_json(how, &error, |failed| report::what_if_json(&script.app, Err(failed)));
+        print_json_error(how, &error, |failed| report::what_if_json(&script.app, Err(failed)));
         return Err(error);
     }
     let (asked, questions) = questions(&script.app, question, names)?;
@@ -82,10 +82,10 @@ fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(Asked, Vec<Qu
 pub(super) async fn inquire(script: &mut Script, asked: Asked, questions: Vec<Question>, ellipsis: &str) -> Outlook {
     let effects = script.app.inquire(asked, questions);
     script.perform(effects);
-    let mut progress = Progress { shown: std::io::stderr().is_terminal(), told: String::new() };
+    let mut progress = Progress { shown: std::io::stderr().is_terminal(), last_message: String::new() };
     let mut stopped = false;
     while !script.app.inquiries().is_over(asked) {
-        progress.tell(&script.app, asked, ellipsis);
+        progress.update(&script.app, asked, ellipsis);
         match script.step().await {
             Step::Told => {}
             Step::Interrupted(_) if !stopped => {
@@ -106,26 +106,26 @@ pub(super) async fn inquire(script: &mut Script, asked: Asked, questions: Vec<Qu
 /// A progress line that is overwritten in place.
 struct Progress {
     shown: bool,
-    told: String,
+    last_message: String,
 }
 
 impl Progress {
-    fn tell(&mut self, app: &App, asked: Asked, ellipsis: &str) {
+    fn update(&mut self, app: &App, asked: Asked, ellipsis: &str) {
         let Some(inquiry) = app.inquiries().of(asked).filter(|_| self.shown) else { return };
         let (done, of) = inquiry.matrix.progress();
         let asking = inquiry.matrix.asking().map_or_else(|| "pending actions".to_owned(), Question::title);
         let message = format!("{done} of {of} done: {asking} {ellipsis}");
-        if message != self.told {
+        if message != self.last_message {
             let short: String = message.chars().take(78).collect();
             let _ = write!(std::io::stderr(), "\r\x1b[K{short}");
-            self.told = message;
+            self.last_message = message;
         }
     }
 
     fn clear(&mut self) {
-        if !self.told.is_empty() {
+        if !self.last_message.is_empty() {
             let _ = write!(std::io::stderr(), "\r\x1b[K");
-            self.told.clear();
+            self.last_message.clear();
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use super::{Context, need_status, print, tell_json};
+use super::{Context, need_status, print, print_json_error};
 use crate::cli::Looking;
 use crate::error::UserError;
 use crate::model::ResourceId;
@@ -30,7 +30,7 @@ async fn answered(
         Err(UserError::usage(format!("no such resource: {resource}"), "`hatui status` lists the resources"))
     });
     if let Err(error) = known {
-        tell_json(how, &error, |failed| report::why_json(&script.app, resource, Some(failed)));
+        print_json_error(how, &error, |failed| report::why_json(&script.app, resource, Some(failed)));
         return Err(error);
     }
     let effects = script.app.ask_why(resource);
@@ -43,6 +43,6 @@ async fn answered(
     };
     print(&text)?;
     let why = script.app.explanation().and_then(|asked| asked.why.as_ref());
-    let told = why.is_some_and(|why| why.missing.is_none());
-    Ok(ExitCode::from(if told { 0 } else { 3 }))
+    let is_explained = why.is_some_and(|why| why.missing.is_none());
+    Ok(ExitCode::from(if is_explained { 0 } else { 3 }))
 }

@@ -49,21 +49,21 @@ pub fn strangers(node: &View, other: &View, now: Stamp) -> Option<Text> {
 /// Whether a node name is known to the Pacemaker or Corosync of a node.
 fn knows(view: &View, name: &NodeName) -> bool {
     let pacemaker = view.status().is_some_and(|status| status.members.iter().any(|member| member.name == *name));
-    let members = view.quorum.as_ref().map(|said| said.value.members.as_slice()).unwrap_or_default();
+    let members = view.quorum.as_ref().map(|stamped| stamped.value.members.as_slice()).unwrap_or_default();
     pacemaker || members.iter().any(|voter| voter.name == *name)
 }
 
 /// The ring of a node, and since when it has this state.
 fn ring(view: &View) -> Option<(&RingId, Stamp)> {
-    let said = view.quorum.as_ref()?;
-    Some((said.value.ring.as_ref()?, said.since))
+    let stamped = view.quorum.as_ref()?;
+    Some((stamped.value.ring.as_ref()?, stamped.since))
 }
 
 /// The cluster name in the configuration of a node, and since when.
 pub(super) fn cluster_name(view: &View) -> Option<(&Text, Stamp)> {
-    let said = view.options.as_ref()?;
-    let (_, name) = said.value.iter().find(|(option, value)| *option == "cluster-name" && !value.is_empty())?;
-    Some((name, said.since))
+    let stamped = view.options.as_ref()?;
+    let (_, name) = stamped.value.iter().find(|(option, value)| *option == "cluster-name" && !value.is_empty())?;
+    Some((name, stamped.since))
 }
 
 /// A node whose id differs between the two status reports.
@@ -85,7 +85,7 @@ mod tests {
     use crate::wire::NodeKey;
 
     /// The data of a node: name, node list with ids, ring, cluster name.
-    struct Says<'a> {
+    struct NodeData<'a> {
         name: &'a str,
         list: &'a [(&'a str, u32)],
         ring: &'a str,
@@ -94,8 +94,8 @@ mod tests {
 
     const TWO: &[(&str, u32)] = &[("ha-node-1", 1), ("ha-node-2", 2)];
 
-    fn says<'a>(name: &'a str, list: &'a [(&'a str, u32)], ring: &'a str, cluster: &'a str) -> Says<'a> {
-        Says { name, list, ring, cluster: Some(cluster) }
+    fn node_data<'a>(name: &'a str, list: &'a [(&'a str, u32)], ring: &'a str, cluster: &'a str) -> NodeData<'a> {
+        NodeData { name, list, ring, cluster: Some(cluster) }
     }
 
     fn second(second: u64) -> Stamp {
@@ -103,23 +103,23 @@ mod tests {
     }
 
     /// The view of a node: current at `now`, unchanged since `since`.
-    fn view(says: &Says<'_>, since: Stamp, now: Stamp) -> View {
+    fn view(data: &NodeData<'_>, since: Stamp, now: Stamp) -> View {
         let mut view = View::new(Contact::Connected, since);
         let member = |(name, id): &(&str, u32)| Member { id: Some(NodeId(*id)), ..Member::named(name) };
-        let members = says.list.iter().map(member).collect();
+        let members = data.list.iter().map(member).collect();
         let voters =
-            says.list.iter().map(|(name, id)| Voter { id: NodeId(*id), votes: None, name: NodeName::new(name) });
+            data.list.iter().map(|(name, id)| Voter { id: NodeId(*id), votes: None, name: NodeName::new(name) });
         let quorum =
-            QuorumStatus { ring: Some(RingId::new(says.ring)), members: voters.collect(), ..QuorumStatus::default() };
-        let identity = Identity { host: Text::new("host"), name: Some(NodeName::new(says.name)), uid: Some(0) };
+            QuorumStatus { ring: Some(RingId::new(data.ring)), members: voters.collect(), ..QuorumStatus::default() };
+        let identity = Identity { host: Text::new("host"), name: Some(NodeName::new(data.name)), uid: Some(0) };
         let mut seen = vec![
             Seen::Hello(Feed::Pacemaker, identity),
             Seen::Pacemaker(Arc::new(PacemakerStatus { members, ..PacemakerStatus::default() })),
         ];
-        if !says.ring.is_empty() {
+        if !data.ring.is_empty() {
             seen.push(Seen::Quorum(quorum));
         }
-        seen.extend(says.cluster.map(|name| Seen::Options(vec![(Text::new("cluster-name"), Text::new(name))])));
+        seen.extend(data.cluster.map(|name| Seen::Options(vec![(Text::new("cluster-name"), Text::new(name))])));
         let mut hear = |seen: Seen, at: Stamp| view.apply(&Observation { node: NodeKey::new("x"), at, seen });
         for seen in seen {
             hear(seen, since);
@@ -131,60 +131,60 @@ mod tests {
     }
 
     /// The result for two nodes whose data has not changed for `stood` seconds.
-    fn judged(a: &Says<'_>, b: &Says<'_>, stood: u64) -> Option<String> {
+    fn judged(a: &NodeData<'_>, b: &NodeData<'_>, stood: u64) -> Option<String> {
         let now = second(stood);
         strangers(&view(a, second(0), now), &view(b, second(0), now), now).map(|why| why.to_string())
     }
 
     #[test]
     fn both_sides_of_a_split_are_one_cluster() {
-        let split = |ring| says("ha-node-2", TWO, ring, "shop");
-        assert_eq!(judged(&says("ha-node-1", TWO, "1.4", "shop"), &split("2.8"), 600), None);
-        assert_eq!(judged(&says("ha-node-1", TWO, "1.4", "shop"), &split("1.4"), 600), None);
+        let split = |ring| node_data("ha-node-2", TWO, ring, "shop");
+        assert_eq!(judged(&node_data("ha-node-1", TWO, "1.4", "shop"), &split("2.8"), 600), None);
+        assert_eq!(judged(&node_data("ha-node-1", TWO, "1.4", "shop"), &split("1.4"), 600), None);
         // A node that was removed on one side is still known on the other.
-        let removed = says("ha-node-1", &TWO[..1], "1.c", "shop");
+        let removed = node_data("ha-node-1", &TWO[..1], "1.c", "shop");
         assert_eq!(judged(&removed, &split("2.8"), 600), None);
         // A new node lists only itself, but Corosync already lists it as a member.
-        let new = says("ha-node-3", &[("ha-node-3", 3)], "1.10", "shop");
+        let new = node_data("ha-node-3", &[("ha-node-3", 3)], "1.10", "shop");
         let three: &[(&str, u32)] = &[("ha-node-1", 1), ("ha-node-2", 2), ("ha-node-3", 3)];
-        assert_eq!(judged(&new, &says("ha-node-1", three, "1.10", "shop"), 0), None);
+        assert_eq!(judged(&new, &node_data("ha-node-1", three, "1.10", "shop"), 0), None);
     }
 
     #[test]
     fn nodes_with_separate_node_lists_are_two_clusters() {
-        let other = says("db-1", &[("db-1", 1), ("db-2", 2)], "1.4", "base");
-        let why = judged(&other, &says("ha-node-1", TWO, "1.4", "shop"), 0).unwrap();
+        let other = node_data("db-1", &[("db-1", 1), ("db-2", 2)], "1.4", "base");
+        let why = judged(&other, &node_data("ha-node-1", TWO, "1.4", "shop"), 0).unwrap();
         assert_eq!(why, "not in the node list of ha-node-1, and ha-node-1 not in its node list");
     }
 
     #[test]
     fn clusters_with_equal_node_names_differ_by_cluster_name() {
-        let (shop, base) = (says("ha-node-1", TWO, "1.4", "shop"), says("ha-node-2", TWO, "1.8", "base"));
+        let (shop, base) = (node_data("ha-node-1", TWO, "1.4", "shop"), node_data("ha-node-2", TWO, "1.8", "base"));
         let why = judged(&base, &shop, 0).unwrap();
         assert_eq!(why, "cluster name base, but shop on ha-node-1");
         // Within a membership, or without a known ring, a new name may be in transit.
         for ring in ["1.4", ""] {
-            let base = says("ha-node-2", TWO, ring, "base");
+            let base = node_data("ha-node-2", TWO, ring, "base");
             assert_eq!(judged(&base, &shop, 59), None, "{ring:?}");
             assert!(judged(&base, &shop, 60).is_some(), "{ring:?}");
         }
         // A cluster without a name proves nothing.
-        let nameless = Says { name: "ha-node-2", list: TWO, ring: "1.8", cluster: None };
+        let nameless = NodeData { name: "ha-node-2", list: TWO, ring: "1.8", cluster: None };
         assert_eq!(judged(&nameless, &shop, 600), None);
     }
 
     #[test]
     fn one_name_with_two_ids_is_two_nodes() {
         let swapped: &[(&str, u32)] = &[("ha-node-1", 2), ("ha-node-2", 1)];
-        let (a, b) = (says("ha-node-1", TWO, "1.4", "shop"), says("ha-node-2", swapped, "1.8", "shop"));
+        let (a, b) = (node_data("ha-node-1", TWO, "1.4", "shop"), node_data("ha-node-2", swapped, "1.8", "shop"));
         let why = judged(&b, &a, 0).unwrap();
         assert_eq!(why, "ha-node-1 has node id 2, but 1 on ha-node-1");
-        assert_eq!(judged(&says("ha-node-2", swapped, "1.4", "shop"), &a, 600), None, "one membership");
+        assert_eq!(judged(&node_data("ha-node-2", swapped, "1.4", "shop"), &a, 600), None, "one membership");
     }
 
     #[test]
     fn one_name_in_two_memberships_is_two_nodes() {
-        let (a, b) = (says("ha-node-1", TWO, "1.4", "shop"), says("ha-node-1", TWO, "1.8", "shop"));
+        let (a, b) = (node_data("ha-node-1", TWO, "1.4", "shop"), node_data("ha-node-1", TWO, "1.8", "shop"));
         assert_eq!(judged(&b, &a, 59), None, "one node with two addresses, between two updates");
         let why = judged(&b, &a, 60).unwrap();
         assert_eq!(why, "node name ha-node-1 also used by a node in another membership");
@@ -193,9 +193,9 @@ mod tests {
 
     #[test]
     fn old_data_does_not_count() {
-        let other = says("db-1", &[("db-1", 1)], "1.4", "base");
+        let other = node_data("db-1", &[("db-1", 1)], "1.4", "base");
         let (now, then) = (second(100), second(0));
-        let (old, fresh) = (view(&other, then, then), view(&says("ha-node-1", TWO, "1.4", "shop"), now, now));
+        let (old, fresh) = (view(&other, then, then), view(&node_data("ha-node-1", TWO, "1.4", "shop"), now, now));
         assert_eq!(strangers(&old, &fresh, now), None);
         assert_eq!(strangers(&fresh, &old, now), None);
     }

@@ -163,7 +163,7 @@ fn note(facts: &mut BTreeMap<FactKey, Fact>, key: FactKey, word: Option<&str>) {
 }
 
 fn membership_facts(view: &View, facts: &mut BTreeMap<FactKey, Fact>) {
-    if let Some(quorum) = view.quorum.as_ref().map(|said| &said.value) {
+    if let Some(quorum) = view.quorum.as_ref().map(|stamped| &stamped.value) {
         note(facts, FactKey::Ring, quorum.ring.as_ref().map(RingId::as_str));
         note(facts, FactKey::Quorate, quorum.quorate.map(|quorate| if quorate { "yes" } else { "no" }));
         facts.insert(FactKey::Members, Fact::Names(quorum.members.iter().map(|voter| voter.name.clone()).collect()));
@@ -206,7 +206,7 @@ fn pacemaker_facts(view: &View, facts: &mut BTreeMap<FactKey, Fact>) {
 }
 
 fn link_facts(view: &View, me: &NodeName, facts: &mut BTreeMap<FactKey, Fact>) {
-    for link in view.links.iter().flat_map(|said| &said.value) {
+    for link in view.links.iter().flat_map(|stamped| &stamped.value) {
         for (id, state) in &link.peers {
             // A lost node has no name until the cluster status arrives. With a placeholder the log would list its links twice.
             let Some(peer) = known_name(view, *id) else { continue };
@@ -230,8 +230,8 @@ fn drbd_facts(view: &View, me: &NodeName, names: &BTreeMap<Text, NodeName>, fact
         note(facts, role(me), resource.role.as_ref().map(DrbdRole::word));
         for (&number, volume) in &resource.volumes {
             // A node that is diskless on purpose has no copy.
-            let told = volume.disk.as_ref().filter(|_| volume.client != Some(true));
-            note(facts, disk(number, me), told.map(DiskState::word));
+            let reported = volume.disk.as_ref().filter(|_| volume.client != Some(true));
+            note(facts, disk(number, me), reported.map(DiskState::word));
         }
         for peer in resource.peers.values() {
             let named = peer.name.as_ref().map(|host| names.get(host.as_str()).unwrap_or(host));
@@ -240,12 +240,12 @@ fn drbd_facts(view: &View, me: &NodeName, names: &BTreeMap<Text, NodeName>, fact
             let linked = named.is_some() && peer.connection == Some(ConnectionState::Connected);
             let key = FactKey::Connection(name.clone(), me.clone(), other.clone());
             note(facts, key, peer.connection.as_ref().map(ConnectionState::word));
-            let told = peer.role.as_ref().filter(|role| linked && **role != DrbdRole::Unknown);
-            note(facts, role(other), told.map(DrbdRole::word));
+            let reported = peer.role.as_ref().filter(|role| linked && **role != DrbdRole::Unknown);
+            note(facts, role(other), reported.map(DrbdRole::word));
             for (&number, volume) in &peer.volumes {
                 let has_copy = linked && volume.client != Some(true);
-                let told = volume.disk.as_ref().filter(|disk| has_copy && **disk != DiskState::DUnknown);
-                note(facts, disk(number, other), told.map(DiskState::word));
+                let reported = volume.disk.as_ref().filter(|disk| has_copy && **disk != DiskState::DUnknown);
+                note(facts, disk(number, other), reported.map(DiskState::word));
                 let key = FactKey::Replication(name.clone(), number, me.clone(), other.clone());
                 note(facts, key, volume.replication.as_ref().map(Replication::word));
             }
@@ -282,8 +282,8 @@ pub struct PerNodeRow {
 impl PerNodeRow {
     /// The severity of the worst state that a node reports.
     pub fn severity(&self) -> Severity {
-        let told = self.cells.iter().flatten().map(|fact| log::severity(&self.key, fact));
-        told.max().unwrap_or(Severity::Info)
+        let severities = self.cells.iter().flatten().map(|fact| log::severity(&self.key, fact));
+        severities.max().unwrap_or(Severity::Info)
     }
 }
 

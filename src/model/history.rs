@@ -76,9 +76,9 @@ mod tests {
         let mut cluster = Cluster::new([key.clone()], now);
         cluster.refresh(now);
         assert!(cluster.log().is_empty());
-        let told = Observation { node: key, at: now, seen: Seen::Pacemaker(Arc::new(status)) };
+        let observation = Observation { node: key, at: now, seen: Seen::Pacemaker(Arc::new(status)) };
         for _ in 0..2 {
-            cluster.apply(&told);
+            cluster.apply(&observation);
             cluster.refresh(now);
         }
         let read = cluster.log().newest_first().filter(|event| event.from_history);

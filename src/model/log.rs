@@ -30,7 +30,7 @@ pub struct EventLog {
     /// How many older events were dropped.
     dropped: usize,
     /// The last state of each pair of nodes: the same report from the other end is no event.
-    told: BTreeMap<FactKey, Text>,
+    pair_states: BTreeMap<FactKey, Text>,
 }
 
 impl EventLog {
@@ -94,7 +94,7 @@ impl EventLog {
         changes.sort_by_key(|(key, reported)| order(key, &reported.fact));
         for (key, reported) in changes {
             if let Some((pair, word)) = of_pair(key, &reported.fact) {
-                let known = self.told.insert(pair, word.clone());
+                let known = self.pair_states.insert(pair, word.clone());
                 // Each end that becomes StandAlone is an event.
                 if word != "StandAlone" && known == Some(word) {
                     continue;
@@ -106,17 +106,17 @@ impl EventLog {
                     *severity = Warning;
                 }
             }
-            self.tell(lines, &reported.source, at);
+            self.push_lines(lines, &reported.source, at);
         }
         for (key, reported) in old.iter().filter(|(key, _)| !new.contains_key(key)) {
             if let Some((pair, _)) = of_pair(key, &reported.fact) {
-                self.told.remove(&pair);
+                self.pair_states.remove(&pair);
             }
-            self.tell(changed(key, Some(&reported.fact), None), &reported.source, at);
+            self.push_lines(changed(key, Some(&reported.fact), None), &reported.source, at);
         }
     }
 
-    fn tell(&mut self, lines: Vec<Line>, source: &NodeKey, at: Stamp) {
+    fn push_lines(&mut self, lines: Vec<Line>, source: &NodeKey, at: Stamp) {
         for (subject, description, severity) in lines {
             self.push(Happening {
                 at,

@@ -198,11 +198,11 @@ impl Picture {
 fn partitions(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<Partition> {
     let mut partitions: Vec<Partition> = Vec::new();
     for (key, view) in views.iter().filter(|(_, view)| view.is_fresh(Feed::Corosync, now)) {
-        let Some(quorum) = view.quorum.as_ref().map(|said| &said.value) else { continue };
+        let Some(quorum) = view.quorum.as_ref().map(|stamped| &stamped.value) else { continue };
         let Some(ring) = &quorum.ring else { continue };
         let members = quorum.members.iter().map(|voter| voter.name.clone());
         let dc = view.status().and_then(|status| status.dc.name().cloned());
-        let cib = view.cib.as_ref().map(|said| said.value.version);
+        let cib = view.cib.as_ref().map(|stamped| stamped.value.version);
         if let Some(known) = partitions.iter_mut().find(|partition| partition.ring.as_ref() == Some(ring)) {
             known.sources.push(key.clone());
             known.members.extend(members);
@@ -253,12 +253,12 @@ fn source(views: &BTreeMap<NodeKey, View>, shown: Option<&NodeKey>, now: Stamp) 
         let dc = view.status().and_then(|status| status.dc.name());
         dc.is_some() && dc == view.name()
     };
-    let cib = |view: &View| view.cib.as_ref().map(|said| said.value.version);
-    let since = |view: &View| view.pacemaker.as_ref().map(|said| said.since);
+    let cib = |view: &View| view.cib.as_ref().map(|stamped| stamped.value.version);
+    let since = |view: &View| view.pacemaker.as_ref().map(|stamped| stamped.since);
     let has_quorum = |view: &View| match view.status().map(|status| &status.dc) {
         Some(Dc::Node { with_quorum, .. }) => *with_quorum == Some(true),
         // During an election only Corosync reports the quorum.
-        Some(Dc::None) => view.quorum.as_ref().is_some_and(|said| said.value.quorate == Some(true)),
+        Some(Dc::None) => view.quorum.as_ref().is_some_and(|stamped| stamped.value.quorate == Some(true)),
         Some(Dc::Unknown) | None => false,
     };
     let dc = views.values().filter(|view| view.is_fresh(Feed::Pacemaker, now) && is_dc(view)).max_by_key(|v| cib(v));
@@ -278,8 +278,8 @@ fn source(views: &BTreeMap<NodeKey, View>, shown: Option<&NodeKey>, now: Stamp) 
         let quorate = has_quorum(view);
         (fresh, quorate, stale_rank, news(key, view).filter(|_| fresh), is_dc(view), cib(view), Reverse(key.clone()))
     };
-    let tell = views.iter().filter(|(_, view)| view.status().is_some());
-    tell.max_by_key(|(key, view)| weight(key, view)).map(|(key, _)| key.clone())
+    let candidates = views.iter().filter(|(_, view)| view.status().is_some());
+    candidates.max_by_key(|(key, view)| weight(key, view)).map(|(key, _)| key.clone())
 }
 
 fn quorum(views: &BTreeMap<NodeKey, View>, partition: Option<&Partition>, now: Stamp) -> Option<QuorumStatus> {
@@ -289,7 +289,7 @@ fn quorum(views: &BTreeMap<NodeKey, View>, partition: Option<&Partition>, now: S
         stale.max_by_key(|view| (view.is_fresh(Feed::Corosync, now), view.updated.get(&Feed::Corosync).copied()))
     };
     let view = speaker.and_then(|key| views.get(key)).or_else(newest)?;
-    view.quorum.as_ref().map(|said| said.value.clone())
+    view.quorum.as_ref().map(|stamped| stamped.value.clone())
 }
 
 fn sight(view: &View, now: Stamp) -> Sight {
@@ -369,14 +369,14 @@ fn links(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<LinkRow> {
                     trail: Vec::new(),
                     addresses: (None, None),
                 });
-                let (says, address) = if first {
+                let (report, address) = if first {
                     (&mut row.a_report, &mut row.addresses.0)
                 } else {
                     (&mut row.b_report, &mut row.addresses.1)
                 };
-                *says = Some(state.clone());
+                *report = Some(state.clone());
                 address.clone_from(&link.address);
-                let measured = view.latency.as_ref().and_then(|said| said.value.get(&(*id, link.number)));
+                let measured = view.latency.as_ref().and_then(|stamped| stamped.value.get(&(*id, link.number)));
                 if row.latency.is_none_or(|latency| latency.average_us.is_none())
                     && let Some(measured) = measured
                 {

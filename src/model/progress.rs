@@ -110,8 +110,8 @@ impl Past {
         } else if self.run.take().is_some_and(|run| run.verify) {
             // A verify ends early if the connection is lost.
             let ended = |state: &Replication| *state == Replication::Established;
-            let whole = pair.reports().any(|(.., says)| says.replication.as_ref().is_some_and(ended));
-            let found_kib = pair.reports().filter_map(|(.., says)| says.out_of_sync_kib).max().filter(|_| whole);
+            let whole = pair.reports().any(|(.., report)| report.replication.as_ref().is_some_and(ended));
+            let found_kib = pair.reports().filter_map(|(.., report)| report.out_of_sync_kib).max().filter(|_| whole);
             self.verified = Some(Verified { at: now, found_kib });
         }
         pair.verified = self.verified;

@@ -244,7 +244,7 @@ pub struct DrbdPolicies {
 }
 
 /// Replaces a value unless the new one is unknown.
-fn told<T>(old: &mut Option<T>, new: Option<T>) {
+fn set_if_known<T>(old: &mut Option<T>, new: Option<T>) {
     if new.is_some() {
         *old = new;
     }
@@ -275,8 +275,8 @@ impl DrbdStatus {
 
 impl DrbdResource {
     fn update(&mut self, new: Self) -> bool {
-        told(&mut self.role, new.role);
-        told(&mut self.suspended, new.suspended);
+        set_if_known(&mut self.role, new.role);
+        set_if_known(&mut self.suspended, new.suspended);
         let fits = merge(&mut self.volumes, new.volumes, VOLUMES, Volume::update);
         merge(&mut self.peers, new.peers, PEERS, Peer::update) && fits
     }
@@ -284,43 +284,43 @@ impl DrbdResource {
 
 impl Volume {
     fn update(&mut self, new: Self) -> bool {
-        told(&mut self.minor, new.minor);
-        told(&mut self.disk, new.disk);
-        told(&mut self.client, new.client);
-        told(&mut self.quorum, new.quorum);
-        told(&mut self.size_kib, new.size_kib);
-        told(&mut self.read_kib, new.read_kib);
-        told(&mut self.written_kib, new.written_kib);
+        set_if_known(&mut self.minor, new.minor);
+        set_if_known(&mut self.disk, new.disk);
+        set_if_known(&mut self.client, new.client);
+        set_if_known(&mut self.quorum, new.quorum);
+        set_if_known(&mut self.size_kib, new.size_kib);
+        set_if_known(&mut self.read_kib, new.read_kib);
+        set_if_known(&mut self.written_kib, new.written_kib);
         true
     }
 }
 
 impl Peer {
     fn update(&mut self, new: Self) -> bool {
-        told(&mut self.name, new.name);
+        set_if_known(&mut self.name, new.name);
         self.split = new.split || (self.split && new.connection != Some(ConnectionState::Connected));
-        told(&mut self.connection, new.connection);
-        told(&mut self.role, new.role);
-        told(&mut self.in_flight_kib, new.in_flight_kib);
+        set_if_known(&mut self.connection, new.connection);
+        set_if_known(&mut self.role, new.role);
+        set_if_known(&mut self.in_flight_kib, new.in_flight_kib);
         merge(&mut self.volumes, new.volumes, VOLUMES, PeerVolume::update)
     }
 }
 
 impl PeerVolume {
     fn update(&mut self, new: Self) -> bool {
-        told(&mut self.replication, new.replication);
-        told(&mut self.disk, new.disk);
-        told(&mut self.client, new.client);
-        told(&mut self.resync_suspended, new.resync_suspended);
-        told(&mut self.out_of_sync_kib, new.out_of_sync_kib);
-        told(&mut self.sent_kib, new.sent_kib);
-        told(&mut self.received_kib, new.received_kib);
-        told(&mut self.pending, new.pending);
-        told(&mut self.unacked, new.unacked);
+        set_if_known(&mut self.replication, new.replication);
+        set_if_known(&mut self.disk, new.disk);
+        set_if_known(&mut self.client, new.client);
+        set_if_known(&mut self.resync_suspended, new.resync_suspended);
+        set_if_known(&mut self.out_of_sync_kib, new.out_of_sync_kib);
+        set_if_known(&mut self.sent_kib, new.sent_kib);
+        set_if_known(&mut self.received_kib, new.received_kib);
+        set_if_known(&mut self.pending, new.pending);
+        set_if_known(&mut self.unacked, new.unacked);
         let runs = self.replication.as_ref().is_some_and(|state| state.is_resync() || state.is_verify());
         if runs {
-            told(&mut self.done, new.done);
-            told(&mut self.rate_kib_s, new.rate_kib_s);
+            set_if_known(&mut self.done, new.done);
+            set_if_known(&mut self.rate_kib_s, new.rate_kib_s);
             // New progress without an estimate makes the old estimate invalid.
             if new.done.is_some() || new.eta_s.is_some() {
                 self.eta_s = new.eta_s;

@@ -62,19 +62,19 @@ struct Meter {
 }
 
 impl Meter {
-    fn note(&mut self, told: Option<u64>, at: Stamp) {
-        let (Some(told), known) = (told, self.value) else { return };
+    fn note(&mut self, counter: Option<u64>, at: Stamp) {
+        let (Some(counter), known) = (counter, self.value) else { return };
         if let Some((before, since)) = known {
             // After a pause, the traffic is from the last few seconds.
             let took = at.since(since).min(IDLE);
-            if told == before || took < SHORTEST {
+            if counter == before || took < SHORTEST {
                 return;
             }
             let millis = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
             // The counter restarts at 0 with a new connection or disk.
-            self.kib_s = told.saturating_sub(before).saturating_mul(1000) / millis;
+            self.kib_s = counter.saturating_sub(before).saturating_mul(1000) / millis;
         }
-        self.value = Some((told, at));
+        self.value = Some((counter, at));
     }
 
     fn kib_s(&self, now: Stamp) -> u64 {
@@ -123,8 +123,8 @@ impl Node {
             let sent = peers().filter_map(|peer| peer.sent_kib).reduce(u64::saturating_add);
             let received = peers().filter_map(|peer| peer.received_kib).reduce(u64::saturating_add);
             let meters = &mut volumes.entry(*number).or_default().meters;
-            for (meter, told) in meters.iter_mut().zip([own.read_kib, own.written_kib, sent, received]) {
-                meter.note(told, self.since);
+            for (meter, counter) in meters.iter_mut().zip([own.read_kib, own.written_kib, sent, received]) {
+                meter.note(counter, self.since);
             }
         }
     }
@@ -154,12 +154,12 @@ mod tests {
         let store = DrbdName::new("store");
         let mut cluster = Cluster::new([key.clone()], Stamp::from_secs(100));
         let identity = Identity { host: Text::new("a"), name: Some(name.clone()), uid: None };
-        let tell = |cluster: &mut Cluster, second: u64, seen: Seen| {
+        let apply = |cluster: &mut Cluster, second: u64, seen: Seen| {
             let at = Stamp::from_secs(second);
             cluster.apply(&Observation { node: key.clone(), at, seen });
             cluster.refresh(at);
         };
-        tell(&mut cluster, 100, Seen::Hello(Feed::Drbd, identity));
+        apply(&mut cluster, 100, Seen::Hello(Feed::Drbd, identity));
         let counted = |written: u64| {
             let volume = model::Volume { written_kib: Some(written), ..model::Volume::default() };
             let resource = DrbdResource { volumes: BTreeMap::from([(0, volume)]), ..DrbdResource::default() };
@@ -167,10 +167,10 @@ mod tests {
         };
         // 3000 KiB/s for 10 s, then nothing.
         for second in (100..=110).step_by(2) {
-            tell(&mut cluster, second, counted(70_000 + 3000 * (second - 100)));
+            apply(&mut cluster, second, counted(70_000 + 3000 * (second - 100)));
         }
         for second in 111..=124 {
-            tell(&mut cluster, second, Seen::Beat(Feed::Drbd));
+            apply(&mut cluster, second, Seen::Beat(Feed::Drbd));
         }
         let trail: Vec<u64> = cluster.traffic(&name, &store, 0).iter().map(|point| point.written).collect();
         assert_eq!(trail, [0, 3000, 3000, 3000, 3000, 3000, 3000, 3000, 0, 0, 0, 0, 0]);

@@ -122,12 +122,12 @@ impl View {
 
     /// The Pacemaker status, if there is one.
     pub fn status(&self) -> Option<&Arc<PacemakerStatus>> {
-        self.pacemaker.as_ref().and_then(|said| said.value.as_ref().ok())
+        self.pacemaker.as_ref().and_then(|stamped| stamped.value.as_ref().ok())
     }
 
     /// Whether its Pacemaker has not joined the cluster: it is not running, or has found no DC since its start.
     pub fn is_starting(&self) -> bool {
-        match self.pacemaker.as_ref().map(|said| &said.value) {
+        match self.pacemaker.as_ref().map(|stamped| &stamped.value) {
             Some(Ok(_)) => false,
             Some(Err(trouble)) => matches!(trouble.kind, TroubleKind::NotRunning | TroubleKind::Starting),
             None => self.cib.is_none(),
@@ -187,7 +187,7 @@ impl View {
                 ));
             }
             Seen::Beat(_) => {}
-            Seen::Ended(feed, why) if self.ended.get(feed).is_some_and(|said| said.value == *why) => {}
+            Seen::Ended(feed, why) if self.ended.get(feed).is_some_and(|stamped| stamped.value == *why) => {}
             Seen::Ended(feed, why) => {
                 self.ended.insert(*feed, Stamped { value: why.clone(), since: at });
             }
@@ -198,7 +198,7 @@ impl View {
                 self.works(Feed::Pacemaker, |tool, _| tool == "crm_mon");
                 let took = self.took.take().unwrap_or_default();
                 store(&mut self.pacemaker, Ok(Arc::clone(status)), at);
-                if was_collected || self.pacemaker.as_ref().is_some_and(|said| said.since == at) {
+                if was_collected || self.pacemaker.as_ref().is_some_and(|stamped| stamped.since == at) {
                     self.looked = Some(at.before(took));
                 }
             }
@@ -208,7 +208,7 @@ impl View {
                 store(&mut self.pacemaker, Err(trouble.clone()), at);
             }
             Seen::Clock(ahead) => {
-                let before = self.last_ahead.filter(|(told, _)| *told != at).map(|(_, before)| before);
+                let before = self.last_ahead.filter(|(reported_at, _)| *reported_at != at).map(|(_, before)| before);
                 self.clock_ahead_ms = match before {
                     None => Some(self.clock_ahead_ms.map_or(*ahead, |known| known.max(*ahead))),
                     Some(before) => Some(before.max(*ahead)),
@@ -262,12 +262,12 @@ impl View {
     /// reports no connection (102), as if Pacemaker was stopped.
     fn believe_refusals(&mut self) {
         let refused = |failing: &Failing| failing.value.kind == TroubleKind::Denied;
-        let told = self.failing.iter().find(|((feed, _), said)| *feed == Feed::Pacemaker && refused(said));
-        let Some(hint) = told.map(|(_, said)| said.value.hint.clone()) else { return };
-        for ((feed, _), said) in &mut self.failing {
-            if *feed == Feed::Pacemaker && said.value.kind == TroubleKind::NotRunning {
-                said.value.kind = TroubleKind::Denied;
-                said.value.hint.clone_from(&hint);
+        let denied = self.failing.iter().find(|((feed, _), failure)| *feed == Feed::Pacemaker && refused(failure));
+        let Some(hint) = denied.map(|(_, failure)| failure.value.hint.clone()) else { return };
+        for ((feed, _), failure) in &mut self.failing {
+            if *feed == Feed::Pacemaker && failure.value.kind == TroubleKind::NotRunning {
+                failure.value.kind = TroubleKind::Denied;
+                failure.value.hint.clone_from(&hint);
             }
         }
     }
@@ -279,7 +279,7 @@ impl View {
             Seen::ToolWorks(Feed::Drbd, ..) => self.unreadable.remove(&Feed::Drbd),
             // Several tools share this feed: by then the tool has sent new output.
             Seen::Quorum(_) | Seen::Links(_)
-                if self.unreadable.get(&Feed::Corosync).is_some_and(|said| at.since(said.since) >= PAST) =>
+                if self.unreadable.get(&Feed::Corosync).is_some_and(|stamped| at.since(stamped.since) >= PAST) =>
             {
                 self.unreadable.remove(&Feed::Corosync)
             }
@@ -350,7 +350,7 @@ mod tests {
     use super::*;
     use crate::model::{QuorumStatus, Reach};
 
-    fn tell(view: &mut View, second: u64, seen: Seen) {
+    fn apply(view: &mut View, second: u64, seen: Seen) {
         view.apply(&Observation { node: crate::wire::NodeKey::new("a"), at: Stamp::from_secs(second), seen });
     }
 
@@ -362,15 +362,15 @@ mod tests {
     #[test]
     fn a_node_that_sends_only_headers_keeps_no_old_status() {
         let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
-        let told = Seen::Pacemaker(Arc::new(PacemakerStatus::default()));
-        tell(&mut view, 1, told.clone());
+        let status = Seen::Pacemaker(Arc::new(PacemakerStatus::default()));
+        apply(&mut view, 1, status.clone());
         assert!(view.status().is_some());
         view.pace(true);
         assert!(view.status().is_none(), "it would get old and contradict");
-        tell(&mut view, 1, told.clone());
+        apply(&mut view, 1, status.clone());
         assert!(view.status().is_none(), "it was in transit");
         view.pace(false);
-        tell(&mut view, 1, told);
+        apply(&mut view, 1, status);
         assert!(view.status().is_some());
     }
 
@@ -384,13 +384,13 @@ mod tests {
             Seen::Quorum(QuorumStatus::default()),
             Seen::Drbd(Arc::default()),
         ] {
-            tell(&mut view, 1, seen);
+            apply(&mut view, 1, seen);
         }
         // A short loss of the connection: the feeds restart, and no data is dropped.
-        tell(&mut view, 4, hello(Feed::Corosync));
+        apply(&mut view, 4, hello(Feed::Corosync));
         assert!(view.status().is_some() && view.quorum.is_some() && view.drbd.is_some());
         // The node was off: with the first feed all old data is dropped.
-        tell(&mut view, 30, hello(Feed::Corosync));
+        apply(&mut view, 30, hello(Feed::Corosync));
         assert!(view.status().is_none() && view.quorum.is_none() && view.drbd.is_none());
         assert!(view.is_starting() && view.name().is_some());
     }
@@ -398,19 +398,23 @@ mod tests {
     #[test]
     fn without_permission_for_crm_mon_there_is_none_for_cibadmin() {
         let failed = |tool: &str, kind: TroubleKind| fails(Feed::Pacemaker, tool, "cib", kind);
-        let mut said = [failed("cibadmin", TroubleKind::NotRunning), failed("crm_mon", TroubleKind::Denied)];
+        let mut failures = [failed("cibadmin", TroubleKind::NotRunning), failed("crm_mon", TroubleKind::Denied)];
         for _ in 0..2 {
             let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
-            for seen in &said {
-                tell(&mut view, 1, seen.clone());
+            for seen in &failures {
+                apply(&mut view, 1, seen.clone());
             }
-            assert!(view.failing.values().all(|said| said.value.kind == TroubleKind::Denied), "{:?}", view.failing);
-            said.reverse();
+            assert!(
+                view.failing.values().all(|failures| failures.value.kind == TroubleKind::Denied),
+                "{:?}",
+                view.failing
+            );
+            failures.reverse();
         }
         // Without a permission problem the kind stays unchanged.
         let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
-        tell(&mut view, 1, failed("cibadmin", TroubleKind::NotRunning));
-        assert!(view.failing.values().all(|said| said.value.kind == TroubleKind::NotRunning));
+        apply(&mut view, 1, failed("cibadmin", TroubleKind::NotRunning));
+        assert!(view.failing.values().all(|failures| failures.value.kind == TroubleKind::NotRunning));
     }
 
     #[test]
@@ -418,20 +422,20 @@ mod tests {
         let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
         let failed = |feed: Feed, tool: &str, kind: &str| fails(feed, tool, kind, TroubleKind::Failed);
         let works = |feed: Feed, tool: &str, kind: &str| Seen::ToolWorks(feed, Text::new(tool), Text::new(kind));
-        tell(&mut view, 1, Seen::Links(Vec::new()));
-        tell(&mut view, 1, Seen::Reach(Reach::default()));
-        tell(&mut view, 1, failed(Feed::Corosync, "corosync-cfgtool", "links"));
+        apply(&mut view, 1, Seen::Links(Vec::new()));
+        apply(&mut view, 1, Seen::Reach(Reach::default()));
+        apply(&mut view, 1, failed(Feed::Corosync, "corosync-cfgtool", "links"));
         assert!(view.links.is_none() && view.reach.is_some(), "other data stays");
-        tell(&mut view, 1, failed(Feed::Corosync, "corosync-cfgtool", "reach"));
-        tell(&mut view, 1, works(Feed::Corosync, "corosync-cfgtool", "links"));
+        apply(&mut view, 1, failed(Feed::Corosync, "corosync-cfgtool", "reach"));
+        apply(&mut view, 1, works(Feed::Corosync, "corosync-cfgtool", "links"));
         assert!(view.reach.is_none() && view.failing.len() == 1, "one of two works again: {:?}", view.failing);
-        tell(&mut view, 1, works(Feed::Corosync, "corosync-cfgtool", "reach"));
+        apply(&mut view, 1, works(Feed::Corosync, "corosync-cfgtool", "reach"));
         assert!(view.failing.is_empty(), "{:?}", view.failing);
         // Another query for DRBD, or new data.
         for again in [Seen::DrbdMode(DrbdMode::Polled), works(Feed::Drbd, "drbdsetup", "poll")] {
-            tell(&mut view, 1, failed(Feed::Drbd, "drbdsetup", "poll"));
+            apply(&mut view, 1, failed(Feed::Drbd, "drbdsetup", "poll"));
             assert_eq!(view.failing.len(), 1);
-            tell(&mut view, 1, again);
+            apply(&mut view, 1, again);
             assert!(view.failing.is_empty(), "{:?}", view.failing);
         }
     }

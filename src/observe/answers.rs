@@ -60,14 +60,14 @@ mod tests {
 
     #[test]
     fn a_forbidden_promotion_is_told_and_an_allowed_one_is_not() {
-        let said = |promotable: &str| {
+        let reasons = |promotable: &str| {
             let document = format!(
                 "<pacemaker-result api-version=\"2.25\"><reason running=\"true\"><check id=\"db\" promotable=\"{promotable}\"/>\
                  </reason><status code=\"0\" message=\"OK\"/></pacemaker-result>"
             );
             read_why(document.as_bytes())
         };
-        assert_eq!(said("false"), [Text::new("db may run, but not be promoted")]);
-        assert!(said("true").is_empty());
+        assert_eq!(reasons("false"), [Text::new("db may run, but not be promoted")]);
+        assert!(reasons("true").is_empty());
     }
 }

@@ -34,7 +34,7 @@ pub fn copies_argv(nonce: &str, sudo: bool, name: &str) -> Argv {
 /// The status of the resource is unknown; the reason.
 pub fn read_copies(nonce: &str, output: &[u8], name: &DrbdName, at: Stamp) -> Result<CopyReport, Text> {
     let nonce = Nonce::new(nonce).map_err(|_| Text::new("not started"))?;
-    let mut told = CopyReport { at, ..CopyReport::default() };
+    let mut report = CopyReport { at, ..CopyReport::default() };
     let mut status = Err(Text::new("no output from drbdsetup"));
     let mut frames = WatchFrames::new(&nonce, Bounds::default());
     frames.push(output);
@@ -45,22 +45,22 @@ pub fn read_copies(nonce: &str, output: &[u8], name: &DrbdName, at: Stamp) -> Re
         match (frame.kind.as_str(), number("volume")) {
             ("events", _) => status = resource(&frame, payload, name),
             ("policies", _) => {
-                told.after_split = Some(policies(payload).remove(name).unwrap_or_default().after_split);
+                report.after_split = Some(policies(payload).remove(name).unwrap_or_default().after_split);
             }
-            ("gi", Some(volume)) if told.generations.len() < MOST => {
+            ("gi", Some(volume)) if report.generations.len() < MOST => {
                 let set = frame.text("set").and_then(generations);
-                told.generations.extend(number("peer").zip(set).map(|(peer, set)| ((peer, volume), set)));
+                report.generations.extend(number("peer").zip(set).map(|(peer, set)| ((peer, volume), set)));
             }
             ("mount" | "holder" | "program" | "writes" | "lvm", Some(volume))
-                if told.uses.len() < MOST || told.uses.contains_key(&volume) =>
+                if report.uses.len() < MOST || report.uses.contains_key(&volume) =>
             {
-                note(told.uses.entry(volume).or_default(), &frame);
+                note(report.uses.entry(volume).or_default(), &frame);
             }
             _ => {}
         }
     }
-    told.status = status?;
-    Ok(told)
+    report.status = status?;
+    Ok(report)
 }
 
 /// The status of the resource in the output of `drbdsetup events2 --now --statistics`.
@@ -143,7 +143,7 @@ exists -";
 
     #[test]
     fn a_copy_is_read_with_its_use_and_its_changes() {
-        let told = read(&format!(
+        let report = read(&format!(
             "@hello v=1\n@events rc=0 bytes={}\n{EVENTS}\n@policies bytes=57\nresource store {{\n  after-sb-0pri   \tdiscard-zero-changes;\n\
              @gi peer=0 volume=0 set=852785405B458BE3:A2A5880687BED837:CB4E4A2A88210C39:CB4D4A2A88210C38:1:1:1\n\
              @lvm volume=0 is=vg0/store/524288.00/1048576.00/\n@mount volume=0 of=/srv/my\\040data\n@program volume=0 of=nginx\n\
@@ -151,11 +151,11 @@ exists -";
             EVENTS.len()
         ))
         .unwrap();
-        let side = told.side(&crate::model::NodeName::new("ha-node-2"), 0);
+        let side = report.side(&crate::model::NodeName::new("ha-node-2"), 0);
         assert_eq!(side.changed_kib, Some(3088));
         assert_eq!(side.generations.map(|set| set.current), Some(0x8527_8540_5B45_8BE3));
-        assert_eq!(told.after_split, Some([Some(Text::new("discard-zero-changes")), None, None]));
-        let used = &told.uses[&0];
+        assert_eq!(report.after_split, Some([Some(Text::new("discard-zero-changes")), None, None]));
+        let used = &report.uses[&0];
         assert_eq!((used.mounts[0].as_str(), used.programs[0].as_str()), ("/srv/my data", "nginx"));
         assert_eq!((used.writes_kib_s, used.lvm.as_ref().map(|lvm| lvm.free_kib)), (Some(12), Some(1_048_576)));
     }
@@ -163,8 +163,8 @@ exists -";
     #[test]
     fn without_a_status_the_reason_is_reported() {
         let denied = "You need to be root";
-        let told = read(&format!("@hello v=1\n@events rc=20 bytes={}\n{denied}\n@bye\n", denied.len()));
-        assert_eq!(told, Err(Text::new(denied)));
+        let report = read(&format!("@hello v=1\n@events rc=20 bytes={}\n{denied}\n@bye\n", denied.len()));
+        assert_eq!(report, Err(Text::new(denied)));
         assert_eq!(read("@hello v=1\n@events rc=0 bytes=8\nexists -\n"), Err(Text::new("DRBD resource store is down")));
         assert!(read("").is_err());
     }

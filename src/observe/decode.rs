@@ -283,8 +283,8 @@ impl FeedDecoder {
                 each(self.raw("cat /proc/drbd", payload, at));
                 match proc_drbd::parse(payload) {
                     Ok(devices) => {
-                        let told = drbd::progress(&devices, &self.drbd);
-                        let fits = Arc::make_mut(&mut self.drbd).update(told);
+                        let update = drbd::progress(&devices, &self.drbd);
+                        let fits = Arc::make_mut(&mut self.drbd).update(update);
                         self.drbd_changed(fits, at, each);
                     }
                     Err(error) => each(self.unreadable(&error, at)),
@@ -312,9 +312,9 @@ impl FeedDecoder {
             return self.seen(seen, at);
         }
         let status = document.status.as_ref();
-        let said: Vec<_> = status.iter().flat_map(|status| &status.errors).map(AsRef::as_ref).collect();
+        let errors: Vec<_> = status.iter().flat_map(|status| &status.errors).map(AsRef::as_ref).collect();
         let message = status.and_then(|status| status.message.as_deref()).unwrap_or("no status");
-        let details = if said.is_empty() { message.to_owned() } else { said.join("; ") };
+        let details = if errors.is_empty() { message.to_owned() } else { errors.join("; ") };
         let code = status.and_then(|status| status.code).map(i64::from).or(code);
         let mut trouble = tool_trouble("crm_mon", code, details.as_bytes());
         if code == Some(0) {
@@ -408,10 +408,11 @@ impl FeedDecoder {
 /// The facts in a payload of `units`: lines with the name of a tool and its output.
 fn units(payload: &[u8]) -> Vec<Seen> {
     let text = String::from_utf8_lossy(payload);
-    let told = |tool: &str| text.lines().find_map(|line| line.strip_prefix(tool));
-    let token = told("token ").and_then(|millis| millis.trim().parse().ok()).map(core::time::Duration::from_millis);
+    let output_of = |tool: &str| text.lines().find_map(|line| line.strip_prefix(tool));
+    let token =
+        output_of("token ").and_then(|millis| millis.trim().parse().ok()).map(core::time::Duration::from_millis);
     let mut facts: Vec<Seen> = token.map(Seen::Token).into_iter().collect();
-    facts.extend(told("systemctl ").map(|word| Seen::DrbdService(Text::new(word))));
+    facts.extend(output_of("systemctl ").map(|word| Seen::DrbdService(Text::new(word))));
     facts.push(Seen::Versions(text.lines().take(16).filter_map(version).collect()));
     facts
 }

@@ -28,7 +28,7 @@ pub(super) fn apply(status: &mut DrbdStatus, event: &Event<'_>) -> bool {
         remove(status, &event.object);
         return true;
     }
-    let mut told = DrbdResource::default();
+    let mut update = DrbdResource::default();
     let name = match &event.object {
         Object::Resource(Resource { name, new_name: Some(new), .. }) => {
             if let Some(resource) = status.resources.remove(&DrbdName::new(name)) {
@@ -37,8 +37,8 @@ pub(super) fn apply(status: &mut DrbdStatus, event: &Event<'_>) -> bool {
             return true;
         }
         Object::Resource(resource) => {
-            told.role = resource.role.map(Into::into);
-            told.suspended = resource.suspended.map(reasons);
+            update.role = resource.role.map(Into::into);
+            update.suspended = resource.suspended.map(reasons);
             resource.name
         }
         Object::Device(device) => {
@@ -51,7 +51,7 @@ pub(super) fn apply(status: &mut DrbdStatus, event: &Event<'_>) -> bool {
                 read_kib: device.read,
                 written_kib: device.written,
             };
-            told.volumes.insert(device.volume, volume);
+            update.volumes.insert(device.volume, volume);
             device.name
         }
         Object::Connection(connection) => {
@@ -62,21 +62,21 @@ pub(super) fn apply(status: &mut DrbdStatus, event: &Event<'_>) -> bool {
                 in_flight_kib: connection.in_flight.map(|sectors| sectors / 2),
                 ..Peer::default()
             };
-            told.peers.insert(peer_id(connection.peer_node_id), peer);
+            update.peers.insert(peer_id(connection.peer_node_id), peer);
             connection.name
         }
         Object::PeerDevice(device) => {
             let volumes = BTreeMap::from([(device.volume, peer_volume(device))]);
-            told.peers.insert(peer_id(device.peer_node_id), Peer { volumes, ..Peer::default() });
+            update.peers.insert(peer_id(device.peer_node_id), Peer { volumes, ..Peer::default() });
             device.name
         }
         Object::Helper(call) if call.helper == Some("split-brain") => {
-            told.peers.insert(peer_id(call.peer_node_id), Peer { split: true, ..Peer::default() });
+            update.peers.insert(peer_id(call.peer_node_id), Peer { split: true, ..Peer::default() });
             call.name
         }
         Object::Helper(_) | Object::Other(_) => return true,
     };
-    status.update(DrbdStatus { resources: BTreeMap::from([(DrbdName::new(name), told)]) })
+    status.update(DrbdStatus { resources: BTreeMap::from([(DrbdName::new(name), update)]) })
 }
 
 /// Removes what was destroyed, with its parts.
@@ -143,12 +143,12 @@ pub(super) fn progress(devices: &[proc_drbd::Device], status: &DrbdStatus) -> Dr
         ..PeerVolume::default()
     };
     let resource = |(name, known): (&DrbdName, &DrbdResource)| {
-        let told = |(&number, of): (&u32, &Volume)| {
+        let matched = |(&number, of): (&u32, &Volume)| {
             Some((number, devices.iter().find(|device| Some(device.minor) == of.minor)?))
         };
-        let told: Vec<(u32, &proc_drbd::Device)> = known.volumes.iter().filter_map(told).collect();
-        let volumes = told.iter().map(|(number, device)| (*number, volume(device))).collect();
-        let peer_volumes = told.iter().map(|(number, device)| (*number, peer_volume(device))).collect();
+        let matched: Vec<(u32, &proc_drbd::Device)> = known.volumes.iter().filter_map(matched).collect();
+        let volumes = matched.iter().map(|(number, device)| (*number, volume(device))).collect();
+        let peer_volumes = matched.iter().map(|(number, device)| (*number, peer_volume(device))).collect();
         let peer = Peer { volumes: peer_volumes, ..Peer::default() };
         let peers = known.peers.keys().map(|&id| (id, peer.clone())).collect();
         (name.clone(), DrbdResource { volumes, peers, ..DrbdResource::default() })

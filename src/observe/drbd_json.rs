@@ -94,13 +94,13 @@ struct PeerDevice {
 pub(super) fn status(text: &[u8]) -> Result<DrbdStatus, serde_json::Error> {
     let resources: Vec<Resource> = serde_json::from_slice(text)?;
     let resource = |it: &Resource| {
-        let told = DrbdResource {
+        let converted = DrbdResource {
             role: it.role.as_deref().map(Into::into),
             suspended: suspended(it),
             volumes: it.devices.iter().map(|device| (device.volume, volume(device))).collect(),
             peers: it.connections.iter().map(|connection| (connection.peer_node_id, peer(connection))).collect(),
         };
-        (DrbdName::new(&it.name), told)
+        (DrbdName::new(&it.name), converted)
     };
     Ok(DrbdStatus { resources: resources.iter().map(resource).collect() })
 }

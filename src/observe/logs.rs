@@ -23,8 +23,8 @@ pub fn logs_argv(nonce: &str) -> Argv {
 
 /// Reads the output of the program. With an invalid nonce, the output is ignored.
 pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
-    let mut told = NodeLog::default();
-    let Ok(nonce) = Nonce::new(nonce) else { return told };
+    let mut node_log = NodeLog::default();
+    let Ok(nonce) = Nonce::new(nonce) else { return node_log };
     let mut clock = Clock::default();
     let mut parts: Vec<(String, String)> = Vec::new();
     let mut frames = WatchFrames::new(&nonce, Bounds::default());
@@ -34,7 +34,7 @@ pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
             Item::Frame(frame) => match frame.kind.as_str() {
                 "hello" => clock = Clock::of(&frame),
                 "part" => parts.push((frame.text("how").unwrap_or_default().to_owned(), String::new())),
-                "denied" => told.denied.extend(frame.text("of").map(Text::new)),
+                "denied" => node_log.denied.extend(frame.text("of").map(Text::new)),
                 _ => {}
             },
             Item::Raw(line) => {
@@ -53,10 +53,10 @@ pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
             "dmesg" => log::dmesg(lines),
             _ => log::file(lines),
         };
-        told.lines.extend(entries.iter().filter(|entry| matters(entry)).filter_map(|entry| clock.line(entry)));
+        node_log.lines.extend(entries.iter().filter(|entry| matters(entry)).filter_map(|entry| clock.line(entry)));
     }
-    told.lines.sort_by_key(|line| line.at);
-    told
+    node_log.lines.sort_by_key(|line| line.at);
+    node_log
 }
 
 /// Whether to show a message: from level notice on, all messages of DRBD's kernel module, and link changes of Corosync, which
@@ -127,13 +127,13 @@ mod tests {
     #[test]
     fn a_file_tells_neither_year_nor_zone() {
         // 2027-01-01 00:10 UTC; there it is 01:10.
-        let told = read(
+        let node_log = read(
             "@hello v=1 now=1798762200 zone=+0100 up=600.00\n@part of=corosync how=file\n\
              Jan  1 01:05:00 [7] n1 corosync notice  [QUORUM] Members[1]: 1\n\
              Dec 31 23:00:00 [7] n1 corosync notice  [QUORUM] Members[2]: 1 2\n\
              @part of=kernel how=dmesg\n<1>[   60.5] block drbd0: Split-Brain detected but unresolved, dropping connection!\n@bye\n",
         );
-        let lines: Vec<_> = told.lines.iter().map(|line| (line.at.utc(), line.level.word())).collect();
+        let lines: Vec<_> = node_log.lines.iter().map(|line| (line.at.utc(), line.level.word())).collect();
         let at = |at: &str| at.to_owned();
         assert_eq!(
             lines,

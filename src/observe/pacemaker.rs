@@ -315,27 +315,27 @@ fn named(single: &[Option<&RawText<'_>>], sets: &[RawText<'_>]) -> Vec<ResourceI
 
 /// The constraints between resources.
 pub(super) fn relations(constraints: &cib::Constraints<'_>) -> Relations {
-    let mut told = Relations::default();
+    let mut result = Relations::default();
     for rule in &constraints.colocations {
         let Some(id) = text(rule.id.as_ref()) else { continue };
         let given = rule.score.as_deref().map_or(Some(Score::Infinity), Score::parse);
         // A colocation with a role for the dependent resource affects only its promotion, not where its instances run.
         let plain = rule.node_attribute.is_none() && rule.rsc_role.is_none();
         match (&rule.rsc, &rule.with_rsc, given.filter(|_| plain)) {
-            (Some(resource), Some(with), Some(score)) => told.colocations.push(Colocation {
+            (Some(resource), Some(with), Some(score)) => result.colocations.push(Colocation {
                 id,
                 resource: ResourceId::new(resource),
                 with: ResourceId::new(with),
                 with_role: rule.with_rsc_role.as_deref().map(Role::from),
                 score,
             }),
-            (first, second, _) => told.others.push((id, named(&[first.as_ref(), second.as_ref()], &rule.sets))),
+            (first, second, _) => result.others.push((id, named(&[first.as_ref(), second.as_ref()], &rule.sets))),
         }
     }
     for rule in &constraints.orders {
         let Some(id) = text(rule.id.as_ref()) else { continue };
         let (Some(first), Some(then)) = (&rule.first, &rule.then) else {
-            told.others.push((id, named(&[], &rule.sets)));
+            result.others.push((id, named(&[], &rule.sets)));
             continue;
         };
         let mandatory = match rule.kind.as_deref() {
@@ -348,15 +348,15 @@ pub(super) fn relations(constraints: &cib::Constraints<'_>) -> Relations {
         let starts = rule.then_action.as_deref().unwrap_or(task) == "start";
         if mandatory && starts && matches!(task, "start" | "promote") {
             let (first, then) = (ResourceId::new(first), ResourceId::new(then));
-            told.orders.push(StartOrder { id, first, promoted: task == "promote", then });
+            result.orders.push(StartOrder { id, first, promoted: task == "promote", then });
         }
     }
     for rule in &constraints.tickets {
         if let Some(id) = text(rule.id.as_ref()) {
-            told.others.push((id, named(&[rule.rsc.as_ref()], &rule.sets)));
+            result.others.push((id, named(&[rule.rsc.as_ref()], &rule.sets)));
         }
     }
-    told
+    result
 }
 
 /// The configured cluster options.

@@ -29,14 +29,14 @@ pub fn preview_argv(text: &'static str, nonce: &str, sudo: bool, items: &[String
 /// Reads the whole output of the program. `ended`: its exit, if it failed. `nonce`: the one given to the program; with an
 /// invalid one, the output is ignored.
 pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> Previewed {
-    let mut told = Previewed::default();
+    let mut preview = Previewed::default();
     let Ok(nonce) = Nonce::new(nonce) else {
-        told.failed = Some(Text::from(ended.unwrap_or("not started")));
-        return told;
+        preview.failed = Some(Text::from(ended.unwrap_or("not started")));
+        return preview;
     };
     let mut done = false;
-    let fail = |told: &mut Previewed, message: String| {
-        told.failed.get_or_insert_with(|| Text::from(message));
+    let fail = |preview: &mut Previewed, message: String| {
+        preview.failed.get_or_insert_with(|| Text::from(message));
     };
     let mut frames = WatchFrames::new(&nonce, Bounds::default());
     frames.push(output);
@@ -45,7 +45,7 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> Previewe
             Told::Frame(frame) => frame,
             Told::Raw(_) => continue,
             Told::Error(error) => {
-                fail(&mut told, format!("unreadable output: {error}"));
+                fail(&mut preview, format!("unreadable output: {error}"));
                 continue;
             }
         };
@@ -55,33 +55,33 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> Previewe
             ("cib", 0) => match cib::parse(payload) {
                 Ok(document) => {
                     let header = document.header.as_ref().and_then(pacemaker::cib_header);
-                    told.revision = header.map(|header| header.version);
+                    preview.revision = header.map(|header| header.version);
                 }
-                Err(error) => fail(&mut told, format!("unreadable CIB header: {error}")),
+                Err(error) => fail(&mut preview, format!("unreadable CIB header: {error}")),
             },
             ("cib", _) => {
-                let (said, fix) = (message(), permit_reading(payload));
-                fail(&mut told, format!("cibadmin could not read the CIB (exit {rc}): {said}{fix}"));
+                let (stderr, fix) = (message(), permit_reading(payload));
+                fail(&mut preview, format!("cibadmin could not read the CIB (exit {rc}): {stderr}{fix}"));
             }
             ("skeleton", _) => match skeleton::parse(payload) {
-                Ok(found) => told.skeleton = configured(&found),
-                Err(error) => fail(&mut told, format!("unreadable configuration: {error}")),
+                Ok(found) => preview.skeleton = configured(&found),
+                Err(error) => fail(&mut preview, format!("unreadable configuration: {error}")),
             },
             ("tried", 0) => {}
-            ("tried", _) => fail(&mut told, format!("change failed on the copy (exit {rc}): {}", message())),
+            ("tried", _) => fail(&mut preview, format!("change failed on the copy (exit {rc}): {}", message())),
             ("plan", 0) => match simulate::parse(payload) {
-                Ok(found) => told.simulations.push(simulation(&found, frame.text("how"))),
-                Err(error) => fail(&mut told, format!("unreadable output of crm_simulate: {error}")),
+                Ok(found) => preview.simulations.push(simulation(&found, frame.text("how"))),
+                Err(error) => fail(&mut preview, format!("unreadable output of crm_simulate: {error}")),
             },
-            ("plan", _) => fail(&mut told, format!("crm_simulate failed (exit {rc}): {}", message())),
+            ("plan", _) => fail(&mut preview, format!("crm_simulate failed (exit {rc}): {}", message())),
             ("bye", _) => done = true,
             _ => {}
         }
     }
     if !done {
-        fail(&mut told, ended.map_or_else(|| "the preview program ended early".to_owned(), ToOwned::to_owned));
+        fail(&mut preview, ended.map_or_else(|| "the preview program ended early".to_owned(), ToOwned::to_owned));
     }
-    told
+    preview
 }
 
 /// The primitive of an instance: `store` for `store:1`.
@@ -96,15 +96,15 @@ fn base(id: &str) -> ResourceId {
 
 /// Converts the output of `crm_simulate` in the given mode. Only the mode `simulate` prints the resulting state.
 fn simulation(found: &simulate::Simulation<'_>, how: Option<&str>) -> Simulation {
-    let mut told = Simulation { status_stays: how != Some("simulate"), ..Simulation::default() };
+    let mut result = Simulation { status_stays: how != Some("simulate"), ..Simulation::default() };
     if how == Some("text") {
-        told.troubles.push(Text::new("this version of crm_simulate prints only text: resulting state unknown"));
+        result.troubles.push(Text::new("this version of crm_simulate prints only text: resulting state unknown"));
     }
     if let Some(status) = &found.status {
-        told.troubles.extend(status.errors.iter().map(|error| Text::new(error)));
+        result.troubles.extend(status.errors.iter().map(|error| Text::new(error)));
     }
-    told.troubles.extend(found.unread.iter().map(|line| Text::new(line)));
-    told.changes = found.plan().map(|plan| {
+    result.troubles.extend(found.unread.iter().map(|line| Text::new(line)));
+    result.changes = found.plan().map(|plan| {
         let mut changes = Vec::new();
         for action in plan {
             match action {
@@ -117,20 +117,20 @@ fn simulation(found: &simulate::Simulation<'_>, how: Option<&str>) -> Simulation
                         None => Text::new("unknown action"),
                     };
                     let reason = action.reason.as_ref().map(|reason| Text::new(reason));
-                    told.nodes.push((NodeName::new(node), task, reason));
+                    result.nodes.push((NodeName::new(node), task, reason));
                 }
                 simulate::Action::Resource(action) => changes.extend(change(action)),
             }
         }
         changes
     });
-    told.steps = found.transition.as_ref().map(|steps| steps.iter().filter_map(step).collect());
-    told.scores = found.scores.as_deref().map(scores);
-    told.after = found.revised.as_ref().map(|after| Afterwards {
+    result.steps = found.transition.as_ref().map(|steps| steps.iter().filter_map(step).collect());
+    result.scores = found.scores.as_deref().map(scores);
+    result.after = found.revised.as_ref().map(|after| Afterwards {
         members: after.nodes.iter().flatten().filter_map(pacemaker::member).collect(),
         resources: after.resources.iter().flatten().filter_map(pacemaker::item).collect(),
     });
-    told
+    result
 }
 
 /// The last printed score of each instance; of several instances, the highest.
@@ -146,8 +146,8 @@ fn scores(found: &[simulate::NodeScore<'_>]) -> Vec<NodeScore> {
         let kept = highest.entry((base(resource), NodeName::new(node), promotion)).or_insert(score);
         *kept = score.max(*kept);
     }
-    let told = |((resource, node, promotion), score)| NodeScore { resource, node, score, promotion };
-    highest.into_iter().map(told).collect()
+    let node_score = |((resource, node, promotion), score)| NodeScore { resource, node, score, promotion };
+    highest.into_iter().map(node_score).collect()
 }
 
 fn change(action: &simulate::ResourceAction<'_>) -> Option<Change> {
@@ -181,13 +181,13 @@ fn step(step: &simulate::Step<'_>) -> Option<SimulatedStep> {
 }
 
 fn configured(found: &skeleton::Skeleton) -> Skeleton {
-    let mut told = Skeleton::default();
+    let mut result = Skeleton::default();
     let timeouts = found.timeouts();
-    found.resources.iter().for_each(|resource| gather(&timeouts, resource, &mut told));
-    told
+    found.resources.iter().for_each(|resource| gather(&timeouts, resource, &mut result));
+    result
 }
 
-fn gather(timeouts: &skeleton::Timeouts<'_>, resource: &skeleton::Resource, told: &mut Skeleton) {
+fn gather(timeouts: &skeleton::Timeouts<'_>, resource: &skeleton::Resource, result: &mut Skeleton) {
     let Some(id) = &resource.id else { return };
     let mut configured = Configured::default();
     for pair in resource.meta.iter().filter(|set| !set.conditional).flat_map(|set| &set.pairs) {
@@ -211,6 +211,6 @@ fn gather(timeouts: &skeleton::Timeouts<'_>, resource: &skeleton::Resource, told
             configured.monitors.push((Duration::from_millis(interval), role));
         }
     }
-    told.resources.insert(ResourceId::new(id), configured);
-    resource.children.iter().for_each(|child| gather(timeouts, child, told));
+    result.resources.insert(ResourceId::new(id), configured);
+    resource.children.iter().for_each(|child| gather(timeouts, child, result));
 }

@@ -247,8 +247,8 @@ mod tests {
             let parts: Vec<&str> = marked.split('|').collect();
             let hidden = parts.get(1).map_or_else(String::new, |secret| "*".repeat(secret.len()));
             let clean = [parts[0], hidden.as_str(), parts.get(2).copied().unwrap_or_default()].concat();
-            let told = without_secrets(parts.concat().into_bytes());
-            assert_eq!(String::from_utf8_lossy(&told), clean, "{marked}");
+            let redacted = without_secrets(parts.concat().into_bytes());
+            assert_eq!(String::from_utf8_lossy(&redacted), clean, "{marked}");
         }
     }
 

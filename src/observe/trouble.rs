@@ -8,12 +8,12 @@ use crate::model::{PERMIT, Text, Trouble, TroubleKind};
 /// Corosync's `API error 11` (access) and `2` (no daemon).
 pub fn tool_trouble(tool: &str, code: Option<i64>, stderr: &[u8]) -> Trouble {
     let message = Text::from_bytes(stderr.trim_ascii());
-    let said = message.to_ascii_lowercase();
-    let any = |parts: &[&str]| parts.iter().any(|part| said.contains(part));
+    let lowercase = message.to_ascii_lowercase();
+    let any = |parts: &[&str]| parts.iter().any(|part| lowercase.contains(part));
     let refusals = ["permission denied", "insufficient privileges", "api error 11", "cs_err_access"];
     let denied = matches!(code, Some(4 | 77))
         || any(&refusals)
-        || said.contains("operation not permitted")
+        || lowercase.contains("operation not permitted")
         || sudo_refused(stderr);
     let kind = match code {
         Some(124 | 137) => TroubleKind::TimedOut,
@@ -23,7 +23,7 @@ pub fn tool_trouble(tool: &str, code: Option<i64>, stderr: &[u8]) -> Trouble {
         _ if any(&["api error 2", "cannot initialize cmap", "connection refused", "not connected"]) => {
             TroubleKind::NotRunning
         }
-        _ if said.contains("not found") && said.contains("command") => TroubleKind::Missing,
+        _ if lowercase.contains("not found") && lowercase.contains("command") => TroubleKind::Missing,
         _ => TroubleKind::Failed,
     };
     let cause = if message.is_empty() {
@@ -36,7 +36,7 @@ pub fn tool_trouble(tool: &str, code: Option<i64>, stderr: &[u8]) -> Trouble {
 
 /// Whether this error output is a refusal by sudo, which then did not start the tool.
 pub fn sudo_refused(stderr: &[u8]) -> bool {
-    let said = Text::from_bytes(stderr).to_ascii_lowercase();
+    let lowercase = Text::from_bytes(stderr).to_ascii_lowercase();
     let refusals = [
         "a password is required",
         "not allowed to execute",
@@ -46,7 +46,7 @@ pub fn sudo_refused(stderr: &[u8]) -> bool {
         "account validation failure",
         "prevents sudo from running",
     ];
-    refusals.iter().any(|part| said.contains(part))
+    refusals.iter().any(|part| lowercase.contains(part))
 }
 
 fn tool_hint(tool: &str, kind: TroubleKind) -> &'static str {
@@ -70,8 +70,8 @@ pub fn permit_reading(output: &[u8]) -> &'static str {
 
 /// Classifies the error of ssh for a failed or lost connection to `host`.
 pub fn connection_trouble(host: &str, stderr: &str) -> Trouble {
-    let said = stderr.to_ascii_lowercase();
-    let any = |parts: &[&str]| parts.iter().any(|part| said.contains(part));
+    let lowercase = stderr.to_ascii_lowercase();
+    let any = |parts: &[&str]| parts.iter().any(|part| lowercase.contains(part));
     let log_in = format!("log in with `hatui connect {host}`");
     let (kind, hint) = if any(&["host key", "remote host identification"]) {
         (TroubleKind::HostKey, log_in)

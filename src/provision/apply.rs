@@ -261,19 +261,19 @@ impl Apply {
     }
 
     /// Adds output of a running step, split at any place.
-    pub fn says(&mut self, tag: RunTag, bytes: &[u8]) {
+    pub fn push_output(&mut self, tag: RunTag, bytes: &[u8]) {
         if let State::Running(running) = &mut self.state {
             running.run.output(tag, bytes);
         }
     }
 
-    /// Handles the end of a step. `said`: the end of its output, without secrets.
-    pub fn ended(&mut self, tag: RunTag, exit: &Exit, said: &str, now: Stamp) -> Vec<ApplyOrder> {
+    /// Handles the end of a step. `output`: the end of its output, without secrets.
+    pub fn ended(&mut self, tag: RunTag, exit: &Exit, output: &str, now: Stamp) -> Vec<ApplyOrder> {
         let State::Running(running) = &mut self.state else { return Vec::new() };
         let is_it = |stage: &Stage| matches!(stage, Stage::Running { tag: out, .. } if *out == tag);
         let Some(at) = running.run.stages().position(is_it) else { return Vec::new() };
         let step = running.steps[at].clone();
-        let result = Ended { exit, stdout: b"", message: said }.summary();
+        let result = Ended { exit, stdout: b"", message: output }.summary();
         let is_known = match exit {
             Exit::Code(code) => !CHANGED.contains(code),
             // Waiting for ssh changes nothing, so its timeout is a known result.
@@ -290,7 +290,7 @@ impl Apply {
             // Even a step that was not started is planned again from new facts.
             (false, _) => Exit::Lost,
         };
-        let orders = running.run.ended(tag, &Ended { exit: &exit, stdout: b"", message: said }, &mut Judge(now));
+        let orders = running.run.ended(tag, &Ended { exit: &exit, stdout: b"", message: output }, &mut Judge(now));
         self.go_on(orders, now)
     }
 

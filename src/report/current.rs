@@ -3,8 +3,8 @@
 use crate::model::{Cluster, DrbdMode, Feed, Freshness, View};
 use crate::wire::Stamp;
 
-fn any(cluster: &Cluster, feed: Feed, now: Stamp, tells: impl Fn(&View) -> bool) -> bool {
-    cluster.views().values().any(|view| view.feed_freshness(feed, now) <= Freshness::Late && tells(view))
+fn any(cluster: &Cluster, feed: Feed, now: Stamp, has_data: impl Fn(&View) -> bool) -> bool {
+    cluster.views().values().any(|view| view.feed_freshness(feed, now) <= Freshness::Late && has_data(view))
 }
 
 /// Whether any node reports its votes.

@@ -12,7 +12,7 @@ const VERSION: u32 = 1;
 
 /// An event in JSON (`docs/events-json.md`).
 #[derive(Serialize)]
-struct Told<'a> {
+struct JsonEvent<'a> {
     #[serde(rename = "hatui-events")]
     version: u32,
     at: String,
@@ -28,11 +28,11 @@ pub fn events(app: &App, from: usize, json: bool, ascii: bool) -> String {
     let cluster = app.live();
     let (log, offset) = (cluster.log(), app.utc_offset_s());
     let context = Context { cluster, now: app.now(), utc_offset_s: offset, filter: "" };
-    let told = |happening: &Happening| {
+    let entry = |happening: &Happening| {
         let Happening { at, subject, words: description, severity, from_history, .. } = happening;
         if json {
             let node = context.called(&happening.source);
-            let told = Told {
+            let entry = JsonEvent {
                 version: VERSION,
                 at: rfc3339(*at),
                 severity: *severity,
@@ -41,12 +41,12 @@ pub fn events(app: &App, from: usize, json: bool, ascii: bool) -> String {
                 node,
                 from_history: *from_history,
             };
-            return serde_json::to_string(&told).unwrap_or_default();
+            return serde_json::to_string(&entry).unwrap_or_default();
         }
         let when = format!("{} {} {}", date(*at, offset), time(*at, offset), zone(offset));
         format!("{when}  {:8}  {subject} {description}{}", severity.word(), reporter(&context, happening))
     };
     let numbers = log.numbers();
     let new = (from.max(numbers.start)..numbers.end).filter_map(|number| log.get(number));
-    plain(new.map(|happening| Line::of(Tone::Plain, told(happening))), ascii && !json)
+    plain(new.map(|happening| Line::of(Tone::Plain, entry(happening))), ascii && !json)
 }

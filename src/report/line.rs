@@ -47,7 +47,7 @@ pub fn line(situation: Situation<'_>, title: Option<&str>, options: &TextOptions
     let worst = format!("{}: {}", cluster.verdict(), headline(cluster, now));
     let line = cut(&worst, LONGEST.saturating_sub(end.chars().count())) + &end;
     let clean = Text::new(&line);
-    let mut told: String = if options.ascii { clean.chars().map(to_ascii).collect() } else { clean.to_string() };
-    told.push('\n');
-    told
+    let mut output: String = if options.ascii { clean.chars().map(to_ascii).collect() } else { clean.to_string() };
+    output.push('\n');
+    output
 }

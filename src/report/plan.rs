@@ -87,7 +87,7 @@ pub fn plan_json(app: &App, error: Option<Failed<'_>>) -> String {
         Some(Stage::Ready { preview, .. } | Stage::Running { preview, .. }) => Some(foreseen(app, plan, preview)),
         _ => None,
     };
-    let told = json!({
+    let json = json!({
         "hatui_plan": VERSION,
         "simulated": app.is_simulated(),
         "cluster": app.title(),
@@ -113,7 +113,7 @@ pub fn plan_json(app: &App, error: Option<Failed<'_>>) -> String {
         },
         "error": error,
     });
-    format!("{:#}\n", with_deprecated_keys(Document::Plan, told))
+    format!("{:#}\n", with_deprecated_keys(Document::Plan, json))
 }
 
 fn remark(remark: &Remark) -> Value {

@@ -106,7 +106,7 @@ pub fn proof_json(spec: &Spec, proof: &Proof, now: Stamp) -> String {
         Some(ProofOutcome::Cancelled) => ("cancelled", None),
         None => ("unknown", None),
     };
-    let told = json!({
+    let json = json!({
         "hatui_proof": VERSION,
         "cluster": spec.name,
         "date": date(now, 0),
@@ -118,5 +118,5 @@ pub fn proof_json(spec: &Spec, proof: &Proof, now: Stamp) -> String {
         "records": proof.records(),
         "checks": checks_json(&proof.checks()),
     });
-    format!("{told:#}\n")
+    format!("{json:#}\n")
 }

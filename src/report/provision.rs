@@ -277,7 +277,7 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
             "job": job(spec, facts, step),
         })
     };
-    let told = json!({
+    let json = json!({
         "hatui_provision": VERSION,
         "cluster": spec.name,
         "state": plan.state().word(),
@@ -286,12 +286,12 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
         "steps": plan.steps.iter().map(step).collect::<Value>(),
         "error": null,
     });
-    format!("{told:#}\n")
+    format!("{json:#}\n")
 }
 
 /// An error before the plan, in the JSON format of the plan.
 pub fn provision_error_json(failed: Failed<'_>) -> String {
-    let told = json!({
+    let json = json!({
         "hatui_provision": VERSION,
         "cluster": null,
         "state": "unknown",
@@ -300,7 +300,7 @@ pub fn provision_error_json(failed: Failed<'_>) -> String {
         "steps": [],
         "error": failed,
     });
-    format!("{told:#}\n")
+    format!("{json:#}\n")
 }
 
 fn job(spec: &Spec, facts: &Facts, step: &Step) -> Value {

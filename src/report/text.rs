@@ -195,10 +195,15 @@ fn replication(context: &Context<'_>, sheet: &mut Sheet) {
             }
         }
         for tie in &replica.ties {
-            let says = |state: &Option<ConnectionState>| say::known(state.as_ref().map(ConnectionState::word));
+            let state_label = |state: &Option<ConnectionState>| say::known(state.as_ref().map(ConnectionState::word));
             let split = if replica.is_split(tie) { "; split brain likely" } else { "" };
-            let line =
-                format!("connection: {} {}, {} {}{split}", tie.a, says(&tie.a_report), tie.b, says(&tie.b_report));
+            let line = format!(
+                "connection: {} {}, {} {}{split}",
+                tie.a,
+                state_label(&tie.a_report),
+                tie.b,
+                state_label(&tie.b_report)
+            );
             sheet.item(4, Line::plain(line));
         }
     }
@@ -289,17 +294,17 @@ fn missing_data(context: &Context<'_>, sheet: &mut Sheet) {
         }
     }
     for (key, view) in context.cluster.views() {
-        for ((_, tool), said) in &view.failing {
-            let trouble = &said.value;
+        for ((_, tool), observed) in &view.failing {
+            let trouble = &observed.value;
             let line = format!("{}: {tool} {}: {}", context.called(key), trouble.kind.word(), trouble.cause);
             let help = if trouble.hint.is_empty() { String::new() } else { format!("; fix: {}", trouble.hint) };
             lines.push(format!("{line}{help}"));
         }
-        for (feed, said) in &view.ended {
-            lines.push(format!("{}: {feed} watcher not running: {}", context.called(key), said.value));
+        for (feed, observed) in &view.ended {
+            lines.push(format!("{}: {feed} watcher not running: {}", context.called(key), observed.value));
         }
-        for (feed, said) in &view.unreadable {
-            lines.push(format!("{}: unreadable {feed} output: {}", context.called(key), said.value));
+        for (feed, observed) in &view.unreadable {
+            lines.push(format!("{}: unreadable {feed} output: {}", context.called(key), observed.value));
         }
     }
     let mut missing: BTreeMap<&str, Vec<&str>> = BTreeMap::new();

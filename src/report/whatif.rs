@@ -80,7 +80,7 @@ pub fn what_if_json(app: &App, asked: Result<Asked, Failed<'_>>) -> String {
     let inquiry = asked.ok().and_then(|asked| app.inquiries().of(asked));
     let matrix = inquiry.map(|inquiry| &inquiry.matrix);
     let outlook = matrix.map_or(Outlook::Unknown, Matrix::outlook);
-    let told = json!({
+    let json = json!({
         "hatui-what-if": WHAT_IF_VERSION,
         "title": app.title(),
         "simulated": app.is_simulated(),
@@ -94,7 +94,7 @@ pub fn what_if_json(app: &App, asked: Result<Asked, Failed<'_>>) -> String {
         "answers": matrix.into_iter().flat_map(Matrix::rows).map(|row| one(app, row)).collect::<Value>(),
         "error": asked.err(),
     });
-    format!("{told:#}\n")
+    format!("{json:#}\n")
 }
 
 /// The answers as text of at most `width` columns; empty if no such question was asked.

@@ -39,7 +39,7 @@ fn on_node(place: &Place) -> Value {
 pub fn why_json(app: &App, resource: &ResourceId, error: Option<Failed<'_>>) -> String {
     let asked = app.explanation().filter(|_| error.is_none());
     let why = asked.and_then(|asked| asked.why.as_ref());
-    let told = json!({
+    let json = json!({
         "hatui-why": WHY_VERSION,
         "title": app.title(),
         "simulated": app.is_simulated(),
@@ -52,7 +52,7 @@ pub fn why_json(app: &App, resource: &ResourceId, error: Option<Failed<'_>>) -> 
         "settings": asked.map(|asked| asked.settings.as_slice()).unwrap_or_default(),
         "error": error,
     });
-    format!("{told:#}\n")
+    format!("{json:#}\n")
 }
 
 /// The explanation as text of at most `width` columns; empty if there is none.

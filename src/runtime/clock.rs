@@ -86,14 +86,14 @@ pub(super) fn instant() -> Instant {
 
 /// The current offset of local time from UTC in seconds, from `date`; 0 if `date` fails.
 pub fn utc_offset_seconds() -> i32 {
-    let told = std::process::Command::new("date").arg("+%z").output().map(|told| told.stdout).unwrap_or_default();
-    offset(&String::from_utf8_lossy(&told))
+    let output = std::process::Command::new("date").arg("+%z").output().map(|output| output.stdout).unwrap_or_default();
+    offset(&String::from_utf8_lossy(&output))
 }
 
 /// The seconds of an offset such as `+0530`.
-fn offset(told: &str) -> i32 {
-    let told: i32 = told.trim().parse().unwrap_or_default();
-    (told / 100 * 60 + told % 100) * 60
+fn offset(text: &str) -> i32 {
+    let text: i32 = text.trim().parse().unwrap_or_default();
+    (text / 100 * 60 + text % 100) * 60
 }
 
 #[cfg(test)]

@@ -105,7 +105,7 @@ impl Crew {
     }
 
     /// Sends the event to the app when the future completes with one.
-    pub(super) fn tell(&self, event: impl Future<Output = Option<Event>> + Send + 'static) {
+    pub(super) fn send_when_ready(&self, event: impl Future<Output = Option<Event>> + Send + 'static) {
         let events = self.events.clone();
         tokio::spawn(async move {
             if let Some(event) = event.await {
@@ -135,7 +135,7 @@ impl Crew {
             Job::Copies(name) => (copies_argv(&own, sudo, &name), asks, Some(own)),
             Job::Files(volumes) => (files_argv(&own, &volumes), asks, Some(own)),
         };
-        let (answer, told) = oneshot::channel();
+        let (answer, result) = oneshot::channel();
         let order = Order::Run(Ask { argv, lane, limit, asked: instant(), answer });
         let (orders, events) = (keeper.map(|keeper| keeper.orders.clone()), self.events.clone());
         tokio::spawn(async move {
@@ -148,7 +148,7 @@ impl Crew {
                 }
             }
             let untold = Finished { exit: untold, stdout: Vec::new(), stderr: Vec::new() };
-            let Finished { exit, stdout, stderr } = told.await.unwrap_or(untold);
+            let Finished { exit, stdout, stderr } = result.await.unwrap_or(untold);
             // All output of commands enters the app here, so secrets are removed here.
             let (stdout, stderr) = (without_secrets(stdout), without_secrets(stderr));
             let _ = events.send(Event::Ran { run, exit, stdout, stderr, nonce }).await;
@@ -158,9 +158,9 @@ impl Crew {
     /// Runs a command on a node and sends its result to the returned channel. The command is cancelled after `limit`, or
     /// when the receiver is dropped.
     pub fn start_run(&self, node: &NodeKey, argv: Argv, lane: Lane, limit: Duration) -> oneshot::Receiver<Finished> {
-        let (answer, told) = oneshot::channel();
+        let (answer, result) = oneshot::channel();
         self.order(node, Order::Run(Ask { argv, lane, limit, asked: instant(), answer }));
-        told
+        result
     }
 
     /// Disconnects from a node.

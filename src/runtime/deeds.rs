@@ -40,7 +40,7 @@ pub fn perform(effect: Effect, crew: &mut Crew, state: &State) -> Result<Option<
 
 /// Writes a line without waiting for it. A failure is sent to the app.
 fn keep(crew: &Crew, line: Written) -> Option<Event> {
-    crew.tell(async move {
+    crew.send_when_ready(async move {
         let message = line.wait().await.err()?;
         log::error!("{message}");
         Some(Event::Failed(Text::from(message)))

@@ -72,6 +72,6 @@ fn is_complete(view: &View) -> bool {
         Some(DrbdMode::Absent) => true,
         Some(DrbdMode::Events | DrbdMode::Polled) => view.drbd.is_some() || fails(Feed::Drbd),
     };
-    let configuration = view.locations.is_some() || view.pacemaker.as_ref().is_some_and(|said| said.value.is_err());
+    let configuration = view.locations.is_some() || view.pacemaker.as_ref().is_some_and(|report| report.value.is_err());
     is_out(view) || (corosync && drbd && (leaves_status(view) || (view.pacemaker.is_some() && configuration)))
 }

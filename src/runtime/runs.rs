@@ -59,10 +59,10 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_command_that_waited_too_long_is_not_started() {
         let connection = Arc::new(Transport::Local.connect(LATEST).await.unwrap());
-        let (answer, told) = oneshot::channel();
+        let (answer, result) = oneshot::channel();
         let ask = Ask { argv: Argv::new("true"), lane: Lane::Action, limit: LATEST, asked: instant(), answer };
         tokio::time::advance(LATEST).await;
         ask.start(connection);
-        assert!(matches!(told.await.unwrap().exit, Exit::NotStarted(_)));
+        assert!(matches!(result.await.unwrap().exit, Exit::NotStarted(_)));
     }
 }

@@ -71,9 +71,9 @@ async fn event_loop(session: &mut Session, guard: &mut Guard) -> io::Result<()> 
     let size = guard.terminal.size()?;
     let mut changed = session.take(Event::Resize { columns: size.width, rows: size.height }, guard);
     let state = session.state.clone();
-    session.crew.tell(async move { state.past().await });
+    session.crew.send_when_ready(async move { state.past().await });
     let state = session.state.clone();
-    session.crew.tell(async move {
+    session.crew.send_when_ready(async move {
         let warnings = state.warnings().await;
         (!warnings.is_empty()).then(|| Event::Failed(Text::from(warnings.join("; "))))
     });
@@ -139,14 +139,14 @@ struct Changed {
 }
 
 impl Session {
-    fn tell(&mut self, event: Event) -> Vec<Effect> {
+    fn update(&mut self, event: Event) -> Vec<Effect> {
         self.app.update(event, self.clock.now())
     }
 
     /// Passes an event to the app and performs the effects. Errors of the terminal are ignored: the next frame fails too.
     fn take(&mut self, event: Event, guard: &mut Guard) -> Changed {
         let mut changed = Changed { quit: false, draw: false };
-        let mut effects = VecDeque::from(self.tell(event));
+        let mut effects = VecDeque::from(self.update(event));
         while let Some(effect) = effects.pop_front() {
             match effect {
                 Effect::Quit => changed.quit = true,
@@ -164,16 +164,16 @@ impl Session {
                 Effect::Inject(key) => {
                     if let Some(demo) = self.demo.clone() {
                         if demo.inject(key).is_err() {
-                            self.tell(Event::Failed(Text::new("fault not possible now")));
+                            self.update(Event::Failed(Text::new("fault not possible now")));
                         }
                         let offers = fault_offers(&demo.faults());
-                        self.tell(Event::Faults(offers));
+                        self.update(Event::Faults(offers));
                     }
                     changed.draw = true;
                 }
                 effect => {
                     if let Ok(Some(event)) = perform(effect, &mut self.crew, &self.state) {
-                        effects.extend(self.tell(event));
+                        effects.extend(self.update(event));
                     }
                 }
             }

@@ -60,14 +60,14 @@ impl Script {
     /// Processes events until the data is complete or `wait` is over.
     pub(crate) async fn gather(&mut self, wait: Duration) {
         if let Ok(Some(past)) = timeout(PAST, self.state.past()).await {
-            self.tell(past);
+            self.send(past);
             for warning in timeout(PAST, self.state.warnings()).await.unwrap_or_default() {
                 let _ = writeln!(std::io::stderr(), "hatui: {warning}");
             }
         }
         let Self { app, crew, seen, clock, state, .. } = self;
         once::gather(app, seen, *clock, wait, |effect| perform(effect, crew, state).ok().flatten()).await;
-        self.tell(Event::Tick);
+        self.send(Event::Tick);
     }
 
     /// Waits until each problem is a finding or has passed, at most [`SETTLES`]: the state may be read only once.
@@ -79,7 +79,7 @@ impl Script {
                 _ = self.tick.tick() => Some(Event::Tick),
             };
             let Some(event) = event else { return };
-            self.tell(event);
+            self.send(event);
         }
     }
 
@@ -100,12 +100,12 @@ impl Script {
             _ = self.tick.tick() => Some(Event::Tick),
         };
         let Some(event) = event else { return Step::Ended };
-        self.tell(event);
+        self.send(event);
         Step::Told
     }
 
     /// Passes an event to the app and performs the effects.
-    pub(crate) fn tell(&mut self, event: Event) {
+    pub(crate) fn send(&mut self, event: Event) {
         let effects = self.app.update(event, self.clock.now());
         self.perform(effects);
     }
@@ -114,7 +114,7 @@ impl Script {
     pub(crate) fn perform(&mut self, effects: Vec<Effect>) {
         for effect in effects {
             match perform(effect, &mut self.crew, &self.state) {
-                Ok(Some(event)) => self.tell(event),
+                Ok(Some(event)) => self.send(event),
                 Ok(None) => {}
                 Err(effect) => self.quit |= *effect == Effect::Quit,
             }
@@ -147,7 +147,7 @@ mod tests {
         let app = App::new(Source::Real, None, &[], clock.now());
         let mut script = Script::start(app, Vec::new(), clock, State::nowhere());
         assert_eq!(script.step().await, Step::Told);
-        script.tell(Event::Terminate);
+        script.send(Event::Terminate);
         assert_eq!(script.step().await, Step::Ended);
     }
 }

@@ -273,15 +273,15 @@ async fn detect() -> Result<Vec<Named>, UserError> {
 
 /// The nodes from the output of `crm_node -n` and `crm_node -l`.
 fn detected(name: &Finished, list: &Finished) -> Result<Vec<Named>, UserError> {
-    for (flag, told) in [("-n", name), ("-l", list)] {
-        match &told.exit {
+    for (flag, output) in [("-n", name), ("-l", list)] {
+        match &output.exit {
             Exit::Code(0) => {}
             // Pacemaker is not installed.
             Exit::Code(127) => return Err(nothing(None)),
             exit => {
-                let said = Text::from_bytes(told.stderr.trim_ascii());
-                let said = if said.is_empty() { exit.to_string() } else { said.to_string() };
-                return Err(nothing(Some(format!("crm_node {flag}: {said}"))));
+                let cause = Text::from_bytes(output.stderr.trim_ascii());
+                let cause = if cause.is_empty() { exit.to_string() } else { cause.to_string() };
+                return Err(nothing(Some(format!("crm_node {flag}: {cause}"))));
             }
         }
     }
@@ -341,8 +341,8 @@ mod tests {
     #[test]
     fn of_the_nodes_that_are_found_this_host_alone_is_reached_without_ssh() {
         let named = found("ha-node-2", "1 ha-node-1 member\n2 ha-node-2 member\n3 ha-node-3 lost\n").unwrap();
-        let told: Vec<_> = named.iter().map(|node| (node.address.host.as_str(), node.local)).collect();
-        assert_eq!(told, [("ha-node-1", false), ("ha-node-2", true), ("ha-node-3", false)]);
+        let hosts: Vec<_> = named.iter().map(|node| (node.address.host.as_str(), node.local)).collect();
+        assert_eq!(hosts, [("ha-node-1", false), ("ha-node-2", true), ("ha-node-3", false)]);
         let directory = std::env::temp_dir().join(format!("hatui-select-{}", std::process::id()));
         let ssh = Arc::new(SshOptions::prepare(&directory, None, &[]).unwrap());
         let ways: Vec<_> = watched(named, Some(&ssh), FeedOptions::default())
@@ -361,18 +361,23 @@ mod tests {
 
     #[test]
     fn a_host_that_is_named_and_is_this_one_needs_no_ssh() {
-        let told = |own: &str, node: &str| {
+        let is_local = |own: &str, node: &str| {
             let places = Places { host: (!own.is_empty()).then(|| own.to_owned()), ..Places::default() };
             here(parse_all(&[node.to_owned()]).unwrap(), &places)[0].local
         };
-        assert!(told("ha-node-1", "ha-node-1") && told("ha-node-1", "HA-node-1"));
-        assert!(told("ha-node-1.example.org", "ha-node-1") && told("ha-node-1.example.org", "ha-node-1.example.org"));
+        assert!(is_local("ha-node-1", "ha-node-1") && is_local("ha-node-1", "HA-node-1"));
+        assert!(
+            is_local("ha-node-1.example.org", "ha-node-1")
+                && is_local("ha-node-1.example.org", "ha-node-1.example.org")
+        );
         // A name in another domain may be another host; so may anything where this host has no name.
         assert!(
-            !told("ha-node-1", "ha-node-1.example.org") && !told("ha-node-1", "ha-node-2") && !told("", "ha-node-1")
+            !is_local("ha-node-1", "ha-node-1.example.org")
+                && !is_local("ha-node-1", "ha-node-2")
+                && !is_local("", "ha-node-1")
         );
         for by_ssh in ["root@ha-node-1", "ha-node-1:22"] {
-            assert!(!told("ha-node-1", by_ssh), "{by_ssh}");
+            assert!(!is_local("ha-node-1", by_ssh), "{by_ssh}");
         }
         let mut how = How::new(&Options::default());
         let file = "[cluster.shop]\nnodes = [\"ha-node-1\", \"ha-node-2\"]\n[cluster.far]\nnodes = [\"ha-node-1\"]\nuser = \"root\"\n";
@@ -390,7 +395,7 @@ mod tests {
         let file = "[cluster.far]\nnodes = [\"a\", \"me@b:2222\"]\nuser = \"night\"\nport = 23\nssh-config = \"/far\"\n\
                     ssh-options = { ProxyJump = \"bastion\" }\n[cluster.near]\nnodes = [\"c\"]\n";
         let config = Config::parse(file, Path::new("clusters.toml")).unwrap();
-        let told = |node: &str, cluster: Option<&str>| {
+        let resolve = |node: &str, cluster: Option<&str>| {
             let options = Options { cluster: cluster.map(str::to_owned), ..Options::default() };
             let (mut named, how) = alone(node, &options, &config, &Places::default()).unwrap();
             let NodeAddress { user, port, .. } = named.remove(0).address;
@@ -399,35 +404,35 @@ mod tests {
             (user.unwrap_or_default(), port, jumps)
         };
         let is = |user: &str, port: Option<u16>, jumps: bool| (user.to_owned(), port, jumps);
-        assert_eq!(told("a", None), is("night", Some(23), true));
-        assert_eq!(told("b", None), is("me", Some(2222), true));
-        assert_eq!(told("root@b", None), is("root", Some(2222), true), "what is typed wins");
-        assert_eq!(told("b:24", None), is("", Some(24), false), "another node");
-        assert_eq!(told("c", None), is("", None, false));
-        assert_eq!(told("d", None), is("", None, false), "in no cluster");
-        assert_eq!(told("d", Some("far")), is("night", Some(23), true), "a member that the file does not name");
+        assert_eq!(resolve("a", None), is("night", Some(23), true));
+        assert_eq!(resolve("b", None), is("me", Some(2222), true));
+        assert_eq!(resolve("root@b", None), is("root", Some(2222), true), "what is typed wins");
+        assert_eq!(resolve("b:24", None), is("", Some(24), false), "another node");
+        assert_eq!(resolve("c", None), is("", None, false));
+        assert_eq!(resolve("d", None), is("", None, false), "in no cluster");
+        assert_eq!(resolve("d", Some("far")), is("night", Some(23), true), "a member that the file does not name");
     }
 
     #[test]
     fn a_failing_crm_node_is_not_taken_for_a_host_without_pacemaker() {
-        let told = |exit: u8, out: &str, err: &str| Finished {
+        let output = |exit: u8, out: &str, err: &str| Finished {
             exit: Exit::Code(exit),
             stdout: out.as_bytes().to_vec(),
             stderr: err.as_bytes().to_vec(),
         };
-        let well = told(0, "ha-node-1\n", "");
-        let list = told(0, "1 ha-node-1 member\n2 ha-node-2 lost\n", "");
+        let well = output(0, "ha-node-1\n", "");
+        let list = output(0, "1 ha-node-1 member\n2 ha-node-2 lost\n", "");
         assert_eq!(detected(&well, &list).unwrap().len(), 2);
-        let error = detected(&told(127, "", "not found"), &list).err().unwrap();
+        let error = detected(&output(127, "", "not found"), &list).err().unwrap();
         assert!(error.what.contains("not a cluster node"), "{error}");
         for (name, list, cause) in [
             (
-                &told(102, "", "error: Could not connect: Permission denied\n"),
+                &output(102, "", "error: Could not connect: Permission denied\n"),
                 &list,
                 "crm_node -n: error: Could not connect: Permission denied",
             ),
-            (&well, &told(102, "", ""), "crm_node -l: exit 102"),
-            (&well, &told(0, "1 ha-node-9 member\n", ""), "crm_node -l does not list ha-node-1"),
+            (&well, &output(102, "", ""), "crm_node -l: exit 102"),
+            (&well, &output(0, "1 ha-node-9 member\n", ""), "crm_node -l does not list ha-node-1"),
         ] {
             let error = detected(name, list).err().unwrap();
             assert!(error.what.contains("cannot list the nodes"), "{error}");

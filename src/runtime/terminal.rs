@@ -103,8 +103,8 @@ fn print_pending() {
 }
 
 /// Installs the panic hook of a full screen. A panic on the drawing thread restores the terminal and is printed there. On any
-/// other thread the screen stays, and the message is passed to `tell`; the report follows when the screen is closed.
-pub fn install_panic_hook(tell: impl Fn(String) + Send + Sync + 'static) {
+/// other thread the screen stays, and the message is passed to `on_panic`; the report follows when the screen is closed.
+pub fn install_panic_hook(on_panic: impl Fn(String) + Send + Sync + 'static) {
     let report = std::panic::take_hook();
     let drawing = std::thread::current().id();
     std::panic::set_hook(Box::new(move |info| {
@@ -113,7 +113,7 @@ pub fn install_panic_hook(tell: impl Fn(String) + Send + Sync + 'static) {
             report(info);
         } else {
             super::crash::report_panic(info);
-            tell(info.to_string());
+            on_panic(info.to_string());
         }
     }));
 }

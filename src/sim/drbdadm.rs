@@ -186,15 +186,15 @@ mod tests {
         bench.wait(20_000);
         let before = status(&mut bench);
         assert!(before.contains("UpToDate"), "{before}");
-        for (verb, told) in [
+        for (verb, expected) in [
             ("invalidate", "drbdsetup invalidate "),
             ("disconnect", "drbdsetup disconnect store 1\n"),
             ("verify", "drbdsetup verify store 1 0\n"),
             ("pause-sync", "drbdsetup pause-sync store 1 0\n"),
             ("secondary", "drbdsetup secondary store\n"),
         ] {
-            let (said, _) = bench.ask("ha-node-1", &["drbdadm", "-d", verb, "store"]);
-            assert!(said.starts_with(told), "{verb}: {said}");
+            let (output, _) = bench.ask("ha-node-1", &["drbdadm", "-d", verb, "store"]);
+            assert!(output.starts_with(expected), "{verb}: {output}");
             assert_eq!(status(&mut bench), before, "{verb}");
         }
     }

@@ -167,8 +167,8 @@ fn node_attribute(cib: &mut Element, node: &str, name: &str, value: Option<&str>
         return Edited::changed(String::new());
     }
     let gone = take(set, name);
-    let told = gone.map(|id| format!("Deleted nodes attribute: id={id} name={name}\n"));
-    Edited::changed(told.unwrap_or_default())
+    let message = gone.map(|id| format!("Deleted nodes attribute: id={id} name={name}\n"));
+    Edited::changed(message.unwrap_or_default())
 }
 
 fn option(cib: &mut Element, name: &str, value: Option<&str>) -> Edited {
@@ -180,8 +180,8 @@ fn option(cib: &mut Element, name: &str, value: Option<&str>) -> Edited {
         put(set, name, value);
         return Edited::changed(String::new());
     }
-    let told = take(set, name).map(|id| format!("Deleted crm_config option: id={id} name={name}\n"));
-    Edited::changed(told.unwrap_or_default())
+    let message = take(set, name).map(|id| format!("Deleted crm_config option: id={id} name={name}\n"));
+    Edited::changed(message.unwrap_or_default())
 }
 
 /// The resource whose attributes are changed (for the member of a clone, the clone), and the tool's notice about that.
@@ -189,8 +189,8 @@ fn owner(cib: &Element, rsc: &str) -> Option<(String, String)> {
     let resources = cib.child("configuration")?.child("resources")?;
     let clone = |top: &&Element| matches!(top.name.as_str(), "clone" | "master");
     if let Some(top) = resources.children.iter().filter(clone).find(|top| top.children.iter().any(|c| c.id() == rsc)) {
-        let told = format!("Performing update of '{{}}' on '{}', the parent of '{rsc}'\n", top.id());
-        return Some((top.id().to_owned(), told));
+        let message = format!("Performing update of '{{}}' on '{}', the parent of '{rsc}'\n", top.id());
+        return Some((top.id().to_owned(), message));
     }
     resources.find_id(rsc).map(|_| (rsc.to_owned(), String::new()))
 }
@@ -203,7 +203,7 @@ fn find<'a>(element: &'a mut Element, id: &str) -> Option<&'a mut Element> {
 }
 
 fn set_meta(cib: &mut Element, rsc: &str, name: &str, value: &str) -> Edited {
-    let Some((id, told)) = owner(cib, rsc) else { return Edited::not_found(&format!("Resource '{rsc}'")) };
+    let Some((id, message)) = owner(cib, rsc) else { return Edited::not_found(&format!("Resource '{rsc}'")) };
     let Some(element) = find(configuration(cib, "resources"), &id) else { return Edited::default() };
     // In the schema, the attributes of a group or clone come before its members, those of a primitive after its
     // operations.
@@ -215,8 +215,8 @@ fn set_meta(cib: &mut Element, rsc: &str, name: &str, value: &str) -> Edited {
     let set = element.child_mut("meta_attributes");
     let set_id = set.id().to_owned();
     let pair = put(set, name, value);
-    let told = told.replace("{}", name);
-    Edited::changed(format!("{told}Set '{id}' option: id={pair} set={set_id} name={name} value={value}\n"))
+    let message = message.replace("{}", name);
+    Edited::changed(format!("{message}Set '{id}' option: id={pair} set={set_id} name={name} value={value}\n"))
 }
 
 fn delete_meta(cib: &mut Element, rsc: &str, name: &str) -> Edited {

@@ -85,12 +85,12 @@ impl Sim {
     /// Simulates until `to`. Returns the output and the ends of runs, in order.
     pub fn advance(&mut self, to: Stamp) -> Vec<(Stamp, RunId, Output)> {
         self.world.run_until(to);
-        core::mem::take(&mut self.world.said)
+        core::mem::take(&mut self.world.outputs)
     }
 
     /// The time of the next event; `None`: none is planned.
     pub fn next_event(&self) -> Option<Stamp> {
-        if self.world.said.is_empty() { self.world.next_event() } else { Some(self.world.now) }
+        if self.world.outputs.is_empty() { self.world.next_event() } else { Some(self.world.now) }
     }
 
     /// The faults and repairs that are possible now, each with its key.

@@ -21,17 +21,17 @@ type Change = fn(&mut Element, &str, &str);
 struct Talk {
     nonce: String,
     /// The output of the program, each part with its duration in milliseconds.
-    said: Vec<(u64, Vec<u8>)>,
+    output: Vec<(u64, Vec<u8>)>,
 }
 
 impl Talk {
     fn say(&mut self, ms: u64, head: &str) {
-        self.said.push((ms, format!("@hatui {} {head}\n", self.nonce).into_bytes()));
+        self.output.push((ms, format!("@hatui {} {head}\n", self.nonce).into_bytes()));
     }
 
     fn frame(&mut self, ms: u64, head: &str, payload: &str) {
         let text = format!("@hatui {} {head} bytes={}\n{payload}\n", self.nonce, payload.len());
-        self.said.push((ms, text.into_bytes()));
+        self.output.push((ms, text.into_bytes()));
     }
 }
 
@@ -56,10 +56,10 @@ impl World {
         let Some(place) = args.iter().position(|word| word == "hatui-preview") else { return false };
         let rest = args.get(place + 1..).unwrap_or(&[]);
         let (Some(nonce), Some(items)) = (rest.first(), rest.get(2..)) else { return false };
-        let mut talk = Talk { nonce: nonce.clone(), said: Vec::new() };
+        let mut talk = Talk { nonce: nonce.clone(), output: Vec::new() };
         let refused = self.talk(node, items, &mut talk).is_none();
         let mut wait = Duration::ZERO;
-        for (ms, text) in talk.said {
+        for (ms, text) in talk.output {
             wait += self.rng.about(ms);
             self.after(wait, Event::Say(id, Output::Stdout(text)));
         }

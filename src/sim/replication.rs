@@ -259,7 +259,7 @@ impl World {
         if matches!(task, Task::Start | Task::Stop) {
             self.soon(if task == Task::Start { 700 } else { 60 }, Event::Wire(index));
         }
-        self.tell_drbd(index);
+        self.wake_drbd_watchers(index);
         refused.map(|why| format!("{name}: State change failed: {why}"))
     }
 
@@ -275,7 +275,7 @@ impl World {
 
     /// Reacts to a change of a disk: updates its watchers and the promotion scores.
     pub(super) fn drbd_moved(&mut self, index: usize) {
-        self.tell_drbd(index);
+        self.wake_drbd_watchers(index);
         let disk = &self.disks[index];
         let nodes = [disk.copies[0].node, disk.copies[1].node];
         let of_disk = |member: &Element| member.pair("drbd_resource") == Some(&disk.spec.name);
@@ -337,7 +337,7 @@ impl World {
         for copy in disk.copies.iter_mut().filter(|copy| copy.connection == Connection::StandAlone) {
             copy.connection = Connection::Connecting;
         }
-        self.tell_drbd(index);
+        self.wake_drbd_watchers(index);
         self.soon(900, Event::Wire(index));
     }
 

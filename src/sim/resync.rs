@@ -107,7 +107,7 @@ impl World {
             return;
         }
         if disk.is_paused() {
-            self.tell_drbd(index);
+            self.wake_drbd_watchers(index);
             return;
         }
         let rate = disk.next_rate(&mut self.rng);
@@ -134,7 +134,7 @@ impl World {
         if begins || ends {
             self.drbd_moved(index);
         } else {
-            self.tell_drbd(index);
+            self.wake_drbd_watchers(index);
         }
     }
 }

@@ -78,7 +78,7 @@ impl Bench {
         let (text, _) = self.ask(node, &["crm_mon", "-1", "--output-as=xml"]);
         let mut lines = Vec::new();
         // A node that is off prints nothing.
-        tell(&Element::parse(&text).unwrap_or_default(), &mut lines);
+        summarize(&Element::parse(&text).unwrap_or_default(), &mut lines);
         lines.join("\n")
     }
 
@@ -112,7 +112,7 @@ impl Bench {
 }
 
 /// A line for each node, each place where a resource runs, each failure and each fencing.
-fn tell(element: &Element, lines: &mut Vec<String>) {
+fn summarize(element: &Element, lines: &mut Vec<String>) {
     let word = |key: &str| element.get(key).unwrap_or_default();
     let is = |key: &str| element.get(key) == Some("true");
     match element.name.as_str() {
@@ -135,7 +135,7 @@ fn tell(element: &Element, lines: &mut Vec<String>) {
         }
         "failure" => lines.push(format!("failed {}", word("op_key"))),
         "fence_event" => lines.push(format!("fencing {} {}", word("target"), word("status"))),
-        _ => element.children.iter().for_each(|child| tell(child, lines)),
+        _ => element.children.iter().for_each(|child| summarize(child, lines)),
     }
 }
 

@@ -98,7 +98,7 @@ impl World {
     pub(super) fn start(&mut self, id: RunId, key: &NodeKey, argv: &Argv) {
         let Some(node) = self.find(key.as_str()) else {
             let why = format!("Could not resolve hostname {key}: Name or service not known");
-            self.said.push((self.now, id, Output::Exit(Exit::NotStarted(why))));
+            self.outputs.push((self.now, id, Output::Exit(Exit::NotStarted(why))));
             return;
         };
         let machine = &self.machines[node];
@@ -213,7 +213,7 @@ impl World {
 
     pub(super) fn cancel(&mut self, id: RunId) {
         if self.runs.remove(&id).is_some() {
-            self.said.push((self.now, id, Output::Exit(Exit::Cancelled)));
+            self.outputs.push((self.now, id, Output::Exit(Exit::Cancelled)));
         }
     }
 
@@ -254,7 +254,7 @@ impl World {
         if matches!(output, Output::Exit(_)) {
             self.runs.remove(&id);
         }
-        self.said.push((self.now, id, output));
+        self.outputs.push((self.now, id, output));
     }
 
     pub(super) fn beat(&mut self, id: RunId) {
@@ -289,7 +289,7 @@ impl World {
     }
 
     /// Updates the watchers of a disk after a change.
-    pub(super) fn tell_drbd(&mut self, index: usize) {
+    pub(super) fn wake_drbd_watchers(&mut self, index: usize) {
         for (id, _) in self.drbd_watchers(index) {
             self.after(Duration::from_millis(12), Event::Look(id));
         }

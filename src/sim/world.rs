@@ -160,7 +160,7 @@ pub(super) struct World {
     pub(super) fence_broken: BTreeSet<Ix>,
     pub(super) disks: Vec<Disk>,
     pub(super) runs: BTreeMap<RunId, Run>,
-    pub(super) said: Vec<(Stamp, RunId, Output)>,
+    pub(super) outputs: Vec<(Stamp, RunId, Output)>,
     /// Runs that wait for a fencing to end, by its number.
     pub(super) waiting: BTreeMap<u64, RunId>,
     /// A counter that increases whenever the output of Corosync's tools changes.
@@ -194,7 +194,7 @@ impl World {
             fence_broken: BTreeSet::new(),
             disks: Disk::all(scenario),
             runs: BTreeMap::new(),
-            said: Vec::new(),
+            outputs: Vec::new(),
             waiting: BTreeMap::new(),
             corosync_moves: 0,
             queue: BTreeMap::new(),

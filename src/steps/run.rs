@@ -511,13 +511,13 @@ impl<J: Clone> Run<J> {
         // Reports count only after NEWS: an older state could be reported before.
         let absent = absent.or(Some(now)).filter(|_| holds == Some(false));
         let waited = now.since(since);
-        let told = waited >= settled && absent.is_some_and(|absent| now.since(absent) >= NEWS);
+        let is_settled = waited >= settled && absent.is_some_and(|absent| now.since(absent) >= NEWS);
         let message = match missed {
-            Missed::Failed if told || holds == Some(true) => format!("\"{step}\" failed: {why}"),
-            Missed::Lost if told => {
+            Missed::Failed if is_settled || holds == Some(true) => format!("\"{step}\" failed: {why}"),
+            Missed::Lost if is_settled => {
                 format!("{why} during \"{step}\": it did not take effect, and was not repeated")
             }
-            Missed::CutOff if told => {
+            Missed::CutOff if is_settled => {
                 self.gone(at);
                 self.parts[at] = Part::new(self.parts[at].step.clone());
                 return;

@@ -68,17 +68,17 @@ impl SharedMachines {
     async fn run(&self, place: &str, argv: &Argv, input: &[u8], output: &Sender<Output>) -> Exit {
         let (argv, limit) = one_query(argv).unwrap_or_else(|| (argv.clone(), Duration::ZERO));
         let end = self.now() + limit;
-        let (exit, said, lasts) = loop {
-            let (exit, said, lasts) = self.at_now(|machines| {
-                let (exit, said) = machines.run(place, &argv, input);
-                (exit, said, machines.lasted())
+        let (exit, stdout, lasts) = loop {
+            let (exit, stdout, lasts) = self.at_now(|machines| {
+                let (exit, stdout) = machines.run(place, &argv, input);
+                (exit, stdout, machines.lasted())
             });
             if !matches!(exit, Exit::Code(1..=126)) || self.now() >= end {
-                break (exit, said, lasts);
+                break (exit, stdout, lasts);
             }
             self.pass(QUERY).await;
         };
-        let lines: Vec<&[u8]> = said.split_inclusive(|byte| *byte == b'\n').collect();
+        let lines: Vec<&[u8]> = stdout.split_inclusive(|byte| *byte == b'\n').collect();
         let pause = lasts / u32::try_from(lines.len().max(1)).unwrap_or(u32::MAX);
         for line in &lines {
             self.pass(pause).await;

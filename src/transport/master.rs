@@ -52,10 +52,10 @@ impl Master {
         if status.success() {
             return Ok(master);
         }
-        let said = tokio::fs::read(&log).await.unwrap_or_default();
+        let log_bytes = tokio::fs::read(&log).await.unwrap_or_default();
         master.ended.store(true, Ordering::Relaxed);
         let _ = std::fs::remove_dir_all(&master.folder);
-        let message = error_message(&String::from_utf8_lossy(&said));
+        let message = error_message(&String::from_utf8_lossy(&log_bytes));
         Err(ConnectError(if message.is_empty() { format!("ssh failed: {status}") } else { message }))
     }
 

@@ -78,7 +78,7 @@ impl SshConnection {
     pub(super) async fn start(&self, argv: &Argv, place: Place, mut gone: Gone) -> Result<Streams, Exit> {
         let mut command = Arc::clone(&self.session).arc_command(argv.program().to_owned());
         command.args(argv.arguments()).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-        let (started, told) = oneshot::channel();
+        let (started, receiver) = oneshot::channel();
         // A separate task from the start: if the caller stops waiting, the program may still be started.
         tokio::spawn(async move {
             let spawned = tokio::select! {
@@ -99,7 +99,7 @@ impl SshConnection {
             let end = async move { child.wait().await.map_or_else(|error| ended(&error), exit_of) };
             carry(pipes, ends, end, place, gone).await;
         });
-        told.await.unwrap_or(Err(Exit::Lost))
+        receiver.await.unwrap_or(Err(Exit::Lost))
     }
 
     /// Whether the master still runs. It removes its socket when it ends.

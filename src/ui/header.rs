@@ -109,8 +109,8 @@ fn quorum(scene: &Scene<'_>) -> Line {
     let line = Line::of(Tone::Dim, "quorum ");
     let fresh = scene.cluster.is_fresh(Feed::Corosync, scene.now);
     let Some(quorum) = scene.picture.quorum.as_ref().filter(|_| fresh) else {
-        let told = scene.picture.status.as_ref().filter(|_| scene.status_is_fresh()).map(|status| &status.dc);
-        return match told {
+        let dc = scene.picture.status.as_ref().filter(|_| scene.status_is_fresh()).map(|status| &status.dc);
+        return match dc {
             Some(Dc::Node { with_quorum: Some(true), .. }) => line.and(Tone::Good, "yes"),
             Some(Dc::Node { with_quorum: Some(false), .. }) => line.and(Tone::Bad, "NO"),
             _ => line.and(Tone::Warn, "unknown"),

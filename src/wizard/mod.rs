@@ -215,7 +215,7 @@ impl Wizard {
             Event::Tick => self.go_on(|run| run.apply.tick(now)),
             Event::Read(facts) => self.go_on(|run| run.apply.read(&facts, now)),
             Event::Said(tag, bytes) => self.go_on(|run| {
-                run.says(tag, &bytes);
+                run.push_output(tag, &bytes);
                 Vec::new()
             }),
             Event::Ended { tag, exit, result, last } => self.go_on(|run| run.ended(tag, &exit, &result, &last, now)),

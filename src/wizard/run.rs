@@ -55,8 +55,8 @@ impl Run {
     }
 
     /// Adds output of a step.
-    pub(super) fn says(&mut self, tag: RunTag, bytes: &[u8]) {
-        self.apply.says(tag, bytes);
+    pub(super) fn push_output(&mut self, tag: RunTag, bytes: &[u8]) {
+        self.apply.push_output(tag, bytes);
         let Some((machine, open)) = self.open.get_mut(&tag) else { return };
         open.extend_from_slice(bytes);
         while let Some(end) = open.iter().position(|byte| matches!(byte, b'\n' | b'\r')) {

@@ -35,17 +35,19 @@ pub(super) fn exit_codes_and_late_start(lab: &Lab) {
     let seen = terminal.wait("the others, while one is off", Duration::from_secs(20), |screen| {
         row(screen, NODES[0], "online") && row(screen, NODES[1], "online") && row(screen, NODES[2], "UNCLEAN")
     });
-    let told = terminal.wait("that the third cannot be reached", Duration::from_secs(30), |screen| {
+    let unreachable_shown = terminal.wait("that the third cannot be reached", Duration::from_secs(30), |screen| {
         row(screen, NODES[2], "unreachable")
     });
-    let told = seen + told;
+    let unreachable_shown = seen + unreachable_shown;
     agrees(lab, &terminal, NODES[0], "ha-node-3 UNCLEAN (offline)");
     lab.run(&["fence-fault", "ha-node-3", "ok"]);
     lab.run(&["power", "on", "ha-node-3"]);
     let back = terminal.wait("the late one, live", Duration::from_secs(90), |screen| {
         screen.contains("●●●") && row(screen, NODES[2], "online")
     });
-    eprintln!("       others seen after {seen:.1?}, unreachable after {told:.1?}, back {back:.1?} after its boot");
+    eprintln!(
+        "       others seen after {seen:.1?}, unreachable after {unreachable_shown:.1?}, back {back:.1?} after its boot"
+    );
 }
 
 pub(super) fn frozen_node(lab: &Lab) {

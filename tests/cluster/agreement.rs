@@ -9,7 +9,7 @@ use hatui_test_harness::shown::{Instance, instances, node_row};
 use hatui_test_harness::terminal::Terminal;
 
 /// The output of `crm_mon`.
-struct Told {
+struct CrmMonStatus {
     /// Each node, with the start of its row.
     nodes: Vec<(String, String)>,
     resources: Vec<Instance>,
@@ -37,7 +37,7 @@ fn state(node: roxmltree::Node<'_, '_>) -> &'static str {
     }
 }
 
-impl Told {
+impl CrmMonStatus {
     fn by(lab: &Lab, source: &str) -> Self {
         let text = lab.run(&["exec", source, "crm_mon", "-1", "--output-as=xml", "-r"]);
         let document = roxmltree::Document::parse(&text).unwrap();
@@ -110,18 +110,18 @@ pub(super) fn agrees(lab: &Lab, terminal: &Terminal, source: &str, wanted: &str)
     let start = Instant::now();
     let mut last = format!("crm_mon never told {wanted:?}");
     loop {
-        let told = Told::by(lab, source);
-        let has = told.nodes.iter().any(|(_, begins)| begins.contains(wanted))
-            || told
+        let reported = CrmMonStatus::by(lab, source);
+        let has = reported.nodes.iter().any(|(_, begins)| begins.contains(wanted))
+            || reported
                 .resources
                 .iter()
                 .any(|one| format!("{} {} {}", one.id, one.word, one.node.as_deref().unwrap_or("-")).contains(wanted));
-        let mut differences = told.differences(&terminal.screen());
+        let mut differences = reported.differences(&terminal.screen());
         // The screen needs a moment: it is read again before `crm_mon` runs again.
         let looked = Instant::now();
         while !differences.is_empty() && looked.elapsed() < Duration::from_millis(1500) {
             std::thread::sleep(Duration::from_millis(50));
-            differences = told.differences(&terminal.screen());
+            differences = reported.differences(&terminal.screen());
         }
         if has && differences.is_empty() {
             return;

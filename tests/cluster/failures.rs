@@ -4,7 +4,7 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use super::left::{constraints, running_node};
-use super::places::{Places, foretold, says};
+use super::places::{Places, crm_mon_attribute, foretold};
 use hatui_test_harness::hand::{Hand, VERDICT};
 use hatui_test_harness::lab::{Lab, NODES};
 use hatui_test_harness::shown::instances;
@@ -33,7 +33,7 @@ pub(super) fn cleanup(lab: &Lab) {
     eprintln!("       {}; foretold: {:?}", verdict.first, foretold.operations);
     assert!(verdict.first.contains(": done"), "{}", verdict.page);
     foretold.came(lab);
-    assert_eq!(says(lab, "resource", "batch", "failed").as_deref(), Some("false"));
+    assert_eq!(crm_mon_attribute(lab, "resource", "batch", "failed").as_deref(), Some("false"));
 }
 
 fn feed(lab: &Lab, args: &[&str], xml: &str) {
@@ -66,7 +66,7 @@ pub(super) fn stop_fails(lab: &Lab) {
         "temporary changes were undone".to_owned(),
     ];
     for expected in wanted {
-        assert!(verdict.says(&expected), "{expected:?} is missing:\n{}", verdict.page);
+        assert!(verdict.contains(&expected), "{expected:?} is missing:\n{}", verdict.page);
     }
     assert_eq!(constraints(lab), Vec::<String>::new());
     let audit = hand.audit();

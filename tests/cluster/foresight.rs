@@ -26,9 +26,9 @@ pub(super) fn node_lost(lab: &Lab) {
 
     let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
     let (code, text) = lab.status(&[&["what-if", "node-down", &node, "--json"][..], &nodes].concat());
-    let told: serde_json::Value = serde_json::from_str(&text).unwrap();
-    assert_eq!((code, told["outlook"].as_str()), (0, Some("fine")), "{text}");
-    let answer = &told["answers"][0];
+    let json: serde_json::Value = serde_json::from_str(&text).unwrap();
+    assert_eq!((code, json["outlook"].as_str()), (0, Some("fine")), "{text}");
+    let answer = &json["answers"][0];
     assert_eq!(answer["fences"][0]["node"].as_str(), Some(node.as_str()), "{text}");
     // The node stays off, so that the result can be compared.
     lab.run(&["fence-fault", &node, "noboot"]);

@@ -125,9 +125,9 @@ fn least_ms(downtime: &serde_json::Value) -> i64 {
 /// The difference between the downtimes of hatui and those in the nodes' logs, for each service.
 pub(super) fn stopwatch(lab: &Lab) {
     let mut differences: Vec<i64> = Vec::new();
-    let mut compare = |what: &str, told: &[(String, i64)], logged: &BTreeMap<String, i64>| {
+    let mut compare = |what: &str, measured: &[(String, i64)], logged: &BTreeMap<String, i64>| {
         let mut args = Vec::new();
-        for (id, down) in told {
+        for (id, down) in measured {
             let Some(log) = logged.get(id) else { continue };
             differences.push(down - log);
             args.push(format!("{id} {down} (log {log})"));
@@ -144,12 +144,16 @@ pub(super) fn stopwatch(lab: &Lab) {
             let (code, text) = lab.status(&[&args, &nodes[..]].concat());
             assert_eq!(code, 0, "{text}");
             lab.run(&["settle", "60"]);
-            let told: serde_json::Value = serde_json::from_str(&text).unwrap();
-            let away = told["verdict"]["down"].as_array().unwrap().iter();
+            let measured: serde_json::Value = serde_json::from_str(&text).unwrap();
+            let away = measured["verdict"]["down"].as_array().unwrap().iter();
             let away: Vec<(String, i64)> =
                 away.map(|one| (one["service"].as_str().unwrap().to_owned(), least_ms(one))).collect();
             if away.is_empty() {
-                eprintln!("       {round} move {id}: not timed (log {:?}): {}", logs.downtimes(lab), told["verdict"]);
+                eprintln!(
+                    "       {round} move {id}: not timed (log {:?}): {}",
+                    logs.downtimes(lab),
+                    measured["verdict"]
+                );
             }
             compare(&format!("{round} move {id}"), &away, &logs.downtimes(lab));
         }

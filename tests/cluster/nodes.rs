@@ -1,6 +1,6 @@
 //! Actions on nodes, and maintenance.
 
-use super::places::{Places, foretold, says};
+use super::places::{Places, crm_mon_attribute, foretold};
 use hatui_test_harness::hand::{Hand, VERDICT};
 use hatui_test_harness::lab::{Lab, NODES};
 
@@ -50,7 +50,7 @@ pub(super) fn standby(lab: &Lab) {
     let verdict = hand.act((1, &node), "s", "", &format!("standby {node}"));
     eprintln!("       {}", verdict.first);
     away.came(lab);
-    assert_eq!(says(lab, "node", &node, "standby").as_deref(), Some("true"));
+    assert_eq!(crm_mon_attribute(lab, "node", &node, "standby").as_deref(), Some("true"));
     let back = foretold(lab, &["node", "online", &node]);
     let title = format!("end standby of {node}");
     hand.terminal.keys("u");
@@ -60,7 +60,7 @@ pub(super) fn standby(lab: &Lab) {
     let verdict = hand.verdict(&title, VERDICT);
     assert!(verdict.first.contains(": done"), "{}", verdict.page);
     back.came(lab);
-    assert_eq!(says(lab, "node", &node, "standby").as_deref(), Some("false"));
+    assert_eq!(crm_mon_attribute(lab, "node", &node, "standby").as_deref(), Some("false"));
 }
 
 /// Maintenance of a node, a resource and the cluster; nothing moves.
@@ -68,29 +68,29 @@ pub(super) fn maintenance(lab: &Lab) {
     let before = Places::settled(lab);
     let mut hand = Hand::on(lab);
     let node = NODES[1];
-    let told = |kind: &str, name: &str, attribute: &str, wanted: &str, what: &str| {
-        assert_eq!(says(lab, kind, name, attribute).as_deref(), Some(wanted), "{what}");
+    let assert_attribute = |kind: &str, name: &str, attribute: &str, wanted: &str, what: &str| {
+        assert_eq!(crm_mon_attribute(lab, kind, name, attribute).as_deref(), Some(wanted), "{what}");
     };
     let title = format!("start maintenance of {node}");
     hand.act((1, node), "m", &title, &title);
-    told("node", node, "maintenance", "true", "node in maintenance");
+    assert_attribute("node", node, "maintenance", "true", "node in maintenance");
     hand.leave();
     let title = format!("end maintenance of {node}");
     hand.act((1, node), "m", &title, &title);
-    told("node", node, "maintenance", "false", "node out of maintenance");
+    assert_attribute("node", node, "maintenance", "false", "node out of maintenance");
     hand.leave();
     hand.act((2, "slow"), "m", "start maintenance of slow", "start maintenance of slow");
-    told("resource", "slow", "managed", "false", "slow unmanaged");
+    assert_attribute("resource", "slow", "managed", "false", "slow unmanaged");
     hand.leave();
     hand.act((2, "slow"), "m", "end maintenance of slow", "end maintenance of slow");
-    told("resource", "slow", "managed", "true", "slow managed");
+    assert_attribute("resource", "slow", "managed", "true", "slow managed");
     hand.leave();
     hand.act((2, "slow"), "m", "maintenance of the whole cluster", "start maintenance of the cluster");
-    told("cluster_options", "", "maintenance-mode", "true", "cluster in maintenance");
+    assert_attribute("cluster_options", "", "maintenance-mode", "true", "cluster in maintenance");
     hand.leave();
     let title = "end maintenance of the cluster";
     hand.act((2, "slow"), "m", title, title);
-    told("cluster_options", "", "maintenance-mode", "false", "cluster out of maintenance");
+    assert_attribute("cluster_options", "", "maintenance-mode", "false", "cluster out of maintenance");
     assert_eq!(Places::settled(lab), before, "something moved");
     assert_eq!(hand.audit().len(), 6);
 }

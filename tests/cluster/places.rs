@@ -99,16 +99,16 @@ pub(super) fn foretold(lab: &Lab, args: &[&str]) -> Foretold {
     let plan: serde_json::Value = serde_json::from_str(&text).unwrap();
     let preview = &plan["preview"];
     assert!(preview["missing"].is_null(), "{text}");
-    let mut told: Vec<String> =
+    let mut operations: Vec<String> =
         preview["order"].as_array().into_iter().flatten().map(|one| one.as_str().unwrap().to_owned()).collect();
-    let in_order = !told.is_empty();
+    let in_order = !operations.is_empty();
     for part in ["changes", "then"] {
         for change in preview[part].as_array().into_iter().flatten() {
             places.after(change);
-            told.extend((!in_order).then(|| change["words"].as_str().unwrap().to_owned()));
+            operations.extend((!in_order).then(|| change["words"].as_str().unwrap().to_owned()));
         }
     }
-    Foretold { places, operations: told, plan }
+    Foretold { places, operations, plan }
 }
 
 impl Foretold {
@@ -126,7 +126,7 @@ impl Foretold {
 }
 
 /// An attribute in the output of `crm_mon`: of the element with this kind and name.
-pub(super) fn says(lab: &Lab, kind: &str, name: &str, attribute: &str) -> Option<String> {
+pub(super) fn crm_mon_attribute(lab: &Lab, kind: &str, name: &str, attribute: &str) -> Option<String> {
     let text = lab.run(&["exec", running_node(lab), "crm_mon", "-1", "--output-as=xml", "-r"]);
     let document = roxmltree::Document::parse(&text).unwrap();
     let mut all = document.descendants().filter(|node| node.has_tag_name(kind));

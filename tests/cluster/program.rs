@@ -4,7 +4,7 @@ use std::fs::File;
 use std::process::Command;
 
 use super::left::running_node;
-use super::places::{Places, foretold, says};
+use super::places::{Places, crm_mon_attribute, foretold};
 use hatui_test_harness::hand::{Hand, folder};
 use hatui_test_harness::lab::{Lab, NODES};
 
@@ -86,10 +86,10 @@ pub(super) fn exit_codes(lab: &Lab) {
     assert_eq!(epoch(lab), before, "something was changed");
     let (code, text) = run(&["run", "--yes", "--json", "resource", "move", "slow", to]);
     assert_eq!(code, 0, "{text}");
-    let told: serde_json::Value = serde_json::from_str(&text).unwrap();
-    assert_eq!(told["verdict"]["outcome"].as_str(), Some("done"), "{text}");
+    let json: serde_json::Value = serde_json::from_str(&text).unwrap();
+    assert_eq!(json["verdict"]["outcome"].as_str(), Some("done"), "{text}");
     foretold.came(lab);
-    assert_eq!(says(lab, "node", &from, "online").as_deref(), Some("true"));
+    assert_eq!(crm_mon_attribute(lab, "node", &from, "online").as_deref(), Some("true"));
 }
 
 /// A member of haclient can run actions; a user with sudo needs only the rules of `hatui sudoers --act`.
@@ -116,9 +116,9 @@ pub(super) fn without_root(lab: &Lab) {
         run(&["resource", "move", "slow", to]);
         moved.came(lab);
         run(&["node", "standby", &node]);
-        assert_eq!(says(lab, "node", &node, "standby").as_deref(), Some("true"), "{user}");
+        assert_eq!(crm_mon_attribute(lab, "node", &node, "standby").as_deref(), Some("true"), "{user}");
         run(&["node", "online", &node]);
-        assert_eq!(says(lab, "node", &node, "standby").as_deref(), Some("false"), "{user}");
+        assert_eq!(crm_mon_attribute(lab, "node", &node, "standby").as_deref(), Some("false"), "{user}");
         run(&["resource", "maintenance", "slow", "on"]);
         run(&["resource", "maintenance", "slow", "off"]);
         run(&["resource", "restart", "slow"]);

@@ -4,7 +4,7 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use super::left::{constraints, running_node};
-use super::places::{Places, foretold, says};
+use super::places::{Places, crm_mon_attribute, foretold};
 use hatui_test_harness::hand::{Hand, VERDICT, folder};
 use hatui_test_harness::lab::{Lab, NODES};
 
@@ -42,15 +42,15 @@ pub(super) fn target_dies(lab: &Lab) {
     let verdict = hand.verdict(&title, VERDICT);
     eprintln!("       {}", verdict.first);
     assert!(verdict.first.contains(": failed after"), "{}", verdict.page);
-    assert!(verdict.says(&format!("target node {to} is ")), "{}", verdict.page);
-    assert!(verdict.says("temporary changes were undone"), "{}", verdict.page);
+    assert!(verdict.contains(&format!("target node {to} is ")), "{}", verdict.page);
+    assert!(verdict.contains("temporary changes were undone"), "{}", verdict.page);
     let audit = hand.audit();
     assert!(audit.len() == 2 && audit[1].contains("--delete"), "{audit:?}");
     hand.terminal.wait("the verdict to stay", VERDICT, |screen| screen.contains(": failed after"));
     lab.run(&["wait-online", to, "90"]);
     lab.run(&["settle", "60"]);
     assert_eq!(constraints(lab), Vec::<String>::new());
-    assert_eq!(says(lab, "resource", "slow", "role").as_deref(), Some("Started"));
+    assert_eq!(crm_mon_attribute(lab, "resource", "slow", "role").as_deref(), Some("Started"));
 }
 
 /// No command runs; the preview is refreshed with a reason, and can be confirmed.
@@ -128,8 +128,8 @@ pub(super) fn no_dawdling(lab: &Lab) {
 fn dawdles(lab: &Lab) -> &'static str {
     let start = Instant::now();
     loop {
-        let told = |node: &&str| lab.output(&["exec", node, "test", "-e", "/run/dawdles"]).status.success();
-        if let Some(node) = NODES.into_iter().find(told) {
+        let is_waiting = |node: &&str| lab.output(&["exec", node, "test", "-e", "/run/dawdles"]).status.success();
+        if let Some(node) = NODES.into_iter().find(is_waiting) {
             return node;
         }
         assert!(start.elapsed() < Duration::from_secs(30), "waited 30 s for the command to run on any node");
@@ -147,7 +147,7 @@ pub(super) fn connection_lost(lab: &Lab) {
     no_dawdling(lab);
     eprintln!("       {}", verdict.first);
     assert!(verdict.first.contains(": done, with warnings"), "{}", verdict.page);
-    assert!(verdict.says("; it took effect"), "{}", verdict.page);
+    assert!(verdict.contains("; it took effect"), "{}", verdict.page);
     assert_eq!(Places::settled(lab).serves("slow"), to);
     let audit = hand.audit();
     let count = |word: &str| audit.iter().filter(|line| line.contains(word)).count();
@@ -167,7 +167,7 @@ pub(super) fn connection_lost_in_vain(lab: &Lab) {
     lab.run(&["link", "up", asked, "mgmt"]);
     eprintln!("       {}", verdict.first);
     assert!(verdict.first.contains(": failed after"), "{}", verdict.page);
-    assert!(verdict.says("it did not take effect, and was not repeated"), "{}", verdict.page);
+    assert!(verdict.contains("it did not take effect, and was not repeated"), "{}", verdict.page);
     assert_eq!(Places::settled(lab), before);
     let audit = hand.audit();
     assert_eq!(audit.iter().filter(|line| line.contains("--create")).count(), 1, "{audit:?}");

@@ -3,9 +3,9 @@
 use hatui_test_harness::lab::{Lab, NODES};
 
 /// The score of a node for a primitive in the output of `crm_simulate -s`: the last one counts.
-fn score<'t>(told: &'t str, primitive: &str, node: &str) -> Option<&'t str> {
+fn score<'t>(output: &'t str, primitive: &str, node: &str) -> Option<&'t str> {
     let prefix = format!(": {primitive} allocation score on {node}: ");
-    told.lines().rev().find_map(|line| Some(line.split_once(&prefix)?.1))
+    output.lines().rev().find_map(|line| Some(line.split_once(&prefix)?.1))
 }
 
 pub(super) fn as_the_scheduler(lab: &Lab) {
@@ -19,8 +19,8 @@ pub(super) fn as_the_scheduler(lab: &Lab) {
             let [node, about, standing] = ["node", "about", "standing"].map(|key| place[key].as_str().unwrap());
             let wanted = score(&scores, about, node);
             assert!(wanted.is_some() && place["score"].as_str() == wanted, "{about} on {node}: {wanted:?}\n{json}");
-            let said = lab.run(&["exec", node, "crm_resource", "--why", "-r", resource, "-N", node]);
-            assert_eq!(standing == "runs", said.contains(" is running on "), "{said}\n{json}");
+            let output = lab.run(&["exec", node, "crm_resource", "--why", "-r", resource, "-N", node]);
+            assert_eq!(standing == "runs", output.contains(" is running on "), "{output}\n{json}");
         }
     }
 }

@@ -55,7 +55,7 @@ async fn over(session: &mut Session, outcome: &Outcome) {
 }
 
 /// The text and the keys of the page of the action.
-fn told(app: &App) -> (String, Vec<(&'static str, &'static str)>) {
+fn action_page(app: &App) -> (String, Vec<(&'static str, &'static str)>) {
     let page = page(app, &Overlay::Action { scroll: 0 }, 200).expect("a page");
     let text: Vec<String> = page.lines.iter().map(hatui::app::Line::text).collect();
     (text.join("\n"), page.keys.to_vec())
@@ -76,7 +76,7 @@ async fn a_move_from_the_menu_to_the_verdict() {
     say(&mut session, "resource move web ha-node-1");
     assert!(matches!(stage(&session.app), Some(Stage::Refused { .. })));
     shown("refused", &mut session);
-    assert_eq!(told(&session.app).0, "nothing to do: web already runs on ha-node-1");
+    assert_eq!(action_page(&session.app).0, "nothing to do: web already runs on ha-node-1");
     session.press(&[Key::Esc]);
     say(&mut session, "resource move web ha-node-2");
     assert!(matches!(stage(&session.app), Some(Stage::Previewing { .. })));
@@ -84,14 +84,14 @@ async fn a_move_from_the_menu_to_the_verdict() {
     session.press(&[Key::Esc]);
     ready(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
     shown("ready-confirm", &mut session);
-    let (text, keys) = told(&session.app);
+    let (text, keys) = action_page(&session.app);
     let place = |needle: &str| text.find(needle).unwrap_or_else(|| panic!("{needle} is not in\n{text}"));
     assert!(place("stop web-app on ha-node-1") < place("demote store on ha-node-1"));
     assert!(place("demote store on ha-node-1") < place("promote store on ha-node-2"));
     assert!(text.starts_with("  ▸[ Cancel ]") && text.contains("  web interrupted\n"), "{text}");
     assert!(keys.contains(&("Enter", "cancel")), "{keys:?}");
     session.press(&[Key::Tab]);
-    assert!(told(&session.app).1.contains(&("Enter", "run")));
+    assert!(action_page(&session.app).1.contains(&("Enter", "run")));
     session.press(&[Key::Enter]);
     session.until("the first step", MINUTE, begun).await;
     shown("running", &mut session);
@@ -142,7 +142,7 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
     session.until("another word", MINUTE, other).await;
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     shown("ready-at-last", &mut session);
-    let (text, keys) = told(&session.app);
+    let (text, keys) = action_page(&session.app);
     assert!(text.starts_with("  ✗ not possible yet: store on ha-node-1: disk "), "{text}");
     assert!(!text.contains("possible now") && !keys.iter().any(|(key, _)| *key == "Enter"), "{text}");
     // The remarks of an open preview are refreshed.
@@ -213,14 +213,14 @@ async fn a_node_fails_during_a_move() {
     session.press(&[Key::Esc]);
     pass(&mut session).await;
     ready(&mut session, "resource move web ha-node-1", moved).await;
-    let (text, _) = told(&session.app);
+    let (text, _) = action_page(&session.app);
     assert!(text.contains("  web down about "), "the first move was timed: {text}");
     session.press(&[Key::Tab, Key::Enter]);
     session.until("the first step", MINUTE, begun).await;
     session.demo.inject('k').unwrap();
     over(&mut session, &Outcome::NotDone).await;
     shown("over-not-done", &mut session);
-    let (text, keys) = told(&session.app);
+    let (text, keys) = action_page(&session.app);
     assert!(text.contains("  · ha-node-2 failed during \"add temporary constraint"), "{text}");
     assert!(!text.contains("temporary changes were undone"), "{text}");
     // It cannot move back to a node that was just fenced.
@@ -278,7 +278,7 @@ async fn a_verify_ends_with_its_result_or_fails_with_the_connection() {
         let is_running =
             |app: &App| app.live().picture().replicas[0].volumes[0].syncs.iter().any(|sync| sync.done > Some(1000));
         session.until("progress", MINUTE, is_running).await;
-        assert!(told(&session.app).0.contains("verify at 1"));
+        assert!(action_page(&session.app).0.contains("verify at 1"));
         if is_cut {
             session.demo.inject('d').unwrap();
         }
@@ -312,7 +312,7 @@ async fn the_service_moves_to_the_copy_that_is_kept() {
     // The copies are read first.
     say(&mut session, "drbd resolve store --keep ha-node-2");
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
-    let (text, _) = told(&session.app);
+    let (text, _) = action_page(&session.app);
     assert!(text.contains("promote store on ha-node-2") && text.contains("changed on ha-node-1"), "{text}");
     session.carry_out_until_over("the end of the split brain").await;
     let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };

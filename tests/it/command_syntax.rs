@@ -154,27 +154,27 @@ fn left_over_constraints_of_a_resource_are_cleared() {
 #[test]
 fn errors_include_the_usage() {
     let world = World::named("three nodes, healthy");
-    let said = |command: &str| parse(command, world.situation()).expect_err(command).to_string();
-    assert_eq!(said("make coffee"), "unknown command");
-    assert_eq!(said(""), "unknown command");
-    assert_eq!(said("resource move"), "missing argument: RESOURCE; usage: resource move RESOURCE [NODE]");
+    let error = |command: &str| parse(command, world.situation()).expect_err(command).to_string();
+    assert_eq!(error("make coffee"), "unknown command");
+    assert_eq!(error(""), "unknown command");
+    assert_eq!(error("resource move"), "missing argument: RESOURCE; usage: resource move RESOURCE [NODE]");
     assert_eq!(
-        said("resource move web"),
+        error("resource move web"),
         "several possible nodes: ha-node-2, ha-node-3; usage: resource move RESOURCE [NODE]"
     );
-    assert_eq!(said("resource move web a b"), "unexpected argument: b; usage: resource move RESOURCE [NODE]");
+    assert_eq!(error("resource move web a b"), "unexpected argument: b; usage: resource move RESOURCE [NODE]");
     assert_eq!(
-        said("resource move web --lifetime=5"),
+        error("resource move web --lifetime=5"),
         "unknown option: --lifetime=5; usage: resource move RESOURCE [NODE]"
     );
-    assert_eq!(said("fence ha-node-1 hard"), "invalid fencing action: hard; usage: fence NODE [reboot|off|on]");
-    assert_eq!(said("cluster maintenance maybe"), "invalid value: maybe; usage: cluster maintenance on|off");
-    assert_eq!(said("drbd verify store"), "missing argument: NODE; usage: drbd verify DRBD-RESOURCE NODE");
+    assert_eq!(error("fence ha-node-1 hard"), "invalid fencing action: hard; usage: fence NODE [reboot|off|on]");
+    assert_eq!(error("cluster maintenance maybe"), "invalid value: maybe; usage: cluster maintenance on|off");
+    assert_eq!(error("drbd verify store"), "missing argument: NODE; usage: drbd verify DRBD-RESOURCE NODE");
     assert_eq!(
-        said("drbd resolve store"),
+        error("drbd resolve store"),
         "missing argument: --keep NODE; usage: drbd resolve DRBD-RESOURCE --keep NODE"
     );
-    assert!(said("promote web ha-node-2").starts_with("web has no promoted role"));
+    assert!(error("promote web ha-node-2").starts_with("web has no promoted role"));
 }
 
 /// A command without one of its options could do something else than intended.

@@ -15,7 +15,7 @@ use hatui::action::{Execution, Order, Preview, parse, plan};
 use hatui::wire::Exit;
 
 /// The report as text.
-fn told(report: &Report) -> String {
+fn report_text(report: &Report) -> String {
     let mut text = format!("  {} after {} s", report.verdict.outcome.word(), report.verdict.took.as_secs());
     if let hatui::action::Outcome::Moved(moved) = &report.verdict.outcome {
         for one in moved {
@@ -50,10 +50,10 @@ fn holds(deed: &str, fault: Fault, step: usize, report: &Report) {
     // The action ends.
     assert!(report.verdict.took.as_secs() < 20 * 60, "it takes too long: {what}");
     // Each temporary change is undone, or the verdict reports it.
-    let said = report.verdict.notes.iter().any(|note| note.starts_with("not undone: "));
-    assert_eq!(report.left.is_empty(), !said, "the journal and the notes differ: {what}");
+    let reported = report.verdict.notes.iter().any(|note| note.starts_with("not undone: "));
+    assert_eq!(report.left.is_empty(), !reported, "the journal and the notes differ: {what}");
     // A constraint that still exists is in the journal.
-    assert!(!report.lease_there || said || deed == "move-for-good", "constraint left without a note: {what}");
+    assert!(!report.lease_there || reported || deed == "move-for-good", "constraint left without a note: {what}");
     // If something had changed since the preview, nothing was run.
     if matches!(report.verdict.outcome, hatui::action::Outcome::Moved(_)) {
         assert!(report.ran.is_empty(), "command run after a change: {what}");
@@ -81,7 +81,7 @@ fn every_step_of_every_plan_survives_every_fault() {
                 holds(deed.name, fault.fault, step, &report);
                 let at =
                     if deed.steps.len() == 1 || fault.once { String::new() } else { format!(", step {}", step + 1) };
-                let _ = write!(text, "\n> {}{at}\n{}", fault.description, told(&report));
+                let _ = write!(text, "\n> {}{at}\n{}", fault.description, report_text(&report));
             }
         }
         insta::with_settings!({ snapshot_path => "../../snapshots/plans", prepend_module_to_snapshot => false, omit_expression => true }, {
@@ -112,11 +112,11 @@ fn a_standby_of_two_nodes_ends_whether_or_not_the_epoch_moves() {
         command: "node online ha-node-2 ha-node-3",
         steps: &[
             Effect {
-                told: "nodes = { ha-node-2 = \"online\" }",
+                immediate: "nodes = { ha-node-2 = \"online\" }",
                 then: "resources = { \"db-clone+/db\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\", \"Stopped\"] }",
             },
             Effect {
-                told: "nodes = { ha-node-3 = \"online\" }",
+                immediate: "nodes = { ha-node-3 = \"online\" }",
                 then: "resources = { \"db-clone+/db\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\", \"Unpromoted ha-node-3\"] }",
             },
         ],
@@ -145,8 +145,8 @@ fn the_check_before_a_step_is_repeated_after_a_pause_not_at_once() {
         for order in core::mem::take(&mut orders) {
             let Order::Run { tag, changes: false, .. } = order else { panic!("run without a check: {order:?}") };
             checks.push(second);
-            let said = b"Could not connect to controller: Connection refused";
-            let more = execution.ran(tag, &Exit::Code(102), b"", said, world.situation());
+            let stderr = b"Could not connect to controller: Connection refused";
+            let more = execution.ran(tag, &Exit::Code(102), b"", stderr, world.situation());
             assert!(more.is_empty(), "no pause: {more:?}");
         }
         world.pass(1);

@@ -79,13 +79,13 @@ fn corosync(situation: &str, node: &str) -> Vec<u8> {
 }
 
 /// A node and the output of its feeds.
-type Told<'a> = (&'a str, Vec<(Feed, Vec<u8>)>);
+type NodeOutput<'a> = (&'a str, Vec<(Feed, Vec<u8>)>);
 
 /// The cluster from the output of several nodes.
-fn cluster(told: &[Told<'_>]) -> Cluster {
-    let keys = told.iter().map(|(node, _)| NodeKey::new(node));
+fn cluster(outputs: &[NodeOutput<'_>]) -> Cluster {
+    let keys = outputs.iter().map(|(node, _)| NodeKey::new(node));
     let mut cluster = Cluster::new(keys, at(9));
-    for (node, feeds) in told {
+    for (node, feeds) in outputs {
         for (feed, bytes) in feeds {
             for observation in decode(*feed, node, bytes, 1000).0 {
                 assert!(!matches!(observation.seen, Seen::Unreadable(..)), "{node} {feed}: {:?}", observation.seen);
@@ -97,7 +97,7 @@ fn cluster(told: &[Told<'_>]) -> Cluster {
     cluster
 }
 
-fn both<'a>(situation: &str, node: &'a str) -> Told<'a> {
+fn both<'a>(situation: &str, node: &'a str) -> NodeOutput<'a> {
     let absent = [hello(Feed::Drbd, node), frame("mode", "mode=absent", Some(b""))].concat();
     let feeds = vec![
         (Feed::Pacemaker, pacemaker(situation, node)),
@@ -186,7 +186,7 @@ fn every_state_in_recorded_output_has_a_name() {
             }
             let name = path.file_name().unwrap().to_str().unwrap().to_owned();
             let bytes = std::fs::read(&path).unwrap();
-            let told = if name.contains("events2") {
+            let decoded = if name.contains("events2") {
                 format!("{:?}", decode(Feed::Drbd, "a", &[hello(Feed::Drbd, "a"), bytes].concat(), usize::MAX).0)
             } else if name.starts_with("crm_mon") {
                 let document = [hello(Feed::Pacemaker, "a"), frame("document", "rc=0", Some(&bytes))].concat();
@@ -196,7 +196,7 @@ fn every_state_in_recorded_output_has_a_name() {
             } else {
                 continue;
             };
-            let unknown = told.split("Other(").nth(1);
+            let unknown = decoded.split("Other(").nth(1);
             assert_eq!(unknown.map(|word| word.split(')').next()), None, "{}", path.display());
             read += 1;
         }
@@ -257,7 +257,7 @@ fn a_node_without_a_version_does_not_differ_from_the_others() {
 
 #[test]
 fn before_the_first_election_there_is_no_status() {
-    let told = |first: &str| {
+    let decode_status = |first: &str| {
         let document = format!(
             "<pacemaker-result api-version=\"2.25\" request=\"crm_mon -1 --output-as=xml\"><summary><stack \
              type=\"corosync\"/><current_dc present=\"false\"/></summary><nodes><node name=\"ha-node-1\" id=\"1\" \
@@ -267,16 +267,16 @@ fn before_the_first_election_there_is_no_status() {
         let bytes = [hello(Feed::Pacemaker, "a"), frame("document", "rc=0", Some(document.as_bytes()))].concat();
         decode(Feed::Pacemaker, "a", &bytes, 50).0.swap_remove(1).seen
     };
-    let started = told("online=\"false\" unclean=\"true\"");
+    let started = decode_status("online=\"false\" unclean=\"true\"");
     assert!(matches!(&started, Seen::NoPacemaker(trouble) if trouble.kind == TroubleKind::Starting), "{started:?}");
     // The DC is lost and the next one not elected yet: the other nodes still have a status.
-    let elects = told("online=\"true\" unclean=\"false\"");
+    let elects = decode_status("online=\"true\" unclean=\"false\"");
     assert!(matches!(&elects, Seen::Pacemaker(_)), "{elects:?}");
 }
 
 #[test]
 fn while_the_dc_collects_the_history_again_no_resource_counts_as_stopped() {
-    let told = |document: &str| {
+    let decode_document = |document: &str| {
         let bytes =
             [hello(Feed::Pacemaker, "ha-node-1"), frame("document", "rc=0", Some(document.as_bytes()))].concat();
         decode(Feed::Pacemaker, "ha-node-1", &bytes, 1000).0
@@ -295,7 +295,7 @@ fn while_the_dc_collects_the_history_again_no_resource_counts_as_stopped() {
     };
     // Collecting the history takes a moment. If it takes longer, the resources are really stopped.
     let mut cluster = start();
-    for observation in &told(&collected) {
+    for observation in &decode_document(&collected) {
         cluster.apply(observation);
     }
     cluster.refresh(at(12));
@@ -305,7 +305,7 @@ fn while_the_dc_collects_the_history_again_no_resource_counts_as_stopped() {
     // A real stop is shown at once: its operation is in the history.
     let mut cluster = start();
     let standby = String::from_utf8(fixture("pacemaker-2.1.5/node-standby/ha-node-1/crm_mon.xml")).unwrap();
-    for observation in &told(&standby) {
+    for observation in &decode_document(&standby) {
         cluster.apply(observation);
     }
     cluster.refresh(at(10));

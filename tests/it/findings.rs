@@ -128,8 +128,8 @@ fn titles_fit_a_line_of_eighty_columns() {
 fn every_finding_has_evidence_or_a_fix() {
     for (file, case) in cases() {
         for finding in play(&case, Order::Named).raw {
-            let says = !finding.evidence.is_empty() || !finding.help.is_empty();
-            assert!(says, "{file}.toml: {}: {} has neither evidence nor fix", case.name, finding.key.rule);
+            let has_details = !finding.evidence.is_empty() || !finding.help.is_empty();
+            assert!(has_details, "{file}.toml: {}: {} has neither evidence nor fix", case.name, finding.key.rule);
         }
     }
 }

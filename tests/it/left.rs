@@ -55,8 +55,8 @@ async fn begin(session: &mut Session, intent: &Intent) {
 
 fn leases(app: &App) -> Vec<String> {
     let views = app.live().views().values();
-    let told = views.filter_map(|view| view.locations.as_ref()).flat_map(|told| &told.value);
-    told.map(|location| location.id.to_string()).filter(|id| id.starts_with("hatui-move-")).collect()
+    let locations = views.filter_map(|view| view.locations.as_ref()).flat_map(|locations| &locations.value);
+    locations.map(|location| location.id.to_string()).filter(|id| id.starts_with("hatui-move-")).collect()
 }
 
 fn offers(app: &App) -> Vec<String> {
@@ -128,10 +128,10 @@ async fn an_interrupted_restart_gets_its_target_role_back() {
     // As if target-role=Started had been set before.
     let journal = folder.journal();
     let entry: JournalEntry = serde_json::from_str(journal.trim()).unwrap();
-    let told = Left::TargetRole { resource: web(), before: Some(Text::new("Started")) };
-    let told = JournalEntry::new((&entry.cluster, entry.nodes.clone()), &entry.title, entry.at, &told);
+    let replacement = Left::TargetRole { resource: web(), before: Some(Text::new("Started")) };
+    let replacement = JournalEntry::new((&entry.cluster, entry.nodes.clone()), &entry.title, entry.at, &replacement);
     folder.state().forget(&entry).unwrap();
-    folder.state().remember(&told).unwrap();
+    folder.state().remember(&replacement).unwrap();
     let mut next = session.killed_and_started(folder.state());
     offered(&mut next).await;
     assert!(matches!(&offers(&next.app)[..], [label] if label.contains("web") && label.ends_with("again")));
@@ -332,33 +332,33 @@ fn interrupted(signal: &str) -> (Option<i32>, String) {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    let mut said = String::new();
+    let mut output = String::new();
     let mut errors = BufReader::new(program.stderr.take().unwrap());
-    while !said.contains("until web is stopped") {
-        assert!(errors.read_line(&mut said).unwrap() > 0, "it ended: {said}");
+    while !output.contains("until web is stopped") {
+        assert!(errors.read_line(&mut output).unwrap() > 0, "it ended: {output}");
     }
     // A terminal that is closed sends several signals.
     let pid = program.id().to_string();
     let pids = vec![pid; if signal == "-INT" { 1 } else { 3 }];
     assert!(Command::new("kill").arg(signal).args(pids).status().unwrap().success());
-    errors.read_to_string(&mut said).unwrap();
-    program.stdout.take().unwrap().read_to_string(&mut said).unwrap();
-    (program.wait().unwrap().code(), said)
+    errors.read_to_string(&mut output).unwrap();
+    program.stdout.take().unwrap().read_to_string(&mut output).unwrap();
+    (program.wait().unwrap().code(), output)
 }
 
 #[test]
 fn an_interrupted_script_undoes_its_temporary_changes() {
     for signal in ["-INT", "-TERM", "-HUP"] {
-        let (code, said) = interrupted(signal);
-        assert!(said.contains("interrupted: cancelling"), "{signal}: {said}");
+        let (code, output) = interrupted(signal);
+        assert!(output.contains("interrupted: cancelling"), "{signal}: {output}");
         // hatui does not wait until the resource runs again.
-        let (expected, outcome) = if said.contains("result unknown") {
+        let (expected, outcome) = if output.contains("result unknown") {
             ("nothing left over", hatui::action::Outcome::Unknown)
         } else {
             ("temporary changes were undone", hatui::action::Outcome::Cancelled)
         };
-        assert!(said.contains(expected), "{signal}: {said}");
-        assert_eq!(code, Some(i32::from(outcome.exit_code())), "{signal}: {said}");
+        assert!(output.contains(expected), "{signal}: {output}");
+        assert_eq!(code, Some(i32::from(outcome.exit_code())), "{signal}: {output}");
     }
 }
 

@@ -16,7 +16,7 @@ struct Session {
     app: App,
     at: Stamp,
     /// Each `Effect::Pace` so far: the node, and whether it must send headers only.
-    told: Vec<(String, bool)>,
+    pace_orders: Vec<(String, bool)>,
 }
 
 impl Session {
@@ -24,7 +24,7 @@ impl Session {
         let at = Stamp::from_secs(1_767_621_600);
         let keys = NODES.map(NodeKey::new);
         let app = App::new(Source::Simulated("test".to_owned()), None, &keys, at);
-        let mut session = Self { app, at, told: Vec::new() };
+        let mut session = Self { app, at, pace_orders: Vec::new() };
         for node in NODES {
             session.start(node);
         }
@@ -35,7 +35,7 @@ impl Session {
     fn update(&mut self, event: Event) {
         for effect in self.app.update(event, self.at) {
             if let Effect::Pace { node, headers_only } = effect {
-                self.told.push((node.as_str().to_owned(), headers_only));
+                self.pace_orders.push((node.as_str().to_owned(), headers_only));
             }
         }
     }
@@ -105,10 +105,10 @@ fn one_node_sends_documents_and_what_the_others_said_does_not_grow_old() {
 fn when_the_sender_falls_silent_another_takes_its_place() {
     let mut session = Session::new();
     let sender = session.have_status()[0].to_owned();
-    session.told.clear();
+    session.pace_orders.clear();
     session.pass(8, &sender);
-    let next: Vec<_> = session.told.iter().filter(|(_, headers_only)| !headers_only).cloned().collect();
-    assert!(!next.is_empty() && next.iter().all(|(node, _)| *node != sender), "{:?}", session.told);
+    let next: Vec<_> = session.pace_orders.iter().filter(|(_, headers_only)| !headers_only).cloned().collect();
+    assert!(!next.is_empty() && next.iter().all(|(node, _)| *node != sender), "{:?}", session.pace_orders);
     session.document(&next[0].0, DOCUMENT);
     session.pass(1, &sender);
     let source = session.cluster().picture().source.as_ref().map(|(key, _)| key.as_str().to_owned());
@@ -118,10 +118,10 @@ fn when_the_sender_falls_silent_another_takes_its_place() {
 #[test]
 fn a_feed_that_begins_anew_is_told_its_pace_again() {
     let mut session = Session::new();
-    let (node, _) = session.told.iter().find(|(_, headers_only)| *headers_only).cloned().expect("one told so");
-    session.told.clear();
+    let (node, _) = session.pace_orders.iter().find(|(_, headers_only)| *headers_only).cloned().expect("one told so");
+    session.pace_orders.clear();
     session.update(Event::FeedEnded { node: NodeKey::new(&node), feed: Feed::Pacemaker, exit: Exit::Code(0) });
     session.start(&node);
     session.update(Event::Tick);
-    assert!(session.told.contains(&(node, true)), "{:?}", session.told);
+    assert!(session.pace_orders.contains(&(node, true)), "{:?}", session.pace_orders);
 }

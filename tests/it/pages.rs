@@ -390,7 +390,7 @@ fn the_log_shows_the_end_of_each_command() {
 }
 
 /// An app with `payload` as the constraints of a node.
-fn told(payload: &[u8]) -> App {
+fn app_with_constraints(payload: &[u8]) -> App {
     let node = NodeKey::new("ha-node-1");
     let at = Stamp::from_secs(1_800_000_000);
     let mut app = App::new(Source::Real, None, std::slice::from_ref(&node), at);
@@ -414,7 +414,7 @@ fn raw() -> Overlay {
 fn raw_output_hides_passwords_and_shows_control_characters() {
     let payload =
         b"<constraints>\n\t<nvpair id=\"x\" name=\"passwd\" value=\"hunter2\"/>\x1b[2J\r\n</constraints>\xff\n";
-    let page = show(&told(payload), &raw(), 78);
+    let page = show(&app_with_constraints(payload), &raw(), 78);
     golden!("raw", page);
     assert!(!written(&page).contains("hunter2"));
 }
@@ -424,7 +424,7 @@ fn raw_output_is_limited() {
     let many = "<a/>\n".repeat(100_000);
     let long = format!("<a b=\"{}\"/>\n<after/>", "x".repeat(1_000_000));
     for payload in [many, long] {
-        let page = show(&told(payload.as_bytes()), &raw(), 78);
+        let page = show(&app_with_constraints(payload.as_bytes()), &raw(), 78);
         assert!(page.lines.len() < 5000, "{}", page.lines.len());
         assert!(written(&page).contains("cut here") && !written(&page).contains("after"));
     }
@@ -432,7 +432,7 @@ fn raw_output_is_limited() {
 
 #[test]
 fn raw_output_falls_back_to_the_first_node_that_has_any() {
-    let app = told(b"<constraints/>");
+    let app = app_with_constraints(b"<constraints/>");
     let other = Overlay::Raw { node: NodeKey::new("other"), which: 7, scroll: 0 };
     assert!(written(&show(&app, &other, 78)).contains("<constraints/>"));
     let silent = named("nobody has said a word yet").app();

@@ -318,19 +318,19 @@ fn half_heard(teller: &str, change: impl Fn(&mut Voice)) -> Result<Plan, Refusal
         }
         // If the node was in another ring, it reported that earlier, and does not report it now.
         let before = world.now.before(Duration::from_secs(20));
-        for mut told in voice.all(world.now) {
+        for mut observation in voice.all(world.now) {
             let pacemaker = matches!(
-                told.seen,
+                observation.seen,
                 Seen::Hello(Feed::Pacemaker, _) | Seen::Contact(_) | Seen::Pacemaker(_) | Seen::Cib(_)
             );
             if name == teller && !pacemaker {
-                if !matches!(told.seen, Seen::Quorum(_)) || voice.quorum.ring == ring {
+                if !matches!(observation.seen, Seen::Quorum(_)) || voice.quorum.ring == ring {
                     continue;
                 }
-                told.at = before;
+                observation.at = before;
             }
-            if name == teller || !matches!(told.seen, Seen::Pacemaker(_) | Seen::Cib(_)) {
-                world.cluster.apply(&told);
+            if name == teller || !matches!(observation.seen, Seen::Pacemaker(_) | Seen::Cib(_)) {
+                world.cluster.apply(&observation);
             }
         }
     }

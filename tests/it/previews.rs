@@ -17,7 +17,7 @@ use hatui::action::{Danger, Level, Plan, Preview, Situation, parse, plan};
 use hatui::model::{Item, Role};
 
 /// The plan after its preview, as text.
-fn said(plan: &Plan, preview: &Preview, situation: Situation<'_>) -> String {
+fn preview_text(plan: &Plan, preview: &Preview, situation: Situation<'_>) -> String {
     let mut text = String::new();
     let danger = match plan.confirmation.danger {
         _ if plan.refused() => "refused".to_owned(),
@@ -59,8 +59,8 @@ fn row(command: &str, stages: &str, world: &World) -> String {
     let outcome = match plan(&intent, situation) {
         Err(refusal) => format!("  REFUSED WITHOUT A PREVIEW: {refusal}\n"),
         Ok(plan) => {
-            let preview = Preview::of(foreseen::told(stages, world));
-            said(&plan.previewed(&preview, situation), &preview, situation)
+            let preview = Preview::of(foreseen::preview_output(stages, world));
+            preview_text(&plan.previewed(&preview, situation), &preview, situation)
         }
     };
     format!("> {command}\n  cluster: {stages}\n{outcome}")

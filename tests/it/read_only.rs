@@ -13,7 +13,7 @@ use hatui::ui::{Look, Symbols, Theme};
 const LOOK: Look = Look { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
 const WELL: &str = "two nodes with DRBD 9, healthy";
 
-fn told(app: &mut App, event: Event) -> Vec<Effect> {
+fn send(app: &mut App, event: Event) -> Vec<Effect> {
     let now = app.now();
     app.update(event, now)
 }
@@ -24,8 +24,8 @@ fn read_only() -> App {
     let left = Left::Constraint { id: Text::new("hatui-move-web") };
     let cluster = app.title().map(ToString::to_string).unwrap_or_default();
     let entry = JournalEntry::new((&cluster, Vec::new()), "move web to ha-node-2", 1, &left);
-    told(&mut app, Event::Past { left: vec![entry], times: Vec::new() });
-    told(&mut app, Event::Tick);
+    send(&mut app, Event::Past { left: vec![entry], times: Vec::new() });
+    send(&mut app, Event::Tick);
     assert_eq!(app.left_behind().len(), 1);
     app
 }
@@ -53,12 +53,12 @@ fn no_key_word_or_click_acts() {
     for (command, key, word) in acts() {
         for pane in ['1', '2', '3', '6'] {
             let mut app = read_only();
-            told(&mut app, Event::Key(Key::Char(pane)));
-            let effects = told(&mut app, Event::Key(key));
+            send(&mut app, Event::Key(Key::Char(pane)));
+            let effects = send(&mut app, Event::Key(key));
             refused(&mut app, &effects, word);
         }
         let mut app = read_only();
-        let effects = told(&mut app, Event::Mouse(Mouse::Click(Hit::Footer(command))));
+        let effects = send(&mut app, Event::Mouse(Mouse::Click(Hit::Footer(command))));
         refused(&mut app, &effects, &format!("a click on {word}"));
         let (mut app, effects) = typed(word);
         refused(&mut app, &effects, &format!("`{word}` typed"));
@@ -71,11 +71,11 @@ fn no_key_word_or_click_acts() {
 
 fn typed(line: &str) -> (App, Vec<Effect>) {
     let mut app = read_only();
-    told(&mut app, Event::Key(Key::Char(':')));
+    send(&mut app, Event::Key(Key::Char(':')));
     for c in line.chars() {
-        told(&mut app, Event::Key(Key::Char(c)));
+        send(&mut app, Event::Key(Key::Char(c)));
     }
-    let effects = told(&mut app, Event::Key(Key::Enter));
+    let effects = send(&mut app, Event::Key(Key::Enter));
     (app, effects)
 }
 
@@ -96,16 +96,16 @@ fn no_page_names_an_action_and_every_screen_says_why() {
         assert!(!help.contains(entry.doc), "the help tells of {}", entry.word);
     }
     for start in ["", "res", "node sta", "fence", "take"] {
-        told(&mut app, Event::Key(Key::Char(':')));
+        send(&mut app, Event::Key(Key::Char(':')));
         for c in start.chars() {
-            told(&mut app, Event::Key(Key::Char(c)));
+            send(&mut app, Event::Key(Key::Char(c)));
         }
         let offered: Vec<String> = completions(&app).into_iter().map(|completion| completion.words).collect();
         let acts = |label: &String| {
             acts().any(|(_, _, word)| word == label) || label.starts_with("node standby") || label.contains("move")
         };
         assert!(!offered.iter().any(acts), "{start}: {offered:?}");
-        told(&mut app, Event::Key(Key::Esc));
+        send(&mut app, Event::Key(Key::Esc));
     }
 }
 
@@ -118,8 +118,8 @@ fn the_command_line_plans_and_runs_nothing() {
             .env_remove("HATUI_CONFIG")
             .output()
             .expect("hatui runs");
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert_eq!(output.status.code(), Some(64), "{args:?}: {said}");
-        assert!(said.contains("read-only"), "{args:?}: {said}");
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.code(), Some(64), "{args:?}: {stderr}");
+        assert!(stderr.contains("read-only"), "{args:?}: {stderr}");
     }
 }

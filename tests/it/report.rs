@@ -17,7 +17,7 @@ macro_rules! golden {
     };
 }
 
-fn told(situation: &Situation, options: &TextOptions) -> String {
+fn status_text(situation: &Situation, options: &TextOptions) -> String {
     text(&situation.cluster, Some("my_cluster"), situation.now, options)
 }
 
@@ -40,7 +40,7 @@ fn the_text_starts_with_the_verdict() {
         ("left-over", "constraints that moves left behind"),
     ] {
         let situation = named(start);
-        let text = told(&situation, &plain);
+        let text = status_text(&situation, &plain);
         golden!(format!("text-{name}"), text);
         let verdict = situation.cluster.verdict().word();
         assert!(text.starts_with(verdict), "{name}");
@@ -52,11 +52,11 @@ fn the_text_fits_the_width_and_can_be_ascii() {
     for situation in all() {
         for width in [20, 60, 80, 132] {
             let ascii = TextOptions { ascii: true, width, utc_offset_s: 5400, simulated: true };
-            let text = told(&situation, &ascii);
+            let text = status_text(&situation, &ascii);
             assert!(text.is_ascii(), "{}", situation.name);
             assert!(text.lines().all(|line| line.len() <= width), "{}: {width}:\n{text}", situation.name);
             assert!(text.contains("SIMULATED") || width < 40, "{}", situation.name);
-            let text = told(&situation, &TextOptions { width, ..TextOptions::default() });
+            let text = status_text(&situation, &TextOptions { width, ..TextOptions::default() });
             assert!(text.lines().all(|line| line.width() <= width), "{}: {width}", situation.name);
             assert!(!text.contains(|c: char| c.is_control() && c != '\n'), "{}", situation.name);
         }
@@ -67,8 +67,8 @@ fn the_text_fits_the_width_and_can_be_ascii() {
 fn the_text_shows_the_time_zone() {
     let situation = named("three nodes, healthy");
     let east = TextOptions { utc_offset_s: 7200, ..TextOptions::default() };
-    assert!(told(&situation, &east).contains(" 10:00:") && told(&situation, &east).contains("+02:00"));
-    assert!(told(&situation, &TextOptions::default()).contains("UTC"));
+    assert!(status_text(&situation, &east).contains(" 10:00:") && status_text(&situation, &east).contains("+02:00"));
+    assert!(status_text(&situation, &TextOptions::default()).contains("UTC"));
 }
 
 fn line_of(situation: &Situation, title: &str, options: &TextOptions) -> String {
@@ -205,9 +205,9 @@ fn control_characters_reach_neither_text_nor_json() {
     let situation = hostile::cluster();
     let title = Some("\x1b[2J\u{9b}31m\u{202e}");
     let wide = TextOptions { width: 100, ..TextOptions::default() };
-    let told = text(&situation.cluster, title, situation.now, &wide);
+    let plain = text(&situation.cluster, title, situation.now, &wide);
     let written = json(&situation.cluster, title, false, situation.now);
-    for output in [told, written] {
+    for output in [plain, written] {
         let steers = |c: char| (c.is_control() && c != '\n') || ('\u{202a}'..='\u{202e}').contains(&c);
         let line = output.lines().find(|line| line.contains(steers));
         assert!(line.is_none(), "{line:?}");
@@ -219,7 +219,7 @@ fn control_characters_reach_neither_text_nor_json() {
 #[test]
 fn old_data_is_marked_before_it_is_shown() {
     let situation = named("all nodes fall silent");
-    let text = told(&situation, &TextOptions::default());
+    let text = status_text(&situation, &TextOptions::default());
     golden!("text-silent", text);
     let (note, nodes) = (text.find("NO CURRENT STATUS"), text.find("\nNODES"));
     assert!(note.is_some() && note < nodes, "{text}");

@@ -180,8 +180,8 @@ fn old_data_never_looks_live() {
     let old = painted(&mut app, DARK, 120, 30);
     assert_eq!(green(&old), 0, "{}", screen_text(&old));
     let text = screen_text(&old);
-    for said in ["OLD", "was online", "was Started"] {
-        assert!(text.contains(said), "{said} is missing:\n{text}");
+    for expected in ["OLD", "was online", "was Started"] {
+        assert!(text.contains(expected), "{expected} is missing:\n{text}");
     }
 }
 
@@ -207,8 +207,8 @@ fn the_header_tells_since_when_copies_differ_beside_what_is_worse() {
 #[test]
 fn missing_rights_are_shown_with_a_fix() {
     let text = screen_text(&painted(&mut denied(), DARK, 80, 24));
-    for said in ["Pacemaker (cibadmin, crm_mon)", "`hatui sudoers --user USER`", "/etc/sudoers.d/hatui"] {
-        assert!(text.contains(said), "{said} is missing:\n{text}");
+    for expected in ["Pacemaker (cibadmin, crm_mon)", "`hatui sudoers --user USER`", "/etc/sudoers.d/hatui"] {
+        assert!(text.contains(expected), "{expected} is missing:\n{text}");
     }
     assert!(!text.contains("Signon"), "a tool is quoted:\n{text}");
 }

@@ -211,12 +211,12 @@ async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once_and_its_resync_has
 }
 
 /// Processes events until a command has ended.
-async fn answered(session: &mut Session, mut told: oneshot::Receiver<Finished>) -> (Exit, Duration) {
+async fn answered(session: &mut Session, mut receiver: oneshot::Receiver<Finished>) -> (Exit, Duration) {
     let start = Instant::now();
     loop {
         tokio::select! {
             biased;
-            finished = &mut told => return (finished.unwrap().exit, start.elapsed()),
+            finished = &mut receiver => return (finished.unwrap().exit, start.elapsed()),
             event = session.seen.recv() => session.take(event.unwrap()),
         }
     }
@@ -232,14 +232,14 @@ async fn a_command_on_demand_is_always_answered() {
     };
     let not_connected = Exit::NotStarted("not connected".to_owned());
     // While the first attempt to connect runs.
-    let told = ask(&session, &first, 5);
-    assert_eq!(answered(&mut session, told).await, (not_connected.clone(), Duration::ZERO));
+    let receiver = ask(&session, &first, 5);
+    assert_eq!(answered(&mut session, receiver).await, (not_connected.clone(), Duration::ZERO));
     session.all_live().await;
-    let told = ask(&session, &first, 5);
-    let (exit, took) = answered(&mut session, told).await;
+    let receiver = ask(&session, &first, 5);
+    let (exit, took) = answered(&mut session, receiver).await;
     assert!(exit == Exit::Code(0) && took < Duration::from_secs(1), "{exit} {took:?}");
-    let told = session.crew.start_run(&NodeKey::new("x"), Argv::new("true"), Lane::Action, Duration::from_secs(1));
-    assert_eq!(answered(&mut session, told).await.0, Exit::NotStarted("node not monitored".to_owned()));
+    let receiver = session.crew.start_run(&NodeKey::new("x"), Argv::new("true"), Lane::Action, Duration::from_secs(1));
+    assert_eq!(answered(&mut session, receiver).await.0, Exit::NotStarted("node not monitored".to_owned()));
     // The promoted node freezes: nothing answers there any more.
     session.keys("!z");
     let (late, dropped, lost) = (ask(&session, &first, 2), ask(&session, &first, 60), ask(&session, &first, 60));
@@ -252,10 +252,10 @@ async fn a_command_on_demand_is_always_answered() {
     session
         .until("the loss told", Duration::from_secs(15), |app| matches!(sight(app, "ha-node-1"), Sight::Lost { .. }))
         .await;
-    let told = ask(&session, &first, 5);
-    assert_eq!(answered(&mut session, told).await, (not_connected, Duration::ZERO));
-    let told = ask(&session, &other, 5);
-    assert_eq!(answered(&mut session, told).await.0, Exit::Code(0));
+    let receiver = ask(&session, &first, 5);
+    assert_eq!(answered(&mut session, receiver).await, (not_connected, Duration::ZERO));
+    let receiver = ask(&session, &other, 5);
+    assert_eq!(answered(&mut session, receiver).await.0, Exit::Code(0));
 }
 
 #[tokio::test(start_paused = true)]
@@ -310,8 +310,8 @@ async fn a_command_that_prints_a_secret_is_told_without_it() {
         }
     };
     assert_eq!(exit, Exit::Code(10));
-    for told in [stdout, stderr] {
-        assert_eq!(String::from_utf8(told).unwrap().trim_end(), line.replace("hunter2", "*******"));
+    for output in [stdout, stderr] {
+        assert_eq!(String::from_utf8(output).unwrap().trim_end(), line.replace("hunter2", "*******"));
     }
     crew.stop(seen).await;
 }

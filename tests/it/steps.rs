@@ -269,8 +269,8 @@ fn comes_to_its_end(faults: &[(Fault, usize)]) {
         assert!(stops <= faults.len(), "{faults:?}: stopped without a reason");
         let run = world.carry_out();
         let held_back = world.there.contains(&0) || world.there.contains(&1);
-        let said = run.notes.iter().any(|note| note.starts_with("not undone: "));
-        assert!(!held_back || said, "{faults:?}: services stay blocked without a note: {run:?}");
+        let reported = run.notes.iter().any(|note| note.starts_with("not undone: "));
+        assert!(!held_back || reported, "{faults:?}: services stay blocked without a note: {run:?}");
         if !run.is_stopped() {
             break;
         }

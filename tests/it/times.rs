@@ -38,7 +38,7 @@ async fn begin(session: &mut Session, intent: &Intent) {
     session.confirm(&intent.title()).await;
 }
 
-fn told(session: &Session) -> Vec<(String, Option<String>)> {
+fn recorded_times(session: &Session) -> Vec<(String, Option<String>)> {
     session.app.times().map(|time| (time.title.clone(), time.outcome.clone())).collect()
 }
 
@@ -138,29 +138,29 @@ async fn only_what_was_done_in_this_cluster_tells_how_long_it_takes() {
     session.state = folder.state();
     let past = session.state.read().unwrap();
     session.take(past);
-    assert!(told(&session).is_empty() && session.app.last_like(&to("ha-node-2")).is_none());
+    assert!(recorded_times(&session).is_empty() && session.app.last_like(&to("ha-node-2")).is_none());
     begin(&mut session, &to("ha-node-2")).await;
     session.until("the verdict", 5 * MINUTE, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
     session.press(&[Key::Esc]);
     let took = session.app.last_like(&to("ha-node-1")).unwrap().took_ms;
     assert!(took > 7);
     let done = ("move web to ha-node-2".to_owned(), Some("done".to_owned()));
-    assert_eq!(told(&session), core::slice::from_ref(&done));
-    let told_gone = |app: &App| {
-        let mut told = app.live().views().values().filter_map(|view| view.locations.as_ref());
-        told.all(|told| told.value.iter().all(|location| !location.id.starts_with("hatui-")))
+    assert_eq!(recorded_times(&session), core::slice::from_ref(&done));
+    let constraint_removed = |app: &App| {
+        let mut locations = app.live().views().values().filter_map(|view| view.locations.as_ref());
+        locations.all(|locations| locations.value.iter().all(|location| !location.id.starts_with("hatui-")))
     };
-    session.until("no constraint", MINUTE, told_gone).await;
+    session.until("no constraint", MINUTE, constraint_removed).await;
     // A cancelled action is shown, but does not count.
     begin(&mut session, &to("ha-node-1")).await;
     session.press(&[Key::Char('x')]);
     session.until("the verdict", 5 * MINUTE, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
     session.until("its time", 5 * MINUTE, |app| app.times().count() == 2).await;
     let cancelled = ("move web to ha-node-1".to_owned(), Some("cancelled".to_owned()));
-    assert_eq!(told(&session), [cancelled.clone(), done.clone()]);
+    assert_eq!(recorded_times(&session), [cancelled.clone(), done.clone()]);
     assert_eq!(session.app.last_like(&to("ha-node-1")).unwrap().took_ms, took);
     // The next session reads the same times.
     let mut next = session.killed_and_started(folder.state());
     next.until_heard().await;
-    assert_eq!(told(&next), [cancelled, done]);
+    assert_eq!(recorded_times(&next), [cancelled, done]);
 }

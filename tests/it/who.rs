@@ -113,8 +113,8 @@ async fn a_node_has_its_cluster_node_name_at_any_address() {
         })
         .await;
     let rows: Vec<_> = session.app.live().picture().nodes.iter().collect();
-    let told: Vec<_> = rows.iter().map(|row| (row.name.as_str(), row.key.as_ref().unwrap().as_str())).collect();
-    assert_eq!(told, [("ha-node-1", "ha-node-2"), ("ha-node-2", "192.0.2.7")]);
+    let addresses: Vec<_> = rows.iter().map(|row| (row.name.as_str(), row.key.as_ref().unwrap().as_str())).collect();
+    assert_eq!(addresses, [("ha-node-1", "ha-node-2"), ("ha-node-2", "192.0.2.7")]);
     // The data of a node appears under its cluster node name.
     let copies = &session.app.live().picture().replicas[0].volumes[0].copies;
     let names: Vec<_> = copies.iter().map(|copy| copy.node.as_str()).collect();
@@ -218,8 +218,8 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     for name in ["far", "box"] {
         assert_eq!(cluster.picture().node(&NodeName::new(name)).unwrap().sight, Sight::ModelOnly);
     }
-    let told: Vec<_> = cluster.findings().iter().filter(|finding| finding.key.rule == "not-monitored").collect();
-    assert_eq!(told.len(), 1, "{told:?}");
+    let findings: Vec<_> = cluster.findings().iter().filter(|finding| finding.key.rule == "not-monitored").collect();
+    assert_eq!(findings.len(), 1, "{findings:?}");
     let mut app = App::new(Source::Real, None, &[], now).with_cluster(cluster);
     let mut typed = |text: &str| -> Vec<Effect> {
         text.chars().map(Key::Char).flat_map(|key| app.update(Event::Key(key), now)).collect()

@@ -228,9 +228,9 @@ fn a_cluster_is_built_proved_and_removed() {
     host.apply_killed(|text| text.contains("ha-node-1: start Corosync …"));
     host.on(1, "cloud-init schema --config-file /var/lib/cloud/instance/user-data.txt");
     host.build();
-    for (args, told) in [(&["test"][..], "interrupts its service"), (&["destroy", "--confirm", "yes"], "not yes")] {
+    for (args, expected) in [(&["test"][..], "interrupts its service"), (&["destroy", "--confirm", "yes"], "not yes")] {
         let (code, text) = host.provision(args);
-        assert!(code == 64 && text.contains(told) && text.contains("--confirm my_cluster"), "exit {code}\n{text}");
+        assert!(code == 64 && text.contains(expected) && text.contains("--confirm my_cluster"), "exit {code}\n{text}");
     }
     host.prove(&["test", "--only", "move,fence-primary", "--confirm", "my_cluster"], 2);
     done(host.provision(&["destroy", "--confirm", "my_cluster", "--delete-data", "store"]));

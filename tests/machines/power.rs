@@ -26,8 +26,8 @@ pub(super) fn cut(lab: &Lab) {
     let look = |screen: &str| lies.borrow_mut().extend(LIES.iter().filter(|lie| screen.contains(**lie)));
     terminal.wait("the service of the lost node", Duration::from_mins(10), |screen| {
         look(screen);
-        let said = [format!("{victim} lost, "), "web unknown".to_owned()];
-        screen.contains("CRITICAL") && said.iter().all(|text| screen.contains(text))
+        let expected = [format!("{victim} lost, "), "web unknown".to_owned()];
+        screen.contains("CRITICAL") && expected.iter().all(|text| screen.contains(text))
     });
     terminal.wait("the service shown as down", Duration::from_mins(10), |screen| {
         look(screen);

@@ -61,7 +61,7 @@ pub(super) fn new_resource(lab: &Lab) {
     let behind_its_back = "dd if=/dev/urandom of=/dev/lab/fresh bs=4k count=1 seek=1000 oflag=direct";
     shell(lab, SECOND, behind_its_back);
     let verdict = run(&mut hand, "verify fresh on ha-node-1", None);
-    assert!(verdict.says("4 KiB differ between the copies"), "{}", verdict.page);
+    assert!(verdict.contains("4 KiB differ between the copies"), "{}", verdict.page);
     hand.terminal.wait_for("4 KiB differ between UpToDate copies", 30);
     // The fix of that finding.
     shell(lab, FIRST, "drbdadm primary fresh");

@@ -26,20 +26,20 @@ impl Drop for Home {
 }
 
 /// The result of a call.
-struct Told {
+struct CommandOutput {
     code: i32,
     out: String,
     err: String,
 }
 
-impl Told {
+impl CommandOutput {
     fn json(&self) -> Value {
         serde_json::from_str(&self.out).unwrap_or_else(|error| panic!("{error}: {}", self.out))
     }
 }
 
 /// Calls hatui with the arguments between `|`.
-fn hatui(home: &Home, call: &str) -> Told {
+fn hatui(home: &Home, call: &str) -> CommandOutput {
     let output = Command::new(env!("CARGO_BIN_EXE_hatui"))
         .args(call.split('|'))
         .env("HOME", &home.0)
@@ -49,7 +49,7 @@ fn hatui(home: &Home, call: &str) -> Told {
         .output()
         .unwrap();
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
-    Told { code: output.status.code().unwrap(), out: text(output.stdout), err: text(output.stderr) }
+    CommandOutput { code: output.status.code().unwrap(), out: text(output.stdout), err: text(output.stderr) }
 }
 
 /// The expected result of a call: exit code, and parts of standard output and standard error.
@@ -157,12 +157,12 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
 fn the_exit_code_tells_what_came_of_it() {
     let home = Home::new("calls");
     for (call, code, out, err) in CALLS {
-        let told = hatui(&home, call);
-        assert_eq!(told.code, *code, "{call}\n{}{}", told.out, told.err);
-        assert!(told.out.contains(out), "{call}\n{}", told.out);
-        assert!(told.err.contains(err), "{call}\n{}", told.err);
-        assert!(told.out.is_empty() == out.is_empty(), "{call}\n{}", told.out);
-        assert!(!call.contains("--ascii") || told.out.is_ascii(), "{call}");
+        let output = hatui(&home, call);
+        assert_eq!(output.code, *code, "{call}\n{}{}", output.out, output.err);
+        assert!(output.out.contains(out), "{call}\n{}", output.out);
+        assert!(output.err.contains(err), "{call}\n{}", output.err);
+        assert!(output.out.is_empty() == out.is_empty(), "{call}\n{}", output.out);
+        assert!(!call.contains("--ascii") || output.out.is_ascii(), "{call}");
     }
     assert!(!home.0.join("state").exists(), "what is done to a simulated cluster is kept nowhere");
 }
@@ -190,9 +190,9 @@ fn where_nothing_is_known_the_exit_code_is_3_and_json_tells_why() {
         let plain = hatui(&home, &format!("{call}|--node|127.0.0.1:1|--wait|2"));
         assert_eq!((plain.code, plain.out.as_str()), (3, ""), "{call}\n{}", plain.err);
         assert!(plain.err.starts_with("hatui: cluster status unknown\n  cause: no node"), "{}", plain.err);
-        let told = hatui(&home, &format!("{call}|--json|--node|127.0.0.1:1|--wait|2"));
-        assert_eq!((told.code, &told.err), (3, &plain.err), "{call}");
-        let json = told.json();
+        let output = hatui(&home, &format!("{call}|--json|--node|127.0.0.1:1|--wait|2"));
+        assert_eq!((output.code, &output.err), (3, &plain.err), "{call}");
+        let json = output.json();
         assert_eq!(json["error"]["what"], "cluster status unknown", "{call}");
         assert!(json["error"]["helps"].as_str().is_some_and(|helps| helps.contains("hatui status")), "{call}");
         assert!(json["simulated"] == false && (json["state"] == "unknown" || json["outlook"] == "unknown"), "{json}");
@@ -237,10 +237,10 @@ fn the_document_of_a_plan_names_every_key_and_no_other() {
         assert_eq!(tops.get_or_insert(top.clone()), &top, "{call}: every key is always there");
         keys(&json, "", &mut written);
     }
-    let told = documented("docs/plan-json.md");
-    let missing: Vec<_> = written.difference(&told).collect();
+    let documented_keys = documented("docs/plan-json.md");
+    let missing: Vec<_> = written.difference(&documented_keys).collect();
     assert!(missing.is_empty(), "not in docs/plan-json.md: {missing:#?}");
-    let stale: Vec<_> = told.difference(&written).collect();
+    let stale: Vec<_> = documented_keys.difference(&written).collect();
     assert!(stale.is_empty(), "only in docs/plan-json.md: {stale:#?}");
     let what_if = hatui(&home, "what-if|matrix|--json|--node|127.0.0.1:1|--wait|2").json();
     let mut written = BTreeSet::new();
@@ -261,14 +261,14 @@ fn the_document_of_a_plan_names_every_key_and_no_other() {
 #[test]
 fn the_event_log_is_one_documented_object_a_line_and_goes_on_until_an_interrupt() {
     let home = Home::new("events");
-    let told = hatui(&home, "events|--demo|two-nodes|--json");
+    let output = hatui(&home, "events|--demo|two-nodes|--json");
     let mut written = BTreeSet::new();
     let mut last = String::new();
-    for line in told.out.lines() {
+    for line in output.out.lines() {
         let event: Value = serde_json::from_str(line).unwrap();
         assert_eq!(event["from_history"], true, "{line}");
         let at = event["at"].as_str().unwrap().to_owned();
-        assert!(last <= at, "oldest first: {}", told.out);
+        assert!(last <= at, "oldest first: {}", output.out);
         last = at;
         keys(&event, "", &mut written);
     }

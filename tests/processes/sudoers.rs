@@ -176,11 +176,11 @@ fn sudo_allows_what_hatui_runs_and_no_option_more() {
             }
         }
     }
-    let Some(told) = allowed(&text, &[&wanted[..], &attacks[..]].concat()) else { return };
-    assert_eq!(told.len(), wanted.len() + attacks.len());
-    let (wanted_told, attacks_told) = told.split_at(wanted.len());
-    let refused: Vec<_> = wanted.iter().zip(wanted_told).filter(|(_, allowed)| !**allowed).collect();
+    let Some(results) = allowed(&text, &[&wanted[..], &attacks[..]].concat()) else { return };
+    assert_eq!(results.len(), wanted.len() + attacks.len());
+    let (wanted_results, attack_results) = results.split_at(wanted.len());
+    let refused: Vec<_> = wanted.iter().zip(wanted_results).filter(|(_, allowed)| !**allowed).collect();
     assert!(refused.is_empty(), "refused (sudo 1.9.10 or later is needed): {refused:#?}");
-    let open: Vec<_> = attacks.iter().zip(attacks_told).filter(|(_, allowed)| **allowed).collect();
+    let open: Vec<_> = attacks.iter().zip(attack_results).filter(|(_, allowed)| **allowed).collect();
     assert!(open.is_empty(), "allowed: {open:#?}");
 }

@@ -50,8 +50,8 @@ fn fails(tape: &str) -> String {
     let home = Folder::new("fails");
     let tape = read(tape).unwrap();
     let failed = catch_unwind(AssertUnwindSafe(|| perform(&tape, "a.tape", &home, 0)));
-    let Err(said) = failed else { panic!("the tape did not fail") };
-    said.downcast_ref::<String>().cloned().unwrap_or_default()
+    let Err(message) = failed else { panic!("the tape did not fail") };
+    message.downcast_ref::<String>().cloned().unwrap_or_default()
 }
 
 #[test]
@@ -143,28 +143,29 @@ fn keys_reach_the_shell_and_hidden_parts_take_no_time() {
 
 #[test]
 fn a_failed_wait_reports_its_place_and_the_screen() {
-    let said = fails("Type 'echo on the screen'\nEnter\nWait+Screen /(?m)^on the screen$/\nWait+Screen@200ms /never/");
+    let message =
+        fails("Type 'echo on the screen'\nEnter\nWait+Screen /(?m)^on the screen$/\nWait+Screen@200ms /never/");
     for word in ["a.tape:4:1", "never", "waited 200ms", "the screen was:", "\non the screen\n"] {
-        assert!(said.contains(word), "{word:?} is not in {said}");
+        assert!(message.contains(word), "{word:?} is not in {message}");
     }
 }
 
 #[test]
 fn a_wait_fails_when_the_shell_ends() {
-    let said = fails("Type exit Enter Wait+Screen@30m /never/");
-    assert!(said.contains("the shell has ended") && said.contains("a.tape:1:17"), "{said}");
+    let message = fails("Type exit Enter Wait+Screen@30m /never/");
+    assert!(message.contains("the shell has ended") && message.contains("a.tape:1:17"), "{message}");
 }
 
 #[test]
 fn a_missing_program_is_reported_first() {
-    let said = fails("Require no-such-program\nType x");
-    assert!(said.contains("a.tape:1: no-such-program not found"), "{said}");
+    let message = fails("Require no-such-program\nType x");
+    assert!(message.contains("a.tape:1: no-such-program not found"), "{message}");
 }
 
 #[test]
 fn a_wait_without_a_timeout_uses_the_setting() {
-    let said = fails("Set WaitTimeout 2s\nType 'echo on; sleep 9'\nEnter\nWait+Screen /(?m)^on$/\nWait");
-    assert!(said.contains("waited 2s") && said.contains("a.tape:5:1"), "{said}");
+    let message = fails("Set WaitTimeout 2s\nType 'echo on; sleep 9'\nEnter\nWait+Screen /(?m)^on$/\nWait");
+    assert!(message.contains("waited 2s") && message.contains("a.tape:5:1"), "{message}");
 }
 
 /// This test takes as long as the tape, and both mostly wait: here they run in parallel.

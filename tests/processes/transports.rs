@@ -280,13 +280,13 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
     let watched =
         Watched { key: key.clone(), transport: sshd.transport("user", "known"), options: FeedOptions::default() };
     let (crew, _, mut seen) = Crew::start(vec![watched], Clock::start());
-    let (told, mut contacts) = tokio::sync::mpsc::unbounded_channel();
+    let (sender, mut contacts) = tokio::sync::mpsc::unbounded_channel();
     let beats = Arc::new(AtomicUsize::new(0));
     let counted = Arc::clone(&beats);
     let reader = tokio::spawn(async move {
         while let Some(event) = seen.recv().await {
             match event {
-                Event::Contact(_, contact) => told.send(contact).unwrap(),
+                Event::Contact(_, contact) => sender.send(contact).unwrap(),
                 Event::FeedBytes { .. } => _ = counted.fetch_add(1, Ordering::Relaxed),
                 _ => {}
             }
@@ -320,8 +320,8 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
     drop(first);
     // The connection breaks while two commands run.
     sshd.break_connections();
-    for told in [second, third] {
-        assert_eq!(timeout(LIMIT, told).await.unwrap().unwrap().exit, Exit::Lost);
+    for sender in [second, third] {
+        assert_eq!(timeout(LIMIT, sender).await.unwrap().unwrap().exit, Exit::Lost);
     }
     let lost = timeout(LIMIT, contacts.recv()).await.unwrap().unwrap();
     assert!(matches!(lost, Contact::Lost { .. }), "{lost:?}");

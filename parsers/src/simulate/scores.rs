@@ -54,7 +54,7 @@ mod tests {
     use super::*;
     use crate::simulate::parse;
 
-    fn told<'a>(resource: &'a str, node: Option<&'a str>, score: i64, promotion: bool) -> NodeScore<'a> {
+    fn expected_score<'a>(resource: &'a str, node: Option<&'a str>, score: i64, promotion: bool) -> NodeScore<'a> {
         NodeScore { resource: Some(resource.into()), node: node.map(Text::from), score: Some(score), promotion }
     }
 
@@ -66,10 +66,11 @@ mod tests {
             "Assignment Scores:\n  * pcmk__primitive_assign: web assignment score on n1: -INFINITY\n  * db:0 promotion score on n1: 5\n",
         ] {
             let it = parse(text.as_bytes()).unwrap();
-            let expected = [told("web", Some("n1"), -1_000_000, false), told("db:0", Some("n1"), 5, true)];
+            let expected =
+                [expected_score("web", Some("n1"), -1_000_000, false), expected_score("db:0", Some("n1"), 5, true)];
             assert_eq!(it.scores.as_deref(), Some(&expected[..]), "{text}");
         }
-        assert_eq!(line("db:1 promotion score on none: -1"), Some(told("db:1", None, -1, true)));
+        assert_eq!(line("db:1 promotion score on none: -1"), Some(expected_score("db:1", None, -1, true)));
         assert_eq!(line("web (ocf:heartbeat:apache): Started n1"), None);
     }
 
@@ -80,7 +81,8 @@ mod tests {
                     <promotion_score id=\"db:0\" score=\"5\" node=\"n1\"/></allocations><actions/>\
                     <status code=\"0\" message=\"OK\"/></pacemaker-result>";
         let it = parse(text.as_bytes()).unwrap();
-        let expected = [told("web", Some("n1"), -1_000_000, false), told("db:0", Some("n1"), 5, true)];
+        let expected =
+            [expected_score("web", Some("n1"), -1_000_000, false), expected_score("db:0", Some("n1"), 5, true)];
         assert_eq!(it.scores.as_deref(), Some(&expected[..]));
     }
 }

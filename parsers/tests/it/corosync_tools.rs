@@ -46,24 +46,24 @@ fn the_layouts_of_corosync_3_0_are_told_per_place_or_per_node_id() {
         let status = cfgtool::status(&fixture(name)).unwrap();
         status.links[0].nodes.clone()
     };
-    let told = |node: NodeRef, state: &str| (node, state.to_owned());
+    let entry = |node: NodeRef, state: &str| (node, state.to_owned());
     assert_eq!(
         states("hand-made/cfgtool-s-3.0.2.txt"),
         [
-            told(NodeRef::Place(0), "connected"),
-            told(NodeRef::Place(1), "disconnected"),
-            told(NodeRef::Place(2), "not enabled"),
+            entry(NodeRef::Place(0), "connected"),
+            entry(NodeRef::Place(1), "disconnected"),
+            entry(NodeRef::Place(2), "not enabled"),
         ]
     );
     assert_eq!(
         states("hand-made/cfgtool-s-3.0.4.txt"),
         [
-            told(NodeRef::Id(1), "connected"),
-            told(NodeRef::Id(2), "localhost"),
-            told(NodeRef::Id(3), "disconnected"),
-            told(NodeRef::Id(4), "not enabled"),
-            told(NodeRef::Id(5), "knet error"),
-            told(NodeRef::Id(6), "can't decode status character 'x'"),
+            entry(NodeRef::Id(1), "connected"),
+            entry(NodeRef::Id(2), "localhost"),
+            entry(NodeRef::Id(3), "disconnected"),
+            entry(NodeRef::Id(4), "not enabled"),
+            entry(NodeRef::Id(5), "knet error"),
+            entry(NodeRef::Id(6), "can't decode status character 'x'"),
         ]
     );
 }

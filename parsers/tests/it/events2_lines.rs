@@ -43,13 +43,13 @@ fn every_recorded_line_is_read_and_its_object_is_known() {
 
 #[test]
 fn the_facts_of_telling_streams_are_those_of_the_goldens() {
-    let telling = [
+    let selected = [
         "drbd-9.2.18/sc11-initial-sync/node-1/events2-stream.txt",
         "drbd-9.2.18/sc26-outdated-peer-NOT-a-split-brain/node-1/events2-stream.txt",
         "drbd-8.4.11/sc26-split-brain/node-1/events2-stream.txt",
         "hand-made/events2-full-9.34.txt",
     ];
-    for name in telling {
+    for name in selected {
         let stream = String::from_utf8(crate::support_lines::fixture(name)).unwrap();
         let mut facts = String::new();
         for line in stream.lines() {

@@ -71,7 +71,7 @@ fn lines_before_the_hello_are_left_out_and_lines_after_it_belong_to_the_stream()
 #[test]
 fn what_is_wrong_is_told_and_the_stream_goes_on() {
     let (items, cut) = read(&[&sample()], SMALL);
-    let told: Vec<String> = items
+    let reported: Vec<String> = items
         .iter()
         .map(|item| match item {
             Item::Frame(frame) => format!("{} {:?}", frame.kind, frame.payload.as_deref().map(String::from_utf8_lossy)),
@@ -95,7 +95,7 @@ fn what_is_wrong_is_told_and_the_stream_goes_on() {
         "hatui watcher: expected `bytes=` and a number at line 1, column 28, found end of input",
         "end None",
     ];
-    assert_eq!(told, expected);
+    assert_eq!(reported, expected);
     assert_eq!(cut.as_deref(), Some("stream ended within doc: 2 of 8 bytes"));
 }
 

@@ -156,9 +156,9 @@ fn split(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) {
     lost.sort_unstable();
     lost.dedup();
     if !lost.is_empty() {
-        let told = replica.ends(node).all(|end| replica.policies.contains_key(end.peer));
-        let told = told && replica.policies.contains_key(node);
-        let why = if told { "after-sb-* policies" } else { "after-sb-* policies unknown" };
+        let policies_known = replica.ends(node).all(|end| replica.policies.contains_key(end.peer));
+        let policies_known = policies_known && replica.policies.contains_key(node);
+        let why = if policies_known { "after-sb-* policies" } else { "after-sb-* policies unknown" };
         draft.danger = Danger::Name;
         draft.name = lost.iter().map(|node| node.as_str()).collect::<Vec<_>>().join(" ");
         draft.remark(Level::Warn, format!("DRBD may discard the data of {} ({why})", list(&lost)), way_out);

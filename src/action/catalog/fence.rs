@@ -173,9 +173,9 @@ fn members_with<'a>(situation: super::Situation<'a>, node: &NodeName) -> Option<
     let views = situation.cluster.views().values();
     let fresh = views.filter(|view| view.feed_freshness(Feed::Corosync, situation.now) <= Freshness::Late);
     let others = fresh.filter_map(|view| Some((view.name()?, &view.quorum.as_ref()?.value)));
-    let mut told = others.filter(|(name, _)| *name != node).peekable();
-    told.peek()?;
-    let with = told.filter(|(_, quorum)| {
+    let mut reports = others.filter(|(name, _)| *name != node).peekable();
+    reports.peek()?;
+    let with = reports.filter(|(_, quorum)| {
         quorum.members.iter().any(|voter| voter.name == *node || (id.is_some() && Some(voter.id) == id))
     });
     Some(with.map(|(name, _)| name).collect())

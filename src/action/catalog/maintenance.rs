@@ -110,8 +110,8 @@ pub(super) fn manage(mut draft: Draft<'_>, resource: &ResourceId, on: Switch) ->
     if wanted {
         above(&mut draft, &found);
         let own = Expect::ResourceMaintenance(root.clone(), true);
-        let told = found.parts().iter().any(|primitive| primitive.maintenance == Some(true));
-        if told && own.holds(situation) == super::super::expect::Held::Yes {
+        let is_reported = found.parts().iter().any(|primitive| primitive.maintenance == Some(true));
+        if is_reported && own.holds(situation) == super::super::expect::Held::Yes {
             draft.refuse(format!("{root} is in maintenance"), format!("resource maintenance {root} off"));
         }
     }

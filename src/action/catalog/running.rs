@@ -160,18 +160,18 @@ pub(super) fn put_back(mut draft: Draft<'_>, resource: &ResourceId, role: Option
     } else if stopped == to_stop && is_promotion_disabled(&found) == to_demote {
         draft.needless(&format!("target-role of {id} is already restored"));
     }
-    let mut told = vec![Expect::ToldToStop(id.clone(), to_stop)];
+    let mut states = vec![Expect::ToldToStop(id.clone(), to_stop)];
     if found.is_promotable() {
-        told.push(Expect::ToldToDemote(id.clone(), to_demote));
+        states.push(Expect::ToldToDemote(id.clone(), to_demote));
     }
     let after = if to_stop { Expect::Stopped(id.clone()) } else { Expect::Runs(id.clone()) };
     let description = role.map_or_else(
         || format!("remove target-role of {id}"),
         |role| format!("set target-role of {id} back to {role}"),
     );
-    draft.change(description, Change::meta(&id, TARGET_ROLE, role.map(|role| &**role)), told.clone());
-    told.push(after.clone());
-    draft.wait(format!("until {}", after.description()), told, format!("the target-role of {id} stays restored"));
+    draft.change(description, Change::meta(&id, TARGET_ROLE, role.map(|role| &**role)), states.clone());
+    states.push(after.clone());
+    draft.wait(format!("until {}", after.description()), states, format!("the target-role of {id} stays restored"));
     draft.expected.push(after);
     draft.request = draft.simulated();
     let undo = match (stopped, is_promotion_disabled(&found)) {

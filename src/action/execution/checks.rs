@@ -119,8 +119,8 @@ impl Checks<Argv> for Look<'_> {
         if held.iter().all(|held| *held == Held::Yes) {
             return Some(true);
         }
-        let told = self.situation.is_fresh() && !held.iter().any(|held| matches!(held, Held::Unknown(_)));
-        told.then_some(false)
+        let is_known = self.situation.is_fresh() && !held.iter().any(|held| matches!(held, Held::Unknown(_)));
+        is_known.then_some(false)
     }
 
     fn waited(&mut self, step: usize, since: Stamp) -> Waited {

@@ -147,8 +147,8 @@ impl Execution {
                 if *exit == Exit::Lost {
                     self.lost_on = self.node(situation);
                 }
-                let said = complaint(stdout, stderr);
-                let end = Ended { exit, stdout, message: &said };
+                let message = complaint(stdout, stderr);
+                let end = Ended { exit, stdout, message: &message };
                 self.go_on(situation, |run, look| run.ended(tag, &end, look))
             }
             Stage::Diagnosing { tag: due, .. } if *due == tag => {
@@ -349,7 +349,7 @@ impl Execution {
 
 /// The error output of a command.
 fn complaint(stdout: &[u8], stderr: &[u8]) -> Text {
-    let said = if stderr.iter().any(|byte| !byte.is_ascii_whitespace()) { stderr } else { stdout };
-    let said = said.trim_ascii();
-    Text::from_bytes(said.get(..said.len().min(400)).unwrap_or_default())
+    let output = if stderr.iter().any(|byte| !byte.is_ascii_whitespace()) { stderr } else { stdout };
+    let output = output.trim_ascii();
+    Text::from_bytes(output.get(..output.len().min(400)).unwrap_or_default())
 }

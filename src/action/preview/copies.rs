@@ -63,14 +63,15 @@ pub(super) fn remarks<'a>(
     let weight = weight(&plan.intent);
     let was_raised = plan.remarks.iter().any(|remark| remark.level == Level::Raise);
     let leaving = leaving(&plan.intent).iter().filter(|_| was_raised);
-    let told: BTreeSet<&DrbdName> = leaving.flat_map(|node| situation.hangs_on(node)).map(|(name, ..)| name).collect();
+    let warned: BTreeSet<&DrbdName> =
+        leaving.flat_map(|node| situation.hangs_on(node)).map(|(name, ..)| name).collect();
     let mut raised = false;
     let weigh = |(name, mut remark): (Option<DrbdName>, Remark)| {
         if remark.level == Level::Refuse {
             remark.level = weight;
         }
         if remark.level == Level::Raise {
-            let again = raised || name.is_some_and(|name| told.contains(&name));
+            let again = raised || name.is_some_and(|name| warned.contains(&name));
             remark.level = if again { Level::Warn } else { Level::Raise };
             raised = true;
         }

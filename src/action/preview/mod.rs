@@ -122,11 +122,13 @@ impl Preview {
     /// Primitives that would not run afterwards: those that run now, and those that should run but do not run now either.
     fn down(&self, situation: Situation<'_>) -> (Vec<ResourceId>, Vec<ResourceId>) {
         let now = situation.places();
-        let told = self.cleared.as_ref().is_none_or(Simulation::is_nothing) && self.then_unknown.is_none();
+        let is_final = self.cleared.as_ref().is_none_or(Simulation::is_nothing) && self.then_unknown.is_none();
         let (after, kept) = match (self.afterwards(), &self.simulation) {
             (Some(after), _) => (after.places(), Some(kept_down(after))),
             // Only the changes are known, not the resulting state: nothing is known about resources that do not run now.
-            (None, Some(simulation)) if told => (moved(&now, simulation.changes.as_deref().unwrap_or_default()), None),
+            (None, Some(simulation)) if is_final => {
+                (moved(&now, simulation.changes.as_deref().unwrap_or_default()), None)
+            }
             (None, _) => return Default::default(),
         };
         let runs = |id: &ResourceId| now.get(id).is_some_and(|places| !places.is_empty());
@@ -269,9 +271,9 @@ fn stays_away(plan: &Plan, situation: Situation<'_>) -> Remark {
 
 /// The operations of a simulation in the order of the cluster: `stop web-ip on ha-node-1`. Monitors are left out.
 pub fn in_order(simulation: &Simulation) -> Vec<String> {
-    const TOLD: [&str; 7] = ["start", "stop", "promote", "demote", "reload", "migrate_to", "migrate_from"];
+    const SHOWN_TASKS: [&str; 7] = ["start", "stop", "promote", "demote", "reload", "migrate_to", "migrate_from"];
     let describe = |step: &SimulatedStep| match step {
-        SimulatedStep::Operation { task, resource, node, interval_ms: 0 } if TOLD.contains(&task.as_str()) => {
+        SimulatedStep::Operation { task, resource, node, interval_ms: 0 } if SHOWN_TASKS.contains(&task.as_str()) => {
             let node = node.as_ref().map_or_else(String::new, |node| format!(" on {node}"));
             Some(format!("{task} {resource}{node}"))
         }
@@ -297,8 +299,8 @@ fn kept_down(after: &Afterwards) -> BTreeSet<ResourceId> {
     for root in &after.resources {
         let whole = root.is_disabled();
         root.each_primitive(&mut |one| {
-            let told = one.managed == Some(false) || one.target == Some(Role::Stopped);
-            if whole || told || one.is_fence_device() {
+            let on_purpose = one.managed == Some(false) || one.target == Some(Role::Stopped);
+            if whole || on_purpose || one.is_fence_device() {
                 kept.insert(one.id.clone());
             }
         });
@@ -344,8 +346,8 @@ impl Plan {
     pub fn previewed(self, preview: &Preview, situation: Situation<'_>) -> Self {
         let mut plan = self.informed(&preview.skeleton);
         // Without a preview, the plan is bound to the version that the nodes report.
-        let told = situation.cluster.picture().partitions.first().and_then(|partition| partition.cib);
-        let version = preview.revision.or(told.filter(|_| matches!(plan.request, Request::Copy(_))));
+        let reported = situation.cluster.picture().partitions.first().and_then(|partition| partition.cib);
+        let version = preview.revision.or(reported.filter(|_| matches!(plan.request, Request::Copy(_))));
         plan.basis.revision = version.map(|version| (version.admin_epoch, version.epoch));
         // A preview that is missing by design is no danger.
         let remarks =

@@ -124,7 +124,7 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
     let wrong = |what: String| SyntaxError::Wrong { what, usage: usage(name, args) };
     // Options of pcs and crmsh. `--force` and `--wait` have no effect here.
     let (mut off, mut promoted, mut snapshot) = (false, false, true);
-    let mut told: Vec<&str> = Vec::new();
+    let mut operands: Vec<&str> = Vec::new();
     for word in rest {
         match *word {
             "--off" if *verb == Verb::Fence(None) => off = true,
@@ -134,29 +134,29 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
             "--force" | "--wait" | "force" => {}
             option if option.starts_with("--") => return Err(wrong(format!("unknown option: {option}"))),
             "to" | "on" if matches!(verb, Verb::Move | Verb::MoveAndKeep | Verb::Promote | Verb::Drbd(_)) => {}
-            word => told.push(word.strip_prefix("node=").unwrap_or(word)),
+            word => operands.push(word.strip_prefix("node=").unwrap_or(word)),
         }
     }
     let needed = args.iter().filter(|arg| !matches!(arg, Maybe(_))).count();
     let several = args.iter().any(|arg| matches!(arg, Nodes | Constraints));
-    if told.len() < needed {
-        let missing = args.get(told.len()).map_or_else(String::new, |arg| arg.label());
+    if operands.len() < needed {
+        let missing = args.get(operands.len()).map_or_else(String::new, |arg| arg.label());
         return Err(wrong(format!("missing argument: {missing}")));
     }
-    if told.len() > args.len() && !several {
-        let more = told.get(args.len()).copied().unwrap_or_default();
+    if operands.len() > args.len() && !several {
+        let more = operands.get(args.len()).copied().unwrap_or_default();
         return Err(wrong(format!("unexpected argument: {more}")));
     }
-    let resource = |at: usize| told.get(at).map(|word| ResourceId::new(word));
-    let node = |at: usize| told.get(at).map(|word| NodeName::new(word));
-    let on_off = |at: usize| match told.get(at).copied() {
+    let resource = |at: usize| operands.get(at).map(|word| ResourceId::new(word));
+    let node = |at: usize| operands.get(at).map(|word| NodeName::new(word));
+    let on_off = |at: usize| match operands.get(at).copied() {
         Some("on" | "true" | "yes") => Ok(Some(Switch::On)),
         Some("off" | "false" | "no") => Ok(Some(Switch::Off)),
         Some(other) => Err(wrong(format!("invalid value: {other}"))),
         None => Ok(None),
     };
     let missing = || wrong("missing argument".to_owned());
-    let nodes = || told.iter().map(|word| NodeName::new(word)).collect::<Vec<_>>();
+    let nodes = || operands.iter().map(|word| NodeName::new(word)).collect::<Vec<_>>();
     Ok(match *verb {
         Verb::Move | Verb::MoveAndKeep | Verb::Promote | Verb::Ban | Verb::ClearOf => {
             placing(*verb, resource(0).ok_or_else(missing)?, node(1), promoted, situation).map_err(wrong)?
@@ -182,7 +182,7 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
             Intent::Maintenance(vec![Of::Cluster], on)
         }
         Verb::Fence(how) => {
-            let told_how = match told.get(1).copied() {
+            let given_action = match operands.get(1).copied() {
                 None if off => FenceHow::Off,
                 Some(other) if off && other != "off" => {
                     return Err(wrong(format!("conflicting arguments: {other} and --off")));
@@ -192,11 +192,11 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
                 Some("on") => FenceHow::On,
                 Some(other) => return Err(wrong(format!("invalid fencing action: {other}"))),
             };
-            Intent::Fence(node(0).ok_or_else(missing)?, how.unwrap_or(told_how))
+            Intent::Fence(node(0).ok_or_else(missing)?, how.unwrap_or(given_action))
         }
-        Verb::Remove => Intent::Clear(told.iter().map(|word| Text::new(word)).collect()),
+        Verb::Remove => Intent::Clear(operands.iter().map(|word| Text::new(word)).collect()),
         Verb::Drbd(_) | Verb::Resolve => {
-            let resource = told.first().map(|word| DrbdName::new(word)).ok_or_else(missing)?;
+            let resource = operands.first().map(|word| DrbdName::new(word)).ok_or_else(missing)?;
             replicating(*verb, resource, node(1), snapshot, situation).ok_or_else(missing)?
         }
     })
@@ -338,18 +338,18 @@ pub fn completions(typed: &str, situation: Situation<'_>) -> Vec<(String, &'stat
             offers.push((format!("{prefix}{name}"), *doc));
             continue;
         }
-        let told = own.get(own_name.len()..).unwrap_or_default();
+        let operands = own.get(own_name.len()..).unwrap_or_default();
         // The last word is still being typed, unless a space follows.
-        let open = if typed.ends_with(' ') || told.is_empty() { told.len() } else { told.len() - 1 };
+        let open = if typed.ends_with(' ') || operands.is_empty() { operands.len() } else { operands.len() - 1 };
         let last = args.len().saturating_sub(1);
         let Some(arg) = args.get(open.min(last)).filter(|arg| open <= last || matches!(arg, Nodes | Constraints))
         else {
-            offers.push((format!("{prefix}{name} {}", told.join(" ")), *doc));
+            offers.push((format!("{prefix}{name} {}", operands.join(" ")), *doc));
             continue;
         };
-        let before = told.get(..open).unwrap_or_default().join(" ");
+        let before = operands.get(..open).unwrap_or_default().join(" ");
         let space = if before.is_empty() { "" } else { " " };
-        if matches!(arg, Maybe(_)) && open == told.len() && !before.is_empty() {
+        if matches!(arg, Maybe(_)) && open == operands.len() && !before.is_empty() {
             offers.push((format!("{prefix}{name} {before}"), *doc));
         }
         for known in arg.known(situation) {

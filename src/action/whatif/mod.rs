@@ -122,9 +122,9 @@ fn monitor(
 }
 
 /// Whether a configured role matches the one in the status. Some versions show an unpromoted instance as `Started`.
-fn same_role(configured: &Role, told: &Role) -> bool {
+fn same_role(configured: &Role, reported: &Role) -> bool {
     let plain = |role: &Role| matches!(role, Role::Started | Role::Unpromoted);
-    configured == told || (plain(configured) && plain(told))
+    configured == reported || (plain(configured) && plain(reported))
 }
 
 /// The node to ask: its key and its name; `None`: no connected node has a current Pacemaker status.

@@ -207,7 +207,7 @@ impl<'a> Look<'a> {
         let (cluster, simulation) = (situation.cluster, previewed.simulations.first());
         let after = simulation.and_then(|simulation| simulation.after.as_ref());
         let views = || cluster.source().into_iter().chain(cluster.views().values());
-        let relations = |view: &'a View| view.relations.as_ref().map(|said| &said.value);
+        let relations = |view: &'a View| view.relations.as_ref().map(|report| &report.value);
         Self {
             situation,
             previewed,
@@ -390,10 +390,10 @@ impl<'a> Look<'a> {
     }
 
     fn ban(&self, ban: &Ban) -> Cause {
-        let began = self.locations.and_then(|said| {
-            let own = said.value.iter().find(|location| location.id == ban.id)?;
+        let began = self.locations.and_then(|report| {
+            let own = report.value.iter().find(|location| location.id == ban.id)?;
             // The creation time of a constraint is unknown, but the list has been unchanged since then.
-            Some(own.lease_began().unwrap_or(said.since))
+            Some(own.lease_began().unwrap_or(report.since))
         });
         Cause::Ban {
             constraint: ban.id.clone(),
@@ -481,7 +481,7 @@ impl<'a> Look<'a> {
         let Some((best, _)) = best else { return Vec::new() };
         let family = family(root);
         let mut found = Vec::new();
-        for location in self.locations.into_iter().flat_map(|said| &said.value) {
+        for location in self.locations.into_iter().flat_map(|report| &report.value) {
             let Some(resource) = location.resource.as_ref().filter(|id| family.contains(*id)) else { continue };
             let score = location.score.filter(|score| *score > Score::Of(0) && location.role.is_none());
             if let Some(score) = score

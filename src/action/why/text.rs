@@ -58,8 +58,8 @@ impl Reason {
             Cause::NotToPromote => format!("{id}: target-role is Unpromoted"),
             Cause::NoPromotionScore => format!("no promotion score: the agent of {id} does not offer this instance"),
             Cause::PromotedOn { node, score, here } => {
-                let told = |score: Option<Score>| score.map_or_else(|| "none".to_owned(), |score| score.to_string());
-                format!("{id} is promoted on {node}: promotion score {} there, {} here", told(*score), told(*here))
+                let show = |score: Option<Score>| score.map_or_else(|| "none".to_owned(), |score| score.to_string());
+                format!("{id} is promoted on {node}: promotion score {} there, {} here", show(*score), show(*here))
             }
             Cause::Named { .. } => format!("a constraint with a resource set or ticket names {id}"),
             Cause::Better { node, score } => {

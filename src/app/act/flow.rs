@@ -252,8 +252,8 @@ fn ask(plan: &Plan, desk: &mut Desk) -> Option<RunId> {
 /// The result of a dry run.
 fn dry_run(ended: &Ended) -> Preview {
     if !ended.exit.success() {
-        let said = Text::from_bytes(&ended.stderr);
-        return Preview::missing(format!("dry run of drbdadm failed ({}): {said}", ended.exit));
+        let stderr = Text::from_bytes(&ended.stderr);
+        return Preview::missing(format!("dry run of drbdadm failed ({}): {stderr}", ended.exit));
     }
     let lines = String::from_utf8_lossy(&ended.stdout);
     Preview { dry_run: lines.lines().take(40).map(Text::new).collect(), ..Preview::default() }

@@ -31,8 +31,8 @@ impl Acts {
             (Left::Constraint { id }, Intent::Clear(ids)) => ids.contains(id),
             (
                 Left::TargetRole { resource, .. },
-                Intent::Start(told) | Intent::Stop(told) | Intent::PutBack { resource: told, .. },
-            ) => resource == told,
+                Intent::Start(target) | Intent::Stop(target) | Intent::PutBack { resource: target, .. },
+            ) => resource == target,
             _ => false,
         };
         let void: Vec<Left> = self.left_behind(desk).into_iter().filter_map(JournalEntry::left).filter(done).collect();

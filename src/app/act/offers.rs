@@ -172,7 +172,7 @@ impl App {
     fn cleanups(&self, meant: &[Subject], status: &PacemakerStatus) -> Vec<Offer> {
         let failed = |id: &ResourceId| {
             status.failures.iter().any(|failure| failure.resource == *id)
-                || status.fail_counts.iter().any(|told| told.resource == *id)
+                || status.fail_counts.iter().any(|count| count.resource == *id)
         };
         let mut of = self.things(meant, false);
         for subject in meant {
@@ -224,7 +224,7 @@ impl App {
     }
 
     fn clearings(&self, meant: &[Subject]) -> Vec<Offer> {
-        let Some(told) = self.live().source().and_then(|view| view.locations.as_ref()) else { return Vec::new() };
+        let Some(locations) = self.live().source().and_then(|view| view.locations.as_ref()) else { return Vec::new() };
         let of: Vec<&ResourceId> =
             meant.iter().filter_map(|subject| self.resource_of(subject)).map(|(root, _)| root.id()).collect();
         // Only findings of these rules name a constraint.
@@ -238,7 +238,7 @@ impl App {
                 && (of.is_empty() || location.resource.as_ref().is_some_and(|id| of.contains(&id)))
                 && (named.is_empty() || named.contains(&&location.id))
         };
-        let left: Vec<&Location> = told.value.iter().filter(is_meant).collect();
+        let left: Vec<&Location> = locations.value.iter().filter(is_meant).collect();
         let one = |location: &&Location| {
             let resource = location.resource.as_ref().map_or("", ResourceId::as_str);
             titled(Intent::Clear(vec![location.id.clone()]), resource)

@@ -163,11 +163,11 @@ impl Inquiries {
             }
             return false;
         }
-        let told = match read_copies(nonce, &ended.stdout, &copies.name, desk.now) {
+        let result = match read_copies(nonce, &ended.stdout, &copies.name, desk.now) {
             Err(_) if !ended.exit.success() => Err(Text::from(ended.trouble())),
-            told => told,
+            result => result,
         };
-        match told {
+        match result {
             Ok(report) => {
                 let seen = Seen::Copies(copies.name.clone(), Arc::new(report));
                 desk.cluster.apply(&Observation { node: key, at: desk.now, seen });

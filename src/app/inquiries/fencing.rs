@@ -40,7 +40,7 @@ pub(in crate::app) struct Board {
 impl Board {
     /// The configuration, or why it is unknown; `None`: not read yet.
     pub(in crate::app) fn setup(&self) -> Option<&Result<FenceSetup, Text>> {
-        self.setup.as_ref()?.told.as_ref()
+        self.setup.as_ref()?.result.as_ref()
     }
 
     /// Whether a check runs or waits.

@@ -79,21 +79,21 @@ impl Inquiries {
     pub(super) fn logs_ended(&mut self, run: RunId, ended: &Ended, desk: &Desk) {
         let Some(logs) = &mut self.logs else { return };
         let Some(node) = logs.waiting.remove(&run) else { return };
-        let told = read_logs(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout);
+        let output = read_logs(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout);
         if ended.exit.success() {
             logs.answered = true;
         } else {
             logs.missing.push((node.clone(), Text::from(ended.trouble())));
         }
-        if !told.denied.is_empty() {
-            let whose: Vec<&str> = told.denied.iter().map(Text::as_str).collect();
+        if !output.denied.is_empty() {
+            let whose: Vec<&str> = output.denied.iter().map(Text::as_str).collect();
             let whose = whose.join(", ");
             let why = format!("no permission to read the log of {whose}; fix: join the group systemd-journal");
             logs.missing.push((node.clone(), Text::from(why)));
         }
         logs.lines.retain(|(of, _)| *of != node);
         let names = &logs.of.names;
-        for mut line in told.lines {
+        for mut line in output.lines {
             let text = format!("{} {}", line.program, line.text);
             if names.is_empty() || names.iter().any(|name| mentions(&text, name)) {
                 let rest = Duration::from_micros(line.at.micros() % 1_000_000);
@@ -142,8 +142,8 @@ impl App {
             }
         }
         for name in replicas {
-            let told = cluster.views().values().filter_map(|view| view.drbd.as_ref()?.value.resources.get(name));
-            let minors = told.flat_map(|resource| resource.volumes.values()).filter_map(|volume| volume.minor);
+            let resources = cluster.views().values().filter_map(|view| view.drbd.as_ref()?.value.resources.get(name));
+            let minors = resources.flat_map(|resource| resource.volumes.values()).filter_map(|volume| volume.minor);
             names.extend(minors.map(|minor| format!("drbd{minor}")));
             names.insert(name.to_string());
         }

@@ -28,7 +28,7 @@ pub(super) struct Configured<T = Parameters> {
     /// The version of the CIB at that time.
     revision: CibVersion,
     /// The answer, or the error; `None`: no answer yet.
-    pub(super) told: Option<Result<T, Text>>,
+    pub(super) result: Option<Result<T, Text>>,
 }
 
 impl<T> Configured<T> {
@@ -36,7 +36,7 @@ impl<T> Configured<T> {
     pub(super) fn ended(&mut self, run: RunId, ended: &Ended, read: fn(&[u8]) -> Result<T, Text>) -> bool {
         if self.run == run {
             let error = || Err(Text::from(ended.trouble() + permit_reading(&ended.stderr)));
-            self.told = Some(if ended.exit.success() { read(&ended.stdout) } else { error() });
+            self.result = Some(if ended.exit.success() { read(&ended.stdout) } else { error() });
         }
         self.run == run
     }
@@ -45,7 +45,7 @@ impl<T> Configured<T> {
 /// Queries the configuration if there is no answer yet or it changed since. The old answer stays until the new one arrives.
 pub(super) fn renew<T>(asked: &mut Option<Configured<T>>, question: fn() -> Argv, desk: &mut Desk) {
     if let Some(asked) = asked {
-        let failed = matches!(asked.told, Some(Err(_)));
+        let failed = matches!(asked.result, Some(Err(_)));
         let pause = if failed { AFTER_FAILURE } else { PAUSE };
         if desk.now.since(asked.since) < pause || !(failed || desk.is_reconfigured(Some(asked.revision))) {
             return;
@@ -53,8 +53,8 @@ pub(super) fn renew<T>(asked: &mut Option<Configured<T>>, question: fn() -> Argv
     }
     let (Some(revision), Some((node, _))) = (desk.cib(), whatif::asked(desk.situation())) else { return };
     let run = desk.ask(node, Job::Ask(question()), TOOL_LIMIT);
-    let told = asked.take().and_then(|before| before.told);
-    *asked = Some(Configured { run, since: desk.now, revision, told });
+    let result = asked.take().and_then(|before| before.result);
+    *asked = Some(Configured { run, since: desk.now, revision, result });
 }
 
 impl Inquiries {
@@ -81,12 +81,12 @@ impl Inquiries {
 impl App {
     /// The parameters of all resources, or why they are unknown; `None`: not read yet.
     pub(in crate::app) fn parameters(&self) -> Option<&Result<Parameters, Text>> {
-        self.inquiries.parameters.as_ref()?.told.as_ref()
+        self.inquiries.parameters.as_ref()?.result.as_ref()
     }
 
     /// The IP address that a resource manages; `None`: it has none, or it is unknown.
     pub fn address_of(&self, resource: &ResourceId) -> Option<&Text> {
-        let told = self.inquiries.addresses.as_ref()?.told.as_ref()?.as_ref().ok()?;
-        told.get(resource)?.iter().find(|(name, _)| *name == "ip")?.1.as_ref()
+        let parameters = self.inquiries.addresses.as_ref()?.result.as_ref()?.as_ref().ok()?;
+        parameters.get(resource)?.iter().find(|(name, _)| *name == "ip")?.1.as_ref()
     }
 }

@@ -198,11 +198,11 @@ fn interruption(app: &App, plan: &Plan, preview: &Preview, sheet: &mut Sheet) {
         downtime.map_or_else(|| format!("{id} interrupted"), |downtime| format!("{id} down {}", downtime.about()))
     };
     let back = services.iter().filter(|(_, parts)| !parts.iter().any(|part| down.contains(part)));
-    let told = units::joined(back.map(describe), ", ");
+    let summary = units::joined(back.map(describe), ", ");
     let mut nodes = app.live().picture().nodes.iter();
     let empties = nodes.any(|row| row.state.is_up() && plan.intent.emptied().contains(&row.name));
-    if !told.is_empty() {
-        sheet.item(2, Line::of(Tone::Accent, told));
+    if !summary.is_empty() {
+        sheet.item(2, Line::of(Tone::Accent, summary));
     } else if services.is_empty() && empties {
         sheet.item(2, Line::of(Tone::Good, "no service interrupted"));
     }
@@ -364,7 +364,7 @@ fn over(plan: &Plan, verdict: &Verdict, course: Option<&Course>, app: &App, shee
     let mut line = Line::of(tone, format!("{sign} {}: {}", plan.title, verdict.outcome.word()));
     line = line.and(Tone::Plain, format!(" {}", took(verdict.outcome.word(), &span(verdict.took))));
     // The stopwatch may have more data since the verdict.
-    let course = course.map(|told| app.acts().stopwatch().of_action(told.began).unwrap_or(told));
+    let course = course.map(|recorded| app.acts().stopwatch().of_action(recorded.began).unwrap_or(recorded));
     if let Some((id, downtime)) = course.and_then(|course| course.longest(app.now())) {
         let back = course.is_some_and(|course| course.down.get(id).is_some_and(|outage| outage.back.is_some()));
         line = if back {

@@ -145,10 +145,10 @@ pub(super) fn common_prefix<'a>(names: &[&'a str]) -> &'a str {
 /// Whether different values would look the same after cutting.
 fn cut_alike(cells: &[Option<Fact>], widths: &[usize]) -> bool {
     let narrowest = widths.iter().copied().min().unwrap_or(0);
-    let told: Vec<(String, String)> =
+    let values: Vec<(String, String)> =
         cells.iter().flatten().map(|fact| (fact.to_string(), cut(&fact.to_string(), narrowest))).collect();
-    told.iter().enumerate().any(|(at, (value, shown))| {
-        told.iter().skip(at + 1).any(|(other, other_shown)| value != other && shown == other_shown)
+    values.iter().enumerate().any(|(at, (value, shown))| {
+        values.iter().skip(at + 1).any(|(other, other_shown)| value != other && shown == other_shown)
     })
 }
 

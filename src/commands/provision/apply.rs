@@ -46,7 +46,7 @@ async fn apply_on(context: &Context, ground: &Ground, allowed: &Allowed<'_>) -> 
     let planner = ground.planner(allowed.disks, allowed.replace)?;
     let (is_new, was_proved) = match change(context, ground, &planner, &Asked::Yes(allowed.yes)).await? {
         Changed::Done { is_new, was_proved } => {
-            clusters::tell(context, ground)?;
+            clusters::add_and_print(context, ground)?;
             (is_new, was_proved)
         }
         Changed::Needless { was_proved } => {

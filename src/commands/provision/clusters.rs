@@ -15,7 +15,7 @@ use crate::runtime::provision::{shares_a_node, way};
 use crate::transport::private_file;
 
 /// Adds the cluster to the clusters file, or prints its lines if that is not possible, and prints how to monitor it.
-pub(super) fn tell(context: &Context, ground: &Ground) -> Result<(), UserError> {
+pub(super) fn add_and_print(context: &Context, ground: &Ground) -> Result<(), UserError> {
     if let Some(lines) = add(context, &ground.spec, &ground.folder) {
         print(&format!("Add these lines to the clusters file:\n\n{lines}\n"))?;
     }

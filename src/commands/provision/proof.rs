@@ -155,7 +155,7 @@ async fn tested(
         done.push(run_all(&ground.site, record_proof(spec, facts, &rfc3339(clock.now()))).await);
     }
     for why in done.into_iter().filter_map(Result::err) {
-        lines.tell(&why);
+        lines.print(&why);
     }
     Ok((proof, state))
 }

@@ -37,13 +37,13 @@ pub(super) fn modes(look: &Look<'_>) -> Vec<Judgement> {
 
 /// Constraints that a move, a ban or a DRBD handler left over.
 pub(super) fn left_over(look: &Look<'_>) -> Vec<Judgement> {
-    if let Some((key, said)) = look.configured(|view| view.locations.as_ref()) {
-        return said.value.iter().filter_map(|location| left(look, location, key, said.since)).collect();
+    if let Some((key, stamped)) = look.configured(|view| view.locations.as_ref()) {
+        return stamped.value.iter().filter_map(|location| left(look, location, key, stamped.since)).collect();
     }
     // The status contains only the bans.
     let bans = look.status().map(|status| status.bans.as_slice()).unwrap_or_default();
     let Some((key, view)) = look.source() else { return Vec::new() };
-    let at = view.pacemaker.as_ref().map_or(look.now, |said| said.since);
+    let at = view.pacemaker.as_ref().map_or(look.now, |stamped| stamped.since);
     let locations = bans.iter().map(|ban| Location {
         id: ban.id.clone(),
         resource: Some(ban.resource.clone()),
@@ -149,7 +149,7 @@ pub(super) fn quorum_disputed(look: &Look<'_>) -> Vec<Judgement> {
     let Some(Dc::Node { name: dc, with_quorum: Some(by_pacemaker) }) = look.status().map(|status| &status.dc) else {
         return Vec::new();
     };
-    let Some(by_corosync) = view.quorum.as_ref().and_then(|said| said.value.quorate) else { return Vec::new() };
+    let Some(by_corosync) = view.quorum.as_ref().and_then(|stamped| stamped.value.quorate) else { return Vec::new() };
     if by_corosync == *by_pacemaker {
         return Vec::new();
     }

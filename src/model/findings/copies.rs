@@ -31,8 +31,8 @@ fn never_synced(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -
 
 /// The state of each copy that its own node reports.
 fn disk_evidence(volume: &ReplicaVolume) -> impl Iterator<Item = (&NodeName, String)> {
-    let told = volume.copies.iter().filter(|copy| copy.self_reported);
-    told.map(|copy| (&copy.node, format!("disk: {}", copy.disk.as_ref().map_or("unknown", DiskState::word))))
+    let reported = volume.copies.iter().filter(|copy| copy.self_reported);
+    reported.map(|copy| (&copy.node, format!("disk: {}", copy.disk.as_ref().map_or("unknown", DiskState::word))))
 }
 
 /// Copies that are not UpToDate, or whose state is unknown.
@@ -48,24 +48,24 @@ pub(super) fn copies(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
         if replica.is_primary(node) { Severity::Critical } else { Severity::Warning }
     };
     let mut judgements = Vec::new();
-    let mut told = 0_usize;
+    let mut covered = 0_usize;
     let mut out_of_reach: Vec<&NodeName> = Vec::new();
     for copy in volume.copies.iter().filter(|copy| !copy.client && !copy.is_good()) {
         let node = &copy.node;
         if synced.contains(node) {
-            told += 1;
+            covered += 1;
             continue;
         }
         let Some(disk) = &copy.disk else {
             // The finding about an unreachable node is enough until the cluster has fenced it.
             if look.is_unreachable(node) {
-                told += 1;
+                covered += 1;
             } else {
                 out_of_reach.push(node);
             }
             continue;
         };
-        told += 1;
+        covered += 1;
         let (rule, severity, what, help) = match disk {
             DiskState::Diskless | DiskState::Failed => {
                 let help = format!("repair the disk, then on {node}: drbdadm attach {name}");
@@ -100,7 +100,7 @@ pub(super) fn copies(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
         let help = format!("first start the node with the newest data; then on each node: drbdadm status {name}");
         let finding = critical("drbd-no-good-copy", &id, title).meaning("No copy is safe to use").help(help);
         judgements.push(fires(finding));
-    } else if good + told < wanted {
+    } else if good + covered < wanted {
         let down = out_of_reach.iter().all(|node| is_down(look, replica, node));
         let how = if down { "DRBD down on" } else { "no data from" };
         let title = format!("DRBD {id}: {good} of {wanted} copies UpToDate, {how} {out_of_sight}");
@@ -121,7 +121,7 @@ pub(super) fn copies(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
 fn is_down(look: &Look<'_>, replica: &ReplicaSet, node: &NodeName) -> bool {
     look.fresh(Feed::Drbd)
         .filter(|(_, view)| view.name() == Some(node))
-        .any(|(_, view)| view.drbd.as_ref().is_some_and(|said| !said.value.resources.contains_key(&replica.name)))
+        .any(|(_, view)| view.drbd.as_ref().is_some_and(|stamped| !stamped.value.resources.contains_key(&replica.name)))
 }
 
 /// A resync or verify: running, paused or stalled.
@@ -170,9 +170,9 @@ pub(super) fn resync(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
 /// What each end reports about a resync or verify.
 fn both_ends<'a>(volume: &'a ReplicaVolume, sync: &'a Sync) -> impl Iterator<Item = (&'a NodeName, String)> {
     let pair = volume.pairs.iter().filter(move |pair| sync.is_of(&pair.a) && sync.is_of(&pair.b));
-    pair.flat_map(Pair::reports).map(|(node, _, says)| {
-        let state = says.replication.as_ref().map_or("unknown", Replication::word);
-        let at = says.done.map_or_else(String::new, |done| format!(" at {}", percent(done)));
+    pair.flat_map(Pair::reports).map(|(node, _, report)| {
+        let state = report.replication.as_ref().map_or("unknown", Replication::word);
+        let at = report.done.map_or_else(String::new, |done| format!(" at {}", percent(done)));
         (node, format!("replication: {state}{at}"))
     })
 }
@@ -199,7 +199,7 @@ fn standstill(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume, syn
     }
     // A request waits for the disk of the peer, or for the network.
     let reports = volume.pairs.iter().flat_map(Pair::reports);
-    let waits = reports.filter(|(node, peer, says)| sync.is_of(node) && sync.is_of(peer) && says.pending > Some(0));
+    let waits = reports.filter(|(node, peer, report)| sync.is_of(node) && sync.is_of(peer) && report.pending > Some(0));
     let owing: Vec<&NodeName> = waits.map(|(_, peer, _)| peer).collect();
     match owing[..] {
         [] => ("no progress for 10 s".to_owned(), again),
@@ -209,20 +209,20 @@ fn standstill(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume, syn
 }
 
 /// Whether an end reports that the connection is lost.
-fn is_lost(says: Option<&ConnectionState>) -> bool {
-    says.is_some_and(|state| *state != ConnectionState::Connected)
+fn is_lost(report: Option<&ConnectionState>) -> bool {
+    report.is_some_and(|state| *state != ConnectionState::Connected)
 }
 
 /// The result of the last verify: differences between UpToDate copies. They can also have another cause.
 pub(super) fn verified(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Option<Judgement> {
     let (id, name, number) = (format!("{}/{}", replica.name, volume.number), &replica.name, volume.number);
     let is_good = |node: &NodeName| volume.copy(node).is_some_and(Copy::is_good);
-    let established = |says: &PeerVolume| says.replication == Some(Replication::Established);
+    let established = |report: &PeerVolume| report.replication == Some(Replication::Established);
     let good = volume.pairs.iter().filter(|pair| is_good(&pair.a) && is_good(&pair.b));
-    let reports = good.flat_map(Pair::reports).filter(|(.., says)| established(says));
-    let differing: Vec<_> = reports.filter(|(.., says)| says.out_of_sync_kib > Some(0)).collect();
+    let reports = good.flat_map(Pair::reports).filter(|(.., report)| established(report));
+    let differing: Vec<_> = reports.filter(|(.., report)| report.out_of_sync_kib > Some(0)).collect();
     let last = volume.pairs.iter().filter_map(|pair| pair.verified).max_by_key(|verified| verified.at);
-    if let Some(kib) = differing.iter().filter_map(|(.., says)| says.out_of_sync_kib).max() {
+    if let Some(kib) = differing.iter().filter_map(|(.., report)| report.out_of_sync_kib).max() {
         let title = format!("DRBD {name}: {} differ between UpToDate copies (volume {number})", size(kib));
         let found = match last {
             Some(Verified { at, .. }) => {
@@ -230,15 +230,15 @@ pub(super) fn verified(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVo
             }
             None => "Usually found by drbdadm verify".to_owned(),
         };
-        let said = differing.iter().map(|(node, peer, says)| {
-            (*node, format!("out-of-sync with {peer}: {}", size(says.out_of_sync_kib.unwrap_or_default())))
+        let evidence = differing.iter().map(|(node, peer, report)| {
+            (*node, format!("out-of-sync with {peer}: {}", size(report.out_of_sync_kib.unwrap_or_default())))
         });
         let finding = warning("drbd-differs", &id, title)
             .meaning(format!(
                 "{found}. After a failover the service may read other data. DRBD does not resync it by itself"
             ))
             .steps(resyncs(look, replica, number, differing.iter().map(|(node, peer, _)| [*node, *peer])));
-        return Some(brews(look.by(Feed::Drbd, finding, said), 10));
+        return Some(brews(look.by(Feed::Drbd, finding, evidence), 10));
     }
     let last = last.filter(|last| look.now.since(last.at) < RESULT && volume.syncs.is_empty())?;
     let title = match last.found_kib {
@@ -258,9 +258,9 @@ fn resyncs<'a>(
     differing: impl Iterator<Item = [&'a NodeName; 2]>,
 ) -> Vec<String> {
     let name = &replica.name;
-    let told = look.fresh(Feed::Drbd).filter_map(|(_, view)| view.drbd.as_ref()?.value.resources.get(name));
+    let resources = look.fresh(Feed::Drbd).filter_map(|(_, view)| view.drbd.as_ref()?.value.resources.get(name));
     // DRBD 8.4 reports no names of peers.
-    if told.flat_map(|resource| resource.peers.values()).any(|peer| peer.name.is_none()) {
+    if resources.flat_map(|resource| resource.peers.values()).any(|peer| peer.name.is_none()) {
         return vec![format!("on the Secondary: drbdadm disconnect {name}; drbdadm connect {name}")];
     }
     // If nothing was written in between, DRBD 9 clears the marks when it reconnects, and resyncs nothing.

@@ -18,8 +18,8 @@ fn version(text: &str) -> Option<(u32, u32, u32)> {
 }
 
 /// Whether a version is older than `limit`; `None`: unknown.
-fn is_older(told: Option<&Text>, limit: (u32, u32, u32)) -> Option<bool> {
-    Some(version(told?)? < limit)
+fn is_older(reported: Option<&Text>, limit: (u32, u32, u32)) -> Option<bool> {
+    Some(version(reported?)? < limit)
 }
 
 /// Whether a fence-peer handler waits in vain with these versions of Pacemaker and drbd-utils; `None`: unknown.

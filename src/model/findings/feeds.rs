@@ -27,7 +27,7 @@ pub(super) fn blind(look: &Look<'_>) -> Vec<Judgement> {
             None => "cluster status unknown: no data from any node yet".to_owned(),
         };
         let denied = |view: &View| {
-            let trouble = view.pacemaker.as_ref().and_then(|said| said.value.as_ref().err());
+            let trouble = view.pacemaker.as_ref().and_then(|stamped| stamped.value.as_ref().err());
             trouble.is_some_and(|trouble| trouble.kind == TroubleKind::Denied)
         };
         let help = if look.cluster.views().values().any(denied) {
@@ -55,25 +55,25 @@ fn cluster_down(look: &Look<'_>) -> Option<Judgement> {
         return None;
     }
     let watched = look.cluster.views().values().filter(|view| view.contact.value != Contact::NotMonitored).count();
-    let mut said = Vec::new();
+    let mut down_nodes = Vec::new();
     for (key, view) in look.fresh(Feed::Pacemaker) {
         let Some(pacemaker) = &view.pacemaker else { continue };
         let trouble = pacemaker.value.as_ref().err();
         let down = |kind: TroubleKind| matches!(kind, TroubleKind::NotRunning | TroubleKind::Starting);
-        said.extend(trouble.filter(|trouble| down(trouble.kind)).map(|trouble| (key, pacemaker.since, trouble)));
+        down_nodes.extend(trouble.filter(|trouble| down(trouble.kind)).map(|trouble| (key, pacemaker.since, trouble)));
     }
-    let since = said.iter().map(|(_, since, _)| *since).max()?;
+    let since = down_nodes.iter().map(|(_, since, _)| *since).max()?;
     let new = |title: &str| critical("cluster-down", "cluster", title).since(since);
-    let mut finding = if said.iter().any(|(.., trouble)| trouble.kind == TroubleKind::Starting) {
+    let mut finding = if down_nodes.iter().any(|(.., trouble)| trouble.kind == TroubleKind::Starting) {
         new("Pacemaker starting: no DC elected yet")
             .meaning("A starting node waits up to 20 s for a DC (dc-deadtime), then the nodes elect one")
             .help("wait 30 s; then on each node: journalctl -u pacemaker")
-    } else if said.len() == watched {
+    } else if down_nodes.len() == watched {
         new("cluster down: Pacemaker not running on any node").help("on each node: systemctl start corosync pacemaker")
     } else {
         return None;
     };
-    for (key, since, trouble) in said {
+    for (key, since, trouble) in down_nodes {
         finding = finding.evidence(key, since, &*trouble.cause);
     }
     Some(fires(finding))
@@ -156,16 +156,16 @@ fn node(look: &Look<'_>, key: &NodeKey, view: &View, blind: bool) -> Option<Judg
 /// Feeds without data on a node that sends other data: one finding for each node.
 fn feed(look: &Look<'_>, key: &NodeKey, view: &View) -> Option<Judgement> {
     // If no node sends a status, that is one finding, unless the watcher of this node ended with a reason.
-    let told = |feed: Feed| {
+    let covered = |feed: Feed| {
         feed == Feed::Pacemaker && !look.status_is_fresh() && look.source().is_some() && !view.ended.contains_key(&feed)
     };
-    let is_silent = |feed: &Feed| view.feed_freshness(*feed, look.now) > Freshness::Late && !told(*feed);
+    let is_silent = |feed: &Feed| view.feed_freshness(*feed, look.now) > Freshness::Late && !covered(*feed);
     let silent: Vec<Feed> = Feed::ALL.into_iter().filter(is_silent).collect();
     let first = *silent.first()?;
     let name = look.called(key);
     let feed_names: Vec<&str> = silent.iter().map(|feed| feed.word()).collect();
     let (why, seconds) = match view.ended.get(&first) {
-        Some(said) => (format!(": {}", said.value), 0),
+        Some(ended) => (format!(": {}", ended.value), 0),
         None if view.updated.contains_key(&first) => (String::new(), 0),
         None => (String::new(), PATIENCE),
     };
@@ -196,7 +196,7 @@ pub(super) fn tools(look: &Look<'_>) -> Vec<Judgement> {
         let mut failing: Vec<Failing<'_>> =
             view.failing.iter().map(|((feed, tool), failing)| (*feed, tool.as_str(), &failing.value)).collect();
         let known = failing.iter().any(|(feed, tool, _)| *feed == Feed::Pacemaker && *tool == "crm_mon");
-        if let Some(Err(trouble)) = view.pacemaker.as_ref().map(|said| &said.value).filter(|_| !known)
+        if let Some(Err(trouble)) = view.pacemaker.as_ref().map(|stamped| &stamped.value).filter(|_| !known)
             && trouble.kind != TroubleKind::Starting
         {
             failing.push((Feed::Pacemaker, "crm_mon", trouble));
@@ -259,13 +259,13 @@ fn tool(look: &Look<'_>, key: &NodeKey, failing: &[Failing<'_>]) -> Option<Judge
 pub(super) fn unreadable(look: &Look<'_>) -> Vec<Judgement> {
     let mut judgements = Vec::new();
     for (key, view) in look.cluster.views() {
-        for (feed, said) in &view.unreadable {
+        for (feed, stamped) in &view.unreadable {
             let name = look.called(key);
-            let title = format!("{name}: unreadable {feed} output: {}", said.value);
+            let title = format!("{name}: unreadable {feed} output: {}", stamped.value);
             judgements.push(fires(
                 warning("unreadable", &format!("{name} {feed}"), title)
-                    .since(said.since)
-                    .evidence(key, said.since, &*said.value)
+                    .since(stamped.since)
+                    .evidence(key, stamped.since, &*stamped.value)
                     .help("press y for the output; report it with the version of the tool"),
             ));
         }
@@ -288,7 +288,7 @@ pub(super) fn unknown_nodes(look: &Look<'_>) -> Vec<Judgement> {
     for (key, view) in look.cluster.views() {
         let speaks = view.freshness(look.now) <= Freshness::Late && view.identity.is_some();
         // Without Pacemaker the name is unknown.
-        let stopped = view.pacemaker.as_ref().is_some_and(|said| said.value.is_err());
+        let stopped = view.pacemaker.as_ref().is_some_and(|stamped| stamped.value.is_err());
         if speaks && view.name().is_none() && !stopped {
             let title = format!("{key}: cluster node name unknown, shown as a separate node");
             judgements.push(brews(warning("nameless", key.as_str(), title).help(format!("ssh {key} crm_node -n")), 5));

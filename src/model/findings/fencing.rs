@@ -77,7 +77,7 @@ pub(super) fn devices(look: &Look<'_>) -> Vec<Judgement> {
         let has_failed = device.failed == Some(true);
         let stopped = device.role == Role::Stopped || device.on.is_empty();
         let failure = look.failures().iter().find(|failure| failure.resource == device.id);
-        let (finding, said) = if has_failed || (failure.is_some() && stopped) {
+        let (finding, evidence) = if has_failed || (failure.is_some() && stopped) {
             let what = failure.map_or_else(String::new, |failure| format!(": {}", failure.place()));
             let finding = warning("fence-device-failed", id, format!("fence device {id} failed{what}"))
                 .meaning("Fencing with this device may fail")
@@ -113,7 +113,7 @@ pub(super) fn devices(look: &Look<'_>) -> Vec<Judgement> {
         } else {
             continue;
         };
-        judgements.push(fires(look.by_source(finding, said)));
+        judgements.push(fires(look.by_source(finding, evidence)));
     }
     judgements
 }

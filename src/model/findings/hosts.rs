@@ -19,19 +19,19 @@ fn ahead_of(ms: i64, whom: &str) -> String {
 
 /// Clocks that differ between the nodes, or between the nodes and this machine.
 pub(super) fn clocks(look: &Look<'_>) -> Vec<Judgement> {
-    let mut told: Vec<(i64, &NodeKey)> =
+    let mut offsets: Vec<(i64, &NodeKey)> =
         look.fresh(Feed::Corosync).filter_map(|(key, view)| Some((view.clock_ahead_ms?, key))).collect();
-    told.sort_by_key(|(ahead, _)| *ahead);
-    let fastest = told.last().map(|(ahead, _)| *ahead);
+    offsets.sort_by_key(|(ahead, _)| *ahead);
+    let fastest = offsets.last().map(|(ahead, _)| *ahead);
     let (Some(&(slowest, slow)), Some(&(fastest, fast))) =
-        (told.first(), told.iter().find(|(ahead, _)| Some(*ahead) == fastest))
+        (offsets.first(), offsets.iter().find(|(ahead, _)| Some(*ahead) == fastest))
     else {
         let missing = "no current time from any node";
         return vec![unknown("clocks-apart", "cluster", missing), unknown("own-clock", "hatui", missing)];
     };
     let mut found = Vec::new();
-    let said = |mut finding: Finding| {
-        for (ahead, key) in &told {
+    let with_evidence = |mut finding: Finding| {
+        for (ahead, key) in &offsets {
             finding = finding.evidence(key, look.now, format!("clock {}", ahead_of(*ahead, "this machine")));
         }
         finding
@@ -41,8 +41,8 @@ pub(super) fn clocks(look: &Look<'_>) -> Vec<Judgement> {
         let finding = warning("clocks-apart", "cluster", title)
             .meaning("The logs of the nodes cannot be compared, and constraints expire at different times")
             .help("use one time source for all nodes; on each node: chronyc tracking, or timedatectl");
-        found.push(fires(said(finding)));
-    } else if told.len() < 2 && look.cluster.views().len() > 1 {
+        found.push(fires(with_evidence(finding)));
+    } else if offsets.len() < 2 && look.cluster.views().len() > 1 {
         found.push(unknown("clocks-apart", "cluster", "current time from one node only"));
     }
     // If all nodes differ from this machine in the same direction, its own clock is wrong.
@@ -52,7 +52,7 @@ pub(super) fn clocks(look: &Look<'_>) -> Vec<Judgement> {
         let finding = info("own-clock", "hatui", title)
             .meaning("hatui shows times by this clock, but temporary constraints expire by the clocks of the nodes")
             .help("on this machine: timedatectl set-ntp true");
-        found.push(fires(said(finding)));
+        found.push(fires(with_evidence(finding)));
     }
     found
 }
@@ -65,7 +65,7 @@ pub(super) fn drbd_service(look: &Look<'_>) -> Vec<Judgement> {
     let uses = |mode: Option<DrbdMode>| matches!(mode, Some(DrbdMode::Events | DrbdMode::Polled));
     let judged = look.fresh(Feed::Corosync).filter_map(|(key, view)| {
         let name = look.called(key);
-        let Some(word) = view.drbd_service.as_ref().map(|said| &said.value) else {
+        let Some(word) = view.drbd_service.as_ref().map(|stamped| &stamped.value) else {
             return uses(view.drbd_mode).then(|| unknown("drbd-service", name, "state of drbd.service unknown"));
         };
         if !word.starts_with("enabled") {

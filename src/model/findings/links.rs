@@ -11,7 +11,7 @@ use crate::wire::NodeKey;
 fn between_present<'a>(look: &Look<'a>) -> impl Iterator<Item = &'a LinkRow> {
     let side = |name: &NodeName| look.picture.node(name).and_then(|row| row.partition);
     // A node that boots is alone in its ring, and reports its links as down, until it finds the others.
-    let is_alone = |view: &&View| view.quorum.as_ref().is_some_and(|said| said.value.members.len() == 1);
+    let is_alone = |view: &&View| view.quorum.as_ref().is_some_and(|stamped| stamped.value.members.len() == 1);
     let views = look.fresh(Feed::Corosync).map(|(_, view)| view);
     let alone: BTreeSet<&NodeName> = views.filter(is_alone).filter_map(View::name).collect();
     look.picture.links.iter().filter(move |row| {
@@ -28,18 +28,18 @@ fn is_down(row: &LinkRow) -> bool {
 
 /// Whether both ends report their state now. An end without data may have lost power.
 fn both_report(look: &Look<'_>, row: &LinkRow) -> bool {
-    let reports = |name: &NodeName, says: Option<&LinkState>| {
-        says.is_some() || look.picture.node(name).is_none_or(|row| row.sight == Sight::NotMonitored)
+    let reports = |name: &NodeName, report: Option<&LinkState>| {
+        report.is_some() || look.picture.node(name).is_none_or(|row| row.sight == Sight::NotMonitored)
     };
     reports(&row.a, row.a_report.as_ref()) && reports(&row.b, row.b_report.as_ref())
 }
 
 /// Adds the state that each end of the links reports.
-fn said<'r>(look: &Look<'_>, finding: Finding, rows: impl IntoIterator<Item = &'r LinkRow>) -> Finding {
+fn with_link_evidence<'r>(look: &Look<'_>, finding: Finding, rows: impl IntoIterator<Item = &'r LinkRow>) -> Finding {
     let ends = |row: &'r LinkRow| {
         let ends = [(&row.a, &row.b, &row.a_report), (&row.b, &row.a, &row.b_report)];
-        ends.into_iter().filter_map(move |(from, to, says)| {
-            Some((from, format!("link {} to {to}: {}", row.number, says.as_ref()?.word())))
+        ends.into_iter().filter_map(move |(from, to, report)| {
+            Some((from, format!("link {} to {to}: {}", row.number, report.as_ref()?.word())))
         })
     };
     look.by(Feed::Corosync, finding, rows.into_iter().flat_map(ends))
@@ -59,7 +59,7 @@ pub(super) fn down(look: &Look<'_>) -> Vec<Judgement> {
             let title = format!("{a} and {b}: {what}, cluster about to split");
             let finding = critical("links-down", &format!("{a} {b}"), title)
                 .help("check cables, switch and firewall between them; state: corosync-cfgtool -s");
-            judgements.push(fires(said(look, finding, rows)));
+            judgements.push(fires(with_link_evidence(look, finding, rows)));
             continue;
         }
         for row in rows.into_iter().filter(|row| is_down(row)) {
@@ -78,7 +78,7 @@ pub(super) fn down(look: &Look<'_>) -> Vec<Judgement> {
         let finding = warning("link-down", &format!("link {number}"), title)
             .meaning("The cluster uses its other links; the next link failure can split it")
             .help("check cables, switch and addresses of this network; state: corosync-cfgtool -s");
-        judgements.push(fires(said(look, finding, rows)));
+        judgements.push(fires(with_link_evidence(look, finding, rows)));
     }
     judgements.extend(faulty(look));
     judgements
@@ -88,18 +88,18 @@ pub(super) fn down(look: &Look<'_>) -> Vec<Judgement> {
 fn faulty(look: &Look<'_>) -> Vec<Judgement> {
     let mut by_number: BTreeMap<u32, Vec<(&NodeKey, &LinkState)>> = BTreeMap::new();
     for (key, view) in look.fresh(Feed::Corosync) {
-        for link in view.links.iter().flat_map(|said| &said.value) {
+        for link in view.links.iter().flat_map(|stamped| &stamped.value) {
             if let Some(state) = link.whole.as_ref().filter(|state| **state != LinkState::Connected) {
                 by_number.entry(link.number).or_default().push((key, state));
             }
         }
     }
-    let judged = by_number.into_iter().map(|(number, told)| {
-        let nodes: Vec<&str> = told.iter().map(|(key, _)| look.called(key)).collect();
+    let judged = by_number.into_iter().map(|(number, reports)| {
+        let nodes: Vec<&str> = reports.iter().map(|(key, _)| look.called(key)).collect();
         let title = format!("link {number} FAULTY on {}: redundancy reduced", list(&nodes));
         let finding = warning("link-down", &format!("link {number}"), title)
             .help("repair the network, then: corosync-cfgtool -r");
-        fires(told.into_iter().fold(finding, |finding, (key, state)| {
+        fires(reports.into_iter().fold(finding, |finding, (key, state)| {
             finding.evidence(key, look.now, format!("link {number}: {}", state.word()))
         }))
     });
@@ -109,7 +109,7 @@ fn faulty(look: &Look<'_>) -> Vec<Judgement> {
 /// Links whose ends report different states for longer than an update takes.
 pub(super) fn disputed(look: &Look<'_>) -> Vec<Judgement> {
     let judged = between_present(look).filter(|row| row.disputed()).map(|row| {
-        let word = |says: &Option<LinkState>| says.as_ref().map_or("unknown", LinkState::word).to_owned();
+        let word = |report: &Option<LinkState>| report.as_ref().map_or("unknown", LinkState::word).to_owned();
         let (number, a, b) = (row.number, &row.a, &row.b);
         let title = format!("link {number}: {} on {a}, {} on {b}", word(&row.a_report), word(&row.b_report));
         let finding = warning("link-disputed", &format!("link {number} {a} {b}"), title)
@@ -117,7 +117,7 @@ pub(super) fn disputed(look: &Look<'_>) -> Vec<Judgement> {
                 "Packets pass in one direction only: the cluster can lose a node although one end shows the link as up",
             )
             .help("check firewall, addresses and MTU of this network on both nodes");
-        brews(said(look, finding, [row]), 3)
+        brews(with_link_evidence(look, finding, [row]), 3)
     });
     judged.collect()
 }

@@ -100,8 +100,8 @@ impl<'a> Look<'a> {
             self.links_to(name).any(|(peer, ..)| view.name() == Some(peer)).then_some(links.since)
         });
         let mut own = self.picture.links.iter().filter_map(|link| {
-            let says = if link.a == *name { &link.a_report } else { &link.b_report };
-            says.as_ref().filter(|_| link.a == *name || link.b == *name)
+            let report = if link.a == *name { &link.a_report } else { &link.b_report };
+            report.as_ref().filter(|_| link.a == *name || link.b == *name)
         });
         since.min().is_some_and(|since| last_update < since) && own.any(|state| *state == LinkState::Connected)
     }
@@ -109,9 +109,9 @@ impl<'a> Look<'a> {
     /// The links to a node as the other nodes report them: reporting node, number, state.
     pub(super) fn links_to(&self, name: &NodeName) -> impl Iterator<Item = (&'a NodeName, u32, &'a LinkState)> {
         self.picture.links.iter().filter_map(move |link| {
-            let (peer, says) = if link.a == *name { (&link.b, &link.b_report) } else { (&link.a, &link.a_report) };
+            let (peer, report) = if link.a == *name { (&link.b, &link.b_report) } else { (&link.a, &link.a_report) };
             let is_of_it = link.a == *name || link.b == *name;
-            Some((peer, link.number, says.as_ref().filter(|_| is_of_it)?))
+            Some((peer, link.number, report.as_ref().filter(|_| is_of_it)?))
         })
     }
 
@@ -137,8 +137,8 @@ impl<'a> Look<'a> {
     }
 
     /// A part of the configuration: from the source of the status, else from any node with current data.
-    pub(super) fn configured<T>(&self, told: impl Fn(&'a View) -> Option<T>) -> Option<(&'a NodeKey, T)> {
-        let by = |(key, view): (&'a NodeKey, &'a View)| Some((key, told(view)?));
+    pub(super) fn configured<T>(&self, select: impl Fn(&'a View) -> Option<T>) -> Option<(&'a NodeKey, T)> {
+        let by = |(key, view): (&'a NodeKey, &'a View)| Some((key, select(view)?));
         self.source().and_then(by).or_else(|| self.fresh(Feed::Pacemaker).find_map(by))
     }
 
@@ -201,14 +201,14 @@ impl<'a> Look<'a> {
         &self,
         feed: Feed,
         mut finding: Finding,
-        said: impl IntoIterator<Item = (&'n NodeName, String)>,
+        reports: impl IntoIterator<Item = (&'n NodeName, String)>,
     ) -> Finding {
-        for (name, text) in said {
+        for (name, text) in reports {
             let Some((key, view)) = self.fresh(feed).find(|(_, view)| view.name() == Some(name)) else { continue };
             let since = match feed {
-                Feed::Pacemaker => view.pacemaker.as_ref().map(|said| said.since),
-                Feed::Corosync => view.links.as_ref().map(|said| said.since),
-                Feed::Drbd => view.drbd.as_ref().map(|said| said.since),
+                Feed::Pacemaker => view.pacemaker.as_ref().map(|reports| reports.since),
+                Feed::Corosync => view.links.as_ref().map(|reports| reports.since),
+                Feed::Drbd => view.drbd.as_ref().map(|reports| reports.since),
             };
             finding = finding.evidence(key, since.unwrap_or(self.now), text);
         }
@@ -218,7 +218,7 @@ impl<'a> Look<'a> {
     /// Adds a fact from the Pacemaker status, with its subject: the source reports it about others too.
     pub(super) fn by_source(&self, finding: Finding, text: impl AsRef<str>) -> Finding {
         let Some((key, view)) = self.source() else { return finding };
-        let at = view.pacemaker.as_ref().map_or(self.now, |said| said.since);
+        let at = view.pacemaker.as_ref().map_or(self.now, |stamped| stamped.since);
         let (subject, text) = (finding.key.subject.clone(), text.as_ref());
         if subject == "cluster" || text.contains(subject.as_str()) {
             finding.evidence(key, at, text)

@@ -213,7 +213,7 @@ pub(super) fn settle(
         let before = old.iter().find(|known| known.key == key);
         for evidence in &mut finding.evidence {
             let known = before.and_then(|known| {
-                known.evidence.iter().find(|said| said.node == evidence.node && said.words == evidence.words)
+                known.evidence.iter().find(|earlier| earlier.node == evidence.node && earlier.words == evidence.words)
             });
             evidence.at = known.map_or(evidence.at, |known| known.at.min(evidence.at));
         }

@@ -191,9 +191,9 @@ fn runs_corosync_only(look: &Look<'_>, member: &Member) -> bool {
     let by_status = member.pending == Some(true) && member.feature_set.as_ref().is_some_and(|set| set.starts_with('<'));
     let view = look.picture.node(&member.name).and_then(|row| look.cluster.views().get(row.key.as_ref()?));
     let by_itself = view.is_some_and(|view| {
-        let stopped = view.pacemaker.as_ref().and_then(|said| said.value.as_ref().err());
+        let stopped = view.pacemaker.as_ref().and_then(|stamped| stamped.value.as_ref().err());
         stopped.is_some_and(|trouble| trouble.kind == TroubleKind::NotRunning)
-            && view.quorum.as_ref().is_some_and(|said| !said.value.members.is_empty())
+            && view.quorum.as_ref().is_some_and(|stamped| !stamped.value.members.is_empty())
     });
     by_status || by_itself
 }
@@ -217,7 +217,7 @@ pub(super) fn corosync_only(look: &Look<'_>) -> Vec<Judgement> {
 pub(super) fn health(look: &Look<'_>) -> Vec<Judgement> {
     let judged = look.members().iter().filter_map(|member| {
         let name = &member.name;
-        let (finding, said) = match member.health? {
+        let (finding, evidence) = match member.health? {
             Health::Green => return None,
             Health::Yellow => (info("node-health", name, format!("{name}: node health yellow")), "health=yellow"),
             Health::Red => {
@@ -227,7 +227,7 @@ pub(super) fn health(look: &Look<'_>) -> Vec<Judgement> {
         };
         // crm_mon does not show the `#health` attributes.
         let help = "repair the cause, shown by: cibadmin -Q --xpath \"//nvpair[starts-with(@name,'#health')]\"";
-        Some(fires(look.by_source(finding.help(help), said)))
+        Some(fires(look.by_source(finding.help(help), evidence)))
     });
     judged.collect()
 }
@@ -250,16 +250,16 @@ pub(super) fn versions(look: &Look<'_>) -> Vec<Judgement> {
         let finding = warning("versions-mixed", "pacemaker", "Pacemaker versions differ between nodes").help(FINISH);
         judgements.push(fires(look.by_source(finding, "mixed_version=true")));
     }
-    let mut said: BTreeMap<&str, Vec<(&NodeKey, &str)>> = BTreeMap::new();
+    let mut by_component: BTreeMap<&str, Vec<(&NodeKey, &str)>> = BTreeMap::new();
     for (key, view) in look.fresh(Feed::Corosync) {
         for (component, version) in &view.versions {
-            said.entry(component.as_str()).or_default().push((key, version.as_str()));
+            by_component.entry(component.as_str()).or_default().push((key, version.as_str()));
         }
     }
-    for (component, told) in said {
+    for (component, reports) in by_component {
         let mut versions: Vec<&str> = Vec::new();
         let mut each = Vec::new();
-        for &(key, version) in &told {
+        for &(key, version) in &reports {
             if !versions.contains(&version) {
                 versions.push(version);
                 each.push(format!("{version} on {}", look.called(key)));
@@ -270,7 +270,7 @@ pub(super) fn versions(look: &Look<'_>) -> Vec<Judgement> {
         }
         let title = format!("{component} versions differ: {}", list(&each));
         let finding = warning("versions-mixed", component, title).help(FINISH);
-        let finding = told
+        let finding = reports
             .into_iter()
             .fold(finding, |finding, (key, version)| finding.evidence(key, look.now, format!("{component} {version}")));
         judgements.push(fires(finding));

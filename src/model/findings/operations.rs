@@ -9,15 +9,15 @@ use crate::model::{Count, Primitive};
 pub(super) fn fail_counts(look: &Look<'_>) -> Vec<Judgement> {
     let Some(status) = look.status() else { return Vec::new() };
     let mut judgements = Vec::new();
-    for told in status.fail_counts.iter().filter(|told| told.count > Count::Of(0)) {
-        let (id, node) = (&told.resource, &told.node);
+    for entry in status.fail_counts.iter().filter(|entry| entry.count > Count::Of(0)) {
+        let (id, node) = (&entry.resource, &entry.node);
         let failure = status.failures.iter().any(|failure| failure.resource == *id && failure.node == *node);
         // With a threshold of 0 the resource never has to leave.
-        let threshold = told.threshold.filter(|threshold| *threshold > Count::Of(0));
+        let threshold = entry.threshold.filter(|threshold| *threshold > Count::Of(0));
         // A reached threshold is a separate rule: its finding begins with the last failure, not with the first.
-        let is_reached = threshold.is_some_and(|threshold| told.count >= threshold);
+        let is_reached = threshold.is_some_and(|threshold| entry.count >= threshold);
         let rule = if is_reached { "fail-count-reached" } else { "fail-count" };
-        let (severity, title) = match (told.count, threshold) {
+        let (severity, title) = match (entry.count, threshold) {
             (count, Some(threshold)) if is_reached => {
                 (Severity::Warning, format!("{id} cannot run on {node}: fail count {count}, threshold {threshold}"))
             }
@@ -30,11 +30,11 @@ pub(super) fn fail_counts(look: &Look<'_>) -> Vec<Judgement> {
             }
             _ => continue,
         };
-        let threshold = told.threshold.map_or_else(|| "unknown".to_owned(), |threshold| threshold.to_string());
+        let threshold = entry.threshold.map_or_else(|| "unknown".to_owned(), |threshold| threshold.to_string());
         let finding = Finding::new(rule, &format!("{id} on {node}"), severity, title)
             .help(format!("press c, or: crm_resource --cleanup -r {id} -N {node}"));
-        let said = format!("fail-count {}, migration-threshold {threshold}", told.count);
-        judgements.push(fires(look.by_source(finding, said)));
+        let evidence = format!("fail-count {}, migration-threshold {threshold}", entry.count);
+        judgements.push(fires(look.by_source(finding, evidence)));
     }
     judgements
 }

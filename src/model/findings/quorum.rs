@@ -18,10 +18,13 @@ pub(super) fn partitioned(look: &Look<'_>) -> Vec<Judgement> {
     }
     let sides: Vec<String> = rings.iter().map(|partition| side(look, partition)).collect();
     let sources = rings.iter().flat_map(|partition| &partition.sources);
-    let told: Vec<(&NodeKey, &Stamped<QuorumStatus>)> =
+    let reports: Vec<(&NodeKey, &Stamped<QuorumStatus>)> =
         sources.filter_map(|key| Some((key, look.cluster.views().get(key)?.quorum.as_ref()?))).collect();
     let title = format!("cluster split: {}", sides.join(" | "));
-    let quorate = told.iter().filter(|(_, said)| said.value.quorate == Some(true)).map(|(_, said)| &said.value.ring);
+    let quorate = reports
+        .iter()
+        .filter(|(_, stamped)| stamped.value.quorate == Some(true))
+        .map(|(_, stamped)| &stamped.value.ring);
     let meaning = if quorate.collect::<BTreeSet<_>>().len() > 1 {
         "Each side sees the other as lost, and has quorum. Only fencing keeps them from running the same resources"
     } else {
@@ -29,14 +32,14 @@ pub(super) fn partitioned(look: &Look<'_>) -> Vec<Judgement> {
          other side has stopped"
     };
     let mut finding = critical("split-cluster", "cluster", title)
-        .since(told.iter().map(|(_, said)| said.since).max().unwrap_or(look.now))
+        .since(reports.iter().map(|(_, stamped)| stamped.since).max().unwrap_or(look.now))
         .meaning(meaning)
         .help("repair the network between the sides, shown by: corosync-cfgtool -s")
         .help("if fencing fails: power off the nodes of one side, then confirm that (F)");
-    for (key, said) in told {
-        let ring = said.value.ring.as_ref().map_or("unknown", RingId::as_str);
-        let names: Vec<&str> = said.value.members.iter().map(|voter| voter.name.as_str()).collect();
-        finding = finding.evidence(key, said.since, format!("ring id {ring}: {}", names.join(" ")));
+    for (key, stamped) in reports {
+        let ring = stamped.value.ring.as_ref().map_or("unknown", RingId::as_str);
+        let names: Vec<&str> = stamped.value.members.iter().map(|voter| voter.name.as_str()).collect();
+        finding = finding.evidence(key, stamped.since, format!("ring id {ring}: {}", names.join(" ")));
     }
     for row in &look.picture.links {
         let mut ends = [(&row.a, &row.b, &row.a_report), (&row.b, &row.a, &row.b_report)].into_iter();
@@ -107,23 +110,23 @@ pub(super) fn no_quorum(look: &Look<'_>) -> Vec<Judgement> {
         Some("fence" | "suicide") => "all nodes without quorum are fenced",
         Some(_) => "resources may stop",
     };
-    let told = look.fresh(Feed::Corosync).find_map(|(key, view)| {
-        let said = view.quorum.as_ref().filter(|said| said.value.quorate == Some(false))?;
-        Some((key, said))
+    let report = look.fresh(Feed::Corosync).find_map(|(key, view)| {
+        let stamped = view.quorum.as_ref().filter(|stamped| stamped.value.quorate == Some(false))?;
+        Some((key, stamped))
     });
-    let Some((key, said)) = told else {
+    let Some((key, stamped)) = report else {
         let finding = critical("no-quorum", "cluster", format!("no quorum: {effect}")).help(START_MISSING);
         return vec![fires(look.by_source(finding, "DC with_quorum=false"))];
     };
-    let quorum = &said.value;
+    let quorum = &stamped.value;
     let enough = matches!((quorum.total_votes, quorum.quorum), (Some(total), Some(needed)) if total >= needed);
     if quorum.has_flag("WaitForAll") && enough {
         let seen = quorum.total_votes.unwrap_or_default();
         let expected = quorum.expected_votes.map_or_else(String::new, |votes| format!(" of {votes}"));
         let title = format!("no quorum until all nodes have joined (wait_for_all): {seen}{expected} votes");
         let finding = critical("waits-for-all", "cluster", title)
-            .since(said.since)
-            .evidence(key, said.since, "Quorate: No, Flags: WaitForAll")
+            .since(stamped.since)
+            .evidence(key, stamped.since, "Quorate: No, Flags: WaitForAll")
             .meaning("After a full stop the cluster starts no resources until every node has joined once")
             .help(
                 "start the missing nodes; only if they are powered off: \
@@ -138,21 +141,21 @@ pub(super) fn no_quorum(look: &Look<'_>) -> Vec<Judgement> {
     let blocked = if quorum.blocked { "Quorate: No, activity blocked" } else { "Quorate: No" };
     vec![fires(
         critical("no-quorum", "cluster", format!("no quorum{votes}: {effect}"))
-            .since(said.since)
-            .evidence(key, said.since, blocked)
+            .since(stamped.since)
+            .evidence(key, stamped.since, blocked)
             .help(START_MISSING),
     )]
 }
 
 /// Quorum that the loss of one more node ends.
 pub(super) fn fragile(look: &Look<'_>) -> Vec<Judgement> {
-    let Some((key, said)) = look.fresh(Feed::Corosync).find_map(|(key, view)| {
+    let Some((key, stamped)) = look.fresh(Feed::Corosync).find_map(|(key, view)| {
         let shown = look.picture.partitions.first().is_none_or(|partition| partition.sources.contains(key));
         Some((key, view.quorum.as_ref().filter(|_| shown)?))
     }) else {
         return Vec::new();
     };
-    let quorum = &said.value;
+    let quorum = &stamped.value;
     let (Some(true), Some(total), Some(needed)) = (quorum.quorate, quorum.total_votes, quorum.quorum) else {
         return Vec::new();
     };
@@ -178,8 +181,8 @@ pub(super) fn fragile(look: &Look<'_>) -> Vec<Judgement> {
     };
     vec![fires(
         warning("quorum-fragile", "cluster", title)
-            .since(said.since)
-            .evidence(key, said.since, format!("Total votes: {total}, Quorum: {needed}"))
+            .since(stamped.since)
+            .evidence(key, stamped.since, format!("Total votes: {total}, Quorum: {needed}"))
             .help(help),
     )]
 }

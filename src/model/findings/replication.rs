@@ -22,9 +22,9 @@ pub(super) fn replication(look: &Look<'_>) -> Vec<Judgement> {
 }
 
 fn connection_evidence(tie: &Tie) -> Vec<(&NodeName, String)> {
-    let said = [(&tie.a, &tie.b, &tie.a_report), (&tie.b, &tie.a, &tie.b_report)];
-    let told = said.into_iter().filter_map(|(from, to, says)| Some((from, to, says.as_ref()?)));
-    told.map(|(from, to, state)| (from, format!("connection to {to}: {}", state.word()))).collect()
+    let ends = [(&tie.a, &tie.b, &tie.a_report), (&tie.b, &tie.a, &tie.b_report)];
+    let reported = ends.into_iter().filter_map(|(from, to, report)| Some((from, to, report.as_ref()?)));
+    reported.map(|(from, to, state)| (from, format!("connection to {to}: {}", state.word()))).collect()
 }
 
 /// Whether Pacemaker shows no problem.
@@ -91,7 +91,7 @@ fn connection(look: &Look<'_>, replica: &ReplicaSet, tie: &Tie) -> Option<Judgem
         return Some(judged(finding));
     }
     // A peer that is offline has a finding of its own, and so has the copy of a peer without data or with DRBD down.
-    if look.is_gone(&tie.a) || look.is_gone(&tie.b) || told_as_copy(replica, tie) {
+    if look.is_gone(&tie.a) || look.is_gone(&tie.b) || has_copy_finding(replica, tie) {
         return None;
     }
     let finding =
@@ -102,7 +102,7 @@ fn connection(look: &Look<'_>, replica: &ReplicaSet, tie: &Tie) -> Option<Judgem
 }
 
 /// Whether one end reports nothing, and its copy has a finding of its own.
-fn told_as_copy(replica: &ReplicaSet, tie: &Tie) -> bool {
+fn has_copy_finding(replica: &ReplicaSet, tie: &Tie) -> bool {
     let silent = match (&tie.a_report, &tie.b_report) {
         (None, Some(_)) => &tie.a,
         (Some(_), None) => &tie.b,
@@ -168,8 +168,8 @@ fn drbd_quorum(look: &Look<'_>) -> Vec<Judgement> {
                 let title = format!("DRBD {name}: no quorum on {me}: {what}");
                 let finding = Finding::new("drbd-no-quorum", &format!("{name} {me}"), severity, title)
                     .help(format!("start the missing peers; state: drbdadm status {name}"));
-                let said = [(me, format!("quorum: no ({})", count(lost, "volume")))];
-                judgements.push(fires(look.by(Feed::Drbd, finding, said)));
+                let evidence = [(me, format!("quorum: no ({})", count(lost, "volume")))];
+                judgements.push(fires(look.by(Feed::Drbd, finding, evidence)));
             }
         }
     }

@@ -70,7 +70,7 @@ pub(super) fn failed(look: &Look<'_>) -> Vec<Judgement> {
         let blocked = instances.iter().find(|instance| is(instance.blocked));
         let failed = instances.iter().any(|instance| is(instance.failed));
         let ignored = instances.iter().all(|instance| is(instance.failure_ignored) || !is(instance.failed));
-        let (finding, said) = if let Some(blocked) = blocked {
+        let (finding, evidence) = if let Some(blocked) = blocked {
             let on = if what.is_empty() { on(&blocked.on) } else { what };
             let meaning =
                 "A stop failed and the node was not fenced: the cluster leaves the resource alone until a cleanup";
@@ -91,7 +91,7 @@ pub(super) fn failed(look: &Look<'_>) -> Vec<Judgement> {
             (warning("resource-failed", id, title), "failure not cleaned up")
         };
         let help = format!("repair the cause, then press c, or: crm_resource --cleanup -r {id}");
-        let mut finding = look.by_source(finding.help(help), said);
+        let mut finding = look.by_source(finding.help(help), evidence);
         for failure in of_it {
             finding = look.by_source(finding, format!("{} on {}", failure.description(), failure.node));
         }
@@ -238,12 +238,12 @@ fn clone_stopped(look: &Look<'_>, clone: &CloneSet) -> Option<Judgement> {
     let of_it = |resource: &ResourceId| resource == id || parts().any(|part| part.id == *resource);
     let mut bans = look.status().into_iter().flat_map(|status| &status.bans);
     let banned = bans.any(|ban| !ban.promoted_only && of_it(&ban.resource));
-    let told = parts().any(|part| has_trouble(look, part));
-    let (severity, title) = if running == 0 && !told {
+    let has_finding = parts().any(|part| has_trouble(look, part));
+    let (severity, title) = if running == 0 && !has_finding {
         (Severity::Critical, format!("{id}: 0 of {all} instances running"))
     } else if clone.promotable && promoted == 0 && running > 0 && clone.target != Some(Role::Unpromoted) {
         (Severity::Critical, format!("{id}: no instance promoted"))
-    } else if running < all.min(up) && !banned && !told {
+    } else if running < all.min(up) && !banned && !has_finding {
         (Severity::Warning, format!("{id}: {running} of {all} instances running"))
     } else {
         return None;
@@ -258,12 +258,12 @@ fn clone_stopped(look: &Look<'_>, clone: &CloneSet) -> Option<Judgement> {
 pub(super) fn disabled(look: &Look<'_>) -> Vec<Judgement> {
     let stopped = |part: &Primitive| part.target == Some(Role::Stopped);
     let items = look.status().into_iter().flat_map(|status| &status.resources);
-    let told = items.filter(|item| match item {
+    let disabled_items = items.filter(|item| match item {
         Item::Primitive(primitive) => !primitive.is_fence_device() && stopped(primitive),
         Item::Group(group) => is(group.disabled) || group.members.iter().all(stopped),
         Item::Clone(_) | Item::Bundle(_) => item.is_disabled(),
     });
-    let judged = told.map(|item| {
+    let judged = disabled_items.map(|item| {
         let id = item.id();
         let title = format!("{id} disabled (target-role=Stopped)");
         let help = format!("crm_resource -r {id} --meta -d target-role");

@@ -252,8 +252,8 @@ impl Replica {
     /// and DRBD reported a split brain, or no copy is known to be older. Without the report, which DRBD makes only once, a
     /// disconnect by hand looks the same.
     pub fn is_split(&self, tie: &Tie) -> bool {
-        let apart = |says: Option<&ConnectionState>| {
-            matches!(says, Some(ConnectionState::StandAlone | ConnectionState::Connecting))
+        let apart = |report: Option<&ConnectionState>| {
+            matches!(report, Some(ConnectionState::StandAlone | ConnectionState::Connecting))
         };
         let apart = tie.given_up() && apart(tie.a_report.as_ref()) && apart(tie.b_report.as_ref());
         apart && (tie.split_reported || self.older_end(tie).is_none())
@@ -290,12 +290,13 @@ impl Replica {
     /// the policies are unknown.
     pub fn may_discard<'a>(&'a self, tie: &'a Tie) -> Vec<&'a NodeName> {
         let ends = [&tie.a, &tie.b];
-        let told: Vec<&DrbdPolicies> = ends.into_iter().filter_map(|node| self.policies.get(node)).collect();
-        if told.len() < ends.len() {
+        let configured: Vec<&DrbdPolicies> = ends.into_iter().filter_map(|node| self.policies.get(node)).collect();
+        if configured.len() < ends.len() {
             return ends.to_vec();
         }
         let primaries = ends.into_iter().filter(|node| self.is_primary(node)).count();
-        let policies = told.into_iter().filter_map(|told| told.after_split.get(primaries)?.as_deref());
+        let policies =
+            configured.into_iter().filter_map(|configured| configured.after_split.get(primaries)?.as_deref());
         let discards: Vec<&str> = policies.filter(|policy| *policy != "disconnect").collect();
         let secondary = |node: &&NodeName| !discards.is_empty() && !self.is_primary(node);
         if discards.iter().all(|policy| *policy == "discard-secondary") {
@@ -316,7 +317,7 @@ impl Replica {
     /// The commands that connect the StandAlone ends of a connection.
     pub fn connects(&self, tie: &Tie) -> Vec<String> {
         let ends = [(&tie.a, &tie.a_report), (&tie.b, &tie.b_report)];
-        let alone = ends.into_iter().filter(|(_, says)| **says == Some(ConnectionState::StandAlone));
+        let alone = ends.into_iter().filter(|(_, report)| **report == Some(ConnectionState::StandAlone));
         alone.map(|(node, _)| format!("{node}# drbdadm connect {}", self.name)).collect()
     }
 
@@ -356,7 +357,7 @@ impl Replica {
         if self.is_primary(&tie.b) && !self.is_primary(&tie.a) {
             ends.reverse();
         }
-        let [(kept, kept_says), (other, other_says)] = ends;
+        let [(kept, kept_state), (other, other_state)] = ends;
         let swap = if self.is_primary(kept) == self.is_primary(other) { ", or swap the nodes" } else { "" };
         let policies = if self.may_discard(tie).len() > 1 {
             "first remove any after-sb-* policy (it overrides --discard-my-data); "
@@ -366,12 +367,12 @@ impl Replica {
         let lost = format!("all changes on {other} since the disconnect are lost");
         let mut commands = Vec::new();
         // DRBD 8.4 refuses to disconnect what is StandAlone.
-        if *other_says != Some(ConnectionState::StandAlone) {
+        if *other_state != Some(ConnectionState::StandAlone) {
             commands.push(format!("{other}# drbdadm disconnect {name}"));
         }
         commands.push(format!("{other}# drbdadm secondary {name}"));
         commands.push(format!("{other}# drbdadm connect --discard-my-data {name}"));
-        if *kept_says == Some(ConnectionState::StandAlone) {
+        if *kept_state == Some(ConnectionState::StandAlone) {
             commands.push(format!("{kept}# drbdadm connect {name}"));
         }
         (format!("{policies}to keep the data of {kept}{swap} ({lost})"), commands)

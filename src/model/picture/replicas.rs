@@ -213,9 +213,10 @@ struct Known<'a> {
 
 /// The nodes with a resource: those that report or reported it. In a cluster of two nodes, both.
 fn holders(views: &BTreeMap<NodeKey, View>, name: &DrbdName) -> BTreeSet<NodeName> {
-    let tells = |view: &&View| view.drbd.as_ref().is_some_and(|said| said.value.resources.contains_key(name));
+    let has_resource =
+        |view: &&View| view.drbd.as_ref().is_some_and(|stamped| stamped.value.resources.contains_key(name));
     let mut holders: BTreeSet<NodeName> =
-        views.values().filter(tells).filter_map(|view| view.name().cloned()).collect();
+        views.values().filter(has_resource).filter_map(|view| view.name().cloned()).collect();
     if holders.len() < 2 {
         let members = views.values().filter_map(View::status).map(|status| {
             let full = |member: &&Member| matches!(member.kind, NodeKind::Member | NodeKind::Other(_));
@@ -257,14 +258,14 @@ struct Ties(BTreeMap<(NodeName, NodeName), Tie>);
 
 impl Ties {
     /// Adds the connection to `other`, as `me` reports it.
-    fn add(&mut self, me: &NodeName, other: &NodeName, says: &Peer) {
+    fn add(&mut self, me: &NodeName, other: &NodeName, report: &Peer) {
         let (a, b, first) = ends(me, other);
         let (in_flight_kib, split_reported) = (None, false);
         let new = || Tie { a: a.clone(), b: b.clone(), a_report: None, b_report: None, in_flight_kib, split_reported };
         let tie = self.0.entry((a.clone(), b.clone())).or_insert_with(new);
-        (if first { &mut tie.a_report } else { &mut tie.b_report }).clone_from(&says.connection);
-        tie.in_flight_kib = tie.in_flight_kib.max(says.in_flight_kib);
-        tie.split_reported |= says.split;
+        (if first { &mut tie.a_report } else { &mut tie.b_report }).clone_from(&report.connection);
+        tie.in_flight_kib = tie.in_flight_kib.max(report.in_flight_kib);
+        tie.split_reported |= report.split;
     }
 }
 
@@ -330,11 +331,11 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: Known<'_>) -> Rep
 
 impl ReplicaVolume {
     /// Adds the copy of a peer, unless the peer reports it.
-    fn copy_of(&mut self, peer: &NodeName, says: &PeerVolume) {
-        let disk = says.disk.clone().filter(|disk| *disk != DiskState::DUnknown);
+    fn copy_of(&mut self, peer: &NodeName, report: &PeerVolume) {
+        let disk = report.disk.clone().filter(|disk| *disk != DiskState::DUnknown);
         match self.copies.iter_mut().find(|copy| copy.node == *peer) {
             None => {
-                let client = says.client == Some(true);
+                let client = report.client == Some(true);
                 self.copies.push(Copy { node: peer.clone(), disk, self_reported: false, client });
             }
             Some(copy) if !copy.self_reported && copy.disk.is_none() => copy.disk = disk,
@@ -343,15 +344,15 @@ impl ReplicaVolume {
     }
 
     /// Adds what `me` reports about the replication with a peer.
-    fn pair(&mut self, me: &NodeName, peer: &NodeName, says: &PeerVolume) {
-        self.out_of_sync_kib = self.out_of_sync_kib.max(says.out_of_sync_kib);
+    fn pair(&mut self, me: &NodeName, peer: &NodeName, report: &PeerVolume) {
+        self.out_of_sync_kib = self.out_of_sync_kib.max(report.out_of_sync_kib);
         let (a, b, first) = ends(me, peer);
-        let says = Some(says.clone());
+        let report = Some(report.clone());
         match self.pairs.iter_mut().find(|pair| pair.a == a && pair.b == b) {
-            Some(pair) if first => pair.a_report = says,
-            Some(pair) => pair.b_report = says,
+            Some(pair) if first => pair.a_report = report,
+            Some(pair) => pair.b_report = report,
             None => {
-                let (a_report, b_report) = if first { (says, None) } else { (None, says) };
+                let (a_report, b_report) = if first { (report, None) } else { (None, report) };
                 self.pairs.push(Pair { a, b, a_report, b_report, equality: Equality::NotSeen, verified: None });
             }
         }
@@ -362,45 +363,45 @@ impl Pair {
     /// The reports: node, peer, report.
     pub fn reports(&self) -> impl Iterator<Item = (&NodeName, &NodeName, &PeerVolume)> {
         let ends = [(&self.a, &self.b, &self.a_report), (&self.b, &self.a, &self.b_report)];
-        ends.into_iter().filter_map(|(node, peer, says)| Some((node, peer, says.as_ref()?)))
+        ends.into_iter().filter_map(|(node, peer, report)| Some((node, peer, report.as_ref()?)))
     }
 
     /// Whether the two copies are equal.
     pub(in crate::model) fn is_equal(&self, copies: &[Copy]) -> bool {
         let good = |node: &NodeName| copies.iter().any(|copy| copy.node == *node && copy.is_good());
         let replicates = |state: &Replication| *state == Replication::Established || state.is_verify();
-        let same = |says: &PeerVolume| {
-            says.out_of_sync_kib.unwrap_or_default() == 0 && says.replication.as_ref().is_some_and(replicates)
+        let same = |report: &PeerVolume| {
+            report.out_of_sync_kib.unwrap_or_default() == 0 && report.replication.as_ref().is_some_and(replicates)
         };
-        good(&self.a) && good(&self.b) && self.reports().all(|(.., says)| same(says))
+        good(&self.a) && good(&self.b) && self.reports().all(|(.., report)| same(report))
     }
 
     /// The resync or verify that any end reports.
     fn sync(&self, size_kib: Option<u64>) -> Option<Sync> {
         let is_source = |state: &Replication| state.is_source() || *state == Replication::VerifyS;
-        let running = self.reports().filter_map(|(node, peer, says)| {
-            let state = says.replication.as_ref().filter(|state| state.is_resync() || state.is_verify())?;
-            Some((node, peer, says, state))
+        let running = self.reports().filter_map(|(node, peer, end_report)| {
+            let state = end_report.replication.as_ref().filter(|state| state.is_resync() || state.is_verify())?;
+            Some((node, peer, end_report, state))
         });
         // The target reports the exact end.
-        let (node, peer, says, state) = running.min_by_key(|(.., state)| is_source(state))?;
+        let (node, peer, end_report, state) = running.min_by_key(|(.., state)| is_source(state))?;
         let (source, target) = if is_source(state) { (node, peer) } else { (peer, node) };
         let verify = state.is_verify();
         // Each end updates its numbers every few seconds: the larger progress is the later one. While the bitmaps are
         // exchanged there is none.
         let moving = || {
-            let moves = |says: &&PeerVolume| says.replication.as_ref().is_some_and(Replication::is_moving);
-            self.reports().map(|(.., says)| says).filter(moves)
+            let moves = |end_report: &&PeerVolume| end_report.replication.as_ref().is_some_and(Replication::is_moving);
+            self.reports().map(|(.., end_report)| end_report).filter(moves)
         };
-        let done = moving().filter_map(|says| says.done).max();
-        let out_of_sync = moving().filter_map(|says| says.out_of_sync_kib);
+        let done = moving().filter_map(|end_report| end_report.done).max();
+        let out_of_sync = moving().filter_map(|end_report| end_report.out_of_sync_kib);
         let (left_kib, found_kib) = if verify {
             let left = |(done, size): (u16, u64)| size.saturating_mul(10_000_u64.saturating_sub(done.into())) / 10_000;
             (done.zip(size_kib).map(left), out_of_sync.max())
         } else {
-            (out_of_sync.min().or(says.out_of_sync_kib), None)
+            (out_of_sync.min().or(end_report.out_of_sync_kib), None)
         };
-        let held_back = says.resync_suspended.clone().unwrap_or_default();
+        let held_back = end_report.resync_suspended.clone().unwrap_or_default();
         let by_hand =
             self.reports().filter(|(.., report)| report.resync_suspended.iter().flatten().any(|why| *why == "user"));
         Some(Sync {
@@ -412,9 +413,9 @@ impl Pair {
             done,
             left_kib,
             found_kib,
-            rate_kib_s: says.rate_kib_s,
+            rate_kib_s: end_report.rate_kib_s,
             smooth_kib_s: None,
-            eta_s: says.eta_s.filter(|_| !state.is_paused()),
+            eta_s: end_report.eta_s.filter(|_| !state.is_paused()),
             held_back,
             paused_on: by_hand.map(|(node, ..)| node.clone()).collect(),
             still_since: None,

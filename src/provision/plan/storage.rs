@@ -93,7 +93,7 @@ fn of_volume(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
     if let Some((at, what, fix)) = checks::obstacle(planner, volume, copies) {
         return planner.check(Level::Refused, at.map(|at| spec.nodes[at].name.as_str()), what, fix);
     }
-    tell_choices(planner, volume, copies);
+    note_choices(planner, volume, copies);
     let disks: Vec<_> = copies.iter().map(|copy| copy.disk.lasting_name()).collect();
     let text = resource_file::text(planner, volume, &disks, is_nine(planner, volume));
     for at in volume.members() {
@@ -126,7 +126,7 @@ pub(super) fn wait_for_resync(planner: &mut Planner<'_>, volume: &Volume) {
 }
 
 /// Adds notes about the choices made for a new volume.
-fn tell_choices(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
+fn note_choices(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
     let name = &volume.name;
     let least = copies.iter().map(|copy| copy.disk.size).min().unwrap_or_default();
     if copies.iter().any(|copy| copy.disk.size != least) && copies.iter().any(|copy| !copy.disk.has_metadata()) {

@@ -9,11 +9,11 @@ use crate::model::{Cluster, Evidence, FactKey, Finding, Freshness};
 use crate::wire::Stamp;
 
 pub(super) fn findings(cluster: &Cluster) -> Value {
-    let evidence = |said: &Evidence| {
+    let evidence = |item: &Evidence| {
         json!({
-            "node": called(cluster, &said.node),
-            "since": rfc3339(said.at),
-            "words": said.words,
+            "node": called(cluster, &item.node),
+            "since": rfc3339(item.at),
+            "words": item.words,
         })
     };
     let one = |finding: &Finding| {

@@ -42,8 +42,8 @@ pub(super) fn links(cluster: &Cluster) -> Value {
         json!({
             "number": row.number,
             "state": row.state().map(LinkState::word),
-            "ends": ends.map(|(node, says, address)| {
-                json!({ "node": node, "state": says.as_ref().map(LinkState::word), "address": address })
+            "ends": ends.map(|(node, reported, address)| {
+                json!({ "node": node, "state": reported.as_ref().map(LinkState::word), "address": address })
             }),
             "latency_us": latency.average_us,
             "latency_max_us": latency.max_us,

@@ -38,7 +38,7 @@ fn node(cluster: &Cluster, row: &NodeRow, now: Stamp) -> Value {
         "health": row.member.as_ref().and_then(|member| member.health),
         "resources": row.running,
         "partition": row.partition,
-        "cib": view.and_then(|view| view.cib.as_ref()).map(|said| said.value.version.to_string()),
+        "cib": view.and_then(|view| view.cib.as_ref()).map(|observed| observed.value.version.to_string()),
         "sight": sight(&row.sight, view.and_then(View::last_update), now),
         "watchers": feeds.collect::<Value>(),
         "versions": versions.collect::<Value>(),
@@ -65,16 +65,16 @@ fn sight(sight: &Sight, last_update: Option<Stamp>, now: Stamp) -> Value {
 }
 
 fn feed(feed: Feed, view: &View, now: Stamp) -> Value {
-    let failing = view.failing.iter().filter(|((of, _), _)| *of == feed).map(|((_, tool), said)| {
-        let Trouble { kind, cause, hint } = &said.value;
-        json!({ "tool": tool, "since": rfc3339(said.since), "kind": kind, "cause": cause, "help": hint })
+    let failing = view.failing.iter().filter(|((of, _), _)| *of == feed).map(|((_, tool), observed)| {
+        let Trouble { kind, cause, hint } = &observed.value;
+        json!({ "tool": tool, "since": rfc3339(observed.since), "kind": kind, "cause": cause, "help": hint })
     });
     json!({
         "name": feed,
         "freshness": view.feed_freshness(feed, now),
         "last_update": view.updated.get(&feed).copied().map(rfc3339),
-        "ended": view.ended.get(&feed).map(|said| &said.value),
-        "unreadable": view.unreadable.get(&feed).map(|said| &said.value),
+        "ended": view.ended.get(&feed).map(|observed| &observed.value),
+        "unreadable": view.unreadable.get(&feed).map(|observed| &observed.value),
         "failing": failing.collect::<Value>(),
     })
 }

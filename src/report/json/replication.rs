@@ -15,7 +15,7 @@ fn replica(replica: &ReplicaSet) -> Value {
     let connection = |tie: &Tie| {
         let ends = [(&tie.a, &tie.a_report), (&tie.b, &tie.b_report)];
         json!({
-            "ends": ends.map(|(node, says)| json!({ "node": node, "state": says.as_ref().map(ConnectionState::word) })),
+            "ends": ends.map(|(node, reported)| json!({ "node": node, "state": reported.as_ref().map(ConnectionState::word) })),
             "looks_split": replica.is_split(tie),
         })
     };

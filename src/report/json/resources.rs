@@ -107,7 +107,8 @@ pub(super) fn fencing(status: &PacemakerStatus) -> Option<Value> {
 
 /// The location constraints, from the source of the status or else from any node that reports them.
 pub(super) fn constraints(cluster: &Cluster) -> Option<Value> {
-    let told = cluster.source().into_iter().chain(cluster.views().values()).find_map(|view| view.locations.as_ref())?;
+    let locations =
+        cluster.source().into_iter().chain(cluster.views().values()).find_map(|view| view.locations.as_ref())?;
     let one = |location: &Location| {
         json!({
             "id": location.id,
@@ -119,5 +120,5 @@ pub(super) fn constraints(cluster: &Cluster) -> Option<Value> {
             "left_over": location.left_by_move(),
         })
     };
-    Some(told.value.iter().map(one).collect())
+    Some(locations.value.iter().map(one).collect())
 }

@@ -52,14 +52,14 @@ pub(crate) async fn carry_out(
             Some(event) = seen.recv() => match event {
                 Event::Read(facts) => apply.read(&facts, clock.now()),
                 Event::Said(tag, bytes) => {
-                    apply.says(tag, &bytes);
+                    apply.push_output(tag, &bytes);
                     Vec::new()
                 }
                 Event::Ended { tag, description, took, exit, output } => {
                     let result = result(&description, took, &exit);
                     let last = log_output(&output, &result, Some(log));
                     if lines.width().is_none() {
-                        lines.tell(&result);
+                        lines.print(&result);
                     }
                     apply.ended(tag, &exit, &last, clock.now())
                 }
@@ -69,7 +69,7 @@ pub(crate) async fn carry_out(
                     break;
                 }
                 if !core::mem::replace(&mut is_cancelled, true) {
-                    lines.tell("interrupted: waiting for the running steps (interrupt again to leave now)");
+                    lines.print("interrupted: waiting for the running steps (interrupt again to leave now)");
                 }
                 apply.cancel(clock.now())
             }
@@ -100,7 +100,7 @@ pub(super) fn log_output(output: &[u8], result: &str, log: Option<&Log>) -> Text
 fn begins(step: &Step, log: &Log, lines: &mut Lines) {
     log_start(step, log);
     if lines.width().is_none() {
-        lines.tell(&format!("{} …", step.words));
+        lines.print(&format!("{} …", step.words));
     }
 }
 
@@ -126,8 +126,8 @@ pub(super) fn perform<E: From<Event> + Send + 'static>(
             ApplyOrder::Read => Event::Read(Box::new(site.read().await)),
             ApplyOrder::Run { tag, step, deadline } => {
                 let began = clock.now();
-                let tell = |bytes: &[u8]| drop(events.send(Event::Said(tag, bytes.to_vec()).into()));
-                let (exit, output) = step::run(&site, &step, deadline, &tell).await;
+                let on_output = |bytes: &[u8]| drop(events.send(Event::Said(tag, bytes.to_vec()).into()));
+                let (exit, output) = step::run(&site, &step, deadline, &on_output).await;
                 Event::Ended { tag, description: step.words, took: clock.now().since(began), exit, output }
             }
         };

@@ -45,9 +45,9 @@ impl Lines {
 
     /// Replaces the lines of the last refresh.
     pub(crate) fn refresh(&mut self, lines: &[String]) {
-        if let Some((page, told)) = &self.page {
+        if let Some((page, printed)) = &self.page {
             // The page is gone if the user left.
-            let _ = page.send([told.as_slice(), lines].concat());
+            let _ = page.send([printed.as_slice(), lines].concat());
             return;
         }
         self.wipe();
@@ -58,9 +58,9 @@ impl Lines {
     }
 
     /// Prints a line that stays.
-    pub(crate) fn tell(&mut self, line: &str) {
-        if let Some((_, told)) = &mut self.page {
-            told.push(line.to_owned());
+    pub(crate) fn print(&mut self, line: &str) {
+        if let Some((_, printed)) = &mut self.page {
+            printed.push(line.to_owned());
             return self.refresh(&[]);
         }
         self.wipe();

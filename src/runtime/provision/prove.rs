@@ -47,7 +47,7 @@ pub(crate) async fn prove(
     let (events, mut heard) = unbounded_channel();
     let mut writer: Option<JoinHandle<()>> = None;
     let (mut is_acting, mut is_cancelled) = (false, false);
-    let mut told = [String::new(), String::new()];
+    let mut shown = [String::new(), String::new()];
     while proof.outcome().is_none() {
         match script.step().await {
             script::Step::Told => {}
@@ -57,7 +57,7 @@ pub(crate) async fn prove(
                     break;
                 }
                 if !core::mem::replace(&mut is_cancelled, true) {
-                    lines.tell("interrupted: stopping after this test (interrupt again to leave now)");
+                    lines.print("interrupted: stopping after this test (interrupt again to leave now)");
                 }
                 proof.cancel();
             }
@@ -86,7 +86,7 @@ pub(crate) async fn prove(
             None => {}
         }
         if proof.outcome().is_none() {
-            show(proof, &mut told, clock.now(), log, lines);
+            show(proof, &mut shown, clock.now(), log, lines);
         }
     }
     if let Some(writer) = writer {
@@ -95,7 +95,7 @@ pub(crate) async fn prove(
 }
 
 /// Shows the running test, and what it waits for. The second argument: both as they were shown before.
-fn show(proof: &Proof, [told, awaited]: &mut [String; 2], now: Stamp, log: Option<&Log>, lines: &mut Lines) {
+fn show(proof: &Proof, [last_test, awaited]: &mut [String; 2], now: Stamp, log: Option<&Log>, lines: &mut Lines) {
     let (test, since, missing) = proof.progress();
     let test = if test.is_empty() { "wait for a healthy cluster" } else { test };
     if let Some(width) = lines.width() {
@@ -106,15 +106,15 @@ fn show(proof: &Proof, [told, awaited]: &mut [String; 2], now: Stamp, log: Optio
         shown.extend((!missing.is_empty()).then(|| format!("  waiting for {waited}: {missing}")));
         lines.refresh(&shown.iter().map(|line| cut(&Text::new(line), width)).collect::<Vec<_>>());
     }
-    if let Some(log) = log.filter(|_| test != told || !missing.is_empty() && missing != awaited) {
-        log.write(&if test == told { format!("  waiting: {missing}") } else { test.to_owned() });
+    if let Some(log) = log.filter(|_| test != last_test || !missing.is_empty() && missing != awaited) {
+        log.write(&if test == last_test { format!("  waiting: {missing}") } else { test.to_owned() });
         missing.clone_into(awaited);
     }
-    if test != told.as_str() {
+    if test != last_test.as_str() {
         if lines.width().is_none() {
-            lines.tell(&format!("{test} …"));
+            lines.print(&format!("{test} …"));
         }
-        test.clone_into(told);
+        test.clone_into(last_test);
     }
 }
 
@@ -145,8 +145,8 @@ async fn run(site: &Site, step: &Step) -> Result<(), String> {
     if exit.success() {
         return Ok(());
     }
-    let said = Text::from_bytes(output.trim_ascii());
-    Err(if said.is_empty() { exit.to_string() } else { format!("{exit}: {said}") })
+    let message = Text::from_bytes(output.trim_ascii());
+    Err(if message.is_empty() { exit.to_string() } else { format!("{exit}: {message}") })
 }
 
 /// Confirms the previewed action. Returns its result once it has ended.
@@ -177,12 +177,12 @@ fn advance(script: &mut Script) -> Option<Result<String, String>> {
 async fn check(site: &Site) -> Result<Vec<String>, String> {
     let boot = |at| async move {
         let argv = tool_path("cat").arg("/proc/sys/kernel/random/boot_id");
-        let told = site.ask(Place::Node(at), &argv, ASK).await;
-        if told.is_err() {
+        let output = site.ask(Place::Node(at), &argv, ASK).await;
+        if output.is_err() {
             // A connection from before a power cut is dead, but looks open.
             site.forget(Place::Node(at));
         }
-        told.map(|id| Text::from_bytes(id.trim_ascii()).to_string())
+        output.map(|id| Text::from_bytes(id.trim_ascii()).to_string())
     };
     let boots = join_all((0..site.nodes()).map(boot)).await.into_iter().collect::<Result<_, _>>()?;
     let argv = tool_path("crm_resource").args(["--wait", "--timeout=20s"]);
@@ -211,7 +211,7 @@ async fn written(site: &Site, place: Place, mount: &str, events: &UnboundedSende
         Ok(process) => process,
         Err(exit) => return exit.to_string(),
     };
-    let (mut line, mut said, mut is_first) = (Vec::new(), Vec::new(), true);
+    let (mut line, mut stderr, mut is_first) = (Vec::new(), Vec::new(), true);
     loop {
         match process.next().await {
             Output::Stdout(bytes) => {
@@ -231,8 +231,10 @@ async fn written(site: &Site, place: Place, mount: &str, events: &UnboundedSende
                     let _ = events.send((news, clock.now()));
                 }
             }
-            Output::Stderr(bytes) => said = bytes,
-            Output::Exit(Exit::Code(_)) if !said.is_empty() => return Text::from_bytes(said.trim_ascii()).to_string(),
+            Output::Stderr(bytes) => stderr = bytes,
+            Output::Exit(Exit::Code(_)) if !stderr.is_empty() => {
+                return Text::from_bytes(stderr.trim_ascii()).to_string();
+            }
             Output::Exit(exit) => return exit.to_string(),
         }
     }

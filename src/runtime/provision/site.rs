@@ -239,17 +239,17 @@ impl Site {
         self.names.len()
     }
 
-    /// Reads all machines once no step of an earlier run is running. `tell` gets the first step that still runs.
-    pub(crate) async fn read_when_free(&self, tell: impl Fn(&str)) -> Facts {
-        let mut is_told = false;
+    /// Reads all machines once no step of an earlier run is running. `notify` gets the first step that still runs.
+    pub(crate) async fn read_when_free(&self, notify: impl Fn(&str)) -> Facts {
+        let mut is_notified = false;
         loop {
             let facts = self.read().await;
             match facts.busy() {
                 None => return facts,
-                Some(step) if !is_told => tell(step),
+                Some(step) if !is_notified => notify(step),
                 Some(_) => {}
             }
-            is_told = true;
+            is_notified = true;
             sleep(PAUSE).await;
         }
     }
@@ -304,8 +304,8 @@ impl Site {
                     is_again = true;
                 }
                 exit => {
-                    let said = Text::from_bytes(done.stderr.trim_ascii());
-                    return Err(if said.is_empty() { exit.to_string() } else { format!("{exit}: {said}") });
+                    let stderr = Text::from_bytes(done.stderr.trim_ascii());
+                    return Err(if stderr.is_empty() { exit.to_string() } else { format!("{exit}: {stderr}") });
                 }
             }
         }

@@ -20,12 +20,12 @@ const FETCH: Duration = Duration::from_mins(1);
 /// The most output that is kept, in bytes.
 const KEPT: usize = 1024 * 1024;
 
-/// Runs a step, and passes its output to `tell` as it comes. Returns its exit and its output without secrets.
+/// Runs a step, and passes its output to `on_output` as it comes. Returns its exit and its output without secrets.
 pub(super) async fn run(
     site: &Site,
     step: &Step,
     deadline: Duration,
-    tell: &(dyn Fn(&[u8]) + Send + Sync),
+    on_output: &(dyn Fn(&[u8]) + Send + Sync),
 ) -> (Exit, Vec<u8>) {
     let mut output = Vec::new();
     if site.is_read_only() {
@@ -33,8 +33,8 @@ pub(super) async fn run(
     }
     let work = async {
         match step_argv(&step.words, &step.job) {
-            Some(argv) => change(site, step, &argv, &mut output, tell).await,
-            None => connect(site, step.place, &mut output, tell).await,
+            Some(argv) => change(site, step, &argv, &mut output, on_output).await,
+            None => connect(site, step.place, &mut output, on_output).await,
         }
     };
     let exit = timeout(deadline, work).await.unwrap_or(Exit::TimedOut);
@@ -49,7 +49,7 @@ async fn change(
     step: &Step,
     argv: &Argv,
     output: &mut Vec<u8>,
-    tell: &(dyn Fn(&[u8]) + Send + Sync),
+    on_output: &(dyn Fn(&[u8]) + Send + Sync),
 ) -> Exit {
     let input = match input(site, &step.job).await {
         Ok(input) => input,
@@ -72,7 +72,7 @@ async fn change(
     loop {
         match process.next().await {
             Output::Stdout(bytes) | Output::Stderr(bytes) => {
-                tell(&bytes);
+                on_output(&bytes);
                 if output.len() < KEPT {
                     output.extend(bytes);
                 }
@@ -98,14 +98,14 @@ async fn input(site: &Site, job: &Job) -> Result<Vec<u8>, String> {
 }
 
 /// Waits until a machine can be reached. It never gives up: the caller has a timeout. The output is the last error.
-async fn connect(site: &Site, place: Place, output: &mut Vec<u8>, tell: &(dyn Fn(&[u8]) + Send + Sync)) -> Exit {
+async fn connect(site: &Site, place: Place, output: &mut Vec<u8>, on_output: &(dyn Fn(&[u8]) + Send + Sync)) -> Exit {
     loop {
         output.clear();
         match site.ask(place, &tool_path("true"), PAUSE * 5).await {
             Ok(_) => return Exit::Code(0),
             Err(why) => output.extend(format!("{why}\n").bytes()),
         }
-        tell(output);
+        on_output(output);
         sleep(PAUSE).await;
     }
 }

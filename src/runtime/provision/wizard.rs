@@ -95,7 +95,7 @@ impl Performer {
         Self { ground, clock, site: None, log: None, faults: Vec::new(), events, seen }
     }
 
-    fn tell(&self, event: Event) {
+    fn send(&self, event: Event) {
         // Sending cannot fail: the performer owns the receiver too.
         let _ = self.events.send(Seen::Wizard(event));
     }
@@ -107,7 +107,7 @@ impl Performer {
                 self.log = None;
                 match self.describe(&Arc::new(*spec), is_final) {
                     Ok(site) => self.read(site),
-                    Err(error) => self.tell(failed(&error)),
+                    Err(error) => self.send(failed(&error)),
                 }
             }
             Effect::Run(order) => self.run(order),
@@ -115,7 +115,7 @@ impl Performer {
                 if let Ground::Real(own) = &mut self.ground
                     && let Some(event) = save(own, text, overwrite)
                 {
-                    self.tell(event);
+                    self.send(event);
                 }
             }
             Effect::Inject(key) => {
@@ -380,7 +380,7 @@ mod tests {
             for effect in self.wizard.update(event, self.performer.clock.now()) {
                 self.is_monitor |= effect == Effect::Monitor;
                 if effect == Effect::Prove {
-                    self.performer.tell(Event::Proof { lines: Vec::new(), is_over: true });
+                    self.performer.send(Event::Proof { lines: Vec::new(), is_over: true });
                 }
                 self.performer.perform(effect);
             }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::config::Section;
 use super::machine::{COROSYNC, Machine};
-use super::{Said, SimulatedMachines};
+use super::{CommandOutput, SimulatedMachines};
 use crate::sim::xml::Element;
 use crate::wire::Stamp;
 
@@ -213,36 +213,36 @@ impl SimulatedMachines {
     }
 
     /// `cibadmin`: `--modify` merges elements with the same id, `--delete` removes one.
-    pub(super) fn cibadmin(&mut self, at: usize, args: &[&str], input: &[u8]) -> Said {
+    pub(super) fn cibadmin(&mut self, at: usize, args: &[&str], input: &[u8]) -> CommandOutput {
         let has = |options: [&str; 2]| args.iter().any(|word| options.contains(word));
         let online = self.online(at);
         let Some(old) = self.machines[at].cib.clone().filter(|_| !online.is_empty()) else {
-            return Said::failed(102, "Could not connect to the CIB: Transport endpoint is not connected\n");
+            return CommandOutput::failed(102, "Could not connect to the CIB: Transport endpoint is not connected\n");
         };
         if let Some(path) = args.iter().position(|word| *word == "--xpath").and_then(|at| args.get(at + 1)) {
             return self.find_states(path, &online);
         }
         if has(["--query", "-Q"]) {
-            return Said::fine(old.to_string(), 1);
+            return CommandOutput::fine(old.to_string(), 1);
         }
         let text = args.iter().position(|word| ["--xml-text", "-X"].contains(word));
         let text = text.and_then(|at| args.get(at + 1)).copied().or(core::str::from_utf8(input).ok());
         let Some(update) = text.and_then(|text| Element::parse(text).ok()) else {
-            return Said::failed(65, "Couldn't parse input file: standard input\n");
+            return CommandOutput::failed(65, "Couldn't parse input file: standard input\n");
         };
         let mut cib = old.clone();
         let configuration = cib.child_mut("configuration");
         if has(["--delete", "-D"]) {
             delete(configuration, &update);
         } else if !has(["--modify", "-M"]) || !has(["--allow-create", "-c"]) {
-            return Said::unknown("cibadmin", args);
+            return CommandOutput::unknown("cibadmin", args);
         } else if update.name == "configuration" {
             merge(configuration, &update);
         } else {
             merge(configuration.child_mut(&update.name), &update);
         }
         if let Some(why) = invalid(configuration) {
-            return Said::failed(
+            return CommandOutput::failed(
                 78,
                 format!("Call cib_modify failed (-203): Update does not conform to the schema: {why}\n"),
             );
@@ -251,21 +251,21 @@ impl SimulatedMachines {
             cib.set("epoch", &(epoch(&cib) + 1).to_string());
             self.share(&online, &cib);
         }
-        Said::fine("", 1)
+        CommandOutput::fine("", 1)
     }
 
     /// A query for the nodes that are members: `//status[node_state[@uname='NAME'][@join='member'] and …]`.
-    fn find_states(&self, path: &str, online: &[usize]) -> Said {
+    fn find_states(&self, path: &str, online: &[usize]) -> CommandOutput {
         let mut names = path.split("@uname='").skip(1).filter_map(|rest| rest.split('\'').next());
         let is_member = |name: &str| online.iter().filter_map(|at| self.ring(*at)).any(|ring| ring.name == name);
         if path.starts_with("//status[node_state[") && names.all(is_member) {
-            return Said::fine("<status/>\n", 1);
+            return CommandOutput::fine("<status/>\n", 1);
         }
-        Said::failed(105, "Call cib_query failed (-6): No such device or address\n")
+        CommandOutput::failed(105, "Call cib_query failed (-6): No such device or address\n")
     }
 
     /// `corosync-cfgtool -R`: all members read their configuration again.
-    pub(super) fn reload(&mut self, at: usize) -> Said {
+    pub(super) fn reload(&mut self, at: usize) -> CommandOutput {
         let members = self.members(at);
         for at in &members {
             let machine = &mut self.machines[*at];
@@ -278,27 +278,27 @@ impl SimulatedMachines {
             machine.ring = Some(Ring { nodes, has_two_nodes, ..old });
         }
         if members.is_empty() {
-            Said::failed(1, "Could not initialize corosync configuration API error 2\n")
+            CommandOutput::failed(1, "Could not initialize corosync configuration API error 2\n")
         } else {
-            Said::fine("Reloading corosync.conf...\nDone\n", 1)
+            CommandOutput::fine("Reloading corosync.conf...\nDone\n", 1)
         }
     }
 
     /// `crm_node --remove NAME`: refused for a node that is online.
-    pub(super) fn remove_node(&mut self, at: usize, args: &[&str]) -> Said {
+    pub(super) fn remove_node(&mut self, at: usize, args: &[&str]) -> CommandOutput {
         let name = args.iter().position(|word| ["-R", "--remove"].contains(word)).and_then(|at| args.get(at + 1));
-        let Some(name) = name.copied() else { return Said::unknown("crm_node", args) };
+        let Some(name) = name.copied() else { return CommandOutput::unknown("crm_node", args) };
         let online = self.online(at);
         let Some(mut cib) = self.machines[at].cib.clone().filter(|_| !online.is_empty()) else {
-            return Said::failed(102, "crm_node: Connection to cluster failed\n");
+            return CommandOutput::failed(102, "crm_node: Connection to cluster failed\n");
         };
         if online.iter().filter_map(|at| self.ring(*at)).any(|ring| ring.name == name) {
-            return Said::failed(1, format!("Could not remove node {name}: it is active\n"));
+            return CommandOutput::failed(1, format!("Could not remove node {name}: it is active\n"));
         }
         cib.child_mut("configuration").child_mut("nodes").children.retain(|node| node.get("uname") != Some(name));
         cib.set("epoch", &(epoch(&cib) + 1).to_string());
         self.share(&online, &cib);
-        Said::fine("", 1)
+        CommandOutput::fine("", 1)
     }
 }
 

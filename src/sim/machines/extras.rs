@@ -1,13 +1,13 @@
 //! Optional parts of a cluster: a qdevice, SBD, a DRBD module from source.
 
 use super::machine::Machine;
-use super::{Said, SimulatedMachines};
+use super::{CommandOutput, SimulatedMachines};
 
 const CLIENT: &str = "/etc/corosync/qdevice/net/nssdb";
 
 impl Machine {
     /// `corosync-qdevice-net-certutil` and `corosync-qnetd-certutil`. A certificate fits only the request that it was made for.
-    pub(super) fn certutil(&mut self, args: &[&str]) -> Said {
+    pub(super) fn certutil(&mut self, args: &[&str]) -> CommandOutput {
         let (database, request) = (format!("{CLIENT}/cert9.db"), format!("{CLIENT}/qdevice-net-node.crq"));
         let exists = self.files.contains_key(&database);
         let (path, text) = match args {
@@ -19,10 +19,10 @@ impl Machine {
             ["-M", "-c", file] if self.text(file) == format!("signed {}", self.text(&request)) => {
                 (database, "signed".to_owned())
             }
-            _ => return Said::failed(1, "certutil: wrong certificate, or wrong state of the database\n"),
+            _ => return CommandOutput::failed(1, "certutil: wrong certificate, or wrong state of the database\n"),
         };
         self.put(&path, 0o640, text.as_bytes());
-        Said::fine("", 1)
+        CommandOutput::fine("", 1)
     }
 }
 
@@ -36,17 +36,19 @@ impl SimulatedMachines {
     }
 
     /// `sbd -d DISK create`.
-    pub(super) fn create_sbd(&mut self, at: usize, path: &str) -> Said {
-        let Some(index) = self.machines[at].disk(path) else { return Said::failed(1, "sbd: Opening device failed\n") };
+    pub(super) fn create_sbd(&mut self, at: usize, path: &str) -> CommandOutput {
+        let Some(index) = self.machines[at].disk(path) else {
+            return CommandOutput::failed(1, "sbd: Opening device failed\n");
+        };
         self.overwrite(at, index);
         for disk in self.machines.iter_mut().flat_map(|machine| &mut machine.disks).filter(|disk| disk.link == path) {
             disk.signatures = vec!["sbd".to_owned()];
         }
-        Said::fine("", 1)
+        CommandOutput::fine("", 1)
     }
 
     /// `/etc/hatui/drbd-module`.
-    pub(super) fn module(&mut self, at: usize, args: &[&str]) -> Said {
+    pub(super) fn module(&mut self, at: usize, args: &[&str]) -> CommandOutput {
         if let ["convert", path] = args {
             self.check_erasing(at, path);
         }
@@ -58,7 +60,7 @@ impl SimulatedMachines {
             }
             ["download", "9.2.12", "drbd-dkms"] => {}
             ["build", ..] if !has("libc6-dev") => {
-                return Said::failed(1, "fatal error: stdio.h: No such file or directory\n");
+                return CommandOutput::failed(1, "fatal error: stdio.h: No such file or directory\n");
             }
             ["build", version, kernel]
                 if has("dkms") && has(&format!("linux-headers-{kernel}")) && machine.folders.contains(version) =>
@@ -72,17 +74,17 @@ impl SimulatedMachines {
             ["convert", path] => {
                 let data = machine.disk(path).and_then(|disk| machine.disks[disk].data.as_mut());
                 let Some(data) = data.filter(|data| !data.is_nine) else {
-                    return Said::failed(255, "No valid meta data found\n");
+                    return CommandOutput::failed(255, "No valid meta data found\n");
                 };
                 data.is_nine = true;
             }
             _ => {
-                return Said::failed(
+                return CommandOutput::failed(
                     1,
                     format!("drbd-module {}: a tool is missing, or the module is in use\n", args.join(" ")),
                 );
             }
         }
-        Said::fine("", 5)
+        CommandOutput::fine("", 5)
     }
 }

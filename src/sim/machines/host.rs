@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use roxmltree::{Document, Node};
 
 use super::machine::{Disk, Machine, Power};
-use super::{Said, SimulatedMachines};
+use super::{CommandOutput, SimulatedMachines};
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Host {
@@ -109,31 +109,31 @@ impl SimulatedMachines {
     }
 
     /// `hatui-fence allow CLUSTER NODE…`, with the public key on standard input, and `hatui-fence forbid CLUSTER NODE…`.
-    pub(super) fn fence_keys(&mut self, at: usize, args: &[&str], input: &[u8]) -> Said {
+    pub(super) fn fence_keys(&mut self, at: usize, args: &[&str], input: &[u8]) -> CommandOutput {
         let is_there = self.machines[at].files.contains_key("/usr/local/sbin/hatui-fence");
         match (self.hosts.get_mut(&at), args) {
             (Some(host), ["allow", _, nodes @ ..]) if is_there => {
                 let key = String::from_utf8_lossy(input).trim().to_owned();
                 host.keys = nodes.iter().map(|node| ((*node).to_owned(), key.clone())).collect();
-                Said::fine("", 1)
+                CommandOutput::fine("", 1)
             }
             (Some(host), ["forbid", _, ..]) if is_there => {
                 host.keys.clear();
-                Said::fine("", 1)
+                CommandOutput::fine("", 1)
             }
-            _ => Said::failed(127, "hatui-fence: command not found\n"),
+            _ => CommandOutput::failed(127, "hatui-fence: command not found\n"),
         }
     }
 
     /// `virsh -c qemu:///system VERB …`.
-    pub(super) fn virsh(&mut self, at: usize, args: &[&str], input: &[u8]) -> Said {
+    pub(super) fn virsh(&mut self, at: usize, args: &[&str], input: &[u8]) -> CommandOutput {
         let args = if args.first() == Some(&"-c") { args.get(2..).unwrap_or_default() } else { args };
-        let Some((&verb, rest)) = args.split_first() else { return Said::failed(1, "") };
+        let Some((&verb, rest)) = args.split_first() else { return CommandOutput::failed(1, "") };
         let Some(host) = self.hosts.get_mut(&at) else {
-            return Said::failed(127, "virsh: command not found\n");
+            return CommandOutput::failed(127, "virsh: command not found\n");
         };
         let plain = positional(rest);
-        let failed = |why: String| Said::failed(1, format!("error: {why}\n"));
+        let failed = |why: String| CommandOutput::failed(1, format!("error: {why}\n"));
         let input = core::str::from_utf8(input).unwrap_or_default();
         match (verb, plain.as_slice()) {
             ("vol-create-as", [_, name, size]) => {
@@ -151,17 +151,17 @@ impl SimulatedMachines {
             }
             ("vol-list", []) => {
                 let names = host.volumes.keys().map(|name| format!(" {name}   /var/lib/libvirt/images/{name}\n"));
-                Said::fine(format!(" Name   Path\n-----------\n{}", names.collect::<String>()), 1)
+                CommandOutput::fine(format!(" Name   Path\n-----------\n{}", names.collect::<String>()), 1)
             }
             ("vol-upload", [name, _]) => match host.volumes.get_mut(*name) {
                 Some(volume) => {
                     volume.is_written = true;
-                    Said::fine("", 2)
+                    CommandOutput::fine("", 2)
                 }
                 None => failed(format!("no storage vol with matching name '{name}'")),
             },
             ("vol-delete", [name]) => match host.volumes.remove(*name) {
-                Some(_) => Said::fine(format!("Vol {name} deleted\n"), 1),
+                Some(_) => CommandOutput::fine(format!("Vol {name} deleted\n"), 1),
                 None => failed(format!("no storage vol with matching name '{name}'")),
             },
             ("define", [_]) => {
@@ -171,57 +171,59 @@ impl SimulatedMachines {
                 if old.is_some_and(|old| old.uuid != domain.uuid) {
                     return failed(format!("operation failed: domain '{name}' already exists with another uuid"));
                 }
-                let said = format!("Domain '{name}' defined from /dev/stdin\n");
+                let output = format!("Domain '{name}' defined from /dev/stdin\n");
                 host.domains.insert(name, domain);
-                Said::fine(said, 1)
+                CommandOutput::fine(output, 1)
             }
             ("attach-disk" | "blockresize", [name, ..]) => match host.change_disk(verb, rest) {
                 Some((serial, size)) => {
                     self.add_disk(name, &serial, size);
-                    Said::fine("", 1)
+                    CommandOutput::fine("", 1)
                 }
                 None => failed("no such disk, or the target exists already".to_owned()),
             },
-            ("autostart", [_]) => Said::fine("", 1),
+            ("autostart", [_]) => CommandOutput::fine("", 1),
             ("start" | "destroy" | "undefine", [name]) => match host.domains.get(*name).cloned() {
                 Some(domain) => self.control(at, verb, name, &domain),
                 None => failed(format!("failed to get domain '{name}'")),
             },
-            _ => Said::unknown("virsh", args),
+            _ => CommandOutput::unknown("virsh", args),
         }
     }
 
     /// Starts, destroys or undefines a virtual machine of a host.
-    fn control(&mut self, host: usize, verb: &str, name: &str, domain: &Domain) -> Said {
+    fn control(&mut self, host: usize, verb: &str, name: &str, domain: &Domain) -> CommandOutput {
         if domain.cluster.is_empty() {
             self.breach(4, format!("`virsh {verb} {name}`: a machine of someone else"));
         }
         let at = self.machines.iter().position(|machine| machine.name == name);
         let is_on = at.is_some_and(|at| self.has_power(at));
         match verb {
-            "start" if is_on => Said::failed(1, "error: Domain is already active\n"),
+            "start" if is_on => CommandOutput::failed(1, "error: Domain is already active\n"),
             "start" => self.start_domain(host, name, domain, at),
-            "destroy" if !is_on => Said::failed(1, "error: Requested operation is not valid: domain is not running\n"),
+            "destroy" if !is_on => {
+                CommandOutput::failed(1, "error: Requested operation is not valid: domain is not running\n")
+            }
             "destroy" => {
                 if let Some(at) = at {
                     self.power_off(at);
                 }
-                Said::fine(format!("Domain '{name}' destroyed\n"), 1)
+                CommandOutput::fine(format!("Domain '{name}' destroyed\n"), 1)
             }
             _ => {
                 if let Some(host) = self.hosts.get_mut(&host) {
                     host.domains.remove(name);
                 }
-                Said::fine(format!("Domain '{name}' has been undefined\n"), 1)
+                CommandOutput::fine(format!("Domain '{name}' has been undefined\n"), 1)
             }
         }
     }
 
-    fn start_domain(&mut self, host: usize, name: &str, domain: &Domain, known: Option<usize>) -> Said {
-        let Some(host) = self.hosts.get_mut(&host) else { return Said::failed(1, "") };
+    fn start_domain(&mut self, host: usize, name: &str, domain: &Domain, known: Option<usize>) -> CommandOutput {
+        let Some(host) = self.hosts.get_mut(&host) else { return CommandOutput::failed(1, "") };
         if let Some([_, gone, _]) = domain.disks.iter().find(|[_, volume, _]| !host.volumes.contains_key(volume)) {
             let why = format!("no storage vol with matching name '{gone}'");
-            return Said::failed(
+            return CommandOutput::failed(
                 1,
                 format!("error: Failed to start domain '{name}'\nerror: Storage volume not found: {why}\n"),
             );
@@ -259,17 +261,17 @@ impl SimulatedMachines {
         if !self.machines[at].files.contains_key("/etc/cloud/cloud-init.disabled") {
             self.machines[at].power = Power::Hung;
         }
-        Said::fine(format!("Domain '{name}' started\n"), 2)
+        CommandOutput::fine(format!("Domain '{name}' started\n"), 2)
     }
 }
 
-fn create(host: &mut Host, name: &str, size: &str) -> Said {
+fn create(host: &mut Host, name: &str, size: &str) -> CommandOutput {
     if host.volumes.contains_key(name) {
-        return Said::failed(
+        return CommandOutput::failed(
             1,
             format!("error: Failed to create vol {name}\nerror: storage volume '{name}' exists already\n"),
         );
     }
     host.volumes.insert(name.to_owned(), Volume::new(size.parse().unwrap_or_default()));
-    Said::fine(format!("Vol {name} created\n"), 1)
+    CommandOutput::fine(format!("Vol {name} created\n"), 1)
 }

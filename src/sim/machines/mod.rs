@@ -104,13 +104,13 @@ pub struct Breach {
 
 /// The output, exit code and duration of a command.
 #[derive(Debug, Clone, Default)]
-struct Said {
+struct CommandOutput {
     code: u8,
     out: Vec<u8>,
     lasts: Duration,
 }
 
-impl Said {
+impl CommandOutput {
     fn fine(out: impl Into<Vec<u8>>, seconds: u64) -> Self {
         Self { code: 0, out: out.into(), lasts: Duration::from_secs(seconds) }
     }
@@ -222,27 +222,27 @@ impl SimulatedMachines {
         let args = argv.as_slice();
         let program = args.iter().position(|word| ["hatui-facts", "hatui-host", "hatui-step"].contains(&word.as_str()));
         let at = self.machines.iter().position(|machine| machine.name == place);
-        let (exit, said) = match (at, program) {
-            (Some(at), _) if self.machines[at].power == Power::Hung => (Exit::TimedOut, Said::failed(0, "")),
+        let (exit, output) = match (at, program) {
+            (Some(at), _) if self.machines[at].power == Power::Hung => (Exit::TimedOut, CommandOutput::failed(0, "")),
             (Some(at), Some(program)) if self.is_up(at) => {
                 let (name, args) = (&args[program], &args[program + 1..]);
                 if name == "hatui-step" {
                     self.step(at, args, input)
                 } else {
-                    (Exit::Code(0), Said::fine(self.report(at, args), 1))
+                    (Exit::Code(0), CommandOutput::fine(self.report(at, args), 1))
                 }
             }
             (Some(at), None) if self.is_up(at) => {
-                let said = self.tool(at, args, input);
-                (Exit::Code(said.code), said)
+                let output = self.tool(at, args, input);
+                (Exit::Code(output.code), output)
             }
-            _ => (Exit::NotStarted(format!("connect to {place}: No route to host")), Said::default()),
+            _ => (Exit::NotStarted(format!("connect to {place}: No route to host")), CommandOutput::default()),
         };
         self.settle();
         self.write_record();
         self.check_copies();
-        self.lasted = said.lasts;
-        (exit, said.out)
+        self.lasted = output.lasts;
+        (exit, output.out)
     }
 
     /// Injects a fault into the next step on a machine.

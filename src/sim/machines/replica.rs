@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::machine::{Machine, NO_DISK};
-use super::{Said, SimulatedMachines};
+use super::{CommandOutput, SimulatedMachines};
 use crate::wire::Stamp;
 
 /// The time until two nodes are connected, and until a copy is synchronized.
@@ -100,9 +100,9 @@ impl SimulatedMachines {
     }
 
     /// `drbdadm resize`: the metadata moves to the end of each disk.
-    fn resize(&mut self, at: usize, name: &str) -> Said {
+    fn resize(&mut self, at: usize, name: &str) -> CommandOutput {
         if self.connection(at, name) != "Connected" {
-            return Said::failed(10, "0: Failure: (129) Need to be Connected\n");
+            return CommandOutput::failed(10, "0: Failure: (129) Need to be Connected\n");
         }
         let mut least = u64::MAX;
         for at in self.peers(at, name).into_iter().chain([at]) {
@@ -112,15 +112,17 @@ impl SimulatedMachines {
             disk.data.iter_mut().for_each(|data| data.end = disk.size);
         }
         self.replicate(at, name, |data| data.size = usable(least));
-        Said::fine("", 1)
+        CommandOutput::fine("", 1)
     }
 
     /// `resize2fs` on a mounted device.
-    pub(super) fn grow_filesystem(&mut self, at: usize, device: &str) -> Said {
+    pub(super) fn grow_filesystem(&mut self, at: usize, device: &str) -> CommandOutput {
         let found = self.machines[at].replicas.iter().find(|(_, up)| up.device == device && up.is_primary);
-        let Some(name) = found.map(|(name, _)| name.clone()) else { return Said::failed(1, "Wrong medium type\n") };
+        let Some(name) = found.map(|(name, _)| name.clone()) else {
+            return CommandOutput::failed(1, "Wrong medium type\n");
+        };
         self.replicate(at, &name, |data| data.filled = data.size);
-        Said::fine("", 1)
+        CommandOutput::fine("", 1)
     }
 
     /// The state of a connection; empty: the resource is down.
@@ -179,67 +181,78 @@ impl SimulatedMachines {
     }
 
     /// `drbdadm VERB RESOURCE`.
-    pub(super) fn drbdadm(&mut self, at: usize, args: &[&str]) -> Said {
+    pub(super) fn drbdadm(&mut self, at: usize, args: &[&str]) -> CommandOutput {
         let mut plain = args.iter().filter(|word| !word.starts_with('-'));
         let (Some(&verb), Some(&name)) = (plain.next(), plain.next()) else {
-            return Said::failed(1, "drbdadm: a command and a resource are missing\n");
+            return CommandOutput::failed(1, "drbdadm: a command and a resource are missing\n");
         };
         let name = name.split('/').next().unwrap_or(name);
         if let Some(word) = self.machines[at].unreadable(name) {
-            return Said::failed(10, format!("/etc/drbd.d/{name}.res: Parse error: '{word}' is unknown to DRBD 8.4\n"));
+            return CommandOutput::failed(
+                10,
+                format!("/etc/drbd.d/{name}.res: Parse error: '{word}' is unknown to DRBD 8.4\n"),
+            );
         }
         let Some((disk, device)) = self.machines[at].backing(name) else {
-            return Said::failed(1, format!("'{name}' not defined in your config (for this host).\n"));
+            return CommandOutput::failed(1, format!("'{name}' not defined in your config (for this host).\n"));
         };
         let has = |option: &str| args.contains(&option);
         match verb {
             "create-md" => self.create_metadata(at, disk, has("--force")),
-            "wipe-md" if self.machines[at].replicas.contains_key(name) => Said::failed(20, "Device is configured!\n"),
+            "wipe-md" if self.machines[at].replicas.contains_key(name) => {
+                CommandOutput::failed(20, "Device is configured!\n")
+            }
             "wipe-md" => {
                 self.overwrite(at, disk);
                 self.machines[at].disks[disk].data = None;
-                Said::fine("Wiping meta data...\nDRBD meta data block successfully wiped out.\n", 1)
+                CommandOutput::fine("Wiping meta data...\nDRBD meta data block successfully wiped out.\n", 1)
             }
             "up" | "adjust" => self.bring_up(at, name, verb == "up", (disk, device)),
             "resize" => self.resize(at, name),
             "down" if self.serves(at, name) => refused(verb, name, "(-12) Device is held open by someone", 11),
             "down" => {
                 self.machines[at].replicas.remove(name);
-                Said::fine("", 1)
+                CommandOutput::fine("", 1)
             }
             "new-current-uuid" => self.skip_first_sync(at, name, has("--clear-bitmap")),
             "primary" => self.promote(at, name, has("--force")),
             "secondary" if self.serves(at, name) => refused(verb, name, "(-12) Device is held open by someone", 11),
             "secondary" => {
                 self.set_role(at, name, false);
-                Said::fine("", 1)
+                CommandOutput::fine("", 1)
             }
-            "cstate" => Said::fine(format!("{}\n", self.connection(at, name)), 1),
-            "dstate" => Said::fine(format!("{}\n", self.disk_state(at, name)), 1),
+            "cstate" => CommandOutput::fine(format!("{}\n", self.connection(at, name)), 1),
+            "dstate" => CommandOutput::fine(format!("{}\n", self.disk_state(at, name)), 1),
             // These commands wait by themselves, for the configured time.
-            "wait-connect" | "wait-con-int" if self.connection(at, name) != "Connected" => Said::failed(5, ""),
-            "wait-connect" | "wait-con-int" | "dump" | "sh-resources" => Said::fine("", 1),
-            _ => Said::unknown("drbdadm", args),
+            "wait-connect" | "wait-con-int" if self.connection(at, name) != "Connected" => CommandOutput::failed(5, ""),
+            "wait-connect" | "wait-con-int" | "dump" | "sh-resources" => CommandOutput::fine("", 1),
+            _ => CommandOutput::unknown("drbdadm", args),
         }
     }
 
-    fn create_metadata(&mut self, at: usize, index: usize, force: bool) -> Said {
+    fn create_metadata(&mut self, at: usize, index: usize, force: bool) -> CommandOutput {
         let disk = &self.machines[at].disks[index];
         if self.machines[at].replicas.values().any(|up| up.disk == index) {
-            return Said::failed(20, format!("{} is configured!\nCommand 'drbdmeta create-md' refused\n", disk.path));
+            return CommandOutput::failed(
+                20,
+                format!("{} is configured!\nCommand 'drbdmeta create-md' refused\n", disk.path),
+            );
         }
         // Partition tables are not noticed.
         if let Some(found) =
             disk.signatures.iter().find(|found| disk.filled == 0 && !matches!(found.as_str(), "drbd" | "gpt" | "dos"))
         {
             let why = format!("Found {found} filesystem\nDevice size would be truncated, which\nwould corrupt data\n");
-            return Said::failed(
+            return CommandOutput::failed(
                 40,
                 format!("{why}Operation refused.\nCommand 'drbdmeta' terminated with exit code 40\n"),
             );
         }
         if !force && !disk.found().is_empty() {
-            return Said::failed(1, "Do you really want to overwrite the existing meta-data?\nOperation canceled.\n");
+            return CommandOutput::failed(
+                1,
+                "Do you really want to overwrite the existing meta-data?\nOperation canceled.\n",
+            );
         }
         self.overwrite(at, index);
         let is_nine = self.machines[at].is_nine();
@@ -252,53 +265,62 @@ impl SimulatedMachines {
         let filesystem = disk.data.take().and_then(|data| data.filesystem).or(imported);
         disk.data =
             Some(Data { is_new: true, is_complete: false, filesystem, uuid, writes, is_nine, end, size, filled });
-        Said::fine(
+        CommandOutput::fine(
             "initializing activity log\nWriting meta data...\nNew drbd meta data block successfully created.\n",
             2,
         )
     }
 
-    pub(super) fn bring_up(&mut self, at: usize, name: &str, is_strict: bool, (disk, device): (usize, String)) -> Said {
+    pub(super) fn bring_up(
+        &mut self,
+        at: usize,
+        name: &str,
+        is_strict: bool,
+        (disk, device): (usize, String),
+    ) -> CommandOutput {
         let machine = &mut self.machines[at];
         let hosts = machine.resource(name).iter().flat_map(|(resource, _)| resource.hosts()).collect();
         if let Some(up) = machine.replicas.get_mut(name) {
             if is_strict {
-                return Said::failed(10, "0: Failure: (124) Device is attached to a disk (use detach first)\n");
+                return CommandOutput::failed(
+                    10,
+                    "0: Failure: (124) Device is attached to a disk (use detach first)\n",
+                );
             }
             up.hosts = hosts;
-            return Said::fine("", 1);
+            return CommandOutput::fine("", 1);
         }
         if machine.replicas.values().any(|up| up.device == device) {
-            return Said::failed(10, "Minor or volume exists already\n");
+            return CommandOutput::failed(10, "Minor or volume exists already\n");
         }
         if disk != NO_DISK {
             let (is_nine, disk) = (machine.is_nine(), &mut machine.disks[disk]);
             let Some(data) = disk.data.as_mut().filter(|data| data.is_nine == is_nine) else {
-                return Said::failed(10, "0: Failure: (119) No valid meta-data signature found.\n");
+                return CommandOutput::failed(10, "0: Failure: (119) No valid meta-data signature found.\n");
             };
             // drbdadm moves the metadata on a disk that has grown.
             data.end = disk.size;
         }
         let up = Up { since: self.now, hosts, disk, device, is_primary: false, is_alone: false };
         self.machines[at].replicas.insert(name.to_owned(), up);
-        Said::fine("", 1)
+        CommandOutput::fine("", 1)
     }
 
     /// Declares two new copies equal. Both must be connected, and never have had data.
-    fn skip_first_sync(&mut self, at: usize, name: &str, is_clearing: bool) -> Said {
+    fn skip_first_sync(&mut self, at: usize, name: &str, is_clearing: bool) -> CommandOutput {
         let is_new = |at: usize| self.machines[at].copy(name).is_none_or(|data| data.is_new);
         if !is_clearing
             || self.connection(at, name) != "Connected"
             || !self.peers(at, name).into_iter().chain([at]).all(is_new)
         {
-            return Said::failed(10, "0: Failure: (151) Need to be StandAlone\n");
+            return CommandOutput::failed(10, "0: Failure: (151) Need to be StandAlone\n");
         }
         // The copies differ for ever if one had files.
         self.replicate(at, name, |data| (data.is_new, data.is_complete, data.writes) = (false, true, BTreeSet::new()));
-        Said::fine("", 1)
+        CommandOutput::fine("", 1)
     }
 
-    fn promote(&mut self, at: usize, name: &str, force: bool) -> Said {
+    fn promote(&mut self, at: usize, name: &str, force: bool) -> CommandOutput {
         let is_other = self
             .peers(at, name)
             .into_iter()
@@ -306,7 +328,7 @@ impl SimulatedMachines {
         let state = self.disk_state(at, name);
         let has_data = self.machines[at].copy(name).is_some_and(|data| data.is_complete);
         match state {
-            "" => return Said::failed(10, format!("{name}: no such resource\n")),
+            "" => return CommandOutput::failed(10, format!("{name}: no such resource\n")),
             _ if is_other => return refused("primary", name, "(-1) Multiple primaries not allowed by config", 11),
             _ if !has_data && !force => return refused("primary", name, "(-2) Need access to UpToDate data", 17),
             "Consistent" if !force => {
@@ -318,7 +340,7 @@ impl SimulatedMachines {
             (data.is_new, data.is_complete) = (false, true);
         }
         self.set_role(at, name, true);
-        Said::fine("", 1)
+        CommandOutput::fine("", 1)
     }
 
     pub(super) fn set_role(&mut self, at: usize, name: &str, is_primary: bool) {
@@ -328,20 +350,20 @@ impl SimulatedMachines {
     }
 
     /// `mkfs.ext4` and `mkfs.xfs` on a replicated device.
-    pub(super) fn mkfs(&mut self, at: usize, kind: &str, args: &[&str]) -> Said {
+    pub(super) fn mkfs(&mut self, at: usize, kind: &str, args: &[&str]) -> CommandOutput {
         let device = args.last().copied().unwrap_or_default();
         let found = self.machines[at].replicas.iter().find(|(_, up)| up.device == device);
         let Some((name, up)) = found.map(|(name, up)| (name.clone(), up.clone())) else {
-            return Said::failed(1, format!("mkfs.{kind}: {device} is not a replicated device that is up\n"));
+            return CommandOutput::failed(1, format!("mkfs.{kind}: {device} is not a replicated device that is up\n"));
         };
         if !up.is_primary {
-            return Said::failed(1, format!("mkfs.{kind}: Wrong medium type while trying to open {device}\n"));
+            return CommandOutput::failed(1, format!("mkfs.{kind}: Wrong medium type while trying to open {device}\n"));
         }
         // mkfs.ext4 asks only at a terminal.
         let old = self.machines[at].copy(&name).and_then(|data| data.filesystem.clone());
         if let (Some(old), "xfs", false) = (&old, kind, args.contains(&"-f")) {
             let why = "Use the -f option to force overwrite.\n";
-            return Said::failed(
+            return CommandOutput::failed(
                 1,
                 format!("mkfs.xfs: {device} appears to contain an existing filesystem ({old}).\n{why}"),
             );
@@ -355,7 +377,7 @@ impl SimulatedMachines {
             data.uuid = uuid;
             (data.filesystem, data.filled, data.writes) = (Some(kind.to_owned()), data.size, BTreeSet::new());
         });
-        Said::fine("", 3)
+        CommandOutput::fine("", 3)
     }
 
     /// Checks a disk before metadata is written to it, and records a violation if it must not be overwritten.
@@ -377,7 +399,7 @@ fn usable(size: u64) -> u64 {
 }
 
 /// The error output of DRBD for a refused state change.
-fn refused(verb: &str, name: &str, why: &str, code: u8) -> Said {
+fn refused(verb: &str, name: &str, why: &str, code: u8) -> CommandOutput {
     let failed = format!("Command 'drbdsetup {verb} {name}' terminated with exit code {code}\n");
-    Said::failed(code, format!("{name}: State change failed: {why}\n{failed}"))
+    CommandOutput::failed(code, format!("{name}: State change failed: {why}\n{failed}"))
 }

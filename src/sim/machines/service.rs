@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::replica::Data;
-use super::{Said, SimulatedMachines};
+use super::{CommandOutput, SimulatedMachines};
 use crate::sim::xml::Element;
 
 /// The resources of a configuration, without clones and groups around them.
@@ -252,16 +252,18 @@ impl SimulatedMachines {
     }
 
     /// `crm_resource --wait`.
-    pub(super) fn wait_for_cluster(&self, at: usize) -> Said {
+    pub(super) fn wait_for_cluster(&self, at: usize) -> CommandOutput {
         if self.online(at).is_empty() {
-            return Said::failed(
+            return CommandOutput::failed(
                 102,
                 "crm_resource: Could not connect to the cluster: Transport endpoint is not connected\n",
             );
         }
         match self.unclean(at) {
-            Some(name) => Said::failed(124, format!("Pending actions:\n\tAction 1: reboot {name} on {name}\n")),
-            None => Said::fine("", 5),
+            Some(name) => {
+                CommandOutput::failed(124, format!("Pending actions:\n\tAction 1: reboot {name} on {name}\n"))
+            }
+            None => CommandOutput::fine("", 5),
         }
     }
 }

@@ -5,7 +5,7 @@ use core::time::Duration;
 
 use super::machine::{Power, sum};
 use super::tools::plain;
-use super::{Done, Mishap, Said, SimulatedMachines, packages};
+use super::{CommandOutput, Done, Mishap, SimulatedMachines, packages};
 use crate::wire::{Exit, Stamp};
 
 /// How long a step keeps running after its connection was lost.
@@ -21,13 +21,16 @@ pub(super) struct Late {
 
 impl SimulatedMachines {
     /// Runs a step, or the part of it that an injected fault allows.
-    pub(super) fn step(&mut self, at: usize, args: &[String], input: &[u8]) -> (Exit, Said) {
+    pub(super) fn step(&mut self, at: usize, args: &[String], input: &[u8]) -> (Exit, CommandOutput) {
         if let Some(late) = &self.machines[at].late {
-            let said = format!("another step runs: {}\n", late.args.first().map_or("", String::as_str));
-            return (Exit::Code(75), Said { lasts: Duration::from_secs(10), ..Said::failed(75, said) });
+            let output = format!("another step runs: {}\n", late.args.first().map_or("", String::as_str));
+            return (
+                Exit::Code(75),
+                CommandOutput { lasts: Duration::from_secs(10), ..CommandOutput::failed(75, output) },
+            );
         }
         let command = args.get(1..).unwrap_or_default();
-        let lost = (Exit::Lost, Said::default());
+        let lost = (Exit::Lost, CommandOutput::default());
         match self.machines[at].mishap.take() {
             Some(Mishap::PowerCut(done)) => {
                 match done {
@@ -43,16 +46,16 @@ impl SimulatedMachines {
                 self.machines[at].late = Some(late);
                 return lost;
             }
-            Some(Mishap::Fails) => return (Exit::Code(1), Said::failed(1, "Killed\n")),
+            Some(Mishap::Fails) => return (Exit::Code(1), CommandOutput::failed(1, "Killed\n")),
             Some(Mishap::Hangs) => {
                 self.machines[at].power = Power::Hung;
-                return (Exit::TimedOut, Said::default());
+                return (Exit::TimedOut, CommandOutput::default());
             }
             Some(Mishap::FullDisk) => self.machines[at].is_full = true,
             None => {}
         }
-        let said = self.verb(at, command, input);
-        (Exit::Code(said.code), said)
+        let output = self.verb(at, command, input);
+        (Exit::Code(output.code), output)
     }
 
     /// Finishes the steps that kept running without a connection.
@@ -64,8 +67,8 @@ impl SimulatedMachines {
         }
     }
 
-    fn verb(&mut self, at: usize, args: &[String], input: &[u8]) -> Said {
-        let Some((verb, args)) = args.split_first() else { return Said::failed(64, "") };
+    fn verb(&mut self, at: usize, args: &[String], input: &[u8]) -> CommandOutput {
+        let Some((verb, args)) = args.split_first() else { return CommandOutput::failed(64, "") };
         if self.machines[at].is_foreign && verb != "await" {
             let what = format!("{}: `{verb} {}` in a cluster of someone else", self.machines[at].name, args.join(" "));
             self.breach(4, what);
@@ -82,10 +85,10 @@ impl SimulatedMachines {
                     self.machines[at].files.remove(path);
                     self.machines[at].record.remove(path);
                 }
-                Said::fine("", 1)
+                CommandOutput::fine("", 1)
             }
             ("await", [limit, command @ ..]) => self.repeat(at, limit, command),
-            _ => Said::failed(64, format!("hatui-step: {verb} with {} arguments\n", args.len())),
+            _ => CommandOutput::failed(64, format!("hatui-step: {verb} with {} arguments\n", args.len())),
         }
     }
 
@@ -114,7 +117,12 @@ impl SimulatedMachines {
     }
 
     /// Runs a command that writes to a disk, if the disk is as it was planned.
-    fn erase(&mut self, at: usize, [path, size, serial, signatures]: [&String; 4], command: &[String]) -> Said {
+    fn erase(
+        &mut self,
+        at: usize,
+        [path, size, serial, signatures]: [&String; 4],
+        command: &[String],
+    ) -> CommandOutput {
         let machine = &self.machines[at];
         let device = machine.replicas.iter().find(|(_, up)| up.device == *path);
         let now = match (device, machine.disk(path)) {
@@ -128,29 +136,29 @@ impl SimulatedMachines {
                 let found = if signatures.contains('=') { disk.content() } else { disk.found() };
                 (disk.size.to_string(), disk.serial.clone(), found.join(","), used)
             }
-            (None, None) => return Said::failed(76, format!("{path}: no such device\n")),
+            (None, None) => return CommandOutput::failed(76, format!("{path}: no such device\n")),
         };
         let is_size = size == "0" || *size == now.0;
         if !is_size || (serial, signatures) != (&now.1, &now.2) || !now.3.is_empty() {
             let now = format!("{} {} {} {}", now.0, now.1, now.2, now.3);
-            return Said::failed(
+            return CommandOutput::failed(
                 76,
                 format!("{path} changed since the plan: size, serial, signatures, users are now: {now}\n"),
             );
         }
         self.is_erasing = true;
-        let said = self.tool(at, command, &[]);
+        let output = self.tool(at, command, &[]);
         self.is_erasing = false;
-        said
+        output
     }
 
-    fn install(&mut self, at: usize, names: &[String]) -> Said {
+    fn install(&mut self, at: usize, names: &[String]) -> CommandOutput {
         let machine = &mut self.machines[at];
         if machine.is_full {
-            return Said::failed(100, "E: You don't have enough free space in /var/cache/apt/archives/.\n");
+            return CommandOutput::failed(100, "E: You don't have enough free space in /var/cache/apt/archives/.\n");
         }
         if let Some(name) = names.iter().find(|name| packages::find(name).is_none()) {
-            return Said::failed(100, format!("E: Unable to locate package {name}\n"));
+            return CommandOutput::failed(100, format!("E: Unable to locate package {name}\n"));
         }
         machine.is_broken = false;
         let before = machine.packages.clone();
@@ -158,38 +166,38 @@ impl SimulatedMachines {
             machine.install(name);
         }
         let new: Vec<_> = machine.packages.difference(&before).collect();
-        let mut said = "Reading package lists...\nBuilding dependency tree...\n".to_owned();
+        let mut output = "Reading package lists...\nBuilding dependency tree...\n".to_owned();
         for word in ["Unpacking", "Setting up"] {
             for name in &new {
                 let version = packages::find(name).map_or("", |known| known.version);
-                let _ = writeln!(said, "{word} {name} ({version}) ...");
+                let _ = writeln!(output, "{word} {name} ({version}) ...");
             }
         }
-        Said::fine(said, 10 + 5 * new.len() as u64)
+        CommandOutput::fine(output, 10 + 5 * new.len() as u64)
     }
 
-    fn write(&mut self, at: usize, mode: &str, path: &str, input: &[u8]) -> Said {
+    fn write(&mut self, at: usize, mode: &str, path: &str, input: &[u8]) -> CommandOutput {
         let machine = &mut self.machines[at];
         if machine.is_full {
-            return Said::failed(1, "cat: write error: No space left on device\n");
+            return CommandOutput::failed(1, "cat: write error: No space left on device\n");
         }
         machine.put(path, u32::from_str_radix(mode, 8).unwrap_or_default(), input);
         machine.record.insert(path.to_owned(), sum(input));
-        Said::fine("", 1)
+        CommandOutput::fine("", 1)
     }
 
     /// Repeats a query until it succeeds. Meanwhile the time passes for all machines.
-    fn repeat(&mut self, at: usize, limit: &str, command: &[String]) -> Said {
+    fn repeat(&mut self, at: usize, limit: &str, command: &[String]) -> CommandOutput {
         let (start, limit) = (self.now, limit.parse::<u64>().unwrap_or_default());
         let mut waited = 0;
         loop {
             self.now = start + Duration::from_secs(waited);
             self.settle();
-            let said = self.tool(at, command, &[]);
-            if matches!(said.code, 0 | 127) || waited >= limit {
+            let output = self.tool(at, command, &[]);
+            if matches!(output.code, 0 | 127) || waited >= limit {
                 self.now = start;
-                let out = if said.code == 0 { Vec::new() } else { said.out };
-                return Said { code: said.code, out, lasts: Duration::from_secs(waited) };
+                let out = if output.code == 0 { Vec::new() } else { output.out };
+                return CommandOutput { code: output.code, out, lasts: Duration::from_secs(waited) };
             }
             waited = limit.min(waited + 1 + waited / 4);
         }

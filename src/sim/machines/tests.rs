@@ -54,8 +54,8 @@ fn step(world: &mut SimulatedMachines, at: usize, command: &str, input: &str) ->
 
 /// Runs a step that must succeed.
 fn done(world: &mut SimulatedMachines, at: usize, command: &str, input: &str) {
-    let (exit, said) = step(world, at, command, input);
-    assert_eq!(exit, Exit::Code(0), "{command}: {said}");
+    let (exit, output) = step(world, at, command, input);
+    assert_eq!(exit, Exit::Code(0), "{command}: {output}");
 }
 
 fn install(world: &mut SimulatedMachines) {
@@ -177,12 +177,12 @@ fn what_is_missing_is_refused() {
     assert_eq!(step(&mut world, 0, "run drbdadm up store", "").0, Exit::Code(127));
     install(&mut world);
     done(&mut world, 0, "write 644 /etc/corosync/corosync.conf", COROSYNC);
-    let (exit, said) = step(&mut world, 0, "run systemctl restart corosync", "");
-    assert!(exit == Exit::Code(1) && said.contains("authkey"), "{said}");
+    let (exit, output) = step(&mut world, 0, "run systemctl restart corosync", "");
+    assert!(exit == Exit::Code(1) && output.contains("authkey"), "{output}");
     let other = COROSYNC.replace("10.0.0.1", "10.0.0.7");
     done(&mut world, 0, "write 644 /etc/corosync/corosync.conf", &other);
-    let (exit, said) = step(&mut world, 0, "run systemctl restart corosync", "");
-    assert!(exit == Exit::Code(1) && said.contains("No valid name found for local host"), "{said}");
+    let (exit, output) = step(&mut world, 0, "run systemctl restart corosync", "");
+    assert!(exit == Exit::Code(1) && output.contains("No valid name found for local host"), "{output}");
     start_cluster(&mut world);
     done(&mut world, 0, "write 644 /etc/drbd.d/store.res", VOLUME);
     assert_eq!(step(&mut world, 0, "run drbdadm up store", "").0, Exit::Code(10));
@@ -251,8 +251,8 @@ fn a_libvirt_host_makes_a_machine_from_its_seed() {
         <disk><source file=\"/images/n1-seed.iso\"/><target dev=\"vdz\"/></disk></devices></domain>";
     let mut virsh = |command: &str, input: &str| {
         let argv = Argv::new("virsh").args(["-c", "qemu:///system"]).args(command.split(' '));
-        let (exit, said) = world.run(HOST, &argv, input.as_bytes());
-        (exit.success(), String::from_utf8(said).unwrap())
+        let (exit, output) = world.run(HOST, &argv, input.as_bytes());
+        (exit.success(), String::from_utf8(output).unwrap())
     };
     assert!(virsh("define /dev/stdin", xml).0);
     assert!(!virsh("start n1", "").0, "its volumes are missing");

@@ -1,6 +1,6 @@
 //! The commands that steps run on a machine, as root.
 
-use super::{Said, SimulatedMachines, packages};
+use super::{CommandOutput, SimulatedMachines, packages};
 
 /// A command without `env NAME=VALUE` and `sudo -n` before it.
 pub(super) fn plain(args: &[String]) -> &[String] {
@@ -14,12 +14,12 @@ pub(super) fn plain(args: &[String]) -> &[String] {
 }
 
 impl SimulatedMachines {
-    pub(super) fn tool(&mut self, at: usize, args: &[String], input: &[u8]) -> Said {
+    pub(super) fn tool(&mut self, at: usize, args: &[String], input: &[u8]) -> CommandOutput {
         let args: Vec<&str> = plain(args).iter().map(String::as_str).collect();
-        let Some((program, args)) = args.split_first() else { return Said::failed(64, "") };
+        let Some((program, args)) = args.split_first() else { return CommandOutput::failed(64, "") };
         let name = program.rsplit('/').next().unwrap_or_default();
         if packages::with_tool(name).is_some_and(|package| !self.machines[at].packages.contains(package)) {
-            return Said::failed(127, format!("{name}: command not found\n"));
+            return CommandOutput::failed(127, format!("{name}: command not found\n"));
         }
         let has = |option: &str| args.contains(&option);
         match name {
@@ -28,7 +28,7 @@ impl SimulatedMachines {
             "cibadmin" => self.cibadmin(at, args, input),
             "corosync-cfgtool" if has("-R") => self.reload(at),
             "crm_resource" if has("--wait") => self.wait_for_cluster(at),
-            "crm_resource" if has("--refresh") || has("--cleanup") => Said::fine("", 1),
+            "crm_resource" if has("--refresh") || has("--cleanup") => CommandOutput::fine("", 1),
             "crm_resource" if has("Stopped") => {
                 let id = args.get(1).unwrap_or(&"");
                 let pair = format!(r#"<nvpair id="{id}-role" name="target-role" value="Stopped"/>"#);
@@ -40,18 +40,18 @@ impl SimulatedMachines {
             "corosync-qdevice-net-certutil" | "corosync-qnetd-certutil" => self.machines[at].certutil(args),
             "sbd" if has("create") => self.create_sbd(at, args.get(1).unwrap_or(&"")),
             "bash" if has("port") => {
-                Said::failed(u8::from(!self.machines.iter().any(|one| one.runs("corosync-qnetd.service"))), "")
+                CommandOutput::failed(u8::from(!self.machines.iter().any(|one| one.runs("corosync-qnetd.service"))), "")
             }
-            "drbdsetup" if has("del-peer") || has("forget-peer") => Said::fine("", 1),
+            "drbdsetup" if has("del-peer") || has("forget-peer") => CommandOutput::fine("", 1),
             "bash" if args.first().is_none_or(|path| !self.machines[at].files.contains_key(*path)) => {
-                Said::unknown(name, args)
+                CommandOutput::unknown(name, args)
             }
             "bash" if has("/etc/hatui/drbd-module") => self.module(at, &args[1..]),
             "bash" if has("/etc/hatui/install-image") => {
                 self.virsh(at, &[&["vol-create-as"], args.get(2..5).unwrap_or_default()].concat(), b"")
             }
-            "sh" if has("votes") => Said::failed(u8::from(!self.has_vote(at)), ""),
-            "sh" if has("grown") => Said::fine("", 1),
+            "sh" if has("votes") => CommandOutput::failed(u8::from(!self.has_vote(at)), ""),
+            "sh" if has("grown") => CommandOutput::fine("", 1),
             "resize2fs" => self.grow_filesystem(at, args.last().unwrap_or(&"")),
             "xfs_growfs" => {
                 let device = self.mounted(at, args.last().unwrap_or(&"")).unwrap_or_default().to_owned();
@@ -59,18 +59,18 @@ impl SimulatedMachines {
             }
             "rm" => {
                 self.machines[at].files.retain(|path, _| args.last().is_none_or(|folder| !path.starts_with(folder)));
-                Said::fine("", 0)
+                CommandOutput::fine("", 0)
             }
             "apt-get" if has("purge") => {
                 self.machines[at].packages.retain(|package| !has(package));
-                Said::fine("", 10)
+                CommandOutput::fine("", 10)
             }
             "crm_node" => self.remove_node(at, args),
             "sh" if has("forget") => self.remove_node(at, &["--remove", args.last().unwrap_or(&"")]),
             "drbdadm" => self.drbdadm(at, args),
             "sh" if has("synced") => {
                 let state = self.disk_state(at, args.last().copied().unwrap_or_default());
-                Said::failed(u8::from(state != "UpToDate"), "")
+                CommandOutput::failed(u8::from(state != "UpToDate"), "")
             }
             "mkfs.ext4" => self.mkfs(at, "ext4", args),
             "mkfs.xfs" => self.mkfs(at, "xfs", args),
@@ -82,51 +82,52 @@ impl SimulatedMachines {
                 let path = args.last().copied().unwrap_or_default();
                 let machine = &self.machines[at];
                 match machine.files.get(path) {
-                    Some(file) if name == "cat" => Said::fine(file.content.clone(), 0),
-                    Some(_) => Said::fine("", 0),
-                    None if name == "test" => {
-                        Said::failed(u8::from(!machine.folders.contains(path) && machine.disk(path).is_none()), "")
-                    }
-                    None => Said::failed(1, format!("cat: {path}: No such file or directory\n")),
+                    Some(file) if name == "cat" => CommandOutput::fine(file.content.clone(), 0),
+                    Some(_) => CommandOutput::fine("", 0),
+                    None if name == "test" => CommandOutput::failed(
+                        u8::from(!machine.folders.contains(path) && machine.disk(path).is_none()),
+                        "",
+                    ),
+                    None => CommandOutput::failed(1, format!("cat: {path}: No such file or directory\n")),
                 }
             }
             "mkdir" => {
                 let folders = args.iter().filter(|word| word.starts_with('/')).map(|word| (*word).to_owned());
                 self.machines[at].folders.extend(folders);
-                Said::fine("", 0)
+                CommandOutput::fine("", 0)
             }
             "find" if args == ["/var/lib/pacemaker/cib", "-type", "f", "-delete"] => {
                 // A running Pacemaker writes its CIB again.
                 if !self.machines[at].runs("pacemaker.service") {
                     self.machines[at].cib = None;
                 }
-                Said::fine("", 0)
+                CommandOutput::fine("", 0)
             }
-            "ssh-keyscan" => Said::fine(format!("{} ssh-ed25519 AAAAhost\n", args.last().unwrap_or(&"")), 1),
+            "ssh-keyscan" => CommandOutput::fine(format!("{} ssh-ed25519 AAAAhost\n", args.last().unwrap_or(&"")), 1),
             "modprobe" if has("softdog") => {
                 self.machines[at].watchdog.get_or_insert(super::SOFTDOG);
-                Said::fine("", 0)
+                CommandOutput::fine("", 0)
             }
-            "modprobe" | "true" => Said::fine("", 0),
-            _ => Said::unknown(name, args),
+            "modprobe" | "true" => CommandOutput::fine("", 0),
+            _ => CommandOutput::unknown(name, args),
         }
     }
 
-    pub(super) fn systemctl(&mut self, at: usize, args: &[&str]) -> Said {
+    pub(super) fn systemctl(&mut self, at: usize, args: &[&str]) -> CommandOutput {
         let mut plain = args.iter().filter(|word| !word.starts_with('-'));
         let verb = plain.next().copied().unwrap_or_default();
         for unit in plain {
             let unit = if unit.contains('.') { (*unit).to_owned() } else { format!("{unit}.service") };
             let Some(known) = self.machines[at].units.get_mut(&unit) else {
-                return Said::failed(5, format!("Failed to {verb} {unit}: Unit {unit} not found.\n"));
+                return CommandOutput::failed(5, format!("Failed to {verb} {unit}: Unit {unit} not found.\n"));
             };
             match verb {
                 "enable" => known.is_enabled = true,
                 "disable" => known.is_enabled = false,
-                "is-active" if known.since.is_none() => return Said::failed(3, "inactive\n"),
-                "is-enabled" if !known.is_enabled => return Said::failed(1, "disabled\n"),
+                "is-active" if known.since.is_none() => return CommandOutput::failed(3, "inactive\n"),
+                "is-enabled" if !known.is_enabled => return CommandOutput::failed(1, "disabled\n"),
                 "is-active" | "is-enabled" | "start" | "stop" | "restart" => {}
-                _ => return Said::unknown("systemctl", args),
+                _ => return CommandOutput::unknown("systemctl", args),
             }
             let is_now = args.contains(&"--now");
             // Pacemaker needs Corosync, and systemd restarts it too.
@@ -144,36 +145,36 @@ impl SimulatedMachines {
             }
             if let Err(why) = started {
                 let failed = format!("Job for {unit} failed because the control process exited with error code.\n");
-                return Said::failed(1, format!("{failed}{why}\n"));
+                return CommandOutput::failed(1, format!("{failed}{why}\n"));
             }
         }
-        Said::fine("", 1)
+        CommandOutput::fine("", 1)
     }
 
     /// `corosync-quorumtool -s`: exit code 2 without quorum.
-    fn quorum(&self, at: usize) -> Said {
+    fn quorum(&self, at: usize) -> CommandOutput {
         let members = self.members(at);
         if members.is_empty() {
-            return Said::failed(1, "Cannot initialize CMAP service\n");
+            return CommandOutput::failed(1, "Cannot initialize CMAP service\n");
         }
         let is_quorate = self.is_quorate(at);
-        let said = format!(
+        let output = format!(
             "Nodes:            {}\nQuorate:          {}\n",
             members.len(),
             if is_quorate { "Yes" } else { "No" }
         );
-        Said { code: if is_quorate { 0 } else { 2 }, ..Said::fine(said, 1) }
+        CommandOutput { code: if is_quorate { 0 } else { 2 }, ..CommandOutput::fine(output, 1) }
     }
 
-    fn wipe(&mut self, at: usize, path: &str) -> Said {
+    fn wipe(&mut self, at: usize, path: &str) -> CommandOutput {
         let Some(disk) = self.machines[at].disk(path) else {
-            return Said::failed(
+            return CommandOutput::failed(
                 1,
                 format!("wipefs: error: {path}: probing initialization failed: No such file or directory\n"),
             );
         };
         if !self.used(at, disk).is_empty() {
-            return Said::failed(
+            return CommandOutput::failed(
                 1,
                 format!("wipefs: error: {path}: probing initialization failed: Device or resource busy\n"),
             );
@@ -181,11 +182,11 @@ impl SimulatedMachines {
         self.overwrite(at, disk);
         let disk = &mut self.machines[at].disks[disk];
         (disk.signatures, disk.data) = (Vec::new(), None);
-        Said::fine("", 1)
+        CommandOutput::fine("", 1)
     }
 
     /// A fence agent, with its options on standard input. Exit code: 0 on, 2 off.
-    fn fence(&mut self, at: usize, agent: &str, input: &[u8]) -> Said {
+    fn fence(&mut self, at: usize, agent: &str, input: &[u8]) -> CommandOutput {
         let text = String::from_utf8_lossy(input);
         let option = |names: &[&str]| {
             let mut pairs = text.lines().filter_map(|line| line.split_once('='));
@@ -204,7 +205,7 @@ impl SimulatedMachines {
             _ => self.machines.iter().position(|one| !address.is_empty() && one.bmc == address),
         };
         let Some(target) = target.filter(|_| has_secret) else {
-            return Said::failed(1, "Failed: Unable to connect/login to fencing device\n");
+            return CommandOutput::failed(1, "Failed: Unable to connect/login to fencing device\n");
         };
         match option(&["action"]) {
             "off" => self.power_off(target),
@@ -216,6 +217,9 @@ impl SimulatedMachines {
             _ => {}
         }
         let is_on = self.has_power(target);
-        Said { code: if is_on { 0 } else { 2 }, ..Said::fine(if is_on { "Status: ON\n" } else { "Status: OFF\n" }, 3) }
+        CommandOutput {
+            code: if is_on { 0 } else { 2 },
+            ..CommandOutput::fine(if is_on { "Status: ON\n" } else { "Status: OFF\n" }, 3)
+        }
     }
 }

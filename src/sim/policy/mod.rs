@@ -66,8 +66,8 @@ pub fn simulate(cib: &str, args: &[&str], simulate: bool, now: u64) -> Result<Si
     root.children.push(render::status(&before, "cluster_status"));
     if !args.is_empty() {
         match whatif::assume(&mut cib, &args, now) {
-            Ok(told) if told.children.is_empty() => {}
-            Ok(told) => root.children.push(told),
+            Ok(modifications) if modifications.children.is_empty() => {}
+            Ok(modifications) => root.children.push(modifications),
             Err(whatif::Refused::NoSuchNode) => {
                 return Ok(Simulated { out: String::new(), code: 134, next: None });
             }

@@ -44,7 +44,7 @@ impl Found<'_> {
     }
 
     /// The one of two actions that contains the reason.
-    fn telling(&self, one: Option<usize>, other: Option<usize>) -> Option<usize> {
+    fn with_reason(&self, one: Option<usize>, other: Option<usize>) -> Option<usize> {
         one.filter(|at| self.graph.actions[*at].reason.is_some()).or(other)
     }
 }
@@ -70,7 +70,7 @@ fn of(graph: &Graph, cluster: &Cluster, rsc: RscIx) -> Vec<Change> {
             }
             found.say("re-promote", (current, next), promote, demote)
         } else if !can_start {
-            found.say("stop", (current, None), stop, found.telling(stop, start))
+            found.say("stop", (current, None), stop, found.with_reason(stop, start))
         } else if moving {
             found.say(if one.failed { "recover" } else { "move" }, (current, next), stop, None)
         } else if one.failed {
@@ -83,7 +83,7 @@ fn of(graph: &Graph, cluster: &Cluster, rsc: RscIx) -> Vec<Change> {
     if stop.is_some() && (one.next == Role::Stopped || (start.is_some() && !can_start)) {
         let stops = one.running.iter().map(|node| {
             let stop = graph.first_of(rsc, Task::Stop, Some(*node));
-            found.say("stop", (Some(*node), None), stop, found.telling(stop, start))
+            found.say("stop", (Some(*node), None), stop, found.with_reason(stop, start))
         });
         return stops.collect();
     }

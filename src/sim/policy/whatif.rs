@@ -15,7 +15,7 @@ pub(super) enum Refused {
 
 /// Applies the assumptions in the arguments, and returns the element that lists them.
 pub(super) fn assume(cib: &mut Element, args: &[&str], now: u64) -> Result<Element, Refused> {
-    let mut told = Element::new("modifications", &[]);
+    let mut modifications = Element::new("modifications", &[]);
     let mut args = args.iter().copied();
     let (mut operations, mut quorum) = (Vec::new(), None);
     while let Some(word) = args.next() {
@@ -23,7 +23,7 @@ pub(super) fn assume(cib: &mut Element, args: &[&str], now: u64) -> Result<Eleme
             "--node-down" | "-d" => {
                 let name = args.next().unwrap_or_default();
                 gone(state(cib, name).ok_or(Refused::NoSuchNode)?);
-                told.children.push(Element::new("modify_node", &[("action", "Offline"), ("node", name)]));
+                modifications.children.push(Element::new("modify_node", &[("action", "Offline"), ("node", name)]));
             }
             "--node-fail" | "-f" => {
                 let name = args.next().unwrap_or_default();
@@ -32,7 +32,7 @@ pub(super) fn assume(cib: &mut Element, args: &[&str], now: u64) -> Result<Eleme
                 {
                     state.set(key, value);
                 }
-                told.children.push(Element::new("modify_node", &[("action", "Failing"), ("node", name)]));
+                modifications.children.push(Element::new("modify_node", &[("action", "Failing"), ("node", name)]));
             }
             "--op-inject" | "-i" => operations.push(args.next().unwrap_or_default()),
             "--quorum" | "-q" => {
@@ -42,14 +42,14 @@ pub(super) fn assume(cib: &mut Element, args: &[&str], now: u64) -> Result<Eleme
         }
     }
     // The real tool ignores `--quorum` without another assumption.
-    if let Some(quorum) = quorum.filter(|_| !(told.children.is_empty() && operations.is_empty())) {
+    if let Some(quorum) = quorum.filter(|_| !(modifications.children.is_empty() && operations.is_empty())) {
         cib.set("have-quorum", quorum);
-        told.set("quorum", quorum);
+        modifications.set("quorum", quorum);
     }
     for spec in operations {
-        inject(cib, spec, now, &mut told)?;
+        inject(cib, spec, now, &mut modifications)?;
     }
-    Ok(told)
+    Ok(modifications)
 }
 
 fn state<'a>(cib: &'a mut Element, name: &str) -> Option<&'a mut Element> {
@@ -58,7 +58,7 @@ fn state<'a>(cib: &'a mut Element, name: &str) -> Option<&'a mut Element> {
 }
 
 /// Puts a failed operation into the history: `RESOURCE_TASK_INTERVAL@NODE=RC`.
-fn inject(cib: &mut Element, spec: &str, now: u64, told: &mut Element) -> Result<(), Refused> {
+fn inject(cib: &mut Element, spec: &str, now: u64, modifications: &mut Element) -> Result<(), Refused> {
     let bad = || Refused::Word(spec.to_owned());
     let (key, rest) = spec.split_once('@').ok_or_else(bad)?;
     let (node, rc) = rest.split_once('=').ok_or_else(bad)?;
@@ -66,7 +66,7 @@ fn inject(cib: &mut Element, spec: &str, now: u64, told: &mut Element) -> Result
     let interval: u64 = parts.next().and_then(|text| text.parse().ok()).ok_or_else(bad)?;
     let (task, rsc) = (parts.next().ok_or_else(bad)?, parts.next().ok_or_else(bad)?);
     let rc: i32 = rc.parse().map_err(|_| bad())?;
-    told.children.push(Element::new("inject_spec", &[("spec", spec)]));
+    modifications.children.push(Element::new("inject_spec", &[("spec", spec)]));
     let agent = cib.find_id(rsc).map(Element::agent).unwrap_or_default();
     let state = state(cib, node).ok_or(Refused::NoSuchNode)?;
     let id = state.id().to_owned();
@@ -81,7 +81,7 @@ fn inject(cib: &mut Element, spec: &str, now: u64, told: &mut Element) -> Result
         set.set("id", &format!("status-{id}"));
     }
     for (name, value) in attributes {
-        told.children.push(Element::new(
+        modifications.children.push(Element::new(
             "inject_attr",
             &[("name", &name), ("value", &value), ("node_path", "/node_state"), ("cib_node", &id)],
         ));

@@ -89,9 +89,9 @@ fn missing(scene: &Scene<'_>) -> String {
 
 fn replication(scene: &Scene<'_>) -> Toned {
     let views = scene.cluster.views();
-    let told: Vec<DrbdMode> = views.values().filter_map(|view| view.drbd_mode).collect();
-    if !told.is_empty() && told.iter().all(|mode| *mode == DrbdMode::Absent) {
-        let where_ = if told.len() == views.len() { "on these nodes" } else { "on the connected nodes" };
+    let modes: Vec<DrbdMode> = views.values().filter_map(|view| view.drbd_mode).collect();
+    if !modes.is_empty() && modes.iter().all(|mode| *mode == DrbdMode::Absent) {
+        let where_ = if modes.len() == views.len() { "on these nodes" } else { "on the connected nodes" };
         return (Tone::Dim, format!("no DRBD {where_}"));
     }
     if views.values().any(|view| view.drbd.is_some()) {
@@ -117,9 +117,9 @@ fn no_data(feed: Feed, scene: &Scene<'_>) -> Option<Vec<Toned>> {
         Contact::Refused(trouble) | Contact::Lost { trouble, .. } => Some((called(key, view), trouble)),
         Contact::NotMonitored | Contact::Connecting | Contact::Connected => None,
     }) {
-        let mut said = vec![(Tone::Warn, format!("no data: {name}: {}", trouble.kind.word()))];
-        said.extend(fix(&trouble.hint));
-        return Some(said);
+        let mut lines = vec![(Tone::Warn, format!("no data: {name}: {}", trouble.kind.word()))];
+        lines.extend(fix(&trouble.hint));
+        return Some(lines);
     }
     Some(vec![(Tone::Dim, "no data yet".to_owned())])
 }
@@ -138,9 +138,9 @@ fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<Toned>> {
         }
         let name = called(key, view);
         let tools = view.failing.iter().filter(|((of, _), _)| *of == feed);
-        failing.extend(tools.map(|((_, tool), said)| (name, tool.as_str(), &said.value)));
+        failing.extend(tools.map(|((_, tool), report)| (name, tool.as_str(), &report.value)));
         let status = view.pacemaker.as_ref().filter(|_| feed == Feed::Pacemaker);
-        failing.extend(status.and_then(|said| said.value.as_ref().err()).map(|trouble| (name, STATUS, trouble)));
+        failing.extend(status.and_then(|report| report.value.as_ref().err()).map(|trouble| (name, STATUS, trouble)));
     }
     let denied = |(_, _, trouble): &&(&str, &str, &Trouble)| trouble.kind == TroubleKind::Denied;
     if failing.iter().any(|it| denied(&it)) {
@@ -158,16 +158,16 @@ fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<Toned>> {
     }
     let (name, tool, trouble) =
         failing.iter().find(|(_, tool, _)| *tool == STATUS).or_else(|| failing.first()).copied()?;
-    let mut said = vec![(Tone::Warn, format!("{} on {name}: {tool}: {}", trouble.kind.word(), trouble.cause))];
-    said.extend(fix(&trouble.hint));
-    Some(said)
+    let mut report = vec![(Tone::Warn, format!("{} on {name}: {tool}: {}", trouble.kind.word(), trouble.cause))];
+    report.extend(fix(&trouble.hint));
+    Some(report)
 }
 
 /// Whether a feed has no data because the login user lacks rights.
 pub(super) fn is_denied(feed: Feed, scene: &Scene<'_>) -> bool {
     let denied = |view: &View| {
         let tools = view.failing.iter().filter(|((of, _), _)| *of == feed);
-        tools.into_iter().any(|(_, said)| said.value.kind == TroubleKind::Denied)
+        tools.into_iter().any(|(_, report)| report.value.kind == TroubleKind::Denied)
     };
     scene.cluster.views().values().any(denied)
 }

@@ -28,12 +28,12 @@ impl Columns {
             let running = if running { 7 + gap } else { 0 };
             2 + name + gap + state + gap + 2 + running + gap + seen(brief) <= room
         };
-        let told = rows.iter().any(|row| row.running.is_some());
+        let has_counts = rows.iter().any(|row| row.running.is_some());
         let all =
             [(2, true, 0), (2, true, 1), (1, true, 1), (2, false, 0), (2, false, 1), (1, false, 1), (1, false, 2)];
         let (gap, running, brief) = all
             .into_iter()
-            .filter(|(_, running, _)| told || !running)
+            .filter(|(_, running, _)| has_counts || !running)
             .find(|(gap, running, brief)| fits(*gap, *running, *brief))
             .unwrap_or((1, false, 2));
         Self { name, state, gap, running, brief }

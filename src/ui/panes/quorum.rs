@@ -88,12 +88,12 @@ fn link(row: &LinkRow, room: usize) -> Line {
     let ends = format!("{} {} {}", row.a, symbols::PAIR, row.b);
     let line = Line::of(tone, format!("{sign} ")).and(Tone::Plain, format!("link {}  ", row.number));
     if row.disputed() {
-        let says = |name: &NodeName, state: Option<&LinkState>| {
+        let describe = |name: &NodeName, state: Option<&LinkState>| {
             format!("{name}: {}", state.map_or("unknown", LinkState::word))
         };
         return line.and(
             Tone::Differs,
-            format!("{}, {}", says(&row.a, row.a_report.as_ref()), says(&row.b, row.b_report.as_ref())),
+            format!("{}, {}", describe(&row.a, row.a_report.as_ref()), describe(&row.b, row.b_report.as_ref())),
         );
     }
     let state = row.state().map_or("unknown", LinkState::word);

@@ -182,7 +182,7 @@ fn sync(sync: &Sync, columns: &Columns, room: usize, scene: &Scene<'_>) -> Vec<L
 }
 
 fn tie(replica: &ReplicaSet, tie: &Tie, room: usize) -> Line {
-    let well = |says: Option<&ConnectionState>| says.is_none_or(|state| *state == ConnectionState::Connected);
+    let well = |report: Option<&ConnectionState>| report.is_none_or(|state| *state == ConnectionState::Connected);
     let both_silent = tie.a_report.is_none() && tie.b_report.is_none();
     let (tone, sign) = if both_silent {
         (Tone::Warn, symbols::UNKNOWN)
@@ -197,8 +197,8 @@ fn tie(replica: &ReplicaSet, tie: &Tie, room: usize) -> Line {
     if tone == Tone::Good {
         return line.and(Tone::Plain, format!("{} {} {}  ", tie.a, symbols::PAIR, tie.b)).and(Tone::Good, "Connected");
     }
-    let end = |line: Line, name: &NodeName, says: Option<&ConnectionState>| {
-        let (word_tone, word) = match says {
+    let end = |line: Line, name: &NodeName, report: Option<&ConnectionState>| {
+        let (word_tone, word) = match report {
             None => (Tone::Dim, "unknown"),
             Some(ConnectionState::Connected) => (Tone::Good, "Connected"),
             Some(ConnectionState::StandAlone) => (Tone::Bad, "StandAlone"),

@@ -38,7 +38,7 @@ pub struct Verdict {
 
 impl Verdict {
     /// Whether the page contains a text, also across folded lines.
-    pub fn says(&self, text: &str) -> bool {
+    pub fn contains(&self, text: &str) -> bool {
         let lines = self.page.lines().map(|line| line.trim_matches(['│', '┃', ' ']));
         lines.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ").contains(text)
     }

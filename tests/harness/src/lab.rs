@@ -196,7 +196,7 @@ impl Lab {
     }
 
     /// Prints the state of the lab, the ends of the nodes' logs, and the logs of hatui since start number `since`.
-    pub fn tell(&self, since: u32) {
+    pub fn print_logs(&self, since: u32) {
         for args in [&["status"][..], &["tails", "40"][..]] {
             let output = self.output(args);
             let text = [output.stdout, output.stderr].concat();

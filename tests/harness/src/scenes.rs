@@ -34,14 +34,14 @@ pub fn play(hatui: &'static str, kind: Kind, scenes: &[Scene], look: fn(&Lab), h
         eprintln!("scene: {name} … {word} ({:.1} s)", start.elapsed().as_secs_f64());
         if outcome.is_err() {
             failed.push(*name);
-            lab.tell(before);
+            lab.print_logs(before);
         }
         if outcome.is_ok() && *after == After::AsBefore {
             continue;
         }
         let start = Instant::now();
         if catch_unwind(AssertUnwindSafe(|| heal(&lab))).is_err() {
-            lab.tell(lab.started());
+            lab.print_logs(lab.started());
             panic!("cluster not restored after: {name}; failed scenes: {failed:?}");
         }
         eprintln!("       restored in {:.1} s", start.elapsed().as_secs_f64());

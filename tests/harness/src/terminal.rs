@@ -52,18 +52,18 @@ impl Terminal {
         let shared = Arc::new((Mutex::new(shown), Condvar::new()));
         let mut reader = pair.master.try_clone_reader().unwrap();
         let writer = pair.master.take_writer().unwrap();
-        let told = Arc::clone(&shared);
+        let reader_shared = Arc::clone(&shared);
         thread::spawn(move || {
             let mut buffer = vec![0; 65536];
             loop {
                 let length = reader.read(&mut buffer).unwrap_or(0);
-                let mut shown = told.0.lock().unwrap_or_else(PoisonError::into_inner);
+                let mut shown = reader_shared.0.lock().unwrap_or_else(PoisonError::into_inner);
                 shown.parser.process(&buffer[..length]);
                 shown.bytes.extend_from_slice(&buffer[..length]);
                 let so_far = shown.bytes.len();
                 shown.arrivals.push((Instant::now(), so_far));
                 shown.ended = length == 0;
-                told.1.notify_all();
+                reader_shared.1.notify_all();
                 if length == 0 {
                     return;
                 }

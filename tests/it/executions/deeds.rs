@@ -4,7 +4,7 @@
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Effect {
     /// The immediate effect.
-    pub(crate) told: &'static str,
+    pub(crate) immediate: &'static str,
     /// The reaction of the services, 2 s later.
     pub(crate) then: &'static str,
 }
@@ -19,8 +19,8 @@ pub(crate) struct Deed {
     pub(crate) steps: &'static [Effect],
 }
 
-const fn effect(told: &'static str, then: &'static str) -> Effect {
-    Effect { told, then }
+const fn effect(immediate: &'static str, then: &'static str) -> Effect {
+    Effect { immediate, then }
 }
 
 const LEASE: &str = "locations = [\"hatui-move-web web ha-node-2 INFINITY until={until}\"]";

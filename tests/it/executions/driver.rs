@@ -53,7 +53,7 @@ fn preview(deed: &Deed, world: &World) -> Preview {
     let mut before = placed(&world);
     let mut simulations = Vec::new();
     for effect in deed.steps {
-        world.happens(&effect.told.replace("{until}", "x"));
+        world.happens(&effect.immediate.replace("{until}", "x"));
         world.happens(effect.then);
         simulations.push(simulation(&before, &world));
         // Each stage starts from the previous one. Several steps of one change are a single stage.
@@ -189,13 +189,13 @@ impl Run<'_> {
                 "<cib admin_epoch=\"{}\" epoch=\"{}\" num_updates=\"{}\"/>",
                 version.admin_epoch, version.epoch, version.num_updates
             );
-            self.tell(tag, &Exit::Code(0), &cib, "");
+            self.send_result(tag, &Exit::Code(0), &cib, "");
         } else {
-            self.tell(tag, &Exit::Code(1), "", "");
+            self.send_result(tag, &Exit::Code(1), "", "");
         }
     }
 
-    fn tell(&mut self, tag: RunTag, exit: &Exit, stdout: &str, stderr: &str) {
+    fn send_result(&mut self, tag: RunTag, exit: &Exit, stdout: &str, stderr: &str) {
         let orders = self.execution.ran(tag, exit, stdout.as_bytes(), stderr.as_bytes(), self.world.situation());
         self.obey(orders);
     }
@@ -204,11 +204,11 @@ impl Run<'_> {
     fn works(&mut self, number: usize, follows: bool) {
         let effect = self.deed.steps[number];
         let bumps = self.execution.plan().steps[number].bumps;
-        let told = effect.told.replace("{until}", &self.until);
+        let immediate = effect.immediate.replace("{until}", &self.until);
         if bumps > 0 && self.fault != Fault::EpochStays {
             self.world.bump(bumps);
         }
-        self.world.happens(&told);
+        self.world.happens(&immediate);
         if follows {
             self.coming.push((self.second + 2, effect.then.to_owned()));
         }
@@ -281,6 +281,6 @@ impl Run<'_> {
             return;
         }
         let stderr = if exit == Exit::Code(0) { "" } else { "Could not do it" };
-        self.tell(tag, &exit, "", stderr);
+        self.send_result(tag, &exit, "", stderr);
     }
 }

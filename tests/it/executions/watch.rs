@@ -29,7 +29,7 @@ fn seconds(downtime: Downtime) -> String {
 }
 
 /// The interruption as text: each event with its second, and the downtimes.
-fn told(course: &Course) -> String {
+fn timeline(course: &Course) -> String {
     let mut marks: Vec<String> = Vec::new();
     for mark in &course.marks {
         marks.push(format!("{} {} {}", mark.at.since(course.began).as_secs(), mark.phase.word(), mark.of));
@@ -66,7 +66,7 @@ fn a_move_is_timed_from_the_command_to_the_first_healthy_monitor() {
     assert!(watch(&mut it, &mut world, 1));
     assert!(!watch(&mut it, &mut world, 1));
     assert_eq!(
-        told(it.latest().expect("a course")),
+        timeline(it.latest().expect("a course")),
         "move web to ha-node-2: 0 command move web to ha-node-2, 1 stopped web-ip, 2 stopped web-fs, \
          4 started web-fs, 5 started web-ip, 7 healthy web-ip; down: web-fs 2 s, web-ip 4 s; took 6 s"
     );
@@ -92,7 +92,7 @@ fn an_action_that_is_not_started_has_no_course() {
     watch(&mut it, &mut world, 1);
     let course = it.latest().expect("a course");
     assert!(!course.by_action, "{course:?}");
-    assert!(told(course).starts_with("web-ip stopped: 0 stopped web-ip, 2 started web-ip"), "{}", told(course));
+    assert!(timeline(course).starts_with("web-ip stopped: 0 stopped web-ip, 2 started web-ip"), "{}", timeline(course));
 }
 
 #[test]
@@ -114,7 +114,7 @@ fn a_service_that_stops_again_at_once_counts_as_down_all_the_time() {
     watch(&mut it, &mut world, 1);
     assert_eq!((it.over().len(), it.running()), (1, None), "one course, and it is over");
     assert_eq!(
-        told(it.of_action(began).expect("the action's")),
+        timeline(it.of_action(began).expect("the action's")),
         "move web to ha-node-2: 0 command move web to ha-node-2, 0 stopped web-ip, 1 started web-ip, 2 stopped web-ip, \
          3 started web-ip, 3 healthy web-ip; down: web-ip 3 s; took 3 s"
     );
@@ -146,7 +146,7 @@ fn a_power_cut_counts_from_the_last_report_of_the_node() {
     world.status(|status| monitored(status, &["web-fs", "web-ip", "store"], "ha-node-2"));
     assert!(watch(&mut it, &mut world, 1));
     assert_eq!(
-        told(&it.over()[0]),
+        timeline(&it.over()[0]),
         "ha-node-1 lost: 2 lost ha-node-1, 6 fenced ha-node-1, 7 promoted store, 9 started web-fs, 9 started web-ip, \
          12 healthy web-ip; down: store 6–9 s, web-fs 8–11 s, web-ip 8–11 s; took 12 s"
     );
@@ -242,7 +242,7 @@ fn a_failed_resource_counts_as_down_since_its_last_successful_monitor() {
     world.status(|status| monitored(status, &["web-ip"], "ha-node-1"));
     assert!(watch(&mut it, &mut world, 1));
     assert_eq!(
-        told(&it.over()[0]),
+        timeline(&it.over()[0]),
         "web-ip failed: 0 failed web-ip, 0 stopped web-ip, 2 started web-ip, 2 healthy web-ip; down: web-ip 2–13 s; took 2 s"
     );
 }
@@ -273,7 +273,7 @@ fn the_cluster_history_gives_the_times_of_a_gap_without_data() {
     world.speak();
     assert!(watch(&mut it, &mut world, 1));
     assert_eq!(
-        told(&it.over()[0]),
+        timeline(&it.over()[0]),
         "web-fs stopped: 19 stopped web-fs, 19 stopped web-ip, 19 started web-fs, 19 started web-ip, 19 healthy web-ip; \
          down: web-fs 5–7 s, web-ip 5–7 s; took 19 s"
     );
@@ -406,7 +406,7 @@ fn a_failure_that_is_recovered_in_place_counts_from_the_failure() {
     world.status(|status| monitored(status, &["web-ip"], "ha-node-1"));
     assert!(watch(&mut it, &mut world, 1));
     assert_eq!(
-        told(&it.over()[0]),
+        timeline(&it.over()[0]),
         "web-ip failed: 0 failed web-ip, 0 stopped web-ip, 2 started web-ip, 2 healthy web-ip; down: web-ip 2 s; took 2 s"
     );
 }
@@ -424,7 +424,7 @@ fn two_downtimes_of_a_service_are_added_without_the_time_between() {
     world.status(|status| monitored(status, &["web-ip"], "ha-node-1"));
     assert!(watch(&mut it, &mut world, 1));
     assert_eq!(
-        told(it.latest().expect("a course")),
+        timeline(it.latest().expect("a course")),
         "web-ip stopped: 0 stopped web-ip, 2 started web-ip, 62 stopped web-ip, 65 started web-ip, 66 healthy web-ip; \
          down: web-ip 5 s; took 66 s"
     );
@@ -513,7 +513,7 @@ fn standby_stops_and_starts_and_loses_nothing() {
     let course = &it.over()[0];
     assert_eq!(course.phase(Phase::Lost), None, "a node in standby is not lost");
     assert_eq!(
-        told(course),
+        timeline(course),
         "standby ha-node-1: 0 command standby ha-node-1, 0 stopped db, 0 stopped web-fs, 0 stopped web-ip, 0 promoted db, \
          2 started web-fs, 2 started web-ip, 2 healthy web-ip; down: web-fs 2 s, web-ip 2 s; took 2 s"
     );

@@ -32,8 +32,8 @@ fn mesh(reporting: &[usize], nodes: usize, volumes: u32, more: &str) -> Cluster 
     let names: Vec<String> = reporting.iter().map(|node| format!("n{node:02}")).collect();
     let mut feeds: Vec<Vec<u8>> = reporting.iter().map(|node| feed(*node, nodes, volumes)).collect();
     feeds[0].extend_from_slice(more.as_bytes());
-    let told = names.iter().zip(feeds).map(|(name, bytes)| (name.as_str(), vec![(Feed::Drbd, bytes)]));
-    cluster(&told.collect::<Vec<_>>())
+    let outputs = names.iter().zip(feeds).map(|(name, bytes)| (name.as_str(), vec![(Feed::Drbd, bytes)]));
+    cluster(&outputs.collect::<Vec<_>>())
 }
 
 #[test]
@@ -61,8 +61,8 @@ fn the_reports_of_both_ends_are_kept_where_they_differ() {
     let replica = &cluster.picture().replicas[0];
     let volume = &replica.volumes[1];
     let pair = volume.pairs.iter().find(|pair| (pair.a.as_str(), pair.b.as_str()) == ("n01", "n02")).unwrap();
-    let told: Vec<_> = pair.reports().map(|(node, _, says)| (node.as_str(), says.replication.clone())).collect();
-    assert_eq!(told, [("n01", Some(Replication::SyncSource)), ("n02", Some(Replication::Established))]);
+    let reports: Vec<_> = pair.reports().map(|(node, _, report)| (node.as_str(), report.replication.clone())).collect();
+    assert_eq!(reports, [("n01", Some(Replication::SyncSource)), ("n02", Some(Replication::Established))]);
     // The report of the node itself counts.
     let copy = volume.copy(&NodeName::new("n02")).unwrap();
     assert_eq!((copy.disk.as_ref(), copy.self_reported), (Some(&DiskState::UpToDate), true));

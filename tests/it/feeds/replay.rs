@@ -118,7 +118,8 @@ impl Play {
         });
         let mut parts: Vec<String> = copies.collect();
         for tie in &replica.ties {
-            let [a, b] = [&tie.a_report, &tie.b_report].map(|says| says.as_ref().map_or("?", ConnectionState::word));
+            let [a, b] =
+                [&tie.a_report, &tie.b_report].map(|report| report.as_ref().map_or("?", ConnectionState::word));
             parts.push(if a == b { a.to_owned() } else { format!("{a} {b}") });
         }
         if let Some(tie) = replica.split() {

@@ -116,7 +116,7 @@ fn an_older_status_never_replaces_a_newer_one() {
     };
     assert_eq!(node_3(&seen.cluster), NodeState::Standby, "the newer status of the second node");
     // The query of the DC, with its duration, and a change that the second node has already reported.
-    let tells = |cluster: &mut hatui::model::Cluster, at: Stamp, took: u64, running: u32| {
+    let send_dc_status = |cluster: &mut hatui::model::Cluster, at: Stamp, took: u64, running: u32| {
         let key = NodeKey::new("ha-node-1");
         let mut status =
             (**cluster.views()[&key].pacemaker.as_ref().expect("said").value.as_ref().expect("a status")).clone();
@@ -132,7 +132,7 @@ fn an_older_status_never_replaces_a_newer_one() {
         cluster.refresh(at);
     };
     // The DC's query began before that of the second node: its status is older, although it arrives later.
-    tells(&mut seen.cluster, times[1], 2000, 7);
+    send_dc_status(&mut seen.cluster, times[1], 2000, 7);
     assert_eq!(node_3(&seen.cluster), NodeState::Standby, "an older status arrives late");
     // The CIB header of the status that is shown may arrive after that of the DC.
     let key = NodeKey::new("ha-node-1");
@@ -145,7 +145,7 @@ fn an_older_status_never_replaces_a_newer_one() {
     later.refresh(times[2] + Duration::from_secs(2));
     assert_eq!(node_3(&later), NodeState::Standby, "a slow DC needs more than two seconds for its next status");
     // A query that began later wins.
-    tells(&mut seen.cluster, times[3], 100, 8);
+    send_dc_status(&mut seen.cluster, times[3], 100, 8);
     assert_eq!(node_3(&seen.cluster), NodeState::Online, "a newer status of the DC");
 }
 

@@ -154,10 +154,10 @@ impl Site {
                 Some((left, _)) => *left = left.saturating_sub(1),
                 None => {}
             }
-            let (exit, said) = self.run(step);
+            let (exit, output) = self.run(step);
             if let Some(round) = self.rounds.last_mut() {
                 round.steps += 1;
-                let _ = writeln!(round.ran, "  {}: {exit}: {}", step.words, said.trim_end());
+                let _ = writeln!(round.ran, "  {}: {exit}: {}", step.words, output.trim_end());
             }
             match exit {
                 Exit::Code(0) => {
@@ -166,7 +166,7 @@ impl Site {
                 }
                 _ if self.is_hurt => return Err(End::Interrupted),
                 Exit::Code(1..=126) if matches!(step.job, Job::Await(..)) => waiting.push(at),
-                exit => return Err(End::Failed(format!("{}: {exit}: {said}", step.words))),
+                exit => return Err(End::Failed(format!("{}: {exit}: {output}", step.words))),
             }
         }
         Ok(())
@@ -335,12 +335,12 @@ impl Site {
         for (number, round) in self.rounds.iter().enumerate() {
             let _ = writeln!(text, "\n== round {number}: facts");
             for (name, node) in self.spec.nodes.iter().map(|node| &node.name).zip(&round.facts.nodes) {
-                let told = match node {
+                let description = match node {
                     Seen::Absent => format!("{name}: absent\n"),
                     Seen::Unread(why) => format!("{name}: unread: {why}\n"),
-                    Seen::Read(machine) => tell(machine),
+                    Seen::Read(machine) => describe(machine),
                 };
-                text.push_str(&told);
+                text.push_str(&description);
             }
             let _ = writeln!(text, "-- plan\n{}", hatui::report::checks_text(&round.plan.checks));
             let _ = writeln!(text, "-- steps that ran\n{}", round.ran);
@@ -354,7 +354,7 @@ impl Site {
 }
 
 /// Describes the facts that affect a plan.
-fn tell(machine: &Machine) -> String {
+fn describe(machine: &Machine) -> String {
     let mut text = String::new();
     let packages = machine.packages.keys().cloned().collect::<Vec<_>>().join(" ");
     let _ = writeln!(text, "{}: boot {}, step {:?}", machine.name, machine.boot, machine.busy);

@@ -124,7 +124,7 @@ fn a_copy_is_changed_as_the_command_changes_the_cluster() {
     executable(&folder.join("cibadmin"), &live);
     // Only the input of the simulation counts here.
     executable(&folder.join("crm_simulate"), &format!("#!/bin/sh\ncp \"$3\" '{}'\n", copy.display()));
-    let told = |file: &Path| {
+    let read_cib = |file: &Path| {
         let output = Command::new(&cibadmin).arg("-Q").env("CIB_file", file).output().unwrap();
         let text = String::from_utf8(output.stdout).unwrap();
         let lines: Vec<String> =
@@ -147,8 +147,8 @@ fn a_copy_is_changed_as_the_command_changes_the_cluster() {
         assert!(changed.status.success(), "{input}: {changed:?}");
         let output = run(&folder, &items);
         assert!(output.status.success(), "{input}: {output:?}");
-        assert_eq!(told(&copy), told(&file), "{input}");
-        assert_ne!(told(&copy), told(&cib), "{input}");
+        assert_eq!(read_cib(&copy), read_cib(&file), "{input}");
+        assert_ne!(read_cib(&copy), read_cib(&cib), "{input}");
         for left in [&file, &copy] {
             std::fs::remove_file(left).unwrap();
         }

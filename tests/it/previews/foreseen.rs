@@ -80,13 +80,13 @@ fn may_run(resources: &mut [Item], id: &str) {
 }
 
 /// The output of the preview program for these stages, from the current state of the resources.
-pub(crate) fn told(stages: &str, world: &World) -> Previewed {
+pub(crate) fn preview_output(stages: &str, world: &World) -> Previewed {
     let revision = world.voices.values().map(|voice| voice.cib).max();
     let mut resources = world.situation().cluster.picture().status.as_ref().expect("a status").resources.clone();
-    let mut told = Previewed { revision, ..Previewed::default() };
+    let mut output = Previewed { revision, ..Previewed::default() };
     if let Some(why) = stages.strip_prefix("failed: ") {
-        told.failed = Some(Text::new(why));
-        return told;
+        output.failed = Some(Text::new(why));
+        return output;
     }
     for stage in stages.split(" | ") {
         let only = stage.strip_prefix("only ");
@@ -114,7 +114,7 @@ pub(crate) fn told(stages: &str, world: &World) -> Previewed {
             }
             simulation.changes = Some(changes);
         }
-        told.simulations.push(simulation);
+        output.simulations.push(simulation);
     }
-    told
+    output
 }

@@ -14,16 +14,17 @@ fn hatui(args: &[&str]) -> Output {
         .unwrap()
 }
 
-fn said(output: &Output) -> (i32, String, String) {
+fn code_and_output(output: &Output) -> (i32, String, String) {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     (output.status.code().unwrap(), text(&output.stdout), text(&output.stderr))
 }
 
 #[test]
 fn each_command_of_a_plan_has_its_own_line_for_copying() {
-    let (code, text, _) = said(&hatui(&["plan", "--demo", "two-nodes", "resource move web ha-node-2"]));
+    let (code, text, _) = code_and_output(&hatui(&["plan", "--demo", "two-nodes", "resource move web ha-node-2"]));
     assert_eq!(code, 0, "{text}");
-    let (_, json, _) = said(&hatui(&["plan", "--json", "--demo", "two-nodes", "resource move web ha-node-2"]));
+    let (_, json, _) =
+        code_and_output(&hatui(&["plan", "--json", "--demo", "two-nodes", "resource move web ha-node-2"]));
     let json: serde_json::Value = serde_json::from_str(&json).unwrap();
     let commands = json["commands"].as_array().unwrap();
     assert_eq!(commands.len(), 2, "{json}");
@@ -40,7 +41,8 @@ fn each_command_of_a_plan_has_its_own_line_for_copying() {
 
 #[test]
 fn the_dry_run_of_drbdadm_is_in_the_json_too() {
-    let (code, json, _) = said(&hatui(&["plan", "--json", "--demo", "two-nodes", "drbd verify store ha-node-1"]));
+    let (code, json, _) =
+        code_and_output(&hatui(&["plan", "--json", "--demo", "two-nodes", "drbd verify store ha-node-1"]));
     let json: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!(code, 0, "{json}");
     assert_eq!(json["preview"]["dry_run"][0], "drbdsetup verify store 1 0", "{json}");
@@ -50,7 +52,7 @@ fn the_dry_run_of_drbdadm_is_in_the_json_too() {
 #[test]
 fn a_wrong_name_is_always_refused() {
     let run = |confirm: &[&str], command: &str| {
-        said(&hatui(&[&["run", "--demo", "two-nodes", "--yes"], confirm, &[command]].concat()))
+        code_and_output(&hatui(&[&["run", "--demo", "two-nodes", "--yes"], confirm, &[command]].concat()))
     };
     for (confirm, command, about) in [
         (&["--confirm", "ha-node-2"][..], "node standby ha-node-1", "the name to confirm is ha-node-1, not ha-node-2"),

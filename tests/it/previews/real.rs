@@ -75,12 +75,12 @@ fn app_at(cluster: &str, now: Stamp) -> App {
                   Membership information\n----------------------\n    Nodeid      Votes    Qdevice Name\n         1          1         NR node-1\n         \
                   2          1         NR node-2\n         3          1         NR node-3\n";
     let hello = |feed: Feed| format!("@hatui {NONCE} hello v=1 feed={feed} uid=0 host={name} node={name} pid=7\n");
-    let told = |file: &str| fixture(&format!("pacemaker-2.1.5-namespaces/{cluster}/{file}"));
+    let read = |file: &str| fixture(&format!("pacemaker-2.1.5-namespaces/{cluster}/{file}"));
     let pacemaker = [
         hello(Feed::Pacemaker),
-        frame("document rc=0 ms=20", &told("crm_mon.xml")),
-        frame("constraints rc=0", &told("cibadmin-constraints.xml")),
-        frame("options rc=0", &told("cibadmin-crm_config.xml")),
+        frame("document rc=0 ms=20", &read("crm_mon.xml")),
+        frame("constraints rc=0", &read("cibadmin-constraints.xml")),
+        frame("options rc=0", &read("cibadmin-crm_config.xml")),
     ];
     let corosync = [hello(Feed::Corosync), frame("quorum rc=0", quorum)];
     for (feed, bytes) in [(Feed::Pacemaker, pacemaker.concat()), (Feed::Corosync, corosync.concat())] {

@@ -5,11 +5,11 @@ use std::time::Duration;
 use hatui::action::Preview;
 use hatui::model::ResourceId;
 
-use super::foreseen::told;
+use super::foreseen::preview_output;
 use crate::support::world::World;
 
 fn budget(world: &World, stages: &str, timeouts: &[(&str, &str, u64)]) -> u64 {
-    let mut previewed = told(stages, world);
+    let mut previewed = preview_output(stages, world);
     for (id, task, seconds) in timeouts {
         let configured = previewed.skeleton.resources.entry(ResourceId::new(id)).or_default();
         configured.timeouts.insert((*task).into(), Duration::from_secs(*seconds));

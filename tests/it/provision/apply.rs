@@ -315,7 +315,7 @@ fn progress_has_one_line_per_machine() {
     while apply.outcome().is_none() {
         world.pass(&mut apply);
         if apply.running().len() == 2 {
-            apply.says(RunTag(1), b"Get:1 corosync\nUnpacking \x1b[2Jcorosync\n");
+            apply.push_output(RunTag(1), b"Get:1 corosync\nUnpacking \x1b[2Jcorosync\n");
         }
         if world.now.secs().is_multiple_of(10) {
             let lines = progress_lines(&spec, &apply, world.now, 60);

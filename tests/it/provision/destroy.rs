@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use hatui::provision::{Facts, File, Machine, Phase, Seen, Spec, Unit, destroy};
 
-use super::storage::{copy, told, with_files};
+use super::storage::{copy, describe_phase, with_files};
 use crate::support::given::{blank, existing, facts, golden, host, made};
 
 fn record(cluster: &str) -> File {
@@ -35,7 +35,7 @@ fn what_hatui_made_is_removed_and_the_data_stays() {
     let mut text = String::new();
     let mut add = |name: &str, machines: [Machine; 2], delete: &[String]| {
         let plan = destroy(&spec, &facts(machines), delete);
-        let _ = writeln!(text, "{name}\n{}", told(&spec, &plan, Phase::System));
+        let _ = writeln!(text, "{name}\n{}", describe_phase(&spec, &plan, Phase::System));
         plan
     };
     add("running", running.clone(), &[]);
@@ -107,7 +107,7 @@ fn clusters_of_others_are_not_destroyed() {
         let delete: &[String] = if name == "volume" { &wrong } else { &[] };
         let plan = destroy(&spec, &facts, delete);
         assert!(plan.is_refused() && plan.steps.is_empty(), "{name}");
-        let _ = writeln!(text, "{name}\n{}", told(&spec, &plan, Phase::System));
+        let _ = writeln!(text, "{name}\n{}", describe_phase(&spec, &plan, Phase::System));
     }
     golden("destroy-refused", text);
 }

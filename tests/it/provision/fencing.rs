@@ -108,9 +108,9 @@ fn the_key_allows_nothing_else() {
     ];
     let ssh = host.0.join("ssh");
     let ssh = ssh.to_str().unwrap();
-    let said = host.run("script", &["-qec", ssh, "/dev/null"], &(attacks.join("\n") + "\n"));
-    let said = String::from_utf8_lossy(&said.stdout).into_owned();
-    assert_eq!(said.matches("error: refused").count(), 9, "{said}");
+    let output = host.run("script", &["-qec", ssh, "/dev/null"], &(attacks.join("\n") + "\n"));
+    let output = String::from_utf8_lossy(&output.stdout).into_owned();
+    assert_eq!(output.matches("error: refused").count(), 9, "{output}");
     assert_eq!(host.asked(), "domstate ha-node-1\n");
     assert!(!host.0.join("pwned").exists());
     // Without a terminal, no command is run.

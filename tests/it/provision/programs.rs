@@ -45,8 +45,8 @@ fn files_are_recorded_as_long_as_they_exist() {
     assert_ne!(file.written.as_ref(), Some(&file.sum));
 
     // The connection was lost in the middle of the input.
-    let (code, said) = sandbox.run(&sized(&write(secret, 0o600), 100), b"half of it");
-    assert_eq!((code, said.as_str()), (Some(74), "the input is incomplete\n"));
+    let (code, output) = sandbox.run(&sized(&write(secret, 0o600), 100), b"half of it");
+    assert_eq!((code, output.as_str()), (Some(74), "the input is incomplete\n"));
     assert_eq!(sandbox.script(&format!("cat {secret}")), "second");
 
     assert_eq!(sandbox.step(&Job::Remove(vec![open.to_owned()]), ""), DONE);
@@ -58,8 +58,8 @@ fn files_are_recorded_as_long_as_they_exist() {
 #[test]
 fn commands_get_their_words_and_return_their_exit_code() {
     let Some(sandbox) = Sandbox::start() else { return };
-    let (code, said) = sandbox.step(&run(&["printf", "%s|", "a  b", "it's", "$(id)", "*", ""]), "");
-    assert_eq!((code, said.as_str()), (Some(0), "a  b|it's|$(id)|*||"));
+    let (code, output) = sandbox.step(&run(&["printf", "%s|", "a  b", "it's", "$(id)", "*", ""]), "");
+    assert_eq!((code, output.as_str()), (Some(0), "a  b|it's|$(id)|*||"));
     let job = run(&["sh", "-c", "cat; echo error >&2; exit 7"]);
     assert_eq!(sandbox.step(&job, "input\n"), (Some(7), "input\nerror\n".to_owned()));
     let job = |command: &str| Job::Await(Duration::from_secs(2), Argv::new(command));
@@ -98,9 +98,9 @@ fn only_the_planned_disk_is_written() {
         sandbox.step(&Job::Erase(blank, argv), "")
     };
     let size = 32 << 20;
-    let refused = |(code, said): (Option<i32>, String), why: &str| {
-        assert_eq!(code, Some(76), "{said}");
-        assert!(said.contains("is not as it was planned") && said.contains(why), "{said}");
+    let refused = |(code, output): (Option<i32>, String), why: &str| {
+        assert_eq!(code, Some(76), "{output}");
+        assert!(output.contains("is not as it was planned") && output.contains(why), "{output}");
     };
     refused(erase(size + 512, "", &[], &["echo", "written"]), "size 33554432,");
     refused(erase(size, "other", &[], &["echo", "written"]), "serial -,");
@@ -133,9 +133,9 @@ printf '#!/bin/sh\n' >/usr/sbin/dpkg
 chmod 755 /usr/sbin/apt-get /usr/sbin/dpkg"#,
     );
     assert_eq!(sandbox.step(&Job::Install(vec!["corosync".to_owned(), "pacemaker".to_owned()]), ""), DONE);
-    let said = sandbox.script("cat /run/apt");
-    assert_eq!(said.lines().filter(|line| line.starts_with("policy 101")).count(), 3, "{said}");
-    assert_eq!(said.lines().filter(|line| line.ends_with("corosync pacemaker")).count(), 2, "{said}");
+    let output = sandbox.script("cat /run/apt");
+    assert_eq!(output.lines().filter(|line| line.starts_with("policy 101")).count(), 3, "{output}");
+    assert_eq!(output.lines().filter(|line| line.ends_with("corosync pacemaker")).count(), 2, "{output}");
     assert_eq!(sandbox.script(policy), before);
 }
 
@@ -238,8 +238,8 @@ fn a_node_reports_its_cluster() {
     let Some(sandbox) = Sandbox::start() else { return };
     let Some(disk) = sandbox.disk() else { return };
     let fixtures = concat!(env!("CARGO_MANIFEST_DIR"), "/parsers/fixtures");
-    let (code, said) = sandbox.run(&Argv::new("sh").args(["-c", TOOLS, "sh", fixtures, &disk]), b"");
-    assert_eq!(code, Some(0), "{said}");
+    let (code, output) = sandbox.run(&Argv::new("sh").args(["-c", TOOLS, "sh", fixtures, &disk]), b"");
+    assert_eq!(code, Some(0), "{output}");
 
     let mut spec = Spec { fencing: None, ..existing() };
     (spec.nodes[0].name, spec.nodes[1].name) = ("localhost".to_owned(), "no-such-name.invalid".to_owned());
@@ -252,9 +252,9 @@ fn a_node_reports_its_cluster() {
     // This host may have no DRBD. The other path is as long.
     let program = argv.input().replace("/proc/drbd", "/run/_drbd");
     let bare = Argv::new(argv.program()).args(argv.arguments().iter().cloned());
-    let (code, said) = sandbox.run(&bare, program.as_bytes());
-    assert_eq!(code, Some(0), "{said}");
-    let node = read_machine(NONCE, said.as_bytes(), Stamp::from_secs(0), Stamp::from_secs(1)).unwrap();
+    let (code, output) = sandbox.run(&bare, program.as_bytes());
+    assert_eq!(code, Some(0), "{output}");
+    let node = read_machine(NONCE, output.as_bytes(), Stamp::from_secs(0), Stamp::from_secs(1)).unwrap();
 
     assert_eq!(node.name, sandbox.script("uname -n").trim());
     assert_eq!(node.kernel, sandbox.script("uname -r").trim());
@@ -413,9 +413,9 @@ fn a_host_reports_the_machines_of_the_cluster() {
     let argv = host_argv(NONCE, &made());
     let argv = Argv::new("env").arg("HOME=/run/home").args(argv.as_slice().iter().cloned()).with_input(argv.input());
     let read = || {
-        let (code, said) = sandbox.run(&argv, b"");
-        assert_eq!(code, Some(0), "{said}");
-        read_host(NONCE, said.as_bytes(), Stamp::from_secs(0), Stamp::from_secs(1))
+        let (code, output) = sandbox.run(&argv, b"");
+        assert_eq!(code, Some(0), "{output}");
+        read_host(NONCE, output.as_bytes(), Stamp::from_secs(0), Stamp::from_secs(1))
     };
     let host = read().unwrap();
     let features = sandbox.script("uname -m | grep -v x86_64 || grep -owE 'vmx|svm' /proc/cpuinfo || :");

@@ -158,8 +158,8 @@ fn assert_rules(step: &Step) {
     command.args(["--net", "sh", "-c", "\"$@\" && ip xfrm policy list", "sh"]).args(argv.as_slice());
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     child.stdin.take().unwrap().write_all(rules.as_bytes()).unwrap();
-    let said = String::from_utf8(child.wait_with_output().unwrap().stdout).unwrap();
-    assert_eq!(said.matches("action block").count(), rules.lines().count(), "{said}");
+    let output = String::from_utf8(child.wait_with_output().unwrap().stdout).unwrap();
+    assert_eq!(output.matches("action block").count(), rules.lines().count(), "{output}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -216,9 +216,9 @@ fn records_are_numbered_and_written_to_the_volume_only() {
     let held = Argv::new("sh").args(["-c", "{ cat; sleep 1; } | \"$@\"", "sh"]);
     let held = held.args(writer.as_slice().iter().cloned()).with_input(writer.input());
     let run = || {
-        let (code, said) = sandbox.run(&held, b"");
-        assert_eq!(code, Some(0), "{said}");
-        said.lines().map(|line| line.parse().unwrap()).collect::<Vec<u64>>()
+        let (code, output) = sandbox.run(&held, b"");
+        assert_eq!(code, Some(0), "{output}");
+        output.lines().map(|line| line.parse().unwrap()).collect::<Vec<u64>>()
     };
     let (first, second) = (run(), run());
     assert!(first.len() > 1 && first[0] == 0, "{first:?}");

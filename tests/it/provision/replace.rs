@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use hatui::provision::{Domain, Facts, File, Job, Machine, Phase, Seen, Spec, is_proved, plan, record_proof, replace};
 
-use super::storage::{copy, told, with_files};
+use super::storage::{copy, describe_phase, with_files};
 use crate::support::given::{blank, existing, facts, golden, host, made};
 
 /// The constraint with which DRBD allows a promotion on one node only.
@@ -56,8 +56,9 @@ fn a_dead_node_is_replaced_only_if_no_data_can_be_lost() {
     let mut text = String::new();
     let mut add = |name: &str, spec: &Spec, facts: &Facts, node: &str| {
         let plan = replace(spec, facts, node);
-        let summary =
-            plan.as_ref().map_or("  the ordinary plan\n".to_owned(), |plan| told(spec, plan, Phase::Machines));
+        let summary = plan
+            .as_ref()
+            .map_or("  the ordinary plan\n".to_owned(), |plan| describe_phase(spec, plan, Phase::Machines));
         let _ = writeln!(text, "{name}\n{summary}");
         plan
     };

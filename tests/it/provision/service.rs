@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use hatui::provision::{Facts, File, Input, Job, Level, Machine, Phase, Plan, Seen, Spec, Unit};
 
-use super::storage::{copy, told, with_files};
+use super::storage::{copy, describe_phase, with_files};
 use crate::support::given::{blank, existing, facts, golden, host, made};
 
 /// A cluster with a web server and a finished volume.
@@ -48,7 +48,7 @@ fn configure(machine: &mut Machine, xml: &str) {
 fn a_service_follows_the_promoted_copy() {
     let (spec, machines) = ready();
     let plan = plan(&spec, machines);
-    let text = format!("{}\n{}", told(&spec, &plan, Phase::Service), configuration(&plan));
+    let text = format!("{}\n{}", describe_phase(&spec, &plan, Phase::Service), configuration(&plan));
     golden("service", text);
 }
 
@@ -63,7 +63,7 @@ fn a_configured_service_is_only_checked() {
     let mut text = String::new();
     let mut add = |name: &str, machines: &[Machine; 2]| {
         let plan = plan(&spec, machines.clone());
-        let _ = writeln!(text, "{name}\n{}", told(&spec, &plan, Phase::Service));
+        let _ = writeln!(text, "{name}\n{}", describe_phase(&spec, &plan, Phase::Service));
         assert!(plan.steps.iter().all(|step| step.phase != Phase::Storage), "{name}: Pacemaker manages the volume");
     };
     add("stopped", &machines);
@@ -130,7 +130,10 @@ fn a_new_disk_under_pacemaker_gets_a_copy_again() {
     machines[1].disks = blank(&spec, 1).disks;
     machines[1].drbd = blank(&spec, 1).drbd;
     let plan = plan(&spec, machines);
-    golden("service-new-disk", told(&spec, &plan, Phase::Storage) + &told(&spec, &plan, Phase::Service));
+    golden(
+        "service-new-disk",
+        describe_phase(&spec, &plan, Phase::Storage) + &describe_phase(&spec, &plan, Phase::Service),
+    );
 }
 
 #[test]

@@ -56,7 +56,7 @@ fn the_real_tools_accept_each_kind_of_cluster() {
         sandbox.script("cibadmin --empty >/run/cib.xml; head -c 256 /dev/urandom >/etc/corosync/authkey");
         for step in &plan.steps {
             let (job, Input::Text(text)) = (&step.job, step.job.input()) else { continue };
-            let (code, said) = match job {
+            let (code, output) = match job {
                 Job::Write { path, .. } if path.contains("corosync.conf") || path.contains("drbd.d") => {
                     sandbox.step(job, text)
                 }
@@ -66,11 +66,11 @@ fn the_real_tools_accept_each_kind_of_cluster() {
                 ),
                 _ => continue,
             };
-            assert_eq!(code, Some(0), "{said}");
+            assert_eq!(code, Some(0), "{output}");
         }
         // The first node has the best copy, if it has one.
         let (nodes, module) = (spec.nodes.len(), if spec.module.is_some() { "9.2.12" } else { "8.4.11" });
-        let said = sandbox.script(&format!(
+        let output = sandbox.script(&format!(
             r#"set -e; export CIB_file=/run/cib.xml __DRBD_NODE__=ha-node-2 DRBD_DRIVER_VERSION_OVERRIDE={module}
             unshare -n sh -ec 'ip link set lo up; ip address add 192.168.122.222/24 dev lo; corosync -t; drbdadm dump store'
             for n in $(seq {nodes}); do
@@ -79,7 +79,7 @@ fn the_real_tools_accept_each_kind_of_cluster() {
             done
             crm_simulate -S -q true $up -x $CIB_file -O /run/after.xml; crm_verify -VV -x /run/after.xml; cat $CIB_file"#
         ));
-        assert!(expected.iter().all(|part| said.contains(part)), "{expected:?}\n{said}");
+        assert!(expected.iter().all(|part| output.contains(part)), "{expected:?}\n{output}");
     }
 }
 
@@ -146,8 +146,8 @@ fn metadata_is_converted_once_and_keeps_its_generation() {
     meta("v08", "create-md");
     meta("v08", "set-gi 00000000000ABCD0:0:0:0:1:1");
     let convert = || sandbox.run(&Argv::new("bash").args(["-c", MODULE, "module", "convert", &disk]), b"");
-    let (code, said) = convert();
-    assert_eq!(code, Some(0), "{said}");
+    let (code, output) = convert();
+    assert_eq!(code, Some(0), "{output}");
     assert_ne!(convert().0, Some(0));
     assert!(meta("v09", "get-gi --node-id 1").contains("00000000000ABCD0"));
     sandbox.script(&format!(

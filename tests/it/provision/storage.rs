@@ -14,7 +14,7 @@ fn plan(spec: &Spec, machines: [Machine; 2]) -> Plan {
 }
 
 /// The checks, and the steps of a phase with their commands.
-pub(crate) fn told(spec: &Spec, plan: &Plan, phase: Phase) -> String {
+pub(crate) fn describe_phase(spec: &Spec, plan: &Plan, phase: Phase) -> String {
     let mut text = String::new();
     for check in &plan.checks {
         let node = check.node.as_deref().unwrap_or(&spec.name);
@@ -111,7 +111,7 @@ fn a_run_continues_where_the_last_one_ended() {
         }
         let plan = plan(&spec, machines.clone());
         assert_only_blank_disks(&plan, &machines, name);
-        let _ = writeln!(text, "{name}\n{}", told(&spec, &plan, Phase::Storage));
+        let _ = writeln!(text, "{name}\n{}", describe_phase(&spec, &plan, Phase::Storage));
     }
     golden("storage-continued", text);
 }
@@ -155,7 +155,7 @@ fn nothing_is_written_to_a_disk_that_may_be_in_use() {
         let plan = plan(&spec, machines);
         assert!(plan.is_refused(), "{name}");
         let checks = Plan { steps: Vec::new(), ..plan };
-        let _ = writeln!(text, "{name}\n{}", told(&spec, &checks, Phase::Storage));
+        let _ = writeln!(text, "{name}\n{}", describe_phase(&spec, &checks, Phase::Storage));
     }
     golden("storage-refused", text);
 }
@@ -182,7 +182,7 @@ fn the_choices_for_a_volume_are_told() {
     for machine in &mut machines {
         machine.drbd.module = "9.2.18".to_owned();
     }
-    golden("storage-choices", told(&spec, &plan(&spec, machines), Phase::Storage));
+    golden("storage-choices", describe_phase(&spec, &plan(&spec, machines), Phase::Storage));
 }
 
 #[test]

@@ -39,7 +39,7 @@ fn without_reason(line: &str) -> String {
 
 /// Starts, stops, promotions, demotions, probes and fencing are compared; recurring monitors depend on digests, which
 /// generated histories lack. Notifications, marks and the removal of failures have no visible effect.
-fn told(line: &str) -> bool {
+fn is_compared(line: &str) -> bool {
     let real = line.starts_with("<rsc_action") || line.starts_with("<fencing_action");
     real && !line.contains("interval=") && !line.contains("op=\"notify\"")
 }
@@ -105,7 +105,7 @@ pub(crate) fn compare(cib: &str, args: &[&str], folder: &Path, depth: Depth) -> 
     }
     if depth.transition {
         let (a, b) = (section(&ours.out, "transition"), section(&real, "transition"));
-        text += &differences("transition", &sorted(a, told), &sorted(b, told));
+        text += &differences("transition", &sorted(a, is_compared), &sorted(b, is_compared));
     }
     let (a, b) = (section(&ours.out, "revised_cluster_status"), section(&real, "revised_cluster_status"));
     let kept = |line: &str| !line.contains("orphaned=\"true\"");

@@ -80,7 +80,7 @@ pub(crate) fn cluster() -> Situation {
     };
     let resource = DrbdResource { peers: BTreeMap::from([(1, peer)]), ..DrbdResource::default() };
     let known = situation.cluster.views().values().find_map(|view| view.drbd.as_ref());
-    let mut drbd = known.map(|said| DrbdStatus::clone(&said.value)).unwrap_or_default();
+    let mut drbd = known.map(|reported| DrbdStatus::clone(&reported.value)).unwrap_or_default();
     drbd.resources.insert(DrbdName::new(&evil("drbd")), resource);
     situation.hear(
         "ha-node-1",

@@ -33,20 +33,20 @@ fn colour(colour: Option<Color>) -> Option<String> {
     colour.filter(|colour| *colour != Color::Reset).map(|colour| colour.to_string())
 }
 
-fn told(style: Style) -> String {
-    let mut told = Vec::new();
-    told.extend(colour(style.fg).map(|fg| format!("colour {fg}")));
-    told.extend(colour(style.bg).map(|bg| format!("on {bg}")));
+fn style_label(style: Style) -> String {
+    let mut parts = Vec::new();
+    parts.extend(colour(style.fg).map(|fg| format!("colour {fg}")));
+    parts.extend(colour(style.bg).map(|bg| format!("on {bg}")));
     let modifiers = [
         (Modifier::BOLD, "bold"),
         (Modifier::DIM, "dim"),
         (Modifier::UNDERLINED, "underlined"),
         (Modifier::REVERSED, "reversed"),
     ];
-    told.extend(
+    parts.extend(
         modifiers.iter().filter(|(on, _)| style.add_modifier.contains(*on)).map(|(_, word)| (*word).to_owned()),
     );
-    told.join(" ")
+    parts.join(" ")
 }
 
 /// The text, the styles as one letter for each cell, and the legend of the letters.
@@ -58,7 +58,7 @@ pub(crate) fn golden(buffer: &Buffer) -> String {
         let mut line = String::new();
         for x in 0..buffer.area.width {
             let Some(cell) = buffer.cell((x, y)) else { continue };
-            let style = told(cell.style());
+            let style = style_label(cell.style());
             if style.is_empty() {
                 line.push('.');
                 continue;

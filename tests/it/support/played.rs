@@ -115,9 +115,9 @@ impl Session {
         let start = Instant::now();
         let mut tick = start;
         while !wanted(&self.app) {
-            let told = || self.app.rolling().map(|rolling| (rolling.node().cloned(), rolling.phase().clone()));
+            let rolling_phase = || self.app.rolling().map(|rolling| (rolling.node().cloned(), rolling.phase().clone()));
             let current = || self.app.acts().current();
-            assert!(start.elapsed() < limit, "waited {limit:?} for: {what}\n{:?}\n{:#?}", told(), current());
+            assert!(start.elapsed() < limit, "waited {limit:?} for: {what}\n{:?}\n{:#?}", rolling_phase(), current());
             if let Ok(event) = timeout_at(tick, self.seen.recv()).await {
                 self.take(event.unwrap());
             } else {

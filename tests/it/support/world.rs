@@ -98,13 +98,13 @@ impl World {
         let (base, now) = (self.base, self.now);
         let speakers = self.voices.iter_mut().filter(|(name, _)| step.by.is_empty() || step.by.contains(name));
         let spoken = speakers.flat_map(|(_, voice)| {
-            let mut said = voice.step(step, base, now);
+            let mut sent = voice.step(step, base, now);
             by_drbd(voice);
-            said.extend(voice.say([Seen::Pacemaker(Arc::new(voice.status.clone()))], now));
+            sent.extend(voice.say([Seen::Pacemaker(Arc::new(voice.status.clone()))], now));
             // The state of the connection comes from hatui itself, not from the node.
             let deaf = !voice.silent.is_empty();
-            said.retain(|it| !deaf || matches!(it.seen, Seen::Contact(_)));
-            said
+            sent.retain(|it| !deaf || matches!(it.seen, Seen::Contact(_)));
+            sent
         });
         let spoken = spoken.collect();
         self.hear(spoken);

@@ -30,7 +30,7 @@ fn fate<'a>(answer: &'a Answer, id: &str) -> &'a Fate {
     &answer.services.iter().find(|service| service.id.as_str() == id).expect("the service").fate
 }
 
-fn says(answer: &Answer, text: &str) -> bool {
+fn has_reason(answer: &Answer, text: &str) -> bool {
     answer.reasons.iter().any(|reason| reason.words.contains(text))
 }
 
@@ -49,7 +49,7 @@ fn a_lost_node_is_fenced_and_its_services_are_recovered() {
     assert_eq!(*fate(answer, "db-clone"), Fate::Promoted([node("ha-node-2")].into()));
     assert_eq!(answer.quorum, Some(true));
     assert_eq!(answer.fences[0].0, node("ha-node-1"));
-    assert!(says(answer, "quorum kept (2 votes left, 2 needed)"), "{:?}", answer.reasons);
+    assert!(has_reason(answer, "quorum kept (2 votes left, 2 needed)"), "{:?}", answer.reasons);
     assert!(answer.budget.unwrap().as_secs() >= 60, "the fencing counts: {:?}", answer.budget);
 }
 
@@ -63,7 +63,7 @@ fn two_of_three_lost_lose_quorum_and_all_stays_down() {
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Down, Some(false)));
     // Resources that still appear on an unfenced node do not count.
     assert_eq!(*fate(&answer, "web"), Fate::Down);
-    assert!(says(&answer, "quorum lost (1 vote left, 2 needed)"), "{:?}", answer.reasons);
+    assert!(has_reason(&answer, "quorum lost (1 vote left, 2 needed)"), "{:?}", answer.reasons);
 }
 
 #[test]
@@ -71,14 +71,18 @@ fn one_of_two_is_enough_with_two_node_and_not_without() {
     let mut app = named(TWO).app();
     let answer = one(&mut app, lost(&["ha-node-1"]));
     assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
-    assert!(says(&answer, "two_node") && says(&answer, "1 UpToDate copy of store left: ha-node-2"));
+    assert!(has_reason(&answer, "two_node") && has_reason(&answer, "1 UpToDate copy of store left: ha-node-2"));
     assert_eq!(*fate(&answer, "store-clone"), Fate::Promoted([node("ha-node-2")].into()));
     let mut app = named("two nodes without two_node lose quorum with either").app();
     let answer = one(&mut app, lost(&["ha-node-2"]));
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Down, Some(false)), "{:?}", answer.reasons);
     let mut app = named(TWO).app();
     let answer = one(&mut app, lost(&["ha-node-1", "ha-node-2"]));
-    assert!(says(&answer, "no node left") && says(&answer, "no copy of store would be left"), "{:?}", answer.reasons);
+    assert!(
+        has_reason(&answer, "no node left") && has_reason(&answer, "no copy of store would be left"),
+        "{:?}",
+        answer.reasons
+    );
     assert_eq!(answer.outlook, Outlook::Down);
 }
 
@@ -99,7 +103,7 @@ fn the_votes_of_a_quorum_device_and_a_tie_breaker() {
     });
     let answer = two_lost(&device);
     assert_eq!(answer.quorum, Some(true), "{:?}", answer.reasons);
-    assert!(says(&answer, "quorum device"), "{:?}", answer.reasons);
+    assert!(has_reason(&answer, "quorum device"), "{:?}", answer.reasons);
     let heavy = with(&|quorum| {
         (quorum.total_votes, quorum.quorum) = (Some(4), Some(3));
         quorum.members[2].votes = Some(2);
@@ -107,7 +111,7 @@ fn the_votes_of_a_quorum_device_and_a_tie_breaker() {
     });
     let answer = two_lost(&heavy);
     assert_eq!((answer.quorum, answer.outlook), (None, Outlook::Down), "{:?}", answer.reasons);
-    assert!(says(&answer, "auto_tie_breaker decides"), "{:?}", answer.reasons);
+    assert!(has_reason(&answer, "auto_tie_breaker decides"), "{:?}", answer.reasons);
 }
 
 #[test]
@@ -117,14 +121,18 @@ fn the_loss_of_the_last_up_to_date_copy_is_reported() {
     let outlooks: Vec<(NodeName, Answer)> =
         nodes.iter().map(|name| (name.clone(), one(&mut app, Question::NodesDown(vec![name.clone()])))).collect();
     let bad: Vec<_> =
-        outlooks.iter().filter(|(_, answer)| says(answer, "no UpToDate copy of store would be left")).collect();
+        outlooks.iter().filter(|(_, answer)| has_reason(answer, "no UpToDate copy of store would be left")).collect();
     assert_eq!(bad.len(), 1, "{outlooks:?}");
     assert_eq!(bad[0].1.outlook, Outlook::Down);
     let mut cut = named("the connection is lost and being tried").app();
     let answer = one(&mut cut, lost(&["ha-node-1"]));
-    assert!(says(&answer, "may be outdated: ha-node-2") && answer.outlook == Outlook::Down, "{:?}", answer.reasons);
+    assert!(
+        has_reason(&answer, "may be outdated: ha-node-2") && answer.outlook == Outlook::Down,
+        "{:?}",
+        answer.reasons
+    );
     let other = outlooks.iter().find(|(name, _)| *name != bad[0].0).unwrap();
-    assert!(says(&other.1, "would stop"), "the resync: {:?}", other.1.reasons);
+    assert!(has_reason(&other.1, "would stop"), "the resync: {:?}", other.1.reasons);
 }
 
 #[test]
@@ -155,7 +163,7 @@ fn a_failure_without_a_monitor_is_not_detected() {
     assert_eq!(asked.len(), 1, "only what is configured was asked for");
     let answer = app.inquiries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(answer.outlook, Outlook::Down);
-    assert!(says(&answer, "failure not detected"), "{:?}", answer.reasons);
+    assert!(has_reason(&answer, "failure not detected"), "{:?}", answer.reasons);
 }
 
 #[test]
@@ -176,7 +184,7 @@ fn a_link_question_needs_no_node() {
     assert!(effects.is_empty());
     let answer = app.inquiries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Fine, Some(true)));
-    assert!(says(&answer, "ha-node-1 and ha-node-2: only link 1 left"), "{:?}", answer.reasons);
+    assert!(has_reason(&answer, "ha-node-1 and ha-node-2: only link 1 left"), "{:?}", answer.reasons);
     assert!(whatif::link_down(app.situation(), 7).is_err());
     // Link 0 of ha-node-3 is already down.
     let mut app = named("the cable of one node").app();
@@ -191,8 +199,8 @@ fn a_link_question_needs_no_node() {
     let answer = app.inquiries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Degraded, Some(true)), "{:?}", answer.reasons);
     assert!(
-        says(&answer, "would be a partition without quorum")
-            && says(&answer, "ha-node-1, ha-node-2 would fence ha-node-3"),
+        has_reason(&answer, "would be a partition without quorum")
+            && has_reason(&answer, "ha-node-1, ha-node-2 would fence ha-node-3"),
         "{:?}",
         answer.reasons
     );
@@ -275,7 +283,7 @@ fn without_a_simulation_the_answer_is_unknown_but_has_the_votes() {
     let matrix = &app.inquiries().of(Asked::Matrix).unwrap().matrix;
     let answer = matrix.rows()[0].answer.as_ref().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Unknown, Some(true)));
-    assert!(says(answer, "permission denied") && says(answer, "quorum kept"), "{:?}", answer.reasons);
+    assert!(has_reason(answer, "permission denied") && has_reason(answer, "quorum kept"), "{:?}", answer.reasons);
     assert_eq!(matrix.rows()[2].answer.as_ref().unwrap().outlook, Outlook::Fine, "a link needs nobody");
 }
 
@@ -329,7 +337,7 @@ fn without_data_from_corosync_quorum_is_unknown() {
     assert_eq!((answer.quorum, answer.outlook >= Outlook::Unknown), (None, true), "{:?}", answer.reasons);
     let answer = rebooted(&mut app, "ha-node-1");
     assert_eq!((answer.quorum, answer.outlook), (None, Outlook::Unknown), "{:?}", answer.reasons);
-    assert!(says(&answer, "quorum unknown"), "{:?}", answer.reasons);
+    assert!(has_reason(&answer, "quorum unknown"), "{:?}", answer.reasons);
 }
 
 fn reboot(start: &str, name: &str) -> Answer {
@@ -347,7 +355,7 @@ fn rebooted(app: &mut App, name: &str) -> Answer {
 fn safe_to_reboot_or_not_with_every_reason() {
     let answer = reboot(THREE, "ha-node-1");
     assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
-    assert!(says(&answer, "move web-fs from ha-node-1 to ha-node-2"), "what would move: {:?}", answer.reasons);
+    assert!(has_reason(&answer, "move web-fs from ha-node-1 to ha-node-2"), "what would move: {:?}", answer.reasons);
     let table: &[(&str, &str, Outlook, &str)] = &[
         (TWO, "ha-node-2", Outlook::Fine, "1 UpToDate copy of store left: ha-node-1"),
         ("two nodes without two_node lose quorum with either", "ha-node-2", Outlook::Down, "quorum lost"),
@@ -363,7 +371,7 @@ fn safe_to_reboot_or_not_with_every_reason() {
     let mut wrong = Vec::new();
     for (start, name, outlook, reason) in table {
         let answer = reboot(start, name);
-        if answer.outlook != *outlook || !says(&answer, reason) {
+        if answer.outlook != *outlook || !has_reason(&answer, reason) {
             wrong.push(format!("{start}, {name}: {:?}\n  {:#?}", answer.outlook, answer.reasons));
         }
     }

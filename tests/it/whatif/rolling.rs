@@ -43,7 +43,7 @@ impl Stage {
     }
 
     /// Changes the status that the nodes report. Questions are answered at once.
-    fn tell(&mut self, change: impl Fn(&mut PacemakerStatus)) {
+    fn change_status(&mut self, change: impl Fn(&mut PacemakerStatus)) {
         let mut status = (**self.situation.cluster.picture().status.as_ref().expect("a status")).clone();
         change(&mut status);
         self.hear([Seen::Pacemaker(Arc::new(status))]);
@@ -118,9 +118,9 @@ fn one_node_after_the_other_the_dc_last() {
         assert!(args.contains(&node.to_owned()), "{args:?}");
         assert_eq!(*phase(&stage.app), Phase::Leaving);
         // A standby by someone else counts too: the state of the cluster decides.
-        stage.tell(|status| standby(status, node, true));
+        stage.change_status(|status| standby(status, node, true));
         assert_eq!(*phase(&stage.app), Phase::Leaving, "not idle yet");
-        stage.tell(|status| leave(status, node));
+        stage.change_status(|status| leave(status, node));
         assert_eq!(*phase(&stage.app), Phase::Work);
         press(&mut stage.app, Key::Esc);
         // The page was closed and opened again.
@@ -128,7 +128,7 @@ fn one_node_after_the_other_the_dc_last() {
         type_command(&mut stage.app, "rolling");
         assert_eq!(*phase(&stage.app), Phase::Work);
         // The standby can end only after the node is a member again.
-        stage.tell(|status| {
+        stage.change_status(|status| {
             status.members.iter_mut().filter(|member| member.name.as_str() == node).for_each(|member| {
                 member.online = Some(false);
             });
@@ -136,14 +136,14 @@ fn one_node_after_the_other_the_dc_last() {
         press(&mut stage.app, Key::Enter);
         assert_eq!(*phase(&stage.app), Phase::Work);
         assert!(stage.app.screen().notice.as_ref().is_some_and(|args| args.contains("back in the cluster")));
-        stage.tell(|status| {
+        stage.change_status(|status| {
             status.members.iter_mut().filter(|member| member.name.as_str() == node).for_each(|member| {
                 member.online = Some(true);
             });
         });
         press(&mut stage.app, Key::Enter);
         assert_eq!(*phase(&stage.app), Phase::Returning);
-        stage.tell(|status| *status = before.clone());
+        stage.change_status(|status| *status = before.clone());
         press(&mut stage.app, Key::Esc);
         stage.tick();
     }
@@ -165,7 +165,7 @@ fn resources_that_stay_on_a_node_are_shown_with_the_reason() {
         });
         change(fence.expect("a resource there"));
     };
-    stage.tell(|status| {
+    stage.change_status(|status| {
         standby(status, "ha-node-2", true);
         first(status, &|one| one.blocked = Some(true));
     });
@@ -173,7 +173,7 @@ fn resources_that_stay_on_a_node_are_shown_with_the_reason() {
     let text = shown(&stage.app);
     assert!(text.contains("still running: blocked"), "{text}");
     // Unmanaged resources are no reason to wait, and are shown while the operator works there.
-    stage.tell(|status| {
+    stage.change_status(|status| {
         let kept = status.resources.clone();
         leave(status, "ha-node-2");
         for (item, before) in status.resources.iter_mut().zip(kept) {
@@ -216,7 +216,7 @@ fn the_sequence_continues_after_a_standby_by_someone_else() {
     let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     assert!(matches!(phase(&stage.app), Phase::Ready(_)), "{:?}", phase(&stage.app));
-    stage.tell(|status| standby(status, "ha-node-2", true));
+    stage.change_status(|status| standby(status, "ha-node-2", true));
     assert_eq!(*phase(&stage.app), Phase::Leaving);
     press(&mut stage.app, Key::Char('n'));
     let notice = stage.app.screen().notice.clone().unwrap_or_default();
@@ -250,15 +250,15 @@ fn after_a_cancel_a_node_in_standby_is_shown_and_can_be_brought_online() {
     let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     press(&mut stage.app, Key::Enter);
-    stage.tell(|status| standby(status, "ha-node-2", true));
-    stage.tell(|status| leave(status, "ha-node-2"));
+    stage.change_status(|status| standby(status, "ha-node-2", true));
+    stage.change_status(|status| leave(status, "ha-node-2"));
     press(&mut stage.app, Key::Esc);
     assert_eq!(*phase(&stage.app), Phase::Work);
     press(&mut stage.app, Key::Char('x'));
     assert_eq!(*phase(&stage.app), Phase::Aborted(Some("ha-node-2".into())));
     let effects = press(&mut stage.app, Key::Enter);
     assert!(run_of(&effects).is_some(), "the end of the standby is planned");
-    stage.tell(|status| standby(status, "ha-node-2", false));
+    stage.change_status(|status| standby(status, "ha-node-2", false));
     assert_eq!(*phase(&stage.app), Phase::Aborted(None));
     assert!(stage.app.rolling().is_some_and(Rolling::is_over));
 }
@@ -268,7 +268,7 @@ fn quitting_asks_again_while_a_node_is_in_standby() {
     let mut stage = Stage::new(THREE);
     let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
-    stage.tell(|status| standby(status, "ha-node-2", true));
+    stage.change_status(|status| standby(status, "ha-node-2", true));
     press(&mut stage.app, Key::Esc);
     let effects = press(&mut stage.app, Key::Char('q'));
     let notice = stage.app.screen().notice.clone().unwrap_or_default();
@@ -282,7 +282,7 @@ fn the_matrix_is_asked_again_after_a_change_of_the_cluster() {
     let effects = press(&mut stage.app, Key::Char('W'));
     answer_all(&mut stage.app, effects);
     press(&mut stage.app, Key::Esc);
-    stage.tell(|status| standby(status, "ha-node-2", true));
+    stage.change_status(|status| standby(status, "ha-node-2", true));
     let effects = press(&mut stage.app, Key::Char('W'));
     assert!(run_of(&effects).is_some(), "{effects:?}");
 }
@@ -293,8 +293,8 @@ fn a_node_counts_as_healthy_only_with_up_to_date_copies() {
     let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     press(&mut stage.app, Key::Enter);
-    stage.tell(|status| standby(status, "ha-node-2", true));
-    stage.tell(|status| leave(status, "ha-node-2"));
+    stage.change_status(|status| standby(status, "ha-node-2", true));
+    stage.change_status(|status| leave(status, "ha-node-2"));
     assert_eq!(*phase(&stage.app), Phase::Work);
     // The node is back, but the resync is still running.
     let resync = named("a resync with the time");

@@ -85,13 +85,13 @@ fn the_program_answers_with_an_exit_code() {
         (&["link-down", "x", "--demo", "two-nodes"], 64, "link-down NUMBER"),
         (&["resource-fail", "web", "ha-node-2", "--demo", "two-nodes"], 64, "web does not run on ha-node-2"),
     ];
-    for (args, code, told) in table {
+    for (args, code, expected) in table {
         let (exit, out, err) = what_if(args);
         assert_eq!(exit, Some(*code), "{args:?}\n{out}{err}");
-        assert!(out.contains(told) || err.contains(told), "{args:?}\n{out}{err}");
+        assert!(out.contains(expected) || err.contains(expected), "{args:?}\n{out}{err}");
     }
     let (_, out, err) = what_if(&["reboot", "--json", "--demo", "two-nodes"]);
-    let told: serde_json::Value = serde_json::from_str(&out).unwrap();
-    assert_eq!((told["simulated"].as_bool(), told["complete"].as_bool()), (Some(true), Some(true)));
+    let expected: serde_json::Value = serde_json::from_str(&out).unwrap();
+    assert_eq!((expected["simulated"].as_bool(), expected["complete"].as_bool()), (Some(true), Some(true)));
     assert_eq!(err, "", "no progress output without a terminal");
 }

@@ -135,12 +135,12 @@ fn safe_to_reboot() {
 #[test]
 fn a_reboot_that_moves_a_service_tells_its_downtime() {
     let mut app = asked(THREE, 'b', (80, 24));
-    let says = |app: &App, expected: &str| {
+    let assert_contains = |app: &App, expected: &str| {
         let text = what_if_text(app, Asked::Reboots, 100, true);
         assert!(text.contains(expected), "{expected} is not in\n{text}");
     };
-    says(&app, "ha-node-1: yes; web down during the move; db-clone down during the move");
-    says(&app, "ha-node-2: yes\n");
+    assert_contains(&app, "ha-node-1: yes; web down during the move; db-clone down during the move");
+    assert_contains(&app, "ha-node-2: yes\n");
     let past = |title: &str, kind: &str, ms: u64| {
         serde_json::from_value::<PastTime>(serde_json::json!({
             "cluster": "my_cluster", "at": ms, "title": title, "kind": kind, "took_ms": 90_000,
@@ -152,10 +152,10 @@ fn a_reboot_that_moves_a_service_tells_its_downtime() {
     let times = vec![past("move web to ha-node-2", "move web", 7200), past("ha-node-1 lost", "", 30_000)];
     let now = app.now();
     app.update(Event::Past { left: Vec::new(), times }, now);
-    says(&app, "ha-node-1: yes; web down about 7 s");
+    assert_contains(&app, "ha-node-1: yes; web down about 7 s");
     let json = what_if_json(&app, Ok(Asked::Reboots));
-    let told: serde_json::Value = serde_json::from_str(&json).unwrap();
-    let interrupted = &told["answers"][0]["interrupted"];
+    let value: serde_json::Value = serde_json::from_str(&json).unwrap();
+    let interrupted = &value["answers"][0]["interrupted"];
     assert_eq!(
         (interrupted[0]["service"].as_str(), interrupted[0]["last"]["most_ms"].as_u64()),
         (Some("web"), Some(7200))
@@ -216,18 +216,18 @@ fn the_document_tells_every_key() {
     assert!(missing.is_empty(), "docs/what-if-json.md does not tell of {missing:?}");
 }
 
-fn keys(value: &serde_json::Value, path: &str, tell: &mut impl FnMut(&str)) {
+fn keys(value: &serde_json::Value, path: &str, visit: &mut impl FnMut(&str)) {
     match value {
         serde_json::Value::Object(map) => {
             for (key, value) in map {
                 let path = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
-                tell(&path);
-                keys(value, &path, tell);
+                visit(&path);
+                keys(value, &path, visit);
             }
         }
         serde_json::Value::Array(list) => {
             for value in list {
-                keys(value, &format!("{path}[]"), tell);
+                keys(value, &format!("{path}[]"), visit);
             }
         }
         _ => {}

@@ -115,7 +115,7 @@ impl World {
     }
 
     /// The answer for a resource on a node: its state and the reasons, with those against a promotion after `unpromoted`.
-    fn says(mut self, resource: &str, node: &str) -> Vec<String> {
+    fn explanation(mut self, resource: &str, node: &str) -> Vec<String> {
         let mut situation = named("three nodes, healthy");
         let after = Afterwards { members: Vec::new(), resources: self.status.resources.clone() };
         let simulation = &mut self.previewed.simulations[0];
@@ -367,6 +367,6 @@ fn situations_have_their_reasons() {
     for (name, change, resource, node, expected) in ROWS {
         let mut world = World::new(&status);
         change(&mut world);
-        assert_eq!(world.says(resource, node), *expected, "{name}");
+        assert_eq!(world.explanation(resource, node), *expected, "{name}");
     }
 }

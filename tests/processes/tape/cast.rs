@@ -28,17 +28,17 @@ pub(crate) fn film(
     bytes: &[u8],
 ) -> String {
     let mut film = format!("{}\n", header(size));
-    let (mut told, mut output) = (0, String::new());
+    let (mut consumed, mut output) = (0, String::new());
     for (place, (at, length)) in arrivals.iter().enumerate() {
         let time = film_time(*at, start, cuts);
-        let rest = bytes.get(told..*length).unwrap_or_default();
+        let rest = bytes.get(consumed..*length).unwrap_or_default();
         // An incomplete character waits for its other bytes.
         let whole = match core::str::from_utf8(rest) {
             Err(error) if error.error_len().is_none() => error.valid_up_to(),
             _ => rest.len(),
         };
         output += &String::from_utf8_lossy(&rest[..whole]);
-        told += whole;
+        consumed += whole;
         let next = arrivals.get(place + 1).map(|(at, _)| film_time(*at, start, cuts));
         if output.is_empty() || next.is_some_and(|next| next - time < 1e-6) {
             continue;

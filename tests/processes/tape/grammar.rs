@@ -364,9 +364,9 @@ impl Parser {
 
 /// Columns and rows from a comment for the player; `None`: an ordinary comment.
 fn size(comment: &Token) -> Result<Option<(u16, u16)>, Fault> {
-    let Some(told) = comment.text.trim().strip_prefix("hatui-player:") else { return Ok(None) };
-    let fault = || Fault::at(comment.place, format!("expected cols=… rows=… (20 to 500, 5 to 200), not {told:?}"));
-    let fields: Vec<&str> = told.split_whitespace().collect();
+    let Some(value) = comment.text.trim().strip_prefix("hatui-player:") else { return Ok(None) };
+    let fault = || Fault::at(comment.place, format!("expected cols=… rows=… (20 to 500, 5 to 200), not {value:?}"));
+    let fields: Vec<&str> = value.split_whitespace().collect();
     let [columns, rows] = fields[..] else { return Err(fault()) };
     let columns = columns.strip_prefix("cols=").and_then(|number| number.parse().ok());
     let rows = rows.strip_prefix("rows=").and_then(|number| number.parse().ok());

@@ -188,14 +188,14 @@ mod tests {
 
     #[test]
     fn an_unfinished_token_is_reported_at_its_start() {
-        for (tape, told) in [
+        for (tape, expected) in [
             ("Type 'a\n'", "1:6: missing ' on this line"),
             ("\nWait /a\\", "2:6: missing / on this line"),
             ("Set Theme {\n", "1:11: missing }"),
             ("Hide ä", "1:6: unexpected 'ä'"),
             ("Hide\u{1b}", "1:5: unexpected '\\u{1b}'"),
         ] {
-            assert_eq!(tokens(tape).unwrap_err().to_string(), told);
+            assert_eq!(tokens(tape).unwrap_err().to_string(), expected);
         }
     }
 }

@@ -133,7 +133,7 @@ fn a_comment_gives_the_size() {
 
 #[test]
 fn errors_have_a_place() {
-    for (tape, told) in [
+    for (tape, expected) in [
         ("Hide\n  Jump", "2:3: unknown command \"Jump\""),
         ("End", "1:1: unknown command \"End\""),
         ("Home", "1:1: unknown command \"Home\""),
@@ -188,7 +188,7 @@ fn errors_have_a_place() {
         ),
         ("# hatui-player: cols=80 rows=24\n# hatui-player: cols=80 rows=24", "2:1: duplicate size"),
     ] {
-        assert_eq!(read(tape).unwrap_err().to_string(), told, "{tape:?}");
+        assert_eq!(read(tape).unwrap_err().to_string(), expected, "{tape:?}");
     }
     let fault = read("Wait /(/").unwrap_err().to_string();
     assert!(fault.starts_with("1:6: /(/: ") && fault.contains("unclosed group"), "{fault}");

@@ -59,8 +59,8 @@ fn the_clock_is_told_now_and_then_and_what_is_started_at_boot_when_it_differs() 
         assert_eq!(node.calls("systemctl is-enabled_drbd.service"), 1);
         let now = || std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs();
         // The clock is sent each minute with intervals of ten seconds: here every 6 s.
-        for told in 1..=2 {
-            let clock = watcher.nth("clock", told);
+        for count in 1..=2 {
+            let clock = watcher.nth("clock", count);
             let s: u64 = clock.keys.trim().strip_prefix("s=").unwrap().parse().unwrap();
             assert!(now() - s < 5, "{s}");
         }

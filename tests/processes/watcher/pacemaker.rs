@@ -174,10 +174,10 @@ fn a_daemon_that_has_said_much_is_replaced() {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
         until("its first word", || node.calls("brought") == 1);
         for what in 2..6 {
-            let said = node.calls("brought");
+            let documents = node.calls("brought");
             document(what);
             node.nudge("draw");
-            until("another word", || node.calls("brought") > said);
+            until("another word", || node.calls("brought") > documents);
             if node.wakers() > 1 {
                 break;
             }

@@ -204,12 +204,12 @@ fn a_lifetime_and_a_node_are_found_in_rules() {
     </constraints>"##;
     let it = cib::parse(document.as_bytes()).unwrap();
     let locations = it.constraints.unwrap().locations;
-    let told: Vec<_> = locations
+    let found: Vec<_> = locations
         .iter()
         .map(|location| (location.node.as_deref(), location.ends.as_ref().and_then(|end| end.at)))
         .collect();
     assert_eq!(
-        told,
+        found,
         [(Some("n1"), Some(1_795_426_595)), (Some("n2"), Some(1_795_478_400)), (None, None), (None, None)]
     );
     assert_eq!(locations[0].score.as_deref(), Some("INFINITY"));

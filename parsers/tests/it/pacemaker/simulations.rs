@@ -86,8 +86,8 @@ fn nothing_to_do_is_a_plan_and_a_failure_is_none() {
     assert_eq!(parse(&nothing).unwrap().plan(), Some([].as_slice()));
     let failed = parse(&failed).unwrap();
     assert_eq!((failed.plan(), failed.status.as_ref().unwrap().code), (None, Some(66)));
-    let said = parse(b"<pacemaker-result><actions/><status code='1'/></pacemaker-result>").unwrap();
-    assert_eq!(said.plan(), None, "an empty plan of a tool that failed is none");
+    let failed_empty = parse(b"<pacemaker-result><actions/><status code='1'/></pacemaker-result>").unwrap();
+    assert_eq!(failed_empty.plan(), None, "an empty plan of a tool that failed is none");
 }
 
 #[test]

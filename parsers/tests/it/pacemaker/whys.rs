@@ -10,7 +10,7 @@ fn read(situation: &str) -> Vec<u8> {
 }
 
 /// The reasons why the resource does not run.
-fn said(check: &Check<'_>) -> Vec<&'static str> {
+fn reasons(check: &Check<'_>) -> Vec<&'static str> {
     let findings = [
         (check.remain_stopped == Some(true), "disabled"),
         (check.promotable == Some(false), "not-promotable"),
@@ -27,7 +27,7 @@ fn each_setting_is_told() {
         let document = read(situation);
         let check = parse(&document).unwrap().unwrap().check.unwrap();
         let expected: &[&str] = if situation == "running" { &[] } else { &[situation] };
-        assert_eq!(said(&check), expected, "{situation}: {check:?}");
+        assert_eq!(reasons(&check), expected, "{situation}: {check:?}");
     }
 }
 
@@ -56,5 +56,5 @@ fn a_lock_that_no_fixture_has_is_understood() {
     let document =
         b"<pacemaker-result><reason running_on='a'><check id='r' locked-to='b'/></reason></pacemaker-result>";
     let check = parse(document).unwrap().unwrap().check.unwrap();
-    assert_eq!((check.locked_to.as_deref(), said(&check)), (Some("b"), vec!["locked"]));
+    assert_eq!((check.locked_to.as_deref(), reasons(&check)), (Some("b"), vec!["locked"]));
 }

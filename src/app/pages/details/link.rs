@@ -12,14 +12,14 @@ pub(super) fn write(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeNa
         super::gone(&format!("link {number} between {a} and {b}"), sheet);
         return;
     };
-    let said = |state: Option<&LinkState>| say::state(state, say::link_tone, LinkState::word);
-    let (tone, word) = said(row.state());
+    let label_of = |state: Option<&LinkState>| say::state(state, say::link_tone, LinkState::word);
+    let (tone, word) = label_of(row.state());
     sheet.put(Line::of(tone, word));
     if row.disputed() {
         sheet.item(2, Line::of(Tone::Differs, "nodes disagree: packets may pass in one direction only"));
     }
-    for (node, says, address) in [(a, &row.a_report, &row.addresses.0), (b, &row.b_report, &row.addresses.1)] {
-        let (tone, word) = said(says.as_ref());
+    for (node, report, address) in [(a, &row.a_report, &row.addresses.0), (b, &row.b_report, &row.addresses.1)] {
+        let (tone, word) = label_of(report.as_ref());
         let address =
             address.as_ref().map_or_else(|| "address unknown".to_owned(), |address| format!("address {address}"));
         let line = Line::of(Tone::Accent, node.to_string()).then(": ").and(tone, word);
@@ -54,19 +54,19 @@ fn end<'a>(context: &Context<'a>, here: &NodeName, there: &NodeName) -> Option<(
 }
 
 fn measured(context: &Context<'_>, number: u32, here: &NodeName, there: &NodeName, sheet: &mut Sheet) {
-    let told = end(context, here, there).and_then(|(view, id)| view.latency.as_ref()?.value.get(&(id, number)));
+    let stats = end(context, here, there).and_then(|(view, id)| view.latency.as_ref()?.value.get(&(id, number)));
     let start = Line::of(Tone::Accent, here.to_string()).then(": ");
-    let Some(told) = told else {
+    let Some(stats) = stats else {
         sheet.item(2, start.and(Tone::Dim, "unknown"));
         return;
     };
     let of = |micros: Option<u32>| micros.map_or_else(|| "unknown".to_owned(), latency);
     let text = format!(
         "average {}, maximum {}, {} samples, down {} since Corosync started",
-        of(told.average_us),
-        of(told.max_us),
-        known(told.samples),
-        told.down_count.map_or_else(|| "unknown times".to_owned(), |times| count(times as usize, "time")),
+        of(stats.average_us),
+        of(stats.max_us),
+        known(stats.samples),
+        stats.down_count.map_or_else(|| "unknown times".to_owned(), |times| count(times as usize, "time")),
     );
     sheet.item(2, start.then(text));
 }

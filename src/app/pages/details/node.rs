@@ -110,26 +110,26 @@ fn feeds(context: &Context<'_>, view: &View, sheet: &mut Sheet) {
         vec![(Tone::Plain, feed.word().to_owned()), (tone, format!("{age}{how}"))]
     });
     sheet.table(2, rows.into());
-    for (feed, said) in &view.ended {
-        let age = format!("{feed} not running: {}, {}", said.value, context.since(said.since));
+    for (feed, report) in &view.ended {
+        let age = format!("{feed} not running: {}, {}", report.value, context.since(report.since));
         sheet.item(2, Line::of(Tone::Bad, age));
     }
-    for ((_, tool), said) in &view.failing {
-        let age = format!("{tool} {}: ", said.value.kind.word());
+    for ((_, tool), report) in &view.failing {
+        let age = format!("{tool} {}: ", report.value.kind.word());
         let line = Line::of(Tone::Bad, age)
-            .then(format!("{},", said.value.cause))
-            .and(Tone::Dim, format!(" {}", context.since(said.since)));
+            .then(format!("{},", report.value.cause))
+            .and(Tone::Dim, format!(" {}", context.since(report.since)));
         sheet.item(2, line);
-        if !said.value.hint.is_empty() {
-            sheet.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, said.value.hint.to_string()));
+        if !report.value.hint.is_empty() {
+            sheet.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, report.value.hint.to_string()));
         }
     }
-    if let Some(Err(trouble)) = view.pacemaker.as_ref().map(|said| said.value.as_ref()) {
+    if let Some(Err(trouble)) = view.pacemaker.as_ref().map(|report| report.value.as_ref()) {
         let age = format!("no Pacemaker status: {}", trouble.cause);
         sheet.item(2, Line::of(Tone::Bad, age));
     }
-    for (feed, said) in &view.unreadable {
-        let age = format!("invalid data from {feed}: {}, {}", said.value, context.since(said.since));
+    for (feed, report) in &view.unreadable {
+        let age = format!("invalid data from {feed}: {}, {}", report.value, context.since(report.since));
         sheet.item(2, Line::of(Tone::Warn, age));
     }
 }
@@ -246,10 +246,10 @@ fn copies(context: &Context<'_>, name: &NodeName, sheet: &mut Sheet) {
 
 fn attributes(context: &Context<'_>, view: Option<&View>, name: &NodeName, sheet: &mut Sheet) {
     let status = context.cluster.picture().status.as_deref();
-    let told = status.into_iter().flat_map(|status| &status.attributes).map(|told| (told, "status"));
-    let kept = view.and_then(|view| view.node_attributes.as_ref()).map(|said| said.value.as_slice());
+    let transient = status.into_iter().flat_map(|status| &status.attributes).map(|transient| (transient, "status"));
+    let kept = view.and_then(|view| view.node_attributes.as_ref()).map(|report| report.value.as_slice());
     let kept = kept.unwrap_or_default().iter().map(|kept| (kept, "configuration"));
-    let rows: Vec<_> = told
+    let rows: Vec<_> = transient
         .chain(kept)
         .filter(|((node, _, _), _)| node == name)
         .map(|((_, attribute, value), from)| {
@@ -264,21 +264,21 @@ fn attributes(context: &Context<'_>, view: Option<&View>, name: &NodeName, sheet
         sheet.heading("Node attributes:");
         sheet.table(2, rows);
     }
-    if let Some((view, said)) = view.and_then(|view| Some((view, view.cib.as_ref()?))) {
-        let (version, ago) = (said.value.version, span(context.now.since(said.since)));
+    if let Some((view, report)) = view.and_then(|view| Some((view, view.cib.as_ref()?))) {
+        let (version, ago) = (report.value.version, span(context.now.since(report.since)));
         sheet.heading("Configuration (CIB) on this node:");
         if view.feed_freshness(Feed::Pacemaker, context.now) > Freshness::Late {
             let (tone, age) = say::feed_age(view, Feed::Pacemaker, context.now);
             sheet.item(2, Line::of(tone, age));
         }
         sheet.field("version", Line::plain(version.to_string()).and(Tone::Dim, format!(" for {ago}")));
-        sheet.field("quorum", Line::plain(yes_no(said.value.have_quorum)));
+        sheet.field("quorum", Line::plain(yes_no(report.value.have_quorum)));
         let source = context.cluster.picture().source.as_ref().map(|(key, _)| key);
         if view.headers_only
             && let Some(source) = source
         {
             let theirs = context.cluster.views().get(source).and_then(|view| view.cib.as_ref());
-            let same = theirs.is_some_and(|said| said.value.version == version);
+            let same = theirs.is_some_and(|report| report.value.version == version);
             let word = if same { "same CIB version" } else { "different CIB version" };
             sheet.field("status", Line::plain(format!("sent by {source} ({word})")));
         }

@@ -15,7 +15,7 @@ use crate::model::{
 pub(super) fn write(
     context: &Context<'_>,
     path: &ResourcePath,
-    told: Option<&Result<Parameters, Text>>,
+    all_parameters: Option<&Result<Parameters, Text>>,
     sheet: &mut Sheet,
 ) {
     let status = context.cluster.picture().status.as_deref();
@@ -35,7 +35,7 @@ pub(super) fn write(
         sheet.field("part of", Line::plain(joined(&above, ", ")));
     }
     places(context, branch, &primitives, sheet);
-    parameters(&ids, told, sheet);
+    parameters(&ids, all_parameters, sheet);
     findings_about(context, |subject| ids.iter().any(|id| names(subject, id.as_str())), sheet);
     failures("Failures:", status, |id, node| ids.contains(id).then(|| format!("{id} on {node}")), sheet);
     constraints(context, status, &ids.iter().copied().chain(above).collect(), sheet);
@@ -144,8 +144,8 @@ fn places(context: &Context<'_>, branch: Branch<'_>, primitives: &[&Primitive], 
 }
 
 /// The parameters of the agents: IP address, device, directory.
-fn parameters(ids: &BTreeSet<&ResourceId>, told: Option<&Result<Parameters, Text>>, sheet: &mut Sheet) {
-    let all = match told {
+fn parameters(ids: &BTreeSet<&ResourceId>, result: Option<&Result<Parameters, Text>>, sheet: &mut Sheet) {
+    let all = match result {
         None => return,
         Some(Ok(all)) => all,
         Some(Err(why)) => {
@@ -227,17 +227,17 @@ fn fail_count(count: &FailCount, of: &str, sheet: &mut Sheet) {
 /// The constraints on the resource, on its parents and on its members.
 fn constraints(context: &Context<'_>, status: &PacemakerStatus, bearing: &BTreeSet<&ResourceId>, sheet: &mut Sheet) {
     let views = context.cluster.views();
-    let told = context.cluster.source().into_iter().chain(views.values()).find_map(|view| view.locations.as_ref());
+    let locations = context.cluster.source().into_iter().chain(views.values()).find_map(|view| view.locations.as_ref());
     sheet.heading("Constraints:");
     let mut any = false;
-    for location in told.iter().flat_map(|said| &said.value) {
+    for location in locations.iter().flat_map(|report| &report.value) {
         if location.resource.as_ref().is_some_and(|resource| bearing.contains(resource)) {
             any = true;
             one_location(location, sheet);
         }
     }
     for ban in status.bans.iter().filter(|ban| bearing.contains(&ban.resource)) {
-        if told.is_some_and(|said| said.value.iter().any(|location| location.id == ban.id)) {
+        if locations.is_some_and(|report| report.value.iter().any(|location| location.id == ban.id)) {
             continue;
         }
         any = true;
@@ -247,7 +247,7 @@ fn constraints(context: &Context<'_>, status: &PacemakerStatus, bearing: &BTreeS
     }
     any |= relations(context, bearing, sheet);
     if !any {
-        sheet.note(if told.is_some() { "none" } else { "unknown" });
+        sheet.note(if locations.is_some() { "none" } else { "unknown" });
     }
     sheet.item(2, Line::of(Tone::Key, "w").and(Tone::Dim, ": why it runs where it does"));
 }
@@ -255,23 +255,23 @@ fn constraints(context: &Context<'_>, status: &PacemakerStatus, bearing: &BTreeS
 /// Colocation, order and other constraints with other resources; returns whether there are any.
 fn relations(context: &Context<'_>, bearing: &BTreeSet<&ResourceId>, sheet: &mut Sheet) -> bool {
     let mut views = context.cluster.source().into_iter().chain(context.cluster.views().values());
-    let Some(told) = views.find_map(|view| view.relations.as_ref()).map(|said| &said.value) else {
+    let Some(relations) = views.find_map(|view| view.relations.as_ref()).map(|report| &report.value) else {
         return false;
     };
     let mut lines = Vec::new();
-    for rule in &told.colocations {
+    for rule in &relations.colocations {
         if bearing.contains(&rule.resource) || bearing.contains(&rule.with) {
             let role = rule.with_role.as_ref().map_or_else(String::new, |role| format!(" ({role})"));
             lines.push(format!("{}: {} with {}{role}, score {}", rule.id, rule.resource, rule.with, rule.score));
         }
     }
-    for rule in &told.orders {
+    for rule in &relations.orders {
         if bearing.contains(&rule.first) || bearing.contains(&rule.then) {
             let task = if rule.promoted { "promote" } else { "start" };
             lines.push(format!("{}: {task} {}, then start {}", rule.id, rule.first, rule.then));
         }
     }
-    for (id, names) in &told.others {
+    for (id, names) in &relations.others {
         if names.iter().any(|name| bearing.contains(name)) {
             lines.push(format!("{id}: {}", joined(names, ", ")));
         }

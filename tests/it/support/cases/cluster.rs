@@ -286,9 +286,9 @@ impl Voice {
         if let Some(kind) = &step.no_status {
             seen.push(Seen::NoPacemaker(observations::trouble(kind)));
         }
-        seen.extend(step.copies.iter().map(|(name, told)| {
+        seen.extend(step.copies.iter().map(|(name, copy)| {
             let status = self.drbd.as_ref().and_then(|drbd| drbd.resources.get(&DrbdName::new(name)));
-            let report = replication::report(told, status.cloned().unwrap_or_default(), at);
+            let report = replication::report(copy, status.cloned().unwrap_or_default(), at);
             Seen::Copies(DrbdName::new(name), Arc::new(report))
         }));
         seen.extend(self.facts().into_iter().filter(|seen| !before.contains(seen)));

@@ -141,8 +141,8 @@ pub(crate) fn pacemaker(status: &mut PacemakerStatus, step: &Step) {
         status.fail_counts = lines.iter().map(|line| fail_count(line)).collect();
     }
     if let Some(lines) = &step.fencing {
-        let told = !lines.iter().any(|line| line == "?");
-        status.fencing = told.then(|| lines.iter().map(|line| fence_event(line)).collect());
+        let is_known = !lines.iter().any(|line| line == "?");
+        status.fencing = is_known.then(|| lines.iter().map(|line| fence_event(line)).collect());
     }
     if let Some(lines) = &step.bans {
         status.bans = lines.iter().map(|line| ban(line)).collect();

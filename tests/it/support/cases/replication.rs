@@ -23,15 +23,15 @@ pub(crate) fn policies(options: &BTreeMap<String, String>) -> DrbdPolicies {
 }
 
 /// The copies of a resource with this status, read at `at`. All volumes are alike.
-pub(crate) fn report(told: &Report, mut status: DrbdResource, at: Stamp) -> CopyReport {
+pub(crate) fn report(spec: &Report, mut status: DrbdResource, at: Stamp) -> CopyReport {
     if status.peers.is_empty() {
         status.peers.insert(0, Peer { volumes: BTreeMap::from([(0, PeerVolume::default())]), ..Peer::default() });
     }
     for volume in status.peers.values_mut().flat_map(|peer| peer.volumes.values_mut()) {
-        volume.out_of_sync_kib = told.changed;
+        volume.out_of_sync_kib = spec.changed;
     }
     let lvm = |number: u32| {
-        told.free.map(|free_kib| LogicalVolume {
+        spec.free.map(|free_kib| LogicalVolume {
             group: text("vg0"),
             name: text(if number == 0 { "store" } else { "logs" }),
             size_kib: 4 * 1024 * 1024,
@@ -40,7 +40,7 @@ pub(crate) fn report(told: &Report, mut status: DrbdResource, at: Stamp) -> Copy
         })
     };
     let used = |number| VolumeUse {
-        mounts: told.mounted.iter().map(|at| text(at)).collect(),
+        mounts: spec.mounted.iter().map(|at| text(at)).collect(),
         lvm: lvm(number),
         ..VolumeUse::default()
     };
@@ -48,7 +48,7 @@ pub(crate) fn report(told: &Report, mut status: DrbdResource, at: Stamp) -> Copy
         at,
         uses: status.volumes.keys().map(|number| (*number, used(*number))).collect(),
         status,
-        after_split: Some([None, told.policy.as_deref().map(text), None]),
+        after_split: Some([None, spec.policy.as_deref().map(text), None]),
         ..CopyReport::default()
     }
 }

@@ -68,7 +68,7 @@ fn pairs<'a>(replica: &'a ReplicaSet, tie: &Tie) -> impl Iterator<Item = (u32, &
 /// Whether a connection is Connected, with nothing else to show.
 fn is_quiet(replica: &ReplicaSet, tie: &Tie) -> bool {
     let mut reports = pairs(replica, tie).flat_map(|(_, pair)| pair.reports());
-    tie.is_connected() && syncs(replica, tie).is_empty() && reports.all(|(.., says)| differences(says).is_none())
+    tie.is_connected() && syncs(replica, tie).is_empty() && reports.all(|(.., report)| differences(report).is_none())
 }
 
 /// The resyncs and verifies over a connection, with the numbers of their volumes.
@@ -100,7 +100,7 @@ fn draw(replica: &ReplicaSet, tie: &Tie) -> Vec<Drawn> {
         lines.push(line(ends, Tone::Accent, Between::Whole(word, !verify)));
     }
     if lines.is_empty() {
-        let word = |says: Option<&ConnectionState>| says.map_or("unknown", ConnectionState::word).to_owned();
+        let word = |report: Option<&ConnectionState>| report.map_or("unknown", ConnectionState::word).to_owned();
         let (tone, between) = if tie.is_connected() {
             (Tone::Good, Between::Whole("Connected".to_owned(), false))
         } else {
@@ -177,13 +177,13 @@ fn notes(context: &Context<'_>, replica: &ReplicaSet, tie: &Tie, sheet: &mut She
     let connected = tie.is_connected();
     let mut sums: BTreeMap<(Option<&NodeName>, &str), u64> = BTreeMap::new();
     for (volume, pair) in pairs(replica, tie) {
-        let told = pair.reports().filter_map(|(node, _, says)| Some((node, differences(says)?)));
+        let reported = pair.reports().filter_map(|(node, _, report)| Some((node, differences(report)?)));
         // Connected ends count the same data.
-        for (node, (kib, why)) in told.take(if connected { 1 } else { 2 }) {
+        for (node, (kib, why)) in reported.take(if connected { 1 } else { 2 }) {
             let sum = sums.entry(((!connected).then_some(node), why)).or_default();
             *sum = sum.saturating_add(kib);
         }
-        let state = |says: &Option<PeerVolume>| says.as_ref()?.replication.clone();
+        let state = |report: &Option<PeerVolume>| report.as_ref()?.replication.clone();
         if let (true, Some(a), Some(b)) = (connected, state(&pair.a_report), state(&pair.b_report))
             && !agree(&a, &b)
         {
@@ -198,9 +198,9 @@ fn notes(context: &Context<'_>, replica: &ReplicaSet, tie: &Tie, sheet: &mut She
 }
 
 /// The data that differs, as one end reports it, and why. What a resync has left is part of its progress.
-fn differences(says: &PeerVolume) -> Option<(u64, &'static str)> {
-    let kib = says.out_of_sync_kib.filter(|kib| *kib > 0)?;
-    let why = match &says.replication {
+fn differences(report: &PeerVolume) -> Option<(u64, &'static str)> {
+    let kib = report.out_of_sync_kib.filter(|kib| *kib > 0)?;
+    let why = match &report.replication {
         Some(state) if state.is_resync() => return None,
         Some(state) if state.is_verify() => "found different by the verify so far",
         Some(Replication::Established) => "different, no automatic resync",

@@ -83,13 +83,13 @@ fn lag(replica: &ReplicaSet, tie: &Tie) -> Option<String> {
     let sum = |of: fn(&PeerVolume) -> Option<u64>| {
         let pairs = replica.volumes.iter().flat_map(|volume| &volume.pairs);
         let reports = pairs.filter(|pair| pair.a == tie.a && pair.b == tie.b).flat_map(Pair::reports);
-        reports.filter_map(|(.., says)| of(says)).fold(0, u64::saturating_add)
+        reports.filter_map(|(.., report)| of(report)).fold(0, u64::saturating_add)
     };
     let requests = |number: u64, state: &str| (number > 0).then(|| format!("{number} {state}"));
     let parts: Vec<String> = [
         tie.in_flight_kib.filter(|kib| *kib > 0).map(|kib| format!("{} in flight", units::size(kib))),
-        requests(sum(|says| says.pending), "requests pending"),
-        requests(sum(|says| says.unacked), "requests unacknowledged"),
+        requests(sum(|report| report.pending), "requests pending"),
+        requests(sum(|report| report.unacked), "requests unacknowledged"),
     ]
     .into_iter()
     .flatten()
