@@ -29,7 +29,7 @@ pub use command::{COMMANDS, Command, Entry, Group};
 pub use event::{CommandLine, Effect, Event, FaultOffer, Hit, Job, Key, Mouse};
 pub use inquiries::{Asked, Copies, Explanation, Inquiries, Inquiry, Logs, LogsOf};
 pub use line::LineEdit;
-pub(crate) use pages::{Context, Sheet, cut, padded, reporter};
+pub(crate) use pages::{Context, PageBuilder, cut, padded, reporter};
 pub use pages::{Line, Page, Tone, action_to_copy, page};
 pub use palette::{Completion, OFFERED, completions};
 pub use screen::{Aim, NEEDED, Overlay, Screen};

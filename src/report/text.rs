@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{current, lines};
 use crate::app::clock::{date, span, time, zone};
-use crate::app::{Branch, Context, Line, Sheet, Tone, say, units};
+use crate::app::{Branch, Context, Line, PageBuilder, Tone, say, units};
 use crate::model::{
     Cluster, ConnectionState, Feed, Finding, Freshness, NodeName, Picture, ReplicaSet, ReplicaVolume, Severity, Sync,
     headline,
@@ -34,15 +34,15 @@ impl Default for TextOptions {
 /// The status of `cluster`, called `title`, at `now`.
 pub fn text(cluster: &Cluster, title: Option<&str>, now: Stamp, options: &TextOptions) -> String {
     let context = Context { cluster, now, utc_offset_s: options.utc_offset_s, filter: "" };
-    let mut sheet = Sheet::new(options.width.max(20));
-    head(&context, title, options, &mut sheet);
-    findings(&context, &mut sheet);
-    nodes(&context, &mut sheet);
-    resources(&context, &mut sheet);
-    replication(&context, &mut sheet);
-    quorum(&context, &mut sheet);
-    missing_data(&context, &mut sheet);
-    lines::plain(sheet.into_lines(), options.ascii)
+    let mut page = PageBuilder::new(options.width.max(20));
+    head(&context, title, options, &mut page);
+    findings(&context, &mut page);
+    nodes(&context, &mut page);
+    resources(&context, &mut page);
+    replication(&context, &mut page);
+    quorum(&context, &mut page);
+    missing_data(&context, &mut page);
+    lines::plain(page.into_lines(), options.ascii)
 }
 
 /// A table row without colours.
@@ -50,11 +50,11 @@ fn row<const N: usize>(cells: [&str; N]) -> Vec<(Tone, String)> {
     cells.map(|cell| (Tone::Plain, cell.to_owned())).into()
 }
 
-fn head(context: &Context<'_>, title: Option<&str>, options: &TextOptions, sheet: &mut Sheet) {
+fn head(context: &Context<'_>, title: Option<&str>, options: &TextOptions, page: &mut PageBuilder) {
     let cluster = context.cluster;
     let simulated = if options.simulated { " (SIMULATED)" } else { "" };
     let name = title.unwrap_or("cluster");
-    sheet.put(Line::plain(format!("{}: {name}{simulated}: {}", cluster.verdict(), headline(cluster, context.now))));
+    page.put(Line::plain(format!("{}: {name}{simulated}: {}", cluster.verdict(), headline(cluster, context.now))));
     let moment = format!(
         "{} {} {}",
         date(context.now, options.utc_offset_s),
@@ -65,7 +65,7 @@ fn head(context: &Context<'_>, title: Option<&str>, options: &TextOptions, sheet
         Some((key, fresh)) => format!("{} ({})", context.called(key), fresh.word()),
         None => "none".to_owned(),
     };
-    sheet.put(Line::plain(format!("{moment}, source: {source}")));
+    page.put(Line::plain(format!("{moment}, source: {source}")));
     if let Some((key, _)) = cluster.picture().source.as_ref().filter(|(_, fresh)| *fresh > Freshness::Late) {
         let last_update = cluster.views().get(key).and_then(|view| view.updated.get(&Feed::Pacemaker));
         let ago = last_update.map_or_else(
@@ -73,49 +73,49 @@ fn head(context: &Context<'_>, title: Option<&str>, options: &TextOptions, sheet
             |last_update| format!("{} ago", span(context.now.since(*last_update))),
         );
         let who = context.called(key);
-        sheet.put(Line::plain(format!("NO CURRENT STATUS: last update from {who} {ago}")));
+        page.put(Line::plain(format!("NO CURRENT STATUS: last update from {who} {ago}")));
     }
     if let Some(status) = &cluster.picture().status {
         let dc = status.dc.name().map_or("none or unknown", NodeName::as_str);
         let version = status.version.as_ref().map_or("unknown", |version| version.as_str());
         let fencing = say::yes_no(status.options.fencing_enabled);
-        sheet.put(Line::plain(format!("DC {dc}, Pacemaker {version}, fencing enabled: {fencing}")));
+        page.put(Line::plain(format!("DC {dc}, Pacemaker {version}, fencing enabled: {fencing}")));
     }
 }
 
-fn findings(context: &Context<'_>, sheet: &mut Sheet) {
-    sheet.heading("FINDINGS");
+fn findings(context: &Context<'_>, page: &mut PageBuilder) {
+    page.heading("FINDINGS");
     let findings = context.cluster.findings();
     if findings.is_empty() && context.cluster.unknown().is_empty() {
-        sheet.item(2, Line::plain("none"));
+        page.item(2, Line::plain("none"));
     } else if findings.is_empty() {
-        sheet.item(2, Line::plain("none found, but some checks have no data: see MISSING DATA"));
+        page.item(2, Line::plain("none found, but some checks have no data: see MISSING DATA"));
     }
     for finding in findings {
-        one_finding(context, finding, sheet);
+        one_finding(context, finding, page);
     }
 }
 
-fn one_finding(context: &Context<'_>, finding: &Finding, sheet: &mut Sheet) {
+fn one_finding(context: &Context<'_>, finding: &Finding, page: &mut PageBuilder) {
     let severity = match finding.severity {
         Severity::Info => "info",
         Severity::Warning => "WARNING",
         Severity::Critical => "CRITICAL",
     };
     let since = context.since(finding.since);
-    sheet.item(2, Line::plain(format!("{severity}: {} [{}], {since}", finding.words, finding.key.rule)));
+    page.item(2, Line::plain(format!("{severity}: {} [{}], {since}", finding.words, finding.key.rule)));
     if let Some(meaning) = &finding.meaning {
-        sheet.item(6, Line::plain(meaning.to_string()));
+        page.item(6, Line::plain(meaning.to_string()));
     }
     for evidence in &finding.evidence {
         let who = context.called(&evidence.node);
-        sheet.item(6, Line::plain(format!("{who} reports {}, {}", evidence.words, context.since(evidence.at))));
+        page.item(6, Line::plain(format!("{who} reports {}, {}", evidence.words, context.since(evidence.at))));
     }
-    sheet.fix(6, &finding.help);
+    page.fix(6, &finding.help);
 }
 
-fn nodes(context: &Context<'_>, sheet: &mut Sheet) {
-    sheet.heading("NODES");
+fn nodes(context: &Context<'_>, page: &mut PageBuilder) {
+    page.heading("NODES");
     let rows = context.cluster.picture().nodes.iter().map(|row| {
         let (_, sight, _) = say::sight(&row.sight, context.now, context.utc_offset_s);
         let running =
@@ -124,15 +124,15 @@ fn nodes(context: &Context<'_>, sheet: &mut Sheet) {
     });
     let rows: Vec<_> = rows.collect();
     if rows.is_empty() {
-        sheet.item(2, Line::plain("none known"));
+        page.item(2, Line::plain("none known"));
     }
-    sheet.table(2, rows);
+    page.table(2, rows);
 }
 
-fn resources(context: &Context<'_>, sheet: &mut Sheet) {
-    sheet.heading("RESOURCES");
+fn resources(context: &Context<'_>, page: &mut PageBuilder) {
+    page.heading("RESOURCES");
     let Some(status) = &context.cluster.picture().status else {
-        sheet.item(2, Line::plain("unknown: no data"));
+        page.item(2, Line::plain("unknown: no data"));
         return;
     };
     let mut rows = Vec::new();
@@ -140,11 +140,11 @@ fn resources(context: &Context<'_>, sheet: &mut Sheet) {
         branch(Branch::Item(item), 0, &mut rows);
     }
     if rows.is_empty() {
-        sheet.item(2, Line::plain("none"));
+        page.item(2, Line::plain("none"));
     }
-    sheet.table(2, rows);
+    page.table(2, rows);
     if !status.failures.is_empty() {
-        sheet.heading("FAILED OPERATIONS");
+        page.heading("FAILED OPERATIONS");
     }
     for failure in &status.failures {
         let task = failure.task.as_deref().unwrap_or("an operation");
@@ -152,7 +152,7 @@ fn resources(context: &Context<'_>, sheet: &mut Sheet) {
         let details = [&failure.code_words, &failure.status, &failure.reason];
         let details = units::joined(details.into_iter().flatten().filter(|word| !word.is_empty()), ", ");
         let line = format!("{} on {}: {task} failed, {code}: {details}", failure.resource, failure.node);
-        sheet.item(2, Line::plain(line));
+        page.item(2, Line::plain(line));
     }
 }
 
@@ -174,24 +174,24 @@ fn branch(branch: Branch<'_>, depth: usize, rows: &mut Vec<Vec<(Tone, String)>>)
     }
 }
 
-fn replication(context: &Context<'_>, sheet: &mut Sheet) {
+fn replication(context: &Context<'_>, page: &mut PageBuilder) {
     let replicas = &context.cluster.picture().replicas;
     let is_current = current::replication(context.cluster, context.now);
     if replicas.is_empty() && is_current {
         return;
     }
-    sheet.heading("REPLICATION (DRBD)");
+    page.heading("REPLICATION (DRBD)");
     if !is_current {
-        sheet.item(2, Line::plain("unknown: no current data"));
+        page.item(2, Line::plain("unknown: no current data"));
     }
     for replica in replicas {
         for volume in &replica.volumes {
             let size = volume.size_kib.map_or_else(|| "size unknown".to_owned(), units::size);
             let copies = format!("{} of {} copies UpToDate", volume.up_to_date(), volume.wanted());
-            sheet.item(2, Line::plain(format!("{}/{}, {size}: {copies}", replica.name, volume.number)));
-            self::copies(replica, volume, sheet);
+            page.item(2, Line::plain(format!("{}/{}, {size}: {copies}", replica.name, volume.number)));
+            self::copies(replica, volume, page);
             for sync in &volume.syncs {
-                sheet.item(4, Line::plain(self::sync(sync)));
+                page.item(4, Line::plain(self::sync(sync)));
             }
         }
         for tie in &replica.ties {
@@ -204,19 +204,19 @@ fn replication(context: &Context<'_>, sheet: &mut Sheet) {
                 tie.b,
                 state_label(&tie.b_report)
             );
-            sheet.item(4, Line::plain(line));
+            page.item(4, Line::plain(line));
         }
     }
 }
 
-fn copies(replica: &ReplicaSet, volume: &ReplicaVolume, sheet: &mut Sheet) {
+fn copies(replica: &ReplicaSet, volume: &ReplicaVolume, page: &mut PageBuilder) {
     let rows = volume.copies.iter().map(|copy| {
         let role = replica.roles.get(&copy.node).map_or("role unknown", |role| role.word());
         let disk = copy.disk.as_ref().map_or("disk unknown", |disk| disk.word());
         let word = if copy.self_reported || copy.disk.is_none() { "" } else { "(reported by a peer)" };
         row([copy.node.as_str(), role, disk, word])
     });
-    sheet.table(4, rows.collect());
+    page.table(4, rows.collect());
 }
 
 fn sync(sync: &Sync) -> String {
@@ -237,9 +237,9 @@ fn sync(sync: &Sync) -> String {
     )
 }
 
-fn quorum(context: &Context<'_>, sheet: &mut Sheet) {
+fn quorum(context: &Context<'_>, page: &mut PageBuilder) {
     let picture: &Picture = context.cluster.picture();
-    sheet.heading("QUORUM AND LINKS");
+    page.heading("QUORUM AND LINKS");
     match &picture.quorum {
         Some(quorum) => {
             let flags = units::joined(&quorum.flags, " ");
@@ -253,9 +253,9 @@ fn quorum(context: &Context<'_>, sheet: &mut Sheet) {
                 say::known(quorum.ring.as_ref()),
                 if flags.is_empty() { "none" } else { &flags },
             );
-            sheet.item(2, Line::plain(line));
+            page.item(2, Line::plain(line));
         }
-        None => sheet.item(2, Line::plain("quorum unknown: no data")),
+        None => page.item(2, Line::plain("quorum unknown: no data")),
     }
     if picture.is_partitioned() {
         for partition in &picture.partitions {
@@ -266,11 +266,11 @@ fn quorum(context: &Context<'_>, sheet: &mut Sheet) {
                 say::yes_no(partition.quorate),
                 say::known(partition.dc.as_ref())
             );
-            sheet.item(2, Line::plain(line));
+            page.item(2, Line::plain(line));
         }
     }
     if !current::links(context.cluster, context.now) {
-        sheet.item(2, Line::plain("links unknown: no current data"));
+        page.item(2, Line::plain("links unknown: no current data"));
     }
     let rows = picture.links.iter().map(|row| {
         let state = row.state().map_or("unknown", |state| state.word());
@@ -280,11 +280,11 @@ fn quorum(context: &Context<'_>, sheet: &mut Sheet) {
         let (number, ends) = (format!("link {}", row.number), format!("{} to {}", row.a, row.b));
         self::row([&number, &ends, state, &format!("{latency}{disputed}")])
     });
-    sheet.table(2, rows.collect());
+    page.table(2, rows.collect());
 }
 
 /// Nodes, tools and checks without data, with the cause. Rules that lack the same data share a line.
-fn missing_data(context: &Context<'_>, sheet: &mut Sheet) {
+fn missing_data(context: &Context<'_>, page: &mut PageBuilder) {
     let mut lines = Vec::new();
     for row in &context.cluster.picture().nodes {
         if !row.sight.is_fresh() {
@@ -321,9 +321,9 @@ fn missing_data(context: &Context<'_>, sheet: &mut Sheet) {
         format!("{what}; not checked: {}{more}", some.join(", "))
     }));
     if !lines.is_empty() {
-        sheet.heading("MISSING DATA");
+        page.heading("MISSING DATA");
         for line in lines {
-            sheet.item(2, Line::plain(line));
+            page.item(2, Line::plain(line));
         }
     }
 }

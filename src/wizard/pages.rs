@@ -4,7 +4,7 @@ use core::cmp::Ordering;
 
 use super::fields::Field;
 use super::{DEMO_SPEED, Over, Page, Wizard};
-use crate::app::{Line, LineEdit, Sheet, Tone, padded};
+use crate::app::{Line, LineEdit, PageBuilder, Tone, padded};
 use crate::provision::{Seen, Wrong};
 use crate::report::{answer_lines, check_lines, provision_lines};
 
@@ -27,10 +27,10 @@ pub struct View {
 }
 
 /// Adds lines that wrap, and keep their indent.
-fn wrap(sheet: &mut Sheet, lines: Vec<Line>) {
+fn wrap(page: &mut PageBuilder, lines: Vec<Line>) {
     for line in lines {
         let text = line.text();
-        sheet.item(text.len() - text.trim_start().len(), line);
+        page.item(text.len() - text.trim_start().len(), line);
     }
 }
 
@@ -105,27 +105,27 @@ impl Wizard {
 
     fn questions(&self) -> View {
         let (width, height) = self.room();
-        let mut sheet = Sheet::new(width);
-        sheet.put(Line::plain(self.page.about(self.draft.machines.is_some())));
-        sheet.blank();
-        let mut view = View { lines: sheet.into_lines(), keys: vec![("Enter", "next")], ..View::default() };
+        let mut page = PageBuilder::new(width);
+        page.put(Line::plain(self.page.about(self.draft.machines.is_some())));
+        page.blank();
+        let mut view = View { lines: page.into_lines(), keys: vec![("Enter", "next")], ..View::default() };
         let wrong = self.wrong();
         let fields = self.fields();
         for (at, field) in fields.iter().enumerate() {
             self.put_field(*field, at == self.field, &wrong, &mut view);
         }
-        let mut sheet = Sheet::new(width);
+        let mut page = PageBuilder::new(width);
         if let Some(field) = fields.get(self.field).filter(|_| self.explains) {
-            sheet.put(Line::default());
-            sheet.put(Line::of(Tone::Accent, field.about()));
+            page.put(Line::default());
+            page.put(Line::of(Tone::Accent, field.about()));
         }
-        sheet.put(Line::default());
+        page.put(Line::default());
         if self.asked.is_some() {
-            sheet.put(Line::of(Tone::Dim, "reading the machines …"));
+            page.put(Line::of(Tone::Dim, "reading the machines …"));
         } else {
-            wrap(&mut sheet, self.reports());
+            wrap(&mut page, self.reports());
         }
-        view.lines.extend(sheet.into_lines());
+        view.lines.extend(page.into_lines());
         view.lines.truncate(height);
         let more = [
             (fields.len() > 1, ("Tab", "next field")),
@@ -166,9 +166,9 @@ impl Wizard {
             // An empty field is not wrong yet.
             let why =
                 if value.is_empty() { Line::of(Tone::Dim, why) } else { Line::of(Tone::Warn, format!("▲ {why}")) };
-            let mut sheet = Sheet::new(self.room().0);
-            sheet.hung(Line::plain(" ".repeat(LABEL + 2)), why);
-            view.lines.extend(sheet.into_lines());
+            let mut page = PageBuilder::new(self.room().0);
+            page.hung(Line::plain(" ".repeat(LABEL + 2)), why);
+            view.lines.extend(page.into_lines());
         }
     }
 
@@ -201,9 +201,9 @@ impl Wizard {
             }
             _ => self.wrong().iter().map(|wrong| Line::of(Tone::Bad, wrong.to_string())).collect(),
         };
-        let mut sheet = Sheet::new(self.room().0);
-        wrap(&mut sheet, lines);
-        sheet.into_lines()
+        let mut page = PageBuilder::new(self.room().0);
+        wrap(&mut page, lines);
+        page.into_lines()
     }
 
     /// The largest scroll position of the plan. Two lines below it are for the question.
@@ -259,16 +259,16 @@ impl Wizard {
 
     fn proof_view(&self) -> View {
         let (width, rows) = self.room();
-        let mut sheet = Sheet::new(width);
+        let mut page = PageBuilder::new(width);
         if let Some(run) = &self.run {
-            sheet.put(Line::of(Tone::Good, "● ").then(format!(
+            page.put(Line::of(Tone::Good, "● ").then(format!(
                 "{}: done after {}",
                 self.draft.name,
                 run.took(self.now)
             )));
         }
-        sheet.blank();
-        wrap(&mut sheet, self.proof.lines.iter().map(Line::plain).collect());
+        page.blank();
+        wrap(&mut page, self.proof.lines.iter().map(Line::plain).collect());
         let next = match (self.proof.is_over, self.is_demo()) {
             (false, _) => "testing the failover …",
             (true, true) => {
@@ -277,9 +277,9 @@ impl Wizard {
             }
             (true, false) => "",
         };
-        sheet.blank();
-        sheet.put(Line::plain(next));
-        let mut lines = sheet.into_lines();
+        page.blank();
+        page.put(Line::plain(next));
+        let mut lines = page.into_lines();
         // The last lines are the newest.
         lines.drain(..lines.len().saturating_sub(rows));
         let keys = if self.proof.is_over {

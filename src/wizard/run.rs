@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
 use crate::app::units::whole;
-use crate::app::{Line, Sheet, Tone};
+use crate::app::{Line, PageBuilder, Tone};
 use crate::model::Text;
 use crate::observe::without_secrets;
 use crate::provision::{Apply, ApplyOrder, Facts, Outcome, Plan, PlanFn, Spec};
@@ -85,31 +85,31 @@ impl Run {
     pub(super) fn lines(&self, now: Stamp, width: usize, rows: usize) -> Vec<Line> {
         let progress = progress_lines(&self.spec, &self.apply, now, width);
         let mut lines: Vec<Line> = progress.into_iter().map(Line::plain).collect();
-        let mut sheet = Sheet::new(width);
-        sheet.put(Line::default());
+        let mut page = PageBuilder::new(width);
+        page.put(Line::default());
         if !self.apply.times(now).is_empty() {
             let usual = whole(self.lasts.as_secs());
             let usual = if self.apply.outcome().is_none() { format!(", of about {usual}") } else { String::new() };
-            sheet.put(Line::plain(format!("{}{usual}", self.took(now))));
+            page.put(Line::plain(format!("{}{usual}", self.took(now))));
         }
         let stopped = |message: &str| Line::of(Tone::Bad, message.to_owned());
         match self.apply.outcome() {
             None | Some(Outcome::Done) => {}
             Some(Outcome::Refused(checks)) => {
-                sheet.put(stopped("stopped"));
+                page.put(stopped("stopped"));
                 for line in check_lines(checks) {
-                    sheet.put(line);
+                    page.put(line);
                 }
             }
-            Some(Outcome::Failed(why)) => sheet.put(stopped(&format!("failed: {why}"))),
-            Some(Outcome::Unknown(why)) => sheet.put(stopped(&format!("stopped: {why}"))),
-            Some(Outcome::Cancelled) => sheet.put(Line::of(Tone::Warn, "cancelled")),
+            Some(Outcome::Failed(why)) => page.put(stopped(&format!("failed: {why}"))),
+            Some(Outcome::Unknown(why)) => page.put(stopped(&format!("stopped: {why}"))),
+            Some(Outcome::Cancelled) => page.put(Line::of(Tone::Warn, "cancelled")),
         }
         if self.apply.outcome().is_some_and(|outcome| *outcome != Outcome::Done) {
-            sheet.put(Line::plain("What is done stays. Enter shows what is left to do."));
+            page.put(Line::plain("What is done stays. Enter shows what is left to do."));
         }
-        sheet.put(Line::default());
-        lines.extend(sheet.into_lines());
+        page.put(Line::default());
+        lines.extend(page.into_lines());
         let room = rows.saturating_sub(lines.len());
         lines.extend(self.output.iter().skip(self.output.len().saturating_sub(room)).cloned());
         lines

@@ -1,6 +1,6 @@
 //! The page of the current action: preview, confirmation, progress, verdict.
 
-use super::{Line, Page, Sheet, Tone, padded};
+use super::{Line, Page, PageBuilder, Tone, padded};
 use crate::action::preview::{in_order, interrupted, phrase};
 use crate::action::{
     self, At, Course, Danger, Execution, Intent, Left, Level, Outcome, Phase, Plan, Preview, Refusal, Request,
@@ -32,66 +32,66 @@ pub(super) enum Commands {
 /// The page of the current action.
 pub(super) fn page(app: &App, width: usize, how: Commands) -> Page {
     let Some(current) = app.acts().current() else { return Page::without("action", "no action running", width) };
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     let mut fixed = 0;
     let (title, keys): (String, Keys) = match &current.stage {
         Stage::Refused { refusal, .. } => {
-            refused(&mut sheet, refusal);
+            refused(&mut page, refusal);
             (refusal.title.clone(), &[])
         }
         Stage::Previewing { plan, since } => {
             let text = format!("preview running on {} … {}", plan.asked.1, span(app.now().since(*since)));
-            sheet.put(Line::of(Tone::Accent, text));
-            commands(&mut sheet, plan, None, how);
+            page.put(Line::of(Tone::Accent, text));
+            commands(&mut page, plan, None, how);
             (plan.title.clone(), COPY)
         }
         Stage::Ready { plan, preview } => {
-            fixed = confirmation(&mut sheet, current, plan);
+            fixed = confirmation(&mut page, current, plan);
             let returns = plan.refused() && preview.returns(plan, app.situation()).is_some();
             if returns {
                 let choice = Line::plain("  ").and(Tone::Title, "▸[ Keep the constraint ]");
-                sheet.verbatim(choice.and(Tone::Dim, "  (Enter)"));
+                page.verbatim(choice.and(Tone::Dim, "  (Enter)"));
                 fixed = 1;
             }
-            ready(app, current, (plan, preview), &mut sheet, how);
+            ready(app, current, (plan, preview), &mut page, how);
             (plan.title.clone(), if returns { KEEP } else { ready_keys(current, plan) })
         }
         Stage::Running { execution, preview } => {
-            let keys = running(app, execution, preview, &mut sheet, how);
+            let keys = running(app, execution, preview, &mut page, how);
             (execution.plan().title.clone(), keys)
         }
         Stage::Over { plan, verdict, course } => {
             let undo = undo_now(&plan.undo, app.situation());
-            over(plan, verdict, course.as_ref(), app, &mut sheet);
-            put_undo(&mut sheet, &undo, true);
-            commands(&mut sheet, plan, None, how);
+            over(plan, verdict, course.as_ref(), app, &mut page);
+            put_undo(&mut page, &undo, true);
+            commands(&mut page, plan, None, how);
             let keys: Keys = if matches!(undo, Undo::By(_)) { &[("u", "undo"), ("Y", "copy")] } else { COPY };
             (plan.title.clone(), keys)
         }
     };
-    Page { title, lines: sheet.into_lines(), fixed, keys }
+    Page { title, lines: page.into_lines(), fixed, keys }
 }
 
-fn refused(sheet: &mut Sheet, refusal: &Refusal) {
+fn refused(page: &mut PageBuilder, refusal: &Refusal) {
     if refusal.is_needless() {
         for reason in &refusal.reasons {
-            sheet.put(Line::plain(reason.words.as_str()));
+            page.put(Line::plain(reason.words.as_str()));
         }
         return;
     }
-    sheet.put(Line::of(Tone::Bad, format!("refused: {}", refusal.title)));
+    page.put(Line::of(Tone::Bad, format!("refused: {}", refusal.title)));
     for reason in &refusal.reasons {
-        remark(sheet, Tone::Bad, "✗", &reason.words, reason.helps.as_deref());
+        remark(page, Tone::Bad, "✗", &reason.words, reason.helps.as_deref());
     }
 }
 
 /// The progress of a running action; returns the keys.
-fn running(app: &App, execution: &Execution, preview: &Preview, sheet: &mut Sheet, how: Commands) -> Keys {
+fn running(app: &App, execution: &Execution, preview: &Preview, page: &mut PageBuilder, how: Commands) -> Keys {
     let plan = execution.plan();
     let progress = execution.progress(app.now());
     let of = plan.steps.len();
     let step = (progress.step + 1).min(of);
-    sheet.put(
+    page.put(
         Line::of(Tone::Accent, format!("Step {step} of {of}: {}", progress.words))
             .and(Tone::Dim, format!("  {}", span(app.now().since(execution.began())))),
     );
@@ -100,20 +100,20 @@ fn running(app: &App, execution: &Execution, preview: &Preview, sheet: &mut Shee
     for sync in &syncs {
         let done = sync.done.map_or_else(|| "started".to_owned(), |done| format!("at {}", percent(done)));
         let left = sync.eta_s.map(|left| format!(", {} left", whole(left))).unwrap_or_default();
-        sheet.note(&format!("{} {done}{left}", if sync.verify { "verify" } else { "resync" }));
+        page.note(&format!("{} {done}{left}", if sync.verify { "verify" } else { "resync" }));
     }
     if syncs.is_empty() {
-        sheet.note(&format!("timeout of this step in {}", span(progress.until.since(app.now()))));
+        page.note(&format!("timeout of this step in {}", span(progress.until.since(app.now()))));
     }
-    sheet.note("Esc closes this page; the action keeps running");
+    page.note("Esc closes this page; the action keeps running");
     if let Some(course) = app.acts().stopwatch().running() {
-        stopwatch(sheet, course, app.now(), app.utc_offset_s());
+        stopwatch(page, course, app.now(), app.utc_offset_s());
     }
-    commands(sheet, plan, Some(progress.step), how);
-    changes(sheet, "The cluster would:", preview.simulation.as_ref());
+    commands(page, plan, Some(progress.step), how);
+    changes(page, "The cluster would:", preview.simulation.as_ref());
     let Some(leaves) = &progress.cancel_leaves else { return COPY };
-    sheet.heading("If you cancel now (x):");
-    sheet.note(leaves);
+    page.heading("If you cancel now (x):");
+    page.note(leaves);
     &[("x", "cancel"), ("Y", "copy")]
 }
 
@@ -126,20 +126,20 @@ fn undo_now(undo: &Undo, situation: Situation<'_>) -> Undo {
     }
 }
 
-fn remark(sheet: &mut Sheet, tone: Tone, sign: &str, text: &str, helps: Option<&str>) {
-    sheet.hung(Line::of(tone, format!("  {sign} ")), Line::plain(text));
+fn remark(page: &mut PageBuilder, tone: Tone, sign: &str, text: &str, helps: Option<&str>) {
+    page.hung(Line::of(tone, format!("  {sign} ")), Line::plain(text));
     if let Some(helps) = helps.filter(|helps| !helps.is_empty()) {
-        sheet.hung(Line::plain("    "), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, helps));
+        page.hung(Line::plain("    "), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, helps));
     }
 }
 
-fn ready(app: &App, current: &Current, (plan, preview): (&Plan, &Preview), sheet: &mut Sheet, how: Commands) {
+fn ready(app: &App, current: &Current, (plan, preview): (&Plan, &Preview), page: &mut PageBuilder, how: Commands) {
     let refused = plan.refused();
     if !refused {
-        interruption(app, plan, preview, sheet);
+        interruption(app, plan, preview, page);
     }
     if let Some(reason) = current.refreshed.as_ref().filter(|_| !refused) {
-        sheet.put(Line::of(Tone::Warn, format!("▲ {reason}")));
+        page.put(Line::of(Tone::Warn, format!("▲ {reason}")));
     }
     // Warnings do not matter while the action is refused.
     for one in plan.remarks.iter().filter(|one| !refused || one.level == Level::Refuse) {
@@ -149,44 +149,44 @@ fn ready(app: &App, current: &Current, (plan, preview): (&Plan, &Preview), sheet
             Level::Warn => (Tone::Warn, "▲"),
             Level::Note => (Tone::Dim, "·"),
         };
-        remark(sheet, tone, sign, &one.words, one.helps.as_deref());
+        remark(page, tone, sign, &one.words, one.helps.as_deref());
     }
     match &plan.request {
-        Request::Copy(_) => changes(sheet, "The cluster would:", preview.simulation.as_ref()),
+        Request::Copy(_) => changes(page, "The cluster would:", preview.simulation.as_ref()),
         Request::DryRun(_) => {
-            sheet.heading("drbdadm would run:");
+            page.heading("drbdadm would run:");
             for line in &preview.dry_run {
-                sheet.note(line);
+                page.note(line);
             }
         }
-        Request::None(why) => sheet.note(why),
+        Request::None(why) => page.note(why),
     }
     if let Some(cleared) = &preview.cleared {
         let undone = plan.steps.iter().find_map(|step| step.leaves.as_ref());
-        sheet.heading(&match undone {
+        page.heading(&match undone {
             Some(Left::Constraint { id }) => format!("After temporary constraint {id} is removed:"),
             _ => "The cluster would then:".to_owned(),
         });
-        lines_of(sheet, cleared);
+        lines_of(page, cleared);
     }
-    commands(sheet, plan, None, how);
+    commands(page, plan, None, how);
     if let Some(budget) = preview.budget(app.situation()).filter(|budget| !budget.is_zero()) {
-        sheet.heading("Time:");
-        sheet.item(2, Line::plain(format!("operation timeouts on this path: {}", span(budget))));
+        page.heading("Time:");
+        page.item(2, Line::plain(format!("operation timeouts on this path: {}", span(budget))));
         if let Some(last) = app.last_like(&plan.intent) {
             let took = span(core::time::Duration::from_millis(last.took_ms));
             let mut text = format!("last time: {took}");
             if let (Some(downtime), Some(service)) = (last.down, &last.service) {
                 text = format!("{text}, {service} down {downtime}");
             }
-            sheet.item(2, Line::plain(text));
+            page.item(2, Line::plain(text));
         }
     }
-    put_undo(sheet, &plan.undo, false);
+    put_undo(page, &plan.undo, false);
 }
 
 /// The services that the action interrupts, with the downtime expected from the last move.
-fn interruption(app: &App, plan: &Plan, preview: &Preview, sheet: &mut Sheet) {
+fn interruption(app: &App, plan: &Plan, preview: &Preview, page: &mut PageBuilder) {
     if preview.missing.is_some() || preview.simulation.is_none() {
         return;
     }
@@ -202,14 +202,14 @@ fn interruption(app: &App, plan: &Plan, preview: &Preview, sheet: &mut Sheet) {
     let mut nodes = app.live().picture().nodes.iter();
     let empties = nodes.any(|row| row.state.is_up() && plan.intent.emptied().contains(&row.name));
     if !summary.is_empty() {
-        sheet.item(2, Line::of(Tone::Accent, summary));
+        page.item(2, Line::of(Tone::Accent, summary));
     } else if services.is_empty() && empties {
-        sheet.item(2, Line::of(Tone::Good, "no service interrupted"));
+        page.item(2, Line::of(Tone::Good, "no service interrupted"));
     }
 }
 
 /// Puts the confirmation on the fixed lines at the top; returns their number.
-fn confirmation(sheet: &mut Sheet, current: &Current, plan: &Plan) -> usize {
+fn confirmation(page: &mut PageBuilder, current: &Current, plan: &Plan) -> usize {
     if plan.refused() {
         return 0;
     }
@@ -220,17 +220,17 @@ fn confirmation(sheet: &mut Sheet, current: &Current, plan: &Plan) -> usize {
             let mark =
                 |chosen: bool, label: &str| if chosen { format!("▸[ {label} ]") } else { format!(" [ {label} ]") };
             let line = Line::plain("  ").and(no, mark(!current.chosen, "Cancel")).then("   ");
-            sheet.verbatim(line.and(yes, mark(current.chosen, "Run it")));
+            page.verbatim(line.and(yes, mark(current.chosen, "Run it")));
         }
         Danger::Name | Danger::Statement => {
             let typed = current.typed.text();
             let good = confirmation.is_named(typed);
             let line = Line::plain("  type ").and(Tone::Key, confirmation.name.as_str()).then(" to confirm: ");
             let tone = if good { Tone::Good } else { Tone::Plain };
-            sheet.verbatim(line.and(tone, format!("{typed}▏")));
+            page.verbatim(line.and(tone, format!("{typed}▏")));
             if confirmation.danger == Danger::Statement {
                 let (tone, mark) = if current.stated { (Tone::Good, "[x]") } else { (Tone::Warn, "[ ]") };
-                sheet.verbatim(
+                page.verbatim(
                     Line::plain("  ").and(tone, format!("{mark} {}", confirmation.statement)).and(Tone::Dim, "  (Tab)"),
                 );
             }
@@ -259,35 +259,35 @@ fn ready_keys(current: &Current, plan: &Plan) -> Keys {
 }
 
 /// The changes of a simulation under a heading.
-fn changes(sheet: &mut Sheet, heading: &str, simulation: Option<&Simulation>) {
+fn changes(page: &mut PageBuilder, heading: &str, simulation: Option<&Simulation>) {
     let Some(simulation) = simulation else { return };
-    sheet.heading(heading);
-    lines_of(sheet, simulation);
+    page.heading(heading);
+    lines_of(page, simulation);
 }
 
-fn lines_of(sheet: &mut Sheet, simulation: &Simulation) {
+fn lines_of(page: &mut PageBuilder, simulation: &Simulation) {
     let order = in_order(simulation);
     if order.is_empty() {
-        moves(sheet, &simulation.nodes, simulation.changes.as_deref().unwrap_or_default());
+        moves(page, &simulation.nodes, simulation.changes.as_deref().unwrap_or_default());
     }
     for operation in order {
-        sheet.item(2, Line::plain(operation));
+        page.item(2, Line::plain(operation));
     }
     if simulation.changes.is_none() {
-        sheet.item(2, Line::of(Tone::Warn, "changes unknown"));
+        page.item(2, Line::of(Tone::Warn, "changes unknown"));
     } else if simulation.is_nothing() {
-        sheet.item(2, Line::of(Tone::Good, "no changes"));
+        page.item(2, Line::of(Tone::Good, "no changes"));
     }
     for trouble in &simulation.troubles {
-        sheet.item(2, Line::of(Tone::Warn, trouble.as_str()));
+        page.item(2, Line::of(Tone::Warn, trouble.as_str()));
     }
 }
 
 /// Nodes that would be fenced or shut down, and changes to resources.
-pub(super) fn moves(sheet: &mut Sheet, nodes: &[(NodeName, Text, Option<Text>)], changes: &[Change]) {
+pub(super) fn moves(page: &mut PageBuilder, nodes: &[(NodeName, Text, Option<Text>)], changes: &[Change]) {
     // The reason for a fencing is left out: it describes the simulation, not the current state.
     for (node, task, _) in nodes {
-        sheet.item(2, Line::of(Tone::Bad, format!("{node}: {task}")));
+        page.item(2, Line::of(Tone::Bad, format!("{node}: {task}")));
     }
     for change in changes {
         let tone = match change.kind {
@@ -303,7 +303,7 @@ pub(super) fn moves(sheet: &mut Sheet, nodes: &[(NodeName, Text, Option<Text>)],
         if change.blocked {
             line = line.and(Tone::Bad, " (blocked)");
         }
-        sheet.item(2, line);
+        page.item(2, line);
     }
 }
 
@@ -312,23 +312,23 @@ pub(super) fn if_cleared(app: &App, key: &FindingKey, width: usize) -> Vec<Line>
     if key.rule != "left-over" {
         return Vec::new();
     }
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     // The builder drops an empty line at the top, so it is added below.
-    sheet.put(Line::of(Tone::Title, "If removed now (u), the cluster would:"));
+    page.put(Line::of(Tone::Title, "If removed now (u), the cluster would:"));
     match app.if_cleared(&key.subject) {
         None if app.is_read_only() => return Vec::new(),
-        None => sheet.note("no preview yet"),
-        Some(Ok(simulation)) => lines_of(&mut sheet, simulation),
-        Some(Err(why)) => sheet.note(&format!("no preview: {why}")),
+        None => page.note("no preview yet"),
+        Some(Ok(simulation)) => lines_of(&mut page, simulation),
+        Some(Err(why)) => page.note(&format!("no preview: {why}")),
     }
     let mut lines = vec![Line::default()];
-    lines.extend(sheet.into_lines());
+    lines.extend(page.into_lines());
     lines
 }
 
 /// The exact commands; `at`: the running step.
-fn commands(sheet: &mut Sheet, plan: &Plan, at: Option<usize>, how: Commands) {
-    sheet.heading("Commands:");
+fn commands(page: &mut PageBuilder, plan: &Plan, at: Option<usize>, how: Commands) {
+    page.heading("Commands:");
     for (number, step) in plan.steps.iter().enumerate() {
         let (tone, sign) = match at {
             Some(at) if number < at => (Tone::Good, "●"),
@@ -339,22 +339,22 @@ fn commands(sheet: &mut Sheet, plan: &Plan, at: Option<usize>, how: Commands) {
         let sign = Line::of(tone, format!("  {sign} "));
         match how {
             Commands::Folded => {
-                sheet.hung(sign, Line::plain(step.words.as_str()));
+                page.hung(sign, Line::plain(step.words.as_str()));
                 let prompt = Line::plain("    ").and(Tone::Dim, format!("{place}# "));
-                sheet.hung(prompt, Line::of(Tone::Key, step.argv.to_string()));
+                page.hung(prompt, Line::of(Tone::Key, step.argv.to_string()));
             }
             Commands::Whole => {
-                sheet.hung(sign, Line::plain(format!("{}, on {place}:", step.words)));
-                sheet.whole(Line::plain("    ").and(Tone::Key, step.argv.to_string()));
+                page.hung(sign, Line::plain(format!("{}, on {place}:", step.words)));
+                page.whole(Line::plain("    ").and(Tone::Key, step.argv.to_string()));
             }
         }
         if let Some(wait) = &step.wait {
-            sheet.hung(Line::plain("    "), Line::of(Tone::Dim, format!("wait {}", wait.words)));
+            page.hung(Line::plain("    "), Line::of(Tone::Dim, format!("wait {}", wait.words)));
         }
     }
 }
 
-fn over(plan: &Plan, verdict: &Verdict, course: Option<&Course>, app: &App, sheet: &mut Sheet) {
+fn over(plan: &Plan, verdict: &Verdict, course: Option<&Course>, app: &App, page: &mut PageBuilder) {
     let (tone, sign) = match verdict.outcome {
         Outcome::Done => (Tone::Good, "●"),
         Outcome::DoneWithWarnings => (Tone::Warn, "▲"),
@@ -373,12 +373,12 @@ fn over(plan: &Plan, verdict: &Verdict, course: Option<&Course>, app: &App, shee
             line.and(Tone::Bad, format!(", {id} still down, {downtime} so far"))
         };
     }
-    sheet.put(line);
+    page.put(line);
     for note in &verdict.notes {
-        remark(sheet, tone, "·", note, None);
+        remark(page, tone, "·", note, None);
     }
     if let Some(course) = course {
-        stopwatch(sheet, course, app.now(), app.utc_offset_s());
+        stopwatch(page, course, app.now(), app.utc_offset_s());
     }
 }
 
@@ -389,7 +389,7 @@ pub(super) fn took(outcome: &str, length: &str) -> String {
 }
 
 /// How to undo the action; once it has ended, with the key.
-fn put_undo(sheet: &mut Sheet, undo: &Undo, is_over: bool) {
+fn put_undo(page: &mut PageBuilder, undo: &Undo, is_over: bool) {
     let (heading, line) = match undo {
         Undo::By(intent) if is_over => ("Undo:", Line::plain(intent.title()).and(Tone::Key, "  (u)")),
         Undo::By(intent) => ("Undo:", Line::plain(intent.title())),
@@ -397,8 +397,8 @@ fn put_undo(sheet: &mut Sheet, undo: &Undo, is_over: bool) {
         Undo::No(why) if is_over => ("No undo:", Line::plain(why.as_str())),
         Undo::No(why) => ("No undo:", Line::of(Tone::Warn, why.as_str())),
     };
-    sheet.heading(heading);
-    sheet.item(2, line);
+    page.heading(heading);
+    page.item(2, line);
 }
 
 /// A duration; up to two minutes to the tenth of a second.
@@ -411,16 +411,16 @@ pub(super) fn exact(length: core::time::Duration) -> String {
 }
 
 /// The timeline of a failover or action, and the downtimes.
-pub(super) fn stopwatch(sheet: &mut Sheet, course: &Course, now: Stamp, utc_offset_s: i32) {
-    sheet.heading("Timeline:");
+pub(super) fn stopwatch(page: &mut PageBuilder, course: &Course, now: Stamp, utc_offset_s: i32) {
+    page.heading("Timeline:");
     for mark in &course.marks {
         let since = exact(mark.at.since(course.began));
         let start = Line::of(Tone::Dim, format!("  {} ", time(mark.at, utc_offset_s)))
             .and(Tone::Accent, format!("{since:>8}  "));
         if mark.phase == Phase::Healthy {
-            sheet.hung(start, Line::plain(phase(mark.phase.word())));
+            page.hung(start, Line::plain(phase(mark.phase.word())));
         } else {
-            sheet.hung(start.and(Tone::Plain, padded(mark.phase.word(), 10)), Line::plain(mark.of.as_str()));
+            page.hung(start.and(Tone::Plain, padded(mark.phase.word(), 10)), Line::plain(mark.of.as_str()));
         }
     }
     for (id, outage) in &course.down {
@@ -430,7 +430,7 @@ pub(super) fn stopwatch(sheet: &mut Sheet, course: &Course, now: Stamp, utc_offs
             None => Line::of(Tone::Bad, format!("{id} still down, {downtime} so far")),
         };
         let why = course.unsure_start(id).map_or_else(String::new, |why| format!(" ({why})"));
-        sheet.item(2, line.and(Tone::Dim, why));
+        page.item(2, line.and(Tone::Dim, why));
     }
 }
 

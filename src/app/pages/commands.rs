@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Context, Line, Page, Sheet, Tone};
+use super::{Context, Line, Page, PageBuilder, Tone};
 use crate::app::App;
 use crate::app::clock::{span, time};
 use crate::app::units::count;
@@ -10,7 +10,7 @@ use crate::model::Contact;
 
 /// The page of the command log.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     let mut number = 0_usize;
     let mut newer = BTreeSet::new();
     for (at, line) in app.commands() {
@@ -31,13 +31,13 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
         number += 1;
         let start = Line::of(Tone::Dim, format!("{} ", time(*at, app.utc_offset_s())));
         let body = Line::of(Tone::Accent, line.node.to_string()).then(format!(" {}", line.words));
-        sheet.hung(start, body.then(" ").and(tone, format!("({ended})")));
+        page.hung(start, body.then(" ").and(tone, format!("({ended})")));
     }
     if newer.is_empty() {
-        sheet.put(Line::of(Tone::Dim, "no commands yet"));
+        page.put(Line::of(Tone::Dim, "no commands yet"));
     } else if number == 0 {
-        sheet.put(Line::of(Tone::Dim, context.no_match()));
+        page.put(Line::of(Tone::Dim, context.no_match()));
     }
     let title = format!("{} run by hatui, newest first{}", count(number, "command"), context.only());
-    Page { title, lines: sheet.into_lines(), fixed: 0, keys: &[] }
+    Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
 }

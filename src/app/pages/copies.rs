@@ -1,6 +1,6 @@
 //! A split brain: the copies side by side, what each choice would lose, and the proposal.
 
-use super::{Context, Line, Page, Sheet, Tone};
+use super::{Context, Line, Page, PageBuilder, Tone};
 use crate::app::{App, Copies, units};
 use crate::model::generations::short;
 use crate::model::{
@@ -18,7 +18,7 @@ pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Opti
     let Some(replica) = replicas.iter().find(|replica| replica.name == *name) else {
         return Page::without(&format!("copies of {name}"), "no data", width);
     };
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     let is_split = replica.split().is_some();
     let is_only_apart = replica.split().is_some_and(|tie| context.cluster.is_only_apart(replica, tie));
     let title = format!("{} of {name}", if is_split && !is_only_apart { "split brain" } else { "copies" });
@@ -31,71 +31,71 @@ pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Opti
         line = line.and(tone, format!(" {mark}[ {} ]", choice.keep));
     }
     if is_split {
-        sheet.verbatim(line);
+        page.verbatim(line);
     }
     let read = app.copies().filter(|copies| copies.name == *name);
     if is_only_apart {
-        sheet.put(Line::of(Tone::Good, "no split brain: the copies are only disconnected"));
-        sheet.fix(2, &[Text::new("connect them (d): DRBD resyncs the older copy")]);
+        page.put(Line::of(Tone::Good, "no split brain: the copies are only disconnected"));
+        page.fix(2, &[Text::new("connect them (d): DRBD resyncs the older copy")]);
     }
-    advice(&mut sheet, replica, &choices, read);
+    advice(&mut page, replica, &choices, read);
     for (node, why) in read.iter().flat_map(|copies| &copies.missing) {
-        sheet.item(2, Line::of(Tone::Warn, format!("{node} not read: {}", why.trim_start_matches("not started: "))));
+        page.item(2, Line::of(Tone::Warn, format!("{node} not read: {}", why.trim_start_matches("not started: "))));
     }
     if let Some(read) = read {
-        files(&mut sheet, context, read);
+        files(&mut page, context, read);
     }
-    sheet.heading("The copies:");
+    page.heading("The copies:");
     let nodes: Vec<&NodeName> = replica.holders().into_iter().collect();
     let rows = columns(app, context, replica, &nodes);
-    sheet.table(2, rows);
+    page.table(2, rows);
     for (at, a) in nodes.iter().enumerate() {
         for b in &nodes[at + 1..] {
             for (volume, relation) in context.cluster.relations(replica, a, b) {
                 let which = if replica.volumes.len() > 1 { format!("volume {volume}: ") } else { String::new() };
-                sheet.note(&format!("{which}{}", relation.explain(a, b)));
+                page.note(&format!("{which}{}", relation.explain(a, b)));
             }
         }
     }
     Page {
         title,
-        lines: sheet.into_lines(),
+        lines: page.into_lines(),
         fixed: usize::from(is_split),
         keys: if is_split { KEYS } else { &KEYS[2..] },
     }
 }
 
 /// The proposal with its reason, and what each choice loses.
-fn advice(sheet: &mut Sheet, replica: &ReplicaSet, choices: &[Choice], read: Option<&Copies>) {
+fn advice(page: &mut PageBuilder, replica: &ReplicaSet, choices: &[Choice], read: Option<&Copies>) {
     let is_known = choices.iter().all(|choice| choice.loss != Loss::Unknown);
     if read.is_some_and(Copies::is_running) {
-        sheet.put(Line::of(Tone::Accent, format!("reading the copies of {}", replica.name)));
+        page.put(Line::of(Tone::Accent, format!("reading the copies of {}", replica.name)));
     } else if replica.split().is_none() {
         if read.is_some_and(|read| !read.missing.is_empty()) {
-            sheet.put(Line::of(Tone::Warn, "cannot compare: not all copies were read"));
+            page.put(Line::of(Tone::Warn, "cannot compare: not all copies were read"));
         } else if replica.ties.iter().all(Tie::is_connected) {
-            sheet.put(Line::of(Tone::Good, "no split brain: the copies are connected"));
+            page.put(Line::of(Tone::Good, "no split brain: the copies are connected"));
         } else {
-            sheet.put(Line::of(Tone::Warn, "the copies are not connected"));
+            page.put(Line::of(Tone::Warn, "the copies are not connected"));
             let fix = if replica.ties.iter().any(Tie::given_up) { "connect them (d)" } else { "check the network" };
-            sheet.fix(2, &[Text::new(fix)]);
+            page.fix(2, &[Text::new(fix)]);
         }
     } else if let Some(choice) = proposal(choices) {
-        sheet.put(Line::of(Tone::Good, format!("proposal: keep {}", choice.keep)));
+        page.put(Line::of(Tone::Good, format!("proposal: keep {}", choice.keep)));
     } else if choices.is_empty() {
-        sheet.put(Line::of(Tone::Warn, "more than one copy would be discarded: end it by hand, one node at a time"));
+        page.put(Line::of(Tone::Warn, "more than one copy would be discarded: end it by hand, one node at a time"));
     } else if choices.iter().all(|choice| choice.loss == Loss::Nothing) {
-        sheet.put(Line::of(Tone::Good, "no copy has changes of its own: keep either one"));
+        page.put(Line::of(Tone::Good, "no copy has changes of its own: keep either one"));
     } else if is_known {
-        sheet.put(Line::of(Tone::Warn, "no proposal: each choice loses data"));
-        sheet.fix(2, &[Text::new("compare the newest files, read from temporary LVM snapshots (f)")]);
+        page.put(Line::of(Tone::Warn, "no proposal: each choice loses data"));
+        page.fix(2, &[Text::new("compare the newest files, read from temporary LVM snapshots (f)")]);
     } else {
-        sheet.put(Line::of(Tone::Warn, "no proposal: not enough is known"));
-        sheet.fix(2, &[Text::new("restore the connection to all nodes, then read the copies again (r)")]);
+        page.put(Line::of(Tone::Warn, "no proposal: not enough is known"));
+        page.fix(2, &[Text::new("restore the connection to all nodes, then read the copies again (r)")]);
     }
     for choice in choices {
         let tone = if choice.loss == Loss::Nothing { Tone::Plain } else { Tone::Warn };
-        sheet.item(2, Line::plain(format!("keep {}: ", choice.keep)).and(tone, choice.loses()));
+        page.item(2, Line::plain(format!("keep {}: ", choice.keep)).and(tone, choice.loses()));
     }
 }
 
@@ -188,14 +188,14 @@ fn services(app: &App, replica: &ReplicaSet, node: &NodeName) -> Option<String> 
 }
 
 /// The newest files of each copy. Those that another copy has too, with the same time and size, are dim.
-fn files(sheet: &mut Sheet, context: &Context<'_>, read: &Copies) {
+fn files(page: &mut PageBuilder, context: &Context<'_>, read: &Copies) {
     let lists = || read.files.values().flatten().flatten();
     for (node, files) in &read.files {
-        sheet.heading(&format!("Newest files on {node}:"));
+        page.heading(&format!("Newest files on {node}:"));
         match files {
-            None => sheet.item(2, Line::of(Tone::Accent, "reading a temporary snapshot")),
-            Some(Err(why)) => sheet.item(2, Line::of(Tone::Warn, format!("unknown: {why}"))),
-            Some(Ok(files)) if files.is_empty() => sheet.note("no files"),
+            None => page.item(2, Line::of(Tone::Accent, "reading a temporary snapshot")),
+            Some(Err(why)) => page.item(2, Line::of(Tone::Warn, format!("unknown: {why}"))),
+            Some(Ok(files)) if files.is_empty() => page.note("no files"),
             Some(Ok(files)) => {
                 let rows = files.iter().map(|file| {
                     let is_shared = lists().filter(|list| list.contains(file)).count() > 1;
@@ -208,7 +208,7 @@ fn files(sheet: &mut Sheet, context: &Context<'_>, read: &Copies) {
                         (context.time(Stamp::from_secs(file.changed)), units::size(file.bytes.div_ceil(1024)));
                     vec![(tone, time), (tone, size), (tone, format!("{}{note}", file.path))]
                 });
-                sheet.table(2, rows.collect());
+                page.table(2, rows.collect());
             }
         }
     }

@@ -1,6 +1,6 @@
 //! All events, newest first, with a heading for each day.
 
-use super::{Context, Line, Page, Sheet, Tone};
+use super::{Context, Line, Page, PageBuilder, Tone};
 use crate::app::clock::{date, zone};
 use crate::app::say::severity_tone;
 use crate::app::units::count;
@@ -15,7 +15,7 @@ pub(crate) fn reporter(context: &Context<'_>, happening: &Happening) -> String {
 /// The page of all events.
 pub(super) fn page(context: &Context<'_>, width: usize) -> Page {
     let log = context.cluster.log();
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     let mut day = String::new();
     let mut shown = 0;
     for happening in log.newest_first() {
@@ -26,7 +26,7 @@ pub(super) fn page(context: &Context<'_>, width: usize) -> Page {
         shown += 1;
         let its = date(happening.at, context.utc_offset_s);
         if its != day {
-            sheet.heading(&format!("{its} {}", zone(context.utc_offset_s)));
+            page.heading(&format!("{its} {}", zone(context.utc_offset_s)));
             day = its;
         }
         let sign = match happening.severity {
@@ -37,13 +37,13 @@ pub(super) fn page(context: &Context<'_>, width: usize) -> Page {
         let tone = severity_tone(happening.severity);
         let start = Line::of(Tone::Dim, format!("{} ", context.time(happening.at))).and(tone, sign);
         let body = Line::of(tone, format!("{} {}", happening.subject, happening.words)).and(Tone::Dim, source);
-        sheet.hung(start, body);
+        page.hung(start, body);
     }
     if log.is_empty() {
-        sheet.put(Line::of(Tone::Dim, "no events since hatui started"));
+        page.put(Line::of(Tone::Dim, "no events since hatui started"));
     } else if shown == 0 {
-        sheet.put(Line::of(Tone::Dim, context.no_match()));
+        page.put(Line::of(Tone::Dim, context.no_match()));
     }
     let title = format!("{}, newest first{}", count(shown, "event"), context.only());
-    Page { title, lines: sheet.into_lines(), fixed: 0, keys: &[] }
+    Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
 }

@@ -1,6 +1,6 @@
 //! The fencing board: who can fence whom, when that last worked, and who wins a race.
 
-use super::{Context, Line, Page, Sheet, Tone};
+use super::{Context, Line, Page, PageBuilder, Tone};
 use crate::app::App;
 use crate::app::clock::moment;
 use crate::app::inquiries::fencing::Failure;
@@ -18,9 +18,9 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
         (Some(Err(why)), _) => return Page::without(title, &format!("configuration unknown: {why}"), width),
         (Some(Ok(setup)), Some(status)) => (setup, status),
     };
-    let mut board = Board { app, context, setup, status, nodes: app.fencers(), sheet: Sheet::new(width) };
+    let mut board = Board { app, context, setup, status, nodes: app.fencers(), page: PageBuilder::new(width) };
     board.summary();
-    board.sheet.note("A check only logs in. A drill shows that the right node is fenced.");
+    board.page.note("A check only logs in. A drill shows that the right node is fenced.");
     // The nodes that need attention come first.
     let mut targets = board.nodes.clone();
     targets.sort_by_key(|target| (!board.able(target).is_empty(), status.failed_fencing(target).is_none()));
@@ -29,7 +29,7 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     }
     Page {
         title: title.to_owned(),
-        lines: board.sheet.into_lines(),
+        lines: board.page.into_lines(),
         fixed: 0,
         keys: &[("r", "check devices"), ("F", "drill")],
     }
@@ -41,13 +41,13 @@ struct Board<'a> {
     setup: &'a FenceSetup,
     status: &'a PacemakerStatus,
     nodes: Vec<&'a NodeName>,
-    sheet: Sheet,
+    page: PageBuilder,
 }
 
 impl<'a> Board<'a> {
     fn summary(&mut self) {
         if !self.setup.is_enabled {
-            return self.sheet.put(Line::of(Tone::Bad, "fencing disabled: the cluster fences no lost node"));
+            return self.page.put(Line::of(Tone::Bad, "fencing disabled: the cluster fences no lost node"));
         }
         let (tone, risk, fix) = match (self.needs_majority(), self.nodes.as_slice()) {
             (None, _) => (Tone::Warn, "unknown: no votes reported".to_owned(), None),
@@ -61,12 +61,12 @@ impl<'a> Board<'a> {
             }
             _ => (Tone::Warn, "high: a partition without a majority can fence".to_owned(), None),
         };
-        self.sheet.field("race risk", Line::of(tone, risk));
+        self.page.field("race risk", Line::of(tone, risk));
         if let Some(fix) = fix {
-            self.sheet.fix(4, &[fix.into()]);
+            self.page.fix(4, &[fix.into()]);
         }
         if self.setup.levels.iter().any(|level| level.target.is_none()) {
-            self.sheet.note("levels by pattern or attribute are not shown: cibadmin -Q -o fencing-topology");
+            self.page.note("levels by pattern or attribute are not shown: cibadmin -Q -o fencing-topology");
         }
     }
 
@@ -95,7 +95,7 @@ impl<'a> Board<'a> {
     }
 
     fn node(&mut self, target: &NodeName) {
-        self.sheet.heading(target.as_str());
+        self.page.heading(target.as_str());
         let (users, able, ways) = (self.users(target), self.able(target), self.setup.ways(target));
         // A node resets itself only after it has lost its quorum.
         let resets = self.setup.relies_on_watchdog(target) && self.needs_majority() != Some(false);
@@ -107,10 +107,10 @@ impl<'a> Board<'a> {
             }
             (false, has) => Line::of(Tone::Good, list(&able)).then(if has { "; its own watchdog" } else { "" }),
         };
-        self.sheet.field("fenceable by", line);
+        self.page.field("fenceable by", line);
         self.history(target);
         for index in self.setup.broken_levels(target) {
-            self.sheet
+            self.page
                 .field(&format!("level {index}"), Line::of(Tone::Bad, "names a device that cannot fence this node"));
         }
         for (level, device) in
@@ -125,10 +125,10 @@ impl<'a> Board<'a> {
                 Some(_) => (Tone::Plain, ""),
             };
             let label = level.map_or_else(|| "device".to_owned(), |level| format!("level {level}"));
-            self.sheet.field(&label, Line::plain(format!("{} ({})", device.id, device.agent)).and(tone, remark));
+            self.page.field(&label, Line::plain(format!("{} ({})", device.id, device.agent)).and(tone, remark));
             for user in users.iter().filter(|user| device.serves(user)) {
                 let (tone, result) = self.check(device, user);
-                self.sheet.field("  last check", Line::of(tone, format!("from {user}: {result}")));
+                self.page.field("  last check", Line::of(tone, format!("from {user}: {result}")));
             }
         }
     }
@@ -147,10 +147,10 @@ impl<'a> Board<'a> {
                 Line::plain(format!("{}, {}", event.description(), when.as_deref().unwrap_or("time unknown")))
             }
         };
-        self.sheet.field("last success", line);
+        self.page.field("last success", line);
         if let Some(failed) = self.status.failed_fencing(target) {
-            self.sheet.field("last attempt", Line::of(Tone::Bad, failed.description().as_str()));
-            self.sheet.fix(4, &[format!("find the cause: stonith_admin --history {target} --verbose").into()]);
+            self.page.field("last attempt", Line::of(Tone::Bad, failed.description().as_str()));
+            self.page.fix(4, &[format!("find the cause: stonith_admin --history {target} --verbose").into()]);
         }
     }
 

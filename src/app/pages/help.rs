@@ -1,6 +1,6 @@
 //! The help: keys, from the table of commands, signs and terms.
 
-use super::{Line, Page, Sheet, Tone, padded};
+use super::{Line, Page, PageBuilder, Tone, padded};
 use crate::app::{COMMANDS, Command, Entry, Group, Key, Source};
 
 /// From this width on, the help has two columns.
@@ -56,7 +56,7 @@ const TERMS: &[(&str, &str)] = &[
 /// The help page.
 pub(super) fn page(source: &Source, read_only: bool, width: usize) -> Page {
     let demo = matches!(source, Source::Simulated(_));
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     for group in Group::ALL {
         let entries: Vec<&Entry> = COMMANDS
             .iter()
@@ -66,30 +66,30 @@ pub(super) fn page(source: &Source, read_only: bool, width: usize) -> Page {
         if entries.is_empty() {
             continue;
         }
-        sheet.heading(group.word());
+        page.heading(group.word());
         if width >= TWO {
-            side_by_side(&mut sheet, &entries);
+            side_by_side(&mut page, &entries);
         } else {
             for entry in entries {
-                row(&mut sheet, Tone::Key, &keys(entry), entry.doc);
+                row(&mut page, Tone::Key, &keys(entry), entry.doc);
             }
         }
     }
     for (heading, rows) in [("On pages", PAGES), ("Mouse", MOUSE)] {
-        sheet.heading(heading);
+        page.heading(heading);
         for (keys, doc) in rows {
-            row(&mut sheet, Tone::Key, keys, doc);
+            row(&mut page, Tone::Key, keys, doc);
         }
     }
-    sheet.heading("Signs");
+    page.heading("Signs");
     for (sign, tone, doc) in SIGNS {
-        row(&mut sheet, *tone, sign, doc);
+        row(&mut page, *tone, sign, doc);
     }
-    sheet.heading("Terms");
+    page.heading("Terms");
     for (word, doc) in TERMS {
-        row(&mut sheet, Tone::Accent, word, doc);
+        row(&mut page, Tone::Accent, word, doc);
     }
-    Page { title: "help".to_owned(), lines: sheet.into_lines(), fixed: 0, keys: &[] }
+    Page { title: "help".to_owned(), lines: page.into_lines(), fixed: 0, keys: &[] }
 }
 
 /// The keys of a command, as many as fit.
@@ -108,17 +108,17 @@ fn keys(entry: &Entry) -> String {
 }
 
 /// A key, sign or term with its explanation.
-fn row(sheet: &mut Sheet, tone: Tone, what: &str, doc: &str) {
-    sheet.hung(Line::plain("  ").and(tone, padded(what, KEYS)), Line::plain(doc));
+fn row(page: &mut PageBuilder, tone: Tone, what: &str, doc: &str) {
+    page.hung(Line::plain("  ").and(tone, padded(what, KEYS)), Line::plain(doc));
 }
 
 /// Two columns: the first half at the left, the second at the right.
-fn side_by_side(sheet: &mut Sheet, entries: &[&Entry]) {
-    let half = sheet.width() / 2;
+fn side_by_side(page: &mut PageBuilder, entries: &[&Entry]) {
+    let half = page.width() / 2;
     let rows = entries.len().div_ceil(2);
     for at in 0..rows {
         let [left, right] = [entries.get(at), entries.get(at + rows)].map(|entry| {
-            let mut side = Sheet::new(half - 2);
+            let mut side = PageBuilder::new(half - 2);
             if let Some(entry) = entry {
                 row(&mut side, Tone::Key, &keys(entry), entry.doc);
             }
@@ -130,7 +130,7 @@ fn side_by_side(sheet: &mut Sheet, entries: &[&Entry]) {
             if let Some(other) = right.get(line) {
                 whole = whole.then(" ".repeat(room)).joined(other.clone());
             }
-            sheet.verbatim(whole);
+            page.verbatim(whole);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The last log lines of a node or about a resource, newest last; warnings and errors are coloured.
 
-use super::{Context, Line, Page, Sheet, Tone};
+use super::{Context, Line, Page, PageBuilder, Tone};
 use crate::app::App;
 use crate::app::clock::date;
 use crate::model::{LogLevel, NodeName};
@@ -8,7 +8,7 @@ use crate::model::{LogLevel, NodeName};
 /// The page of log lines.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     let Some(logs) = app.logs() else { return Page::without("logs", "no logs yet", width) };
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     let today = date(app.now(), context.utc_offset_s);
     let mut shown = 0;
     for (node, line) in &logs.lines {
@@ -26,20 +26,20 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
         let its = date(line.at, context.utc_offset_s);
         let day = if its == today { String::new() } else { format!("{its} ") };
         let start = Line::of(Tone::Dim, format!("{day}{} ", context.time(line.at)));
-        sheet.hung(start.and(Tone::Accent, format!("{node} ")), Line::of(tone, message));
+        page.hung(start.and(Tone::Accent, format!("{node} ")), Line::of(tone, message));
     }
     let waiting: Vec<&str> = logs.waiting().map(NodeName::as_str).collect();
     if shown == 0 && !logs.lines.is_empty() {
-        sheet.put(Line::of(Tone::Dim, context.no_match()));
+        page.put(Line::of(Tone::Dim, context.no_match()));
     } else if shown == 0 && waiting.is_empty() && logs.answered {
-        sheet.put(Line::of(Tone::Dim, format!("no log lines about {}", logs.of.name)));
+        page.put(Line::of(Tone::Dim, format!("no log lines about {}", logs.of.name)));
     }
     for (node, why) in &logs.missing {
-        sheet.put(Line::of(Tone::Warn, format!("{node}: {why}")));
+        page.put(Line::of(Tone::Warn, format!("{node}: {why}")));
     }
     if !waiting.is_empty() {
-        sheet.put(Line::of(Tone::Dim, format!("reading the logs of {}", waiting.join(", "))));
+        page.put(Line::of(Tone::Dim, format!("reading the logs of {}", waiting.join(", "))));
     }
     let title = format!("logs: {}, at {}{}", logs.of.name, context.time(logs.since), context.only());
-    Page { title, lines: sheet.into_lines(), fixed: 0, keys: &[("r", "refresh")] }
+    Page { title, lines: page.into_lines(), fixed: 0, keys: &[("r", "refresh")] }
 }

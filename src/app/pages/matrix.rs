@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::action::moves;
+use super::builder::{columns, cut_middle};
 use super::per_node::{common_prefix, shared};
-use super::sheet::{columns, cut_middle};
-use super::{Context, Line, Page, Sheet, Tone, padded};
+use super::{Context, Line, Page, PageBuilder, Tone, padded};
 use crate::action::whatif::{Answer, Fate, Outlook, Question, Reason, Row};
 use crate::action::{Downtime, interrupted};
 use crate::app::clock::span;
@@ -44,25 +44,25 @@ pub(super) fn page(app: &App, context: &Context<'_>, chosen: usize, width: usize
     let Some(inquiry) = app.inquiries().of(Asked::Matrix) else {
         return Page::without(title, "no simulation yet", width);
     };
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     let title = title.to_owned();
-    state(app, context, inquiry, &mut sheet);
+    state(app, context, inquiry, &mut page);
     let rows = inquiry.matrix.rows();
     if rows.is_empty() {
-        sheet.put(Line::of(Tone::Dim, "no cluster status yet"));
-        return Page { title, lines: sheet.into_lines(), fixed: 0, keys: &[] };
+        page.put(Line::of(Tone::Dim, "no cluster status yet"));
+        return Page { title, lines: page.into_lines(), fixed: 0, keys: &[] };
     }
     let names: Vec<&str> = context.cluster.picture().nodes.iter().map(|row| row.name.as_str()).collect();
     let grid = Grid::fitting(rows, &names, width);
-    sheet.verbatim(grid.head());
-    let head = sheet.into_lines();
+    page.verbatim(grid.head());
+    let head = page.into_lines();
     let fixed = head.len();
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     for (at, row) in rows.iter().enumerate() {
         let asking = inquiry.matrix.asking() == Some(&row.question);
-        sheet.verbatim(grid.line(row, at == chosen, asking));
+        page.verbatim(grid.line(row, at == chosen, asking));
     }
-    let lines = head.into_iter().chain(sheet.into_lines()).collect();
+    let lines = head.into_iter().chain(page.into_lines()).collect();
     let keys: &[(&str, &str)] = if inquiry.matrix.is_over() {
         &[("Enter", "details"), ("r", "refresh")]
     } else {
@@ -72,13 +72,13 @@ pub(super) fn page(app: &App, context: &Context<'_>, chosen: usize, width: usize
 }
 
 /// The progress or the totals, and warnings that make the results doubtful.
-fn state(app: &App, context: &Context<'_>, inquiry: &Inquiry, sheet: &mut Sheet) {
+fn state(app: &App, context: &Context<'_>, inquiry: &Inquiry, page: &mut PageBuilder) {
     let matrix = &inquiry.matrix;
     let (done, of) = matrix.progress();
     let node = inquiry.node.as_ref().map_or("unknown", NodeName::as_str);
     if matrix.is_cancelled() {
         let text = format!("▲ stopped: {done} of {of} cases simulated");
-        sheet.put(Line::of(Tone::Warn, text));
+        page.put(Line::of(Tone::Warn, text));
     } else if matrix.is_over() {
         // The list of safe reboots has nodes only.
         let reboots = matrix.rows().iter().all(|row| matches!(row.question, Question::Reboot(_)));
@@ -103,12 +103,12 @@ fn state(app: &App, context: &Context<'_>, inquiry: &Inquiry, sheet: &mut Sheet)
         }
         let cib = matrix.revision().map_or_else(String::new, |version| format!(", CIB {version}"));
         let when = format!(" · source: {node} at {}{cib}", context.time(inquiry.since));
-        sheet.put(line.and(Tone::Dim, when));
+        page.put(line.and(Tone::Dim, when));
     } else {
         let running = matrix.asking().map_or_else(|| "current state".to_owned(), Question::title);
         let text = format!("{done} of {of} simulated; now: {running} …");
         let since = span(app.now().since(inquiry.since));
-        sheet.put(Line::of(Tone::Accent, text).and(Tone::Dim, format!(" {since}")));
+        page.put(Line::of(Tone::Accent, text).and(Tone::Dim, format!(" {since}")));
     }
     let newest = app.live().picture().partitions.first().and_then(|partition| partition.cib);
     let of_another = match (newest, matrix.revision()) {
@@ -116,11 +116,11 @@ fn state(app: &App, context: &Context<'_>, inquiry: &Inquiry, sheet: &mut Sheet)
         _ => false,
     };
     if matrix.has_moved() || of_another {
-        sheet.put(Line::of(Tone::Warn, "▲ configuration changed since then (r: refresh)"));
+        page.put(Line::of(Tone::Warn, "▲ configuration changed since then (r: refresh)"));
     }
     if let [first, rest @ ..] = matrix.busy() {
         let more = if rest.is_empty() { String::new() } else { format!(", {} more", rest.len()) };
-        sheet.put(Line::of(Tone::Warn, format!("▲ cluster not idle, already pending: {first}{more}")));
+        page.put(Line::of(Tone::Warn, format!("▲ cluster not idle, already pending: {first}{more}")));
     }
 }
 
@@ -250,12 +250,12 @@ pub(super) fn answer(app: &App, row: usize, width: usize) -> Page {
     let Some(row) = row else { return Page::without("what if", "this case no longer exists", width) };
     let title = format!("what if {}", row.question.title());
     let Some(answer) = &row.answer else { return Page::without(&title, "no result yet", width) };
-    let mut sheet = Sheet::new(width);
-    in_full(answer, &mut sheet);
-    Page { title, lines: sheet.into_lines(), fixed: 0, keys: &[] }
+    let mut page = PageBuilder::new(width);
+    in_full(answer, &mut page);
+    Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
 }
 
-fn in_full(answer: &Answer, sheet: &mut Sheet) {
+fn in_full(answer: &Answer, page: &mut PageBuilder) {
     let (tone, sign) = sign(answer.outlook);
     let meaning = match answer.outlook {
         Outlook::Fine => "all services keep running or are recovered",
@@ -263,12 +263,12 @@ fn in_full(answer: &Answer, sheet: &mut Sheet) {
         Outlook::Unknown => "result unknown",
         Outlook::Down => "some services stay down",
     };
-    sheet.put(Line::of(tone, format!("{sign} {}: ", answer.question.title())).then(meaning));
+    page.put(Line::of(tone, format!("{sign} {}: ", answer.question.title())).then(meaning));
     for reason in &answer.reasons {
-        put_reason(reason, 2, sheet);
+        put_reason(reason, 2, page);
     }
     if !answer.services.is_empty() && answer.revision.is_some() {
-        sheet.heading("Services:");
+        page.heading("Services:");
         let nodes = |nodes: &BTreeSet<NodeName>| {
             if nodes.is_empty() { "nowhere".to_owned() } else { units::joined(nodes, ", ") }
         };
@@ -283,25 +283,25 @@ fn in_full(answer: &Answer, sheet: &mut Sheet) {
             };
             vec![(Tone::Plain, service.id.to_string()), (Tone::Dim, nodes(&service.now)), (tone, then)]
         };
-        sheet.table(2, answer.services.iter().map(row).collect());
+        page.table(2, answer.services.iter().map(row).collect());
     }
     if !answer.fences.is_empty() || !answer.changes.is_empty() {
-        sheet.heading("The cluster would:");
+        page.heading("The cluster would:");
     }
-    moves(sheet, &answer.fences, &answer.changes);
+    moves(page, &answer.fences, &answer.changes);
     if let Some(budget) = answer.budget.filter(|budget| !budget.is_zero()) {
-        sheet.heading("Time:");
-        sheet.item(2, Line::plain(format!("operation and fencing timeouts on this path: {}", span(budget))));
+        page.heading("Time:");
+        page.item(2, Line::plain(format!("operation and fencing timeouts on this path: {}", span(budget))));
     }
 }
 
 /// A reason with its sign, and its fix below.
-pub(super) fn put_reason(reason: &Reason, indent: usize, sheet: &mut Sheet) {
+pub(super) fn put_reason(reason: &Reason, indent: usize, page: &mut PageBuilder) {
     let (tone, sign) = if reason.level == Outlook::Fine { (Tone::Dim, "·") } else { sign(reason.level) };
     let space = " ".repeat(indent);
-    sheet.hung(Line::plain(space.as_str()).and(tone, format!("{sign} ")), Line::plain(reason.words.as_str()));
+    page.hung(Line::plain(space.as_str()).and(tone, format!("{sign} ")), Line::plain(reason.words.as_str()));
     if let Some(helps) = reason.helps.as_deref().filter(|helps| !helps.is_empty()) {
-        sheet.hung(Line::plain(format!("{space}  ")), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, helps));
+        page.hung(Line::plain(format!("{space}  ")), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, helps));
     }
 }
 
@@ -324,29 +324,29 @@ pub(super) fn reboots(app: &App, context: &Context<'_>, width: usize) -> Page {
     let Some(inquiry) = app.inquiries().of(Asked::Reboots) else {
         return Page::without(title, "no simulation yet", width);
     };
-    let mut sheet = Sheet::new(width);
-    state(app, context, inquiry, &mut sheet);
+    let mut page = PageBuilder::new(width);
+    state(app, context, inquiry, &mut page);
     for row in inquiry.matrix.rows() {
         let Question::Reboot(node) = &row.question else { continue };
-        sheet.blank();
+        page.blank();
         let Some(answer) = &row.answer else {
-            sheet.put(Line::of(Tone::Dim, format!("· {node}: no result yet")));
+            page.put(Line::of(Tone::Dim, format!("· {node}: no result yet")));
             continue;
         };
         let (tone, sign) = sign(answer.outlook);
-        sheet.put(Line::of(tone, format!("{sign} {node}: {}", safe(app, answer))));
+        page.put(Line::of(tone, format!("{sign} {node}: {}", safe(app, answer))));
         for reason in &answer.reasons {
-            put_reason(reason, 4, &mut sheet);
+            put_reason(reason, 4, &mut page);
         }
         if answer.outlook == Outlook::Fine {
             let next = format!("node standby {node}, reboot it, node online {node}");
-            sheet.hung(Line::plain("      "), Line::of(Tone::Dim, "next: ").and(Tone::Accent, next));
+            page.hung(Line::plain("      "), Line::of(Tone::Dim, "next: ").and(Tone::Accent, next));
         }
     }
     if inquiry.matrix.rows().is_empty() {
-        sheet.put(Line::of(Tone::Dim, "no cluster status yet"));
+        page.put(Line::of(Tone::Dim, "no cluster status yet"));
     }
     let keys: &[(&str, &str)] =
         if inquiry.matrix.is_over() { &[("r", "refresh"), ("R", "rolling maintenance")] } else { &[("x", "stop")] };
-    Page { title: title.to_owned(), lines: sheet.into_lines(), fixed: 0, keys }
+    Page { title: title.to_owned(), lines: page.into_lines(), fixed: 0, keys }
 }

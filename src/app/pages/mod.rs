@@ -8,6 +8,7 @@ use crate::model::{Cluster, Freshness, NodeName, NodeState, Primitive};
 use crate::wire::{NodeKey, Stamp};
 
 mod action;
+mod builder;
 mod commands;
 mod copies;
 mod details;
@@ -19,12 +20,11 @@ mod matrix;
 mod per_node;
 mod raw;
 mod rolling;
-mod sheet;
 mod times;
 mod why;
 
+pub(crate) use builder::{PageBuilder, cut, padded};
 pub(crate) use events::reporter;
-pub(crate) use sheet::{Sheet, cut, padded};
 
 /// The meaning of a piece of text; the theme gives it a colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -83,9 +83,9 @@ pub struct Page {
 impl Page {
     /// A page without data, with the reason.
     fn without(title: &str, why: &str, width: usize) -> Self {
-        let mut sheet = Sheet::new(width);
-        sheet.put(Line::of(Tone::Dim, why));
-        Self { title: title.to_owned(), lines: sheet.into_lines(), fixed: 0, keys: &[] }
+        let mut page = PageBuilder::new(width);
+        page.put(Line::of(Tone::Dim, why));
+        Self { title: title.to_owned(), lines: page.into_lines(), fixed: 0, keys: &[] }
     }
 }
 

@@ -2,8 +2,8 @@
 
 use core::cmp::Reverse;
 
-use super::sheet::{columns, cut, cut_front, cut_middle};
-use super::{Context, Line, Page, Sheet, Tone, padded};
+use super::builder::{columns, cut, cut_front, cut_middle};
+use super::{Context, Line, Page, PageBuilder, Tone, padded};
 use crate::app::clock::span;
 use crate::app::units::{count, joined, list};
 use crate::model::{Fact, FactKey, Freshness, PerNodeView, View};
@@ -47,7 +47,7 @@ pub(super) fn page(context: &Context<'_>, only_different: bool, width: usize) ->
     let widths = shared(full, room);
     let is_enough = widths.iter().zip(&least).all(|(width, least)| width >= least);
     let widths = if is_enough { widths } else { shared(least, room) };
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     let mut head = Line::of(Tone::Title, padded("fact", labels));
     let mut ages = Line::of(Tone::Dim, padded("", labels));
     for ((key, fresh), width) in per_node.nodes.iter().zip(&widths) {
@@ -57,8 +57,8 @@ pub(super) fn page(context: &Context<'_>, only_different: bool, width: usize) ->
         let tone = if stale { Tone::Bad } else { Tone::Dim };
         ages = ages.then(" ").and(tone, padded(&age(context, key, *fresh), *width));
     }
-    sheet.verbatim(head);
-    sheet.verbatim(ages);
+    page.verbatim(head);
+    page.verbatim(ages);
     for row in &rows {
         let tone = if row.differs { Tone::Differs } else { Tone::Plain };
         let mut name = label(&row.key, "");
@@ -80,19 +80,19 @@ pub(super) fn page(context: &Context<'_>, only_different: bool, width: usize) ->
             let text = if alike { cut_front(&text, *width) } else { text };
             line = line.then(" ").and(cell_tone, padded(&text, *width));
         }
-        sheet.verbatim(line);
+        page.verbatim(line);
     }
     if per_node.nodes.is_empty() {
-        sheet.put(Line::of(Tone::Dim, "no data yet"));
+        page.put(Line::of(Tone::Dim, "no data yet"));
     } else if rows.is_empty() && !context.filter.is_empty() {
-        sheet.put(Line::of(Tone::Dim, context.no_match()));
+        page.put(Line::of(Tone::Dim, context.no_match()));
     } else if rows.is_empty() {
-        sheet.put(Line::of(Tone::Good, "no differences"));
+        page.put(Line::of(Tone::Good, "no differences"));
     }
     let found = if differing == 0 { agreement(context, &per_node) } else { differ(differing) };
     let title = format!("per-node view: {found}{}", context.only());
     let keys: &[(&str, &str)] = if only_different { &[("d", "show all")] } else { &[("d", "only differences")] };
-    Page { title, lines: sheet.into_lines(), fixed: 2, keys }
+    Page { title, lines: page.into_lines(), fixed: 2, keys }
 }
 
 /// The age of the data of a node; `live` if it is current.

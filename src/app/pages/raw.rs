@@ -1,7 +1,7 @@
 //! Raw output of a tool: passwords hidden, control characters visible, length limited.
 
-use super::sheet::columns;
-use super::{Context, Line, Page, Sheet, Tone, padded};
+use super::builder::columns;
+use super::{Context, Line, Page, PageBuilder, Tone, padded};
 use crate::app::App;
 use crate::app::clock::span;
 use crate::app::units::count;
@@ -30,52 +30,52 @@ pub(super) fn page(app: &App, context: &Context<'_>, node: &NodeKey, which: usiz
     let lines =
         || text.strip_suffix('\n').unwrap_or(&text).split('\n').take(if text.is_empty() { 0 } else { usize::MAX });
     let total = lines().count();
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     let head = Line::of(Tone::Accent, raw.tool)
         .and(Tone::Dim, format!("  {} of {number}", which % number.max(1) + 1))
         .and(Tone::Dim, format!("  {} old", span(context.now.since(raw.at))))
         .and(Tone::Dim, format!("  {}", count(total, "line")));
-    sheet.verbatim(head);
+    page.verbatim(head);
     let mut rows = 0;
     for line in lines().filter(|line| context.matches(line)) {
-        rows += 1 + folded(line, &mut sheet);
+        rows += 1 + folded(line, &mut page);
         if rows >= LINES {
             break;
         }
     }
     if raw.bytes.is_empty() {
-        sheet.verbatim(Line::of(Tone::Dim, "empty output"));
+        page.verbatim(Line::of(Tone::Dim, "empty output"));
     } else if rows == 0 {
-        sheet.verbatim(Line::of(Tone::Dim, context.no_match()));
+        page.verbatim(Line::of(Tone::Dim, context.no_match()));
     }
     if rows >= LINES || raw.printed > raw.bytes.len() {
         let message = format!("cut here: full output has {} bytes", raw.printed);
-        sheet.verbatim(Line::of(Tone::Warn, message));
+        page.verbatim(Line::of(Tone::Warn, message));
     }
     Page {
         title: format!("raw output of {}{}", context.called(node), context.only()),
-        lines: sheet.into_lines(),
+        lines: page.into_lines(),
         fixed: 1,
         keys,
     }
 }
 
 /// Puts a line on the page, folded with `\` at the edge; returns the number of extra rows.
-fn folded(line: &str, sheet: &mut Sheet) -> usize {
-    let width = sheet.width().saturating_sub(1).max(1);
+fn folded(line: &str, page: &mut PageBuilder) -> usize {
+    let width = page.width().saturating_sub(1).max(1);
     let shown = visible(line, FOLDS * width);
     let mut rest = shown.as_str();
     for fold in 0..FOLDS {
-        if columns(rest) <= sheet.width() || fold + 1 == FOLDS {
-            sheet.verbatim(Line::plain(rest));
+        if columns(rest) <= page.width() || fold + 1 == FOLDS {
+            page.verbatim(Line::plain(rest));
             return fold;
         }
-        let (start, more) = super::sheet::split(rest, width);
+        let (start, more) = super::builder::split(rest, width);
         if start.is_empty() {
-            sheet.verbatim(Line::plain(rest));
+            page.verbatim(Line::plain(rest));
             return fold;
         }
-        sheet.verbatim(Line::plain(padded(start, width)).and(Tone::Dim, "\\"));
+        page.verbatim(Line::plain(padded(start, width)).and(Tone::Dim, "\\"));
         rest = more;
     }
     FOLDS

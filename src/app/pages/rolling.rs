@@ -1,7 +1,7 @@
 //! The page of rolling maintenance: all nodes, and the steps of the current one.
 
 use super::matrix::{put_reason, safe};
-use super::{Line, Page, Sheet, Tone, padded};
+use super::{Line, Page, PageBuilder, Tone, padded};
 use crate::action::Situation;
 use crate::action::rolling::{Phase, Rolling, StopState};
 use crate::action::whatif::{Answer, Outlook};
@@ -18,14 +18,14 @@ const STEPS: [&str; 6] = ["safe to reboot", "standby", "idle", "your work", "onl
 pub(super) fn page(app: &App, width: usize) -> Page {
     let title = "rolling maintenance";
     let Some(rolling) = app.rolling() else { return Page::without(title, "no rolling maintenance", width) };
-    let mut sheet = Sheet::new(width);
-    nodes(rolling, &mut sheet);
-    let keys = phase(rolling, app, &mut sheet);
-    Page { title: title.to_owned(), lines: sheet.into_lines(), fixed: 0, keys }
+    let mut page = PageBuilder::new(width);
+    nodes(rolling, &mut page);
+    let keys = phase(rolling, app, &mut page);
+    Page { title: title.to_owned(), lines: page.into_lines(), fixed: 0, keys }
 }
 
-fn nodes(rolling: &Rolling, sheet: &mut Sheet) {
-    let widest = rolling.stops().iter().map(|stop| super::sheet::columns(stop.node.as_str())).max().unwrap_or(0);
+fn nodes(rolling: &Rolling, page: &mut PageBuilder) {
+    let widest = rolling.stops().iter().map(|stop| super::builder::columns(stop.node.as_str())).max().unwrap_or(0);
     for stop in rolling.stops() {
         let (tone, sign, label) = match stop.state {
             StopState::Waiting => (Tone::Dim, "·", "waiting".to_owned()),
@@ -34,7 +34,7 @@ fn nodes(rolling: &Rolling, sheet: &mut Sheet) {
             StopState::Skipped => (Tone::Dim, "○", format!("skipped: {}", stop.why)),
         };
         let start = Line::of(tone, format!("  {sign} ")).then(padded(stop.node.as_str(), widest + 2));
-        sheet.hung(start, Line::of(tone, label));
+        page.hung(start, Line::of(tone, label));
     }
 }
 
@@ -53,60 +53,60 @@ fn now(phase: &Phase) -> &'static str {
     }
 }
 
-fn phase(rolling: &Rolling, app: &App, sheet: &mut Sheet) -> Keys {
+fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> Keys {
     let situation = app.situation();
     let node = rolling.node().map(ToString::to_string).unwrap_or_default();
     match rolling.phase() {
         Phase::Done => {
-            sheet.heading("Done:");
-            sheet.item(2, Line::of(Tone::Good, "no nodes left to do"));
+            page.heading("Done:");
+            page.item(2, Line::of(Tone::Good, "no nodes left to do"));
             &[]
         }
         Phase::Aborted(None) => {
-            sheet.heading("Stopped:");
-            sheet.item(2, Line::plain("no node left in standby"));
+            page.heading("Stopped:");
+            page.item(2, Line::plain("no node left in standby"));
             &[]
         }
         Phase::Aborted(Some(left)) => {
-            sheet.heading("Stopped:");
-            sheet.item(2, Line::of(Tone::Warn, format!("▲ {left} still in standby")));
-            sheet.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, format!(":node online {left}")));
+            page.heading("Stopped:");
+            page.item(2, Line::of(Tone::Warn, format!("▲ {left} still in standby")));
+            page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, format!(":node online {left}")));
             &[("Enter", "online")]
         }
         Phase::Checking => {
-            steps(&node, 0, sheet);
-            sheet.note("simulation running");
+            steps(&node, 0, page);
+            page.note("simulation running");
             &[("n", "skip"), ("x", "stop rolling")]
         }
         Phase::Held(answer) => {
-            steps(&node, 0, sheet);
-            reasons(&format!("Reboot {node}: {}", safe(app, answer)), answer, sheet);
+            steps(&node, 0, page);
+            reasons(&format!("Reboot {node}: {}", safe(app, answer)), answer, page);
             &[("Enter", "check again"), ("n", "skip"), ("x", "stop rolling")]
         }
         Phase::Ready(answer) => {
-            steps(&node, 1, sheet);
-            reasons(&format!("Reboot {node}: {}", safe(app, answer)), answer, sheet);
+            steps(&node, 1, page);
+            reasons(&format!("Reboot {node}: {}", safe(app, answer)), answer, page);
             &[("Enter", "standby"), ("n", "skip"), ("x", "stop rolling")]
         }
         Phase::Leaving => {
-            steps(&node, if is_standby(rolling, situation) { 2 } else { 1 }, sheet);
-            still(rolling, situation, sheet);
+            steps(&node, if is_standby(rolling, situation) { 2 } else { 1 }, page);
+            still(rolling, situation, page);
             &[("a", "show action"), ("x", "stop rolling")]
         }
         Phase::Work => {
-            steps(&node, 3, sheet);
-            sheet.item(6, Line::plain(format!("reboot or update {node} now, then press Enter")));
-            still(rolling, situation, sheet);
+            steps(&node, 3, page);
+            page.item(6, Line::plain(format!("reboot or update {node} now, then press Enter")));
+            still(rolling, situation, page);
             &[("Enter", "work done"), ("x", "stop rolling")]
         }
         Phase::Returning => {
-            steps(&node, 4, sheet);
+            steps(&node, 4, page);
             &[("a", "show action"), ("x", "stop rolling")]
         }
         Phase::Settling(missing) => {
-            steps(&node, 5, sheet);
+            steps(&node, 5, page);
             for one in missing {
-                sheet.item(6, Line::of(Tone::Warn, one.as_str()));
+                page.item(6, Line::of(Tone::Warn, one.as_str()));
             }
             &[("x", "stop rolling")]
         }
@@ -119,30 +119,30 @@ fn is_standby(rolling: &Rolling, situation: Situation<'_>) -> bool {
 }
 
 /// The resources that still run on a node in standby, and why.
-fn still(rolling: &Rolling, situation: Situation<'_>, sheet: &mut Sheet) {
+fn still(rolling: &Rolling, situation: Situation<'_>, page: &mut PageBuilder) {
     let Some(node) = rolling.node().filter(|_| is_standby(rolling, situation)) else { return };
     for still in situation.still_on(node) {
         let why = still.why.map_or_else(String::new, |why| format!(": {why}"));
         let tone = if still.why.is_some() { Tone::Warn } else { Tone::Dim };
-        sheet.item(6, Line::of(tone, format!("{} still running{why}", still.id)));
+        page.item(6, Line::of(tone, format!("{} still running{why}", still.id)));
     }
 }
 
-fn steps(node: &str, at: usize, sheet: &mut Sheet) {
-    sheet.heading(&format!("{node}:"));
+fn steps(node: &str, at: usize, page: &mut PageBuilder) {
+    page.heading(&format!("{node}:"));
     for (number, label) in STEPS.iter().enumerate() {
         let (tone, sign, label_tone) = match number.cmp(&at) {
             core::cmp::Ordering::Less => (Tone::Good, "✓", Tone::Plain),
             core::cmp::Ordering::Equal => (Tone::Accent, "▸", Tone::Title),
             core::cmp::Ordering::Greater => (Tone::Dim, " ", Tone::Dim),
         };
-        sheet.hung(Line::of(tone, format!("  {sign} {}. ", number + 1)), Line::of(label_tone, *label));
+        page.hung(Line::of(tone, format!("  {sign} {}. ", number + 1)), Line::of(label_tone, *label));
     }
 }
 
-fn reasons(heading: &str, answer: &Answer, sheet: &mut Sheet) {
-    sheet.heading(heading);
+fn reasons(heading: &str, answer: &Answer, page: &mut PageBuilder) {
+    page.heading(heading);
     for reason in &answer.reasons {
-        put_reason(reason, 2, sheet);
+        put_reason(reason, 2, page);
     }
 }

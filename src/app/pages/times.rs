@@ -3,18 +3,18 @@
 use core::time::Duration;
 
 use super::action::{self, exact, stopwatch, took};
-use super::{Context, Line, Page, Sheet, Tone};
+use super::{Context, Line, Page, PageBuilder, Tone};
 use crate::app::clock::date;
 use crate::app::{App, units};
 use crate::wire::Stamp;
 
 /// The page of durations.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     if let Some(course) = app.acts().stopwatch().running() {
-        sheet.put(Line::of(Tone::Accent, format!("now: {}", course.title)));
-        stopwatch(&mut sheet, course, app.now(), context.utc_offset_s);
-        sheet.blank();
+        page.put(Line::of(Tone::Accent, format!("now: {}", course.title)));
+        stopwatch(&mut page, course, app.now(), context.utc_offset_s);
+        page.blank();
     }
     for past in app.times() {
         let at = Stamp::from_micros(past.at);
@@ -30,16 +30,16 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
             let at_least = if past.still_down { "at least " } else { "" };
             line = line.then(", ").and(Tone::Accent, format!("{service} down {at_least}{downtime}"));
         }
-        sheet.hung(start, line);
+        page.hung(start, line);
         let phases = past.phases.iter().map(|(phase, ms)| {
             let at = exact(Duration::from_millis(*ms));
             format!("+{at} {}", action::phase(phase))
         });
-        sheet.note(&units::joined(phases, " · "));
+        page.note(&units::joined(phases, " · "));
     }
     if app.times().next().is_none() && app.acts().stopwatch().running().is_none() {
-        sheet.put(Line::of(Tone::Dim, "no failover or action yet"));
+        page.put(Line::of(Tone::Dim, "no failover or action yet"));
     }
     let title = "failover and action times".to_owned();
-    Page { title, lines: sheet.into_lines(), fixed: 0, keys: &[] }
+    Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
 }

@@ -1,6 +1,6 @@
 //! The why page: why a resource runs where it does, and not on the other nodes.
 
-use super::{Context, Line, Page, Sheet, Tone, padded};
+use super::{Context, Line, Page, PageBuilder, Tone, padded};
 use crate::action::why::{Place, Reason, Standing, Why};
 use crate::app::clock::span;
 use crate::app::{App, say};
@@ -9,55 +9,55 @@ use crate::model::findings::by_hand;
 /// The why page.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     let Some(asked) = app.explanation() else { return Page::without("why", "no resource selected", width) };
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     if let Some(node) = &asked.node {
         let state = if asked.is_over() { "" } else { "; refreshing" };
-        sheet.put(Line::of(Tone::Dim, format!("source: {node}, at {}{state}", context.time(asked.since))));
+        page.put(Line::of(Tone::Dim, format!("source: {node}, at {}{state}", context.time(asked.since))));
     }
     match &asked.why {
-        Some(why) => answer(why, &mut sheet),
+        Some(why) => answer(why, &mut page),
         None if asked.is_over() => {
-            sheet.put(Line::of(Tone::Warn, format!("no such resource: {}", asked.resource)));
+            page.put(Line::of(Tone::Warn, format!("no such resource: {}", asked.resource)));
         }
         None => {}
     }
     if !asked.settings.is_empty() {
-        sheet.heading("crm_resource --why");
+        page.heading("crm_resource --why");
         for setting in &asked.settings {
-            sheet.item(2, Line::plain(setting.to_string()));
+            page.item(2, Line::plain(setting.to_string()));
         }
     }
     let title = format!("why {}", asked.resource);
-    Page { title, lines: sheet.into_lines(), fixed: 0, keys: &[("r", "refresh")] }
+    Page { title, lines: page.into_lines(), fixed: 0, keys: &[("r", "refresh")] }
 }
 
-fn answer(why: &Why, sheet: &mut Sheet) {
+fn answer(why: &Why, page: &mut PageBuilder) {
     if let Some(node) = &why.fencing {
-        sheet.put(Line::of(Tone::Bad, format!("waits for fencing of {node}")));
+        page.put(Line::of(Tone::Bad, format!("waits for fencing of {node}")));
         for step in by_hand(node) {
-            sheet.item(2, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, step));
+            page.item(2, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, step));
         }
     }
     if let Some(missing) = &why.missing {
-        sheet.put(Line::of(Tone::Warn, format!("no scores from the scheduler: {missing}")));
+        page.put(Line::of(Tone::Warn, format!("no scores from the scheduler: {missing}")));
     }
-    let widest = why.nodes.iter().map(|place| super::sheet::columns(place.node.as_str())).max().unwrap_or(0);
+    let widest = why.nodes.iter().map(|place| super::builder::columns(place.node.as_str())).max().unwrap_or(0);
     for place in &why.nodes {
-        sheet.blank();
+        page.blank();
         let (tone, text) = standing(place, why);
         // The score of a follower is -INFINITY until the other resource is promoted there.
         let score = place.score.filter(|_| !matches!(place.standing, Standing::Follows(_)));
         let score = score.map_or_else(String::new, |score| format!("  score {score}"));
         let start = Line::of(Tone::Accent, padded(place.node.as_str(), widest + 2));
-        sheet.hung(start, Line::of(tone, text).and(Tone::Dim, score));
+        page.hung(start, Line::of(tone, text).and(Tone::Dim, score));
         for reason in &place.reasons {
-            put(reason, place, sheet);
+            put(reason, place, page);
         }
         if !place.unpromoted.is_empty() {
-            sheet.item(2, Line::of(Tone::Warn, "not promoted:"));
+            page.item(2, Line::of(Tone::Warn, "not promoted:"));
         }
         for reason in &place.unpromoted {
-            put(reason, place, sheet);
+            put(reason, place, page);
         }
     }
 }
@@ -79,14 +79,14 @@ fn standing(place: &Place, why: &Why) -> (Tone, String) {
 }
 
 /// A reason, its constraint, and its fix.
-fn put(reason: &Reason, place: &Place, sheet: &mut Sheet) {
-    sheet.item(2, Line::plain(reason.description()));
+fn put(reason: &Reason, place: &Place, page: &mut PageBuilder) {
+    page.item(2, Line::plain(reason.description()));
     if let Some(constraint) = reason.constraint() {
         let origin = reason.origin().map_or_else(String::new, |left| format!(", {}", say::left_over(left)));
         let age = reason.age().map_or_else(String::new, |age| format!(", at least {} old", span(age)));
-        sheet.item(4, Line::of(Tone::Dim, format!("constraint {constraint}{origin}{age}")));
+        page.item(4, Line::of(Tone::Dim, format!("constraint {constraint}{origin}{age}")));
     }
     if let Some(fix) = reason.fix(&place.node) {
-        sheet.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
+        page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
     }
 }

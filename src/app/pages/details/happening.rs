@@ -1,6 +1,6 @@
 //! Details of an event: time, source, and the events around it.
 
-use super::{Context, Line, Sheet, Tone};
+use super::{Context, Line, PageBuilder, Tone};
 use crate::app::clock::{self, date, span, zone};
 use crate::app::say::severity_tone;
 
@@ -8,14 +8,14 @@ use crate::app::say::severity_tone;
 const AROUND: usize = 5;
 
 /// Writes the details of an event.
-pub(super) fn write(context: &Context<'_>, at: usize, sheet: &mut Sheet) {
+pub(super) fn write(context: &Context<'_>, at: usize, page: &mut PageBuilder) {
     let log = context.cluster.log();
     let Some(happening) = log.get(at) else {
-        super::gone("the event", sheet);
+        super::gone("the event", page);
         return;
     };
     let tone = severity_tone(happening.severity);
-    sheet.put(Line::of(tone, format!("{} {}", happening.subject, happening.words)));
+    page.put(Line::of(tone, format!("{} {}", happening.subject, happening.words)));
     let moment = format!(
         "{} {} {}",
         date(happening.at, context.utc_offset_s),
@@ -27,11 +27,11 @@ pub(super) fn write(context: &Context<'_>, at: usize, sheet: &mut Sheet) {
     } else {
         "the time is when hatui saw the event, by the clock of this machine"
     };
-    sheet.field("time", Line::plain(moment).and(Tone::Dim, format!(", {} ago", span(context.now.since(happening.at)))));
-    sheet.field("source", Line::plain(context.called(&happening.source).to_owned()));
-    sheet.field("severity", Line::of(tone, happening.severity.word()));
-    sheet.note(meaning);
-    sheet.heading("Events around it, newest first:");
+    page.field("time", Line::plain(moment).and(Tone::Dim, format!(", {} ago", span(context.now.since(happening.at)))));
+    page.field("source", Line::plain(context.called(&happening.source).to_owned()));
+    page.field("severity", Line::of(tone, happening.severity.word()));
+    page.note(meaning);
+    page.heading("Events around it, newest first:");
     let from = at.saturating_sub(AROUND);
     for near in (from..=at.saturating_add(AROUND)).rev() {
         let Some(other) = log.get(near) else { continue };
@@ -40,6 +40,6 @@ pub(super) fn write(context: &Context<'_>, at: usize, sheet: &mut Sheet) {
         let mark = if near == at { "  > " } else { "    " };
         let start =
             Line::of(Tone::Dim, format!("{mark}{} ", clock::moment(other.at, context.now, context.utc_offset_s)));
-        sheet.hung(start, Line::of(tone, text).and(Tone::Dim, format!(" ({})", context.called(&other.source))));
+        page.hung(start, Line::of(tone, text).and(Tone::Dim, format!(" ({})", context.called(&other.source))));
     }
 }

@@ -1,38 +1,38 @@
 //! Details of a link between two nodes: the state reported by each, addresses, latency.
 
-use super::{Context, Line, Sheet, Tone, findings_about, names};
+use super::{Context, Line, PageBuilder, Tone, findings_about, names};
 use crate::app::say::{self, known};
 use crate::app::units::{count, latency};
 use crate::model::{LinkState, NodeId, NodeName, ReachedLink, View};
 
 /// Writes the details of a link.
-pub(super) fn write(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeName, sheet: &mut Sheet) {
+pub(super) fn write(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeName, page: &mut PageBuilder) {
     let rows = &context.cluster.picture().links;
     let Some(row) = rows.iter().find(|row| row.number == number && row.a == *a && row.b == *b) else {
-        super::gone(&format!("link {number} between {a} and {b}"), sheet);
+        super::gone(&format!("link {number} between {a} and {b}"), page);
         return;
     };
     let label_of = |state: Option<&LinkState>| say::state(state, say::link_tone, LinkState::word);
     let (tone, word) = label_of(row.state());
-    sheet.put(Line::of(tone, word));
+    page.put(Line::of(tone, word));
     if row.disputed() {
-        sheet.item(2, Line::of(Tone::Differs, "nodes disagree: packets may pass in one direction only"));
+        page.item(2, Line::of(Tone::Differs, "nodes disagree: packets may pass in one direction only"));
     }
     for (node, report, address) in [(a, &row.a_report, &row.addresses.0), (b, &row.b_report, &row.addresses.1)] {
         let (tone, word) = label_of(report.as_ref());
         let address =
             address.as_ref().map_or_else(|| "address unknown".to_owned(), |address| format!("address {address}"));
         let line = Line::of(Tone::Accent, node.to_string()).then(": ").and(tone, word);
-        sheet.item(2, line.and(Tone::Dim, format!(", {address}")));
+        page.item(2, line.and(Tone::Dim, format!(", {address}")));
     }
-    findings_about(context, |subject| is_about(subject, number, a, b), sheet);
+    findings_about(context, |subject| is_about(subject, number, a, b), page);
     let up = row.state() == Some(&LinkState::Connected);
-    sheet.heading(if up { "Latency:" } else { "Latency while connected:" });
+    page.heading(if up { "Latency:" } else { "Latency while connected:" });
     for (here, there) in [(a, b), (b, a)] {
-        measured(context, number, here, there, sheet);
+        measured(context, number, here, there, page);
     }
-    trail(&row.trail, sheet);
-    others(context, number, a, b, sheet);
+    trail(&row.trail, page);
+    others(context, number, a, b, page);
 }
 
 /// Whether a finding's subject is this link, or all links between these nodes.
@@ -53,11 +53,11 @@ fn end<'a>(context: &Context<'a>, here: &NodeName, there: &NodeName) -> Option<(
     Some((view, id))
 }
 
-fn measured(context: &Context<'_>, number: u32, here: &NodeName, there: &NodeName, sheet: &mut Sheet) {
+fn measured(context: &Context<'_>, number: u32, here: &NodeName, there: &NodeName, page: &mut PageBuilder) {
     let stats = end(context, here, there).and_then(|(view, id)| view.latency.as_ref()?.value.get(&(id, number)));
     let start = Line::of(Tone::Accent, here.to_string()).then(": ");
     let Some(stats) = stats else {
-        sheet.item(2, start.and(Tone::Dim, "unknown"));
+        page.item(2, start.and(Tone::Dim, "unknown"));
         return;
     };
     let of = |micros: Option<u32>| micros.map_or_else(|| "unknown".to_owned(), latency);
@@ -68,11 +68,11 @@ fn measured(context: &Context<'_>, number: u32, here: &NodeName, there: &NodeNam
         known(stats.samples),
         stats.down_count.map_or_else(|| "unknown times".to_owned(), |times| count(times as usize, "time")),
     );
-    sheet.item(2, start.then(text));
+    page.item(2, start.then(text));
 }
 
 /// The range of the averages since hatui started.
-fn trail(trail: &[u32], sheet: &mut Sheet) {
+fn trail(trail: &[u32], page: &mut PageBuilder) {
     let (Some(least), Some(most)) = (trail.iter().min(), trail.iter().max()) else { return };
     let text = format!(
         "{} since hatui started, from {} to {}",
@@ -80,17 +80,17 @@ fn trail(trail: &[u32], sheet: &mut Sheet) {
         latency(*least),
         latency(*most)
     );
-    sheet.item(2, Line::of(Tone::Dim, text));
+    page.item(2, Line::of(Tone::Dim, text));
 }
 
 /// Addresses and MTU, from `corosync-cfgtool -n`.
-fn others(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeName, sheet: &mut Sheet) {
+fn others(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeName, page: &mut PageBuilder) {
     let reached = |here: &NodeName, there: &NodeName| -> Option<ReachedLink> {
         let (view, id) = end(context, here, there)?;
         let links = view.reach.as_ref()?.value.links.get(&id)?;
         links.iter().find(|link| link.number == number).cloned()
     };
-    sheet.heading("Path:");
+    page.heading("Path:");
     for (here, there) in [(a, b), (b, a)] {
         let text = match reached(here, there) {
             Some(link) => {
@@ -99,6 +99,6 @@ fn others(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeName, sheet:
             }
             None => "unknown".to_owned(),
         };
-        sheet.item(2, Line::of(Tone::Accent, here.to_string()).then(format!(": {text}")));
+        page.item(2, Line::of(Tone::Accent, here.to_string()).then(format!(": {text}")));
     }
 }

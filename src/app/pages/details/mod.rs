@@ -1,6 +1,6 @@
 //! Details pages: all data on one subject, with source and age.
 
-use super::{Context, Line, Page, Sheet, Tone};
+use super::{Context, Line, Page, PageBuilder, Tone};
 use crate::app::say::severity_tone;
 use crate::app::{Subject, say};
 use crate::model::{DrbdSettings, FactKey, Finding, Freshness, Parameters, Text};
@@ -21,20 +21,20 @@ pub(super) fn page(
     drbd: Option<&DrbdSettings>,
     width: usize,
 ) -> Page {
-    let mut sheet = Sheet::new(width);
+    let mut page = PageBuilder::new(width);
     match subject {
-        Subject::Node(name) => node::write(context, name, &mut sheet),
-        Subject::Resource(path) => resource::write(context, path, parameters, &mut sheet),
+        Subject::Node(name) => node::write(context, name, &mut page),
+        Subject::Resource(path) => resource::write(context, path, parameters, &mut page),
         Subject::Replica(name) | Subject::Copy(name, ..) | Subject::Sync(name, ..) | Subject::Tie(name, ..) => {
-            replication::write(context, name, subject, drbd, &mut sheet);
+            replication::write(context, name, subject, drbd, &mut page);
         }
-        Subject::Quorum => quorum::write(context, &mut sheet),
-        Subject::Partition(at) => quorum::partition(context, *at, &mut sheet),
-        Subject::Link(number, a, b) => link::write(context, *number, a, b, &mut sheet),
-        Subject::Happening(at) => happening::write(context, *at, &mut sheet),
-        Subject::Finding(key) => finding::write(context, key, &mut sheet),
+        Subject::Quorum => quorum::write(context, &mut page),
+        Subject::Partition(at) => quorum::partition(context, *at, &mut page),
+        Subject::Link(number, a, b) => link::write(context, *number, a, b, &mut page),
+        Subject::Happening(at) => happening::write(context, *at, &mut page),
+        Subject::Finding(key) => finding::write(context, key, &mut page),
     }
-    Page { title: title(subject), lines: sheet.into_lines(), fixed: 0, keys: &[] }
+    Page { title: title(subject), lines: page.into_lines(), fixed: 0, keys: &[] }
 }
 
 fn title(subject: &Subject) -> String {
@@ -54,18 +54,18 @@ fn title(subject: &Subject) -> String {
 }
 
 /// Facts as each node reports them: one line per node; nothing if no node reports any.
-fn reported_by_nodes(context: &Context<'_>, keys: &[FactKey], sheet: &mut Sheet) {
+fn reported_by_nodes(context: &Context<'_>, keys: &[FactKey], page: &mut PageBuilder) {
     let per_node = context.cluster.per_node(context.now);
     let rows: Vec<_> = per_node.rows.iter().filter(|row| keys.contains(&row.key)).collect();
     if rows.is_empty() {
         return;
     }
-    sheet.heading("Reported by each node:");
+    page.heading("Reported by each node:");
     for row in rows {
         if row.differs {
-            sheet.item(2, Line::of(Tone::Differs, format!("{}: nodes disagree", row.key)));
+            page.item(2, Line::of(Tone::Differs, format!("{}: nodes disagree", row.key)));
         } else if keys.len() > 1 {
-            sheet.item(2, Line::of(Tone::Dim, row.key.to_string()));
+            page.item(2, Line::of(Tone::Dim, row.key.to_string()));
         }
         let mut lines = Vec::new();
         for (cell, (key, fresh)) in row.cells.iter().zip(&per_node.nodes) {
@@ -85,7 +85,7 @@ fn reported_by_nodes(context: &Context<'_>, keys: &[FactKey], sheet: &mut Sheet)
                 (age_tone, age),
             ]);
         }
-        sheet.table(4, lines);
+        page.table(4, lines);
     }
 }
 
@@ -95,16 +95,16 @@ fn names(subject: &str, name: &str) -> bool {
 }
 
 /// The findings on a subject, if any.
-fn findings_about(context: &Context<'_>, about: impl Fn(&str) -> bool, sheet: &mut Sheet) {
+fn findings_about(context: &Context<'_>, about: impl Fn(&str) -> bool, page: &mut PageBuilder) {
     let findings: Vec<_> =
         context.cluster.findings().iter().filter(|finding| about(finding.key.subject.as_str())).collect();
     if findings.is_empty() {
         return;
     }
-    sheet.heading("Findings:");
+    page.heading("Findings:");
     for finding in findings {
-        sheet.item(2, finding_line(context, finding));
-        sheet.fix(4, &finding.help);
+        page.item(2, finding_line(context, finding));
+        page.fix(4, &finding.help);
     }
 }
 
@@ -116,13 +116,13 @@ fn finding_line(context: &Context<'_>, finding: &Finding) -> Line {
 }
 
 /// A line for each flag that has the given value.
-fn flags<const N: usize>(flags: [(Option<bool>, bool, &str); N], sheet: &mut Sheet) {
+fn flags<const N: usize>(flags: [(Option<bool>, bool, &str); N], page: &mut PageBuilder) {
     for (_, _, label) in flags.into_iter().filter(|(flag, value, _)| *flag == Some(*value)) {
-        sheet.item(2, Line::of(Tone::Warn, label));
+        page.item(2, Line::of(Tone::Warn, label));
     }
 }
 
 /// The message for a subject that no longer exists.
-fn gone(what: &str, sheet: &mut Sheet) {
-    sheet.put(Line::of(Tone::Dim, format!("{what} no longer exists, or is not reported")));
+fn gone(what: &str, page: &mut PageBuilder) {
+    page.put(Line::of(Tone::Dim, format!("{what} no longer exists, or is not reported")));
 }

@@ -1,6 +1,6 @@
 //! Details of a node: state, connection, resources, fencing, links, DRBD, attributes.
 
-use super::{Context, Line, Sheet, Tone, findings_about, flags, names, reported_by_nodes};
+use super::{Context, Line, PageBuilder, Tone, findings_about, flags, names, reported_by_nodes};
 use crate::app::clock::span;
 use crate::app::say::{self, known, yes_no};
 use crate::app::units;
@@ -10,32 +10,32 @@ use crate::model::{
 };
 
 /// Writes the details of a node.
-pub(super) fn write(context: &Context<'_>, name: &NodeName, sheet: &mut Sheet) {
+pub(super) fn write(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
     let picture = context.cluster.picture();
     let Some(row) = picture.node(name) else {
-        super::gone(&format!("node {name}"), sheet);
+        super::gone(&format!("node {name}"), page);
         return;
     };
     let view = row.key.as_ref().and_then(|key| context.cluster.views().get(key));
-    state(context, row, sheet);
-    findings_about(context, |subject| names(subject, name.as_str()), sheet);
-    reported_by_nodes(context, &[FactKey::Node(name.clone()), FactKey::Fencing(name.clone())], sheet);
-    identity(row, view, sheet);
+    state(context, row, page);
+    findings_about(context, |subject| names(subject, name.as_str()), page);
+    reported_by_nodes(context, &[FactKey::Node(name.clone()), FactKey::Fencing(name.clone())], page);
+    identity(row, view, page);
     if let Some(view) = view {
-        feeds(context, view, sheet);
+        feeds(context, view, page);
     }
     if let Some(status) = picture.status.as_deref() {
-        resources(context, status, name, sheet);
+        resources(context, status, name, page);
         let of = |id: &ResourceId, node: &NodeName| (node == name).then(|| id.to_string());
-        super::resource::failures("Failures on this node:", status, of, sheet);
-        fencing(status, name, sheet);
+        super::resource::failures("Failures on this node:", status, of, page);
+        fencing(status, name, page);
     }
-    links(context, name, sheet);
-    copies(context, name, sheet);
-    attributes(context, view, name, sheet);
+    links(context, name, page);
+    copies(context, name, page);
+    attributes(context, view, name, page);
 }
 
-fn state(context: &Context<'_>, row: &NodeRow, sheet: &mut Sheet) {
+fn state(context: &Context<'_>, row: &NodeRow, page: &mut PageBuilder) {
     let old = !context.status_is_fresh() && row.state != NodeState::Unknown;
     let mut line = if old {
         Line::of(Tone::Warn, format!("was {}", row.state.word()))
@@ -45,43 +45,43 @@ fn state(context: &Context<'_>, row: &NodeRow, sheet: &mut Sheet) {
     if row.is_dc {
         line = line.and(Tone::Accent, ", DC");
     }
-    sheet.put(line);
+    page.put(line);
     if old {
-        sheet.note("last known state: no current cluster status");
+        page.note("last known state: no current cluster status");
     }
-    sheet.note(say::node_means(row.state));
+    page.note(say::node_means(row.state));
     if let Some(member) = &row.member {
         let set = [
             (member.standby, true, "standby"),
             (member.maintenance, true, "maintenance"),
             (member.shutdown, true, "shutting down"),
         ];
-        flags(set, sheet);
+        flags(set, page);
         if let Some(health) = member.health {
-            sheet.item(2, Line::plain(format!("node health {}", format!("{health:?}").to_lowercase())));
+            page.item(2, Line::plain(format!("node health {}", format!("{health:?}").to_lowercase())));
         }
     }
     let (tone, text, help) = say::sight(&row.sight, context.now, context.utc_offset_s);
-    sheet.field("connection", Line::of(tone, text));
+    page.field("connection", Line::of(tone, text));
     if let Some(help) = help {
-        sheet.field("fix", Line::of(Tone::Accent, help));
+        page.field("fix", Line::of(Tone::Accent, help));
     }
 }
 
-fn identity(row: &NodeRow, view: Option<&View>, sheet: &mut Sheet) {
-    sheet.heading("Identity:");
+fn identity(row: &NodeRow, view: Option<&View>, page: &mut PageBuilder) {
+    page.heading("Identity:");
     let address = row.key.as_ref().map_or("not monitored", |key| key.as_str());
-    sheet.field("address", Line::plain(address));
+    page.field("address", Line::plain(address));
     let identity = view.and_then(|view| view.identity.as_ref());
-    sheet.field("host", Line::plain(known(identity.map(|identity| identity.host.as_str()))));
+    page.field("host", Line::plain(known(identity.map(|identity| identity.host.as_str()))));
     let named = identity.and_then(|identity| identity.name.as_ref()).map(NodeName::as_str);
-    sheet.field("node name", Line::plain(named.unwrap_or("unknown").to_owned()));
+    page.field("node name", Line::plain(named.unwrap_or("unknown").to_owned()));
     let user = match identity.and_then(|identity| identity.uid) {
         Some(0) => "root (0)".to_owned(),
         user => known(user),
     };
-    sheet.field("tools run as", Line::plain(format!("user {user}")));
-    sheet.field("corosync id", Line::plain(known(row.id)));
+    page.field("tools run as", Line::plain(format!("user {user}")));
+    page.field("corosync id", Line::plain(known(row.id)));
     if let Some(member) = &row.member {
         let kind = match &member.kind {
             NodeKind::Member => "cluster node".to_owned(),
@@ -89,16 +89,16 @@ fn identity(row: &NodeRow, view: Option<&View>, sheet: &mut Sheet) {
             NodeKind::Guest(resource) => format!("guest node of resource {resource}"),
             NodeKind::Other(word) => word.to_string(),
         };
-        sheet.field("kind", Line::plain(kind));
-        sheet.field("feature set", Line::plain(known(member.feature_set.as_ref())));
+        page.field("kind", Line::plain(kind));
+        page.field("feature set", Line::plain(known(member.feature_set.as_ref())));
     }
     let versions = view.map(|view| view.versions.as_slice()).unwrap_or_default();
     let text = units::joined(versions.iter().map(|(tool, version)| format!("{tool} {version}")), ", ");
-    sheet.field("versions", Line::plain(if text.is_empty() { "unknown".to_owned() } else { text }));
+    page.field("versions", Line::plain(if text.is_empty() { "unknown".to_owned() } else { text }));
 }
 
-fn feeds(context: &Context<'_>, view: &View, sheet: &mut Sheet) {
-    sheet.heading("Data from this node:");
+fn feeds(context: &Context<'_>, view: &View, page: &mut PageBuilder) {
+    page.heading("Data from this node:");
     let rows = Feed::ALL.map(|feed| {
         let (tone, age) = say::feed_age(view, feed, context.now);
         let how = match view.drbd_mode.filter(|_| feed == Feed::Drbd) {
@@ -109,32 +109,32 @@ fn feeds(context: &Context<'_>, view: &View, sheet: &mut Sheet) {
         };
         vec![(Tone::Plain, feed.word().to_owned()), (tone, format!("{age}{how}"))]
     });
-    sheet.table(2, rows.into());
+    page.table(2, rows.into());
     for (feed, report) in &view.ended {
         let age = format!("{feed} not running: {}, {}", report.value, context.since(report.since));
-        sheet.item(2, Line::of(Tone::Bad, age));
+        page.item(2, Line::of(Tone::Bad, age));
     }
     for ((_, tool), report) in &view.failing {
         let age = format!("{tool} {}: ", report.value.kind.word());
         let line = Line::of(Tone::Bad, age)
             .then(format!("{},", report.value.cause))
             .and(Tone::Dim, format!(" {}", context.since(report.since)));
-        sheet.item(2, line);
+        page.item(2, line);
         if !report.value.hint.is_empty() {
-            sheet.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, report.value.hint.to_string()));
+            page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, report.value.hint.to_string()));
         }
     }
     if let Some(Err(trouble)) = view.pacemaker.as_ref().map(|report| report.value.as_ref()) {
         let age = format!("no Pacemaker status: {}", trouble.cause);
-        sheet.item(2, Line::of(Tone::Bad, age));
+        page.item(2, Line::of(Tone::Bad, age));
     }
     for (feed, report) in &view.unreadable {
         let age = format!("invalid data from {feed}: {}, {}", report.value, context.since(report.since));
-        sheet.item(2, Line::of(Tone::Warn, age));
+        page.item(2, Line::of(Tone::Warn, age));
     }
 }
 
-fn resources(context: &Context<'_>, status: &PacemakerStatus, name: &NodeName, sheet: &mut Sheet) {
+fn resources(context: &Context<'_>, status: &PacemakerStatus, name: &NodeName, page: &mut PageBuilder) {
     let mut rows = Vec::new();
     let mut doubt = None;
     for item in &status.resources {
@@ -152,27 +152,27 @@ fn resources(context: &Context<'_>, status: &PacemakerStatus, name: &NodeName, s
     }
     let source = context.cluster.picture().source.as_ref();
     let source = source.map_or_else(String::new, |(key, _)| format!(" (source: {})", context.called(key)));
-    sheet.heading(&format!("{} on this node{source}:", units::count(rows.len(), "resource")));
+    page.heading(&format!("{} on this node{source}:", units::count(rows.len(), "resource")));
     if let Some(doubt) = doubt {
-        sheet.item(2, Line::of(Tone::Warn, doubt));
+        page.item(2, Line::of(Tone::Warn, doubt));
     }
-    sheet.table(2, rows);
+    page.table(2, rows);
 }
 
-fn fencing(status: &PacemakerStatus, name: &NodeName, sheet: &mut Sheet) {
+fn fencing(status: &PacemakerStatus, name: &NodeName, page: &mut PageBuilder) {
     let Some(events) = &status.fencing else {
-        sheet.heading("Fencing history:");
-        sheet.note("unknown");
+        page.heading("Fencing history:");
+        page.note("unknown");
         return;
     };
     let events: Vec<_> = events.iter().filter(|event| event.target == *name).collect();
     if events.is_empty() {
         return;
     }
-    sheet.heading("Fencing history, newest first:");
+    page.heading("Fencing history, newest first:");
     for event in events {
         let (tone, text) = fence(event);
-        sheet.item(2, Line::of(tone, text));
+        page.item(2, Line::of(tone, text));
     }
 }
 
@@ -197,7 +197,7 @@ fn fence(event: &FenceEvent) -> (Tone, String) {
     (tone, parts.join(", "))
 }
 
-fn links(context: &Context<'_>, name: &NodeName, sheet: &mut Sheet) {
+fn links(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
     let links = &context.cluster.picture().links;
     let mut rows = Vec::new();
     for row in links.iter().filter(|row| row.a == *name || row.b == *name) {
@@ -217,12 +217,12 @@ fn links(context: &Context<'_>, name: &NodeName, sheet: &mut Sheet) {
         ]);
     }
     if !rows.is_empty() {
-        sheet.heading("Links:");
-        sheet.table(2, rows);
+        page.heading("Links:");
+        page.table(2, rows);
     }
 }
 
-fn copies(context: &Context<'_>, name: &NodeName, sheet: &mut Sheet) {
+fn copies(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
     let mut rows = Vec::new();
     for replica in &context.cluster.picture().replicas {
         let role = replica.roles.get(name);
@@ -239,12 +239,12 @@ fn copies(context: &Context<'_>, name: &NodeName, sheet: &mut Sheet) {
         }
     }
     if !rows.is_empty() {
-        sheet.heading("DRBD volumes:");
-        sheet.table(2, rows);
+        page.heading("DRBD volumes:");
+        page.table(2, rows);
     }
 }
 
-fn attributes(context: &Context<'_>, view: Option<&View>, name: &NodeName, sheet: &mut Sheet) {
+fn attributes(context: &Context<'_>, view: Option<&View>, name: &NodeName, page: &mut PageBuilder) {
     let status = context.cluster.picture().status.as_deref();
     let transient = status.into_iter().flat_map(|status| &status.attributes).map(|transient| (transient, "status"));
     let kept = view.and_then(|view| view.node_attributes.as_ref()).map(|report| report.value.as_slice());
@@ -261,18 +261,18 @@ fn attributes(context: &Context<'_>, view: Option<&View>, name: &NodeName, sheet
         })
         .collect();
     if !rows.is_empty() {
-        sheet.heading("Node attributes:");
-        sheet.table(2, rows);
+        page.heading("Node attributes:");
+        page.table(2, rows);
     }
     if let Some((view, report)) = view.and_then(|view| Some((view, view.cib.as_ref()?))) {
         let (version, ago) = (report.value.version, span(context.now.since(report.since)));
-        sheet.heading("Configuration (CIB) on this node:");
+        page.heading("Configuration (CIB) on this node:");
         if view.feed_freshness(Feed::Pacemaker, context.now) > Freshness::Late {
             let (tone, age) = say::feed_age(view, Feed::Pacemaker, context.now);
-            sheet.item(2, Line::of(tone, age));
+            page.item(2, Line::of(tone, age));
         }
-        sheet.field("version", Line::plain(version.to_string()).and(Tone::Dim, format!(" for {ago}")));
-        sheet.field("quorum", Line::plain(yes_no(report.value.have_quorum)));
+        page.field("version", Line::plain(version.to_string()).and(Tone::Dim, format!(" for {ago}")));
+        page.field("quorum", Line::plain(yes_no(report.value.have_quorum)));
         let source = context.cluster.picture().source.as_ref().map(|(key, _)| key);
         if view.headers_only
             && let Some(source) = source
@@ -280,7 +280,7 @@ fn attributes(context: &Context<'_>, view: Option<&View>, name: &NodeName, sheet
             let theirs = context.cluster.views().get(source).and_then(|view| view.cib.as_ref());
             let same = theirs.is_some_and(|report| report.value.version == version);
             let word = if same { "same CIB version" } else { "different CIB version" };
-            sheet.field("status", Line::plain(format!("sent by {source} ({word})")));
+            page.field("status", Line::plain(format!("sent by {source} ({word})")));
         }
     }
 }

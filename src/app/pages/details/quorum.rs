@@ -1,50 +1,50 @@
 //! Details of quorum: votes, members, partitions.
 
-use super::{Context, Line, Sheet, Tone, findings_about, reported_by_nodes};
+use super::{Context, Line, PageBuilder, Tone, findings_about, reported_by_nodes};
 use crate::app::say::{self, known, yes_no};
 use crate::app::units::{count, joined};
 use crate::model::{FactKey, Feed, Freshness, Partition, QuorumStatus, View};
 
 /// Writes the page of the votes.
-pub(super) fn write(context: &Context<'_>, sheet: &mut Sheet) {
+pub(super) fn write(context: &Context<'_>, page: &mut PageBuilder) {
     let picture = context.cluster.picture();
     match &picture.quorum {
         Some(quorum) => {
             let fresh = |view: &View| view.feed_freshness(Feed::Corosync, context.now) <= Freshness::Late;
             let old = !context.cluster.views().values().any(|view| fresh(view) && view.quorum.is_some());
             if old {
-                sheet.put(Line::of(Tone::Bad, "last known state: no current quorum data"));
+                page.put(Line::of(Tone::Bad, "last known state: no current quorum data"));
             }
-            votes(quorum, old, sheet);
+            votes(quorum, old, page);
         }
-        None => sheet.put(Line::of(Tone::Dim, "no quorum data")),
+        None => page.put(Line::of(Tone::Dim, "no quorum data")),
     }
-    findings(context, sheet);
-    partitions(context, sheet);
-    reported_by_nodes(context, &[FactKey::Ring, FactKey::Members, FactKey::Quorate, FactKey::Dc], sheet);
+    findings(context, page);
+    partitions(context, page);
+    reported_by_nodes(context, &[FactKey::Ring, FactKey::Members, FactKey::Quorate, FactKey::Dc], page);
 }
 
 /// Writes the page of a partition.
-pub(super) fn partition(context: &Context<'_>, at: usize, sheet: &mut Sheet) {
+pub(super) fn partition(context: &Context<'_>, at: usize, page: &mut PageBuilder) {
     let Some(partition) = context.cluster.picture().partitions.get(at) else {
-        super::gone("the partition", sheet);
+        super::gone("the partition", page);
         return;
     };
-    one(context, partition, at == 0, sheet);
+    one(context, partition, at == 0, page);
     let view = partition.sources.first().and_then(|key| context.cluster.views().get(key));
     if let Some(quorum) = view.and_then(|view| view.quorum.as_ref()) {
-        sheet.heading("Votes in this partition:");
-        votes(&quorum.value, false, sheet);
+        page.heading("Votes in this partition:");
+        votes(&quorum.value, false, page);
     }
-    findings(context, sheet);
-    reported_by_nodes(context, &[FactKey::Ring, FactKey::Members, FactKey::Quorate, FactKey::Dc], sheet);
+    findings(context, page);
+    reported_by_nodes(context, &[FactKey::Ring, FactKey::Members, FactKey::Quorate, FactKey::Dc], page);
 }
 
-fn findings(context: &Context<'_>, sheet: &mut Sheet) {
-    findings_about(context, |subject| matches!(subject, "cluster" | "quorum" | "partition"), sheet);
+fn findings(context: &Context<'_>, page: &mut PageBuilder) {
+    findings_about(context, |subject| matches!(subject, "cluster" | "quorum" | "partition"), page);
 }
 
-fn votes(quorum: &QuorumStatus, old: bool, sheet: &mut Sheet) {
+fn votes(quorum: &QuorumStatus, old: bool, page: &mut PageBuilder) {
     let (tone, word) = match quorum.quorate {
         Some(true) if old => (Tone::Dim, "had quorum"),
         Some(false) if old => (Tone::Dim, "had no quorum"),
@@ -52,27 +52,27 @@ fn votes(quorum: &QuorumStatus, old: bool, sheet: &mut Sheet) {
         Some(false) => (Tone::Bad, "no quorum: resources depend on no-quorum-policy"),
         None => (Tone::Dim, "quorum unknown"),
     };
-    sheet.put(Line::of(tone, word));
+    page.put(Line::of(tone, word));
     if quorum.blocked {
-        sheet.item(2, Line::of(Tone::Bad, "activity blocked: not enough votes"));
+        page.item(2, Line::of(Tone::Bad, "activity blocked: not enough votes"));
     }
-    sheet.field("votes present", Line::plain(known(quorum.total_votes)));
-    sheet.field("votes needed", Line::plain(known(quorum.quorum)));
-    sheet.field("expected", Line::plain(known(quorum.expected_votes)));
+    page.field("votes present", Line::plain(known(quorum.total_votes)));
+    page.field("votes needed", Line::plain(known(quorum.quorum)));
+    page.field("expected", Line::plain(known(quorum.expected_votes)));
     if quorum.highest_expected != quorum.expected_votes {
-        sheet.field("highest expected", Line::plain(known(quorum.highest_expected)));
+        page.field("highest expected", Line::plain(known(quorum.highest_expected)));
     }
     if let Some(votes) = quorum.qdevice_votes {
-        sheet.field("device", Line::plain(format!("{} of a quorum device", count(votes as usize, "vote"))));
+        page.field("device", Line::plain(format!("{} of a quorum device", count(votes as usize, "vote"))));
     }
-    sheet.field("ring id", Line::plain(known(quorum.ring.as_ref())));
+    page.field("ring id", Line::plain(known(quorum.ring.as_ref())));
     if quorum.flags.is_empty() {
-        sheet.field("flags", Line::of(Tone::Dim, "none"));
+        page.field("flags", Line::of(Tone::Dim, "none"));
     }
     for flag in &quorum.flags {
-        sheet.field("flag", Line::plain(flag.to_string()).and(Tone::Dim, meaning(flag)));
+        page.field("flag", Line::plain(flag.to_string()).and(Tone::Dim, meaning(flag)));
     }
-    sheet.heading("Members:");
+    page.heading("Members:");
     let rows = quorum.members.iter().map(|voter| {
         let votes = voter.votes.map_or_else(|| "votes unknown".to_owned(), |votes| count(votes as usize, "vote"));
         let here = if quorum.local == Some(voter.id) { " (source)" } else { "" };
@@ -82,34 +82,34 @@ fn votes(quorum: &QuorumStatus, old: bool, sheet: &mut Sheet) {
             (Tone::Plain, format!("{votes}{here}")),
         ]
     });
-    sheet.table(2, rows.collect());
+    page.table(2, rows.collect());
 }
 
 fn meaning(flag: &str) -> String {
     say::quorum_flag(flag).map_or_else(|| ": unknown to hatui".to_owned(), |means| format!(": {means}"))
 }
 
-fn partitions(context: &Context<'_>, sheet: &mut Sheet) {
+fn partitions(context: &Context<'_>, page: &mut PageBuilder) {
     let picture = context.cluster.picture();
     if picture.is_partitioned() {
-        sheet.heading("Partitions:");
+        page.heading("Partitions:");
         for (at, partition) in picture.partitions.iter().enumerate() {
-            one(context, partition, at == 0, sheet);
+            one(context, partition, at == 0, page);
         }
     }
 }
 
-fn one(context: &Context<'_>, partition: &Partition, shown: bool, sheet: &mut Sheet) {
+fn one(context: &Context<'_>, partition: &Partition, shown: bool, page: &mut PageBuilder) {
     let tone = if partition.quorate == Some(true) { Tone::Good } else { Tone::Bad };
     let members = Line::of(Tone::Accent, joined(&partition.members, ", "));
     let mut line = members.then(": quorum ").and(tone, yes_no(partition.quorate));
     if shown {
         line = line.and(Tone::Dim, " (shown as the cluster)");
     }
-    sheet.put(line);
-    sheet.field("ring id", Line::plain(known(partition.ring.as_ref())));
-    sheet.field("DC", Line::plain(known(partition.dc.as_ref())));
-    sheet.field("CIB", Line::plain(known(partition.cib)));
+    page.put(line);
+    page.field("ring id", Line::plain(known(partition.ring.as_ref())));
+    page.field("DC", Line::plain(known(partition.dc.as_ref())));
+    page.field("CIB", Line::plain(known(partition.cib)));
     let sources = partition.sources.iter().map(|key| context.called(key));
-    sheet.field("source", Line::plain(joined(sources, ", ")));
+    page.field("source", Line::plain(joined(sources, ", ")));
 }

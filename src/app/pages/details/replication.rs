@@ -3,8 +3,8 @@
 
 use core::time::Duration;
 
-use super::{Context, Line, Sheet, Tone, finding_line, reported_by_nodes};
-use crate::app::pages::sheet::{columns, padded};
+use super::{Context, Line, PageBuilder, Tone, finding_line, reported_by_nodes};
+use crate::app::pages::builder::{columns, padded};
 use crate::app::{Subject, say, units};
 use crate::model::{ConnectionState, DiskState, DrbdName, DrbdSettings, FactKey, Finding, ReplicaSet, ReplicaVolume};
 
@@ -25,82 +25,82 @@ pub(super) fn write(
     name: &DrbdName,
     part: &Subject,
     settings: Option<&DrbdSettings>,
-    sheet: &mut Sheet,
+    page: &mut PageBuilder,
 ) {
     let Some(replica) = context.cluster.picture().replicas.iter().find(|replica| replica.name == *name) else {
-        super::gone(&format!("replication {name}"), sheet);
+        super::gone(&format!("replication {name}"), page);
         return;
     };
-    focus(context, replica, part, sheet);
+    focus(context, replica, part, page);
     // A subject can be a volume: `store/1`.
     let is_own = |word: &str| word.split('/').next() == Some(name.as_str());
     let about = |finding: &&Finding| finding.key.subject.split(' ').any(is_own);
     let findings: Vec<&Finding> = context.cluster.findings().iter().filter(about).collect();
     for finding in &findings {
-        sheet.item(0, finding_line(context, finding));
+        page.item(0, finding_line(context, finding));
     }
     if findings.is_empty() {
-        sheet.put(summary(replica));
+        page.put(summary(replica));
     }
     if let Some(text) = say::apart(replica, context.now) {
-        sheet.put(Line::of(Tone::Warn, text));
+        page.put(Line::of(Tone::Warn, text));
     }
     for (node, why) in &replica.suspended {
         let text = format!("I/O suspended on {node}: {}", units::joined(why, ", "));
-        sheet.put(Line::of(Tone::Bad, text));
+        page.put(Line::of(Tone::Bad, text));
     }
-    volumes::write(replica, sheet);
-    connections::write(context, replica, sheet);
-    fixes(&findings, sheet);
-    traffic::write(context, replica, sheet);
-    history(context, name, sheet);
+    volumes::write(replica, page);
+    connections::write(context, replica, page);
+    fixes(&findings, page);
+    traffic::write(context, replica, page);
+    history(context, name, page);
     if let Some(settings) = settings {
-        configuration::write(replica, settings, sheet);
+        configuration::write(replica, settings, page);
     }
-    contradictions(context, replica, sheet);
+    contradictions(context, replica, page);
 }
 
 /// The selected part, with an explanation of its state.
-fn focus(context: &Context<'_>, replica: &ReplicaSet, part: &Subject, sheet: &mut Sheet) {
+fn focus(context: &Context<'_>, replica: &ReplicaSet, part: &Subject, page: &mut PageBuilder) {
     let volume = |number: &u32| replica.volumes.iter().find(|volume| volume.number == *number);
     match part {
         Subject::Copy(_, number, node) => match volume(number).and_then(|row| row.copy(node)) {
             Some(copy) => {
                 let (tone, word) = say::state(copy.disk.as_ref(), say::disk_tone, DiskState::word);
-                sheet.put(Line::plain(format!("copy on {node}: ")).and(tone, word));
-                sheet.note(volumes::means(replica, copy));
-                sheet.note(if copy.self_reported {
+                page.put(Line::plain(format!("copy on {node}: ")).and(tone, word));
+                page.note(volumes::means(replica, copy));
+                page.note(if copy.self_reported {
                     "reported by this node"
                 } else {
                     "reported by a peer, not by this node"
                 });
             }
-            None => super::gone("the copy", sheet),
+            None => super::gone("the copy", page),
         },
         Subject::Sync(_, number, from, to) => {
             let mut syncs = volume(number).into_iter().flat_map(|row| &row.syncs);
             match syncs.find(|sync| sync.source == *from && sync.target == *to) {
                 Some(sync) => {
-                    sheet.put(connections::progress(context, *number, sync));
-                    sheet.note(&format!("{}: {}", sync.state.word(), say::replication_means(&sync.state)));
-                    sheet.note(&format!("source: {}", sync.reported_by));
+                    page.put(connections::progress(context, *number, sync));
+                    page.note(&format!("{}: {}", sync.state.word(), say::replication_means(&sync.state)));
+                    page.note(&format!("source: {}", sync.reported_by));
                 }
-                None => sheet.put(Line::of(Tone::Dim, "resync or verify ended, or not reported")),
+                None => page.put(Line::of(Tone::Dim, "resync or verify ended, or not reported")),
             }
         }
         Subject::Tie(_, a, b) => match replica.ties.iter().find(|tie| tie.a == *a && tie.b == *b) {
             Some(tie) => {
                 let (tone, word) = say::state(tie.state(), say::connection_tone, ConnectionState::word);
-                sheet.put(Line::of(tone, word));
+                page.put(Line::of(tone, word));
                 if let Some(state) = tie.state() {
-                    sheet.note(say::connection_means(state));
+                    page.note(say::connection_means(state));
                 }
             }
-            None => super::gone("the connection", sheet),
+            None => super::gone("the connection", page),
         },
         _ => return,
     }
-    sheet.blank();
+    page.blank();
 }
 
 /// The number of UpToDate copies, of the volume with the fewest.
@@ -117,36 +117,36 @@ fn summary(replica: &ReplicaSet) -> Line {
 }
 
 /// The fixes of the findings, each with its finding if there are several.
-fn fixes(findings: &[&Finding], sheet: &mut Sheet) {
+fn fixes(findings: &[&Finding], page: &mut PageBuilder) {
     for finding in findings.iter().filter(|finding| !finding.help.is_empty()) {
-        sheet.blank();
+        page.blank();
         if findings.len() > 1 {
-            sheet.put(Line::of(Tone::Dim, format!("{}:", finding.words)));
+            page.put(Line::of(Tone::Dim, format!("{}:", finding.words)));
         }
-        sheet.fix(0, &finding.help);
+        page.fix(0, &finding.help);
     }
 }
 
 /// The events of the last hour: which node was Primary, and when a connection was lost.
-fn history(context: &Context<'_>, name: &DrbdName, sheet: &mut Sheet) {
-    sheet.heading("Last hour:");
+fn history(context: &Context<'_>, name: &DrbdName, page: &mut PageBuilder) {
+    page.heading("Last hour:");
     let log = context.cluster.log().newest_first();
     let mut events = log.filter(|event| event.subject == name.as_str() && context.now.since(event.at) < HISTORY);
     let mut shown = 0;
     for event in events.by_ref().take(EVENTS) {
         shown += 1;
         let start = Line::of(Tone::Dim, format!("  {} ", context.time(event.at)));
-        sheet.hung(start, Line::of(say::severity_tone(event.severity), event.words.as_str()));
+        page.hung(start, Line::of(say::severity_tone(event.severity), event.words.as_str()));
     }
     match events.count() {
-        0 if shown == 0 => sheet.note("no events"),
+        0 if shown == 0 => page.note("no events"),
         0 => {}
-        more => sheet.note(&units::count(more, "earlier event")),
+        more => page.note(&units::count(more, "earlier event")),
     }
 }
 
 /// The facts on which nodes disagree.
-fn contradictions(context: &Context<'_>, replica: &ReplicaSet, sheet: &mut Sheet) {
+fn contradictions(context: &Context<'_>, replica: &ReplicaSet, page: &mut PageBuilder) {
     let per_node = context.cluster.per_node(context.now);
     let about = |key: &FactKey| match key {
         FactKey::DrbdRole(name, _) | FactKey::Disk(name, _, _) => *name == replica.name,
@@ -155,12 +155,12 @@ fn contradictions(context: &Context<'_>, replica: &ReplicaSet, sheet: &mut Sheet
     let keys: Vec<FactKey> =
         per_node.rows.iter().filter(|row| row.differs && about(&row.key)).map(|row| row.key.clone()).collect();
     if !keys.is_empty() {
-        reported_by_nodes(context, &keys, sheet);
+        reported_by_nodes(context, &keys, page);
     }
 }
 
 /// Puts rows with aligned columns, cut at the right edge.
-fn grid(rows: &[Vec<(Tone, String)>], sheet: &mut Sheet) {
+fn grid(rows: &[Vec<(Tone, String)>], page: &mut PageBuilder) {
     let width = |at: usize| rows.iter().filter_map(|row| row.get(at)).map(|(_, text)| columns(text)).max();
     let widths: Vec<usize> = (0..).map_while(width).collect();
     for row in rows {
@@ -173,6 +173,6 @@ fn grid(rows: &[Vec<(Tone, String)>], sheet: &mut Sheet) {
                 width => line.and(*tone, padded(text, *width)).then("  "),
             };
         }
-        sheet.verbatim(line);
+        page.verbatim(line);
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Context, Line, Sheet, Tone, findings_about, flags, names, reported_by_nodes};
+use super::{Context, Line, PageBuilder, Tone, findings_about, flags, names, reported_by_nodes};
 use crate::app::say::{self, yes_no};
 use crate::app::units::joined;
 use crate::app::{Branch, ResourcePath};
@@ -16,37 +16,37 @@ pub(super) fn write(
     context: &Context<'_>,
     path: &ResourcePath,
     all_parameters: Option<&Result<Parameters, Text>>,
-    sheet: &mut Sheet,
+    page: &mut PageBuilder,
 ) {
     let status = context.cluster.picture().status.as_deref();
     let found = status.and_then(|status| Some((status, path.find(&status.resources)?)));
     let Some((status, (place, branch))) = found else {
-        super::gone(&format!("resource {}", path.id), sheet);
+        super::gone(&format!("resource {}", path.id), page);
         return;
     };
     let primitives = branch.primitives();
     let above = above(status, &place);
     let ids: BTreeSet<&ResourceId> = primitives.iter().map(|primitive| &primitive.id).chain([branch.id()]).collect();
-    kind(branch, sheet);
+    kind(branch, page);
     if let Some(primitive) = branch.primitive() {
-        single(context, primitive, sheet);
+        single(context, primitive, page);
     }
     if !above.is_empty() {
-        sheet.field("part of", Line::plain(joined(&above, ", ")));
+        page.field("part of", Line::plain(joined(&above, ", ")));
     }
-    places(context, branch, &primitives, sheet);
-    parameters(&ids, all_parameters, sheet);
-    findings_about(context, |subject| ids.iter().any(|id| names(subject, id.as_str())), sheet);
-    failures("Failures:", status, |id, node| ids.contains(id).then(|| format!("{id} on {node}")), sheet);
-    constraints(context, status, &ids.iter().copied().chain(above).collect(), sheet);
+    places(context, branch, &primitives, page);
+    parameters(&ids, all_parameters, page);
+    findings_about(context, |subject| ids.iter().any(|id| names(subject, id.as_str())), page);
+    failures("Failures:", status, |id, node| ids.contains(id).then(|| format!("{id} on {node}")), page);
+    constraints(context, status, &ids.iter().copied().chain(above).collect(), page);
     let keys: Vec<FactKey> = ids.iter().map(|id| FactKey::Resource((*id).clone())).collect();
-    reported_by_nodes(context, &keys, sheet);
+    reported_by_nodes(context, &keys, page);
 }
 
 /// The explanation of maintenance.
 const MAINTENANCE: &str = "maintenance: not started, stopped or monitored";
 
-fn kind(branch: Branch<'_>, sheet: &mut Sheet) {
+fn kind(branch: Branch<'_>, page: &mut PageBuilder) {
     let text = match branch {
         Branch::Member(_) | Branch::Item(Item::Primitive(_)) => return,
         Branch::Item(Item::Group(_)) => "group: members run on one node, started in this order".to_owned(),
@@ -56,34 +56,34 @@ fn kind(branch: Branch<'_>, sheet: &mut Sheet) {
         Branch::Item(Item::Clone(_)) => "clone: instances on several nodes".to_owned(),
         Branch::Item(Item::Bundle(bundle)) => format!("bundle: {} containers, image {}", bundle.kind, bundle.image),
     };
-    sheet.put(Line::plain(text));
+    page.put(Line::plain(text));
     let [managed, disabled, maintenance] = branch.flags();
     let set = [
         (managed, false, "unmanaged: not started or stopped by the cluster"),
         (disabled, true, "disabled (target role Stopped)"),
         (maintenance, true, MAINTENANCE),
     ];
-    flags(set, sheet);
+    flags(set, page);
 }
 
-fn single(context: &Context<'_>, primitive: &Primitive, sheet: &mut Sheet) {
+fn single(context: &Context<'_>, primitive: &Primitive, page: &mut PageBuilder) {
     let (tone, role) = context.role(primitive);
     let mut line = Line::of(tone, role);
     if primitive.failed == Some(true) {
         line = line.and(Tone::Bad, ", FAILED");
     }
-    sheet.put(line);
+    page.put(line);
     if let Some(doubt) = context.doubt(primitive) {
-        sheet.item(2, Line::of(Tone::Bad, doubt));
+        page.item(2, Line::of(Tone::Bad, doubt));
     }
-    sheet.field("agent", Line::plain(primitive.agent.to_string()));
+    page.field("agent", Line::plain(primitive.agent.to_string()));
     let on = if primitive.on.is_empty() { "none".to_owned() } else { joined(&primitive.on, ", ") };
-    sheet.field("node", Line::plain(on));
+    page.field("node", Line::plain(on));
     if let Some(target) = &primitive.target {
-        sheet.field("target role", Line::plain(target.to_string()));
+        page.field("target role", Line::plain(target.to_string()));
     }
     if let Some(pending) = &primitive.pending {
-        sheet.field("pending", Line::of(Tone::Warn, pending.to_string()));
+        page.field("pending", Line::of(Tone::Warn, pending.to_string()));
     }
     // Normal values are left out: above a critical finding they would look like a verdict.
     let states = [
@@ -94,8 +94,8 @@ fn single(context: &Context<'_>, primitive: &Primitive, sheet: &mut Sheet) {
     for (label, state, normal, means) in states {
         match state {
             Some(state) if state == normal => {}
-            Some(_) => sheet.field(label, Line::of(Tone::Bad, yes_no(state)).and(Tone::Dim, means)),
-            None => sheet.field(label, Line::plain(yes_no(None))),
+            Some(_) => page.field(label, Line::of(Tone::Bad, yes_no(state)).and(Tone::Dim, means)),
+            None => page.field(label, Line::plain(yes_no(None))),
         }
     }
     let set = [
@@ -103,9 +103,9 @@ fn single(context: &Context<'_>, primitive: &Primitive, sheet: &mut Sheet) {
         (primitive.orphaned, true, "orphaned: running, but no longer configured"),
         (primitive.maintenance, true, MAINTENANCE),
     ];
-    flags(set, sheet);
+    flags(set, page);
     if let Some(node) = &primitive.locked_to {
-        sheet.item(2, Line::of(Tone::Warn, format!("locked to {node} while it is down (shutdown-lock)")));
+        page.item(2, Line::of(Tone::Warn, format!("locked to {node} while it is down (shutdown-lock)")));
     }
 }
 
@@ -116,11 +116,11 @@ fn above<'a>(status: &'a PacemakerStatus, place: &[usize]) -> Vec<&'a ResourceId
 }
 
 /// The members of a group, clone or bundle, with their nodes.
-fn places(context: &Context<'_>, branch: Branch<'_>, primitives: &[&Primitive], sheet: &mut Sheet) {
+fn places(context: &Context<'_>, branch: Branch<'_>, primitives: &[&Primitive], page: &mut PageBuilder) {
     if branch.primitive().is_some() {
         return;
     }
-    sheet.heading("Members:");
+    page.heading("Members:");
     let rows = primitives.iter().map(|primitive| {
         let mut notes: Vec<&str> = primitive.troubles().collect();
         notes.reverse();
@@ -135,32 +135,32 @@ fn places(context: &Context<'_>, branch: Branch<'_>, primitives: &[&Primitive], 
     });
     let rows: Vec<_> = rows.collect();
     if rows.is_empty() {
-        sheet.note("none");
+        page.note("none");
     }
     if let Some(doubt) = primitives.iter().find_map(|primitive| context.doubt(primitive)) {
-        sheet.item(2, Line::of(Tone::Bad, doubt));
+        page.item(2, Line::of(Tone::Bad, doubt));
     }
-    sheet.table(2, rows);
+    page.table(2, rows);
 }
 
 /// The parameters of the agents: IP address, device, directory.
-fn parameters(ids: &BTreeSet<&ResourceId>, result: Option<&Result<Parameters, Text>>, sheet: &mut Sheet) {
+fn parameters(ids: &BTreeSet<&ResourceId>, result: Option<&Result<Parameters, Text>>, page: &mut PageBuilder) {
     let all = match result {
         None => return,
         Some(Ok(all)) => all,
         Some(Err(why)) => {
-            sheet.heading("Parameters:");
-            return sheet.item(2, Line::of(Tone::Warn, format!("unknown: {why}")));
+            page.heading("Parameters:");
+            return page.item(2, Line::of(Tone::Warn, format!("unknown: {why}")));
         }
     };
     // The instances of a clone can have a number after their ID.
     let ids: BTreeSet<&str> = ids.iter().filter_map(|id| id.split(':').next()).collect();
     for (id, pairs) in all.iter().filter(|(id, pairs)| ids.contains(id.as_str()) && !pairs.is_empty()) {
         let of = if ids.len() > 1 { format!(" of {id}") } else { String::new() };
-        sheet.heading(&format!("Parameters{of}:"));
+        page.heading(&format!("Parameters{of}:"));
         for (name, value) in pairs {
             let hidden = || Line::of(Tone::Dim, "(hidden)");
-            sheet.field(name, value.as_ref().map_or_else(hidden, |value| Line::plain(value.as_str())));
+            page.field(name, value.as_ref().map_or_else(hidden, |value| Line::plain(value.as_str())));
         }
     }
 }
@@ -170,7 +170,7 @@ pub(super) fn failures(
     heading: &str,
     status: &PacemakerStatus,
     of: impl Fn(&ResourceId, &NodeName) -> Option<String>,
-    sheet: &mut Sheet,
+    page: &mut PageBuilder,
 ) {
     let failures = status.failures.iter().filter_map(|it| Some((it, of(&it.resource, &it.node)?)));
     let counts = status.fail_counts.iter().filter_map(|it| Some((it, of(&it.resource, &it.node)?)));
@@ -178,17 +178,17 @@ pub(super) fn failures(
     if failures.is_empty() && counts.is_empty() {
         return;
     }
-    sheet.heading(heading);
+    page.heading(heading);
     for (it, of) in failures {
-        failure(it, &of, sheet);
+        failure(it, &of, page);
     }
     for (count, of) in counts {
-        fail_count(count, &of, sheet);
+        fail_count(count, &of, page);
     }
 }
 
 /// A failed operation in one line.
-fn failure(failure: &Failure, of: &str, sheet: &mut Sheet) {
+fn failure(failure: &Failure, of: &str, page: &mut PageBuilder) {
     let task = failure.task.as_deref().unwrap_or("operation");
     let every = match failure.interval_ms {
         Some(0) | None => String::new(),
@@ -199,17 +199,17 @@ fn failure(failure: &Failure, of: &str, sheet: &mut Sheet) {
     let became = failure.status.as_ref().filter(|status| **status != "complete");
     let became = became.map_or_else(String::new, |status| format!(", {status}"));
     let when = failure.last_change.as_ref().map_or_else(String::new, |at| format!(", at {at} (clock of that node)"));
-    sheet.item(
+    page.item(
         2,
         Line::of(Tone::Bad, format!("{of}: {task}{every} failed")).then(format!(": {code}{code_text}{became}{when}")),
     );
     if let Some(reason) = failure.reason.as_ref().filter(|reason| !reason.is_empty()) {
-        sheet.item(4, Line::of(Tone::Dim, "agent: ").then(reason.to_string()));
+        page.item(4, Line::of(Tone::Dim, "agent: ").then(reason.to_string()));
     }
 }
 
 /// A fail count and its threshold in one line.
-fn fail_count(count: &FailCount, of: &str, sheet: &mut Sheet) {
+fn fail_count(count: &FailCount, of: &str, page: &mut PageBuilder) {
     let limit = match count.threshold {
         None => "migration threshold unknown".to_owned(),
         Some(Count::Of(0)) => "no migration threshold".to_owned(),
@@ -221,19 +221,24 @@ fn fail_count(count: &FailCount, of: &str, sheet: &mut Sheet) {
     let when =
         count.last_failure.as_ref().map_or_else(String::new, |at| format!(", last at {at} (clock of that node)"));
     let tone = if over { Tone::Bad } else { Tone::Warn };
-    sheet.item(2, Line::of(tone, format!("{of}: fail count {}", count.count)).then(format!(": {limit}{when}")));
+    page.item(2, Line::of(tone, format!("{of}: fail count {}", count.count)).then(format!(": {limit}{when}")));
 }
 
 /// The constraints on the resource, on its parents and on its members.
-fn constraints(context: &Context<'_>, status: &PacemakerStatus, bearing: &BTreeSet<&ResourceId>, sheet: &mut Sheet) {
+fn constraints(
+    context: &Context<'_>,
+    status: &PacemakerStatus,
+    bearing: &BTreeSet<&ResourceId>,
+    page: &mut PageBuilder,
+) {
     let views = context.cluster.views();
     let locations = context.cluster.source().into_iter().chain(views.values()).find_map(|view| view.locations.as_ref());
-    sheet.heading("Constraints:");
+    page.heading("Constraints:");
     let mut any = false;
     for location in locations.iter().flat_map(|report| &report.value) {
         if location.resource.as_ref().is_some_and(|resource| bearing.contains(resource)) {
             any = true;
-            one_location(location, sheet);
+            one_location(location, page);
         }
     }
     for ban in status.bans.iter().filter(|ban| bearing.contains(&ban.resource)) {
@@ -243,17 +248,17 @@ fn constraints(context: &Context<'_>, status: &PacemakerStatus, bearing: &BTreeS
         any = true;
         let role = if ban.promoted_only { " (promoted only)" } else { "" };
         let text = format!("{}: {} not on {}{role}, score {}", ban.id, ban.resource, ban.node, ban.weight);
-        sheet.item(2, Line::of(Tone::Warn, text));
+        page.item(2, Line::of(Tone::Warn, text));
     }
-    any |= relations(context, bearing, sheet);
+    any |= relations(context, bearing, page);
     if !any {
-        sheet.note(if locations.is_some() { "none" } else { "unknown" });
+        page.note(if locations.is_some() { "none" } else { "unknown" });
     }
-    sheet.item(2, Line::of(Tone::Key, "w").and(Tone::Dim, ": why it runs where it does"));
+    page.item(2, Line::of(Tone::Key, "w").and(Tone::Dim, ": why it runs where it does"));
 }
 
 /// Colocation, order and other constraints with other resources; returns whether there are any.
-fn relations(context: &Context<'_>, bearing: &BTreeSet<&ResourceId>, sheet: &mut Sheet) -> bool {
+fn relations(context: &Context<'_>, bearing: &BTreeSet<&ResourceId>, page: &mut PageBuilder) -> bool {
     let mut views = context.cluster.source().into_iter().chain(context.cluster.views().values());
     let Some(relations) = views.find_map(|view| view.relations.as_ref()).map(|report| &report.value) else {
         return false;
@@ -277,25 +282,25 @@ fn relations(context: &Context<'_>, bearing: &BTreeSet<&ResourceId>, sheet: &mut
         }
     }
     for line in &lines {
-        sheet.item(2, Line::plain(line.as_str()));
+        page.item(2, Line::plain(line.as_str()));
     }
     !lines.is_empty()
 }
 
-fn one_location(location: &Location, sheet: &mut Sheet) {
+fn one_location(location: &Location, page: &mut PageBuilder) {
     let resource = location.resource.as_ref().map_or_else(|| "pattern or set".to_owned(), ToString::to_string);
     let node = location.node.as_ref().map_or_else(|| "nodes by rule".to_owned(), ToString::to_string);
     let role = location.role.as_ref().map_or_else(String::new, |role| format!(" as {role}"));
     let ends = location.ends.as_ref().map_or_else(String::new, |ends| format!(", until {ends}"));
     let text = format!("{}: {resource}{role} on {node}, score {}{ends}", location.id, say::score(location.score));
     match location.left_by_move() {
-        None => sheet.item(2, Line::plain(text)),
+        None => page.item(2, Line::plain(text)),
         Some(left) => {
-            sheet.item(2, Line::of(Tone::Warn, text));
-            sheet.item(4, Line::of(Tone::Dim, say::left_over(left)));
+            page.item(2, Line::of(Tone::Warn, text));
+            page.item(4, Line::of(Tone::Dim, say::left_over(left)));
             if left != LeftOver::DrbdHandler {
                 let text = format!("u, or :constraint remove {}", location.id);
-                sheet.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, text));
+                page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, text));
             }
         }
     }

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::grid;
-use crate::app::pages::sheet::cut;
-use crate::app::pages::{Line, Sheet, Tone};
+use crate::app::pages::builder::cut;
+use crate::app::pages::{Line, PageBuilder, Tone};
 use crate::app::units;
 use crate::model::{DrbdOption, DrbdSetting, DrbdSettings, NodeName, ReplicaSet, Text};
 
@@ -18,7 +18,7 @@ type Row<'a> = (bool, &'a str, String, String);
 type Place<'a> = (&'a NodeName, &'a DrbdOption);
 
 /// Writes a table of the options that the file sets or that are no defaults, the differences first.
-pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, sheet: &mut Sheet) {
+pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, page: &mut PageBuilder) {
     let mut rows: BTreeMap<Row<'_>, Vec<Place<'_>>> = BTreeMap::new();
     for (node, all) in settings {
         for setting in all.iter().flatten() {
@@ -31,7 +31,7 @@ pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, sheet: &mut S
         return;
     }
     let differing = rows.keys().filter(|(same, ..)| !same).count();
-    sheet.heading(&match differing {
+    page.heading(&match differing {
         0 => "Configuration:".to_owned(),
         number => format!("Configuration, {} between file and running resource:", units::count(number, "difference")),
     });
@@ -45,17 +45,17 @@ pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, sheet: &mut S
         table.push(cells.into_iter().chain([(Tone::Dim, place)]).collect());
     }
     if !rows.is_empty() {
-        grid(&table, sheet);
+        grid(&table, page);
     }
     for (node, why) in settings.iter().filter_map(|(node, all)| Some((node, all.as_ref().err()?))) {
-        sheet.item(2, Line::of(Tone::Warn, format!("{node}: unknown: {why}")));
+        page.item(2, Line::of(Tone::Warn, format!("{node}: unknown: {why}")));
     }
     // On a disconnected or detached resource, the command would also connect and attach.
     if differing > 0 && replica.is_whole() {
         let differs = |all: &Result<Vec<DrbdSetting>, Text>| all.iter().flatten().any(DrbdSetting::differs);
         let nodes = settings.iter().filter(|(_, all)| differs(all)).map(|(node, _)| node);
         let commands = nodes.map(|node| Text::from(format!("{node}# drbdadm adjust {}", replica.name)));
-        sheet.fix(2, &[Text::new("apply the file:")].into_iter().chain(commands).collect::<Vec<_>>());
+        page.fix(2, &[Text::new("apply the file:")].into_iter().chain(commands).collect::<Vec<_>>());
     }
 }
 

@@ -4,8 +4,8 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use crate::app::clock::span;
-use crate::app::pages::sheet::{columns, cut_middle, padded};
-use crate::app::pages::{Context, Line, Sheet, Tone};
+use crate::app::pages::builder::{columns, cut_middle, padded};
+use crate::app::pages::{Context, Line, PageBuilder, Tone};
 use crate::app::{say, units};
 use crate::model::{ConnectionState, NodeName, Pair, PeerVolume, ReplicaSet, Replication, Sync, Tie};
 
@@ -32,11 +32,11 @@ enum Between {
 }
 
 /// Draws the connections, the worst first, each with what the drawing does not show.
-pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, sheet: &mut Sheet) {
+pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, page: &mut PageBuilder) {
     if replica.ties.is_empty() {
         return;
     }
-    sheet.heading("Connections:");
+    page.heading("Connections:");
     let mut ties: Vec<&Tie> = replica.ties.iter().collect();
     ties.sort_by_cached_key(|tie| (is_quiet(replica, tie), tie.is_connected(), !tie.given_up()));
     let quiet = ties.iter().filter(|tie| is_quiet(replica, tie)).count();
@@ -49,13 +49,13 @@ pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, sheet: &mut She
     let width = lines().map(|line| line.between.least()).max().unwrap_or(0);
     for (tie, lines) in &drawn {
         for line in lines {
-            line.write(name, width, sheet);
+            line.write(name, width, page);
         }
-        notes(context, replica, tie, sheet);
+        notes(context, replica, tie, page);
     }
     if quiet > MANY {
         let which = if drawn.is_empty() { "all" } else { "the other" };
-        sheet.item(2, Line::plain(format!("{which} {quiet} connections: ")).and(Tone::Good, "Connected"));
+        page.item(2, Line::plain(format!("{which} {quiet} connections: ")).and(Tone::Good, "Connected"));
     }
 }
 
@@ -141,7 +141,7 @@ impl Between {
 
 impl Drawn {
     /// Puts the line, with the names of the nodes in columns of `name` and the drawing in `width`, if there is room.
-    fn write(&self, name: usize, width: usize, sheet: &mut Sheet) {
+    fn write(&self, name: usize, width: usize, page: &mut PageBuilder) {
         let line = |left: String, width: usize| {
             let between = self.between.drawn(width);
             Line::of(Tone::Accent, left)
@@ -151,28 +151,28 @@ impl Drawn {
                 .and(Tone::Accent, self.right.as_str())
         };
         let aligned = line(padded(&self.left, name), width);
-        if aligned.columns() + 2 <= sheet.width() {
-            sheet.verbatim(Line::plain("  ").joined(aligned));
+        if aligned.columns() + 2 <= page.width() {
+            page.verbatim(Line::plain("  ").joined(aligned));
         } else {
-            sheet.item(2, line(self.left.clone(), 0));
+            page.item(2, line(self.left.clone(), 0));
         }
     }
 }
 
 /// What the drawing does not show: progress, the meaning of a state, data out of sync, ends that disagree.
-fn notes(context: &Context<'_>, replica: &ReplicaSet, tie: &Tie, sheet: &mut Sheet) {
+fn notes(context: &Context<'_>, replica: &ReplicaSet, tie: &Tie, page: &mut PageBuilder) {
     for (volume, sync) in syncs(replica, tie) {
-        sheet.item(4, progress(context, volume, sync));
+        page.item(4, progress(context, volume, sync));
     }
     if replica.is_split(tie) {
         let how = if tie.split_reported { "reported by DRBD" } else { "likely" };
         let text = format!("split brain {how}: each node may have data that the other lacks");
-        sheet.item(4, Line::of(Tone::Bad, text));
+        page.item(4, Line::of(Tone::Bad, text));
     }
     let mut states: Vec<&ConnectionState> = [&tie.a_report, &tie.b_report].into_iter().flatten().collect();
     states.dedup();
     for state in states.into_iter().filter(|state| **state != ConnectionState::Connected) {
-        sheet.item(4, Line::of(Tone::Dim, format!("{}: {}", state.word(), say::connection_means(state))));
+        page.item(4, Line::of(Tone::Dim, format!("{}: {}", state.word(), say::connection_means(state))));
     }
     let connected = tie.is_connected();
     let mut sums: BTreeMap<(Option<&NodeName>, &str), u64> = BTreeMap::new();
@@ -188,12 +188,12 @@ fn notes(context: &Context<'_>, replica: &ReplicaSet, tie: &Tie, sheet: &mut She
             && !agree(&a, &b)
         {
             let text = format!("volume {volume}: {} reports {}, {} {}", tie.a, a.word(), tie.b, b.word());
-            sheet.item(4, Line::of(Tone::Differs, text));
+            page.item(4, Line::of(Tone::Differs, text));
         }
     }
     for ((node, why), kib) in sums {
         let node = node.map_or_else(String::new, |node| format!("{node}: "));
-        sheet.item(4, Line::of(Tone::Accent, node).and(Tone::Warn, format!("{} {why}", units::size(kib))));
+        page.item(4, Line::of(Tone::Accent, node).and(Tone::Warn, format!("{} {why}", units::size(kib))));
     }
 }
 

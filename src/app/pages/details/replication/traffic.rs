@@ -3,8 +3,8 @@
 use core::cmp::Reverse;
 
 use super::grid;
-use crate::app::pages::sheet::{columns, cut_middle};
-use crate::app::pages::{Context, Sheet, Tone};
+use crate::app::pages::builder::{columns, cut_middle};
+use crate::app::pages::{Context, PageBuilder, Tone};
 use crate::app::units;
 use crate::model::{Pair, PeerVolume, ReplicaSet, Tie, Traffic};
 
@@ -31,7 +31,7 @@ const RATES: [(&str, Rate); 3] = [
 ];
 
 /// Writes the rates of the busiest copies with their history, and the lag of the connections; nothing without traffic.
-pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, sheet: &mut Sheet) {
+pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, page: &mut PageBuilder) {
     let mut rows: Vec<(String, &[Traffic])> = Vec::new();
     for volume in &replica.volumes {
         let number = if replica.volumes.len() > 1 { format!("/{}", volume.number) } else { String::new() };
@@ -51,9 +51,9 @@ pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, sheet: &mut She
     if rows.is_empty() && lags.is_empty() {
         return;
     }
-    sheet.heading("Traffic, last 2 min:");
+    page.heading("Traffic, last 2 min:");
     let name = rows.iter().map(|(name, _)| columns(name)).max().unwrap_or(0);
-    let room = sheet.width().saturating_sub(2 + name) / RATES.len();
+    let room = page.width().saturating_sub(2 + name) / RATES.len();
     let chart = room.saturating_sub(2 + RATE + 1).clamp(1, 30);
     if !rows.is_empty() {
         let titles = RATES.map(|(title, _)| (Tone::Dim, format!("{title:>RATE$}")));
@@ -63,10 +63,10 @@ pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, sheet: &mut She
                 RATES.map(|(_, rate)| (Tone::Plain, course(&trail.iter().map(rate).collect::<Vec<_>>(), chart)));
             table.push([(Tone::Accent, name)].into_iter().chain(rates).collect());
         }
-        grid(&table, sheet);
+        grid(&table, page);
     }
     for lag in lags {
-        sheet.note(&lag);
+        page.note(&lag);
     }
 }
 

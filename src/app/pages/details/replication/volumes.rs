@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::grid;
-use crate::app::pages::sheet::{columns, cut, cut_middle};
-use crate::app::pages::{Sheet, Tone};
+use crate::app::pages::builder::{columns, cut, cut_middle};
+use crate::app::pages::{PageBuilder, Tone};
 use crate::app::{say, units};
 use crate::model::{Copy, DiskState, DrbdRole, NodeName, ReplicaSet, ReplicaVolume};
 
@@ -29,13 +29,13 @@ struct Alike {
 }
 
 /// Writes the table, the worst volumes first, and explains the states that need it.
-pub(super) fn write(replica: &ReplicaSet, sheet: &mut Sheet) {
+pub(super) fn write(replica: &ReplicaSet, page: &mut PageBuilder) {
     let copies = || replica.volumes.iter().flat_map(|volume| &volume.copies);
     let nodes: BTreeSet<&NodeName> = copies().map(|copy| &copy.node).collect();
     if nodes.is_empty() {
         return;
     }
-    sheet.heading("Volumes:");
+    page.heading("Volumes:");
     let rows = rows(replica, &nodes);
     let first = |text: [String; FIRST]| text.map(|text| (Tone::Dim, text));
     let is_out_of_sync = rows.iter().any(|row| row.out_of_sync_kib > 0);
@@ -54,19 +54,19 @@ pub(super) fn write(replica: &ReplicaSet, sheet: &mut Sheet) {
     let taken: usize = 2 + (0..FIRST).filter_map(widest).sum::<usize>();
     let column = (FIRST..).map_while(widest).max().unwrap_or(1);
     // Nodes without room go below.
-    let beside = (sheet.width().saturating_sub(taken) / column).max(1);
+    let beside = (page.width().saturating_sub(taken) / column).max(1);
     for start in (FIRST..FIRST + nodes.len()).step_by(beside) {
         let part = |row: &Cells| -> Cells {
             row.iter().take(FIRST).chain(row.iter().skip(start).take(beside)).cloned().collect()
         };
-        grid(&table.iter().map(part).collect::<Vec<Cells>>(), sheet);
+        grid(&table.iter().map(part).collect::<Vec<Cells>>(), page);
     }
     let notes: BTreeSet<String> = copies().filter_map(|copy| note(replica, copy)).collect();
     for note in notes {
-        sheet.note(&note);
+        page.note(&note);
     }
     if copies().any(is_from_peer) {
-        sheet.note("*: reported by a peer, not by this node");
+        page.note("*: reported by a peer, not by this node");
     }
 }
 

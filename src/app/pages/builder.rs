@@ -118,12 +118,12 @@ pub(crate) fn padded(content: &str, width: usize) -> String {
 
 /// The builder for the lines of a page.
 #[derive(Debug)]
-pub(crate) struct Sheet {
+pub(crate) struct PageBuilder {
     width: usize,
     lines: Vec<Line>,
 }
 
-impl Sheet {
+impl PageBuilder {
     /// An empty page of `width` columns, at least 1.
     pub(crate) fn new(width: usize) -> Self {
         Self { width: width.max(1), lines: Vec::new() }
@@ -327,9 +327,9 @@ mod tests {
     use super::*;
 
     fn wrapped(width: usize, text: &str) -> Vec<String> {
-        let mut sheet = Sheet::new(width);
-        sheet.item(2, Line::plain(text));
-        sheet.into_lines().iter().map(Line::text).collect()
+        let mut page = PageBuilder::new(width);
+        page.item(2, Line::plain(text));
+        page.into_lines().iter().map(Line::text).collect()
     }
 
     #[test]
