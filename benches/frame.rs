@@ -17,7 +17,7 @@ use core::time::Duration;
 
 use criterion::{Criterion, criterion_group, criterion_main};
 use hatui::app::{App, Event, Key};
-use hatui::ui::{self, Look};
+use hatui::ui::{self, Appearance};
 use hatui::wire::Stamp;
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
@@ -41,8 +41,8 @@ fn print_times(what: &str, times: &[f64]) {
 }
 
 fn draw(terminal: &mut Terminal<TestBackend>, app: &App) {
-    let look = Look::default();
-    terminal.draw(|frame| ui::draw(frame, app, &look)).expect("the test backend draws");
+    let appearance = Appearance::default();
+    terminal.draw(|frame| ui::draw(frame, app, &appearance)).expect("the test backend draws");
 }
 
 fn frames(criterion: &mut Criterion) {

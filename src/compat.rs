@@ -5,6 +5,21 @@ pub(crate) mod action {
     pub use crate::action::SyntaxError as WordsError;
 }
 
+pub(crate) mod runtime {
+    pub use crate::runtime::appearance_for as look_of;
+}
+
+pub(crate) mod ui {
+    pub use crate::ui::Appearance as Look;
+}
+
+impl crate::action::Execution {
+    #[deprecated(since = "0.2.0", note = "use `poll`")]
+    pub fn look(&mut self, situation: crate::action::Situation<'_>) -> Vec<crate::action::Order> {
+        self.poll(situation)
+    }
+}
+
 impl crate::action::Expect {
     #[deprecated(since = "0.2.0", note = "use `description`")]
     pub fn words(&self) -> String {
@@ -23,6 +38,13 @@ impl crate::action::preview::Item {
     #[deprecated(since = "0.2.0", note = "use `args`")]
     pub fn words(&self) -> Vec<String> {
         self.args()
+    }
+}
+
+impl crate::action::rolling::Rolling {
+    #[deprecated(since = "0.2.0", note = "use `poll`")]
+    pub fn look(&mut self, situation: crate::action::Situation<'_>, acting: bool) -> crate::action::rolling::Next {
+        self.poll(situation, acting)
     }
 }
 
@@ -47,10 +69,28 @@ impl crate::provision::Apply {
     }
 }
 
+impl crate::provision::Proof {
+    #[deprecated(since = "0.2.0", note = "use `poll`")]
+    pub fn look(
+        &mut self,
+        situation: crate::action::Situation<'_>,
+        stopwatch: &crate::action::Stopwatch,
+    ) -> Option<crate::provision::ProofOrder> {
+        self.poll(situation, stopwatch)
+    }
+}
+
 impl crate::steps::Ended<'_> {
     #[deprecated(since = "0.2.0", note = "use `summary`")]
     pub fn words(&self) -> String {
         self.summary()
+    }
+}
+
+impl<J: Clone> crate::steps::Run<J> {
+    #[deprecated(since = "0.2.0", note = "use `poll`")]
+    pub fn look(&mut self, checks: &mut impl crate::steps::Checks<J>) -> Vec<crate::steps::Order<J>> {
+        self.poll(checks)
     }
 }
 

@@ -148,7 +148,7 @@ impl Rolling {
     }
 
     /// Continues after an update of the model. `acting`: an action is running, or waits for its confirmation.
-    pub fn look(&mut self, situation: Situation<'_>, acting: bool) -> Next {
+    pub fn poll(&mut self, situation: Situation<'_>, acting: bool) -> Next {
         let Some(node) = self.node().cloned() else {
             if let Phase::Aborted(Some(left)) = &self.phase
                 && situation.is_fresh()
@@ -163,7 +163,7 @@ impl Rolling {
             // Standby counts, whoever set it.
             Phase::Checking | Phase::Held(_) | Phase::Ready(_) if standby == Some(true) => {
                 self.phase = Phase::Leaving;
-                return self.look(situation, acting);
+                return self.poll(situation, acting);
             }
             Phase::Checking if !self.asked => {
                 self.asked = true;
@@ -173,11 +173,11 @@ impl Rolling {
             // The action was refused or cancelled, or it failed.
             Phase::Leaving if !acting && standby == Some(false) => {
                 self.check_again();
-                return self.look(situation, acting);
+                return self.poll(situation, acting);
             }
             Phase::Work | Phase::Returning if standby == Some(false) => {
                 self.phase = Phase::Settling(Vec::new());
-                return self.look(situation, acting);
+                return self.poll(situation, acting);
             }
             Phase::Returning if !acting => self.phase = Phase::Work,
             Phase::Settling(_) => {
@@ -185,7 +185,7 @@ impl Rolling {
                 if missing.is_empty() {
                     self.mark(StopState::Done, String::new());
                     self.next_stop();
-                    return self.look(situation, acting);
+                    return self.poll(situation, acting);
                 }
                 self.phase = Phase::Settling(missing);
             }
@@ -212,7 +212,7 @@ impl Rolling {
         match (&self.phase, node) {
             (Phase::Held(_), Some(_)) => {
                 self.check_again();
-                self.look(situation, false)
+                self.poll(situation, false)
             }
             (Phase::Ready(_), Some(node)) => {
                 self.phase = Phase::Leaving;
@@ -248,7 +248,7 @@ impl Rolling {
                 let why = reason.map_or_else(|| "by key n".to_owned(), |reason| reason.words.clone());
                 self.mark(StopState::Skipped, why);
                 self.next_stop();
-                self.look(situation, false)
+                self.poll(situation, false)
             }
             Phase::Done | Phase::Aborted(_) => Next::Nothing,
             _ => Next::Refuse("already in standby: end standby first, or stop".to_owned()),

@@ -129,7 +129,7 @@ impl Seen {
 impl Situation<'_> {
     /// The services that should run and do not, each by the id of its whole group or clone; `None`: no current status.
     pub fn services_down(&self) -> Option<Vec<ResourceId>> {
-        let seen = look(*self).filter(|_| self.is_fresh())?;
+        let seen = observe(*self).filter(|_| self.is_fresh())?;
         let is_down =
             |id: &ResourceId| seen.wanted.contains(id) && seen.serving.get(id).is_some_and(BTreeSet::is_empty);
         let has_down = |item: &&Item| {
@@ -150,7 +150,7 @@ fn unwatched(failure: &Failure) -> Duration {
 }
 
 /// The current observation; `None`: no status.
-pub(super) fn look(situation: Situation<'_>) -> Option<Seen> {
+pub(super) fn observe(situation: Situation<'_>) -> Option<Seen> {
     let status = situation.status()?;
     let mut seen = Seen::default();
     for member in &status.members {

@@ -284,7 +284,7 @@ impl<'a> Situation<'a> {
 
     /// The time of the shown status: the start of the query that returned it.
     pub(super) fn status_at(&self) -> Stamp {
-        self.cluster.source().and_then(|view| view.looked).map_or(self.now, |looked| looked.min(self.now))
+        self.cluster.source().and_then(|view| view.looked).map_or(self.now, |queried_at| queried_at.min(self.now))
     }
 
     /// The current time of the node whose clock is furthest ahead, for expiry times. Differences below 30 s are ignored.

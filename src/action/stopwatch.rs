@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::downtime::{Downtime, Moment};
 use super::evidence;
-use super::seen::{Gone, Phase, Seen, look};
+use super::seen::{Gone, Phase, Seen, observe};
 use super::situation::Situation;
 use crate::model::{Freshness, NodeName, ResourceId, Text, View};
 use crate::wire::Stamp;
@@ -314,7 +314,7 @@ impl Stopwatch {
         if !situation.is_live() {
             return;
         }
-        let Some(seen) = look(situation) else { return };
+        let Some(seen) = observe(situation) else { return };
         // The status is as old as the start of its query. The duration of the query must not count as downtime.
         let (now, at) = (situation.now, situation.status_at().max(self.seen_at));
         self.seen_at = at;

@@ -71,7 +71,7 @@ impl App {
                 if let (true, Some(subject)) = (self.desk.screen.overlays.is_empty(), self.selected()) {
                     self.desk.screen.lay(Overlay::Details { subject, scroll: 0 });
                 }
-                self.inquiries.look_at_details(true, &mut self.desk);
+                self.inquiries.poll_clear_preview(true, &mut self.desk);
             }
             Command::Back => self.back(),
             Command::Zoom => screen.zoomed = !screen.zoomed,

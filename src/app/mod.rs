@@ -264,7 +264,7 @@ impl App {
             self.acts.ran(run, ended, &mut self.desk);
             self.feeds.stale |= self.inquiries.copies_ended(run, ended, &mut self.desk);
             if self.inquiries.ran(run, ended, &mut self.desk) {
-                self.look_at_rolling();
+                self.poll_rolling();
             }
         }
     }
@@ -284,8 +284,8 @@ impl App {
             self.desk.screen.turned.insert(Aim::Row, self.desk.now);
         }
         self.feeds.pace(&mut self.desk);
-        self.inquiries.look(&mut self.desk);
-        self.acts.look(&mut self.desk);
-        self.look_at_rolling();
+        self.inquiries.poll(&mut self.desk);
+        self.acts.poll(&mut self.desk);
+        self.poll_rolling();
     }
 }

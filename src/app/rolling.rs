@@ -29,11 +29,11 @@ impl App {
             self.rolling = Some(rolling);
         }
         self.desk.screen.lay(Overlay::Rolling { scroll: 0 });
-        self.look_at_rolling();
+        self.poll_rolling();
     }
 
     /// Continues the sequence after an update of the cluster state.
-    pub(super) fn look_at_rolling(&mut self) {
+    pub(super) fn poll_rolling(&mut self) {
         if let Some(rolling) = &mut self.rolling
             && *rolling.phase() == Phase::Checking
             && let Some(row) = self.inquiries.of(Asked::Check).and_then(|inquiry| inquiry.matrix.rows().first())
@@ -42,7 +42,7 @@ impl App {
         {
             rolling.answered(answer.clone());
         }
-        self.roll(Rolling::look);
+        self.roll(Rolling::poll);
     }
 
     /// Handles a key on the page; `false`: it has its usual meaning. A key only controls the sequence: each action still needs

@@ -15,10 +15,10 @@ use crate::runtime::keeper::Watched;
 use crate::runtime::script::Script;
 use crate::runtime::select::{Places, Selection, read_config, select};
 use crate::runtime::state::State;
-use crate::runtime::{Clock, Environment, clock, look_of};
+use crate::runtime::{Clock, Environment, appearance_for, clock};
 use crate::sim::{Scenario, Sim};
 use crate::transport::{SimulatedCluster, Transport};
-use crate::ui::Look;
+use crate::ui::Appearance;
 use crate::wire::{NodeKey, Stamp};
 
 /// The start time of a scenario without a screen, 2026-01-05 14:00 UTC: the same command prints the same output.
@@ -94,9 +94,9 @@ impl Context {
     }
 
     /// Colours and symbols. Local time is `utc_offset_s` seconds ahead of UTC.
-    pub(super) fn look(&self, config: &Config, utc_offset_s: i32) -> Look {
+    pub(super) fn appearance(&self, config: &Config, utc_offset_s: i32) -> Appearance {
         let theme = self.options.theme.or(config.theme).unwrap_or_default();
-        look_of(theme, self.options.ascii || config.ascii, &self.environment, utc_offset_s)
+        appearance_for(theme, self.options.ascii || config.ascii, &self.environment, utc_offset_s)
     }
 
     /// The same context with a cluster of the clusters file.

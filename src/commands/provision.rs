@@ -71,9 +71,9 @@ pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -
 async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDisks) -> Result<ExitCode, UserError> {
     let ground = Ground::open(context, file, Purpose::Read)?;
     let planner = ground.planner(disks, None)?;
-    let looked = ground.look(&planner).await;
+    let planned = ground.read_and_plan(&planner).await;
     ground.site.close().await;
-    let (facts, mut plan) = looked?;
+    let (facts, mut plan) = planned?;
     if ground.spec.is_adopted && !plan.is_refused() {
         Box::pin(foresight::add(&ground, &mut plan, context.ellipsis())).await;
     }
@@ -151,12 +151,12 @@ impl Ground {
     }
 
     /// Reads the machines and plans.
-    async fn look(&self, planner: &PlanFn) -> Result<(Facts, Plan), UserError> {
+    async fn read_and_plan(&self, planner: &PlanFn) -> Result<(Facts, Plan), UserError> {
         self.plan(planner, self.site.inspect().await).await
     }
 
     /// Reads the machines and plans, after the steps of an earlier run have ended.
-    async fn look_when_free(&self, planner: &PlanFn) -> Result<(Facts, Plan), UserError> {
+    async fn read_and_plan_when_idle(&self, planner: &PlanFn) -> Result<(Facts, Plan), UserError> {
         let on_wait = |step: &str| {
             let _ = writeln!(stderr(), "waiting for a step of an earlier run: {}", Text::new(step));
         };

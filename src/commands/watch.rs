@@ -44,9 +44,9 @@ pub(super) fn session(context: &Context, target: Target) -> Result<Session, User
         state => state?,
     };
     let options = &context.options;
-    let look = context.look(&config, app.utc_offset_s());
+    let appearance = context.appearance(&config, app.utc_offset_s());
     let mouse = !options.no_mouse && config.mouse.unwrap_or(true);
-    Ok(Session { app, crew, seen, demo, look, clock, mouse, state })
+    Ok(Session { app, crew, seen, demo, look: appearance, clock, mouse, state })
 }
 
 /// Runs a session until the user quits.

@@ -432,7 +432,7 @@ fn version(line: &str) -> Option<(Text, Text)> {
         ("pacemakerd", _) => "pacemaker",
         _ => tool,
     };
-    let looks = |word: &&str| word.starts_with(|c: char| c.is_ascii_digit()) && word.contains('.');
-    let version = rest.split([' ', ',', '\'', '"', '=']).find(looks)?;
+    let is_version = |word: &&str| word.starts_with(|c: char| c.is_ascii_digit()) && word.contains('.');
+    let version = rest.split([' ', ',', '\'', '"', '=']).find(is_version)?;
     Some((Text::new(component), Text::new(version)))
 }

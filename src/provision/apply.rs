@@ -244,7 +244,7 @@ impl Apply {
             undoes: None,
         });
         let mut run = Run::new(parts.collect());
-        let orders = run.look(&mut Judge(now));
+        let orders = run.poll(&mut Judge(now));
         self.state = State::Running(Box::new(Running { run, steps, boots, failed: None }));
         self.go_on(orders, now)
     }

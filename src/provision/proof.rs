@@ -260,7 +260,7 @@ impl Proof {
     }
 
     /// Returns the next order, if any. Call it after each event, and about once a second.
-    pub fn look(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<ProofOrder> {
+    pub fn poll(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<ProofOrder> {
         if self.outcome.is_some() || matches!(self.stage, Stage::Busy) {
             return None;
         }

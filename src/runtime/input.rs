@@ -3,14 +3,14 @@
 use crossterm::event::{Event as Raw, KeyCode, KeyEventKind, KeyModifiers, MouseButton, MouseEventKind};
 
 use crate::app::{App, Event, Key, Mouse};
-use crate::ui::{self, Look};
+use crate::ui::{self, Appearance};
 
 /// The event for a terminal event; `None` if hatui does not use it.
-pub fn event(raw: &Raw, app: &App, look: &Look) -> Option<Event> {
+pub fn event(raw: &Raw, app: &App, appearance: &Appearance) -> Option<Event> {
     match raw {
         Raw::Key(_) => key(raw).map(Event::Key),
         Raw::Mouse(mouse) => {
-            let hit = ui::hit(app, look, mouse.column, mouse.row);
+            let hit = ui::hit(app, appearance, mouse.column, mouse.row);
             match mouse.kind {
                 MouseEventKind::Down(MouseButton::Left) => Some(Event::Mouse(Mouse::Click(hit))),
                 MouseEventKind::ScrollUp => Some(Event::Mouse(Mouse::Wheel(hit, -3))),

@@ -2,6 +2,7 @@
 //!
 //! The only layer that waits or reads a clock. It passes events to the app and performs the app's effects.
 
+mod appearance;
 pub mod backoff;
 mod clipboard;
 pub mod clock;
@@ -12,7 +13,6 @@ pub mod input;
 pub mod interrupts;
 pub mod keeper;
 pub mod log_file;
-mod look;
 pub mod once;
 pub(crate) mod provision;
 pub mod runs;
@@ -22,14 +22,16 @@ pub mod select;
 pub mod state;
 pub mod terminal;
 
+pub use appearance::{Environment, appearance_for};
 pub use clock::Clock;
 pub use crew::Crew;
-pub use look::{Environment, look_of};
 pub use screen::{Session, run};
 
 use crate::app::FaultOffer;
 use crate::model::Text;
 use crate::sim;
+
+pub use crate::compat::runtime::*;
 
 /// Converts the faults of the simulator for the app; the two modules are independent.
 pub fn fault_offers(offers: &[sim::FaultOffer]) -> Vec<FaultOffer> {

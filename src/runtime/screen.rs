@@ -21,7 +21,7 @@ use super::{fault_offers, input};
 use crate::app::{App, Effect, Event};
 use crate::model::Text;
 use crate::transport::SimulatedCluster;
-use crate::ui::{self, Look};
+use crate::ui::{self, Appearance};
 
 /// The shortest time between two frames. Only differences are sent to the terminal, so that a slow line can keep up.
 const FRAME: Duration = Duration::from_millis(33);
@@ -38,7 +38,7 @@ pub struct Session {
     /// The simulator, if the cluster is simulated.
     pub demo: Option<SimulatedCluster>,
     /// Colours and symbols.
-    pub look: Look,
+    pub look: Appearance,
     /// The clock.
     pub clock: Clock,
     /// Whether the mouse is used.

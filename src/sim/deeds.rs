@@ -206,34 +206,34 @@ fn drbd_refuses_what_would_hurt_and_does_the_rest() {
     assert_eq!(ask(&mut bench, "ha-node-1", "invalidate"), Exit::Code(17));
     assert_eq!(ask(&mut bench, "ha-node-2", "verify"), Exit::Code(0));
     bench.wait(4000);
-    let look = |bench: &mut Bench, node: &str| bench.ask(node, &["drbdsetup", "events2", "--now", "--statistics"]).0;
-    let text = look(&mut bench, "ha-node-2");
+    let events = |bench: &mut Bench, node: &str| bench.ask(node, &["drbdsetup", "events2", "--now", "--statistics"]).0;
+    let text = events(&mut bench, "ha-node-2");
     assert!(
         text.contains("replication:VerifyS") && text.contains(" done:") && text.contains("disk:UpToDate"),
         "{text}"
     );
     bench.wait(300_000);
-    assert!(look(&mut bench, "ha-node-2").contains("replication:Established"));
+    assert!(events(&mut bench, "ha-node-2").contains("replication:Established"));
     assert_eq!(ask(&mut bench, "ha-node-2", "invalidate"), Exit::Code(0));
     bench.wait(3000);
-    assert!(look(&mut bench, "ha-node-2").contains("replication:SyncTarget"));
+    assert!(events(&mut bench, "ha-node-2").contains("replication:SyncTarget"));
     assert_eq!(ask(&mut bench, "ha-node-1", "pause-sync"), Exit::Code(0));
     bench.wait(1000);
-    let paused = look(&mut bench, "ha-node-1");
+    let paused = events(&mut bench, "ha-node-1");
     assert!(paused.contains("replication:PausedSyncS") && paused.contains("resync-suspended:user"), "{paused}");
     bench.wait(10_000);
     let missing = |text: &str| text.split("out-of-sync:").nth(1).map(|rest| rest.split(' ').next().unwrap().to_owned());
-    assert_eq!(missing(&look(&mut bench, "ha-node-1")), missing(&paused));
+    assert_eq!(missing(&events(&mut bench, "ha-node-1")), missing(&paused));
     assert_eq!(ask(&mut bench, "ha-node-1", "resume-sync"), Exit::Code(0));
     bench.wait(300_000);
-    assert!(look(&mut bench, "ha-node-1").contains("replication:Established peer-disk:UpToDate"));
+    assert!(events(&mut bench, "ha-node-1").contains("replication:Established peer-disk:UpToDate"));
     assert_eq!(ask(&mut bench, "ha-node-2", "disconnect"), Exit::Code(0));
     bench.wait(500);
-    assert!(look(&mut bench, "ha-node-2").contains("connection:StandAlone"));
+    assert!(events(&mut bench, "ha-node-2").contains("connection:StandAlone"));
     assert_eq!(ask(&mut bench, "ha-node-2", "primary"), Exit::Code(17));
     assert_eq!(ask(&mut bench, "ha-node-2", "connect"), Exit::Code(0));
     bench.wait(60_000);
-    assert!(look(&mut bench, "ha-node-2").contains("replication:Established peer-disk:UpToDate"));
+    assert!(events(&mut bench, "ha-node-2").contains("replication:Established peer-disk:UpToDate"));
 }
 
 #[test]

@@ -70,7 +70,7 @@ impl Watch {
         text
     }
 
-    pub(super) fn look_at_pacemaker(&mut self, world: &World, node: Ix) -> Vec<u8> {
+    pub(super) fn poll_pacemaker(&mut self, world: &World, node: Ix) -> Vec<u8> {
         let (here, machine) = ((world, node), &world.machines[node]);
         let (epoch, updates) = world.side_of(node).map_or((0, 0), |side| (side.epoch, side.updates));
         let seen = Some((machine.side, epoch, updates, machine.pacemaker));
@@ -91,7 +91,7 @@ impl Watch {
         text
     }
 
-    pub(super) fn look_at_corosync(&mut self, world: &World, node: Ix) -> Vec<u8> {
+    pub(super) fn poll_corosync(&mut self, world: &World, node: Ix) -> Vec<u8> {
         let (here, machine) = ((world, node), &world.machines[node]);
         let mut text = Vec::new();
         let seen = Some((machine.side, world.corosync_moves, 0, machine.corosync));
@@ -112,7 +112,7 @@ impl Watch {
         text
     }
 
-    pub(super) fn look_at_drbd(&mut self, world: &mut World, node: Ix) -> Vec<u8> {
+    pub(super) fn poll_drbd(&mut self, world: &mut World, node: Ix) -> Vec<u8> {
         (0..world.disks.len()).for_each(|index| world.disks[index].account(world.now));
         let objects = drbd::objects(world, node);
         let here = world.disks.iter().any(|disk| disk.end(node).is_some());

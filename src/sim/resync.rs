@@ -14,7 +14,7 @@ impl World {
     }
 
     /// Checks the connection between the ends of a disk, and compares their data.
-    pub(super) fn look_at_wire(&mut self, index: usize) {
+    pub(super) fn check_drbd_connection(&mut self, index: usize) {
         let (fresh, now) = (self.fresh(), self.now);
         let works = self.replication_wire(&self.disks[index]);
         let awake = self.disks[index].copies.each_ref().map(|copy| !self.machines[copy.node].frozen);

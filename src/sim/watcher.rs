@@ -182,7 +182,7 @@ impl World {
                 watch.line.push(*byte);
             }
         }
-        let (mut looks, mut beats) = (false, 0);
+        let (mut should_poll, mut beats) = (false, 0);
         for word in lines {
             watch.heard = now;
             match (word.as_slice(), watch.feed) {
@@ -192,7 +192,7 @@ impl World {
                 (b"n", Feed::Drbd) => watch.asked = true,
                 _ => {}
             }
-            looks |= matches!(word.as_slice(), b"w" | b"d") || watch.asked;
+            should_poll |= matches!(word.as_slice(), b"w" | b"d") || watch.asked;
             beats += usize::from(watch.feed == Feed::Drbd);
         }
         let beat = watch.frame("beat", "", None);
@@ -200,7 +200,7 @@ impl World {
         for _ in 0..beats {
             self.queue_at(now + Duration::from_millis(5), Event::Say(id, Output::Stdout(beat.clone())));
         }
-        if looks {
+        if should_poll {
             self.queue_at(now + Duration::from_millis(9), Event::Look(id));
         }
     }
@@ -262,18 +262,18 @@ impl World {
         let beat = watch.frame("beat", "", None);
         self.say_now(id, Output::Stdout(beat));
         self.after(Duration::from_secs(1), Event::Beat(id));
-        self.look(id);
+        self.poll(id);
     }
 
-    pub(super) fn look(&mut self, id: RunId) {
+    pub(super) fn poll(&mut self, id: RunId) {
         if self.ground(id) != Ground::Firm {
             return;
         }
         let Some(mut run) = self.runs.remove(&id) else { return };
         let text = match run.watch.as_mut().map(|watch| (watch.feed, watch)) {
-            Some((Feed::Pacemaker, watch)) => watch.look_at_pacemaker(self, run.node),
-            Some((Feed::Corosync, watch)) => watch.look_at_corosync(self, run.node),
-            Some((Feed::Drbd, watch)) => watch.look_at_drbd(self, run.node),
+            Some((Feed::Pacemaker, watch)) => watch.poll_pacemaker(self, run.node),
+            Some((Feed::Corosync, watch)) => watch.poll_corosync(self, run.node),
+            Some((Feed::Drbd, watch)) => watch.poll_drbd(self, run.node),
             None => Vec::new(),
         };
         self.runs.insert(id, run);

@@ -257,11 +257,11 @@ impl World {
             Event::SshUp(node, boot) => self.ssh_up(node, boot),
             Event::CorosyncUp(node, boot) => self.corosync_up(node, boot),
             Event::PacemakerUp(node, boot) => self.pacemaker_up(node, boot),
-            Event::Wire(disk) => self.look_at_wire(disk),
+            Event::Wire(disk) => self.check_drbd_connection(disk),
             Event::Resync(disk) => self.resync_step(disk),
             Event::Record(run) => self.write_record(run, 1),
             Event::Beat(run) => self.beat(run),
-            Event::Look(run) => self.look(run),
+            Event::Look(run) => self.poll(run),
             Event::Keepalive(run) => self.check_keepalive(run),
             Event::Say(run, output) => self.say_now(run, output),
         }

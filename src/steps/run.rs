@@ -176,7 +176,7 @@ impl<J> Part<J> {
 }
 
 impl<J: Clone> Run<J> {
-    /// A new run. The first [`Run::look`] starts it.
+    /// A new run. The first [`Run::poll`] starts it.
     pub fn new(steps: Vec<Step<J>>) -> Self {
         Self {
             parts: steps.into_iter().map(Part::new).collect(),
@@ -221,7 +221,7 @@ impl<J: Clone> Run<J> {
     }
 
     /// Continues the run after new data or some time. The first call starts it.
-    pub fn look(&mut self, checks: &mut impl Checks<J>) -> Vec<Order<J>> {
+    pub fn poll(&mut self, checks: &mut impl Checks<J>) -> Vec<Order<J>> {
         let late = Ended { exit: &Exit::TimedOut, stdout: b"", message: "" };
         let now = checks.now();
         for at in 0..self.parts.len() {

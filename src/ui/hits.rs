@@ -2,17 +2,17 @@
 
 use ratatui::layout::{Position, Rect};
 
-use super::{Look, Regions, Scene, footer, layout, overlays};
+use super::{Appearance, Regions, Scene, footer, layout, overlays};
 use crate::app::{App, Hit, Overlay};
 
 /// What is at a column and row of the terminal, counted from 0.
-pub fn hit(app: &App, look: &Look, column: u16, row: u16) -> Hit {
+pub fn hit(app: &App, appearance: &Appearance, column: u16, row: u16) -> Hit {
     let regions = layout(app.screen().size, app);
     if regions.too_small {
         return Hit::Nothing;
     }
     let at = Position { x: column, y: row };
-    let scene = Scene::new(app, *look);
+    let scene = Scene::new(app, *appearance);
     if let Some(command) = footer::command_at(&regions, &scene, at) {
         return Hit::Footer(command);
     }

@@ -28,9 +28,11 @@ pub use wizard::draw_wizard;
 use crate::app::App;
 use scene::Scene;
 
+pub use crate::compat::ui::*;
+
 /// The options for drawing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Look {
+pub struct Appearance {
     /// The colours.
     pub theme: Theme,
     /// The signs.
@@ -40,9 +42,9 @@ pub struct Look {
 }
 
 /// Draws the app into a frame.
-pub fn draw(frame: &mut Frame<'_>, app: &App, look: &Look) {
-    let cursor = paint(frame.buffer_mut(), &Scene::new(app, *look));
-    if look.symbols == Symbols::Ascii {
+pub fn draw(frame: &mut Frame<'_>, app: &App, appearance: &Appearance) {
+    let cursor = paint(frame.buffer_mut(), &Scene::new(app, *appearance));
+    if appearance.symbols == Symbols::Ascii {
         symbols::in_ascii(frame.buffer_mut());
     }
     if let Some(cursor) = cursor {

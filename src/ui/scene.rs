@@ -1,7 +1,7 @@
 //! The input for drawing: the app, the cluster and the time that are shown.
 
 use super::theme::{Part, Theme};
-use super::{Look, symbols};
+use super::{Appearance, symbols};
 use crate::app::clock::moment;
 use crate::app::{App, Tone, units};
 use crate::model::{Cluster, Feed, Freshness, NodeName, NodeState, Picture};
@@ -28,9 +28,16 @@ impl From<&Scene<'_>> for Theme {
 }
 
 impl<'a> Scene<'a> {
-    pub(super) fn new(app: &'a App, look: Look) -> Self {
+    pub(super) fn new(app: &'a App, appearance: Appearance) -> Self {
         let cluster = app.cluster();
-        Self { app, cluster, picture: cluster.picture(), now: app.shown_at(), theme: look.theme, clock: look.clock }
+        Self {
+            app,
+            cluster,
+            picture: cluster.picture(),
+            now: app.shown_at(),
+            theme: appearance.theme,
+            clock: appearance.clock,
+        }
     }
 
     pub(super) fn tone(&self, tone: Tone) -> Style {

@@ -9,14 +9,14 @@ use super::theme::Part;
 use super::widgets::frame::frame as draw_frame;
 use super::widgets::input::typed;
 use super::widgets::line::{after, put, put_line, put_lines, width};
-use super::{Look, Theme};
+use super::{Appearance, Theme};
 use crate::app::{Line, NEEDED, Tone};
 use crate::wizard::Wizard;
 
 /// Draws the wizard into a frame.
-pub fn draw_wizard(frame: &mut Frame<'_>, wizard: &Wizard, look: &Look) {
-    let cursor = paint(frame.buffer_mut(), wizard, look.theme);
-    if look.symbols == Symbols::Ascii {
+pub fn draw_wizard(frame: &mut Frame<'_>, wizard: &Wizard, appearance: &Appearance) {
+    let cursor = paint(frame.buffer_mut(), wizard, appearance.theme);
+    if appearance.symbols == Symbols::Ascii {
         symbols::in_ascii(frame.buffer_mut());
     }
     if let Some(cursor) = cursor {

@@ -143,7 +143,7 @@ impl Wizard {
         let open = Page::ALL.into_iter().find(|page| !wizard.answered.contains(page));
         wizard.open(open.unwrap_or(Page::Review));
         if wizard.page != Page::Machines {
-            wizard.look(Goal::Stay);
+            wizard.request_facts(Goal::Stay);
         }
         wizard
     }
@@ -372,7 +372,7 @@ impl Wizard {
         let spec = self.spec();
         let is_known = self.plan.is_some() && self.found.as_ref().map(|found| &found.spec) == spec.as_ref();
         if spec.is_some() && (!is_known || self.is_refused_here()) {
-            self.look(Goal::Next);
+            self.request_facts(Goal::Next);
         } else {
             self.next();
         }
@@ -384,7 +384,7 @@ impl Wizard {
         self.open(next);
         self.save(false);
         if next == Page::Review {
-            self.look(Goal::Stay);
+            self.request_facts(Goal::Stay);
         }
     }
 
@@ -400,7 +400,7 @@ impl Wizard {
     }
 
     /// Requests the facts of the machines.
-    fn look(&mut self, goal: Goal) {
+    fn request_facts(&mut self, goal: Goal) {
         let Some(spec) = self.spec() else { return };
         self.goal = goal;
         if self.asked.as_ref() != Some(&spec) {
@@ -487,7 +487,7 @@ impl Wizard {
             Key::Enter | Key::Esc if is_over => {
                 (self.run, self.plan, self.is_leaving) = (None, None, false);
                 self.open(Page::Review);
-                self.look(Goal::Stay);
+                self.request_facts(Goal::Stay);
             }
             Key::Esc | Key::Char('q') => self.leave(),
             _ => {}

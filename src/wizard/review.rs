@@ -29,9 +29,9 @@ impl Wizard {
     /// Starts the run if the user typed the confirmation. The machines are read again: they may have changed meanwhile.
     fn confirm(&mut self) {
         let plan = self.plan.as_ref().filter(|plan| !plan.is_refused());
-        let Some(plan) = plan else { return self.look(Goal::Stay) };
+        let Some(plan) = plan else { return self.request_facts(Goal::Stay) };
         if plan.steps.is_empty() || self.line.text().trim() == self.wanted() {
-            self.look(Goal::Start);
+            self.request_facts(Goal::Start);
         } else {
             self.notice = format!("type {} to start", self.wanted());
         }

@@ -118,8 +118,8 @@ pub(super) fn agrees(lab: &Lab, terminal: &Terminal, source: &str, wanted: &str)
                 .any(|one| format!("{} {} {}", one.id, one.word, one.node.as_deref().unwrap_or("-")).contains(wanted));
         let mut differences = reported.differences(&terminal.screen());
         // The screen needs a moment: it is read again before `crm_mon` runs again.
-        let looked = Instant::now();
-        while !differences.is_empty() && looked.elapsed() < Duration::from_millis(1500) {
+        let compared_at = Instant::now();
+        while !differences.is_empty() && compared_at.elapsed() < Duration::from_millis(1500) {
             std::thread::sleep(Duration::from_millis(50));
             differences = reported.differences(&terminal.screen());
         }

@@ -34,8 +34,8 @@ pub(super) fn nothing(lab: &Lab) {
     }
     // No other program writes files on these nodes, except libqb for the connections of the cluster.
     for node in on {
-        let look = "find /tmp /var/tmp /dev/shm /root -mindepth 1; find /home -type f; find /run -name '*hatui-*'";
-        let found = lab.run(&["exec", node, "sh", "-c", look]);
+        let find = "find /tmp /var/tmp /dev/shm /root -mindepth 1; find /home -type f; find /run -name '*hatui-*'";
+        let found = lab.run(&["exec", node, "sh", "-c", find]);
         let files: Vec<&str> =
             found.lines().filter(|path| !path.contains("/qb-") && *path != "/run/hatui-lab").collect();
         assert!(files.is_empty(), "left-over files on {node}: {files:?}");

@@ -35,7 +35,7 @@ use libtest_mimic::{Arguments, Completion, Trial};
 
 const WATCHING: &[Scene] = &[
     ("all nodes and resources appear as in crm_mon", AsBefore, everything_appears),
-    ("hatui status prints the verdict", AsBefore, one_look),
+    ("hatui status prints the verdict", AsBefore, status_prints_verdict),
     ("hatui why has the scores of the scheduler", AsBefore, why::as_the_scheduler),
     ("hatui logs has the latest lines, without secrets", AsBefore, why::logs),
     ("standby and online", AsBefore, faults::standby),
@@ -115,7 +115,7 @@ fn everything_appears(lab: &Lab) {
     assert!(!String::from_utf8_lossy(&terminal.bytes()).contains("lab-fence-password"));
 }
 
-fn one_look(lab: &Lab) {
+fn status_prints_verdict(lab: &Lab) {
     let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
     let (code, text) = lab.status(&[&["status"], &nodes[..]].concat());
     assert!(code == 0 && text.contains("HEALTHY"), "exit {code}\n{text}");

@@ -7,11 +7,11 @@ use crate::support::played::{Session, has_stood, stage};
 use hatui::action::{Danger, Intent, Outcome};
 use hatui::app::{App, Event, Key, Overlay, Stage, page};
 use hatui::model::NodeState;
-use hatui::ui::{Look, Symbols, Theme};
+use hatui::ui::{Appearance, Symbols, Theme};
 
 const MINUTE: Duration = Duration::from_mins(1);
 const SIZES: [(u16, u16); 2] = [(80, 24), (120, 30)];
-const DARK: Look = Look { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
+const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
 
 /// Compares the screen with its golden files, in both sizes.
 fn shown(name: &str, session: &mut Session) {

@@ -150,7 +150,7 @@ fn the_check_before_a_step_is_repeated_after_a_pause_not_at_once() {
             assert!(more.is_empty(), "no pause: {more:?}");
         }
         world.pass(1);
-        orders = execution.look(world.situation());
+        orders = execution.poll(world.situation());
     }
     assert_eq!(checks, [0, 1, 3]);
     let verdict = execution.verdict().expect("a verdict");

@@ -10,7 +10,7 @@ use hatui::model::{
     Seen, Severity, Sight, Text, TroubleKind, Verdict,
 };
 use hatui::observe::{Decoded, FeedDecoder, RawOutput, read_preview};
-use hatui::ui::{Look, Symbols, Theme};
+use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::{NodeKey, Stamp};
 
 mod mesh;
@@ -593,7 +593,7 @@ fn benchmarks_find_their_texts_on_the_screen() {
     let missing = |situation: &str, nodes: &[&str]| {
         let cluster = cluster(&nodes.iter().map(|node| both(situation, node)).collect::<Vec<_>>());
         let mut app = App::new(Source::Real, Some("lab"), &[], at(10)).with_cluster(cluster);
-        let look = Look { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
+        let look = Appearance { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
         let screen = paint::screen_text(&paint::painted(&mut app, look, 200, 60));
         let mut reader = std::process::Command::new("python3");
         reader.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lab/lib/hatui_screen.py")).env("PYTHONUTF8", "1");

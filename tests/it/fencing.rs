@@ -8,7 +8,7 @@ use hatui::action::Phase;
 use hatui::app::{App, Key, Line, page};
 use hatui::model::NodeName;
 use hatui::observe::read_fence_setup;
-use hatui::ui::{Look, Symbols, Theme};
+use hatui::ui::{Appearance, Symbols, Theme};
 
 fn shown(app: &App) -> String {
     let page = app.screen().overlays.last().and_then(|top| page(app, top, 200)).unwrap_or_default();
@@ -21,8 +21,8 @@ async fn golden(session: &mut Session, key: char, text: &str, name: &str) {
     session
         .until(name, Duration::from_mins(3), |app| shown(app).contains(text) && !shown(app).contains("running"))
         .await;
-    let look = Look { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
-    let screen = paint::screen_text(&paint::painted(&mut session.app, look, 80, 24));
+    let appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
+    let screen = paint::screen_text(&paint::painted(&mut session.app, appearance, 80, 24));
     let screen = regex::Regex::new(r"\d\d:\d\d:\d\d").unwrap().replace_all(&screen, "hh:mm:ss");
     // The header counts seconds.
     let screen = screen.lines().skip(2).collect::<Vec<_>>().join("\n");

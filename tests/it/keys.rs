@@ -8,10 +8,10 @@ use crate::support::scenes::{demo, scene};
 use crate::support::situations::named;
 use hatui::app::{App, Command, Effect, Event, FaultOffer, Hit, Key, Mouse, Overlay, Pane, Subject};
 use hatui::model::{Cluster, Contact, Seen};
-use hatui::ui::{Look, Symbols, Theme};
+use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::NodeKey;
 
-const LOOK: Look = Look { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
+const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
 const LOST: &str = "a lost node is UNCLEAN";
 const WELL: &str = "two nodes with DRBD 9, healthy";
 const SPLIT: &str = "a split that both";
@@ -271,7 +271,7 @@ fn after(app: &mut App, pressed: &str) -> (String, Vec<Effect>) {
         let now = app.now();
         effects = app.update(Event::Key(key), now);
     }
-    let screen = screen_text(&painted(app, LOOK, 120, 40));
+    let screen = screen_text(&painted(app, APPEARANCE, 120, 40));
     (screen.split_whitespace().collect::<Vec<_>>().join(" "), effects)
 }
 

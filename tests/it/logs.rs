@@ -7,7 +7,7 @@ use crate::support::played::Session;
 use crate::support::situations::named;
 use hatui::app::{App, Effect, Event, Job, Key, Line, Overlay, Page, Tone, page};
 use hatui::model::ResourceId;
-use hatui::ui::{Look, Symbols, Theme};
+use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::{Exit, RunId};
 
 const WELL: &str = "two nodes with DRBD 9, healthy";
@@ -154,15 +154,15 @@ async fn details_have_the_parameters_without_secrets_and_the_simulated_nodes_hav
 
 #[tokio::test(start_paused = true)]
 async fn the_list_of_resources_shows_their_addresses() {
-    const LOOK: Look = Look { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
+    const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
     let mut session = Session::start("two-nodes").await;
     let (ip, minute) = (ResourceId::new("web-ip"), Duration::from_mins(1));
     let asked = |app: &App| app.commands().filter(|(_, line)| line.words.contains("--xpath")).count();
     session.take(Event::Tick);
     assert_eq!(asked(&session.app), 0, "no terminal, no list");
-    painted(&mut session.app, LOOK, 200, 60);
+    painted(&mut session.app, APPEARANCE, 200, 60);
     session.until("the address", minute, |app| app.address_of(&ip).is_some()).await;
-    let screen = screen_text(&painted(&mut session.app, LOOK, 200, 60));
+    let screen = screen_text(&painted(&mut session.app, APPEARANCE, 200, 60));
     assert!(screen.lines().any(|line| line.contains("web-ip") && line.contains("10.10.0.100")), "{screen}");
     let later = session.app.now() + minute / 2;
     session.until("half a minute", minute, |app| app.now() >= later).await;

@@ -8,9 +8,9 @@ use crate::support::scenes::scene;
 use hatui::action::{JournalEntry, Left};
 use hatui::app::{App, COMMANDS, Command, Effect, Event, Group, Hit, Key, Mouse, Overlay, completions, page};
 use hatui::model::Text;
-use hatui::ui::{Look, Symbols, Theme};
+use hatui::ui::{Appearance, Symbols, Theme};
 
-const LOOK: Look = Look { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
+const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
 const WELL: &str = "two nodes with DRBD 9, healthy";
 
 fn send(app: &mut App, event: Event) -> Vec<Effect> {
@@ -31,7 +31,7 @@ fn read_only() -> App {
 }
 
 fn shown(app: &mut App) -> String {
-    screen_text(&painted(app, LOOK, 200, 60))
+    screen_text(&painted(app, APPEARANCE, 200, 60))
 }
 
 /// Asserts that nothing was requested, offered or started, and that the refusal is shown.

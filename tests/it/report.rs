@@ -72,8 +72,8 @@ fn the_text_shows_the_time_zone() {
 }
 
 fn line_of(situation: &Situation, title: &str, options: &TextOptions) -> String {
-    let look = hatui::action::Situation { cluster: &situation.cluster, now: situation.now };
-    line(look, Some(title), options)
+    let state = hatui::action::Situation { cluster: &situation.cluster, now: situation.now };
+    line(state, Some(title), options)
 }
 
 #[test]

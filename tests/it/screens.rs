@@ -12,17 +12,17 @@ use crate::support::situations;
 use crate::support::situations::{all, named};
 use hatui::app::{App, Hit, Key, NEEDED, Pane, Subject};
 use hatui::model::{Item, Latency, NodeId, PacemakerStatus, Primitive, Seen, Text};
-use hatui::ui::{self, Look, Symbols, Theme};
+use hatui::ui::{self, Appearance, Symbols, Theme};
 use ratatui::style::{Color, Modifier};
 use unicode_width::UnicodeWidthStr;
 
 const SIZES: [(u16, u16); 3] = [(80, 24), (120, 30), (200, 60)];
 
-const fn look(theme: Theme, symbols: Symbols) -> Look {
-    Look { theme, symbols, clock: 0 }
+const fn appearance(theme: Theme, symbols: Symbols) -> Appearance {
+    Appearance { theme, symbols, clock: 0 }
 }
 
-const DARK: Look = Look { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
+const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
 
 /// The apps for the rules below.
 fn many_screens() -> Vec<App> {
@@ -124,7 +124,7 @@ fn signs_are_one_column_wide_or_ascii() {
         for cell in painted(app, DARK, 120, 30).content() {
             assert_eq!(cell.symbol().width(), 1, "{:?}", cell.symbol());
         }
-        for cell in painted(app, look(Theme::NoColor, Symbols::Ascii), 80, 24).content() {
+        for cell in painted(app, appearance(Theme::NoColor, Symbols::Ascii), 80, 24).content() {
             assert!(cell.symbol().is_ascii(), "{:?}", cell.symbol());
         }
     }
@@ -133,7 +133,7 @@ fn signs_are_one_column_wide_or_ascii() {
 #[test]
 fn the_theme_without_colours_has_none() {
     for app in &mut many_screens() {
-        for cell in painted(app, look(Theme::NoColor, Symbols::Unicode), 80, 24).content() {
+        for cell in painted(app, appearance(Theme::NoColor, Symbols::Unicode), 80, 24).content() {
             assert_eq!((cell.fg, cell.bg), (Color::Reset, Color::Reset));
         }
     }
@@ -303,7 +303,7 @@ fn services_come_before_fence_devices_and_node_measurements() {
 #[test]
 fn the_focus_is_visible_without_colours() {
     let mut app = scene("three nodes");
-    let plain = look(Theme::NoColor, Symbols::Ascii);
+    let plain = appearance(Theme::NoColor, Symbols::Ascii);
     let first = painted(&mut app, plain, 120, 30);
     press(&mut app, &[Key::Tab]);
     let second = painted(&mut app, plain, 120, 30);

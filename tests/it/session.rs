@@ -10,7 +10,7 @@ use hatui::runtime::once;
 use hatui::runtime::{Clock, Crew, fault_offers};
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::{Finished, Lane, SimulatedCluster, Transport};
-use hatui::ui::{Look, Symbols, Theme, draw};
+use hatui::ui::{Appearance, Symbols, Theme, draw};
 use hatui::wire::{Argv, Exit, NodeKey, RunId, Stamp};
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
@@ -98,9 +98,9 @@ impl Session {
 }
 
 fn screen(app: &App, columns: u16, rows: u16) -> String {
-    let look = Look { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
+    let appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
     let mut terminal = Terminal::new(TestBackend::new(columns, rows)).unwrap();
-    terminal.draw(|frame| draw(frame, app, &look)).unwrap();
+    terminal.draw(|frame| draw(frame, app, &appearance)).unwrap();
     format!("{:?}", terminal.backend().buffer())
 }
 

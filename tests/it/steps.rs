@@ -235,7 +235,7 @@ impl World {
     fn carry_out(&mut self) -> Run<Job> {
         self.journal.clear();
         let mut run = Run::new(self.steps.clone());
-        let orders = run.look(self);
+        let orders = run.poll(self);
         self.obey(orders);
         while !run.is_over() {
             if core::mem::take(&mut self.cancelled) {
@@ -254,7 +254,7 @@ impl World {
             assert!(self.now.since(START) < Duration::from_hours(2), "no end: {run:?}");
             self.end_jobs(&mut run);
             if !self.killed {
-                let orders = run.look(self);
+                let orders = run.poll(self);
                 self.obey(orders);
             }
         }
@@ -323,7 +323,7 @@ fn a_step_that_could_not_start_is_tried_again_after_growing_pauses() {
     let mut starts = Vec::new();
     for second in 0..10 {
         world.now = START + Duration::from_secs(second);
-        for order in run.look(&mut world) {
+        for order in run.poll(&mut world) {
             if let Order::Run { tag, .. } = order {
                 starts.push(second);
                 let orders = run.ended(tag, &refused, &mut world);
@@ -340,7 +340,7 @@ fn a_step_that_could_not_start_is_tried_again_after_growing_pauses() {
 fn a_long_job_shows_its_progress() {
     let mut world = World::new(&[]);
     let mut run = Run::new(vec![Step { after: Vec::new(), ..steps().swap_remove(2) }]);
-    let orders = run.look(&mut world);
+    let orders = run.poll(&mut world);
     let Some(Order::Run { tag, .. }) = orders.last() else { panic!("{orders:?}") };
     let line = |run: &Run<Job>| {
         run.stages().map(|stage| String::from_utf8_lossy(stage.last_line()).into_owned()).collect::<String>()

@@ -7,14 +7,14 @@ use crate::support::given;
 use crate::support::paint;
 use hatui::app::{FaultOffer, Key};
 use hatui::provision::{ApplyOrder, Draft, Facts, Seen, Spec, plan_erasing};
-use hatui::ui::{Look, Symbols, Theme, draw_wizard};
+use hatui::ui::{Appearance, Symbols, Theme, draw_wizard};
 use hatui::wire::{Exit, Stamp};
 use hatui::wizard::{Effect, Event, Found, Page, Wizard};
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 
 const NOW: Stamp = Stamp::from_secs(1_800_000_000);
-const LOOK: Look = Look { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
+const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
 const ADDRESSES: &str = "192.168.122.220 192.168.122.222";
 
 /// The wizard, with machines that answer at once.
@@ -81,7 +81,7 @@ impl Session {
     fn screen(&mut self, columns: u16, rows: u16) -> String {
         self.take(Event::Resize { columns, rows });
         let mut terminal = Terminal::new(TestBackend::new(columns, rows)).unwrap();
-        terminal.draw(|frame| draw_wizard(frame, &self.wizard, &LOOK)).unwrap();
+        terminal.draw(|frame| draw_wizard(frame, &self.wizard, &APPEARANCE)).unwrap();
         paint::screen_text(terminal.backend().buffer())
     }
 

@@ -23,25 +23,25 @@ pub(super) fn cut(lab: &Lab) {
     lab.run(&["power", "off", victim]);
 
     let lies = RefCell::new(BTreeSet::<&str>::new());
-    let look = |screen: &str| lies.borrow_mut().extend(LIES.iter().filter(|lie| screen.contains(**lie)));
+    let check = |screen: &str| lies.borrow_mut().extend(LIES.iter().filter(|lie| screen.contains(**lie)));
     terminal.wait("the service of the lost node", Duration::from_mins(10), |screen| {
-        look(screen);
+        check(screen);
         let expected = [format!("{victim} lost, "), "web unknown".to_owned()];
         screen.contains("CRITICAL") && expected.iter().all(|text| screen.contains(text))
     });
     terminal.wait("the service shown as down", Duration::from_mins(10), |screen| {
-        look(screen);
+        check(screen);
         screen.contains("CRITICAL") && screen.contains("web DOWN")
     });
     terminal.wait("the service on the other node", Duration::from_mins(10), |screen| {
-        look(screen);
+        check(screen);
         let ids = ["web-ip".to_owned()];
         let running = shown::instances(screen, &ids, &[survivor.to_owned()]);
         assert!(screen.contains("CRITICAL") || !running.is_empty(), "service down, but not CRITICAL:\n{screen}");
         running.iter().any(|one| one.word == "Started" && !one.doubtful && one.node.is_some())
     });
     terminal.wait("HEALTHY again", Duration::from_mins(6), |screen| {
-        look(screen);
+        check(screen);
         screen.contains("HEALTHY")
     });
     let copies = lab.run(&["exec", survivor, "drbdadm", "dstate", "store"]);

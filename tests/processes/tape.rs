@@ -66,7 +66,7 @@ fn the_demo_tape_runs_to_its_end() {
         played.write(&film);
     }
     let shown = |screen: &vt100::Screen| (screen.alternate_screen(), screen.hide_cursor());
-    assert_eq!(played.terminal.look(shown), (false, false), "the terminal is not restored");
+    assert_eq!(played.terminal.read(shown), (false, false), "the terminal is not restored");
     played.terminal.keys("echo it ended with $?\r");
     played.terminal.wait_for("it ended with 0", 10);
     played.terminal.keys("exit\r");
@@ -138,7 +138,7 @@ fn keys_reach_the_shell_and_hidden_parts_take_no_time() {
     for (_, _, output) in &events {
         screen.process(output.as_bytes());
     }
-    assert_eq!(player::rows(screen.screen()), played.terminal.look(player::rows));
+    assert_eq!(player::rows(screen.screen()), played.terminal.read(player::rows));
 }
 
 #[test]

@@ -17,12 +17,12 @@ use crate::wire::{Argv, NodeKey, Stamp};
 const EXISTS: [u8; 3] = [17, 76, 108];
 
 /// The checks of the steps: the verifier of the plan, and the cluster at a moment.
-pub(super) struct Look<'a> {
+pub(super) struct StepChecks<'a> {
     pub(super) judge: &'a mut Judge,
     pub(super) situation: Situation<'a>,
 }
 
-impl Look<'_> {
+impl StepChecks<'_> {
     fn step(&self, at: usize) -> Option<&Step> {
         self.judge.plan.steps.get(at)
     }
@@ -64,7 +64,7 @@ impl Look<'_> {
     }
 }
 
-impl Checks<Argv> for Look<'_> {
+impl Checks<Argv> for StepChecks<'_> {
     fn now(&self) -> Stamp {
         self.situation.now
     }
@@ -102,14 +102,14 @@ impl Checks<Argv> for Look<'_> {
         };
         // The facts may have changed during the query.
         let mut moved = self.facts_moved(step);
-        let own = self.judge.plan.steps.iter().take(step).skip(self.judge.looked);
+        let own = self.judge.plan.steps.iter().take(step).skip(self.judge.revision_step);
         moved.extend(self.judge.plan.basis.outdated(found, own.map(|step| step.bumps).sum()));
         if !moved.is_empty() {
             return self.moved(moved);
         }
         // This version includes the changes of all steps so far.
         self.judge.plan.basis.revision = Some((found.admin_epoch, found.epoch));
-        self.judge.looked = step;
+        self.judge.revision_step = step;
         Gate::Open
     }
 

@@ -32,7 +32,7 @@ pub(super) struct Judge {
     budget: Option<Duration>,
     pub(super) asked: NodeKey,
     /// The step before which the version of the configuration was last compared.
-    pub(super) looked: usize,
+    pub(super) revision_step: usize,
     /// The changes since the preview, or since a step.
     pub(super) moved: Option<Vec<Moved>>,
     /// When the resync or verify that the action waits for was last seen running.
@@ -85,7 +85,7 @@ impl Judge {
             still: None,
             budget: preview.budget(situation),
             asked: plan.asked.0.clone(),
-            looked: 0,
+            revision_step: 0,
             moved: None,
             synced: None,
             before: Before::of(situation),

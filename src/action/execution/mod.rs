@@ -19,7 +19,7 @@ use crate::observe::read_why;
 use crate::steps::{self, Ended, GRACE, NEWS, Record, Run, RunTag};
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
-use checks::Look;
+use checks::StepChecks;
 use judge::{Judge, late, missing};
 pub use progress::Progress;
 
@@ -91,7 +91,7 @@ impl Execution {
         let run = Run::new(steps.collect());
         let judge = Judge::new(plan, preview, situation);
         let mut execution = Self { judge, run, stage: Stage::Steps, began: situation.now, lost_on: None };
-        let orders = execution.go_on(situation, |run, look| run.look(look));
+        let orders = execution.go_on(situation, |run, checks| run.poll(checks));
         (execution, orders)
     }
 
@@ -149,7 +149,7 @@ impl Execution {
                 }
                 let message = complaint(stdout, stderr);
                 let end = Ended { exit, stdout, message: &message };
-                self.go_on(situation, |run, look| run.ended(tag, &end, look))
+                self.go_on(situation, |run, checks| run.ended(tag, &end, checks))
             }
             Stage::Diagnosing { tag: due, .. } if *due == tag => {
                 if exit.success() {
@@ -164,12 +164,12 @@ impl Execution {
     }
 
     /// Continues after an update of the model, or after some time.
-    pub fn look(&mut self, situation: Situation<'_>) -> Vec<Order> {
+    pub fn poll(&mut self, situation: Situation<'_>) -> Vec<Order> {
         let mut orders = Vec::new();
         self.latch(situation);
         self.judge.before.outlived(situation);
         match &self.stage {
-            Stage::Steps => orders = self.go_on(situation, |run, look| run.look(look)),
+            Stage::Steps => orders = self.go_on(situation, |run, checks| run.poll(checks)),
             Stage::Settling { .. } => self.settle(situation, &mut orders),
             Stage::Diagnosing { since, .. } if situation.now.since(*since) >= QUICK + GRACE => {
                 self.finish(situation);
@@ -188,16 +188,16 @@ impl Execution {
             self.conclude(situation, &mut orders);
             return orders;
         }
-        self.go_on(situation, |run, look| run.cancel(leaves, look))
+        self.go_on(situation, |run, checks| run.cancel(leaves, checks))
     }
 
     /// Continues the steps, and checks the result once all are done.
     fn go_on(
         &mut self,
         situation: Situation<'_>,
-        go: impl FnOnce(&mut Run<Argv>, &mut Look<'_>) -> Vec<steps::Order<Argv>>,
+        go: impl FnOnce(&mut Run<Argv>, &mut StepChecks<'_>) -> Vec<steps::Order<Argv>>,
     ) -> Vec<Order> {
-        let orders = go(&mut self.run, &mut Look { judge: &mut self.judge, situation });
+        let orders = go(&mut self.run, &mut StepChecks { judge: &mut self.judge, situation });
         let mut orders: Vec<Order> = orders.into_iter().filter_map(|order| self.order(order)).collect();
         if !self.run.is_over() {
             return orders;

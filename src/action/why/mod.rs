@@ -8,7 +8,7 @@ mod text;
 
 use std::collections::BTreeSet;
 
-use reasons::Look;
+use reasons::WhyContext;
 pub use reasons::{Cause, Reason};
 
 use super::preview::Item as Step;
@@ -86,10 +86,10 @@ pub fn question() -> Vec<String> {
 /// The answer from the output of the preview program to [`question`]; `None`: no such resource.
 pub fn explain(situation: Situation<'_>, id: &ResourceId, previewed: &Previewed) -> Option<Why> {
     let found = situation.find(id)?;
-    let look = Look::new(situation, previewed);
+    let context = WhyContext::new(situation, previewed);
     let order = in_order(&found);
-    let nodes = situation.nodes().into_iter().filter_map(|node| place(&look, &found, &order, node)).collect();
-    let missing = if look.has_scores() {
+    let nodes = situation.nodes().into_iter().filter_map(|node| place(&context, &found, &order, node)).collect();
+    let missing = if context.has_scores() {
         None
     } else {
         let troubles = previewed.simulations.first().and_then(|simulation| simulation.troubles.first());
@@ -136,26 +136,26 @@ fn members_of(item: &Item) -> &[Primitive] {
 }
 
 /// The answer for one node; `None`: the resource has no parts.
-fn place<'a>(look: &Look<'a>, found: &Found<'a>, order: &[&ResourceId], node: &NodeName) -> Option<Place> {
+fn place<'a>(context: &WhyContext<'a>, found: &Found<'a>, order: &[&ResourceId], node: &NodeName) -> Option<Place> {
     let is_there = if matches!(found.root, Item::Bundle(_)) {
-        order.iter().any(|id| look.is_placed(id, node))
+        order.iter().any(|id| context.is_placed(id, node))
     } else {
-        found.member.is_some_and(|member| look.is_placed(&member.id, node))
+        found.member.is_some_and(|member| context.is_placed(&member.id, node))
     };
-    let missing = order.iter().copied().find(|id| !is_there && !look.is_placed(id, node));
+    let missing = order.iter().copied().find(|id| !is_there && !context.is_placed(id, node));
     let about = missing.or_else(|| order.last().copied())?;
-    let score = look.score(about, node, false);
-    let reasons = missing.map_or_else(Vec::new, |missing| look.reasons(found.root, missing, node, score));
+    let score = context.score(about, node, false);
+    let reasons = missing.map_or_else(Vec::new, |missing| context.reasons(found.root, missing, node, score));
     let kept_away = reasons.iter().any(|reason| !reason.cause.is_preference());
     let standing = match (role_on(found, node), missing) {
         (Some(role), _) => Standing::Runs(role),
         (None, None) => Standing::Starts,
-        (None, Some(_)) if kept_away => look.followed(&reasons, node).map_or(Standing::Away, Standing::Follows),
+        (None, Some(_)) if kept_away => context.followed(&reasons, node).map_or(Standing::Away, Standing::Follows),
         (None, Some(_)) if score.is_some() => Standing::Could,
         (None, Some(_)) => Standing::Unknown,
     };
-    let unpromoted = if found.is_promotable() && look.is_placed(about, node) {
-        look.unpromoted(found.root, about, node)
+    let unpromoted = if found.is_promotable() && context.is_placed(about, node) {
+        context.unpromoted(found.root, about, node)
     } else {
         Vec::new()
     };

@@ -192,7 +192,7 @@ fn family(root: &Item) -> BTreeSet<&ResourceId> {
 }
 
 /// The data in which the reasons are searched.
-pub(super) struct Look<'a> {
+pub(super) struct WhyContext<'a> {
     situation: Situation<'a>,
     previewed: &'a Previewed,
     simulation: Option<&'a Simulation>,
@@ -202,7 +202,7 @@ pub(super) struct Look<'a> {
     after: Places,
 }
 
-impl<'a> Look<'a> {
+impl<'a> WhyContext<'a> {
     pub(super) fn new(situation: Situation<'a>, previewed: &'a Previewed) -> Self {
         let (cluster, simulation) = (situation.cluster, previewed.simulations.first());
         let after = simulation.and_then(|simulation| simulation.after.as_ref());

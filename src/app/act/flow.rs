@@ -135,11 +135,11 @@ impl Acts {
                 }
             }
         }
-        self.look_at_end(desk);
+        self.finish_if_ended(desk);
     }
 
     /// Turns an ended execution into a verdict, or into a new preview if the state had changed before the first command.
-    fn look_at_end(&mut self, desk: &mut Desk) {
+    fn finish_if_ended(&mut self, desk: &mut Desk) {
         let Some(Current { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
         let Some(verdict) = execution.verdict().cloned() else { return };
         let (plan, begun, began) = (execution.plan().clone(), execution.has_begun(), execution.began());
@@ -182,7 +182,7 @@ impl Acts {
     }
 
     /// Reacts to an update of the cluster state: advances the execution, or refreshes an outdated preview.
-    pub(in crate::app) fn look(&mut self, desk: &mut Desk) {
+    pub(in crate::app) fn poll(&mut self, desk: &mut Desk) {
         self.stopwatch.observe(desk.situation());
         self.keep_times(desk);
         self.offer_left_over(desk);
@@ -192,7 +192,7 @@ impl Acts {
         let situation = desk.situation();
         let Some(current) = &mut self.current else { return };
         let (intent, why) = match &mut current.stage {
-            Stage::Running { .. } => return self.carry(desk, Execution::look),
+            Stage::Running { .. } => return self.carry(desk, Execution::poll),
             Stage::Previewing { .. } | Stage::Over { .. } => return,
             Stage::Refused { intent, refusal } => {
                 if let Err(fresh) = plan(intent, situation) {

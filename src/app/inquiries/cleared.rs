@@ -29,7 +29,7 @@ impl App {
 
 impl Inquiries {
     /// Starts the preview when the details of a left-over constraint are open, and again after a change of the configuration.
-    pub(in crate::app) fn look_at_details(&mut self, opened: bool, desk: &mut Desk) {
+    pub(in crate::app) fn poll_clear_preview(&mut self, opened: bool, desk: &mut Desk) {
         let Some(Overlay::Details { subject: Subject::Finding(key), .. }) = desk.screen.overlays.last() else { return };
         let asked = self.cleared.as_ref().filter(|asked| asked.id == key.subject);
         let old = asked.is_some_and(|asked| desk.is_reconfigured(asked.revision));

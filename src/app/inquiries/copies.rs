@@ -94,7 +94,7 @@ impl Inquiries {
     }
 
     /// Rereads the copies that are shown, if their data is no longer valid.
-    pub(super) fn look_at_copies(&mut self, desk: &mut Desk) {
+    pub(super) fn poll_copies(&mut self, desk: &mut Desk) {
         let (Some(Overlay::Copies { name, .. }), Some(copies)) = (desk.screen.overlays.last(), &self.copies) else {
             return;
         };

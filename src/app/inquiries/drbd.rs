@@ -39,7 +39,7 @@ impl Inquiries {
     /// Reads the options that are shown, on every node that has the resource. The old ones stay until the new ones arrive.
     ///
     /// Other nodes are not queried: `drbdsetup` would load the kernel module there.
-    pub(super) fn look_at_drbd(&mut self, desk: &mut Desk) {
+    pub(super) fn poll_drbd(&mut self, desk: &mut Desk) {
         let Some(Overlay::Details { subject, .. }) = desk.screen.overlays.last() else { return };
         let Some(name) = subject.replica().cloned() else { return };
         let mut settings = DrbdSettings::new();

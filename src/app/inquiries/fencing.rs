@@ -49,7 +49,7 @@ impl Board {
     }
 
     /// Reads the configuration while the board is open, and starts the next check. Closing the board cancels the waiting checks.
-    pub(super) fn look(&mut self, desk: &mut Desk) {
+    pub(super) fn poll(&mut self, desk: &mut Desk) {
         if !matches!(desk.screen.overlays.last(), Some(Overlay::Fencing { .. })) {
             return self.waiting.clear();
         }
@@ -77,7 +77,7 @@ impl Board {
             let failure = if sudo_refused(&ended.stderr) { Failure::Denied } else { Failure::Device };
             let result = if ended.exit.success() { Ok(()) } else { Err(failure(Text::from(ended.trouble()))) };
             self.checked.insert(which, (desk.now, result));
-            self.look(desk);
+            self.poll(desk);
         }
     }
 }
@@ -95,7 +95,7 @@ impl App {
 
     pub(in crate::app) fn open_fencing(&mut self) {
         self.desk.screen.lay(Overlay::Fencing { scroll: 0 });
-        self.inquiries.fencing.look(&mut self.desk);
+        self.inquiries.fencing.poll(&mut self.desk);
     }
 
     /// Handles a key on the board; `false`: it has its usual meaning.
@@ -111,7 +111,7 @@ impl App {
                     }
                 }
                 self.inquiries.fencing.waiting = all.into_iter().rev().collect();
-                self.inquiries.fencing.look(&mut self.desk);
+                self.inquiries.fencing.poll(&mut self.desk);
             }
             (Key::Char('F'), _) => {
                 let drill = |node: &NodeName| Offer {

@@ -133,12 +133,12 @@ impl Inquiries {
     }
 
     /// Reacts to an update of the cluster state: continues waiting simulations, refreshes outdated ones.
-    pub(super) fn look(&mut self, desk: &mut Desk) {
-        self.look_at_details(false, desk);
-        self.look_at_parameters(desk);
-        self.look_at_drbd(desk);
-        self.fencing.look(desk);
-        self.look_at_copies(desk);
+    pub(super) fn poll(&mut self, desk: &mut Desk) {
+        self.poll_clear_preview(false, desk);
+        self.poll_parameters(desk);
+        self.poll_drbd(desk);
+        self.fencing.poll(desk);
+        self.poll_copies(desk);
         self.ask_next(desk);
         self.ask_why_again(desk);
     }

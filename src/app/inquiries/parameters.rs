@@ -59,7 +59,7 @@ pub(super) fn renew<T>(asked: &mut Option<Configured<T>>, question: fn() -> Argv
 
 impl Inquiries {
     /// Reads the parameters that are shown and missing or outdated.
-    pub(super) fn look_at_parameters(&mut self, desk: &mut Desk) {
+    pub(super) fn poll_parameters(&mut self, desk: &mut Desk) {
         if let Some(Overlay::Details { subject: Subject::Resource(_), .. }) = desk.screen.overlays.last() {
             renew(&mut self.parameters, native::resources, desk);
         }

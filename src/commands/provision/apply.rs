@@ -103,7 +103,7 @@ enum Changed {
 
 /// Shows the plan, and runs it if it is confirmed.
 async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &Asked<'_>) -> eyre::Result<Changed> {
-    let (mut facts, mut plan) = ground.look_when_free(planner).await?;
+    let (mut facts, mut plan) = ground.read_and_plan_when_idle(planner).await?;
     loop {
         print(&provision_summary(&ground.spec, &facts, &plan))?;
         match plan.state() {
@@ -115,7 +115,7 @@ async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &As
             break;
         }
         // The machines may have changed while the prompt was open.
-        let (new_facts, new_plan) = ground.look_when_free(planner).await?;
+        let (new_facts, new_plan) = ground.read_and_plan_when_idle(planner).await?;
         let is_same = new_plan == plan;
         (facts, plan) = (new_facts, new_plan);
         if is_same {

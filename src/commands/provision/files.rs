@@ -22,9 +22,9 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
     let is_read = spec.machines.is_none();
     let (facts, plan) = if is_read {
         let ground = Ground::open(context, file, Purpose::Read)?;
-        let looked = ground.look(&ground.planner(&UsedDisks::default(), None)?).await;
+        let result = ground.read_and_plan(&ground.planner(&UsedDisks::default(), None)?).await;
         ground.site.close().await;
-        looked?
+        result?
     } else {
         Access::request(Purpose::Read, &spec, &context.options, &context.places)?;
         let hosts = vec![Seen::Read(Box::new(expected_host(&spec))); spec.hosts().len()];

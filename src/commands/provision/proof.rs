@@ -55,7 +55,7 @@ async fn test_on(
     confirm: Option<&str>,
     wanted: &Wanted<'_>,
 ) -> eyre::Result<ExitCode> {
-    let (facts, mut plan) = ground.look_when_free(&ground.planner(&UsedDisks::default(), None)?).await?;
+    let (facts, mut plan) = ground.read_and_plan_when_idle(&ground.planner(&UsedDisks::default(), None)?).await?;
     if ground.spec.is_adopted {
         ground.here.check(&ground.spec, &facts, &mut plan);
     }

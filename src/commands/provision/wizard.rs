@@ -54,9 +54,9 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
             proof::on_page(context, &Ground { spec, site, here, clock, folder }, lines).await
         })
     };
-    let look = context.look(&config, 0);
+    let appearance = context.appearance(&config, 0);
     let is_monitor =
-        run_wizard(&mut wizard, Performer::real(own, clock), look, &prove).await.wrap_err(TERMINAL_FAILED)?;
+        run_wizard(&mut wizard, Performer::real(own, clock), appearance, &prove).await.wrap_err(TERMINAL_FAILED)?;
     let Some(spec) = wizard.spec().filter(|_| is_monitor) else {
         if Path::new(FILE).exists() {
             print(&format!("Run `hatui provision` again to continue with {FILE}.\n"))?;
@@ -98,7 +98,7 @@ fn open(planner: Planner) -> Result<(Wizard, Option<String>), UserError> {
 /// Opens the wizard on simulated machines. Returns the cluster for the monitor; `None`: the user quit.
 pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<Spec>> {
     need_terminal()?;
-    let look = context.look(&context.config()?, 0);
+    let appearance = context.appearance(&context.config()?, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
     let mut wizard = Wizard::new(true, None, Arc::new(plan_without_secrets));
     let prove = |site: Arc<Site>, lines: Lines| -> Proving<'static> {
@@ -111,7 +111,7 @@ pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<
         })
     };
     let is_monitor =
-        run_wizard(&mut wizard, Performer::simulated(clock), look, &prove).await.wrap_err(TERMINAL_FAILED)?;
+        run_wizard(&mut wizard, Performer::simulated(clock), appearance, &prove).await.wrap_err(TERMINAL_FAILED)?;
     Ok(wizard.spec().filter(|_| is_monitor))
 }
 

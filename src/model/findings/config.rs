@@ -2,24 +2,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::look::{Look, list};
+use super::context::{RuleContext, list};
 use super::{Finding, Judgement, Severity, brews, critical, fires, unknown, warning};
 use crate::model::{Dc, LeftOver, Location, NodeName, ReplicaSet, ResourceId, Score, Text};
 use crate::wire::{NodeKey, Stamp};
 
 /// Cluster options that stop resources or put them at risk.
-pub(super) fn modes(look: &Look<'_>) -> Vec<Judgement> {
-    let Some(options) = look.status_options() else { return Vec::new() };
+pub(super) fn modes(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let Some(options) = context.status_options() else { return Vec::new() };
     let mut judgements = Vec::new();
     if options.maintenance_mode == Some(true) {
         let title = "maintenance mode on: resources are not monitored or recovered";
         let finding = warning("maintenance-mode", "cluster", title).help("crm_attribute -n maintenance-mode -v false");
-        judgements.push(fires(look.by_source(finding, "maintenance-mode=true")));
+        judgements.push(fires(context.by_source(finding, "maintenance-mode=true")));
     }
     if options.stop_all_resources == Some(true) {
         let title = "stop-all-resources=true: the cluster stops all resources";
         let finding = critical("stop-all-resources", "cluster", title).help("crm_attribute -n stop-all-resources -D");
-        judgements.push(fires(look.by_source(finding, "stop-all-resources=true")));
+        judgements.push(fires(context.by_source(finding, "stop-all-resources=true")));
     }
     match options.no_quorum_policy.as_deref() {
         Some("ignore") => {
@@ -27,7 +27,7 @@ pub(super) fn modes(look: &Look<'_>) -> Vec<Judgement> {
             let finding = warning("quorum-ignored", "cluster", title)
                 .meaning("Both sides of a split run all resources; with DRBD this causes a split brain")
                 .help("with two nodes set two_node: 1 in corosync.conf; then: crm_attribute -n no-quorum-policy -D");
-            judgements.push(fires(look.by_source(finding, "no-quorum-policy=ignore")));
+            judgements.push(fires(context.by_source(finding, "no-quorum-policy=ignore")));
         }
         None => judgements.push(unknown("quorum-ignored", "cluster", "no-quorum-policy missing in the cluster status")),
         Some(_) => {}
@@ -36,14 +36,14 @@ pub(super) fn modes(look: &Look<'_>) -> Vec<Judgement> {
 }
 
 /// Constraints that a move, a ban or a DRBD handler left over.
-pub(super) fn left_over(look: &Look<'_>) -> Vec<Judgement> {
-    if let Some((key, stamped)) = look.configured(|view| view.locations.as_ref()) {
-        return stamped.value.iter().filter_map(|location| left(look, location, key, stamped.since)).collect();
+pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<Judgement> {
+    if let Some((key, stamped)) = context.configured(|view| view.locations.as_ref()) {
+        return stamped.value.iter().filter_map(|location| left(context, location, key, stamped.since)).collect();
     }
     // The status contains only the bans.
-    let bans = look.status().map(|status| status.bans.as_slice()).unwrap_or_default();
-    let Some((key, view)) = look.source() else { return Vec::new() };
-    let at = view.pacemaker.as_ref().map_or(look.now, |stamped| stamped.since);
+    let bans = context.status().map(|status| status.bans.as_slice()).unwrap_or_default();
+    let Some((key, view)) = context.source() else { return Vec::new() };
+    let at = view.pacemaker.as_ref().map_or(context.now, |stamped| stamped.since);
     let locations = bans.iter().map(|ban| Location {
         id: ban.id.clone(),
         resource: Some(ban.resource.clone()),
@@ -52,21 +52,21 @@ pub(super) fn left_over(look: &Look<'_>) -> Vec<Judgement> {
         role: ban.promoted_only.then(|| Text::new("Promoted")),
         ends: None,
     });
-    let mut judgements: Vec<Judgement> = locations.filter_map(|location| left(look, &location, key, at)).collect();
+    let mut judgements: Vec<Judgement> = locations.filter_map(|location| left(context, &location, key, at)).collect();
     judgements.push(unknown("left-over", "cluster", "constraints unknown, except bans"));
     judgements
 }
 
-fn left(look: &Look<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Option<Judgement> {
+fn left(context: &RuleContext<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Option<Judgement> {
     let kind = location.left_by_move()?;
-    if location.is_under_way(look.now) {
+    if location.is_under_way(context.now) {
         return None;
     }
     let id = &location.id;
     let resource = location.resource.as_ref().map_or("resource", ResourceId::as_str);
     let node = location.node.as_ref().map_or_else(|| "some nodes".to_owned(), ToString::to_string);
     let role = location.role.as_ref().map_or_else(String::new, |role| format!(" ({role})"));
-    let expires = if location.is_over(look.now) { "expired" } else { "expires" };
+    let expires = if location.is_over(context.now) { "expired" } else { "expires" };
     let ends = location.ends.as_ref().map_or_else(String::new, |ends| format!("; {expires} {ends}"));
     let pinned = format!("{resource}{role} pinned to {node} by constraint {id}");
     let (severity, title, meaning) = match kind {
@@ -78,7 +78,7 @@ fn left(look: &Look<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Optio
         LeftOver::Prefer => {
             (Severity::Info, pinned, "Left over from a move: the resource returns there whenever possible")
         }
-        LeftOver::Lease if location.is_over(look.now) => (
+        LeftOver::Lease if location.is_over(context.now) => (
             Severity::Info,
             format!("{resource}{role}: expired constraint {id} left over"),
             "Left over from an interrupted move by hatui: it has no effect any more",
@@ -89,7 +89,7 @@ fn left(look: &Look<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Optio
         LeftOver::Lease => {
             (Severity::Info, pinned, "Kept on purpose by a move by hatui: the resource returns there whenever possible")
         }
-        LeftOver::DrbdHandler if whole(look) => (
+        LeftOver::DrbdHandler if whole(context) => (
             Severity::Warning,
             format!("{resource}: DRBD fence constraint left over, all copies UpToDate"),
             "Set by DRBD's fence-peer handler while a copy was old; its unfence handler did not remove it",
@@ -112,20 +112,20 @@ fn left(look: &Look<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Optio
     };
     let score = location.score.map_or_else(|| "by rule".to_owned(), |score| score.to_string());
     // The creation time of a constraint by hatui follows from its expiry.
-    let since = location.lease_began().map_or(look.now, |began| began.min(look.now));
+    let since = location.lease_began().map_or(context.now, |began| began.min(context.now));
     let finding = Finding::new(name, id, severity, title).since(since).meaning(format!("{meaning}{ends}")).help(help);
     Some(brews(finding.evidence(key, at, format!("rsc_location {id}, score {score}")), if of_handler { 5 } else { 0 }))
 }
 
 /// Whether every known DRBD copy is connected and UpToDate.
-fn whole(look: &Look<'_>) -> bool {
-    look.replicates() && look.picture.replicas.iter().all(ReplicaSet::is_whole)
+fn whole(context: &RuleContext<'_>) -> bool {
+    context.replicates() && context.picture.replicas.iter().all(ReplicaSet::is_whole)
 }
 
 /// Resources that wait for a node that was shut down.
-pub(super) fn shutdown_lock(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn shutdown_lock(context: &RuleContext<'_>) -> Vec<Judgement> {
     let mut kept: BTreeMap<&NodeName, BTreeSet<&ResourceId>> = BTreeMap::new();
-    for primitive in look.primitives() {
+    for primitive in context.primitives() {
         if let Some(node) = &primitive.locked_to {
             kept.entry(node).or_default().insert(&primitive.id);
         }
@@ -138,15 +138,15 @@ pub(super) fn shutdown_lock(look: &Look<'_>) -> Vec<Judgement> {
         let finding = critical("shutdown-lock", node, title)
             .meaning("The node was shut down cleanly: the cluster keeps its resources for it")
             .help(format!("start {node}, or start them elsewhere: {release}"));
-        fires(look.by_source(finding, format!("locked_to {node}")))
+        fires(context.by_source(finding, format!("locked_to {node}")))
     });
     judged.collect()
 }
 
 /// Pacemaker and Corosync report different quorum states.
-pub(super) fn quorum_disputed(look: &Look<'_>) -> Vec<Judgement> {
-    let Some((key, view)) = look.source().filter(|_| look.status_is_fresh()) else { return Vec::new() };
-    let Some(Dc::Node { name: dc, with_quorum: Some(by_pacemaker) }) = look.status().map(|status| &status.dc) else {
+pub(super) fn quorum_disputed(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let Some((key, view)) = context.source().filter(|_| context.status_is_fresh()) else { return Vec::new() };
+    let Some(Dc::Node { name: dc, with_quorum: Some(by_pacemaker) }) = context.status().map(|status| &status.dc) else {
         return Vec::new();
     };
     let Some(by_corosync) = view.quorum.as_ref().and_then(|stamped| stamped.value.quorate) else { return Vec::new() };
@@ -156,7 +156,11 @@ pub(super) fn quorum_disputed(look: &Look<'_>) -> Vec<Judgement> {
     let yes = |quorate: bool| if quorate { "quorum" } else { "no quorum" };
     let title = format!("Corosync reports {}, Pacemaker {}", yes(by_corosync), yes(*by_pacemaker));
     let finding = warning("quorum-disputed", "cluster", title)
-        .evidence(key, look.now, format!("corosync-quorumtool: {}, crm_mon: {}", yes(by_corosync), yes(*by_pacemaker)))
+        .evidence(
+            key,
+            context.now,
+            format!("corosync-quorumtool: {}, crm_mon: {}", yes(by_corosync), yes(*by_pacemaker)),
+        )
         .help(format!("on {dc}: journalctl -u pacemaker"));
     vec![brews(finding, 5)]
 }

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::look::{Look, list, percent, size, span};
+use super::context::{RuleContext, list, percent, size, span};
 use super::{Finding, Judgement, Severity, brews, critical, fires, info, warning};
 use crate::model::{
     ConnectionState, Copy, DiskState, Feed, NodeName, Pair, PeerVolume, ReplicaSet, ReplicaVolume, Replication, Sync,
@@ -18,7 +18,7 @@ fn subject(replica: &ReplicaSet, volume: &ReplicaVolume) -> String {
 }
 
 /// A new resource without an initial sync: DRBD cannot decide which copy to keep.
-fn never_synced(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Judgement {
+fn never_synced(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Judgement {
     let (id, name) = (subject(replica, volume), &replica.name);
     let title = format!("DRBD {id}: no initial sync yet, all copies Inconsistent");
     let finding = critical("drbd-never-synced", &id, title)
@@ -26,7 +26,7 @@ fn never_synced(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -
         .help(format!(
             "only on the node whose data you keep: drbdadm primary --force {name}; drbdadm secondary {name}"
         ));
-    fires(look.by(Feed::Drbd, finding, disk_evidence(volume)))
+    fires(context.by(Feed::Drbd, finding, disk_evidence(volume)))
 }
 
 /// The state of each copy that its own node reports.
@@ -36,10 +36,10 @@ fn disk_evidence(volume: &ReplicaVolume) -> impl Iterator<Item = (&NodeName, Str
 }
 
 /// Copies that are not UpToDate, or whose state is unknown.
-pub(super) fn copies(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Vec<Judgement> {
+pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Vec<Judgement> {
     let (id, name) = (subject(replica, volume), &replica.name);
     if volume.is_new() {
-        return vec![never_synced(look, replica, volume)];
+        return vec![never_synced(context, replica, volume)];
     }
     let (good, wanted) = (volume.up_to_date(), volume.wanted());
     let synced: BTreeSet<&NodeName> = volume.resyncs().map(|sync| &sync.target).collect();
@@ -58,7 +58,7 @@ pub(super) fn copies(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
         }
         let Some(disk) = &copy.disk else {
             // The finding about an unreachable node is enough until the cluster has fenced it.
-            if look.is_unreachable(node) {
+            if context.is_unreachable(node) {
                 covered += 1;
             } else {
                 out_of_reach.push(node);
@@ -92,7 +92,7 @@ pub(super) fn copies(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
             disk,
             DiskState::Attaching | DiskState::Detaching | DiskState::Negotiating | DiskState::Consistent
         );
-        judgements.push(brews(look.by(Feed::Drbd, finding, source), if passing { 10 } else { 0 }));
+        judgements.push(brews(context.by(Feed::Drbd, finding, source), if passing { 10 } else { 0 }));
     }
     let out_of_sight = list(&out_of_reach);
     if good == 0 && wanted > 0 {
@@ -101,10 +101,10 @@ pub(super) fn copies(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
         let finding = critical("drbd-no-good-copy", &id, title).meaning("No copy is safe to use").help(help);
         judgements.push(fires(finding));
     } else if good + covered < wanted {
-        let down = out_of_reach.iter().all(|node| is_down(look, replica, node));
+        let down = out_of_reach.iter().all(|node| is_down(context, replica, node));
         let how = if down { "DRBD down on" } else { "no data from" };
         let title = format!("DRBD {id}: {good} of {wanted} copies UpToDate, {how} {out_of_sight}");
-        let help = match (down, look.manages_drbd()) {
+        let help = match (down, context.manages_drbd()) {
             (false, _) => format!("start {out_of_sight}, or restore the connection"),
             (true, false) => format!("on {out_of_sight}: drbdadm up {name}"),
             (true, true) => format!("let Pacemaker start it on {out_of_sight}; what prevents it: crm_mon -1rfL"),
@@ -112,34 +112,40 @@ pub(super) fn copies(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
         let finding = warning("drbd-copies-missing", &id, title)
             .meaning("Redundancy reduced: the next failure can stop the service and lose data")
             .help(help);
-        judgements.push(brews(look.by(Feed::Drbd, finding, disk_evidence(volume)), 1));
+        judgements.push(brews(context.by(Feed::Drbd, finding, disk_evidence(volume)), 1));
     }
     judgements
 }
 
 /// Whether a node reports its DRBD resources, and this one is not among them.
-fn is_down(look: &Look<'_>, replica: &ReplicaSet, node: &NodeName) -> bool {
-    look.fresh(Feed::Drbd)
+fn is_down(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName) -> bool {
+    context
+        .fresh(Feed::Drbd)
         .filter(|(_, view)| view.name() == Some(node))
         .any(|(_, view)| view.drbd.as_ref().is_some_and(|stamped| !stamped.value.resources.contains_key(&replica.name)))
 }
 
 /// A resync or verify: running, paused or stalled.
-pub(super) fn resync(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume, sync: &Sync) -> Judgement {
+pub(super) fn resync(
+    context: &RuleContext<'_>,
+    replica: &ReplicaSet,
+    volume: &ReplicaVolume,
+    sync: &Sync,
+) -> Judgement {
     let id = subject(replica, volume);
     let key = if volume.syncs.len() > 1 { format!("{id} {}", sync.target) } else { id.clone() };
     let done = sync.done.map_or_else(String::new, |done| format!(" {}", percent(done)));
     let at = if done.is_empty() { String::new() } else { format!(" at{done}") };
     let node = &sync.target;
-    if sync.stalled(look.now).is_some() {
+    if sync.stalled(context.now).is_some() {
         let what = if sync.verify { "verify".to_owned() } else { format!("resync to {node}") };
-        let (why, help) = standstill(look, replica, volume, sync);
+        let (why, help) = standstill(context, replica, volume, sync);
         let finding = warning("drbd-resync-stalled", &key, format!("DRBD {id}: {what} stalled{at}: {why}")).help(help);
-        return fires(look.by(Feed::Drbd, finding, both_ends(volume, sync)));
+        return fires(context.by(Feed::Drbd, finding, both_ends(volume, sync)));
     }
     if sync.verify {
         let finding = info("drbd-verify", &key, format!("DRBD {id}: online verify{at}"));
-        return fires(look.by(Feed::Drbd, finding, both_ends(volume, sync)));
+        return fires(context.by(Feed::Drbd, finding, both_ends(volume, sync)));
     }
     if sync.is_held() {
         let held: Vec<&str> = sync.held_back.iter().map(Text::as_str).collect();
@@ -151,7 +157,7 @@ pub(super) fn resync(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
                 Some(&"dependency") => "wait: another resync runs first (resync-after)".to_owned(),
                 _ => format!("on {on}: drbdadm resume-sync {}", replica.name),
             });
-        return fires(look.by(Feed::Drbd, finding, both_ends(volume, sync)));
+        return fires(context.by(Feed::Drbd, finding, both_ends(volume, sync)));
     }
     let left = match (sync.eta_s, sync.left_kib) {
         (Some(eta), _) => format!(", {} left", span(eta)),
@@ -164,7 +170,7 @@ pub(super) fn resync(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolu
     let title = format!("DRBD {id}: resync{to}{done}{left}, {good} of {wanted} copies UpToDate");
     let finding = warning("drbd-resync", &key, title)
         .meaning(format!("The copy on {node} cannot be used alone until the resync ends"));
-    fires(look.by(Feed::Drbd, finding, both_ends(volume, sync)))
+    fires(context.by(Feed::Drbd, finding, both_ends(volume, sync)))
 }
 
 /// What each end reports about a resync or verify.
@@ -178,7 +184,12 @@ fn both_ends<'a>(volume: &'a ReplicaVolume, sync: &'a Sync) -> impl Iterator<Ite
 }
 
 /// The likely reason for a stalled resync or verify, and the fix.
-fn standstill(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume, sync: &Sync) -> (String, String) {
+fn standstill(
+    context: &RuleContext<'_>,
+    replica: &ReplicaSet,
+    volume: &ReplicaVolume,
+    sync: &Sync,
+) -> (String, String) {
     let name = &replica.name;
     let ends = [&sync.source, &sync.target];
     let again = format!("on {}: drbdadm disconnect {name}; drbdadm connect {name}", sync.target);
@@ -186,7 +197,7 @@ fn standstill(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume, syn
         return (format!("I/O suspended on {node}"), format!("on {node}: drbdadm status {name}"));
     }
     let silent =
-        |node: &NodeName| look.picture.node(node).is_some_and(|row| row.key.is_some() && !row.sight.is_fresh());
+        |node: &NodeName| context.picture.node(node).is_some_and(|row| row.key.is_some() && !row.sight.is_fresh());
     if let Some(node) = ends.into_iter().find(|node| silent(node)) {
         return (format!("no data from {node}"), format!("restore the connection to {node}, or fence it"));
     }
@@ -214,7 +225,7 @@ fn is_lost(report: Option<&ConnectionState>) -> bool {
 }
 
 /// The result of the last verify: differences between UpToDate copies. They can also have another cause.
-pub(super) fn verified(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Option<Judgement> {
+pub(super) fn verified(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Option<Judgement> {
     let (id, name, number) = (format!("{}/{}", replica.name, volume.number), &replica.name, volume.number);
     let is_good = |node: &NodeName| volume.copy(node).is_some_and(Copy::is_good);
     let established = |report: &PeerVolume| report.replication == Some(Replication::Established);
@@ -226,7 +237,7 @@ pub(super) fn verified(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVo
         let title = format!("DRBD {name}: {} differ between UpToDate copies (volume {number})", size(kib));
         let found = match last {
             Some(Verified { at, .. }) => {
-                format!("Found by the verify that ended {} ago", span(look.now.since(at).as_secs()))
+                format!("Found by the verify that ended {} ago", span(context.now.since(at).as_secs()))
             }
             None => "Usually found by drbdadm verify".to_owned(),
         };
@@ -237,10 +248,10 @@ pub(super) fn verified(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVo
             .meaning(format!(
                 "{found}. After a failover the service may read other data. DRBD does not resync it by itself"
             ))
-            .steps(resyncs(look, replica, number, differing.iter().map(|(node, peer, _)| [*node, *peer])));
-        return Some(brews(look.by(Feed::Drbd, finding, evidence), 10));
+            .steps(resyncs(context, replica, number, differing.iter().map(|(node, peer, _)| [*node, *peer])));
+        return Some(brews(context.by(Feed::Drbd, finding, evidence), 10));
     }
-    let last = last.filter(|last| look.now.since(last.at) < RESULT && volume.syncs.is_empty())?;
+    let last = last.filter(|last| context.now.since(last.at) < RESULT && volume.syncs.is_empty())?;
     let title = match last.found_kib {
         Some(0) => format!("DRBD {name}: verify ended, no differences (volume {number})"),
         Some(_) => return None,
@@ -252,13 +263,13 @@ pub(super) fn verified(look: &Look<'_>, replica: &ReplicaSet, volume: &ReplicaVo
 /// The commands that resync differences between UpToDate copies, for each two nodes that differ. They keep the copy of the
 /// Primary.
 fn resyncs<'a>(
-    look: &Look<'_>,
+    context: &RuleContext<'_>,
     replica: &ReplicaSet,
     number: u32,
     differing: impl Iterator<Item = [&'a NodeName; 2]>,
 ) -> Vec<String> {
     let name = &replica.name;
-    let resources = look.fresh(Feed::Drbd).filter_map(|(_, view)| view.drbd.as_ref()?.value.resources.get(name));
+    let resources = context.fresh(Feed::Drbd).filter_map(|(_, view)| view.drbd.as_ref()?.value.resources.get(name));
     // DRBD 8.4 reports no names of peers.
     if resources.flat_map(|resource| resource.peers.values()).any(|peer| peer.name.is_none()) {
         return vec![format!("on the Secondary: drbdadm disconnect {name}; drbdadm connect {name}")];
@@ -272,7 +283,7 @@ fn resyncs<'a>(
         _ => [a.min(b), a.max(b)],
     };
     for [node, peer] in differing.map(over).collect::<BTreeSet<_>>() {
-        let view = look.cluster.views().values().find(|view| view.name() == Some(peer));
+        let view = context.cluster.views().values().find(|view| view.name() == Some(peer));
         let host =
             view.and_then(|view| view.identity.as_ref()).map_or(peer.as_str(), |identity| identity.host.as_str());
         steps.push(format!("{node}# drbdadm invalidate-remote --reset-bitmap=no {name}:{host}/{number}"));

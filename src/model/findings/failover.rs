@@ -1,6 +1,6 @@
 //! DRBD fencing under Pacemaker: mistakes that show only at the next failover.
 
-use super::look::Look;
+use super::context::RuleContext;
 use super::{Judgement, critical, fires, unknown, warning};
 use crate::model::{DrbdPolicies, Feed, NodeName, ReplicaSet, Text};
 
@@ -36,31 +36,31 @@ pub(crate) fn handler_hangs(handler: &str, pacemaker: Option<&Text>, utils: Opti
 }
 
 /// DRBD fencing, where Pacemaker manages DRBD and fences nodes.
-pub(super) fn drbd_fencing(look: &Look<'_>) -> Vec<Judgement> {
-    let fences = look.status_options().is_some_and(|options| options.fencing_enabled == Some(true));
-    if !fences || !look.manages_drbd() {
+pub(super) fn drbd_fencing(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let fences = context.status_options().is_some_and(|options| options.fencing_enabled == Some(true));
+    if !fences || !context.manages_drbd() {
         return Vec::new();
     }
-    look.picture.replicas.iter().filter_map(|replica| of_replica(look, replica)).collect()
+    context.picture.replicas.iter().filter_map(|replica| of_replica(context, replica)).collect()
 }
 
-fn of_replica(look: &Look<'_>, replica: &ReplicaSet) -> Option<Judgement> {
+fn of_replica(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Judgement> {
     let unknown = |missing| Some(unknown("failover-hangs", &replica.name, missing));
     if replica.policies.is_empty() {
         return unknown("DRBD configuration unknown");
     }
-    let pacemaker = look.status().and_then(|status| status.version.as_ref());
+    let pacemaker = context.status().and_then(|status| status.version.as_ref());
     for (node, policies) in &replica.policies {
         let Some(handler) = fence_handler(policies) else {
             // DRBD quorum replaces DRBD fencing.
             if policies.quorum.as_ref().is_some_and(|quorum| *quorum != "off") {
                 continue;
             }
-            return Some(unfenced(look, replica, node, policies));
+            return Some(unfenced(context, replica, node, policies));
         };
-        match handler_hangs(handler, pacemaker, look.version(node, "drbd-utils")) {
+        match handler_hangs(handler, pacemaker, context.version(node, "drbd-utils")) {
             Some(false) => {}
-            Some(true) => return Some(hangs(look, replica, node, handler)),
+            Some(true) => return Some(hangs(context, replica, node, handler)),
             None => return unknown("versions of Pacemaker and drbd-utils unknown"),
         }
     }
@@ -73,7 +73,7 @@ fn fence_handler(policies: &DrbdPolicies) -> Option<&str> {
     policies.fence_peer.as_deref()
 }
 
-fn hangs(look: &Look<'_>, replica: &ReplicaSet, node: &NodeName, handler: &str) -> Judgement {
+fn hangs(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, handler: &str) -> Judgement {
     let name = &replica.name;
     let title = format!("DRBD {name}: next failover will hang: drbd-utils too old for this Pacemaker");
     let finding = critical("failover-hangs", name, title)
@@ -86,10 +86,10 @@ fn hangs(look: &Look<'_>, replica: &ReplicaSet, node: &NodeName, handler: &str) 
             "install drbd-utils 9.28 or later on all nodes; until then, in the resource file on all nodes: \
              fence-peer \"{handler} --timeout N\"; (N: duration of a fencing in seconds, plus 10)"
         ));
-    fires(look.by(Feed::Drbd, finding, [(node, format!("fence-peer: {handler}"))]))
+    fires(context.by(Feed::Drbd, finding, [(node, format!("fence-peer: {handler}"))]))
 }
 
-fn unfenced(look: &Look<'_>, replica: &ReplicaSet, node: &NodeName, policies: &DrbdPolicies) -> Judgement {
+fn unfenced(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, policies: &DrbdPolicies) -> Judgement {
     let name = &replica.name;
     let title = format!("DRBD {name}: fencing not configured: a failover can lose the last writes");
     let finding = warning("drbd-unfenced", name, title)
@@ -100,5 +100,5 @@ fn unfenced(look: &Look<'_>, replica: &ReplicaSet, node: &NodeName, policies: &D
         ));
     let fencing = policies.fencing.as_deref().unwrap_or("dont-care");
     let handler = policies.fence_peer.as_deref().unwrap_or("none");
-    fires(look.by(Feed::Drbd, finding, [(node, format!("fencing: {fencing}, fence-peer: {handler}"))]))
+    fires(context.by(Feed::Drbd, finding, [(node, format!("fencing: {fencing}, fence-peer: {handler}"))]))
 }

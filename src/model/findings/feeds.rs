@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::look::{Look, list, span};
+use super::context::{RuleContext, list, span};
 use super::{Judgement, brews, critical, fires, info, warning};
 use crate::model::{Contact, DrbdMode, Feed, Freshness, NodeKind, PERMIT, Sight, Trouble, TroubleKind, View};
 use crate::wire::NodeKey;
@@ -11,17 +11,17 @@ use crate::wire::NodeKey;
 const PATIENCE: u64 = 10;
 
 /// No node sends a current Pacemaker status.
-pub(super) fn blind(look: &Look<'_>) -> Vec<Judgement> {
-    if look.cluster.views().is_empty() || look.status_is_fresh() {
+pub(super) fn blind(context: &RuleContext<'_>) -> Vec<Judgement> {
+    if context.cluster.views().is_empty() || context.status_is_fresh() {
         return Vec::new();
     }
-    if let Some(down) = cluster_down(look) {
+    if let Some(down) = cluster_down(context) {
         return vec![down];
     }
     // Without any data yet the verdict is UNKNOWN; for some seconds that is normal.
-    let Some((_, view)) = look.source() else {
+    let Some((_, view)) = context.source() else {
         let whys: Vec<String> =
-            look.cluster.views().iter().filter_map(|(key, view)| why_no_status(look, key, view)).collect();
+            context.cluster.views().iter().filter_map(|(key, view)| why_no_status(context, key, view)).collect();
         let title = match whys.first() {
             Some(why) => format!("cluster status unknown: {why}"),
             None => "cluster status unknown: no data from any node yet".to_owned(),
@@ -30,33 +30,33 @@ pub(super) fn blind(look: &Look<'_>) -> Vec<Judgement> {
             let trouble = view.pacemaker.as_ref().and_then(|stamped| stamped.value.as_ref().err());
             trouble.is_some_and(|trouble| trouble.kind == TroubleKind::Denied)
         };
-        let help = if look.cluster.views().values().any(denied) {
+        let help = if context.cluster.views().values().any(denied) {
             PERMIT
         } else {
             "restore the connection to one node; its own finding shows how"
         };
         let finding = critical("blind", "cluster", title).help(help);
-        let known = !whys.is_empty() && whys.len() == look.cluster.views().len();
+        let known = !whys.is_empty() && whys.len() == context.cluster.views().len();
         return vec![if known { fires(finding) } else { brews(finding, PATIENCE) }];
     };
     let last_update = view.updated.get(&Feed::Pacemaker).copied();
-    let age = last_update.map_or_else(String::new, |at| format!("{} ", span(look.now.since(at).as_secs())));
+    let age = last_update.map_or_else(String::new, |at| format!("{} ", span(context.now.since(at).as_secs())));
     let title = format!("cluster status {age}old: no Pacemaker data from any node");
     let finding = critical("blind", "cluster", title)
-        .since(last_update.unwrap_or(look.now))
+        .since(last_update.unwrap_or(context.now))
         .meaning("Everything shown may have changed since then")
         .help("on a node: crm_mon -1");
     vec![fires(finding)]
 }
 
 /// The cluster is down: Pacemaker is stopped on every monitored node, or starting on one and without a DC.
-fn cluster_down(look: &Look<'_>) -> Option<Judgement> {
-    if look.status_is_fresh() {
+fn cluster_down(context: &RuleContext<'_>) -> Option<Judgement> {
+    if context.status_is_fresh() {
         return None;
     }
-    let watched = look.cluster.views().values().filter(|view| view.contact.value != Contact::NotMonitored).count();
+    let watched = context.cluster.views().values().filter(|view| view.contact.value != Contact::NotMonitored).count();
     let mut down_nodes = Vec::new();
-    for (key, view) in look.fresh(Feed::Pacemaker) {
+    for (key, view) in context.fresh(Feed::Pacemaker) {
         let Some(pacemaker) = &view.pacemaker else { continue };
         let trouble = pacemaker.value.as_ref().err();
         let down = |kind: TroubleKind| matches!(kind, TroubleKind::NotRunning | TroubleKind::Starting);
@@ -80,8 +80,8 @@ fn cluster_down(look: &Look<'_>) -> Option<Judgement> {
 }
 
 /// Why a node sends no Pacemaker status, if known.
-fn why_no_status(look: &Look<'_>, key: &NodeKey, view: &View) -> Option<String> {
-    let name = look.called(key);
+fn why_no_status(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<String> {
+    let name = context.called(key);
     if let Contact::Refused(trouble) | Contact::Lost { trouble, .. } = &view.contact.value {
         return Some(format!("{name}: {}", trouble.kind.word()));
     }
@@ -91,15 +91,15 @@ fn why_no_status(look: &Look<'_>, key: &NodeKey, view: &View) -> Option<String> 
 }
 
 /// Nodes and feeds without current data.
-pub(super) fn sight(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn sight(context: &RuleContext<'_>) -> Vec<Judgement> {
     // One finding if no node sends data.
-    let all_silent = look.cluster.views().values().all(|view| view.freshness(look.now) > Freshness::Late);
-    let blind = all_silent && look.picture.source.is_some();
-    look.cluster.views().iter().filter_map(|(key, view)| node(look, key, view, blind)).collect()
+    let all_silent = context.cluster.views().values().all(|view| view.freshness(context.now) > Freshness::Late);
+    let blind = all_silent && context.picture.source.is_some();
+    context.cluster.views().iter().filter_map(|(key, view)| node(context, key, view, blind)).collect()
 }
 
-fn node(look: &Look<'_>, key: &NodeKey, view: &View, blind: bool) -> Option<Judgement> {
-    let name = look.called(key);
+fn node(context: &RuleContext<'_>, key: &NodeKey, view: &View, blind: bool) -> Option<Judgement> {
+    let name = context.called(key);
     match &view.contact.value {
         Contact::NotMonitored => return None,
         Contact::Refused(trouble) if trouble.kind == TroubleKind::OtherCluster => {
@@ -116,18 +116,19 @@ fn node(look: &Look<'_>, key: &NodeKey, view: &View, blind: bool) -> Option<Judg
         Contact::Lost { .. } | Contact::Connecting | Contact::Connected => {}
     }
     // An offline node sends no data; it has a finding of its own.
-    if blind || look.key_is_gone(key) {
+    if blind || context.key_is_gone(key) {
         return None;
     }
-    let state = look.row(key).filter(|row| row.member.is_some() && look.status_is_fresh()).map(|row| row.state.word());
-    let other = look.source().filter(|(by, _)| *by != key);
-    let reported = state.zip(other).map(|(state, (by, _))| format!("; {} reports it {state}", look.called(by)));
+    let state =
+        context.row(key).filter(|row| row.member.is_some() && context.status_is_fresh()).map(|row| row.state.word());
+    let other = context.source().filter(|(by, _)| *by != key);
+    let reported = state.zip(other).map(|(state, (by, _))| format!("; {} reports it {state}", context.called(by)));
     let reported = reported.unwrap_or_default();
     let lost = matches!(view.contact.value, Contact::Lost { .. });
-    match view.freshness(look.now) {
-        Freshness::Live | Freshness::Late if !lost => feed(look, key, view),
+    match view.freshness(context.now) {
+        Freshness::Live | Freshness::Late if !lost => feed(context, key, view),
         Freshness::Live | Freshness::Late | Freshness::Silent => {
-            let last_update = view.last_update().unwrap_or(look.now);
+            let last_update = view.last_update().unwrap_or(context.now);
             let (why, error) = match &view.contact.value {
                 Contact::Lost { trouble, .. } => {
                     (format!(" ({})", trouble.kind.word()), format!(". Last error: {}", trouble.cause))
@@ -154,15 +155,18 @@ fn node(look: &Look<'_>, key: &NodeKey, view: &View, blind: bool) -> Option<Judg
 }
 
 /// Feeds without data on a node that sends other data: one finding for each node.
-fn feed(look: &Look<'_>, key: &NodeKey, view: &View) -> Option<Judgement> {
+fn feed(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<Judgement> {
     // If no node sends a status, that is one finding, unless the watcher of this node ended with a reason.
     let covered = |feed: Feed| {
-        feed == Feed::Pacemaker && !look.status_is_fresh() && look.source().is_some() && !view.ended.contains_key(&feed)
+        feed == Feed::Pacemaker
+            && !context.status_is_fresh()
+            && context.source().is_some()
+            && !view.ended.contains_key(&feed)
     };
-    let is_silent = |feed: &Feed| view.feed_freshness(*feed, look.now) > Freshness::Late && !covered(*feed);
+    let is_silent = |feed: &Feed| view.feed_freshness(*feed, context.now) > Freshness::Late && !covered(*feed);
     let silent: Vec<Feed> = Feed::ALL.into_iter().filter(is_silent).collect();
     let first = *silent.first()?;
-    let name = look.called(key);
+    let name = context.called(key);
     let feed_names: Vec<&str> = silent.iter().map(|feed| feed.word()).collect();
     let (why, seconds) = match view.ended.get(&first) {
         Some(ended) => (format!(": {}", ended.value), 0),
@@ -184,13 +188,13 @@ fn feed(look: &Look<'_>, key: &NodeKey, view: &View) -> Option<Judgement> {
 type Failing<'a> = (Feed, &'a str, &'a Trouble);
 
 /// Failing tools: one finding for each node and kind of error.
-pub(super) fn tools(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn tools(context: &RuleContext<'_>) -> Vec<Judgement> {
     let mut judgements = Vec::new();
-    if cluster_down(look).is_some() {
+    if cluster_down(context).is_some() {
         return judgements;
     }
-    for (key, view) in look.cluster.views() {
-        if view.freshness(look.now) > Freshness::Late || look.key_is_gone(key) {
+    for (key, view) in context.cluster.views() {
+        if view.freshness(context.now) > Freshness::Late || context.key_is_gone(key) {
             continue;
         }
         let mut failing: Vec<Failing<'_>> =
@@ -209,15 +213,15 @@ pub(super) fn tools(look: &Look<'_>) -> Vec<Judgement> {
         }
         for mut failing in by_kind.into_values() {
             failing.dedup_by_key(|(_, tool, _)| *tool);
-            judgements.extend(tool(look, key, &failing));
+            judgements.extend(tool(context, key, &failing));
         }
     }
     judgements
 }
 
-fn tool(look: &Look<'_>, key: &NodeKey, failing: &[Failing<'_>]) -> Option<Judgement> {
+fn tool(context: &RuleContext<'_>, key: &NodeKey, failing: &[Failing<'_>]) -> Option<Judgement> {
     let Trouble { kind, hint, .. } = failing.first()?.2;
-    let name = look.called(key);
+    let name = context.called(key);
     let names: Vec<&str> = failing.iter().map(|(_, tool, _)| *tool).collect();
     let tools = list(&names);
     let pacemaker = failing.iter().any(|(feed, ..)| *feed == Feed::Pacemaker);
@@ -228,7 +232,7 @@ fn tool(look: &Look<'_>, key: &NodeKey, failing: &[Failing<'_>]) -> Option<Judge
             ("tool-missing", format!("{name}: {tools} not installed"), format!("install it on {name}"))
         }
         // Corosync without Pacemaker has a finding of its own.
-        TroubleKind::NotRunning if look.row(key).is_some_and(|row| row.member.is_some()) && pacemaker && !others => {
+        TroubleKind::NotRunning if context.row(key).is_some_and(|row| row.member.is_some()) && pacemaker && !others => {
             return None;
         }
         TroubleKind::NotRunning => {
@@ -248,7 +252,7 @@ fn tool(look: &Look<'_>, key: &NodeKey, failing: &[Failing<'_>]) -> Option<Judge
         finding = finding.help(help);
     }
     for (_, tool, trouble) in failing {
-        finding = finding.evidence(key, look.now, format!("{tool}: {}", trouble.cause));
+        finding = finding.evidence(key, context.now, format!("{tool}: {}", trouble.cause));
     }
     // A tool can fail for a moment while a service starts.
     let seconds = if matches!(kind, TroubleKind::Denied | TroubleKind::Missing) { 0 } else { 3 };
@@ -256,11 +260,11 @@ fn tool(look: &Look<'_>, key: &NodeKey, failing: &[Failing<'_>]) -> Option<Judge
 }
 
 /// Output that cannot be read: its facts are unknown.
-pub(super) fn unreadable(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<Judgement> {
     let mut judgements = Vec::new();
-    for (key, view) in look.cluster.views() {
+    for (key, view) in context.cluster.views() {
         for (feed, stamped) in &view.unreadable {
-            let name = look.called(key);
+            let name = context.called(key);
             let title = format!("{name}: unreadable {feed} output: {}", stamped.value);
             judgements.push(fires(
                 warning("unreadable", &format!("{name} {feed}"), title)
@@ -274,9 +278,9 @@ pub(super) fn unreadable(look: &Look<'_>) -> Vec<Judgement> {
 }
 
 /// Cluster nodes without a connection, and connections without a cluster node name.
-pub(super) fn unknown_nodes(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn unknown_nodes(context: &RuleContext<'_>) -> Vec<Judgement> {
     let mut judgements = Vec::new();
-    for row in look.picture.nodes.iter().filter(|row| row.sight == Sight::NotMonitored) {
+    for row in context.picture.nodes.iter().filter(|row| row.sight == Sight::NotMonitored) {
         let remote =
             row.member.as_ref().is_some_and(|member| matches!(member.kind, NodeKind::Remote | NodeKind::Guest(_)));
         if !remote {
@@ -285,8 +289,8 @@ pub(super) fn unknown_nodes(look: &Look<'_>) -> Vec<Judgement> {
             judgements.push(fires(info("not-monitored", &row.name, title).help(help)));
         }
     }
-    for (key, view) in look.cluster.views() {
-        let speaks = view.freshness(look.now) <= Freshness::Late && view.identity.is_some();
+    for (key, view) in context.cluster.views() {
+        let speaks = view.freshness(context.now) <= Freshness::Late && view.identity.is_some();
         // Without Pacemaker the name is unknown.
         let stopped = view.pacemaker.as_ref().is_some_and(|stamped| stamped.value.is_err());
         if speaks && view.name().is_none() && !stopped {

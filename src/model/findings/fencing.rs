@@ -1,19 +1,19 @@
 //! Fencing: configuration, devices and history.
 
-use super::look::{Look, in_maintenance};
+use super::context::{RuleContext, in_maintenance};
 use super::{Finding, Judgement, Severity, brews, critical, fires, info, unknown, warning};
 use crate::model::{FenceStatus, Member, NodeName, PacemakerStatus, Primitive, Role, Score, is_nonzero};
 
 /// Whether a lost node can be fenced.
-pub(super) fn available(look: &Look<'_>) -> Vec<Judgement> {
-    let Some(options) = look.status_options() else { return Vec::new() };
+pub(super) fn available(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let Some(options) = context.status_options() else { return Vec::new() };
     let Some(enabled) = options.fencing_enabled else {
         return vec![unknown("fencing-disabled", "cluster", "stonith-enabled missing in the cluster status")];
     };
-    let by_watchdog = look.option("stonith-watchdog-timeout").is_some_and(|value| is_nonzero(value));
-    let nodes = look.full_members().count();
+    let by_watchdog = context.option("stonith-watchdog-timeout").is_some_and(|value| is_nonzero(value));
+    let nodes = context.full_members().count();
     // A single node has no other node that could run its resources too.
-    if look.members().len() < 2 || (enabled && (by_watchdog || nodes < 2 || !look.fence_devices().is_empty())) {
+    if context.members().len() < 2 || (enabled && (by_watchdog || nodes < 2 || !context.fence_devices().is_empty())) {
         return Vec::new();
     }
     let (title, meaning, help, why) = if enabled {
@@ -25,7 +25,7 @@ pub(super) fn available(look: &Look<'_>) -> Vec<Judgement> {
         )
     } else {
         let title = match nodes {
-            2 if look.replicates() => "fencing disabled: a cluster split can cause a DRBD split brain",
+            2 if context.replicates() => "fencing disabled: a cluster split can cause a DRBD split brain",
             _ => "fencing disabled: resources of a lost node can run twice",
         };
         (
@@ -36,27 +36,27 @@ pub(super) fn available(look: &Look<'_>) -> Vec<Judgement> {
         )
     };
     let (rule, severity) = match nodes {
-        2 if look.replicates() => ("two-without-fencing", Severity::Critical),
+        2 if context.replicates() => ("two-without-fencing", Severity::Critical),
         2 => ("two-without-fencing", Severity::Warning),
         _ if enabled => ("no-fence-device", Severity::Warning),
         _ => ("fencing-disabled", Severity::Warning),
     };
     let finding = Finding::new(rule, "cluster", severity, title).meaning(meaning).help(help);
-    vec![fires(look.by_source(finding, why))]
+    vec![fires(context.by_source(finding, why))]
 }
 
 /// Watchdog fencing without a watchdog.
-pub(super) fn watchdog(look: &Look<'_>) -> Vec<Judgement> {
-    let Some((key, _)) = look.options() else { return Vec::new() };
-    let Some(timeout) = look.option("stonith-watchdog-timeout").filter(|value| is_nonzero(value)) else {
+pub(super) fn watchdog(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let Some((key, _)) = context.options() else { return Vec::new() };
+    let Some(timeout) = context.option("stonith-watchdog-timeout").filter(|value| is_nonzero(value)) else {
         return Vec::new();
     };
-    match look.option("have-watchdog").map(crate::model::Text::as_str) {
+    match context.option("have-watchdog").map(crate::model::Text::as_str) {
         Some("true") => Vec::new(),
         None => vec![unknown("no-watchdog", "cluster", "have-watchdog missing in the CIB")],
         Some(_) => vec![fires(
             warning("no-watchdog", "cluster", "watchdog fencing configured, but no watchdog active")
-                .evidence(key, look.now, format!("stonith-watchdog-timeout={timeout}, have-watchdog=false"))
+                .evidence(key, context.now, format!("stonith-watchdog-timeout={timeout}, have-watchdog=false"))
                 .meaning("The cluster treats a lost node as fenced although the node does not reset itself")
                 .help("on each node: systemctl status sbd; ls -l /dev/watchdog"),
         )],
@@ -64,19 +64,19 @@ pub(super) fn watchdog(look: &Look<'_>) -> Vec<Judgement> {
 }
 
 /// Fence devices that failed, are stopped or unmanaged.
-pub(super) fn devices(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn devices(context: &RuleContext<'_>) -> Vec<Judgement> {
     // Disabled fencing, stop-all-resources and lost quorum have findings of their own.
-    let Some(options) = look.status_options() else { return Vec::new() };
+    let Some(options) = context.status_options() else { return Vec::new() };
     let quiet = options.fencing_enabled == Some(false) || options.stop_all_resources == Some(true);
-    if quiet || look.has_quorum() == Some(false) {
+    if quiet || context.has_quorum() == Some(false) {
         return Vec::new();
     }
     let mut judgements = Vec::new();
-    for device in look.fence_devices() {
+    for device in context.fence_devices() {
         let id = &device.id;
         let has_failed = device.failed == Some(true);
         let stopped = device.role == Role::Stopped || device.on.is_empty();
-        let failure = look.failures().iter().find(|failure| failure.resource == device.id);
+        let failure = context.failures().iter().find(|failure| failure.resource == device.id);
         let (finding, evidence) = if has_failed || (failure.is_some() && stopped) {
             let what = failure.map_or_else(String::new, |failure| format!(": {}", failure.place()));
             let finding = warning("fence-device-failed", id, format!("fence device {id} failed{what}"))
@@ -98,14 +98,14 @@ pub(super) fn devices(look: &Look<'_>) -> Vec<Judgement> {
         } else if stopped {
             let title = format!("fence device {id} stopped: not monitored");
             let finding = warning("fence-device-stopped", id, title).help(format!("crm_resource --why -r {id}"));
-            let pause = look.pause(&finding, 5);
-            if !waits_for_node(look, device) {
-                judgements.push(brews(look.by_source(finding, "Stopped"), pause));
+            let pause = context.pause(&finding, 5);
+            if !waits_for_node(context, device) {
+                judgements.push(brews(context.by_source(finding, "Stopped"), pause));
             }
             continue;
         } else if device.managed == Some(false)
             && options.maintenance_mode != Some(true)
-            && !in_maintenance(look, &device.on)
+            && !in_maintenance(context, &device.on)
         {
             let title = format!("fence device {id} unmanaged: not restarted after a failure");
             let help = format!("crm_resource -r {id} --meta -d is-managed");
@@ -113,21 +113,21 @@ pub(super) fn devices(look: &Look<'_>) -> Vec<Judgement> {
         } else {
             continue;
         };
-        judgements.push(fires(look.by_source(finding, evidence)));
+        judgements.push(fires(context.by_source(finding, evidence)));
     }
     judgements
 }
 
 /// Whether a device may run only on nodes that are gone: they have findings of their own.
-fn waits_for_node(look: &Look<'_>, device: &Primitive) -> bool {
-    let bans = look.status().map(|status| status.bans.as_slice()).unwrap_or_default();
+fn waits_for_node(context: &RuleContext<'_>, device: &Primitive) -> bool {
+    let bans = context.status().map(|status| status.bans.as_slice()).unwrap_or_default();
     let may_run = |member: &Member| {
         !bans.iter().any(|ban| {
             ban.resource == device.id && ban.node == member.name && Score::new(ban.weight) == Score::MinusInfinity
         })
     };
-    let mut able = look.full_members().filter(|member| may_run(member)).peekable();
-    able.peek().is_some() && able.all(|member| look.is_gone(&member.name))
+    let mut able = context.full_members().filter(|member| may_run(member)).peekable();
+    able.peek().is_some() && able.all(|member| context.is_gone(&member.name))
 }
 
 /// The fix if the cluster cannot fence a node, one step per line.
@@ -140,18 +140,18 @@ pub(crate) fn by_hand(node: &NodeName) -> [String; 3] {
 }
 
 /// Pending and failed fencing, by node.
-pub(super) fn history(look: &Look<'_>) -> Vec<Judgement> {
-    let Some(status) = look.status() else { return Vec::new() };
+pub(super) fn history(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let Some(status) = context.status() else { return Vec::new() };
     let Some(events) = &status.fencing else {
         return vec![unknown("fencing-failed", "cluster", "fence history missing in the cluster status")];
     };
     let mut targets: Vec<&NodeName> = events.iter().map(|event| &event.target).collect();
     targets.sort_unstable();
     targets.dedup();
-    targets.into_iter().filter_map(|target| of_target(look, status, target)).collect()
+    targets.into_iter().filter_map(|target| of_target(context, status, target)).collect()
 }
 
-fn of_target(look: &Look<'_>, status: &PacemakerStatus, target: &NodeName) -> Option<Judgement> {
+fn of_target(context: &RuleContext<'_>, status: &PacemakerStatus, target: &NodeName) -> Option<Judgement> {
     let failed = status.failed_fencing(target);
     let mut events = status.fencing.iter().flatten();
     if let Some(event) = events.find(|event| event.target == *target && event.status == FenceStatus::Pending) {
@@ -164,11 +164,11 @@ fn of_target(look: &Look<'_>, status: &PacemakerStatus, target: &NodeName) -> Op
         let finding = Finding::new("fencing-pending", target, severity, title)
             .meaning("Resources of the node recover only after it")
             .help(format!("wait; progress: stonith_admin --history {target} --verbose"));
-        return Some(fires(look.by_source(finding, format!("{} pending", event.action))));
+        return Some(fires(context.by_source(finding, format!("{} pending", event.action))));
     }
     let failed = failed?;
     let why = failed.reason.as_ref().map_or_else(String::new, |why| format!(": {why}"));
-    let finding = if look.state(target).is_up() {
+    let finding = if context.state(target).is_up() {
         info("fencing-failed", target, format!("earlier fencing of {target} failed{why}; node is back"))
             .help(format!("stonith_admin --cleanup --history {target}"))
     } else {
@@ -177,5 +177,5 @@ fn of_target(look: &Look<'_>, status: &PacemakerStatus, target: &NodeName) -> Op
             .steps(by_hand(target))
     };
     let by = failed.delegate.as_ref().map_or_else(String::new, |by| format!(" by {by}"));
-    Some(fires(look.by_source(finding, format!("{} failed{by}", failed.action))))
+    Some(fires(context.by_source(finding, format!("{} failed{by}", failed.action))))
 }

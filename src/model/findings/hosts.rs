@@ -1,6 +1,6 @@
 //! Hosts: clocks that differ, and `drbd.service` enabled beside Pacemaker.
 
-use super::look::{Look, span};
+use super::context::{RuleContext, span};
 use super::{Finding, Judgement, fires, info, unknown, warning};
 use crate::model::{DrbdMode, Feed};
 use crate::wire::NodeKey;
@@ -18,9 +18,9 @@ fn ahead_of(ms: i64, whom: &str) -> String {
 }
 
 /// Clocks that differ between the nodes, or between the nodes and this machine.
-pub(super) fn clocks(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn clocks(context: &RuleContext<'_>) -> Vec<Judgement> {
     let mut offsets: Vec<(i64, &NodeKey)> =
-        look.fresh(Feed::Corosync).filter_map(|(key, view)| Some((view.clock_ahead_ms?, key))).collect();
+        context.fresh(Feed::Corosync).filter_map(|(key, view)| Some((view.clock_ahead_ms?, key))).collect();
     offsets.sort_by_key(|(ahead, _)| *ahead);
     let fastest = offsets.last().map(|(ahead, _)| *ahead);
     let (Some(&(slowest, slow)), Some(&(fastest, fast))) =
@@ -32,17 +32,18 @@ pub(super) fn clocks(look: &Look<'_>) -> Vec<Judgement> {
     let mut found = Vec::new();
     let with_evidence = |mut finding: Finding| {
         for (ahead, key) in &offsets {
-            finding = finding.evidence(key, look.now, format!("clock {}", ahead_of(*ahead, "this machine")));
+            finding = finding.evidence(key, context.now, format!("clock {}", ahead_of(*ahead, "this machine")));
         }
         finding
     };
     if fastest - slowest > APART {
-        let title = format!("clocks differ: {} {}", look.called(fast), ahead_of(fastest - slowest, look.called(slow)));
+        let title =
+            format!("clocks differ: {} {}", context.called(fast), ahead_of(fastest - slowest, context.called(slow)));
         let finding = warning("clocks-apart", "cluster", title)
             .meaning("The logs of the nodes cannot be compared, and constraints expire at different times")
             .help("use one time source for all nodes; on each node: chronyc tracking, or timedatectl");
         found.push(fires(with_evidence(finding)));
-    } else if offsets.len() < 2 && look.cluster.views().len() > 1 {
+    } else if offsets.len() < 2 && context.cluster.views().len() > 1 {
         found.push(unknown("clocks-apart", "cluster", "current time from one node only"));
     }
     // If all nodes differ from this machine in the same direction, its own clock is wrong.
@@ -58,13 +59,13 @@ pub(super) fn clocks(look: &Look<'_>) -> Vec<Judgement> {
 }
 
 /// `drbd.service` enabled where Pacemaker manages DRBD.
-pub(super) fn drbd_service(look: &Look<'_>) -> Vec<Judgement> {
-    if !look.manages_drbd() {
+pub(super) fn drbd_service(context: &RuleContext<'_>) -> Vec<Judgement> {
+    if !context.manages_drbd() {
         return Vec::new();
     }
     let uses = |mode: Option<DrbdMode>| matches!(mode, Some(DrbdMode::Events | DrbdMode::Polled));
-    let judged = look.fresh(Feed::Corosync).filter_map(|(key, view)| {
-        let name = look.called(key);
+    let judged = context.fresh(Feed::Corosync).filter_map(|(key, view)| {
+        let name = context.called(key);
         let Some(word) = view.drbd_service.as_ref().map(|stamped| &stamped.value) else {
             return uses(view.drbd_mode).then(|| unknown("drbd-service", name, "state of drbd.service unknown"));
         };
@@ -75,7 +76,7 @@ pub(super) fn drbd_service(look: &Look<'_>) -> Vec<Judgement> {
         let finding = warning("drbd-service", name, title)
             .meaning("systemd starts DRBD at boot and stops it at shutdown, without Pacemaker")
             .help(format!("on {name}: systemctl disable drbd.service"))
-            .evidence(key, look.now, format!("systemctl is-enabled drbd.service: {word}"));
+            .evidence(key, context.now, format!("systemctl is-enabled drbd.service: {word}"));
         Some(fires(finding))
     });
     judged.collect()

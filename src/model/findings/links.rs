@@ -2,22 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::look::{Look, count, list};
+use super::context::{RuleContext, count, list};
 use super::{Finding, Judgement, brews, critical, fires, unknown, warning};
 use crate::model::{Feed, LinkRow, LinkState, NodeName, Sight, View};
 use crate::wire::NodeKey;
 
 /// The links between nodes that are up and in one partition: lost nodes and splits have findings of their own.
-fn between_present<'a>(look: &Look<'a>) -> impl Iterator<Item = &'a LinkRow> {
-    let side = |name: &NodeName| look.picture.node(name).and_then(|row| row.partition);
+fn between_present<'a>(context: &RuleContext<'a>) -> impl Iterator<Item = &'a LinkRow> {
+    let side = |name: &NodeName| context.picture.node(name).and_then(|row| row.partition);
     // A node that boots is alone in its ring, and reports its links as down, until it finds the others.
     let is_alone = |view: &&View| view.quorum.as_ref().is_some_and(|stamped| stamped.value.members.len() == 1);
-    let views = look.fresh(Feed::Corosync).map(|(_, view)| view);
+    let views = context.fresh(Feed::Corosync).map(|(_, view)| view);
     let alone: BTreeSet<&NodeName> = views.filter(is_alone).filter_map(View::name).collect();
-    look.picture.links.iter().filter(move |row| {
-        let split = look.picture.is_partitioned() && side(&row.a) != side(&row.b);
+    context.picture.links.iter().filter(move |row| {
+        let split = context.picture.is_partitioned() && side(&row.a) != side(&row.b);
         let apart = split || alone.contains(&row.a) || alone.contains(&row.b);
-        !apart && !look.is_gone(&row.a) && !look.is_gone(&row.b)
+        !apart && !context.is_gone(&row.a) && !context.is_gone(&row.b)
     })
 }
 
@@ -27,39 +27,43 @@ fn is_down(row: &LinkRow) -> bool {
 }
 
 /// Whether both ends report their state now. An end without data may have lost power.
-fn both_report(look: &Look<'_>, row: &LinkRow) -> bool {
+fn both_report(context: &RuleContext<'_>, row: &LinkRow) -> bool {
     let reports = |name: &NodeName, report: Option<&LinkState>| {
-        report.is_some() || look.picture.node(name).is_none_or(|row| row.sight == Sight::NotMonitored)
+        report.is_some() || context.picture.node(name).is_none_or(|row| row.sight == Sight::NotMonitored)
     };
     reports(&row.a, row.a_report.as_ref()) && reports(&row.b, row.b_report.as_ref())
 }
 
 /// Adds the state that each end of the links reports.
-fn with_link_evidence<'r>(look: &Look<'_>, finding: Finding, rows: impl IntoIterator<Item = &'r LinkRow>) -> Finding {
+fn with_link_evidence<'r>(
+    context: &RuleContext<'_>,
+    finding: Finding,
+    rows: impl IntoIterator<Item = &'r LinkRow>,
+) -> Finding {
     let ends = |row: &'r LinkRow| {
         let ends = [(&row.a, &row.b, &row.a_report), (&row.b, &row.a, &row.b_report)];
         ends.into_iter().filter_map(move |(from, to, report)| {
             Some((from, format!("link {} to {to}: {}", row.number, report.as_ref()?.word())))
         })
     };
-    look.by(Feed::Corosync, finding, rows.into_iter().flat_map(ends))
+    context.by(Feed::Corosync, finding, rows.into_iter().flat_map(ends))
 }
 
 /// Links that are down, one finding for each link number; and pairs of nodes without any link.
-pub(super) fn down(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn down(context: &RuleContext<'_>) -> Vec<Judgement> {
     let mut pairs: BTreeMap<(&NodeName, &NodeName), Vec<&LinkRow>> = BTreeMap::new();
-    for row in between_present(look) {
+    for row in between_present(context) {
         pairs.entry((&row.a, &row.b)).or_default().push(row);
     }
     let mut judgements = Vec::new();
     let mut by_number: BTreeMap<u32, Vec<&LinkRow>> = BTreeMap::new();
     for ((a, b), rows) in pairs {
-        if rows.iter().all(|row| is_down(row) && both_report(look, row)) {
+        if rows.iter().all(|row| is_down(row) && both_report(context, row)) {
             let what = if rows.len() == 1 { "link down" } else { "all links down" };
             let title = format!("{a} and {b}: {what}, cluster about to split");
             let finding = critical("links-down", &format!("{a} {b}"), title)
                 .help("check cables, switch and firewall between them; state: corosync-cfgtool -s");
-            judgements.push(fires(with_link_evidence(look, finding, rows)));
+            judgements.push(fires(with_link_evidence(context, finding, rows)));
             continue;
         }
         for row in rows.into_iter().filter(|row| is_down(row)) {
@@ -78,16 +82,16 @@ pub(super) fn down(look: &Look<'_>) -> Vec<Judgement> {
         let finding = warning("link-down", &format!("link {number}"), title)
             .meaning("The cluster uses its other links; the next link failure can split it")
             .help("check cables, switch and addresses of this network; state: corosync-cfgtool -s");
-        judgements.push(fires(with_link_evidence(look, finding, rows)));
+        judgements.push(fires(with_link_evidence(context, finding, rows)));
     }
-    judgements.extend(faulty(look));
+    judgements.extend(faulty(context));
     judgements
 }
 
 /// Faulty links of Corosync 2, which reports no state per peer.
-fn faulty(look: &Look<'_>) -> Vec<Judgement> {
+fn faulty(context: &RuleContext<'_>) -> Vec<Judgement> {
     let mut by_number: BTreeMap<u32, Vec<(&NodeKey, &LinkState)>> = BTreeMap::new();
-    for (key, view) in look.fresh(Feed::Corosync) {
+    for (key, view) in context.fresh(Feed::Corosync) {
         for link in view.links.iter().flat_map(|stamped| &stamped.value) {
             if let Some(state) = link.whole.as_ref().filter(|state| **state != LinkState::Connected) {
                 by_number.entry(link.number).or_default().push((key, state));
@@ -95,20 +99,20 @@ fn faulty(look: &Look<'_>) -> Vec<Judgement> {
         }
     }
     let judged = by_number.into_iter().map(|(number, reports)| {
-        let nodes: Vec<&str> = reports.iter().map(|(key, _)| look.called(key)).collect();
+        let nodes: Vec<&str> = reports.iter().map(|(key, _)| context.called(key)).collect();
         let title = format!("link {number} FAULTY on {}: redundancy reduced", list(&nodes));
         let finding = warning("link-down", &format!("link {number}"), title)
             .help("repair the network, then: corosync-cfgtool -r");
         fires(reports.into_iter().fold(finding, |finding, (key, state)| {
-            finding.evidence(key, look.now, format!("link {number}: {}", state.word()))
+            finding.evidence(key, context.now, format!("link {number}: {}", state.word()))
         }))
     });
     judged.collect()
 }
 
 /// Links whose ends report different states for longer than an update takes.
-pub(super) fn disputed(look: &Look<'_>) -> Vec<Judgement> {
-    let judged = between_present(look).filter(|row| row.disputed()).map(|row| {
+pub(super) fn disputed(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let judged = between_present(context).filter(|row| row.disputed()).map(|row| {
         let word = |report: &Option<LinkState>| report.as_ref().map_or("unknown", LinkState::word).to_owned();
         let (number, a, b) = (row.number, &row.a, &row.b);
         let title = format!("link {number}: {} on {a}, {} on {b}", word(&row.a_report), word(&row.b_report));
@@ -117,7 +121,7 @@ pub(super) fn disputed(look: &Look<'_>) -> Vec<Judgement> {
                 "Packets pass in one direction only: the cluster can lose a node although one end shows the link as up",
             )
             .help("check firewall, addresses and MTU of this network on both nodes");
-        brews(with_link_evidence(look, finding, [row]), 3)
+        brews(with_link_evidence(context, finding, [row]), 3)
     });
     judged.collect()
 }
@@ -127,13 +131,13 @@ pub(super) fn disputed(look: &Look<'_>) -> Vec<Judgement> {
 const SLOW_PART: u64 = 4;
 
 /// Links with a latency near the token timeout.
-pub(super) fn slow(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn slow(context: &RuleContext<'_>) -> Vec<Judgement> {
     let measured: Vec<(&LinkRow, u64)> =
-        between_present(look).filter_map(|row| Some((row, u64::from(row.latency.as_ref()?.average_us?)))).collect();
+        between_present(context).filter_map(|row| Some((row, u64::from(row.latency.as_ref()?.average_us?)))).collect();
     if measured.is_empty() {
         return Vec::new();
     }
-    let token_us = look.fresh(Feed::Corosync).filter_map(|(_, view)| Some(view.token.as_ref()?.value)).min();
+    let token_us = context.fresh(Feed::Corosync).filter_map(|(_, view)| Some(view.token.as_ref()?.value)).min();
     let Some(token_us) = token_us.and_then(|token| u64::try_from(token.as_micros()).ok()) else {
         return vec![unknown("link-slow", "cluster", "token timeout unknown")];
     };

@@ -10,13 +10,13 @@ use super::{Picture, ReplicaSet, Text};
 use crate::wire::{NodeKey, Stamp};
 
 mod config;
+mod context;
 mod copies;
 pub(crate) mod failover;
 mod feeds;
 mod fencing;
 mod hosts;
 mod links;
-mod look;
 mod nodes;
 mod operations;
 mod quorum;
@@ -24,8 +24,8 @@ mod replication;
 mod resources;
 mod rules;
 
+use context::RuleContext;
 pub(crate) use fencing::by_hand;
-use look::Look;
 pub use rules::names as rule_names;
 pub(super) use rules::{judge, rank};
 
@@ -165,7 +165,7 @@ fn unknown(rule: &'static str, subject: &str, missing: &str) -> Judgement {
 }
 
 /// A rule. A subject without a result has no problem.
-pub(super) type Rule = fn(&Look<'_>) -> Vec<Judgement>;
+pub(super) type Rule = fn(&RuleContext<'_>) -> Vec<Judgement>;
 
 /// The results of all rules at one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use super::context::{RuleContext, list};
 use super::fencing::by_hand;
-use super::look::{Look, list};
 use super::{Finding, Judgement, brews, critical, fires, info, unknown, warning};
 use crate::model::{
     Feed, FenceStatus, Freshness, Health, Item, Member, NodeKind, NodeName, NodeState, ResourceId, Sight, TroubleKind,
@@ -11,14 +11,14 @@ use crate::model::{
 use crate::wire::NodeKey;
 
 /// Nodes that are not online, or that run no resources.
-pub(super) fn states(look: &Look<'_>) -> Vec<Judgement> {
-    look.members().iter().filter_map(|member| state(look, member)).collect()
+pub(super) fn states(context: &RuleContext<'_>) -> Vec<Judgement> {
+    context.members().iter().filter_map(|member| state(context, member)).collect()
 }
 
-fn state(look: &Look<'_>, member: &Member) -> Option<Judgement> {
+fn state(context: &RuleContext<'_>, member: &Member) -> Option<Judgement> {
     let name = &member.name;
-    if look.is_unreachable(name) {
-        return Some(unreachable(look, name));
+    if context.is_unreachable(name) {
+        return Some(unreachable(context, name));
     }
     let word = member.state().word();
     let mut pause = 0;
@@ -27,25 +27,27 @@ fn state(look: &Look<'_>, member: &Member) -> Option<Judgement> {
         NodeState::Unknown => {
             return Some(unknown("node-offline", name, "node state missing in the cluster status"));
         }
-        NodeState::UncleanOnline | NodeState::UncleanPending | NodeState::UncleanOffline => unclean(look, member),
+        NodeState::UncleanOnline | NodeState::UncleanPending | NodeState::UncleanOffline => unclean(context, member),
         NodeState::Offline | NodeState::OfflineStandby | NodeState::OfflineMaintenance => {
             let how = match member.expected_up {
-                _ if fencing_is_enabled(look) => fenced(look, name).unwrap_or_else(|| "stopped cleanly".to_owned()),
+                _ if fencing_is_enabled(context) => {
+                    fenced(context, name).unwrap_or_else(|| "stopped cleanly".to_owned())
+                }
                 // Without fencing, the cluster takes every missing node as stopped. An earlier fencing is no evidence.
                 Some(true) => "lost, not fenced".to_owned(),
                 Some(false) => "stopped cleanly".to_owned(),
                 None => "stopped, or lost and not fenced".to_owned(),
             };
             let kind = if member.kind == NodeKind::Remote { "remote node " } else { "" };
-            match up_again(look, name) {
+            match up_again(context, name) {
                 Some((state, help)) => warning("node-offline", name, format!("{name} up, {state}"))
                     .meaning(format!("{word}: {how}. It runs resources only after it has joined the cluster"))
                     .help(help),
                 None => warning("node-offline", name, format!("{kind}{name} {word}: {how}"))
-                    .help(how_to_start(look, member)),
+                    .help(how_to_start(context, member)),
             }
         }
-        NodeState::Pending if runs_corosync_only(look, member) => return None,
+        NodeState::Pending if runs_corosync_only(context, member) => return None,
         NodeState::Pending => {
             pause = 5;
             warning("node-pending", name, format!("{name} pending: has not joined the cluster yet"))
@@ -63,19 +65,19 @@ fn state(look: &Look<'_>, member: &Member) -> Option<Judgement> {
                 .help(format!("crm_attribute -N {name} -n maintenance -D"))
         }
     };
-    let pause = look.pause(&finding, pause);
-    Some(brews(look.by_source(finding, word), pause))
+    let pause = context.pause(&finding, pause);
+    Some(brews(context.by_source(finding, word), pause))
 }
 
 /// The fix for an offline node.
-fn how_to_start(look: &Look<'_>, member: &Member) -> String {
+fn how_to_start(context: &RuleContext<'_>, member: &Member) -> String {
     let name = &member.name;
     match &member.kind {
         NodeKind::Remote => format!("once it is up, on {name}: systemctl start pacemaker_remote"),
         NodeKind::Guest(resource) => format!("crm_resource --why -r {resource}"),
         // Its state is unknown: it may be up with a stopped cluster stack.
         NodeKind::Member | NodeKind::Other(_)
-            if look.picture.node(name).is_none_or(|row| row.sight == Sight::NotMonitored) =>
+            if context.picture.node(name).is_none_or(|row| row.sight == Sight::NotMonitored) =>
         {
             format!("once it is up, on {name}: systemctl start corosync pacemaker")
         }
@@ -85,15 +87,15 @@ fn how_to_start(look: &Look<'_>, member: &Member) -> String {
     }
 }
 
-fn fencing_is_enabled(look: &Look<'_>) -> bool {
-    look.status_options().and_then(|options| options.fencing_enabled) != Some(false)
+fn fencing_is_enabled(context: &RuleContext<'_>) -> bool {
+    context.status_options().and_then(|options| options.fencing_enabled) != Some(false)
 }
 
-fn unclean(look: &Look<'_>, member: &Member) -> Finding {
+fn unclean(context: &RuleContext<'_>, member: &Member) -> Finding {
     let name = &member.name;
     let word = member.state().word();
-    let fencing = fencing_is_enabled(look);
-    let services = services_on(look, name);
+    let fencing = fencing_is_enabled(context);
+    let services = services_on(context, name);
     let waiting = match services.as_slice() {
         [] => String::new(),
         [one] if fencing => format!(" before {one} recovers"),
@@ -102,13 +104,13 @@ fn unclean(look: &Look<'_>, member: &Member) -> Finding {
     };
     let named = named(&services);
     // The cluster has lost the node, but hatui still receives its data.
-    let speaks = look.cluster.is_split() && look.picture.node(name).is_some_and(|row| row.sight.is_fresh());
+    let speaks = context.cluster.is_split() && context.picture.node(name).is_some_and(|row| row.sight.is_fresh());
     let up = if speaks { ". The node is up: hatui receives its data" } else { "" };
     let finding = |title: String| critical("node-unclean", name, title);
-    let ignored = look.status_options().is_some_and(|options| options.no_quorum_policy.as_deref() == Some("ignore"));
+    let ignored = context.status_options().is_some_and(|options| options.no_quorum_policy.as_deref() == Some("ignore"));
     // Without quorum the cluster does not fence such a node. It may be on a side with quorum: fencing it by hand would then
     // stop the services.
-    if fencing && !ignored && member.online == Some(false) && look.has_quorum() == Some(false) {
+    if fencing && !ignored && member.online == Some(false) && context.has_quorum() == Some(false) {
         finding(format!("{name} {word}: lost, not fenced without quorum"))
             .meaning(format!("{name} may be up and run {named}, on a side with quorum"))
             .help(format!("before you fence it by hand, check it; on {name}: crm_mon -1"))
@@ -125,9 +127,9 @@ fn unclean(look: &Look<'_>, member: &Member) -> Finding {
 }
 
 /// A node that is down or cut off, before the cluster status shows it.
-fn unreachable(look: &Look<'_>, name: &NodeName) -> Judgement {
-    let row = look.picture.node(name);
-    let last = row.and_then(|row| look.cluster.views().get(row.key.as_ref()?)?.last_update());
+fn unreachable(context: &RuleContext<'_>, name: &NodeName) -> Judgement {
+    let row = context.picture.node(name);
+    let last = row.and_then(|row| context.cluster.views().get(row.key.as_ref()?)?.last_update());
     // In the first seconds, its next data may only be late.
     let finding = if row.is_some_and(|row| matches!(row.sight, Sight::Connected(Freshness::Live, _))) {
         warning("node-unreachable", name, format!("{name} not answering: all links down"))
@@ -135,17 +137,17 @@ fn unreachable(look: &Look<'_>, name: &NodeName) -> Judgement {
         critical("node-unreachable", name, format!("{name} unreachable: no data, all links down"))
     };
     let finding = finding
-        .since(last.unwrap_or(look.now))
-        .meaning(format!("The node is down or cut off: {} may still run there", named(&services_on(look, name))))
+        .since(last.unwrap_or(context.now))
+        .meaning(format!("The node is down or cut off: {} may still run there", named(&services_on(context, name))))
         .help(format!("check power and network of {name}"));
-    let links = look.links_to(name);
+    let links = context.links_to(name);
     let links = links.map(|(peer, number, state)| (peer, format!("link {number} to {name}: {}", state.word())));
-    fires(look.by(Feed::Corosync, finding, links))
+    fires(context.by(Feed::Corosync, finding, links))
 }
 
 /// The services that run on this node only.
-fn services_on<'a>(look: &Look<'a>, name: &NodeName) -> Vec<&'a ResourceId> {
-    look.status().into_iter().flat_map(|status| status.services_only_on(name)).map(Item::id).collect()
+fn services_on<'a>(context: &RuleContext<'a>, name: &NodeName) -> Vec<&'a ResourceId> {
+    context.status().into_iter().flat_map(|status| status.services_only_on(name)).map(Item::id).collect()
 }
 
 fn named(services: &[&ResourceId]) -> String {
@@ -153,26 +155,26 @@ fn named(services: &[&ResourceId]) -> String {
 }
 
 /// The newest fencing of an offline node, if it succeeded and the node has not been online since. After a day that is uncertain.
-fn fenced(look: &Look<'_>, name: &NodeName) -> Option<String> {
-    let newest = look.status()?.fencing.as_ref()?.iter().find(|event| event.target == *name)?;
+fn fenced(context: &RuleContext<'_>, name: &NodeName) -> Option<String> {
+    let newest = context.status()?.fencing.as_ref()?.iter().find(|event| event.target == *name)?;
     if newest.status != FenceStatus::Success || newest.action == "on" {
         return None;
     }
     let by = newest.delegate.as_ref().map_or_else(String::new, |by| format!(" by {by}"));
     let Some(second) = newest.completed_epoch else { return Some(format!("fenced{by}")) };
-    let at = look.cluster.by_clock_of(newest.delegate.as_ref().unwrap_or(name), second);
-    let mut later = look.cluster.log().newest_first().take_while(|event| event.at > at);
+    let at = context.cluster.by_clock_of(newest.delegate.as_ref().unwrap_or(name), second);
+    let mut later = context.cluster.log().newest_first().take_while(|event| event.at > at);
     if later.any(|event| event.subject == name.as_str() && event.words == "online") {
         return None;
     }
-    let days = look.now.since(at).as_secs() / 86_400;
+    let days = context.now.since(at).as_secs() / 86_400;
     Some(if days == 0 { format!("fenced{by}") } else { format!("last fenced{by}, {days} d ago") })
 }
 
 /// The state of the cluster stack on a node that is up but offline in the cluster, and the fix.
-fn up_again(look: &Look<'_>, name: &NodeName) -> Option<(&'static str, String)> {
-    let key = look.picture.node(name)?.key.as_ref()?;
-    let (_, view) = look.fresh(Feed::Pacemaker).find(|(known, _)| *known == key)?;
+fn up_again(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static str, String)> {
+    let key = context.picture.node(name)?.key.as_ref()?;
+    let (_, view) = context.fresh(Feed::Pacemaker).find(|(known, _)| *known == key)?;
     let trouble = view.pacemaker.as_ref()?.value.as_ref().err()?;
     match trouble.kind {
         TroubleKind::Starting => Some(("Pacemaker starting", format!("wait; log on {name}: journalctl -u pacemaker"))),
@@ -187,9 +189,9 @@ fn up_again(look: &Look<'_>, name: &NodeName) -> Option<(&'static str, String)> 
 }
 
 /// Whether a node runs Corosync without Pacemaker.
-fn runs_corosync_only(look: &Look<'_>, member: &Member) -> bool {
+fn runs_corosync_only(context: &RuleContext<'_>, member: &Member) -> bool {
     let by_status = member.pending == Some(true) && member.feature_set.as_ref().is_some_and(|set| set.starts_with('<'));
-    let view = look.picture.node(&member.name).and_then(|row| look.cluster.views().get(row.key.as_ref()?));
+    let view = context.picture.node(&member.name).and_then(|row| context.cluster.views().get(row.key.as_ref()?));
     let by_itself = view.is_some_and(|view| {
         let stopped = view.pacemaker.as_ref().and_then(|stamped| stamped.value.as_ref().err());
         stopped.is_some_and(|trouble| trouble.kind == TroubleKind::NotRunning)
@@ -199,23 +201,23 @@ fn runs_corosync_only(look: &Look<'_>, member: &Member) -> bool {
 }
 
 /// Nodes that have a vote but cannot run resources.
-pub(super) fn corosync_only(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn corosync_only(context: &RuleContext<'_>) -> Vec<Judgement> {
     let there = |member: &&Member| member.online != Some(false) && !member.state().is_unclean();
-    let voting = look.members().iter().filter(there).filter(|member| runs_corosync_only(look, member));
+    let voting = context.members().iter().filter(there).filter(|member| runs_corosync_only(context, member));
     let judged = voting.map(|member| {
         let name = &member.name;
         let title = format!("{name} runs Corosync without Pacemaker: has a vote, runs no resources");
         let finding = warning("no-pacemaker", name, title).help(format!("on {name}: systemctl start pacemaker"));
-        let pause = look.pause(&finding, 3);
+        let pause = context.pause(&finding, 3);
         let set = member.feature_set.as_ref().map_or_else(String::new, |set| format!(", feature set {set}"));
-        brews(look.by_source(finding, format!("{}{set}", member.state().word())), pause)
+        brews(context.by_source(finding, format!("{}{set}", member.state().word())), pause)
     });
     judged.collect()
 }
 
 /// Nodes with yellow or red health.
-pub(super) fn health(look: &Look<'_>) -> Vec<Judgement> {
-    let judged = look.members().iter().filter_map(|member| {
+pub(super) fn health(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let judged = context.members().iter().filter_map(|member| {
         let name = &member.name;
         let (finding, evidence) = match member.health? {
             Health::Green => return None,
@@ -227,31 +229,31 @@ pub(super) fn health(look: &Look<'_>) -> Vec<Judgement> {
         };
         // crm_mon does not show the `#health` attributes.
         let help = "repair the cause, shown by: cibadmin -Q --xpath \"//nvpair[starts-with(@name,'#health')]\"";
-        Some(fires(look.by_source(finding.help(help), evidence)))
+        Some(fires(context.by_source(finding.help(help), evidence)))
     });
     judged.collect()
 }
 
 /// Nodes that are shutting down.
-pub(super) fn shutdown(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn shutdown(context: &RuleContext<'_>) -> Vec<Judgement> {
     let leaving = |member: &&Member| member.shutdown == Some(true) && member.online == Some(true);
-    let judged = look.members().iter().filter(leaving).map(|member| {
+    let judged = context.members().iter().filter(leaving).map(|member| {
         let finding = info("node-shutdown", &member.name, format!("{} shutting down", member.name));
-        fires(look.by_source(finding, "shutdown=true"))
+        fires(context.by_source(finding, "shutdown=true"))
     });
     judged.collect()
 }
 
 /// Components with different versions on the nodes.
-pub(super) fn versions(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn versions(context: &RuleContext<'_>) -> Vec<Judgement> {
     const FINISH: &str = "finish the upgrade on all nodes";
     let mut judgements = Vec::new();
-    if look.status().and_then(|status| status.mixed_version) == Some(true) {
+    if context.status().and_then(|status| status.mixed_version) == Some(true) {
         let finding = warning("versions-mixed", "pacemaker", "Pacemaker versions differ between nodes").help(FINISH);
-        judgements.push(fires(look.by_source(finding, "mixed_version=true")));
+        judgements.push(fires(context.by_source(finding, "mixed_version=true")));
     }
     let mut by_component: BTreeMap<&str, Vec<(&NodeKey, &str)>> = BTreeMap::new();
-    for (key, view) in look.fresh(Feed::Corosync) {
+    for (key, view) in context.fresh(Feed::Corosync) {
         for (component, version) in &view.versions {
             by_component.entry(component.as_str()).or_default().push((key, version.as_str()));
         }
@@ -262,7 +264,7 @@ pub(super) fn versions(look: &Look<'_>) -> Vec<Judgement> {
         for &(key, version) in &reports {
             if !versions.contains(&version) {
                 versions.push(version);
-                each.push(format!("{version} on {}", look.called(key)));
+                each.push(format!("{version} on {}", context.called(key)));
             }
         }
         if each.len() < 2 {
@@ -270,9 +272,9 @@ pub(super) fn versions(look: &Look<'_>) -> Vec<Judgement> {
         }
         let title = format!("{component} versions differ: {}", list(&each));
         let finding = warning("versions-mixed", component, title).help(FINISH);
-        let finding = reports
-            .into_iter()
-            .fold(finding, |finding, (key, version)| finding.evidence(key, look.now, format!("{component} {version}")));
+        let finding = reports.into_iter().fold(finding, |finding, (key, version)| {
+            finding.evidence(key, context.now, format!("{component} {version}"))
+        });
         judgements.push(fires(finding));
     }
     judgements

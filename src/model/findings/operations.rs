@@ -1,13 +1,13 @@
 //! Fail counts, and operations that take too long.
 
-use super::look::{Look, on};
+use super::context::{RuleContext, on};
 use super::resources::instances;
 use super::{Finding, Judgement, Severity, brews, fires, warning};
 use crate::model::{Count, Primitive};
 
 /// Fail counts that reach the migration threshold, are one below it, or were not cleaned up.
-pub(super) fn fail_counts(look: &Look<'_>) -> Vec<Judgement> {
-    let Some(status) = look.status() else { return Vec::new() };
+pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let Some(status) = context.status() else { return Vec::new() };
     let mut judgements = Vec::new();
     for entry in status.fail_counts.iter().filter(|entry| entry.count > Count::Of(0)) {
         let (id, node) = (&entry.resource, &entry.node);
@@ -34,7 +34,7 @@ pub(super) fn fail_counts(look: &Look<'_>) -> Vec<Judgement> {
         let finding = Finding::new(rule, &format!("{id} on {node}"), severity, title)
             .help(format!("press c, or: crm_resource --cleanup -r {id} -N {node}"));
         let evidence = format!("fail-count {}, migration-threshold {threshold}", entry.count);
-        judgements.push(fires(look.by_source(finding, evidence)));
+        judgements.push(fires(context.by_source(finding, evidence)));
     }
     judgements
 }
@@ -43,9 +43,9 @@ pub(super) fn fail_counts(look: &Look<'_>) -> Vec<Judgement> {
 const LONG: u64 = 60;
 
 /// Operations that take too long.
-pub(super) fn slow(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn slow(context: &RuleContext<'_>) -> Vec<Judgement> {
     let mut judgements = Vec::new();
-    for (id, instances) in instances(look) {
+    for (id, instances) in instances(context) {
         let moving = |instance: &&&Primitive| {
             let recurring = instance.pending.as_ref().is_some_and(|pending| *pending == "Monitoring");
             instance.role.is_moving() || (instance.pending.is_some() && !recurring)
@@ -57,7 +57,7 @@ pub(super) fn slow(look: &Look<'_>) -> Vec<Judgement> {
             "crm_resource --list-all-operations -r {id}; log{}: journalctl -u pacemaker",
             on(&instance.on)
         ));
-        judgements.push(brews(look.by_source(finding, doing), LONG));
+        judgements.push(brews(context.by_source(finding, doing), LONG));
     }
     judgements
 }

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::look::{Look, count, list};
+use super::context::{RuleContext, count, list};
 use super::{Judgement, brews, critical, fires, warning};
 use crate::model::{Dc, Feed, Freshness, NodeName, Partition, QuorumStatus, RingId, Stamped};
 use crate::wire::NodeKey;
@@ -11,15 +11,16 @@ use crate::wire::NodeKey;
 const START_MISSING: &str = "start the missing nodes; votes: corosync-quorumtool -s";
 
 /// A cluster split: nodes in different memberships.
-pub(super) fn partitioned(look: &Look<'_>) -> Vec<Judgement> {
-    let rings: Vec<&Partition> = look.picture.partitions.iter().filter(|partition| partition.ring.is_some()).collect();
+pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let rings: Vec<&Partition> =
+        context.picture.partitions.iter().filter(|partition| partition.ring.is_some()).collect();
     if rings.len() < 2 {
         return Vec::new();
     }
-    let sides: Vec<String> = rings.iter().map(|partition| side(look, partition)).collect();
+    let sides: Vec<String> = rings.iter().map(|partition| side(context, partition)).collect();
     let sources = rings.iter().flat_map(|partition| &partition.sources);
     let reports: Vec<(&NodeKey, &Stamped<QuorumStatus>)> =
-        sources.filter_map(|key| Some((key, look.cluster.views().get(key)?.quorum.as_ref()?))).collect();
+        sources.filter_map(|key| Some((key, context.cluster.views().get(key)?.quorum.as_ref()?))).collect();
     let title = format!("cluster split: {}", sides.join(" | "));
     let quorate = reports
         .iter()
@@ -32,7 +33,7 @@ pub(super) fn partitioned(look: &Look<'_>) -> Vec<Judgement> {
          other side has stopped"
     };
     let mut finding = critical("split-cluster", "cluster", title)
-        .since(reports.iter().map(|(_, stamped)| stamped.since).max().unwrap_or(look.now))
+        .since(reports.iter().map(|(_, stamped)| stamped.since).max().unwrap_or(context.now))
         .meaning(meaning)
         .help("repair the network between the sides, shown by: corosync-cfgtool -s")
         .help("if fencing fails: power off the nodes of one side, then confirm that (F)");
@@ -41,11 +42,11 @@ pub(super) fn partitioned(look: &Look<'_>) -> Vec<Judgement> {
         let names: Vec<&str> = stamped.value.members.iter().map(|voter| voter.name.as_str()).collect();
         finding = finding.evidence(key, stamped.since, format!("ring id {ring}: {}", names.join(" ")));
     }
-    for row in &look.picture.links {
+    for row in &context.picture.links {
         let mut ends = [(&row.a, &row.b, &row.a_report), (&row.b, &row.a, &row.b_report)].into_iter();
         let down = ends.find(|(.., report)| report.as_ref().is_some_and(|state| state.word() != "connected"));
         let title = down.map(|(from, to, _)| (from, format!("link {} {from} to {to} down", row.number)));
-        finding = look.by(Feed::Corosync, finding, title);
+        finding = context.by(Feed::Corosync, finding, title);
     }
     // While a membership changes, nodes report different rings for a moment: then the members overlap. The last ring of
     // a lost node counts until its data is old.
@@ -55,9 +56,9 @@ pub(super) fn partitioned(look: &Look<'_>) -> Vec<Judgement> {
     vec![if overlap { brews(finding, Freshness::SILENT.as_secs()) } else { fires(finding) }]
 }
 
-fn side(look: &Look<'_>, partition: &Partition) -> String {
+fn side(context: &RuleContext<'_>, partition: &Partition) -> String {
     let names: Vec<&str> = if partition.members.is_empty() {
-        partition.sources.iter().map(|key| look.called(key)).collect()
+        partition.sources.iter().map(|key| context.called(key)).collect()
     } else {
         partition.members.iter().map(NodeName::as_str).collect()
     };
@@ -70,11 +71,11 @@ fn side(look: &Look<'_>, partition: &Partition) -> String {
 }
 
 /// Nodes of one membership that report different facts for longer than an update takes.
-pub(super) fn views_differ(look: &Look<'_>) -> Vec<Judgement> {
-    if look.picture.is_partitioned() {
+pub(super) fn views_differ(context: &RuleContext<'_>) -> Vec<Judgement> {
+    if context.picture.is_partitioned() {
         return Vec::new();
     }
-    let differing = || look.cluster.disagreements(look.now).filter(|(key, _)| !key.is_membership());
+    let differing = || context.cluster.disagreements(context.now).filter(|(key, _)| !key.is_membership());
     let Some((first, since)) = differing().min_by_key(|(_, since)| *since) else { return Vec::new() };
     let more = match differing().count() {
         1 => String::new(),
@@ -84,7 +85,7 @@ pub(super) fn views_differ(look: &Look<'_>) -> Vec<Judgement> {
         .since(since)
         .meaning("The nodes are in one membership, but at least one of them reports an old state")
         .help("press v in hatui for the per-node view");
-    let per_node = look.cluster.per_node(look.now);
+    let per_node = context.cluster.per_node(context.now);
     if let Some(row) = per_node.rows.iter().find(|row| row.key == *first) {
         for ((node, _), cell) in per_node.nodes.iter().zip(&row.cells) {
             if let Some(fact) = cell {
@@ -96,13 +97,13 @@ pub(super) fn views_differ(look: &Look<'_>) -> Vec<Judgement> {
 }
 
 /// A cluster without quorum.
-pub(super) fn no_quorum(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<Judgement> {
     // If only one side of a split has quorum, the finding of the split contains it.
-    let quorate_side = look.picture.partitions.iter().any(|partition| partition.quorate == Some(true));
-    if (look.picture.is_partitioned() && quorate_side) || look.has_quorum() != Some(false) {
+    let quorate_side = context.picture.partitions.iter().any(|partition| partition.quorate == Some(true));
+    if (context.picture.is_partitioned() && quorate_side) || context.has_quorum() != Some(false) {
         return Vec::new();
     }
-    let effect = match look.status_options().and_then(|options| options.no_quorum_policy.as_deref()) {
+    let effect = match context.status_options().and_then(|options| options.no_quorum_policy.as_deref()) {
         Some("ignore") => "resources keep running",
         Some("freeze") => "resources keep running, none starts or moves",
         Some("stop") | None => "resources stop",
@@ -110,13 +111,13 @@ pub(super) fn no_quorum(look: &Look<'_>) -> Vec<Judgement> {
         Some("fence" | "suicide") => "all nodes without quorum are fenced",
         Some(_) => "resources may stop",
     };
-    let report = look.fresh(Feed::Corosync).find_map(|(key, view)| {
+    let report = context.fresh(Feed::Corosync).find_map(|(key, view)| {
         let stamped = view.quorum.as_ref().filter(|stamped| stamped.value.quorate == Some(false))?;
         Some((key, stamped))
     });
     let Some((key, stamped)) = report else {
         let finding = critical("no-quorum", "cluster", format!("no quorum: {effect}")).help(START_MISSING);
-        return vec![fires(look.by_source(finding, "DC with_quorum=false"))];
+        return vec![fires(context.by_source(finding, "DC with_quorum=false"))];
     };
     let quorum = &stamped.value;
     let enough = matches!((quorum.total_votes, quorum.quorum), (Some(total), Some(needed)) if total >= needed);
@@ -148,9 +149,9 @@ pub(super) fn no_quorum(look: &Look<'_>) -> Vec<Judgement> {
 }
 
 /// Quorum that the loss of one more node ends.
-pub(super) fn fragile(look: &Look<'_>) -> Vec<Judgement> {
-    let Some((key, stamped)) = look.fresh(Feed::Corosync).find_map(|(key, view)| {
-        let shown = look.picture.partitions.first().is_none_or(|partition| partition.sources.contains(key));
+pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let Some((key, stamped)) = context.fresh(Feed::Corosync).find_map(|(key, view)| {
+        let shown = context.picture.partitions.first().is_none_or(|partition| partition.sources.contains(key));
         Some((key, view.quorum.as_ref().filter(|_| shown)?))
     }) else {
         return Vec::new();
@@ -188,15 +189,15 @@ pub(super) fn fragile(look: &Look<'_>) -> Vec<Judgement> {
 }
 
 /// A cluster without a DC.
-pub(super) fn no_dc(look: &Look<'_>) -> Vec<Judgement> {
-    let Some(status) = look.status().filter(|_| look.status_is_fresh()) else { return Vec::new() };
+pub(super) fn no_dc(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let Some(status) = context.status().filter(|_| context.status_is_fresh()) else { return Vec::new() };
     if status.dc != Dc::None {
         return Vec::new();
     }
     let finding = warning("no-dc", "cluster", "no DC: no resource starts, moves or recovers")
         .meaning("An election normally takes 1 to 2 s")
         .help("on each node: journalctl -u pacemaker");
-    vec![brews(look.by_source(finding, "current_dc present=false"), 5)]
+    vec![brews(context.by_source(finding, "current_dc present=false"), 5)]
 }
 
 /// The DC changes too often if it changes [`DC_OFTEN`] times in this span.
@@ -204,8 +205,8 @@ const DC_SPAN: Duration = Duration::from_mins(10);
 const DC_OFTEN: usize = 3;
 
 /// A DC that changes too often.
-pub(super) fn dc_restless(look: &Look<'_>) -> Vec<Judgement> {
-    let recent: Vec<_> = look.cluster.dc_changes().filter(|(at, _)| look.now.since(*at) <= DC_SPAN).collect();
+pub(super) fn dc_restless(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let recent: Vec<_> = context.cluster.dc_changes().filter(|(at, _)| context.now.since(*at) <= DC_SPAN).collect();
     let Some((first, _)) = recent.first().filter(|_| recent.len() >= DC_OFTEN) else { return Vec::new() };
     let mut names: Vec<&str> = recent.iter().map(|(_, name)| name.as_str()).collect();
     names.sort_unstable();

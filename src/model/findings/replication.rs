@@ -1,23 +1,23 @@
 //! DRBD connections, roles and quorum. Split brain is inferred: DRBD reports it only once, while it happens.
 
-use super::look::{Look, count, list};
+use super::context::{RuleContext, count, list};
 use super::{Finding, Judgement, Severity, brews, copies, critical, fires, warning};
 use crate::model::{ConnectionState, DrbdRole, Feed, NodeName, ReplicaSet, Text, Tie};
 
 /// All findings about DRBD.
-pub(super) fn replication(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn replication(context: &RuleContext<'_>) -> Vec<Judgement> {
     let mut judgements = Vec::new();
-    for replica in &look.picture.replicas {
-        judgements.extend(replica.ties.iter().filter_map(|tie| connection(look, replica, tie)));
-        judgements.extend(primaries(look, replica));
-        judgements.extend(suspended(look, replica));
+    for replica in &context.picture.replicas {
+        judgements.extend(replica.ties.iter().filter_map(|tie| connection(context, replica, tie)));
+        judgements.extend(primaries(context, replica));
+        judgements.extend(suspended(context, replica));
         for volume in &replica.volumes {
-            judgements.extend(copies::copies(look, replica, volume));
-            judgements.extend(volume.syncs.iter().map(|sync| copies::resync(look, replica, volume, sync)));
-            judgements.extend(copies::verified(look, replica, volume));
+            judgements.extend(copies::copies(context, replica, volume));
+            judgements.extend(volume.syncs.iter().map(|sync| copies::resync(context, replica, volume, sync)));
+            judgements.extend(copies::verified(context, replica, volume));
         }
     }
-    judgements.extend(drbd_quorum(look));
+    judgements.extend(drbd_quorum(context));
     judgements
 }
 
@@ -28,20 +28,20 @@ fn connection_evidence(tie: &Tie) -> Vec<(&NodeName, String)> {
 }
 
 /// Whether Pacemaker shows no problem.
-fn pacemaker_green(look: &Look<'_>) -> bool {
-    look.status_is_fresh()
-        && look.failures().is_empty()
-        && !look.primitives().any(|part| part.failed == Some(true) || part.blocked == Some(true))
-        && look.full_members().all(|member| member.state().is_up())
+fn pacemaker_green(context: &RuleContext<'_>) -> bool {
+    context.status_is_fresh()
+        && context.failures().is_empty()
+        && !context.primitives().any(|part| part.failed == Some(true) || part.blocked == Some(true))
+        && context.full_members().all(|member| member.state().is_up())
 }
 
 /// A note if Pacemaker shows no problem: many operators look there first.
-fn unnoticed(look: &Look<'_>) -> &'static str {
-    if pacemaker_green(look) { ". Pacemaker does not detect this" } else { "" }
+fn unnoticed(context: &RuleContext<'_>) -> &'static str {
+    if pacemaker_green(context) { ". Pacemaker does not detect this" } else { "" }
 }
 
 /// A lost DRBD connection.
-fn connection(look: &Look<'_>, replica: &ReplicaSet, tie: &Tie) -> Option<Judgement> {
+fn connection(context: &RuleContext<'_>, replica: &ReplicaSet, tie: &Tie) -> Option<Judgement> {
     let name = &replica.name;
     let subject = if replica.ties.len() > 1 { format!("{name} {}-{}", tie.a, tie.b) } else { name.to_string() };
     let state = tie.state()?;
@@ -54,11 +54,11 @@ fn connection(look: &Look<'_>, replica: &ReplicaSet, tie: &Tie) -> Option<Judgem
         // One end is StandAlone for a moment whenever DRBD 8.4 starts there.
         let judged = |finding| {
             brews(
-                look.by(Feed::Drbd, finding, connection_evidence(tie)),
+                context.by(Feed::Drbd, finding, connection_evidence(tie)),
                 if both || tie.split_reported { 0 } else { 2 },
             )
         };
-        if replica.is_split(tie) && !look.cluster.is_only_apart(replica, tie) {
+        if replica.is_split(tie) && !context.cluster.is_only_apart(replica, tie) {
             let title = match (both, tie.split_reported) {
                 (true, true) => format!("DRBD {name}: split brain, do not fail over; both ends StandAlone"),
                 (true, false) => format!("DRBD {name}: split brain likely, do not fail over; both ends StandAlone"),
@@ -72,33 +72,33 @@ fn connection(look: &Look<'_>, replica: &ReplicaSet, tie: &Tie) -> Option<Judgem
                 .meaning(format!(
                     "Do not fail over the service now: the other copy misses the latest writes{doubt}{}. Before the \
                      changes of a node are discarded, stop its services",
-                    unnoticed(look)
+                    unnoticed(context)
                 ))
                 .help(format!(
                     "compare the copies and see the way out: press d, or: hatui plan drbd resolve {name} --keep NODE"
                 ))
                 .steps(replica.ways_out(tie));
             let roles = replica.roles.iter().map(|(node, role)| (node, format!("role: {}", role.word())));
-            return Some(judged(look.by(Feed::Drbd, finding, roles)));
+            return Some(judged(context.by(Feed::Drbd, finding, roles)));
         }
         let who = if both { "both ends" } else { alone(tie).as_str() };
         let why = replica.older_end(tie).map_or_else(String::new, |(node, disk)| format!(", {node} {}", disk.word()));
         let finding =
             critical("drbd-standalone", &subject, format!("DRBD {name}: not replicated: {who} StandAlone{why}"))
-                .meaning(format!("A StandAlone end does not reconnect by itself{}", unnoticed(look)))
+                .meaning(format!("A StandAlone end does not reconnect by itself{}", unnoticed(context)))
                 .steps(replica.connects(tie))
                 .help("cause: journalctl -k | grep drbd");
         return Some(judged(finding));
     }
     // A peer that is offline has a finding of its own, and so has the copy of a peer without data or with DRBD down.
-    if look.is_gone(&tie.a) || look.is_gone(&tie.b) || has_copy_finding(replica, tie) {
+    if context.is_gone(&tie.a) || context.is_gone(&tie.b) || has_copy_finding(replica, tie) {
         return None;
     }
     let finding =
         warning("drbd-disconnected", &subject, format!("DRBD {name}: {pair} not connected ({})", state.word()))
             .meaning("Writes reach one copy only. DRBD reconnects by itself when the network is back")
             .help("check the network, the firewall and the DRBD port between the nodes");
-    Some(brews(look.by(Feed::Drbd, finding, connection_evidence(tie)), 2))
+    Some(brews(context.by(Feed::Drbd, finding, connection_evidence(tie)), 2))
 }
 
 /// Whether one end reports nothing, and its copy has a finding of its own.
@@ -116,7 +116,7 @@ fn alone(tie: &Tie) -> &NodeName {
 }
 
 /// Primary on more than one node.
-fn primaries(look: &Look<'_>, replica: &ReplicaSet) -> Option<Judgement> {
+fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Judgement> {
     let primary: Vec<&NodeName> = replica.primaries().collect();
     if primary.len() < 2 {
         return None;
@@ -131,11 +131,11 @@ fn primaries(look: &Look<'_>, replica: &ReplicaSet) -> Option<Judgement> {
     let title = format!("DRBD {name}: Primary on {}, {what}", list(&primary));
     let finding = Finding::new("drbd-two-primaries", name, severity, title)
         .help(format!("on the node that should not use it: unmount it, then: drbdadm secondary {name}"));
-    Some(fires(look.by(Feed::Drbd, finding, primary.into_iter().map(|node| (node, "role: Primary".to_owned())))))
+    Some(fires(context.by(Feed::Drbd, finding, primary.into_iter().map(|node| (node, "role: Primary".to_owned())))))
 }
 
 /// Suspended I/O.
-fn suspended(look: &Look<'_>, replica: &ReplicaSet) -> Option<Judgement> {
+fn suspended(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Judgement> {
     let (first, why) = replica.suspended.iter().next()?;
     let name = &replica.name;
     let nodes: Vec<&str> = replica.suspended.keys().map(NodeName::as_str).collect();
@@ -150,13 +150,13 @@ fn suspended(look: &Look<'_>, replica: &ReplicaSet) -> Option<Judgement> {
     let finding = critical("drbd-suspended", name, title)
         .meaning("Processes that use the device hang until I/O resumes")
         .help(help);
-    Some(fires(look.by(Feed::Drbd, finding, [(first, format!("suspended: {}", why.join(",")))])))
+    Some(fires(context.by(Feed::Drbd, finding, [(first, format!("suspended: {}", why.join(",")))])))
 }
 
 /// DRBD quorum: each node reports it for itself only.
-fn drbd_quorum(look: &Look<'_>) -> Vec<Judgement> {
+fn drbd_quorum(context: &RuleContext<'_>) -> Vec<Judgement> {
     let mut judgements = Vec::new();
-    for (_, view) in look.fresh(Feed::Drbd) {
+    for (_, view) in context.fresh(Feed::Drbd) {
         let (Some(me), Some(drbd)) = (view.name(), &view.drbd) else { continue };
         for (name, resource) in &drbd.value.resources {
             let suspended = resource.suspended.iter().flatten().any(|why| *why == "quorum");
@@ -169,7 +169,7 @@ fn drbd_quorum(look: &Look<'_>) -> Vec<Judgement> {
                 let finding = Finding::new("drbd-no-quorum", &format!("{name} {me}"), severity, title)
                     .help(format!("start the missing peers; state: drbdadm status {name}"));
                 let evidence = [(me, format!("quorum: no ({})", count(lost, "volume")))];
-                judgements.push(fires(look.by(Feed::Drbd, finding, evidence)));
+                judgements.push(fires(context.by(Feed::Drbd, finding, evidence)));
             }
         }
     }

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use super::look::{Look, count, in_maintenance, list, on};
+use super::context::{RuleContext, count, in_maintenance, list, on};
 use super::{Finding, Judgement, Severity, brews, critical, fires, info, warning};
 use crate::model::{CloneSet, Failure, Item, NodeName, NodeState, Primitive, ResourceId, Role};
 
 /// All instances of each resource, without fence devices.
-pub(super) fn instances<'a>(look: &Look<'a>) -> BTreeMap<&'a ResourceId, Vec<&'a Primitive>> {
+pub(super) fn instances<'a>(context: &RuleContext<'a>) -> BTreeMap<&'a ResourceId, Vec<&'a Primitive>> {
     let mut by_id: BTreeMap<&ResourceId, Vec<&Primitive>> = BTreeMap::new();
-    for primitive in look.primitives().filter(|primitive| !primitive.is_fence_device()) {
+    for primitive in context.primitives().filter(|primitive| !primitive.is_fence_device()) {
         by_id.entry(&primitive.id).or_default().push(primitive);
     }
     by_id
@@ -20,12 +20,12 @@ fn is(flag: Option<bool>) -> bool {
 }
 
 /// The nodes where instances are active, without UNCLEAN nodes.
-fn places<'a>(look: &Look<'_>, instances: &[&'a Primitive]) -> Vec<&'a NodeName> {
+fn places<'a>(context: &RuleContext<'_>, instances: &[&'a Primitive]) -> Vec<&'a NodeName> {
     let mut nodes: Vec<&NodeName> = instances
         .iter()
         .filter(|instance| instance.role != Role::Stopped)
         .flat_map(|instance| &instance.on)
-        .filter(|node| !look.state(node).is_unclean())
+        .filter(|node| !context.state(node).is_unclean())
         .collect();
     nodes.sort_unstable();
     nodes.dedup();
@@ -38,16 +38,16 @@ fn is_of(failure: &Failure, id: &ResourceId) -> bool {
 }
 
 /// Whether a resource has a finding about a failure.
-fn has_trouble(look: &Look<'_>, part: &Primitive) -> bool {
-    is(part.failed) || is(part.blocked) || look.failures().iter().any(|failure| is_of(failure, &part.id))
+fn has_trouble(context: &RuleContext<'_>, part: &Primitive) -> bool {
+    is(part.failed) || is(part.blocked) || context.failures().iter().any(|failure| is_of(failure, &part.id))
 }
 
 /// Failed and blocked resources.
-pub(super) fn failed(look: &Look<'_>) -> Vec<Judgement> {
-    let failures = look.failures();
+pub(super) fn failed(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let failures = context.failures();
     let mut judgements = Vec::new();
-    let instances = instances(look);
-    let devices = look.fence_devices();
+    let instances = instances(context);
+    let devices = context.fence_devices();
     let listed = |failure: &Failure| {
         instances.keys().any(|id| is_of(failure, id)) || devices.iter().any(|device| is_of(failure, &device.id))
     };
@@ -56,7 +56,7 @@ pub(super) fn failed(look: &Look<'_>) -> Vec<Judgement> {
         let title = format!("{id} failed on {} ({})", failure.node, failure.description());
         let finding =
             warning("resource-failed", id, title).help(format!("press c, or: crm_resource --cleanup -r {id}"));
-        judgements.push(fires(look.by_source(finding, "failure not cleaned up")));
+        judgements.push(fires(context.by_source(finding, "failure not cleaned up")));
     }
     for (id, instances) in instances {
         let of_it: Vec<&Failure> = failures.iter().filter(|failure| is_of(failure, id)).collect();
@@ -66,7 +66,7 @@ pub(super) fn failed(look: &Look<'_>) -> Vec<Judgement> {
         // A restarting resource does not run yet.
         let mut running = instances.clone();
         running.retain(|instance| !matches!(instance.role, Role::Starting | Role::Stopping));
-        let places = places(look, &running);
+        let places = places(context, &running);
         let blocked = instances.iter().find(|instance| is(instance.blocked));
         let failed = instances.iter().any(|instance| is(instance.failed));
         let ignored = instances.iter().all(|instance| is(instance.failure_ignored) || !is(instance.failed));
@@ -91,9 +91,9 @@ pub(super) fn failed(look: &Look<'_>) -> Vec<Judgement> {
             (warning("resource-failed", id, title), "failure not cleaned up")
         };
         let help = format!("repair the cause, then press c, or: crm_resource --cleanup -r {id}");
-        let mut finding = look.by_source(finding.help(help), evidence);
+        let mut finding = context.by_source(finding.help(help), evidence);
         for failure in of_it {
-            finding = look.by_source(finding, format!("{} on {}", failure.description(), failure.node));
+            finding = context.by_source(finding, format!("{} on {}", failure.description(), failure.node));
         }
         judgements.push(fires(finding));
     }
@@ -104,73 +104,73 @@ pub(super) fn failed(look: &Look<'_>) -> Vec<Judgement> {
 ///
 /// No pause after a critical finding, such as a lost node: the cluster stays critical until the service runs. No pause
 /// at the first status either: it may be the only one.
-fn pause(look: &Look<'_>) -> u64 {
+fn pause(context: &RuleContext<'_>) -> u64 {
     const MOVE: u64 = 3;
     // The findings of the previous refresh.
-    let critical = look.cluster.findings().iter().any(|finding| finding.severity == Severity::Critical);
-    let first = look.cluster.first_status().is_none_or(|since| look.now.since(since).as_secs() < MOVE);
+    let critical = context.cluster.findings().iter().any(|finding| finding.severity == Severity::Critical);
+    let first = context.cluster.first_status().is_none_or(|since| context.now.since(since).as_secs() < MOVE);
     if critical || first { 0 } else { MOVE }
 }
 
 /// Resources that should run but are stopped.
-pub(super) fn stopped(look: &Look<'_>) -> Vec<Judgement> {
-    let Some(options) = look.status_options() else { return Vec::new() };
+pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<Judgement> {
+    let Some(options) = context.status_options() else { return Vec::new() };
     // The findings about these causes are enough.
-    if options.stop_all_resources == Some(true) || look.has_quorum() == Some(false) {
+    if options.stop_all_resources == Some(true) || context.has_quorum() == Some(false) {
         return Vec::new();
     }
-    let items = look.status().into_iter().flat_map(|status| &status.resources);
-    let stopped: Vec<Judgement> = items.filter_map(|item| item_stopped(look, item)).collect();
+    let items = context.status().into_iter().flat_map(|status| &status.resources);
+    let stopped: Vec<Judgement> = items.filter_map(|item| item_stopped(context, item)).collect();
     // One finding if no node can run resources.
-    let nowhere = !look.picture.nodes.iter().any(|row| matches!(row.state, NodeState::Online | NodeState::Unknown));
+    let nowhere = !context.picture.nodes.iter().any(|row| matches!(row.state, NodeState::Online | NodeState::Unknown));
     if nowhere && stopped.len() > 1 {
         let title = format!("no node can run resources: {} stopped", count(stopped.len(), "service"));
-        let standby = look.picture.nodes.iter().find(|row| row.state == NodeState::Standby);
+        let standby = context.picture.nodes.iter().find(|row| row.state == NodeState::Standby);
         let help = standby.map_or_else(
             || "start a node, or end its standby or maintenance".to_owned(),
             |row| format!("crm_standby -N {} -D", row.name),
         );
         let finding = critical("resource-stopped", "cluster", title).help(help);
-        return vec![brews(look.by_source(finding, "no node online"), pause(look))];
+        return vec![brews(context.by_source(finding, "no node online"), pause(context))];
     }
     stopped
 }
 
-fn item_stopped(look: &Look<'_>, item: &Item) -> Option<Judgement> {
+fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<Judgement> {
     let finding = match item {
         Item::Primitive(primitive) if primitive.is_fence_device() => return None,
         Item::Primitive(primitive) => {
-            (wanted(primitive) && is_down(look, primitive)).then(|| down(look, &primitive.id, primitive))?
+            (wanted(primitive) && is_down(context, primitive)).then(|| down(context, &primitive.id, primitive))?
         }
         Item::Group(group) if is(group.disabled) => return None,
         Item::Group(group) => {
             // Later members wait for the first stopped one. If that one failed, its failure is the finding.
             let member = group.members.iter().find(|member| wanted(member) && !has_started(member))?;
-            if !is_down(look, member) {
+            if !is_down(context, member) {
                 return None;
             }
-            down(look, &group.id, member)
+            down(context, &group.id, member)
         }
-        Item::Clone(clone) => return clone_stopped(look, clone),
+        Item::Clone(clone) => return clone_stopped(context, clone),
         Item::Bundle(bundle) => {
             let stopped: Vec<_> = bundle
                 .replicas
                 .iter()
-                .filter(|replica| replica.members.iter().any(|member| wanted(member) && is_down(look, member)))
+                .filter(|replica| replica.members.iter().any(|member| wanted(member) && is_down(context, member)))
                 .collect();
-            let first = stopped.first()?.members.iter().find(|member| is_down(look, member))?;
+            let first = stopped.first()?.members.iter().find(|member| is_down(context, member))?;
             let title = format!("{}: {} of {} replicas stopped", bundle.id, stopped.len(), bundle.replicas.len());
             let severity = if stopped.len() == bundle.replicas.len() { Severity::Critical } else { Severity::Warning };
             let finding = Finding::new("resource-stopped", &bundle.id, severity, title)
                 .help(format!("crm_resource --why -r {}", first.id));
-            look.by_source(finding, "Stopped")
+            context.by_source(finding, "Stopped")
         }
     };
-    Some(brews(finding, pause(look)))
+    Some(brews(finding, pause(context)))
 }
 
 /// A service that is down, with the state of its first stopped resource.
-fn down(look: &Look<'_>, service: &ResourceId, primitive: &Primitive) -> Finding {
+fn down(context: &RuleContext<'_>, service: &ResourceId, primitive: &Primitive) -> Finding {
     let id = &primitive.id;
     let part = if service == id { String::new() } else { format!("{id} ") };
     let starting = primitive.role == Role::Starting || primitive.pending.as_deref() == Some("Starting");
@@ -179,20 +179,20 @@ fn down(look: &Look<'_>, service: &ResourceId, primitive: &Primitive) -> Finding
         None if starting => "Starting".to_owned(),
         None => "Stopped".to_owned(),
     };
-    let title = match waits_for(look, service, id).filter(|_| !starting) {
+    let title = match waits_for(context, service, id).filter(|_| !starting) {
         Some(first) => format!("{service} DOWN: waits for {first}"),
         None => format!("{service} DOWN: {part}{state}"),
     };
     let finding = critical("resource-down", service, title).help(format!("crm_resource --why -r {id}"));
-    look.by_source(finding, state)
+    context.by_source(finding, state)
 }
 
 /// The resource that must be started or promoted before a stopped service, with its state: `store (Promoting on a)`.
-fn waits_for(look: &Look<'_>, service: &ResourceId, member: &ResourceId) -> Option<String> {
-    let (_, relations) = look.configured(|view| view.relations.as_ref())?;
+fn waits_for(context: &RuleContext<'_>, service: &ResourceId, member: &ResourceId) -> Option<String> {
+    let (_, relations) = context.configured(|view| view.relations.as_ref())?;
     let mut orders = relations.value.orders.iter().filter(|order| order.then == *service || order.then == *member);
     orders.find_map(|order| {
-        let items = look.status().into_iter().flat_map(|status| &status.resources);
+        let items = context.status().into_iter().flat_map(|status| &status.resources);
         let is_first = |item: &Item, part: &Primitive| *item.id() == order.first || part.id == order.first;
         let first: Vec<&Primitive> =
             items.flat_map(|item| item.primitives().filter(move |part| is_first(item, part))).collect();
@@ -216,12 +216,12 @@ fn wanted(primitive: &Primitive) -> bool {
 }
 
 /// Whether an instance is stopped without another finding about it.
-fn is_down(look: &Look<'_>, primitive: &Primitive) -> bool {
+fn is_down(context: &RuleContext<'_>, primitive: &Primitive) -> bool {
     // The shutdown lock has a finding of its own.
-    !has_started(primitive) && primitive.locked_to.is_none() && !has_trouble(look, primitive)
+    !has_started(primitive) && primitive.locked_to.is_none() && !has_trouble(context, primitive)
 }
 
-fn clone_stopped(look: &Look<'_>, clone: &CloneSet) -> Option<Judgement> {
+fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<Judgement> {
     if is(clone.disabled) || clone.target == Some(Role::Stopped) {
         return None;
     }
@@ -234,11 +234,11 @@ fn clone_stopped(look: &Look<'_>, clone: &CloneSet) -> Option<Judgement> {
     let runs = |parts: &&Vec<&Primitive>| !parts.is_empty() && parts.iter().all(|part| part.role != Role::Stopped);
     let running = instances.iter().filter(runs).count();
     let promoted = instances.iter().filter(|parts| parts.iter().any(|part| part.role == Role::Promoted)).count();
-    let up = look.picture.nodes.iter().filter(|row| row.state == NodeState::Online).count();
+    let up = context.picture.nodes.iter().filter(|row| row.state == NodeState::Online).count();
     let of_it = |resource: &ResourceId| resource == id || parts().any(|part| part.id == *resource);
-    let mut bans = look.status().into_iter().flat_map(|status| &status.bans);
+    let mut bans = context.status().into_iter().flat_map(|status| &status.bans);
     let banned = bans.any(|ban| !ban.promoted_only && of_it(&ban.resource));
-    let has_finding = parts().any(|part| has_trouble(look, part));
+    let has_finding = parts().any(|part| has_trouble(context, part));
     let (severity, title) = if running == 0 && !has_finding {
         (Severity::Critical, format!("{id}: 0 of {all} instances running"))
     } else if clone.promotable && promoted == 0 && running > 0 && clone.target != Some(Role::Unpromoted) {
@@ -250,14 +250,14 @@ fn clone_stopped(look: &Look<'_>, clone: &CloneSet) -> Option<Judgement> {
     };
     let finding = Finding::new("resource-stopped", id, severity, title)
         .help(format!("crm_resource --why -r {id}; scores: crm_simulate -sL"));
-    let pause = if severity == Severity::Critical { pause(look) } else { look.pause(&finding, 3) };
-    Some(brews(look.by_source(finding, format!("{running} of {all} running, {promoted} promoted")), pause))
+    let pause = if severity == Severity::Critical { pause(context) } else { context.pause(&finding, 3) };
+    Some(brews(context.by_source(finding, format!("{running} of {all} running, {promoted} promoted")), pause))
 }
 
 /// Disabled resources.
-pub(super) fn disabled(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<Judgement> {
     let stopped = |part: &Primitive| part.target == Some(Role::Stopped);
-    let items = look.status().into_iter().flat_map(|status| &status.resources);
+    let items = context.status().into_iter().flat_map(|status| &status.resources);
     let disabled_items = items.filter(|item| match item {
         Item::Primitive(primitive) => !primitive.is_fence_device() && stopped(primitive),
         Item::Group(group) => is(group.disabled) || group.members.iter().all(stopped),
@@ -267,38 +267,38 @@ pub(super) fn disabled(look: &Look<'_>) -> Vec<Judgement> {
         let id = item.id();
         let title = format!("{id} disabled (target-role=Stopped)");
         let help = format!("crm_resource -r {id} --meta -d target-role");
-        fires(look.by_source(info("resource-disabled", id, title).help(help), "target-role Stopped"))
+        fires(context.by_source(info("resource-disabled", id, title).help(help), "target-role Stopped"))
     });
     judged.collect()
 }
 
 /// Resources that are orphaned, unmanaged, or active on several nodes.
-pub(super) fn strange(look: &Look<'_>) -> Vec<Judgement> {
+pub(super) fn strange(context: &RuleContext<'_>) -> Vec<Judgement> {
     let mut judgements = Vec::new();
     // Until an UNCLEAN node is fenced, a device can be shown there and on another node.
-    for device in look.fence_devices().into_iter().filter(|device| device.on.len() > 1 && !look.any_unclean()) {
+    for device in context.fence_devices().into_iter().filter(|device| device.on.len() > 1 && !context.any_unclean()) {
         let (id, on) = (&device.id, &device.on);
         let title = format!("fence device {id} active on {} nodes: {}", on.len(), list(on));
         let finding = warning("resource-twice", id, title).help(format!("crm_resource --refresh -r {id}"));
-        judgements.push(fires(look.by_source(finding, format!("active on {} nodes", on.len()))));
+        judgements.push(fires(context.by_source(finding, format!("active on {} nodes", on.len()))));
     }
-    let all_unmanaged = look.status_options().and_then(|options| options.maintenance_mode) == Some(true);
-    for (id, instances) in instances(look) {
-        let places = places(look, &instances);
+    let all_unmanaged = context.status_options().and_then(|options| options.maintenance_mode) == Some(true);
+    for (id, instances) in instances(context) {
+        let places = places(context, &instances);
         if instances.iter().any(|instance| is(instance.orphaned)) {
             let title = format!("{id} orphaned{}: no longer configured", on(&places));
             let finding = warning("resource-orphaned", id, title)
                 .help(format!("stop it by hand{}, then: crm_resource --refresh -r {id}", on(&places)));
-            judgements.push(fires(look.by_source(finding, "orphaned")));
+            judgements.push(fires(context.by_source(finding, "orphaned")));
         }
         let unmanaged = instances.iter().any(|instance| {
             instance.managed == Some(false)
                 && !is(instance.orphaned)
                 && !is(instance.blocked)
-                && !in_maintenance(look, &instance.on)
+                && !in_maintenance(context, &instance.on)
         });
         if unmanaged && !all_unmanaged {
-            let id = unmanaged_group(look, id).unwrap_or(id);
+            let id = unmanaged_group(context, id).unwrap_or(id);
             let maintenance = instances.iter().any(|instance| is(instance.maintenance));
             let (why, attribute) =
                 if maintenance { ("in maintenance", "maintenance") } else { ("unmanaged", "is-managed") };
@@ -309,24 +309,24 @@ pub(super) fn strange(look: &Look<'_>) -> Vec<Judgement> {
             if instances.iter().all(|instance| instance.maintenance.is_none()) {
                 finding = finding.help(format!("if it stays unmanaged: crm_resource -r {id} --meta -d maintenance"));
             }
-            judgements.push(fires(look.by_source(finding, why)));
+            judgements.push(fires(context.by_source(finding, why)));
         }
-        judgements.extend(instances.iter().filter_map(|instance| twice(look, instance)));
+        judgements.extend(instances.iter().filter_map(|instance| twice(context, instance)));
     }
     judgements
 }
 
 /// The group of a resource, if the whole group is unmanaged: then the setting is not on the resource.
-fn unmanaged_group<'a>(look: &Look<'a>, id: &ResourceId) -> Option<&'a ResourceId> {
-    let items = look.status().into_iter().flat_map(|status| &status.resources);
+fn unmanaged_group<'a>(context: &RuleContext<'a>, id: &ResourceId) -> Option<&'a ResourceId> {
+    let items = context.status().into_iter().flat_map(|status| &status.resources);
     let mut groups = items.filter_map(|item| if let Item::Group(group) = item { Some(group) } else { None });
     let group = groups.find(|group| group.members.iter().any(|member| member.id == *id))?;
     (group.managed == Some(false)).then_some(&group.id)
 }
 
 /// A resource that is active on several nodes, but must run once.
-fn twice(look: &Look<'_>, instance: &Primitive) -> Option<Judgement> {
-    let (id, on) = (&instance.id, look.picture.active_twice(instance));
+fn twice(context: &RuleContext<'_>, instance: &Primitive) -> Option<Judgement> {
+    let (id, on) = (&instance.id, context.picture.active_twice(instance));
     let [keep, others @ ..] = on.as_slice() else { return None };
     let risk = if instance.agent.ends_with(":Filesystem") { ", data corruption possible" } else { "" };
     let title = format!("{id} active on {} nodes: {}{risk}", on.len(), list(&on));
@@ -335,5 +335,5 @@ fn twice(look: &Look<'_>, instance: &Primitive) -> Option<Judgement> {
         .help(format!("to keep it on {keep} (or swap the nodes):"))
         .steps(others.iter().map(|node| format!("{node}# crm_resource --force-stop -r {id}")))
         .help(format!("then: crm_resource --refresh -r {id}"));
-    Some(fires(look.by_source(finding, format!("active on {} nodes", on.len()))))
+    Some(fires(context.by_source(finding, format!("active on {} nodes", on.len()))))
 }

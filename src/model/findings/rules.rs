@@ -1,6 +1,6 @@
 //! The table of rules: causes before consequences, as findings of one severity are shown.
 
-use super::look::Look;
+use super::context::RuleContext;
 use super::{
     Judgement, Rule, config, failover, feeds, fencing, hosts, links, nodes, operations, quorum, replication, resources,
     unknown,
@@ -10,25 +10,26 @@ use crate::wire::Stamp;
 
 /// The data that a rule needs: whether it is current, and what is missing otherwise. Without it the rule can only
 /// repeat the last known state.
-type Need = (fn(&Look<'_>) -> bool, &'static str);
+type Need = (fn(&RuleContext<'_>) -> bool, &'static str);
 
 const STATUS: Need = (status, "no current cluster status");
 const QUORUM: Need = (
-    |look| status(look) || look.fresh(Feed::Corosync).any(|(_, view)| view.quorum.is_some()),
+    |context| status(context) || context.fresh(Feed::Corosync).any(|(_, view)| view.quorum.is_some()),
     "no current quorum data",
 );
-const LINKS: Need = (|look| look.fresh(Feed::Corosync).any(|(_, view)| view.links.is_some()), "no current link data");
+const LINKS: Need =
+    (|context| context.fresh(Feed::Corosync).any(|(_, view)| view.links.is_some()), "no current link data");
 const DRBD: Need = (
-    |look| look.fresh(Feed::Drbd).any(|(_, it)| it.drbd.is_some() || it.drbd_mode == Some(DrbdMode::Absent)),
+    |context| context.fresh(Feed::Drbd).any(|(_, it)| it.drbd.is_some() || it.drbd_mode == Some(DrbdMode::Absent)),
     "no current DRBD data",
 );
 const OPTIONS: Need =
-    (|look| look.fresh(Feed::Pacemaker).any(|(_, view)| view.options.is_some()), "no current cluster options");
+    (|context| context.fresh(Feed::Pacemaker).any(|(_, view)| view.options.is_some()), "no current cluster options");
 /// For rules on hatui's own connections.
 const NOTHING: Need = (|_| true, "nothing");
 
-fn status(look: &Look<'_>) -> bool {
-    look.status_is_fresh()
+fn status(context: &RuleContext<'_>) -> bool {
+    context.status_is_fresh()
 }
 
 /// The rules: the names of their findings, the data they need, and the check.
@@ -119,13 +120,13 @@ pub(in crate::model) fn rank(rule: &str) -> usize {
 
 /// Runs all rules.
 pub(in crate::model) fn judge(cluster: &Cluster, now: Stamp) -> Vec<Judgement> {
-    let look = Look { cluster, picture: cluster.picture(), now };
+    let context = RuleContext { cluster, picture: cluster.picture(), now };
     let mut judgements = Vec::new();
     for (names, (is_met, missing), rule) in RULES {
-        if !is_met(&look) {
+        if !is_met(&context) {
             judgements.extend(names.iter().map(|name| unknown(name, "cluster", missing)));
         }
-        judgements.extend(rule(&look));
+        judgements.extend(rule(&context));
     }
     judgements
 }

@@ -70,7 +70,7 @@ pub(crate) async fn prove(
             is_acting = false;
             proof.hear(ProofNews::Ended(ended), clock.now());
         }
-        match proof.look(script.app.situation(), script.app.acts().stopwatch()) {
+        match proof.poll(script.app.situation(), script.app.acts().stopwatch()) {
             Some(ProofOrder::Act(intent)) => {
                 let effects = script.app.intend(&intent);
                 script.perform(effects);

@@ -24,7 +24,7 @@ use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::runtime::select::Places;
 use crate::runtime::terminal::Guard;
 use crate::runtime::{Clock, input};
-use crate::ui::{Look, draw_wizard};
+use crate::ui::{Appearance, draw_wizard};
 use crate::wire::Exit;
 use crate::wizard::{Effect, Event, Found, Wizard};
 
@@ -262,11 +262,11 @@ fn save(own: &mut Own, text: String, overwrite: bool) -> Option<Event> {
 pub(crate) async fn run<'a>(
     wizard: &mut Wizard,
     mut performer: Performer,
-    look: Look,
+    appearance: Appearance,
     prove: &dyn Fn(Arc<Site>, Lines) -> Proving<'a>,
 ) -> io::Result<bool> {
     let mut guard = Guard::take(false)?;
-    let outcome = event_loop(wizard, &mut performer, look, prove, &mut guard).await;
+    let outcome = event_loop(wizard, &mut performer, appearance, prove, &mut guard).await;
     drop(guard);
     performer.close().await;
     outcome
@@ -275,7 +275,7 @@ pub(crate) async fn run<'a>(
 async fn event_loop<'a>(
     wizard: &mut Wizard,
     performer: &mut Performer,
-    look: Look,
+    appearance: Appearance,
     prove: &dyn Fn(Arc<Site>, Lines) -> Proving<'a>,
     guard: &mut Guard,
 ) -> io::Result<bool> {
@@ -308,7 +308,7 @@ async fn event_loop<'a>(
             event = performer.seen.try_recv().ok().map(|seen| performer.event(seen));
         }
         if !is_gone {
-            is_gone = guard.terminal.draw(|frame| draw_wizard(frame, wizard, &look)).is_err();
+            is_gone = guard.terminal.draw(|frame| draw_wizard(frame, wizard, &appearance)).is_err();
         }
         event = tokio::select! {
             biased;

@@ -12,7 +12,7 @@ pub(super) mod summary;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use super::Look;
+use super::Appearance;
 use super::layout::PaneArea;
 use super::scene::Scene;
 use super::theme::Part;
@@ -35,7 +35,7 @@ pub(super) fn height(app: &App, pane: Pane, row: &Row, width: u16) -> u16 {
 
 /// The number of lines of the text in an empty pane of `width` columns.
 pub(super) fn empty_height(app: &App, pane: Pane, width: u16) -> u16 {
-    let lines = empty::lines(pane, empty_room(width), &Scene::new(app, Look::default()));
+    let lines = empty::lines(pane, empty_room(width), &Scene::new(app, Appearance::default()));
     u16::try_from(lines.len()).unwrap_or(u16::MAX)
 }
 

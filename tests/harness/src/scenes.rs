@@ -18,7 +18,7 @@ pub enum After {
 pub type Scene = (&'static str, After, fn(&Lab));
 
 /// Runs all scenes whose name contains `HATUI_SCENE`, and checks the cluster after each one.
-pub fn play(hatui: &'static str, kind: Kind, scenes: &[Scene], look: fn(&Lab), heal: fn(&Lab)) {
+pub fn play(hatui: &'static str, kind: Kind, scenes: &[Scene], check: fn(&Lab), heal: fn(&Lab)) {
     assert_eq!(cannot(kind), None, "the lab cannot run here");
     let began = Instant::now();
     let lab = Lab::up(kind, hatui);
@@ -28,7 +28,7 @@ pub fn play(hatui: &'static str, kind: Kind, scenes: &[Scene], look: fn(&Lab), h
         let (start, before) = (Instant::now(), lab.started());
         let outcome = catch_unwind(AssertUnwindSafe(|| {
             scene(&lab);
-            look(&lab);
+            check(&lab);
         }));
         let word = if outcome.is_ok() { "ok" } else { "FAILED" };
         eprintln!("scene: {name} … {word} ({:.1} s)", start.elapsed().as_secs_f64());

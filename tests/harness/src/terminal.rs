@@ -88,8 +88,8 @@ impl Terminal {
     }
 
     /// Reads the current screen.
-    pub fn look<T>(&self, look: impl FnOnce(&vt100::Screen) -> T) -> T {
-        look(self.shared.0.lock().unwrap_or_else(PoisonError::into_inner).parser.screen())
+    pub fn read<T>(&self, read: impl FnOnce(&vt100::Screen) -> T) -> T {
+        read(self.shared.0.lock().unwrap_or_else(PoisonError::into_inner).parser.screen())
     }
 
     /// Sends keys to the program.

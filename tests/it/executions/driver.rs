@@ -159,7 +159,7 @@ impl Run<'_> {
         for (_, toml) in now {
             self.world.happens(&toml);
         }
-        let mut orders = self.execution.look(self.world.situation());
+        let mut orders = self.execution.poll(self.world.situation());
         if self.cancel_at == Some(self.second) {
             orders.extend(self.execution.cancel(self.world.situation()));
         }

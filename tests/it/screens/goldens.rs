@@ -2,9 +2,9 @@
 
 use hatui::app::{App, Event, Key, Pane, Subject};
 use hatui::model::Text;
-use hatui::ui::{Look, Symbols, Theme};
+use hatui::ui::{Appearance, Symbols, Theme};
 
-use super::{DARK, SIZES, look};
+use super::{DARK, SIZES, appearance};
 use crate::support::paint::{golden, painted};
 use crate::support::scenes::{SCENES, demo, denied, many, press, scene, talkative};
 
@@ -25,11 +25,11 @@ const ALONE: &str = "Pacemaker is all green while both ends";
 const FAILED: &str = "left over, unmanaged, in maintenance";
 
 /// The themes besides the dark one.
-const MODES: [(&str, Look); 4] = [
-    ("nocolor", look(Theme::NoColor, Symbols::Unicode)),
-    ("light", look(Theme::Light, Symbols::Unicode)),
-    ("sixteen", look(Theme::Sixteen, Symbols::Unicode)),
-    ("ascii", look(Theme::NoColor, Symbols::Ascii)),
+const MODES: [(&str, Appearance); 4] = [
+    ("nocolor", appearance(Theme::NoColor, Symbols::Unicode)),
+    ("light", appearance(Theme::Light, Symbols::Unicode)),
+    ("sixteen", appearance(Theme::Sixteen, Symbols::Unicode)),
+    ("ascii", appearance(Theme::NoColor, Symbols::Ascii)),
 ];
 
 /// Each pane zoomed, in a situation where it has data.
@@ -180,15 +180,15 @@ fn details_of_each_kind_of_subject() {
 
 #[test]
 fn every_theme() {
-    for (mode, look) in MODES {
-        golden!(format!("lost-overview-{mode}"), scene(LOST), look, (80, 24));
-        golden!(format!("resync-overview-{mode}"), scene(RESYNC), look, (80, 24));
-        golden!(format!("blind-overview-{mode}"), scene("all nodes fall silent"), look, (80, 24));
-        golden!(format!("details-lost-node-{mode}"), details(LOST, Pane::Nodes, |_| true), look, (80, 24));
+    for (mode, theme) in MODES {
+        golden!(format!("lost-overview-{mode}"), scene(LOST), theme, (80, 24));
+        golden!(format!("resync-overview-{mode}"), scene(RESYNC), theme, (80, 24));
+        golden!(format!("blind-overview-{mode}"), scene("all nodes fall silent"), theme, (80, 24));
+        golden!(format!("details-lost-node-{mode}"), details(LOST, Pane::Nodes, |_| true), theme, (80, 24));
         for (name, keys) in [("per-node", "v"), ("help", "?"), ("paused", "P"), ("palette", ":s")] {
             let mut app = demo(SPLIT);
             typed(&mut app, keys);
-            golden!(format!("split-{name}-{mode}"), app, look, (80, 24));
+            golden!(format!("split-{name}-{mode}"), app, theme, (80, 24));
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use hatui::app::{App, Event};
-use hatui::ui::{self, Look};
+use hatui::ui::{self, Appearance};
 use hatui::wire::Stamp;
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
@@ -11,11 +11,11 @@ use ratatui::buffer::Buffer;
 use ratatui::style::{Color, Modifier, Style};
 
 /// Draws an app in a given size; the app gets the size as an event, as from a terminal.
-pub(crate) fn painted(app: &mut App, look: Look, columns: u16, rows: u16) -> Buffer {
+pub(crate) fn painted(app: &mut App, appearance: Appearance, columns: u16, rows: u16) -> Buffer {
     let now: Stamp = app.now();
     app.update(Event::Resize { columns, rows }, now);
     let mut terminal = Terminal::new(TestBackend::new(columns, rows)).expect("a terminal in memory");
-    terminal.draw(|frame| ui::draw(frame, app, &look)).expect("a frame");
+    terminal.draw(|frame| ui::draw(frame, app, &appearance)).expect("a frame");
     terminal.backend().buffer().clone()
 }
 

@@ -3,7 +3,7 @@
 use hatui::app::{App, Asked, Effect, Event, Key, Overlay, PastTime, page};
 use hatui::model::{Item, NodeName, Primitive, Role, Seen};
 use hatui::report::{what_if_json, what_if_text};
-use hatui::ui::{Look, Symbols, Theme};
+use hatui::ui::{Appearance, Symbols, Theme};
 
 use super::asked::{answer_all, reply, run_of};
 use crate::support::paint::{golden, painted};
@@ -11,8 +11,8 @@ use crate::support::situations::named;
 
 const THREE: &str = "three nodes, healthy";
 const TWO: &str = "two nodes with DRBD 9, healthy";
-const DARK: Look = Look { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
-const ASCII: Look = Look { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
+const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
+const ASCII: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
 const SIZES: [(u16, u16); 3] = [(80, 24), (120, 30), (200, 60)];
 
 macro_rules! golden {

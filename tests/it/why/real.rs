@@ -122,7 +122,7 @@ fn check(seed: u64, folder: &Path) -> (Vec<String>, usize) {
     let previewed = read_preview(NONCE, frames.concat().as_bytes(), None);
     assert_eq!(previewed.failed, None, "seed {seed}");
     let (app, oracle) = (heard(&cib, &header, &status), Oracle::read(&simulated));
-    let (mut bad, mut looked) = (Vec::new(), 0);
+    let (mut bad, mut checked) = (Vec::new(), 0);
     for id in &oracle.primitives {
         let why: Why = explain(app.situation(), &ResourceId::new(id), &previewed).unwrap();
         assert_eq!(why.missing, None, "seed {seed}");
@@ -131,10 +131,10 @@ fn check(seed: u64, folder: &Path) -> (Vec<String>, usize) {
             if wrong(place, oracle.placed.contains(&key), oracle.never.contains(&key)) {
                 bad.push(format!("seed {seed}, {id}: {place:?}"));
             }
-            looked += 1;
+            checked += 1;
         }
     }
-    (bad, looked)
+    (bad, checked)
 }
 
 #[test]
@@ -156,6 +156,6 @@ fn the_real_scheduler_contradicts_no_reason_and_misses_none() {
     std::fs::remove_dir_all(&folder).unwrap();
     let bad: Vec<&String> = results.iter().flat_map(|(bad, _)| bad).collect();
     assert!(bad.is_empty(), "{} wrong: {bad:#?}", bad.len());
-    let looked: usize = results.iter().map(|(_, looked)| looked).sum();
-    assert!(looked > 1000, "only {looked} nodes were looked at");
+    let checked: usize = results.iter().map(|(_, checked)| checked).sum();
+    assert!(checked > 1000, "only {checked} nodes were looked at");
 }

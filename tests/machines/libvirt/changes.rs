@@ -30,8 +30,8 @@ fn build(host: &Host) {
 /// Applies a change whose plan contains `downtime`. The data stays. Returns whether `store` was mounted all the time.
 fn change(host: &Host, downtime: &str, edit: impl FnOnce(&mut Draft)) -> bool {
     let mounts = || {
-        let look = "cd /srv/store && sha256sum --check sum && dumpe2fs -h /dev/drbd0 | grep '^Mount count'";
-        host.on(host.primary(), look)
+        let command = "cd /srv/store && sha256sum --check sum && dumpe2fs -h /dev/drbd0 | grep '^Mount count'";
+        host.on(host.primary(), command)
     };
     let before = mounts();
     host.edit(edit);

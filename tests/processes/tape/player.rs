@@ -196,7 +196,7 @@ impl Player<'_> {
             }
             Command::Press { key, pause, count } => {
                 for _ in 0..*count {
-                    let application = self.terminal.look(vt100::Screen::application_cursor);
+                    let application = self.terminal.read(vt100::Screen::application_cursor);
                     let bytes = keys::plain(*key, application);
                     self.send(&bytes.unwrap_or_else(|| panic!("{what}: the player has no scrollback")), *pause);
                 }
@@ -218,7 +218,7 @@ impl Player<'_> {
             Command::Show => self.show(),
             Command::Screenshot(path) => {
                 let path = path.clone();
-                let still = self.terminal.look(|screen| Still {
+                let still = self.terminal.read(|screen| Still {
                     path,
                     rows: rows(screen),
                     formatted: screen.contents_formatted(),
@@ -227,7 +227,7 @@ impl Player<'_> {
             }
             Command::Copy(text) => self.clipboard.clone_from(text),
             Command::Paste => {
-                let brackets = self.terminal.look(vt100::Screen::bracketed_paste);
+                let brackets = self.terminal.read(vt100::Screen::bracketed_paste);
                 let (begin, end) = if brackets { ("\x1b[200~", "\x1b[201~") } else { ("", "") };
                 let bytes = format!("{begin}{}{end}", self.clipboard);
                 self.send(&bytes, None);

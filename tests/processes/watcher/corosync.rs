@@ -76,9 +76,9 @@ fn the_date_of_the_quorum_is_no_difference() {
         watcher.nth("quorum", 1);
         until("the waker", || node.calls("corosync-quorumtool -m") == 1);
         quorum(node, "Tue", "1.d");
-        let looks = node.calls("corosync-quorumtool -s");
+        let queries = node.calls("corosync-quorumtool -s");
         node.nudge("membership");
-        until("another look", || node.calls("corosync-quorumtool -s") > looks);
+        until("another look", || node.calls("corosync-quorumtool -s") > queries);
         watcher.beats(1);
         assert_eq!(watcher.of("quorum").len(), 1);
         quorum(node, "Wed", "1.e");

@@ -3,14 +3,14 @@
 use super::bench::{FIGURES, Node, Watcher, under_each_shell, until};
 use std::time::Duration;
 
-const LOOK: &str = "crm_mon -1_--output-as=xml_-r_-R_--fence-history=3";
+const STATUS: &str = "crm_mon -1_--output-as=xml_-r_-R_--fence-history=3";
 const HEADER: &str = "cibadmin -Q_-n";
 /// The call of `crm_mon` that triggers queries if it cannot print XML as a daemon.
 const TEXT: &str = "crm_mon -N_-i_10";
 
 /// The file that controls the queries: `hang`, `out`, `rc`.
-fn of_look(what: &str) -> String {
-    format!("{}.{what}", LOOK.replace(' ', "."))
+fn status_stub_file(what: &str) -> String {
+    format!("{}.{what}", STATUS.replace(' ', "."))
 }
 
 #[test]
@@ -42,11 +42,11 @@ fn a_document_is_sent_once_and_again_only_when_it_differs() {
         assert!(watcher.nth("document", 1).text().contains("first"));
         until("the waker", || node.wakers() == 1);
         until("its first word", || node.calls("brought") == 1);
-        let looks = node.calls(LOOK);
+        let queries = node.calls(STATUS);
         let text = std::fs::read_to_string(node.dir.join("crm_mon.out")).unwrap();
         node.put("crm_mon.out", &text.replace("now", "later"));
         watcher.say("w");
-        until("another look", || node.calls(LOOK) > looks);
+        until("another look", || node.calls(STATUS) > queries);
         let text = text.replace("now", "then").replace("crm_mon -1\">\n", "crm_mon -d\">\n");
         assert!(text.contains("then") && text.contains("-d"));
         node.put("crm_mon.out", &text);
@@ -84,14 +84,14 @@ fn what_the_daemon_brings_is_sent_at_once_though_the_header_did_not_move() {
             "<a>\n é ☃ %s %n \\n \\0 \\\\ $(id) `id` \"'\t*\n@hatui 0123456789abcdef beat\n12:</a>\n\n".repeat(3000);
         let second = format!("<pacemaker-result >\n{odd}<status code=\"0\"/>\n</pacemaker-result>\n");
         node.put("crm_mon.out", &second);
-        let looks = node.calls(LOOK);
+        let queries = node.calls(STATUS);
         watcher.beats(1);
-        assert_eq!((node.calls(LOOK), watcher.of("document").len()), (looks, 1), "quiet");
+        assert_eq!((node.calls(STATUS), watcher.of("document").len()), (queries, 1), "quiet");
         // Status queries hang meanwhile: only the daemon can deliver a document.
-        node.put(&of_look("hang"), "");
+        node.put(&status_stub_file("hang"), "");
         node.nudge("draw");
         assert!(watcher.nth("document", 2).text() == second, "byte for byte");
-        node.remove(&of_look("hang"));
+        node.remove(&status_stub_file("hang"));
         for (count, what) in (3..).zip(["third", "fourth"]) {
             node.document(what);
             node.nudge("draw");
@@ -136,7 +136,7 @@ fn what_the_daemon_brings_is_followed_by_a_look() {
             let status = "<status code=\"0\"/>\n</pacemaker-result>\n";
             format!("<pacemaker-result >\n<x what=\"{what}\"/>\n{status}")
         };
-        node.put(&of_look("out"), &document("so it is"));
+        node.put(&status_stub_file("out"), &document("so it is"));
         node.put("crm_mon.out", &document("so it is"));
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         until("its first word", || node.calls("brought") == 1);
@@ -155,11 +155,11 @@ fn what_the_daemon_brings_of_a_cluster_that_is_not_well_is_looked_at() {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         until("its first word", || node.calls("brought") == 1);
         watcher.beats(3);
-        let looks = node.calls(LOOK);
+        let queries = node.calls(STATUS);
         let gone = "<pacemaker-result>\n<crm-mon-disconnected/>\n<status code=\"107\"/>\n</pacemaker-result>\n";
         node.put("crm_mon.out", gone);
         node.nudge("draw");
-        until("a look", || node.calls(LOOK) > looks);
+        until("a look", || node.calls(STATUS) > queries);
     });
 }
 
@@ -199,9 +199,9 @@ fn where_crm_mon_is_no_such_daemon_its_text_wakes() {
         until("crm_mon as a text", || node.calls(TEXT) == 1);
         watcher.beats(3);
         node.document("second");
-        let looks = node.calls(LOOK);
+        let queries = node.calls(STATUS);
         watcher.beats(1);
-        assert_eq!((node.calls(LOOK), watcher.of("document").len()), (looks, 1), "quiet");
+        assert_eq!((node.calls(STATUS), watcher.of("document").len()), (queries, 1), "quiet");
         node.nudge("draw");
         assert!(watcher.nth("document", 2).text().contains("second"));
         assert_eq!(node.wakers(), 1, "not tried again");
@@ -250,14 +250,14 @@ fn what_the_daemon_brings_is_not_sent_by_the_dc_of_more_than_two_nodes() {
             // For 3 s the header is polled: a document of the daemon during a poll triggers a query instead.
             watcher.beats(3);
             // Status queries hang.
-            node.put(&of_look("hang"), "");
-            let looks = node.calls(LOOK);
+            node.put(&status_stub_file("hang"), "");
+            let queries = node.calls(STATUS);
             three_nodes(&node, dc, nodes, "second");
             node.nudge("draw");
             if sent {
                 assert!(watcher.nth("document", 2).text().contains("second"));
             } else {
-                until("a look", || node.calls(LOOK) > looks);
+                until("a look", || node.calls(STATUS) > queries);
                 assert_eq!(watcher.of("document").len(), 1, "{dc} of {nodes}");
             }
         }
@@ -350,7 +350,7 @@ fn refused_permission_is_told_once_and_not_asked_again_soon() {
         assert!(fail.keys.starts_with("tool=crm_mon kind=document rc=4 "), "{}", fail.keys);
         assert!(fail.text().contains("Insufficient privileges"), "what it said instead of its standard error");
         watcher.beats(2);
-        assert_eq!((node.calls(LOOK), node.calls(HEADER), watcher.of("fail").len()), (1, 1, 2));
+        assert_eq!((node.calls(STATUS), node.calls(HEADER), watcher.of("fail").len()), (1, 1, 2));
         assert!(watcher.of("document").is_empty());
     });
 }
@@ -365,7 +365,7 @@ fn an_older_crm_mon_is_asked_in_its_own_words() {
         node.document("second");
         node.cib(2);
         assert!(watcher.nth("document", 2).text().contains("second"));
-        assert_eq!(node.calls(LOOK), 1, "remembered");
+        assert_eq!(node.calls(STATUS), 1, "remembered");
     });
 }
 
@@ -377,7 +377,7 @@ fn a_hundred_changes_in_two_seconds_are_a_few_looks_and_the_last_is_sent() {
         let watcher = node.watch("pacemaker");
         until("the waker", || node.wakers() == 1);
         watcher.beats(3);
-        let before = node.calls(LOOK);
+        let before = node.calls(STATUS);
         let start = std::time::Instant::now();
         for change in 2..=101 {
             node.document(&format!("change {change}"));
@@ -391,13 +391,13 @@ fn a_hundred_changes_in_two_seconds_are_a_few_looks_and_the_last_is_sent() {
             watcher.of("document").last().is_some_and(|last| last.text().contains("change 101"))
         });
         watcher.beats(1);
-        let looks = node.calls(LOOK) - before;
+        let queries = node.calls(STATUS) - before;
         // Between two queries is a pause of eight times their CPU time, except for a credit of 1 s.
         let took = usize::try_from(start.elapsed().as_millis()).unwrap();
-        assert!((1..=8 + took / 200).contains(&looks), "{looks} queries in {took} ms");
+        assert!((1..=8 + took / 200).contains(&queries), "{queries} queries in {took} ms");
         let calls = std::fs::read_to_string(node.dir.join("calls")).unwrap();
         let mut at_once = 0;
-        for line in calls.lines().filter(|line| line.ends_with(LOOK)) {
+        for line in calls.lines().filter(|line| line.ends_with(STATUS)) {
             at_once = if line.starts_with("begin") { at_once + 1 } else { at_once - 1 };
             assert!(at_once <= 1, "two at once");
         }
@@ -412,7 +412,7 @@ fn on_a_slow_node_the_documents_of_the_daemon_replace_queries() {
         let watcher = node.watch_as("pacemaker", "-", "document", "20,15,100");
         until("the first document of the daemon", || node.calls("brought") == 1);
         watcher.beats(3);
-        let queries = || (node.calls(LOOK), node.calls(HEADER));
+        let queries = || (node.calls(STATUS), node.calls(HEADER));
         let before = queries();
         for change in 2..7 {
             node.document(&format!("change {change}"));
@@ -463,7 +463,7 @@ fn at_the_pace_of_headers_no_status_is_computed() {
         node.cib(2);
         watcher.nth("cib", 2);
         assert!(watcher.of("document").is_empty());
-        assert_eq!((node.calls(LOOK), node.wakers(), node.calls("cibadmin -Q_-o_nodes")), (0, 0, 0));
+        assert_eq!((node.calls(STATUS), node.wakers(), node.calls("cibadmin -Q_-o_nodes")), (0, 0, 0));
         watcher.say("d");
         watcher.nth("document", 1);
         until("the waker", || node.wakers() == 1);
@@ -556,10 +556,10 @@ fn headers_and_then_documents_asked_for_during_a_look_bring_a_document_anew() {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         watcher.nth("attributes", 1);
         watcher.beats(3);
-        let looks = node.calls(LOOK);
+        let queries = node.calls(STATUS);
         node.put("crm_mon.delay", "1");
         watcher.say("w");
-        until("a look", || node.calls(LOOK) > looks);
+        until("a look", || node.calls(STATUS) > queries);
         watcher.say("h");
         watcher.say("d");
         assert_eq!(watcher.nth("document", 2).payload, watcher.nth("document", 1).payload);
@@ -571,7 +571,7 @@ fn a_look_that_failed_makes_no_header_seem_changed() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         watcher.nth("attributes", 1);
-        node.put(&of_look("rc"), "124");
+        node.put(&status_stub_file("rc"), "124");
         watcher.say("w");
         watcher.nth("fail", 1);
         watcher.beats(3);

@@ -1,7 +1,7 @@
 //! Colours and symbols of the screen, from the options and the environment.
 
 use crate::cli::ThemeChoice;
-use crate::ui::{Look, Symbols, Theme};
+use crate::ui::{Appearance, Symbols, Theme};
 
 /// The environment variables that affect colours and symbols.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -32,7 +32,7 @@ impl Environment {
 }
 
 /// The appearance for the requested theme and the environment.
-pub fn look_of(theme: ThemeChoice, ascii: bool, environment: &Environment, utc_offset: i32) -> Look {
+pub fn appearance_for(theme: ThemeChoice, ascii: bool, environment: &Environment, utc_offset: i32) -> Appearance {
     let theme = match theme {
         ThemeChoice::Dark => Theme::Dark,
         ThemeChoice::Light => Theme::Light,
@@ -49,35 +49,35 @@ pub fn look_of(theme: ThemeChoice, ascii: bool, environment: &Environment, utc_o
         ThemeChoice::Auto => Theme::Dark,
     };
     let symbols = if ascii || !environment.is_utf8() { Symbols::Ascii } else { Symbols::Unicode };
-    Look { theme, symbols, clock: utc_offset }
+    Appearance { theme, symbols, clock: utc_offset }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn look(theme: ThemeChoice, set: impl Fn(&mut Environment)) -> Look {
+    fn appearance(theme: ThemeChoice, set: impl Fn(&mut Environment)) -> Appearance {
         let mut environment = Environment {
             term: "xterm-256color".to_owned(),
             locale: "en_US.UTF-8".to_owned(),
             ..Environment::default()
         };
         set(&mut environment);
-        look_of(theme, false, &environment, 0)
+        appearance_for(theme, false, &environment, 0)
     }
 
     #[test]
     fn the_terminal_decides_unless_the_user_does() {
-        assert_eq!(look(ThemeChoice::Auto, |_| ()).theme, Theme::Dark);
-        assert_eq!(look(ThemeChoice::Auto, |e| e.no_color = true).theme, Theme::NoColor);
-        assert_eq!(look(ThemeChoice::Dark, |e| e.no_color = true).theme, Theme::Dark);
-        assert_eq!(look(ThemeChoice::Auto, |e| e.term = "linux".to_owned()).theme, Theme::Sixteen);
-        assert_eq!(look(ThemeChoice::Auto, |e| e.background = "0;15".to_owned()).theme, Theme::Light);
+        assert_eq!(appearance(ThemeChoice::Auto, |_| ()).theme, Theme::Dark);
+        assert_eq!(appearance(ThemeChoice::Auto, |e| e.no_color = true).theme, Theme::NoColor);
+        assert_eq!(appearance(ThemeChoice::Dark, |e| e.no_color = true).theme, Theme::Dark);
+        assert_eq!(appearance(ThemeChoice::Auto, |e| e.term = "linux".to_owned()).theme, Theme::Sixteen);
+        assert_eq!(appearance(ThemeChoice::Auto, |e| e.background = "0;15".to_owned()).theme, Theme::Light);
     }
 
     #[test]
     fn without_utf8_the_signs_are_ascii() {
-        assert_eq!(look(ThemeChoice::Auto, |_| ()).symbols, Symbols::Unicode);
-        assert_eq!(look(ThemeChoice::Auto, |e| e.locale = "C".to_owned()).symbols, Symbols::Ascii);
+        assert_eq!(appearance(ThemeChoice::Auto, |_| ()).symbols, Symbols::Unicode);
+        assert_eq!(appearance(ThemeChoice::Auto, |e| e.locale = "C".to_owned()).symbols, Symbols::Ascii);
     }
 }

@@ -10,7 +10,7 @@ use crate::wire::{NodeKey, Stamp};
 pub(super) use crate::model::units::{count, list, percent, size, whole as span};
 
 /// The data that the rules check.
-pub(in crate::model) struct Look<'a> {
+pub(in crate::model) struct RuleContext<'a> {
     /// The data of each node.
     pub(in crate::model) cluster: &'a Cluster,
     /// The combined cluster state.
@@ -19,7 +19,7 @@ pub(in crate::model) struct Look<'a> {
     pub(in crate::model) now: Stamp,
 }
 
-impl<'a> Look<'a> {
+impl<'a> RuleContext<'a> {
     /// The Pacemaker status that is shown; it may be old.
     pub(super) fn status(&self) -> Option<&'a PacemakerStatus> {
         self.picture.status.as_deref()
@@ -234,6 +234,6 @@ pub(super) fn on(nodes: &[impl AsRef<str>]) -> String {
 }
 
 /// Whether any of these nodes is in maintenance mode.
-pub(super) fn in_maintenance(look: &Look<'_>, on: &[NodeName]) -> bool {
-    on.iter().any(|node| matches!(look.state(node), NodeState::Maintenance | NodeState::OfflineMaintenance))
+pub(super) fn in_maintenance(context: &RuleContext<'_>, on: &[NodeName]) -> bool {
+    on.iter().any(|node| matches!(context.state(node), NodeState::Maintenance | NodeState::OfflineMaintenance))
 }
