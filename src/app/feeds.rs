@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Effect;
-use super::desk::Desk;
+use super::context::AppContext;
 use crate::model::{Contact, Feed, Freshness, Observation, Seen, Text, Trouble, TroubleKind, View, strangers};
 use crate::observe::{Decoded, FeedDecoder, RawOutput};
 use crate::wire::{Exit, NodeKey};
@@ -34,59 +34,59 @@ impl Feeds {
     }
 
     /// Handles a tick of the clock.
-    pub(super) fn tick(&mut self, desk: &mut Desk) {
-        let keys: Vec<NodeKey> = desk.cluster.views().keys().cloned().collect();
+    pub(super) fn tick(&mut self, context: &mut AppContext) {
+        let keys: Vec<NodeKey> = context.cluster.views().keys().cloned().collect();
         for key in keys {
-            self.check_belonging(&key, desk);
+            self.check_belonging(&key, context);
         }
         self.stale = true;
     }
 
     /// Handles an observation of a node.
-    pub(super) fn observe(&mut self, node: NodeKey, seen: Seen, desk: &mut Desk) {
-        desk.cluster.apply(&Observation { node, at: desk.now, seen });
+    pub(super) fn observe(&mut self, node: NodeKey, seen: Seen, context: &mut AppContext) {
+        context.cluster.apply(&Observation { node, at: context.now, seen });
         self.stale = true;
     }
 
     /// Handles the start of a feed; its frames carry this nonce.
-    pub(super) fn start(&mut self, node: NodeKey, feed: Feed, nonce: &str, desk: &mut Desk) {
+    pub(super) fn start(&mut self, node: NodeKey, feed: Feed, nonce: &str, context: &mut AppContext) {
         let Some(decoder) = FeedDecoder::new(node.clone(), feed, nonce) else { return };
         if feed == Feed::Pacemaker {
             // A new feed always begins with documents.
             self.paces.remove(&node);
-            desk.cluster.pace(&node, false);
+            context.cluster.pace(&node, false);
         }
         self.decoders.insert((node, feed), decoder);
     }
 
     /// Handles output of a feed.
-    pub(super) fn bytes(&mut self, feed: &(NodeKey, Feed), bytes: &[u8], desk: &mut Desk) {
+    pub(super) fn bytes(&mut self, feed: &(NodeKey, Feed), bytes: &[u8], context: &mut AppContext) {
         let mut decoded = Vec::new();
         if let Some(decoder) = self.decoders.get_mut(feed) {
-            decoder.push(bytes, desk.now, |one| decoded.push(one));
+            decoder.push(bytes, context.now, |one| decoded.push(one));
         }
-        self.hear(decoded, desk);
+        self.hear(decoded, context);
     }
 
     /// Handles the end of a feed.
-    pub(super) fn end(&mut self, node: NodeKey, feed: Feed, exit: &Exit, desk: &mut Desk) {
+    pub(super) fn end(&mut self, node: NodeKey, feed: Feed, exit: &Exit, context: &mut AppContext) {
         let mut decoded = Vec::new();
         if let Some(mut decoder) = self.decoders.remove(&(node.clone(), feed)) {
-            decoder.finish(desk.now, |one| decoded.push(one));
+            decoder.finish(context.now, |one| decoded.push(one));
         }
-        self.hear(decoded, desk);
-        self.observe(node, Seen::Ended(feed, Text::from(exit.to_string())), desk);
+        self.hear(decoded, context);
+        self.observe(node, Seen::Ended(feed, Text::from(exit.to_string())), context);
     }
 
-    fn hear(&mut self, decoded: Vec<Decoded>, desk: &mut Desk) {
+    fn hear(&mut self, decoded: Vec<Decoded>, context: &mut AppContext) {
         for one in decoded {
             match one {
                 Decoded::Observed(observation) => {
-                    desk.cluster.apply(&observation);
+                    context.cluster.apply(&observation);
                     // A heartbeat changes ages only: the next tick shows them.
                     self.stale |= !matches!(observation.seen, Seen::Beat(_));
                     if let Seen::Pacemaker(_) | Seen::Options(_) | Seen::Quorum(_) = observation.seen {
-                        self.check_belonging(&observation.node, desk);
+                        self.check_belonging(&observation.node, context);
                         if self.dismissed.contains(&observation.node) {
                             return;
                         }
@@ -100,16 +100,16 @@ impl Feeds {
     }
 
     /// Dismisses nodes of other clusters: of two nodes that do not belong together, the one named first stays.
-    fn check_belonging(&mut self, node: &NodeKey, desk: &mut Desk) {
+    fn check_belonging(&mut self, node: &NodeKey, context: &mut AppContext) {
         let rank = |key: &NodeKey| self.named.iter().position(|named| named == key).unwrap_or(usize::MAX);
         let listened = |(key, _): &(&NodeKey, &View)| !self.dismissed.contains(*key);
-        let views = desk.cluster.views();
+        let views = context.cluster.views();
         let Some(own) = views.get_key_value(node).filter(listened) else { return };
         let mut left = Vec::new();
         for other in views.iter().filter(listened).filter(|(key, _)| *key != node) {
             let first = (rank(other.0), other.0) < (rank(node), node);
             let ((first, before), (late, after)) = if first { (other, own) } else { (own, other) };
-            if let (Some(why), Some(name)) = (strangers(after, before, desk.now), before.name()) {
+            if let (Some(why), Some(name)) = (strangers(after, before, context.now), before.name()) {
                 left.push((rank(first), late.clone(), why, name.clone()));
             }
         }
@@ -124,18 +124,18 @@ impl Feeds {
                 cause,
                 hint: Text::new("name the nodes of one cluster only, or define each cluster in the clusters file"),
             };
-            desk.cluster.leave(&key, Contact::Refused(trouble), desk.now);
+            context.cluster.leave(&key, Contact::Refused(trouble), context.now);
             self.decoders.retain(|(of, _), _| *of != key);
             self.raw.retain(|(of, _), _| *of != key);
             self.stale = true;
-            desk.effects.push(Effect::Dismiss(key, stranger));
+            context.effects.push(Effect::Dismiss(key, stranger));
         }
     }
 
     /// In a large cluster, one node per partition sends documents, the others send headers. Without any status, all send
     /// documents.
-    pub(super) fn pace(&mut self, desk: &mut Desk) {
-        let picture = desk.cluster.picture();
+    pub(super) fn pace(&mut self, context: &mut AppContext) {
+        let picture = context.cluster.picture();
         let mut instances = 0_usize;
         for item in picture.status.iter().flat_map(|status| &status.resources) {
             item.each_primitive(&mut |_| instances += 1);
@@ -145,8 +145,8 @@ impl Feeds {
             return;
         }
         let has_status = |key: &&NodeKey| {
-            desk.cluster.views().get(*key).is_some_and(|view| {
-                view.status().is_some() && view.feed_freshness(Feed::Pacemaker, desk.now) <= Freshness::Late
+            context.cluster.views().get(*key).is_some_and(|view| {
+                view.status().is_some() && view.feed_freshness(Feed::Pacemaker, context.now) <= Freshness::Late
             })
         };
         let mut wanted: BTreeMap<NodeKey, bool> = BTreeMap::new();
@@ -161,9 +161,9 @@ impl Feeds {
         }
         for (node, headers_only) in wanted {
             if self.paces.insert(node.clone(), headers_only) != Some(headers_only) {
-                desk.cluster.pace(&node, headers_only);
+                context.cluster.pace(&node, headers_only);
                 self.stale = true;
-                desk.effects.push(Effect::Pace { node, headers_only });
+                context.effects.push(Effect::Pace { node, headers_only });
             }
         }
     }

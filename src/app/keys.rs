@@ -6,9 +6,9 @@ use crate::wire::NodeKey;
 impl App {
     /// Handles a key.
     pub(super) fn press(&mut self, key: Key) {
-        self.desk.screen.notice = None;
+        self.context.screen.notice = None;
         // A terminal that is too small does not show what a key does: only quitting works there.
-        let blind = self.desk.screen.is_too_small();
+        let blind = self.context.screen.is_too_small();
         match key {
             Key::Ctrl('c') => return self.leave(),
             Key::Char('q') if blind => return self.leave(),
@@ -18,7 +18,7 @@ impl App {
         if blind {
             return;
         }
-        let taken = match self.desk.screen.overlays.last_mut() {
+        let taken = match self.context.screen.overlays.last_mut() {
             Some(Overlay::Palette { .. }) => return self.press_palette(key),
             Some(Overlay::FilterInput { .. }) => return self.press_filter(key),
             Some(Overlay::Faults) => return self.press_faults(key),
@@ -40,7 +40,7 @@ impl App {
             _ => false,
         };
         // Hidden rows are not changed.
-        let hidden = !self.desk.screen.overlays.is_empty();
+        let hidden = !self.context.screen.overlays.is_empty();
         let command = Command::of_key(key).filter(|command| !hidden || !acts_on_rows(*command));
         if let (false, Some(command)) = (taken, command) {
             self.run(command);
@@ -50,9 +50,9 @@ impl App {
     /// Runs a command.
     pub(super) fn run(&mut self, command: Command) {
         if self.is_read_only() && command.entry().is_some_and(|entry| entry.group == Group::Act) {
-            return self.desk.say("read-only: nothing can be changed");
+            return self.context.say("read-only: nothing can be changed");
         }
-        let screen = &mut self.desk.screen;
+        let screen = &mut self.context.screen;
         match command {
             Command::Focus(pane) => {
                 screen.overlays.clear();
@@ -68,10 +68,10 @@ impl App {
             Command::Left => self.fold(false),
             Command::Right => self.fold(true),
             Command::Open => {
-                if let (true, Some(subject)) = (self.desk.screen.overlays.is_empty(), self.selected()) {
-                    self.desk.screen.lay(Overlay::Details { subject, scroll: 0 });
+                if let (true, Some(subject)) = (self.context.screen.overlays.is_empty(), self.selected()) {
+                    self.context.screen.lay(Overlay::Details { subject, scroll: 0 });
                 }
-                self.inquiries.poll_clear_preview(true, &mut self.desk);
+                self.inquiries.poll_clear_preview(true, &mut self.context);
             }
             Command::Back => self.back(),
             Command::Zoom => screen.zoomed = !screen.zoomed,
@@ -88,9 +88,9 @@ impl App {
             Command::Help => screen.lay(Overlay::Help { scroll: 0 }),
             Command::Mark => self.mark(),
             Command::Pause => {
-                self.desk.paused = match self.desk.paused.take() {
+                self.context.paused = match self.context.paused.take() {
                     Some(_) => None,
-                    None => Some((Box::new(self.desk.cluster.clone()), self.desk.now)),
+                    None => Some((Box::new(self.context.cluster.clone()), self.context.now)),
                 };
             }
             Command::Raw => self.open_raw(),
@@ -102,7 +102,7 @@ impl App {
             Command::Logs => self.open_logs(),
             Command::Events => screen.lay(Overlay::Events { scroll: 0 }),
             Command::Faults if matches!(self.source, Source::Simulated(_)) => screen.lay(Overlay::Faults),
-            Command::Faults => self.desk.say("only `hatui demo` can break things"),
+            Command::Faults => self.context.say("only `hatui demo` can break things"),
             Command::Failover
             | Command::Promote
             | Command::Fence
@@ -113,19 +113,19 @@ impl App {
             | Command::Unmove
             | Command::Drbd => self.act(command),
             Command::Action if self.acts.current().is_some() => screen.lay(Overlay::Action { scroll: 0 }),
-            Command::Action => self.desk.say("no action running"),
+            Command::Action => self.context.say("no action running"),
             Command::Times => screen.lay(Overlay::Times { scroll: 0 }),
             Command::Matrix => self.open_matrix(),
             Command::Fencing => self.open_fencing(),
             Command::Reboots => self.open_reboots(),
             Command::Rolling => self.open_rolling(),
-            Command::LeftOver => self.acts.show_left_over(&mut self.desk),
-            Command::Redraw => self.desk.effects.push(Effect::Redraw),
+            Command::LeftOver => self.acts.show_left_over(&mut self.context),
+            Command::Redraw => self.context.effects.push(Effect::Redraw),
             // Nothing would undo the temporary changes of the action.
             Command::Suspend if self.acts.current().is_some_and(|current| current.stage.is_running()) => {
-                self.desk.say("not suspended: action still running (press a)");
+                self.context.say("not suspended: action still running (press a)");
             }
-            Command::Suspend => self.desk.effects.push(Effect::Suspend),
+            Command::Suspend => self.context.effects.push(Effect::Suspend),
             Command::Quit => {
                 if screen.overlays.pop().is_none() {
                     self.leave();
@@ -137,19 +137,19 @@ impl App {
     /// Handles an action key: opens the preview of the only possible action, or a menu.
     fn act(&mut self, command: Command) {
         if self.live().picture().status.is_none() {
-            return self.desk.say("no cluster status yet");
+            return self.context.say("no cluster status yet");
         }
         if self.hides_what_is_meant() {
-            return self.desk.say("close this page first (Esc)");
+            return self.context.say("close this page first (Esc)");
         }
-        if self.desk.paused.take().is_some() {
-            return self.desk.say("display resumed: check the current state, then press again");
+        if self.context.paused.take().is_some() {
+            return self.context.say("display resumed: check the current state, then press again");
         }
         if let Some(what) = self.is_over() {
-            return self.desk.say(format!("{what} no longer exists"));
+            return self.context.say(format!("{what} no longer exists"));
         }
-        let on_rows = self.desk.screen.overlays.is_empty();
-        if on_rows && self.desk.is_too_soon(Aim::Row) {
+        let on_rows = self.context.screen.overlays.is_empty();
+        if on_rows && self.context.is_too_soon(Aim::Row) {
             return;
         }
         if command == Command::Drbd
@@ -163,7 +163,7 @@ impl App {
         match offers.as_slice() {
             [] => {
                 let what = command.entry().map_or("", |entry| entry.doc);
-                self.desk.say(format!("not possible here: {what}"));
+                self.context.say(format!("not possible here: {what}"));
             }
             // An action on the whole cluster always needs a choice, even if it is the only one.
             [only] if !only.intent.is_about_the_whole_cluster() => self.begin(&only.intent),
@@ -173,21 +173,21 @@ impl App {
                 if marks > 0 {
                     title = format!("{title}, {marks} marked");
                 }
-                self.desk.screen.lay(Overlay::Choose { title, offers, chosen: 0 });
+                self.context.screen.lay(Overlay::Choose { title, offers, chosen: 0 });
             }
         }
     }
 
     fn press_choose(&mut self, key: Key) {
-        if key != Key::Esc && self.desk.is_too_soon(Aim::Box) {
+        if key != Key::Esc && self.context.is_too_soon(Aim::Box) {
             return;
         }
-        let Some(Overlay::Choose { offers, chosen, .. }) = self.desk.screen.overlays.last_mut() else { return };
+        let Some(Overlay::Choose { offers, chosen, .. }) = self.context.screen.overlays.last_mut() else { return };
         match key {
             Key::Up | Key::Char('k') => *chosen = chosen.saturating_sub(1),
             Key::Down | Key::Char('j') | Key::Tab => *chosen = (*chosen + 1) % offers.len().max(1),
             Key::Esc | Key::Char('q') => {
-                self.desk.screen.overlays.pop();
+                self.context.screen.overlays.pop();
             }
             key => {
                 let at = match key {
@@ -196,7 +196,7 @@ impl App {
                     _ => None,
                 };
                 if let Some(offer) = at.and_then(|at| offers.get(at)).cloned() {
-                    self.desk.screen.overlays.pop();
+                    self.context.screen.overlays.pop();
                     self.begin(&offer.intent);
                 }
             }
@@ -207,7 +207,7 @@ impl App {
     fn press_action(&mut self, key: Key) {
         if self.asks_for_commands(key) {
             self.copy();
-        } else if !self.acts.press(key, &mut self.desk)
+        } else if !self.acts.press(key, &mut self.context)
             && let Some(command) = Command::of_key(key)
         {
             self.step(command);
@@ -216,13 +216,13 @@ impl App {
 
     /// Handles a key while a failure of hatui is shown: only Enter, Esc and q close it.
     fn press_failure(&mut self, key: Key) {
-        if matches!(key, Key::Enter | Key::Esc | Key::Char('q')) && !self.desk.is_too_soon(Aim::Box) {
-            self.desk.screen.overlays.pop();
+        if matches!(key, Key::Enter | Key::Esc | Key::Char('q')) && !self.context.is_too_soon(Aim::Box) {
+            self.context.screen.overlays.pop();
         }
     }
 
     fn back(&mut self) {
-        let screen = &mut self.desk.screen;
+        let screen = &mut self.context.screen;
         if screen.overlays.pop().is_some() {
         } else if !screen.filter.is_empty() {
             screen.filter.clear();
@@ -234,12 +234,12 @@ impl App {
     }
 
     fn mark(&mut self) {
-        if self.desk.is_too_soon(Aim::Row) {
+        if self.context.is_too_soon(Aim::Row) {
             return;
         }
         let Some(subject) = self.selected() else { return };
-        if !self.desk.screen.marked.remove(&subject) {
-            self.desk.screen.marked.insert(subject);
+        if !self.context.screen.marked.remove(&subject) {
+            self.context.screen.marked.insert(subject);
             self.step(Command::Down);
         }
     }
@@ -255,14 +255,14 @@ impl App {
         let has_any = |key: &&NodeKey| self.raw_of(key).next().is_some();
         let shown = selected.into_iter().chain(source).find(has_any).or_else(|| self.raw_nodes().first().copied());
         match shown.cloned() {
-            Some(node) => self.desk.screen.lay(Overlay::Raw { node, which: 0, scroll: 0 }),
-            None => self.desk.say("no output yet"),
+            Some(node) => self.context.screen.lay(Overlay::Raw { node, which: 0, scroll: 0 }),
+            None => self.context.say("no output yet"),
         }
     }
 
     /// Left and right change the tool, Tab the node; `false`: the key has its usual meaning.
     fn press_raw(&mut self, key: Key) -> bool {
-        let Some(Overlay::Raw { node, which, .. }) = self.desk.screen.overlays.last() else { return false };
+        let Some(Overlay::Raw { node, which, .. }) = self.context.screen.overlays.last() else { return false };
         let outputs = self.raw_of(node).count().max(1);
         let nodes = self.raw_nodes();
         let at = nodes.iter().position(|known| *known == node).unwrap_or(0);
@@ -274,12 +274,12 @@ impl App {
             Key::BackTab => (next(nodes.len().saturating_sub(1)), *which),
             _ => return false,
         };
-        self.desk.screen.lay(Overlay::Raw { node, which, scroll: 0 });
+        self.context.screen.lay(Overlay::Raw { node, which, scroll: 0 });
         true
     }
 
     fn press_filter(&mut self, key: Key) {
-        let screen = &mut self.desk.screen;
+        let screen = &mut self.context.screen;
         let Some(Overlay::FilterInput { line }) = screen.overlays.last_mut() else { return };
         line.press(key);
         // The filter applies while it is typed.
@@ -293,22 +293,22 @@ impl App {
     fn press_faults(&mut self, key: Key) {
         match key {
             Key::Char(letter) if self.faults.iter().any(|offer| offer.key == letter) => {
-                let soon = self.desk.is_too_soon(Aim::Box);
+                let soon = self.context.is_too_soon(Aim::Box);
                 if !soon {
-                    self.desk.screen.overlays.pop();
-                    self.desk.effects.push(Effect::Inject(letter));
+                    self.context.screen.overlays.pop();
+                    self.context.effects.push(Effect::Inject(letter));
                 }
             }
             Key::Esc | Key::Char('q' | '!') => {
-                self.desk.screen.overlays.pop();
+                self.context.screen.overlays.pop();
             }
-            Key::Char(letter) => self.desk.say(format!("no such key in this menu: {letter}")),
+            Key::Char(letter) => self.context.say(format!("no such key in this menu: {letter}")),
             _ => {}
         }
     }
 
     fn press_palette(&mut self, key: Key) {
-        let screen = &mut self.desk.screen;
+        let screen = &mut self.context.screen;
         let Some(Overlay::Palette { line, offered, chosen }) = screen.overlays.last_mut() else { return };
         match key {
             Key::Esc => {
@@ -335,7 +335,7 @@ impl App {
                 if picked.is_some() && self.wants_more(&input) {
                     return self.type_command(LineEdit::new(&format!("{input} ")));
                 }
-                self.desk.screen.overlays.pop();
+                self.context.screen.overlays.pop();
                 self.run_input(&input);
             }
             key => {

@@ -1,13 +1,13 @@
 //! The state of hatui: one event in, effects out. No I/O, no clock, no colours.
 //!
-//! Feeds, actions, queries and rolling maintenance own their state and share one `Desk`. `App` passes events to them and
+//! Feeds, actions, queries and rolling maintenance own their state and share one `AppContext`. `App` passes events to them and
 //! collects the effects.
 
 mod act;
 pub mod ascii;
 pub mod clock;
 mod command;
-mod desk;
+mod context;
 mod event;
 mod feeds;
 mod filter_text;
@@ -39,7 +39,7 @@ pub use crate::model::units;
 use crate::model::{Cluster, Seen, Text};
 use crate::observe::RawOutput;
 use crate::wire::{NodeKey, RunId, Stamp};
-use desk::Desk;
+use context::AppContext;
 use runs::Ended;
 
 /// The kind of cluster.
@@ -54,7 +54,7 @@ pub enum Source {
 /// The state of hatui.
 #[derive(Debug)]
 pub struct App {
-    desk: Desk,
+    context: AppContext,
     feeds: feeds::Feeds,
     acts: Acts,
     inquiries: Inquiries,
@@ -72,7 +72,7 @@ impl App {
     pub fn new(source: Source, title: Option<&str>, nodes: &[NodeKey], now: Stamp) -> Self {
         let mut cluster = Cluster::new(nodes.iter().cloned(), now);
         cluster.refresh(now);
-        let desk = Desk {
+        let context = AppContext {
             cluster,
             paused: None,
             now,
@@ -84,7 +84,7 @@ impl App {
             read_only: false,
         };
         Self {
-            desk,
+            context,
             feeds: feeds::Feeds::of(nodes),
             acts: Acts::default(),
             inquiries: Inquiries::default(),
@@ -99,7 +99,7 @@ impl App {
     /// Sets read-only mode: no action is possible.
     #[must_use]
     pub fn read_only(mut self, read_only: bool) -> Self {
-        self.desk.read_only = read_only;
+        self.context.read_only = read_only;
         self
     }
 
@@ -113,7 +113,7 @@ impl App {
     /// Sets the cluster, for tests.
     #[must_use]
     pub fn with_cluster(mut self, cluster: Cluster) -> Self {
-        self.desk.cluster = cluster;
+        self.context.cluster = cluster;
         self
     }
 
@@ -124,37 +124,37 @@ impl App {
 
     /// Whether read-only mode is on.
     pub fn is_read_only(&self) -> bool {
-        self.desk.read_only
+        self.context.read_only
     }
 
     /// The cluster that is shown: while the display is paused, as it was then.
     pub fn cluster(&self) -> &Cluster {
-        self.desk.paused.as_ref().map_or(&self.desk.cluster, |(cluster, _)| cluster)
+        self.context.paused.as_ref().map_or(&self.context.cluster, |(cluster, _)| cluster)
     }
 
     /// The live cluster, also while the display is paused.
     pub fn live(&self) -> &Cluster {
-        &self.desk.cluster
+        &self.context.cluster
     }
 
     /// When the display was paused; `None`: it is live.
     pub fn paused_since(&self) -> Option<Stamp> {
-        self.desk.paused.as_ref().map(|(_, at)| *at)
+        self.context.paused.as_ref().map(|(_, at)| *at)
     }
 
     /// The time that is shown: of the last event, or of the pause.
     pub fn shown_at(&self) -> Stamp {
-        self.paused_since().unwrap_or(self.desk.now)
+        self.paused_since().unwrap_or(self.context.now)
     }
 
     /// The time of the last event.
     pub fn now(&self) -> Stamp {
-        self.desk.now
+        self.context.now
     }
 
     /// The state of the screen.
     pub fn screen(&self) -> &Screen {
-        &self.desk.screen
+        &self.context.screen
     }
 
     /// The kind of cluster.
@@ -169,7 +169,7 @@ impl App {
 
     /// The name of the cluster: as the user gave it, else `cluster-name` from its configuration.
     pub fn title(&self) -> Option<&Text> {
-        self.desk.title.as_ref().or_else(|| self.cluster().name())
+        self.context.title.as_ref().or_else(|| self.cluster().name())
     }
 
     /// The faults that the demo offers now.
@@ -179,7 +179,7 @@ impl App {
 
     /// The commands that hatui ran, newest first.
     pub fn commands(&self) -> impl Iterator<Item = &(Stamp, CommandLine)> {
-        self.desk.runs.log.iter().rev()
+        self.context.runs.log.iter().rev()
     }
 
     /// The stored tool outputs of a node, in order.
@@ -200,12 +200,12 @@ impl App {
     }
 
     fn take_effects(&mut self) -> Vec<Effect> {
-        core::mem::take(&mut self.desk.effects)
+        core::mem::take(&mut self.context.effects)
     }
 
     /// Handles an event at the time `at` and returns the effects.
     pub fn update(&mut self, event: Event, at: Stamp) -> Vec<Effect> {
-        self.desk.now = self.desk.now.max(at);
+        self.context.now = self.context.now.max(at);
         if let Event::Contact(node, _)
         | Event::FeedStarted { node, .. }
         | Event::FeedBytes { node, .. }
@@ -216,40 +216,40 @@ impl App {
         }
         // Bytes change the screen only if they decode to new data; every other event may.
         self.changed |= !matches!(event, Event::FeedBytes { .. } | Event::Logged(_));
-        let (feeds, desk) = (&mut self.feeds, &mut self.desk);
-        let page = desk.screen.filtered_page();
+        let (feeds, context) = (&mut self.feeds, &mut self.context);
+        let page = context.screen.filtered_page();
         match event {
             Event::Key(key) => self.press(key),
             Event::Mouse(mouse) => self.mouse(mouse),
-            Event::Resize { columns, rows } => (desk.screen.size, desk.screen.is_drawn) = ((columns, rows), true),
-            Event::Tick => feeds.tick(desk),
-            Event::Contact(node, contact) => feeds.observe(node, Seen::Contact(contact), desk),
-            Event::FeedStarted { node, feed, nonce } => feeds.start(node, feed, &nonce, desk),
-            Event::FeedBytes { node, feed, bytes } => feeds.bytes(&(node, feed), &bytes, desk),
-            Event::FeedEnded { node, feed, exit } => feeds.end(node, feed, &exit, desk),
+            Event::Resize { columns, rows } => (context.screen.size, context.screen.is_drawn) = ((columns, rows), true),
+            Event::Tick => feeds.tick(context),
+            Event::Contact(node, contact) => feeds.observe(node, Seen::Contact(contact), context),
+            Event::FeedStarted { node, feed, nonce } => feeds.start(node, feed, &nonce, context),
+            Event::FeedBytes { node, feed, bytes } => feeds.bytes(&(node, feed), &bytes, context),
+            Event::FeedEnded { node, feed, exit } => feeds.end(node, feed, &exit, context),
             Event::Ran { run, exit, stdout, stderr, nonce } => {
                 self.ran(run, &Ended { exit, stdout, stderr, nonce });
             }
             Event::Past { left, times } => self.acts.remember(left, times),
-            Event::Logged(line) => desk.log(line),
+            Event::Logged(line) => context.log(line),
             Event::Faults(faults) => {
                 // A key may now mean another fault.
-                if self.faults != faults && desk.screen.overlays.last() == Some(&Overlay::Faults) {
-                    desk.screen.turned.insert(Aim::Box, desk.now);
+                if self.faults != faults && context.screen.overlays.last() == Some(&Overlay::Faults) {
+                    context.screen.turned.insert(Aim::Box, context.now);
                 }
                 self.faults = faults;
             }
             Event::Failed(message) => {
                 let failure = Overlay::Failure { words: message.to_string() };
                 // On a full disk, each line that cannot be written fails in the same way.
-                if !desk.screen.overlays.contains(&failure) {
-                    desk.screen.pop_up(failure, desk.now);
+                if !context.screen.overlays.contains(&failure) {
+                    context.screen.pop_up(failure, context.now);
                 }
             }
-            Event::Terminate => self.acts.terminate(desk),
+            Event::Terminate => self.acts.terminate(context),
         }
-        if self.desk.screen.filtered_page() != page {
-            self.desk.screen.page_filter.clear();
+        if self.context.screen.filtered_page() != page {
+            self.context.screen.page_filter.clear();
         }
         if core::mem::take(&mut self.feeds.stale) {
             self.changed = true;
@@ -260,10 +260,10 @@ impl App {
 
     /// Handles the end of a command that hatui ran.
     fn ran(&mut self, run: RunId, ended: &Ended) {
-        if self.desk.ended(run, ended) {
-            self.acts.ran(run, ended, &mut self.desk);
-            self.feeds.stale |= self.inquiries.copies_ended(run, ended, &mut self.desk);
-            if self.inquiries.ran(run, ended, &mut self.desk) {
+        if self.context.ended(run, ended) {
+            self.acts.ran(run, ended, &mut self.context);
+            self.feeds.stale |= self.inquiries.copies_ended(run, ended, &mut self.context);
+            if self.inquiries.ran(run, ended, &mut self.context) {
                 self.poll_rolling();
             }
         }
@@ -272,7 +272,7 @@ impl App {
     /// Rebuilds the cluster state and lets every part react to it.
     fn refresh(&mut self) {
         let before = self.pointed();
-        self.desk.cluster.refresh(self.desk.now);
+        self.context.cluster.refresh(self.context.now);
         let now = self.pointed();
         // A resource is the same at any place in the tree.
         let same = |(before, now): (&Subject, &Subject)| match (before, now) {
@@ -281,11 +281,11 @@ impl App {
         };
         let stands = before.len() == now.len() && before.iter().zip(&now).all(same);
         if !stands && !before.is_empty() {
-            self.desk.screen.turned.insert(Aim::Row, self.desk.now);
+            self.context.screen.turned.insert(Aim::Row, self.context.now);
         }
-        self.feeds.pace(&mut self.desk);
-        self.inquiries.poll(&mut self.desk);
-        self.acts.poll(&mut self.desk);
+        self.feeds.pace(&mut self.context);
+        self.inquiries.poll(&mut self.context);
+        self.acts.poll(&mut self.context);
         self.poll_rolling();
     }
 }

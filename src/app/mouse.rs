@@ -9,12 +9,12 @@ impl App {
             _ if self.screen().is_too_small() => {}
             // The keys of the footer move when the selection changes.
             Mouse::Click(Hit::Footer(command)) => {
-                if !self.desk.is_too_soon(Aim::Row) {
+                if !self.context.is_too_soon(Aim::Row) {
                     self.run(command);
                 }
             }
             Mouse::Click(Hit::Pane(pane, row)) => {
-                self.desk.screen.focus = pane;
+                self.context.screen.focus = pane;
                 if let Some(at) = row {
                     self.select(pane, self.rows(pane).get(at));
                 }

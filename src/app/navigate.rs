@@ -113,7 +113,7 @@ impl App {
         let at = Pane::ALL.iter().position(|pane| *pane == self.screen().focus).unwrap_or(0);
         let next = at.cast_signed().saturating_add(step).rem_euclid(Pane::ALL.len().cast_signed());
         if let Some(pane) = Pane::ALL.get(next.cast_unsigned()) {
-            self.desk.screen.focus = *pane;
+            self.context.screen.focus = *pane;
         }
     }
 
@@ -129,7 +129,7 @@ impl App {
     /// Scrolls the page on top; `false`: there is none.
     pub(super) fn scroll_overlay(&mut self, delta: isize) -> bool {
         let last = self.furthest_scroll();
-        let Some(scroll) = self.desk.screen.overlays.last_mut().and_then(Overlay::scroll_mut) else { return false };
+        let Some(scroll) = self.context.screen.overlays.last_mut().and_then(Overlay::scroll_mut) else { return false };
         *scroll = (*scroll).min(last).saturating_add_signed(delta).min(last);
         true
     }
@@ -142,14 +142,14 @@ impl App {
 
     pub(super) fn select(&mut self, pane: Pane, row: Option<&Row>) {
         if let Some(row) = row {
-            self.desk.screen.selected.insert(pane, row.subject.clone());
+            self.context.screen.selected.insert(pane, row.subject.clone());
         }
     }
 
     /// Selects the next or previous row that matches the filter; wraps around.
     pub(super) fn match_step(&mut self, forward: bool) {
         if self.screen().filter.is_empty() {
-            return self.desk.say("no filter set (press /)");
+            return self.context.say("no filter set (press /)");
         }
         let pane = self.screen().focus;
         let rows = self.rows(pane);
@@ -168,10 +168,10 @@ impl App {
         let Some(row) = rows.get(at) else { return };
         match (&row.subject, row.open, open) {
             (Subject::Resource(path), Some(_), true) => {
-                self.desk.screen.closed.remove(path);
+                self.context.screen.closed.remove(path);
             }
             (Subject::Resource(path), Some(true), false) => {
-                self.desk.screen.closed.insert(path.clone());
+                self.context.screen.closed.insert(path.clone());
             }
             (_, _, false) => self.select(pane, rows.iter().take(at).rfind(|above| above.depth < row.depth)),
             _ => {}

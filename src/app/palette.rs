@@ -147,7 +147,7 @@ impl App {
     /// Opens the palette with this text. The completions stay as shown until the text changes.
     pub(super) fn type_command(&mut self, line: LineEdit) {
         let offered = ranked(self, line.text(), rank).into_iter().map(|(_, offer)| offer).take(OFFERED).collect();
-        self.desk.screen.lay(Overlay::Palette { line, offered, chosen: None });
+        self.context.screen.lay(Overlay::Palette { line, offered, chosen: None });
     }
 
     /// Runs a typed or chosen command.
@@ -162,14 +162,14 @@ impl App {
         match action::parse(input, self.situation()) {
             Ok(intent) => return self.begin(&intent),
             Err(action::SyntaxError::NoAction) => {}
-            Err(wrong) => return self.desk.say(wrong.to_string()),
+            Err(wrong) => return self.context.say(wrong.to_string()),
         }
         match input.split_once(' ').map(|(verb, name)| (verb, name.trim())) {
             Some(("watch", name)) => return self.watch(name),
             Some(("why", name)) => return self.show_why(&ResourceId::new(name)),
             Some(("logs", name)) => match self.logs_of(name) {
                 Some(of) => return self.show_logs(of),
-                None => return self.desk.say(format!("no such node or resource: {name}")),
+                None => return self.context.say(format!("no such node or resource: {name}")),
             },
             Some(("show", name)) if self.show(name) => return,
             _ => {}
@@ -179,7 +179,7 @@ impl App {
         let near = near.into_iter().filter(|(distance, _)| *distance <= best + 1).map(|(_, offer)| offer.words);
         let near = near.take(NAMED).collect::<Vec<_>>().join(", ");
         let near = if near.is_empty() { near } else { format!("; nearest: {near}") };
-        self.desk.say(format!("unknown command `{input}`{near}"));
+        self.context.say(format!("unknown command `{input}`{near}"));
     }
 
     /// Whether the input is an action without all its arguments.
@@ -197,9 +197,9 @@ impl App {
     /// Monitors a member that was not named by the user. The name must work as an ssh destination.
     fn watch(&mut self, name: &str) {
         if !self.not_watched().any(|known| known.as_str() == name) {
-            return self.desk.say(format!("already monitored, or no such node: {name}"));
+            return self.context.say(format!("already monitored, or no such node: {name}"));
         }
-        self.desk.effects.push(Effect::Watch(NodeKey::new(name)));
+        self.context.effects.push(Effect::Watch(NodeKey::new(name)));
     }
 
     /// Shows the details of a node or resource by name.
@@ -207,9 +207,9 @@ impl App {
         let is = |row: &Row| name_of(&row.subject).is_some_and(|(_, known)| known == name);
         let found = NAMED_PANES.into_iter().find_map(|pane| Some((pane, self.rows(pane).into_iter().find(is)?)));
         let Some((pane, row)) = found else { return false };
-        self.desk.screen.focus = pane;
+        self.context.screen.focus = pane;
         self.select(pane, Some(&row));
-        self.desk.screen.lay(Overlay::Details { subject: row.subject, scroll: 0 });
+        self.context.screen.lay(Overlay::Details { subject: row.subject, scroll: 0 });
         true
     }
 }

@@ -15,7 +15,7 @@ impl App {
     /// Starts rolling maintenance of the marked nodes, or of all if none is marked; or shows the running one.
     pub(super) fn open_rolling(&mut self) {
         if self.live().picture().status.is_none() {
-            return self.desk.say("no cluster status yet");
+            return self.context.say("no cluster status yet");
         }
         let name = |subject: &Subject| if let Subject::Node(name) = subject { Some(name.clone()) } else { None };
         let marked: Vec<NodeName> = self.screen().marked.iter().filter_map(name).collect();
@@ -24,11 +24,11 @@ impl App {
         if self.rolling.as_ref().is_none_or(replaced) {
             let rolling = Rolling::new(self.situation(), &marked);
             if !marked.is_empty() && rolling.stops().is_empty() {
-                return self.desk.say("rolling maintenance: no full cluster node is marked");
+                return self.context.say("rolling maintenance: no full cluster node is marked");
             }
             self.rolling = Some(rolling);
         }
-        self.desk.screen.lay(Overlay::Rolling { scroll: 0 });
+        self.context.screen.lay(Overlay::Rolling { scroll: 0 });
         self.poll_rolling();
     }
 
@@ -60,11 +60,11 @@ impl App {
     /// Advances the sequence and performs its next step.
     fn roll(&mut self, go: impl FnOnce(&mut Rolling, Situation<'_>, bool) -> Next) {
         let Some(rolling) = &mut self.rolling else { return };
-        match go(rolling, self.desk.situation(), self.acts.is_acting()) {
+        match go(rolling, self.context.situation(), self.acts.is_acting()) {
             Next::Nothing => {}
-            Next::Check(node) => self.inquiries.ask(Asked::Check, vec![Question::Reboot(node)], &mut self.desk),
-            Next::Do(intent) => self.acts.intend(&intent, &mut self.desk),
-            Next::Refuse(why) => self.desk.say(why),
+            Next::Check(node) => self.inquiries.ask(Asked::Check, vec![Question::Reboot(node)], &mut self.context),
+            Next::Do(intent) => self.acts.intend(&intent, &mut self.context),
+            Next::Refuse(why) => self.context.say(why),
         }
     }
 }

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
-use super::desk::Desk;
+use super::context::AppContext;
 use super::{Audit, CommandLine, Effect, Job};
 use crate::action::JournalEntry;
 use crate::model::{Previewed, Text};
@@ -65,7 +65,7 @@ impl Ended {
     }
 }
 
-impl Desk {
+impl AppContext {
     /// Runs the preview program with these arguments, for a query.
     pub(super) fn preview(&mut self, node: NodeKey, args: Vec<String>) -> RunId {
         self.ask(node, Job::Preview(args), PREVIEW_LIMIT)

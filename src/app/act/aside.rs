@@ -21,11 +21,11 @@ pub struct Aside {
 impl App {
     /// The action whose page is closed; `None`: no action, or its page is open.
     pub fn aside(&self) -> Option<Aside> {
-        let current = self.acts.current.as_ref().filter(|_| !self.desk.screen.shows_action())?;
+        let current = self.acts.current.as_ref().filter(|_| !self.context.screen.shows_action())?;
         let title = current.stage.plan().map_or_else(String::new, |plan| plan.title.clone());
         let (tone, message, since) = match &current.stage {
             Stage::Running { execution, .. } => {
-                (Tone::Key, execution.progress(self.desk.now).words, Some(execution.began()))
+                (Tone::Key, execution.progress(self.context.now).words, Some(execution.began()))
             }
             Stage::Over { verdict, .. } => {
                 let tone = if verdict.outcome == Outcome::Done { Tone::Good } else { Tone::Warn };

@@ -26,12 +26,12 @@ impl App {
 
     /// Copies the commands of the action on top, one per line; else the page on top, or the details of the selection.
     pub(in crate::app) fn copy(&mut self) {
-        let top = self.desk.screen.overlays.last();
+        let top = self.context.screen.overlays.last();
         let action = self.acts.current().filter(|_| matches!(top, Some(Overlay::Action { .. })));
         let plan = action.and_then(|current| current.stage.plan());
         let commands: Vec<String> = plan.into_iter().flat_map(Plan::commands).map(ToString::to_string).collect();
         if commands.iter().any(|command| Text::new(command).as_str() != command) {
-            return self.desk.say("not copied: a command contains control characters");
+            return self.context.say("not copied: a command contains control characters");
         }
         match commands.len() {
             0 => self.copy_page(),
@@ -43,10 +43,10 @@ impl App {
 
     fn copy_page(&mut self) {
         let details = || self.selected().map(|subject| Overlay::Details { subject, scroll: 0 });
-        let shown = self.desk.screen.overlays.last().cloned().or_else(details);
+        let shown = self.context.screen.overlays.last().cloned().or_else(details);
         let width = if let Some(Overlay::Help { .. }) = shown { NARROW } else { WIDE };
         let Some(page) = shown.and_then(|shown| page(self, &shown, width)) else {
-            return self.desk.say("nothing to copy");
+            return self.context.say("nothing to copy");
         };
         let (mut text, mut copied) = (page.title, 0);
         for line in &page.lines {
@@ -65,7 +65,7 @@ impl App {
     }
 
     fn hand_over(&mut self, what: &str, text: String) {
-        self.desk.say(format!("{what} sent to the terminal's clipboard (OSC 52)"));
-        self.desk.effects.push(Effect::Copy(text));
+        self.context.say(format!("{what} sent to the terminal's clipboard (OSC 52)"));
+        self.context.effects.push(Effect::Copy(text));
     }
 }

@@ -9,7 +9,7 @@ use crate::action::{
     At, Danger, Execution, Intent, JournalEntry, Level, Order, Outcome, Plan, Preview, Request, Situation, native,
     plan, whatif,
 };
-use crate::app::desk::Desk;
+use crate::app::context::AppContext;
 use crate::app::runs::Ended;
 use crate::app::{Aim, Job, LineEdit, Overlay};
 use crate::model::Text;
@@ -21,48 +21,54 @@ const DRY_RUN: Duration = Duration::from_secs(10);
 
 impl Acts {
     /// Plans an action and starts its preview.
-    pub(in crate::app) fn intend(&mut self, intent: &Intent, desk: &mut Desk) {
-        if desk.read_only {
-            return desk.say("read-only: nothing can be changed");
+    pub(in crate::app) fn intend(&mut self, intent: &Intent, context: &mut AppContext) {
+        if context.read_only {
+            return context.say("read-only: nothing can be changed");
         }
         if self.is_running() {
-            desk.screen.lay(Overlay::Action { scroll: 0 });
-            return desk.say("one action at a time: this one is still running");
+            context.screen.lay(Overlay::Action { scroll: 0 });
+            return context.say("one action at a time: this one is still running");
         }
         // An action needs the live state.
-        desk.paused = None;
-        self.plan_again(intent, None, LineEdit::default(), desk);
+        context.paused = None;
+        self.plan_again(intent, None, LineEdit::default(), context);
     }
 
     /// Plans and previews an action. `reason`: why the preview is refreshed; `typed`: the confirmation typed so far.
-    pub(super) fn plan_again(&mut self, intent: &Intent, reason: Option<Text>, typed: LineEdit, desk: &mut Desk) {
+    pub(super) fn plan_again(
+        &mut self,
+        intent: &Intent,
+        reason: Option<Text>,
+        typed: LineEdit,
+        context: &mut AppContext,
+    ) {
         let mut out = None;
-        let stage = match plan(intent, desk.situation()) {
+        let stage = match plan(intent, context.situation()) {
             Err(refusal) => Stage::Refused { intent: Box::new(intent.clone()), refusal },
             Ok(plan) => {
-                out = ask(&plan, desk);
+                out = ask(&plan, context);
                 if out.is_some() {
-                    Stage::Previewing { plan: Box::new(plan), since: desk.now }
+                    Stage::Previewing { plan: Box::new(plan), since: context.now }
                 } else {
-                    ready(plan, Preview::default(), desk.situation())
+                    ready(plan, Preview::default(), context.situation())
                 }
             }
         };
         self.runs = out.into_iter().map(|run| (run, None)).collect();
         // A refreshed preview does not open a closed page: the user may be typing elsewhere.
-        if reason.is_none() || desk.screen.shows_action() {
-            desk.screen.lay(Overlay::Action { scroll: 0 });
+        if reason.is_none() || context.screen.shows_action() {
+            context.screen.lay(Overlay::Action { scroll: 0 });
         }
-        desk.screen.turned.remove(&Aim::Action);
+        context.screen.turned.remove(&Aim::Action);
         if reason.is_some() {
-            desk.screen.turned.insert(Aim::Action, desk.now);
+            context.screen.turned.insert(Aim::Action, context.now);
         }
         self.plans += 1;
         self.current = Some(Current { stage, typed, stated: false, chosen: false, refreshed: reason });
     }
 
     /// Handles the end of a command of the action.
-    pub(in crate::app) fn ran(&mut self, run: RunId, ended: &Ended, desk: &mut Desk) {
+    pub(in crate::app) fn ran(&mut self, run: RunId, ended: &Ended, context: &mut AppContext) {
         let Some(current) = &self.current else { return };
         match (self.runs.remove(&run), &current.stage) {
             (Some(None), Stage::Previewing { plan, .. }) => {
@@ -70,17 +76,17 @@ impl Acts {
                     Request::DryRun(_) => dry_run(ended),
                     _ => Preview::of(ended.previewed()),
                 };
-                let stage = ready((**plan).clone(), preview, desk.situation());
-                self.set(stage, desk);
+                let stage = ready((**plan).clone(), preview, context.situation());
+                self.set(stage, context);
             }
-            (Some(Some(tag)), Stage::Running { .. }) => self.carry(desk, |execution, situation| {
+            (Some(Some(tag)), Stage::Running { .. }) => self.carry(context, |execution, situation| {
                 execution.ran(tag, &ended.exit, &ended.stdout, &ended.stderr, situation)
             }),
             _ => {}
         }
     }
 
-    fn set(&mut self, stage: Stage, desk: &mut Desk) {
+    fn set(&mut self, stage: Stage, context: &mut AppContext) {
         let Some(current) = &mut self.current else { return };
         let by_itself = match (&current.stage, &stage) {
             (Stage::Ready { .. }, Stage::Refused { .. }) | (Stage::Running { .. }, Stage::Over { .. }) => true,
@@ -88,11 +94,11 @@ impl Acts {
             _ => false,
         };
         if by_itself {
-            desk.screen.turned.insert(Aim::Action, desk.now);
+            context.screen.turned.insert(Aim::Action, context.now);
         }
         // Progress and verdict are at the top of the page.
         if matches!(stage, Stage::Running { .. } | Stage::Over { .. }) {
-            for overlay in &mut desk.screen.overlays {
+            for overlay in &mut context.screen.overlays {
                 if let Overlay::Action { scroll } = overlay {
                     *scroll = 0;
                 }
@@ -102,49 +108,53 @@ impl Acts {
     }
 
     /// Advances the execution and performs its orders.
-    pub(super) fn carry(&mut self, desk: &mut Desk, go: impl FnOnce(&mut Execution, Situation<'_>) -> Vec<Order>) {
+    pub(super) fn carry(
+        &mut self,
+        context: &mut AppContext,
+        go: impl FnOnce(&mut Execution, Situation<'_>) -> Vec<Order>,
+    ) {
         if let Some(Current { stage: Stage::Running { execution, .. }, .. }) = &mut self.current {
-            let orders = go(execution, desk.situation());
-            self.obey(orders, desk);
+            let orders = go(execution, context.situation());
+            self.obey(orders, context);
         }
     }
 
-    fn obey(&mut self, orders: Vec<Order>, desk: &mut Desk) {
+    fn obey(&mut self, orders: Vec<Order>, context: &mut AppContext) {
         let Some(Current { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
         let title = execution.plan().title.clone();
         for order in orders {
             match order {
                 Order::Run { tag, node, argv, deadline, changes } => {
                     let run = if changes {
-                        desk.change(node, argv, deadline, (self.plans, &title))
+                        context.change(node, argv, deadline, (self.plans, &title))
                     } else {
-                        desk.check(node, Job::Ask(argv), deadline)
+                        context.check(node, Job::Ask(argv), deadline)
                     };
                     self.runs.insert(run, Some(tag));
                 }
                 Order::Remember(left) => {
-                    let nodes = desk.members().map(ToString::to_string).collect();
-                    let entry = JournalEntry::new((&desk.name(), nodes), &title, desk.now.micros(), &left);
+                    let nodes = context.members().map(ToString::to_string).collect();
+                    let entry = JournalEntry::new((&context.name(), nodes), &title, context.now.micros(), &left);
                     self.own.push(entry.clone());
                     // Written together with the next change, which is not run if that fails.
-                    desk.runs.unwritten = Some(entry);
+                    context.runs.unwritten = Some(entry);
                 }
                 Order::Forget(left) => {
-                    desk.runs.unwritten = None;
-                    self.forget(&[left], desk);
+                    context.runs.unwritten = None;
+                    self.forget(&[left], context);
                 }
             }
         }
-        self.finish_if_ended(desk);
+        self.finish_if_ended(context);
     }
 
     /// Turns an ended execution into a verdict, or into a new preview if the state had changed before the first command.
-    fn finish_if_ended(&mut self, desk: &mut Desk) {
+    fn finish_if_ended(&mut self, context: &mut AppContext) {
         let Some(Current { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
         let Some(verdict) = execution.verdict().cloned() else { return };
         let (plan, begun, began) = (execution.plan().clone(), execution.has_begun(), execution.began());
         if begun && !matches!(verdict.outcome, Outcome::Moved(_)) {
-            self.stopwatch.settle(desk.now);
+            self.stopwatch.settle(context.now);
         } else {
             self.stopwatch.abandon();
         }
@@ -153,46 +163,46 @@ impl Acts {
             if !leaves {
                 let what = moved.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ");
                 let reason = Text::from(format!("nothing was run; preview refreshed: {what}"));
-                self.plan_again(&plan.intent, Some(reason), LineEdit::default(), desk);
+                self.plan_again(&plan.intent, Some(reason), LineEdit::default(), context);
             }
         } else {
-            self.forget_undone(&plan, &verdict.outcome, desk);
+            self.forget_undone(&plan, &verdict.outcome, context);
             let course = self.stopwatch.of_action(began).cloned();
-            self.set(Stage::Over { plan: Box::new(plan), verdict, course }, desk);
-            self.keep_outcome(desk);
+            self.set(Stage::Over { plan: Box::new(plan), verdict, course }, context);
+            self.keep_outcome(context);
         }
         if leaves {
-            desk.quit();
+            context.quit();
         }
     }
 
     /// Starts the confirmed action.
-    pub(in crate::app) fn confirm(&mut self, desk: &mut Desk) {
+    pub(in crate::app) fn confirm(&mut self, context: &mut AppContext) {
         let Some(Current { stage: Stage::Ready { plan, preview }, typed, stated, .. }) = &self.current else { return };
         if plan.refused() || !plan.confirmation.is_given(typed.text(), *stated) {
             return;
         }
-        self.stopwatch.begin(&plan.title, desk.now);
-        let (execution, orders) = Execution::start((**plan).clone(), preview, desk.situation());
+        self.stopwatch.begin(&plan.title, context.now);
+        let (execution, orders) = Execution::start((**plan).clone(), preview, context.situation());
         let stage = Stage::Running { execution: Box::new(execution), preview: preview.clone() };
-        self.set(stage, desk);
+        self.set(stage, context);
         // The marks were for this action.
-        desk.screen.marked.clear();
-        self.obey(orders, desk);
+        context.screen.marked.clear();
+        self.obey(orders, context);
     }
 
     /// Reacts to an update of the cluster state: advances the execution, or refreshes an outdated preview.
-    pub(in crate::app) fn poll(&mut self, desk: &mut Desk) {
-        self.stopwatch.observe(desk.situation());
-        self.keep_times(desk);
-        self.offer_left_over(desk);
-        if self.is_done_leaving(desk) {
-            return desk.quit();
+    pub(in crate::app) fn poll(&mut self, context: &mut AppContext) {
+        self.stopwatch.observe(context.situation());
+        self.keep_times(context);
+        self.offer_left_over(context);
+        if self.is_done_leaving(context) {
+            return context.quit();
         }
-        let situation = desk.situation();
+        let situation = context.situation();
         let Some(current) = &mut self.current else { return };
         let (intent, why) = match &mut current.stage {
-            Stage::Running { .. } => return self.carry(desk, Execution::poll),
+            Stage::Running { .. } => return self.carry(context, Execution::poll),
             Stage::Previewing { .. } | Stage::Over { .. } => return,
             Stage::Refused { intent, refusal } => {
                 if let Err(fresh) = plan(intent, situation) {
@@ -202,7 +212,7 @@ impl Acts {
                 ((**intent).clone(), "possible now".to_owned())
             }
             Stage::Ready { plan: shown, preview } => {
-                let moved = what_moved(shown, preview, desk);
+                let moved = what_moved(shown, preview, context);
                 let why = match plan(&shown.intent, situation) {
                     _ if !moved.is_empty() => format!("preview refreshed: {}", moved.join("; ")),
                     Ok(fresh) => {
@@ -218,32 +228,32 @@ impl Acts {
                     Err(_) if whatif::asked(situation).is_none() => return,
                     Err(refusal) => {
                         let intent = Box::new(shown.intent.clone());
-                        return self.set(Stage::Refused { intent, refusal }, desk);
+                        return self.set(Stage::Refused { intent, refusal }, context);
                     }
                 };
                 (shown.intent.clone(), why)
             }
         };
         let typed = current.typed.clone();
-        self.plan_again(&intent, Some(why.into()), typed, desk);
+        self.plan_again(&intent, Some(why.into()), typed, context);
     }
 }
 
 /// Starts the preview; `None`: the plan has none.
-fn ask(plan: &Plan, desk: &mut Desk) -> Option<RunId> {
+fn ask(plan: &Plan, context: &mut AppContext) -> Option<RunId> {
     let asked = plan.asked.0.clone();
     match &plan.request {
         Request::Copy(items) => {
             let args = items.iter().flat_map(Item::args).collect();
-            Some(desk.check(asked, Job::Preview(args), PREVIEW_LIMIT))
+            Some(context.check(asked, Job::Preview(args), PREVIEW_LIMIT))
         }
         Request::DryRun(argv) => {
             let tried = plan.steps.iter().find(|step| native::dry_run(&step.argv) == *argv);
             let node = match tried.or(plan.steps.first()).map(|step| &step.at) {
-                Some(At::Node(name)) => desk.cluster.picture().node(name).and_then(|row| row.key.clone()),
+                Some(At::Node(name)) => context.cluster.picture().node(name).and_then(|row| row.key.clone()),
                 _ => None,
             };
-            Some(desk.check(node.unwrap_or(asked), Job::Ask(argv.clone()), DRY_RUN))
+            Some(context.check(node.unwrap_or(asked), Job::Ask(argv.clone()), DRY_RUN))
         }
         Request::None(_) => None,
     }
@@ -265,10 +275,10 @@ fn ready(plan: Plan, preview: Preview, situation: Situation<'_>) -> Stage {
 }
 
 /// The facts that the plan relies on and that have changed since its preview.
-fn what_moved(plan: &Plan, preview: &Preview, desk: &Desk) -> Vec<String> {
+fn what_moved(plan: &Plan, preview: &Preview, context: &AppContext) -> Vec<String> {
     let keys: Vec<_> = plan.basis.facts.keys().cloned().collect();
-    let mut moved: Vec<String> = plan.basis.moved(&keys, desk.situation()).iter().map(ToString::to_string).collect();
-    if desk.is_reconfigured(preview.revision) {
+    let mut moved: Vec<String> = plan.basis.moved(&keys, context.situation()).iter().map(ToString::to_string).collect();
+    if context.is_reconfigured(preview.revision) {
         moved.push("configuration changed".to_owned());
     }
     moved

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::{Acts, Stage};
 use crate::action::{Execution, JournalEntry};
-use crate::app::desk::Desk;
+use crate::app::context::AppContext;
 use crate::app::{App, Overlay};
 use crate::model::NodeName;
 use crate::wire::Stamp;
@@ -26,28 +26,28 @@ pub(super) enum Leaving {
 
 impl Acts {
     /// Quits; while an action runs, or if a node (`left`) stays in standby, only after a second press.
-    pub(super) fn leave(&mut self, left: Option<&NodeName>, desk: &mut Desk) {
+    pub(super) fn leave(&mut self, left: Option<&NodeName>, context: &mut AppContext) {
         match (self.leaving, left) {
             (Leaving::No, _) if self.is_running() => {
                 self.leaving = Leaving::Asked;
-                desk.screen.lay(Overlay::Action { scroll: 0 });
-                desk.say("action still running: press again to cancel it, undo its changes and quit");
+                context.screen.lay(Overlay::Action { scroll: 0 });
+                context.say("action still running: press again to cancel it, undo its changes and quit");
             }
-            (Leaving::Asked, _) if self.is_running() => self.wind_up(desk),
+            (Leaving::Asked, _) if self.is_running() => self.wind_up(context),
             (Leaving::No, Some(node)) => {
                 self.leaving = Leaving::Asked;
-                desk.say(format!("rolling maintenance: {node} stays in standby; press q again to quit"));
+                context.say(format!("rolling maintenance: {node} stays in standby; press q again to quit"));
             }
-            _ => desk.quit(),
+            _ => context.quit(),
         }
     }
 
     /// Quits without confirmation, for signals.
-    pub(in crate::app) fn terminate(&mut self, desk: &mut Desk) {
+    pub(in crate::app) fn terminate(&mut self, context: &mut AppContext) {
         match self.leaving {
-            _ if !self.is_running() => desk.quit(),
+            _ if !self.is_running() => context.quit(),
             Leaving::Since(_) => {}
-            Leaving::No | Leaving::Asked => self.wind_up(desk),
+            Leaving::No | Leaving::Asked => self.wind_up(context),
         }
     }
 
@@ -58,26 +58,26 @@ impl Acts {
         }
     }
 
-    fn wind_up(&mut self, desk: &mut Desk) {
-        self.leaving = Leaving::Since(desk.now);
-        self.carry(desk, Execution::cancel);
+    fn wind_up(&mut self, context: &mut AppContext) {
+        self.leaving = Leaving::Since(context.now);
+        self.carry(context, Execution::cancel);
         let seconds = AT_MOST.as_secs();
-        desk.say(format!("stopping the action, then quitting (max. {seconds} s); press again to quit now"));
+        context.say(format!("stopping the action, then quitting (max. {seconds} s); press again to quit now"));
     }
 
     /// Whether hatui can end: the changes are undone, or the time limit is over.
-    pub(super) fn is_done_leaving(&self, desk: &Desk) -> bool {
+    pub(super) fn is_done_leaving(&self, context: &AppContext) -> bool {
         let Leaving::Since(since) = self.leaving else { return false };
-        (self.own.is_empty() && !desk.is_changing()) || desk.now.since(since) >= AT_MOST
+        (self.own.is_empty() && !context.is_changing()) || context.now.since(since) >= AT_MOST
     }
 }
 
 impl App {
     /// Quits; if an action runs, or rolling maintenance leaves a node in standby, only after a second press.
     pub(in crate::app) fn leave(&mut self) {
-        let situation = self.desk.situation();
+        let situation = self.context.situation();
         let left = self.rolling.as_ref().and_then(|rolling| rolling.in_standby(situation)).cloned();
-        self.acts.leave(left.as_ref(), &mut self.desk);
+        self.acts.leave(left.as_ref(), &mut self.context);
     }
 
     /// Messages for the shell after quitting: the result of the action, and what is left over, with its fix.

@@ -2,28 +2,28 @@
 
 use super::{Acts, Offer};
 use crate::action::{Intent, JournalEntry, Left, Outcome, Plan};
-use crate::app::desk::Desk;
+use crate::app::context::AppContext;
 use crate::app::{Effect, Overlay, PastTime};
 
 impl Acts {
     /// The left-over changes in this cluster, of earlier sessions and of this one.
-    pub(super) fn left_behind(&self, desk: &Desk) -> Vec<&JournalEntry> {
-        let name = desk.name();
-        self.left.iter().chain(&self.own).filter(|entry| entry.is_of(&name, desk.members())).collect()
+    pub(super) fn left_behind(&self, context: &AppContext) -> Vec<&JournalEntry> {
+        let name = context.name();
+        self.left.iter().chain(&self.own).filter(|entry| entry.is_of(&name, context.members())).collect()
     }
 
     /// Removes changes from the journal that are undone or gone.
-    pub(super) fn forget(&mut self, gone: &[Left], desk: &mut Desk) {
+    pub(super) fn forget(&mut self, gone: &[Left], context: &mut AppContext) {
         let is_gone = |entry: &&JournalEntry| entry.left().is_some_and(|left| gone.contains(&left));
-        let void: Vec<JournalEntry> = self.left_behind(desk).into_iter().filter(is_gone).cloned().collect();
+        let void: Vec<JournalEntry> = self.left_behind(context).into_iter().filter(is_gone).cloned().collect();
         for list in [&mut self.left, &mut self.own] {
             list.retain(|entry| !void.contains(entry));
         }
-        desk.effects.extend(void.into_iter().map(Effect::Forget));
+        context.effects.extend(void.into_iter().map(Effect::Forget));
     }
 
     /// Removes changes from the journal that an action has undone.
-    pub(super) fn forget_undone(&mut self, plan: &Plan, outcome: &Outcome, desk: &mut Desk) {
+    pub(super) fn forget_undone(&mut self, plan: &Plan, outcome: &Outcome, context: &mut AppContext) {
         if !matches!(outcome, Outcome::Done | Outcome::DoneWithWarnings) {
             return;
         }
@@ -35,8 +35,9 @@ impl Acts {
             ) => resource == target,
             _ => false,
         };
-        let void: Vec<Left> = self.left_behind(desk).into_iter().filter_map(JournalEntry::left).filter(done).collect();
-        self.forget(&void, desk);
+        let void: Vec<Left> =
+            self.left_behind(context).into_iter().filter_map(JournalEntry::left).filter(done).collect();
+        self.forget(&void, context);
     }
 
     /// Loads the state files of earlier sessions, for all clusters.
@@ -46,32 +47,32 @@ impl Acts {
 
     /// Offers to undo what earlier sessions left over, once the cluster is known. Changes that no longer exist are removed from
     /// the journal.
-    pub(super) fn offer_left_over(&mut self, desk: &mut Desk) {
+    pub(super) fn offer_left_over(&mut self, context: &mut AppContext) {
         // The menu does not cover a page, nor text that is being typed.
-        let busy = !desk.screen.overlays.is_empty() || self.current.is_some();
-        if self.offered || self.left.is_empty() || desk.read_only || busy {
+        let busy = !context.screen.overlays.is_empty() || self.current.is_some();
+        if self.offered || self.left.is_empty() || context.read_only || busy {
             return;
         }
-        let situation = desk.situation();
+        let situation = context.situation();
         // Name, members and constraints are needed; they may arrive one after the other.
-        let named = desk.title.is_some() || desk.cluster.has_options();
-        if !named || desk.cluster.picture().status.is_none() || situation.location_ids().is_none() {
+        let named = context.title.is_some() || context.cluster.has_options();
+        if !named || context.cluster.picture().status.is_none() || situation.location_ids().is_none() {
             return;
         }
         self.offered = true;
-        let earlier = self.left_behind(desk).into_iter().filter(|entry| self.left.contains(entry));
+        let earlier = self.left_behind(context).into_iter().filter(|entry| self.left.contains(entry));
         let gone: Vec<Left> = earlier.filter_map(JournalEntry::left).filter(|left| left.is_gone(situation)).collect();
-        self.forget(&gone, desk);
-        let offers = self.left_over_offers(desk);
+        self.forget(&gone, context);
+        let offers = self.left_over_offers(context);
         if !offers.is_empty() {
             let title = "left over from an earlier session".to_owned();
-            desk.screen.pop_up(Overlay::Choose { title, offers, chosen: 0 }, desk.now);
+            context.screen.pop_up(Overlay::Choose { title, offers, chosen: 0 }, context.now);
         }
     }
 
-    fn left_over_offers(&self, desk: &Desk) -> Vec<Offer> {
+    fn left_over_offers(&self, context: &AppContext) -> Vec<Offer> {
         let mut offers = Vec::new();
-        for entry in self.left_behind(desk) {
+        for entry in self.left_behind(context) {
             let (label, intent) = match entry.left() {
                 Some(Left::Constraint { id }) => (format!("remove {id}"), Intent::Clear(vec![id])),
                 Some(Left::TargetRole { resource, before }) => {
@@ -87,12 +88,12 @@ impl Acts {
     }
 
     /// Opens the menu of left-over changes; each one is undone by its own command.
-    pub(in crate::app) fn show_left_over(&self, desk: &mut Desk) {
-        let offers = self.left_over_offers(desk);
+    pub(in crate::app) fn show_left_over(&self, context: &mut AppContext) {
+        let offers = self.left_over_offers(context);
         if offers.is_empty() {
-            return desk.say("nothing left over");
+            return context.say("nothing left over");
         }
         let title = "left over".to_owned();
-        desk.screen.lay(Overlay::Choose { title, offers, chosen: 0 });
+        context.screen.lay(Overlay::Choose { title, offers, chosen: 0 });
     }
 }

@@ -158,17 +158,17 @@ impl App {
         if let Some(current) = &mut self.acts.current {
             (current.typed, current.stated) = (LineEdit::new(typed), stated);
         }
-        self.acts.confirm(&mut self.desk);
+        self.acts.confirm(&mut self.context);
         self.take_effects()
     }
 
     /// The left-over changes in this cluster, of earlier sessions and of this one.
     pub fn left_behind(&self) -> Vec<&JournalEntry> {
-        self.acts.left_behind(&self.desk)
+        self.acts.left_behind(&self.context)
     }
 
     /// The cluster for actions: live, also while the display is paused.
     pub fn situation(&self) -> Situation<'_> {
-        self.desk.situation()
+        self.context.situation()
     }
 }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::{Acts, KEPT, Stage};
 use crate::action::{Course, Downtime, Intent, Outcome};
-use crate::app::desk::Desk;
+use crate::app::context::AppContext;
 use crate::app::{App, Effect};
 use crate::model::{ResourceId, Text};
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
@@ -143,7 +143,7 @@ pub(super) fn kind(intent: &Intent) -> String {
 impl App {
     /// The durations of this and earlier sessions in this cluster, newest first.
     pub fn times(&self) -> impl Iterator<Item = &PastTime> {
-        let cluster = self.desk.name();
+        let cluster = self.context.name();
         self.acts.times.iter().rev().filter(move |time| time.cluster == cluster)
     }
 
@@ -164,28 +164,28 @@ impl App {
 
 impl Acts {
     /// Stores ended outages of the stopwatch; a more complete one replaces the stored one.
-    pub(super) fn keep_times(&mut self, desk: &mut Desk) {
+    pub(super) fn keep_times(&mut self, context: &mut AppContext) {
         for course in self.stopwatch.take_news() {
-            self.keep_time(&course, desk);
+            self.keep_time(&course, context);
         }
     }
 
     /// Stores the outcome of the action with its duration, also if all services were back before the verdict.
-    pub(super) fn keep_outcome(&mut self, desk: &mut Desk) {
-        self.keep_times(desk);
+    pub(super) fn keep_outcome(&mut self, context: &mut AppContext) {
+        self.keep_times(context);
         if let Some(Stage::Over { course: Some(course), .. }) = self.current.as_ref().map(|current| &current.stage)
             && course.ended.is_some()
         {
             let course = course.clone();
-            self.keep_time(&course, desk);
+            self.keep_time(&course, context);
         }
     }
 
-    fn keep_time(&mut self, course: &Course, desk: &mut Desk) {
+    fn keep_time(&mut self, course: &Course, context: &mut AppContext) {
         let stage = self.current.as_ref().map(|current| &current.stage);
         let plan = stage.and_then(Stage::plan).filter(|plan| course.by_action && *course.title == *plan.title);
         let kind = plan.map(|plan| kind(&plan.intent)).unwrap_or_default();
-        let mut time = PastTime::of(&desk.name(), &kind, course);
+        let mut time = PastTime::of(&context.name(), &kind, course);
         if let Some(Stage::Over { verdict, course: Some(of), .. }) = stage
             && course.by_action
             && of.began == course.began
@@ -205,6 +205,6 @@ impl Acts {
             }
             self.times.push_back(time.clone());
         }
-        desk.effects.push(Effect::KeepTime(time));
+        context.effects.push(Effect::KeepTime(time));
     }
 }

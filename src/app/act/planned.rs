@@ -20,16 +20,16 @@ impl App {
 
     /// The headline with the downtime of its first service; `None`: there is none, or it is unknown.
     fn with_downtime(&self, headline: &str) -> Option<String> {
-        let (state, cause) = headline.split_once(": ").filter(|_| self.desk.paused.is_none())?;
+        let (state, cause) = headline.split_once(": ").filter(|_| self.context.paused.is_none())?;
         let (services, _) = state.rsplit_once(' ').filter(|(_, word)| STATES.contains(word))?;
         let service = services.split([' ', ',']).next()?;
-        let items = self.desk.cluster.picture().status.iter().flat_map(|status| &status.resources);
+        let items = self.context.cluster.picture().status.iter().flat_map(|status| &status.resources);
         let of_it =
             |item: &&Item| item.id().as_str() == service || item.primitives().any(|it| it.id.as_str() == service);
         let course = self.acts.stopwatch.latest()?;
         let parts = items.filter(of_it).flat_map(Item::primitives);
         let outages = parts.filter_map(|part| course.down.get(&part.id)).filter(|outage| outage.back.is_none());
-        let downtime = outages.map(|outage| outage.span(self.desk.now)).max_by_key(|downtime| downtime.most())?;
+        let downtime = outages.map(|outage| outage.span(self.context.now)).max_by_key(|downtime| downtime.most())?;
         Some(format!("{state} {downtime}: {cause}"))
     }
 
@@ -37,7 +37,7 @@ impl App {
     /// there is a critical problem that the preview did not show.
     pub fn planned_downtime(&self) -> Option<String> {
         let Stage::Running { execution, preview } = &self.acts.current.as_ref()?.stage else { return None };
-        let (cluster, now) = (&self.desk.cluster, self.desk.now);
+        let (cluster, now) = (&self.context.cluster, self.context.now);
         let course = self.acts.stopwatch.running().filter(|course| course.by_action)?;
         let down = course.down.iter().filter(|(_, outage)| outage.back.is_none());
         let (id, downtime) = down.map(|(id, outage)| (id, outage.span(now))).max_by_key(|(_, down)| down.most())?;
@@ -50,6 +50,6 @@ impl App {
         let mut items = cluster.picture().status.iter().flat_map(|status| &status.resources);
         let planned = findings.all(|finding| DOWN.contains(&finding.key.rule))
             && items.all(|item| !services.contains(item.id()) || interrupts(item));
-        (planned && self.desk.paused.is_none()).then(|| format!("{id} down {downtime}: {}", execution.plan().title))
+        (planned && self.context.paused.is_none()).then(|| format!("{id} down {downtime}: {}", execution.plan().title))
     }
 }

@@ -3,37 +3,37 @@
 use super::leaving::Leaving;
 use super::{Acts, Current, Stage};
 use crate::action::{Danger, Execution, Intent, Undo};
-use crate::app::desk::Desk;
+use crate::app::context::AppContext;
 use crate::app::{Aim, Key, LineEdit, Overlay};
 
 impl Acts {
     /// Handles a key; `false`: not handled, and the caller may only scroll with it.
-    pub(in crate::app) fn press(&mut self, key: Key, desk: &mut Desk) -> bool {
-        if self.is_too_soon(key, desk) {
+    pub(in crate::app) fn press(&mut self, key: Key, context: &mut AppContext) -> bool {
+        if self.is_too_soon(key, context) {
             return true;
         }
         let Some(current) = &mut self.current else {
-            desk.screen.overlays.pop();
+            context.screen.overlays.pop();
             return true;
         };
         match &current.stage {
             Stage::Ready { plan, .. } if !plan.refused() => match (plan.confirmation.danger, key) {
-                (_, Key::Esc) | (Danger::Confirm, Key::Char('n' | 'q')) => self.drop_current(desk),
+                (_, Key::Esc) | (Danger::Confirm, Key::Char('n' | 'q')) => self.drop_current(context),
                 // While a name is typed, `p` is text input.
-                (Danger::Confirm, Key::Char('p')) | (_, Key::Ctrl('p')) => self.toggle_keep(desk),
+                (Danger::Confirm, Key::Char('p')) | (_, Key::Ctrl('p')) => self.toggle_keep(context),
                 (Danger::Confirm, Key::Left | Key::Right | Key::Tab | Key::BackTab | Key::Char('h' | 'l')) => {
                     current.chosen = !current.chosen;
                 }
                 (Danger::Confirm, Key::Char('y')) => current.chosen = true,
-                (Danger::Confirm, Key::Enter) if !current.chosen => self.drop_current(desk),
+                (Danger::Confirm, Key::Enter) if !current.chosen => self.drop_current(context),
                 (Danger::Statement, Key::Tab | Key::BackTab) => current.stated = !current.stated,
                 (_, Key::Enter) if plan.confirmation.is_given(current.typed.text(), current.stated) => {
-                    self.confirm(desk);
+                    self.confirm(context);
                 }
                 (Danger::Statement, Key::Enter) if !current.stated => {
-                    desk.say("type the name and confirm the statement (Tab)");
+                    context.say("type the name and confirm the statement (Tab)");
                 }
-                (_, Key::Enter) => desk.say("wrong name: nothing was run"),
+                (_, Key::Enter) => context.say("wrong name: nothing was run"),
                 (Danger::Confirm, _) | (_, Key::Up | Key::Down | Key::PageUp | Key::PageDown) => return false,
                 _ => {
                     current.typed.press(key);
@@ -41,27 +41,27 @@ impl Acts {
             },
             // Enter only starts another preview here.
             Stage::Ready { plan, preview }
-                if key == Key::Enter && preview.returns(plan, desk.situation()).is_some() =>
+                if key == Key::Enter && preview.returns(plan, context.situation()).is_some() =>
             {
-                self.toggle_keep(desk);
+                self.toggle_keep(context);
             }
             Stage::Running { .. } => match key {
-                Key::Char('q') if self.leaving != Leaving::No => self.leave(None, desk),
+                Key::Char('q') if self.leaving != Leaving::No => self.leave(None, context),
                 Key::Esc | Key::Char('q') => {
-                    desk.screen.overlays.pop();
-                    desk.say("action still running (press a)");
+                    context.screen.overlays.pop();
+                    context.say("action still running (press a)");
                 }
-                Key::Char('x') => self.carry(desk, Execution::cancel),
+                Key::Char('x') => self.carry(context, Execution::cancel),
                 _ => return false,
             },
             Stage::Previewing { .. } if key == Key::Enter => {
-                desk.say("nothing was run: Enter came before the end of the preview");
+                context.say("nothing was run: Enter came before the end of the preview");
             }
             stage => match (key, stage) {
-                (Key::Esc | Key::Char('q') | Key::Enter, _) => self.drop_current(desk),
+                (Key::Esc | Key::Char('q') | Key::Enter, _) => self.drop_current(context),
                 (Key::Char('u'), Stage::Over { plan, .. }) => {
                     if let Undo::By(intent) = plan.undo.clone() {
-                        self.intend(&intent, desk);
+                        self.intend(&intent, context);
                     }
                 }
                 _ => return false,
@@ -71,27 +71,27 @@ impl Acts {
     }
 
     /// Whether the page has just changed by itself: the key may be aimed at the old one.
-    fn is_too_soon(&self, key: Key, desk: &mut Desk) -> bool {
+    fn is_too_soon(&self, key: Key, context: &mut AppContext) -> bool {
         let Some(Current { stage, .. }) = &self.current else { return false };
-        if desk.screen.has_stood(Aim::Action, desk.now) {
+        if context.screen.has_stood(Aim::Action, context.now) {
             return false;
         }
         match (stage, key) {
             // Scrolling does no harm.
             (Stage::Running { .. }, _) | (_, Key::Char('j' | 'k')) => false,
             // The status line shows the result.
-            (Stage::Over { .. }, Key::Esc | Key::Char('q')) => desk.screen.overlays.pop().is_some(),
+            (Stage::Over { .. }, Key::Esc | Key::Char('q')) => context.screen.overlays.pop().is_some(),
             // Typing a name continues.
             (Stage::Ready { plan, .. }, Key::Char(_))
                 if !plan.refused() && plan.confirmation.danger != Danger::Confirm =>
             {
                 false
             }
-            (_, Key::Enter) => desk.is_too_soon(Aim::Action),
+            (_, Key::Enter) => context.is_too_soon(Aim::Action),
             (_, Key::Char(_)) => {
-                desk.is_too_soon(Aim::Action);
+                context.is_too_soon(Aim::Action);
                 // The delay restarts with each letter typed for the old page.
-                desk.screen.turned.insert(Aim::Action, desk.now);
+                context.screen.turned.insert(Aim::Action, context.now);
                 true
             }
             _ => false,
@@ -99,16 +99,16 @@ impl Acts {
     }
 
     /// Switches a move between a temporary and a permanent constraint.
-    fn toggle_keep(&mut self, desk: &mut Desk) {
+    fn toggle_keep(&mut self, context: &mut AppContext) {
         let Some(Current { stage: Stage::Ready { plan, .. }, refreshed, .. }) = &self.current else { return };
         let Intent::Move { resource, to, keep } = &plan.intent else { return };
         let intent = Intent::Move { resource: resource.clone(), to: to.clone(), keep: !keep };
         let reason = refreshed.clone();
-        self.plan_again(&intent, reason, LineEdit::default(), desk);
+        self.plan_again(&intent, reason, LineEdit::default(), context);
     }
 
-    fn drop_current(&mut self, desk: &mut Desk) {
-        desk.screen.overlays.retain(|overlay| !matches!(overlay, Overlay::Action { .. }));
+    fn drop_current(&mut self, context: &mut AppContext) {
+        context.screen.overlays.retain(|overlay| !matches!(overlay, Overlay::Action { .. }));
         self.current = None;
     }
 }

@@ -3,7 +3,7 @@
 use super::Inquiries;
 use crate::action::preview::Item;
 use crate::action::{Intent, Preview, Request, plan};
-use crate::app::desk::Desk;
+use crate::app::context::AppContext;
 use crate::app::runs::Ended;
 use crate::app::{App, Overlay, Subject};
 use crate::model::{CibVersion, Simulation, Text};
@@ -29,18 +29,20 @@ impl App {
 
 impl Inquiries {
     /// Starts the preview when the details of a left-over constraint are open, and again after a change of the configuration.
-    pub(in crate::app) fn poll_clear_preview(&mut self, opened: bool, desk: &mut Desk) {
-        let Some(Overlay::Details { subject: Subject::Finding(key), .. }) = desk.screen.overlays.last() else { return };
+    pub(in crate::app) fn poll_clear_preview(&mut self, opened: bool, context: &mut AppContext) {
+        let Some(Overlay::Details { subject: Subject::Finding(key), .. }) = context.screen.overlays.last() else {
+            return;
+        };
         let asked = self.cleared.as_ref().filter(|asked| asked.id == key.subject);
-        let old = asked.is_some_and(|asked| desk.is_reconfigured(asked.revision));
+        let old = asked.is_some_and(|asked| context.is_reconfigured(asked.revision));
         let running = asked.is_some_and(|asked| asked.outcome.is_none());
-        if key.rule != "left-over" || desk.read_only || running || !(opened || old) {
+        if key.rule != "left-over" || context.read_only || running || !(opened || old) {
             return;
         }
         let id = key.subject.clone();
-        let Ok(plan) = plan(&Intent::Clear(vec![id.clone()]), desk.situation()) else { return };
+        let Ok(plan) = plan(&Intent::Clear(vec![id.clone()]), context.situation()) else { return };
         let Request::Copy(items) = plan.request else { return };
-        let run = desk.preview(plan.asked.0, items.iter().flat_map(Item::args).collect());
+        let run = context.preview(plan.asked.0, items.iter().flat_map(Item::args).collect());
         self.cleared = Some(Removal { id, run, revision: None, outcome: None });
     }
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::Inquiries;
 use crate::action::Intent;
-use crate::app::desk::Desk;
+use crate::app::context::AppContext;
 use crate::app::runs::Ended;
 use crate::app::{App, Job, Key, Overlay, Subject};
 use crate::model::{DrbdName, NewFile, NodeName, Observation, ReplicaSet, Seen, Text, View, proposal};
@@ -57,7 +57,7 @@ impl Copies {
 
 impl Inquiries {
     /// Reads the copies on all nodes with a disk for the resource.
-    pub(in crate::app) fn ask_copies(&mut self, name: &DrbdName, desk: &mut Desk) {
+    pub(in crate::app) fn ask_copies(&mut self, name: &DrbdName, context: &mut AppContext) {
         // A repeated key must not use up the command slots of the nodes.
         if self
             .copies
@@ -66,7 +66,7 @@ impl Inquiries {
         {
             return;
         }
-        let picture = desk.cluster.picture();
+        let picture = context.cluster.picture();
         let Some(replica) = picture.replicas.iter().find(|replica| replica.name == *name) else { return };
         let key = |node: &NodeName| picture.node(node).and_then(|row| row.key.clone());
         let nodes: Vec<_> = replica.holders().into_iter().map(|node| (node.clone(), key(node))).collect();
@@ -80,12 +80,12 @@ impl Inquiries {
             for (job, limit, what) in
                 [(Job::Copies(name.clone()), COPIES_LIMIT, What::Copies), (Job::Logs, LOGS_LIMIT, What::Log)]
             {
-                waiting.insert(desk.ask(key.clone(), job, limit), (key.clone(), node.clone(), what));
+                waiting.insert(context.ask(key.clone(), job, limit), (key.clone(), node.clone(), what));
             }
         }
         self.copies = Some(Copies {
             name: name.clone(),
-            since: desk.now,
+            since: context.now,
             missing,
             lost: lost.unwrap_or_default(),
             files: BTreeMap::new(),
@@ -94,29 +94,31 @@ impl Inquiries {
     }
 
     /// Rereads the copies that are shown, if their data is no longer valid.
-    pub(super) fn poll_copies(&mut self, desk: &mut Desk) {
-        let (Some(Overlay::Copies { name, .. }), Some(copies)) = (desk.screen.overlays.last(), &self.copies) else {
+    pub(super) fn poll_copies(&mut self, context: &mut AppContext) {
+        let (Some(Overlay::Copies { name, .. }), Some(copies)) = (context.screen.overlays.last(), &self.copies) else {
             return;
         };
-        let read = desk.cluster.views().values().filter(|view| view.copies.contains_key(name));
+        let read = context.cluster.views().values().filter(|view| view.copies.contains_key(name));
         let mut nodes =
             read.filter_map(View::name).filter(|node| copies.missing.iter().all(|(missing, _)| missing != *node));
-        if desk.now.since(copies.since) >= PAUSE && nodes.any(|node| desk.cluster.copy_report(node, name).is_none()) {
-            self.ask_copies(&name.clone(), desk);
+        if context.now.since(copies.since) >= PAUSE
+            && nodes.any(|node| context.cluster.copy_report(node, name).is_none())
+        {
+            self.ask_copies(&name.clone(), context);
         }
     }
 
     /// Reads the newest files of the copies that were read, where LVM can make a snapshot.
-    fn ask_files(&mut self, desk: &mut Desk) {
+    fn ask_files(&mut self, context: &mut AppContext) {
         let Some(copies) = &mut self.copies else { return };
-        if desk.read_only {
-            return desk.say("refused: read-only, and the files are read from a temporary snapshot");
+        if context.read_only {
+            return context.say("refused: read-only, and the files are read from a temporary snapshot");
         }
         if copies.is_running() || copies.reads_files() {
-            return desk.say("still reading the copies");
+            return context.say("still reading the copies");
         }
-        for row in desk.cluster.picture().nodes.clone() {
-            let (Some(key), Some(report)) = (row.key, desk.cluster.copy_report(&row.name, &copies.name)) else {
+        for row in context.cluster.picture().nodes.clone() {
+            let (Some(key), Some(report)) = (row.key, context.cluster.copy_report(&row.name, &copies.name)) else {
                 continue;
             };
             let below =
@@ -128,12 +130,12 @@ impl Inquiries {
             copies.files.insert(row.name.clone(), None);
             copies
                 .waiting
-                .insert(desk.ask(key.clone(), Job::Files(volumes), FILES_LIMIT), (key, row.name, What::Files));
+                .insert(context.ask(key.clone(), Job::Files(volumes), FILES_LIMIT), (key, row.name, What::Files));
         }
     }
 
     /// Handles the end of a command. Returns whether the data of the copies changed.
-    pub(in crate::app) fn copies_ended(&mut self, run: RunId, ended: &Ended, desk: &mut Desk) -> bool {
+    pub(in crate::app) fn copies_ended(&mut self, run: RunId, ended: &Ended, context: &mut AppContext) -> bool {
         let Some(copies) = &mut self.copies else { return false };
         let Some((key, node, what)) = copies.waiting.remove(&run) else { return false };
         let nonce = ended.nonce.as_deref().unwrap_or_default();
@@ -159,18 +161,18 @@ impl Inquiries {
                 rest.and_then(|rest| rest.split_once("conn( ")).is_some_and(|(_, from)| was_connected(from))
             });
             if let Some(line) = lost.next_back() {
-                copies.lost.insert(node.clone(), desk.cluster.by_clock_of(&node, line.at.secs()));
+                copies.lost.insert(node.clone(), context.cluster.by_clock_of(&node, line.at.secs()));
             }
             return false;
         }
-        let result = match read_copies(nonce, &ended.stdout, &copies.name, desk.now) {
+        let result = match read_copies(nonce, &ended.stdout, &copies.name, context.now) {
             Err(_) if !ended.exit.success() => Err(Text::from(ended.trouble())),
             result => result,
         };
         match result {
             Ok(report) => {
                 let seen = Seen::Copies(copies.name.clone(), Arc::new(report));
-                desk.cluster.apply(&Observation { node: key, at: desk.now, seen });
+                context.cluster.apply(&Observation { node: key, at: context.now, seen });
             }
             Err(why) => copies.missing.push((node, why)),
         }
@@ -187,15 +189,15 @@ impl App {
     /// Plans an action. For the end of a split brain, the copies are read first.
     pub(in crate::app) fn begin(&mut self, intent: &Intent) {
         if matches!(intent, Intent::Resolve { .. }) && self.copies().is_some_and(Copies::reads_files) {
-            return self.desk.say("still reading the files");
+            return self.context.say("still reading the files");
         }
         if let Intent::Resolve { resource, .. } = intent
-            && !self.desk.read_only
+            && !self.context.read_only
             && !self.has_read(resource)
         {
-            self.inquiries.ask_copies(resource, &mut self.desk);
+            self.inquiries.ask_copies(resource, &mut self.context);
         }
-        self.acts.intend(intent, &mut self.desk);
+        self.acts.intend(intent, &mut self.context);
     }
 
     /// Whether all copies of a DRBD resource were read a moment ago.
@@ -228,14 +230,14 @@ impl App {
         let only = replicas.iter().find(|replica| replicas.len() == 1 || replica.split().is_some());
         match self.meant().first().and_then(|one| self.replica_of(one)).or(only).map(|replica| replica.name.clone()) {
             Some(name) => self.open_copies(&name),
-            None => self.desk.say("select a DRBD resource first (3)"),
+            None => self.context.say("select a DRBD resource first (3)"),
         }
     }
 
     /// Opens the page about a split brain, and reads the copies.
     pub(in crate::app) fn open_copies(&mut self, name: &DrbdName) {
-        self.desk.screen.lay(Overlay::Copies { name: name.clone(), keep: None, scroll: 0 });
-        self.inquiries.ask_copies(name, &mut self.desk);
+        self.context.screen.lay(Overlay::Copies { name: name.clone(), keep: None, scroll: 0 });
+        self.inquiries.ask_copies(name, &mut self.context);
     }
 
     /// The node whose data is to be kept: as selected, else as proposed.
@@ -248,7 +250,9 @@ impl App {
 
     /// Handles a key on the page about a split brain; `false`: it has its usual meaning.
     pub(in crate::app) fn press_copies(&mut self, key: Key) -> bool {
-        let Some(Overlay::Copies { name, keep, .. }) = self.desk.screen.overlays.last().cloned() else { return false };
+        let Some(Overlay::Copies { name, keep, .. }) = self.context.screen.overlays.last().cloned() else {
+            return false;
+        };
         let replicas = &self.live().picture().replicas;
         let Some(replica) = replicas.iter().find(|replica| replica.name == name) else { return false };
         match key {
@@ -260,20 +264,20 @@ impl App {
                     if matches!(key, Key::BackTab | Key::Left | Key::Char('h')) { choices.len().max(1) - 1 } else { 1 };
                 let next = at.map_or(0, |at| (at + step) % choices.len().max(1));
                 let next = choices.into_iter().nth(next).map(|choice| choice.keep);
-                if let Some(Overlay::Copies { keep, .. }) = self.desk.screen.overlays.last_mut() {
+                if let Some(Overlay::Copies { keep, .. }) = self.context.screen.overlays.last_mut() {
                     *keep = next;
                 }
             }
-            Key::Enter if replica.split().is_none() => self.desk.say("no split brain now"),
+            Key::Enter if replica.split().is_none() => self.context.say("no split brain now"),
             Key::Enter => match self.kept(&name, keep.as_ref()) {
                 Some(keep) => self.begin(&Intent::Resolve { resource: name, keep, snapshot: true }),
-                None => self.desk.say("select the node to keep first (Tab)"),
+                None => self.context.say("select the node to keep first (Tab)"),
             },
-            Key::Char('r') => self.inquiries.ask_copies(&name, &mut self.desk),
-            Key::Char('f') => self.inquiries.ask_files(&mut self.desk),
+            Key::Char('r') => self.inquiries.ask_copies(&name, &mut self.context),
+            Key::Char('f') => self.inquiries.ask_files(&mut self.context),
             Key::Char('d') => {
                 let offers = self.drbd_commands(&Subject::Replica(name));
-                self.desk.screen.lay(Overlay::Choose { title: "drbd".to_owned(), offers, chosen: 0 });
+                self.context.screen.lay(Overlay::Choose { title: "drbd".to_owned(), offers, chosen: 0 });
             }
             _ => return false,
         }

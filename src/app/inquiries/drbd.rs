@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::Inquiries;
 use crate::action::native;
-use crate::app::desk::Desk;
+use crate::app::context::AppContext;
 use crate::app::runs::Ended;
 use crate::app::{App, Job, Overlay};
 use crate::model::{DrbdName, DrbdOption, DrbdSetting, DrbdSettings, Feed, NodeName, Text};
@@ -39,18 +39,18 @@ impl Inquiries {
     /// Reads the options that are shown, on every node that has the resource. The old ones stay until the new ones arrive.
     ///
     /// Other nodes are not queried: `drbdsetup` would load the kernel module there.
-    pub(super) fn poll_drbd(&mut self, desk: &mut Desk) {
-        let Some(Overlay::Details { subject, .. }) = desk.screen.overlays.last() else { return };
+    pub(super) fn poll_drbd(&mut self, context: &mut AppContext) {
+        let Some(Overlay::Details { subject, .. }) = context.screen.overlays.last() else { return };
         let Some(name) = subject.replica().cloned() else { return };
         let mut settings = DrbdSettings::new();
-        if let Some(asked) = self.drbd.take_if(|asked| asked.resource != name || asked.is_old(desk.now)) {
+        if let Some(asked) = self.drbd.take_if(|asked| asked.resource != name || asked.is_old(context.now)) {
             if asked.resource == name {
                 settings = asked.settings;
             }
         } else if self.drbd.is_some() {
             return;
         }
-        let views = desk.cluster.views().iter().filter(|(_, view)| view.is_fresh(Feed::Drbd, desk.now));
+        let views = context.cluster.views().iter().filter(|(_, view)| view.is_fresh(Feed::Drbd, context.now));
         let having =
             views.filter(|(_, view)| view.drbd.as_ref().is_some_and(|drbd| drbd.value.resources.contains_key(&name)));
         let nodes: Vec<(NodeKey, NodeName)> =
@@ -59,18 +59,18 @@ impl Inquiries {
         let mut waiting = BTreeMap::new();
         for (key, node) in nodes {
             for (place, query) in queries().into_iter().enumerate() {
-                waiting.insert(desk.ask(key.clone(), Job::Ask(query), TOOL_LIMIT), (node.clone(), place));
+                waiting.insert(context.ask(key.clone(), Job::Ask(query), TOOL_LIMIT), (node.clone(), place));
             }
         }
-        self.drbd = Some(Options { resource: name, since: desk.now, waiting, parts: BTreeMap::new(), settings });
+        self.drbd = Some(Options { resource: name, since: context.now, waiting, parts: BTreeMap::new(), settings });
     }
 
     /// Handles the end of a command.
-    pub(super) fn drbd_ended(&mut self, run: RunId, ended: &Ended, desk: &Desk) {
+    pub(super) fn drbd_ended(&mut self, run: RunId, ended: &Ended, context: &AppContext) {
         let Some(asked) = &mut self.drbd else { return };
         let Some((node, place)) = asked.waiting.remove(&run) else { return };
         let part = if ended.exit.success() {
-            let view = desk.cluster.views().values().find(|view| view.name() == Some(&node));
+            let view = context.cluster.views().values().find(|view| view.name() == Some(&node));
             let host = view.and_then(|view| view.identity.as_ref()).map_or("", |identity| identity.host.as_str());
             read_drbd_options(&ended.stdout, &asked.resource, host)
         } else {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::parameters::{Configured, renew};
 use crate::action::{FenceHow, Intent, native};
-use crate::app::desk::Desk;
+use crate::app::context::AppContext;
 use crate::app::runs::Ended;
 use crate::app::{App, Job, Key, Offer, Overlay};
 use crate::model::{Feed, FenceSetup, NodeKind, NodeName, ResourceId, Text};
@@ -49,25 +49,25 @@ impl Board {
     }
 
     /// Reads the configuration while the board is open, and starts the next check. Closing the board cancels the waiting checks.
-    pub(super) fn poll(&mut self, desk: &mut Desk) {
-        if !matches!(desk.screen.overlays.last(), Some(Overlay::Fencing { .. })) {
+    pub(super) fn poll(&mut self, context: &mut AppContext) {
+        if !matches!(context.screen.overlays.last(), Some(Overlay::Fencing { .. })) {
             return self.waiting.clear();
         }
-        renew(&mut self.setup, native::whole_cib, desk);
+        renew(&mut self.setup, native::whole_cib, context);
         while self.running.is_none()
             && let Some(which) = self.waiting.pop()
         {
-            let mut views = desk.cluster.views().iter();
+            let mut views = context.cluster.views().iter();
             let found =
-                views.find(|(_, view)| view.name() == Some(&which.1) && view.is_fresh(Feed::Pacemaker, desk.now));
+                views.find(|(_, view)| view.name() == Some(&which.1) && view.is_fresh(Feed::Pacemaker, context.now));
             if let Some(key) = found.map(|(key, _)| key.clone()) {
-                self.running = Some((desk.ask(key, Job::Ask(native::check_device(&which.0)), LIMIT), which));
+                self.running = Some((context.ask(key, Job::Ask(native::check_device(&which.0)), LIMIT), which));
             }
         }
     }
 
     /// Handles the end of a command.
-    pub(super) fn ended(&mut self, run: RunId, ended: &Ended, desk: &mut Desk) {
+    pub(super) fn ended(&mut self, run: RunId, ended: &Ended, context: &mut AppContext) {
         if self.setup.as_mut().is_some_and(|setup| setup.ended(run, ended, read_fence_setup)) {
             // The devices may have other parameters now.
             self.checked.retain(|_, (_, result)| result.is_err());
@@ -76,8 +76,8 @@ impl Board {
             // The agent's own "permission denied" is a wrong password.
             let failure = if sudo_refused(&ended.stderr) { Failure::Denied } else { Failure::Device };
             let result = if ended.exit.success() { Ok(()) } else { Err(failure(Text::from(ended.trouble()))) };
-            self.checked.insert(which, (desk.now, result));
-            self.poll(desk);
+            self.checked.insert(which, (context.now, result));
+            self.poll(context);
         }
     }
 }
@@ -94,8 +94,8 @@ impl App {
     }
 
     pub(in crate::app) fn open_fencing(&mut self) {
-        self.desk.screen.lay(Overlay::Fencing { scroll: 0 });
-        self.inquiries.fencing.poll(&mut self.desk);
+        self.context.screen.lay(Overlay::Fencing { scroll: 0 });
+        self.inquiries.fencing.poll(&mut self.context);
     }
 
     /// Handles a key on the board; `false`: it has its usual meaning.
@@ -111,7 +111,7 @@ impl App {
                     }
                 }
                 self.inquiries.fencing.waiting = all.into_iter().rev().collect();
-                self.inquiries.fencing.poll(&mut self.desk);
+                self.inquiries.fencing.poll(&mut self.context);
             }
             (Key::Char('F'), _) => {
                 let drill = |node: &NodeName| Offer {
@@ -120,7 +120,7 @@ impl App {
                     doc: "a real fencing, after its preview".to_owned(),
                 };
                 let offers = nodes.into_iter().map(drill).collect();
-                self.desk.screen.lay(Overlay::Choose { title: "fencing drill".to_owned(), offers, chosen: 0 });
+                self.context.screen.lay(Overlay::Choose { title: "fencing drill".to_owned(), offers, chosen: 0 });
             }
             _ => return false,
         }

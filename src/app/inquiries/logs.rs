@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Inquiries;
-use crate::app::desk::Desk;
+use crate::app::context::AppContext;
 use crate::app::runs::Ended;
 use crate::app::{App, Effect, Job, Overlay, ResourcePath, Subject};
 use crate::model::{DrbdName, LogLine, NodeName, NodeRow, ResourceId, Sight, Text};
@@ -49,34 +49,34 @@ impl Logs {
 impl Inquiries {
     /// Reads the logs of one node, or those of all nodes for a resource. Earlier lines of the same subject stay until the answer
     /// arrives.
-    fn ask_logs(&mut self, of: LogsOf, desk: &mut Desk) {
+    fn ask_logs(&mut self, of: LogsOf, context: &mut AppContext) {
         // A repeated key must not use up the command slots of the nodes.
         if self.logs.as_ref().is_some_and(|logs| logs.of == of && !logs.waiting.is_empty()) {
             return;
         }
         let before = self.logs.take().filter(|before| before.of == of);
         if before.is_none() {
-            desk.screen.page_filter.clear();
+            context.screen.page_filter.clear();
         }
         let lines = before.map(|before| before.lines).unwrap_or_default();
         let (mut missing, mut waiting) = (Vec::new(), BTreeMap::new());
-        let rows = desk.cluster.picture().nodes.iter();
+        let rows = context.cluster.picture().nodes.iter();
         let wanted = |row: &&NodeRow| {
             if of.names.is_empty() { row.name.as_str() == of.name.as_str() } else { row.sight != Sight::ModelOnly }
         };
         let nodes: Vec<_> = rows.filter(wanted).map(|row| (row.key.clone(), row.name.clone())).collect();
         for (key, name) in nodes {
             if let Some(key) = key {
-                waiting.insert(desk.ask(key, Job::Logs, LOGS_LIMIT), name);
+                waiting.insert(context.ask(key, Job::Logs, LOGS_LIMIT), name);
             } else {
                 missing.push((name, Text::new("not connected")));
             }
         }
-        self.logs = Some(Logs { of, since: desk.now, lines, missing, answered: false, waiting });
+        self.logs = Some(Logs { of, since: context.now, lines, missing, answered: false, waiting });
     }
 
     /// Handles the end of a command.
-    pub(super) fn logs_ended(&mut self, run: RunId, ended: &Ended, desk: &Desk) {
+    pub(super) fn logs_ended(&mut self, run: RunId, ended: &Ended, context: &AppContext) {
         let Some(logs) = &mut self.logs else { return };
         let Some(node) = logs.waiting.remove(&run) else { return };
         let output = read_logs(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout);
@@ -97,7 +97,7 @@ impl Inquiries {
             let text = format!("{} {}", line.program, line.text);
             if names.is_empty() || names.iter().any(|name| mentions(&text, name)) {
                 let rest = Duration::from_micros(line.at.micros() % 1_000_000);
-                line.at = desk.cluster.by_clock_of(&node, line.at.secs()) + rest;
+                line.at = context.cluster.by_clock_of(&node, line.at.secs()) + rest;
                 logs.lines.push((node.clone(), line));
             }
         }
@@ -152,26 +152,26 @@ impl App {
 
     /// Reads the logs of one node, or those of all nodes for a resource.
     pub fn ask_logs(&mut self, of: LogsOf) -> Vec<Effect> {
-        self.inquiries.ask_logs(of, &mut self.desk);
+        self.inquiries.ask_logs(of, &mut self.context);
         self.take_effects()
     }
 
     /// Opens the page for the selection; on the page itself, reads the logs again.
     pub(in crate::app) fn open_logs(&mut self) {
-        let of = match self.desk.screen.overlays.last() {
+        let of = match self.context.screen.overlays.last() {
             Some(Overlay::Logs { .. }) => self.logs().map(|logs| logs.of.clone()),
             _ => self.meant().first().and_then(|subject| self.logs_about(subject)),
         };
         match of {
             Some(of) => self.show_logs(of),
-            None => self.desk.say("select a node or a resource first"),
+            None => self.context.say("select a node or a resource first"),
         }
     }
 
     /// Opens the page at its end, where the newest lines are.
     pub(in crate::app) fn show_logs(&mut self, of: LogsOf) {
-        self.desk.screen.lay(Overlay::Logs { scroll: usize::MAX });
-        self.inquiries.ask_logs(of, &mut self.desk);
+        self.context.screen.lay(Overlay::Logs { scroll: usize::MAX });
+        self.inquiries.ask_logs(of, &mut self.context);
     }
 
     fn logs_about(&self, subject: &Subject) -> Option<LogsOf> {

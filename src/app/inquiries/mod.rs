@@ -11,7 +11,7 @@ mod why;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::desk::Desk;
+use super::context::AppContext;
 use super::navigate::delta;
 use super::runs::Ended;
 use super::{App, Command, Effect, Key, Overlay, page};
@@ -56,15 +56,15 @@ pub struct Inquiry {
 
 impl Inquiry {
     /// Whether the series has ended, and either the cluster has changed since its start or no node could run it.
-    fn is_outdated(&self, desk: &Desk) -> bool {
-        let changed = desk.cib().zip(self.matrix.revision()).is_some_and(|(now, then)| now > then);
-        self.matrix.is_over() && (changed || self.node.is_none() || self.findings != findings(desk))
+    fn is_outdated(&self, context: &AppContext) -> bool {
+        let changed = context.cib().zip(self.matrix.revision()).is_some_and(|(now, then)| now > then);
+        self.matrix.is_over() && (changed || self.node.is_none() || self.findings != findings(context))
     }
 }
 
 /// The current findings.
-fn findings(desk: &Desk) -> Vec<FindingKey> {
-    desk.cluster.findings().iter().map(|finding| finding.key.clone()).collect()
+fn findings(context: &AppContext) -> Vec<FindingKey> {
+    context.cluster.findings().iter().map(|finding| finding.key.clone()).collect()
 }
 
 /// The state of all simulations.
@@ -99,63 +99,63 @@ impl Inquiries {
     }
 
     /// Runs simulations for these cases, one after the other.
-    pub(super) fn ask(&mut self, asked: Asked, questions: Vec<Question>, desk: &mut Desk) {
+    pub(super) fn ask(&mut self, asked: Asked, questions: Vec<Question>, context: &mut AppContext) {
         if let Some((_, of)) = &mut self.out
             && *of == Some(asked)
         {
             *of = None;
         }
-        let (matrix, findings) = (Matrix::new(questions), findings(desk));
-        self.all.insert(asked, Inquiry { matrix, since: desk.now, node: None, findings });
-        self.ask_next(desk);
+        let (matrix, findings) = (Matrix::new(questions), findings(context));
+        self.all.insert(asked, Inquiry { matrix, since: context.now, node: None, findings });
+        self.ask_next(context);
     }
 
-    fn ask_next(&mut self, desk: &mut Desk) {
+    fn ask_next(&mut self, context: &mut AppContext) {
         if self.out.is_some() || self.all.is_empty() {
             return;
         }
-        let live = whatif::asked(desk.situation());
+        let live = whatif::asked(context.situation());
         for (asked, inquiry) in &mut self.all {
             // At the start, or after a lost connection, a node may become available soon.
-            if live.is_none() && inquiry.matrix.needs_a_node() && desk.now.since(inquiry.since) < PATIENCE {
+            if live.is_none() && inquiry.matrix.needs_a_node() && context.now.since(inquiry.since) < PATIENCE {
                 continue;
             }
-            let Some(items) = inquiry.matrix.next(desk.situation()) else { continue };
+            let Some(items) = inquiry.matrix.next(context.situation()) else { continue };
             let Some((key, name)) = live.clone() else {
-                inquiry.matrix.give_up(&Text::new(NOBODY), desk.situation());
+                inquiry.matrix.give_up(&Text::new(NOBODY), context.situation());
                 continue;
             };
             inquiry.node = Some(name);
-            let run = desk.preview(key, items.iter().flat_map(Item::args).collect());
+            let run = context.preview(key, items.iter().flat_map(Item::args).collect());
             self.out = Some((run, Some(*asked)));
             return;
         }
     }
 
     /// Reacts to an update of the cluster state: continues waiting simulations, refreshes outdated ones.
-    pub(super) fn poll(&mut self, desk: &mut Desk) {
-        self.poll_clear_preview(false, desk);
-        self.poll_parameters(desk);
-        self.poll_drbd(desk);
-        self.fencing.poll(desk);
-        self.poll_copies(desk);
-        self.ask_next(desk);
-        self.ask_why_again(desk);
+    pub(super) fn poll(&mut self, context: &mut AppContext) {
+        self.poll_clear_preview(false, context);
+        self.poll_parameters(context);
+        self.poll_drbd(context);
+        self.fencing.poll(context);
+        self.poll_copies(context);
+        self.ask_next(context);
+        self.ask_why_again(context);
     }
 
     /// Handles the end of a command; whether it belonged to a series.
-    pub(super) fn ran(&mut self, run: RunId, ended: &Ended, desk: &mut Desk) -> bool {
+    pub(super) fn ran(&mut self, run: RunId, ended: &Ended, context: &mut AppContext) -> bool {
         self.cleared_ended(run, ended);
-        self.why_ended(run, ended, desk);
-        self.logs_ended(run, ended, desk);
+        self.why_ended(run, ended, context);
+        self.logs_ended(run, ended, context);
         self.parameters_ended(run, ended);
-        self.fencing.ended(run, ended, desk);
-        self.drbd_ended(run, ended, desk);
+        self.fencing.ended(run, ended, context);
+        self.drbd_ended(run, ended, context);
         let Some((_, asked)) = self.out.take_if(|(out, _)| *out == run) else { return false };
         if let Some(inquiry) = asked.and_then(|asked| self.all.get_mut(&asked)) {
-            inquiry.matrix.answered(ended.previewed(), desk.situation());
+            inquiry.matrix.answered(ended.previewed(), context.situation());
         }
-        self.ask_next(desk);
+        self.ask_next(context);
         true
     }
 }
@@ -168,7 +168,7 @@ impl App {
 
     /// Runs simulations for these cases, one after the other.
     pub fn inquire(&mut self, asked: Asked, questions: Vec<Question>) -> Vec<Effect> {
-        self.inquiries.ask(asked, questions, &mut self.desk);
+        self.inquiries.ask(asked, questions, &mut self.context);
         self.take_effects()
     }
 
@@ -181,10 +181,10 @@ impl App {
 
     /// Opens the matrix; runs it if there is none, or if the cluster has changed since.
     pub(super) fn open_matrix(&mut self) {
-        self.desk.screen.lay(Overlay::Matrix { chosen: 0, scroll: 0 });
+        self.context.screen.lay(Overlay::Matrix { chosen: 0, scroll: 0 });
         // A matrix without rows was started before there was a cluster status.
         let stands = |inquiry: &Inquiry| {
-            !inquiry.matrix.is_cancelled() && !inquiry.matrix.rows().is_empty() && !inquiry.is_outdated(&self.desk)
+            !inquiry.matrix.is_cancelled() && !inquiry.matrix.rows().is_empty() && !inquiry.is_outdated(&self.context)
         };
         if !self.inquiries.of(Asked::Matrix).is_some_and(stands) {
             self.ask_matrix();
@@ -193,25 +193,25 @@ impl App {
 
     fn ask_matrix(&mut self) {
         let questions = whatif::everything(self.situation());
-        self.inquiries.ask(Asked::Matrix, questions, &mut self.desk);
+        self.inquiries.ask(Asked::Matrix, questions, &mut self.context);
     }
 
     /// Opens the list of nodes that are safe to reboot; always refreshes it.
     pub(super) fn open_reboots(&mut self) {
-        self.desk.screen.lay(Overlay::Reboots { scroll: 0 });
+        self.context.screen.lay(Overlay::Reboots { scroll: 0 });
         let questions = whatif::reboots(self.situation(), None).unwrap_or_default();
-        self.inquiries.ask(Asked::Reboots, questions, &mut self.desk);
+        self.inquiries.ask(Asked::Reboots, questions, &mut self.context);
     }
 
     /// Handles a key on the matrix; `false`: it has its usual meaning.
     pub(super) fn press_matrix(&mut self, key: Key) -> bool {
         let rows = self.inquiries.of(Asked::Matrix).map_or(0, |inquiry| inquiry.matrix.rows().len());
-        let (width, height) = self.desk.screen.size;
+        let (width, height) = self.context.screen.size;
         let top = Overlay::Matrix { chosen: 0, scroll: 0 };
         let head = page(self, &top, usize::from(width.saturating_sub(4))).map_or(0, |page| page.fixed);
         // Two lines of the header, two of the frame, one of the footer, and the fixed lines of the page.
         let room = usize::from(height.saturating_sub(5)).saturating_sub(head).max(1);
-        let Some(Overlay::Matrix { chosen, scroll }) = self.desk.screen.overlays.last_mut() else { return false };
+        let Some(Overlay::Matrix { chosen, scroll }) = self.context.screen.overlays.last_mut() else { return false };
         if let Some(delta) = Command::of_key(key).and_then(|command| delta(command, room)) {
             *chosen = chosen.saturating_add_signed(delta).min(rows.saturating_sub(1));
             *scroll = (*scroll).clamp((*chosen + 1).saturating_sub(room), *chosen);
@@ -220,7 +220,7 @@ impl App {
         match key {
             Key::Enter if rows > 0 => {
                 let row = *chosen;
-                self.desk.screen.lay(Overlay::Answer { row, scroll: 0 });
+                self.context.screen.lay(Overlay::Answer { row, scroll: 0 });
             }
             Key::Enter => {}
             Key::Char('x') => self.stop_inquiring(Asked::Matrix),

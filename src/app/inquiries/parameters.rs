@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::Inquiries;
 use crate::action::{native, whatif};
-use crate::app::desk::Desk;
+use crate::app::context::AppContext;
 use crate::app::runs::Ended;
 use crate::app::{App, Job, Overlay, Subject};
 use crate::model::{CibVersion, Parameters, Primitive, ResourceId, Text};
@@ -43,30 +43,30 @@ impl<T> Configured<T> {
 }
 
 /// Queries the configuration if there is no answer yet or it changed since. The old answer stays until the new one arrives.
-pub(super) fn renew<T>(asked: &mut Option<Configured<T>>, question: fn() -> Argv, desk: &mut Desk) {
+pub(super) fn renew<T>(asked: &mut Option<Configured<T>>, question: fn() -> Argv, context: &mut AppContext) {
     if let Some(asked) = asked {
         let failed = matches!(asked.result, Some(Err(_)));
         let pause = if failed { AFTER_FAILURE } else { PAUSE };
-        if desk.now.since(asked.since) < pause || !(failed || desk.is_reconfigured(Some(asked.revision))) {
+        if context.now.since(asked.since) < pause || !(failed || context.is_reconfigured(Some(asked.revision))) {
             return;
         }
     }
-    let (Some(revision), Some((node, _))) = (desk.cib(), whatif::asked(desk.situation())) else { return };
-    let run = desk.ask(node, Job::Ask(question()), TOOL_LIMIT);
+    let (Some(revision), Some((node, _))) = (context.cib(), whatif::asked(context.situation())) else { return };
+    let run = context.ask(node, Job::Ask(question()), TOOL_LIMIT);
     let result = asked.take().and_then(|before| before.result);
-    *asked = Some(Configured { run, since: desk.now, revision, result });
+    *asked = Some(Configured { run, since: context.now, revision, result });
 }
 
 impl Inquiries {
     /// Reads the parameters that are shown and missing or outdated.
-    pub(super) fn poll_parameters(&mut self, desk: &mut Desk) {
-        if let Some(Overlay::Details { subject: Subject::Resource(_), .. }) = desk.screen.overlays.last() {
-            renew(&mut self.parameters, native::resources, desk);
+    pub(super) fn poll_parameters(&mut self, context: &mut AppContext) {
+        if let Some(Overlay::Details { subject: Subject::Resource(_), .. }) = context.screen.overlays.last() {
+            renew(&mut self.parameters, native::resources, context);
         }
-        let status = desk.cluster.picture().status.as_deref();
+        let status = context.cluster.picture().status.as_deref();
         let any_address = status.is_some_and(|status| status.primitives().any(Primitive::has_address));
-        if desk.screen.is_drawn && any_address {
-            renew(&mut self.addresses, native::addresses, desk);
+        if context.screen.is_drawn && any_address {
+            renew(&mut self.addresses, native::addresses, context);
         }
     }
 

@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::{Inquiries, NOBODY};
 use crate::action::why::{self, Why};
 use crate::action::{native, whatif};
-use crate::app::desk::Desk;
+use crate::app::context::AppContext;
 use crate::app::runs::Ended;
 use crate::app::{App, Effect, Job, Overlay, Subject};
 use crate::model::{NodeName, Previewed, ResourceId, Text};
@@ -44,45 +44,45 @@ impl Explanation {
 
 impl Inquiries {
     /// Explains a resource. The old result stays until the new one is there.
-    fn ask_why(&mut self, resource: &ResourceId, desk: &mut Desk) {
+    fn ask_why(&mut self, resource: &ResourceId, context: &mut AppContext) {
         // A repeated key must not use up the command slots of the node.
         if self.why.as_ref().is_some_and(|asked| asked.resource == *resource && !asked.is_over()) {
             return;
         }
         let before = self.why.take().filter(|before| before.resource == *resource);
         let (why, settings) = before.map(|before| (before.why, before.settings)).unwrap_or_default();
-        let (resource, since) = (resource.clone(), desk.now);
+        let (resource, since) = (resource.clone(), context.now);
         let mut asked = Explanation { resource, node: None, since, why, settings, preview: None, tool: None };
-        if let Some((key, name)) = whatif::asked(desk.situation()) {
+        if let Some((key, name)) = whatif::asked(context.situation()) {
             asked.node = Some(name);
-            asked.preview = Some(desk.preview(key.clone(), why::question()));
-            asked.tool = Some(desk.ask(key, Job::Ask(native::why(&asked.resource, None)), TOOL_LIMIT));
+            asked.preview = Some(context.preview(key.clone(), why::question()));
+            asked.tool = Some(context.ask(key, Job::Ask(native::why(&asked.resource, None)), TOOL_LIMIT));
         } else {
             let untold = Previewed { failed: Some(Text::new(NOBODY)), ..Previewed::default() };
-            asked.why = why::explain(desk.situation(), &asked.resource, &untold);
+            asked.why = why::explain(context.situation(), &asked.resource, &untold);
         }
         self.why = Some(asked);
     }
 
     /// Handles the end of a command.
-    pub(super) fn why_ended(&mut self, run: RunId, ended: &Ended, desk: &Desk) {
+    pub(super) fn why_ended(&mut self, run: RunId, ended: &Ended, context: &AppContext) {
         let Some(asked) = &mut self.why else { return };
         if asked.preview.take_if(|out| *out == run).is_some() {
-            asked.why = why::explain(desk.situation(), &asked.resource, &ended.previewed());
+            asked.why = why::explain(context.situation(), &asked.resource, &ended.previewed());
         } else if asked.tool.take_if(|out| *out == run).is_some() {
             asked.settings = read_why(&ended.stdout);
         }
     }
 
     /// Refreshes the open page after a change of the CIB, or if no node could run the simulation.
-    pub(super) fn ask_why_again(&mut self, desk: &mut Desk) {
-        let Some(Overlay::Why { .. }) = desk.screen.overlays.last() else { return };
+    pub(super) fn ask_why_again(&mut self, context: &mut AppContext) {
+        let Some(Overlay::Why { .. }) = context.screen.overlays.last() else { return };
         let Some(asked) = self.why.as_ref().filter(|asked| asked.is_over()) else { return };
         let then = asked.why.as_ref().and_then(|why| why.revision);
-        let old = asked.node.is_none() || desk.cib().zip(then).is_some_and(|(now, then)| now > then);
-        if old && desk.now.since(asked.since) >= PAUSE {
+        let old = asked.node.is_none() || context.cib().zip(then).is_some_and(|(now, then)| now > then);
+        if old && context.now.since(asked.since) >= PAUSE {
             let resource = asked.resource.clone();
-            self.ask_why(&resource, desk);
+            self.ask_why(&resource, context);
         }
     }
 }
@@ -95,30 +95,30 @@ impl App {
 
     /// Explains a resource. The old result stays until the new one is there.
     pub fn ask_why(&mut self, resource: &ResourceId) -> Vec<Effect> {
-        self.inquiries.ask_why(resource, &mut self.desk);
+        self.inquiries.ask_why(resource, &mut self.context);
         self.take_effects()
     }
 
     /// Opens the page for the selected resource; on the page itself, refreshes it.
     pub(in crate::app) fn open_why(&mut self) {
         let shown = self.inquiries.why.as_ref().map(|asked| asked.resource.clone());
-        let resource = match (self.desk.screen.overlays.last(), self.meant().into_iter().next()) {
+        let resource = match (self.context.screen.overlays.last(), self.meant().into_iter().next()) {
             (Some(Overlay::Why { .. }), _) => shown,
             (_, Some(Subject::Resource(path))) => Some(path.id),
             _ => None,
         };
         match resource {
             Some(resource) => self.show_why(&resource),
-            None => self.desk.say("select a resource first"),
+            None => self.context.say("select a resource first"),
         }
     }
 
     /// Opens the page for a resource.
     pub(in crate::app) fn show_why(&mut self, resource: &ResourceId) {
         if !self.situation().has_resource(resource) {
-            return self.desk.say(format!("no such resource: {resource}"));
+            return self.context.say(format!("no such resource: {resource}"));
         }
-        self.desk.screen.lay(Overlay::Why { scroll: 0 });
-        self.inquiries.ask_why(resource, &mut self.desk);
+        self.context.screen.lay(Overlay::Why { scroll: 0 });
+        self.inquiries.ask_why(resource, &mut self.context);
     }
 }

@@ -8,7 +8,7 @@ use crate::wire::Stamp;
 
 /// The state shared by all parts of the app. Each part owns the rest of its state.
 #[derive(Debug)]
-pub(super) struct Desk {
+pub(super) struct AppContext {
     /// The cluster as it is now, paused or not.
     pub(super) cluster: Cluster,
     /// While the display is paused: the cluster that is shown, and when it was paused.
@@ -26,7 +26,7 @@ pub(super) struct Desk {
     pub(super) read_only: bool,
 }
 
-impl Desk {
+impl AppContext {
     /// The cluster for actions: live, also while the display is paused.
     pub(super) fn situation(&self) -> Situation<'_> {
         Situation { cluster: &self.cluster, now: self.now }
