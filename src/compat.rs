@@ -5,6 +5,12 @@ pub(crate) mod action {
     pub use crate::action::SyntaxError as WordsError;
 }
 
+pub(crate) mod model {
+    pub use crate::model::ConnectionEnd as TieEnd;
+    pub use crate::model::DrbdConnection as Tie;
+    pub use crate::model::VolumeCopy as Copy;
+}
+
 pub(crate) mod runtime {
     pub use crate::runtime::appearance_for as look_of;
 }

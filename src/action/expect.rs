@@ -6,8 +6,8 @@ use super::intent::Of;
 use super::lease::Lease;
 use super::situation::{Found, Situation};
 use crate::model::{
-    ConnectionState, Copy, DiskState, DrbdName, DrbdRole, FenceStatus, Item, Member, NodeName, NodeState, ResourceId,
-    Role, Text,
+    ConnectionState, DiskState, DrbdName, DrbdRole, FenceStatus, Item, Member, NodeName, NodeState, ResourceId, Role,
+    Text, VolumeCopy,
 };
 
 /// An expected state.
@@ -295,7 +295,7 @@ impl Expect {
         let now = || format!("{name} is {}", connection.map_or("not connected", ConnectionState::word));
         let verifies = || {
             let mut syncs = replica.volumes.iter().flat_map(|volume| &volume.syncs);
-            syncs.any(|sync| sync.verify && sync.is_of(node))
+            syncs.any(|resync| resync.verify && resync.is_of(node))
         };
         let mut copies = replica.copies_on(node).peekable();
         let is_there = copies.peek().is_some();
@@ -308,11 +308,11 @@ impl Expect {
                 Held::of(is == Some(role), || format!("{name}: role {word} on {node}"))
             }
             Self::DrbdPaused(_, _, on) => {
-                let mut of = replica.resyncs().filter(|sync| sync.is_of(node)).peekable();
+                let mut of = replica.resyncs().filter(|resync| resync.is_of(node)).peekable();
                 if of.peek().is_none() {
                     return Held::of(!*on, || format!("no resync of {name} on {node}"));
                 }
-                Held::of(of.all(|sync| sync.state.is_paused() == *on), || {
+                Held::of(of.all(|resync| resync.state.is_paused() == *on), || {
                     format!("resync of {name} still {}", if *on { "running" } else { "paused" })
                 })
             }
@@ -322,15 +322,17 @@ impl Expect {
                 Held::of(connection.is_some_and(|state| *state != ConnectionState::StandAlone), now)
             }
             Self::DrbdUpToDate(..) => {
-                Held::of(is_there && copies.all(Copy::is_good), || format!("{name} is not UpToDate on {node}"))
+                Held::of(is_there && copies.all(VolumeCopy::is_good), || format!("{name} is not UpToDate on {node}"))
             }
             Self::DrbdSynced(..) => {
                 // Before DRBD has compared the copies, both are UpToDate too.
-                let is_idle = replica.replicates(node) && replica.resyncs().all(|sync| !sync.is_of(node));
-                Held::of(is_idle && copies.all(Copy::is_good), || format!("resync of {name} to {node} not finished"))
+                let is_idle = replica.replicates(node) && replica.resyncs().all(|resync| !resync.is_of(node));
+                Held::of(is_idle && copies.all(VolumeCopy::is_good), || {
+                    format!("resync of {name} to {node} not finished")
+                })
             }
             Self::DrbdAttached(..) => {
-                let has_disk = |copy: &Copy| {
+                let has_disk = |copy: &VolumeCopy| {
                     let lost = [DiskState::Diskless, DiskState::Attaching, DiskState::Detaching, DiskState::Failed];
                     copy.disk.as_ref().is_some_and(|disk| !lost.contains(disk))
                 };
@@ -341,7 +343,7 @@ impl Expect {
                 Held::of(grown, || format!("size of {name} unchanged: its disks have not grown on all nodes"))
             }
             _ => {
-                let fetches = replica.resyncs().any(|sync| sync.target == *node);
+                let fetches = replica.resyncs().any(|resync| resync.target == *node);
                 Held::of(fetches, || format!("no resync of {name} to {node}"))
             }
         }

@@ -304,7 +304,7 @@ fn missing(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
         }
         for volume in &replica.volumes {
             if let Some(copy) = volume.copy(node).filter(|copy| !copy.client && !copy.is_good()) {
-                let far = volume.resyncs().find(|sync| sync.target == *node).map_or_else(String::new, done);
+                let far = volume.resyncs().find(|resync| resync.target == *node).map_or_else(String::new, done);
                 let word = copy.disk.as_ref().map_or("unknown", DiskState::word);
                 missing.push(format!("{}: disk {word}{far}", replica.name));
             }

@@ -4,9 +4,9 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{
-    Cluster, Copy, Count, Dc, DrbdName, Fact, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Item, Location,
-    Member, NodeKind, NodeName, NodeState, PacemakerStatus, Primitive, ReplicaSet, ResourceId, Role, Score, Sync, Text,
-    View, places_of,
+    Cluster, Count, Dc, DrbdName, Fact, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Item, Location, Member,
+    NodeKind, NodeName, NodeState, PacemakerStatus, Primitive, ReplicaSet, ResourceId, Role, Score, Sync, Text, View,
+    VolumeCopy, places_of,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -379,10 +379,10 @@ impl<'a> Situation<'a> {
                 hanging.push((&replica.name, why, "resolve the split brain first"));
             }
             for volume in &replica.volumes {
-                let here = volume.copy(node).is_some_and(Copy::is_good);
+                let here = volume.copy(node).is_some_and(VolumeCopy::is_good);
                 let others = replica.without(volume, core::slice::from_ref(node));
-                if let Some(sync) = volume.resyncs().find(|sync| sync.source == *node) {
-                    let why = format!("source of a resync{}", done(sync));
+                if let Some(resync) = volume.resyncs().find(|resync| resync.source == *node) {
+                    let why = format!("source of a resync{}", done(resync));
                     hanging.push((&replica.name, why, "wait for the resync"));
                 } else if here && others.current.is_empty() {
                     let (why, helps) = if others.maybe_old.is_empty() {
@@ -446,6 +446,6 @@ pub(super) fn is_drbd(primitive: &Primitive) -> bool {
 }
 
 /// The progress of a resync: ` (38 %)`; empty if unknown.
-pub(super) fn done(sync: &Sync) -> String {
-    sync.done.map_or_else(String::new, |done| format!(" ({} %)", done / 100))
+pub(super) fn done(resync: &Sync) -> String {
+    resync.done.map_or_else(String::new, |done| format!(" ({} %)", done / 100))
 }

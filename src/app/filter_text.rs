@@ -47,9 +47,9 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
         }
         Subject::Sync(name, _, from, to) => format!("{name} {from} {to} resync"),
         Subject::Tie(name, a, b) => {
-            let tie = replica(name)?.ties.iter().find(|tie| tie.a == *a && tie.b == *b)?;
-            let reports =
-                [&tie.a_report, &tie.b_report].map(|reports| reports.as_ref().map_or("", ConnectionState::word));
+            let connection = replica(name)?.ties.iter().find(|connection| connection.a == *a && connection.b == *b)?;
+            let reports = [&connection.a_report, &connection.b_report]
+                .map(|reports| reports.as_ref().map_or("", ConnectionState::word));
             format!("{name} {a} {b} {}", reports.join(" "))
         }
         Subject::Quorum => "quorum votes ring".to_owned(),

@@ -3,7 +3,7 @@
 use super::filter_text::search_text;
 use super::subject::{self, Branch, Pane, ResourcePath, Row, Subject};
 use super::{App, Command, Overlay};
-use crate::model::{DrbdName, NodeName, Severity, Tie};
+use crate::model::{DrbdConnection, DrbdName, NodeName, Severity};
 
 /// The rows that page up and page down move by.
 const PAGE: usize = 10;
@@ -83,7 +83,7 @@ impl App {
         };
         let is_disconnected = |name: &DrbdName| {
             let mut replicas = picture.replicas.iter().filter(|replica| replica.name == *name);
-            replicas.any(|replica| replica.ties.iter().any(Tie::given_up))
+            replicas.any(|replica| replica.ties.iter().any(DrbdConnection::given_up))
         };
         // An UNCLEAN node is fenced first, an offline one started, and a StandAlone connection repaired.
         let is_unsafe = |subject: &Subject| match subject {

@@ -4,8 +4,8 @@ use super::clock::{span, time};
 use super::pages::Tone;
 use crate::model::units::whole;
 use crate::model::{
-    ConnectionState, Copy, DiskState, DrbdRole, Equality, Feed, Freshness, LeftOver, LinkState, NodeState, ReplicaSet,
-    Replication, Role, Score, Severity, Sight, View,
+    ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftOver, LinkState, NodeState, ReplicaSet,
+    Replication, Role, Score, Severity, Sight, View, VolumeCopy,
 };
 use crate::wire::Stamp;
 
@@ -169,7 +169,7 @@ pub(crate) fn apart(replica: &ReplicaSet, now: Stamp) -> Option<String> {
         Equality::Until(at) => format!(" for {}", whole(now.since(at).as_secs())),
         Equality::NotSeen => String::new(),
     };
-    let old = |copy: &Copy| matches!(copy.disk, Some(DiskState::Inconsistent | DiskState::Outdated));
+    let old = |copy: &VolumeCopy| matches!(copy.disk, Some(DiskState::Inconsistent | DiskState::Outdated));
     let differ = replica
         .volumes
         .iter()

@@ -249,12 +249,12 @@ fn replication_rows(picture: &Picture) -> Vec<Row> {
             for copy in &volume.copies {
                 below(Subject::Copy(name(), volume.number, copy.node.clone()));
             }
-            for sync in &volume.syncs {
-                below(Subject::Sync(name(), volume.number, sync.source.clone(), sync.target.clone()));
+            for resync in &volume.syncs {
+                below(Subject::Sync(name(), volume.number, resync.source.clone(), resync.target.clone()));
             }
         }
-        for tie in &replica.ties {
-            below(Subject::Tie(name(), tie.a.clone(), tie.b.clone()));
+        for connection in &replica.ties {
+            below(Subject::Tie(name(), connection.a.clone(), connection.b.clone()));
         }
     }
     rows

@@ -57,7 +57,9 @@ pub use resource::*;
 pub use sight::*;
 pub use simulation::*;
 pub use split::*;
-pub(crate) use state_macros::states;
 pub use text::Text;
 pub use traffic::Traffic;
 pub use view::{Failing, Stamped, View};
+
+pub use crate::compat::model::*;
+pub(crate) use state_macros::states;

@@ -15,9 +15,9 @@ use crate::wire::{NodeKey, Stamp};
 mod copies;
 mod replicas;
 
-pub use copies::{Doubt, Remaining, TieEnd};
+pub use copies::{ConnectionEnd, Doubt, Remaining};
 pub(super) use replicas::host_names;
-pub use replicas::{Copy, Equality, Pair, Replica as ReplicaSet, ReplicaVolume, Sync, Tie, Verified};
+pub use replicas::{DrbdConnection, Equality, Pair, Replica as ReplicaSet, ReplicaVolume, Sync, Verified, VolumeCopy};
 
 /// The state of a cluster at one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::bounds::RESOURCES;
-use super::{Copy, DrbdName, Equality, NodeName, Pair, ReplicaSet, Replication, Sync, Verified};
+use super::{DrbdName, Equality, NodeName, Pair, ReplicaSet, Replication, Sync, Verified, VolumeCopy};
 use crate::wire::Stamp;
 
 /// The time span of the average rate.
@@ -61,31 +61,32 @@ impl Progress {
             self.splits.retain(|(name, ..)| known.contains(name));
         }
         for replica in replicas {
-            for tie in &mut replica.ties {
-                let is_it =
-                    |(name, a, b): &(DrbdName, NodeName, NodeName)| *name == replica.name && *a == tie.a && *b == tie.b;
+            for connection in &mut replica.ties {
+                let is_it = |(name, a, b): &(DrbdName, NodeName, NodeName)| {
+                    *name == replica.name && *a == connection.a && *b == connection.b
+                };
                 match self.splits.iter().position(is_it) {
-                    None if tie.split_reported => {
-                        self.splits.push((replica.name.clone(), tie.a.clone(), tie.b.clone()));
+                    None if connection.split_reported => {
+                        self.splits.push((replica.name.clone(), connection.a.clone(), connection.b.clone()));
                     }
-                    Some(at) if !tie.split_reported && tie.is_connected() => {
+                    Some(at) if !connection.split_reported && connection.is_connected() => {
                         self.splits.remove(at);
                     }
-                    known => tie.split_reported = known.is_some(),
+                    known => connection.split_reported = known.is_some(),
                 }
             }
             let pasts = self.pasts.entry(replica.name.clone()).or_default();
             for volume in &mut replica.volumes {
                 for pair in &mut volume.pairs {
                     let mut between = volume.syncs.iter_mut();
-                    let sync = between.find(|sync| sync.is_of(&pair.a) && sync.is_of(&pair.b));
+                    let resync = between.find(|resync| resync.is_of(&pair.a) && resync.is_of(&pair.b));
                     let is_it = |past: &&mut Past| past.volume == volume.number && past.a == pair.a && past.b == pair.b;
                     if let Some(past) = pasts.iter_mut().find(is_it) {
-                        past.follow(pair, &volume.copies, sync, true, now);
+                        past.follow(pair, &volume.copies, resync, true, now);
                     } else {
                         let (a, b) = (pair.a.clone(), pair.b.clone());
                         let mut past = Past { volume: volume.number, a, b, equal_at: None, verified: None, run: None };
-                        past.follow(pair, &volume.copies, sync, false, now);
+                        past.follow(pair, &volume.copies, resync, false, now);
                         pasts.push(past);
                     }
                 }
@@ -96,16 +97,17 @@ impl Progress {
 
 impl Past {
     /// Updates the pair and its history. `known`: whether the pair was observed before.
-    fn follow(&mut self, pair: &mut Pair, copies: &[Copy], sync: Option<&mut Sync>, known: bool, now: Stamp) {
+    fn follow(&mut self, pair: &mut Pair, copies: &[VolumeCopy], resync: Option<&mut Sync>, known: bool, now: Stamp) {
         if pair.is_equal(copies) {
             self.equal_at = Some(now);
             pair.equality = Equality::Equal;
         } else {
             pair.equality = self.equal_at.map_or(Equality::NotSeen, Equality::Until);
         }
-        if let Some(sync) = sync {
-            let mut run = self.run.take().filter(|run| run.is_same(sync)).unwrap_or_else(|| Run::new(sync, known, now));
-            run.follow(sync, now);
+        if let Some(resync) = resync {
+            let mut run =
+                self.run.take().filter(|run| run.is_same(resync)).unwrap_or_else(|| Run::new(resync, known, now));
+            run.follow(resync, now);
             self.run = Some(run);
         } else if self.run.take().is_some_and(|run| run.verify) {
             // A verify ends early if the connection is lost.
@@ -119,10 +121,10 @@ impl Past {
 }
 
 impl Run {
-    fn new(sync: &Sync, is_whole: bool, now: Stamp) -> Self {
+    fn new(resync: &Sync, is_whole: bool, now: Stamp) -> Self {
         Self {
-            verify: sync.verify,
-            source: sync.source.clone(),
+            verify: resync.verify,
+            source: resync.source.clone(),
             is_whole,
             total_kib: 0,
             done: None,
@@ -132,44 +134,44 @@ impl Run {
     }
 
     /// Whether this is still the same run.
-    fn is_same(&self, sync: &Sync) -> bool {
-        let fell = self.done.zip(sync.done).is_some_and(|(before, done)| done.saturating_add(AGAIN) <= before);
+    fn is_same(&self, resync: &Sync) -> bool {
+        let fell = self.done.zip(resync.done).is_some_and(|(before, done)| done.saturating_add(AGAIN) <= before);
         // Each resync begins with an exchange of the bitmaps, without progress.
-        let begins = sync.done.is_none() && !sync.state.is_moving() && self.done.is_some_and(|done| done > 0);
-        self.verify == sync.verify && self.source == sync.source && !fell && !begins
+        let begins = resync.done.is_none() && !resync.state.is_moving() && self.done.is_some_and(|done| done > 0);
+        self.verify == resync.verify && self.source == resync.source && !fell && !begins
     }
 
     /// Completes a resync or verify: progress, average rate, time left, and since when it has made no progress.
-    fn follow(&mut self, sync: &mut Sync, now: Stamp) {
-        if let Some(left) = sync.left_kib {
-            self.note(left, sync, now);
+    fn follow(&mut self, resync: &mut Sync, now: Stamp) {
+        if let Some(left) = resync.left_kib {
+            self.note(left, resync, now);
         }
         // DRBD 8.4 reports the progress a moment later than the start.
         let by_amount = || {
-            let left = sync.left_kib.filter(|_| self.is_whole && sync.state.is_moving())?.min(self.total_kib);
+            let left = resync.left_kib.filter(|_| self.is_whole && resync.state.is_moving())?.min(self.total_kib);
             let part = left.saturating_mul(10_000).checked_div(self.total_kib)?;
             u16::try_from(10_000_u64.saturating_sub(part)).ok()
         };
-        self.done = sync.done.or_else(by_amount).max(self.done);
+        self.done = resync.done.or_else(by_amount).max(self.done);
         let average = self.average_kib_s();
-        sync.done = self.done;
-        sync.smooth_kib_s = average;
-        sync.rate_kib_s = sync.rate_kib_s.or(average);
-        sync.still_since = Some(self.still_since);
-        if !sync.state.is_paused() {
-            let at = |rate: Option<u64>| sync.left_kib?.checked_div(rate?);
-            sync.eta_s = at(average).or(sync.eta_s).or_else(|| at(sync.rate_kib_s));
+        resync.done = self.done;
+        resync.smooth_kib_s = average;
+        resync.rate_kib_s = resync.rate_kib_s.or(average);
+        resync.still_since = Some(self.still_since);
+        if !resync.state.is_paused() {
+            let at = |rate: Option<u64>| resync.left_kib?.checked_div(rate?);
+            resync.eta_s = at(average).or(resync.eta_s).or_else(|| at(resync.rate_kib_s));
         }
     }
 
-    fn note(&mut self, left: u64, sync: &Sync, now: Stamp) {
+    fn note(&mut self, left: u64, resync: &Sync, now: Stamp) {
         // Before the bitmaps are exchanged, the amount is unknown.
-        if !sync.state.is_moving() {
+        if !resync.state.is_moving() {
             return;
         }
         self.total_kib = self.total_kib.max(left);
         // A pause does not count, neither for the average nor as standstill.
-        if sync.state.is_paused() {
+        if resync.state.is_paused() {
             self.points.clear();
         }
         if self.points.last().is_some_and(|&(_, before)| before == left) {

@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::generations::{Generations, Relation, compare};
 use super::units::size;
 use super::{
-    Cluster, DiskState, DrbdName, DrbdResource, DrbdRole, Equality, NodeName, Pair, ReplicaSet, ReplicaVolume,
-    Replication, Text, Tie,
+    Cluster, DiskState, DrbdConnection, DrbdName, DrbdResource, DrbdRole, Equality, NodeName, Pair, ReplicaSet,
+    ReplicaVolume, Replication, Text,
 };
 use crate::wire::Stamp;
 
@@ -233,15 +233,15 @@ impl Cluster {
     }
 
     /// Whether the generation identifiers show that DRBD can connect two ends by itself.
-    pub fn is_only_apart(&self, replica: &ReplicaSet, tie: &Tie) -> bool {
-        let relations = self.relations(replica, &tie.a, &tie.b);
+    pub fn is_only_apart(&self, replica: &ReplicaSet, connection: &DrbdConnection) -> bool {
+        let relations = self.relations(replica, &connection.a, &connection.b);
         let follows = |(_, relation): &(u32, Relation)| match relation {
             Relation::Equal => true,
-            Relation::AheadOf => !replica.is_primary(&tie.b),
-            Relation::Behind => !replica.is_primary(&tie.a),
+            Relation::AheadOf => !replica.is_primary(&connection.b),
+            Relation::Behind => !replica.is_primary(&connection.a),
             _ => false,
         };
-        !tie.split_reported && relations.len() == replica.volumes.len() && relations.iter().all(follows)
+        !connection.split_reported && relations.len() == replica.volumes.len() && relations.iter().all(follows)
     }
 
     /// The ways to resolve a split brain, by the node that is kept. With more than two copies, only those that discard one.

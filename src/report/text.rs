@@ -190,19 +190,19 @@ fn replication(context: &Context<'_>, page: &mut PageBuilder) {
             let copies = format!("{} of {} copies UpToDate", volume.up_to_date(), volume.wanted());
             page.item(2, Line::plain(format!("{}/{}, {size}: {copies}", replica.name, volume.number)));
             self::copies(replica, volume, page);
-            for sync in &volume.syncs {
-                page.item(4, Line::plain(self::sync(sync)));
+            for resync in &volume.syncs {
+                page.item(4, Line::plain(self::resync(resync)));
             }
         }
-        for tie in &replica.ties {
+        for connection in &replica.ties {
             let state_label = |state: &Option<ConnectionState>| say::known(state.as_ref().map(ConnectionState::word));
-            let split = if replica.is_split(tie) { "; split brain likely" } else { "" };
+            let split = if replica.is_split(connection) { "; split brain likely" } else { "" };
             let line = format!(
                 "connection: {} {}, {} {}{split}",
-                tie.a,
-                state_label(&tie.a_report),
-                tie.b,
-                state_label(&tie.b_report)
+                connection.a,
+                state_label(&connection.a_report),
+                connection.b,
+                state_label(&connection.b_report)
             );
             page.item(4, Line::plain(line));
         }
@@ -219,21 +219,21 @@ fn copies(replica: &ReplicaSet, volume: &ReplicaVolume, page: &mut PageBuilder) 
     page.table(4, rows.collect());
 }
 
-fn sync(sync: &Sync) -> String {
-    let what = if sync.verify { "verify" } else { "resync" };
-    let done = sync.done.map_or_else(|| "progress unknown".to_owned(), units::percent);
+fn resync(resync: &Sync) -> String {
+    let what = if resync.verify { "verify" } else { "resync" };
+    let done = resync.done.map_or_else(|| "progress unknown".to_owned(), units::percent);
     let left =
-        sync.left_kib.map_or_else(|| "amount left unknown".to_owned(), |left| format!("{} left", units::size(left)));
-    let rate = sync.rate_kib_s.map_or_else(|| "rate unknown".to_owned(), units::rate);
-    let end = sync
+        resync.left_kib.map_or_else(|| "amount left unknown".to_owned(), |left| format!("{} left", units::size(left)));
+    let rate = resync.rate_kib_s.map_or_else(|| "rate unknown".to_owned(), units::rate);
+    let end = resync
         .eta_s
         .map_or_else(|| "end unknown".to_owned(), |eta| format!("ends in {}", span(Duration::from_secs(eta))));
     format!(
         "{what} from {} to {} ({} on {}): {done}, {left}, {rate}, {end}",
-        sync.source,
-        sync.target,
-        sync.state.word(),
-        sync.reported_by
+        resync.source,
+        resync.target,
+        resync.state.word(),
+        resync.reported_by
     )
 }
 

@@ -48,7 +48,7 @@ impl Connection {
 /// The copy on one node. Amounts are KiB.
 #[derive(Debug, Clone, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "each is so or not by itself")]
-pub(super) struct Copy {
+pub(super) struct SimCopy {
     pub(super) node: Ix,
     pub(super) up: bool,
     pub(super) primary: bool,
@@ -91,7 +91,7 @@ pub(super) struct Resync {
 pub(super) struct Disk {
     pub(super) spec: DrbdSpec,
     pub(super) slow: bool,
-    pub(super) copies: [Copy; 2],
+    pub(super) copies: [SimCopy; 2],
     pub(super) resync: Option<Resync>,
     /// Ends where resync was paused by hand.
     pub(super) paused: [bool; 2],
@@ -102,12 +102,12 @@ pub(super) struct Disk {
 
 impl Disk {
     pub(super) fn all(scenario: &Scenario) -> Vec<Self> {
-        let copy = |name: &String| Copy {
+        let copy = |name: &String| SimCopy {
             node: scenario.node.iter().position(|node| node.name == *name).unwrap_or(0),
             generation: 1,
             read: 786_372,
             written: 82_652,
-            ..Copy::default()
+            ..SimCopy::default()
         };
         let disk = |spec: &DrbdSpec| Self {
             spec: spec.clone(),

@@ -5,7 +5,7 @@ use super::super::danger::Danger;
 use super::super::expect::Held;
 use super::super::intent::{DrbdTask, list};
 use super::{At, Draft, Expect, Guard, Level, NodeName, Plan, QUICK, Refusal, Request, Step, Undo};
-use crate::model::{ConnectionState, Copy, DiskState, DrbdName, DrbdRole, FactKey, ReplicaSet, ReplicaVolume};
+use crate::model::{ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, ReplicaSet, ReplicaVolume, VolumeCopy};
 use crate::steps::NEWS;
 use crate::wire::Argv;
 
@@ -124,14 +124,15 @@ fn back(replica: &ReplicaSet, node: &NodeName, task: DrbdTask) -> Undo {
 /// Refuses a task that needs the peer, if it is not connected.
 fn needs_the_peer(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName, why: &str) {
     if replica.connection(node) != Some(&ConnectionState::Connected) {
-        let helps = replica.split().map_or_else(|| "connect it first".to_owned(), |tie| replica.way_out(tie));
+        let helps =
+            replica.split().map_or_else(|| "connect it first".to_owned(), |connection| replica.way_out(connection));
         draft.refuse(format!("{} is not connected on {node}{why}", replica.name), helps);
     }
 }
 
 /// Whether a node is source or target of a resync.
 fn resyncs(replica: &ReplicaSet, node: &NodeName) -> bool {
-    replica.resyncs().any(|sync| sync.is_of(node))
+    replica.resyncs().any(|resync| resync.is_of(node))
 }
 
 fn connect(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
@@ -150,7 +151,7 @@ fn connect(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo
 /// Warns about a connect in a possible split brain: DRBD goes StandAlone again, or discards the data of a node.
 fn split(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) {
     let split = replica.split();
-    let way_out = split.map_or_else(String::new, |tie| replica.way_out(tie));
+    let way_out = split.map_or_else(String::new, |connection| replica.way_out(connection));
     let unsure = replica.ends(node).filter(|end| end.tie.given_up() && replica.older_end(end.tie).is_none());
     let mut lost: Vec<&NodeName> = unsure.flat_map(|end| replica.may_discard(end.tie)).collect();
     lost.sort_unstable();
@@ -172,7 +173,7 @@ fn disconnect(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> U
     if replica.is_alone(node) {
         draft.needless(&format!("{} is already disconnected on {node}", replica.name));
     }
-    if replica.is_primary(node) && !replica.copies_on(node).all(Copy::is_good) {
+    if replica.is_primary(node) && !replica.copies_on(node).all(VolumeCopy::is_good) {
         draft.refuse(
             format!("{} is Primary on {node} without an UpToDate disk: it needs its peer", replica.name),
             "move it to another node first, or wait for the resync",
@@ -226,7 +227,7 @@ fn secondary(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Un
 }
 
 fn pause(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName, pause: bool) -> Undo {
-    let paused = replica.resyncs().any(|sync| sync.is_of(node) && sync.state.is_paused());
+    let paused = replica.resyncs().any(|resync| resync.is_of(node) && resync.state.is_paused());
     if !resyncs(replica, node) {
         draft.needless(&format!("no resync of {} on {node}", replica.name));
     } else if pause == paused {
@@ -252,7 +253,7 @@ fn verify(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo 
     if resyncs(replica, node) {
         draft.refuse("resync running", "wait for the resync");
     }
-    if replica.volumes.iter().flat_map(|volume| &volume.syncs).any(|sync| sync.verify) {
+    if replica.volumes.iter().flat_map(|volume| &volume.syncs).any(|resync| resync.verify) {
         draft.refuse("verify already running", "wait until it is finished");
     }
     draft.warn("reads both disks completely: services may be slower");
@@ -270,7 +271,7 @@ fn invalidate(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> U
         );
     }
     needs_the_peer(draft, replica, node, ": no peer to resync from");
-    let absent = |copy: &Copy| matches!(copy.disk, None | Some(DiskState::Diskless));
+    let absent = |copy: &VolumeCopy| matches!(copy.disk, None | Some(DiskState::Diskless));
     if replica.copies_on(node).next().is_none() || replica.copies_on(node).any(absent) {
         draft.refuse(format!("{node} has no known copy of {}", replica.name), "choose a node that has one");
     }
@@ -288,7 +289,7 @@ fn invalidate(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> U
     if resyncs(replica, node) {
         draft.refuse("resync running", "wait for the resync");
     }
-    if replica.copies_on(node).all(Copy::is_good) {
+    if replica.copies_on(node).all(VolumeCopy::is_good) {
         draft.warn(format!("the copy on {node} is UpToDate: it is discarded and fully resynced"));
     }
     draft.warn(format!("{}: redundancy reduced until the full resync is finished", replica.name));

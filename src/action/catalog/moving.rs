@@ -223,7 +223,7 @@ fn disks(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName) {
                 }
                 for from in found.serves_on() {
                     let resyncs = replica.volumes.iter().flat_map(|volume| &volume.syncs);
-                    if resyncs.into_iter().any(|sync| !sync.verify && sync.source == from) {
+                    if resyncs.into_iter().any(|resync| !resync.verify && resync.source == from) {
                         draft.warn(format!("resync of {} from {from} still running", replica.name));
                     }
                 }

@@ -130,7 +130,7 @@ impl Judge {
     pub(super) fn syncs<'a>(&self, situation: Situation<'a>) -> Vec<&'a Sync> {
         let awaits = matches!(self.plan.intent, Intent::Drbd { task: DrbdTask::Verify, .. } | Intent::Resolve { .. });
         let volumes = self.replica(situation).filter(|_| awaits).into_iter().flat_map(|replica| &replica.volumes);
-        volumes.flat_map(|volume| &volume.syncs).filter(|sync| sync.stalled(situation.now).is_none()).collect()
+        volumes.flat_map(|volume| &volume.syncs).filter(|resync| resync.stalled(situation.now).is_none()).collect()
     }
 
     /// The DRBD resource that the action is about.

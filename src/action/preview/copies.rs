@@ -155,7 +155,7 @@ fn copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
             let word = disk.map_or("unknown", DiskState::word);
             (format!("{name} on {node}: disk {word}{how}"), "wait until it is UpToDate".to_owned())
         }
-        Doubt::Split(tie) => (format!("{name}: copies differ (split brain)"), replica.way_out(tie)),
+        Doubt::Split(connection) => (format!("{name}: copies differ (split brain)"), replica.way_out(connection)),
         Doubt::Apart(used) => (
             format!("{name} on {node}: not connected to the copy in use on {used}, may be outdated"),
             format!("connect it and wait until it is UpToDate: drbd connect {name} {node}"),

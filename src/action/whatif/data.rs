@@ -47,7 +47,7 @@ fn of_volume(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[N
             reasons.push(Reason::new(Outlook::Down, format!("no copy of {name} would be left")));
         }
         [] => {
-            let is = |copy: &&crate::model::Copy| {
+            let is = |copy: &&crate::model::VolumeCopy| {
                 format!("{} {}", copy.node, copy.disk.as_ref().map_or("unknown", DiskState::word))
             };
             let states: Vec<String> = rest.iter().map(is).collect();
@@ -62,10 +62,11 @@ fn of_volume(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[N
             reasons.push(Reason::new(Outlook::Fine, message));
         }
     }
-    for sync in volume.resyncs() {
-        let (source, target) = (lost.contains(&sync.source), lost.contains(&sync.target));
+    for resync in volume.resyncs() {
+        let (source, target) = (lost.contains(&resync.source), lost.contains(&resync.target));
         if source || target {
-            let message = format!("resync of {name} from {} to {}{} would stop", sync.source, sync.target, done(sync));
+            let message =
+                format!("resync of {name} from {} to {}{} would stop", resync.source, resync.target, done(resync));
             reasons.push(Reason::new(Outlook::Degraded, message).help("wait for the resync"));
         }
     }

@@ -108,9 +108,14 @@ fn replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reas
             let message = format!("{}: copies differ (split brain)", replica.name);
             reasons.push(Reason::new(Outlook::Down, message).help("resolve the split brain first"));
         }
-        if let Some(sync) = replica.resyncs().find(|sync| !sync.is_of(node)) {
-            let message =
-                format!("resync of {} running from {} to {}{}", replica.name, sync.source, sync.target, done(sync));
+        if let Some(resync) = replica.resyncs().find(|resync| !resync.is_of(node)) {
+            let message = format!(
+                "resync of {} running from {} to {}{}",
+                replica.name,
+                resync.source,
+                resync.target,
+                done(resync)
+            );
             reasons.push(Reason::new(Outlook::Degraded, message).help("wait for the resync"));
         }
     }

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use crate::action::{DrbdTask, Expect, FenceHow, Held, Intent, Of, Situation, Switch};
 use crate::app::{App, Command, Pane, Subject};
 use crate::model::{
-    DiskState, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, Primitive, ReplicaVolume, ResourceId,
-    Role, Tie,
+    DiskState, DrbdConnection, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, Primitive,
+    ReplicaVolume, ResourceId, Role,
 };
 
 /// An entry in a menu of actions.
@@ -266,9 +266,9 @@ impl App {
         let nodes: BTreeSet<&NodeName> =
             replica.volumes.iter().flat_map(|row| &row.copies).map(|copy| &copy.node).collect();
         let managed = self.clone_of(name).is_some();
-        let held = replica.resyncs().any(|sync| sync.state.is_paused());
+        let held = replica.resyncs().any(|resync| resync.state.is_paused());
         let runs = replica.resyncs().next().is_some();
-        let alone = replica.ties.iter().any(Tie::given_up);
+        let alone = replica.ties.iter().any(DrbdConnection::given_up);
         let new = replica.volumes.iter().all(ReplicaVolume::is_new);
         let intent = |node: &NodeName, task| Intent::Drbd { resource: name.clone(), node: node.clone(), task };
         let mut offers = Vec::new();

@@ -96,13 +96,13 @@ fn running(app: &App, execution: &Execution, preview: &Preview, page: &mut PageB
             .and(Tone::Dim, format!("  {}", span(app.now().since(execution.began())))),
     );
     // A resync or verify has no timeout while it makes progress.
-    let syncs = execution.syncs(app.situation());
-    for sync in &syncs {
-        let done = sync.done.map_or_else(|| "started".to_owned(), |done| format!("at {}", percent(done)));
-        let left = sync.eta_s.map(|left| format!(", {} left", whole(left))).unwrap_or_default();
-        page.note(&format!("{} {done}{left}", if sync.verify { "verify" } else { "resync" }));
+    let resyncs = execution.syncs(app.situation());
+    for resync in &resyncs {
+        let done = resync.done.map_or_else(|| "started".to_owned(), |done| format!("at {}", percent(done)));
+        let left = resync.eta_s.map(|left| format!(", {} left", whole(left))).unwrap_or_default();
+        page.note(&format!("{} {done}{left}", if resync.verify { "verify" } else { "resync" }));
     }
-    if syncs.is_empty() {
+    if resyncs.is_empty() {
         page.note(&format!("timeout of this step in {}", span(progress.until.since(app.now()))));
     }
     page.note("Esc closes this page; the action keeps running");

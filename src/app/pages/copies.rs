@@ -4,7 +4,8 @@ use super::{Context, Line, Page, PageBuilder, Tone};
 use crate::app::{App, Copies, units};
 use crate::model::generations::short;
 use crate::model::{
-    Choice, CopyReport, DrbdName, Item, Loss, NodeName, Primitive, ReplicaSet, Role, Text, Tie, VolumeUse, proposal,
+    Choice, CopyReport, DrbdConnection, DrbdName, Item, Loss, NodeName, Primitive, ReplicaSet, Role, Text, VolumeUse,
+    proposal,
 };
 use crate::wire::Stamp;
 
@@ -20,7 +21,7 @@ pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Opti
     };
     let mut page = PageBuilder::new(width);
     let is_split = replica.split().is_some();
-    let is_only_apart = replica.split().is_some_and(|tie| context.cluster.is_only_apart(replica, tie));
+    let is_only_apart = replica.split().is_some_and(|connection| context.cluster.is_only_apart(replica, connection));
     let title = format!("{} of {name}", if is_split && !is_only_apart { "split brain" } else { "copies" });
     let choices = if is_split { context.cluster.choices(replica) } else { Vec::new() };
     let kept = app.kept(name, keep);
@@ -73,11 +74,15 @@ fn advice(page: &mut PageBuilder, replica: &ReplicaSet, choices: &[Choice], read
     } else if replica.split().is_none() {
         if read.is_some_and(|read| !read.missing.is_empty()) {
             page.put(Line::of(Tone::Warn, "cannot compare: not all copies were read"));
-        } else if replica.ties.iter().all(Tie::is_connected) {
+        } else if replica.ties.iter().all(DrbdConnection::is_connected) {
             page.put(Line::of(Tone::Good, "no split brain: the copies are connected"));
         } else {
             page.put(Line::of(Tone::Warn, "the copies are not connected"));
-            let fix = if replica.ties.iter().any(Tie::given_up) { "connect them (d)" } else { "check the network" };
+            let fix = if replica.ties.iter().any(DrbdConnection::given_up) {
+                "connect them (d)"
+            } else {
+                "check the network"
+            };
             page.fix(2, &[Text::new(fix)]);
         }
     } else if let Some(choice) = proposal(choices) {

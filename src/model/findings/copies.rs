@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use super::context::{RuleContext, list, percent, size, span};
 use super::{Finding, Judgement, Severity, brews, critical, fires, info, warning};
 use crate::model::{
-    ConnectionState, Copy, DiskState, Feed, NodeName, Pair, PeerVolume, ReplicaSet, ReplicaVolume, Replication, Sync,
-    Text, Verified,
+    ConnectionState, DiskState, Feed, NodeName, Pair, PeerVolume, ReplicaSet, ReplicaVolume, Replication, Sync, Text,
+    Verified, VolumeCopy,
 };
 
 /// How long the result of a verify without differences is shown.
@@ -42,7 +42,7 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         return vec![never_synced(context, replica, volume)];
     }
     let (good, wanted) = (volume.up_to_date(), volume.wanted());
-    let synced: BTreeSet<&NodeName> = volume.resyncs().map(|sync| &sync.target).collect();
+    let synced: BTreeSet<&NodeName> = volume.resyncs().map(|resync| &resync.target).collect();
     // A Primary whose own copy is bad depends on the connection to its peers.
     let used = |node: &NodeName| {
         if replica.is_primary(node) { Severity::Critical } else { Severity::Warning }
@@ -130,36 +130,36 @@ pub(super) fn resync(
     context: &RuleContext<'_>,
     replica: &ReplicaSet,
     volume: &ReplicaVolume,
-    sync: &Sync,
+    resync: &Sync,
 ) -> Judgement {
     let id = subject(replica, volume);
-    let key = if volume.syncs.len() > 1 { format!("{id} {}", sync.target) } else { id.clone() };
-    let done = sync.done.map_or_else(String::new, |done| format!(" {}", percent(done)));
+    let key = if volume.syncs.len() > 1 { format!("{id} {}", resync.target) } else { id.clone() };
+    let done = resync.done.map_or_else(String::new, |done| format!(" {}", percent(done)));
     let at = if done.is_empty() { String::new() } else { format!(" at{done}") };
-    let node = &sync.target;
-    if sync.stalled(context.now).is_some() {
-        let what = if sync.verify { "verify".to_owned() } else { format!("resync to {node}") };
-        let (why, help) = standstill(context, replica, volume, sync);
+    let node = &resync.target;
+    if resync.stalled(context.now).is_some() {
+        let what = if resync.verify { "verify".to_owned() } else { format!("resync to {node}") };
+        let (why, help) = standstill(context, replica, volume, resync);
         let finding = warning("drbd-resync-stalled", &key, format!("DRBD {id}: {what} stalled{at}: {why}")).help(help);
-        return fires(context.by(Feed::Drbd, finding, both_ends(volume, sync)));
+        return fires(context.by(Feed::Drbd, finding, both_ends(volume, resync)));
     }
-    if sync.verify {
+    if resync.verify {
         let finding = info("drbd-verify", &key, format!("DRBD {id}: online verify{at}"));
-        return fires(context.by(Feed::Drbd, finding, both_ends(volume, sync)));
+        return fires(context.by(Feed::Drbd, finding, both_ends(volume, resync)));
     }
-    if sync.is_held() {
-        let held: Vec<&str> = sync.held_back.iter().map(Text::as_str).collect();
-        let title = format!("DRBD {id}: resync to {node} {}{at}", sync.pause());
-        let on = if sync.paused_on.is_empty() { sync.source.to_string() } else { list(&sync.paused_on) };
+    if resync.is_held() {
+        let held: Vec<&str> = resync.held_back.iter().map(Text::as_str).collect();
+        let title = format!("DRBD {id}: resync to {node} {}{at}", resync.pause());
+        let on = if resync.paused_on.is_empty() { resync.source.to_string() } else { list(&resync.paused_on) };
         let finding = warning("drbd-resync-paused", &key, title)
             .meaning(format!("The copy on {node} cannot be used alone until the resync ends"))
             .help(match held.first() {
                 Some(&"dependency") => "wait: another resync runs first (resync-after)".to_owned(),
                 _ => format!("on {on}: drbdadm resume-sync {}", replica.name),
             });
-        return fires(context.by(Feed::Drbd, finding, both_ends(volume, sync)));
+        return fires(context.by(Feed::Drbd, finding, both_ends(volume, resync)));
     }
-    let left = match (sync.eta_s, sync.left_kib) {
+    let left = match (resync.eta_s, resync.left_kib) {
         (Some(eta), _) => format!(", {} left", span(eta)),
         (None, Some(left)) => format!(", {} left", size(left)),
         (None, None) => String::new(),
@@ -170,12 +170,12 @@ pub(super) fn resync(
     let title = format!("DRBD {id}: resync{to}{done}{left}, {good} of {wanted} copies UpToDate");
     let finding = warning("drbd-resync", &key, title)
         .meaning(format!("The copy on {node} cannot be used alone until the resync ends"));
-    fires(context.by(Feed::Drbd, finding, both_ends(volume, sync)))
+    fires(context.by(Feed::Drbd, finding, both_ends(volume, resync)))
 }
 
 /// What each end reports about a resync or verify.
-fn both_ends<'a>(volume: &'a ReplicaVolume, sync: &'a Sync) -> impl Iterator<Item = (&'a NodeName, String)> {
-    let pair = volume.pairs.iter().filter(move |pair| sync.is_of(&pair.a) && sync.is_of(&pair.b));
+fn both_ends<'a>(volume: &'a ReplicaVolume, resync: &'a Sync) -> impl Iterator<Item = (&'a NodeName, String)> {
+    let pair = volume.pairs.iter().filter(move |pair| resync.is_of(&pair.a) && resync.is_of(&pair.b));
     pair.flat_map(Pair::reports).map(|(node, _, report)| {
         let state = report.replication.as_ref().map_or("unknown", Replication::word);
         let at = report.done.map_or_else(String::new, |done| format!(" at {}", percent(done)));
@@ -188,11 +188,11 @@ fn standstill(
     context: &RuleContext<'_>,
     replica: &ReplicaSet,
     volume: &ReplicaVolume,
-    sync: &Sync,
+    resync: &Sync,
 ) -> (String, String) {
     let name = &replica.name;
-    let ends = [&sync.source, &sync.target];
-    let again = format!("on {}: drbdadm disconnect {name}; drbdadm connect {name}", sync.target);
+    let ends = [&resync.source, &resync.target];
+    let again = format!("on {}: drbdadm disconnect {name}; drbdadm connect {name}", resync.target);
     if let Some(node) = ends.into_iter().find(|node| replica.suspended.contains_key(*node)) {
         return (format!("I/O suspended on {node}"), format!("on {node}: drbdadm status {name}"));
     }
@@ -205,12 +205,13 @@ fn standstill(
     if ends.into_iter().any(apart) {
         return ("connection lost".to_owned(), "check the network between the nodes".to_owned());
     }
-    if !sync.state.is_moving() {
+    if !resync.state.is_moving() {
         return ("exchange of bitmaps hangs".to_owned(), again);
     }
     // A request waits for the disk of the peer, or for the network.
     let reports = volume.pairs.iter().flat_map(Pair::reports);
-    let waits = reports.filter(|(node, peer, report)| sync.is_of(node) && sync.is_of(peer) && report.pending > Some(0));
+    let waits =
+        reports.filter(|(node, peer, report)| resync.is_of(node) && resync.is_of(peer) && report.pending > Some(0));
     let owing: Vec<&NodeName> = waits.map(|(_, peer, _)| peer).collect();
     match owing[..] {
         [] => ("no progress for 10 s".to_owned(), again),
@@ -227,7 +228,7 @@ fn is_lost(report: Option<&ConnectionState>) -> bool {
 /// The result of the last verify: differences between UpToDate copies. They can also have another cause.
 pub(super) fn verified(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Option<Judgement> {
     let (id, name, number) = (format!("{}/{}", replica.name, volume.number), &replica.name, volume.number);
-    let is_good = |node: &NodeName| volume.copy(node).is_some_and(Copy::is_good);
+    let is_good = |node: &NodeName| volume.copy(node).is_some_and(VolumeCopy::is_good);
     let established = |report: &PeerVolume| report.replication == Some(Replication::Established);
     let good = volume.pairs.iter().filter(|pair| is_good(&pair.a) && is_good(&pair.b));
     let reports = good.flat_map(Pair::reports).filter(|(.., report)| established(report));

@@ -2,7 +2,7 @@
 
 use super::context::{RuleContext, count, list};
 use super::{Finding, Judgement, Severity, brews, copies, critical, fires, warning};
-use crate::model::{ConnectionState, DrbdRole, Feed, NodeName, ReplicaSet, Text, Tie};
+use crate::model::{ConnectionState, DrbdConnection, DrbdRole, Feed, NodeName, ReplicaSet, Text};
 
 /// All findings about DRBD.
 pub(super) fn replication(context: &RuleContext<'_>) -> Vec<Judgement> {
@@ -21,8 +21,9 @@ pub(super) fn replication(context: &RuleContext<'_>) -> Vec<Judgement> {
     judgements
 }
 
-fn connection_evidence(tie: &Tie) -> Vec<(&NodeName, String)> {
-    let ends = [(&tie.a, &tie.b, &tie.a_report), (&tie.b, &tie.a, &tie.b_report)];
+fn connection_evidence(connection: &DrbdConnection) -> Vec<(&NodeName, String)> {
+    let ends =
+        [(&connection.a, &connection.b, &connection.a_report), (&connection.b, &connection.a, &connection.b_report)];
     let reported = ends.into_iter().filter_map(|(from, to, report)| Some((from, to, report.as_ref()?)));
     reported.map(|(from, to, state)| (from, format!("connection to {to}: {}", state.word()))).collect()
 }
@@ -41,7 +42,7 @@ fn unnoticed(context: &RuleContext<'_>) -> &'static str {
 }
 
 /// A lost DRBD connection.
-fn connection(context: &RuleContext<'_>, replica: &ReplicaSet, tie: &Tie) -> Option<Judgement> {
+fn connection(context: &RuleContext<'_>, replica: &ReplicaSet, tie: &DrbdConnection) -> Option<Judgement> {
     let name = &replica.name;
     let subject = if replica.ties.len() > 1 { format!("{name} {}-{}", tie.a, tie.b) } else { name.to_string() };
     let state = tie.state()?;
@@ -102,17 +103,17 @@ fn connection(context: &RuleContext<'_>, replica: &ReplicaSet, tie: &Tie) -> Opt
 }
 
 /// Whether one end reports nothing, and its copy has a finding of its own.
-fn has_copy_finding(replica: &ReplicaSet, tie: &Tie) -> bool {
-    let silent = match (&tie.a_report, &tie.b_report) {
-        (None, Some(_)) => &tie.a,
-        (Some(_), None) => &tie.b,
+fn has_copy_finding(replica: &ReplicaSet, connection: &DrbdConnection) -> bool {
+    let silent = match (&connection.a_report, &connection.b_report) {
+        (None, Some(_)) => &connection.a,
+        (Some(_), None) => &connection.b,
         _ => return false,
     };
     replica.copies_on(silent).any(|copy| !copy.is_good())
 }
 
-fn alone(tie: &Tie) -> &NodeName {
-    if tie.a_report == Some(ConnectionState::StandAlone) { &tie.a } else { &tie.b }
+fn alone(connection: &DrbdConnection) -> &NodeName {
+    if connection.a_report == Some(ConnectionState::StandAlone) { &connection.a } else { &connection.b }
 }
 
 /// Primary on more than one node.

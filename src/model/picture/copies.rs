@@ -4,16 +4,16 @@
 use core::time::Duration;
 
 use super::Picture;
-use super::replicas::{Copy, Equality, Pair, Replica, ReplicaVolume, Sync, Tie};
+use super::replicas::{DrbdConnection, Equality, Pair, Replica, ReplicaVolume, Sync, VolumeCopy};
 use crate::model::units::{joined, list};
 use crate::model::{ConnectionState, DiskState, DrbdName, DrbdPolicies, DrbdRole, NodeName, PeerVolume, Replication};
 use crate::wire::Stamp;
 
 /// A connection, seen from one end.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct TieEnd<'a> {
+pub struct ConnectionEnd<'a> {
     /// The connection.
-    pub tie: &'a Tie,
+    pub tie: &'a DrbdConnection,
     /// The state on this end; `None`: no current data.
     pub report: Option<&'a ConnectionState>,
     /// The node at the other end.
@@ -41,12 +41,12 @@ pub enum Doubt<'a> {
     /// Not UpToDate: its state, if known, and the resync to it.
     NotUpToDate(Option<&'a DiskState>, Option<&'a Sync>),
     /// A split brain on this connection.
-    Split(&'a Tie),
+    Split(&'a DrbdConnection),
     /// The copy may be old: not connected to the Primary on this node.
     Apart(&'a NodeName),
 }
 
-impl Copy {
+impl VolumeCopy {
     /// Whether it is reported as UpToDate.
     pub fn is_good(&self) -> bool {
         self.disk == Some(DiskState::UpToDate)
@@ -98,18 +98,18 @@ impl Picture {
     }
 }
 
-impl Tie {
+impl DrbdConnection {
     /// Whether every end with current data is Connected.
     pub fn is_connected(&self) -> bool {
         self.state() == Some(&ConnectionState::Connected)
     }
 
-    fn seen_from(&self, node: &NodeName) -> Option<TieEnd<'_>> {
+    fn seen_from(&self, node: &NodeName) -> Option<ConnectionEnd<'_>> {
         let (a, b) = (self.a_report.as_ref(), self.b_report.as_ref());
         if self.a == *node {
-            Some(TieEnd { tie: self, report: a, peer: &self.b, peer_report: b })
+            Some(ConnectionEnd { tie: self, report: a, peer: &self.b, peer_report: b })
         } else if self.b == *node {
-            Some(TieEnd { tie: self, report: b, peer: &self.a, peer_report: a })
+            Some(ConnectionEnd { tie: self, report: b, peer: &self.a, peer_report: a })
         } else {
             None
         }
@@ -118,13 +118,13 @@ impl Tie {
 
 impl ReplicaVolume {
     /// The copy on a node.
-    pub fn copy(&self, node: &NodeName) -> Option<&Copy> {
+    pub fn copy(&self, node: &NodeName) -> Option<&VolumeCopy> {
         self.copies.iter().find(|copy| copy.node == *node)
     }
 
     /// The resyncs, running or paused.
     pub fn resyncs(&self) -> impl Iterator<Item = &Sync> {
-        self.syncs.iter().filter(|sync| !sync.verify)
+        self.syncs.iter().filter(|resync| !resync.verify)
     }
 
     /// Whether there was no initial sync yet: all copies are completely Inconsistent, and no resync is running.
@@ -162,7 +162,7 @@ impl Replica {
     }
 
     /// The copies on a node, one for each volume.
-    pub fn copies_on(&self, node: &NodeName) -> impl Iterator<Item = &Copy> {
+    pub fn copies_on(&self, node: &NodeName) -> impl Iterator<Item = &VolumeCopy> {
         self.volumes.iter().filter_map(move |volume| volume.copy(node))
     }
 
@@ -172,8 +172,8 @@ impl Replica {
     }
 
     /// The connections of a node, seen from this node.
-    pub fn ends(&self, node: &NodeName) -> impl Iterator<Item = TieEnd<'_>> {
-        self.ties.iter().filter_map(move |tie| tie.seen_from(node))
+    pub fn ends(&self, node: &NodeName) -> impl Iterator<Item = ConnectionEnd<'_>> {
+        self.ties.iter().filter_map(move |connection| connection.seen_from(node))
     }
 
     /// The worst state of the connections of a node; `None`: no current data.
@@ -205,7 +205,7 @@ impl Replica {
 
     /// Whether the resync was paused on this node. Only there it can be resumed.
     pub fn is_paused_on(&self, node: &NodeName) -> bool {
-        self.resyncs().any(|sync| sync.paused_on.contains(node))
+        self.resyncs().any(|resync| resync.paused_on.contains(node))
     }
 
     /// The size of all volumes in KiB, as far as it is known.
@@ -220,7 +220,7 @@ impl Replica {
 
     /// Whether all nodes are connected and all copies UpToDate.
     pub fn is_whole(&self) -> bool {
-        self.ties.iter().all(Tie::is_connected)
+        self.ties.iter().all(DrbdConnection::is_connected)
             && self.volumes.iter().all(|volume| volume.up_to_date() >= volume.wanted())
     }
 
@@ -237,13 +237,15 @@ impl Replica {
     }
 
     /// The end of a connection with the older copy, and its state. If it is known, there is no split brain.
-    pub fn older_end(&self, tie: &Tie) -> Option<(&NodeName, &DiskState)> {
-        let old = |copy: &&Copy| {
+    pub fn older_end(&self, connection: &DrbdConnection) -> Option<(&NodeName, &DiskState)> {
+        let old = |copy: &&VolumeCopy| {
             let behind = [DiskState::Outdated, DiskState::Inconsistent, DiskState::Diskless, DiskState::Failed];
-            (copy.node == tie.a || copy.node == tie.b) && copy.disk.as_ref().is_some_and(|disk| behind.contains(disk))
+            (copy.node == connection.a || copy.node == connection.b)
+                && copy.disk.as_ref().is_some_and(|disk| behind.contains(disk))
         };
         // One volume without an older end is enough for a split brain.
-        let of_each: Option<Vec<&Copy>> = self.volumes.iter().map(|volume| volume.copies.iter().find(old)).collect();
+        let of_each: Option<Vec<&VolumeCopy>> =
+            self.volumes.iter().map(|volume| volume.copies.iter().find(old)).collect();
         let copy = of_each?.into_iter().next()?;
         Some((&copy.node, copy.disk.as_ref()?))
     }
@@ -251,17 +253,17 @@ impl Replica {
     /// Whether a connection most likely has a split brain: one end is StandAlone, the other is StandAlone or Connecting,
     /// and DRBD reported a split brain, or no copy is known to be older. Without the report, which DRBD makes only once, a
     /// disconnect by hand looks the same.
-    pub fn is_split(&self, tie: &Tie) -> bool {
+    pub fn is_split(&self, connection: &DrbdConnection) -> bool {
         let apart = |report: Option<&ConnectionState>| {
             matches!(report, Some(ConnectionState::StandAlone | ConnectionState::Connecting))
         };
-        let apart = tie.given_up() && apart(tie.a_report.as_ref()) && apart(tie.b_report.as_ref());
-        apart && (tie.split_reported || self.older_end(tie).is_none())
+        let apart = connection.given_up() && apart(connection.a_report.as_ref()) && apart(connection.b_report.as_ref());
+        apart && (connection.split_reported || self.older_end(connection).is_none())
     }
 
     /// The connection with a split brain.
-    pub fn split(&self) -> Option<&Tie> {
-        self.ties.iter().find(|tie| self.is_split(tie))
+    pub fn split(&self) -> Option<&DrbdConnection> {
+        self.ties.iter().find(|connection| self.is_split(connection))
     }
 
     /// A reason not to promote the copy on a node; `None`: none known.
@@ -273,11 +275,11 @@ impl Replica {
             let copy = volume.copy(node);
             if copy.is_some_and(|copy| copy.client) {
                 // A diskless client can be Primary: it reads and writes over the network.
-                let reaches = |copy: &Copy| copy.is_good() && self.are_connected(node, &copy.node);
+                let reaches = |copy: &VolumeCopy| copy.is_good() && self.are_connected(node, &copy.node);
                 if !volume.copies.iter().any(reaches) {
                     return Some(Doubt::NoData);
                 }
-            } else if !copy.is_some_and(Copy::is_good) {
+            } else if !copy.is_some_and(VolumeCopy::is_good) {
                 let resync = volume.resyncs().find(|sync| sync.target == *node);
                 return Some(Doubt::NotUpToDate(copy.and_then(|copy| copy.disk.as_ref()), resync));
             }
@@ -288,8 +290,8 @@ impl Replica {
 
     /// The ends whose data DRBD may discard by itself when it reconnects after a split brain (`after-sb-*`). Both, if
     /// the policies are unknown.
-    pub fn may_discard<'a>(&'a self, tie: &'a Tie) -> Vec<&'a NodeName> {
-        let ends = [&tie.a, &tie.b];
+    pub fn may_discard<'a>(&'a self, connection: &'a DrbdConnection) -> Vec<&'a NodeName> {
+        let ends = [&connection.a, &connection.b];
         let configured: Vec<&DrbdPolicies> = ends.into_iter().filter_map(|node| self.policies.get(node)).collect();
         if configured.len() < ends.len() {
             return ends.to_vec();
@@ -315,16 +317,16 @@ impl Replica {
     }
 
     /// The commands that connect the StandAlone ends of a connection.
-    pub fn connects(&self, tie: &Tie) -> Vec<String> {
-        let ends = [(&tie.a, &tie.a_report), (&tie.b, &tie.b_report)];
+    pub fn connects(&self, connection: &DrbdConnection) -> Vec<String> {
+        let ends = [(&connection.a, &connection.a_report), (&connection.b, &connection.b_report)];
         let alone = ends.into_iter().filter(|(_, report)| **report == Some(ConnectionState::StandAlone));
         alone.map(|(node, _)| format!("{node}# drbdadm connect {}", self.name)).collect()
     }
 
     /// The fix of a likely split brain, one step per line: connect again where that is safe, then discard the changes of
     /// one node.
-    pub fn ways_out(&self, tie: &Tie) -> Vec<String> {
-        let lost = self.may_discard(tie);
+    pub fn ways_out(&self, connection: &DrbdConnection) -> Vec<String> {
+        let lost = self.may_discard(connection);
         let unchanged = self.volumes.iter().all(|volume| volume.out_of_sync_kib == Some(0));
         let mut steps = Vec::new();
         if lost.is_empty() {
@@ -334,32 +336,32 @@ impl Replica {
             steps.push(format!("no changes reported: connect again; {risk}:"));
         }
         if !steps.is_empty() {
-            steps.extend(self.connects(tie));
+            steps.extend(self.connects(connection));
             steps.push("if a node is StandAlone again, both copies changed:".to_owned());
         }
-        let (choice, commands) = self.discarding(tie);
+        let (choice, commands) = self.discarding(connection);
         steps.push(format!("{choice}:"));
         steps.extend(commands);
         steps
     }
 
     /// The commands that resolve a split brain, in one line. They discard the changes of one node.
-    pub fn way_out(&self, tie: &Tie) -> String {
-        let (choice, commands) = self.discarding(tie);
+    pub fn way_out(&self, connection: &DrbdConnection) -> String {
+        let (choice, commands) = self.discarding(connection);
         format!("{choice}: {}", commands.join("; "))
     }
 
     /// The commands that discard the changes of one node, in order, and what is lost. They keep the copy of the Primary, if
     /// there is only one.
-    fn discarding(&self, tie: &Tie) -> (String, Vec<String>) {
+    fn discarding(&self, connection: &DrbdConnection) -> (String, Vec<String>) {
         let name = &self.name;
-        let mut ends = [(&tie.a, &tie.a_report), (&tie.b, &tie.b_report)];
-        if self.is_primary(&tie.b) && !self.is_primary(&tie.a) {
+        let mut ends = [(&connection.a, &connection.a_report), (&connection.b, &connection.b_report)];
+        if self.is_primary(&connection.b) && !self.is_primary(&connection.a) {
             ends.reverse();
         }
         let [(kept, kept_state), (other, other_state)] = ends;
         let swap = if self.is_primary(kept) == self.is_primary(other) { ", or swap the nodes" } else { "" };
-        let policies = if self.may_discard(tie).len() > 1 {
+        let policies = if self.may_discard(connection).len() > 1 {
             "first remove any after-sb-* policy (it overrides --discard-my-data); "
         } else {
             ""

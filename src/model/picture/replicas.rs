@@ -16,7 +16,7 @@ pub struct Replica {
     /// Its volumes, by number.
     pub volumes: Vec<ReplicaVolume>,
     /// The connections between its nodes.
-    pub ties: Vec<Tie>,
+    pub ties: Vec<DrbdConnection>,
     /// Its role on each node.
     pub roles: BTreeMap<NodeName, DrbdRole>,
     /// The nodes with suspended I/O, and the reasons.
@@ -33,7 +33,7 @@ pub struct ReplicaVolume {
     /// Its size in KiB: the largest value reported.
     pub size_kib: Option<u64>,
     /// Its copies, by node.
-    pub copies: Vec<Copy>,
+    pub copies: Vec<VolumeCopy>,
     /// The data out of sync in KiB: the largest value reported; `None`: unknown.
     pub out_of_sync_kib: Option<u64>,
     /// Its resyncs and verifies.
@@ -44,7 +44,7 @@ pub struct ReplicaVolume {
 
 /// One node's copy of a volume.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Copy {
+pub struct VolumeCopy {
     /// The node.
     pub node: NodeName,
     /// Its state; `None`: unknown.
@@ -129,7 +129,7 @@ pub struct Verified {
 
 /// A DRBD connection, with the reports of both ends.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Tie {
+pub struct DrbdConnection {
     /// One end, the first by name.
     pub a: NodeName,
     /// The other end.
@@ -144,7 +144,7 @@ pub struct Tie {
     pub split_reported: bool,
 }
 
-impl Tie {
+impl DrbdConnection {
     /// The worse state of the two ends.
     pub fn state(&self) -> Option<&ConnectionState> {
         [&self.a_report, &self.b_report].into_iter().flatten().min()
@@ -254,18 +254,25 @@ fn ends(me: &NodeName, other: &NodeName) -> (NodeName, NodeName, bool) {
 
 /// The connections of a resource, by their ends.
 #[derive(Default)]
-struct Ties(BTreeMap<(NodeName, NodeName), Tie>);
+struct ConnectionMap(BTreeMap<(NodeName, NodeName), DrbdConnection>);
 
-impl Ties {
+impl ConnectionMap {
     /// Adds the connection to `other`, as `me` reports it.
     fn add(&mut self, me: &NodeName, other: &NodeName, report: &Peer) {
         let (a, b, first) = ends(me, other);
         let (in_flight_kib, split_reported) = (None, false);
-        let new = || Tie { a: a.clone(), b: b.clone(), a_report: None, b_report: None, in_flight_kib, split_reported };
-        let tie = self.0.entry((a.clone(), b.clone())).or_insert_with(new);
-        (if first { &mut tie.a_report } else { &mut tie.b_report }).clone_from(&report.connection);
-        tie.in_flight_kib = tie.in_flight_kib.max(report.in_flight_kib);
-        tie.split_reported |= report.split;
+        let new = || DrbdConnection {
+            a: a.clone(),
+            b: b.clone(),
+            a_report: None,
+            b_report: None,
+            in_flight_kib,
+            split_reported,
+        };
+        let connection = self.0.entry((a.clone(), b.clone())).or_insert_with(new);
+        (if first { &mut connection.a_report } else { &mut connection.b_report }).clone_from(&report.connection);
+        connection.in_flight_kib = connection.in_flight_kib.max(report.in_flight_kib);
+        connection.split_reported |= report.split;
     }
 }
 
@@ -276,7 +283,7 @@ fn volume(volumes: &mut BTreeMap<u32, ReplicaVolume>, number: u32) -> &mut Repli
 fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: Known<'_>) -> Replica {
     let mut roles = BTreeMap::new();
     let mut suspended = BTreeMap::new();
-    let mut ties = Ties::default();
+    let mut connections = ConnectionMap::default();
     let mut volumes: BTreeMap<u32, ReplicaVolume> = BTreeMap::new();
     for NodeReport { me, resource } in reports {
         if let Some(role) = &resource.role {
@@ -289,7 +296,7 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: Known<'_>) -> Rep
             let row = volume(&mut volumes, number);
             row.size_kib = row.size_kib.max(own.size_kib);
             let client = own.client == Some(true);
-            row.copies.push(Copy { node: (*me).clone(), disk: own.disk.clone(), self_reported: true, client });
+            row.copies.push(VolumeCopy { node: (*me).clone(), disk: own.disk.clone(), self_reported: true, client });
         }
     }
     let reporting: BTreeSet<&NodeName> = reports.iter().map(|report| report.me).collect();
@@ -298,7 +305,7 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: Known<'_>) -> Rep
         if resource.peers.is_empty() && !resource.volumes.is_empty() {
             let alone = Peer { connection: Some(ConnectionState::StandAlone), ..Peer::default() };
             let other = peer_name(&alone, me, &known);
-            ties.add(me, &other, &alone);
+            connections.add(me, &other, &alone);
             let off = PeerVolume { replication: Some(Replication::Off), ..PeerVolume::default() };
             for &number in resource.volumes.keys() {
                 volume(&mut volumes, number).pair(me, &other, &off);
@@ -306,7 +313,7 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: Known<'_>) -> Rep
         }
         for peer in resource.peers.values() {
             let other = peer_name(peer, me, &known);
-            ties.add(me, &other, peer);
+            connections.add(me, &other, peer);
             if !reporting.contains(&other)
                 && let Some(role) = &peer.role
             {
@@ -323,10 +330,10 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: Known<'_>) -> Rep
     for row in &mut volumes {
         row.copies.sort_by(|a, b| a.node.cmp(&b.node));
         row.pairs.sort_by(|a, b| (&a.a, &a.b).cmp(&(&b.a, &b.b)));
-        row.syncs = row.pairs.iter().filter_map(|pair| pair.sync(row.size_kib)).collect();
+        row.syncs = row.pairs.iter().filter_map(|pair| pair.resync(row.size_kib)).collect();
     }
-    let ties = ties.0.into_values().collect();
-    Replica { name: name.clone(), volumes, ties, roles, suspended, policies: known.policies }
+    let connections = connections.0.into_values().collect();
+    Replica { name: name.clone(), volumes, ties: connections, roles, suspended, policies: known.policies }
 }
 
 impl ReplicaVolume {
@@ -336,7 +343,7 @@ impl ReplicaVolume {
         match self.copies.iter_mut().find(|copy| copy.node == *peer) {
             None => {
                 let client = report.client == Some(true);
-                self.copies.push(Copy { node: peer.clone(), disk, self_reported: false, client });
+                self.copies.push(VolumeCopy { node: peer.clone(), disk, self_reported: false, client });
             }
             Some(copy) if !copy.self_reported && copy.disk.is_none() => copy.disk = disk,
             Some(_) => {}
@@ -367,7 +374,7 @@ impl Pair {
     }
 
     /// Whether the two copies are equal.
-    pub(in crate::model) fn is_equal(&self, copies: &[Copy]) -> bool {
+    pub(in crate::model) fn is_equal(&self, copies: &[VolumeCopy]) -> bool {
         let good = |node: &NodeName| copies.iter().any(|copy| copy.node == *node && copy.is_good());
         let replicates = |state: &Replication| *state == Replication::Established || state.is_verify();
         let same = |report: &PeerVolume| {
@@ -377,7 +384,7 @@ impl Pair {
     }
 
     /// The resync or verify that any end reports.
-    fn sync(&self, size_kib: Option<u64>) -> Option<Sync> {
+    fn resync(&self, size_kib: Option<u64>) -> Option<Sync> {
         let is_source = |state: &Replication| state.is_source() || *state == Replication::VerifyS;
         let running = self.reports().filter_map(|(node, peer, end_report)| {
             let state = end_report.replication.as_ref().filter(|state| state.is_resync() || state.is_verify())?;

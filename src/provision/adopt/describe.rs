@@ -178,10 +178,10 @@ fn volume(found: &mut Found, machines: &[&Machine], cib: &Entry<'_>, drbd: &Entr
     let file = machines.iter().find_map(|machine| Resource::on(machine, name)).filter(|file| !file.has_volumes())?;
     let mount = mount_of(cib, &file)?;
     let (clone, group) = (root(cib, drbd), root(cib, mount));
-    let ties = ["rsc_colocation", "rsc_order"].into_iter().flat_map(|kind| between(cib, kind, &[clone, group]));
+    let constraints = ["rsc_colocation", "rsc_order"].into_iter().flat_map(|kind| between(cib, kind, &[clone, group]));
     let is_outside = |ban: &&Entry<'_>| ban.get("score") == "-INFINITY" && file.disk(ban.get("node")).is_none();
     let bans = [clone, group].into_iter().flat_map(|one| between(cib, "rsc_location", &[one])).filter(is_outside);
-    found.add(ties.chain(bans).chain([drbd, mount]).collect(), |draft| {
+    found.add(constraints.chain(bans).chain([drbd, mount]).collect(), |draft| {
         let (filesystem, mount) =
             (mount.value("fstype").map(str::to_owned), mount.value("directory").unwrap_or_default());
         let mut volume = VolumeDraft {

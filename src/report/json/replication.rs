@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::app::clock::rfc3339;
-use crate::model::{Cluster, ConnectionState, Copy, DiskState, ReplicaSet, ReplicaVolume, Sync, Tie};
+use crate::model::{Cluster, ConnectionState, DiskState, DrbdConnection, ReplicaSet, ReplicaVolume, Sync, VolumeCopy};
 
 pub(super) fn replication(cluster: &Cluster) -> Value {
     cluster.picture().replicas.iter().map(replica).collect()
@@ -12,7 +12,7 @@ pub(super) fn replication(cluster: &Cluster) -> Value {
 fn replica(replica: &ReplicaSet) -> Value {
     let roles = replica.roles.iter().map(|(node, role)| json!({ "node": node, "role": role.word() }));
     let suspended = replica.suspended.iter().map(|(node, why)| json!({ "node": node, "why": why }));
-    let connection = |tie: &Tie| {
+    let connection = |tie: &DrbdConnection| {
         let ends = [(&tie.a, &tie.a_report), (&tie.b, &tie.b_report)];
         json!({
             "ends": ends.map(|(node, reported)| json!({ "node": node, "state": reported.as_ref().map(ConnectionState::word) })),
@@ -29,7 +29,7 @@ fn replica(replica: &ReplicaSet) -> Value {
 }
 
 fn volume(volume: &ReplicaVolume) -> Value {
-    let copy = |copy: &Copy| {
+    let copy = |copy: &VolumeCopy| {
         json!({
             "node": copy.node,
             "disk": copy.disk.as_ref().map(DiskState::word),
@@ -43,22 +43,22 @@ fn volume(volume: &ReplicaVolume) -> Value {
         "up_to_date": volume.up_to_date(),
         "wanted": volume.wanted(),
         "copies": volume.copies.iter().map(copy).collect::<Value>(),
-        "syncs": volume.syncs.iter().map(sync).collect::<Value>(),
+        "syncs": volume.syncs.iter().map(resync).collect::<Value>(),
     })
 }
 
-fn sync(sync: &Sync) -> Value {
+fn resync(resync: &Sync) -> Value {
     json!({
-        "from": sync.source,
-        "to": sync.target,
-        "state": sync.state.word(),
-        "reported_by": sync.reported_by,
-        "verify": sync.verify,
-        "done_percent": sync.done.map(|done| f64::from(done) / 100.0),
-        "left_kib": sync.left_kib,
-        "rate_kib_s": sync.rate_kib_s,
-        "eta_s": sync.eta_s,
-        "held_back_by": sync.held_back,
-        "still_since": sync.still_since.map(rfc3339),
+        "from": resync.source,
+        "to": resync.target,
+        "state": resync.state.word(),
+        "reported_by": resync.reported_by,
+        "verify": resync.verify,
+        "done_percent": resync.done.map(|done| f64::from(done) / 100.0),
+        "left_kib": resync.left_kib,
+        "rate_kib_s": resync.rate_kib_s,
+        "eta_s": resync.eta_s,
+        "held_back_by": resync.held_back,
+        "still_since": resync.still_since.map(rfc3339),
     })
 }

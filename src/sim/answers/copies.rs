@@ -2,7 +2,7 @@
 
 use core::fmt::Write as _;
 
-use super::super::replication::{Copy, Disk};
+use super::super::replication::{Disk, SimCopy};
 use super::super::status::{Ix, Role};
 use super::super::world::World;
 use super::{Answer, drbd};
@@ -11,7 +11,7 @@ use super::{Answer, drbd};
 const FREE_KIB: u64 = 10_485_760;
 
 /// The identifiers of a copy: its generation, the one that the peer had when it was lost, and two older ones.
-fn identifiers(copy: &Copy, connected: bool) -> String {
+fn identifiers(copy: &SimCopy, connected: bool) -> String {
     let number = |generation: u64| (generation + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15) & !1;
     let mut past = copy.past.iter().rev().map(|generation| number(*generation));
     let bitmap = if connected { None } else { past.next() };

@@ -2,7 +2,7 @@
 
 use core::fmt::Write as _;
 
-use super::super::replication::{Connection, Copy, Data, Disk, Resync};
+use super::super::replication::{Connection, Data, Disk, Resync, SimCopy};
 use super::super::status::Ix;
 use super::super::world::World;
 
@@ -139,7 +139,7 @@ pub(in super::super) fn proc_drbd(world: &World, node: Ix) -> String {
         };
         let (minor, own_role, data, missing) =
             (disk.spec.minor, role(own.primary), own.data.word(), out_of_sync(disk, end));
-        let Copy { sent, received, written, read, .. } = own;
+        let SimCopy { sent, received, written, read, .. } = own;
         let _ = writeln!(
             text,
             "{minor:2}: cs:{state} ro:{own_role}/{peer_role} ds:{data}/{peer_data} C r-----\n    ns:{sent} nr:{received} \

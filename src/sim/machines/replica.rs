@@ -153,9 +153,9 @@ impl SimulatedMachines {
     pub(super) fn resync(&mut self) {
         for at in 0..self.machines.len() {
             let names = self.machines[at].replicas.keys();
-            let ties: Vec<_> =
+            let connections: Vec<_> =
                 names.flat_map(|name| self.peers(at, name).into_iter().map(|peer| (name.clone(), peer))).collect();
-            for (name, peer) in ties {
+            for (name, peer) in connections {
                 let (Some(own), Some(other)) = (self.machines[at].copy(&name), self.machines[peer].copy(&name)) else {
                     continue;
                 };

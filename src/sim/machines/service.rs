@@ -41,13 +41,14 @@ fn volumes(configuration: &Element) -> impl Iterator<Item = (&str, &Element)> {
 
 /// The primitives that must run where a clone is promoted.
 fn followers<'a>(configuration: &'a Element, clone: &Element) -> Vec<&'a Element> {
-    let ties = constraints(configuration, "rsc_colocation").filter(|tie| {
-        tie.get("with-rsc") == clone.get("id") && matches!(tie.get("with-rsc-role"), Some("Promoted" | "Master"))
+    let colocations = constraints(configuration, "rsc_colocation").filter(|colocation| {
+        colocation.get("with-rsc") == clone.get("id")
+            && matches!(colocation.get("with-rsc-role"), Some("Promoted" | "Master"))
     });
     let mut all = Vec::new();
-    for tie in ties {
+    for colocation in colocations {
         resources(configuration)
-            .filter(|one| one.get("id") == tie.get("rsc"))
+            .filter(|one| one.get("id") == colocation.get("rsc"))
             .for_each(|one| primitives(one, &mut all));
     }
     all

@@ -3,8 +3,8 @@
 use super::{folded, widest};
 use crate::app::{Line, Subject, Tone, units};
 use crate::model::{
-    ConnectionState, Copy, DiskState, DrbdName, DrbdRole, Freshness, NodeName, ReplicaSet, ReplicaVolume, Sight, Sync,
-    Tie,
+    ConnectionState, DiskState, DrbdConnection, DrbdName, DrbdRole, Freshness, NodeName, ReplicaSet, ReplicaVolume,
+    Sight, Sync, VolumeCopy,
 };
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -45,12 +45,12 @@ pub(super) fn lines(subject: &Subject, columns: &Columns, room: usize, scene: &S
             Some(vec![copy(replica, volume, one, is_silent, columns)])
         }),
         Subject::Sync(name, number, from, to) => volume(name, *number).and_then(|(_, volume)| {
-            let found = volume.syncs.iter().find(|sync| sync.source == *from && sync.target == *to)?;
-            Some(sync(found, columns, room, scene))
+            let found = volume.syncs.iter().find(|resync| resync.source == *from && resync.target == *to)?;
+            Some(resync_lines(found, columns, room, scene))
         }),
         Subject::Tie(name, a, b) => replica(name).and_then(|replica| {
-            let found = replica.ties.iter().find(|tie| tie.a == *a && tie.b == *b)?;
-            Some(vec![tie(replica, found, room)])
+            let found = replica.ties.iter().find(|connection| connection.a == *a && connection.b == *b)?;
+            Some(vec![connection_line(replica, found, room)])
         }),
         _ => None,
     }
@@ -74,16 +74,19 @@ fn head(replica: &ReplicaSet) -> Line {
         whole if whole < wanted => Tone::Warn,
         _ => Tone::Good,
     };
-    let apart = replica.ties.iter().any(|tie| tie.state().is_some_and(|state| *state != ConnectionState::Connected));
+    let apart = replica
+        .ties
+        .iter()
+        .any(|connection| connection.state().is_some_and(|state| *state != ConnectionState::Connected));
     // Copies that are not connected can both be UpToDate and still differ.
     let copies = if whole < wanted {
         format!(", {whole} of {wanted} UpToDate")
-    } else if replica.ties.iter().any(|tie| tie.split_reported) {
+    } else if replica.ties.iter().any(|connection| connection.split_reported) {
         ": copies differ".to_owned()
     } else {
         ": copies may differ".to_owned()
     };
-    line = if replica.ties.iter().any(Tie::given_up) {
+    line = if replica.ties.iter().any(DrbdConnection::given_up) {
         line.and(Tone::Bad, format!("  StandAlone{copies}"))
     } else if apart {
         line.and(Tone::Warn, format!("  not connected{copies}"))
@@ -98,7 +101,7 @@ fn head(replica: &ReplicaSet) -> Line {
 }
 
 /// `is_silent`: its node is UNCLEAN, and no longer reports.
-fn copy(replica: &ReplicaSet, volume: &ReplicaVolume, copy: &Copy, is_silent: bool, columns: &Columns) -> Line {
+fn copy(replica: &ReplicaSet, volume: &ReplicaVolume, copy: &VolumeCopy, is_silent: bool, columns: &Columns) -> Line {
     let (tone, sign, word) = match &copy.disk {
         None => (Tone::Warn, symbols::UNKNOWN, "unknown"),
         Some(disk) if is_silent => (Tone::Warn, symbols::UNKNOWN, disk.word()),
@@ -141,17 +144,17 @@ fn copy(replica: &ReplicaSet, volume: &ReplicaVolume, copy: &Copy, is_silent: bo
     cells
 }
 
-fn sync(sync: &Sync, columns: &Columns, room: usize, scene: &Scene<'_>) -> Vec<Line> {
-    let (still, held) = (sync.stalled(scene.now), sync.is_held());
+fn resync_lines(resync: &Sync, columns: &Columns, room: usize, scene: &Scene<'_>) -> Vec<Line> {
+    let (still, held) = (resync.stalled(scene.now), resync.is_held());
     let tone = if still.is_some() || held { Tone::Warn } else { Tone::Accent };
     let cells = Line::default()
         .space(1)
         .and(tone, format!("{} ", symbols::MOVING))
-        .cell(columns.node, Tone::Plain, sync.source.as_str())
+        .cell(columns.node, Tone::Plain, resync.source.as_str())
         .and(Tone::Plain, format!(" {} ", symbols::TO))
-        .cell(columns.node, Tone::Plain, sync.target.as_str())
+        .cell(columns.node, Tone::Plain, resync.target.as_str())
         .space(1);
-    let first = match sync.done {
+    let first = match resync.done {
         Some(done) => {
             let (full, empty) = bar(done, columns.bar);
             cells.and(tone, full).and(Tone::Dim, empty).space(1).and(tone, units::percent(done))
@@ -160,20 +163,20 @@ fn sync(sync: &Sync, columns: &Columns, room: usize, scene: &Scene<'_>) -> Vec<L
     };
     let mut parts: Vec<(Tone, String)> = Vec::new();
     if held {
-        parts.push((Tone::Warn, sync.pause()));
+        parts.push((Tone::Warn, resync.pause()));
     } else if let Some(still) = still {
         parts.push((Tone::Warn, format!("no progress for {}", units::whole(still.as_secs()))));
     }
-    if let Some(rate) = sync.rate_kib_s.filter(|_| !held && still.is_none()) {
+    if let Some(rate) = resync.rate_kib_s.filter(|_| !held && still.is_none()) {
         parts.push((Tone::Plain, units::rate(rate)));
     }
-    if let Some(left) = sync.left_kib {
+    if let Some(left) = resync.left_kib {
         parts.push((Tone::Plain, format!("{} left", units::size(left))));
     }
-    if let Some(eta) = sync.eta_s.filter(|_| !held && still.is_none()) {
+    if let Some(eta) = resync.eta_s.filter(|_| !held && still.is_none()) {
         parts.push((Tone::Accent, format!("done in {}", units::whole(eta))));
     }
-    let mut second = Line::of(Tone::Dim, sync.state.word());
+    let mut second = Line::of(Tone::Dim, resync.state.word());
     for (tone, word) in parts {
         second = second.and(Tone::Plain, "  ").and(tone, word);
     }
@@ -181,21 +184,23 @@ fn sync(sync: &Sync, columns: &Columns, room: usize, scene: &Scene<'_>) -> Vec<L
     folded(first, second, room + 1 >= ONE_LINE, 3)
 }
 
-fn tie(replica: &ReplicaSet, tie: &Tie, room: usize) -> Line {
+fn connection_line(replica: &ReplicaSet, connection: &DrbdConnection, room: usize) -> Line {
     let well = |report: Option<&ConnectionState>| report.is_none_or(|state| *state == ConnectionState::Connected);
-    let both_silent = tie.a_report.is_none() && tie.b_report.is_none();
+    let both_silent = connection.a_report.is_none() && connection.b_report.is_none();
     let (tone, sign) = if both_silent {
         (Tone::Warn, symbols::UNKNOWN)
-    } else if tie.given_up() {
+    } else if connection.given_up() {
         (Tone::Bad, symbols::BAD)
-    } else if well(tie.a_report.as_ref()) && well(tie.b_report.as_ref()) {
+    } else if well(connection.a_report.as_ref()) && well(connection.b_report.as_ref()) {
         (Tone::Good, symbols::GOOD)
     } else {
         (Tone::Warn, symbols::WARN)
     };
     let line = Line::of(Tone::Plain, " ").and(tone, format!("{sign} "));
     if tone == Tone::Good {
-        return line.and(Tone::Plain, format!("{} {} {}  ", tie.a, symbols::PAIR, tie.b)).and(Tone::Good, "Connected");
+        return line
+            .and(Tone::Plain, format!("{} {} {}  ", connection.a, symbols::PAIR, connection.b))
+            .and(Tone::Good, "Connected");
     }
     let end = |line: Line, name: &NodeName, report: Option<&ConnectionState>| {
         let (word_tone, word) = match report {
@@ -206,8 +211,12 @@ fn tie(replica: &ReplicaSet, tie: &Tie, room: usize) -> Line {
         };
         line.and(Tone::Plain, format!("{name} ")).and(word_tone, word)
     };
-    let line = end(line, &tie.a, tie.a_report.as_ref()).and(Tone::Plain, format!(" {} ", symbols::PAIR));
-    let line = end(line, &tie.b, tie.b_report.as_ref());
-    let doubt = if tie.split_reported { "  split brain" } else { "  split brain?" };
-    if replica.is_split(tie) && line.columns() + width(doubt) <= room { line.and(Tone::Bad, doubt) } else { line }
+    let line = end(line, &connection.a, connection.a_report.as_ref()).and(Tone::Plain, format!(" {} ", symbols::PAIR));
+    let line = end(line, &connection.b, connection.b_report.as_ref());
+    let doubt = if connection.split_reported { "  split brain" } else { "  split brain?" };
+    if replica.is_split(connection) && line.columns() + width(doubt) <= room {
+        line.and(Tone::Bad, doubt)
+    } else {
+        line
+    }
 }

@@ -36,14 +36,18 @@ pub(in crate::ui) fn of(pane: Pane, scene: &Scene<'_>) -> (Tone, String) {
                 let none = scene.cluster.views().values().all(absent);
                 return if none { (Tone::Dim, "no DRBD".to_owned()) } else { unknown(Feed::Drbd, scene) };
             }
-            let syncs = volumes().any(|volume| !volume.syncs.is_empty());
-            let alone =
-                scene.picture.replicas.iter().flat_map(|replica| &replica.ties).any(crate::model::Tie::given_up);
+            let resyncs = volumes().any(|volume| !volume.syncs.is_empty());
+            let alone = scene
+                .picture
+                .replicas
+                .iter()
+                .flat_map(|replica| &replica.ties)
+                .any(crate::model::DrbdConnection::given_up);
             if alone {
                 return (Tone::Bad, format!("{} StandAlone", symbols::BAD));
             }
             let tone = if whole == all { Tone::Good } else { Tone::Warn };
-            (tone, format!("{whole}/{all} UpToDate{}", if syncs { ", resync" } else { "" }))
+            (tone, format!("{whole}/{all} UpToDate{}", if resyncs { ", resync" } else { "" }))
         }
         Pane::Quorum => {
             if scene.cluster.is_split() {

@@ -24,7 +24,7 @@ struct Play {
     cluster: Cluster,
     now: Stamp,
     /// The last state of the resync.
-    sync: Option<Sync>,
+    resync: Option<Sync>,
 }
 
 /// `1795416374.691901 …`, in the log of the recorder.
@@ -67,7 +67,7 @@ impl Play {
             })
             .collect();
         let now = nodes.iter().map(|(_, sent)| sent[1].0).min().unwrap();
-        Self { log, nodes, cluster: Cluster::new(["node-1", "node-2"].map(NodeKey::new), now), now, sync: None }
+        Self { log, nodes, cluster: Cluster::new(["node-1", "node-2"].map(NodeKey::new), now), now, resync: None }
     }
 
     fn tick(&mut self) {
@@ -87,11 +87,11 @@ impl Play {
             hear(&frame("beat", "", None));
         }
         cluster.refresh(*now);
-        let sync = self.volume().and_then(|volume| volume.syncs.first()).cloned();
-        if let (Some(before), Some(sync)) = (&self.sync, &sync) {
-            assert!(sync.done >= before.done, "progress went back: {before:?} {sync:?}");
+        let resync = self.volume().and_then(|volume| volume.syncs.first()).cloned();
+        if let (Some(before), Some(resync)) = (&self.resync, &resync) {
+            assert!(resync.done >= before.done, "progress went back: {before:?} {resync:?}");
         }
-        self.sync = sync;
+        self.resync = resync;
     }
 
     fn volume(&self) -> Option<&ReplicaVolume> {
@@ -117,18 +117,18 @@ impl Play {
             format!("{role} {}", copy.disk.as_ref().map_or("?", |disk| disk.word()))
         });
         let mut parts: Vec<String> = copies.collect();
-        for tie in &replica.ties {
-            let [a, b] =
-                [&tie.a_report, &tie.b_report].map(|report| report.as_ref().map_or("?", ConnectionState::word));
+        for connection in &replica.ties {
+            let [a, b] = [&connection.a_report, &connection.b_report]
+                .map(|report| report.as_ref().map_or("?", ConnectionState::word));
             parts.push(if a == b { a.to_owned() } else { format!("{a} {b}") });
         }
-        if let Some(tie) = replica.split() {
-            parts.push(if tie.split_reported { "split brain" } else { "split brain?" }.to_owned());
+        if let Some(connection) = replica.split() {
+            parts.push(if connection.split_reported { "split brain" } else { "split brain?" }.to_owned());
         }
-        for sync in &volume.syncs {
-            let what = if sync.verify { "verify".to_owned() } else { format!("resync to {}", sync.target) };
-            let held = if sync.is_held() { " paused" } else { "" };
-            parts.push(format!("{what}{held} {} %", sync.done.unwrap() / 100));
+        for resync in &volume.syncs {
+            let what = if resync.verify { "verify".to_owned() } else { format!("resync to {}", resync.target) };
+            let held = if resync.is_held() { " paused" } else { "" };
+            parts.push(format!("{what}{held} {} %", resync.done.unwrap() / 100));
         }
         if volume.is_new() {
             parts.push("new".to_owned());
@@ -288,10 +288,10 @@ fn the_life_of_a_resource_is_seen_in_both_versions() {
     assert!(apart.until("node-2 rc=0", 0).contains("StandAlone"), "{}", apart.state());
     assert!(apart.until("s30-both", 0).contains(", StandAlone, "), "{}", apart.state());
     assert_eq!(apart.until("streams off", 0), WELL);
-    let mut sync = Play::new("drbd-8.4.11", "sc11-initial-sync");
+    let mut resync = Play::new("drbd-8.4.11", "sc11-initial-sync");
     for (moment, expected) in [("s12-", "resync to node-2 4 %"), ("s14-", "paused"), ("s15-", "paused"), ("s17-", WELL)]
     {
-        assert!(sync.until(moment, 0).contains(expected), "{moment}: {}", sync.state());
+        assert!(resync.until(moment, 0).contains(expected), "{moment}: {}", resync.state());
     }
     // The Primary was invalidated.
     let mut again = Play::new("drbd-8.4.11", "sc25-invalidate");
@@ -329,10 +329,10 @@ fn a_verify_is_followed_to_its_result() {
 fn the_time_left_is_right_in_the_middle_of_a_resync() {
     let mut play = Play::new("drbd-9.2.18", "sc25-invalidate");
     play.until("snapshot s37", 9300);
-    let sync = play.sync.clone().unwrap();
+    let resync = play.resync.clone().unwrap();
     // It ended 11.2 s later. Its rate was between 16 and 47 MiB/s.
-    assert!((9..=13).contains(&sync.eta_s.unwrap()), "{sync:?}");
-    assert!((25_000..40_000).contains(&sync.smooth_kib_s.unwrap()), "{sync:?}");
+    assert!((9..=13).contains(&resync.eta_s.unwrap()), "{resync:?}");
+    assert!((25_000..40_000).contains(&resync.smooth_kib_s.unwrap()), "{resync:?}");
     let sent = play.cluster.traffic(&NodeName::new("node-1"), &play.cluster.picture().replicas[0].name, 0);
     assert!(sent.iter().any(|point| point.sent > 25_000), "{sent:?}");
 }

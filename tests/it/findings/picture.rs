@@ -162,9 +162,12 @@ fn peers_without_names_in_drbd_8_4_are_matched() {
     let seen = after("base = \"two84\"\nat = 2");
     let replica = &seen.cluster.picture().replicas[0];
     assert_eq!(replica.ties.len(), 1);
-    let tie = &replica.ties[0];
-    assert_eq!((tie.a.as_str(), tie.b.as_str()), ("ha-node-1", "ha-node-2"));
-    assert_eq!((&tie.a_report, &tie.b_report), (&Some(ConnectionState::Connected), &Some(ConnectionState::Connected)));
+    let connection = &replica.ties[0];
+    assert_eq!((connection.a.as_str(), connection.b.as_str()), ("ha-node-1", "ha-node-2"));
+    assert_eq!(
+        (&connection.a_report, &connection.b_report),
+        (&Some(ConnectionState::Connected), &Some(ConnectionState::Connected))
+    );
     assert_eq!((replica.volumes[0].up_to_date(), replica.volumes[0].wanted()), (2, 2));
 }
 

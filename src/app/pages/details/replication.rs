@@ -78,26 +78,28 @@ fn focus(context: &Context<'_>, replica: &ReplicaSet, part: &Subject, page: &mut
             None => super::gone("the copy", page),
         },
         Subject::Sync(_, number, from, to) => {
-            let mut syncs = volume(number).into_iter().flat_map(|row| &row.syncs);
-            match syncs.find(|sync| sync.source == *from && sync.target == *to) {
-                Some(sync) => {
-                    page.put(connections::progress(context, *number, sync));
-                    page.note(&format!("{}: {}", sync.state.word(), say::replication_means(&sync.state)));
-                    page.note(&format!("source: {}", sync.reported_by));
+            let mut resyncs = volume(number).into_iter().flat_map(|row| &row.syncs);
+            match resyncs.find(|resync| resync.source == *from && resync.target == *to) {
+                Some(resync) => {
+                    page.put(connections::progress(context, *number, resync));
+                    page.note(&format!("{}: {}", resync.state.word(), say::replication_means(&resync.state)));
+                    page.note(&format!("source: {}", resync.reported_by));
                 }
                 None => page.put(Line::of(Tone::Dim, "resync or verify ended, or not reported")),
             }
         }
-        Subject::Tie(_, a, b) => match replica.ties.iter().find(|tie| tie.a == *a && tie.b == *b) {
-            Some(tie) => {
-                let (tone, word) = say::state(tie.state(), say::connection_tone, ConnectionState::word);
-                page.put(Line::of(tone, word));
-                if let Some(state) = tie.state() {
-                    page.note(say::connection_means(state));
+        Subject::Tie(_, a, b) => {
+            match replica.ties.iter().find(|connection| connection.a == *a && connection.b == *b) {
+                Some(connection) => {
+                    let (tone, word) = say::state(connection.state(), say::connection_tone, ConnectionState::word);
+                    page.put(Line::of(tone, word));
+                    if let Some(state) = connection.state() {
+                        page.note(say::connection_means(state));
+                    }
                 }
+                None => super::gone("the connection", page),
             }
-            None => super::gone("the connection", page),
-        },
+        }
         _ => return,
     }
     page.blank();

@@ -7,7 +7,7 @@ use crate::app::clock::span;
 use crate::app::pages::builder::{columns, cut_middle, padded};
 use crate::app::pages::{Context, Line, PageBuilder, Tone};
 use crate::app::{say, units};
-use crate::model::{ConnectionState, NodeName, Pair, PeerVolume, ReplicaSet, Replication, Sync, Tie};
+use crate::model::{ConnectionState, DrbdConnection, NodeName, Pair, PeerVolume, ReplicaSet, Replication, Sync};
 
 /// If more connections than this are healthy, they are counted, not drawn.
 const MANY: usize = 6;
@@ -37,21 +37,24 @@ pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, page: &mut Page
         return;
     }
     page.heading("Connections:");
-    let mut ties: Vec<&Tie> = replica.ties.iter().collect();
-    ties.sort_by_cached_key(|tie| (is_quiet(replica, tie), tie.is_connected(), !tie.given_up()));
-    let quiet = ties.iter().filter(|tie| is_quiet(replica, tie)).count();
+    let mut connections: Vec<&DrbdConnection> = replica.ties.iter().collect();
+    connections.sort_by_cached_key(|connection| {
+        (is_quiet(replica, connection), connection.is_connected(), !connection.given_up())
+    });
+    let quiet = connections.iter().filter(|connection| is_quiet(replica, connection)).count();
     if quiet > MANY {
-        ties.truncate(ties.len() - quiet);
+        connections.truncate(connections.len() - quiet);
     }
-    let drawn: Vec<(&Tie, Vec<Drawn>)> = ties.into_iter().map(|tie| (tie, draw(replica, tie))).collect();
+    let drawn: Vec<(&DrbdConnection, Vec<Drawn>)> =
+        connections.into_iter().map(|connection| (connection, draw(replica, connection))).collect();
     let lines = || drawn.iter().flat_map(|(_, lines)| lines);
     let name = lines().map(|line| columns(&line.left)).max().unwrap_or(0);
     let width = lines().map(|line| line.between.least()).max().unwrap_or(0);
-    for (tie, lines) in &drawn {
+    for (connection, lines) in &drawn {
         for line in lines {
             line.write(name, width, page);
         }
-        notes(context, replica, tie, page);
+        notes(context, replica, connection, page);
     }
     if quiet > MANY {
         let which = if drawn.is_empty() { "all" } else { "the other" };
@@ -60,37 +63,41 @@ pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, page: &mut Page
 }
 
 /// The replication of each volume over a connection, with the number of the volume.
-fn pairs<'a>(replica: &'a ReplicaSet, tie: &Tie) -> impl Iterator<Item = (u32, &'a Pair)> {
+fn pairs<'a>(replica: &'a ReplicaSet, connection: &DrbdConnection) -> impl Iterator<Item = (u32, &'a Pair)> {
     let all = replica.volumes.iter().flat_map(|volume| volume.pairs.iter().map(move |pair| (volume.number, pair)));
-    all.filter(move |(_, pair)| pair.a == tie.a && pair.b == tie.b)
+    all.filter(move |(_, pair)| pair.a == connection.a && pair.b == connection.b)
 }
 
 /// Whether a connection is Connected, with nothing else to show.
-fn is_quiet(replica: &ReplicaSet, tie: &Tie) -> bool {
-    let mut reports = pairs(replica, tie).flat_map(|(_, pair)| pair.reports());
-    tie.is_connected() && syncs(replica, tie).is_empty() && reports.all(|(.., report)| differences(report).is_none())
+fn is_quiet(replica: &ReplicaSet, connection: &DrbdConnection) -> bool {
+    let mut reports = pairs(replica, connection).flat_map(|(_, pair)| pair.reports());
+    connection.is_connected()
+        && syncs(replica, connection).is_empty()
+        && reports.all(|(.., report)| differences(report).is_none())
 }
 
 /// The resyncs and verifies over a connection, with the numbers of their volumes.
-fn syncs<'a>(replica: &'a ReplicaSet, tie: &Tie) -> Vec<(u32, &'a Sync)> {
-    let all = replica.volumes.iter().flat_map(|volume| volume.syncs.iter().map(move |sync| (volume.number, sync)));
-    all.filter(|(_, sync)| tie.is_connected() && sync.is_of(&tie.a) && sync.is_of(&tie.b)).collect()
+fn syncs<'a>(replica: &'a ReplicaSet, connection: &DrbdConnection) -> Vec<(u32, &'a Sync)> {
+    let all = replica.volumes.iter().flat_map(|volume| volume.syncs.iter().map(move |resync| (volume.number, resync)));
+    all.filter(|(_, resync)| connection.is_connected() && resync.is_of(&connection.a) && resync.is_of(&connection.b))
+        .collect()
 }
 
 /// The lines of a connection: one for each direction of its resyncs, or one with its state.
-fn draw(replica: &ReplicaSet, tie: &Tie) -> Vec<Drawn> {
+fn draw(replica: &ReplicaSet, connection: &DrbdConnection) -> Vec<Drawn> {
     let line = |(left, right): (&NodeName, &NodeName), tone, between| Drawn {
         left: cut_middle(left, WIDEST),
         right: cut_middle(right, WIDEST),
         tone,
         between,
     };
-    let syncs = syncs(replica, tie);
+    let resyncs = syncs(replica, connection);
     let mut lines = Vec::new();
-    for ends in [(&tie.a, &tie.b), (&tie.b, &tie.a)] {
-        let from_left: Vec<&Sync> = syncs.iter().map(|(_, sync)| *sync).filter(|sync| sync.source == *ends.0).collect();
+    for ends in [(&connection.a, &connection.b), (&connection.b, &connection.a)] {
+        let from_left: Vec<&Sync> =
+            resyncs.iter().map(|(_, resync)| *resync).filter(|resync| resync.source == *ends.0).collect();
         let Some(first) = from_left.first() else { continue };
-        let verify = from_left.iter().all(|sync| sync.verify);
+        let verify = from_left.iter().all(|resync| resync.verify);
         let what = if verify { "verify" } else { "resync" };
         let word = match (from_left.len(), first.done) {
             (1, Some(done)) => format!("{what} {}", units::percent(done)),
@@ -101,13 +108,13 @@ fn draw(replica: &ReplicaSet, tie: &Tie) -> Vec<Drawn> {
     }
     if lines.is_empty() {
         let word = |report: Option<&ConnectionState>| report.map_or("unknown", ConnectionState::word).to_owned();
-        let (tone, between) = if tie.is_connected() {
+        let (tone, between) = if connection.is_connected() {
             (Tone::Good, Between::Whole("Connected".to_owned(), false))
         } else {
-            let tone = if tie.given_up() { Tone::Bad } else { Tone::Warn };
-            (tone, Between::Broken(word(tie.a_report.as_ref()), word(tie.b_report.as_ref())))
+            let tone = if connection.given_up() { Tone::Bad } else { Tone::Warn };
+            (tone, Between::Broken(word(connection.a_report.as_ref()), word(connection.b_report.as_ref())))
         };
-        lines.push(line((&tie.a, &tie.b), tone, between));
+        lines.push(line((&connection.a, &connection.b), tone, between));
     }
     lines
 }
@@ -160,23 +167,24 @@ impl Drawn {
 }
 
 /// What the drawing does not show: progress, the meaning of a state, data out of sync, ends that disagree.
-fn notes(context: &Context<'_>, replica: &ReplicaSet, tie: &Tie, page: &mut PageBuilder) {
-    for (volume, sync) in syncs(replica, tie) {
-        page.item(4, progress(context, volume, sync));
+fn notes(context: &Context<'_>, replica: &ReplicaSet, connection: &DrbdConnection, page: &mut PageBuilder) {
+    for (volume, resync) in syncs(replica, connection) {
+        page.item(4, progress(context, volume, resync));
     }
-    if replica.is_split(tie) {
-        let how = if tie.split_reported { "reported by DRBD" } else { "likely" };
+    if replica.is_split(connection) {
+        let how = if connection.split_reported { "reported by DRBD" } else { "likely" };
         let text = format!("split brain {how}: each node may have data that the other lacks");
         page.item(4, Line::of(Tone::Bad, text));
     }
-    let mut states: Vec<&ConnectionState> = [&tie.a_report, &tie.b_report].into_iter().flatten().collect();
+    let mut states: Vec<&ConnectionState> =
+        [&connection.a_report, &connection.b_report].into_iter().flatten().collect();
     states.dedup();
     for state in states.into_iter().filter(|state| **state != ConnectionState::Connected) {
         page.item(4, Line::of(Tone::Dim, format!("{}: {}", state.word(), say::connection_means(state))));
     }
-    let connected = tie.is_connected();
+    let connected = connection.is_connected();
     let mut sums: BTreeMap<(Option<&NodeName>, &str), u64> = BTreeMap::new();
-    for (volume, pair) in pairs(replica, tie) {
+    for (volume, pair) in pairs(replica, connection) {
         let reported = pair.reports().filter_map(|(node, _, report)| Some((node, differences(report)?)));
         // Connected ends count the same data.
         for (node, (kib, why)) in reported.take(if connected { 1 } else { 2 }) {
@@ -187,7 +195,7 @@ fn notes(context: &Context<'_>, replica: &ReplicaSet, tie: &Tie, page: &mut Page
         if let (true, Some(a), Some(b)) = (connected, state(&pair.a_report), state(&pair.b_report))
             && !agree(&a, &b)
         {
-            let text = format!("volume {volume}: {} reports {}, {} {}", tie.a, a.word(), tie.b, b.word());
+            let text = format!("volume {volume}: {} reports {}, {} {}", connection.a, a.word(), connection.b, b.word());
             page.item(4, Line::of(Tone::Differs, text));
         }
     }
@@ -223,18 +231,19 @@ fn agree(a: &Replication, b: &Replication) -> bool {
 }
 
 /// The progress of a resync or verify, in one line.
-pub(super) fn progress(context: &Context<'_>, volume: u32, sync: &Sync) -> Line {
-    let done = sync.done.map_or_else(|| "progress unknown".to_owned(), |done| format!("{} done", units::percent(done)));
+pub(super) fn progress(context: &Context<'_>, volume: u32, resync: &Sync) -> Line {
+    let done =
+        resync.done.map_or_else(|| "progress unknown".to_owned(), |done| format!("{} done", units::percent(done)));
     let mut parts = vec![(Tone::Plain, done)];
-    parts.extend(sync.left_kib.map(|left| (Tone::Plain, format!("{} left", units::size(left)))));
-    if sync.is_held() {
-        parts.push((Tone::Warn, sync.pause()));
-    } else if let Some(still) = sync.stalled(context.now) {
+    parts.extend(resync.left_kib.map(|left| (Tone::Plain, format!("{} left", units::size(left)))));
+    if resync.is_held() {
+        parts.push((Tone::Warn, resync.pause()));
+    } else if let Some(still) = resync.stalled(context.now) {
         parts.push((Tone::Bad, format!("no progress for {}", span(still))));
     } else {
-        parts.extend(sync.rate_kib_s.map(|rate| (Tone::Plain, units::rate(rate))));
-        let end = if sync.verify { "done in" } else { "redundant again in" };
-        parts.extend(sync.eta_s.map(|eta| (Tone::Accent, format!("{end} {}", span(Duration::from_secs(eta))))));
+        parts.extend(resync.rate_kib_s.map(|rate| (Tone::Plain, units::rate(rate))));
+        let end = if resync.verify { "done in" } else { "redundant again in" };
+        parts.extend(resync.eta_s.map(|eta| (Tone::Accent, format!("{end} {}", span(Duration::from_secs(eta))))));
     }
     let mut line = Line::of(Tone::Dim, format!("volume {volume}:"));
     for (at, (tone, word)) in parts.into_iter().enumerate() {

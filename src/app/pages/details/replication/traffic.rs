@@ -6,7 +6,7 @@ use super::grid;
 use crate::app::pages::builder::{columns, cut_middle};
 use crate::app::pages::{Context, PageBuilder, Tone};
 use crate::app::units;
-use crate::model::{Pair, PeerVolume, ReplicaSet, Tie, Traffic};
+use crate::model::{DrbdConnection, Pair, PeerVolume, ReplicaSet, Traffic};
 
 /// The number of rows, the busiest first.
 const ROWS: usize = 6;
@@ -47,7 +47,7 @@ pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, page: &mut Page
     rows.retain(|(_, trail)| total(trail) > 0);
     rows.sort_by_key(|(_, trail)| Reverse(total(trail)));
     rows.truncate(ROWS);
-    let lags: Vec<String> = replica.ties.iter().filter_map(|tie| lag(replica, tie)).collect();
+    let lags: Vec<String> = replica.ties.iter().filter_map(|connection| lag(replica, connection)).collect();
     if rows.is_empty() && lags.is_empty() {
         return;
     }
@@ -79,20 +79,20 @@ fn course(rates: &[u64], chart: usize) -> String {
 }
 
 /// The lag of a connection: data in flight and open requests; `None`: none, or unknown.
-fn lag(replica: &ReplicaSet, tie: &Tie) -> Option<String> {
+fn lag(replica: &ReplicaSet, connection: &DrbdConnection) -> Option<String> {
     let sum = |of: fn(&PeerVolume) -> Option<u64>| {
         let pairs = replica.volumes.iter().flat_map(|volume| &volume.pairs);
-        let reports = pairs.filter(|pair| pair.a == tie.a && pair.b == tie.b).flat_map(Pair::reports);
+        let reports = pairs.filter(|pair| pair.a == connection.a && pair.b == connection.b).flat_map(Pair::reports);
         reports.filter_map(|(.., report)| of(report)).fold(0, u64::saturating_add)
     };
     let requests = |number: u64, state: &str| (number > 0).then(|| format!("{number} {state}"));
     let parts: Vec<String> = [
-        tie.in_flight_kib.filter(|kib| *kib > 0).map(|kib| format!("{} in flight", units::size(kib))),
+        connection.in_flight_kib.filter(|kib| *kib > 0).map(|kib| format!("{} in flight", units::size(kib))),
         requests(sum(|report| report.pending), "requests pending"),
         requests(sum(|report| report.unacked), "requests unacknowledged"),
     ]
     .into_iter()
     .flatten()
     .collect();
-    (!parts.is_empty()).then(|| format!("lag between {} and {}: {}", tie.a, tie.b, parts.join(", ")))
+    (!parts.is_empty()).then(|| format!("lag between {} and {}: {}", connection.a, connection.b, parts.join(", ")))
 }

@@ -6,7 +6,7 @@ use super::grid;
 use crate::app::pages::builder::{columns, cut, cut_middle};
 use crate::app::pages::{PageBuilder, Tone};
 use crate::app::{say, units};
-use crate::model::{Copy, DiskState, DrbdRole, NodeName, ReplicaSet, ReplicaVolume};
+use crate::model::{DiskState, DrbdRole, NodeName, ReplicaSet, ReplicaVolume, VolumeCopy};
 
 /// From this number of volumes on, those in the same state share a row.
 const MANY: usize = 7;
@@ -110,12 +110,12 @@ fn role(replica: &ReplicaSet, node: &NodeName) -> (Tone, String) {
 }
 
 /// Whether only a peer reports the state of a copy.
-fn is_from_peer(copy: &Copy) -> bool {
+fn is_from_peer(copy: &VolumeCopy) -> bool {
     !copy.self_reported && copy.disk.is_some()
 }
 
 /// The state of a copy; `None`: there is none.
-fn cell(replica: &ReplicaSet, copy: Option<&Copy>) -> (Tone, String) {
+fn cell(replica: &ReplicaSet, copy: Option<&VolumeCopy>) -> (Tone, String) {
     let Some(copy) = copy else { return (Tone::Dim, "none".to_owned()) };
     let (tone, word) = say::state(copy.disk.as_ref(), say::disk_tone, DiskState::word);
     let tone = match &copy.disk {
@@ -127,7 +127,7 @@ fn cell(replica: &ReplicaSet, copy: Option<&Copy>) -> (Tone, String) {
 }
 
 /// Explains the state of a copy. Without a connection, `UpToDate` does not mean that it is the newest copy.
-pub(super) fn means(replica: &ReplicaSet, copy: &Copy) -> &'static str {
+pub(super) fn means(replica: &ReplicaSet, copy: &VolumeCopy) -> &'static str {
     match &copy.disk {
         Some(DiskState::Diskless) if copy.client => "by configuration, reads and writes over the network",
         Some(DiskState::UpToDate) if replica.may_be_old(&copy.node) => "may be older than the peer (not connected)",
@@ -137,7 +137,7 @@ pub(super) fn means(replica: &ReplicaSet, copy: &Copy) -> &'static str {
 }
 
 /// The line below the table that explains a state; `None`: it is normal.
-fn note(replica: &ReplicaSet, copy: &Copy) -> Option<String> {
+fn note(replica: &ReplicaSet, copy: &VolumeCopy) -> Option<String> {
     let is_normal = copy.is_good() && !replica.may_be_old(&copy.node);
     let word = copy.disk.as_ref().map_or("unknown", DiskState::word);
     (!is_normal).then(|| format!("{word}: {}", means(replica, copy)))
