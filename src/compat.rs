@@ -6,6 +6,7 @@ pub(crate) mod action {
 }
 
 pub(crate) mod model {
+    pub use crate::model::ClusterState as Picture;
     pub use crate::model::ConnectionEnd as TieEnd;
     pub use crate::model::DrbdConnection as Tie;
     pub use crate::model::VolumeCopy as Copy;
@@ -65,6 +66,13 @@ impl crate::app::Line {
     #[deprecated(since = "0.2.0", note = "use `text`")]
     pub fn words(&self) -> String {
         self.text()
+    }
+}
+
+impl crate::model::Cluster {
+    #[deprecated(since = "0.2.0", note = "use `state`")]
+    pub fn picture(&self) -> &crate::model::ClusterState {
+        self.state()
     }
 }
 

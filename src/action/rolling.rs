@@ -287,14 +287,14 @@ fn missing(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
         Some(state) => missing.push(format!("{node} is {}", state.word())),
         None => missing.push(format!("state of {node} unknown")),
     }
-    let picture = situation.cluster.picture();
-    let id = picture.node(node).and_then(|row| row.id);
-    if let Some(quorum) = &picture.quorum
+    let cluster_state = situation.cluster.state();
+    let id = cluster_state.node(node).and_then(|row| row.id);
+    if let Some(quorum) = &cluster_state.quorum
         && !quorum.members.iter().any(|voter| voter.name == *node || Some(voter.id) == id)
     {
         missing.push(format!("{node} is not in the Corosync membership"));
     }
-    for replica in &picture.replicas {
+    for replica in &cluster_state.replicas {
         // A copy may show UpToDate before it is connected, although it is outdated.
         for end in replica.ends(node).filter(|end| !end.tie.is_connected()) {
             if situation.state(end.peer).is_some_and(NodeState::is_up) {

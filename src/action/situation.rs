@@ -87,17 +87,17 @@ pub struct Still<'a> {
 impl<'a> Situation<'a> {
     /// The Pacemaker status of the source node, possibly stale.
     pub(super) fn status(&self) -> Option<&'a PacemakerStatus> {
-        self.cluster.picture().status.as_deref()
+        self.cluster.state().status.as_deref()
     }
 
     /// Whether the Pacemaker status is current.
     pub(super) fn is_fresh(&self) -> bool {
-        self.cluster.picture().source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
+        self.cluster.state().source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
     }
 
     /// Whether the Pacemaker status was confirmed within 3 s. The status of a lost node counts as fresh for longer.
     pub(super) fn is_live(&self) -> bool {
-        self.cluster.picture().source.as_ref().is_some_and(|(_, freshness)| *freshness == Freshness::Live)
+        self.cluster.state().source.as_ref().is_some_and(|(_, freshness)| *freshness == Freshness::Live)
     }
 
     /// A node in the Pacemaker status; `None`: no such node.
@@ -136,7 +136,7 @@ impl<'a> Situation<'a> {
 
     /// Whether the shown partition has quorum; `None`: unknown.
     pub fn has_quorum(&self) -> Option<bool> {
-        let corosync = self.cluster.picture().partitions.first().and_then(|partition| partition.quorate);
+        let corosync = self.cluster.state().partitions.first().and_then(|partition| partition.quorate);
         corosync.or_else(|| match &self.status()?.dc {
             Dc::Node { with_quorum, .. } => *with_quorum,
             Dc::Unknown | Dc::None => None,
@@ -174,7 +174,7 @@ impl<'a> Situation<'a> {
     pub(crate) fn asked(&self, not: &[&NodeName]) -> Option<(NodeKey, NodeName)> {
         // Only nodes of the shown partition: others would change another partition. If the ring of a node is unknown, its
         // own quorum state decides.
-        let partitions = &self.cluster.picture().partitions;
+        let partitions = &self.cluster.state().partitions;
         let quorum = partitions.first().is_some_and(|shown| shown.quorate == Some(true));
         let shown = partitions.first().and_then(|partition| partition.ring.as_ref());
         let rank = |view: &View| {
@@ -204,7 +204,7 @@ impl<'a> Situation<'a> {
 
     /// The key of a node, if it is connected.
     pub(super) fn key_of(&self, node: &NodeName) -> Option<NodeKey> {
-        let row = self.cluster.picture().node(node)?;
+        let row = self.cluster.state().node(node)?;
         row.key.clone().filter(|_| row.sight.is_fresh())
     }
 
@@ -346,7 +346,7 @@ impl<'a> Situation<'a> {
     /// The DRBD resource of a primitive: by name, else if there is only one of each, else by the node that is Primary.
     /// `None`: unknown.
     pub fn replica_of(&self, primitive: &Primitive) -> Option<&'a ReplicaSet> {
-        let replicas = &self.cluster.picture().replicas;
+        let replicas = &self.cluster.state().replicas;
         if !is_drbd(primitive) {
             return None;
         }
@@ -366,14 +366,14 @@ impl<'a> Situation<'a> {
 
     /// A DRBD resource by its name.
     pub(super) fn replica(&self, name: &DrbdName) -> Option<&'a ReplicaSet> {
-        self.cluster.picture().replicas.iter().find(|replica| replica.name == *name)
+        self.cluster.state().replicas.iter().find(|replica| replica.name == *name)
     }
 
     /// The DRBD resources that depend on a node, why, and the next step: it has the last UpToDate copy, the source of a resync,
     /// or in a split brain the copy in use.
     pub(super) fn hangs_on(&self, node: &NodeName) -> Vec<(&'a DrbdName, String, &'static str)> {
         let mut hanging = Vec::new();
-        for replica in &self.cluster.picture().replicas {
+        for replica in &self.cluster.state().replicas {
             if replica.is_primary(node) && replica.split().is_some() {
                 let why = "split brain, and this copy is in use".to_owned();
                 hanging.push((&replica.name, why, "resolve the split brain first"));
@@ -405,7 +405,7 @@ impl<'a> Situation<'a> {
             let resync = replica.resyncs().find(|sync| sync.target == *node)?;
             Some((&replica.name, done(resync)))
         };
-        self.cluster.picture().replicas.iter().filter_map(of).collect()
+        self.cluster.state().replicas.iter().filter_map(of).collect()
     }
 
     /// The placements of all primitives.

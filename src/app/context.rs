@@ -39,13 +39,13 @@ impl AppContext {
 
     /// The nodes that Pacemaker reports.
     pub(super) fn members(&self) -> impl Iterator<Item = &NodeName> {
-        let members = self.cluster.picture().status.iter().flat_map(|status| &status.members);
+        let members = self.cluster.state().status.iter().flat_map(|status| &status.members);
         members.map(|member| &member.name)
     }
 
     /// The version of the CIB.
     pub(super) fn cib(&self) -> Option<CibVersion> {
-        self.cluster.picture().partitions.first().and_then(|partition| partition.cib)
+        self.cluster.state().partitions.first().and_then(|partition| partition.cib)
     }
 
     /// Whether the configuration has changed since this version.

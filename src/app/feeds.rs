@@ -135,9 +135,9 @@ impl Feeds {
     /// In a large cluster, one node per partition sends documents, the others send headers. Without any status, all send
     /// documents.
     pub(super) fn pace(&mut self, context: &mut AppContext) {
-        let picture = context.cluster.picture();
+        let state = context.cluster.state();
         let mut instances = 0_usize;
-        for item in picture.status.iter().flat_map(|status| &status.resources) {
+        for item in state.status.iter().flat_map(|status| &status.resources) {
             item.each_primitive(&mut |_| instances += 1);
         }
         let large = instances >= LARGE;
@@ -150,7 +150,7 @@ impl Feeds {
             })
         };
         let mut wanted: BTreeMap<NodeKey, bool> = BTreeMap::new();
-        for partition in &picture.partitions {
+        for partition in &state.partitions {
             let mut able = partition.sources.iter().filter(has_status).peekable();
             let first = able.peek().copied();
             // The current sender stays, so that the role does not switch between nodes.

@@ -11,11 +11,11 @@ fn names<'a>(nodes: impl IntoIterator<Item = &'a NodeName>) -> String {
 
 /// The searched text of a subject; `None`: it no longer exists.
 pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String> {
-    let picture = cluster.picture();
-    let replica = |name: &DrbdName| picture.replicas.iter().find(|replica| replica.name == *name);
+    let state = cluster.state();
+    let replica = |name: &DrbdName| state.replicas.iter().find(|replica| replica.name == *name);
     Some(match subject {
         Subject::Node(name) => {
-            let row = picture.node(name)?;
+            let row = state.node(name)?;
             let seen = match &row.sight {
                 Sight::NotMonitored => "not monitored",
                 Sight::ModelOnly => "remote guest",
@@ -25,7 +25,7 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
             };
             format!("{name} {} {} {seen}", row.state.word(), if row.is_dc { "DC" } else { "" })
         }
-        Subject::Resource(path) => match path.find(&picture.status.as_deref()?.resources)?.1 {
+        Subject::Resource(path) => match path.find(&state.status.as_deref()?.resources)?.1 {
             Branch::Member(one) | Branch::Item(Item::Primitive(one)) => {
                 let mut text = format!("{} {} {} {}", one.id, one.agent, one.role, names(&one.on));
                 let disabled = (one.target == Some(Role::Stopped)).then_some("disabled");
@@ -53,9 +53,9 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
             format!("{name} {a} {b} {}", reports.join(" "))
         }
         Subject::Quorum => "quorum votes ring".to_owned(),
-        Subject::Partition(at) => format!("partition {}", names(&picture.partitions.get(*at)?.members)),
+        Subject::Partition(at) => format!("partition {}", names(&state.partitions.get(*at)?.members)),
         Subject::Link(number, a, b) => {
-            let row = picture.links.iter().find(|row| row.number == *number && row.a == *a && row.b == *b)?;
+            let row = state.links.iter().find(|row| row.number == *number && row.a == *a && row.b == *b)?;
             format!("link {number} {a} {b} {}", row.state().map_or("", LinkState::word))
         }
         Subject::Happening(at) => {

@@ -136,7 +136,7 @@ impl App {
 
     /// Handles an action key: opens the preview of the only possible action, or a menu.
     fn act(&mut self, command: Command) {
-        if self.live().picture().status.is_none() {
+        if self.live().state().status.is_none() {
             return self.context.say("no cluster status yet");
         }
         if self.hides_what_is_meant() {
@@ -246,12 +246,12 @@ impl App {
 
     /// Opens the raw output of the selected node, else of the source of the cluster status.
     fn open_raw(&mut self) {
-        let picture = self.cluster().picture();
+        let state = self.cluster().state();
         let selected = match self.selected() {
-            Some(Subject::Node(name)) => picture.node(&name).and_then(|row| row.key.as_ref()),
+            Some(Subject::Node(name)) => state.node(&name).and_then(|row| row.key.as_ref()),
             _ => None,
         };
-        let source = picture.source.as_ref().map(|(key, _)| key);
+        let source = state.source.as_ref().map(|(key, _)| key);
         let has_any = |key: &&NodeKey| self.raw_of(key).next().is_some();
         let shown = selected.into_iter().chain(source).find(has_any).or_else(|| self.raw_nodes().first().copied());
         match shown.cloned() {

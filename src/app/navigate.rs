@@ -63,7 +63,7 @@ impl App {
             && screen.focus == Pane::Resources
             && screen.filter.is_empty()
             && screen.closed.is_empty()
-            && let Some(status) = self.cluster().picture().status.as_deref()
+            && let Some(status) = self.cluster().state().status.as_deref()
             && Branch::at(&status.resources, &path.place).is_some_and(|branch| *branch.id() == path.id)
         {
             return Some(Subject::Resource(path.clone()));
@@ -76,25 +76,25 @@ impl App {
     /// The commands that the footer does not show for the current target; their keys still work.
     pub fn not_advertised(&self) -> Vec<Command> {
         let meant = self.meant();
-        let picture = self.cluster().picture();
+        let state = self.cluster().state();
         let critical = |name: &NodeName| {
             let mut findings = self.cluster().findings().iter().filter(|it| it.severity == Severity::Critical);
             findings.any(|finding| finding.key.subject == name.as_str())
         };
         let is_disconnected = |name: &DrbdName| {
-            let mut replicas = picture.replicas.iter().filter(|replica| replica.name == *name);
+            let mut replicas = state.replicas.iter().filter(|replica| replica.name == *name);
             replicas.any(|replica| replica.ties.iter().any(DrbdConnection::given_up))
         };
         // An UNCLEAN node is fenced first, an offline one started, and a StandAlone connection repaired.
         let is_unsafe = |subject: &Subject| match subject {
-            Subject::Node(name) => picture.node(name).is_some_and(|row| row.state.is_gone()),
+            Subject::Node(name) => state.node(name).is_some_and(|row| row.state.is_gone()),
             Subject::Replica(name) | Subject::Copy(name, ..) | Subject::Sync(name, ..) | Subject::Tie(name, ..) => {
                 is_disconnected(name)
             }
             _ => false,
         };
         // In a split brain the service must not move before the copies are compared.
-        let is_split = picture.replicas.iter().any(|replica| replica.split().is_some());
+        let is_split = state.replicas.iter().any(|replica| replica.split().is_some());
         let mut hidden =
             if is_split { vec![Command::Failover, Command::Promote, Command::Standby] } else { vec![Command::Compare] };
         if !meant.iter().any(|subject| matches!(subject, Subject::Node(name) if critical(name))) {

@@ -190,7 +190,7 @@ impl App {
 
     /// The members that are not monitored.
     fn not_watched(&self) -> impl Iterator<Item = &NodeName> {
-        let rows = self.cluster().picture().nodes.iter();
+        let rows = self.cluster().state().nodes.iter();
         rows.filter(|row| row.sight == Sight::NotMonitored).map(|row| &row.name)
     }
 

@@ -14,7 +14,7 @@ impl App {
 
     /// Starts rolling maintenance of the marked nodes, or of all if none is marked; or shows the running one.
     pub(super) fn open_rolling(&mut self) {
-        if self.live().picture().status.is_none() {
+        if self.live().state().status.is_none() {
             return self.context.say("no cluster status yet");
         }
         let name = |subject: &Subject| if let Subject::Node(name) = subject { Some(name.clone()) } else { None };

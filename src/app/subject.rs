@@ -1,7 +1,8 @@
 //! Subjects that can be selected, and the rows of each pane.
 
 use crate::model::{
-    Cluster, DrbdName, FindingKey, Item, LinkRow, NodeName, Picture, Primitive, ReplicaSet, ReplicaVolume, ResourceId,
+    Cluster, ClusterState, DrbdName, FindingKey, Item, LinkRow, NodeName, Primitive, ReplicaSet, ReplicaVolume,
+    ResourceId,
 };
 
 /// A pane of the overview.
@@ -186,12 +187,12 @@ impl Row {
 
 /// The rows of a pane, without a filter. `closed`: the closed branches of the resource tree.
 pub(super) fn rows(cluster: &Cluster, pane: Pane, closed: &dyn Fn(&ResourcePath) -> bool) -> Vec<Row> {
-    let picture = cluster.picture();
+    let state = cluster.state();
     match pane {
-        Pane::Nodes => picture.nodes.iter().map(|row| Row::flat(Subject::Node(row.name.clone()))).collect(),
-        Pane::Resources => resource_rows(picture, closed),
-        Pane::Replication => replication_rows(picture),
-        Pane::Quorum => quorum_rows(picture),
+        Pane::Nodes => state.nodes.iter().map(|row| Row::flat(Subject::Node(row.name.clone()))).collect(),
+        Pane::Resources => resource_rows(state, closed),
+        Pane::Replication => replication_rows(state),
+        Pane::Quorum => quorum_rows(state),
         Pane::Events => cluster.log().numbers().rev().map(|at| Row::flat(Subject::Happening(at))).collect(),
         Pane::Findings => {
             cluster.findings().iter().map(|finding| Row::flat(Subject::Finding(finding.key.clone()))).collect()
@@ -209,7 +210,7 @@ fn rank(item: &Item) -> u8 {
     first.unwrap_or(0)
 }
 
-fn resource_rows(picture: &Picture, closed: &dyn Fn(&ResourcePath) -> bool) -> Vec<Row> {
+fn resource_rows(state: &ClusterState, closed: &dyn Fn(&ResourcePath) -> bool) -> Vec<Row> {
     fn walk(branch: Branch<'_>, place: Vec<usize>, closed: &dyn Fn(&ResourcePath) -> bool, rows: &mut Vec<Row>) {
         let path = ResourcePath { place, id: branch.id().clone() };
         let children = branch.children();
@@ -226,7 +227,7 @@ fn resource_rows(picture: &Picture, closed: &dyn Fn(&ResourcePath) -> bool) -> V
         }
     }
     let mut rows = Vec::new();
-    let mut items: Vec<_> = picture.status.iter().flat_map(|status| &status.resources).enumerate().collect();
+    let mut items: Vec<_> = state.status.iter().flat_map(|status| &status.resources).enumerate().collect();
     items.sort_by_cached_key(|(_, item)| rank(item));
     for (index, item) in items {
         walk(Branch::Item(item), vec![index], closed, &mut rows);
@@ -235,9 +236,9 @@ fn resource_rows(picture: &Picture, closed: &dyn Fn(&ResourcePath) -> bool) -> V
 }
 
 /// The DRBD resources and their volumes, each with those first that lack a copy or connection.
-fn replication_rows(picture: &Picture) -> Vec<Row> {
+fn replication_rows(state: &ClusterState) -> Vec<Row> {
     let mut rows = Vec::new();
-    let mut replicas: Vec<&ReplicaSet> = picture.replicas.iter().collect();
+    let mut replicas: Vec<&ReplicaSet> = state.replicas.iter().collect();
     replicas.sort_by_key(|replica| replica.is_whole());
     for replica in replicas {
         let name = || replica.name.clone();
@@ -260,14 +261,14 @@ fn replication_rows(picture: &Picture) -> Vec<Row> {
     rows
 }
 
-fn quorum_rows(picture: &Picture) -> Vec<Row> {
+fn quorum_rows(state: &ClusterState) -> Vec<Row> {
     let mut rows = Vec::new();
-    if picture.is_partitioned() {
-        rows.extend((0..picture.partitions.len()).map(|at| Row::flat(Subject::Partition(at))));
-    } else if picture.quorum.is_some() {
+    if state.is_partitioned() {
+        rows.extend((0..state.partitions.len()).map(|at| Row::flat(Subject::Partition(at))));
+    } else if state.quorum.is_some() {
         rows.push(Row::flat(Subject::Quorum));
     }
     let link = |row: &LinkRow| Row::flat(Subject::Link(row.number, row.a.clone(), row.b.clone()));
-    rows.extend(picture.links.iter().map(link));
+    rows.extend(state.links.iter().map(link));
     rows
 }

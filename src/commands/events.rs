@@ -27,7 +27,7 @@ async fn print_log(script: &mut Script, context: &Context, json: bool, follow: b
     loop {
         let cluster = script.app.live();
         // The history comes with the first status and must be printed first.
-        if next > 0 || cluster.picture().status.is_some() {
+        if next > 0 || cluster.state().status.is_some() {
             let is_read = print(&report::events(&script.app, next, json, context.is_ascii()))?;
             next = cluster.log().numbers().end;
             if !is_read {

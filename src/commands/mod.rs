@@ -50,7 +50,7 @@ pub fn print(text: &str) -> Result<bool, UserError> {
 
 /// Fails if no node has reported the cluster status yet.
 fn need_status(script: &Script) -> Result<(), UserError> {
-    if script.app.live().picture().status.is_some() {
+    if script.app.live().state().status.is_some() {
         return Ok(());
     }
     let hint = "run `hatui status` to see the error of each node; for slow nodes, add --wait 60";

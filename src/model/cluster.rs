@@ -6,15 +6,15 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use super::belonging::cluster_name;
+use super::cluster_state::host_names;
 use super::facts::differing;
 use super::findings::{self, Finding, FindingKey, Verdict};
 use super::history;
-use super::picture::host_names;
 use super::progress::Progress;
 use super::traffic::Meters;
 use super::{
-    Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName, Observation, PerNodeView, Picture, Reported,
-    ResourceId, Seen, Text, Traffic, View, facts_of, per_node,
+    ClusterState, Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName, Observation, PerNodeView,
+    Reported, ResourceId, Seen, Text, Traffic, View, facts_of, per_node,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -35,7 +35,7 @@ pub struct Cluster {
     held: BTreeMap<FactKey, Reported>,
     differing: BTreeMap<FactKey, Stamp>,
     since: BTreeMap<FindingKey, Stamp>,
-    picture: Picture,
+    state: ClusterState,
     progress: Progress,
     meters: Meters,
     /// When the first Pacemaker status arrived.
@@ -75,8 +75,8 @@ impl Cluster {
     }
 
     /// The combined cluster state, as of the last [`refresh`](Self::refresh).
-    pub fn picture(&self) -> &Picture {
-        &self.picture
+    pub fn state(&self) -> &ClusterState {
+        &self.state
     }
 
     /// The traffic of a DRBD volume on a node, oldest first: a point every 2 s for the last 2 minutes.
@@ -98,7 +98,7 @@ impl Cluster {
     pub fn is_settling(&self) -> bool {
         self.since.len() > self.findings.len()
             || self.source().and_then(View::collected_since).is_some()
-            || self.picture.status.as_ref().is_some_and(|status| status.is_blank())
+            || self.state.status.as_ref().is_some_and(|status| status.is_blank())
     }
 
     /// The findings that could not be checked, with the missing data.
@@ -128,7 +128,7 @@ impl Cluster {
 
     /// The verdict.
     pub fn verdict(&self) -> Verdict {
-        Verdict::of(&self.picture, &self.findings)
+        Verdict::of(&self.state, &self.findings)
     }
 
     /// Facts that differ between the nodes for longer than an update takes, or that mean a cluster split.
@@ -165,8 +165,8 @@ impl Cluster {
             .entry(observation.node.clone())
             .or_insert_with(|| View::new(Contact::Connecting, observation.at));
         // Only a current status shows what ran a moment ago.
-        let current = self.picture.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late);
-        if let (Seen::Pacemaker(next), Some(shown)) = (&observation.seen, &self.picture.status)
+        let current = self.state.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late);
+        if let (Seen::Pacemaker(next), Some(shown)) = (&observation.seen, &self.state.status)
             && current
             && !view.headers_only
             && shown.is_collected_again(next, view.name())
@@ -192,10 +192,10 @@ impl Cluster {
             self.facts.entry(key.clone()).or_insert_with(|| Arc::new(facts_of(view, &names)));
         }
         self.facts.retain(|key, _| self.views.contains_key(key));
-        self.picture = Picture::of(&self.views, self.picture.source.as_ref().map(|(key, _)| key), now);
-        self.progress.follow(&mut self.picture.replicas, now);
+        self.state = ClusterState::of(&self.views, self.state.source.as_ref().map(|(key, _)| key), now);
+        self.progress.follow(&mut self.state.replicas, now);
         self.meters.read(&self.views, now);
-        self.first_status = self.first_status.or(self.picture.status.as_ref().map(|_| now));
+        self.first_status = self.first_status.or(self.state.status.as_ref().map(|_| now));
         self.note_changes(now);
         self.note_differences(now);
         let judgements = findings::judge(self, now);
@@ -218,8 +218,8 @@ impl Cluster {
 
     /// Adds the history of the cluster to the log, once, with the first status.
     fn recall(&mut self, now: Stamp) {
-        let Some((source, _)) = self.picture.source.as_ref().filter(|_| !self.recalled) else { return };
-        let Some(status) = &self.picture.status else { return };
+        let Some((source, _)) = self.state.source.as_ref().filter(|_| !self.recalled) else { return };
+        let Some(status) = &self.state.status else { return };
         let when = |node: &NodeName, second: u64| self.by_clock_of(node, second).min(now);
         let history = history::read(status, source, when);
         self.log.recall(history);
@@ -231,8 +231,8 @@ impl Cluster {
         self.recall(now);
         let held = self.holding(now);
         if held != self.held {
-            let parts = self.picture.status.iter().flat_map(|status| status.primitives());
-            let twice = parts.filter(|part| !self.picture.active_twice(part).is_empty());
+            let parts = self.state.status.iter().flat_map(|status| status.primitives());
+            let twice = parts.filter(|part| !self.state.active_twice(part).is_empty());
             let twice: BTreeSet<ResourceId> = twice.map(|part| part.id.clone()).collect();
             self.log.note(&self.held, &held, &twice, now);
             self.note_dc(&held, now);
@@ -267,8 +267,8 @@ impl Cluster {
     ///
     /// Facts without current data keep their last value, so that missing data alone causes no events.
     fn holding(&self, now: Stamp) -> BTreeMap<FactKey, Reported> {
-        let shown = self.picture.partitions.first();
-        let source = self.picture.source.as_ref().map(|(key, _)| key);
+        let shown = self.state.partitions.first();
+        let source = self.state.source.as_ref().map(|(key, _)| key);
         let in_shown = |key: &NodeKey| shown.is_none_or(|partition| partition.sources.contains(key));
         let mut ranked: Vec<&NodeKey> = self.views.keys().collect();
         ranked.sort_by_key(|key| Reverse((source == Some(*key), in_shown(key))));
@@ -301,7 +301,7 @@ impl Cluster {
         let Some(view) = self.views.get(reporter).filter(|view| view.is_fresh(key.feed(), now)) else { return false };
         match key {
             FactKey::Resource(_) | FactKey::Failure(..) | FactKey::Node(_) | FactKey::Fencing(_) => {
-                self.picture.source.as_ref().is_some_and(|(source, _)| source == reporter)
+                self.state.source.as_ref().is_some_and(|(source, _)| source == reporter)
             }
             FactKey::DrbdRole(_, node) | FactKey::Disk(_, _, node) => view.name() == Some(node) && view.drbd.is_some(),
             FactKey::Connection(_, from, _) | FactKey::Replication(_, _, from, _) => {
@@ -324,7 +324,7 @@ impl Cluster {
 
     /// The data of the node whose Pacemaker status is shown.
     pub fn source(&self) -> Option<&View> {
-        self.picture.source.as_ref().and_then(|(key, _)| self.views.get(key))
+        self.state.source.as_ref().and_then(|(key, _)| self.views.get(key))
     }
 
     /// The cluster name from the configuration.

@@ -10,7 +10,7 @@ use crate::wire::Stamp;
 pub fn verdict_word(cluster: &Cluster) -> &'static str {
     let verdict = cluster.verdict();
     let acting = acting(cluster);
-    let replicated = cluster.picture().replicas.iter().all(ReplicaSet::is_whole);
+    let replicated = cluster.state().replicas.iter().all(ReplicaSet::is_whole);
     if verdict == Verdict::Degraded && !acting.is_empty() && acting.into_iter().all(is_missing_data) && replicated {
         return "PARTLY MONITORED";
     }
@@ -48,7 +48,7 @@ fn lost_line(cluster: &Cluster, acting: &[&Finding], worst: &Finding) -> String 
     let lost = acting.iter().find(has_services).copied().unwrap_or(worst);
     let of =
         |rule: &str| acting.iter().any(|finding| finding.key.rule == rule && finding.key.subject == lost.key.subject);
-    let disabled = cluster.picture().status.as_ref().and_then(|status| status.options.fencing_enabled) == Some(false);
+    let disabled = cluster.state().status.as_ref().and_then(|status| status.options.fencing_enabled) == Some(false);
     let fencing = if disabled {
         "fencing disabled"
     } else if of("fencing-pending") {
@@ -73,7 +73,7 @@ fn lost_line(cluster: &Cluster, acting: &[&Finding], worst: &Finding) -> String 
 /// The services that ran on a lost node. DRBD disks are named only if nothing else ran there.
 fn services_on<'a>(cluster: &'a Cluster, lost: &Finding) -> Vec<&'a ResourceId> {
     let node = NodeName::new(&lost.key.subject);
-    let services = cluster.picture().status.iter().flat_map(|status| status.services_only_on(&node));
+    let services = cluster.state().status.iter().flat_map(|status| status.services_only_on(&node));
     let (disks, others): (Vec<&Item>, Vec<&Item>) =
         services.partition(|item| item.primitives().any(Primitive::is_drbd));
     let named = if others.is_empty() { disks } else { others };
@@ -96,10 +96,10 @@ fn without_findings(cluster: &Cluster, now: Stamp) -> Text {
             many => Text::from(format!("waiting for {} nodes", many.len())),
         };
     }
-    if let Some(replica) = cluster.picture().replicas.iter().find(|replica| !replica.is_whole()) {
+    if let Some(replica) = cluster.state().replicas.iter().find(|replica| !replica.is_whole()) {
         return Text::from(format!("DRBD {}: not all copies connected and UpToDate", replica.name));
     }
-    let Some(status) = &cluster.picture().status else { return Text::from("cluster status unknown") };
+    let Some(status) = &cluster.state().status else { return Text::from("cluster status unknown") };
     let running = status.primitives().filter(|primitive| !primitive.on.is_empty()).count();
     let (nodes, resources) = (count(status.members.len(), "node"), count(running, "resource"));
     let fenced = status.fencing.iter().flatten().filter(|event| event.status == FenceStatus::Success).count();

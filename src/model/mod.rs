@@ -1,11 +1,12 @@
 //! The model of the cluster: a pure reducer over observations with timestamps.
 //!
-//! No I/O, no clock, no colour. The data of each node is kept apart ([`View`]). The cluster that is shown ([`Picture`])
+//! No I/O, no clock, no colour. The data of each node is kept apart ([`View`]). The cluster that is shown ([`ClusterState`])
 //! combines the views and keeps the source of each fact. Differences between the views are facts too.
 
 mod belonging;
 pub mod bounds;
 mod cluster;
+mod cluster_state;
 mod collecting;
 mod config;
 mod corosync;
@@ -22,7 +23,6 @@ mod logs;
 mod member;
 mod observation;
 mod pacemaker;
-mod picture;
 mod progress;
 mod replication;
 mod resource;
@@ -37,6 +37,7 @@ mod view;
 
 pub use belonging::strangers;
 pub use cluster::Cluster;
+pub use cluster_state::*;
 pub use config::*;
 pub use corosync::*;
 pub use drbd_options::*;
@@ -51,7 +52,6 @@ pub use logs::*;
 pub use member::*;
 pub use observation::*;
 pub use pacemaker::*;
-pub use picture::*;
 pub use replication::*;
 pub use resource::*;
 pub use sight::*;

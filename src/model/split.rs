@@ -192,7 +192,7 @@ impl Cluster {
     /// became equal or different since.
     pub fn copy_report(&self, node: &NodeName, name: &DrbdName) -> Option<&CopyReport> {
         let view = self.views().values().find(|view| view.name() == Some(node))?;
-        let replica = self.picture().replicas.iter().find(|replica| replica.name == *name);
+        let replica = self.state().replicas.iter().find(|replica| replica.name == *name);
         let equality = replica.map(ReplicaSet::equality);
         let is_old = |report: &CopyReport| match equality {
             Some(Equality::Until(equal)) => report.at < equal,

@@ -29,7 +29,7 @@ pub fn line(situation: Situation<'_>, title: Option<&str>, options: &TextOptions
     let facts = match situation.services_down() {
         None => "status unknown".to_owned(),
         Some(down) => {
-            let nodes = &cluster.picture().nodes;
+            let nodes = &cluster.state().nodes;
             let online = nodes.iter().filter(|row| row.state.is_up()).count();
             let services = match down.as_slice() {
                 [] => "no service down".to_owned(),

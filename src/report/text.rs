@@ -6,8 +6,8 @@ use super::{current, lines};
 use crate::app::clock::{date, span, time, zone};
 use crate::app::{Branch, Context, Line, PageBuilder, Tone, say, units};
 use crate::model::{
-    Cluster, ConnectionState, Feed, Finding, Freshness, NodeName, Picture, ReplicaSet, ReplicaVolume, Severity, Sync,
-    headline,
+    Cluster, ClusterState, ConnectionState, Feed, Finding, Freshness, NodeName, ReplicaSet, ReplicaVolume, Severity,
+    Sync, headline,
 };
 use crate::wire::Stamp;
 use core::time::Duration;
@@ -61,12 +61,12 @@ fn head(context: &Context<'_>, title: Option<&str>, options: &TextOptions, page:
         time(context.now, options.utc_offset_s),
         zone(options.utc_offset_s)
     );
-    let source = match &cluster.picture().source {
+    let source = match &cluster.state().source {
         Some((key, fresh)) => format!("{} ({})", context.called(key), fresh.word()),
         None => "none".to_owned(),
     };
     page.put(Line::plain(format!("{moment}, source: {source}")));
-    if let Some((key, _)) = cluster.picture().source.as_ref().filter(|(_, fresh)| *fresh > Freshness::Late) {
+    if let Some((key, _)) = cluster.state().source.as_ref().filter(|(_, fresh)| *fresh > Freshness::Late) {
         let last_update = cluster.views().get(key).and_then(|view| view.updated.get(&Feed::Pacemaker));
         let ago = last_update.map_or_else(
             || "at an unknown time".to_owned(),
@@ -75,7 +75,7 @@ fn head(context: &Context<'_>, title: Option<&str>, options: &TextOptions, page:
         let who = context.called(key);
         page.put(Line::plain(format!("NO CURRENT STATUS: last update from {who} {ago}")));
     }
-    if let Some(status) = &cluster.picture().status {
+    if let Some(status) = &cluster.state().status {
         let dc = status.dc.name().map_or("none or unknown", NodeName::as_str);
         let version = status.version.as_ref().map_or("unknown", |version| version.as_str());
         let fencing = say::yes_no(status.options.fencing_enabled);
@@ -116,7 +116,7 @@ fn one_finding(context: &Context<'_>, finding: &Finding, page: &mut PageBuilder)
 
 fn nodes(context: &Context<'_>, page: &mut PageBuilder) {
     page.heading("NODES");
-    let rows = context.cluster.picture().nodes.iter().map(|row| {
+    let rows = context.cluster.state().nodes.iter().map(|row| {
         let (_, sight, _) = say::sight(&row.sight, context.now, context.utc_offset_s);
         let running =
             row.running.map_or_else(|| "? resources".to_owned(), |number| units::count(number as usize, "resource"));
@@ -131,7 +131,7 @@ fn nodes(context: &Context<'_>, page: &mut PageBuilder) {
 
 fn resources(context: &Context<'_>, page: &mut PageBuilder) {
     page.heading("RESOURCES");
-    let Some(status) = &context.cluster.picture().status else {
+    let Some(status) = &context.cluster.state().status else {
         page.item(2, Line::plain("unknown: no data"));
         return;
     };
@@ -175,7 +175,7 @@ fn branch(branch: Branch<'_>, depth: usize, rows: &mut Vec<Vec<(Tone, String)>>)
 }
 
 fn replication(context: &Context<'_>, page: &mut PageBuilder) {
-    let replicas = &context.cluster.picture().replicas;
+    let replicas = &context.cluster.state().replicas;
     let is_current = current::replication(context.cluster, context.now);
     if replicas.is_empty() && is_current {
         return;
@@ -238,9 +238,9 @@ fn resync(resync: &Sync) -> String {
 }
 
 fn quorum(context: &Context<'_>, page: &mut PageBuilder) {
-    let picture: &Picture = context.cluster.picture();
+    let cluster_state: &ClusterState = context.cluster.state();
     page.heading("QUORUM AND LINKS");
-    match &picture.quorum {
+    match &cluster_state.quorum {
         Some(quorum) => {
             let flags = units::joined(&quorum.flags, " ");
             let old = if current::quorum(context.cluster, context.now) { "" } else { "no current data, last known: " };
@@ -257,8 +257,8 @@ fn quorum(context: &Context<'_>, page: &mut PageBuilder) {
         }
         None => page.item(2, Line::plain("quorum unknown: no data")),
     }
-    if picture.is_partitioned() {
-        for partition in &picture.partitions {
+    if cluster_state.is_partitioned() {
+        for partition in &cluster_state.partitions {
             let line = format!(
                 "partition {}: ring {}, quorum {}, DC {}",
                 units::joined(&partition.members, " "),
@@ -272,7 +272,7 @@ fn quorum(context: &Context<'_>, page: &mut PageBuilder) {
     if !current::links(context.cluster, context.now) {
         page.item(2, Line::plain("links unknown: no current data"));
     }
-    let rows = picture.links.iter().map(|row| {
+    let rows = cluster_state.links.iter().map(|row| {
         let state = row.state().map_or("unknown", |state| state.word());
         let average = row.latency.and_then(|latency| latency.average_us);
         let latency = average.map_or_else(|| "latency unknown".to_owned(), units::latency);
@@ -286,7 +286,7 @@ fn quorum(context: &Context<'_>, page: &mut PageBuilder) {
 /// Nodes, tools and checks without data, with the cause. Rules that lack the same data share a line.
 fn missing_data(context: &Context<'_>, page: &mut PageBuilder) {
     let mut lines = Vec::new();
-    for row in &context.cluster.picture().nodes {
+    for row in &context.cluster.state().nodes {
         if !row.sight.is_fresh() {
             let (_, description, help) = say::sight(&row.sight, context.now, context.utc_offset_s);
             let help = help.map_or_else(String::new, |help| format!("; fix: {help}"));

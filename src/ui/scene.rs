@@ -4,7 +4,7 @@ use super::theme::{Part, Theme};
 use super::{Appearance, symbols};
 use crate::app::clock::moment;
 use crate::app::{App, Tone, units};
-use crate::model::{Cluster, Feed, Freshness, NodeName, NodeState, Picture};
+use crate::model::{Cluster, ClusterState, Feed, Freshness, NodeName, NodeState};
 use crate::wire::Stamp;
 use ratatui::style::Style;
 use ratatui::symbols::border;
@@ -13,7 +13,7 @@ use ratatui::symbols::border;
 pub(super) struct Scene<'a> {
     pub(super) app: &'a App,
     pub(super) cluster: &'a Cluster,
-    pub(super) picture: &'a Picture,
+    pub(super) picture: &'a ClusterState,
     /// The time that is shown.
     pub(super) now: Stamp,
     pub(super) theme: Theme,
@@ -33,7 +33,7 @@ impl<'a> Scene<'a> {
         Self {
             app,
             cluster,
-            picture: cluster.picture(),
+            picture: cluster.state(),
             now: app.shown_at(),
             theme: appearance.theme,
             clock: appearance.clock,

@@ -132,7 +132,7 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
     let mut session = Session::start("two-nodes").await;
     pass(&mut session).await;
     session.demo.inject('k').unwrap();
-    let fenced = |app: &App| app.live().picture().nodes.iter().any(|row| row.state == NodeState::Offline);
+    let fenced = |app: &App| app.live().state().nodes.iter().any(|row| row.state == NodeState::Offline);
     session.until("the fenced node", MINUTE, fenced).await;
     say(&mut session, "resource move web ha-node-1");
     let Some(Stage::Refused { refusal, .. }) = stage(&session.app) else { panic!("it is not refused") };
@@ -183,7 +183,7 @@ async fn confirming_a_fenced_node_needs_a_name_and_a_statement() {
     // Its fence device is broken: only a person can check that it is off.
     session.demo.inject('1').unwrap();
     session.demo.inject('k').unwrap();
-    let unclean = |app: &App| app.live().picture().nodes.iter().any(|row| row.state.is_unclean());
+    let unclean = |app: &App| app.live().state().nodes.iter().any(|row| row.state.is_unclean());
     session.until("an unclean node", MINUTE, unclean).await;
     pass(&mut session).await;
     ready(&mut session, "stonith confirm ha-node-1", Danger::Statement).await;
@@ -230,7 +230,7 @@ async fn a_node_fails_during_a_move() {
 /// Whether all copies are connected and UpToDate, and no constraint of DRBD's handler is left.
 fn is_healthy_again(app: &App) -> bool {
     let left = app.situation().location_ids().unwrap_or_default();
-    app.live().picture().replicas.iter().all(hatui::model::ReplicaSet::is_whole)
+    app.live().state().replicas.iter().all(hatui::model::ReplicaSet::is_whole)
         && !left.iter().any(|id| id.starts_with("drbd-fence-by-handler"))
 }
 
@@ -260,7 +260,7 @@ async fn a_split_brain_from_the_finding_to_the_end_of_the_resync() {
     over(&mut session, &Outcome::Done).await;
     shown("split-brain-over", &mut session);
     session.until("both copies", MINUTE, is_healthy_again).await;
-    assert!(session.app.live().picture().replicas[0].is_primary(&"ha-node-1".into()), "the service has moved");
+    assert!(session.app.live().state().replicas[0].is_primary(&"ha-node-1".into()), "the service has moved");
     session.press(&[Key::Esc]);
     session.until("the copies, read again", MINUTE, |app| read(app) && app.copies().unwrap().files.is_empty()).await;
     shown("split-brain-copies-after", &mut session);
@@ -276,7 +276,7 @@ async fn a_verify_ends_with_its_result_or_fails_with_the_connection() {
         say(&mut session, "drbd verify store ha-node-1");
         session.confirm("the verify").await;
         let is_running =
-            |app: &App| app.live().picture().replicas[0].volumes[0].syncs.iter().any(|sync| sync.done > Some(1000));
+            |app: &App| app.live().state().replicas[0].volumes[0].syncs.iter().any(|sync| sync.done > Some(1000));
         session.until("progress", MINUTE, is_running).await;
         assert!(action_page(&session.app).0.contains("verify at 1"));
         if is_cut {
@@ -307,7 +307,7 @@ async fn the_service_moves_to_the_copy_that_is_kept() {
     let mut session = Session::start("two-nodes").await;
     pass(&mut session).await;
     session.demo.inject('b').unwrap();
-    let split = |app: &App| app.live().picture().replicas[0].split().is_some();
+    let split = |app: &App| app.live().state().replicas[0].split().is_some();
     session.until("a split brain", MINUTE, split).await;
     // The copies are read first.
     say(&mut session, "drbd resolve store --keep ha-node-2");
@@ -318,5 +318,5 @@ async fn the_service_moves_to_the_copy_that_is_kept() {
     let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };
     assert_eq!(verdict.outcome, Outcome::Done, "{verdict:?}");
     session.until("both copies", MINUTE, is_healthy_again).await;
-    assert!(session.app.live().picture().replicas[0].is_primary(&"ha-node-2".into()), "the service has not moved");
+    assert!(session.app.live().state().replicas[0].is_primary(&"ha-node-2".into()), "the service has not moved");
 }

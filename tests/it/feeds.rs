@@ -110,24 +110,24 @@ fn both<'a>(situation: &str, node: &'a str) -> NodeOutput<'a> {
 #[test]
 fn a_healthy_cluster_is_healthy() {
     let cluster = cluster(&[both("healthy", "ha-node-1"), both("healthy", "ha-node-3")]);
-    let picture = cluster.picture();
-    let names: Vec<_> = picture.nodes.iter().map(|row| (row.name.as_str(), row.state)).collect();
+    let state = cluster.state();
+    let names: Vec<_> = state.nodes.iter().map(|row| (row.name.as_str(), row.state)).collect();
     let online = NodeState::Online;
     assert_eq!(names, [("ha-node-1", online), ("ha-node-2", online), ("ha-node-3", online)]);
-    assert_eq!(picture.node(&NodeName::new("ha-node-2")).unwrap().sight, Sight::NotMonitored);
-    assert!(!picture.is_partitioned());
-    assert_eq!(picture.links.len(), 6, "two links, three pairs: {:?}", picture.links);
-    assert!(picture.links.iter().all(|link| link.state() == Some(&LinkState::Connected)));
+    assert_eq!(state.node(&NodeName::new("ha-node-2")).unwrap().sight, Sight::NotMonitored);
+    assert!(!state.is_partitioned());
+    assert_eq!(state.links.len(), 6, "two links, three pairs: {:?}", state.links);
+    assert!(state.links.iter().all(|link| link.state() == Some(&LinkState::Connected)));
     assert_eq!(cluster.verdict(), Verdict::Healthy, "{:?}", cluster.findings());
 }
 
 #[test]
 fn both_sides_of_a_split_are_shown() {
     let cluster = cluster(&[both("split-2-1", "ha-node-1"), both("split-2-1", "ha-node-3")]);
-    let picture = cluster.picture();
-    assert!(picture.is_partitioned());
-    assert_eq!(picture.partitions.len(), 2);
-    let quorate: Vec<_> = picture.partitions.iter().map(|partition| partition.quorate).collect();
+    let state = cluster.state();
+    assert!(state.is_partitioned());
+    assert_eq!(state.partitions.len(), 2);
+    let quorate: Vec<_> = state.partitions.iter().map(|partition| partition.quorate).collect();
     assert_eq!(quorate, [Some(true), Some(false)], "the side with quorum is shown first");
     assert_eq!(cluster.verdict(), Verdict::Critical);
     let differing: Vec<_> =
@@ -157,7 +157,7 @@ fn the_links_to_a_lost_node_are_in_the_log_once() {
 fn a_link_that_is_down_is_a_finding() {
     let cluster = cluster(&[both("link1-down", "ha-node-1")]);
     let down: Vec<_> =
-        cluster.picture().links.iter().filter(|link| link.state() == Some(&LinkState::Disconnected)).collect();
+        cluster.state().links.iter().filter(|link| link.state() == Some(&LinkState::Disconnected)).collect();
     assert!(!down.is_empty() && down.iter().all(|link| link.number == 1), "{down:?}");
     assert_eq!(cluster.verdict(), Verdict::Degraded, "{:?}", cluster.findings());
 }
@@ -248,7 +248,7 @@ fn a_stopped_pacemaker_is_no_empty_cluster() {
 fn a_node_without_a_version_does_not_differ_from_the_others() {
     // crm_mon prints mixed_version="true" here, because Pacemaker is not running on ha-node-3.
     let cluster = cluster(&[both("corosync-without-pacemaker", "ha-node-1")]);
-    assert_eq!(cluster.picture().status.as_ref().unwrap().mixed_version, Some(false));
+    assert_eq!(cluster.state().status.as_ref().unwrap().mixed_version, Some(false));
     assert!(!cluster.findings().iter().any(|finding| finding.key.rule == "versions-mixed"));
     // The first status may be the only one.
     assert!(cluster.findings().iter().any(|finding| finding.key.rule == "no-pacemaker"), "{:?}", cluster.findings());
@@ -418,7 +418,7 @@ fn a_dump_replaces_the_drbd_status_and_events_change_it() {
     bytes.extend(frame("beat", "", None));
     bytes.extend_from_slice(change);
     let mut cluster = cluster(&[("alpha", vec![(Feed::Drbd, bytes)])]);
-    let replica = &cluster.picture().replicas[0];
+    let replica = &cluster.state().replicas[0];
     assert_eq!(replica.name.as_str(), "store");
     assert_eq!(replica.ties[0].a_report, Some(ConnectionState::StandAlone));
     assert_eq!(replica.volumes[0].copies[0].disk, Some(DiskState::UpToDate));
@@ -428,7 +428,7 @@ fn a_dump_replaces_the_drbd_status_and_events_change_it() {
         cluster.apply(&observation);
     }
     cluster.refresh(at(11));
-    assert!(cluster.picture().replicas.is_empty());
+    assert!(cluster.state().replicas.is_empty());
 }
 
 #[test]
@@ -475,7 +475,7 @@ fn a_standalone_connection_of_drbd_8_4_is_kept() {
     bytes.extend(lines.iter().flat_map(|line| format!("{line}\n").into_bytes()));
     bytes.extend(frame("proc", "rc=0", Some(&fixture("drbd-8.4.11/s30-both-standalone/node-1/proc-drbd.out"))));
     let cluster = cluster(&[("alpha", vec![(Feed::Drbd, bytes)])]);
-    assert_eq!(cluster.picture().replicas[0].ties[0].a_report, Some(ConnectionState::StandAlone));
+    assert_eq!(cluster.state().replicas[0].ties[0].a_report, Some(ConnectionState::StandAlone));
     let status = &cluster.views()[&NodeKey::new("alpha")].drbd.as_ref().unwrap().value;
     let peer = &status.resources.values().next().unwrap().peers[&0];
     assert_eq!(peer.volumes[&0].out_of_sync_kib, Some(8212), "written since then");
@@ -576,7 +576,7 @@ fn json_with_missing_or_new_keys_is_parsed_and_invalid_json_is_reported() {
 #[test]
 fn the_age_of_a_feed_is_that_of_its_last_update() {
     let mut cluster = cluster(&[both("healthy", "ha-node-1")]);
-    let fresh = |cluster: &Cluster| cluster.picture().nodes[0].sight.is_fresh();
+    let fresh = |cluster: &Cluster| cluster.state().nodes[0].sight.is_fresh();
     assert!(fresh(&cluster));
     cluster.refresh(at(10) + Duration::from_secs(7));
     assert!(!fresh(&cluster));

@@ -1,6 +1,6 @@
 //! Findings, headline and event log for each situation: the cases in `findings/`, run against the model.
 
-mod picture;
+mod cluster_state;
 
 use std::collections::BTreeSet;
 

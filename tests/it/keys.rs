@@ -370,7 +370,7 @@ fn a_paused_display_does_not_change() {
 /// The cluster of a situation without its first resource.
 fn without_the_first(start: &str) -> Cluster {
     let mut situation = named(start);
-    let mut status = situation.cluster.picture().status.as_deref().expect("a status").clone();
+    let mut status = situation.cluster.state().status.as_deref().expect("a status").clone();
     status.resources.remove(0);
     for node in ["ha-node-1", "ha-node-2"] {
         situation.hear(node, [Seen::Pacemaker(Arc::new(status.clone()))]);

@@ -78,7 +78,7 @@ async fn offered(session: &mut Session) {
 
 fn runs(app: &App, id: &str, node: &str) -> bool {
     let mut runs = false;
-    for item in app.live().picture().status.iter().flat_map(|status| &status.resources) {
+    for item in app.live().state().status.iter().flat_map(|status| &status.resources) {
         item.each_primitive(&mut |one| runs |= one.id.as_str() == id && one.on.contains(&NodeName::new(node)));
     }
     runs
@@ -86,7 +86,7 @@ fn runs(app: &App, id: &str, node: &str) -> bool {
 
 fn target(app: &App, id: &str) -> Option<Role> {
     let mut target = None;
-    for item in &app.live().picture().status.as_ref().unwrap().resources {
+    for item in &app.live().state().status.as_ref().unwrap().resources {
         item.each_primitive(&mut |primitive| {
             if primitive.id.as_str() == id {
                 target.clone_from(&primitive.target);
@@ -368,7 +368,7 @@ async fn a_demotion_lasts_until_the_undo() {
     let store = ResourceId::new("store-clone");
     let promoted = |app: &App| {
         let mut promoted = false;
-        for item in &app.live().picture().status.as_ref().unwrap().resources {
+        for item in &app.live().state().status.as_ref().unwrap().resources {
             item.each_primitive(&mut |primitive| promoted |= primitive.role == Role::Promoted);
         }
         promoted

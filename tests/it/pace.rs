@@ -96,8 +96,8 @@ fn one_node_sends_documents_and_what_the_others_said_does_not_grow_old() {
     session.document(&sender, &DOCUMENT.replace("standby=\"false\"", "standby=\"true\""));
     session.pass(5, "");
     assert_eq!(session.have_status(), [sender.as_str()]);
-    let picture = session.cluster().picture();
-    assert_eq!(picture.source.as_ref().map(|(key, _)| key.as_str()), Some(sender.as_str()));
+    let state = session.cluster().state();
+    assert_eq!(state.source.as_ref().map(|(key, _)| key.as_str()), Some(sender.as_str()));
     assert_eq!(session.cluster().disagreements(session.at).count(), 0);
 }
 
@@ -111,7 +111,7 @@ fn when_the_sender_falls_silent_another_takes_its_place() {
     assert!(!next.is_empty() && next.iter().all(|(node, _)| *node != sender), "{:?}", session.pace_orders);
     session.document(&next[0].0, DOCUMENT);
     session.pass(1, &sender);
-    let source = session.cluster().picture().source.as_ref().map(|(key, _)| key.as_str().to_owned());
+    let source = session.cluster().state().source.as_ref().map(|(key, _)| key.as_str().to_owned());
     assert_eq!(source.as_deref(), Some(next[0].0.as_str()));
 }
 

@@ -293,7 +293,7 @@ fn a_healthy_link_and_one_where_the_nodes_disagree() {
     let link = Subject::Link(0, NodeName::new("ha-node-1"), NodeName::new("ha-node-2"));
     golden!("link-well", show(&situation.app(), &details(link), 78));
     let situation = named("the two ends disagree");
-    let disputed = situation.cluster.picture().links.iter().find(|row| row.disputed()).expect("a disputed link");
+    let disputed = situation.cluster.state().links.iter().find(|row| row.disputed()).expect("a disputed link");
     let link = Subject::Link(disputed.number, disputed.a.clone(), disputed.b.clone());
     golden!("link-disputed", show(&situation.app(), &details(link), 78));
 }

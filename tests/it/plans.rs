@@ -239,7 +239,7 @@ fn neither_side_of_a_likely_split_brain_is_simply_promoted() {
 fn the_way_out_of_a_split_brain_warns_of_policies_that_overrule_it() {
     let way_out = |situation: &str| {
         let world = World::named(situation);
-        let replica = &world.cluster.picture().replicas[0];
+        let replica = &world.cluster.state().replicas[0];
         replica.way_out(replica.split().expect("a split brain"))
     };
     // The data of the Secondary is discarded in both cases.

@@ -155,7 +155,7 @@ fn the_documentation_lists_exactly_the_keys() {
     let mut written = BTreeSet::new();
     let mut situations = all();
     let mut more = named("a split that both sides tell of");
-    let status = more.cluster.picture().status.clone().expect("a status");
+    let status = more.cluster.state().status.clone().expect("a status");
     let change = LastChange { user: Some("root".into()), ..LastChange::default() };
     let status = PacemakerStatus { last_change: Some(change), ..(*status).clone() };
     more.hear("ha-node-1", [Seen::Pacemaker(status.into())]);

@@ -285,7 +285,7 @@ fn the_selected_one_of_a_thousand_resources_is_visible() {
 #[test]
 fn services_come_before_fence_devices_and_node_measurements() {
     let mut situation = named("three nodes");
-    let status = situation.cluster.picture().status.as_deref().expect("a status").clone();
+    let status = situation.cluster.state().status.as_deref().expect("a status").clone();
     let kinds = [("ping", "ocf:pacemaker:ping"), ("fence", "stonith:fence_virsh"), ("web", "systemd:nginx")];
     let resources = kinds.map(|(id, agent)| Item::Primitive(Primitive::named(id, agent))).into();
     let status = Arc::new(PacemakerStatus { resources, ..status });

@@ -90,8 +90,8 @@ impl Session {
 
     async fn all_live(&mut self) {
         self.until("all nodes live", Duration::from_secs(10), |app| {
-            app.live().picture().nodes.iter().all(|row| matches!(row.sight, Sight::Connected(Freshness::Live, _)))
-                && app.live().picture().status.is_some()
+            app.live().state().nodes.iter().all(|row| matches!(row.sight, Sight::Connected(Freshness::Live, _)))
+                && app.live().state().status.is_some()
         })
         .await;
     }
@@ -105,7 +105,7 @@ fn screen(app: &App, columns: u16, rows: u16) -> String {
 }
 
 fn sight<'a>(app: &'a App, node: &str) -> &'a Sight {
-    let rows = &app.live().picture().nodes;
+    let rows = &app.live().state().nodes;
     &rows.iter().find(|row| row.key.as_ref().is_some_and(|key| key.as_str() == node)).unwrap().sight
 }
 
@@ -164,7 +164,7 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
         let rules: Vec<_> = app.live().findings().iter().map(|finding| finding.key.rule).collect();
         let wrong = ["split-cluster", "drbd-two-primaries", "links-down"];
         assert!(!rules.iter().any(|rule| wrong.contains(rule)), "{rules:?}");
-        assert!(!app.live().picture().is_partitioned(), "{:?}", app.live().picture().partitions);
+        assert!(!app.live().state().is_partitioned(), "{:?}", app.live().state().partitions);
     };
     let back = |app: &App| {
         is_one(app);
@@ -203,7 +203,7 @@ async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once_and_its_resync_has
     let took = session.until("the event", Duration::from_secs(10), logged).await;
     assert!(took <= Duration::from_millis(300), "{took:?}");
     // Only /proc/drbd has these numbers.
-    let volume = |app: &App| app.live().picture().replicas[0].volumes[0].clone();
+    let volume = |app: &App| app.live().state().replicas[0].volumes[0].clone();
     session.until("changes", Duration::from_mins(30), |app| volume(app).out_of_sync_kib > Some(100_000)).await;
     session.keys("!w!c");
     let is_halfway = |app: &App| volume(app).syncs.iter().any(|sync| sync.done > Some(3000) && sync.eta_s.is_some());

@@ -222,7 +222,7 @@ impl World {
     /// The choice that discards a copy, if the copies were read in the state `earlier`.
     fn choice_by(&self, earlier: &Self, discard: usize) -> Choice {
         let cluster = self.seen(earlier);
-        cluster.choices(&cluster.picture().replicas[0]).swap_remove(1 - discard)
+        cluster.choices(&cluster.state().replicas[0]).swap_remove(1 - discard)
     }
 
     fn seen(&self, earlier: &Self) -> Cluster {

@@ -84,7 +84,7 @@ async fn a_node_that_joins_again_interrupts_nothing() {
     };
     session.until("the failover", 2 * MINUTE, |app| happened(app, "Started on ha-node-2")).await;
     let recovered = session.app.now();
-    let state = |app: &App| app.live().picture().node(&NodeName::new("ha-node-1")).map(|row| row.state);
+    let state = |app: &App| app.live().state().node(&NodeName::new("ha-node-1")).map(|row| row.state);
     session.until("the node back", 3 * MINUTE, |app| state(app) == Some(NodeState::Online)).await;
     let quiet = session.app.now() + Duration::from_secs(10);
     session.until("ten quiet seconds", MINUTE, |app| app.now() >= quiet).await;

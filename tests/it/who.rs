@@ -78,7 +78,7 @@ impl Session {
 
     async fn until(&mut self, what: &str, limit: Duration, wanted: impl Fn(&App) -> bool) {
         let came = self.go_on(limit, |app| !wanted(app)).await;
-        assert!(came, "waited {limit:?} for: {what}\n{:#?}", self.app.live().picture().nodes);
+        assert!(came, "waited {limit:?} for: {what}\n{:#?}", self.app.live().state().nodes);
     }
 }
 
@@ -95,7 +95,7 @@ fn left_out(app: &App) -> Vec<(String, String)> {
 }
 
 fn live(app: &App, name: &str) -> bool {
-    let row = app.live().picture().node(&NodeName::new(name));
+    let row = app.live().state().node(&NodeName::new(name));
     row.is_some_and(|row| matches!(row.sight, Sight::Connected(Freshness::Live, _)))
 }
 
@@ -108,15 +108,15 @@ async fn a_node_has_its_cluster_node_name_at_any_address() {
     let mut session = Session::start(&nodes, clock);
     session
         .until("both nodes and their copies", Duration::from_secs(20), |app| {
-            let copies = app.live().picture().replicas.first().map(|replica| replica.volumes[0].copies.len());
+            let copies = app.live().state().replicas.first().map(|replica| replica.volumes[0].copies.len());
             live(app, "ha-node-1") && live(app, "ha-node-2") && copies == Some(2)
         })
         .await;
-    let rows: Vec<_> = session.app.live().picture().nodes.iter().collect();
+    let rows: Vec<_> = session.app.live().state().nodes.iter().collect();
     let addresses: Vec<_> = rows.iter().map(|row| (row.name.as_str(), row.key.as_ref().unwrap().as_str())).collect();
     assert_eq!(addresses, [("ha-node-1", "ha-node-2"), ("ha-node-2", "192.0.2.7")]);
     // The data of a node appears under its cluster node name.
-    let copies = &session.app.live().picture().replicas[0].volumes[0].copies;
+    let copies = &session.app.live().state().replicas[0].volumes[0].copies;
     let names: Vec<_> = copies.iter().map(|copy| copy.node.as_str()).collect();
     assert_eq!(names, ["ha-node-1", "ha-node-2"]);
 }
@@ -143,8 +143,8 @@ async fn the_first_named_node_selects_the_cluster() {
     assert_eq!(keys(&out), ["a-base-1", "b-base-2"]);
     assert!(out[0].1.contains("not in its node list"), "{out:?}");
     // The data of the other cluster's nodes is dropped.
-    let picture = session.app.live().picture();
-    assert_eq!(picture.status.as_ref().unwrap().members.len(), 2);
+    let state = session.app.live().state();
+    assert_eq!(state.status.as_ref().unwrap().members.len(), 2);
     assert!(live(&session.app, "ha-node-1") && live(&session.app, "ha-node-2"));
     let findings: Vec<_> = session.app.live().findings().iter().map(|finding| finding.words.to_string()).collect();
     assert!(findings.iter().any(|title| title == "a-base-1 belongs to another cluster: not monitored"), "{findings:?}");
@@ -191,10 +191,10 @@ async fn both_sides_of_a_split_are_one_cluster() {
         let mut session = Session::start(&nodes, clock);
         session.until("all nodes", Duration::from_secs(20), |app| keys.iter().all(|key| live(app, key.as_str()))).await;
         cluster.inject('s').unwrap();
-        session.until("the split", Duration::from_secs(20), |app| app.live().picture().is_partitioned()).await;
+        session.until("the split", Duration::from_secs(20), |app| app.live().state().is_partitioned()).await;
         session.go_on(Duration::from_mins(3), |app| left_out(app).is_empty()).await;
         assert_eq!(left_out(&session.app), []);
-        assert!(session.app.live().picture().is_partitioned());
+        assert!(session.app.live().state().is_partitioned());
     }
 }
 
@@ -214,9 +214,9 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
         cluster.apply(&Observation { node: NodeKey::new("ha-node-1"), at: now, seen });
     }
     cluster.refresh(now);
-    assert_eq!(cluster.picture().node(&NodeName::new("ha-node-2")).unwrap().sight, Sight::NotMonitored);
+    assert_eq!(cluster.state().node(&NodeName::new("ha-node-2")).unwrap().sight, Sight::NotMonitored);
     for name in ["far", "box"] {
-        assert_eq!(cluster.picture().node(&NodeName::new(name)).unwrap().sight, Sight::ModelOnly);
+        assert_eq!(cluster.state().node(&NodeName::new(name)).unwrap().sight, Sight::ModelOnly);
     }
     let findings: Vec<_> = cluster.findings().iter().filter(|finding| finding.key.rule == "not-monitored").collect();
     assert_eq!(findings.len(), 1, "{findings:?}");
@@ -238,5 +238,5 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     assert_eq!(asks(":watch ha-node-2"), [Effect::Watch(NodeKey::new("ha-node-2"))]);
     // The node's row changes only when a connection starts: its address may be unknown.
     app.update(Event::Tick, now);
-    assert_eq!(app.live().picture().node(&NodeName::new("ha-node-2")).unwrap().sight, Sight::NotMonitored);
+    assert_eq!(app.live().state().node(&NodeName::new("ha-node-2")).unwrap().sight, Sight::NotMonitored);
 }

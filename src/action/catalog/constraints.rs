@@ -81,7 +81,7 @@ pub(super) fn clear(mut draft: Draft<'_>, ids: &[Text]) -> Result<Plan, Refusal>
 
 /// Whether all DRBD resources are connected and UpToDate: then no outdated copy can be promoted.
 fn whole(situation: super::Situation<'_>) -> bool {
-    let replicas = &situation.cluster.picture().replicas;
+    let replicas = &situation.cluster.state().replicas;
     !replicas.is_empty() && replicas.iter().all(ReplicaSet::is_whole)
 }
 

@@ -207,7 +207,7 @@ fn confirm(mut draft: Draft<'_>, node: &NodeName, state: NodeState) -> Result<Pl
     if pending(draft.situation, node) {
         draft.remark(Level::Warn, format!("fencing of {node} already pending"), "wait until it is finished");
     }
-    if draft.situation.cluster.picture().node(node).is_some_and(|row| row.sight.is_fresh()) {
+    if draft.situation.cluster.state().node(node).is_some_and(|row| row.sight.is_fresh()) {
         draft.refuse(format!("{node} still reports to hatui: it is not powered off"), "fence it instead");
     }
     draft.remark(

@@ -201,7 +201,7 @@ impl<'a> Draft<'a> {
             let helps = format!("fence {node}, or check why its fencing does not finish");
             self.remark(Level::Warn, format!("{node} is UNCLEAN: recovery waits for its fencing"), helps);
         }
-        if situation.cluster.picture().is_partitioned() {
+        if situation.cluster.state().is_partitioned() {
             self.remark(Level::Warn, "the cluster is partitioned", "check the per-node view (v)");
         }
         if Votes::lost_with_any(situation) && situation.has_quorum() != Some(false) {

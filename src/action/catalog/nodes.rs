@@ -98,7 +98,7 @@ fn withdrawn(draft: &mut Draft<'_>, nodes: &[NodeName]) {
         return;
     }
     let situation = draft.situation;
-    for replica in &situation.cluster.picture().replicas {
+    for replica in &situation.cluster.state().replicas {
         for volume in &replica.volumes {
             if volume.up_to_date() > 0 && replica.without(volume, nodes).current.is_empty() {
                 let message = format!("no UpToDate copy of {} would stay online", replica.name);

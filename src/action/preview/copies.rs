@@ -114,7 +114,7 @@ pub(in crate::action) fn copies_in_use(
     let used = |replica: &&ReplicaSet| {
         on.iter().any(|node| replica.is_primary(node)) && replica.copies_on(to).next().is_some()
     };
-    let replicas = situation.cluster.picture().replicas.iter().filter(used);
+    let replicas = situation.cluster.state().replicas.iter().filter(used);
     replicas.filter_map(|replica| copy_remark(replica, to)).collect()
 }
 

@@ -346,7 +346,7 @@ impl Plan {
     pub fn previewed(self, preview: &Preview, situation: Situation<'_>) -> Self {
         let mut plan = self.informed(&preview.skeleton);
         // Without a preview, the plan is bound to the version that the nodes report.
-        let reported = situation.cluster.picture().partitions.first().and_then(|partition| partition.cib);
+        let reported = situation.cluster.state().partitions.first().and_then(|partition| partition.cib);
         let version = preview.revision.or(reported.filter(|_| matches!(plan.request, Request::Copy(_))));
         plan.basis.revision = version.map(|version| (version.admin_epoch, version.epoch));
         // A preview that is missing by design is no danger.

@@ -71,7 +71,7 @@ impl Arg {
                     .map(|location| location.id.to_string())
                     .collect()
             }
-            Self::Drbd => situation.cluster.picture().replicas.iter().map(|replica| replica.name.to_string()).collect(),
+            Self::Drbd => situation.cluster.state().replicas.iter().map(|replica| replica.name.to_string()).collect(),
             Self::OnOff => vec!["on".to_owned(), "off".to_owned()],
             Self::How => vec!["reboot".to_owned(), "off".to_owned(), "on".to_owned()],
             Self::Maybe(inner) => inner.known(situation),

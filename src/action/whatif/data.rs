@@ -7,7 +7,7 @@ use crate::model::{DiskState, NodeName, ReplicaSet, ReplicaVolume};
 
 /// The reasons from DRBD if these nodes are lost.
 pub(in crate::action) fn without(situation: Situation<'_>, lost: &[NodeName]) -> Vec<Reason> {
-    let replicas = &situation.cluster.picture().replicas;
+    let replicas = &situation.cluster.state().replicas;
     if replicas.is_empty() && situation.primitives().any(is_drbd) {
         let message = "state of the DRBD copies unknown";
         return vec![Reason::new(Outlook::Unknown, message)];

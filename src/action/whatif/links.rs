@@ -10,7 +10,7 @@ use crate::model::{LinkState, NodeName};
 /// The answer for a link that is down between all nodes.
 pub(super) fn answer(number: u32, situation: Situation<'_>) -> Answer {
     let question = Question::LinkDown(number);
-    let rows = &situation.cluster.picture().links;
+    let rows = &situation.cluster.state().links;
     if rows.is_empty() {
         let message = "Corosync links unknown";
         return Answer::of_reasons(question, situation, vec![Reason::new(Outlook::Unknown, message)]);

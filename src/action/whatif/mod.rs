@@ -235,7 +235,7 @@ pub fn reboots(situation: Situation<'_>, node: Option<&NodeName>) -> Result<Vec<
 ///
 /// The link does not exist.
 pub fn link_down(situation: Situation<'_>, number: u32) -> Result<Question, String> {
-    let links = &situation.cluster.picture().links;
+    let links = &situation.cluster.state().links;
     if !links.is_empty() && links.iter().all(|row| row.number != number) {
         return Err(format!("no such link: {number}"));
     }

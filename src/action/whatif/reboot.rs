@@ -103,7 +103,7 @@ fn left_alone(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reaso
 
 /// Reasons about split brain and other resyncs.
 fn replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reason>) {
-    for replica in &situation.cluster.picture().replicas {
+    for replica in &situation.cluster.state().replicas {
         if replica.split().is_some() {
             let message = format!("{}: copies differ (split brain)", replica.name);
             reasons.push(Reason::new(Outlook::Down, message).help("resolve the split brain first"));

@@ -28,8 +28,8 @@ impl Votes {
         if situation.has_quorum() == Some(false) {
             return Self { kept: Some(false), ..Self::unknown("no quorum even now") };
         }
-        let picture = situation.cluster.picture();
-        let Some(quorum) = picture.quorum.as_ref().filter(|_| !picture.partitions.is_empty()) else {
+        let state = situation.cluster.state();
+        let Some(quorum) = state.quorum.as_ref().filter(|_| !state.partitions.is_empty()) else {
             return Self::unknown("Corosync votes unknown");
         };
         let (Some(total), Some(needed)) = (quorum.total_votes, quorum.quorum) else {
@@ -37,7 +37,7 @@ impl Votes {
         };
         let mut gone = 0_u32;
         for node in lost {
-            let id = picture.node(node).and_then(|row| row.id);
+            let id = state.node(node).and_then(|row| row.id);
             let voter = quorum.members.iter().find(|voter| voter.name == *node || Some(voter.id) == id);
             match voter.map(|voter| voter.votes) {
                 Some(Some(own)) => gone = gone.saturating_add(own),
@@ -48,7 +48,7 @@ impl Votes {
         }
         let left = total.saturating_sub(gone);
         let present = quorum.members.iter().filter(|voter| {
-            let row = picture.nodes.iter().find(|row| row.id == Some(voter.id));
+            let row = state.nodes.iter().find(|row| row.id == Some(voter.id));
             !lost.contains(&voter.name) && row.is_none_or(|row| !lost.contains(&row.name))
         });
         if present.count() == 0 {
@@ -74,7 +74,7 @@ impl Votes {
 
     /// Whether the loss of any single node would certainly lose quorum.
     pub(in crate::action) fn lost_with_any(situation: Situation<'_>) -> bool {
-        let quorum = situation.cluster.picture().quorum.as_ref();
+        let quorum = situation.cluster.state().quorum.as_ref();
         quorum.is_some_and(|quorum| quorum.members.iter().any(|voter| Self::lost_with(situation, &voter.name)))
     }
 

@@ -250,7 +250,7 @@ fn ask(plan: &Plan, context: &mut AppContext) -> Option<RunId> {
         Request::DryRun(argv) => {
             let tried = plan.steps.iter().find(|step| native::dry_run(&step.argv) == *argv);
             let node = match tried.or(plan.steps.first()).map(|step| &step.at) {
-                Some(At::Node(name)) => context.cluster.picture().node(name).and_then(|row| row.key.clone()),
+                Some(At::Node(name)) => context.cluster.state().node(name).and_then(|row| row.key.clone()),
                 _ => None,
             };
             Some(context.check(node.unwrap_or(asked), Job::Ask(argv.clone()), DRY_RUN))

@@ -56,7 +56,7 @@ impl Acts {
         let situation = context.situation();
         // Name, members and constraints are needed; they may arrive one after the other.
         let named = context.title.is_some() || context.cluster.has_options();
-        if !named || context.cluster.picture().status.is_none() || situation.location_ids().is_none() {
+        if !named || context.cluster.state().status.is_none() || situation.location_ids().is_none() {
             return;
         }
         self.offered = true;

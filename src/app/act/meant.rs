@@ -69,7 +69,7 @@ impl App {
     /// of the top-level resource.
     pub(super) fn resource_of(&self, subject: &Subject) -> Option<(&Item, ResourceId)> {
         let Subject::Resource(path) = subject else { return None };
-        let resources = &self.cluster().picture().status.as_deref()?.resources;
+        let resources = &self.cluster().state().status.as_deref()?.resources;
         let root = resources.get(*path.find(resources)?.0.first()?)?;
         let id = if let Item::Group(_) = root { &path.id } else { root.id() };
         Some((root, id.clone()))
@@ -77,12 +77,12 @@ impl App {
 
     /// The subject of the open page, if it no longer exists.
     pub(in crate::app) fn is_over(&self) -> Option<String> {
-        let picture = self.cluster().picture();
-        let status = picture.status.as_deref()?;
+        let state = self.cluster().state();
+        let status = state.status.as_deref()?;
         let Some(Overlay::Details { subject, .. }) = self.screen().overlays.last() else { return None };
         match subject {
             Subject::Resource(path) => path.find(&status.resources).is_none().then(|| path.id.to_string()),
-            Subject::Node(name) => picture.node(name).is_none().then(|| name.to_string()),
+            Subject::Node(name) => state.node(name).is_none().then(|| name.to_string()),
             Subject::Finding(key) => {
                 let stands = self.cluster().findings().iter().any(|finding| finding.key == *key);
                 (!stands).then(|| format!("finding {} {}", key.rule, key.subject))

@@ -33,7 +33,7 @@ fn titled(intent: Intent, doc: &str) -> Offer {
 impl App {
     /// The actions of a key for the current target; empty in read-only mode, or if there are none.
     pub fn offers(&self, command: Command) -> Vec<Offer> {
-        let status = self.cluster().picture().status.as_deref().filter(|_| !self.is_read_only());
+        let status = self.cluster().state().status.as_deref().filter(|_| !self.is_read_only());
         let Some(status) = status else { return Vec::new() };
         let meant = self.meant();
         let nodes: Vec<NodeName> = meant
@@ -94,7 +94,7 @@ impl App {
 
     /// The promotable clone that manages a DRBD resource: the one that contains its name, else the only one.
     fn clone_of(&self, name: &DrbdName) -> Option<&Item> {
-        let resources = &self.cluster().picture().status.as_deref()?.resources;
+        let resources = &self.cluster().state().status.as_deref()?.resources;
         let drbd = |item: &&Item| is_promotable(item) && has(item, |one| one.agent == "ocf:linbit:drbd");
         let all: Vec<&Item> = resources.iter().filter(drbd).collect();
         let named = all.iter().find(|item| has(item, |one| one.id.as_str() == name.as_str()));
@@ -134,7 +134,7 @@ impl App {
             offer(fence(FenceHow::Off), format!("power off {node}"), "fence: stays off"),
             offer(fence(FenceHow::On), format!("power on {node}"), ""),
         ];
-        if self.cluster().picture().node(node).is_some_and(|row| row.state == NodeState::UncleanOffline) {
+        if self.cluster().state().node(node).is_some_and(|row| row.state == NodeState::UncleanOffline) {
             let doc = "only if you have checked that it is off";
             offers.push(titled(fence(FenceHow::Confirm), doc));
         }
@@ -354,7 +354,7 @@ fn switches<T>(
 }
 
 fn is_in_maintenance(of: &Of, situation: Situation<'_>) -> bool {
-    let Some(status) = situation.cluster.picture().status.as_deref() else { return false };
+    let Some(status) = situation.cluster.state().status.as_deref() else { return false };
     match of {
         Of::Cluster => status.options.maintenance_mode == Some(true),
         Of::Node(node) => status.members.iter().any(|member| member.name == *node && member.maintenance == Some(true)),

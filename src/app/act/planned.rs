@@ -23,7 +23,7 @@ impl App {
         let (state, cause) = headline.split_once(": ").filter(|_| self.context.paused.is_none())?;
         let (services, _) = state.rsplit_once(' ').filter(|(_, word)| STATES.contains(word))?;
         let service = services.split([' ', ',']).next()?;
-        let items = self.context.cluster.picture().status.iter().flat_map(|status| &status.resources);
+        let items = self.context.cluster.state().status.iter().flat_map(|status| &status.resources);
         let of_it =
             |item: &&Item| item.id().as_str() == service || item.primitives().any(|it| it.id.as_str() == service);
         let course = self.acts.stopwatch.latest()?;
@@ -47,7 +47,7 @@ impl App {
             changes.any(|change| item.primitives().any(|part| part.id == change.resource))
         };
         let services = self.situation().services_down()?;
-        let mut items = cluster.picture().status.iter().flat_map(|status| &status.resources);
+        let mut items = cluster.state().status.iter().flat_map(|status| &status.resources);
         let planned = findings.all(|finding| DOWN.contains(&finding.key.rule))
             && items.all(|item| !services.contains(item.id()) || interrupts(item));
         (planned && self.context.paused.is_none()).then(|| format!("{id} down {downtime}: {}", execution.plan().title))

@@ -66,9 +66,9 @@ impl Inquiries {
         {
             return;
         }
-        let picture = context.cluster.picture();
-        let Some(replica) = picture.replicas.iter().find(|replica| replica.name == *name) else { return };
-        let key = |node: &NodeName| picture.node(node).and_then(|row| row.key.clone());
+        let state = context.cluster.state();
+        let Some(replica) = state.replicas.iter().find(|replica| replica.name == *name) else { return };
+        let key = |node: &NodeName| state.node(node).and_then(|row| row.key.clone());
         let nodes: Vec<_> = replica.holders().into_iter().map(|node| (node.clone(), key(node))).collect();
         let lost = self.copies.take().filter(|before| before.name == *name).map(|before| before.lost);
         let (mut missing, mut waiting) = (Vec::new(), BTreeMap::new());
@@ -117,7 +117,7 @@ impl Inquiries {
         if copies.is_running() || copies.reads_files() {
             return context.say("still reading the copies");
         }
-        for row in context.cluster.picture().nodes.clone() {
+        for row in context.cluster.state().nodes.clone() {
             let (Some(key), Some(report)) = (row.key, context.cluster.copy_report(&row.name, &copies.name)) else {
                 continue;
             };
@@ -206,7 +206,7 @@ impl App {
             let report = self.live().copy_report(node, name);
             report.is_some_and(|report| self.now().since(report.at) < RECENT)
         };
-        let mut replicas = self.live().picture().replicas.iter();
+        let mut replicas = self.live().state().replicas.iter();
         replicas.find(|replica| replica.name == *name).is_some_and(|replica| replica.holders().iter().all(is_new))
     }
 
@@ -221,12 +221,12 @@ impl App {
             }
             _ => return None,
         };
-        self.cluster().picture().replicas.iter().find(|replica| replica.name.as_str() == name)
+        self.cluster().state().replicas.iter().find(|replica| replica.name.as_str() == name)
     }
 
     /// Opens the page about the copies of the selected DRBD resource, else of one with a split brain, or the only one.
     pub(in crate::app) fn compare_copies(&mut self) {
-        let replicas = &self.cluster().picture().replicas;
+        let replicas = &self.cluster().state().replicas;
         let only = replicas.iter().find(|replica| replicas.len() == 1 || replica.split().is_some());
         match self.meant().first().and_then(|one| self.replica_of(one)).or(only).map(|replica| replica.name.clone()) {
             Some(name) => self.open_copies(&name),
@@ -242,7 +242,7 @@ impl App {
 
     /// The node whose data is to be kept: as selected, else as proposed.
     pub(in crate::app) fn kept(&self, name: &DrbdName, selected: Option<&NodeName>) -> Option<NodeName> {
-        let replica = self.live().picture().replicas.iter().find(|replica| replica.name == *name)?;
+        let replica = self.live().state().replicas.iter().find(|replica| replica.name == *name)?;
         let choices = self.live().choices(replica);
         let selected = choices.iter().find(|choice| Some(&choice.keep) == selected);
         selected.or_else(|| proposal(&choices)).map(|choice| choice.keep.clone())
@@ -253,7 +253,7 @@ impl App {
         let Some(Overlay::Copies { name, keep, .. }) = self.context.screen.overlays.last().cloned() else {
             return false;
         };
-        let replicas = &self.live().picture().replicas;
+        let replicas = &self.live().state().replicas;
         let Some(replica) = replicas.iter().find(|replica| replica.name == name) else { return false };
         match key {
             Key::Tab | Key::BackTab | Key::Left | Key::Right | Key::Char('h' | 'l') => {

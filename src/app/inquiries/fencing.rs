@@ -89,7 +89,7 @@ impl App {
 
     /// The nodes that can use fence devices.
     pub(in crate::app) fn fencers(&self) -> Vec<&NodeName> {
-        let members = self.cluster().picture().status.iter().flat_map(|status| &status.members);
+        let members = self.cluster().state().status.iter().flat_map(|status| &status.members);
         members.filter(|member| member.kind == NodeKind::Member).map(|member| &member.name).collect()
     }
 

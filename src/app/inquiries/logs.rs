@@ -60,7 +60,7 @@ impl Inquiries {
         }
         let lines = before.map(|before| before.lines).unwrap_or_default();
         let (mut missing, mut waiting) = (Vec::new(), BTreeMap::new());
-        let rows = context.cluster.picture().nodes.iter();
+        let rows = context.cluster.state().nodes.iter();
         let wanted = |row: &&NodeRow| {
             if of.names.is_empty() { row.name.as_str() == of.name.as_str() } else { row.sight != Sight::ModelOnly }
         };
@@ -120,7 +120,7 @@ impl App {
             if !names.is_empty() {
                 return Some(LogsOf { name: Text::new(word), names });
             }
-            let mut rows = self.live().picture().nodes.iter();
+            let mut rows = self.live().state().nodes.iter();
             let is = |name: &str| name == word;
             let row = rows.find(|row| is(&row.name) || row.key.as_ref().is_some_and(|key| is(key.as_str())))?;
             Some(LogsOf { name: Text::new(&row.name), names })
@@ -130,10 +130,10 @@ impl App {
     /// The names of a Pacemaker or DRBD resource and of its parts in logs; empty: no such resource.
     fn names_in_logs(&self, name: &str) -> BTreeSet<String> {
         let (cluster, mut names) = (self.live(), BTreeSet::new());
-        let own = cluster.picture().replicas.iter().map(|replica| &replica.name).find(|own| own.as_str() == name);
+        let own = cluster.state().replicas.iter().map(|replica| &replica.name).find(|own| own.as_str() == name);
         let mut replicas: BTreeSet<&DrbdName> = own.into_iter().collect();
         let path = ResourcePath { place: Vec::new(), id: ResourceId::new(name) };
-        let status = cluster.picture().status.as_deref();
+        let status = cluster.state().status.as_deref();
         if let Some((_, branch)) = status.and_then(|status| path.find(&status.resources)) {
             names.insert(name.to_owned());
             for primitive in branch.primitives() {

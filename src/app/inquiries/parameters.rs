@@ -63,7 +63,7 @@ impl Inquiries {
         if let Some(Overlay::Details { subject: Subject::Resource(_), .. }) = context.screen.overlays.last() {
             renew(&mut self.parameters, native::resources, context);
         }
-        let status = context.cluster.picture().status.as_deref();
+        let status = context.cluster.state().status.as_deref();
         let any_address = status.is_some_and(|status| status.primitives().any(Primitive::has_address));
         if context.screen.is_drawn && any_address {
             renew(&mut self.addresses, native::addresses, context);

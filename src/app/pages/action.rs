@@ -199,7 +199,7 @@ fn interruption(app: &App, plan: &Plan, preview: &Preview, page: &mut PageBuilde
     };
     let back = services.iter().filter(|(_, parts)| !parts.iter().any(|part| down.contains(part)));
     let summary = units::joined(back.map(describe), ", ");
-    let mut nodes = app.live().picture().nodes.iter();
+    let mut nodes = app.live().state().nodes.iter();
     let empties = nodes.any(|row| row.state.is_up() && plan.intent.emptied().contains(&row.name));
     if !summary.is_empty() {
         page.item(2, Line::of(Tone::Accent, summary));

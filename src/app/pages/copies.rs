@@ -15,7 +15,7 @@ const KEYS: &[(&str, &str)] =
 
 /// The page that compares the copies. `keep`: the selected node.
 pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Option<&NodeName>, width: usize) -> Page {
-    let replicas = &context.cluster.picture().replicas;
+    let replicas = &context.cluster.state().replicas;
     let Some(replica) = replicas.iter().find(|replica| replica.name == *name) else {
         return Page::without(&format!("copies of {name}"), "no data", width);
     };
@@ -174,14 +174,14 @@ fn columns(app: &App, context: &Context<'_>, replica: &ReplicaSet, nodes: &[&Nod
 
 /// What Pacemaker runs on the copy of a node.
 fn services(app: &App, replica: &ReplicaSet, node: &NodeName) -> Option<String> {
-    let status = app.cluster().picture().status.as_deref()?;
+    let status = app.cluster().state().status.as_deref()?;
     let situation = app.situation();
     let is_own = |one: &&Primitive| {
         one.on.contains(node) && situation.replica_of(one).is_some_and(|its| its.name == replica.name)
     };
     let role = status.primitives().find(is_own).map(|one| one.role.clone());
     let Some(role) = role else { return Some("not managed here".to_owned()) };
-    if let Some(row) = app.cluster().picture().node(node).filter(|row| row.state.is_gone()) {
+    if let Some(row) = app.cluster().state().node(node).filter(|row| row.state.is_gone()) {
         return Some(format!("was {role}; {}", row.state.word()));
     }
     if role != Role::Promoted {

@@ -11,7 +11,7 @@ use crate::wire::Stamp;
 /// The page of the fencing board.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     let title = "fencing";
-    let status = context.cluster.picture().status.as_deref().filter(|_| context.status_is_fresh());
+    let status = context.cluster.state().status.as_deref().filter(|_| context.status_is_fresh());
     let (setup, status) = match (app.board().setup(), status) {
         (_, None) => return Page::without(title, "no current cluster status", width),
         (None, _) => return Page::without(title, "reading the configuration", width),
@@ -72,14 +72,14 @@ impl<'a> Board<'a> {
 
     /// Whether only a majority of the votes can fence; `None`: unknown.
     fn needs_majority(&self) -> Option<bool> {
-        let quorum = self.context.cluster.picture().quorum.as_ref()?;
+        let quorum = self.context.cluster.state().quorum.as_ref()?;
         let is_ignored = self.status.options.no_quorum_policy.as_ref().is_some_and(|policy| policy == "ignore");
         Some(quorum.quorum? > quorum.expected_votes? / 2 && !is_ignored)
     }
 
     /// The other nodes that are up.
     fn users(&self, target: &NodeName) -> Vec<&'a NodeName> {
-        let is_up = |node: &NodeName| self.context.cluster.picture().node(node).is_some_and(|row| row.state.is_up());
+        let is_up = |node: &NodeName| self.context.cluster.state().node(node).is_some_and(|row| row.state.is_up());
         self.nodes.iter().copied().filter(|user| *user != target && is_up(user)).collect()
     }
 

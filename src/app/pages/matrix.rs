@@ -52,7 +52,7 @@ pub(super) fn page(app: &App, context: &Context<'_>, chosen: usize, width: usize
         page.put(Line::of(Tone::Dim, "no cluster status yet"));
         return Page { title, lines: page.into_lines(), fixed: 0, keys: &[] };
     }
-    let names: Vec<&str> = context.cluster.picture().nodes.iter().map(|row| row.name.as_str()).collect();
+    let names: Vec<&str> = context.cluster.state().nodes.iter().map(|row| row.name.as_str()).collect();
     let grid = Grid::fitting(rows, &names, width);
     page.verbatim(grid.head());
     let head = page.into_lines();
@@ -110,7 +110,7 @@ fn state(app: &App, context: &Context<'_>, inquiry: &Inquiry, page: &mut PageBui
         let since = span(app.now().since(inquiry.since));
         page.put(Line::of(Tone::Accent, text).and(Tone::Dim, format!(" {since}")));
     }
-    let newest = app.live().picture().partitions.first().and_then(|partition| partition.cib);
+    let newest = app.live().state().partitions.first().and_then(|partition| partition.cib);
     let of_another = match (newest, matrix.revision()) {
         (Some(now), Some(then)) => (now.admin_epoch, now.epoch) > (then.admin_epoch, then.epoch),
         _ => false,

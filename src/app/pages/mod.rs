@@ -130,12 +130,12 @@ impl<'a> Context<'a> {
 
     /// Whether the cluster status is up to date.
     pub(crate) fn status_is_fresh(&self) -> bool {
-        self.cluster.picture().source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
+        self.cluster.state().source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
     }
 
     /// Why the reported state of a resource is uncertain: its node is lost, or the status is old.
     pub(crate) fn doubt(&self, primitive: &Primitive) -> Option<String> {
-        let state = |node: &NodeName| self.cluster.picture().node(node).map(|row| row.state);
+        let state = |node: &NodeName| self.cluster.state().node(node).map(|row| row.state);
         let lost = primitive.on.iter().find_map(|node| {
             let state = state(node)?;
             (!state.is_up() && state != NodeState::Unknown).then_some((node, state))

@@ -26,7 +26,7 @@ pub(super) fn page(context: &Context<'_>, only_different: bool, width: usize) ->
         })
         .collect();
     rows.sort_by_cached_key(|row| (!row.differs, Reverse(row.severity())));
-    let names: Vec<&str> = context.cluster.picture().nodes.iter().map(|row| row.name.as_str()).collect();
+    let names: Vec<&str> = context.cluster.state().nodes.iter().map(|row| row.name.as_str()).collect();
     let label_of = |prefix: &str| {
         let widest = rows.iter().map(|row| columns(&label(&row.key, prefix))).max();
         widest.unwrap_or(4).clamp(4, (width * 2 / 5).max(4))

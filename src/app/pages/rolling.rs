@@ -114,7 +114,7 @@ fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> Keys {
 }
 
 fn is_standby(rolling: &Rolling, situation: Situation<'_>) -> bool {
-    let row = rolling.node().and_then(|node| situation.cluster.picture().node(node));
+    let row = rolling.node().and_then(|node| situation.cluster.state().node(node));
     row.is_some_and(|row| matches!(row.state, NodeState::Standby | NodeState::StandbyOnFail))
 }
 

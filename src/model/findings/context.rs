@@ -2,8 +2,8 @@
 
 use super::Finding;
 use crate::model::{
-    Cluster, ClusterOptions, Dc, Failure, Feed, Freshness, LinkState, Member, NodeKind, NodeName, NodeRow, NodeState,
-    PacemakerStatus, Picture, Primitive, Sight, Text, View,
+    Cluster, ClusterOptions, ClusterState, Dc, Failure, Feed, Freshness, LinkState, Member, NodeKind, NodeName,
+    NodeRow, NodeState, PacemakerStatus, Primitive, Sight, Text, View,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -14,7 +14,7 @@ pub(in crate::model) struct RuleContext<'a> {
     /// The data of each node.
     pub(in crate::model) cluster: &'a Cluster,
     /// The combined cluster state.
-    pub(in crate::model) picture: &'a Picture,
+    pub(in crate::model) picture: &'a ClusterState,
     /// The moment of the check.
     pub(in crate::model) now: Stamp,
 }

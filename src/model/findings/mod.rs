@@ -6,7 +6,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::state_macros::states;
-use super::{Picture, ReplicaSet, Text};
+use super::{ClusterState, ReplicaSet, Text};
 use crate::wire::{NodeKey, Stamp};
 
 mod config;
@@ -239,8 +239,8 @@ states! {
 
 impl Verdict {
     /// The verdict for a cluster state with these findings.
-    pub fn of(picture: &Picture, findings: &[Finding]) -> Self {
-        let fresh = picture.source.as_ref().is_some_and(|(_, freshness)| *freshness <= super::Freshness::Late);
+    pub fn of(state: &ClusterState, findings: &[Finding]) -> Self {
+        let fresh = state.source.as_ref().is_some_and(|(_, freshness)| *freshness <= super::Freshness::Late);
         if findings.iter().any(|finding| finding.key.rule == "cluster-down") {
             return Self::Critical;
         }
@@ -251,9 +251,9 @@ impl Verdict {
             Some(Severity::Critical) => Self::Critical,
             Some(Severity::Warning) => Self::Degraded,
             // A node without data yet may report a problem.
-            Some(Severity::Info) | None if picture.awaits_first_data() => Self::Unknown,
+            Some(Severity::Info) | None if state.awaits_first_data() => Self::Unknown,
             // A copy that is not connected yet reports UpToDate but may be old: for some seconds without a finding.
-            Some(Severity::Info) | None if !picture.replicas.iter().all(ReplicaSet::is_whole) => Self::Degraded,
+            Some(Severity::Info) | None if !state.replicas.iter().all(ReplicaSet::is_whole) => Self::Degraded,
             Some(Severity::Info) | None => Self::Healthy,
         }
     }

@@ -120,7 +120,7 @@ pub(in crate::model) fn rank(rule: &str) -> usize {
 
 /// Runs all rules.
 pub(in crate::model) fn judge(cluster: &Cluster, now: Stamp) -> Vec<Judgement> {
-    let context = RuleContext { cluster, picture: cluster.picture(), now };
+    let context = RuleContext { cluster, picture: cluster.state(), now };
     let mut judgements = Vec::new();
     for (names, (is_met, missing), rule) in RULES {
         if !is_met(&context) {

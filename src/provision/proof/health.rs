@@ -11,17 +11,17 @@ const HANDLER: &str = "drbd-fence-by-handler-";
 
 /// Whether a node reports the status of the cluster now.
 pub(super) fn is_known(situation: Situation<'_>) -> bool {
-    let source = situation.cluster.picture().source.as_ref();
+    let source = situation.cluster.state().source.as_ref();
     source.is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
 }
 
 fn replica<'a>(volume: &str, situation: Situation<'a>) -> Option<&'a ReplicaSet> {
-    situation.cluster.picture().replicas.iter().find(|replica| replica.name.as_str() == volume)
+    situation.cluster.state().replicas.iter().find(|replica| replica.name.as_str() == volume)
 }
 
 /// What is missing for a healthy cluster; `None`: nothing.
 pub(super) fn missing(spec: &Spec, situation: Situation<'_>) -> Option<String> {
-    let Some(status) = situation.cluster.picture().status.as_ref().filter(|_| is_known(situation)) else {
+    let Some(status) = situation.cluster.state().status.as_ref().filter(|_| is_known(situation)) else {
         return Some("no current cluster status".to_owned());
     };
     for node in &spec.nodes {
@@ -57,7 +57,7 @@ pub(super) fn missing(spec: &Spec, situation: Situation<'_>) -> Option<String> {
 
 /// A failed operation. It stays until someone cleans it up.
 pub(super) fn failure(situation: Situation<'_>) -> Option<String> {
-    let failure = situation.cluster.picture().status.as_ref()?.failures.first()?;
+    let failure = situation.cluster.state().status.as_ref()?.failures.first()?;
     let (task, id) = (failure.task.as_deref().unwrap_or("operation"), &failure.resource);
     Some(format!("{task} of {id} failed on {}; fix: hatui logs {id}, then: crm_resource --cleanup", failure.node))
 }
@@ -77,7 +77,7 @@ pub(super) fn service(
     situation: Situation<'_>,
     at: usize,
 ) -> Option<ResourceId> {
-    let status = situation.cluster.picture().status.as_ref()?;
+    let status = situation.cluster.state().status.as_ref()?;
     let services = status.services_only_on(&NodeName::new(&spec.nodes[at].name));
     let cib = facts
         .nodes

@@ -32,7 +32,7 @@ pub(super) fn partitions(cluster: &Cluster) -> Value {
             "cib": partition.cib.map(|cib| cib.to_string()),
         })
     };
-    cluster.picture().partitions.iter().map(one).collect()
+    cluster.state().partitions.iter().map(one).collect()
 }
 
 pub(super) fn links(cluster: &Cluster) -> Value {
@@ -50,5 +50,5 @@ pub(super) fn links(cluster: &Cluster) -> Value {
             "down_count": latency.down_count,
         })
     };
-    cluster.picture().links.iter().map(one).collect()
+    cluster.state().links.iter().map(one).collect()
 }

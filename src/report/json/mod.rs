@@ -20,10 +20,10 @@ pub const VERSION: u32 = 2;
 
 /// The status of `cluster`, called `title`, at `now`: one object and a newline.
 pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp) -> String {
-    let picture = cluster.picture();
-    let status = picture.status.as_deref();
-    let source = picture.source.as_ref();
-    let quorum = picture.quorum.as_ref().map(|quorum| membership::quorum(quorum, current::quorum(cluster, now)));
+    let state = cluster.state();
+    let status = state.status.as_deref();
+    let source = state.source.as_ref();
+    let quorum = state.quorum.as_ref().map(|quorum| membership::quorum(quorum, current::quorum(cluster, now)));
     let all = serde_json::json!({
         "hatui-status": VERSION,
         "at": rfc3339(now),

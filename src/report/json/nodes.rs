@@ -8,7 +8,7 @@ use crate::model::{Cluster, Feed, Freshness, Member, NodeKind, NodeRow, Sight, T
 use crate::wire::Stamp;
 
 pub(super) fn nodes(cluster: &Cluster, now: Stamp) -> Value {
-    cluster.picture().nodes.iter().map(|row| node(cluster, row, now)).collect()
+    cluster.state().nodes.iter().map(|row| node(cluster, row, now)).collect()
 }
 
 fn node(cluster: &Cluster, row: &NodeRow, now: Stamp) -> Value {

@@ -6,7 +6,7 @@ use crate::app::clock::rfc3339;
 use crate::model::{Cluster, ConnectionState, DiskState, DrbdConnection, ReplicaSet, ReplicaVolume, Sync, VolumeCopy};
 
 pub(super) fn replication(cluster: &Cluster) -> Value {
-    cluster.picture().replicas.iter().map(replica).collect()
+    cluster.state().replicas.iter().map(replica).collect()
 }
 
 fn replica(replica: &ReplicaSet) -> Value {

@@ -49,12 +49,12 @@ fn why(pane: Pane, scene: &Scene<'_>) -> Vec<Toned> {
 
 /// Whether the pane has rows without the filter.
 fn has_any(pane: Pane, scene: &Scene<'_>) -> bool {
-    let picture = scene.picture;
+    let state = scene.picture;
     match pane {
-        Pane::Nodes => !picture.nodes.is_empty(),
-        Pane::Resources => picture.status.as_ref().is_some_and(|status| !status.resources.is_empty()),
-        Pane::Replication => !picture.replicas.is_empty(),
-        Pane::Quorum => picture.quorum.is_some() || !picture.links.is_empty(),
+        Pane::Nodes => !state.nodes.is_empty(),
+        Pane::Resources => state.status.as_ref().is_some_and(|status| !status.resources.is_empty()),
+        Pane::Replication => !state.replicas.is_empty(),
+        Pane::Quorum => state.quorum.is_some() || !state.links.is_empty(),
         Pane::Events => !scene.cluster.log().is_empty(),
         Pane::Findings => !scene.cluster.findings().is_empty(),
     }

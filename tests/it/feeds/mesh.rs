@@ -41,14 +41,14 @@ fn sixteen_nodes_with_sixteen_volumes_are_seen_from_all_or_one() {
     let everyone: Vec<usize> = (1..=16).collect();
     for (reporting, pairs) in [(&everyone[..], 120), (&[3][..], 15), (&[16][..], 15)] {
         let cluster = mesh(reporting, 16, 16, "");
-        let replica = &cluster.picture().replicas[0];
+        let replica = &cluster.state().replicas[0];
         assert_eq!(replica.volumes.len(), 16);
         for volume in &replica.volumes {
             let counts = (volume.copies.len(), volume.wanted(), volume.up_to_date(), volume.pairs.len());
             assert_eq!(counts, (16, 15, 15, pairs), "{reporting:?}");
         }
         assert!(replica.is_whole() && replica.equality() == Equality::Equal);
-        assert_eq!(cluster.picture().apart(), None);
+        assert_eq!(cluster.state().apart(), None);
     }
 }
 
@@ -58,7 +58,7 @@ fn the_reports_of_both_ends_are_kept_where_they_differ() {
     let more =
         format!("change peer-device {key} volume:1 replication:SyncSource peer-disk:Inconsistent out-of-sync:512\n");
     let cluster = mesh(&[1, 2, 3], 3, 2, &more);
-    let replica = &cluster.picture().replicas[0];
+    let replica = &cluster.state().replicas[0];
     let volume = &replica.volumes[1];
     let pair = volume.pairs.iter().find(|pair| (pair.a.as_str(), pair.b.as_str()) == ("n01", "n02")).unwrap();
     let reports: Vec<_> = pair.reports().map(|(node, _, report)| (node.as_str(), report.replication.clone())).collect();
@@ -80,8 +80,8 @@ fn without_the_module_a_node_has_no_resource_and_its_copy_is_unknown() {
         change peer-device name:store peer-node-id:2 conn-name:n02 volume:0 replication:Off peer-disk:DUnknown\n";
     let first = [feed(1, 3, 1), lost.as_bytes().to_vec()].concat();
     let cluster = cluster(&[("n01", vec![(Feed::Drbd, first)]), ("n02", vec![(Feed::Drbd, absent)])]);
-    let replica = &cluster.picture().replicas[0];
+    let replica = &cluster.state().replicas[0];
     let copy = replica.volumes[0].copy(&NodeName::new("n02")).unwrap();
     assert_eq!((copy.disk.as_ref(), copy.self_reported, replica.split()), (None, false, None));
-    assert_eq!(cluster.picture().apart().unwrap().0.as_str(), "store");
+    assert_eq!(cluster.state().apart().unwrap().0.as_str(), "store");
 }

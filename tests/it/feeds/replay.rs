@@ -95,7 +95,7 @@ impl Play {
     }
 
     fn volume(&self) -> Option<&ReplicaVolume> {
-        self.cluster.picture().replicas.first()?.volumes.first()
+        self.cluster.state().replicas.first()?.volumes.first()
     }
 
     /// Plays until some milliseconds after the first line of the log with this text.
@@ -110,7 +110,7 @@ impl Play {
 
     /// The state of the resource in one line: role and copy of each node, connection, resync, differences.
     fn state(&self) -> String {
-        let Some(replica) = self.cluster.picture().replicas.first() else { return "down".to_owned() };
+        let Some(replica) = self.cluster.state().replicas.first() else { return "down".to_owned() };
         let volume = self.volume().unwrap();
         let copies = volume.copies.iter().map(|copy| {
             let role = replica.roles.get(&copy.node).map_or("?", |role| role.word());
@@ -173,7 +173,7 @@ fn drbd_8_4_is_seen_as_it_was() {
         ],
     );
     // The connection was lost 19 s before, the cable cut 31 s before. DRBD 8.4 noticed that after 12 s.
-    let (name, equality) = cut.cluster.picture().apart().unwrap();
+    let (name, equality) = cut.cluster.state().apart().unwrap();
     let Equality::Until(since) = equality else { panic!("{equality:?}") };
     assert_eq!((name.as_str(), cut.now.since(since).as_secs()), ("store", 19));
     check(
@@ -305,7 +305,7 @@ fn connected_does_not_count_before_drbd_has_compared_the_copies() {
     let (node, mut was_connected) = (NodeName::new("node-1"), false);
     while !play.state().contains("split brain,") {
         play.tick();
-        let replica = &play.cluster.picture().replicas[0];
+        let replica = &play.cluster.state().replicas[0];
         was_connected |= replica.connection(&node) == Some(&ConnectionState::Connected);
         assert!(!replica.replicates(&node), "{}", play.state());
     }
@@ -333,6 +333,6 @@ fn the_time_left_is_right_in_the_middle_of_a_resync() {
     // It ended 11.2 s later. Its rate was between 16 and 47 MiB/s.
     assert!((9..=13).contains(&resync.eta_s.unwrap()), "{resync:?}");
     assert!((25_000..40_000).contains(&resync.smooth_kib_s.unwrap()), "{resync:?}");
-    let sent = play.cluster.traffic(&NodeName::new("node-1"), &play.cluster.picture().replicas[0].name, 0);
+    let sent = play.cluster.traffic(&NodeName::new("node-1"), &play.cluster.state().replicas[0].name, 0);
     assert!(sent.iter().any(|point| point.sent > 25_000), "{sent:?}");
 }

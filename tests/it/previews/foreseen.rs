@@ -82,7 +82,7 @@ fn may_run(resources: &mut [Item], id: &str) {
 /// The output of the preview program for these stages, from the current state of the resources.
 pub(crate) fn preview_output(stages: &str, world: &World) -> Previewed {
     let revision = world.voices.values().map(|voice| voice.cib).max();
-    let mut resources = world.situation().cluster.picture().status.as_ref().expect("a status").resources.clone();
+    let mut resources = world.situation().cluster.state().status.as_ref().expect("a status").resources.clone();
     let mut output = Previewed { revision, ..Previewed::default() };
     if let Some(why) = stages.strip_prefix("failed: ") {
         output.failed = Some(Text::new(why));

@@ -37,7 +37,7 @@ async fn prove_with(session: &mut Session, proof: &mut Proof, id: fn(u32) -> Str
         let now = session.clock.now() + Duration::from_millis(500);
         session.until("half a second", Duration::from_secs(5), |app| app.now() >= now).await;
         for (at, name) in ["ha-node-1", "ha-node-2"].into_iter().enumerate() {
-            let row = session.app.live().picture().node(&NodeName::new(name));
+            let row = session.app.live().state().node(&NodeName::new(name));
             let is_off = row.is_some_and(|row| matches!(row.sight, Sight::Lost { .. }));
             boots[at] += u32::from(is_lost[at] && !is_off);
             is_lost[at] = is_off;
@@ -177,7 +177,7 @@ async fn nothing_is_tested_on_a_cluster_that_is_not_healthy() {
 async fn a_failed_operation_ends_the_proof_at_once() {
     let mut session = Session::start("two-nodes").await;
     session.demo.inject('a').unwrap();
-    let has_failed = |app: &hatui::app::App| !app.live().picture().status.as_ref().unwrap().failures.is_empty();
+    let has_failed = |app: &hatui::app::App| !app.live().state().status.as_ref().unwrap().failures.is_empty();
     session.until("the failure", Duration::from_mins(1), has_failed).await;
     let began = session.clock.now();
     let mut proof = proof(&[Part::Move], began);

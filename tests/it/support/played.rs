@@ -66,12 +66,12 @@ impl Session {
 
     pub(crate) async fn until_heard(&mut self) {
         let live = |app: &App| {
-            let picture = app.live().picture();
+            let state = app.live().state();
             let speaks = |sight: &Sight| matches!(sight, Sight::Connected(Freshness::Live, _));
-            picture.status.is_some()
-                && picture.quorum.is_some()
-                && !picture.replicas.is_empty()
-                && picture.nodes.iter().all(|row| speaks(&row.sight))
+            state.status.is_some()
+                && state.quorum.is_some()
+                && !state.replicas.is_empty()
+                && state.nodes.iter().all(|row| speaks(&row.sight))
         };
         self.until("all nodes live", Duration::from_secs(20), live).await;
     }

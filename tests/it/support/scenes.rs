@@ -93,7 +93,7 @@ pub(crate) fn talkative(mut app: App) -> App {
 /// A cluster of three nodes with this many resources, one of them failed.
 pub(crate) fn many(resources: usize) -> App {
     let mut situation = named("three nodes, healthy");
-    let source = situation.cluster.picture().status.clone().expect("a status");
+    let source = situation.cluster.state().status.clone().expect("a status");
     let primitive = |number: usize| {
         let mut primitive = Primitive::named(&format!("service-{number:04}"), "ocf:heartbeat:Dummy");
         primitive.role = Role::Started;

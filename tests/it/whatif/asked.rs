@@ -52,7 +52,7 @@ pub(crate) fn frame(head: &str, payload: &str) -> String {
 
 /// The output of the program for these arguments.
 pub(crate) fn reply(app: &App, args: &[String]) -> Vec<u8> {
-    let status = app.live().picture().status.clone().expect("a status");
+    let status = app.live().state().status.clone().expect("a status");
     let mut out = format!("@hatui {NONCE} hello v=1 node=ha-node-1\n");
     out += &frame("cib rc=0", "<cib admin_epoch=\"0\" epoch=\"12\" num_updates=\"30\"/>");
     out += &frame("skeleton", &skeleton(&status));

@@ -90,7 +90,7 @@ fn one_of_two_is_enough_with_two_node_and_not_without() {
 fn the_votes_of_a_quorum_device_and_a_tie_breaker() {
     let with = |change: &dyn Fn(&mut hatui::model::QuorumStatus)| {
         let mut situation = named(THREE);
-        let mut quorum = situation.cluster.picture().quorum.clone().unwrap();
+        let mut quorum = situation.cluster.state().quorum.clone().unwrap();
         change(&mut quorum);
         for name in ["ha-node-1", "ha-node-2", "ha-node-3"] {
             situation.hear(name, [Seen::Quorum(quorum.clone())]);
@@ -189,7 +189,7 @@ fn a_link_question_needs_no_node() {
     // Link 0 of ha-node-3 is already down.
     let mut app = named("the cable of one node").app();
     let links = |app: &App| {
-        let rows = &app.live().picture().links;
+        let rows = &app.live().state().links;
         let down = rows.iter().filter(|row| row.state().is_some_and(|state| state.word() != "connected"));
         down.map(|row| row.number).collect::<std::collections::BTreeSet<u32>>()
     };
@@ -315,7 +315,7 @@ fn unknown_names_are_refused() {
     );
     assert!(whatif::reboots(situation, Some(&node("x"))).is_err());
     let gone = named("a node that left cleanly").app();
-    let names = gone.live().picture().nodes.iter().find(|row| !row.state.is_up()).unwrap().name.clone();
+    let names = gone.live().state().nodes.iter().find(|row| !row.state.is_up()).unwrap().name.clone();
     assert!(whatif::nodes_down(gone.situation(), &[names]).unwrap_err().contains("OFFLINE"));
 }
 

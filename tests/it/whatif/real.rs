@@ -80,7 +80,7 @@ fn the_real_scheduler_answers_every_question() {
     }
     let folder = stub();
     let mut app = app();
-    assert_eq!(whatif::members(app.situation()).len(), 3, "{:?}", app.live().picture());
+    assert_eq!(whatif::members(app.situation()).len(), 3, "{:?}", app.live().state());
     let questions = whatif::everything(app.situation());
     let of = questions.len();
     let effects = app.inquire(Asked::Matrix, questions);

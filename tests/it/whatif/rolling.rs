@@ -44,7 +44,7 @@ impl Stage {
 
     /// Changes the status that the nodes report. Questions are answered at once.
     fn change_status(&mut self, change: impl Fn(&mut PacemakerStatus)) {
-        let mut status = (**self.situation.cluster.picture().status.as_ref().expect("a status")).clone();
+        let mut status = (**self.situation.cluster.state().status.as_ref().expect("a status")).clone();
         change(&mut status);
         self.hear([Seen::Pacemaker(Arc::new(status))]);
     }
@@ -101,7 +101,7 @@ fn leave(status: &mut PacemakerStatus, node: &str) {
 #[test]
 fn one_node_after_the_other_the_dc_last() {
     let mut stage = Stage::new(THREE);
-    let before = (**stage.situation.cluster.picture().status.as_ref().unwrap()).clone();
+    let before = (**stage.situation.cluster.state().status.as_ref().unwrap()).clone();
     let effects = type_command(&mut stage.app, "rolling");
     assert_eq!(*phase(&stage.app), Phase::Checking);
     let asked = answer_all(&mut stage.app, effects);
@@ -298,13 +298,13 @@ fn a_node_counts_as_healthy_only_with_up_to_date_copies() {
     assert_eq!(*phase(&stage.app), Phase::Work);
     // The node is back, but the resync is still running.
     let resync = named("a resync with the time");
-    let status = resync.cluster.picture().status.clone().unwrap();
+    let status = resync.cluster.state().status.clone().unwrap();
     stage.situation = resync;
     stage.hear([Seen::Pacemaker(status)]);
     let Phase::Settling(missing) = phase(&stage.app) else { panic!("{:?}", phase(&stage.app)) };
     assert!(missing.iter().any(|reason| reason.contains("store: disk Inconsistent")), "{missing:?}");
     stage.situation = named("two nodes with DRBD 9, healthy");
-    let status = stage.situation.cluster.picture().status.clone().unwrap();
+    let status = stage.situation.cluster.state().status.clone().unwrap();
     stage.hear([Seen::Pacemaker(status)]);
     assert_eq!(stage.app.rolling().unwrap().node().unwrap().as_str(), "ha-node-1", "the next: {:?}", phase(&stage.app));
 }

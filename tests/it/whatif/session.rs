@@ -25,7 +25,7 @@ async fn rolling_maintenance_of_a_simulated_cluster_waits_for_its_resyncs() {
         session.until("the node idle", minute, |app| *phase(app) == Phase::Work).await;
         let runs = |app: &App| {
             let mut runs = false;
-            for item in &app.live().picture().status.as_ref().unwrap().resources {
+            for item in &app.live().state().status.as_ref().unwrap().resources {
                 item.each_primitive(&mut |primitive| runs |= primitive.on.contains(&node));
             }
             runs
@@ -38,7 +38,7 @@ async fn rolling_maintenance_of_a_simulated_cluster_waits_for_its_resyncs() {
             stops.iter().any(|stop| stop.node == node && stop.state == StopState::Done)
         };
         session.until("the node whole again", 10 * minute, turned).await;
-        let replicas = &session.app.live().picture().replicas;
+        let replicas = &session.app.live().state().replicas;
         let volumes = replicas.iter().flat_map(|replica| &replica.volumes);
         assert!(volumes.into_iter().all(|volume| volume.up_to_date() == 2), "{replicas:?}");
     }

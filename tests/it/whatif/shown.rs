@@ -86,7 +86,7 @@ fn the_matrix_while_it_is_asked_and_cancelled() {
 #[test]
 fn many_services_leave_room_for_the_summary_only() {
     let mut situation = named(THREE);
-    let mut status = (**situation.cluster.picture().status.as_ref().unwrap()).clone();
+    let mut status = (**situation.cluster.state().status.as_ref().unwrap()).clone();
     for number in 0..20 {
         let mut primitive = Primitive::named(&format!("service-{number:02}"), "ocf:heartbeat:Dummy");
         primitive.role = Role::Started;

@@ -122,7 +122,7 @@ impl World {
         simulation.after = simulation.after.take().or(Some(after));
         let status = Arc::new(self.status);
         for node in NODES {
-            let mut quorum = situation.cluster.picture().quorum.clone().unwrap();
+            let mut quorum = situation.cluster.state().quorum.clone().unwrap();
             quorum.quorate = Some(self.quorate);
             situation.hear(
                 node,
@@ -363,7 +363,7 @@ const ROWS: &[Row] = &[
 #[test]
 fn situations_have_their_reasons() {
     let base = named("three nodes, healthy");
-    let status = base.cluster.picture().status.clone().unwrap();
+    let status = base.cluster.state().status.clone().unwrap();
     for (name, change, resource, node, expected) in ROWS {
         let mut world = World::new(&status);
         change(&mut world);

@@ -7,7 +7,7 @@ use crate::model::{LinkState, NodeId, NodeName, ReachedLink, View};
 
 /// Writes the details of a link.
 pub(super) fn write(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeName, page: &mut PageBuilder) {
-    let rows = &context.cluster.picture().links;
+    let rows = &context.cluster.state().links;
     let Some(row) = rows.iter().find(|row| row.number == number && row.a == *a && row.b == *b) else {
         super::gone(&format!("link {number} between {a} and {b}"), page);
         return;
@@ -49,7 +49,7 @@ fn end<'a>(context: &Context<'a>, here: &NodeName, there: &NodeName) -> Option<(
         let quorum = &view.quorum.as_ref()?.value;
         quorum.members.iter().find(|voter| voter.name == *there).map(|voter| voter.id)
     };
-    let id = context.cluster.picture().node(there).and_then(|row| row.id).or_else(by_quorum)?;
+    let id = context.cluster.state().node(there).and_then(|row| row.id).or_else(by_quorum)?;
     Some((view, id))
 }
 

@@ -11,8 +11,8 @@ use crate::model::{
 
 /// Writes the details of a node.
 pub(super) fn write(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
-    let picture = context.cluster.picture();
-    let Some(row) = picture.node(name) else {
+    let cluster_state = context.cluster.state();
+    let Some(row) = cluster_state.node(name) else {
         super::gone(&format!("node {name}"), page);
         return;
     };
@@ -24,7 +24,7 @@ pub(super) fn write(context: &Context<'_>, name: &NodeName, page: &mut PageBuild
     if let Some(view) = view {
         feeds(context, view, page);
     }
-    if let Some(status) = picture.status.as_deref() {
+    if let Some(status) = cluster_state.status.as_deref() {
         resources(context, status, name, page);
         let of = |id: &ResourceId, node: &NodeName| (node == name).then(|| id.to_string());
         super::resource::failures("Failures on this node:", status, of, page);
@@ -150,7 +150,7 @@ fn resources(context: &Context<'_>, status: &PacemakerStatus, name: &NodeName, p
             }
         });
     }
-    let source = context.cluster.picture().source.as_ref();
+    let source = context.cluster.state().source.as_ref();
     let source = source.map_or_else(String::new, |(key, _)| format!(" (source: {})", context.called(key)));
     page.heading(&format!("{} on this node{source}:", units::count(rows.len(), "resource")));
     if let Some(doubt) = doubt {
@@ -198,7 +198,7 @@ fn fence(event: &FenceEvent) -> (Tone, String) {
 }
 
 fn links(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
-    let links = &context.cluster.picture().links;
+    let links = &context.cluster.state().links;
     let mut rows = Vec::new();
     for row in links.iter().filter(|row| row.a == *name || row.b == *name) {
         let other = if row.a == *name { &row.b } else { &row.a };
@@ -224,7 +224,7 @@ fn links(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
 
 fn copies(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
     let mut rows = Vec::new();
-    for replica in &context.cluster.picture().replicas {
+    for replica in &context.cluster.state().replicas {
         let role = replica.roles.get(name);
         for volume in &replica.volumes {
             for copy in volume.copies.iter().filter(|copy| copy.node == *name) {
@@ -245,7 +245,7 @@ fn copies(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
 }
 
 fn attributes(context: &Context<'_>, view: Option<&View>, name: &NodeName, page: &mut PageBuilder) {
-    let status = context.cluster.picture().status.as_deref();
+    let status = context.cluster.state().status.as_deref();
     let transient = status.into_iter().flat_map(|status| &status.attributes).map(|transient| (transient, "status"));
     let kept = view.and_then(|view| view.node_attributes.as_ref()).map(|report| report.value.as_slice());
     let kept = kept.unwrap_or_default().iter().map(|kept| (kept, "configuration"));
@@ -273,7 +273,7 @@ fn attributes(context: &Context<'_>, view: Option<&View>, name: &NodeName, page:
         }
         page.field("version", Line::plain(version.to_string()).and(Tone::Dim, format!(" for {ago}")));
         page.field("quorum", Line::plain(yes_no(report.value.have_quorum)));
-        let source = context.cluster.picture().source.as_ref().map(|(key, _)| key);
+        let source = context.cluster.state().source.as_ref().map(|(key, _)| key);
         if view.headers_only
             && let Some(source) = source
         {

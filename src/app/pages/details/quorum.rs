@@ -7,8 +7,8 @@ use crate::model::{FactKey, Feed, Freshness, Partition, QuorumStatus, View};
 
 /// Writes the page of the votes.
 pub(super) fn write(context: &Context<'_>, page: &mut PageBuilder) {
-    let picture = context.cluster.picture();
-    match &picture.quorum {
+    let state = context.cluster.state();
+    match &state.quorum {
         Some(quorum) => {
             let fresh = |view: &View| view.feed_freshness(Feed::Corosync, context.now) <= Freshness::Late;
             let old = !context.cluster.views().values().any(|view| fresh(view) && view.quorum.is_some());
@@ -26,7 +26,7 @@ pub(super) fn write(context: &Context<'_>, page: &mut PageBuilder) {
 
 /// Writes the page of a partition.
 pub(super) fn partition(context: &Context<'_>, at: usize, page: &mut PageBuilder) {
-    let Some(partition) = context.cluster.picture().partitions.get(at) else {
+    let Some(partition) = context.cluster.state().partitions.get(at) else {
         super::gone("the partition", page);
         return;
     };
@@ -90,10 +90,10 @@ fn meaning(flag: &str) -> String {
 }
 
 fn partitions(context: &Context<'_>, page: &mut PageBuilder) {
-    let picture = context.cluster.picture();
-    if picture.is_partitioned() {
+    let state = context.cluster.state();
+    if state.is_partitioned() {
         page.heading("Partitions:");
-        for (at, partition) in picture.partitions.iter().enumerate() {
+        for (at, partition) in state.partitions.iter().enumerate() {
             one(context, partition, at == 0, page);
         }
     }

@@ -27,7 +27,7 @@ pub(super) fn write(
     settings: Option<&DrbdSettings>,
     page: &mut PageBuilder,
 ) {
-    let Some(replica) = context.cluster.picture().replicas.iter().find(|replica| replica.name == *name) else {
+    let Some(replica) = context.cluster.state().replicas.iter().find(|replica| replica.name == *name) else {
         super::gone(&format!("replication {name}"), page);
         return;
     };

@@ -18,7 +18,7 @@ pub(super) fn write(
     all_parameters: Option<&Result<Parameters, Text>>,
     page: &mut PageBuilder,
 ) {
-    let status = context.cluster.picture().status.as_deref();
+    let status = context.cluster.state().status.as_deref();
     let found = status.and_then(|status| Some((status, path.find(&status.resources)?)));
     let Some((status, (place, branch))) = found else {
         super::gone(&format!("resource {}", path.id), page);

@@ -3,7 +3,7 @@
 
 use core::time::Duration;
 
-use super::Picture;
+use super::ClusterState;
 use super::replicas::{DrbdConnection, Equality, Pair, Replica, ReplicaVolume, Sync, VolumeCopy};
 use crate::model::units::{joined, list};
 use crate::model::{ConnectionState, DiskState, DrbdName, DrbdPolicies, DrbdRole, NodeName, PeerVolume, Replication};
@@ -90,7 +90,7 @@ impl Sync {
     }
 }
 
-impl Picture {
+impl ClusterState {
     /// The resource whose copies have not been equal for the longest time; `None`: all are equal, or nothing is known.
     pub fn apart(&self) -> Option<(&DrbdName, Equality)> {
         let all = self.replicas.iter().map(|replica| (&replica.name, replica.equality()));

@@ -41,22 +41,22 @@ fn node(name: &str) -> NodeName {
 #[test]
 fn a_split_has_two_partitions_and_shows_the_quorate_one() {
     let seen = after(SPLIT);
-    let picture = seen.cluster.picture();
-    assert!(picture.is_partitioned());
-    let rings: Vec<_> = picture.partitions.iter().map(|partition| partition.ring.clone()).collect();
+    let state = seen.cluster.state();
+    assert!(state.is_partitioned());
+    let rings: Vec<_> = state.partitions.iter().map(|partition| partition.ring.clone()).collect();
     assert_eq!(rings, [Some(RingId::new("1.4b")), Some(RingId::new("3.4b"))]);
-    let quorate: Vec<_> = picture.partitions.iter().map(|partition| partition.quorate).collect();
+    let quorate: Vec<_> = state.partitions.iter().map(|partition| partition.quorate).collect();
     assert_eq!(quorate, [Some(true), Some(false)]);
-    let dcs: Vec<_> = picture.partitions.iter().map(|partition| partition.dc.clone()).collect();
+    let dcs: Vec<_> = state.partitions.iter().map(|partition| partition.dc.clone()).collect();
     assert_eq!(dcs, [Some(node("ha-node-1")), Some(node("ha-node-3"))]);
-    let side = |name: &str| picture.node(&node(name)).and_then(|row| row.partition);
+    let side = |name: &str| state.node(&node(name)).and_then(|row| row.partition);
     assert_eq!([side("ha-node-1"), side("ha-node-2"), side("ha-node-3")], [Some(0), Some(0), Some(1)]);
 }
 
 #[test]
 fn in_a_split_the_lost_node_is_unclean_but_still_sends_data() {
     let seen = after(SPLIT);
-    let row = seen.cluster.picture().node(&node("ha-node-3")).expect("the node");
+    let row = seen.cluster.state().node(&node("ha-node-3")).expect("the node");
     assert_eq!(row.state, NodeState::UncleanOffline);
     assert!(matches!(row.sight, Sight::Connected(Freshness::Live, _)), "{:?}", row.sight);
 }
@@ -83,9 +83,9 @@ fn a_resource_cannot_run_on_a_node_since_the_failure_that_reached_the_threshold(
 #[test]
 fn a_source_without_current_data_is_replaced() {
     let seen = after("at = 1");
-    assert_eq!(seen.cluster.picture().source.as_ref().map(|(key, _)| key.as_str()), Some("ha-node-1"));
+    assert_eq!(seen.cluster.state().source.as_ref().map(|(key, _)| key.as_str()), Some("ha-node-1"));
     let later = after("at = 9\n[[case.step]]\nat = 1\nby = [\"ha-node-1\"]\nsilent = true");
-    let (key, freshness) = later.cluster.picture().source.clone().expect("a source");
+    let (key, freshness) = later.cluster.state().source.clone().expect("a source");
     assert_ne!(key.as_str(), "ha-node-1");
     assert_eq!(freshness, Freshness::Live);
 }
@@ -95,7 +95,7 @@ fn a_newer_status_is_preferred_to_that_of_the_dc_for_two_seconds() {
     let news = "[[case.step]]\nat = 5\nby = [\"ha-node-2\"]\nnodes = { ha-node-3 = \"standby\" }";
     let source = |toml: &str| {
         let seen = after(toml);
-        seen.cluster.picture().source.clone().map(|(key, _)| key.as_str().to_owned())
+        seen.cluster.state().source.clone().map(|(key, _)| key.as_str().to_owned())
     };
     assert_eq!(source(&format!("at = 6\n{news}")).as_deref(), Some("ha-node-2"), "the DC still reports the old state");
     assert_eq!(source(&format!("at = 7\n{news}")).as_deref(), Some("ha-node-1"), "two seconds later the DC is right");
@@ -111,7 +111,7 @@ fn an_older_status_never_replaces_a_newer_one() {
     let at = |ms: u64| seen.now + Duration::from_millis(ms);
     let times = [at(0), at(100), at(200), at(300)];
     let node_3 = |cluster: &hatui::model::Cluster| {
-        let members = &cluster.picture().status.as_ref().expect("a status").members;
+        let members = &cluster.state().status.as_ref().expect("a status").members;
         members.iter().find(|member| member.name.as_str() == "ha-node-3").expect("a member").state()
     };
     assert_eq!(node_3(&seen.cluster), NodeState::Standby, "the newer status of the second node");
@@ -152,15 +152,15 @@ fn an_older_status_never_replaces_a_newer_one() {
 #[test]
 fn without_data_the_last_source_is_shown_with_its_age() {
     let seen = after("at = 30\n[[case.step]]\nat = 1\nsilent = true");
-    let (_, freshness) = seen.cluster.picture().source.clone().expect("a source");
+    let (_, freshness) = seen.cluster.state().source.clone().expect("a source");
     assert_eq!(freshness, Freshness::Silent);
-    assert!(!seen.cluster.picture().nodes.is_empty(), "the last known state stays visible");
+    assert!(!seen.cluster.state().nodes.is_empty(), "the last known state stays visible");
 }
 
 #[test]
 fn peers_without_names_in_drbd_8_4_are_matched() {
     let seen = after("base = \"two84\"\nat = 2");
-    let replica = &seen.cluster.picture().replicas[0];
+    let replica = &seen.cluster.state().replicas[0];
     assert_eq!(replica.ties.len(), 1);
     let connection = &replica.ties[0];
     assert_eq!((connection.a.as_str(), connection.b.as_str()), ("ha-node-1", "ha-node-2"));
@@ -174,7 +174,7 @@ fn peers_without_names_in_drbd_8_4_are_matched() {
 #[test]
 fn a_peer_without_name_and_data_is_still_a_copy() {
     let seen = after("base = \"two84\"\nunwatched = [\"ha-node-2\"]\nat = 2");
-    let volume = &seen.cluster.picture().replicas[0].volumes[0];
+    let volume = &seen.cluster.state().replicas[0].volumes[0];
     let copies: Vec<_> =
         volume.copies.iter().map(|copy| (copy.node.as_str(), copy.disk.clone(), copy.self_reported)).collect();
     let good = Some(DiskState::UpToDate);

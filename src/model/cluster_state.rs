@@ -21,7 +21,7 @@ pub use replicas::{DrbdConnection, Equality, Pair, Replica as ReplicaSet, Replic
 
 /// The state of a cluster at one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Picture {
+pub struct ClusterState {
     /// The partitions, with the one that is shown first. More than one: the cluster is split.
     pub partitions: Vec<Partition>,
     /// The source of the Pacemaker status, and how fresh it is; `None`: no node sent a status.
@@ -74,7 +74,7 @@ pub struct NodeRow {
     pub running: Option<u32>,
     /// The connection to it.
     pub sight: Sight,
-    /// Its partition, as an index into [`Picture::partitions`]; `None`: unknown.
+    /// Its partition, as an index into [`ClusterState::partitions`]; `None`: unknown.
     pub partition: Option<usize>,
 }
 
@@ -145,7 +145,7 @@ impl LinkRow {
     }
 }
 
-impl Picture {
+impl ClusterState {
     /// The node with a name.
     pub fn node(&self, name: &NodeName) -> Option<&NodeRow> {
         self.nodes.iter().find(|row| row.name == *name)
