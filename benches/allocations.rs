@@ -21,15 +21,15 @@ fn main() {
     for (name, read) in contenders {
         let region = Region::new(ALLOCATOR);
         read(contenders::DOCUMENT);
-        let seen = region.change();
+        let stats = region.change();
         println!(
             "  {name:38} {:6} allocations, {:5} reallocations, {:8} bytes",
-            seen.allocations, seen.reallocations, seen.bytes_allocated
+            stats.allocations, stats.reallocations, stats.bytes_allocated
         );
     }
     let lines = lines::all();
     let region = Region::new(ALLOCATOR);
     let read = lines::read(&lines);
-    let seen = region.change();
-    println!("events2: {} allocations for {read} lines", seen.allocations + seen.reallocations);
+    let stats = region.change();
+    println!("events2: {} allocations for {read} lines", stats.allocations + stats.reallocations);
 }

@@ -9,7 +9,12 @@ pub(crate) mod model {
     pub use crate::model::ClusterState as Picture;
     pub use crate::model::ConnectionEnd as TieEnd;
     pub use crate::model::DrbdConnection as Tie;
+    pub use crate::model::Observed as Seen;
     pub use crate::model::VolumeCopy as Copy;
+}
+
+pub(crate) mod provision {
+    pub use crate::provision::Probe as Seen;
 }
 
 pub(crate) mod runtime {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::downtime::{Downtime, Moment};
 use super::evidence;
-use super::seen::{Gone, Phase, Seen, observe};
+use super::service_snapshot::{Gone, Phase, ServiceSnapshot, observe};
 use super::situation::Situation;
 use crate::model::{Freshness, NodeName, ResourceId, Text, View};
 use crate::wire::Stamp;
@@ -122,13 +122,13 @@ impl Course {
     }
 
     /// Drops services that were stopped on purpose or removed: they are not down.
-    fn drop_unwanted(&mut self, seen: &Seen) {
-        self.down.retain(|id, outage| outage.back.is_some() || seen.wanted.contains(id));
+    fn drop_unwanted(&mut self, snapshot: &ServiceSnapshot) {
+        self.down.retain(|id, outage| outage.back.is_some() || snapshot.wanted.contains(id));
     }
 
     /// Notes recoveries after the end of the outage; returns whether there was one.
-    fn close(&mut self, seen: &Seen, at: Stamp) -> bool {
-        let runs = |id: &ResourceId| seen.serving.get(id).is_some_and(|on| !on.is_empty());
+    fn close(&mut self, snapshot: &ServiceSnapshot, at: Stamp) -> bool {
+        let runs = |id: &ResourceId| snapshot.serving.get(id).is_some_and(|on| !on.is_empty());
         let mut closed = false;
         for (_, outage) in self.down.iter_mut().filter(|(id, outage)| outage.back.is_none() && runs(id)) {
             outage.back = Some(Moment::at(at));
@@ -160,10 +160,10 @@ impl Course {
     }
 
     /// Notes the first successful monitor after the recovery; returns whether it was just noted.
-    fn note_health(&mut self, seen: &Seen, at: Stamp) -> bool {
+    fn note_health(&mut self, snapshot: &ServiceSnapshot, at: Stamp) -> bool {
         let monitored = |resource: &ResourceId| {
-            let mut on = seen.serving.get(resource).into_iter().flatten();
-            on.any(|node| seen.monitored.contains(&(resource.clone(), node.clone())))
+            let mut on = snapshot.serving.get(resource).into_iter().flatten();
+            on.any(|node| snapshot.monitored.contains(&(resource.clone(), node.clone())))
         };
         let back = !self.down.is_empty() && !self.is_down();
         let first = back && !self.has(Phase::Healthy) && self.down.keys().all(monitored);
@@ -206,9 +206,9 @@ const CATCHING_UP: Duration = Duration::from_secs(10);
 /// The stopwatch.
 #[derive(Debug, Clone, Default)]
 pub struct Stopwatch {
-    before: Option<Seen>,
+    before: Option<ServiceSnapshot>,
     /// The time of the previous observation.
-    seen_at: Stamp,
+    observed_at: Stamp,
     /// The last report from any node.
     reported: Stamp,
     /// A gap without reports: the last report before it, and the first after it. Kept until the next status.
@@ -257,8 +257,8 @@ impl Stopwatch {
     /// Starts the outage of an action. All events from now on belong to it.
     pub fn begin(&mut self, title: &str, at: Stamp) {
         if let Some(mut course) = self.running.take() {
-            if let Some(seen) = &self.before {
-                course.drop_unwanted(seen);
+            if let Some(snapshot) = &self.before {
+                course.drop_unwanted(snapshot);
             }
             if course.by_action || !course.down.is_empty() {
                 self.end(course, at);
@@ -271,8 +271,8 @@ impl Stopwatch {
 
     /// Ends the outage of an action, unless a service is still down. The first successful monitor may still be added.
     pub fn settle(&mut self, at: Stamp) {
-        if let (Some(course), Some(seen)) = (&mut self.running, &self.before) {
-            course.drop_unwanted(seen);
+        if let (Some(course), Some(snapshot)) = (&mut self.running, &self.before) {
+            course.drop_unwanted(snapshot);
         }
         if self.running.as_ref().is_some_and(|course| !course.is_down())
             && let Some(course) = self.running.take()
@@ -314,22 +314,22 @@ impl Stopwatch {
         if !situation.is_live() {
             return;
         }
-        let Some(seen) = observe(situation) else { return };
+        let Some(snapshot) = observe(situation) else { return };
         // The status is as old as the start of its query. The duration of the query must not count as downtime.
-        let (now, at) = (situation.now, situation.status_at().max(self.seen_at));
-        self.seen_at = at;
-        let Some(before) = self.before.replace(seen.clone()) else { return };
+        let (now, at) = (situation.now, situation.status_at().max(self.observed_at));
+        self.observed_at = at;
+        let Some(before) = self.before.replace(snapshot.clone()) else { return };
         // The first status after a gap shows what happened during the gap.
         let known = self.gap.take_if(|(known, _)| at > *known).map(|(known, _)| known);
-        self.note(&before, &seen, at, known, situation);
+        self.note(&before, &snapshot, at, known, situation);
         for course in self.over.iter_mut().filter(|course| course.is_down()) {
-            if course.close(&seen, at) {
+            if course.close(&snapshot, at) {
                 self.news.push(course.clone());
             }
         }
         if let Some(last) = self.over.last_mut().filter(|_| self.running.is_none())
             && last.ended.is_some_and(|ended| now.since(ended) < PATIENCE)
-            && last.note_health(&seen, at)
+            && last.note_health(&snapshot, at)
         {
             self.news.push(last.clone());
         }
@@ -338,7 +338,7 @@ impl Stopwatch {
         let quiet = now.since(course.last) >= PATIENCE;
         let given_up = course.is_down() && now.since(course.last) >= LONG;
         if quiet && !course.by_action {
-            course.drop_unwanted(&seen);
+            course.drop_unwanted(&snapshot);
         }
         let healthy = course.has(Phase::Healthy);
         let back = course.last_back();
@@ -388,13 +388,20 @@ impl Stopwatch {
     }
 
     /// Notes the events between two observations. `known`: the start of a gap without data; `None`: no gap.
-    fn note(&mut self, before: &Seen, seen: &Seen, at: Stamp, known: Option<Stamp>, situation: Situation<'_>) {
-        let marks = seen.marks_since(before);
+    fn note(
+        &mut self,
+        before: &ServiceSnapshot,
+        snapshot: &ServiceSnapshot,
+        at: Stamp,
+        known: Option<Stamp>,
+        situation: Situation<'_>,
+    ) {
+        let marks = snapshot.marks_since(before);
         let gone: Vec<Gone<'_>> = before
             .serving
             .iter()
             .filter(|(_, on)| !on.is_empty())
-            .filter_map(|(id, on)| seen.gone((id, on), before, (known, at), situation))
+            .filter_map(|(id, on)| snapshot.gone((id, on), before, (known, at), situation))
             .collect();
         let is_lost = marks.iter().any(|(phase, _)| matches!(phase, Phase::Lost));
         let begins = !gone.is_empty() || is_lost;
@@ -409,7 +416,7 @@ impl Stopwatch {
             self.running = Some(Course::new(Text::from(title), false, began));
         }
         let Some(course) = &mut self.running else { return };
-        let back: Vec<ResourceId> = seen.back_since(before).cloned().collect();
+        let back: Vec<ResourceId> = snapshot.back_since(before).cloned().collect();
         for (phase, of) in marks {
             course.mark(phase, &of, at);
         }
@@ -427,7 +434,7 @@ impl Stopwatch {
                 outage.back.get_or_insert(Moment::between(known.unwrap_or_else(|| by.before(late)), by));
             }
         }
-        course.note_health(seen, at);
+        course.note_health(snapshot, at);
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Effect;
 use super::context::AppContext;
-use crate::model::{Contact, Feed, Freshness, Observation, Seen, Text, Trouble, TroubleKind, View, strangers};
+use crate::model::{Contact, Feed, Freshness, Observation, Observed, Text, Trouble, TroubleKind, View, strangers};
 use crate::observe::{Decoded, FeedDecoder, RawOutput};
 use crate::wire::{Exit, NodeKey};
 
@@ -43,8 +43,8 @@ impl Feeds {
     }
 
     /// Handles an observation of a node.
-    pub(super) fn observe(&mut self, node: NodeKey, seen: Seen, context: &mut AppContext) {
-        context.cluster.apply(&Observation { node, at: context.now, seen });
+    pub(super) fn observe(&mut self, node: NodeKey, observed: Observed, context: &mut AppContext) {
+        context.cluster.apply(&Observation { node, at: context.now, seen: observed });
         self.stale = true;
     }
 
@@ -75,7 +75,7 @@ impl Feeds {
             decoder.finish(context.now, |one| decoded.push(one));
         }
         self.hear(decoded, context);
-        self.observe(node, Seen::Ended(feed, Text::from(exit.to_string())), context);
+        self.observe(node, Observed::Ended(feed, Text::from(exit.to_string())), context);
     }
 
     fn hear(&mut self, decoded: Vec<Decoded>, context: &mut AppContext) {
@@ -84,8 +84,8 @@ impl Feeds {
                 Decoded::Observed(observation) => {
                     context.cluster.apply(&observation);
                     // A heartbeat changes ages only: the next tick shows them.
-                    self.stale |= !matches!(observation.seen, Seen::Beat(_));
-                    if let Seen::Pacemaker(_) | Seen::Options(_) | Seen::Quorum(_) = observation.seen {
+                    self.stale |= !matches!(observation.seen, Observed::Beat(_));
+                    if let Observed::Pacemaker(_) | Observed::Options(_) | Observed::Quorum(_) = observation.seen {
                         self.check_belonging(&observation.node, context);
                         if self.dismissed.contains(&observation.node) {
                             return;

@@ -16,14 +16,14 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
     Some(match subject {
         Subject::Node(name) => {
             let row = state.node(name)?;
-            let seen = match &row.sight {
+            let contact = match &row.sight {
                 Sight::NotMonitored => "not monitored",
                 Sight::ModelOnly => "remote guest",
                 Sight::Connecting(_) => "connecting",
                 Sight::Refused(trouble) | Sight::Lost { trouble, .. } => trouble.kind.word(),
                 Sight::Connected(freshness, _) => freshness.word(),
             };
-            format!("{name} {} {} {seen}", row.state.word(), if row.is_dc { "DC" } else { "" })
+            format!("{name} {} {} {contact}", row.state.word(), if row.is_dc { "DC" } else { "" })
         }
         Subject::Resource(path) => match path.find(&state.status.as_deref()?.resources)?.1 {
             Branch::Member(one) | Branch::Item(Item::Primitive(one)) => {

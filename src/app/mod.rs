@@ -36,7 +36,7 @@ pub use screen::{Aim, NEEDED, Overlay, Screen};
 pub use subject::{Branch, Pane, ResourcePath, Row, Subject};
 
 pub use crate::model::units;
-use crate::model::{Cluster, Seen, Text};
+use crate::model::{Cluster, Observed, Text};
 use crate::observe::RawOutput;
 use crate::wire::{NodeKey, RunId, Stamp};
 use context::AppContext;
@@ -223,7 +223,7 @@ impl App {
             Event::Mouse(mouse) => self.mouse(mouse),
             Event::Resize { columns, rows } => (context.screen.size, context.screen.is_drawn) = ((columns, rows), true),
             Event::Tick => feeds.tick(context),
-            Event::Contact(node, contact) => feeds.observe(node, Seen::Contact(contact), context),
+            Event::Contact(node, contact) => feeds.observe(node, Observed::Contact(contact), context),
             Event::FeedStarted { node, feed, nonce } => feeds.start(node, feed, &nonce, context),
             Event::FeedBytes { node, feed, bytes } => feeds.bytes(&(node, feed), &bytes, context),
             Event::FeedEnded { node, feed, exit } => feeds.end(node, feed, &exit, context),

@@ -55,10 +55,15 @@ mod tests {
         let asked = |statement| Confirmation { danger: Danger::Statement, name: node.to_string(), statement };
         let named = Confirming { yes: true, confirm: Some(node.to_string()), ..Confirming::default() };
         let known = Confirming { i_know_what_this_does: true, ..named.clone() };
-        let seen = Confirming { seen_powered_off: true, ..named.clone() };
+        let powered_off = Confirming { seen_powered_off: true, ..named.clone() };
         for (statement, right, wrong, hint) in [
-            (Statement::KnowWhatThisDoes, &known, &seen, "add --confirm ha-node-1 --i-know-what-this-does"),
-            (Statement::SeenPoweredOff(node.clone()), &seen, &known, "add --confirm ha-node-1 --seen-powered-off"),
+            (Statement::KnowWhatThisDoes, &known, &powered_off, "add --confirm ha-node-1 --i-know-what-this-does"),
+            (
+                Statement::SeenPoweredOff(node.clone()),
+                &powered_off,
+                &known,
+                "add --confirm ha-node-1 --seen-powered-off",
+            ),
         ] {
             let asked = asked(statement);
             assert_eq!(missing(right, &asked), None);

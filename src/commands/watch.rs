@@ -33,7 +33,7 @@ pub(super) fn session(context: &Context, target: Target) -> Result<Session, User
     }
     let config = context.config()?;
     let Target { app, selection, clock, demo } = target;
-    let (crew, events, seen) = Crew::start(selection.nodes, clock);
+    let (crew, events, receiver) = Crew::start(selection.nodes, clock);
     let crew = crew.reaching(selection.host, selection.ssh);
     terminal::install_panic_hook(move |message| {
         let _ = events.try_send(Event::Failed(Text::from(message)));
@@ -46,7 +46,7 @@ pub(super) fn session(context: &Context, target: Target) -> Result<Session, User
     let options = &context.options;
     let appearance = context.appearance(&config, app.utc_offset_s());
     let mouse = !options.no_mouse && config.mouse.unwrap_or(true);
-    Ok(Session { app, crew, seen, demo, look: appearance, clock, mouse, state })
+    Ok(Session { app, crew, seen: receiver, demo, look: appearance, clock, mouse, state })
 }
 
 /// Runs a session until the user quits.

@@ -81,7 +81,7 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::model::{Contact, Identity, Member, Observation, PacemakerStatus, QuorumStatus, Seen, Voter};
+    use crate::model::{Contact, Identity, Member, Observation, Observed, PacemakerStatus, QuorumStatus, Voter};
     use crate::wire::NodeKey;
 
     /// The data of a node: name, node list with ids, ring, cluster name.
@@ -112,20 +112,21 @@ mod tests {
         let quorum =
             QuorumStatus { ring: Some(RingId::new(data.ring)), members: voters.collect(), ..QuorumStatus::default() };
         let identity = Identity { host: Text::new("host"), name: Some(NodeName::new(data.name)), uid: Some(0) };
-        let mut seen = vec![
-            Seen::Hello(Feed::Pacemaker, identity),
-            Seen::Pacemaker(Arc::new(PacemakerStatus { members, ..PacemakerStatus::default() })),
+        let mut observed = vec![
+            Observed::Hello(Feed::Pacemaker, identity),
+            Observed::Pacemaker(Arc::new(PacemakerStatus { members, ..PacemakerStatus::default() })),
         ];
         if !data.ring.is_empty() {
-            seen.push(Seen::Quorum(quorum));
+            observed.push(Observed::Quorum(quorum));
         }
-        seen.extend(data.cluster.map(|name| Seen::Options(vec![(Text::new("cluster-name"), Text::new(name))])));
-        let mut hear = |seen: Seen, at: Stamp| view.apply(&Observation { node: NodeKey::new("x"), at, seen });
-        for seen in seen {
-            hear(seen, since);
+        observed.extend(data.cluster.map(|name| Observed::Options(vec![(Text::new("cluster-name"), Text::new(name))])));
+        let mut hear =
+            |observed: Observed, at: Stamp| view.apply(&Observation { node: NodeKey::new("x"), at, seen: observed });
+        for observed in observed {
+            hear(observed, since);
         }
         for feed in [Feed::Pacemaker, Feed::Corosync] {
-            hear(Seen::Beat(feed), now);
+            hear(Observed::Beat(feed), now);
         }
         view
     }

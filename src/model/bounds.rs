@@ -16,8 +16,8 @@ pub const PEERS: usize = 64;
 mod tests {
     use super::*;
     use crate::model::{
-        Contact, DrbdName, DrbdResource, DrbdStatus, Feed, Observation, Peer, Seen, Text, Trouble, TroubleKind, View,
-        Volume,
+        Contact, DrbdName, DrbdResource, DrbdStatus, Feed, Observation, Observed, Peer, Text, Trouble, TroubleKind,
+        View, Volume,
     };
     use crate::wire::{NodeKey, Stamp};
 
@@ -50,13 +50,13 @@ mod tests {
         let mut view = View::new(Contact::Connected, at);
         let trouble = Trouble { kind: TroubleKind::Failed, cause: Text::new("x"), hint: Text::new("y") };
         for number in 0..TOOLS + 5 {
-            let seen = Seen::ToolFailed(
+            let observed = Observed::ToolFailed(
                 Feed::Corosync,
                 Text::from(format!("tool-{number}")),
                 Text::new("links"),
                 trouble.clone(),
             );
-            view.apply(&Observation { node: NodeKey::new("ha-node-1"), at, seen });
+            view.apply(&Observation { node: NodeKey::new("ha-node-1"), at, seen: observed });
         }
         assert_eq!(view.failing.len(), TOOLS);
         assert!(view.unreadable[&Feed::Corosync].value.contains("more than 64 failing tools"));

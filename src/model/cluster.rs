@@ -13,8 +13,8 @@ use super::history;
 use super::progress::Progress;
 use super::traffic::Meters;
 use super::{
-    ClusterState, Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName, Observation, PerNodeView,
-    Reported, ResourceId, Seen, Text, Traffic, View, facts_of, per_node,
+    ClusterState, Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName, Observation, Observed,
+    PerNodeView, Reported, ResourceId, Text, Traffic, View, facts_of, per_node,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -166,7 +166,7 @@ impl Cluster {
             .or_insert_with(|| View::new(Contact::Connecting, observation.at));
         // Only a current status shows what ran a moment ago.
         let current = self.state.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late);
-        if let (Seen::Pacemaker(next), Some(shown)) = (&observation.seen, &self.state.status)
+        if let (Observed::Pacemaker(next), Some(shown)) = (&observation.seen, &self.state.status)
             && current
             && !view.headers_only
             && shown.is_collected_again(next, view.name())
@@ -175,7 +175,7 @@ impl Cluster {
             return;
         }
         view.apply(observation);
-        if !matches!(observation.seen, Seen::Beat(_)) {
+        if !matches!(observation.seen, Observed::Beat(_)) {
             self.facts.remove(&observation.node);
         }
     }

@@ -44,7 +44,7 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::model::{Cluster, FenceEvent, Observation, Operation, ResourceId, Seen, Task};
+    use crate::model::{Cluster, FenceEvent, Observation, Observed, Operation, ResourceId, Task};
 
     #[test]
     fn the_log_starts_with_the_history_of_the_cluster() {
@@ -76,7 +76,7 @@ mod tests {
         let mut cluster = Cluster::new([key.clone()], now);
         cluster.refresh(now);
         assert!(cluster.log().is_empty());
-        let observation = Observation { node: key, at: now, seen: Seen::Pacemaker(Arc::new(status)) };
+        let observation = Observation { node: key, at: now, seen: Observed::Pacemaker(Arc::new(status)) };
         for _ in 0..2 {
             cluster.apply(&observation);
             cluster.refresh(now);

@@ -19,16 +19,16 @@ pub struct Observation {
     /// When hatui received it, by its own clock.
     pub at: Stamp,
     /// The fact.
-    pub seen: Seen,
+    pub seen: Observed,
 }
 
-/// Declares the observations. A row is a fact that a feed always sends complete: it becomes a variant of [`Seen`] and a
+/// Declares the observations. A row is a fact that a feed always sends complete: it becomes a variant of [`Observed`] and a
 /// field of [`Latest`], which keeps the latest value. `View::apply` handles the other variants.
 macro_rules! facts {
     ($( $(#[$doc:meta])* $feed:ident $field:ident: $fact:ident($type:ty), )+) => {
         /// An observation: data from a node, or the state of the connection to it.
         #[derive(Debug, Clone, PartialEq, Eq)]
-        pub enum Seen {
+        pub enum Observed {
             $( $(#[$doc])* $fact($type), )+
             /// The connection changed.
             Contact(Contact),
@@ -63,7 +63,7 @@ macro_rules! facts {
             Copies(DrbdName, Arc<CopyReport>),
         }
 
-        impl Seen {
+        impl Observed {
             /// The feed that it comes from, if any.
             pub(super) fn feed(&self) -> Option<Feed> {
                 match self {
@@ -89,9 +89,9 @@ macro_rules! facts {
 
         impl Latest {
             /// Stores an observation if it is a fact of the table.
-            pub(super) fn take(&mut self, seen: &Seen, at: Stamp) {
+            pub(super) fn take(&mut self, seen: &Observed, at: Stamp) {
                 match seen {
-                    $( Seen::$fact(value) => store(&mut self.$field, value.clone(), at), )+
+                    $( Observed::$fact(value) => store(&mut self.$field, value.clone(), at), )+
                     _ => {}
                 }
             }

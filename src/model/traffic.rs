@@ -38,7 +38,7 @@ pub(super) struct Meters(BTreeMap<NodeName, Node>);
 #[derive(Debug, Clone, Default)]
 struct Node {
     /// The last moment with current data.
-    seen: Stamp,
+    updated_at: Stamp,
     /// The last change of its DRBD status.
     since: Stamp,
     /// The last point of the trails.
@@ -88,11 +88,11 @@ impl Meters {
         for view in views.values().filter(|view| view.is_fresh(Feed::Drbd, now)) {
             let (Some(name), Some(drbd)) = (view.name(), &view.drbd) else { continue };
             let node = self.0.entry(name.clone()).or_default();
-            if now.since(node.seen) > IDLE {
+            if now.since(node.updated_at) > IDLE {
                 // What was counted in the meantime is no rate.
                 *node = Node::default();
             }
-            node.seen = now;
+            node.updated_at = now;
             if drbd.since > node.since {
                 node.since = drbd.since;
                 node.volumes.retain(|name, _| drbd.value.resources.contains_key(name));
@@ -145,7 +145,7 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::model::{self, Cluster, DrbdStatus, Identity, Observation, Seen, Text};
+    use crate::model::{self, Cluster, DrbdStatus, Identity, Observation, Observed, Text};
 
     #[test]
     fn a_steady_load_is_a_steady_rate_and_a_pause_is_none() {
@@ -154,23 +154,23 @@ mod tests {
         let store = DrbdName::new("store");
         let mut cluster = Cluster::new([key.clone()], Stamp::from_secs(100));
         let identity = Identity { host: Text::new("a"), name: Some(name.clone()), uid: None };
-        let apply = |cluster: &mut Cluster, second: u64, seen: Seen| {
+        let apply = |cluster: &mut Cluster, second: u64, observed: Observed| {
             let at = Stamp::from_secs(second);
-            cluster.apply(&Observation { node: key.clone(), at, seen });
+            cluster.apply(&Observation { node: key.clone(), at, seen: observed });
             cluster.refresh(at);
         };
-        apply(&mut cluster, 100, Seen::Hello(Feed::Drbd, identity));
+        apply(&mut cluster, 100, Observed::Hello(Feed::Drbd, identity));
         let counted = |written: u64| {
             let volume = model::Volume { written_kib: Some(written), ..model::Volume::default() };
             let resource = DrbdResource { volumes: BTreeMap::from([(0, volume)]), ..DrbdResource::default() };
-            Seen::Drbd(Arc::new(DrbdStatus { resources: BTreeMap::from([(store.clone(), resource)]) }))
+            Observed::Drbd(Arc::new(DrbdStatus { resources: BTreeMap::from([(store.clone(), resource)]) }))
         };
         // 3000 KiB/s for 10 s, then nothing.
         for second in (100..=110).step_by(2) {
             apply(&mut cluster, second, counted(70_000 + 3000 * (second - 100)));
         }
         for second in 111..=124 {
-            apply(&mut cluster, second, Seen::Beat(Feed::Drbd));
+            apply(&mut cluster, second, Observed::Beat(Feed::Drbd));
         }
         let trail: Vec<u64> = cluster.traffic(&name, &store, 0).iter().map(|point| point.written).collect();
         assert_eq!(trail, [0, 3000, 3000, 3000, 3000, 3000, 3000, 3000, 0, 0, 0, 0, 0]);

@@ -7,7 +7,7 @@ use super::bounds::TOOLS;
 use super::collecting::HELD;
 use super::{
     Contact, CopyReport, DrbdMode, DrbdName, Feed, Freshness, Identity, Latencies, Latest, NodeName, Observation,
-    PacemakerStatus, Seen, Text, Trouble, TroubleKind,
+    Observed, PacemakerStatus, Text, Trouble, TroubleKind,
 };
 use crate::wire::Stamp;
 
@@ -167,7 +167,7 @@ impl View {
     /// Applies an observation of this node.
     pub fn apply(&mut self, observation: &Observation) {
         let at = observation.at;
-        if matches!(observation.seen, Seen::Hello(..)) {
+        if matches!(observation.seen, Observed::Hello(..)) {
             self.forget_silent(at);
         }
         if let Some(feed) = observation.seen.feed() {
@@ -175,9 +175,9 @@ impl View {
         }
         self.clear_unreadable(&observation.seen, at);
         match &observation.seen {
-            Seen::Contact(contact) if self.contact.value == *contact => {}
-            Seen::Contact(contact) => self.contact = Stamped { value: contact.clone(), since: at },
-            Seen::Hello(feed, identity) => {
+            Observed::Contact(contact) if self.contact.value == *contact => {}
+            Observed::Contact(contact) => self.contact = Stamped { value: contact.clone(), since: at },
+            Observed::Hello(feed, identity) => {
                 self.ended.remove(feed);
                 self.unreadable.remove(feed);
                 self.works(*feed, |_, _| true);
@@ -186,14 +186,14 @@ impl View {
                     |old| Identity { name: identity.name.clone().or(old.name), ..identity.clone() },
                 ));
             }
-            Seen::Beat(_) => {}
-            Seen::Ended(feed, why) if self.ended.get(feed).is_some_and(|stamped| stamped.value == *why) => {}
-            Seen::Ended(feed, why) => {
+            Observed::Beat(_) => {}
+            Observed::Ended(feed, why) if self.ended.get(feed).is_some_and(|stamped| stamped.value == *why) => {}
+            Observed::Ended(feed, why) => {
                 self.ended.insert(*feed, Stamped { value: why.clone(), since: at });
             }
             // This status was sent before the node switched to headers.
-            Seen::Pacemaker(_) | Seen::NoPacemaker(_) if self.headers_only => {}
-            Seen::Pacemaker(status) => {
+            Observed::Pacemaker(_) | Observed::NoPacemaker(_) if self.headers_only => {}
+            Observed::Pacemaker(status) => {
                 let was_collected = self.collected.take().is_some();
                 self.works(Feed::Pacemaker, |tool, _| tool == "crm_mon");
                 let took = self.took.take().unwrap_or_default();
@@ -202,12 +202,12 @@ impl View {
                     self.looked = Some(at.before(took));
                 }
             }
-            Seen::Took(took) => self.took = Some(*took),
-            Seen::NoPacemaker(trouble) => {
+            Observed::Took(took) => self.took = Some(*took),
+            Observed::NoPacemaker(trouble) => {
                 self.collected = None;
                 store(&mut self.pacemaker, Err(trouble.clone()), at);
             }
-            Seen::Clock(ahead) => {
+            Observed::Clock(ahead) => {
                 let before = self.last_ahead.filter(|(reported_at, _)| *reported_at != at).map(|(_, before)| before);
                 self.clock_ahead_ms = match before {
                     None => Some(self.clock_ahead_ms.map_or(*ahead, |known| known.max(*ahead))),
@@ -215,8 +215,8 @@ impl View {
                 };
                 self.last_ahead = Some((at, *ahead));
             }
-            Seen::DrbdLost => self.latest.drbd = None,
-            Seen::DrbdMode(mode) => {
+            Observed::DrbdLost => self.latest.drbd = None,
+            Observed::DrbdMode(mode) => {
                 self.drbd_mode = Some(*mode);
                 // Another query is used now.
                 self.works(Feed::Drbd, |tool, _| tool == "drbdsetup");
@@ -224,14 +224,14 @@ impl View {
                     self.latest.drbd = None;
                 }
             }
-            Seen::Versions(versions) => self.versions.clone_from(versions),
-            Seen::ToolFailed(feed, tool, _, _)
+            Observed::Versions(versions) => self.versions.clone_from(versions),
+            Observed::ToolFailed(feed, tool, _, _)
                 if self.failing.len() >= TOOLS && !self.failing.contains_key(&(*feed, tool.clone())) =>
             {
                 let message = format!("more than {TOOLS} failing tools: the rest ignored");
                 self.unreadable.insert(*feed, Stamped { value: Text::from(message), since: at });
             }
-            Seen::ToolFailed(feed, tool, kind, trouble) => {
+            Observed::ToolFailed(feed, tool, kind, trouble) => {
                 let new = || Failing { value: trouble.clone(), since: at, lacks: BTreeSet::new() };
                 let failing = self.failing.entry((*feed, tool.clone())).or_insert_with(new);
                 if failing.value != *trouble {
@@ -243,14 +243,14 @@ impl View {
                 self.forget(kind);
                 self.believe_refusals();
             }
-            Seen::ToolWorks(feed, tool, kind) => self.works(*feed, |of, what| of == &**tool && what == &**kind),
-            Seen::Unreadable(feed, what) => {
+            Observed::ToolWorks(feed, tool, kind) => self.works(*feed, |of, what| of == &**tool && what == &**kind),
+            Observed::Unreadable(feed, what) => {
                 self.unreadable.insert(*feed, Stamped { value: what.clone(), since: at });
             }
-            Seen::Copies(name, report) => {
+            Observed::Copies(name, report) => {
                 self.copies.insert(name.clone(), Arc::clone(report));
             }
-            Seen::Latency(latencies) => {
+            Observed::Latency(latencies) => {
                 self.draw_trail(latencies);
                 self.latest.take(&observation.seen, at);
             }
@@ -273,12 +273,12 @@ impl View {
     }
 
     /// Drops unreadable output when complete new data arrives.
-    fn clear_unreadable(&mut self, seen: &Seen, at: Stamp) {
-        match seen {
-            Seen::Pacemaker(_) => self.unreadable.remove(&Feed::Pacemaker),
-            Seen::ToolWorks(Feed::Drbd, ..) => self.unreadable.remove(&Feed::Drbd),
+    fn clear_unreadable(&mut self, observed: &Observed, at: Stamp) {
+        match observed {
+            Observed::Pacemaker(_) => self.unreadable.remove(&Feed::Pacemaker),
+            Observed::ToolWorks(Feed::Drbd, ..) => self.unreadable.remove(&Feed::Drbd),
             // Several tools share this feed: by then the tool has sent new output.
-            Seen::Quorum(_) | Seen::Links(_)
+            Observed::Quorum(_) | Observed::Links(_)
                 if self.unreadable.get(&Feed::Corosync).is_some_and(|stamped| at.since(stamped.since) >= PAST) =>
             {
                 self.unreadable.remove(&Feed::Corosync)
@@ -350,19 +350,19 @@ mod tests {
     use super::*;
     use crate::model::{QuorumStatus, Reach};
 
-    fn apply(view: &mut View, second: u64, seen: Seen) {
-        view.apply(&Observation { node: crate::wire::NodeKey::new("a"), at: Stamp::from_secs(second), seen });
+    fn apply(view: &mut View, second: u64, observed: Observed) {
+        view.apply(&Observation { node: crate::wire::NodeKey::new("a"), at: Stamp::from_secs(second), seen: observed });
     }
 
-    fn fails(feed: Feed, tool: &str, kind: &str, trouble: TroubleKind) -> Seen {
+    fn fails(feed: Feed, tool: &str, kind: &str, trouble: TroubleKind) -> Observed {
         let trouble = Trouble { kind: trouble, cause: Text::new(tool), hint: Text::new("haclient") };
-        Seen::ToolFailed(feed, Text::new(tool), Text::new(kind), trouble)
+        Observed::ToolFailed(feed, Text::new(tool), Text::new(kind), trouble)
     }
 
     #[test]
     fn a_node_that_sends_only_headers_keeps_no_old_status() {
         let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
-        let status = Seen::Pacemaker(Arc::new(PacemakerStatus::default()));
+        let status = Observed::Pacemaker(Arc::new(PacemakerStatus::default()));
         apply(&mut view, 1, status.clone());
         assert!(view.status().is_some());
         view.pace(true);
@@ -377,14 +377,15 @@ mod tests {
     #[test]
     fn data_from_before_a_silence_does_not_count_when_the_node_is_back() {
         let name = Some(NodeName::new("ha-node-1"));
-        let hello = |feed: Feed| Seen::Hello(feed, Identity { host: Text::new("a"), name: name.clone(), uid: None });
+        let hello =
+            |feed: Feed| Observed::Hello(feed, Identity { host: Text::new("a"), name: name.clone(), uid: None });
         let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
-        for seen in [
-            Seen::Pacemaker(Arc::new(PacemakerStatus::default())),
-            Seen::Quorum(QuorumStatus::default()),
-            Seen::Drbd(Arc::default()),
+        for observed in [
+            Observed::Pacemaker(Arc::new(PacemakerStatus::default())),
+            Observed::Quorum(QuorumStatus::default()),
+            Observed::Drbd(Arc::default()),
         ] {
-            apply(&mut view, 1, seen);
+            apply(&mut view, 1, observed);
         }
         // A short loss of the connection: the feeds restart, and no data is dropped.
         apply(&mut view, 4, hello(Feed::Corosync));
@@ -401,8 +402,8 @@ mod tests {
         let mut failures = [failed("cibadmin", TroubleKind::NotRunning), failed("crm_mon", TroubleKind::Denied)];
         for _ in 0..2 {
             let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
-            for seen in &failures {
-                apply(&mut view, 1, seen.clone());
+            for observed in &failures {
+                apply(&mut view, 1, observed.clone());
             }
             assert!(
                 view.failing.values().all(|failures| failures.value.kind == TroubleKind::Denied),
@@ -421,9 +422,9 @@ mod tests {
     fn a_tool_can_fail_for_one_kind_of_frame_only() {
         let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
         let failed = |feed: Feed, tool: &str, kind: &str| fails(feed, tool, kind, TroubleKind::Failed);
-        let works = |feed: Feed, tool: &str, kind: &str| Seen::ToolWorks(feed, Text::new(tool), Text::new(kind));
-        apply(&mut view, 1, Seen::Links(Vec::new()));
-        apply(&mut view, 1, Seen::Reach(Reach::default()));
+        let works = |feed: Feed, tool: &str, kind: &str| Observed::ToolWorks(feed, Text::new(tool), Text::new(kind));
+        apply(&mut view, 1, Observed::Links(Vec::new()));
+        apply(&mut view, 1, Observed::Reach(Reach::default()));
         apply(&mut view, 1, failed(Feed::Corosync, "corosync-cfgtool", "links"));
         assert!(view.links.is_none() && view.reach.is_some(), "other data stays");
         apply(&mut view, 1, failed(Feed::Corosync, "corosync-cfgtool", "reach"));
@@ -432,7 +433,7 @@ mod tests {
         apply(&mut view, 1, works(Feed::Corosync, "corosync-cfgtool", "reach"));
         assert!(view.failing.is_empty(), "{:?}", view.failing);
         // Another query for DRBD, or new data.
-        for again in [Seen::DrbdMode(DrbdMode::Polled), works(Feed::Drbd, "drbdsetup", "poll")] {
+        for again in [Observed::DrbdMode(DrbdMode::Polled), works(Feed::Drbd, "drbdsetup", "poll")] {
             apply(&mut view, 1, failed(Feed::Drbd, "drbdsetup", "poll"));
             assert_eq!(view.failing.len(), 1);
             apply(&mut view, 1, again);

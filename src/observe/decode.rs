@@ -8,7 +8,7 @@ use hatui_parsers::{ParseError, cfgtool, cib, cmap, crm_mon, events2, proc_drbd,
 use super::{corosync, drbd, drbd_json, pacemaker, policies::policies, redact::redact, trouble::tool_trouble};
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::{
-    DrbdMode, DrbdStatus, Feed, Identity, NodeId, NodeName, Observation, Seen, Text, Trouble, TroubleKind,
+    DrbdMode, DrbdStatus, Feed, Identity, NodeId, NodeName, Observation, Observed, Text, Trouble, TroubleKind,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -54,7 +54,7 @@ pub struct FeedDecoder {
     /// The last lines of `events2`, for the raw view.
     lines: Vec<u8>,
     /// The number of `events2` lines received so far.
-    lines_seen: u64,
+    line_count: u64,
     /// The command that prints these lines.
     streamed: &'static str,
 }
@@ -92,7 +92,7 @@ impl FeedDecoder {
             ids: Vec::new(),
             local: None,
             lines: Vec::new(),
-            lines_seen: 0,
+            line_count: 0,
             streamed: "drbdsetup events2 --full --poll",
         })
     }
@@ -100,12 +100,12 @@ impl FeedDecoder {
     /// Decodes bytes, and passes the items to `each` in order.
     pub fn push(&mut self, bytes: &[u8], at: Stamp, mut each: impl FnMut(Decoded)) {
         self.frames.push(bytes);
-        let before = self.lines_seen;
+        let before = self.line_count;
         while let Some(item) = self.frames.next() {
             self.item(item, at, &mut each);
         }
         // Once per piece of the stream, not per line: it copies the whole text.
-        if self.lines_seen != before {
+        if self.line_count != before {
             each(self.raw(self.streamed, &self.lines, at));
         }
     }
@@ -113,23 +113,23 @@ impl FeedDecoder {
     /// Ends the stream, and reports an incomplete frame.
     pub fn finish(&mut self, at: Stamp, mut each: impl FnMut(Decoded)) {
         if let Some(what) = self.frames.finish() {
-            each(self.seen(Seen::Unreadable(self.feed, Text::from(what)), at));
+            each(self.observation(Observed::Unreadable(self.feed, Text::from(what)), at));
         }
     }
 
-    fn seen(&self, seen: Seen, at: Stamp) -> Decoded {
-        Decoded::Observed(Observation { node: self.node.clone(), at, seen })
+    fn observation(&self, observation: Observed, at: Stamp) -> Decoded {
+        Decoded::Observed(Observation { node: self.node.clone(), at, seen: observation })
     }
 
     fn unreadable(&self, error: &ParseError, at: Stamp) -> Decoded {
-        self.seen(Seen::Unreadable(self.feed, Text::from(error.to_string())), at)
+        self.observation(Observed::Unreadable(self.feed, Text::from(error.to_string())), at)
     }
 
     fn item(&mut self, item: Item, at: Stamp, each: &mut impl FnMut(Decoded)) {
         match item {
             Item::Frame(frame) => self.frame(&frame, at, each),
             Item::Raw(line) => self.line(&line, at, each),
-            Item::Error(message) => each(self.seen(Seen::Unreadable(self.feed, Text::from(message)), at)),
+            Item::Error(message) => each(self.observation(Observed::Unreadable(self.feed, Text::from(message)), at)),
         }
     }
 
@@ -156,22 +156,24 @@ impl FeedDecoder {
                     name: frame.text("node").filter(|name| !name.is_empty()).map(NodeName::new),
                     uid: frame.number("uid").and_then(|uid| u32::try_from(uid).ok()),
                 };
-                each(self.seen(Seen::Hello(self.feed, identity), at));
+                each(self.observation(Observed::Hello(self.feed, identity), at));
             }
-            "beat" => each(self.seen(Seen::Beat(self.feed), at)),
+            "beat" => each(self.observation(Observed::Beat(self.feed), at)),
             "fail" => {
                 let tool = text("tool", "a tool");
                 let trouble = tool_trouble(&tool, code, payload);
                 if tool == "crm_mon" {
-                    each(self.seen(Seen::NoPacemaker(trouble.clone()), at));
+                    each(self.observation(Observed::NoPacemaker(trouble.clone()), at));
                 }
-                each(self.seen(Seen::ToolFailed(self.feed, tool, text("kind", ""), trouble), at));
+                each(self.observation(Observed::ToolFailed(self.feed, tool, text("kind", ""), trouble), at));
             }
-            "ok" => each(self.seen(Seen::ToolWorks(self.feed, text("tool", "a tool"), text("kind", "")), at)),
-            "bye" => each(self.seen(Seen::Ended(self.feed, text("why", "ended")), at)),
+            "ok" => {
+                each(self.observation(Observed::ToolWorks(self.feed, text("tool", "a tool"), text("kind", "")), at))
+            }
+            "bye" => each(self.observation(Observed::Ended(self.feed, text("why", "ended")), at)),
             "document" => {
                 if let Some(ms) = frame.number("ms").and_then(|ms| u64::try_from(ms).ok()) {
-                    each(self.seen(Seen::Took(core::time::Duration::from_millis(ms.min(LONGEST_MS))), at));
+                    each(self.observation(Observed::Took(core::time::Duration::from_millis(ms.min(LONGEST_MS))), at));
                 }
                 each(self.raw("crm_mon -1 --output-as=xml", payload, at));
                 each(self.document(payload, code, at));
@@ -184,8 +186,10 @@ impl FeedDecoder {
                 let ahead =
                     frame.number("s").and_then(|s| s.checked_mul(1000)?.checked_add(500)?.checked_sub(millis(at)));
                 each(match ahead {
-                    Some(ahead) => self.seen(Seen::Clock(ahead), at),
-                    None => self.seen(Seen::Unreadable(self.feed, Text::new("clock frame without a time")), at),
+                    Some(ahead) => self.observation(Observed::Clock(ahead), at),
+                    None => {
+                        self.observation(Observed::Unreadable(self.feed, Text::new("clock frame without a time")), at)
+                    }
                 });
             }
             "mode" | "now" | "status" | "proc" => self.drbd_frame(frame, payload, at, each),
@@ -194,7 +198,7 @@ impl FeedDecoder {
                     each(self.raw(tool, payload, at));
                 }
                 match self.facts(kind, payload) {
-                    Ok(facts) => facts.into_iter().for_each(|fact| each(self.seen(fact, at))),
+                    Ok(facts) => facts.into_iter().for_each(|fact| each(self.observation(fact, at))),
                     Err(error) => each(self.unreadable(&error, at)),
                 }
             }
@@ -202,40 +206,40 @@ impl FeedDecoder {
     }
 
     /// The facts in a frame with a complete output.
-    fn facts(&mut self, kind: &str, payload: &[u8]) -> Result<Vec<Seen>, ParseError> {
+    fn facts(&mut self, kind: &str, payload: &[u8]) -> Result<Vec<Observed>, ParseError> {
         Ok(match kind {
             "cib" => {
                 let header = cib::parse(payload)?.header;
-                header.as_ref().and_then(pacemaker::cib_header).map(Seen::Cib).into_iter().collect()
+                header.as_ref().and_then(pacemaker::cib_header).map(Observed::Cib).into_iter().collect()
             }
             "constraints" => {
                 let constraints = cib::parse(payload)?.constraints;
                 vec![
-                    Seen::Locations(constraints.as_ref().map(pacemaker::locations).unwrap_or_default()),
-                    Seen::Relations(constraints.as_ref().map(pacemaker::relations).unwrap_or_default()),
+                    Observed::Locations(constraints.as_ref().map(pacemaker::locations).unwrap_or_default()),
+                    Observed::Relations(constraints.as_ref().map(pacemaker::relations).unwrap_or_default()),
                 ]
             }
             "options" => {
                 let sets = cib::parse(payload)?.crm_config.unwrap_or_default();
-                vec![Seen::Options(pacemaker::cluster_options(&sets))]
+                vec![Observed::Options(pacemaker::cluster_options(&sets))]
             }
             "attributes" => {
                 let nodes = cib::parse(payload)?.nodes.unwrap_or_default();
-                vec![Seen::NodeAttributes(pacemaker::node_attributes(&nodes))]
+                vec![Observed::NodeAttributes(pacemaker::node_attributes(&nodes))]
             }
             "quorum" => {
                 let status = quorumtool::status(payload)?;
                 self.local = Some(NodeId(status.node));
                 self.ids = status.members.iter().map(|member| NodeId(member.node)).collect();
                 self.ids.sort_unstable();
-                vec![Seen::Quorum(corosync::quorum(&status))]
+                vec![Observed::Quorum(corosync::quorum(&status))]
             }
-            "links" => vec![Seen::Links(corosync::links(&cfgtool::status(payload)?, &self.ids))],
-            "reach" => vec![Seen::Reach(corosync::reach(&cfgtool::neighbours(payload)?))],
-            "latency" => vec![Seen::Latency(corosync::latencies(&cmap::parse(payload)?, self.local))],
-            "policies" => vec![Seen::DrbdPolicies(policies(payload))],
+            "links" => vec![Observed::Links(corosync::links(&cfgtool::status(payload)?, &self.ids))],
+            "reach" => vec![Observed::Reach(corosync::reach(&cfgtool::neighbours(payload)?))],
+            "latency" => vec![Observed::Latency(corosync::latencies(&cmap::parse(payload)?, self.local))],
+            "policies" => vec![Observed::DrbdPolicies(policies(payload))],
             "units" => units(payload),
-            other => vec![Seen::Unreadable(self.feed, Text::from(format!("unknown frame: {other}")))],
+            other => vec![Observed::Unreadable(self.feed, Text::from(format!("unknown frame: {other}")))],
         })
     }
 
@@ -250,7 +254,7 @@ impl FeedDecoder {
                     Some("now" | "status") => DrbdMode::Polled,
                     _ => DrbdMode::Absent,
                 };
-                each(self.seen(Seen::DrbdMode(mode), at));
+                each(self.observation(Observed::DrbdMode(mode), at));
                 if mode == DrbdMode::Events {
                     self.begin_dump();
                 }
@@ -275,7 +279,7 @@ impl FeedDecoder {
                     }
                     Err(error) => {
                         let message = format!("drbdsetup status --json: {error}");
-                        each(self.seen(Seen::Unreadable(self.feed, Text::from(message)), at));
+                        each(self.observation(Observed::Unreadable(self.feed, Text::from(message)), at));
                     }
                 }
             }
@@ -299,17 +303,17 @@ impl FeedDecoder {
             // A tool without standard output has failed. The frame `fail` has its error output.
             Err(_) if payload.trim_ascii().is_empty() => {
                 let trouble = tool_trouble("crm_mon", code, b"");
-                return self.seen(Seen::NoPacemaker(trouble), at);
+                return self.observation(Observed::NoPacemaker(trouble), at);
             }
             Err(error) => return self.unreadable(&error, at),
         };
         if let Some(status) = document.cluster() {
             let status = pacemaker::status(status);
-            let seen = match pacemaker::starting(&status) {
-                Some(trouble) => Seen::NoPacemaker(trouble),
-                None => Seen::Pacemaker(Arc::new(status)),
+            let observed = match pacemaker::starting(&status) {
+                Some(trouble) => Observed::NoPacemaker(trouble),
+                None => Observed::Pacemaker(Arc::new(status)),
             };
-            return self.seen(seen, at);
+            return self.observation(observed, at);
         }
         let status = document.status.as_ref();
         let errors: Vec<_> = status.iter().flat_map(|status| &status.errors).map(AsRef::as_ref).collect();
@@ -324,7 +328,7 @@ impl FeedDecoder {
                 ..trouble
             };
         }
-        self.seen(Seen::NoPacemaker(trouble), at)
+        self.observation(Observed::NoPacemaker(trouble), at)
     }
 
     /// A dump replaces everything, so that old facts do not survive a lost stream.
@@ -335,8 +339,8 @@ impl FeedDecoder {
 
     fn end_dump(&mut self, at: Stamp, each: &mut impl FnMut(Decoded)) {
         self.dumping = false;
-        each(self.seen(Seen::ToolWorks(Feed::Drbd, Text::new("drbdsetup"), Text::new("poll")), at));
-        each(self.seen(Seen::Drbd(Arc::clone(&self.drbd)), at));
+        each(self.observation(Observed::ToolWorks(Feed::Drbd, Text::new("drbdsetup"), Text::new("poll")), at));
+        each(self.observation(Observed::Drbd(Arc::clone(&self.drbd)), at));
         if self.crowded {
             each(self.crowd(at));
         }
@@ -349,7 +353,7 @@ impl FeedDecoder {
         if self.dumping {
             return;
         }
-        each(self.seen(Seen::Drbd(Arc::clone(&self.drbd)), at));
+        each(self.observation(Observed::Drbd(Arc::clone(&self.drbd)), at));
         if is_new {
             each(self.crowd(at));
         }
@@ -360,7 +364,7 @@ impl FeedDecoder {
         let message = format!(
             "more than {RESOURCES} DRBD resources, or {VOLUMES} volumes or {PEERS} peers per resource: the rest is ignored"
         );
-        self.seen(Seen::Unreadable(Feed::Drbd, Text::from(message)), at)
+        self.observation(Observed::Unreadable(Feed::Drbd, Text::from(message)), at)
     }
 
     /// A line outside frames: an event, if it comes from the DRBD watcher.
@@ -374,7 +378,7 @@ impl FeedDecoder {
             let cut = self.lines.len() - RAW_LINES / 2;
             self.lines.drain(..cut);
         }
-        self.lines_seen += 1;
+        self.line_count += 1;
         self.event(line, at, each);
     }
 
@@ -390,7 +394,7 @@ impl FeedDecoder {
             }
             Ok(events2::Line::Skipped) => {
                 self.begin_dump();
-                each(self.seen(Seen::DrbdLost, at));
+                each(self.observation(Observed::DrbdLost, at));
             }
             Ok(events2::Line::Event(events2::Event { object: events2::Object::Other(_), .. })) => {}
             Ok(events2::Line::Event(event)) => {
@@ -406,14 +410,14 @@ impl FeedDecoder {
 }
 
 /// The facts in a payload of `units`: lines with the name of a tool and its output.
-fn units(payload: &[u8]) -> Vec<Seen> {
+fn units(payload: &[u8]) -> Vec<Observed> {
     let text = String::from_utf8_lossy(payload);
     let output_of = |tool: &str| text.lines().find_map(|line| line.strip_prefix(tool));
     let token =
         output_of("token ").and_then(|millis| millis.trim().parse().ok()).map(core::time::Duration::from_millis);
-    let mut facts: Vec<Seen> = token.map(Seen::Token).into_iter().collect();
-    facts.extend(output_of("systemctl ").map(|word| Seen::DrbdService(Text::new(word))));
-    facts.push(Seen::Versions(text.lines().take(16).filter_map(version).collect()));
+    let mut facts: Vec<Observed> = token.map(Observed::Token).into_iter().collect();
+    facts.extend(output_of("systemctl ").map(|word| Observed::DrbdService(Text::new(word))));
+    facts.push(Observed::Versions(text.lines().take(16).filter_map(version).collect()));
     facts
 }
 

@@ -13,7 +13,7 @@ use hatui_parsers::skeleton::truth;
 use super::plan::corosync_conf::{Conf, PATH};
 use super::plan::resource_file::Resource;
 use super::plan::{Level, Planner};
-use super::{Facts, Machine, Seen, Spec};
+use super::{Facts, Machine, Probe, Spec};
 use crate::observe::read_fence_setup;
 
 /// Whether a machine belongs to a cluster that hatui did not make. The Corosync package's default cluster does not count.
@@ -37,7 +37,7 @@ pub(super) fn fstab<'a>(machine: &'a Machine, mount: &str) -> Option<&'a str> {
 
 /// Why the machines that were read cannot be described as one cluster, and the fix.
 pub fn adoption_obstacle(facts: &Facts) -> Option<(String, String)> {
-    let machines: Vec<_> = facts.nodes.iter().filter_map(Seen::read).collect();
+    let machines: Vec<_> = facts.nodes.iter().filter_map(Probe::read).collect();
     machines.iter().find_map(|machine| {
         let name = &machine.name;
         if linstor(machine).is_some() || machine.unit("linstor-satellite").active {

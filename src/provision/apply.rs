@@ -7,7 +7,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::{Check, Facts, Job, Level, Phase, Plan, Seen, Step};
+use super::{Check, Facts, Job, Level, Phase, Plan, Probe, Step};
 use crate::steps::{self, Checks, Ended, Run, RunTag, Stage};
 use crate::wire::{Exit, NodeKey, Stamp};
 
@@ -206,10 +206,10 @@ impl Apply {
         let host = facts
             .hosts
             .iter()
-            .find_map(|host| if let Seen::Unread(why) = host { Some(("libvirt host", why)) } else { None });
+            .find_map(|host| if let Probe::Unread(why) = host { Some(("libvirt host", why)) } else { None });
         let mut nodes = facts.nodes.iter().zip(&self.names);
         let node = || {
-            nodes.find_map(|(node, name)| if let Seen::Unread(why) = node { Some((name.as_str(), why)) } else { None })
+            nodes.find_map(|(node, name)| if let Probe::Unread(why) = node { Some((name.as_str(), why)) } else { None })
         };
         host.or_else(node).map(|(name, why)| (format!("{name}: cannot be read: {why}"), Wait::Machine))
     }
@@ -391,8 +391,8 @@ impl Apply {
 impl Facts {
     /// The step that still runs on a machine, after a lost connection or an earlier run.
     pub fn busy(&self) -> Option<&str> {
-        let host = self.hosts.iter().filter_map(Seen::read).map(|host| &host.machine);
-        let nodes = self.nodes.iter().chain(self.others.values()).filter_map(Seen::read);
+        let host = self.hosts.iter().filter_map(Probe::read).map(|host| &host.machine);
+        let nodes = self.nodes.iter().chain(self.others.values()).filter_map(Probe::read);
         host.chain(nodes).find_map(|machine| machine.busy.as_deref())
     }
 }

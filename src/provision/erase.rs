@@ -4,7 +4,7 @@ use core::fmt;
 use core::time::Duration;
 
 use super::plan::disks::in_service;
-use super::{Blank, Check, Disk, Facts, Job, Level, Place, Plan, Section, Seen, Spec, Step, plan, signature};
+use super::{Blank, Check, Disk, Facts, Job, Level, Place, Plan, Probe, Section, Spec, Step, plan, signature};
 use crate::wire::Argv;
 
 /// The permission to erase one disk, for one plan: `NODE:DISK:SIGNATURES`. It names one content, and is void once that is gone.
@@ -74,8 +74,8 @@ pub fn plan_erasing(spec: &Spec, facts: &Facts, allowed: &[Erasure]) -> Plan {
     let mut erased = Vec::new();
     let mut offers = Vec::new();
     let mut refusals = Vec::new();
-    for (at, (node, seen)) in spec.nodes.iter().zip(&mut shown.nodes).enumerate() {
-        let Seen::Read(machine) = seen else { continue };
+    for (at, (node, probe)) in spec.nodes.iter().zip(&mut shown.nodes).enumerate() {
+        let Probe::Read(machine) = probe else { continue };
         let copies: Vec<_> = in_service(machine).into_iter().cloned().collect();
         for disk in machine.disks.iter_mut().filter(|disk| !disk.signatures.is_empty()) {
             let erasure = Erasure::of(&node.name, disk);

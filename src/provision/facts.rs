@@ -14,11 +14,11 @@ pub use read::{facts_argv, host_argv, read_host, read_machine};
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Facts {
     /// The libvirt hosts, in their order; empty: the machines exist.
-    pub hosts: Vec<Seen<Host>>,
+    pub hosts: Vec<Probe<Host>>,
     /// The machines of the nodes, in their order.
-    pub nodes: Vec<Seen<Machine>>,
+    pub nodes: Vec<Probe<Machine>>,
     /// The machines outside the cluster: removed nodes, and that of `corosync-qnetd`.
-    pub others: BTreeMap<Place, Seen<Machine>>,
+    pub others: BTreeMap<Place, Probe<Machine>>,
     /// Random material for what does not exist yet.
     pub fresh: Fresh,
     /// The SHA-256 sums of the secrets that the cluster file names, as far as this host has them.
@@ -41,8 +41,8 @@ impl Facts {
     }
 
     /// Adds the report of a machine that is not a libvirt host. Nodes are added in their order.
-    pub fn add(&mut self, place: Place, seen: Seen<Machine>) {
-        if let Place::Node(_) = place { self.nodes.push(seen) } else { drop(self.others.insert(place, seen)) }
+    pub fn add(&mut self, place: Place, probe: Probe<Machine>) {
+        if let Place::Node(_) = place { self.nodes.push(probe) } else { drop(self.others.insert(place, probe)) }
     }
 }
 
@@ -70,7 +70,7 @@ pub struct KeyPair {
 
 /// The result of reading a machine.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Seen<T> {
+pub enum Probe<T> {
     /// The machine does not exist yet, or is off.
     Absent,
     /// The machine could not be read, with the reason.
@@ -79,7 +79,7 @@ pub enum Seen<T> {
     Read(Box<T>),
 }
 
-impl<T> Seen<T> {
+impl<T> Probe<T> {
     /// The report, if there is one.
     pub fn read(&self) -> Option<&T> {
         if let Self::Read(report) = self { Some(report) } else { None }

@@ -23,7 +23,7 @@ pub use draft::{
 };
 pub use erase::{Erasure, plan_erasing};
 pub use facts::{
-    Address, Disk, Domain, Drbd, Facts, File, Fresh, Host, KeyPair, Machine, Parameter, Replica, Seen, Unit,
+    Address, Disk, Domain, Drbd, Facts, File, Fresh, Host, KeyPair, Machine, Parameter, Probe, Replica, Unit,
     facts_argv, host_argv, read_host, read_machine,
 };
 pub use job::{Blank, Input, Job, Place, step_argv};
@@ -36,6 +36,8 @@ pub use spec::{
     Agent, Corosync, Fence, Filesystem, Machines, Module, Net, Node, Sbd, Secret, Service, Source, Spec, Value, Volume,
     Wrong, size,
 };
+
+pub use crate::compat::provision::*;
 
 /// A commented cluster file.
 pub const EXAMPLE: &str = include_str!("example.toml");

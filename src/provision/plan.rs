@@ -28,7 +28,7 @@ pub use destroy::destroy;
 pub use record::{is_proved, is_recorded, record_proof};
 pub use replace::replace;
 
-use super::{Facts, Job, Machine, Place, Seen, Spec, Volume, adopt};
+use super::{Facts, Job, Machine, Place, Probe, Spec, Volume, adopt};
 use crate::model::states;
 
 pub use machines::{expected_host, host_key, is_image, is_new_machine, removal};
@@ -318,7 +318,7 @@ pub fn plan(spec: &Spec, facts: &Facts) -> Plan {
         if checks::are_read(&mut planner) {
             adopt::compare(&mut planner);
         }
-    } else if facts.nodes.iter().filter_map(Seen::read).any(adopt::is_foreign) {
+    } else if facts.nodes.iter().filter_map(Probe::read).any(adopt::is_foreign) {
         let fix = "use other machines, or describe it: hatui provision adopt --node NAME --node NAME";
         planner.check(Level::Refused, None, "a cluster that hatui did not make is configured here", fix);
     } else if machines::are_hosts_known(&mut planner) {

@@ -75,8 +75,8 @@ fn wall() -> Stamp {
 
 /// The total jump of the wall clock: `known`, unless it jumped ahead again.
 fn ahead(known: Duration, wall: Stamp, steady: Stamp) -> Duration {
-    let seen = wall.since(steady);
-    if seen > known + JUMP { seen } else { known }
+    let measured = wall.since(steady);
+    if measured > known + JUMP { measured } else { known }
 }
 
 /// The monotonic time, for timeouts.

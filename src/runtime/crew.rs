@@ -47,7 +47,7 @@ struct Keeper {
 impl Crew {
     /// Starts a task for each node. Their events arrive on the returned channel.
     pub fn start(nodes: Vec<Watched>, clock: Clock) -> (Self, mpsc::Sender<Event>, mpsc::Receiver<Event>) {
-        let (events, seen) = mpsc::channel(WAITING);
+        let (events, receiver) = mpsc::channel(WAITING);
         let mut ways = nodes.iter().map(|node| &node.transport);
         let pattern = ways.find(|way| !matches!(way, Transport::Local)).cloned();
         let mut crew = Self {
@@ -61,7 +61,7 @@ impl Crew {
         for node in nodes {
             crew.add(node);
         }
-        (crew, events, seen)
+        (crew, events, receiver)
     }
 
     /// Sets how to connect to members found later: `host` is this host, and `ssh` is used if there is no remote node yet.
@@ -173,11 +173,11 @@ impl Crew {
     /// Stops all node tasks and waits for them, for at most three seconds.
     ///
     /// This closes the standard input of the watchers on the nodes, which ends them, and stops the ssh masters.
-    pub async fn stop(self, mut seen: mpsc::Receiver<Event>) {
+    pub async fn stop(self, mut receiver: mpsc::Receiver<Event>) {
         for keeper in self.keepers.values() {
             let _ = keeper.stop.send(true);
         }
-        seen.close();
+        receiver.close();
         let all = async {
             for keeper in self.keepers.into_values() {
                 let _ = keeper.task.await;

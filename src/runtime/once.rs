@@ -16,7 +16,7 @@ const REST: Duration = Duration::from_millis(1500);
 /// Processes events until the data is complete or `wait` is over. `perform` runs the effects.
 pub async fn gather(
     app: &mut App,
-    seen: &mut mpsc::Receiver<Event>,
+    events: &mut mpsc::Receiver<Event>,
     clock: Clock,
     wait: Duration,
     mut perform: impl FnMut(Effect) -> Option<Event>,
@@ -34,7 +34,7 @@ pub async fn gather(
             }
         }
         let next = status_since.map_or(deadline, |since| deadline.min(since + REST + Duration::from_millis(1)));
-        match timeout_at(next, seen.recv()).await {
+        match timeout_at(next, events.recv()).await {
             Ok(Some(event)) => {
                 let mut effects = VecDeque::from(app.update(event, clock.now()));
                 while let Some(effect) = effects.pop_front() {

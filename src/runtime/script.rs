@@ -27,7 +27,7 @@ pub(crate) struct Script {
     /// The application state.
     pub(crate) app: App,
     crew: Crew,
-    seen: mpsc::Receiver<Event>,
+    events: mpsc::Receiver<Event>,
     clock: Clock,
     state: State,
     /// The signal handlers, installed by [`Script::listen`] or the first step. Before that, signals end the process.
@@ -51,10 +51,10 @@ pub(crate) enum Step {
 impl Script {
     /// Starts to connect.
     pub(crate) fn start(app: App, nodes: Vec<Watched>, clock: Clock, state: State) -> Self {
-        let (crew, _, seen) = Crew::start(nodes, clock);
+        let (crew, _, events) = Crew::start(nodes, clock);
         let mut tick = interval(Duration::from_millis(500));
         tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
-        Self { app, crew, seen, clock, state, interrupts: None, tick, quit: false }
+        Self { app, crew, events, clock, state, interrupts: None, tick, quit: false }
     }
 
     /// Processes events until the data is complete or `wait` is over.
@@ -65,8 +65,8 @@ impl Script {
                 let _ = writeln!(std::io::stderr(), "hatui: {warning}");
             }
         }
-        let Self { app, crew, seen, clock, state, .. } = self;
-        once::gather(app, seen, *clock, wait, |effect| perform(effect, crew, state).ok().flatten()).await;
+        let Self { app, crew, events, clock, state, .. } = self;
+        once::gather(app, events, *clock, wait, |effect| perform(effect, crew, state).ok().flatten()).await;
         self.send(Event::Tick);
     }
 
@@ -75,7 +75,7 @@ impl Script {
         let end = instant() + SETTLES;
         while self.app.live().is_settling() && instant() < end {
             let event = tokio::select! {
-                event = self.seen.recv() => event,
+                event = self.events.recv() => event,
                 _ = self.tick.tick() => Some(Event::Tick),
             };
             let Some(event) = event else { return };
@@ -96,7 +96,7 @@ impl Script {
         self.listen();
         let event = tokio::select! {
             interrupt = asked_to_end(&mut self.interrupts) => return Step::Interrupted(interrupt),
-            event = self.seen.recv() => event,
+            event = self.events.recv() => event,
             _ = self.tick.tick() => Some(Event::Tick),
         };
         let Some(event) = event else { return Step::Ended };
@@ -123,7 +123,7 @@ impl Script {
 
     /// Closes the connections.
     pub(crate) async fn stop(self) {
-        self.crew.stop(self.seen).await;
+        self.crew.stop(self.events).await;
         self.state.finish().await;
     }
 }

@@ -73,8 +73,8 @@ impl Watch {
     pub(super) fn poll_pacemaker(&mut self, world: &World, node: Ix) -> Vec<u8> {
         let (here, machine) = ((world, node), &world.machines[node]);
         let (epoch, updates) = world.side_of(node).map_or((0, 0), |side| (side.epoch, side.updates));
-        let seen = Some((machine.side, epoch, updates, machine.pacemaker));
-        if core::mem::replace(&mut self.seen, seen) == seen {
+        let state = Some((machine.side, epoch, updates, machine.pacemaker));
+        if core::mem::replace(&mut self.last_state, state) == state {
             return Vec::new();
         }
         let mut text = self.report(here, "cib", "cibadmin", &["-Q", "-n"]);
@@ -94,8 +94,8 @@ impl Watch {
     pub(super) fn poll_corosync(&mut self, world: &World, node: Ix) -> Vec<u8> {
         let (here, machine) = ((world, node), &world.machines[node]);
         let mut text = Vec::new();
-        let seen = Some((machine.side, world.corosync_moves, 0, machine.corosync));
-        if core::mem::replace(&mut self.seen, seen) != seen {
+        let state = Some((machine.side, world.corosync_moves, 0, machine.corosync));
+        if core::mem::replace(&mut self.last_state, state) != state {
             text.extend(self.report(here, "quorum", "corosync-quorumtool", &["-s"]));
             text.extend(self.report(here, "links", "corosync-cfgtool", &["-s"]));
             text.extend(self.report(here, "reach", "corosync-cfgtool", &["-n"]));

@@ -56,7 +56,7 @@ impl World {
     }
 
     /// Whether knet reports the link between two nodes as connected.
-    pub(super) fn link_seen(&self, a: Ix, b: Ix, link: usize) -> bool {
+    pub(super) fn is_link_connected(&self, a: Ix, b: Ix, link: usize) -> bool {
         self.links.contains(&(a.min(b), a.max(b), link))
     }
 
@@ -151,7 +151,7 @@ impl World {
             }
         }
         if members.len() == self.machines.len() {
-            self.machines.iter_mut().for_each(|machine| machine.seen_all = true);
+            self.machines.iter_mut().for_each(|machine| machine.has_seen_all = true);
         }
         side.quorate = self.has_quorum(members);
         side.dc = side.dc.filter(|dc| members.contains(dc));
@@ -187,7 +187,7 @@ impl World {
     }
 
     fn has_quorum(&self, members: &BTreeSet<Ix>) -> bool {
-        let waited = !self.scenario.two_node || members.iter().any(|node| self.machines[*node].seen_all);
+        let waited = !self.scenario.two_node || members.iter().any(|node| self.machines[*node].has_seen_all);
         waited && members.len() >= self.quorum()
     }
 

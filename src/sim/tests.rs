@@ -179,16 +179,16 @@ fn services_are_recovered_only_after_fencing_succeeded_and_promotion_comes_first
 fn a_group_starts_in_its_order() {
     let mut bench = Bench::new("two-nodes", 3);
     bench.ask("ha-node-1", &["crm_standby", "-N", "ha-node-1", "-v", "on"]);
-    let mut seen = Vec::new();
+    let mut started = Vec::new();
     for _ in 0..200 {
         let text = bench.mon("ha-node-2");
         for id in ["store-fs", "web-ip", "web-app"] {
-            if text.contains(&format!("{id} Started ha-node-2")) && !seen.contains(&id) {
-                seen.push(id);
+            if text.contains(&format!("{id} Started ha-node-2")) && !started.contains(&id) {
+                started.push(id);
             }
         }
     }
-    assert_eq!(seen, ["store-fs", "web-ip", "web-app"]);
+    assert_eq!(started, ["store-fs", "web-ip", "web-app"]);
     assert!(bench.mon("ha-node-2").contains("ha-node-1 standby"));
 }
 
@@ -237,17 +237,17 @@ fn a_node_that_starts_is_alone_then_without_a_dc_then_in_the_cluster() {
     bench.breaks(What::Stack(NODE_2));
     bench.until("ha-node-1", "ha-node-2 offline", 20);
     bench.repairs(What::Stack(NODE_2));
-    let mut seen = Vec::new();
+    let mut phases = Vec::new();
     for _ in 0..60 {
         let (quorum, _) = bench.ask("ha-node-2", &["corosync-quorumtool", "-s"]);
         let text = quorum + &bench.mon("ha-node-2");
         for phase in ["Nodes:            1", "no DC", "ha-node-1 online\nha-node-2 online"] {
-            if text.contains(phase) && !seen.contains(&phase) {
-                seen.push(phase);
+            if text.contains(phase) && !phases.contains(&phase) {
+                phases.push(phase);
             }
         }
     }
-    assert_eq!(seen, ["Nodes:            1", "no DC", "ha-node-1 online\nha-node-2 online"]);
+    assert_eq!(phases, ["Nodes:            1", "no DC", "ha-node-1 online\nha-node-2 online"]);
 }
 
 #[test]

@@ -31,7 +31,7 @@ pub(super) struct Watch {
     /// The kinds whose tools fail, with their exit codes.
     pub(super) failing: BTreeMap<&'static str, u8>,
     /// The state at the last check; without a change no frame is created.
-    pub(super) seen: Option<(Option<u64>, u64, u64, bool)>,
+    pub(super) last_state: Option<(Option<u64>, u64, u64, bool)>,
     pub(super) epoch: Option<(Option<u64>, u64)>,
     pub(super) latency_at: Option<Stamp>,
     pub(super) clock_at: Option<Stamp>,
@@ -186,9 +186,9 @@ impl World {
         for word in lines {
             watch.heard = now;
             match (word.as_slice(), watch.feed) {
-                (b"d", Feed::Pacemaker) => (watch.headers_only, watch.seen) = (false, None),
+                (b"d", Feed::Pacemaker) => (watch.headers_only, watch.last_state) = (false, None),
                 (b"h", Feed::Pacemaker) => watch.headers_only = true,
-                (b"w", _) => watch.seen = None,
+                (b"w", _) => watch.last_state = None,
                 (b"n", Feed::Drbd) => watch.asked = true,
                 _ => {}
             }

@@ -72,7 +72,7 @@ pub(super) struct Machine {
     /// Its cluster stack is being stopped cleanly.
     pub(super) leaving: bool,
     /// It has seen all nodes since it started (`wait_for_all`).
-    pub(super) seen_all: bool,
+    pub(super) has_seen_all: bool,
     pub(super) side: Option<u64>,
     /// The real state of the resources here, with their history, as the executor records it.
     pub(super) lrm: BTreeMap<String, Instance>,
@@ -177,7 +177,7 @@ impl World {
             corosync: true,
             pacemaker: true,
             taken_in: true,
-            seen_all: true,
+            has_seen_all: true,
             calls: 5,
             ..Machine::default()
         };

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::{Found, Page};
 use crate::app::units::size;
 use crate::provision::{
-    Disk, Draft, Erasure, FencingDraft, MachinesDraft, NodeDraft, Seen, ServiceDraft, VolumeDraft, Wrong,
+    Disk, Draft, Erasure, FencingDraft, MachinesDraft, NodeDraft, Probe, ServiceDraft, VolumeDraft, Wrong,
 };
 
 /// The cloud image that is tested.
@@ -303,7 +303,7 @@ impl Field {
                 }
             }
             Self::Disk(at) => {
-                let machine = found.and_then(|found| found.facts.nodes.get(at)).and_then(Seen::read);
+                let machine = found.and_then(|found| found.facts.nodes.get(at)).and_then(Probe::read);
                 let disks = machine.map_or(&[][..], |machine| machine.disks.as_slice());
                 // What DRBD uses is shown, but not offered.
                 let is_usable = |disk: &&Disk| disk.used.is_empty() && !disk.signatures.iter().any(|one| one == "drbd");

@@ -5,7 +5,7 @@ use core::cmp::Ordering;
 use super::fields::Field;
 use super::{DEMO_SPEED, Over, Page, Wizard};
 use crate::app::{Line, LineEdit, PageBuilder, Tone, padded};
-use crate::provision::{Seen, Wrong};
+use crate::provision::{Probe, Wrong};
 use crate::report::{answer_lines, check_lines, provision_lines};
 
 /// The columns of a label.
@@ -177,7 +177,7 @@ impl Wizard {
         let mut lines = Vec::new();
         let is_network = self.page == Page::Network;
         let nodes = self.found.iter().filter(|_| is_network).flat_map(|found| &found.facts.nodes);
-        for machine in nodes.filter_map(Seen::read) {
+        for machine in nodes.filter_map(Probe::read) {
             let addresses: Vec<String> = machine.addresses.iter().map(|own| own.net.to_string()).collect();
             let summary = format!("{}: {} {}, {}", machine.name, machine.system, machine.version, addresses.join(", "));
             lines.push(Line::of(Tone::Good, "● ").then(summary));

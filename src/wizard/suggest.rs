@@ -4,7 +4,7 @@ use core::net::{IpAddr, Ipv4Addr};
 
 use super::fields::Field;
 use super::{Found, Page, Wizard};
-use crate::provision::{Draft, Host, Machine, Net, NodeDraft, Seen};
+use crate::provision::{Draft, Host, Machine, Net, NodeDraft, Probe};
 
 impl Wizard {
     /// Fills in the draft from the report.
@@ -28,7 +28,7 @@ impl Wizard {
         if let Some(host) = host.filter(|_| addresses) {
             move_into(&host.network, &mut draft.nodes);
         }
-        let nodes = [0, 1].map(|at| found.facts.nodes.get(at).and_then(Seen::read));
+        let nodes = [0, 1].map(|at| found.facts.nodes.get(at).and_then(Probe::read));
         if draft.machines.is_none() {
             for (node, machine) in draft.nodes.iter_mut().zip(nodes) {
                 if let Some(machine) = machine.filter(|machine| !machine.name.is_empty()) {

@@ -32,13 +32,13 @@ pub(super) fn exit_codes_and_late_start(lab: &Lab) {
     status_becomes(lab, 2, "CRITICAL");
 
     let terminal = lab.hatui(&["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]], 160, 60);
-    let seen = terminal.wait("the others, while one is off", Duration::from_secs(20), |screen| {
+    let others_shown = terminal.wait("the others, while one is off", Duration::from_secs(20), |screen| {
         row(screen, NODES[0], "online") && row(screen, NODES[1], "online") && row(screen, NODES[2], "UNCLEAN")
     });
     let unreachable_shown = terminal.wait("that the third cannot be reached", Duration::from_secs(30), |screen| {
         row(screen, NODES[2], "unreachable")
     });
-    let unreachable_shown = seen + unreachable_shown;
+    let unreachable_shown = others_shown + unreachable_shown;
     agrees(lab, &terminal, NODES[0], "ha-node-3 UNCLEAN (offline)");
     lab.run(&["fence-fault", "ha-node-3", "ok"]);
     lab.run(&["power", "on", "ha-node-3"]);
@@ -46,7 +46,7 @@ pub(super) fn exit_codes_and_late_start(lab: &Lab) {
         screen.contains("●●●") && row(screen, NODES[2], "online")
     });
     eprintln!(
-        "       others seen after {seen:.1?}, unreachable after {unreachable_shown:.1?}, back {back:.1?} after its boot"
+        "       others seen after {others_shown:.1?}, unreachable after {unreachable_shown:.1?}, back {back:.1?} after its boot"
     );
 }
 
@@ -57,7 +57,7 @@ pub(super) fn frozen_node(lab: &Lab) {
     // Without the delay, the cluster would fence it before its data is old.
     lab.run(&["fence-fault", "ha-node-3", "delay=8"]);
     lab.run(&["freeze", "ha-node-3"]);
-    let seen = |label: &str, limit: u64| {
+    let assert_first_age = |label: &str, limit: u64| {
         let first = Cell::new(None);
         terminal.wait(&format!("`{label}` for ha-node-3 only"), Duration::from_secs(20), |screen| {
             for node in &NODES[..2] {
@@ -69,8 +69,8 @@ pub(super) fn frozen_node(lab: &Lab) {
         let first = first.get().unwrap();
         assert!(first <= limit, "`{label}` only after {first} s:\n{}", terminal.screen());
     };
-    seen("last update", 4);
-    seen("no data for", 7);
+    assert_first_age("last update", 4);
+    assert_first_age("no data for", 7);
     let start = Instant::now();
     terminal.wait("ha-node-3 fenced", Duration::from_mins(1), fenced);
     let after = start.elapsed();

@@ -6,8 +6,8 @@ use std::time::Duration;
 use crate::support::paint;
 use hatui::app::{App, Source};
 use hatui::model::{
-    Cluster, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeName, NodeState, Observation, PeerVolume,
-    Seen, Severity, Sight, Text, TroubleKind, Verdict,
+    Cluster, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeName, NodeState, Observation, Observed,
+    PeerVolume, Severity, Sight, Text, TroubleKind, Verdict,
 };
 use hatui::observe::{Decoded, FeedDecoder, RawOutput, read_preview};
 use hatui::ui::{Appearance, Symbols, Theme};
@@ -40,16 +40,16 @@ fn hello(feed: Feed, node: &str) -> Vec<u8> {
 /// Decodes the bytes of a feed in parts of `piece` bytes.
 fn decode(feed: Feed, node: &str, bytes: &[u8], piece: usize) -> (Vec<Observation>, Vec<RawOutput>) {
     let mut decoder = FeedDecoder::new(NodeKey::new(node), feed, NONCE).unwrap();
-    let (mut seen, mut raw) = (Vec::new(), Vec::new());
+    let (mut observations, mut raw) = (Vec::new(), Vec::new());
     let mut each = |decoded| match decoded {
-        Decoded::Observed(observation) => seen.push(observation),
+        Decoded::Observed(observation) => observations.push(observation),
         Decoded::Raw(output) => raw.push(output),
     };
     for part in bytes.chunks(piece) {
         decoder.push(part, at(10), &mut each);
     }
     decoder.finish(at(10), &mut each);
-    (seen, raw)
+    (observations, raw)
 }
 
 fn at(seconds: u64) -> Stamp {
@@ -88,7 +88,7 @@ fn cluster(outputs: &[NodeOutput<'_>]) -> Cluster {
     for (node, feeds) in outputs {
         for (feed, bytes) in feeds {
             for observation in decode(*feed, node, bytes, 1000).0 {
-                assert!(!matches!(observation.seen, Seen::Unreadable(..)), "{node} {feed}: {:?}", observation.seen);
+                assert!(!matches!(observation.seen, Observed::Unreadable(..)), "{node} {feed}: {:?}", observation.seen);
                 cluster.apply(&observation);
             }
         }
@@ -209,9 +209,9 @@ fn output_before_the_hello_and_foreign_frames_are_ignored() {
     let mut bytes = b"Welcome!\n@hatui ffffffffffffffff beat\n\x1b]0;title\x07\n".to_vec();
     bytes.extend(hello(Feed::Corosync, "a"));
     bytes.extend(b"@hatui ffffffffffffffff fail tool=x rc=1\n");
-    let (seen, _) = decode(Feed::Corosync, "a", &bytes, 5);
-    assert_eq!(seen.len(), 1, "{seen:?}");
-    assert!(matches!(seen[0].seen, Seen::Hello(Feed::Corosync, _)));
+    let (observations, _) = decode(Feed::Corosync, "a", &bytes, 5);
+    assert_eq!(observations.len(), 1, "{observations:?}");
+    assert!(matches!(observations[0].seen, Observed::Hello(Feed::Corosync, _)));
 }
 
 #[test]
@@ -220,19 +220,19 @@ fn unreadable_output_is_reported() {
     bytes.extend(frame("document", "rc=0", Some(b"<pacemaker-result><oops")));
     bytes.extend(frame("surprise", "rc=0", None));
     bytes.extend(frame("cib", "rc=0", Some(b"<cib epoch='x'/>")));
-    let (seen, _) = decode(Feed::Pacemaker, "a", &bytes, 9);
-    let unreadable = seen.iter().filter(|one| matches!(one.seen, Seen::Unreadable(..))).count();
-    assert_eq!(unreadable, 3, "{seen:?}");
+    let (observations, _) = decode(Feed::Pacemaker, "a", &bytes, 9);
+    let unreadable = observations.iter().filter(|one| matches!(one.seen, Observed::Unreadable(..))).count();
+    assert_eq!(unreadable, 3, "{observations:?}");
 }
 
 #[test]
 fn a_stream_that_ends_within_a_document_is_reported() {
     let mut bytes = hello(Feed::Pacemaker, "a");
     bytes.extend(format!("@hatui {NONCE} document rc=0 bytes=1000\n<pacemaker").bytes());
-    let (seen, _) = decode(Feed::Pacemaker, "a", &bytes, 9);
+    let (observations, _) = decode(Feed::Pacemaker, "a", &bytes, 9);
     assert!(
-        matches!(&seen.last().unwrap().seen, Seen::Unreadable(_, message) if message.contains("10 of 1000")),
-        "{seen:?}"
+        matches!(&observations.last().unwrap().seen, Observed::Unreadable(_, message) if message.contains("10 of 1000")),
+        "{observations:?}"
     );
 }
 
@@ -240,8 +240,11 @@ fn a_stream_that_ends_within_a_document_is_reported() {
 fn a_stopped_pacemaker_is_no_empty_cluster() {
     let document = fixture("pacemaker-2.1.5/corosync-without-pacemaker/ha-node-3/crm_mon.xml");
     let bytes = [hello(Feed::Pacemaker, "a"), frame("document", "rc=102", Some(&document))].concat();
-    let (seen, _) = decode(Feed::Pacemaker, "a", &bytes, 50);
-    assert!(matches!(&seen[1].seen, Seen::NoPacemaker(trouble) if trouble.kind == TroubleKind::NotRunning), "{seen:?}");
+    let (observations, _) = decode(Feed::Pacemaker, "a", &bytes, 50);
+    assert!(
+        matches!(&observations[1].seen, Observed::NoPacemaker(trouble) if trouble.kind == TroubleKind::NotRunning),
+        "{observations:?}"
+    );
 }
 
 #[test]
@@ -268,10 +271,10 @@ fn before_the_first_election_there_is_no_status() {
         decode(Feed::Pacemaker, "a", &bytes, 50).0.swap_remove(1).seen
     };
     let started = decode_status("online=\"false\" unclean=\"true\"");
-    assert!(matches!(&started, Seen::NoPacemaker(trouble) if trouble.kind == TroubleKind::Starting), "{started:?}");
+    assert!(matches!(&started, Observed::NoPacemaker(trouble) if trouble.kind == TroubleKind::Starting), "{started:?}");
     // The DC is lost and the next one not elected yet: the other nodes still have a status.
     let elects = decode_status("online=\"true\" unclean=\"false\"");
-    assert!(matches!(&elects, Seen::Pacemaker(_)), "{elects:?}");
+    assert!(matches!(&elects, Observed::Pacemaker(_)), "{elects:?}");
 }
 
 #[test]
@@ -371,8 +374,8 @@ fn a_clone_instance_above_clone_max_is_not_orphaned_and_hides_nothing() {
 fn secrets_are_removed_before_output_is_kept() {
     let options = br#"<crm_config><cluster_property_set id="a"><nvpair id="b" name="passwd" value="lab-fence-password"/></cluster_property_set></crm_config>"#;
     let bytes = [hello(Feed::Pacemaker, "a"), frame("options", "rc=0", Some(options))].concat();
-    let (seen, raw) = decode(Feed::Pacemaker, "a", &bytes, 50);
-    assert!(!format!("{seen:?}").contains("lab-fence-password"));
+    let (observations, raw) = decode(Feed::Pacemaker, "a", &bytes, 50);
+    assert!(!format!("{observations:?}").contains("lab-fence-password"));
     assert_eq!(raw.len(), 1);
     assert!(!String::from_utf8_lossy(&raw[0].bytes).contains("lab-fence-password"));
 }
@@ -488,7 +491,7 @@ fn drbd_of(mode: &str, kind: &str, payload: &[u8], piece: usize) -> DrbdStatus {
     bytes.extend(frame(kind, "rc=0", Some(payload)));
     let mut cluster = Cluster::new([NodeKey::new("alpha")], at(0));
     for observation in decode(Feed::Drbd, "alpha", &bytes, piece).0 {
-        assert!(!matches!(observation.seen, Seen::Unreadable(..)), "{:?}", observation.seen);
+        assert!(!matches!(observation.seen, Observed::Unreadable(..)), "{:?}", observation.seen);
         cluster.apply(&observation);
     }
     DrbdStatus::clone(&cluster.views()[&NodeKey::new("alpha")].drbd.as_ref().unwrap().value)
@@ -562,9 +565,9 @@ fn json_with_missing_or_new_keys_is_parsed_and_invalid_json_is_reported() {
     for bad in ["[{\"name\":1}]", "{", "", "[{\"name\":\"a\u{1b}[2J\"}]", "[\"\u{9b}31m\"]"] {
         let mut bytes = hello(Feed::Drbd, "alpha");
         bytes.extend(frame("status", "rc=0", Some(bad.as_bytes())));
-        let seen = decode(Feed::Drbd, "alpha", &bytes, 1000).0;
-        let message = seen.iter().find_map(|one| match &one.seen {
-            Seen::Unreadable(_, message) => Some(message.to_string()),
+        let observations = decode(Feed::Drbd, "alpha", &bytes, 1000).0;
+        let message = observations.iter().find_map(|one| match &one.seen {
+            Observed::Unreadable(_, message) => Some(message.to_string()),
             _ => None,
         });
         let message = message.unwrap_or_else(|| panic!("{bad:?} was read"));

@@ -21,31 +21,31 @@ fn lines(of: &[String]) -> String {
 fn every_case_has_exactly_its_findings() {
     let mut wrong: Vec<String> = Vec::new();
     for (file, case) in cases() {
-        let seen = play(&case, Order::Named);
+        let outcome = play(&case, Order::Named);
         let mut differ = |what: &str, expected: &[String], found: &[String]| {
             if expected != found {
                 let (expected, found) = (lines(expected), lines(found));
                 wrong.push(format!("{file}.toml: {}\n  {what} expected:\n{expected}\n  found:\n{found}", case.name));
             }
         };
-        differ("findings", &case.findings, &seen.findings);
+        differ("findings", &case.findings, &outcome.findings);
         if let Some(fix) = &case.fix {
-            let steps: Vec<String> = seen.raw.iter().flat_map(|it| &it.help).map(ToString::to_string).collect();
+            let steps: Vec<String> = outcome.raw.iter().flat_map(|it| &it.help).map(ToString::to_string).collect();
             if !steps.contains(fix) {
                 differ("fix", std::slice::from_ref(fix), &steps);
             }
         }
         if let Some(log) = &case.log {
-            differ("log", log, &seen.log);
+            differ("log", log, &outcome.log);
         }
         if let Some(unknown) = &case.unknown {
-            differ("unknown", unknown, &seen.unknown);
+            differ("unknown", unknown, &outcome.unknown);
         }
         if let Some(verdict) = &case.verdict {
-            differ("verdict", std::slice::from_ref(verdict), std::slice::from_ref(&seen.verdict));
+            differ("verdict", std::slice::from_ref(verdict), std::slice::from_ref(&outcome.verdict));
         }
         if let Some(headline) = &case.headline {
-            differ("headline", std::slice::from_ref(headline), std::slice::from_ref(&seen.headline));
+            differ("headline", std::slice::from_ref(headline), std::slice::from_ref(&outcome.headline));
         }
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));

@@ -7,7 +7,7 @@ use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::{demo, scene};
 use crate::support::situations::named;
 use hatui::app::{App, Command, Effect, Event, FaultOffer, Hit, Key, Mouse, Overlay, Pane, Subject};
-use hatui::model::{Cluster, Contact, Seen};
+use hatui::model::{Cluster, Contact, Observed};
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::NodeKey;
 
@@ -373,7 +373,7 @@ fn without_the_first(start: &str) -> Cluster {
     let mut status = situation.cluster.state().status.as_deref().expect("a status").clone();
     status.resources.remove(0);
     for node in ["ha-node-1", "ha-node-2"] {
-        situation.hear(node, [Seen::Pacemaker(Arc::new(status.clone()))]);
+        situation.hear(node, [Observed::Pacemaker(Arc::new(status.clone()))]);
     }
     situation.cluster
 }
@@ -413,7 +413,7 @@ fn an_action_key_does_nothing_if_its_target_is_gone() {
     for node in [source, "ha-node-2", "ha-node-3"] {
         let rest = locations.iter().filter(|location| location.id != gone).cloned().collect();
         if situation.cluster.views().keys().any(|key| key.as_str() == node) {
-            situation.hear(node, [Seen::Locations(rest)]);
+            situation.hear(node, [Observed::Locations(rest)]);
         }
     }
     let mut app = app.with_cluster(situation.cluster);

@@ -58,7 +58,7 @@ const CRATES: &[&str] = &[
 const ACTION: &[&str] = &[
     "intent", "command", "lease", "situation", "expect", "change", "basis", "danger", "remark", "journal", "plan",
     "preview", "whatif", "rolling", "why", "catalog", "verdict", "execution",
-    "downtime", "evidence", "seen", "stopwatch", "options", "syntax",
+    "downtime", "evidence", "service_snapshot", "stopwatch", "options", "syntax",
 ];
 
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {

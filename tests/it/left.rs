@@ -278,8 +278,8 @@ async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
     });
     let node = NodeKey::new("here");
     let watched = Watched { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
-    let (mut crew, _, mut seen) = Crew::start(vec![watched], Clock::start());
-    while seen.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
+    let (mut crew, _, mut events) = Crew::start(vec![watched], Clock::start());
+    while events.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
     let left = Left::Constraint { id: Text::new("hatui-move-web") };
     let entry = JournalEntry::new(("shop", Vec::new()), "move web", 1, &left);
     let run = |number: u64, first: Option<JournalEntry>| {
@@ -293,7 +293,7 @@ async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
     }
     assert!(start.elapsed() < Duration::from_secs(4), "the loop waited for the home: {:?}", start.elapsed());
     let mut ended = async || loop {
-        if let Event::Ran { run, exit, .. } = seen.recv().await.unwrap() {
+        if let Event::Ran { run, exit, .. } = events.recv().await.unwrap() {
             break (run, exit);
         }
     };
@@ -304,7 +304,7 @@ async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
     assert_eq!(ended().await, (RunId(1), Exit::Code(0)));
     assert_eq!(folder.journal().lines().count(), 1);
     home.join().unwrap();
-    crew.stop(seen).await;
+    crew.stop(events).await;
 }
 
 #[tokio::test(start_paused = true)]

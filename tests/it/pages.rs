@@ -67,10 +67,10 @@ fn measured(situation: &mut Situation) {
     situation.hear(
         "ha-node-1",
         [
-            Seen::Latency([((NodeId(2), 0), latency(214))].into()),
-            Seen::Latency([((NodeId(2), 0), latency(380))].into()),
-            Seen::Reach(reach),
-            Seen::NodeAttributes(vec![(NodeName::new("ha-node-1"), "site".into(), "north".into())]),
+            Observed::Latency([((NodeId(2), 0), latency(214))].into()),
+            Observed::Latency([((NodeId(2), 0), latency(380))].into()),
+            Observed::Reach(reach),
+            Observed::NodeAttributes(vec![(NodeName::new("ha-node-1"), "site".into(), "north".into())]),
         ],
     );
 }
@@ -313,8 +313,8 @@ fn every_flag_of_votequorum_is_explained() {
     // As Corosync 3.1.7 prints them.
     let flags = ["2Node", "Quorate", "WaitForAll", "LastManStanding", "AutoTieBreaker", "AllowDownscale", "Qdevice"];
     let quorum = QuorumStatus { flags: flags.map(Text::new).into(), ..QuorumStatus::default() };
-    situation.hear("ha-node-1", [Seen::Quorum(quorum.clone())]);
-    situation.hear("ha-node-2", [Seen::Quorum(quorum)]);
+    situation.hear("ha-node-1", [Observed::Quorum(quorum.clone())]);
+    situation.hear("ha-node-2", [Observed::Quorum(quorum)]);
     let text = written(&show(&situation.app(), &details(Subject::Quorum), 78));
     assert!(text.contains("AllowDownscale") && !text.contains("unknown to hatui"), "{text}");
 }
@@ -558,7 +558,8 @@ fn data_that_no_node_reports_is_unknown() {
         ..PacemakerStatus::default()
     };
     for node in ["ha-node-1", "ha-node-2", "ha-node-3"] {
-        situation.hear(node, [Seen::Pacemaker(Arc::new(status.clone())), Seen::Quorum(QuorumStatus::default())]);
+        situation
+            .hear(node, [Observed::Pacemaker(Arc::new(status.clone())), Observed::Quorum(QuorumStatus::default())]);
     }
     let app = situation.app();
     let page = |subject: Subject| written(&show(&app, &details(subject), 78));

@@ -9,7 +9,7 @@ use crate::support::world::{Voice, World};
 use hatui::action::preview::Item;
 use hatui::action::{At, Danger, Guard, Left, Level, Plan, Refusal, Request, Step, Undo, parse, plan};
 use hatui::app::{App, Effect, Event, Key, Source, Stage};
-use hatui::model::{Cluster, Contact, Dc, Feed, RingId, Seen};
+use hatui::model::{Cluster, Contact, Dc, Feed, Observed, RingId};
 use hatui::wire::{Exit, NodeKey};
 
 fn level(level: Level) -> &'static str {
@@ -321,15 +321,15 @@ fn half_heard(teller: &str, change: impl Fn(&mut Voice)) -> Result<Plan, Refusal
         for mut observation in voice.all(world.now) {
             let pacemaker = matches!(
                 observation.seen,
-                Seen::Hello(Feed::Pacemaker, _) | Seen::Contact(_) | Seen::Pacemaker(_) | Seen::Cib(_)
+                Observed::Hello(Feed::Pacemaker, _) | Observed::Contact(_) | Observed::Pacemaker(_) | Observed::Cib(_)
             );
             if name == teller && !pacemaker {
-                if !matches!(observation.seen, Seen::Quorum(_)) || voice.quorum.ring == ring {
+                if !matches!(observation.seen, Observed::Quorum(_)) || voice.quorum.ring == ring {
                     continue;
                 }
                 observation.at = before;
             }
-            if name == teller || !matches!(observation.seen, Seen::Pacemaker(_) | Seen::Cib(_)) {
+            if name == teller || !matches!(observation.seen, Observed::Pacemaker(_) | Observed::Cib(_)) {
                 world.cluster.apply(&observation);
             }
         }

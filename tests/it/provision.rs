@@ -20,7 +20,7 @@ mod system;
 
 use crate::support::given;
 use crate::support::given::{blank, existing, facts, golden, made};
-use hatui::provision::{Facts, Seen, Spec, plan};
+use hatui::provision::{Facts, Probe, Spec, plan};
 
 /// The plan as the user sees it.
 fn shown(spec: &Spec, facts: &Facts) -> String {
@@ -37,7 +37,7 @@ fn two_bare_machines() {
 fn machines_that_libvirt_makes() {
     let spec = made();
     let mut facts = facts([blank(&spec, 0), blank(&spec, 1)]);
-    facts.nodes = vec![Seen::Absent, Seen::Absent];
-    facts.hosts = vec![Seen::Read(Box::new(given::host()))];
+    facts.nodes = vec![Probe::Absent, Probe::Absent];
+    facts.hosts = vec![Probe::Read(Box::new(given::host()))];
     golden("libvirt", shown(&spec, &facts));
 }

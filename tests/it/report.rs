@@ -158,7 +158,7 @@ fn the_documentation_lists_exactly_the_keys() {
     let status = more.cluster.state().status.clone().expect("a status");
     let change = LastChange { user: Some("root".into()), ..LastChange::default() };
     let status = PacemakerStatus { last_change: Some(change), ..(*status).clone() };
-    more.hear("ha-node-1", [Seen::Pacemaker(status.into())]);
+    more.hear("ha-node-1", [Observed::Pacemaker(status.into())]);
     situations.push(more);
     for situation in &situations {
         keys(&read(situation), "", &mut written);

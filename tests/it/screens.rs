@@ -11,7 +11,7 @@ use crate::support::scenes::{SCENES, demo, denied, many, press, scene};
 use crate::support::situations;
 use crate::support::situations::{all, named};
 use hatui::app::{App, Hit, Key, NEEDED, Pane, Subject};
-use hatui::model::{Item, Latency, NodeId, PacemakerStatus, Primitive, Seen, Text};
+use hatui::model::{Item, Latency, NodeId, Observed, PacemakerStatus, Primitive, Text};
 use hatui::ui::{self, Appearance, Symbols, Theme};
 use ratatui::style::{Color, Modifier};
 use unicode_width::UnicodeWidthStr;
@@ -218,7 +218,7 @@ fn a_disconnected_link_shows_no_latency() {
     let mut situation = named("a lost node is UNCLEAN");
     let latency = Latency { average_us: Some(210), max_us: Some(400), samples: Some(100), down_count: Some(1) };
     let measured = [1, 3].map(|node| ((NodeId(node), 0), latency));
-    situation.hear("ha-node-2", [Seen::Latency(measured.into())]);
+    situation.hear("ha-node-2", [Observed::Latency(measured.into())]);
     let mut app = situation.app();
     press(&mut app, &[Key::Char('4'), Key::Char('z')]);
     let text = screen_text(&painted(&mut app, DARK, 80, 24));
@@ -290,7 +290,7 @@ fn services_come_before_fence_devices_and_node_measurements() {
     let resources = kinds.map(|(id, agent)| Item::Primitive(Primitive::named(id, agent))).into();
     let status = Arc::new(PacemakerStatus { resources, ..status });
     for node in ["ha-node-1", "ha-node-2", "ha-node-3"] {
-        situation.hear(node, [Seen::Pacemaker(Arc::clone(&status))]);
+        situation.hear(node, [Observed::Pacemaker(Arc::clone(&status))]);
     }
     let rows = situation.app().rows(Pane::Resources);
     let ids = rows.iter().filter_map(|row| match &row.subject {

@@ -22,7 +22,7 @@ use tokio::time::{Instant, timeout_at};
 struct Session {
     app: App,
     crew: Crew,
-    seen: Receiver<Event>,
+    events: Receiver<Event>,
     demo: SimulatedCluster,
     clock: Clock,
     /// All events of the app, with their times.
@@ -51,8 +51,8 @@ impl Session {
             })
             .collect();
         let app = App::new(Source::Simulated(name.to_owned()), Some("test"), &nodes(&demo), clock.now());
-        let (crew, _, seen) = Crew::start(watched, clock);
-        Self { app, crew, seen, demo, clock, inputs: Vec::new() }
+        let (crew, _, events) = Crew::start(watched, clock);
+        Self { app, crew, events, demo, clock, inputs: Vec::new() }
     }
 
     fn take(&mut self, event: Event) {
@@ -78,7 +78,7 @@ impl Session {
         let mut tick = start;
         while !wanted(&self.app) {
             assert!(start.elapsed() < limit, "waited {limit:?} for: {what}\n{}", screen(&self.app, 120, 40));
-            if let Ok(event) = timeout_at(tick, self.seen.recv()).await {
+            if let Ok(event) = timeout_at(tick, self.events.recv()).await {
                 self.take(event.unwrap());
             } else {
                 tick += Duration::from_millis(500);
@@ -217,7 +217,7 @@ async fn answered(session: &mut Session, mut receiver: oneshot::Receiver<Finishe
         tokio::select! {
             biased;
             finished = &mut receiver => return (finished.unwrap().exit, start.elapsed()),
-            event = session.seen.recv() => session.take(event.unwrap()),
+            event = session.events.recv() => session.take(event.unwrap()),
         }
     }
 }
@@ -263,7 +263,7 @@ async fn stopping_takes_no_time_to_speak_of() {
     let mut session = Session::start("three-nodes");
     session.all_live().await;
     let start = Instant::now();
-    session.crew.stop(session.seen).await;
+    session.crew.stop(session.events).await;
     assert!(start.elapsed() <= Duration::from_secs(3));
 }
 
@@ -298,14 +298,14 @@ async fn the_same_inputs_give_the_same_screen() {
 async fn a_command_that_prints_a_secret_is_told_without_it() {
     let node = NodeKey::new("here");
     let watched = Watched { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
-    let (crew, _, mut seen) = Crew::start(vec![watched], Clock::start());
-    while seen.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
+    let (crew, _, mut events) = Crew::start(vec![watched], Clock::start());
+    while events.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
     let line = "Command 'drbdsetup-84 connect r0 --shared-secret=hunter2 --protocol=C' terminated with exit code 10";
     let script = format!("echo \"{line}\"; echo \"{line}\" >&2; exit 10");
     let job = Job::Change(Argv::new("sh").args(["-c", &script]));
     crew.run(RunId(1), &node, job, Duration::from_secs(20), true, None);
     let (exit, stdout, stderr) = loop {
-        if let Event::Ran { exit, stdout, stderr, .. } = seen.recv().await.unwrap() {
+        if let Event::Ran { exit, stdout, stderr, .. } = events.recv().await.unwrap() {
             break (exit, stdout, stderr);
         }
     };
@@ -313,7 +313,7 @@ async fn a_command_that_prints_a_secret_is_told_without_it() {
     for output in [stdout, stderr] {
         assert_eq!(String::from_utf8(output).unwrap().trim_end(), line.replace("hunter2", "*******"));
     }
-    crew.stop(seen).await;
+    crew.stop(events).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -332,9 +332,9 @@ async fn who_looks_once_tells_the_nodes_what_the_app_wants_of_them() {
         options: FeedOptions::default(),
     });
     let mut app = App::new(Source::Real, None, &nodes(&demo), clock.now());
-    let (crew, _, mut seen) = Crew::start(watched.collect(), clock);
+    let (crew, _, mut events) = Crew::start(watched.collect(), clock);
     let (mut paced, start) = (Vec::new(), Instant::now());
-    once::gather(&mut app, &mut seen, clock, Duration::from_mins(1), |effect| {
+    once::gather(&mut app, &mut events, clock, Duration::from_mins(1), |effect| {
         if let Effect::Pace { node, headers_only } = effect {
             paced.push((node, headers_only));
         }
@@ -343,5 +343,5 @@ async fn who_looks_once_tells_the_nodes_what_the_app_wants_of_them() {
     .await;
     assert!(start.elapsed() < Duration::from_secs(10), "who sends no status of its own is not waited for");
     assert_eq!(paced.iter().filter(|(_, headers_only)| *headers_only).count(), 2, "{paced:?}");
-    crew.stop(seen).await;
+    crew.stop(events).await;
 }

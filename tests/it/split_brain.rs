@@ -6,7 +6,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
 use hatui::model::{
-    Choice, Cluster, DrbdName, Feed, Generations, Identity, Loss, NodeName, Observation, Seen, Text, proposal,
+    Choice, Cluster, DrbdName, Feed, Generations, Identity, Loss, NodeName, Observation, Observed, Text, proposal,
 };
 use hatui::model::{Contact, DrbdStatus};
 use hatui::observe::read_copies;
@@ -221,11 +221,11 @@ impl World {
 
     /// The choice that discards a copy, if the copies were read in the state `earlier`.
     fn choice_by(&self, earlier: &Self, discard: usize) -> Choice {
-        let cluster = self.seen(earlier);
+        let cluster = self.cluster(earlier);
         cluster.choices(&cluster.state().replicas[0]).swap_remove(1 - discard)
     }
 
-    fn seen(&self, earlier: &Self) -> Cluster {
+    fn cluster(&self, earlier: &Self) -> Cluster {
         let (store, at) = (DrbdName::new("store"), Stamp::from_secs(1));
         let mut cluster = Cluster::new(NODES.map(NodeKey::new), at);
         for (index, node) in NODES.into_iter().enumerate() {
@@ -233,13 +233,13 @@ impl World {
                 [self, earlier].map(|world| read_copies(NONCE, world.output(index).as_bytes(), &store, at).unwrap());
             let identity = Identity { host: Text::new(node), name: Some(NodeName::new(node)), uid: Some(0) };
             let status = DrbdStatus { resources: [(store.clone(), now.status)].into() };
-            for seen in [
-                Seen::Contact(Contact::Connected),
-                Seen::Hello(Feed::Drbd, identity),
-                Seen::Drbd(status.into()),
-                Seen::Copies(store.clone(), report.into()),
+            for observed in [
+                Observed::Contact(Contact::Connected),
+                Observed::Hello(Feed::Drbd, identity),
+                Observed::Drbd(status.into()),
+                Observed::Copies(store.clone(), report.into()),
             ] {
-                cluster.apply(&Observation { node: NodeKey::new(node), at, seen });
+                cluster.apply(&Observation { node: NodeKey::new(node), at, seen: observed });
             }
         }
         cluster.refresh(at);
@@ -322,7 +322,7 @@ fn split(writes: [usize; 2]) -> World {
 #[test]
 fn the_finding_follows_the_generation_identifiers() {
     let is_found =
-        |world: &World| world.seen(world).findings().iter().any(|finding| finding.words.contains("split brain"));
+        |world: &World| world.cluster(world).findings().iter().any(|finding| finding.words.contains("split brain"));
     let mut apart = World::new();
     for event in [Event::Promote(0), Event::Cut, Event::Write(0, 1)] {
         apart.happens(event);

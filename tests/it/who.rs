@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use hatui::app::{App, Effect, Event, Key, Source, completions};
 use hatui::model::{
-    Cluster, Contact, Freshness, Member, NodeKind, NodeName, Observation, PacemakerStatus, ResourceId, Seen, Sight,
+    Cluster, Contact, Freshness, Member, NodeKind, NodeName, Observation, Observed, PacemakerStatus, ResourceId, Sight,
     TroubleKind,
 };
 use hatui::observe::FeedOptions;
@@ -23,7 +23,7 @@ const TWO_NODES: &str = include_str!("../../src/sim/scenarios/two-nodes.toml");
 struct Session {
     app: App,
     crew: Crew,
-    seen: Receiver<Event>,
+    events: Receiver<Event>,
     clock: Clock,
 }
 
@@ -49,8 +49,8 @@ impl Session {
             .collect();
         let keys: Vec<_> = watched.iter().map(|node| node.key.clone()).collect();
         let app = App::new(Source::Real, None, &keys, clock.now());
-        let (crew, _, seen) = Crew::start(watched, clock);
-        Self { app, crew, seen, clock }
+        let (crew, _, events) = Crew::start(watched, clock);
+        Self { app, crew, events, clock }
     }
 
     /// Processes events while `more` is true, at most for `limit`. Returns whether `more` ended it.
@@ -58,7 +58,7 @@ impl Session {
         let start = Instant::now();
         let mut tick = start;
         while start.elapsed() < limit {
-            let event = if let Ok(event) = timeout_at(tick, self.seen.recv()).await {
+            let event = if let Ok(event) = timeout_at(tick, self.events.recv()).await {
                 event.unwrap()
             } else {
                 tick += Duration::from_millis(500);
@@ -210,8 +210,8 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     let members = kinds.map(|(name, kind)| Member { kind, online: Some(true), ..Member::named(name) });
     let status = PacemakerStatus { members: members.into(), ..PacemakerStatus::default() };
     let mut cluster = Cluster::new([NodeKey::new("ha-node-1")], now);
-    for seen in [Seen::Contact(Contact::Connected), Seen::Pacemaker(Arc::new(status))] {
-        cluster.apply(&Observation { node: NodeKey::new("ha-node-1"), at: now, seen });
+    for observed in [Observed::Contact(Contact::Connected), Observed::Pacemaker(Arc::new(status))] {
+        cluster.apply(&Observation { node: NodeKey::new("ha-node-1"), at: now, seen: observed });
     }
     cluster.refresh(now);
     assert_eq!(cluster.state().node(&NodeName::new("ha-node-2")).unwrap().sight, Sight::NotMonitored);

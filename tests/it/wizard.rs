@@ -6,7 +6,7 @@ use std::sync::Arc;
 use crate::support::given;
 use crate::support::paint;
 use hatui::app::{FaultOffer, Key};
-use hatui::provision::{ApplyOrder, Draft, Facts, Seen, Spec, plan_erasing};
+use hatui::provision::{ApplyOrder, Draft, Facts, Probe, Spec, plan_erasing};
 use hatui::ui::{Appearance, Symbols, Theme, draw_wizard};
 use hatui::wire::{Exit, Stamp};
 use hatui::wizard::{Effect, Event, Found, Page, Wizard};
@@ -118,8 +118,8 @@ fn report(spec: Spec, change: fn(&mut Facts)) -> Found {
     let mut facts = given::facts([given::blank(&spec, 0), given::blank(&spec, 1)]);
     let mut images = Vec::new();
     if spec.machines.is_some() {
-        facts.nodes = vec![Seen::Absent, Seen::Absent];
-        facts.hosts = vec![Seen::Read(Box::new(given::host()))];
+        facts.nodes = vec![Probe::Absent, Probe::Absent];
+        facts.hosts = vec![Probe::Read(Box::new(given::host()))];
         images.push("debian-12-genericcloud-amd64.qcow2".to_owned());
     }
     change(&mut facts);
@@ -129,7 +129,7 @@ fn report(spec: Spec, change: fn(&mut Facts)) -> Found {
 /// Puts a file system on the data disks.
 fn with_data(facts: &mut Facts) {
     for node in &mut facts.nodes {
-        if let Seen::Read(machine) = node {
+        if let Probe::Read(machine) = node {
             machine.disks[1].signatures = vec!["ext4".to_owned()];
         }
     }
@@ -261,7 +261,7 @@ fn a_check_is_on_the_page_that_it_is_about() {
     (0..3).for_each(|_| session.key(Key::Enter));
     assert_eq!(session.wizard.page(), Page::Storage);
     session.golden("storage-refused");
-    session.change = |facts| facts.nodes[1] = Seen::Unread("timed out".to_owned());
+    session.change = |facts| facts.nodes[1] = Probe::Unread("timed out".to_owned());
     (0..2).for_each(|_| session.key(Key::Esc));
     session.key(Key::Backspace);
     session.text("3");

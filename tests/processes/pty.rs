@@ -189,8 +189,8 @@ fn an_error_at_the_start_does_not_change_the_terminal() {
     let script = format!("stty -g; {HATUI} demo no-such-scenario; echo \"exit=$?\"; stty -g");
     let mut terminal = Terminal::start(&["sh", "-c", &script], 80, 24, &[]);
     assert_eq!(terminal.wait_given_back(15), 0);
-    let seen = settings(&terminal);
-    assert!(seen.len() == 2 && seen[0] == seen[1], "{}", terminal.screen());
+    let printed_settings = settings(&terminal);
+    assert!(printed_settings.len() == 2 && printed_settings[0] == printed_settings[1], "{}", terminal.screen());
     assert!(terminal.screen().contains("exit=64"), "{}", terminal.screen());
     assert!(!terminal.bytes().windows(8).any(|part| part == b"\x1b[?1049h"), "the screen was taken");
 }
@@ -230,8 +230,8 @@ fn ctrl_z_suspends_hatui_and_fg_resumes_it() {
     terminal.wait("the shell again", LIMIT, |screen| !screen.contains("DEMO") && screen.contains("ready> "));
     terminal.keys("stty -g; exit\r");
     assert_eq!(terminal.wait_given_back(10), 0);
-    let seen = settings(&terminal);
-    assert!(seen.len() == 2 && seen[0] == seen[1], "{seen:?}");
+    let printed_settings = settings(&terminal);
+    assert!(printed_settings.len() == 2 && printed_settings[0] == printed_settings[1], "{printed_settings:?}");
 }
 
 fn printed(arguments: &[&str]) -> String {

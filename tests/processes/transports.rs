@@ -249,28 +249,28 @@ async fn a_node_that_refuses_the_login_is_told_as_such_and_not_asked_again_and_a
     let key = NodeKey::new("ha-node-2");
     let watched =
         Watched { key: key.clone(), transport: sshd.transport("stranger", "known"), options: FeedOptions::default() };
-    let (crew, _, mut seen) = Crew::start(vec![watched], Clock::start());
-    assert_eq!(seen.recv().await, Some(Event::Contact(key.clone(), Contact::Connecting)));
-    let Some(Event::Contact(_, Contact::Refused(trouble))) = timeout(LIMIT, seen.recv()).await.unwrap() else {
+    let (crew, _, mut events) = Crew::start(vec![watched], Clock::start());
+    assert_eq!(events.recv().await, Some(Event::Contact(key.clone(), Contact::Connecting)));
+    let Some(Event::Contact(_, Contact::Refused(trouble))) = timeout(LIMIT, events.recv()).await.unwrap() else {
         panic!("no refusal")
     };
     assert_eq!(trouble.kind, TroubleKind::Login);
     assert!(trouble.hint.contains("hatui connect ha-node-2"), "{}", trouble.hint);
-    assert!(timeout(Duration::from_secs(3), seen.recv()).await.is_err(), "it asks again");
-    crew.stop(seen).await;
+    assert!(timeout(Duration::from_secs(3), events.recv()).await.is_err(), "it asks again");
+    crew.stop(events).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_member_that_is_this_host_is_watched_later_without_ssh() {
-    let (crew, _events, mut seen) = Crew::start(Vec::new(), Clock::start());
+    let (crew, _events, mut events) = Crew::start(Vec::new(), Clock::start());
     let mut crew = crew.reaching(Some("ha-node-1.example.org".to_owned()), None);
     assert!(!crew.watch(&NodeKey::new("ha-node-2")), "nothing tells how to reach it");
     let key = NodeKey::new("ha-node-1");
     assert!(crew.watch(&key));
     for contact in [Contact::Connecting, Contact::Connected] {
-        assert_eq!(timeout(LIMIT, seen.recv()).await.unwrap(), Some(Event::Contact(key.clone(), contact)));
+        assert_eq!(timeout(LIMIT, events.recv()).await.unwrap(), Some(Event::Contact(key.clone(), contact)));
     }
-    crew.stop(seen).await;
+    crew.stop(events).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -279,19 +279,19 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
     let key = NodeKey::new("ha-node-1");
     let watched =
         Watched { key: key.clone(), transport: sshd.transport("user", "known"), options: FeedOptions::default() };
-    let (crew, _, mut seen) = Crew::start(vec![watched], Clock::start());
+    let (crew, _, mut events) = Crew::start(vec![watched], Clock::start());
     let (sender, mut contacts) = tokio::sync::mpsc::unbounded_channel();
     let beats = Arc::new(AtomicUsize::new(0));
     let counted = Arc::clone(&beats);
     let reader = tokio::spawn(async move {
-        while let Some(event) = seen.recv().await {
+        while let Some(event) = events.recv().await {
             match event {
                 Event::Contact(_, contact) => sender.send(contact).unwrap(),
                 Event::FeedBytes { .. } => _ = counted.fetch_add(1, Ordering::Relaxed),
                 _ => {}
             }
         }
-        seen
+        events
     });
     while timeout(LIMIT, contacts.recv()).await.unwrap() != Some(Contact::Connected) {}
     let ask = |script: &str, lane: Lane, limit: Duration| crew.start_run(&key, shell(script), lane, limit);

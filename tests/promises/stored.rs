@@ -8,7 +8,7 @@ use hatui::app::{Audit, Event, PastTime};
 use hatui::config::Config;
 use hatui::model::Text;
 use hatui::provision::{
-    Draft, Facts, Job, Level, Seen, Spec, destroy, plan, read_host, read_machine, record_proof, replace,
+    Draft, Facts, Job, Level, Probe, Spec, destroy, plan, read_host, read_machine, record_proof, replace,
 };
 use hatui::runtime::state::State;
 use hatui::wire::{Argv, Exit, NodeKey, Stamp};
@@ -153,9 +153,9 @@ fn built_cluster(change: impl Fn(String) -> String) -> (Spec, Facts) {
     let report = |name: &str| change(released(RELEASE, &format!("{name}.report"))).into_bytes();
     // The clocks differ, as they did for the recorded plan: that is a warning.
     let now = Stamp::default();
-    let node = |name: &str| Seen::Read(Box::new(read_machine("00000000", &report(name), now, now).unwrap()));
+    let node = |name: &str| Probe::Read(Box::new(read_machine("00000000", &report(name), now, now).unwrap()));
     let host = read_host("00000000", &report("host"), now, now);
-    let host = host.map_or_else(Seen::Unread, |host| Seen::Read(Box::new(host)));
+    let host = host.map_or_else(Probe::Unread, |host| Probe::Read(Box::new(host)));
     let facts = Facts { hosts: vec![host], nodes: NODES.map(node).into(), ..Facts::default() };
     (Spec::parse(&released(RELEASE, "cluster.toml")).unwrap(), facts)
 }

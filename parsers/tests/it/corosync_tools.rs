@@ -25,8 +25,9 @@ fn the_facts_of_every_recording_are_those_of_the_goldens() {
 fn a_cut_link_is_seen_by_both_forms_of_cfgtool() {
     let status = cfgtool::status(&fixture("corosync-3.1.7/knet-link0-down/node-1/corosync-cfgtool_s.txt")).unwrap();
     assert_eq!(status.links[0].nodes[1], (NodeRef::Id(2), "disconnected".to_owned()));
-    let seen = cfgtool::neighbours(&fixture("corosync-3.1.7/knet-link0-down/node-2/corosync-cfgtool_n.txt")).unwrap();
-    let links = seen[0].links.iter().map(|link| (link.id, link.mtu));
+    let neighbours =
+        cfgtool::neighbours(&fixture("corosync-3.1.7/knet-link0-down/node-2/corosync-cfgtool_n.txt")).unwrap();
+    let links = neighbours[0].links.iter().map(|link| (link.id, link.mtu));
     assert_eq!(links.collect::<Vec<_>>(), [(0, Some(1397)), (1, Some(1397))]);
 }
 
@@ -70,14 +71,14 @@ fn the_layouts_of_corosync_3_0_are_told_per_place_or_per_node_id() {
 
 #[test]
 fn a_neighbour_tells_the_ends_of_its_links() {
-    let seen = cfgtool::neighbours(&fixture("hand-made/cfgtool-n-3.1.8-onwire.txt")).unwrap();
+    let neighbours = cfgtool::neighbours(&fixture("hand-made/cfgtool-n-3.1.8-onwire.txt")).unwrap();
     let ends = |node: usize, link: usize| {
-        let link = &seen[node].links[link];
+        let link = &neighbours[node].links[link];
         (link.from.as_str(), link.to.as_deref(), link.mtu)
     };
     assert_eq!(ends(0, 0), ("192.168.1.101", Some("192.168.1.102"), Some(1397)));
     assert_eq!(ends(0, 1), ("fe80::1", Some("fe80::2"), None));
-    assert_eq!((seen[1].reachable, ends(1, 0)), (true, ("192.168.1.101", None, Some(1500))));
+    assert_eq!((neighbours[1].reachable, ends(1, 0)), (true, ("192.168.1.101", None, Some(1500))));
 }
 
 #[test]

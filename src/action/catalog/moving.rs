@@ -209,12 +209,12 @@ fn disks(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName) {
         }
         return;
     }
-    let mut seen: Vec<&ResourceId> = Vec::new();
+    let mut checked: Vec<&ResourceId> = Vec::new();
     for primitive in found.primitives() {
-        if seen.contains(&&primitive.id) || !super::super::situation::is_drbd(primitive) {
+        if checked.contains(&&primitive.id) || !super::super::situation::is_drbd(primitive) {
             continue;
         }
-        seen.push(&primitive.id);
+        checked.push(&primitive.id);
         match situation.replica_of(primitive) {
             Some(replica) => {
                 draft.remarks.extend(chosen_copy(replica, to));

@@ -134,7 +134,7 @@ impl Checks<Argv> for StepChecks<'_> {
         let missing = missing(&wait.until, situation);
         let last = step + 1 == judge.plan.steps.len();
         // A later step removes the temporary constraint: the services must have moved by then.
-        if missing.is_empty() && (last || judge.predicted_first.iter().all(|(_, seen)| *seen)) {
+        if missing.is_empty() && (last || judge.predicted_first.iter().all(|(_, reached)| *reached)) {
             return judge.reached(since, situation);
         }
         if let Some(stuck) = judge.stuck(since, &wait.until, situation) {

@@ -121,8 +121,8 @@ impl Judge {
         }
         // Before the last step, the end state may be reached only because nothing has happened yet.
         let in_the_end = self.predicted.iter_mut().filter(|_| last);
-        for (expect, seen) in in_the_end.chain(&mut self.predicted_first) {
-            *seen |= expect.holds(situation) == Held::Yes;
+        for (expect, reached) in in_the_end.chain(&mut self.predicted_first) {
+            *reached |= expect.holds(situation) == Held::Yes;
         }
     }
 
@@ -301,7 +301,7 @@ pub(super) fn missing<'a>(expected: impl IntoIterator<Item = &'a Expect>, situat
 
 /// The previewed states that were never reached.
 pub(super) fn late(predicted: &[(Expect, bool)], situation: Situation<'_>) -> Vec<String> {
-    missing(predicted.iter().filter(|(_, seen)| !seen).map(|(expect, _)| expect), situation)
+    missing(predicted.iter().filter(|(_, reached)| !reached).map(|(expect, _)| expect), situation)
 }
 
 /// A failure as text: `start of web-ip failed on ha-node-2: no such address`.

@@ -364,7 +364,7 @@ impl<'a> WhyContext<'a> {
     }
 
     /// The reasons that scores include: constraints and failures of all resources that must run on the same node.
-    fn weights(&self, root: &'a Item, node: &NodeName, seen: &mut BTreeSet<&'a ResourceId>) -> Vec<Reason> {
+    fn weights(&self, root: &'a Item, node: &NodeName, visited: &mut BTreeSet<&'a ResourceId>) -> Vec<Reason> {
         let family = family(root);
         let mut found = Vec::new();
         let status = self.situation.status();
@@ -382,7 +382,7 @@ impl<'a> WhyContext<'a> {
         for rule in self.relations.into_iter().flat_map(|relations| &relations.colocations) {
             match (family.contains(&rule.resource), family.contains(&rule.with)) {
                 (true, false) => found.extend(self.leader(rule, node)),
-                (false, true) => found.extend(self.follower(rule, node, seen)),
+                (false, true) => found.extend(self.follower(rule, node, visited)),
                 _ => {}
             }
         }
@@ -441,7 +441,7 @@ impl<'a> WhyContext<'a> {
     }
 
     /// The reason from a colocation of another resource with this one.
-    fn follower(&self, rule: &Colocation, node: &NodeName, seen: &mut BTreeSet<&'a ResourceId>) -> Option<Reason> {
+    fn follower(&self, rule: &Colocation, node: &NodeName, visited: &mut BTreeSet<&'a ResourceId>) -> Option<Reason> {
         let constraint = rule.id.clone();
         if rule.score < Score::Of(0) {
             let there = self.seats(&rule.resource, None, false)?.contains(node);
@@ -450,10 +450,10 @@ impl<'a> WhyContext<'a> {
         }
         // Only the scores show whether the scheduler considers it.
         let root = self.situation.find(&rule.resource)?.root;
-        if rule.score != Score::Infinity || !self.has_scores() || !seen.insert(root.id()) {
+        if rule.score != Score::Infinity || !self.has_scores() || !visited.insert(root.id()) {
             return None;
         }
-        let because = Box::new(self.weights(root, node, seen).into_iter().next()?);
+        let because = Box::new(self.weights(root, node, visited).into_iter().next()?);
         Some(reason(&rule.with, Cause::Follower { constraint, because }))
     }
 

@@ -9,7 +9,7 @@ use crate::action::Intent;
 use crate::app::context::AppContext;
 use crate::app::runs::Ended;
 use crate::app::{App, Job, Key, Overlay, Subject};
-use crate::model::{DrbdName, NewFile, NodeName, Observation, ReplicaSet, Seen, Text, View, proposal};
+use crate::model::{DrbdName, NewFile, NodeName, Observation, Observed, ReplicaSet, Text, View, proposal};
 use crate::observe::{COPIES_LIMIT, FILES_LIMIT, LOGS_LIMIT, read_copies, read_files, read_logs};
 use crate::wire::{NodeKey, RunId, Stamp};
 
@@ -171,8 +171,8 @@ impl Inquiries {
         };
         match result {
             Ok(report) => {
-                let seen = Seen::Copies(copies.name.clone(), Arc::new(report));
-                context.cluster.apply(&Observation { node: key, at: context.now, seen });
+                let observed = Observed::Copies(copies.name.clone(), Arc::new(report));
+                context.cluster.apply(&Observation { node: key, at: context.now, seen: observed });
             }
             Err(why) => copies.missing.push((node, why)),
         }

@@ -10,7 +10,7 @@ use super::super::{Context, print};
 use super::{Ground, read_spec};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
-use crate::provision::{Facts, Fresh, Input, Job, Place, Seen, Spec, State, Step, expected_host, plan};
+use crate::provision::{Facts, Fresh, Input, Job, Place, Probe, Spec, State, Step, expected_host, plan};
 use crate::report::checks_text;
 use crate::runtime::provision::{Access, Purpose};
 
@@ -27,10 +27,10 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
         result?
     } else {
         Access::request(Purpose::Read, &spec, &context.options, &context.places)?;
-        let hosts = vec![Seen::Read(Box::new(expected_host(&spec))); spec.hosts().len()];
+        let hosts = vec![Probe::Read(Box::new(expected_host(&spec))); spec.hosts().len()];
         let fresh = Fresh { logins: vec![String::new()], ..Fresh::default() };
-        let others = [(Place::Qnetd, Seen::Read(Box::default()))].into();
-        let facts = Facts { hosts, nodes: vec![Seen::Absent; spec.nodes.len()], others, fresh, ..Facts::default() };
+        let others = [(Place::Qnetd, Probe::Read(Box::default()))].into();
+        let facts = Facts { hosts, nodes: vec![Probe::Absent; spec.nodes.len()], others, fresh, ..Facts::default() };
         let plan = plan(&spec, &facts);
         (facts, plan)
     };
@@ -58,7 +58,7 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
 
 /// The paths and the texts of the files that hatui wrote to the nodes before.
 fn written<'a>(spec: &'a Spec, facts: &'a Facts) -> impl Iterator<Item = (PathBuf, &'a str)> {
-    let nodes = spec.nodes.iter().zip(&facts.nodes).filter_map(|(node, seen)| Some((&node.name, seen.read()?)));
+    let nodes = spec.nodes.iter().zip(&facts.nodes).filter_map(|(node, probe)| Some((&node.name, probe.read()?)));
     nodes.flat_map(|(name, machine)| {
         machine.files.iter().filter(|(_, file)| file.written.is_some()).filter_map(move |(path, file)| {
             // These paths come from a node, and are not trusted.

@@ -11,7 +11,7 @@ use crate::cli::{ClusterFile, UsedDisks};
 use crate::config::Config;
 use crate::error::UserError;
 use crate::model::Text;
-use crate::provision::{EXAMPLE, Seen, Spec, adopt, adoption_obstacle};
+use crate::provision::{EXAMPLE, Probe, Spec, adopt, adoption_obstacle};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Site, Target};
 use crate::runtime::select::{meant, prepare_ssh};
@@ -52,7 +52,7 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     let facts = site.read().await;
     site.close().await;
     for (name, node) in names.iter().zip(&facts.nodes) {
-        if let Seen::Unread(why) = node {
+        if let Probe::Unread(why) = node {
             return Err(UserError::unknown(format!("{name} cannot be read"), why, "solve this, and run it again"));
         }
     }

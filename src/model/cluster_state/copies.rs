@@ -104,7 +104,7 @@ impl DrbdConnection {
         self.state() == Some(&ConnectionState::Connected)
     }
 
-    fn seen_from(&self, node: &NodeName) -> Option<ConnectionEnd<'_>> {
+    fn end_at(&self, node: &NodeName) -> Option<ConnectionEnd<'_>> {
         let (a, b) = (self.a_report.as_ref(), self.b_report.as_ref());
         if self.a == *node {
             Some(ConnectionEnd { tie: self, report: a, peer: &self.b, peer_report: b })
@@ -173,7 +173,7 @@ impl Replica {
 
     /// The connections of a node, seen from this node.
     pub fn ends(&self, node: &NodeName) -> impl Iterator<Item = ConnectionEnd<'_>> {
-        self.ties.iter().filter_map(move |connection| connection.seen_from(node))
+        self.ties.iter().filter_map(move |connection| connection.end_at(node))
     }
 
     /// The worst state of the connections of a node; `None`: no current data.

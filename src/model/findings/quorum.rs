@@ -122,9 +122,9 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<Judgement> {
     let quorum = &stamped.value;
     let enough = matches!((quorum.total_votes, quorum.quorum), (Some(total), Some(needed)) if total >= needed);
     if quorum.has_flag("WaitForAll") && enough {
-        let seen = quorum.total_votes.unwrap_or_default();
+        let present = quorum.total_votes.unwrap_or_default();
         let expected = quorum.expected_votes.map_or_else(String::new, |votes| format!(" of {votes}"));
-        let title = format!("no quorum until all nodes have joined (wait_for_all): {seen}{expected} votes");
+        let title = format!("no quorum until all nodes have joined (wait_for_all): {present}{expected} votes");
         let finding = critical("waits-for-all", "cluster", title)
             .since(stamped.since)
             .evidence(key, stamped.since, "Quorate: No, Flags: WaitForAll")

@@ -11,13 +11,13 @@ use crate::provision::draft::is_secret;
 use crate::provision::plan::corosync_conf::Conf;
 use crate::provision::plan::resource_file::Resource;
 use crate::provision::{
-    CorosyncDraft, Draft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, SbdDraft, Seen, ServiceDraft, Spec,
+    CorosyncDraft, Draft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, Probe, SbdDraft, ServiceDraft, Spec,
     VolumeDraft,
 };
 
 /// The cluster file of a running cluster. What the cluster lacks is missing there too; secrets are left out.
 pub fn adopt(facts: &Facts) -> Draft {
-    let machines: Vec<&Machine> = facts.nodes.iter().filter_map(Seen::read).collect();
+    let machines: Vec<&Machine> = facts.nodes.iter().filter_map(Probe::read).collect();
     let corosync = machines.iter().find_map(|machine| Conf::on(machine)).unwrap_or_default();
     let name = Some(corosync.option("cluster_name")).filter(|name| name.starts_with(|c: char| c.is_ascii_alphabetic()));
     let name =

@@ -8,7 +8,7 @@ use super::corosync_conf::{Conf, PATH};
 use super::record::Record;
 use super::system::major;
 use super::{Level, Planner, Section, State, fencing};
-use crate::provision::{Machine, Node, Seen, adopt};
+use crate::provision::{Machine, Node, Probe, adopt};
 
 /// The greatest difference between the clocks of a node and of hatui that is not reported.
 const CLOCK: Duration = Duration::from_millis(100);
@@ -16,15 +16,15 @@ const CLOCK: Duration = Duration::from_millis(100);
 /// Reports the machines and facts that cannot be read. Returns whether all that matter can.
 pub(super) fn are_read(planner: &mut Planner<'_>) -> bool {
     let (spec, facts) = (planner.spec, planner.facts);
-    for (node, seen) in spec.nodes.iter().zip(&facts.nodes) {
-        let why = match seen {
-            Seen::Read(machine) => {
+    for (node, probe) in spec.nodes.iter().zip(&facts.nodes) {
+        let why = match probe {
+            Probe::Read(machine) => {
                 check_unread(planner, node, machine);
                 continue;
             }
-            Seen::Absent if spec.machines.is_some() => None,
-            Seen::Absent => Some("no data"),
-            Seen::Unread(why) => Some(why.as_str()),
+            Probe::Absent if spec.machines.is_some() => None,
+            Probe::Absent => Some("no data"),
+            Probe::Unread(why) => Some(why.as_str()),
         };
         let mut files = planner.machines.iter().filter_map(Conf::on);
         let old = files.find_map(|file| file.of_node(&node.name, "ring0_addr")?.parse::<IpAddr>().ok());
@@ -64,7 +64,7 @@ pub(super) fn check(planner: &mut Planner<'_>) {
     let (spec, facts) = (planner.spec, planner.facts);
     are_read(planner);
     let read: Vec<_> =
-        spec.nodes.iter().zip(&facts.nodes).filter_map(|(node, seen)| Some((node, seen.read()?))).collect();
+        spec.nodes.iter().zip(&facts.nodes).filter_map(|(node, probe)| Some((node, probe.read()?))).collect();
     for (at, (node, machine)) in read.iter().enumerate() {
         check_machine(planner, node, machine);
         for (other, earlier) in &read[..at] {
@@ -218,7 +218,7 @@ fn check_pair(planner: &mut Planner<'_>, both: &str, first: &Machine, second: &M
 fn check_addresses(planner: &mut Planner<'_>, is_complete: bool) {
     let (spec, facts) = (planner.spec, planner.facts);
     planner.section = Section::Service;
-    let machines: Vec<_> = facts.nodes.iter().chain(facts.others.values()).filter_map(Seen::read).collect();
+    let machines: Vec<_> = facts.nodes.iter().chain(facts.others.values()).filter_map(Probe::read).collect();
     for volume in &spec.volumes {
         let Some(address) = volume.service.address.map(|net| net.address) else { continue };
         // An address of the cluster can move while the nodes are read.

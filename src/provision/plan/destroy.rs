@@ -4,7 +4,7 @@ use super::disks::with_copy;
 use super::record::{RECORD, Record, RecordedDisk};
 use super::{Level, Phase, Plan, Planner, cluster, machines, qdevice, restart, sbd};
 use crate::provision::adopt::is_foreign;
-use crate::provision::{Blank, Disk, Facts, Input, Job, Machine, Module, Place, Seen, Source, Spec};
+use crate::provision::{Blank, Disk, Facts, Input, Job, Machine, Module, Place, Probe, Source, Spec};
 use crate::wire::Argv;
 
 /// The prefixes of the packages that only a cluster needs. Purging others would purge the programs that need them.
@@ -68,13 +68,13 @@ fn record(planner: &mut Planner<'_>, at: usize) -> Option<Record> {
     let (spec, facts) = (planner.spec, planner.facts);
     let node = Some(spec.nodes[at].name.as_str());
     let machine = match &facts.nodes[at] {
-        Seen::Read(machine) => machine,
-        Seen::Absent if spec.machines.is_some() => return None,
-        Seen::Absent => {
+        Probe::Read(machine) => machine,
+        Probe::Absent if spec.machines.is_some() => return None,
+        Probe::Absent => {
             planner.check(Level::Unread, node, "off", "turn it on");
             return None;
         }
-        Seen::Unread(why) => {
+        Probe::Unread(why) => {
             let off =
                 spec.machines.as_ref().map(|_| format!("; or turn it off: virsh destroy {}", spec.nodes[at].name));
             let fix = format!("repair the connection, then try again{}", off.unwrap_or_default());

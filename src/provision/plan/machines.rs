@@ -142,7 +142,7 @@ pub fn is_new_machine(spec: &Spec, facts: &Facts, node: &Node) -> bool {
 
 /// Whether a machine was set up before and cannot be read now, because it is off. The later phases need its report.
 pub(super) fn are_off(spec: &Spec, facts: &Facts) -> bool {
-    guests(spec, facts).iter().zip(&facts.nodes).any(|(guest, seen)| !guest.is_new && seen.read().is_none())
+    guests(spec, facts).iter().zip(&facts.nodes).any(|(guest, probe)| !guest.is_new && probe.read().is_none())
 }
 
 fn prefix(spec: &Spec) -> u8 {

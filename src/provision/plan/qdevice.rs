@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::{Level, Planner, cluster};
-use crate::provision::{Job, Place, Seen};
+use crate::provision::{Job, Place, Probe};
 use crate::wire::Argv;
 
 const SERVER: &str = "/etc/corosync/qnetd/nssdb";
@@ -23,7 +23,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
     let (spec, facts) = (planner.spec, planner.facts);
     let Some(address) = spec.corosync.qdevice else { return };
     let Some(server) = facts.machine(Place::Qnetd) else {
-        let why = if let Some(Seen::Unread(why)) = facts.others.get(&Place::Qnetd) { why } else { "no data" };
+        let why = if let Some(Probe::Unread(why)) = facts.others.get(&Place::Qnetd) { why } else { "no data" };
         let fix = format!("this must work: ssh root@{address} true");
         return planner.check(Level::Unread, Some("qnetd"), format!("cannot be read: {why}"), fix);
     };

@@ -5,7 +5,7 @@ use core::fmt::Write as _;
 use hatui_parsers::cib::{Value, parameters};
 
 use super::{Level, Planner, cib, resource_file, restart, storage};
-use crate::provision::{Input, Job, Place, Seen, Volume, adopt};
+use crate::provision::{Input, Job, Place, Probe, Volume, adopt};
 use crate::wire::Argv;
 
 /// An operation: its name, interval and timeout in seconds, and its role if it has one.
@@ -25,7 +25,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
         }
         let (stops, runs) = (&change.stops, planner.active(name).is_some());
         // After a restart of the cluster the service runs again, and is then stopped a second time.
-        let ran = planner.facts.nodes.iter().filter_map(Seen::read).any(|machine| machine.replica(name).is_primary());
+        let ran = planner.facts.nodes.iter().filter_map(Probe::read).any(|machine| machine.replica(name).is_primary());
         if ran && !stops.is_empty() {
             restart::need_managed(planner);
             let what = format!("{name} down for about 30 s: the change stops {}", stops.join(", "));

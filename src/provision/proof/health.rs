@@ -4,7 +4,7 @@ use hatui_parsers::cib::configuration;
 
 use crate::action::Situation;
 use crate::model::{Freshness, Member, NodeName, NodeState, Primitive, ReplicaSet, ResourceId, Severity};
-use crate::provision::{Facts, Seen, Spec, Volume};
+use crate::provision::{Facts, Probe, Spec, Volume};
 
 /// The constraints of DRBD's fence handler: a copy may be old.
 const HANDLER: &str = "drbd-fence-by-handler-";
@@ -82,7 +82,7 @@ pub(super) fn service(
     let cib = facts
         .nodes
         .iter()
-        .filter_map(Seen::read)
+        .filter_map(Probe::read)
         .find_map(|machine| configuration(machine.cib.as_ref()?.as_bytes()).ok());
     let is_mount = |part: &Primitive| {
         let folder = cib.as_ref().and_then(|cib| cib.find(part.id.as_str())?.value("directory"));

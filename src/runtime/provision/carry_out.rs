@@ -36,7 +36,7 @@ pub(crate) async fn carry_out(
     lines: &mut Lines,
 ) -> std::io::Result<()> {
     let mut interrupts = Interrupts::listen()?;
-    let (events, mut seen) = unbounded_channel();
+    let (events, mut receiver) = unbounded_channel();
     let mut tick = interval(Duration::from_millis(500));
     tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
     let mut is_cancelled = false;
@@ -49,7 +49,7 @@ pub(crate) async fn carry_out(
             perform(order, site, clock, events.clone());
         }
         orders = tokio::select! {
-            Some(event) = seen.recv() => match event {
+            Some(event) = receiver.recv() => match event {
                 Event::Read(facts) => apply.read(&facts, clock.now()),
                 Event::Said(tag, bytes) => {
                     apply.push_output(tag, &bytes);

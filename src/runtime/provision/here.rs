@@ -26,8 +26,8 @@ impl Here {
 
     /// Adds the checks of this host to a plan: it must not be a node, and the secrets must be readable.
     pub(crate) fn check(&self, spec: &Spec, facts: &Facts, plan: &mut Plan) {
-        for (node, seen) in spec.nodes.iter().zip(&facts.nodes) {
-            let id = seen.read().map_or("", |machine| machine.id.as_str());
+        for (node, probe) in spec.nodes.iter().zip(&facts.nodes) {
+            let id = probe.read().map_or("", |machine| machine.id.as_str());
             if is_here(self.name.as_deref(), &node.name) || (!id.is_empty() && id == self.id) {
                 plan.checks.push(Check {
                     level: Level::Refused,
@@ -80,13 +80,13 @@ pub(super) fn read_secret(secret: &Secret) -> Result<Vec<u8>, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::provision::{Machine, Seen};
+    use crate::provision::{Machine, Probe};
 
     #[test]
     fn a_node_of_the_cluster_is_known_by_its_name_or_its_machine_id() {
         let spec = Spec::parse(crate::provision::EXAMPLE).unwrap();
         let machine = Machine { id: "1f".to_owned(), ..Machine::default() };
-        let facts = Facts { nodes: vec![Seen::Absent, Seen::Read(Box::new(machine))], ..Facts::default() };
+        let facts = Facts { nodes: vec![Probe::Absent, Probe::Read(Box::new(machine))], ..Facts::default() };
         let refused = |name: &str, id: &str| {
             let mut plan = Plan::default();
             Here { name: Some(name.to_owned()), id: id.to_owned() }.check(&spec, &facts, &mut plan);
@@ -102,7 +102,7 @@ mod tests {
         let text = crate::provision::EXAMPLE.replace("#[fencing]", "[fencing]").replace("#agent", "agent");
         let text = text.replace("#password = \"file:/root/ipmi-password\"", "password = \"file:/no/such\"");
         let spec = Spec::parse(&text).unwrap();
-        let facts = Facts { nodes: vec![Seen::Absent; 2], ..Facts::default() };
+        let facts = Facts { nodes: vec![Probe::Absent; 2], ..Facts::default() };
         let mut plan = crate::provision::plan(&spec, &facts);
         Here::default().check(&spec, &facts, &mut plan);
         assert!(plan.checks.iter().any(|check| check.what.contains("/no/such")), "{:?}", plan.checks);

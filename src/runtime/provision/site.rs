@@ -19,7 +19,7 @@ use crate::error::UserError;
 use crate::model::{Text, Trouble, TroubleKind};
 use crate::observe::{FeedOptions, connection_trouble, tool_path};
 use crate::provision::{
-    Facts, Fresh, Machine, Place, Seen, Spec, facts_argv, host_argv, host_key, is_image, is_new_machine, read_host,
+    Facts, Fresh, Machine, Place, Probe, Spec, facts_argv, host_argv, host_key, is_image, is_new_machine, read_host,
     read_machine,
 };
 use crate::runtime::Clock;
@@ -229,8 +229,8 @@ impl Site {
         let is_real = self.targets.values().any(|target| matches!(target.transport, Transport::Ssh(_)));
         facts.secrets = self.spec.as_deref().filter(|_| is_real).map(secret_sums).unwrap_or_default();
         self.write_known_hosts(&facts);
-        let seen = join_all(others.iter().map(|place| self.read_machine(*place, &facts, waits))).await;
-        others.into_iter().zip(seen).for_each(|(place, seen)| facts.add(place, seen));
+        let probes = join_all(others.iter().map(|place| self.read_machine(*place, &facts, waits))).await;
+        others.into_iter().zip(probes).for_each(|(place, probes)| facts.add(place, probes));
         facts
     }
 
@@ -254,7 +254,7 @@ impl Site {
         }
     }
 
-    async fn read_machine(&self, place: Place, facts: &Facts, waits: bool) -> Seen<Machine> {
+    async fn read_machine(&self, place: Place, facts: &Facts, waits: bool) -> Probe<Machine> {
         let spec = self.spec.as_deref();
         if let Some(spec) = spec
             && let Some(node) = place.node(spec)
@@ -262,7 +262,7 @@ impl Site {
         {
             let is_running = host.domains.get(&node.name).is_some_and(|domain| domain.running);
             if !is_running || ((waits || is_new_machine(spec, facts, node)) && self.is_starting(place).await) {
-                return Seen::Absent;
+                return Probe::Absent;
             }
         }
         self.report(place, |nonce| facts_argv(nonce, spec), read_machine).await
@@ -281,12 +281,12 @@ impl Site {
         place: Place,
         argv: impl Fn(&str) -> Argv,
         read: impl Fn(&str, &[u8], Stamp, Stamp) -> Result<T, String>,
-    ) -> Seen<T> {
+    ) -> Probe<T> {
         let (nonce, began) = (nonce(), self.clock.now());
         let output = self.ask(place, &argv(&nonce), READ).await;
         match output.and_then(|output| read(&nonce, &output, began, self.clock.now())) {
-            Ok(report) => Seen::Read(Box::new(report)),
-            Err(why) => Seen::Unread(why),
+            Ok(report) => Probe::Read(Box::new(report)),
+            Err(why) => Probe::Unread(why),
         }
     }
 

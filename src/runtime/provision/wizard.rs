@@ -57,12 +57,12 @@ enum Ground {
 }
 
 /// An event that the event loop waits for.
-enum Seen {
+enum LoopEvent {
     Wizard(Event),
     Machines(carry_out::Event),
 }
 
-impl From<carry_out::Event> for Seen {
+impl From<carry_out::Event> for LoopEvent {
     fn from(event: carry_out::Event) -> Self {
         Self::Machines(event)
     }
@@ -75,8 +75,8 @@ pub(crate) struct Performer {
     site: Option<Arc<Site>>,
     log: Option<Log>,
     faults: Vec<FaultOffer>,
-    events: UnboundedSender<Seen>,
-    seen: UnboundedReceiver<Seen>,
+    events: UnboundedSender<LoopEvent>,
+    receiver: UnboundedReceiver<LoopEvent>,
 }
 
 impl Performer {
@@ -91,13 +91,13 @@ impl Performer {
     }
 
     fn on(ground: Ground, clock: Clock) -> Self {
-        let (events, seen) = unbounded_channel();
-        Self { ground, clock, site: None, log: None, faults: Vec::new(), events, seen }
+        let (events, receiver) = unbounded_channel();
+        Self { ground, clock, site: None, log: None, faults: Vec::new(), events, receiver }
     }
 
     fn send(&self, event: Event) {
         // Sending cannot fail: the performer owns the receiver too.
-        let _ = self.events.send(Seen::Wizard(event));
+        let _ = self.events.send(LoopEvent::Wizard(event));
     }
 
     fn perform(&mut self, effect: Effect) {
@@ -168,7 +168,7 @@ impl Performer {
                 Ok(()) => Event::Found(Box::new(Found { spec: Spec::clone(spec), facts, images })),
                 Err(error) => failed(&error),
             };
-            let _ = events.send(Seen::Wizard(event));
+            let _ = events.send(LoopEvent::Wizard(event));
         });
     }
 
@@ -203,12 +203,12 @@ impl Performer {
     }
 
     /// The event for the wizard. The output of steps is logged.
-    fn event(&self, seen: Seen) -> Event {
-        match seen {
-            Seen::Wizard(event) => event,
-            Seen::Machines(carry_out::Event::Read(facts)) => Event::Read(facts),
-            Seen::Machines(carry_out::Event::Said(tag, bytes)) => Event::Said(tag, bytes),
-            Seen::Machines(carry_out::Event::Ended { tag, description, took, exit, output }) => {
+    fn event(&self, loop_event: LoopEvent) -> Event {
+        match loop_event {
+            LoopEvent::Wizard(event) => event,
+            LoopEvent::Machines(carry_out::Event::Read(facts)) => Event::Read(facts),
+            LoopEvent::Machines(carry_out::Event::Said(tag, bytes)) => Event::Said(tag, bytes),
+            LoopEvent::Machines(carry_out::Event::Ended { tag, description, took, exit, output }) => {
                 let result = carry_out::result(&description, took, &exit);
                 let last = log_output(&output, &result, self.log.as_ref()).to_string();
                 Event::Ended { tag, exit, result, last }
@@ -305,7 +305,7 @@ async fn event_loop<'a>(
                     effect => performer.perform(effect),
                 }
             }
-            event = performer.seen.try_recv().ok().map(|seen| performer.event(seen));
+            event = performer.receiver.try_recv().ok().map(|loop_event| performer.event(loop_event));
         }
         if !is_gone {
             is_gone = guard.terminal.draw(|frame| draw_wizard(frame, wizard, &appearance)).is_err();
@@ -336,7 +336,7 @@ async fn event_loop<'a>(
                 Some(Event::Proof { lines: report.lines().map(str::to_owned).collect(), is_over: true })
             }
             lines = progress.recv() => lines.map(|lines| Event::Proof { lines, is_over: false }),
-            seen = performer.seen.recv() => seen.map(|seen| performer.event(seen)),
+            loop_event = performer.receiver.recv() => loop_event.map(|loop_event| performer.event(loop_event)),
             _ = tick.tick() => Some(performer.new_faults().unwrap_or(Event::Tick)),
         };
     }
@@ -396,13 +396,13 @@ mod tests {
                 if wanted(&self.wizard, &self.screen()) {
                     return;
                 }
-                let seen = tokio::select! {
+                let loop_event = tokio::select! {
                     biased;
-                    seen = self.performer.seen.recv() => seen,
+                    loop_event = self.performer.receiver.recv() => loop_event,
                     () = sleep(TICK) => None,
                 };
-                let event = match seen {
-                    Some(seen) => self.performer.event(seen),
+                let event = match loop_event {
+                    Some(loop_event) => self.performer.event(loop_event),
                     None => self.performer.new_faults().unwrap_or(Event::Tick),
                 };
                 self.take(event);

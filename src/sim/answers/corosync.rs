@@ -20,7 +20,7 @@ pub(super) fn status(world: &World, node: Ix) -> Answer {
     for (link, address) in world.scenario.node[node].addresses.iter().enumerate() {
         let _ = writeln!(out, "LINK ID {link} udp\n\taddr\t= {address}\n\tstatus:");
         for peer in 0..world.machines.len() {
-            let state = match (peer == node, world.link_seen(node, peer, link)) {
+            let state = match (peer == node, world.is_link_connected(node, peer, link)) {
                 (true, _) => "localhost",
                 (false, true) => "connected",
                 (false, false) => "disconnected",
@@ -38,13 +38,13 @@ pub(super) fn reach(world: &World, node: Ix) -> Answer {
     }
     let mut out = format!("Local node ID {}, transport knet\n", node + 1);
     for peer in (0..world.machines.len()).filter(|peer| *peer != node) {
-        if !(0..world.link_count()).any(|link| world.link_seen(node, peer, link)) {
+        if !(0..world.link_count()).any(|link| world.is_link_connected(node, peer, link)) {
             continue;
         }
         let _ = writeln!(out, "nodeid: {} reachable", peer + 1);
         let addresses = [node, peer].map(|end| &world.scenario.node[end].addresses);
         for (link, (from, to)) in addresses[0].iter().zip(addresses[1]).enumerate() {
-            let connected = if world.link_seen(node, peer, link) { " connected" } else { "" };
+            let connected = if world.is_link_connected(node, peer, link) { " connected" } else { "" };
             let _ = writeln!(out, "   LINK: {link} udp ({from}->{to}) enabled{connected} mtu: 1397");
         }
         out.push('\n');
@@ -96,7 +96,7 @@ pub(super) fn stats(world: &World, node: Ix) -> Answer {
         let local = peer == node;
         let links = if local { 1 } else { world.link_count() };
         for link in 0..links {
-            let connected = u8::from(local || world.link_seen(node, peer, link));
+            let connected = u8::from(local || world.is_link_connected(node, peer, link));
             let (low, high) = (node.min(peer), node.max(peer));
             let flaps = world.flaps.get(&(low, high, link)).copied().unwrap_or(0);
             let base = 150 + wander(7, low, high, link, 0) % 60;

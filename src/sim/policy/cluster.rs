@@ -60,7 +60,7 @@ pub(super) struct Options {
 pub(super) struct Node {
     pub(super) id: String,
     pub(super) name: String,
-    pub(super) seen: bool,
+    pub(super) has_state: bool,
     pub(super) online: bool,
     pub(super) pending: bool,
     pub(super) unclean: bool,
@@ -151,7 +151,7 @@ pub(super) struct Rsc {
     pub(super) merging: bool,
     pub(super) sort_index: i32,
     /// Whether a node has a history of it or its clone. Before, instances are shown with numbers.
-    pub(super) seen: bool,
+    pub(super) has_history: bool,
     /// Whether a clone has a history for which no instance is left.
     pub(super) surplus: bool,
     /// Its colocations: this with others, others with this.

@@ -13,7 +13,7 @@ pub(super) fn nodes(cluster: &mut Cluster, status: &Element) -> Result<(), Strin
         };
         let transient = state.child("transient_attributes").map(|set| pairs(set, "instance_attributes")).transpose()?;
         let node = &mut cluster.nodes[at];
-        node.seen = true;
+        node.has_state = true;
         node.unclean = false;
         node.attributes.extend(transient.unwrap_or_default());
         let flag = |name: &str| node.attributes.get(name).is_some_and(|value| truth(value));
@@ -145,7 +145,7 @@ fn resource(cluster: &mut Cluster, node: NodeIx, history: &Element) -> Result<()
     }
     let Some(rsc) = instance(cluster, node, name) else { return surplus(cluster, node, name, &operations) };
     for copy in cluster.rscs.iter_mut().filter(|copy| copy.name == name) {
-        copy.seen = true;
+        copy.has_history = true;
     }
     let active = if cluster.promotable(cluster.top_of(rsc)) { Role::Unpromoted } else { Role::Started };
     let managed = cluster.rscs[rsc].managed;

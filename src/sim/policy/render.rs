@@ -41,8 +41,8 @@ pub(super) fn status(cluster: &Cluster, name: &str) -> Element {
         nodes.children.push(element);
     }
     let mut resources = Element::new("resources", &[]);
-    let seen = cluster.tops.iter().filter(|top| !hidden(cluster, **top));
-    resources.children = seen.map(|top| resource(cluster, *top)).collect();
+    let visible = cluster.tops.iter().filter(|top| !hidden(cluster, **top));
+    resources.children = visible.map(|top| resource(cluster, *top)).collect();
     Element::new(name, &[]).with(nodes).with(resources)
 }
 
@@ -227,7 +227,7 @@ fn element(graph: &Graph, cluster: &Cluster, at: usize) -> Element {
     let node = action.node.map_or("", |node| cluster.nodes[node].name.as_str());
     let name = action.rsc.map_or("", |rsc| {
         let one = &cluster.rscs[rsc];
-        if one.seen || one.kind != Kind::Primitive { one.name.as_str() } else { one.id.as_str() }
+        if one.has_history || one.kind != Kind::Primitive { one.name.as_str() } else { one.id.as_str() }
     });
     match action.task {
         Task::Fence => {

@@ -13,13 +13,13 @@ use crate::ui::widgets::input::typed;
 use crate::ui::widgets::line::{put, put_line, width};
 
 /// The number of visible completions.
-const SEEN: usize = 10;
+const MAX_VISIBLE: usize = 10;
 
 /// The place of the palette: at the top of the body, so that the panes below stay visible.
 pub(super) fn area(regions: &Regions, scene: &Scene<'_>) -> Rect {
     let body = regions.body;
     let width = body.width.min(90);
-    let offered = completions(scene.app).len().clamp(1, SEEN);
+    let offered = completions(scene.app).len().clamp(1, MAX_VISIBLE);
     let rows = u16::try_from(offered + 3).unwrap_or(u16::MAX);
     Rect { x: body.x + (body.width - width) / 2, y: body.y, width, height: rows.min(body.height) }
 }

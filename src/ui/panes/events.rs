@@ -23,10 +23,10 @@ impl Columns {
             Subject::Happening(at) => log.get(at),
             _ => None,
         });
-        let seen: Vec<&Happening> = happenings.collect();
+        let visible: Vec<&Happening> = happenings.collect();
         Self {
-            when: seen.iter().map(|happening| scene.when(happening.at).len()).max().unwrap_or(0),
-            subject: widest(seen.iter().map(|happening| happening.subject.as_str()), room / 3),
+            when: visible.iter().map(|happening| scene.when(happening.at).len()).max().unwrap_or(0),
+            subject: widest(visible.iter().map(|happening| happening.subject.as_str()), room / 3),
         }
     }
 }

@@ -23,10 +23,10 @@ impl Columns {
         let name = widest(rows.iter().map(|row| row.name.as_str()), room / 3);
         let states: Vec<String> = rows.iter().map(|row| state(row, scene).1).collect();
         let state = widest(states.iter().map(String::as_str), room / 2);
-        let seen = |brief| rows.iter().map(|row| width(&sight(row, brief, scene).1)).max().unwrap_or(0);
+        let connection_width = |brief| rows.iter().map(|row| width(&sight(row, brief, scene).1)).max().unwrap_or(0);
         let fits = |gap: usize, running: bool, brief: u8| {
             let running = if running { 7 + gap } else { 0 };
-            2 + name + gap + state + gap + 2 + running + gap + seen(brief) <= room
+            2 + name + gap + state + gap + 2 + running + gap + connection_width(brief) <= room
         };
         let has_counts = rows.iter().any(|row| row.running.is_some());
         let all =
@@ -57,8 +57,8 @@ pub(super) fn line(name: &NodeName, columns: &Columns, scene: &Scene<'_>) -> Lin
     } else {
         cells
     };
-    let (tone, seen) = sight(row, columns.brief, scene);
-    cells.space(columns.gap).and(tone, seen)
+    let (tone, connection_text) = sight(row, columns.brief, scene);
+    cells.space(columns.gap).and(tone, connection_text)
 }
 
 /// The state in the cluster status: tone, text and sign.

@@ -6,7 +6,7 @@ use std::time::Duration;
 use crate::support::cases::play::{Order, Outcome, play};
 use crate::support::cases::situation::{Case, File};
 use hatui::model::{
-    ConnectionState, DiskState, FactKey, Freshness, NodeName, NodeState, Observation, RingId, Seen, Sight,
+    ConnectionState, DiskState, FactKey, Freshness, NodeName, NodeState, Observation, Observed, RingId, Sight,
 };
 use hatui::wire::{NodeKey, Stamp};
 
@@ -40,8 +40,8 @@ fn node(name: &str) -> NodeName {
 
 #[test]
 fn a_split_has_two_partitions_and_shows_the_quorate_one() {
-    let seen = after(SPLIT);
-    let state = seen.cluster.state();
+    let outcome = after(SPLIT);
+    let state = outcome.cluster.state();
     assert!(state.is_partitioned());
     let rings: Vec<_> = state.partitions.iter().map(|partition| partition.ring.clone()).collect();
     assert_eq!(rings, [Some(RingId::new("1.4b")), Some(RingId::new("3.4b"))]);
@@ -55,16 +55,16 @@ fn a_split_has_two_partitions_and_shows_the_quorate_one() {
 
 #[test]
 fn in_a_split_the_lost_node_is_unclean_but_still_sends_data() {
-    let seen = after(SPLIT);
-    let row = seen.cluster.state().node(&node("ha-node-3")).expect("the node");
+    let outcome = after(SPLIT);
+    let row = outcome.cluster.state().node(&node("ha-node-3")).expect("the node");
     assert_eq!(row.state, NodeState::UncleanOffline);
     assert!(matches!(row.sight, Sight::Connected(Freshness::Live, _)), "{:?}", row.sight);
 }
 
 #[test]
 fn a_split_is_a_disagreement_at_once() {
-    let seen = after(&SPLIT.replace("at = 9", "at = 1"));
-    let keys: Vec<&FactKey> = seen.cluster.disagreements(seen.now).map(|(key, _)| key).collect();
+    let outcome = after(&SPLIT.replace("at = 9", "at = 1"));
+    let keys: Vec<&FactKey> = outcome.cluster.disagreements(outcome.now).map(|(key, _)| key).collect();
     assert!(keys.contains(&&FactKey::Ring) && keys.contains(&&FactKey::Members), "{keys:?}");
     assert!(!keys.contains(&&FactKey::Dc), "an update in transit counts only after a while: {keys:?}");
     let later = after(SPLIT);
@@ -75,15 +75,15 @@ fn a_split_is_a_disagreement_at_once() {
 fn a_resource_cannot_run_on_a_node_since_the_failure_that_reached_the_threshold() {
     let counts =
         |at: u64, count: u64| format!("[[case.step]]\nat = {at}\nfail_counts = [\"web-ip ha-node-2 {count}/3\"]\n");
-    let seen = after(&format!("at = 12\n{}{}", counts(1, 2), counts(9, 3)));
-    let finding = seen.raw.iter().find(|finding| finding.key.rule == "fail-count-reached").expect("the finding");
-    assert_eq!(seen.now.since(finding.since), Duration::from_secs(3));
+    let outcome = after(&format!("at = 12\n{}{}", counts(1, 2), counts(9, 3)));
+    let finding = outcome.raw.iter().find(|finding| finding.key.rule == "fail-count-reached").expect("the finding");
+    assert_eq!(outcome.now.since(finding.since), Duration::from_secs(3));
 }
 
 #[test]
 fn a_source_without_current_data_is_replaced() {
-    let seen = after("at = 1");
-    assert_eq!(seen.cluster.state().source.as_ref().map(|(key, _)| key.as_str()), Some("ha-node-1"));
+    let outcome = after("at = 1");
+    assert_eq!(outcome.cluster.state().source.as_ref().map(|(key, _)| key.as_str()), Some("ha-node-1"));
     let later = after("at = 9\n[[case.step]]\nat = 1\nby = [\"ha-node-1\"]\nsilent = true");
     let (key, freshness) = later.cluster.state().source.clone().expect("a source");
     assert_ne!(key.as_str(), "ha-node-1");
@@ -94,8 +94,8 @@ fn a_source_without_current_data_is_replaced() {
 fn a_newer_status_is_preferred_to_that_of_the_dc_for_two_seconds() {
     let news = "[[case.step]]\nat = 5\nby = [\"ha-node-2\"]\nnodes = { ha-node-3 = \"standby\" }";
     let source = |toml: &str| {
-        let seen = after(toml);
-        seen.cluster.state().source.clone().map(|(key, _)| key.as_str().to_owned())
+        let outcome = after(toml);
+        outcome.cluster.state().source.clone().map(|(key, _)| key.as_str().to_owned())
     };
     assert_eq!(source(&format!("at = 6\n{news}")).as_deref(), Some("ha-node-2"), "the DC still reports the old state");
     assert_eq!(source(&format!("at = 7\n{news}")).as_deref(), Some("ha-node-1"), "two seconds later the DC is right");
@@ -107,14 +107,14 @@ fn a_newer_status_is_preferred_to_that_of_the_dc_for_two_seconds() {
 
 #[test]
 fn an_older_status_never_replaces_a_newer_one() {
-    let mut seen = after("at = 6\n[[case.step]]\nat = 5\nby = [\"ha-node-2\"]\nnodes = { ha-node-3 = \"standby\" }");
-    let at = |ms: u64| seen.now + Duration::from_millis(ms);
+    let mut outcome = after("at = 6\n[[case.step]]\nat = 5\nby = [\"ha-node-2\"]\nnodes = { ha-node-3 = \"standby\" }");
+    let at = |ms: u64| outcome.now + Duration::from_millis(ms);
     let times = [at(0), at(100), at(200), at(300)];
     let node_3 = |cluster: &hatui::model::Cluster| {
         let members = &cluster.state().status.as_ref().expect("a status").members;
         members.iter().find(|member| member.name.as_str() == "ha-node-3").expect("a member").state()
     };
-    assert_eq!(node_3(&seen.cluster), NodeState::Standby, "the newer status of the second node");
+    assert_eq!(node_3(&outcome.cluster), NodeState::Standby, "the newer status of the second node");
     // The query of the DC, with its duration, and a change that the second node has already reported.
     let send_dc_status = |cluster: &mut hatui::model::Cluster, at: Stamp, took: u64, running: u32| {
         let key = NodeKey::new("ha-node-1");
@@ -126,41 +126,41 @@ fn an_older_status_never_replaces_a_newer_one() {
                 member.resources_running = Some(running);
             }
         }
-        for seen in [Seen::Took(Duration::from_millis(took)), Seen::Pacemaker(Arc::new(status))] {
-            cluster.apply(&Observation { node: key.clone(), at, seen });
+        for outcome in [Observed::Took(Duration::from_millis(took)), Observed::Pacemaker(Arc::new(status))] {
+            cluster.apply(&Observation { node: key.clone(), at, seen: outcome });
         }
         cluster.refresh(at);
     };
     // The DC's query began before that of the second node: its status is older, although it arrives later.
-    send_dc_status(&mut seen.cluster, times[1], 2000, 7);
-    assert_eq!(node_3(&seen.cluster), NodeState::Standby, "an older status arrives late");
+    send_dc_status(&mut outcome.cluster, times[1], 2000, 7);
+    assert_eq!(node_3(&outcome.cluster), NodeState::Standby, "an older status arrives late");
     // The CIB header of the status that is shown may arrive after that of the DC.
     let key = NodeKey::new("ha-node-1");
-    let mut header = seen.cluster.views()[&key].cib.as_ref().expect("a header").value;
+    let mut header = outcome.cluster.views()[&key].cib.as_ref().expect("a header").value;
     header.version.num_updates += 1;
-    seen.cluster.apply(&Observation { node: key, at: times[2], seen: Seen::Cib(header) });
-    seen.cluster.refresh(times[2]);
-    assert_eq!(node_3(&seen.cluster), NodeState::Standby, "a newer header arrives first");
-    let mut later = seen.cluster.clone();
+    outcome.cluster.apply(&Observation { node: key, at: times[2], seen: Observed::Cib(header) });
+    outcome.cluster.refresh(times[2]);
+    assert_eq!(node_3(&outcome.cluster), NodeState::Standby, "a newer header arrives first");
+    let mut later = outcome.cluster.clone();
     later.refresh(times[2] + Duration::from_secs(2));
     assert_eq!(node_3(&later), NodeState::Standby, "a slow DC needs more than two seconds for its next status");
     // A query that began later wins.
-    send_dc_status(&mut seen.cluster, times[3], 100, 8);
-    assert_eq!(node_3(&seen.cluster), NodeState::Online, "a newer status of the DC");
+    send_dc_status(&mut outcome.cluster, times[3], 100, 8);
+    assert_eq!(node_3(&outcome.cluster), NodeState::Online, "a newer status of the DC");
 }
 
 #[test]
 fn without_data_the_last_source_is_shown_with_its_age() {
-    let seen = after("at = 30\n[[case.step]]\nat = 1\nsilent = true");
-    let (_, freshness) = seen.cluster.state().source.clone().expect("a source");
+    let outcome = after("at = 30\n[[case.step]]\nat = 1\nsilent = true");
+    let (_, freshness) = outcome.cluster.state().source.clone().expect("a source");
     assert_eq!(freshness, Freshness::Silent);
-    assert!(!seen.cluster.state().nodes.is_empty(), "the last known state stays visible");
+    assert!(!outcome.cluster.state().nodes.is_empty(), "the last known state stays visible");
 }
 
 #[test]
 fn peers_without_names_in_drbd_8_4_are_matched() {
-    let seen = after("base = \"two84\"\nat = 2");
-    let replica = &seen.cluster.state().replicas[0];
+    let outcome = after("base = \"two84\"\nat = 2");
+    let replica = &outcome.cluster.state().replicas[0];
     assert_eq!(replica.ties.len(), 1);
     let connection = &replica.ties[0];
     assert_eq!((connection.a.as_str(), connection.b.as_str()), ("ha-node-1", "ha-node-2"));
@@ -173,8 +173,8 @@ fn peers_without_names_in_drbd_8_4_are_matched() {
 
 #[test]
 fn a_peer_without_name_and_data_is_still_a_copy() {
-    let seen = after("base = \"two84\"\nunwatched = [\"ha-node-2\"]\nat = 2");
-    let volume = &seen.cluster.state().replicas[0].volumes[0];
+    let outcome = after("base = \"two84\"\nunwatched = [\"ha-node-2\"]\nat = 2");
+    let volume = &outcome.cluster.state().replicas[0].volumes[0];
     let copies: Vec<_> =
         volume.copies.iter().map(|copy| (copy.node.as_str(), copy.disk.clone(), copy.self_reported)).collect();
     let good = Some(DiskState::UpToDate);
@@ -183,11 +183,11 @@ fn a_peer_without_name_and_data_is_still_a_copy() {
 
 #[test]
 fn an_unknown_peer_state_is_no_disagreement() {
-    let seen = after(
+    let outcome = after(
         "base = \"two\"\nat = 9\n[[case.step]]\nat = 1\ndrbd.store = { connection = \"Connecting\", peer_disk = \"DUnknown\", \
          peer_role = \"Unknown\", replication = \"Off\" }",
     );
-    assert_eq!(seen.cluster.disagreements(seen.now).count(), 0);
+    assert_eq!(outcome.cluster.disagreements(outcome.now).count(), 0);
 }
 
 const STANDBY: &str = "[[case.step]]\nat = 3\nnodes = { ha-node-2 = \"standby\" }\n";
@@ -197,8 +197,8 @@ fn a_finding_keeps_its_start_while_other_facts_change() {
     let first = after(&format!("at = 3\n{STANDBY}"));
     let later =
         after(&format!("at = 40\n{STANDBY}[[case.step]]\nat = 20\nfail_counts = [\"db ha-node-3 1/INFINITY\"]"));
-    let of = |seen: &Outcome| {
-        let found = seen.raw.iter().find(|finding| finding.key.rule == "node-standby").expect("standby").clone();
+    let of = |outcome: &Outcome| {
+        let found = outcome.raw.iter().find(|finding| finding.key.rule == "node-standby").expect("standby").clone();
         (found.since, found.evidence[0].at)
     };
     assert_eq!(of(&first), of(&later));
@@ -207,8 +207,8 @@ fn a_finding_keeps_its_start_while_other_facts_change() {
 #[test]
 fn a_problem_that_may_pass_is_known_before_it_is_a_finding() {
     let pending = |at: u64| {
-        let seen = after(&format!("at = {at}\n[[case.step]]\nat = 1\nnodes = {{ ha-node-3 = \"pending\" }}"));
-        (seen.cluster.is_settling(), seen.findings.len())
+        let outcome = after(&format!("at = {at}\n[[case.step]]\nat = 1\nnodes = {{ ha-node-3 = \"pending\" }}"));
+        (outcome.cluster.is_settling(), outcome.findings.len())
     };
     assert_eq!([pending(0), pending(3), pending(8)], [(false, 0), (true, 0), (false, 1)]);
 }
@@ -225,8 +225,8 @@ fn a_finding_that_returns_has_a_new_start() {
 #[test]
 fn complete_new_data_ends_the_finding_about_unreadable_output() {
     let unreadable = "[[case.step]]\nat = 1\nby = [\"ha-node-2\"]\nunreadable = { pacemaker = \"line 3\" }\n";
-    let seen = after(&format!("at = 2\n{unreadable}"));
-    assert_eq!(seen.findings.len(), 1, "{:?}", seen.findings);
+    let outcome = after(&format!("at = 2\n{unreadable}"));
+    assert_eq!(outcome.findings.len(), 1, "{:?}", outcome.findings);
     let later = after(&format!(
         "at = 4\n{unreadable}[[case.step]]\nat = 3\nby = [\"ha-node-2\"]\nfail_counts = []\nmixed = true"
     ));
@@ -235,17 +235,17 @@ fn complete_new_data_ends_the_finding_about_unreadable_output() {
 
 #[test]
 fn a_node_without_data_is_silent_since_its_last_update() {
-    let seen = after("at = 12\n[[case.step]]\nat = 3\nby = [\"ha-node-3\"]\nsilent = true");
-    let found = seen.raw.iter().find(|finding| finding.key.rule == "node-silent").expect("silence");
-    assert_eq!(seen.now.since(found.since), Duration::from_secs(9));
+    let outcome = after("at = 12\n[[case.step]]\nat = 3\nby = [\"ha-node-3\"]\nsilent = true");
+    let found = outcome.raw.iter().find(|finding| finding.key.rule == "node-silent").expect("silence");
+    assert_eq!(outcome.now.since(found.since), Duration::from_secs(9));
 }
 
 /// The fix by hand after both ends of the DRBD connection became StandAlone.
 fn fix(out_of_sync: u64, policies: &str) -> Vec<String> {
     let alone = "connection = \"StandAlone\", peer_disk = \"DUnknown\", peer_role = \"Unknown\", replication = \"Off\"";
     let step = format!("policies = {{ {policies} }}\ndrbd.store = {{ {alone}, out_of_sync = {out_of_sync} }}");
-    let seen = after(&format!("base = \"two\"\nat = 5\n[[case.step]]\n{step}"));
-    let mut help = seen.raw.first().expect("a finding").help.iter().map(ToString::to_string);
+    let outcome = after(&format!("base = \"two\"\nat = 5\n[[case.step]]\n{step}"));
+    let mut help = outcome.raw.first().expect("a finding").help.iter().map(ToString::to_string);
     assert!(help.next().is_some_and(|guided| guided.contains("hatui plan drbd resolve store --keep")));
     help.collect()
 }

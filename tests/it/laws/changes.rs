@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use hatui::provision::{
-    Apply, ApplyOrder, Draft, Erasure, Facts, File, Job, Level, Machine, Outcome, Plan, Secret, Seen, Spec, State,
+    Apply, ApplyOrder, Draft, Erasure, Facts, File, Job, Level, Machine, Outcome, Plan, Probe, Secret, Spec, State,
     Step, adopt, destroy, plan, plan_erasing, replace,
 };
 use hatui::report::{provision_summary, provision_text};
@@ -344,7 +344,7 @@ fn replanned(before: &str, after: &str, change: impl FnOnce(&mut Facts)) -> Plan
 }
 
 fn node(facts: &mut Facts, at: usize) -> &mut Machine {
-    let Seen::Read(machine) = &mut facts.nodes[at] else { panic!("it was read") };
+    let Probe::Read(machine) = &mut facts.nodes[at] else { panic!("it was read") };
     machine
 }
 
@@ -406,7 +406,7 @@ fn nodes_that_do_not_find_each_other_are_told_their_ports() {
 fn a_disk_of_someone_else_is_neither_attached_nor_deleted() {
     let mut site = site("made", "made volume", 0);
     let mut facts = site.read();
-    let Seen::Read(host) = &mut facts.hosts[0] else { panic!("it was read") };
+    let Probe::Read(host) = &mut facts.hosts[0] else { panic!("it was read") };
     host.volumes.insert("ha-node-1-db.qcow2".to_owned(), 1 << 30);
     for plan in [plan(&site.spec, &facts), destroy(&site.spec, &facts, &["db".to_owned()])] {
         let is_touched = |step: &Step| format!("{:?}", step.job).contains("ha-node-1-db.qcow2");

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use hatui::provision::{
-    Check, Erasure, Facts, Fresh, Input, Job, Level, Machine, Phase, Place, Plan, Seen, Spec, Step, destroy,
+    Check, Erasure, Facts, Fresh, Input, Job, Level, Machine, Phase, Place, Plan, Probe, Spec, Step, destroy,
     facts_argv, host_argv, plan_erasing, read_host, read_machine, replace, step_argv,
 };
 use hatui::report::provision_text;
@@ -222,14 +222,14 @@ impl Site {
     fn wait(&mut self) -> Facts {
         for _ in 0..8 {
             let facts = self.read();
-            let is_busy = |node: &Seen<Machine>| match node {
-                Seen::Read(machine) => machine.busy.is_some(),
-                Seen::Unread(_) => true,
-                Seen::Absent => false,
+            let is_busy = |node: &Probe<Machine>| match node {
+                Probe::Read(machine) => machine.busy.is_some(),
+                Probe::Unread(_) => true,
+                Probe::Absent => false,
             };
             let is_host_busy = facts.hosts.iter().any(|host| match host {
-                Seen::Read(host) => host.machine.busy.is_some(),
-                Seen::Unread(_) | Seen::Absent => true,
+                Probe::Read(host) => host.machine.busy.is_some(),
+                Probe::Unread(_) | Probe::Absent => true,
             });
             if !is_host_busy && !facts.nodes.iter().chain(facts.others.values()).any(is_busy) {
                 return facts;
@@ -256,7 +256,7 @@ impl Site {
             facts.add(
                 place,
                 if is_off {
-                    Seen::Absent
+                    Probe::Absent
                 } else {
                     self.report(&name, &argv, |output| read_machine(NONCE, output, now, now))
                 },
@@ -275,10 +275,10 @@ impl Site {
         self.rounds.iter().map(|round| round.steps).sum()
     }
 
-    fn report<T>(&mut self, place: &str, argv: &Argv, read: impl FnOnce(&[u8]) -> Result<T, String>) -> Seen<T> {
+    fn report<T>(&mut self, place: &str, argv: &Argv, read: impl FnOnce(&[u8]) -> Result<T, String>) -> Probe<T> {
         match self.world.run(place, argv, b"") {
-            (Exit::Code(0), output) => read(&output).map_or_else(Seen::Unread, |report| Seen::Read(Box::new(report))),
-            (exit, _) => Seen::Unread(exit.to_string()),
+            (Exit::Code(0), output) => read(&output).map_or_else(Probe::Unread, |report| Probe::Read(Box::new(report))),
+            (exit, _) => Probe::Unread(exit.to_string()),
         }
     }
 
@@ -297,7 +297,7 @@ impl Site {
         self.world.pass(Duration::from_mins(1));
         let facts = self.read();
         let mut lines = Vec::new();
-        for machine in facts.nodes.iter().filter_map(Seen::read) {
+        for machine in facts.nodes.iter().filter_map(Probe::read) {
             let mut add = |what: &str, value: String| lines.push(format!("{}: {what}: {value}", machine.name));
             for (path, file) in &machine.files {
                 add(path, file.text.clone().unwrap_or_else(|| file.sum.clone()));
@@ -336,9 +336,9 @@ impl Site {
             let _ = writeln!(text, "\n== round {number}: facts");
             for (name, node) in self.spec.nodes.iter().map(|node| &node.name).zip(&round.facts.nodes) {
                 let description = match node {
-                    Seen::Absent => format!("{name}: absent\n"),
-                    Seen::Unread(why) => format!("{name}: unread: {why}\n"),
-                    Seen::Read(machine) => describe(machine),
+                    Probe::Absent => format!("{name}: absent\n"),
+                    Probe::Unread(why) => format!("{name}: unread: {why}\n"),
+                    Probe::Read(machine) => describe(machine),
                 };
                 text.push_str(&description);
             }

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::{Command, Output};
 
-use hatui::provision::{Facts, Input, Job, Plan, Seen, Spec, plan};
+use hatui::provision::{Facts, Input, Job, Plan, Probe, Spec, plan};
 use hatui_test_harness::require_command;
 
 use crate::support::given::{blank, existing, facts, host, made};
@@ -103,7 +103,7 @@ fn fence_agents_know_their_parameters() {
         return;
     }
     let (existing, made) = (existing(), made());
-    let on_libvirt = Facts { hosts: vec![Seen::Read(Box::new(host()))], ..bare(&made) };
+    let on_libvirt = Facts { hosts: vec![Probe::Read(Box::new(host()))], ..bare(&made) };
     let mut tests = inputs(&plan(&existing, &bare(&existing)), "fence_");
     tests.extend(inputs(&plan(&made, &on_libvirt), "fence_"));
     assert_eq!(tests.len(), 4);

@@ -1,6 +1,6 @@
 //! Clusters that hatui did not make: described, and never changed.
 
-use hatui::provision::{Facts, File, Level, Machine, Seen, Spec, State, Unit, adopt, destroy, plan};
+use hatui::provision::{Facts, File, Level, Machine, Probe, Spec, State, Unit, adopt, destroy, plan};
 
 use super::storage::copy;
 use crate::support::given::{blank, existing, facts, golden};
@@ -188,7 +188,7 @@ fn what_breaks_a_failover_and_what_has_drifted_is_listed_and_left() {
     let mistakes = MISTAKES.iter().map(|(old, new)| (format!("{old} => {new}"), running(old, new)));
     let faults = FAULTS.iter().map(|(name, fault)| {
         let mut facts = running("", "");
-        let Seen::Read(node) = &mut facts.nodes[1] else { panic!("it was read") };
+        let Probe::Read(node) = &mut facts.nodes[1] else { panic!("it was read") };
         fault(node);
         ((*name).to_owned(), facts)
     });
@@ -218,7 +218,7 @@ fn a_cluster_of_someone_else_is_not_changed() {
     ] {
         assert!(plan.is_refused() && plan.steps.is_empty(), "{plan:?}");
     }
-    facts.nodes[1] = Seen::Unread("no route".to_owned());
+    facts.nodes[1] = Probe::Unread("no route".to_owned());
     assert_eq!(plan(&adopted(), &facts).state(), State::Unknown);
 }
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use hatui::provision::{
     Apply, ApplyOrder, Blank, Check, Erasure, Facts, Input, Job, Level, Machine, Outcome, Phase, Place, Plan, PlanFn,
-    Section, Seen, Step, plan_erasing,
+    Probe, Section, Step, plan_erasing,
 };
 use hatui::report::{applied_text, progress_lines, provision_json, provision_text};
 use hatui::steps::RunTag;
@@ -145,10 +145,10 @@ impl World {
     fn facts(&self) -> Facts {
         let machine = |node: usize| {
             if self.now < self.off[node] {
-                return Seen::Unread("timed out".to_owned());
+                return Probe::Unread("timed out".to_owned());
             }
             let files = self.there.iter().filter(|step| STEPS[**step].1 == node);
-            Seen::Read(Box::new(Machine {
+            Probe::Read(Box::new(Machine {
                 boot: self.boots[node].to_string(),
                 busy: self.busy(node).map(|step| STEPS[step].2.to_owned()),
                 files: files.map(|step| (STEPS[*step].2.to_owned(), hatui::provision::File::default())).collect(),
@@ -473,7 +473,7 @@ fn a_downtime_that_was_not_confirmed_stops_the_run() {
     };
     for is_confirmed in [false, true] {
         let (mut apply, now) = (Apply::new(Vec::new(), Arc::new(plan)), Stamp::default());
-        let with = |downtimes| Facts { nodes: vec![Seen::Absent; downtimes], ..Facts::default() };
+        let with = |downtimes| Facts { nodes: vec![Probe::Absent; downtimes], ..Facts::default() };
         let [ApplyOrder::Run { tag, .. }] = apply.read(&with(usize::from(is_confirmed)), now)[..] else {
             panic!("no step")
         };
@@ -486,13 +486,13 @@ fn a_downtime_that_was_not_confirmed_stops_the_run() {
 #[test]
 fn one_missing_answer_does_not_end_the_long_wait_for_a_step() {
     let mut apply = Apply::new(vec!["a".to_owned()], Arc::new(|_| Plan::default()));
-    let mut read = |minutes, seen| {
+    let mut read = |minutes, probe| {
         let now = START + Duration::from_mins(minutes);
         apply.tick(now);
-        apply.read(&Facts { nodes: vec![seen], ..Facts::default() }, now);
+        apply.read(&Facts { nodes: vec![probe], ..Facts::default() }, now);
         apply.outcome().is_some()
     };
-    let busy = Seen::Read(Box::new(Machine { busy: Some("install packages".to_owned()), ..Machine::default() }));
-    let unread = Seen::Unread("timed out".to_owned());
+    let busy = Probe::Read(Box::new(Machine { busy: Some("install packages".to_owned()), ..Machine::default() }));
+    let unread = Probe::Unread("timed out".to_owned());
     assert_eq!([read(0, busy), read(20, unread.clone()), read(26, unread)], [false, false, true]);
 }

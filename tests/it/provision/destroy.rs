@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::{Facts, File, Machine, Phase, Seen, Spec, Unit, destroy};
+use hatui::provision::{Facts, File, Machine, Phase, Probe, Spec, Unit, destroy};
 
 use super::storage::{copy, describe_phase, with_files};
 use crate::support::given::{blank, existing, facts, golden, host, made};
@@ -87,7 +87,7 @@ fn clusters_of_others_are_not_destroyed() {
     let with = |change: &dyn Fn(&mut Machine)| {
         let mut machine = node(&spec, 1);
         change(&mut machine);
-        Facts { nodes: vec![Seen::Read(Box::new(node(&spec, 0))), Seen::Read(Box::new(machine))], ..running() }
+        Facts { nodes: vec![Probe::Read(Box::new(node(&spec, 0))), Probe::Read(Box::new(machine))], ..running() }
     };
     let other = with(&|machine| drop(machine.files.insert("/etc/hatui/cluster.json".to_owned(), record("payroll"))));
     let foreign = with(&|machine| {
@@ -97,9 +97,9 @@ fn clusters_of_others_are_not_destroyed() {
         machine.files.insert("/etc/corosync/corosync.conf".to_owned(), file);
     });
     let mut unread = running();
-    unread.nodes[1] = Seen::Unread("connection refused".to_owned());
+    unread.nodes[1] = Probe::Unread("connection refused".to_owned());
     let mut off = running();
-    off.nodes[1] = Seen::Absent;
+    off.nodes[1] = Probe::Absent;
     let mut text = String::new();
     let wrong = ["data".to_owned()];
     let all = [("other cluster", other), ("foreign", foreign), ("unread", unread), ("off", off), ("volume", running())];
@@ -116,7 +116,7 @@ fn clusters_of_others_are_not_destroyed() {
 fn the_service_stops_before_its_machines_are_removed() {
     let spec = made();
     let mut facts = facts([node(&spec, 0), node(&spec, 1)]);
-    facts.hosts = vec![Seen::Read(Box::new(host()))];
+    facts.hosts = vec![Probe::Read(Box::new(host()))];
     let plan = destroy(&spec, &facts, &[]);
     let steps: Vec<&str> = plan.steps.iter().take(4).map(|step| step.words.as_str()).collect();
     let stopped = ["pacemaker", "corosync"]

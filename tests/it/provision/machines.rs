@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use hatui::provision::{Domain, Facts, Host, Input, Job, Level, Net, Phase, Place, Plan, Seen, Spec, plan, removal};
+use hatui::provision::{Domain, Facts, Host, Input, Job, Level, Net, Phase, Place, Plan, Probe, Spec, plan, removal};
 use hatui_test_harness::require;
 
 use super::shown;
@@ -16,8 +16,8 @@ fn with(change: impl FnOnce(&mut Host)) -> Facts {
     let mut host = host();
     change(&mut host);
     let mut facts = facts([blank(&spec, 0), blank(&spec, 1)]);
-    facts.nodes = vec![Seen::Absent, Seen::Absent];
-    facts.hosts = vec![Seen::Read(Box::new(host))];
+    facts.nodes = vec![Probe::Absent, Probe::Absent];
+    facts.hosts = vec![Probe::Read(Box::new(host))];
     facts
 }
 
@@ -127,7 +127,7 @@ fn what_cannot_work_is_refused() {
     no_key.fresh.logins.clear();
     add(&spec, &no_key);
     let mut unread = with(|_| {});
-    unread.hosts = vec![Seen::Unread("connection refused".to_owned())];
+    unread.hosts = vec![Probe::Unread("connection refused".to_owned())];
     add(&spec, &unread);
     let mut linked = made();
     linked.nodes[0].link = Some(linked.nodes[1].address);
@@ -164,7 +164,7 @@ fn a_machine_that_is_off_is_started_and_read_before_more_is_planned() {
         finished(host);
         host.domains.get_mut("ha-node-2").unwrap().running = false;
     });
-    off.nodes[0] = Seen::Read(Box::new(blank(&spec, 0)));
+    off.nodes[0] = Probe::Read(Box::new(blank(&spec, 0)));
     golden("machines-off", shown(&spec, &off));
     assert_eq!(plan(&spec, &off).steps.len(), 2);
 }

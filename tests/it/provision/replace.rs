@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::{Domain, Facts, File, Job, Machine, Phase, Seen, Spec, is_proved, plan, record_proof, replace};
+use hatui::provision::{Domain, Facts, File, Job, Machine, Phase, Probe, Spec, is_proved, plan, record_proof, replace};
 
 use super::storage::{copy, describe_phase, with_files};
 use crate::support::given::{blank, existing, facts, golden, host, made};
@@ -39,14 +39,14 @@ fn lost(spec: &Spec, running: Option<bool>) -> Facts {
                 host.volumes.insert(volume.to_owned(), 4 << 30);
             }
         }
-        facts.hosts = vec![Seen::Read(Box::new(host))];
-        facts.nodes[0] = Seen::Absent;
+        facts.hosts = vec![Probe::Read(Box::new(host))];
+        facts.nodes[0] = Probe::Absent;
     }
     facts
 }
 
 fn survivor(facts: &mut Facts) -> &mut Machine {
-    let Seen::Read(machine) = &mut facts.nodes[1] else { panic!("it was read") };
+    let Probe::Read(machine) = &mut facts.nodes[1] else { panic!("it was read") };
     machine
 }
 
@@ -81,7 +81,7 @@ fn a_dead_node_is_replaced_only_if_no_data_can_be_lost() {
     refused("constraint", &spec, &|facts| survivor(facts).cib = Some(constraint("ha-node-1")), "ha-node-1");
     refused("not fenced", &spec, &|facts| survivor(facts).unclean.push("ha-node-1".to_owned()), "ha-node-1");
     refused("no Pacemaker", &spec, &|facts| survivor(facts).online.clear(), "ha-node-1");
-    refused("unreadable", &spec, &|facts| facts.nodes[1] = Seen::Unread("timeout".to_owned()), "ha-node-1");
+    refused("unreadable", &spec, &|facts| facts.nodes[1] = Probe::Unread("timeout".to_owned()), "ha-node-1");
     golden("replace", text);
 }
 
@@ -123,7 +123,7 @@ fn a_blank_disk_is_not_filled_from_an_older_copy_without_replace_either() {
 fn the_new_machine_is_not_removed_again() {
     let spec = made();
     let mut facts = lost(&spec, Some(false));
-    let Some(Seen::Read(host)) = facts.hosts.first_mut() else { panic!("it was read") };
+    let Some(Probe::Read(host)) = facts.hosts.first_mut() else { panic!("it was read") };
     let domain = host.domains.get_mut("ha-node-1").unwrap();
     domain.host_key.clone_from(&facts.fresh.host_keys["ha-node-1"].public);
     assert_eq!(replace(&spec, &facts, "ha-node-1"), None);

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::{Facts, File, Input, Job, Level, Machine, Phase, Plan, Seen, Spec, Unit};
+use hatui::provision::{Facts, File, Input, Job, Level, Machine, Phase, Plan, Probe, Spec, Unit};
 
 use super::storage::{copy, describe_phase, with_files};
 use crate::support::given::{blank, existing, facts, golden, host, made};
@@ -112,8 +112,8 @@ fn a_unit_needs_its_package() {
     let mut spec = made();
     spec.volumes[0].service.units = vec!["nginx.service".to_owned()];
     let mut new = facts([blank(&spec, 0), blank(&spec, 1)]);
-    new.nodes = vec![Seen::Absent, Seen::Absent];
-    new.hosts = vec![Seen::Read(Box::new(host()))];
+    new.nodes = vec![Probe::Absent, Probe::Absent];
+    new.hosts = vec![Probe::Read(Box::new(host()))];
     assert_eq!(missing(&spec, &new), [Level::Warning; 2]);
     spec.volumes[0].service.packages = vec!["nginx".to_owned()];
     assert!(missing(&spec, &new).is_empty());

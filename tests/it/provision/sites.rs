@@ -1,7 +1,7 @@
 //! What only some sites have: other kinds of fencing, a host for each node, DRBD 9, a file system to import. The real tools read
 //! what is written for them.
 
-use hatui::provision::{Erasure, Facts, Input, Job, Level, Machine, Net, Place, Plan, Seen, Spec, plan, plan_erasing};
+use hatui::provision::{Erasure, Facts, Input, Job, Level, Machine, Net, Place, Plan, Probe, Spec, plan, plan_erasing};
 use hatui::report::checks_text;
 use hatui::wire::Argv;
 use hatui_test_harness::require_command;
@@ -21,7 +21,7 @@ fn file(volume: &str, more: &str) -> Spec {
 
 fn bare(spec: &Spec) -> Facts {
     let mut facts = facts(spec.each().map(|at| Machine { watchdog: Some("iTCO_wdt".to_owned()), ..blank(spec, at) }));
-    facts.add(Place::Qnetd, Seen::Read(Box::default()));
+    facts.add(Place::Qnetd, Probe::Read(Box::default()));
     facts
 }
 
@@ -95,8 +95,8 @@ fn each_node_is_fenced_over_its_own_host_and_without_it() {
         plan(
             &spec,
             &Facts {
-                hosts: hosts.map(|host| Seen::Read(Box::new(host))).into(),
-                nodes: vec![Seen::Absent; 2],
+                hosts: hosts.map(|host| Probe::Read(Box::new(host))).into(),
+                nodes: vec![Probe::Absent; 2],
                 ..facts([])
             },
         )

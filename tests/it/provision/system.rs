@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use hatui::provision::{
-    Domain, Facts, File, Input, Job, Machine, Net, Phase, Place, Plan, Secret, Seen, Spec, Step, Value, plan,
+    Domain, Facts, File, Input, Job, Machine, Net, Phase, Place, Plan, Probe, Secret, Spec, Step, Value, plan,
 };
 use hatui::wire::Argv;
 
@@ -39,7 +39,7 @@ fn bare(spec: &Spec) -> Facts {
 }
 
 fn machine(facts: &mut Facts, at: usize) -> &mut Machine {
-    let Seen::Read(machine) = &mut facts.nodes[at] else { panic!("node {at} has no report") };
+    let Probe::Read(machine) = &mut facts.nodes[at] else { panic!("node {at} has no report") };
     machine
 }
 
@@ -229,7 +229,7 @@ fn on_libvirt(spec: &Spec) -> Facts {
     let first = &mut machine(&mut facts, 0).files;
     first.insert("/etc/hatui/fence_key".to_owned(), file(&Input::Hidden(vec![1])));
     first.insert("/etc/hatui/fence_key.pub".to_owned(), file(&Input::Text(public)));
-    facts.hosts = vec![Seen::Read(Box::new(host))];
+    facts.hosts = vec![Probe::Read(Box::new(host))];
     facts
 }
 
@@ -305,7 +305,7 @@ fn a_running_corosync_stops_for_another_transport() {
 fn a_replaced_node_joins_without_a_restart_of_the_other() {
     let spec = existing();
     let mut facts = finished(&spec);
-    facts.nodes[0] = Seen::Read(Box::new(blank(&spec, 0)));
+    facts.nodes[0] = Probe::Read(Box::new(blank(&spec, 0)));
     let survivor = machine(&mut facts, 1);
     (survivor.members, survivor.online) = (vec![2], vec![spec.nodes[1].name.clone()]);
     let planned = plan(&spec, &facts);
@@ -505,7 +505,7 @@ fn both_links_in_one_network() {
 fn nothing_is_planned_for_machines_that_cannot_be_read() {
     let spec = existing();
     let mut facts = bare(&spec);
-    facts.nodes[1] = Seen::Unread("connection refused".to_owned());
+    facts.nodes[1] = Probe::Unread("connection refused".to_owned());
     let plan = plan(&spec, &facts);
     assert!(plan.steps.is_empty());
     golden("system-unreadable", shown(&plan));

@@ -85,15 +85,15 @@ pub(crate) fn cluster() -> Situation {
     situation.hear(
         "ha-node-1",
         [
-            Seen::Pacemaker(Arc::new(status)),
-            Seen::Locations(vec![location]),
-            Seen::Quorum(quorum),
-            Seen::Drbd(Arc::new(drbd)),
-            Seen::ToolFailed(Feed::Drbd, evil("tool").into(), evil("kind").into(), trouble),
-            Seen::Unreadable(Feed::Corosync, evil("unreadable").into()),
-            Seen::Versions(vec![(evil("component").into(), evil("version").into())]),
+            Observed::Pacemaker(Arc::new(status)),
+            Observed::Locations(vec![location]),
+            Observed::Quorum(quorum),
+            Observed::Drbd(Arc::new(drbd)),
+            Observed::ToolFailed(Feed::Drbd, evil("tool").into(), evil("kind").into(), trouble),
+            Observed::Unreadable(Feed::Corosync, evil("unreadable").into()),
+            Observed::Versions(vec![(evil("component").into(), evil("version").into())]),
         ],
     );
-    situation.hear("\x1b[2Jevil host\x07", [Seen::Beat(Feed::Pacemaker)]);
+    situation.hear("\x1b[2Jevil host\x07", [Observed::Beat(Feed::Pacemaker)]);
     situation
 }

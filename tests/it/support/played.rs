@@ -21,7 +21,7 @@ pub(crate) struct Session {
     pub(crate) app: App,
     pub(crate) demo: SimulatedCluster,
     crew: Crew,
-    seen: Receiver<Event>,
+    events: Receiver<Event>,
     pub(crate) clock: Clock,
     pub(crate) state: State,
     /// Whether hatui has quit.
@@ -48,9 +48,9 @@ impl Session {
         });
         let source = Source::Simulated("a test's".to_owned());
         let app = App::new(source, Some("test"), &demo.nodes(), clock.now());
-        let (crew, _, seen) = Crew::start(watched.collect(), clock);
+        let (crew, _, events) = Crew::start(watched.collect(), clock);
         let past = state.read();
-        let mut session = Self { app, demo, crew, seen, clock, state, quit: false };
+        let mut session = Self { app, demo, crew, events, clock, state, quit: false };
         if let Some(past) = past {
             session.take(past);
         }
@@ -101,7 +101,7 @@ impl Session {
         let start = Instant::now();
         while !self.quit {
             assert!(start.elapsed() < limit, "waited {limit:?} for its end\n{:#?}", self.app.acts().current());
-            if let Ok(event) = timeout_at(Instant::now() + Duration::from_millis(500), self.seen.recv()).await {
+            if let Ok(event) = timeout_at(Instant::now() + Duration::from_millis(500), self.events.recv()).await {
                 self.take(event.unwrap());
             } else {
                 self.take(Event::Tick);
@@ -118,7 +118,7 @@ impl Session {
             let rolling_phase = || self.app.rolling().map(|rolling| (rolling.node().cloned(), rolling.phase().clone()));
             let current = || self.app.acts().current();
             assert!(start.elapsed() < limit, "waited {limit:?} for: {what}\n{:?}\n{:#?}", rolling_phase(), current());
-            if let Ok(event) = timeout_at(tick, self.seen.recv()).await {
+            if let Ok(event) = timeout_at(tick, self.events.recv()).await {
                 self.take(event.unwrap());
             } else {
                 tick += Duration::from_millis(500);

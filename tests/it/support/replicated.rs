@@ -60,8 +60,8 @@ pub(crate) fn replicated(nodes: u32, volumes: u32, change: impl Fn(u32, &mut Drb
                 change(own, &mut status);
             }
             let identity = Identity { host: Text::new(&node(own)), name: Some(node(own)), uid: Some(0) };
-            for seen in [Seen::Hello(Feed::Drbd, identity), Seen::Drbd(Arc::new(status))] {
-                cluster.apply(&Observation { node: NodeKey::new(&node(own)), at, seen });
+            for observed in [Observed::Hello(Feed::Drbd, identity), Observed::Drbd(Arc::new(status))] {
+                cluster.apply(&Observation { node: NodeKey::new(&node(own)), at, seen: observed });
             }
         }
         cluster.refresh(at);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use hatui::app::{App, CommandLine, Event, FaultOffer, Key, Source};
-use hatui::model::{Feed, Item, NodeName, PacemakerStatus, Primitive, Role, Seen, Text, Trouble, TroubleKind};
+use hatui::model::{Feed, Item, NodeName, Observed, PacemakerStatus, Primitive, Role, Text, Trouble, TroubleKind};
 use hatui::wire::{Exit, NodeKey};
 
 use crate::support::situations::named;
@@ -49,7 +49,7 @@ pub(crate) fn denied() -> App {
     for node in ["ha-node-1", "ha-node-2", "ha-node-3"] {
         let refused = |feed, tool: &str, kind: &str, cause: &str| {
             let trouble = Trouble { kind: TroubleKind::Denied, cause: cause.into(), hint: Text::new("") };
-            Seen::ToolFailed(feed, tool.into(), kind.into(), trouble)
+            Observed::ToolFailed(feed, tool.into(), kind.into(), trouble)
         };
         let cib = "Signon to CIB failed: Transport endpoint is not connected";
         let cfg = "Could not initialize corosync configuration API error 11";
@@ -104,7 +104,7 @@ pub(crate) fn many(resources: usize) -> App {
     let status = PacemakerStatus { resources: (0..resources).map(primitive).collect(), ..(*source).clone() };
     let status = Arc::new(status);
     for node in ["ha-node-1", "ha-node-2", "ha-node-3"] {
-        situation.hear(node, [Seen::Pacemaker(Arc::clone(&status))]);
+        situation.hear(node, [Observed::Pacemaker(Arc::clone(&status))]);
     }
     situation.app()
 }

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use crate::support::cases::situation::Case;
 use crate::support::cases::{Cache, FINDINGS};
 use hatui::app::{App, Pane, Source, Subject};
-use hatui::model::{Cluster, Observation, Seen};
+use hatui::model::{Cluster, Observation, Observed};
 use hatui::wire::{NodeKey, Stamp};
 
 /// A cluster after all steps of a situation.
@@ -38,9 +38,9 @@ pub(crate) fn named(start: &str) -> Situation {
 
 impl Situation {
     /// Adds data from a node.
-    pub(crate) fn hear(&mut self, node: &str, seen: impl IntoIterator<Item = Seen>) {
-        for seen in seen {
-            self.cluster.apply(&Observation { node: NodeKey::new(node), at: self.now, seen });
+    pub(crate) fn hear(&mut self, node: &str, observed: impl IntoIterator<Item = Observed>) {
+        for observed in observed {
+            self.cluster.apply(&Observation { node: NodeKey::new(node), at: self.now, seen: observed });
         }
         self.cluster.refresh(self.now);
     }

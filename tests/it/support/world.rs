@@ -9,7 +9,7 @@ use crate::support::cases::cluster::{numbers, voices};
 use crate::support::cases::situation::{Base, Case, Step};
 use crate::support::cases::{Cache, FINDINGS, parse};
 use hatui::action::Situation;
-use hatui::model::{Cluster, Feed, Item, Observation, PacemakerStatus, Seen};
+use hatui::model::{Cluster, Feed, Item, Observation, Observed, PacemakerStatus};
 use hatui::wire::{NodeKey, Stamp};
 use std::sync::LazyLock;
 
@@ -100,10 +100,10 @@ impl World {
         let spoken = speakers.flat_map(|(_, voice)| {
             let mut sent = voice.step(step, base, now);
             by_drbd(voice);
-            sent.extend(voice.say([Seen::Pacemaker(Arc::new(voice.status.clone()))], now));
+            sent.extend(voice.say([Observed::Pacemaker(Arc::new(voice.status.clone()))], now));
             // The state of the connection comes from hatui itself, not from the node.
             let deaf = !voice.silent.is_empty();
-            sent.retain(|it| !deaf || matches!(it.seen, Seen::Contact(_)));
+            sent.retain(|it| !deaf || matches!(it.seen, Observed::Contact(_)));
             sent
         });
         let spoken = spoken.collect();

@@ -4,7 +4,7 @@ use hatui::action::whatif::{self, Answer, Fate, Outlook, Question};
 use std::time::Duration;
 
 use hatui::app::{App, Asked, Event};
-use hatui::model::{Feed, NodeName, Seen, Text, Trouble, TroubleKind};
+use hatui::model::{Feed, NodeName, Observed, Text, Trouble, TroubleKind};
 
 use super::asked::{NONCE, answer_all, answer_with, frame, ran, run_of};
 use crate::support::situations::{Situation, named};
@@ -93,7 +93,7 @@ fn the_votes_of_a_quorum_device_and_a_tie_breaker() {
         let mut quorum = situation.cluster.state().quorum.clone().unwrap();
         change(&mut quorum);
         for name in ["ha-node-1", "ha-node-2", "ha-node-3"] {
-            situation.hear(name, [Seen::Quorum(quorum.clone())]);
+            situation.hear(name, [Observed::Quorum(quorum.clone())]);
         }
         situation
     };
@@ -326,7 +326,7 @@ fn without_data_from_corosync_quorum_is_unknown() {
     for name in ["ha-node-1", "ha-node-2", "ha-node-3"] {
         situation.hear(
             name,
-            [Seen::ToolFailed(Feed::Corosync, "corosync-quorumtool".into(), "quorum".into(), denied.clone())],
+            [Observed::ToolFailed(Feed::Corosync, "corosync-quorumtool".into(), "quorum".into(), denied.clone())],
         );
     }
     let mut app = situation.app();

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use hatui::action::rolling::{Phase, Rolling, StopState};
 use hatui::app::{App, Effect, Event, Key, Overlay, Source};
-use hatui::model::{Item, PacemakerStatus, Seen};
+use hatui::model::{Item, Observed, PacemakerStatus};
 use hatui::wire::Stamp;
 
 use super::asked::{answer_all, run_of};
@@ -46,17 +46,17 @@ impl Stage {
     fn change_status(&mut self, change: impl Fn(&mut PacemakerStatus)) {
         let mut status = (**self.situation.cluster.state().status.as_ref().expect("a status")).clone();
         change(&mut status);
-        self.hear([Seen::Pacemaker(Arc::new(status))]);
+        self.hear([Observed::Pacemaker(Arc::new(status))]);
     }
 
-    fn hear(&mut self, seen: impl IntoIterator<Item = Seen>) {
+    fn hear(&mut self, observed: impl IntoIterator<Item = Observed>) {
         // The clock never goes back, and all nodes keep reporting.
         self.situation.now = self.situation.now.max(self.app.now());
-        let beats = hatui::model::Feed::ALL.map(Seen::Beat);
+        let beats = hatui::model::Feed::ALL.map(Observed::Beat);
         let names: Vec<String> = self.situation.cluster.views().keys().map(ToString::to_string).collect();
-        for seen in beats.into_iter().chain(seen) {
+        for observed in beats.into_iter().chain(observed) {
             for name in &names {
-                self.situation.hear(name, [seen.clone()]);
+                self.situation.hear(name, [observed.clone()]);
             }
         }
         // The app gets the new state as well.
@@ -300,12 +300,12 @@ fn a_node_counts_as_healthy_only_with_up_to_date_copies() {
     let resync = named("a resync with the time");
     let status = resync.cluster.state().status.clone().unwrap();
     stage.situation = resync;
-    stage.hear([Seen::Pacemaker(status)]);
+    stage.hear([Observed::Pacemaker(status)]);
     let Phase::Settling(missing) = phase(&stage.app) else { panic!("{:?}", phase(&stage.app)) };
     assert!(missing.iter().any(|reason| reason.contains("store: disk Inconsistent")), "{missing:?}");
     stage.situation = named("two nodes with DRBD 9, healthy");
     let status = stage.situation.cluster.state().status.clone().unwrap();
-    stage.hear([Seen::Pacemaker(status)]);
+    stage.hear([Observed::Pacemaker(status)]);
     assert_eq!(stage.app.rolling().unwrap().node().unwrap().as_str(), "ha-node-1", "the next: {:?}", phase(&stage.app));
 }
 

@@ -1,7 +1,7 @@
 //! Golden screens and texts.
 
 use hatui::app::{App, Asked, Effect, Event, Key, Overlay, PastTime, page};
-use hatui::model::{Item, NodeName, Primitive, Role, Seen};
+use hatui::model::{Item, NodeName, Observed, Primitive, Role};
 use hatui::report::{what_if_json, what_if_text};
 use hatui::ui::{Appearance, Symbols, Theme};
 
@@ -95,7 +95,7 @@ fn many_services_leave_room_for_the_summary_only() {
     }
     let status = std::sync::Arc::new(status);
     for node in ["ha-node-1", "ha-node-2", "ha-node-3"] {
-        situation.hear(node, [Seen::Pacemaker(status.clone())]);
+        situation.hear(node, [Observed::Pacemaker(status.clone())]);
     }
     let mut app = situation.app();
     let now = app.now();

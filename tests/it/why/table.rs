@@ -9,7 +9,7 @@ use hatui::action::Situation;
 use hatui::action::why::{Reason, explain};
 use hatui::model::{
     Afterwards, Ban, CloneSet, Colocation, Configured, Count, FailCount, Group, Item, Location, NodeName, NodeScore,
-    PacemakerStatus, Previewed, Primitive, Relations, ResourceId, Role, Score, Seen, Simulation, StartOrder, Text,
+    Observed, PacemakerStatus, Previewed, Primitive, Relations, ResourceId, Role, Score, Simulation, StartOrder, Text,
 };
 
 use crate::support::situations::named;
@@ -127,15 +127,15 @@ impl World {
             situation.hear(
                 node,
                 [
-                    Seen::Pacemaker(Arc::clone(&status)),
-                    Seen::Quorum(quorum),
-                    Seen::Locations(self.locations.clone()),
-                    Seen::Relations(self.relations.clone()),
+                    Observed::Pacemaker(Arc::clone(&status)),
+                    Observed::Quorum(quorum),
+                    Observed::Locations(self.locations.clone()),
+                    Observed::Relations(self.relations.clone()),
                 ],
             );
         }
-        let seen = Situation { cluster: &situation.cluster, now: situation.now };
-        let why = explain(seen, &ResourceId::new(resource), &self.previewed).unwrap();
+        let current = Situation { cluster: &situation.cluster, now: situation.now };
+        let why = explain(current, &ResourceId::new(resource), &self.previewed).unwrap();
         let place = why.nodes.iter().find(|place| place.node.as_str() == node).unwrap();
         let mut lines: Vec<String> = why.fencing.iter().map(|node| format!("waits for fencing of {node}")).collect();
         lines.push(place.standing.word().to_owned());

@@ -64,7 +64,7 @@ pub(crate) fn rows(screen: &vt100::Screen) -> Vec<String> {
     screen.rows(0, columns).map(|row| row.trim_end().to_owned()).collect()
 }
 
-fn seen(screen: &vt100::Screen, scope: Scope) -> String {
+fn text_in_scope(screen: &vt100::Screen, scope: Scope) -> String {
     let rows = rows(screen);
     match scope {
         Scope::Screen => rows.join("\n"),
@@ -164,7 +164,7 @@ impl Player<'_> {
     fn wait(&self, what: &str, limit: Duration, scope: Scope, pattern: &Regex) {
         let found = Cell::new(false);
         self.terminal.wait_raw(what, limit, |parser, ended, _| {
-            found.set(pattern.is_match(&seen(parser.screen(), scope)));
+            found.set(pattern.is_match(&text_in_scope(parser.screen(), scope)));
             found.get() || ended
         });
         assert!(found.get(), "{what}: the shell has ended; the screen was:\n{}", self.terminal.screen());

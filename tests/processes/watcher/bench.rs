@@ -64,11 +64,11 @@ fn which(tool: &str) -> Option<PathBuf> {
 
 /// Waits until `met`; a timeout prints what was missing.
 pub(crate) fn until(awaited: &str, met: impl FnMut() -> bool) {
-    until_seen(|| awaited.to_owned(), met);
+    until_with(|| awaited.to_owned(), met);
 }
 
 /// Waits until `met`; on a timeout, `awaited` describes the current state.
-fn until_seen(awaited: impl Fn() -> String, mut met: impl FnMut() -> bool) {
+fn until_with(awaited: impl Fn() -> String, mut met: impl FnMut() -> bool) {
     let started = Instant::now();
     while !met() {
         assert!(started.elapsed() < DEADLINE, "awaited in vain: {}", awaited());
@@ -340,7 +340,7 @@ impl Watcher {
     /// The frame number `count` (from 1) of a kind, awaited.
     pub(crate) fn nth(&self, kind: &str, count: usize) -> Frame {
         let awaited = || format!("frame {count} of kind {kind:?}; got {:?}", self.kinds());
-        until_seen(awaited, || self.of(kind).len() >= count);
+        until_with(awaited, || self.of(kind).len() >= count);
         self.of(kind)[count - 1].clone()
     }
 
@@ -358,7 +358,7 @@ impl Watcher {
         let dir = self.dir.clone();
         let folders = || fs::read_dir(dir.join("shm")).map_or(0, Iterator::count);
         let left = || format!("an empty node after {why}; left: {} folders, {:?}", folders(), processes(&dir));
-        until_seen(left, || {
+        until_with(left, || {
             let _ = self.child.try_wait();
             processes(&dir).is_empty() && folders() == 0
         });

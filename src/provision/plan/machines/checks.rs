@@ -2,7 +2,7 @@
 
 use super::{Guest, IMAGES, INSTALLER, domain, first_new, volumes_of};
 use crate::provision::plan::{Level, Planner, Section};
-use crate::provision::{Machines, Net, Place, Seen, Spec};
+use crate::provision::{Machines, Net, Place, Probe, Spec};
 
 /// The fix if a libvirt host cannot be read.
 const LIBVIRT_WORKS: &str = "`virsh -c qemu:///system list --all` must work on the libvirt host";
@@ -17,7 +17,7 @@ pub(in crate::provision::plan) fn are_hosts_known(planner: &mut Planner<'_>) -> 
     let (spec, facts) = (planner.spec, planner.facts);
     let unknown: Vec<_> = (0..spec.hosts().len()).filter(|at| facts.host(*at).is_none()).collect();
     for &at in &unknown {
-        let why = if let Some(Seen::Unread(why)) = facts.hosts.get(at) { why.as_str() } else { "no data" };
+        let why = if let Some(Probe::Unread(why)) = facts.hosts.get(at) { why.as_str() } else { "no data" };
         planner.check(Level::Unread, label(spec, at), format!("libvirt host cannot be read: {why}"), LIBVIRT_WORKS);
     }
     unknown.is_empty()

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::Planner;
 use crate::provision::plan::fencing::{KEY, PUBLIC_KEY};
-use crate::provision::{File, Host, Input, Job, Place, Seen};
+use crate::provision::{File, Host, Input, Job, Place, Probe};
 use crate::wire::Argv;
 
 /// The program on the host that answers `fence_virsh`, and that adds and removes keys.
@@ -15,7 +15,7 @@ const PATH: &str = "/usr/local/sbin/hatui-fence";
 /// boot of machines.
 pub(super) fn allow(planner: &mut Planner<'_>, booted: &[usize]) {
     let (spec, facts) = (planner.spec, planner.facts);
-    let known = facts.nodes.iter().filter_map(Seen::read).find_map(|node| node.files.get(PUBLIC_KEY)?.text.as_deref());
+    let known = facts.nodes.iter().filter_map(Probe::read).find_map(|node| node.files.get(PUBLIC_KEY)?.text.as_deref());
     // The host reports keys without their comments.
     let public =
         known.unwrap_or(&facts.fresh.fence_key.public).split_whitespace().take(2).collect::<Vec<_>>().join(" ");

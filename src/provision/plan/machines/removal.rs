@@ -2,7 +2,7 @@
 
 use super::{Guest, checks, domain, fencing, installer};
 use crate::provision::plan::{Level, Plan, Planner};
-use crate::provision::{Facts, Job, Node, Place, Seen, Spec};
+use crate::provision::{Facts, Job, Node, Place, Probe, Spec};
 
 /// Removes the machines of a cluster, with their disks. The data disks stay, except those of the volumes in `data`.
 pub fn removal(spec: &Spec, facts: &Facts, data: &[String]) -> Plan {
@@ -26,7 +26,7 @@ pub(in crate::provision::plan) fn remove_all(planner: &mut Planner<'_>, data: &[
 /// The facts after the machine of a node was removed with all its disks.
 pub(in crate::provision::plan) fn without(spec: &Spec, facts: &Facts, node: &Node) -> Facts {
     let mut after = facts.clone();
-    if let (Some(guest), Some(Seen::Read(host))) = (Guest::of(spec, facts, node), after.hosts.get_mut(node.host)) {
+    if let (Some(guest), Some(Probe::Read(host))) = (Guest::of(spec, facts, node), after.hosts.get_mut(node.host)) {
         host.domains.remove(guest.name);
         let is_gone =
             |file: &String| guest.owns(file) || [domain::system, domain::seed].map(|of| of(guest.name)).contains(file);

@@ -173,66 +173,66 @@ impl Voice {
 
     /// All data after a new connection.
     pub(crate) fn all(&self, at: Stamp) -> Vec<Observation> {
-        let mut seen = vec![Seen::Contact(Contact::Connected)];
-        seen.extend(self.greetings());
-        seen.extend(self.facts());
-        self.say(seen, at)
+        let mut observed = vec![Observed::Contact(Contact::Connected)];
+        observed.extend(self.greetings());
+        observed.extend(self.facts());
+        self.say(observed, at)
     }
 
     /// The first message of each feed.
-    fn greetings(&self) -> [Seen; 3] {
+    fn greetings(&self) -> [Observed; 3] {
         let name = self.named.then(|| NodeName::new(&self.name));
         let identity = Identity { host: text(&self.name), name, uid: Some(0) };
-        Feed::ALL.map(|feed| Seen::Hello(feed, identity.clone()))
+        Feed::ALL.map(|feed| Observed::Hello(feed, identity.clone()))
     }
 
     /// The node's current Pacemaker, Corosync and DRBD data.
-    pub(crate) fn facts(&self) -> Vec<Seen> {
+    pub(crate) fn facts(&self) -> Vec<Observed> {
         let versions = self.versions.iter().map(|(component, version)| (text(component), text(version))).collect();
-        let mut seen = vec![
-            Seen::Pacemaker(Arc::new(self.status.clone())),
-            Seen::Cib(CibHeader { version: self.cib, have_quorum: self.quorum.quorate }),
-            Seen::Quorum(self.quorum.clone()),
-            Seen::Links(self.links.clone()),
-            Seen::Versions(versions),
+        let mut observed = vec![
+            Observed::Pacemaker(Arc::new(self.status.clone())),
+            Observed::Cib(CibHeader { version: self.cib, have_quorum: self.quorum.quorate }),
+            Observed::Quorum(self.quorum.clone()),
+            Observed::Links(self.links.clone()),
+            Observed::Versions(versions),
         ];
-        seen.extend(self.options.clone().map(Seen::Options));
-        seen.extend(self.locations.clone().map(Seen::Locations));
+        observed.extend(self.options.clone().map(Observed::Options));
+        observed.extend(self.locations.clone().map(Observed::Locations));
         if !self.orders.is_empty() {
-            seen.push(Seen::Relations(Relations { orders: self.orders.clone(), ..Relations::default() }));
+            observed.push(Observed::Relations(Relations { orders: self.orders.clone(), ..Relations::default() }));
         }
-        seen.extend(self.token.map(Seen::Token));
-        seen.extend(self.ahead_ms.map(Seen::Clock));
-        seen.extend(self.drbd_service.as_deref().map(|word| Seen::DrbdService(text(word))));
+        observed.extend(self.token.map(Observed::Token));
+        observed.extend(self.ahead_ms.map(Observed::Clock));
+        observed.extend(self.drbd_service.as_deref().map(|word| Observed::DrbdService(text(word))));
         let policies = self.policies.clone().map(|policies| BTreeMap::from([(DrbdName::new("store"), policies)]));
-        seen.extend(policies.map(Seen::DrbdPolicies));
+        observed.extend(policies.map(Observed::DrbdPolicies));
         if !self.latency.is_empty() {
-            seen.push(Seen::Latency(self.latency.clone()));
+            observed.push(Observed::Latency(self.latency.clone()));
         }
         match &self.drbd {
-            None => seen.push(Seen::DrbdMode(DrbdMode::Absent)),
+            None => observed.push(Observed::DrbdMode(DrbdMode::Absent)),
             Some(status) => {
-                seen.push(Seen::DrbdMode(if self.old_drbd { DrbdMode::Polled } else { DrbdMode::Events }));
-                seen.push(Seen::Drbd(Arc::new(status.clone())));
+                observed.push(Observed::DrbdMode(if self.old_drbd { DrbdMode::Polled } else { DrbdMode::Events }));
+                observed.push(Observed::Drbd(Arc::new(status.clone())));
             }
         }
-        seen
+        observed
     }
 
     /// A heartbeat of each feed that is not silent.
     pub(crate) fn beat(&self, at: Stamp) -> Vec<Observation> {
         let feeds = Feed::ALL.into_iter().filter(|feed| !self.silent.contains(feed));
-        self.say(feeds.map(Seen::Beat), at)
+        self.say(feeds.map(Observed::Beat), at)
     }
 
     /// Wraps data as observations of this node.
-    pub(crate) fn say(&self, seen: impl IntoIterator<Item = Seen>, at: Stamp) -> Vec<Observation> {
-        seen.into_iter().map(|seen| Observation { node: self.key(), at, seen }).collect()
+    pub(crate) fn say(&self, observed: impl IntoIterator<Item = Observed>, at: Stamp) -> Vec<Observation> {
+        observed.into_iter().map(|observed| Observation { node: self.key(), at, seen: observed }).collect()
     }
 
     /// Applies a step. Returns the observations.
     pub(crate) fn step(&mut self, step: &Step, base: Base, at: Stamp) -> Vec<Observation> {
-        let before: Vec<Seen> = self.facts();
+        let before: Vec<Observed> = self.facts();
         observations::pacemaker(&mut self.status, step);
         self.cib.num_updates = step.updates.unwrap_or(self.cib.num_updates);
         observations::corosync(self, step, &numbers(base));
@@ -262,18 +262,18 @@ impl Voice {
         if let Some(feeds) = &step.silent_feeds {
             self.silent = feeds.iter().map(|feed| observations::feed(feed)).collect();
         }
-        let mut seen: Vec<Seen> = Vec::new();
+        let mut observed: Vec<Observed> = Vec::new();
         if let Some(contact) = &step.contact {
-            seen.push(Seen::Contact(observations::contact(contact, at)));
+            observed.push(Observed::Contact(observations::contact(contact, at)));
         }
         if step.greets {
-            seen.extend(self.greetings());
+            observed.extend(self.greetings());
         }
         for (tool, kind) in &step.tools {
             let (feed, tool) = tool.split_once(' ').expect("feed and tool");
-            seen.push(match kind.as_str() {
-                "works" => Seen::ToolWorks(observations::feed(feed), text(tool), text(brings(tool))),
-                kind => Seen::ToolFailed(
+            observed.push(match kind.as_str() {
+                "works" => Observed::ToolWorks(observations::feed(feed), text(tool), text(brings(tool))),
+                kind => Observed::ToolFailed(
                     observations::feed(feed),
                     text(tool),
                     text(brings(tool)),
@@ -281,18 +281,20 @@ impl Voice {
                 ),
             });
         }
-        seen.extend(step.ended.iter().map(|(feed, why)| Seen::Ended(observations::feed(feed), text(why))));
-        seen.extend(step.unreadable.iter().map(|(feed, why)| Seen::Unreadable(observations::feed(feed), text(why))));
+        observed.extend(step.ended.iter().map(|(feed, why)| Observed::Ended(observations::feed(feed), text(why))));
+        observed.extend(
+            step.unreadable.iter().map(|(feed, why)| Observed::Unreadable(observations::feed(feed), text(why))),
+        );
         if let Some(kind) = &step.no_status {
-            seen.push(Seen::NoPacemaker(observations::trouble(kind)));
+            observed.push(Observed::NoPacemaker(observations::trouble(kind)));
         }
-        seen.extend(step.copies.iter().map(|(name, copy)| {
+        observed.extend(step.copies.iter().map(|(name, copy)| {
             let status = self.drbd.as_ref().and_then(|drbd| drbd.resources.get(&DrbdName::new(name)));
             let report = replication::report(copy, status.cloned().unwrap_or_default(), at);
-            Seen::Copies(DrbdName::new(name), Arc::new(report))
+            Observed::Copies(DrbdName::new(name), Arc::new(report))
         }));
-        seen.extend(self.facts().into_iter().filter(|seen| !before.contains(seen)));
-        self.say(seen, at)
+        observed.extend(self.facts().into_iter().filter(|observed| !before.contains(observed)));
+        self.say(observed, at)
     }
 }
 

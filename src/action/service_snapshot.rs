@@ -33,7 +33,7 @@ states! {
 
 /// One observation.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct Seen {
+pub(super) struct ServiceSnapshot {
     /// The nodes on which each service runs; of a promotable clone, where it is promoted.
     pub(super) serving: BTreeMap<ResourceId, BTreeSet<NodeName>>,
     /// The services that should run.
@@ -57,7 +57,7 @@ pub(super) struct Gone<'a> {
     pub(super) lost: BTreeSet<NodeName>,
 }
 
-impl Seen {
+impl ServiceSnapshot {
     /// The events since an earlier observation.
     pub(super) fn marks_since(&self, before: &Self) -> Vec<(Phase, Text)> {
         let mut marks: Vec<(Phase, Text)> = Vec::new();
@@ -129,9 +129,9 @@ impl Seen {
 impl Situation<'_> {
     /// The services that should run and do not, each by the id of its whole group or clone; `None`: no current status.
     pub fn services_down(&self) -> Option<Vec<ResourceId>> {
-        let seen = observe(*self).filter(|_| self.is_fresh())?;
+        let snapshot = observe(*self).filter(|_| self.is_fresh())?;
         let is_down =
-            |id: &ResourceId| seen.wanted.contains(id) && seen.serving.get(id).is_some_and(BTreeSet::is_empty);
+            |id: &ResourceId| snapshot.wanted.contains(id) && snapshot.serving.get(id).is_some_and(BTreeSet::is_empty);
         let has_down = |item: &&Item| {
             let mut down = false;
             item.each_primitive(&mut |primitive| down |= is_down(&primitive.id));
@@ -150,12 +150,12 @@ fn unwatched(failure: &Failure) -> Duration {
 }
 
 /// The current observation; `None`: no status.
-pub(super) fn observe(situation: Situation<'_>) -> Option<Seen> {
+pub(super) fn observe(situation: Situation<'_>) -> Option<ServiceSnapshot> {
     let status = situation.status()?;
-    let mut seen = Seen::default();
+    let mut snapshot = ServiceSnapshot::default();
     for member in &status.members {
         if member.state().is_gone() {
-            seen.lost.insert(member.name.clone());
+            snapshot.lost.insert(member.name.clone());
         }
     }
     for item in &status.resources {
@@ -172,27 +172,27 @@ pub(super) fn observe(situation: Situation<'_>) -> Option<Seen> {
             // A failed resource is down, although the status shows its old role until the recovery.
             let role = if promotable { Role::Promoted } else { Role::Started };
             let serves = primitive.role == role && !primitive.has_failed();
-            let on = primitive.on.iter().filter(|node| serves && !seen.lost.contains(*node)).cloned();
-            seen.serving.entry(primitive.id.clone()).or_default().extend(on);
+            let on = primitive.on.iter().filter(|node| serves && !snapshot.lost.contains(*node)).cloned();
+            snapshot.serving.entry(primitive.id.clone()).or_default().extend(on);
             if promotable {
-                seen.promotable.insert(primitive.id.clone());
+                snapshot.promotable.insert(primitive.id.clone());
             }
             if !stopped && primitive.target != Some(Role::Stopped) {
-                seen.wanted.insert(primitive.id.clone());
+                snapshot.wanted.insert(primitive.id.clone());
             }
         });
     }
     for event in status.fencing.iter().flatten() {
         // Newest first.
         if event.status == FenceStatus::Success {
-            seen.fenced.entry(event.target.clone()).or_insert_with(|| fenced_at(event));
+            snapshot.fenced.entry(event.target.clone()).or_insert_with(|| fenced_at(event));
         }
     }
     let failure = |failure: &Failure| {
         let (id, node) = (failure.resource.clone(), failure.node.clone());
         (id, node, failure.last_change.clone(), unwatched(failure))
     };
-    seen.failed = status.failures.iter().map(failure).collect();
-    seen.monitored.clone_from(&status.monitored);
-    Some(seen)
+    snapshot.failed = status.failures.iter().map(failure).collect();
+    snapshot.monitored.clone_from(&status.monitored);
+    Some(snapshot)
 }
