@@ -8,9 +8,16 @@ pub(crate) mod action {
 pub(crate) mod model {
     pub use crate::model::ClusterState as Picture;
     pub use crate::model::ConnectionEnd as TieEnd;
+    pub use crate::model::ConnectionError as Trouble;
+    pub use crate::model::ConnectionErrorKind as TroubleKind;
     pub use crate::model::DrbdConnection as Tie;
     pub use crate::model::Observed as Seen;
     pub use crate::model::VolumeCopy as Copy;
+}
+
+pub(crate) mod observe {
+    pub use crate::observe::connection_error as connection_trouble;
+    pub use crate::observe::tool_error as tool_trouble;
 }
 
 pub(crate) mod provision {
@@ -78,6 +85,13 @@ impl crate::model::Cluster {
     #[deprecated(since = "0.2.0", note = "use `state`")]
     pub fn picture(&self) -> &crate::model::ClusterState {
         self.state()
+    }
+}
+
+impl crate::model::Primitive {
+    #[deprecated(since = "0.2.0", note = "use `problems`")]
+    pub fn troubles(&self) -> impl Iterator<Item = &'static str> {
+        self.problems()
     }
 }
 

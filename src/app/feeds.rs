@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Effect;
 use super::context::AppContext;
-use crate::model::{Contact, Feed, Freshness, Observation, Observed, Text, Trouble, TroubleKind, View, strangers};
+use crate::model::{
+    ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, Observation, Observed, Text, View, strangers,
+};
 use crate::observe::{Decoded, FeedDecoder, RawOutput};
 use crate::wire::{Exit, NodeKey};
 
@@ -119,12 +121,12 @@ impl Feeds {
             if self.dismissed.contains(node) || !self.dismissed.insert(key.clone()) {
                 break;
             }
-            let trouble = Trouble {
-                kind: TroubleKind::OtherCluster,
+            let error = ConnectionError {
+                kind: ConnectionErrorKind::OtherCluster,
                 cause,
                 hint: Text::new("name the nodes of one cluster only, or define each cluster in the clusters file"),
             };
-            context.cluster.leave(&key, Contact::Refused(trouble), context.now);
+            context.cluster.leave(&key, Contact::Refused(error), context.now);
             self.decoders.retain(|(of, _), _| *of != key);
             self.raw.retain(|(of, _), _| *of != key);
             self.stale = true;

@@ -20,7 +20,7 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
                 Sight::NotMonitored => "not monitored",
                 Sight::ModelOnly => "remote guest",
                 Sight::Connecting(_) => "connecting",
-                Sight::Refused(trouble) | Sight::Lost { trouble, .. } => trouble.kind.word(),
+                Sight::Refused(error) | Sight::Lost { trouble: error, .. } => error.kind.word(),
                 Sight::Connected(freshness, _) => freshness.word(),
             };
             format!("{name} {} {} {contact}", row.state.word(), if row.is_dc { "DC" } else { "" })
@@ -30,7 +30,7 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
                 let mut text = format!("{} {} {} {}", one.id, one.agent, one.role, names(&one.on));
                 let disabled = (one.target == Some(Role::Stopped)).then_some("disabled");
                 let maintenance = (one.maintenance == Some(true)).then_some("maintenance");
-                text.extend(one.troubles().chain(disabled).chain(maintenance).flat_map(|word| [" ", word]));
+                text.extend(one.problems().chain(disabled).chain(maintenance).flat_map(|word| [" ", word]));
                 text
             }
             Branch::Item(Item::Group(_)) => format!("{} group", path.id),

@@ -53,13 +53,13 @@ impl Ended {
         let ended = match &self.exit {
             Exit::Code(0) => None,
             Exit::Code(124) => Some("timed out".to_owned()),
-            _ => Some(self.trouble()),
+            _ => Some(self.error_message()),
         };
         read_preview(self.nonce.as_deref().unwrap_or_default(), &self.stdout, ended.as_deref())
     }
 
     /// The exit status and error output of a failed command.
-    pub(super) fn trouble(&self) -> String {
+    pub(super) fn error_message(&self) -> String {
         let stderr = Text::from_bytes(self.stderr.trim_ascii());
         if stderr.is_empty() { self.exit.to_string() } else { format!("{}: {stderr}", self.exit) }
     }

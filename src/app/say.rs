@@ -223,11 +223,11 @@ pub(crate) fn sight(sight: &Sight, now: Stamp, utc_offset_s: i32) -> (Tone, Stri
             let help = (*fresh == Freshness::Silent).then(|| "check if the node is down or overloaded".to_owned());
             (freshness_tone(*fresh), age(*fresh, *last_update, now), help)
         }
-        Sight::Refused(trouble) => {
-            let text = format!("{}: {}", trouble.kind.word(), trouble.cause);
-            (Tone::Bad, text, (!trouble.hint.is_empty()).then(|| trouble.hint.to_string()))
+        Sight::Refused(error) => {
+            let text = format!("{}: {}", error.kind.word(), error.cause);
+            (Tone::Bad, text, (!error.hint.is_empty()).then(|| error.hint.to_string()))
         }
-        Sight::Lost { trouble, last_update, retry_at } => {
+        Sight::Lost { trouble: error, last_update, retry_at } => {
             let last_update = last_update.map_or_else(
                 || "no data yet".to_owned(),
                 |last_update| {
@@ -236,8 +236,8 @@ pub(crate) fn sight(sight: &Sight, now: Stamp, utc_offset_s: i32) -> (Tone, Stri
             );
             let next =
                 if *retry_at > now { format!("retry in {}", span(retry_at.since(now))) } else { "retrying".to_owned() };
-            let text = format!("{}: {}; {last_update}; {next}", trouble.kind.word(), trouble.cause);
-            (Tone::Bad, text, (!trouble.hint.is_empty()).then(|| trouble.hint.to_string()))
+            let text = format!("{}: {}; {last_update}; {next}", error.kind.word(), error.cause);
+            (Tone::Bad, text, (!error.hint.is_empty()).then(|| error.hint.to_string()))
         }
     }
 }

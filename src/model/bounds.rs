@@ -16,8 +16,8 @@ pub const PEERS: usize = 64;
 mod tests {
     use super::*;
     use crate::model::{
-        Contact, DrbdName, DrbdResource, DrbdStatus, Feed, Observation, Observed, Peer, Text, Trouble, TroubleKind,
-        View, Volume,
+        ConnectionError, ConnectionErrorKind, Contact, DrbdName, DrbdResource, DrbdStatus, Feed, Observation, Observed,
+        Peer, Text, View, Volume,
     };
     use crate::wire::{NodeKey, Stamp};
 
@@ -48,13 +48,13 @@ mod tests {
     fn failing_tools_above_the_limit_are_reported() {
         let at = Stamp::from_secs(9);
         let mut view = View::new(Contact::Connected, at);
-        let trouble = Trouble { kind: TroubleKind::Failed, cause: Text::new("x"), hint: Text::new("y") };
+        let error = ConnectionError { kind: ConnectionErrorKind::Failed, cause: Text::new("x"), hint: Text::new("y") };
         for number in 0..TOOLS + 5 {
             let observed = Observed::ToolFailed(
                 Feed::Corosync,
                 Text::from(format!("tool-{number}")),
                 Text::new("links"),
-                trouble.clone(),
+                error.clone(),
             );
             view.apply(&Observation { node: NodeKey::new("ha-node-1"), at, seen: observed });
         }

@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use super::facts::known_name;
 use super::{
-    CibVersion, Contact, Dc, Feed, Freshness, Latency, LinkState, Member, NodeId, NodeKind, NodeName, NodeState,
-    PacemakerStatus, Primitive, QuorumStatus, RingId, Role, Text, Trouble, View,
+    CibVersion, ConnectionError, Contact, Dc, Feed, Freshness, Latency, LinkState, Member, NodeId, NodeKind, NodeName,
+    NodeState, PacemakerStatus, Primitive, QuorumStatus, RingId, Role, Text, View,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -90,11 +90,11 @@ pub enum Sight {
     /// Connected: the freshness of its data, and the last update.
     Connected(Freshness, Stamp),
     /// The connection was refused.
-    Refused(Trouble),
+    Refused(ConnectionError),
     /// The connection is lost.
     Lost {
         /// Why.
-        trouble: Trouble,
+        trouble: ConnectionError,
         /// The last update; `None`: no data ever.
         last_update: Option<Stamp>,
         /// When the next attempt starts.
@@ -296,9 +296,9 @@ fn sight(view: &View, now: Stamp) -> Sight {
     let last_update = view.last_update();
     match &view.contact.value {
         Contact::NotMonitored => Sight::NotMonitored,
-        Contact::Refused(trouble) => Sight::Refused(trouble.clone()),
-        Contact::Lost { trouble, retry_at } => {
-            Sight::Lost { trouble: trouble.clone(), last_update, retry_at: *retry_at }
+        Contact::Refused(error) => Sight::Refused(error.clone()),
+        Contact::Lost { trouble: error, retry_at } => {
+            Sight::Lost { trouble: error.clone(), last_update, retry_at: *retry_at }
         }
         Contact::Connecting | Contact::Connected => match last_update {
             Some(last_update) => Sight::Connected(Freshness::of(Some(last_update), now), last_update),

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use super::view::store;
 use super::{
-    CibVersion, ClusterOption, Contact, CopyReport, DrbdName, DrbdPolicies, DrbdStatus, Feed, Latencies, Link,
-    Location, NodeAttribute, NodeName, PacemakerStatus, QuorumStatus, Reach, Relations, Stamped, Text, Trouble,
+    CibVersion, ClusterOption, ConnectionError, Contact, CopyReport, DrbdName, DrbdPolicies, DrbdStatus, Feed,
+    Latencies, Link, Location, NodeAttribute, NodeName, PacemakerStatus, QuorumStatus, Reach, Relations, Stamped, Text,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -41,7 +41,7 @@ macro_rules! facts {
             /// The Pacemaker status.
             Pacemaker(Arc<PacemakerStatus>),
             /// No Pacemaker status, with the reason.
-            NoPacemaker(Trouble),
+            NoPacemaker(ConnectionError),
             /// The duration of the query for the next Pacemaker status, which is as old as the start of the query.
             Took(Duration),
             /// Events of DRBD were lost: its status is unknown until the next one.
@@ -54,7 +54,7 @@ macro_rules! facts {
             /// The versions of the components (`corosync`, `pacemaker`, `drbd`).
             Versions(Vec<(Text, Text)>),
             /// A tool failed: feed, tool, the kind of frame that is missing.
-            ToolFailed(Feed, Text, Text, Trouble),
+            ToolFailed(Feed, Text, Text, ConnectionError),
             /// A tool works again: feed, tool, the kind of frame.
             ToolWorks(Feed, Text, Text),
             /// Unreadable output: tool and position.

@@ -144,7 +144,7 @@ impl Primitive {
     }
 
     /// Its problems, in the words used everywhere.
-    pub fn troubles(&self) -> impl Iterator<Item = &'static str> + use<> {
+    pub fn problems(&self) -> impl Iterator<Item = &'static str> + use<> {
         [
             (self.failed, true, "FAILED"),
             (self.blocked, true, "blocked"),

@@ -30,11 +30,11 @@ pub enum Contact {
     /// Connected.
     Connected,
     /// Refused, by the node or on the way to it. Another attempt soon would not help.
-    Refused(Trouble),
+    Refused(ConnectionError),
     /// The connection failed or broke. The state stays until the next attempt succeeds.
     Lost {
         /// Why.
-        trouble: Trouble,
+        trouble: ConnectionError,
         /// When the next attempt starts; in the past: it is running.
         retry_at: Stamp,
     },
@@ -42,9 +42,9 @@ pub enum Contact {
 
 /// A problem with a connection or a tool.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Trouble {
+pub struct ConnectionError {
     /// The kind of problem.
-    pub kind: TroubleKind,
+    pub kind: ConnectionErrorKind,
     /// The cause, in the words of the program that reported it.
     pub cause: Text,
     /// The fix.
@@ -57,7 +57,7 @@ pub const PERMIT: &str = "on each node, save the output of `hatui sudoers --user
 
 states! {
     /// The kinds of problems with a connection or a tool.
-    TroubleKind {
+    ConnectionErrorKind {
         /// The host key is unknown or has changed.
         HostKey = "host key rejected",
         /// The login was refused.

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use super::bounds::TOOLS;
 use super::collecting::HELD;
 use super::{
-    Contact, CopyReport, DrbdMode, DrbdName, Feed, Freshness, Identity, Latencies, Latest, NodeName, Observation,
-    Observed, PacemakerStatus, Text, Trouble, TroubleKind,
+    ConnectionError, ConnectionErrorKind, Contact, CopyReport, DrbdMode, DrbdName, Feed, Freshness, Identity,
+    Latencies, Latest, NodeName, Observation, Observed, PacemakerStatus, Text,
 };
 use crate::wire::Stamp;
 
@@ -24,7 +24,7 @@ pub struct Stamped<T> {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Failing {
     /// The reason.
-    pub value: Trouble,
+    pub value: ConnectionError,
     /// Since when it fails for this reason, by hatui's clock.
     pub since: Stamp,
     /// The kinds of frames that are missing. Other frames may still arrive.
@@ -47,7 +47,7 @@ pub struct View {
     /// The latest unreadable output of each feed.
     pub unreadable: BTreeMap<Feed, Stamped<Text>>,
     /// The Pacemaker status, or why there is none.
-    pub pacemaker: Option<Stamped<Result<Arc<PacemakerStatus>, Trouble>>>,
+    pub pacemaker: Option<Stamped<Result<Arc<PacemakerStatus>, ConnectionError>>>,
     /// Whether it sends only the CIB header, because another node of its partition sends the status.
     pub headers_only: bool,
     /// When the query for the current Pacemaker status began, by hatui's clock.
@@ -129,7 +129,7 @@ impl View {
     pub fn is_starting(&self) -> bool {
         match self.pacemaker.as_ref().map(|stamped| &stamped.value) {
             Some(Ok(_)) => false,
-            Some(Err(trouble)) => matches!(trouble.kind, TroubleKind::NotRunning | TroubleKind::Starting),
+            Some(Err(error)) => matches!(error.kind, ConnectionErrorKind::NotRunning | ConnectionErrorKind::Starting),
             None => self.cib.is_none(),
         }
     }
@@ -203,9 +203,9 @@ impl View {
                 }
             }
             Observed::Took(took) => self.took = Some(*took),
-            Observed::NoPacemaker(trouble) => {
+            Observed::NoPacemaker(error) => {
                 self.collected = None;
-                store(&mut self.pacemaker, Err(trouble.clone()), at);
+                store(&mut self.pacemaker, Err(error.clone()), at);
             }
             Observed::Clock(ahead) => {
                 let before = self.last_ahead.filter(|(reported_at, _)| *reported_at != at).map(|(_, before)| before);
@@ -231,11 +231,11 @@ impl View {
                 let message = format!("more than {TOOLS} failing tools: the rest ignored");
                 self.unreadable.insert(*feed, Stamped { value: Text::from(message), since: at });
             }
-            Observed::ToolFailed(feed, tool, kind, trouble) => {
-                let new = || Failing { value: trouble.clone(), since: at, lacks: BTreeSet::new() };
+            Observed::ToolFailed(feed, tool, kind, error) => {
+                let new = || Failing { value: error.clone(), since: at, lacks: BTreeSet::new() };
                 let failing = self.failing.entry((*feed, tool.clone())).or_insert_with(new);
-                if failing.value != *trouble {
-                    (failing.value, failing.since) = (trouble.clone(), at);
+                if failing.value != *error {
+                    (failing.value, failing.since) = (error.clone(), at);
                 }
                 if failing.lacks.len() < TOOLS {
                     failing.lacks.insert(kind.clone());
@@ -261,12 +261,12 @@ impl View {
     /// Marks other Pacemaker tools as denied too. Without permission for `crm_mon` there is none for `cibadmin`, which then
     /// reports no connection (102), as if Pacemaker was stopped.
     fn believe_refusals(&mut self) {
-        let refused = |failing: &Failing| failing.value.kind == TroubleKind::Denied;
+        let refused = |failing: &Failing| failing.value.kind == ConnectionErrorKind::Denied;
         let denied = self.failing.iter().find(|((feed, _), failure)| *feed == Feed::Pacemaker && refused(failure));
         let Some(hint) = denied.map(|(_, failure)| failure.value.hint.clone()) else { return };
         for ((feed, _), failure) in &mut self.failing {
-            if *feed == Feed::Pacemaker && failure.value.kind == TroubleKind::NotRunning {
-                failure.value.kind = TroubleKind::Denied;
+            if *feed == Feed::Pacemaker && failure.value.kind == ConnectionErrorKind::NotRunning {
+                failure.value.kind = ConnectionErrorKind::Denied;
                 failure.value.hint.clone_from(&hint);
             }
         }
@@ -354,9 +354,9 @@ mod tests {
         view.apply(&Observation { node: crate::wire::NodeKey::new("a"), at: Stamp::from_secs(second), seen: observed });
     }
 
-    fn fails(feed: Feed, tool: &str, kind: &str, trouble: TroubleKind) -> Observed {
-        let trouble = Trouble { kind: trouble, cause: Text::new(tool), hint: Text::new("haclient") };
-        Observed::ToolFailed(feed, Text::new(tool), Text::new(kind), trouble)
+    fn fails(feed: Feed, tool: &str, kind: &str, error_kind: ConnectionErrorKind) -> Observed {
+        let error_kind = ConnectionError { kind: error_kind, cause: Text::new(tool), hint: Text::new("haclient") };
+        Observed::ToolFailed(feed, Text::new(tool), Text::new(kind), error_kind)
     }
 
     #[test]
@@ -398,15 +398,16 @@ mod tests {
 
     #[test]
     fn without_permission_for_crm_mon_there_is_none_for_cibadmin() {
-        let failed = |tool: &str, kind: TroubleKind| fails(Feed::Pacemaker, tool, "cib", kind);
-        let mut failures = [failed("cibadmin", TroubleKind::NotRunning), failed("crm_mon", TroubleKind::Denied)];
+        let failed = |tool: &str, kind: ConnectionErrorKind| fails(Feed::Pacemaker, tool, "cib", kind);
+        let mut failures =
+            [failed("cibadmin", ConnectionErrorKind::NotRunning), failed("crm_mon", ConnectionErrorKind::Denied)];
         for _ in 0..2 {
             let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
             for observed in &failures {
                 apply(&mut view, 1, observed.clone());
             }
             assert!(
-                view.failing.values().all(|failures| failures.value.kind == TroubleKind::Denied),
+                view.failing.values().all(|failures| failures.value.kind == ConnectionErrorKind::Denied),
                 "{:?}",
                 view.failing
             );
@@ -414,14 +415,14 @@ mod tests {
         }
         // Without a permission problem the kind stays unchanged.
         let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
-        apply(&mut view, 1, failed("cibadmin", TroubleKind::NotRunning));
-        assert!(view.failing.values().all(|failures| failures.value.kind == TroubleKind::NotRunning));
+        apply(&mut view, 1, failed("cibadmin", ConnectionErrorKind::NotRunning));
+        assert!(view.failing.values().all(|failures| failures.value.kind == ConnectionErrorKind::NotRunning));
     }
 
     #[test]
     fn a_tool_can_fail_for_one_kind_of_frame_only() {
         let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
-        let failed = |feed: Feed, tool: &str, kind: &str| fails(feed, tool, kind, TroubleKind::Failed);
+        let failed = |feed: Feed, tool: &str, kind: &str| fails(feed, tool, kind, ConnectionErrorKind::Failed);
         let works = |feed: Feed, tool: &str, kind: &str| Observed::ToolWorks(feed, Text::new(tool), Text::new(kind));
         apply(&mut view, 1, Observed::Links(Vec::new()));
         apply(&mut view, 1, Observed::Reach(Reach::default()));

@@ -5,10 +5,11 @@ use std::sync::Arc;
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 use hatui_parsers::{ParseError, cfgtool, cib, cmap, crm_mon, events2, proc_drbd, quorumtool};
 
-use super::{corosync, drbd, drbd_json, pacemaker, policies::policies, redact::redact, trouble::tool_trouble};
+use super::{corosync, drbd, drbd_json, errors::tool_error, pacemaker, policies::policies, redact::redact};
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::{
-    DrbdMode, DrbdStatus, Feed, Identity, NodeId, NodeName, Observation, Observed, Text, Trouble, TroubleKind,
+    ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, NodeId, NodeName, Observation,
+    Observed, Text,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -161,11 +162,11 @@ impl FeedDecoder {
             "beat" => each(self.observation(Observed::Beat(self.feed), at)),
             "fail" => {
                 let tool = text("tool", "a tool");
-                let trouble = tool_trouble(&tool, code, payload);
+                let failure = tool_error(&tool, code, payload);
                 if tool == "crm_mon" {
-                    each(self.observation(Observed::NoPacemaker(trouble.clone()), at));
+                    each(self.observation(Observed::NoPacemaker(failure.clone()), at));
                 }
-                each(self.observation(Observed::ToolFailed(self.feed, tool, text("kind", ""), trouble), at));
+                each(self.observation(Observed::ToolFailed(self.feed, tool, text("kind", ""), failure), at));
             }
             "ok" => {
                 each(self.observation(Observed::ToolWorks(self.feed, text("tool", "a tool"), text("kind", "")), at))
@@ -302,15 +303,15 @@ impl FeedDecoder {
             Ok(document) => document,
             // A tool without standard output has failed. The frame `fail` has its error output.
             Err(_) if payload.trim_ascii().is_empty() => {
-                let trouble = tool_trouble("crm_mon", code, b"");
-                return self.observation(Observed::NoPacemaker(trouble), at);
+                let failure = tool_error("crm_mon", code, b"");
+                return self.observation(Observed::NoPacemaker(failure), at);
             }
             Err(error) => return self.unreadable(&error, at),
         };
         if let Some(status) = document.cluster() {
             let status = pacemaker::status(status);
             let observed = match pacemaker::starting(&status) {
-                Some(trouble) => Observed::NoPacemaker(trouble),
+                Some(failure) => Observed::NoPacemaker(failure),
                 None => Observed::Pacemaker(Arc::new(status)),
             };
             return self.observation(observed, at);
@@ -320,15 +321,15 @@ impl FeedDecoder {
         let message = status.and_then(|status| status.message.as_deref()).unwrap_or("no status");
         let details = if errors.is_empty() { message.to_owned() } else { errors.join("; ") };
         let code = status.and_then(|status| status.code).map(i64::from).or(code);
-        let mut trouble = tool_trouble("crm_mon", code, details.as_bytes());
+        let mut failure = tool_error("crm_mon", code, details.as_bytes());
         if code == Some(0) {
-            trouble = Trouble {
-                kind: TroubleKind::Failed,
+            failure = ConnectionError {
+                kind: ConnectionErrorKind::Failed,
                 hint: Text::new("the tools there cannot read this configuration: compare the Pacemaker versions"),
-                ..trouble
+                ..failure
             };
         }
-        self.observation(Observed::NoPacemaker(trouble), at)
+        self.observation(Observed::NoPacemaker(failure), at)
     }
 
     /// A dump replaces everything, so that old facts do not survive a lost stream.

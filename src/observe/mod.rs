@@ -9,6 +9,7 @@ mod decode;
 mod drbd;
 mod drbd_json;
 mod drbd_options;
+mod errors;
 mod fence_setup;
 mod files;
 mod logs;
@@ -17,18 +18,19 @@ mod policies;
 mod preview;
 mod redact;
 mod sources;
-mod trouble;
 
 pub use answers::{read_parameters, read_revision, read_why};
 pub use copies::{COPIES_LIMIT, copies_argv, read_copies};
 pub use decode::{Decoded, FeedDecoder, RawOutput};
 pub use drbd_options::read_drbd_options;
+pub use errors::{connection_error, permit_reading, sudo_refused, tool_error};
 pub use fence_setup::read_fence_setup;
 pub use files::{FILES_LIMIT, files_argv, read_files};
 pub use logs::{LOGS_LIMIT, logs_argv, read_logs};
 pub use preview::{PREVIEW_LIMIT, preview_argv, read_preview};
 pub use redact::without_secrets;
 pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_program, tool_argv, tool_path, watch_argv};
-pub use trouble::{connection_trouble, permit_reading, sudo_refused, tool_trouble};
 
 pub use crate::model::Observation;
+
+pub use crate::compat::observe::*;

@@ -5,10 +5,10 @@ use core::time::Duration;
 use hatui_parsers::{cib, crm_mon};
 
 use crate::model::{
-    Ban, Bundle, CibHeader, CibVersion, CloneSet, ClusterOption, ClusterOptions, Colocation, Count, Dc, FailCount,
-    Failure, FenceEvent, Group, Health, Item, LastChange, Location, Member, NodeAttribute, NodeId, NodeKind, NodeName,
-    Operation, PacemakerStatus, Primitive, Relations, Replica, ResourceId, Role, Score, StartOrder, Task, Text,
-    Trouble, TroubleKind,
+    Ban, Bundle, CibHeader, CibVersion, CloneSet, ClusterOption, ClusterOptions, Colocation, ConnectionError,
+    ConnectionErrorKind, Count, Dc, FailCount, Failure, FenceEvent, Group, Health, Item, LastChange, Location, Member,
+    NodeAttribute, NodeId, NodeKind, NodeName, Operation, PacemakerStatus, Primitive, Relations, Replica, ResourceId,
+    Role, Score, StartOrder, Task, Text,
 };
 
 type RawText<'a> = hatui_parsers::xml::Text<'a>;
@@ -67,10 +67,10 @@ fn versions_differ(members: &[Member]) -> bool {
 ///
 /// The CIB then contains only the configuration. `crm_mon` shows every node as UNCLEAN or OFFLINE, including its own, and
 /// every resource as stopped. In a later election, active nodes stay online.
-pub(super) fn starting(status: &PacemakerStatus) -> Option<Trouble> {
+pub(super) fn starting(status: &PacemakerStatus) -> Option<ConnectionError> {
     let any_up = status.members.iter().any(|member| member.state().is_up());
-    (status.dc == Dc::None && !any_up).then(|| Trouble {
-        kind: TroubleKind::Starting,
+    (status.dc == Dc::None && !any_up).then(|| ConnectionError {
+        kind: ConnectionErrorKind::Starting,
         cause: Text::new("no DC elected yet"),
         hint: Text::new("if it lasts: `journalctl -u pacemaker` there"),
     })

@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use hatui_parsers::frame::{Bounds, Item as Told, Nonce, WatchFrames};
 use hatui_parsers::{cib, simulate, skeleton};
 
+use super::errors::permit_reading;
 use super::pacemaker;
 use super::sources::{program, tool_path};
-use super::trouble::permit_reading;
 use crate::model::{
     Afterwards, Change, Configured, NodeName, NodeScore, Previewed, ResourceId, Score, SimulatedStep, Simulation,
     Skeleton, Text,

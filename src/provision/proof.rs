@@ -113,7 +113,7 @@ struct Records {
     /// The longest time between two of them in the running test.
     pause: Duration,
     /// Why the writer ended.
-    trouble: String,
+    writer_error: String,
 }
 
 impl Records {
@@ -211,7 +211,7 @@ impl Proof {
             // The writer on the previous volume may still report.
             ProofNews::Wrote(_) if self.volume > 0 && self.records.last.is_none() => {}
             ProofNews::Wrote(number) => self.records.wrote(number, at),
-            ProofNews::Silent(why) => self.records.trouble = why,
+            ProofNews::Silent(why) => self.records.writer_error = why,
             ProofNews::Found(found) => {
                 let last = self.records.last.map_or(0, |(last, _)| last);
                 if found < last {
@@ -324,7 +324,7 @@ impl Proof {
         match (started, last) {
             (Some(started), Some(last)) if last >= started && now.since(last) < SILENT => Ok(None),
             (Some(started), _) if now.since(started) < STARTS => {
-                let (mount, why) = (&self.spec.volumes[self.volume].mount, &records.trouble);
+                let (mount, why) = (&self.spec.volumes[self.volume].mount, &records.writer_error);
                 Err(if why.is_empty() {
                     "the first test record".to_owned()
                 } else {
@@ -333,7 +333,7 @@ impl Proof {
             }
             _ => {
                 records.writer = Some((active, now));
-                records.trouble.clear();
+                records.writer_error.clear();
                 Ok(Some(ProofOrder::Write(active)))
             }
         }

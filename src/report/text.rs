@@ -160,7 +160,7 @@ fn branch(branch: Branch<'_>, depth: usize, rows: &mut Vec<Vec<(Tone, String)>>)
     let id = format!("{}{}", "  ".repeat(depth), branch.id());
     if let Some(primitive) = branch.primitive() {
         let mut notes: Vec<String> = primitive.on.iter().map(ToString::to_string).collect();
-        notes.extend(primitive.troubles().map(str::to_owned));
+        notes.extend(primitive.problems().map(str::to_owned));
         if let Some(target) = &primitive.target {
             notes.push(format!("target-role {target}"));
         }
@@ -295,9 +295,9 @@ fn missing_data(context: &Context<'_>, page: &mut PageBuilder) {
     }
     for (key, view) in context.cluster.views() {
         for ((_, tool), observed) in &view.failing {
-            let trouble = &observed.value;
-            let line = format!("{}: {tool} {}: {}", context.called(key), trouble.kind.word(), trouble.cause);
-            let help = if trouble.hint.is_empty() { String::new() } else { format!("; fix: {}", trouble.hint) };
+            let error = &observed.value;
+            let line = format!("{}: {tool} {}: {}", context.called(key), error.kind.word(), error.cause);
+            let help = if error.hint.is_empty() { String::new() } else { format!("; fix: {}", error.hint) };
             lines.push(format!("{line}{help}"));
         }
         for (feed, observed) in &view.ended {

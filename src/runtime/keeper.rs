@@ -16,8 +16,8 @@ use super::backoff::{REFUSED, pause};
 use super::clock::{Clock, instant};
 use super::runs::Ask;
 use crate::app::{CommandLine, Event};
-use crate::model::{Contact, Feed, Text, Trouble, TroubleKind};
-use crate::observe::{FeedOptions, STREAM_DEADLINE, connection_trouble, keepalive, watch_argv};
+use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Text};
+use crate::observe::{FeedOptions, STREAM_DEADLINE, connection_error, keepalive, watch_argv};
 use crate::transport::{Connection, Lane, Process, Transport};
 use crate::wire::{Exit, NodeKey, Output};
 
@@ -89,12 +89,12 @@ pub async fn keep(
         let outcome = attempt(&watched, &events, &mut orders, &mut stop, &connecting, &mut failures, clock).await;
         let (contact, wait) = match outcome {
             Ended::Closed => return,
-            Ended::Failed(trouble) => {
-                let no = matches!(trouble.kind, TroubleKind::HostKey | TroubleKind::Login);
+            Ended::Failed(error) => {
+                let no = matches!(error.kind, ConnectionErrorKind::HostKey | ConnectionErrorKind::Login);
                 failures += 1;
                 let wait = if no { REFUSED } else { pause(failures, watched.jitter(failures)) };
                 let retry_at = clock.now() + wait;
-                (if no { Contact::Refused(trouble) } else { Contact::Lost { trouble, retry_at } }, wait)
+                (if no { Contact::Refused(error) } else { Contact::Lost { trouble: error, retry_at } }, wait)
             }
         };
         log::info!("{}: {contact:?}", watched.key);
@@ -122,7 +122,7 @@ enum Ended {
     /// The app has ended, or the node task was stopped.
     Closed,
     /// The connection failed or was lost.
-    Failed(Trouble),
+    Failed(ConnectionError),
 }
 
 /// Opens one connection and uses it until it ends.
@@ -148,7 +148,7 @@ async fn attempt(
     };
     let connection = match connected {
         Ok(connection) => Arc::new(connection),
-        Err(error) => return Ended::Failed(connection_trouble(key.as_str(), &error.0)),
+        Err(error) => return Ended::Failed(connection_error(key.as_str(), &error.0)),
     };
     log::info!("{key}: connected");
     let mut feeds = Feeds {
@@ -224,7 +224,7 @@ impl Feeds<'_> {
                 () = sleep_until(next.min(silent)) => {
                     if instant() >= silent && self.running.values().any(|running| running.process.is_some()) {
                         let message = format!("closed after {} s without data", STREAM_DEADLINE.as_secs());
-                        return Ended::Failed(connection_trouble(self.watched.key.as_str(), &message));
+                        return Ended::Failed(connection_error(self.watched.key.as_str(), &message));
                     }
                 }
             }
@@ -262,7 +262,7 @@ impl Feeds<'_> {
                 Ok(())
             }
             Ok(Err(exit)) => self.feed_ended(feed, exit).await,
-            Err(_) => Err(Ended::Failed(connection_trouble(self.watched.key.as_str(), "timed out starting a watcher"))),
+            Err(_) => Err(Ended::Failed(connection_error(self.watched.key.as_str(), "timed out starting a watcher"))),
         }
     }
 
@@ -320,7 +320,7 @@ impl Feeds<'_> {
         log::info!("{node}: {feed} ended: {message}");
         self.send(Event::FeedEnded { node, feed, exit }).await?;
         if lost && self.running.values().all(|running| running.process.is_none()) {
-            return Err(Ended::Failed(connection_trouble(self.watched.key.as_str(), &message)));
+            return Err(Ended::Failed(connection_error(self.watched.key.as_str(), &message)));
         }
         Ok(())
     }

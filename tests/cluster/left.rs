@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::trouble::no_dawdling;
+use super::action_faults::no_dawdling;
 use hatui_test_harness::lab::{Lab, NODES};
 
 /// The first running node.

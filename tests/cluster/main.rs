@@ -5,6 +5,7 @@
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
 mod absent;
+mod action_faults;
 mod agreement;
 mod belonging;
 mod failures;
@@ -18,7 +19,6 @@ mod moves;
 mod nodes;
 mod places;
 mod program;
-mod trouble;
 mod why;
 
 use std::process::ExitCode;
@@ -65,11 +65,11 @@ const ACTING: &[Scene] = &[
     ("maintenance of a node, a resource, the cluster", AsBefore, nodes::maintenance),
     ("cleanup after a failure", Changed, failures::cleanup),
     ("a move blocked by a failed stop", AsBefore, failures::stop_fails),
-    ("the target of a move fails", Changed, trouble::target_dies),
-    ("the configuration changes before the confirmation", AsBefore, trouble::changed_meanwhile),
-    ("connection lost during a command", Changed, trouble::connection_lost),
-    ("connection lost during a command without effect", Changed, trouble::connection_lost_in_vain),
-    ("hatui is killed during a move", AsBefore, trouble::killed),
+    ("the target of a move fails", Changed, action_faults::target_dies),
+    ("the configuration changes before the confirmation", AsBefore, action_faults::changed_meanwhile),
+    ("connection lost during a command", Changed, action_faults::connection_lost),
+    ("connection lost during a command without effect", Changed, action_faults::connection_lost_in_vain),
+    ("hatui is killed during a move", AsBefore, action_faults::killed),
     ("a node is lost, with the result of the what-if matrix", Changed, foresight::node_lost),
     ("rolling maintenance of one node", AsBefore, foresight::rolling),
     ("read-only mode has no actions", AsBefore, program::read_only),

@@ -6,8 +6,8 @@ use std::time::Duration;
 use crate::support::paint;
 use hatui::app::{App, Source};
 use hatui::model::{
-    Cluster, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeName, NodeState, Observation, Observed,
-    PeerVolume, Severity, Sight, Text, TroubleKind, Verdict,
+    Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeName, NodeState,
+    Observation, Observed, PeerVolume, Severity, Sight, Text, Verdict,
 };
 use hatui::observe::{Decoded, FeedDecoder, RawOutput, read_preview};
 use hatui::ui::{Appearance, Symbols, Theme};
@@ -242,7 +242,7 @@ fn a_stopped_pacemaker_is_no_empty_cluster() {
     let bytes = [hello(Feed::Pacemaker, "a"), frame("document", "rc=102", Some(&document))].concat();
     let (observations, _) = decode(Feed::Pacemaker, "a", &bytes, 50);
     assert!(
-        matches!(&observations[1].seen, Observed::NoPacemaker(trouble) if trouble.kind == TroubleKind::NotRunning),
+        matches!(&observations[1].seen, Observed::NoPacemaker(error) if error.kind == ConnectionErrorKind::NotRunning),
         "{observations:?}"
     );
 }
@@ -271,7 +271,10 @@ fn before_the_first_election_there_is_no_status() {
         decode(Feed::Pacemaker, "a", &bytes, 50).0.swap_remove(1).seen
     };
     let started = decode_status("online=\"false\" unclean=\"true\"");
-    assert!(matches!(&started, Observed::NoPacemaker(trouble) if trouble.kind == TroubleKind::Starting), "{started:?}");
+    assert!(
+        matches!(&started, Observed::NoPacemaker(error) if error.kind == ConnectionErrorKind::Starting),
+        "{started:?}"
+    );
     // The DC is lost and the next one not elected yet: the other nodes still have a status.
     let elects = decode_status("online=\"true\" unclean=\"false\"");
     assert!(matches!(&elects, Observed::Pacemaker(_)), "{elects:?}");

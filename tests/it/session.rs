@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use hatui::app::{App, Effect, Event, Job, Key, Source};
-use hatui::model::{Contact, Freshness, Sight, TroubleKind};
+use hatui::model::{ConnectionErrorKind, Contact, Freshness, Sight};
 use hatui::observe::FeedOptions;
 use hatui::runtime::keeper::Watched;
 use hatui::runtime::once;
@@ -144,7 +144,7 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
     session
         .until("the connection lost", Duration::from_secs(40), |app| {
             let contact = &app.live().views()[&NodeKey::new("ha-node-1")].contact.value;
-            matches!(contact, Contact::Lost { trouble, .. } if trouble.kind == TroubleKind::Unreachable)
+            matches!(contact, Contact::Lost { trouble: error, .. } if error.kind == ConnectionErrorKind::Unreachable)
         })
         .await;
     // During later attempts the screen still shows the reason; "connecting" is for the first attempt only.

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use hatui::app::{App, Effect, Event, Key, Source, completions};
 use hatui::model::{
-    Cluster, Contact, Freshness, Member, NodeKind, NodeName, Observation, Observed, PacemakerStatus, ResourceId, Sight,
-    TroubleKind,
+    Cluster, ConnectionErrorKind, Contact, Freshness, Member, NodeKind, NodeName, Observation, Observed,
+    PacemakerStatus, ResourceId, Sight,
 };
 use hatui::observe::FeedOptions;
 use hatui::runtime::keeper::Watched;
@@ -86,8 +86,8 @@ impl Session {
 fn left_out(app: &App) -> Vec<(String, String)> {
     let views = app.live().views().iter();
     let others = views.filter_map(|(key, view)| match &view.contact.value {
-        Contact::Refused(trouble) if trouble.kind == TroubleKind::OtherCluster => {
-            Some((key.to_string(), trouble.cause.to_string()))
+        Contact::Refused(error) if error.kind == ConnectionErrorKind::OtherCluster => {
+            Some((key.to_string(), error.cause.to_string()))
         }
         _ => None,
     });

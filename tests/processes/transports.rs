@@ -8,8 +8,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use hatui::app::Event;
-use hatui::model::{Contact, Feed, TroubleKind};
-use hatui::observe::{FeedOptions, connection_trouble, watch_argv};
+use hatui::model::{ConnectionErrorKind, Contact, Feed};
+use hatui::observe::{FeedOptions, connection_error, watch_argv};
 use hatui::runtime::keeper::Watched;
 use hatui::runtime::{Clock, Crew};
 use hatui::sim::{Scenario, Sim};
@@ -229,15 +229,15 @@ async fn ssh_never_accepts_a_host_key_by_itself_and_tells_what_is_wrong() {
         let start = Instant::now();
         let error = sshd.transport(key, known).connect(LIMIT).await.unwrap_err();
         assert!(start.elapsed() < Duration::from_secs(10), "{error}");
-        connection_trouble("127.0.0.1", &error.0).kind
+        connection_error("127.0.0.1", &error.0).kind
     };
-    assert_eq!(fails("user", "empty").await, TroubleKind::HostKey);
+    assert_eq!(fails("user", "empty").await, ConnectionErrorKind::HostKey);
     assert_eq!(std::fs::read_to_string(sshd.folder.join("empty")).unwrap(), "", "a host key was written down");
-    assert_eq!(fails("stranger", "known").await, TroubleKind::Login);
+    assert_eq!(fails("stranger", "known").await, ConnectionErrorKind::Login);
     let Transport::Ssh(target) = sshd.transport("user", "known") else { unreachable!() };
     let nobody = Transport::Ssh(SshTarget { port: Some(1), ..target.clone() });
     let error = nobody.connect(LIMIT).await.unwrap_err();
-    assert_eq!(connection_trouble("127.0.0.1", &error.0).kind, TroubleKind::Unreachable, "{error}");
+    assert_eq!(connection_error("127.0.0.1", &error.0).kind, ConnectionErrorKind::Unreachable, "{error}");
     let option = Transport::Ssh(SshTarget { host: "-oProxyCommand=true".to_owned(), ..target });
     assert!(option.connect(LIMIT).await.is_err());
 }
@@ -251,11 +251,11 @@ async fn a_node_that_refuses_the_login_is_told_as_such_and_not_asked_again_and_a
         Watched { key: key.clone(), transport: sshd.transport("stranger", "known"), options: FeedOptions::default() };
     let (crew, _, mut events) = Crew::start(vec![watched], Clock::start());
     assert_eq!(events.recv().await, Some(Event::Contact(key.clone(), Contact::Connecting)));
-    let Some(Event::Contact(_, Contact::Refused(trouble))) = timeout(LIMIT, events.recv()).await.unwrap() else {
+    let Some(Event::Contact(_, Contact::Refused(error))) = timeout(LIMIT, events.recv()).await.unwrap() else {
         panic!("no refusal")
     };
-    assert_eq!(trouble.kind, TroubleKind::Login);
-    assert!(trouble.hint.contains("hatui connect ha-node-2"), "{}", trouble.hint);
+    assert_eq!(error.kind, ConnectionErrorKind::Login);
+    assert!(error.hint.contains("hatui connect ha-node-2"), "{}", error.hint);
     assert!(timeout(Duration::from_secs(3), events.recv()).await.is_err(), "it asks again");
     crew.stop(events).await;
 }
@@ -353,7 +353,7 @@ async fn a_hung_sshd_is_lost_in_bounded_time_and_leaves_no_master() {
     };
     let again = async {
         let error = sshd.transport("user", "known").connect(LIMIT).await.unwrap_err();
-        assert_eq!(connection_trouble("127.0.0.1", &error.0).kind, TroubleKind::Unreachable, "{error}");
+        assert_eq!(connection_error("127.0.0.1", &error.0).kind, ConnectionErrorKind::Unreachable, "{error}");
         start.elapsed()
     };
     let left = async {
@@ -435,8 +435,8 @@ async fn a_jump_host_whose_key_is_not_known_asks_nothing() {
     let start = Instant::now();
     let error = through.connect(LIMIT).await.unwrap_err();
     assert!(start.elapsed() < Duration::from_secs(10), "{error}");
-    let kind = connection_trouble("beyond.invalid", &error.0).kind;
-    assert!(matches!(kind, TroubleKind::Jump | TroubleKind::HostKey), "{kind:?}: {error}");
+    let kind = connection_error("beyond.invalid", &error.0).kind;
+    assert!(matches!(kind, ConnectionErrorKind::Jump | ConnectionErrorKind::HostKey), "{kind:?}: {error}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -198,7 +198,7 @@ impl Answer {
         if let Question::ResourceFails(id, node) = &question {
             reasons.extend(failed(id, node, simulation));
         }
-        reasons.extend(simulation.troubles.iter().map(|trouble| Reason::new(Outlook::Fine, trouble.to_string())));
+        reasons.extend(simulation.troubles.iter().map(|error| Reason::new(Outlook::Fine, error.to_string())));
         let answer = Self {
             outlook: Outlook::Fine,
             fences: simulation.nodes.clone(),

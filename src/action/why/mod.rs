@@ -92,8 +92,8 @@ pub fn explain(situation: Situation<'_>, id: &ResourceId, previewed: &Previewed)
     let missing = if context.has_scores() {
         None
     } else {
-        let troubles = previewed.simulations.first().and_then(|simulation| simulation.troubles.first());
-        let why = previewed.failed.as_ref().or(troubles).cloned();
+        let first_error = previewed.simulations.first().and_then(|simulation| simulation.troubles.first());
+        let why = previewed.failed.as_ref().or(first_error).cloned();
         Some(why.unwrap_or_else(|| Text::new("crm_simulate printed no scores")))
     };
     let revision = previewed.revision.filter(|_| missing.is_none());

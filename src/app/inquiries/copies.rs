@@ -143,7 +143,7 @@ impl Inquiries {
             let files = if ended.exit.success() {
                 read_files(nonce, &ended.stdout).ok_or_else(|| Text::new("unreadable output"))
             } else {
-                Err(Text::from(ended.trouble()))
+                Err(Text::from(ended.error_message()))
             };
             copies.files.insert(node, Some(files));
             return false;
@@ -166,7 +166,7 @@ impl Inquiries {
             return false;
         }
         let result = match read_copies(nonce, &ended.stdout, &copies.name, context.now) {
-            Err(_) if !ended.exit.success() => Err(Text::from(ended.trouble())),
+            Err(_) if !ended.exit.success() => Err(Text::from(ended.error_message())),
             result => result,
         };
         match result {

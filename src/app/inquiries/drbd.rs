@@ -74,7 +74,7 @@ impl Inquiries {
             let host = view.and_then(|view| view.identity.as_ref()).map_or("", |identity| identity.host.as_str());
             read_drbd_options(&ended.stdout, &asked.resource, host)
         } else {
-            Err(Text::from(ended.trouble() + permit_reading(&ended.stderr)))
+            Err(Text::from(ended.error_message() + permit_reading(&ended.stderr)))
         };
         asked.parts.insert((node.clone(), place), part);
         if asked.waiting.values().any(|(other, _)| *other == node) {

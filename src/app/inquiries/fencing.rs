@@ -75,7 +75,7 @@ impl Board {
         if let Some((_, which)) = self.running.take_if(|(own, _)| *own == run) {
             // The agent's own "permission denied" is a wrong password.
             let failure = if sudo_refused(&ended.stderr) { Failure::Denied } else { Failure::Device };
-            let result = if ended.exit.success() { Ok(()) } else { Err(failure(Text::from(ended.trouble()))) };
+            let result = if ended.exit.success() { Ok(()) } else { Err(failure(Text::from(ended.error_message()))) };
             self.checked.insert(which, (context.now, result));
             self.poll(context);
         }

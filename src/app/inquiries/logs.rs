@@ -83,7 +83,7 @@ impl Inquiries {
         if ended.exit.success() {
             logs.answered = true;
         } else {
-            logs.missing.push((node.clone(), Text::from(ended.trouble())));
+            logs.missing.push((node.clone(), Text::from(ended.error_message())));
         }
         if !output.denied.is_empty() {
             let whose: Vec<&str> = output.denied.iter().map(Text::as_str).collect();

@@ -35,7 +35,7 @@ impl<T> Configured<T> {
     /// Parses the output if `run` is the command of this query. Returns whether it is.
     pub(super) fn ended(&mut self, run: RunId, ended: &Ended, read: fn(&[u8]) -> Result<T, Text>) -> bool {
         if self.run == run {
-            let error = || Err(Text::from(ended.trouble() + permit_reading(&ended.stderr)));
+            let error = || Err(Text::from(ended.error_message() + permit_reading(&ended.stderr)));
             self.result = Some(if ended.exit.success() { read(&ended.stdout) } else { error() });
         }
         self.run == run

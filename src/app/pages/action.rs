@@ -278,8 +278,8 @@ fn lines_of(page: &mut PageBuilder, simulation: &Simulation) {
     } else if simulation.is_nothing() {
         page.item(2, Line::of(Tone::Good, "no changes"));
     }
-    for trouble in &simulation.troubles {
-        page.item(2, Line::of(Tone::Warn, trouble.as_str()));
+    for problem in &simulation.troubles {
+        page.item(2, Line::of(Tone::Warn, problem.as_str()));
     }
 }
 

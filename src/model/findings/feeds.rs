@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list, span};
 use super::{Judgement, brews, critical, fires, info, warning};
-use crate::model::{Contact, DrbdMode, Feed, Freshness, NodeKind, PERMIT, Sight, Trouble, TroubleKind, View};
+use crate::model::{
+    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeKind, PERMIT, Sight, View,
+};
 use crate::wire::NodeKey;
 
 /// Seconds that a node or feed has for its first data.
@@ -27,8 +29,8 @@ pub(super) fn blind(context: &RuleContext<'_>) -> Vec<Judgement> {
             None => "cluster status unknown: no data from any node yet".to_owned(),
         };
         let denied = |view: &View| {
-            let trouble = view.pacemaker.as_ref().and_then(|stamped| stamped.value.as_ref().err());
-            trouble.is_some_and(|trouble| trouble.kind == TroubleKind::Denied)
+            let error = view.pacemaker.as_ref().and_then(|stamped| stamped.value.as_ref().err());
+            error.is_some_and(|error| error.kind == ConnectionErrorKind::Denied)
         };
         let help = if context.cluster.views().values().any(denied) {
             PERMIT
@@ -58,13 +60,14 @@ fn cluster_down(context: &RuleContext<'_>) -> Option<Judgement> {
     let mut down_nodes = Vec::new();
     for (key, view) in context.fresh(Feed::Pacemaker) {
         let Some(pacemaker) = &view.pacemaker else { continue };
-        let trouble = pacemaker.value.as_ref().err();
-        let down = |kind: TroubleKind| matches!(kind, TroubleKind::NotRunning | TroubleKind::Starting);
-        down_nodes.extend(trouble.filter(|trouble| down(trouble.kind)).map(|trouble| (key, pacemaker.since, trouble)));
+        let error = pacemaker.value.as_ref().err();
+        let down =
+            |kind: ConnectionErrorKind| matches!(kind, ConnectionErrorKind::NotRunning | ConnectionErrorKind::Starting);
+        down_nodes.extend(error.filter(|error| down(error.kind)).map(|error| (key, pacemaker.since, error)));
     }
     let since = down_nodes.iter().map(|(_, since, _)| *since).max()?;
     let new = |title: &str| critical("cluster-down", "cluster", title).since(since);
-    let mut finding = if down_nodes.iter().any(|(.., trouble)| trouble.kind == TroubleKind::Starting) {
+    let mut finding = if down_nodes.iter().any(|(.., error)| error.kind == ConnectionErrorKind::Starting) {
         new("Pacemaker starting: no DC elected yet")
             .meaning("A starting node waits up to 20 s for a DC (dc-deadtime), then the nodes elect one")
             .help("wait 30 s; then on each node: journalctl -u pacemaker")
@@ -73,8 +76,8 @@ fn cluster_down(context: &RuleContext<'_>) -> Option<Judgement> {
     } else {
         return None;
     };
-    for (key, since, trouble) in down_nodes {
-        finding = finding.evidence(key, since, &*trouble.cause);
+    for (key, since, error) in down_nodes {
+        finding = finding.evidence(key, since, &*error.cause);
     }
     Some(fires(finding))
 }
@@ -82,12 +85,12 @@ fn cluster_down(context: &RuleContext<'_>) -> Option<Judgement> {
 /// Why a node sends no Pacemaker status, if known.
 fn why_no_status(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<String> {
     let name = context.called(key);
-    if let Contact::Refused(trouble) | Contact::Lost { trouble, .. } = &view.contact.value {
-        return Some(format!("{name}: {}", trouble.kind.word()));
+    if let Contact::Refused(error) | Contact::Lost { trouble: error, .. } = &view.contact.value {
+        return Some(format!("{name}: {}", error.kind.word()));
     }
-    let trouble = view.pacemaker.as_ref()?.value.as_ref().err()?;
+    let error = view.pacemaker.as_ref()?.value.as_ref().err()?;
     // The cause first: narrow screens cut the end.
-    Some(format!("{} (Pacemaker on {name})", trouble.kind.word()))
+    Some(format!("{} (Pacemaker on {name})", error.kind.word()))
 }
 
 /// Nodes and feeds without current data.
@@ -102,15 +105,15 @@ fn node(context: &RuleContext<'_>, key: &NodeKey, view: &View, blind: bool) -> O
     let name = context.called(key);
     match &view.contact.value {
         Contact::NotMonitored => return None,
-        Contact::Refused(trouble) if trouble.kind == TroubleKind::OtherCluster => {
+        Contact::Refused(failure) if failure.kind == ConnectionErrorKind::OtherCluster => {
             let title = format!("{name} belongs to another cluster: not monitored");
-            let finding = warning("other-cluster", name, title).evidence(key, view.contact.since, &*trouble.cause);
+            let finding = warning("other-cluster", name, title).evidence(key, view.contact.since, &*failure.cause);
             return Some(fires(finding.help("start hatui with the nodes of one cluster only")));
         }
-        Contact::Refused(trouble) => {
-            let title = format!("no connection to {name}: {}", trouble.kind.word());
-            let finding = warning("node-refused", name, title).meaning(format!("Last error: {}", trouble.cause));
-            let help = if trouble.hint.is_empty() { format!("hatui connect {key}") } else { trouble.hint.to_string() };
+        Contact::Refused(failure) => {
+            let title = format!("no connection to {name}: {}", failure.kind.word());
+            let finding = warning("node-refused", name, title).meaning(format!("Last error: {}", failure.cause));
+            let help = if failure.hint.is_empty() { format!("hatui connect {key}") } else { failure.hint.to_string() };
             return Some(fires(finding.help(help)));
         }
         Contact::Lost { .. } | Contact::Connecting | Contact::Connected => {}
@@ -130,8 +133,8 @@ fn node(context: &RuleContext<'_>, key: &NodeKey, view: &View, blind: bool) -> O
         Freshness::Live | Freshness::Late | Freshness::Silent => {
             let last_update = view.last_update().unwrap_or(context.now);
             let (why, error) = match &view.contact.value {
-                Contact::Lost { trouble, .. } => {
-                    (format!(" ({})", trouble.kind.word()), format!(". Last error: {}", trouble.cause))
+                Contact::Lost { trouble: failure, .. } => {
+                    (format!(" ({})", failure.kind.word()), format!(". Last error: {}", failure.cause))
                 }
                 _ => (String::new(), String::new()),
             };
@@ -143,9 +146,9 @@ fn node(context: &RuleContext<'_>, key: &NodeKey, view: &View, blind: bool) -> O
         Freshness::Never => {
             let ssh = format!("ssh {key} true");
             let (title, help, after) = match &view.contact.value {
-                Contact::Lost { trouble, .. } => {
-                    let title = format!("no connection to {name}: {}{reported}", trouble.kind.word());
-                    (title, if trouble.hint.is_empty() { ssh } else { trouble.hint.to_string() }, 0)
+                Contact::Lost { trouble: failure, .. } => {
+                    let title = format!("no connection to {name}: {}{reported}", failure.kind.word());
+                    (title, if failure.hint.is_empty() { ssh } else { failure.hint.to_string() }, 0)
                 }
                 _ => (format!("no data from {name} yet{reported}"), ssh, PATIENCE),
             };
@@ -185,7 +188,7 @@ fn feed(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<Judgeme
 }
 
 /// A failing tool: feed, name, reason.
-type Failing<'a> = (Feed, &'a str, &'a Trouble);
+type Failing<'a> = (Feed, &'a str, &'a ConnectionError);
 
 /// Failing tools: one finding for each node and kind of error.
 pub(super) fn tools(context: &RuleContext<'_>) -> Vec<Judgement> {
@@ -200,13 +203,14 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<Judgement> {
         let mut failing: Vec<Failing<'_>> =
             view.failing.iter().map(|((feed, tool), failing)| (*feed, tool.as_str(), &failing.value)).collect();
         let known = failing.iter().any(|(feed, tool, _)| *feed == Feed::Pacemaker && *tool == "crm_mon");
-        if let Some(Err(trouble)) = view.pacemaker.as_ref().map(|stamped| &stamped.value).filter(|_| !known)
-            && trouble.kind != TroubleKind::Starting
+        if let Some(Err(error)) = view.pacemaker.as_ref().map(|stamped| &stamped.value).filter(|_| !known)
+            && error.kind != ConnectionErrorKind::Starting
         {
-            failing.push((Feed::Pacemaker, "crm_mon", trouble));
+            failing.push((Feed::Pacemaker, "crm_mon", error));
         }
         let no_drbd = view.drbd_mode == Some(DrbdMode::Absent);
-        failing.retain(|(feed, _, trouble)| !no_drbd || *feed != Feed::Drbd || trouble.kind != TroubleKind::Missing);
+        failing
+            .retain(|(feed, _, error)| !no_drbd || *feed != Feed::Drbd || error.kind != ConnectionErrorKind::Missing);
         let mut by_kind: BTreeMap<&str, Vec<Failing<'_>>> = BTreeMap::new();
         for one in failing {
             by_kind.entry(one.2.kind.word()).or_default().push(one);
@@ -220,22 +224,26 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 fn tool(context: &RuleContext<'_>, key: &NodeKey, failing: &[Failing<'_>]) -> Option<Judgement> {
-    let Trouble { kind, hint, .. } = failing.first()?.2;
+    let ConnectionError { kind, hint, .. } = failing.first()?.2;
     let name = context.called(key);
     let names: Vec<&str> = failing.iter().map(|(_, tool, _)| *tool).collect();
     let tools = list(&names);
     let pacemaker = failing.iter().any(|(feed, ..)| *feed == Feed::Pacemaker);
     let others = failing.iter().any(|(feed, ..)| *feed != Feed::Pacemaker);
     let (rule, title, help) = match *kind {
-        TroubleKind::Denied => ("not-permitted", format!("{name}: no permission to run {tools}"), PERMIT.to_owned()),
-        TroubleKind::Missing => {
+        ConnectionErrorKind::Denied => {
+            ("not-permitted", format!("{name}: no permission to run {tools}"), PERMIT.to_owned())
+        }
+        ConnectionErrorKind::Missing => {
             ("tool-missing", format!("{name}: {tools} not installed"), format!("install it on {name}"))
         }
         // Corosync without Pacemaker has a finding of its own.
-        TroubleKind::NotRunning if context.row(key).is_some_and(|row| row.member.is_some()) && pacemaker && !others => {
+        ConnectionErrorKind::NotRunning
+            if context.row(key).is_some_and(|row| row.member.is_some()) && pacemaker && !others =>
+        {
             return None;
         }
-        TroubleKind::NotRunning => {
+        ConnectionErrorKind::NotRunning => {
             let what = match (pacemaker, others) {
                 (true, true) => "cluster stack not running",
                 (true, false) => "Pacemaker not running",
@@ -246,16 +254,16 @@ fn tool(context: &RuleContext<'_>, key: &NodeKey, failing: &[Failing<'_>]) -> Op
         }
         other => ("tool-failed", format!("{name}: {tools} {}", other.word()), String::new()),
     };
-    let help = if hint.is_empty() || *kind == TroubleKind::Denied { help } else { hint.to_string() };
+    let help = if hint.is_empty() || *kind == ConnectionErrorKind::Denied { help } else { hint.to_string() };
     let mut finding = warning(rule, name, title);
     if !help.is_empty() {
         finding = finding.help(help);
     }
-    for (_, tool, trouble) in failing {
-        finding = finding.evidence(key, context.now, format!("{tool}: {}", trouble.cause));
+    for (_, tool, error) in failing {
+        finding = finding.evidence(key, context.now, format!("{tool}: {}", error.cause));
     }
     // A tool can fail for a moment while a service starts.
-    let seconds = if matches!(kind, TroubleKind::Denied | TroubleKind::Missing) { 0 } else { 3 };
+    let seconds = if matches!(kind, ConnectionErrorKind::Denied | ConnectionErrorKind::Missing) { 0 } else { 3 };
     Some(brews(finding, seconds))
 }
 

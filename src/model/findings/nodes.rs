@@ -6,7 +6,8 @@ use super::context::{RuleContext, list};
 use super::fencing::by_hand;
 use super::{Finding, Judgement, brews, critical, fires, info, unknown, warning};
 use crate::model::{
-    Feed, FenceStatus, Freshness, Health, Item, Member, NodeKind, NodeName, NodeState, ResourceId, Sight, TroubleKind,
+    ConnectionErrorKind, Feed, FenceStatus, Freshness, Health, Item, Member, NodeKind, NodeName, NodeState, ResourceId,
+    Sight,
 };
 use crate::wire::NodeKey;
 
@@ -175,13 +176,15 @@ fn fenced(context: &RuleContext<'_>, name: &NodeName) -> Option<String> {
 fn up_again(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static str, String)> {
     let key = context.picture.node(name)?.key.as_ref()?;
     let (_, view) = context.fresh(Feed::Pacemaker).find(|(known, _)| *known == key)?;
-    let trouble = view.pacemaker.as_ref()?.value.as_ref().err()?;
-    match trouble.kind {
-        TroubleKind::Starting => Some(("Pacemaker starting", format!("wait; log on {name}: journalctl -u pacemaker"))),
-        TroubleKind::NotRunning if view.quorum.is_some() => {
+    let error = view.pacemaker.as_ref()?.value.as_ref().err()?;
+    match error.kind {
+        ConnectionErrorKind::Starting => {
+            Some(("Pacemaker starting", format!("wait; log on {name}: journalctl -u pacemaker")))
+        }
+        ConnectionErrorKind::NotRunning if view.quorum.is_some() => {
             Some(("Pacemaker not running", format!("on {name}: systemctl start pacemaker")))
         }
-        TroubleKind::NotRunning => {
+        ConnectionErrorKind::NotRunning => {
             Some(("cluster stack not running", format!("on {name}: systemctl start corosync pacemaker")))
         }
         _ => None,
@@ -194,7 +197,7 @@ fn runs_corosync_only(context: &RuleContext<'_>, member: &Member) -> bool {
     let view = context.picture.node(&member.name).and_then(|row| context.cluster.views().get(row.key.as_ref()?));
     let by_itself = view.is_some_and(|view| {
         let stopped = view.pacemaker.as_ref().and_then(|stamped| stamped.value.as_ref().err());
-        stopped.is_some_and(|trouble| trouble.kind == TroubleKind::NotRunning)
+        stopped.is_some_and(|error| error.kind == ConnectionErrorKind::NotRunning)
             && view.quorum.as_ref().is_some_and(|stamped| !stamped.value.members.is_empty())
     });
     by_status || by_itself

@@ -38,7 +38,7 @@ fn is_of(failure: &Failure, id: &ResourceId) -> bool {
 }
 
 /// Whether a resource has a finding about a failure.
-fn has_trouble(context: &RuleContext<'_>, part: &Primitive) -> bool {
+fn has_failure(context: &RuleContext<'_>, part: &Primitive) -> bool {
     is(part.failed) || is(part.blocked) || context.failures().iter().any(|failure| is_of(failure, &part.id))
 }
 
@@ -218,7 +218,7 @@ fn wanted(primitive: &Primitive) -> bool {
 /// Whether an instance is stopped without another finding about it.
 fn is_down(context: &RuleContext<'_>, primitive: &Primitive) -> bool {
     // The shutdown lock has a finding of its own.
-    !has_started(primitive) && primitive.locked_to.is_none() && !has_trouble(context, primitive)
+    !has_started(primitive) && primitive.locked_to.is_none() && !has_failure(context, primitive)
 }
 
 fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<Judgement> {
@@ -238,7 +238,7 @@ fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<Judgemen
     let of_it = |resource: &ResourceId| resource == id || parts().any(|part| part.id == *resource);
     let mut bans = context.status().into_iter().flat_map(|status| &status.bans);
     let banned = bans.any(|ban| !ban.promoted_only && of_it(&ban.resource));
-    let has_finding = parts().any(|part| has_trouble(context, part));
+    let has_finding = parts().any(|part| has_failure(context, part));
     let (severity, title) = if running == 0 && !has_finding {
         (Severity::Critical, format!("{id}: 0 of {all} instances running"))
     } else if clone.promotable && promoted == 0 && running > 0 && clone.target != Some(Role::Unpromoted) {

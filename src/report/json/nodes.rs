@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::app::clock::rfc3339;
 use crate::app::units::millis;
-use crate::model::{Cluster, Feed, Freshness, Member, NodeKind, NodeRow, Sight, Text, Trouble, View};
+use crate::model::{Cluster, ConnectionError, Feed, Freshness, Member, NodeKind, NodeRow, Sight, Text, View};
 use crate::wire::Stamp;
 
 pub(super) fn nodes(cluster: &Cluster, now: Stamp) -> Value {
@@ -46,27 +46,28 @@ fn node(cluster: &Cluster, row: &NodeRow, now: Stamp) -> Value {
 }
 
 fn sight(sight: &Sight, last_update: Option<Stamp>, now: Stamp) -> Value {
-    let (word, trouble) = match sight {
+    let (word, error) = match sight {
         Sight::NotMonitored => ("not monitored", None),
         Sight::ModelOnly => ("model only", None),
         Sight::Connecting(_) => ("connecting", None),
         Sight::Connected(..) => ("speaking", None),
-        Sight::Refused(trouble) => ("refused", Some(trouble)),
-        Sight::Lost { trouble, .. } => ("lost", Some(trouble)),
+        Sight::Refused(error) => ("refused", Some(error)),
+        Sight::Lost { trouble: error, .. } => ("lost", Some(error)),
     };
-    let trouble = trouble.map(|Trouble { kind, cause, hint }| json!({ "kind": kind, "cause": cause, "help": hint }));
+    let error =
+        error.map(|ConnectionError { kind, cause, hint }| json!({ "kind": kind, "cause": cause, "help": hint }));
     json!({
         "word": word,
         "freshness": Freshness::of(last_update, now),
         "last_update": last_update.map(rfc3339),
         "age_ms": last_update.map(|last_update| millis(now.since(last_update))),
-        "trouble": trouble,
+        "trouble": error,
     })
 }
 
 fn feed(feed: Feed, view: &View, now: Stamp) -> Value {
     let failing = view.failing.iter().filter(|((of, _), _)| *of == feed).map(|((_, tool), observed)| {
-        let Trouble { kind, cause, hint } = &observed.value;
+        let ConnectionError { kind, cause, hint } = &observed.value;
         json!({ "tool": tool, "since": rfc3339(observed.since), "kind": kind, "cause": cause, "help": hint })
     });
     json!({

@@ -205,7 +205,7 @@ async fn written(site: &Site, place: Place, mount: &str, events: &UnboundedSende
     }
     let connection = match site.connection(place).await {
         Ok(connection) => connection,
-        Err(trouble) => return describe_error(&trouble),
+        Err(error) => return describe_error(&error),
     };
     let mut process = match connection.start(&site.as_root(place, &writer_argv(mount)), Lane::Command).await {
         Ok(process) => process,

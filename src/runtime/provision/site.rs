@@ -16,8 +16,8 @@ use super::fresh;
 use super::here::secret_sums;
 use crate::config::NodeAddress;
 use crate::error::UserError;
-use crate::model::{Text, Trouble, TroubleKind};
-use crate::observe::{FeedOptions, connection_trouble, tool_path};
+use crate::model::{ConnectionError, ConnectionErrorKind, Text};
+use crate::observe::{FeedOptions, connection_error, tool_path};
 use crate::provision::{
     Facts, Fresh, Machine, Place, Probe, Spec, facts_argv, host_argv, host_key, is_image, is_new_machine, read_host,
     read_machine,
@@ -271,8 +271,10 @@ impl Site {
     /// Whether a machine runs, but does not answer yet. The plan waits for it.
     async fn is_starting(&self, place: Place) -> bool {
         let connection = self.connection(place).await;
-        let is_away = |kind| matches!(kind, TroubleKind::Unreachable | TroubleKind::Broken | TroubleKind::Jump);
-        connection.is_err_and(|trouble| is_away(trouble.kind))
+        let is_away = |kind| {
+            matches!(kind, ConnectionErrorKind::Unreachable | ConnectionErrorKind::Broken | ConnectionErrorKind::Jump)
+        };
+        connection.is_err_and(|error| is_away(error.kind))
     }
 
     /// Runs a program that prints facts, and reads its output.
@@ -294,7 +296,7 @@ impl Site {
     pub(super) async fn ask(&self, place: Place, argv: &Argv, limit: Duration) -> Result<Vec<u8>, String> {
         let mut is_again = false;
         loop {
-            let connection = self.connection(place).await.map_err(|trouble| describe_error(&trouble))?;
+            let connection = self.connection(place).await.map_err(|error| describe_error(&error))?;
             let done = connection.run(&self.as_root(place, argv), Lane::Command, limit).await;
             match done.exit {
                 Exit::Code(0) => return Ok(done.stdout),
@@ -312,7 +314,7 @@ impl Site {
     }
 
     /// The connection to a machine.
-    pub(super) async fn connection(&self, place: Place) -> Result<Arc<Connection>, Trouble> {
+    pub(super) async fn connection(&self, place: Place) -> Result<Arc<Connection>, ConnectionError> {
         let known = self.connections.lock().unwrap_or_else(PoisonError::into_inner).get(&place).cloned();
         if let Some(connection) = known.filter(|connection| connection.is_open()) {
             return Ok(connection);
@@ -320,7 +322,7 @@ impl Site {
         let transport = &self.targets[&place].transport;
         let connection = transport.connect(CONNECT).await.map_err(|error| {
             let address = if let Transport::Ssh(target) = transport { target.host.as_str() } else { "localhost" };
-            connection_trouble(address, &error.0)
+            connection_error(address, &error.0)
         })?;
         let connection = Arc::new(connection);
         let mut connections = self.connections.lock().unwrap_or_else(PoisonError::into_inner);
@@ -404,8 +406,8 @@ fn addresses(spec: &Spec) -> Result<Vec<(Place, Option<NodeAddress>)>, UserError
 }
 
 /// Why a machine cannot be reached, and the fix.
-pub(super) fn describe_error(trouble: &Trouble) -> String {
-    format!("{}; {}", trouble.cause, trouble.hint)
+pub(super) fn describe_error(error: &ConnectionError) -> String {
+    format!("{}; {}", error.cause, error.hint)
 }
 
 /// The `ProxyCommand` to machines on a libvirt host elsewhere: only that host reaches its libvirt network. For the host itself,

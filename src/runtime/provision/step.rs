@@ -57,7 +57,7 @@ async fn change(
     };
     let connection = match site.connection(step.place).await {
         Ok(connection) => connection,
-        Err(trouble) => return Exit::NotStarted(describe_error(&trouble)),
+        Err(error) => return Exit::NotStarted(describe_error(&error)),
     };
     let length = format!("HATUI_INPUT={}", input.len());
     let argv = Argv::new("env").arg(length).args(argv.as_slice().iter().cloned()).with_input(argv.input());

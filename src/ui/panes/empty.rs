@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::app::{Line, Pane, Tone, units};
-use crate::model::{Contact, DrbdMode, Feed, Freshness, NodeName, PERMIT, Trouble, TroubleKind, Verdict, View};
+use crate::model::{
+    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeName, PERMIT, Verdict, View,
+};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::line::wrap;
@@ -113,12 +115,12 @@ fn no_data(feed: Feed, scene: &Scene<'_>) -> Option<Vec<Toned>> {
         let span = units::whole(scene.now.since(since).as_secs());
         return Some(vec![(Tone::Warn, format!("no data for {span}"))]);
     }
-    if let Some((name, trouble)) = views.iter().find_map(|(key, view)| match &view.contact.value {
-        Contact::Refused(trouble) | Contact::Lost { trouble, .. } => Some((called(key, view), trouble)),
+    if let Some((name, error)) = views.iter().find_map(|(key, view)| match &view.contact.value {
+        Contact::Refused(error) | Contact::Lost { trouble: error, .. } => Some((called(key, view), error)),
         Contact::NotMonitored | Contact::Connecting | Contact::Connected => None,
     }) {
-        let mut lines = vec![(Tone::Warn, format!("no data: {name}: {}", trouble.kind.word()))];
-        lines.extend(fix(&trouble.hint));
+        let mut lines = vec![(Tone::Warn, format!("no data: {name}: {}", error.kind.word()))];
+        lines.extend(fix(&error.hint));
         return Some(lines);
     }
     Some(vec![(Tone::Dim, "no data yet".to_owned())])
@@ -131,7 +133,7 @@ fn fix(hint: &str) -> Option<Toned> {
 /// Failing tools of a feed, if no other node has the data: missing rights of the login user first, else the error of the most
 /// useful tool.
 fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<Toned>> {
-    let mut failing: Vec<(&str, &str, &Trouble)> = Vec::new();
+    let mut failing: Vec<(&str, &str, &ConnectionError)> = Vec::new();
     for (key, view) in scene.cluster.views() {
         if view.feed_freshness(feed, scene.now) > Freshness::Late {
             continue;
@@ -140,11 +142,11 @@ fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<Toned>> {
         let tools = view.failing.iter().filter(|((of, _), _)| *of == feed);
         failing.extend(tools.map(|((_, tool), report)| (name, tool.as_str(), &report.value)));
         let status = view.pacemaker.as_ref().filter(|_| feed == Feed::Pacemaker);
-        failing.extend(status.and_then(|report| report.value.as_ref().err()).map(|trouble| (name, STATUS, trouble)));
+        failing.extend(status.and_then(|report| report.value.as_ref().err()).map(|error| (name, STATUS, error)));
     }
-    let denied = |(_, _, trouble): &&(&str, &str, &Trouble)| trouble.kind == TroubleKind::Denied;
+    let denied = |(_, _, error): &&(&str, &str, &ConnectionError)| error.kind == ConnectionErrorKind::Denied;
     if failing.iter().any(|it| denied(&it)) {
-        let each = |of: fn(&(&str, &str, &Trouble)) -> String| {
+        let each = |of: fn(&(&str, &str, &ConnectionError)) -> String| {
             units::joined(failing.iter().filter(denied).map(of).collect::<BTreeSet<String>>(), ", ")
         };
         let (nodes, tools) = (each(|(name, ..)| (*name).to_owned()), each(|(_, tool, _)| (*tool).to_owned()));
@@ -156,10 +158,10 @@ fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<Toned>> {
         let text = format!("not permitted on {nodes}: the login user cannot query {stack} ({tools})");
         return Some(vec![(Tone::Warn, text), (Tone::Accent, format!("fix: {PERMIT}"))]);
     }
-    let (name, tool, trouble) =
+    let (name, tool, error) =
         failing.iter().find(|(_, tool, _)| *tool == STATUS).or_else(|| failing.first()).copied()?;
-    let mut report = vec![(Tone::Warn, format!("{} on {name}: {tool}: {}", trouble.kind.word(), trouble.cause))];
-    report.extend(fix(&trouble.hint));
+    let mut report = vec![(Tone::Warn, format!("{} on {name}: {tool}: {}", error.kind.word(), error.cause))];
+    report.extend(fix(&error.hint));
     Some(report)
 }
 
@@ -167,7 +169,7 @@ fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<Toned>> {
 pub(super) fn is_denied(feed: Feed, scene: &Scene<'_>) -> bool {
     let denied = |view: &View| {
         let tools = view.failing.iter().filter(|((of, _), _)| *of == feed);
-        tools.into_iter().any(|(_, report)| report.value.kind == TroubleKind::Denied)
+        tools.into_iter().any(|(_, report)| report.value.kind == ConnectionErrorKind::Denied)
     };
     scene.cluster.views().values().any(denied)
 }

@@ -106,10 +106,10 @@ fn sight(row: &NodeRow, brief: u8, scene: &Scene<'_>) -> (Tone, String) {
             let span = units::whole(scene.now.since(*since).as_secs());
             (Tone::Warn, format!("{} connecting for {span}", symbols::MOVING))
         }
-        Sight::Refused(trouble) => (Tone::Bad, format!("{} {}", symbols::BAD, trouble.kind.word())),
-        Sight::Lost { trouble, retry_at, .. } => {
+        Sight::Refused(error) => (Tone::Bad, format!("{} {}", symbols::BAD, error.kind.word())),
+        Sight::Lost { trouble: error, retry_at, .. } => {
             let left = retry_at.since(scene.now).as_secs();
-            let word = trouble.kind.word();
+            let word = error.kind.word();
             if brief > 1 {
                 return (Tone::Bad, format!("{} {word}", symbols::SILENT));
             }

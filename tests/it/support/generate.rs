@@ -315,8 +315,8 @@ pub(crate) fn cib(seed: u64) -> String {
     resources(&mut dice, &mut cluster);
     constraints(&mut dice, &mut cluster);
     states(&mut dice, &mut cluster);
-    let trouble = if dice.once_in(3) { 0 } else { 3 };
-    let (node_list, status) = status(&mut dice, &cluster, trouble);
+    let fault_odds = if dice.once_in(3) { 0 } else { 3 };
+    let (node_list, status) = status(&mut dice, &cluster, fault_odds);
     let quorum = u8::from(!dice.once_in(12));
     let mut options = vec![("dc-version", "2.1.5-a3f44794f94".to_owned()), ("stonith-enabled", stonith.to_string())];
     if dice.once_in(4) {

@@ -41,7 +41,7 @@ fn history(node: usize, rsc: &str, promotable: bool, state: State, call: usize) 
     }
 }
 
-pub(crate) fn status(dice: &mut Dice, cluster: &Cluster, trouble: usize) -> (String, String) {
+pub(crate) fn status(dice: &mut Dice, cluster: &Cluster, fault_odds: usize) -> (String, String) {
     let (mut nodes, mut text) = (String::new(), String::new());
     for node in 1..=cluster.nodes {
         let online = ("true", "online", "member", "member");
@@ -49,7 +49,7 @@ pub(crate) fn status(dice: &mut Dice, cluster: &Cluster, trouble: usize) -> (Str
         let mut permanent = Vec::new();
         let mut transient = vec![("#feature-set", "3.16.1".to_owned())];
         let mut forgotten = false;
-        if trouble > 0 && dice.once_in(trouble) {
+        if fault_odds > 0 && dice.once_in(fault_odds) {
             match dice.below(7) {
                 0 | 1 => permanent.push(("standby", "on".to_owned())),
                 2 => permanent.push(("maintenance", "true".to_owned())),

@@ -65,7 +65,8 @@ pub(crate) fn cluster() -> Situation {
         members: vec![Voter { id: NodeId(2), votes: None, name }],
         ..QuorumStatus::default()
     };
-    let trouble = Trouble { kind: TroubleKind::Failed, cause: evil("cause").into(), hint: evil("hint").into() };
+    let error =
+        ConnectionError { kind: ConnectionErrorKind::Failed, cause: evil("cause").into(), hint: evil("hint").into() };
     let volume = PeerVolume {
         replication: Some(Replication::Other(evil("replication").into())),
         disk: Some(DiskState::Other(evil("disk").into())),
@@ -89,7 +90,7 @@ pub(crate) fn cluster() -> Situation {
             Observed::Locations(vec![location]),
             Observed::Quorum(quorum),
             Observed::Drbd(Arc::new(drbd)),
-            Observed::ToolFailed(Feed::Drbd, evil("tool").into(), evil("kind").into(), trouble),
+            Observed::ToolFailed(Feed::Drbd, evil("tool").into(), evil("kind").into(), error),
             Observed::Unreadable(Feed::Corosync, evil("unreadable").into()),
             Observed::Versions(vec![(evil("component").into(), evil("version").into())]),
         ],

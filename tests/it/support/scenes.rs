@@ -5,7 +5,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use hatui::app::{App, CommandLine, Event, FaultOffer, Key, Source};
-use hatui::model::{Feed, Item, NodeName, Observed, PacemakerStatus, Primitive, Role, Text, Trouble, TroubleKind};
+use hatui::model::{
+    ConnectionError, ConnectionErrorKind, Feed, Item, NodeName, Observed, PacemakerStatus, Primitive, Role, Text,
+};
 use hatui::wire::{Exit, NodeKey};
 
 use crate::support::situations::named;
@@ -48,8 +50,8 @@ pub(crate) fn denied() -> App {
     let mut situation = named("a status that nobody may read");
     for node in ["ha-node-1", "ha-node-2", "ha-node-3"] {
         let refused = |feed, tool: &str, kind: &str, cause: &str| {
-            let trouble = Trouble { kind: TroubleKind::Denied, cause: cause.into(), hint: Text::new("") };
-            Observed::ToolFailed(feed, tool.into(), kind.into(), trouble)
+            let error = ConnectionError { kind: ConnectionErrorKind::Denied, cause: cause.into(), hint: Text::new("") };
+            Observed::ToolFailed(feed, tool.into(), kind.into(), error)
         };
         let cib = "Signon to CIB failed: Transport endpoint is not connected";
         let cfg = "Could not initialize corosync configuration API error 11";

@@ -4,7 +4,7 @@ use hatui::action::whatif::{self, Answer, Fate, Outlook, Question};
 use std::time::Duration;
 
 use hatui::app::{App, Asked, Event};
-use hatui::model::{Feed, NodeName, Observed, Text, Trouble, TroubleKind};
+use hatui::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Observed, Text};
 
 use super::asked::{NONCE, answer_all, answer_with, frame, ran, run_of};
 use crate::support::situations::{Situation, named};
@@ -322,7 +322,7 @@ fn unknown_names_are_refused() {
 #[test]
 fn without_data_from_corosync_quorum_is_unknown() {
     let mut situation = named(THREE);
-    let denied = Trouble { kind: TroubleKind::Denied, cause: "no".into(), hint: Text::new("") };
+    let denied = ConnectionError { kind: ConnectionErrorKind::Denied, cause: "no".into(), hint: Text::new("") };
     for name in ["ha-node-1", "ha-node-2", "ha-node-3"] {
         situation.hear(
             name,

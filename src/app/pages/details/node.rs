@@ -124,8 +124,8 @@ fn feeds(context: &Context<'_>, view: &View, page: &mut PageBuilder) {
             page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, report.value.hint.to_string()));
         }
     }
-    if let Some(Err(trouble)) = view.pacemaker.as_ref().map(|report| report.value.as_ref()) {
-        let age = format!("no Pacemaker status: {}", trouble.cause);
+    if let Some(Err(error)) = view.pacemaker.as_ref().map(|report| report.value.as_ref()) {
+        let age = format!("no Pacemaker status: {}", error.cause);
         page.item(2, Line::of(Tone::Bad, age));
     }
     for (feed, report) in &view.unreadable {

@@ -122,7 +122,7 @@ fn places(context: &Context<'_>, branch: Branch<'_>, primitives: &[&Primitive], 
     }
     page.heading("Members:");
     let rows = primitives.iter().map(|primitive| {
-        let mut notes: Vec<&str> = primitive.troubles().collect();
+        let mut notes: Vec<&str> = primitive.problems().collect();
         notes.reverse();
         notes.push(&primitive.agent);
         let bad = primitive.failed == Some(true) || primitive.blocked == Some(true);

@@ -277,7 +277,7 @@ impl Voice {
                     observations::feed(feed),
                     text(tool),
                     text(brings(tool)),
-                    observations::trouble(kind),
+                    observations::connection_error(kind),
                 ),
             });
         }
@@ -286,7 +286,7 @@ impl Voice {
             step.unreadable.iter().map(|(feed, why)| Observed::Unreadable(observations::feed(feed), text(why))),
         );
         if let Some(kind) = &step.no_status {
-            observed.push(Observed::NoPacemaker(observations::trouble(kind)));
+            observed.push(Observed::NoPacemaker(observations::connection_error(kind)));
         }
         observed.extend(step.copies.iter().map(|(name, copy)| {
             let status = self.drbd.as_ref().and_then(|drbd| drbd.resources.get(&DrbdName::new(name)));

@@ -322,29 +322,31 @@ pub(crate) fn feed(word: &str) -> Feed {
 }
 
 /// An error of the named kind.
-pub(crate) fn trouble(kind: &str) -> Trouble {
+pub(crate) fn connection_error(kind: &str) -> ConnectionError {
     let kind = match kind {
-        "HostKey" => TroubleKind::HostKey,
-        "Login" => TroubleKind::Login,
-        "Unreachable" => TroubleKind::Unreachable,
-        "Broken" => TroubleKind::Broken,
-        "OtherCluster" => TroubleKind::OtherCluster,
-        "Denied" => TroubleKind::Denied,
-        "Missing" => TroubleKind::Missing,
-        "NotRunning" => TroubleKind::NotRunning,
-        "Starting" => TroubleKind::Starting,
-        "TimedOut" => TroubleKind::TimedOut,
+        "HostKey" => ConnectionErrorKind::HostKey,
+        "Login" => ConnectionErrorKind::Login,
+        "Unreachable" => ConnectionErrorKind::Unreachable,
+        "Broken" => ConnectionErrorKind::Broken,
+        "OtherCluster" => ConnectionErrorKind::OtherCluster,
+        "Denied" => ConnectionErrorKind::Denied,
+        "Missing" => ConnectionErrorKind::Missing,
+        "NotRunning" => ConnectionErrorKind::NotRunning,
+        "Starting" => ConnectionErrorKind::Starting,
+        "TimedOut" => ConnectionErrorKind::TimedOut,
         other => panic!("no such trouble: {other}"),
     };
-    Trouble { kind, cause: text("the tool's own words"), hint: text("") }
+    ConnectionError { kind, cause: text("the tool's own words"), hint: text("") }
 }
 
 /// `connected`, `lost KIND`, `refused KIND`.
 pub(crate) fn contact(line: &str, at: Stamp) -> Contact {
     match line.split_once(' ') {
         None if line == "connected" => Contact::Connected,
-        Some(("lost", kind)) => Contact::Lost { trouble: trouble(kind), retry_at: at + Duration::from_secs(5) },
-        Some(("refused", kind)) => Contact::Refused(trouble(kind)),
+        Some(("lost", kind)) => {
+            Contact::Lost { trouble: connection_error(kind), retry_at: at + Duration::from_secs(5) }
+        }
+        Some(("refused", kind)) => Contact::Refused(connection_error(kind)),
         _ => panic!("no such contact: {line}"),
     }
 }

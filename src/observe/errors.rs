@@ -1,12 +1,12 @@
 //! The cause of an error and the next step, from exit codes and messages of the tools and of ssh.
 
-use crate::model::{PERMIT, Text, Trouble, TroubleKind};
+use crate::model::{ConnectionError, ConnectionErrorKind, PERMIT, Text};
 
 /// Classifies the failure of a tool by its exit code and error output.
 ///
 /// Exit codes: Pacemaker 2.1 (4 and 77 privileges, 102 not connected), shells and `timeout` (124, 127, 137). Messages:
 /// Corosync's `API error 11` (access) and `2` (no daemon).
-pub fn tool_trouble(tool: &str, code: Option<i64>, stderr: &[u8]) -> Trouble {
+pub fn tool_error(tool: &str, code: Option<i64>, stderr: &[u8]) -> ConnectionError {
     let message = Text::from_bytes(stderr.trim_ascii());
     let lowercase = message.to_ascii_lowercase();
     let any = |parts: &[&str]| parts.iter().any(|part| lowercase.contains(part));
@@ -16,22 +16,22 @@ pub fn tool_trouble(tool: &str, code: Option<i64>, stderr: &[u8]) -> Trouble {
         || lowercase.contains("operation not permitted")
         || sudo_refused(stderr);
     let kind = match code {
-        Some(124 | 137) => TroubleKind::TimedOut,
-        Some(127) => TroubleKind::Missing,
-        _ if denied => TroubleKind::Denied,
-        Some(102) => TroubleKind::NotRunning,
+        Some(124 | 137) => ConnectionErrorKind::TimedOut,
+        Some(127) => ConnectionErrorKind::Missing,
+        _ if denied => ConnectionErrorKind::Denied,
+        Some(102) => ConnectionErrorKind::NotRunning,
         _ if any(&["api error 2", "cannot initialize cmap", "connection refused", "not connected"]) => {
-            TroubleKind::NotRunning
+            ConnectionErrorKind::NotRunning
         }
-        _ if lowercase.contains("not found") && lowercase.contains("command") => TroubleKind::Missing,
-        _ => TroubleKind::Failed,
+        _ if lowercase.contains("not found") && lowercase.contains("command") => ConnectionErrorKind::Missing,
+        _ => ConnectionErrorKind::Failed,
     };
     let cause = if message.is_empty() {
         Text::from(code.map_or_else(|| format!("{tool} failed"), |code| format!("{tool} failed with exit code {code}")))
     } else {
         message
     };
-    Trouble { kind, cause, hint: Text::new(tool_hint(tool, kind)) }
+    ConnectionError { kind, cause, hint: Text::new(tool_hint(tool, kind)) }
 }
 
 /// Whether this error output is a refusal by sudo, which then did not start the tool.
@@ -49,73 +49,73 @@ pub fn sudo_refused(stderr: &[u8]) -> bool {
     refusals.iter().any(|part| lowercase.contains(part))
 }
 
-fn tool_hint(tool: &str, kind: TroubleKind) -> &'static str {
+fn tool_hint(tool: &str, kind: ConnectionErrorKind) -> &'static str {
     let pacemaker = tool.starts_with("crm") || tool.starts_with("cib") || tool.starts_with("stonith");
     match kind {
-        TroubleKind::Denied => PERMIT,
-        TroubleKind::Missing if pacemaker => "install the command line tools of Pacemaker there",
-        TroubleKind::Missing => "install its package there",
-        TroubleKind::NotRunning if pacemaker => "start it there: `systemctl start pacemaker`",
-        TroubleKind::NotRunning => "start it there: `systemctl start corosync`",
-        TroubleKind::TimedOut => "check the load and logs of the node: it is overloaded, or a daemon hangs",
+        ConnectionErrorKind::Denied => PERMIT,
+        ConnectionErrorKind::Missing if pacemaker => "install the command line tools of Pacemaker there",
+        ConnectionErrorKind::Missing => "install its package there",
+        ConnectionErrorKind::NotRunning if pacemaker => "start it there: `systemctl start pacemaker`",
+        ConnectionErrorKind::NotRunning => "start it there: `systemctl start corosync`",
+        ConnectionErrorKind::TimedOut => "check the load and logs of the node: it is overloaded, or a daemon hangs",
         _ => "run the command there by hand",
     }
 }
 
 /// The fix to append to an error of `cibadmin` that read the whole configuration; empty if no permission is missing.
 pub fn permit_reading(output: &[u8]) -> &'static str {
-    let denied = tool_trouble("cibadmin", None, output).kind == TroubleKind::Denied;
+    let denied = tool_error("cibadmin", None, output).kind == ConnectionErrorKind::Denied;
     if denied { "; fix: install the rules of `hatui sudoers --preview` on each node" } else { "" }
 }
 
 /// Classifies the error of ssh for a failed or lost connection to `host`.
-pub fn connection_trouble(host: &str, stderr: &str) -> Trouble {
+pub fn connection_error(host: &str, stderr: &str) -> ConnectionError {
     let lowercase = stderr.to_ascii_lowercase();
     let any = |parts: &[&str]| parts.iter().any(|part| lowercase.contains(part));
     let log_in = format!("log in with `hatui connect {host}`");
     let (kind, hint) = if any(&["host key", "remote host identification"]) {
-        (TroubleKind::HostKey, log_in)
+        (ConnectionErrorKind::HostKey, log_in)
     } else if any(&["closed by unknown port 65535", "proxy", "jump", "stdio forwarding"]) {
-        (TroubleKind::Jump, format!("check the jump host, or {log_in}"))
+        (ConnectionErrorKind::Jump, format!("check the jump host, or {log_in}"))
     } else if any(&["permission denied", "too many authentication", "authentication", "passphrase"]) {
-        (TroubleKind::Login, format!("load the key into ssh-agent, or {log_in}"))
+        (ConnectionErrorKind::Login, format!("load the key into ssh-agent, or {log_in}"))
     } else if any(&["could not resolve", "name or service not known", "temporary failure in name"]) {
-        (TroubleKind::Name, "check the name, or add a Host entry to ~/.ssh/config".to_owned())
+        (ConnectionErrorKind::Name, "check the name, or add a Host entry to ~/.ssh/config".to_owned())
     } else if any(&["connection refused"]) {
-        (TroubleKind::Unreachable, "check the port: the host is up, but sshd does not answer".to_owned())
+        (ConnectionErrorKind::Unreachable, "check the port: the host is up, but sshd does not answer".to_owned())
     } else if any(&["timed out", "no route", "unreachable", "timeout", "host is down"]) {
-        (TroubleKind::Unreachable, "check the host and the network".to_owned())
+        (ConnectionErrorKind::Unreachable, "check the host and the network".to_owned())
     } else if any(&["broken", "closed", "reset", "end of file", "lost", "silent"]) {
-        (TroubleKind::Broken, "hatui connects again automatically".to_owned())
+        (ConnectionErrorKind::Broken, "hatui connects again automatically".to_owned())
     } else {
-        (TroubleKind::Failed, log_in)
+        (ConnectionErrorKind::Failed, log_in)
     };
-    Trouble { kind, cause: Text::new(stderr.trim()), hint: Text::from(hint) }
+    ConnectionError { kind, cause: Text::new(stderr.trim()), hint: Text::from(hint) }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn tool(tool: &str, code: i64, stderr: &str) -> TroubleKind {
-        tool_trouble(tool, Some(code), stderr.as_bytes()).kind
+    fn tool(tool: &str, code: i64, stderr: &str) -> ConnectionErrorKind {
+        tool_error(tool, Some(code), stderr.as_bytes()).kind
     }
 
     #[test]
     fn failures_of_tools_are_told_apart() {
-        assert_eq!(tool("crm_mon", 4, "crm_mon: Permission denied"), TroubleKind::Denied);
-        assert_eq!(tool("crm_mon", 102, "Connection refused"), TroubleKind::NotRunning);
-        assert_eq!(tool("corosync-quorumtool", 1, "Cannot initialize CMAP service"), TroubleKind::NotRunning);
+        assert_eq!(tool("crm_mon", 4, "crm_mon: Permission denied"), ConnectionErrorKind::Denied);
+        assert_eq!(tool("crm_mon", 102, "Connection refused"), ConnectionErrorKind::NotRunning);
+        assert_eq!(tool("corosync-quorumtool", 1, "Cannot initialize CMAP service"), ConnectionErrorKind::NotRunning);
         let denied = "Could not initialize corosync configuration API error 11";
-        assert_eq!(tool("corosync-cfgtool", 1, denied), TroubleKind::Denied);
-        assert_eq!(tool("drbdsetup", 127, ""), TroubleKind::Missing);
-        assert_eq!(tool("crm_mon", 124, ""), TroubleKind::TimedOut);
-        assert_eq!(tool("drbdsetup", 1, "sudo: a password is required"), TroubleKind::Denied);
+        assert_eq!(tool("corosync-cfgtool", 1, denied), ConnectionErrorKind::Denied);
+        assert_eq!(tool("drbdsetup", 127, ""), ConnectionErrorKind::Missing);
+        assert_eq!(tool("crm_mon", 124, ""), ConnectionErrorKind::TimedOut);
+        assert_eq!(tool("drbdsetup", 1, "sudo: a password is required"), ConnectionErrorKind::Denied);
         assert!(sudo_refused(b"Sorry, user ops is not allowed to execute '/usr/sbin/stonith_admin' as root on a."));
         assert!(sudo_refused(b"sudo: sorry, you must have a tty to run sudo"));
         // sudo runs the tool after this warning.
         assert!(!sudo_refused(b"sudo: unable to resolve host a: Name or service not known\nPermission denied"));
-        assert_eq!(tool("drbdsetup", 20, "something"), TroubleKind::Failed);
+        assert_eq!(tool("drbdsetup", 20, "something"), ConnectionErrorKind::Failed);
     }
 
     #[test]
@@ -126,17 +126,17 @@ mod tests {
 
     #[test]
     fn what_ssh_says_is_told_with_what_helps() {
-        let kind = |stderr| connection_trouble("alpha", stderr).kind;
-        assert_eq!(kind("Host key verification failed."), TroubleKind::HostKey);
+        let kind = |stderr| connection_error("alpha", stderr).kind;
+        assert_eq!(kind("Host key verification failed."), ConnectionErrorKind::HostKey);
         assert_eq!(
             kind("No ED25519 host key is known for alpha and you have requested strict checking."),
-            TroubleKind::HostKey
+            ConnectionErrorKind::HostKey
         );
-        assert_eq!(kind("root@alpha: Permission denied (publickey)."), TroubleKind::Login);
-        assert_eq!(kind("ssh: Could not resolve hostname alpha: Name or service not known"), TroubleKind::Name);
-        assert_eq!(kind("connect to host alpha port 22: Connection refused"), TroubleKind::Unreachable);
-        assert_eq!(kind("connect to host alpha port 22: No route to host"), TroubleKind::Unreachable);
-        assert_eq!(kind("Connection closed by UNKNOWN port 65535"), TroubleKind::Jump);
-        assert!(connection_trouble("alpha", "Host key verification failed.").hint.contains("hatui connect alpha"));
+        assert_eq!(kind("root@alpha: Permission denied (publickey)."), ConnectionErrorKind::Login);
+        assert_eq!(kind("ssh: Could not resolve hostname alpha: Name or service not known"), ConnectionErrorKind::Name);
+        assert_eq!(kind("connect to host alpha port 22: Connection refused"), ConnectionErrorKind::Unreachable);
+        assert_eq!(kind("connect to host alpha port 22: No route to host"), ConnectionErrorKind::Unreachable);
+        assert_eq!(kind("Connection closed by UNKNOWN port 65535"), ConnectionErrorKind::Jump);
+        assert!(connection_error("alpha", "Host key verification failed.").hint.contains("hatui connect alpha"));
     }
 }
