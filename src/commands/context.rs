@@ -11,8 +11,8 @@ use crate::cli::{Looking, Options};
 use crate::config::Config;
 use crate::error::UserError;
 use crate::observe::FeedOptions;
+use crate::runtime::headless::HeadlessSession;
 use crate::runtime::keeper::Watched;
-use crate::runtime::script::Script;
 use crate::runtime::select::{Places, Selection, read_config, select};
 use crate::runtime::state::State;
 use crate::runtime::{Clock, Environment, appearance_for, clock};
@@ -145,7 +145,7 @@ impl Context {
     }
 
     /// A session without a screen, after the first data of all nodes. With `changes`, it may change the cluster.
-    pub(super) async fn session(&self, how: &Looking, changes: bool) -> Result<Script, UserError> {
+    pub(super) async fn session(&self, how: &Looking, changes: bool) -> Result<HeadlessSession, UserError> {
         let Target { app, selection, clock, .. } = match &how.demo {
             Some(scenario) => self.scenario(scenario, 1, DEMO_START)?,
             None => self.cluster().await?,
@@ -156,9 +156,9 @@ impl Context {
         }
         // A command that changes nothing needs no journal.
         let state = if changes { self.state(how.demo.is_some())? } else { State::nowhere() };
-        let mut script = Script::start(app, selection.nodes, clock, state);
-        script.gather(Duration::from_secs(how.wait)).await;
-        Ok(script)
+        let mut session = HeadlessSession::start(app, selection.nodes, clock, state);
+        session.gather(Duration::from_secs(how.wait)).await;
+        Ok(session)
     }
 
     /// The directory of journal, audit log and times: `$XDG_STATE_HOME/hatui`, else `~/.local/state/hatui`. Actions on a

@@ -6,35 +6,40 @@ use super::{Context, need_status, print};
 use crate::cli::Looking;
 use crate::error::UserError;
 use crate::report;
-use crate::runtime::script::{Script, Step};
+use crate::runtime::headless::{HeadlessSession, Step};
 
 /// Prints the event log and, with `follow`, each new event until an interrupt.
 pub async fn events(context: &Context, how: &Looking, follow: bool) -> Result<ExitCode, UserError> {
-    let mut script = context.session(how, false).await?;
-    let outcome = print_log(&mut script, context, how.json, follow).await;
-    script.stop().await;
+    let mut session = context.session(how, false).await?;
+    let outcome = print_log(&mut session, context, how.json, follow).await;
+    session.stop().await;
     outcome
 }
 
-async fn print_log(script: &mut Script, context: &Context, json: bool, follow: bool) -> Result<ExitCode, UserError> {
+async fn print_log(
+    session: &mut HeadlessSession,
+    context: &Context,
+    json: bool,
+    follow: bool,
+) -> Result<ExitCode, UserError> {
     if follow {
         // A reader may interrupt as soon as it has the first line.
-        script.listen();
+        session.listen();
     } else {
-        need_status(script)?;
+        need_status(session)?;
     }
     let mut next = 0;
     loop {
-        let cluster = script.app.live();
+        let cluster = session.app.live();
         // The history comes with the first status and must be printed first.
         if next > 0 || cluster.state().status.is_some() {
-            let is_read = print(&report::events(&script.app, next, json, context.is_ascii()))?;
+            let is_read = print(&report::events(&session.app, next, json, context.is_ascii()))?;
             next = cluster.log().numbers().end;
             if !is_read {
                 break;
             }
         }
-        if !follow || script.step().await != Step::Told {
+        if !follow || session.step().await != Step::Told {
             break;
         }
     }

@@ -7,29 +7,34 @@ use super::{Context, need_status, print};
 use crate::cli::Looking;
 use crate::error::UserError;
 use crate::report;
-use crate::runtime::script::{Script, Step};
+use crate::runtime::headless::{HeadlessSession, Step};
 
 /// Prints the latest log lines of a node, or about a resource.
 pub async fn logs(context: &Context, name: &str, how: &Looking) -> Result<ExitCode, UserError> {
-    let mut script = context.session(how, false).await?;
-    let outcome = print_logs(&mut script, context, name, how.json).await;
-    script.stop().await;
+    let mut session = context.session(how, false).await?;
+    let outcome = print_logs(&mut session, context, name, how.json).await;
+    session.stop().await;
     outcome
 }
 
-async fn print_logs(script: &mut Script, context: &Context, name: &str, json: bool) -> Result<ExitCode, UserError> {
-    let Some(of) = script.app.logs_of(name) else {
+async fn print_logs(
+    session: &mut HeadlessSession,
+    context: &Context,
+    name: &str,
+    json: bool,
+) -> Result<ExitCode, UserError> {
+    let Some(of) = session.app.logs_of(name) else {
         // Without Pacemaker a node still has logs, but its resources are unknown.
-        need_status(script)?;
+        need_status(session)?;
         let what = format!("no such node or resource: {name}");
         return Err(UserError::usage(what, "`hatui status` lists the nodes and resources"));
     };
-    let effects = script.app.ask_logs(of);
-    script.perform(effects);
-    let waits = |script: &Script| script.app.logs().is_some_and(|logs| logs.waiting().next().is_some());
-    while waits(script) && script.step().await == Step::Told {}
-    let Some(logs) = script.app.logs() else { return Ok(ExitCode::from(3)) };
-    print(&report::logs(&script.app, logs, json, context.is_ascii()))?;
+    let effects = session.app.ask_logs(of);
+    session.perform(effects);
+    let waits = |session: &HeadlessSession| session.app.logs().is_some_and(|logs| logs.waiting().next().is_some());
+    while waits(session) && session.step().await == Step::Told {}
+    let Some(logs) = session.app.logs() else { return Ok(ExitCode::from(3)) };
+    print(&report::logs(&session.app, logs, json, context.is_ascii()))?;
     for (node, why) in &logs.missing {
         let _ = writeln!(std::io::stderr(), "hatui: {node}: {why}");
     }

@@ -35,7 +35,7 @@ pub use why::why;
 use crate::cli::Looking;
 use crate::error::UserError;
 use crate::report::Failed;
-use crate::runtime::script::Script;
+use crate::runtime::headless::HeadlessSession;
 
 /// Writes to standard output; `false`: the reader closed the pipe, which is not an error.
 pub fn print(text: &str) -> Result<bool, UserError> {
@@ -49,8 +49,8 @@ pub fn print(text: &str) -> Result<bool, UserError> {
 }
 
 /// Fails if no node has reported the cluster status yet.
-fn need_status(script: &Script) -> Result<(), UserError> {
-    if script.app.live().state().status.is_some() {
+fn need_status(session: &HeadlessSession) -> Result<(), UserError> {
+    if session.app.live().state().status.is_some() {
         return Ok(());
     }
     let hint = "run `hatui status` to see the error of each node; for slow nodes, add --wait 60";

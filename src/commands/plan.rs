@@ -10,8 +10,8 @@ use crate::app::{Copies, Event, Key, Stage};
 use crate::cli::{Confirming, Looking};
 use crate::error::UserError;
 use crate::report;
+use crate::runtime::headless::{HeadlessSession, Step};
 use crate::runtime::interrupts::Interrupt;
-use crate::runtime::script::{Script, Step};
 
 /// Prints the preview of an action.
 pub async fn plan(context: &Context, action: &[String], how: &Looking) -> Result<ExitCode, UserError> {
@@ -34,80 +34,80 @@ async fn act(
     how: &Looking,
     given: Option<&Confirming>,
 ) -> Result<ExitCode, UserError> {
-    let mut script = context.session(how, true).await?;
-    let outcome = acted(&mut script, context, &action.join(" "), how, given).await;
-    script.stop().await;
+    let mut session = context.session(how, true).await?;
+    let outcome = acted(&mut session, context, &action.join(" "), how, given).await;
+    session.stop().await;
     outcome
 }
 
 async fn acted(
-    script: &mut Script,
+    session: &mut HeadlessSession,
     context: &Context,
     action: &str,
     how: &Looking,
     given: Option<&Confirming>,
 ) -> Result<ExitCode, UserError> {
-    if let Err(error) = need_status(script) {
-        print_json_error(how, &error, |failed| report::plan_json(&script.app, Some(failed)));
+    if let Err(error) = need_status(session) {
+        print_json_error(how, &error, |failed| report::plan_json(&session.app, Some(failed)));
         return Err(error);
     }
-    let intent = parse(action, script.app.situation()).map_err(|error| no_action(error, action))?;
-    let effects = script.app.intend(&intent);
-    script.perform(effects);
+    let intent = parse(action, session.app.situation()).map_err(|error| no_action(error, action))?;
+    let effects = session.app.intend(&intent);
+    session.perform(effects);
     // The end of a split brain is planned after the copies are read.
-    while script.app.copies().is_some_and(Copies::is_running) && script.step().await == Step::Told {}
-    until(script, |stage| !matches!(stage, Some(Stage::Previewing { .. })), |_| ()).await;
-    if matches!(stage(script), Some(Stage::Previewing { .. })) {
+    while session.app.copies().is_some_and(Copies::is_running) && session.step().await == Step::Told {}
+    until(session, |stage| !matches!(stage, Some(Stage::Previewing { .. })), |_| ()).await;
+    if matches!(stage(session), Some(Stage::Previewing { .. })) {
         let cause = "interrupted or timed out; nothing was changed";
         return Err(UserError::outside("no preview", cause, "run the command again"));
     }
-    let show = |script: &Script| {
+    let show = |session: &HeadlessSession| {
         print(&if how.json {
-            report::plan_json(&script.app, None)
+            report::plan_json(&session.app, None)
         } else {
-            report::plan_text(&script.app, 100, context.is_ascii())
+            report::plan_text(&session.app, 100, context.is_ascii())
         })
     };
-    let plan = match stage(script) {
+    let plan = match stage(session) {
         Some(Stage::Ready { plan, .. }) if !plan.refused() => plan,
         other => {
             let refusal = if let Some(Stage::Refused { refusal, .. }) = other { Some(refusal) } else { None };
             if let Some(wrong) = refusal.and_then(Refusal::no_such_name) {
                 let error = UserError::usage(wrong.words.as_str(), wrong.helps.as_deref().unwrap_or_default());
-                print_json_error(how, &error, |failed| report::plan_json(&script.app, Some(failed)));
+                print_json_error(how, &error, |failed| report::plan_json(&session.app, Some(failed)));
                 return Err(error);
             }
             let is_needless = refusal.is_some_and(Refusal::is_needless);
-            show(script)?;
+            show(session)?;
             return Ok(ExitCode::from(if is_needless { 0 } else { 2 }));
         }
     };
     let Some(given) = given else {
-        show(script)?;
+        show(session)?;
         return Ok(ExitCode::SUCCESS);
     };
     let unconfirmed = || UserError::usage("not started: not confirmed", "add --yes");
     let refused = if given.yes { missing(given, &plan.confirmation) } else { Some(unconfirmed()) };
     if let Some(error) = refused {
-        show(script)?;
+        show(session)?;
         return Err(error);
     }
     let stated = is_stated(given, &plan.confirmation);
-    let effects = script.app.confirm_with(given.confirm.as_deref().unwrap_or_default(), stated);
-    script.perform(effects);
+    let effects = session.app.confirm_with(given.confirm.as_deref().unwrap_or_default(), stated);
+    session.perform(effects);
     let on_progress = |action: &str| {
         if !how.json {
             let _ = writeln!(std::io::stderr(), "{action} {}", context.ellipsis());
         }
     };
-    until(script, |stage| !stage.is_some_and(Stage::is_running), on_progress).await;
-    if stage(script).is_some_and(Stage::is_running) {
-        for action in script.app.parting() {
+    until(session, |stage| !stage.is_some_and(Stage::is_running), on_progress).await;
+    if stage(session).is_some_and(Stage::is_running) {
+        for action in session.app.parting() {
             let _ = writeln!(std::io::stderr(), "hatui: {action}");
         }
     }
-    show(script)?;
-    Ok(ExitCode::from(match stage(script) {
+    show(session)?;
+    Ok(ExitCode::from(match stage(session) {
         Some(Stage::Over { verdict, .. }) => verdict.outcome.exit_code(),
         // The cluster changed: the preview was refreshed, and nothing was run.
         Some(Stage::Ready { .. } | Stage::Refused { .. } | Stage::Previewing { .. }) => 4,
@@ -130,35 +130,35 @@ fn no_action(error: SyntaxError, action: &str) -> UserError {
 }
 
 /// The stage of the action.
-fn stage(script: &Script) -> Option<&Stage> {
-    script.app.acts().current().map(|current| &current.stage)
+fn stage(session: &HeadlessSession) -> Option<&Stage> {
+    session.app.acts().current().map(|current| &current.stage)
 }
 
 /// Waits until `wanted` accepts the stage, and passes each new step to `on_progress`.
 ///
 /// The first signal stops the action and waits until its temporary changes are undone, or the app gives up. A second Ctrl-C
 /// does not wait. Other signals change nothing more: a terminal that is closed sends several.
-async fn until(script: &mut Script, wanted: impl Fn(Option<&Stage>) -> bool, on_progress: impl Fn(&str)) {
+async fn until(session: &mut HeadlessSession, wanted: impl Fn(Option<&Stage>) -> bool, on_progress: impl Fn(&str)) {
     let mut last_message = String::new();
     let mut interrupted = false;
-    while !wanted(stage(script)) {
-        if let Some(Stage::Running { execution, .. }) = stage(script) {
-            let message = execution.progress(script.app.now()).words;
+    while !wanted(stage(session)) {
+        if let Some(Stage::Running { execution, .. }) = stage(session) {
+            let message = execution.progress(session.app.now()).words;
             if message != last_message {
                 on_progress(&message);
                 last_message = message;
             }
         }
-        let running = stage(script).is_some_and(Stage::is_running);
-        match script.step().await {
+        let running = stage(session).is_some_and(Stage::is_running);
+        match session.step().await {
             Step::Told => {}
             Step::Interrupted(Interrupt::Key) if interrupted => {
                 // As in the monitor: the running command is written to the audit log without an exit.
-                script.send(Event::Key(Key::Ctrl('c')));
+                session.send(Event::Key(Key::Ctrl('c')));
                 break;
             }
             Step::Interrupted(_) => {
-                script.send(Event::Terminate);
+                session.send(Event::Terminate);
                 if !running {
                     break;
                 }

@@ -28,8 +28,8 @@ use crate::model::Text;
 use crate::provision::{Erasure, Facts, Plan, PlanFn, Spec, plan_erasing, replace};
 use crate::report::{Failed, provision_error_json, provision_json, provision_text};
 use crate::runtime::Clock;
+use crate::runtime::headless::HeadlessSession;
 use crate::runtime::provision::{Access, Here, Purpose, Site};
-use crate::runtime::script::Script;
 use crate::runtime::state::State;
 
 pub(super) use wizard::demo;
@@ -140,14 +140,14 @@ impl Ground {
     }
 
     /// Starts to monitor the cluster, and waits for the first data.
-    async fn watch(&self, state: State) -> Script {
+    async fn watch(&self, state: State) -> HeadlessSession {
         let nodes = self.site.watched();
         let keys: Vec<_> = nodes.iter().map(|node| node.key.clone()).collect();
         let app =
             App::new(Source::Real, Some(&self.spec.name), &keys, self.clock.now()).read_only(self.site.is_read_only());
-        let mut script = Script::start(app, nodes, self.clock, state);
-        script.gather(Duration::from_secs(15)).await;
-        script
+        let mut session = HeadlessSession::start(app, nodes, self.clock, state);
+        session.gather(Duration::from_secs(15)).await;
+        session
     }
 
     /// Reads the machines and plans.

@@ -10,9 +10,9 @@ use crate::report::{self, TextOptions};
 
 /// Prints the status as text, as JSON or, with `line`, as one line. The verdict determines the exit code.
 pub async fn status(context: &Context, how: &Looking, line: bool) -> Result<ExitCode, UserError> {
-    let mut script = context.session(how, false).await?;
-    script.settle().await;
-    let (app, cluster) = (&script.app, script.app.live());
+    let mut session = context.session(how, false).await?;
+    session.settle().await;
+    let (app, cluster) = (&session.app, session.app.live());
     let title = app.title().map(Text::as_str);
     let simulated = how.demo.is_some();
     let (ascii, utc_offset_s) = (context.is_ascii(), app.utc_offset_s());
@@ -28,7 +28,7 @@ pub async fn status(context: &Context, how: &Looking, line: bool) -> Result<Exit
         verdict if cluster.views().is_empty() => Verdict::Unknown.max(verdict),
         verdict => verdict,
     });
-    script.stop().await;
+    session.stop().await;
     print(&text)?;
     Ok(ExitCode::from(code))
 }

@@ -10,7 +10,7 @@ use crate::cli::{Looking, WhatIf};
 use crate::error::UserError;
 use crate::model::{NodeName, ResourceId};
 use crate::report;
-use crate::runtime::script::{Script, Step};
+use crate::runtime::headless::{HeadlessSession, Step};
 
 /// Prints the answers. The worst outlook determines the exit code.
 pub async fn what_if(
@@ -19,29 +19,29 @@ pub async fn what_if(
     names: &[String],
     how: &Looking,
 ) -> Result<ExitCode, UserError> {
-    let mut script = context.session(how, false).await?;
-    let outcome = answered(&mut script, context, question, names, how).await;
-    script.stop().await;
+    let mut session = context.session(how, false).await?;
+    let outcome = answered(&mut session, context, question, names, how).await;
+    session.stop().await;
     outcome
 }
 
 async fn answered(
-    script: &mut Script,
+    session: &mut HeadlessSession,
     context: &Context,
     question: WhatIf,
     names: &[String],
     how: &Looking,
 ) -> Result<ExitCode, UserError> {
-    if let Err(error) = need_status(script) {
-        print_json_error(how, &error, |failed| report::what_if_json(&script.app, Err(failed)));
+    if let Err(error) = need_status(session) {
+        print_json_error(how, &error, |failed| report::what_if_json(&session.app, Err(failed)));
         return Err(error);
     }
-    let (asked, questions) = questions(&script.app, question, names)?;
-    let outlook = inquire(script, asked, questions, context.ellipsis()).await;
+    let (asked, questions) = questions(&session.app, question, names)?;
+    let outlook = inquire(session, asked, questions, context.ellipsis()).await;
     let text = if how.json {
-        report::what_if_json(&script.app, Ok(asked))
+        report::what_if_json(&session.app, Ok(asked))
     } else {
-        report::what_if_text(&script.app, asked, 100, context.is_ascii())
+        report::what_if_text(&session.app, asked, 100, context.is_ascii())
     };
     print(&text)?;
     Ok(ExitCode::from(outlook.exit_code()))
@@ -79,18 +79,23 @@ fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(Asked, Vec<Qu
 /// Asks the questions and waits for the answers. Shows the progress on standard error if that is a terminal.
 ///
 /// The first interrupt skips the remaining questions and waits for the running one; the second one does not wait.
-pub(super) async fn inquire(script: &mut Script, asked: Asked, questions: Vec<Question>, ellipsis: &str) -> Outlook {
-    let effects = script.app.inquire(asked, questions);
-    script.perform(effects);
+pub(super) async fn inquire(
+    session: &mut HeadlessSession,
+    asked: Asked,
+    questions: Vec<Question>,
+    ellipsis: &str,
+) -> Outlook {
+    let effects = session.app.inquire(asked, questions);
+    session.perform(effects);
     let mut progress = Progress { shown: std::io::stderr().is_terminal(), last_message: String::new() };
     let mut stopped = false;
-    while !script.app.inquiries().is_over(asked) {
-        progress.update(&script.app, asked, ellipsis);
-        match script.step().await {
+    while !session.app.inquiries().is_over(asked) {
+        progress.update(&session.app, asked, ellipsis);
+        match session.step().await {
             Step::Told => {}
             Step::Interrupted(_) if !stopped => {
                 stopped = true;
-                script.app.stop_inquiring(asked);
+                session.app.stop_inquiring(asked);
                 progress.clear();
                 let message = "hatui: interrupted: waiting for the running simulation (interrupt again to quit now)";
                 let _ = writeln!(std::io::stderr(), "{message}");
@@ -99,7 +104,7 @@ pub(super) async fn inquire(script: &mut Script, asked: Asked, questions: Vec<Qu
         }
     }
     progress.clear();
-    let outlook = script.app.inquiries().of(asked).map(|inquiry| inquiry.matrix.outlook());
+    let outlook = session.app.inquiries().of(asked).map(|inquiry| inquiry.matrix.outlook());
     outlook.unwrap_or(Outlook::Unknown)
 }
 

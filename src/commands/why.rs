@@ -7,42 +7,42 @@ use crate::cli::Looking;
 use crate::error::UserError;
 use crate::model::ResourceId;
 use crate::report;
-use crate::runtime::script::{Script, Step};
+use crate::runtime::headless::{HeadlessSession, Step};
 
 /// Prints why a resource runs on its node, and why not on the others.
 pub async fn why(context: &Context, resource: &str, how: &Looking) -> Result<ExitCode, UserError> {
-    let mut script = context.session(how, false).await?;
-    let outcome = answered(&mut script, context, &ResourceId::new(resource), how).await;
-    script.stop().await;
+    let mut session = context.session(how, false).await?;
+    let outcome = answered(&mut session, context, &ResourceId::new(resource), how).await;
+    session.stop().await;
     outcome
 }
 
 async fn answered(
-    script: &mut Script,
+    session: &mut HeadlessSession,
     context: &Context,
     resource: &ResourceId,
     how: &Looking,
 ) -> Result<ExitCode, UserError> {
-    let known = need_status(script).and_then(|()| {
-        if script.app.situation().has_resource(resource) {
+    let known = need_status(session).and_then(|()| {
+        if session.app.situation().has_resource(resource) {
             return Ok(());
         }
         Err(UserError::usage(format!("no such resource: {resource}"), "`hatui status` lists the resources"))
     });
     if let Err(error) = known {
-        print_json_error(how, &error, |failed| report::why_json(&script.app, resource, Some(failed)));
+        print_json_error(how, &error, |failed| report::why_json(&session.app, resource, Some(failed)));
         return Err(error);
     }
-    let effects = script.app.ask_why(resource);
-    script.perform(effects);
-    while script.app.explanation().is_some_and(|asked| !asked.is_over()) && script.step().await == Step::Told {}
+    let effects = session.app.ask_why(resource);
+    session.perform(effects);
+    while session.app.explanation().is_some_and(|asked| !asked.is_over()) && session.step().await == Step::Told {}
     let text = if how.json {
-        report::why_json(&script.app, resource, None)
+        report::why_json(&session.app, resource, None)
     } else {
-        report::why_text(&script.app, 100, context.is_ascii())
+        report::why_text(&session.app, 100, context.is_ascii())
     };
     print(&text)?;
-    let why = script.app.explanation().and_then(|asked| asked.why.as_ref());
+    let why = session.app.explanation().and_then(|asked| asked.why.as_ref());
     let is_explained = why.is_some_and(|why| why.missing.is_none());
     Ok(ExitCode::from(if is_explained { 0 } else { 3 }))
 }

@@ -24,7 +24,7 @@ struct Host {
     _lock: std::fs::File,
 }
 
-fn script() -> PathBuf {
+fn host_script() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/libvirt/host")
 }
 
@@ -35,18 +35,18 @@ impl Host {
         if let Some(directory) = std::env::var_os("HATUI_RUNNING_HOST") {
             return Self { directory: directory.into(), guard: None, _lock: lock };
         }
-        let check = Command::new(script()).args(["check", "/tmp"]).output().unwrap();
+        let check = Command::new(host_script()).args(["check", "/tmp"]).output().unwrap();
         assert_ne!(check.status.code(), Some(77), "no libvirt host here: {}", String::from_utf8_lossy(&check.stdout));
         let suite = std::env::var("HATUI_VM_SUITE").unwrap_or_else(|_| suite.to_owned());
         let directory = std::env::temp_dir().join(format!("hatui-libvirt-{}", std::process::id()));
         let mut guard = Command::new("setsid");
         guard
             .args(["sh", "-c", "trap '' HUP INT TERM; read -r _; exec \"$0\" down \"$1\""])
-            .arg(script())
+            .arg(host_script())
             .arg(&directory);
         let guard = guard.stdin(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
         let host = Self { directory, guard: Some(guard), _lock: lock };
-        let up = Command::new(script()).arg("up").arg(&host.directory).args([&suite, image]).status().unwrap();
+        let up = Command::new(host_script()).arg("up").arg(&host.directory).args([&suite, image]).status().unwrap();
         assert!(up.success(), "no libvirt host");
         host.run(&["mkdir", "-p", "-m", "700", "/root/.ssh"]);
         host.run(&["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "/root/.ssh/id_ed25519"]);
@@ -60,7 +60,7 @@ impl Host {
     }
 
     fn command(&self, args: &[&str]) -> Command {
-        let mut command = Command::new(script());
+        let mut command = Command::new(host_script());
         command.arg("enter").arg(&self.directory).args(args).current_dir(&self.directory);
         command.env("HOME", "/root").env_remove("XDG_STATE_HOME").env_remove("XDG_CONFIG_HOME");
         command
@@ -142,7 +142,7 @@ impl Host {
         self.apply_killed(|text| text.contains("write its public key …"));
         self.run(&["cp", KNOWN_HOSTS, "/root/.ssh/known_hosts"]);
         self.run(&["sh", "-c", "echo ipmi-secret >/root/ipmi"]);
-        let bmc = script().with_file_name("bmc");
+        let bmc = host_script().with_file_name("bmc");
         for ((name, _), port) in NODES.into_iter().zip(["6231", "6232"]) {
             self.run(&[bmc.to_str().unwrap(), name, port, "/root/ipmi"]);
         }

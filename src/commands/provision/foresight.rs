@@ -9,16 +9,16 @@ use crate::runtime::state::State;
 
 /// Adds a check for each node whose loss would leave a service down.
 pub(super) async fn add(ground: &Ground, plan: &mut Plan, ellipsis: &str) {
-    let mut script = ground.watch(State::nowhere()).await;
-    let nodes = whatif::members(script.app.situation());
+    let mut session = ground.watch(State::nowhere()).await;
+    let nodes = whatif::members(session.app.situation());
     let questions = nodes.iter().map(|node| Question::NodesDown(vec![node.clone()])).collect();
-    inquire(&mut script, Asked::Matrix, questions, ellipsis).await;
+    inquire(&mut session, Asked::Matrix, questions, ellipsis).await;
     let mut add =
         |level, what, fix| plan.checks.push(Check { level, section: Section::Service, node: None, what, fix });
     if nodes.is_empty() {
         add(Level::Warning, "failovers not simulated: no cluster status".to_owned(), "hatui status".to_owned());
     }
-    let rows = script.app.inquiries().of(Asked::Matrix).map(|inquiry| inquiry.matrix.rows()).unwrap_or_default();
+    let rows = session.app.inquiries().of(Asked::Matrix).map(|inquiry| inquiry.matrix.rows()).unwrap_or_default();
     for (row, node) in rows.iter().zip(&nodes) {
         let outlook = row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook);
         let reason = row.answer.iter().flat_map(|answer| &answer.reasons).find(|reason| reason.level == outlook);
@@ -28,6 +28,6 @@ pub(super) async fn add(ground: &Ground, plan: &mut Plan, ellipsis: &str) {
             add(level, what, format!("find the cause: hatui what-if node-down {node}"));
         }
     }
-    script.stop().await;
+    session.stop().await;
     plan.checks.sort_by_key(|check| check.level);
 }

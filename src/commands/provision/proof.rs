@@ -20,8 +20,8 @@ use crate::model::{headline, verdict_word};
 use crate::provision::{Facts, Level, Part, Proof, ProofOutcome, Spec, record_proof};
 use crate::report::{checks_text, outages_text, proof_json, proof_text, provision_summary};
 use crate::runtime::Clock;
+use crate::runtime::headless::HeadlessSession;
 use crate::runtime::provision::{Lines, Log, Purpose, Site, prove, run_all};
-use crate::runtime::script::Script;
 use crate::runtime::state::State;
 use crate::sim::{Scenario, Sim};
 use crate::transport::SimulatedCluster;
@@ -100,11 +100,11 @@ pub(super) async fn simulated(
     let cluster = SimulatedCluster::new(Sim::new(scenario, 1, clock.now()), move || clock.now());
     let site = Arc::new(Site::simulated_cluster(&cluster, spec.names(), clock));
     let app = App::new(Source::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
-    let mut script = Script::start(app, site.watched(), clock, State::nowhere());
+    let mut session = HeadlessSession::start(app, site.watched(), clock, State::nowhere());
     let mut proof =
         Proof::new(Arc::clone(&spec), facts, &[Part::Move, Part::FenceSecondary, Part::FencePrimary], clock.now());
-    Box::pin(prove(&mut proof, &mut script, &site, clock, None, &mut lines)).await;
-    script.stop().await;
+    Box::pin(prove(&mut proof, &mut session, &site, clock, None, &mut lines)).await;
+    session.stop().await;
     proof_text(&spec, &proof, clock.now(), false)
 }
 
@@ -141,12 +141,12 @@ async fn tested(
 ) -> Result<(Proof, String), UserError> {
     let (spec, clock) = (&ground.spec, ground.clock);
     let log = Log::open(&ground.folder.join(format!("{}.log", spec.name)), clock)?;
-    let mut script = ground.watch(context.state(false)?).await;
+    let mut session = ground.watch(context.state(false)?).await;
     let mut proof = Proof::new(Arc::clone(spec), facts.clone(), parts, clock.now());
-    Box::pin(prove(&mut proof, &mut script, &ground.site, clock, Some(&log), lines)).await;
-    let cluster = script.app.live();
-    let state = format!("{}: {}", verdict_word(cluster), headline(cluster, script.app.now()));
-    script.stop().await;
+    Box::pin(prove(&mut proof, &mut session, &ground.site, clock, Some(&log), lines)).await;
+    let cluster = session.app.live();
+    let state = format!("{}: {}", verdict_word(cluster), headline(cluster, session.app.now()));
+    session.stop().await;
     let mut done = Vec::new();
     for step in proof.cleaning() {
         done.push(run_all(&ground.site, [step]).await);

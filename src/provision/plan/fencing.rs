@@ -112,7 +112,7 @@ impl<'a> Device<'a> {
                 Value::Secret(_) => SCRIPTS
                     .iter()
                     .find(|(secret, _)| *secret == name)
-                    .map(|(_, script)| (*script, format!("cat {path}"))),
+                    .map(|(_, script_parameter)| (*script_parameter, format!("cat {path}"))),
             });
             if let Value::Secret(secret) = value {
                 self.secrets.push((path, secret));

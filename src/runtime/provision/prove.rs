@@ -19,8 +19,8 @@ use crate::observe::tool_path;
 use crate::provision::{Place, Proof, ProofNews, ProofOrder, Step, writer_argv};
 use crate::report::passed_lines;
 use crate::runtime::Clock;
+use crate::runtime::headless::{self, HeadlessSession};
 use crate::runtime::interrupts::Interrupt;
-use crate::runtime::script::{self, Script};
 use crate::transport::Lane;
 use crate::wire::{Exit, Output, Stamp};
 
@@ -38,7 +38,7 @@ type News = (ProofNews, Stamp);
 /// Runs a failover test to its end. Without an outcome afterwards, the user left during a test.
 pub(crate) async fn prove(
     proof: &mut Proof,
-    script: &mut Script,
+    session: &mut HeadlessSession,
     site: &Arc<Site>,
     clock: Clock,
     log: Option<&Log>,
@@ -49,10 +49,10 @@ pub(crate) async fn prove(
     let (mut is_acting, mut is_cancelled) = (false, false);
     let mut shown = [String::new(), String::new()];
     while proof.outcome().is_none() {
-        match script.step().await {
-            script::Step::Told => {}
-            script::Step::Ended => break,
-            script::Step::Interrupted(interrupt) => {
+        match session.step().await {
+            headless::Step::Told => {}
+            headless::Step::Ended => break,
+            headless::Step::Interrupted(interrupt) => {
                 if is_cancelled && interrupt == Interrupt::Key {
                     break;
                 }
@@ -65,15 +65,15 @@ pub(crate) async fn prove(
         while let Ok((news, at)) = heard.try_recv() {
             proof.hear(news, at);
         }
-        let ended = if is_acting { advance(script) } else { None };
+        let ended = if is_acting { advance(session) } else { None };
         if let Some(ended) = ended {
             is_acting = false;
             proof.hear(ProofNews::Ended(ended), clock.now());
         }
-        match proof.poll(script.app.situation(), script.app.acts().stopwatch()) {
+        match proof.poll(session.app.situation(), session.app.acts().stopwatch()) {
             Some(ProofOrder::Act(intent)) => {
-                let effects = script.app.intend(&intent);
-                script.perform(effects);
+                let effects = session.app.intend(&intent);
+                session.perform(effects);
                 is_acting = true;
             }
             Some(ProofOrder::Write(at)) => {
@@ -150,8 +150,8 @@ async fn run(site: &Site, step: &Step) -> Result<(), String> {
 }
 
 /// Confirms the previewed action. Returns its result once it has ended.
-fn advance(script: &mut Script) -> Option<Result<String, String>> {
-    let name = match &script.app.acts().current()?.stage {
+fn advance(session: &mut HeadlessSession) -> Option<Result<String, String>> {
+    let name = match &session.app.acts().current()?.stage {
         Stage::Ready { plan, .. } if plan.refused() => {
             let refused = plan.remarks.iter().find(|remark| remark.level == Level::Refuse);
             return Some(Err(refused.map_or_else(String::new, |remark| remark.words.clone())));
@@ -168,8 +168,8 @@ fn advance(script: &mut Script) -> Option<Result<String, String>> {
         }
         Stage::Previewing { .. } | Stage::Running { .. } => return None,
     };
-    let effects = script.app.confirm_with(&name, true);
-    script.perform(effects);
+    let effects = session.app.confirm_with(&name, true);
+    session.perform(effects);
     None
 }
 

@@ -37,7 +37,7 @@ pub struct Lab {
     started: Cell<u32>,
 }
 
-fn script() -> PathBuf {
+fn lab_script() -> PathBuf {
     Path::new(crate::REPOSITORY).join("tests/lab/lab")
 }
 
@@ -50,7 +50,7 @@ impl Lab {
         let directory = std::env::temp_dir().join(format!("hatui-cluster-{}-{number}", std::process::id()));
         // In its own session: a signal to the process group of this test must not end the guard.
         let mut guard = Command::new("setsid");
-        guard.args(["sh", "-c", "trap '' HUP INT TERM; read -r _; exec \"$0\" down"]).arg(script());
+        guard.args(["sh", "-c", "trap '' HUP INT TERM; read -r _; exec \"$0\" down"]).arg(lab_script());
         let guard = guard.env("HATUI_LAB_DIR", &directory).stdin(Stdio::piped()).spawn().unwrap();
         let lab = Self { directory, nodes: kind.nodes, hatui, guard: Some(guard), started: Cell::new(0) };
         lab.run(kind.up);
@@ -58,12 +58,12 @@ impl Lab {
     }
 
     pub fn output(&self, args: &[&str]) -> Output {
-        Command::new(script()).args(args).env("HATUI_LAB_DIR", &self.directory).output().unwrap()
+        Command::new(lab_script()).args(args).env("HATUI_LAB_DIR", &self.directory).output().unwrap()
     }
 
     /// Starts a command in the background.
     pub fn start(&self, args: &[&str], stdout: Stdio) -> Child {
-        Command::new(script()).args(args).env("HATUI_LAB_DIR", &self.directory).stdout(stdout).spawn().unwrap()
+        Command::new(lab_script()).args(args).env("HATUI_LAB_DIR", &self.directory).stdout(stdout).spawn().unwrap()
     }
 
     /// Runs a command that must succeed; returns its output.
@@ -90,7 +90,7 @@ impl Lab {
 
     /// Starts hatui with the given state directory and ssh configuration.
     pub fn hatui_keeping(&self, state: &Path, config: &str, arguments: &[&str], columns: u16, rows: u16) -> Terminal {
-        let script = script();
+        let script = lab_script();
         let home = self.home();
         self.started.set(self.started.get() + 1);
         let log = home.join(format!("hatui-{:03}.log", self.started.get()));
@@ -107,7 +107,7 @@ impl Lab {
 
     /// Starts hatui on a node, without arguments and without files of this host.
     pub fn hatui_on(&self, node: &str, program: &str) -> Terminal {
-        let script = script();
+        let script = lab_script();
         let args = [script.to_str().unwrap(), "exec", node, program, "--log", "/root/hatui.log"];
         Terminal::start(&args, 160, 60, &[("HATUI_LAB_DIR", self.directory.to_str().unwrap())])
     }
@@ -123,7 +123,7 @@ impl Lab {
     pub fn feed(&self, node: &str, command: &[&str], input: Stdio) {
         let mut args = vec!["exec", node];
         args.extend(command);
-        let mut run = Command::new(script());
+        let mut run = Command::new(lab_script());
         let status = run.args(&args).env("HATUI_LAB_DIR", &self.directory).stdin(input).status().unwrap();
         assert!(status.success(), "lab {args:?}");
     }
@@ -226,6 +226,6 @@ impl Drop for Lab {
 
 /// Why the lab cannot run on this host; `None`: it can.
 pub fn cannot(kind: Kind) -> Option<String> {
-    let output = Command::new(script()).args(kind.check).output().unwrap();
+    let output = Command::new(lab_script()).args(kind.check).output().unwrap();
     (output.status.code() == Some(77)).then(|| String::from_utf8_lossy(&output.stderr).trim().replace("skipped: ", ""))
 }

@@ -31,7 +31,7 @@ fn files_are_recorded_as_long_as_they_exist() {
     assert_eq!(sandbox.step(&write(open, 0o644), "a b\n\tc\n"), DONE);
     assert_eq!(sandbox.step(&write(secret, 0o600), "first"), DONE);
     assert_eq!(sandbox.step(&write(secret, 0o600), "second"), DONE);
-    assert_eq!(sandbox.script(&format!("stat -c %a {open} {secret} /etc/hatui/files")), "644\n600\n600\n");
+    assert_eq!(sandbox.shell(&format!("stat -c %a {open} {secret} /etc/hatui/files")), "644\n600\n600\n");
 
     let files = sandbox.facts().files;
     assert_eq!(files[open].text.as_deref(), Some("a b\n\tc\n"));
@@ -39,7 +39,7 @@ fn files_are_recorded_as_long_as_they_exist() {
     for path in [open, secret] {
         assert_eq!(files[path].written.as_ref(), Some(&files[path].sum), "{path}");
     }
-    sandbox.script(&format!("echo more >>{open}"));
+    sandbox.shell(&format!("echo more >>{open}"));
     let files = sandbox.facts().files;
     let file = &files[open];
     assert_ne!(file.written.as_ref(), Some(&file.sum));
@@ -47,12 +47,12 @@ fn files_are_recorded_as_long_as_they_exist() {
     // The connection was lost in the middle of the input.
     let (code, output) = sandbox.run(&sized(&write(secret, 0o600), 100), b"half of it");
     assert_eq!((code, output.as_str()), (Some(74), "the input is incomplete\n"));
-    assert_eq!(sandbox.script(&format!("cat {secret}")), "second");
+    assert_eq!(sandbox.shell(&format!("cat {secret}")), "second");
 
     assert_eq!(sandbox.step(&Job::Remove(vec![open.to_owned()]), ""), DONE);
     assert!(sandbox.facts().files.contains_key(secret));
     assert_eq!(sandbox.step(&Job::Remove(vec![secret.to_owned()]), ""), DONE);
-    assert_eq!(sandbox.script("ls /etc/hatui"), "a\n");
+    assert_eq!(sandbox.shell("ls /etc/hatui"), "a\n");
 }
 
 #[test]
@@ -80,9 +80,9 @@ fn a_step_continues_without_its_connection_and_the_next_one_waits() {
         sandbox.facts().busy
     });
     assert_eq!(busy.as_deref(), Some("a step"));
-    sandbox.script("touch /run/go");
+    sandbox.shell("touch /run/go");
     assert_eq!(sandbox.step(&run(&["sh", "-c", "echo second >>/run/order"]), ""), DONE);
-    assert_eq!(sandbox.script("cat /run/order"), "first\nsecond\n");
+    assert_eq!(sandbox.shell("cat /run/order"), "first\nsecond\n");
     assert_eq!(first.wait().unwrap().code(), Some(0));
     assert_eq!(sandbox.facts().busy, None);
 }
@@ -109,10 +109,10 @@ fn only_the_planned_disk_is_written() {
     refused(erase(size, "", &[], &["echo", "written"]), "signatures ext4,");
     refused(erase(0, "", &[], &["echo", "written"]), "signatures ext4,");
     assert_eq!(erase(size, "", &["ext4"], &["echo", "written"]).1, "written\n");
-    let content = format!("ext4={}", sandbox.script(&format!("blkid -p -o value -s UUID {path}")).trim());
+    let content = format!("ext4={}", sandbox.shell(&format!("blkid -p -o value -s UUID {path}")).trim());
     assert_eq!(erase(size, "", &[&content], &["mkfs.ext4", "-q", "-F", &path]), DONE);
     refused(erase(size, "", &[&content], &["echo", "written"]), "signatures ext4=");
-    sandbox.script(&format!("mkdir /run/mounted && mount {path} /run/mounted"));
+    sandbox.shell(&format!("mkdir /run/mounted && mount {path} /run/mounted"));
     refused(erase(size, "", &["ext4"], &["echo", "written"]), "used by /run/mounted");
 }
 
@@ -120,9 +120,9 @@ fn only_the_planned_disk_is_written() {
 fn packages_are_installed_without_starting_daemons() {
     let Some(sandbox) = Sandbox::start() else { return };
     let policy = "cat /usr/sbin/policy-rc.d 2>/dev/null; ls /usr/sbin | grep -c policy-rc.d; true";
-    let before = sandbox.script(policy);
+    let before = sandbox.shell(policy);
     // As if the lists of packages were missing.
-    sandbox.script(
+    sandbox.shell(
         r#"cat >/usr/sbin/apt-get <<'END'
 #!/bin/sh
 /usr/sbin/policy-rc.d corosync start
@@ -133,10 +133,10 @@ printf '#!/bin/sh\n' >/usr/sbin/dpkg
 chmod 755 /usr/sbin/apt-get /usr/sbin/dpkg"#,
     );
     assert_eq!(sandbox.step(&Job::Install(vec!["corosync".to_owned(), "pacemaker".to_owned()]), ""), DONE);
-    let output = sandbox.script("cat /run/apt");
+    let output = sandbox.shell("cat /run/apt");
     assert_eq!(output.lines().filter(|line| line.starts_with("policy 101")).count(), 3, "{output}");
     assert_eq!(output.lines().filter(|line| line.ends_with("corosync pacemaker")).count(), 2, "{output}");
-    assert_eq!(sandbox.script(policy), before);
+    assert_eq!(sandbox.shell(policy), before);
 }
 
 /// Tools that print what the real ones printed on a node with DRBD 8.4.
@@ -212,7 +212,7 @@ printf '\000\000\000\200\203\164\002\153' | dd of="$2" bs=1 seek=$((32 * 1048576
 fn with_status(sandbox: &Sandbox, fixture: &str, edit: &str) -> Machine {
     let status = format!("{}/parsers/fixtures/{fixture}/crm_mon.xml", env!("CARGO_MANIFEST_DIR"));
     let tools = format!("echo \"echo '<configuration/>'\" >cibadmin && echo \"sed '{edit}' {status}\" >crm_mon");
-    sandbox.script(&format!("cd /usr/sbin && {tools} && chmod 755 cibadmin crm_mon"));
+    sandbox.shell(&format!("cd /usr/sbin && {tools} && chmod 755 cibadmin crm_mon"));
     sandbox.facts()
 }
 
@@ -256,8 +256,8 @@ fn a_node_reports_its_cluster() {
     assert_eq!(code, Some(0), "{output}");
     let node = read_machine(NONCE, output.as_bytes(), Stamp::from_secs(0), Stamp::from_secs(1)).unwrap();
 
-    assert_eq!(node.name, sandbox.script("uname -n").trim());
-    assert_eq!(node.kernel, sandbox.script("uname -r").trim());
+    assert_eq!(node.name, sandbox.shell("uname -n").trim());
+    assert_eq!(node.kernel, sandbox.shell("uname -r").trim());
     assert!(node.is_root && !node.boot.is_empty() && node.clock.is_some(), "{node:?}");
     assert_eq!(node.is_synchronised, Some(true));
     assert!(node.names["localhost"].iter().all(IpAddr::is_loopback), "{:?}", node.names);
@@ -304,7 +304,7 @@ chmod 755 /usr/sbin/lsblk /usr/sbin/wipefs /usr/sbin/blockdev"#;
 #[test]
 fn a_disk_is_free_only_if_nobody_needs_it() {
     let Some(sandbox) = Sandbox::start() else { return };
-    sandbox.script(DISKS);
+    sandbox.shell(DISKS);
     let disks = sandbox.facts().disks;
     let shown = disks.iter().map(|disk| {
         let name = disk.path.trim_start_matches("/dev/");
@@ -323,13 +323,13 @@ fn a_disk_is_free_only_if_nobody_needs_it() {
     assert_eq!(shown.collect::<Vec<_>>(), expected);
     assert_eq!(disks[3].serial, "disk_one");
     // The buffers are flushed: the cached content of the disk would be stale.
-    assert_eq!(sandbox.script("cat /run/flushed"), "--flushbufs /dev/vdb\n");
+    assert_eq!(sandbox.shell("cat /run/flushed"), "--flushbufs /dev/vdb\n");
 }
 
 #[test]
 fn a_tool_that_hangs_does_not_stop_the_report() {
     let Some(sandbox) = Sandbox::start() else { return };
-    sandbox.script(
+    sandbox.shell(
         "for tool in systemctl corosync-quorumtool fence_ipmilan; do
            printf '#!/bin/sh\necho a warning >&2; exec sleep 60\n' >/usr/sbin/$tool; chmod 755 /usr/sbin/$tool
          done",
@@ -409,7 +409,7 @@ chmod 755 /usr/sbin/virsh"#;
 #[test]
 fn a_host_reports_the_machines_of_the_cluster() {
     let Some(sandbox) = Sandbox::start() else { return };
-    sandbox.script(VIRSH);
+    sandbox.shell(VIRSH);
     let argv = host_argv(NONCE, &made());
     let argv = Argv::new("env").arg("HOME=/run/home").args(argv.as_slice().iter().cloned()).with_input(argv.input());
     let read = || {
@@ -418,7 +418,7 @@ fn a_host_reports_the_machines_of_the_cluster() {
         read_host(NONCE, output.as_bytes(), Stamp::from_secs(0), Stamp::from_secs(1))
     };
     let host = read().unwrap();
-    let features = sandbox.script("uname -m | grep -v x86_64 || grep -owE 'vmx|svm' /proc/cpuinfo || :");
+    let features = sandbox.shell("uname -m | grep -v x86_64 || grep -owE 'vmx|svm' /proc/cpuinfo || :");
     assert!(host.kvm != features.is_empty() && host.machine.is_root);
     assert_eq!(host.pool, "/var/lib/libvirt/images");
     assert_eq!(
@@ -435,7 +435,7 @@ fn a_host_reports_the_machines_of_the_cluster() {
         host.keys.into_iter().collect::<Vec<_>>(),
         ["ha-node-1", "ha-node-2"].map(|name| { (name.to_owned(), "ssh-ed25519 AAAAfence".to_owned()) })
     );
-    let asked = sandbox.script("cat /run/asked");
+    let asked = sandbox.shell("cat /run/asked");
     assert_eq!(asked.lines().count(), 1, "{asked}");
     for question in
         ["vol-info --bytes ha-node-2-store.qcow2 --pool default;", "domstate ha-node-2;", "net-info default;"]
@@ -446,19 +446,19 @@ fn a_host_reports_the_machines_of_the_cluster() {
     // The disks of machines that exist cannot be seen.
     // The metadata as release 0.1.0 wrote it, and as a later one might.
     let stored = include_str!("../../promises/released/0473c7f/ha-node-1.metadata.xml").trim();
-    let with_metadata = |line: &str| sandbox.script(&format!("sed -i 's|^<machine .*|{line}|' /usr/sbin/virsh"));
+    let with_metadata = |line: &str| sandbox.shell(&format!("sed -i 's|^<machine .*|{line}|' /usr/sbin/virsh"));
     with_metadata(&stored.replace("<machine ", r#"<machine version="2" "#));
     assert!(read().unwrap_err().contains("metadata of ha-node-1: format version 2 is from a later release"));
     with_metadata(stored);
     let machine = &read().unwrap().domains["ha-node-1"];
     assert!(machine.cluster.as_deref() == Some("my_cluster") && stored.contains(&format!("\"{}\"", machine.host_key)));
 
-    sandbox.script("sed -i 's/^State: .*/State:          inactive/' /usr/sbin/virsh");
+    sandbox.shell("sed -i 's/^State: .*/State:          inactive/' /usr/sbin/virsh");
     let why = "libvirt: the storage pool default is off or missing: virsh pool-start default";
     assert_eq!(read().unwrap_err(), why);
 
     // Without libvirt, the machines may exist.
-    sandbox.script("printf '#!/bin/sh\necho error: no socket >&2; exit 1\n' >/usr/sbin/virsh");
+    sandbox.shell("printf '#!/bin/sh\necho error: no socket >&2; exit 1\n' >/usr/sbin/virsh");
     assert_eq!(read().unwrap_err(), "libvirt: error: no socket");
 }
 

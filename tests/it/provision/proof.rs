@@ -210,7 +210,7 @@ fn a_record_that_is_missing_after_a_failover_is_lost_data() {
 #[test]
 fn records_are_numbered_and_written_to_the_volume_only() {
     let Some(sandbox) = Sandbox::start() else { return };
-    sandbox.script("mkdir -p /run/volume && mount -t tmpfs tmpfs /run/volume");
+    sandbox.shell("mkdir -p /run/volume && mount -t tmpfs tmpfs /run/volume");
     let writer = writer_argv("/run/volume");
     // The standard input of the writer stays open for a second.
     let held = Argv::new("sh").args(["-c", "{ cat; sleep 1; } | \"$@\"", "sh"]);
@@ -223,7 +223,7 @@ fn records_are_numbered_and_written_to_the_volume_only() {
     let (first, second) = (run(), run());
     assert!(first.len() > 1 && first[0] == 0, "{first:?}");
     assert_eq!(first.last(), second.first(), "{first:?}, {second:?}");
-    sandbox.script("umount /run/volume");
+    sandbox.shell("umount /run/volume");
     assert_eq!(sandbox.run(&held, b"").0, Some(69));
-    assert_eq!(sandbox.script("ls -A /run/volume"), "");
+    assert_eq!(sandbox.shell("ls -A /run/volume"), "");
 }

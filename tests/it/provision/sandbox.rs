@@ -56,7 +56,7 @@ impl Sandbox {
     }
 
     /// Runs a script that must succeed.
-    pub(crate) fn script(&self, text: &str) -> String {
+    pub(crate) fn shell(&self, text: &str) -> String {
         let (code, output) = self.run(&Argv::new("sh").args(["-c", text]), b"");
         assert_eq!(code, Some(0), "{text}\n{output}");
         output

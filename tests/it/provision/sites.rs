@@ -53,7 +53,7 @@ fn the_real_tools_accept_each_kind_of_cluster() {
         let spec = file(volume, more);
         let plan = plan(&spec, &bare(&spec));
         assert!(!plan.is_refused(), "{}", refusals(plan));
-        sandbox.script("cibadmin --empty >/run/cib.xml; head -c 256 /dev/urandom >/etc/corosync/authkey");
+        sandbox.shell("cibadmin --empty >/run/cib.xml; head -c 256 /dev/urandom >/etc/corosync/authkey");
         for step in &plan.steps {
             let (job, Input::Text(text)) = (&step.job, step.job.input()) else { continue };
             let (code, output) = match job {
@@ -70,7 +70,7 @@ fn the_real_tools_accept_each_kind_of_cluster() {
         }
         // The first node has the best copy, if it has one.
         let (nodes, module) = (spec.nodes.len(), if spec.module.is_some() { "9.2.12" } else { "8.4.11" });
-        let output = sandbox.script(&format!(
+        let output = sandbox.shell(&format!(
             r#"set -e; export CIB_file=/run/cib.xml __DRBD_NODE__=ha-node-2 DRBD_DRIVER_VERSION_OVERRIDE={module}
             unshare -n sh -ec 'ip link set lo up; ip address add 192.168.122.222/24 dev lo; corosync -t; drbdadm dump store'
             for n in $(seq {nodes}); do
@@ -141,8 +141,8 @@ fn metadata_is_converted_once_and_keeps_its_generation() {
     let Some(sandbox) = Sandbox::start().filter(|_| require_command(&["drbdadm", "--version"])) else { return };
     let Some(disk) = sandbox.disk() else { return };
     let meta =
-        |version: &str, args: &str| sandbox.script(&format!("drbdmeta --force 9 {version} {disk} internal {args}"));
-    sandbox.script(&format!("mkdir -p /run/lock && mkfs.ext4 -q {disk} 16M"));
+        |version: &str, args: &str| sandbox.shell(&format!("drbdmeta --force 9 {version} {disk} internal {args}"));
+    sandbox.shell(&format!("mkdir -p /run/lock && mkfs.ext4 -q {disk} 16M"));
     meta("v08", "create-md");
     meta("v08", "set-gi 00000000000ABCD0:0:0:0:1:1");
     let convert = || sandbox.run(&Argv::new("bash").args(["-c", MODULE, "module", "convert", &disk]), b"");
@@ -150,7 +150,7 @@ fn metadata_is_converted_once_and_keeps_its_generation() {
     assert_eq!(code, Some(0), "{output}");
     assert_ne!(convert().0, Some(0));
     assert!(meta("v09", "get-gi --node-id 1").contains("00000000000ABCD0"));
-    sandbox.script(&format!(
+    sandbox.shell(&format!(
         "e2fsck -fn {disk} && echo \"resource r {{ device minor 9; disk {disk}; meta-disk internal; disk {{ fencing resource-only; }} \
          on $(uname -n) {{ address 192.0.2.1:1; }} on b {{ address 10.0.0.2:1; }} }}\" >/etc/drbd.d/r.res"
     ));
@@ -162,7 +162,7 @@ fn metadata_is_converted_once_and_keeps_its_generation() {
 #[test]
 fn source_from_git_and_from_a_tarball_is_laid_out_for_dkms() {
     let Some(sandbox) = Sandbox::start().filter(|_| require_command(&["git", "--version"])) else { return };
-    let sum = sandbox.script(&format!(
+    let sum = sandbox.shell(&format!(
         "cp -r {}/tests/libvirt/drbd /run/drbd-9 && mount -t tmpfs none /usr/src && cd /run && tar czf drbd.tgz drbd-9 && \
          cd drbd-9 && git init -q && git add . && git -c user.name=a -c user.email=a@b commit -qm a && git tag v9 && \
          mkdir /usr/src/drbd-9.3 && sha256sum </run/drbd.tgz",
@@ -174,6 +174,6 @@ fn source_from_git_and_from_a_tarball_is_laid_out_for_dkms() {
     fetch(["tarball", "9.2", "/run/drbd.tgz", &sum[..64]]);
     assert!(fetch(["git", "9.3", "/run/drbd-9", "v9"]).contains("hatui did not make it"));
     let found = sandbox
-        .script("cd /usr/src && test -s drbd-9.1/src/drbd/.drbd_git_revision && ls -A && grep -h VERSION */dkms.conf");
+        .shell("cd /usr/src && test -s drbd-9.1/src/drbd/.drbd_git_revision && ls -A && grep -h VERSION */dkms.conf");
     assert_eq!(found, "drbd-9.1\ndrbd-9.2\ndrbd-9.3\nPACKAGE_VERSION=\"9.1\"\nPACKAGE_VERSION=\"9.2\"\n");
 }

@@ -1,6 +1,6 @@
 //! DRBD from git, with headers and coccinelle. The repository contains a small module that has only the name and the version.
 
-use super::{CLUSTER, Host, KNOWN_HOSTS, NODES, part, script};
+use super::{CLUSTER, Host, KNOWN_HOSTS, NODES, host_script, part};
 
 #[test]
 #[ignore = "takes half an hour"]
@@ -18,7 +18,7 @@ fn build(host: &Host) {
     let make = format!(
         "rm -rf /root/drbd && cp -r \"$0\" /root/drbd && cd /root/drbd && git init -q && git add . && {git} commit -qm source && git tag drbd-9.99.0"
     );
-    host.run(&["sh", "-c", &make, script().with_file_name("drbd").to_str().unwrap()]);
+    host.run(&["sh", "-c", &make, host_script().with_file_name("drbd").to_str().unwrap()]);
     for (at, (_, address)) in NODES.iter().enumerate().take(2) {
         host.run(&[
             "scp",

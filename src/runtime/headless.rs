@@ -23,21 +23,21 @@ const SETTLES: Duration = Duration::from_millis(3500);
 
 /// A session without a screen.
 #[derive(Debug)]
-pub(crate) struct Script {
+pub(crate) struct HeadlessSession {
     /// The application state.
     pub(crate) app: App,
     crew: Crew,
     events: mpsc::Receiver<Event>,
     clock: Clock,
     state: State,
-    /// The signal handlers, installed by [`Script::listen`] or the first step. Before that, signals end the process.
+    /// The signal handlers, installed by [`HeadlessSession::listen`] or the first step. Before that, signals end the process.
     interrupts: Option<Interrupts>,
     tick: Interval,
     /// Whether the app has ended the session.
     quit: bool,
 }
 
-/// The reason why [`Script::step`] returned.
+/// The reason why [`HeadlessSession::step`] returned.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Step {
     /// The app processed an event or a tick of 0.5 s.
@@ -48,7 +48,7 @@ pub(crate) enum Step {
     Ended,
 }
 
-impl Script {
+impl HeadlessSession {
     /// Starts to connect.
     pub(crate) fn start(app: App, nodes: Vec<Watched>, clock: Clock, state: State) -> Self {
         let (crew, _, events) = Crew::start(nodes, clock);
@@ -83,7 +83,7 @@ impl Script {
         }
     }
 
-    /// From now on, a signal does not end the process: [`Script::step`] returns it.
+    /// From now on, a signal does not end the process: [`HeadlessSession::step`] returns it.
     pub(crate) fn listen(&mut self) {
         self.interrupts = self.interrupts.take().or_else(|| Interrupts::listen().ok());
     }
@@ -145,9 +145,9 @@ mod tests {
     async fn a_session_ends_when_the_app_quits() {
         let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000));
         let app = App::new(Source::Real, None, &[], clock.now());
-        let mut script = Script::start(app, Vec::new(), clock, State::nowhere());
-        assert_eq!(script.step().await, Step::Told);
-        script.send(Event::Terminate);
-        assert_eq!(script.step().await, Step::Ended);
+        let mut session = HeadlessSession::start(app, Vec::new(), clock, State::nowhere());
+        assert_eq!(session.step().await, Step::Told);
+        session.send(Event::Terminate);
+        assert_eq!(session.step().await, Step::Ended);
     }
 }
