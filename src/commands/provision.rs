@@ -29,7 +29,7 @@ use crate::provision::{Erasure, Facts, Plan, PlanFn, Spec, plan_erasing, replace
 use crate::report::{Failed, provision_error_json, provision_json, provision_text};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
-use crate::runtime::provision::{Access, Here, Purpose, Site};
+use crate::runtime::provision::{Access, Connections, Here, Purpose};
 use crate::runtime::state::State;
 
 pub(super) use wizard::demo;
@@ -69,42 +69,42 @@ pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -
 
 /// Prints the plan.
 async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDisks) -> Result<ExitCode, UserError> {
-    let ground = Ground::open(context, file, Purpose::Read)?;
-    let planner = ground.planner(disks, None)?;
-    let planned = ground.read_and_plan(&planner).await;
-    ground.site.close().await;
+    let provisioning = ProvisionContext::open(context, file, Purpose::Read)?;
+    let planner = provisioning.planner(disks, None)?;
+    let planned = provisioning.read_and_plan(&planner).await;
+    provisioning.connections.close().await;
     let (facts, mut plan) = planned?;
-    if ground.spec.is_adopted && !plan.is_refused() {
-        Box::pin(foresight::add(&ground, &mut plan, context.ellipsis())).await;
+    if provisioning.spec.is_adopted && !plan.is_refused() {
+        Box::pin(foresight::add(&provisioning, &mut plan, context.ellipsis())).await;
     }
     print(&if json {
-        provision_json(&ground.spec, &facts, &plan)
+        provision_json(&provisioning.spec, &facts, &plan)
     } else {
-        provision_text(&ground.spec, &facts, &plan)
+        provision_text(&provisioning.spec, &facts, &plan)
     })?;
     Ok(ExitCode::from(plan.exit_code()))
 }
 
 /// The specification of a cluster file, and the connections to its machines.
-struct Ground {
+struct ProvisionContext {
     spec: Arc<Spec>,
-    site: Arc<Site>,
+    connections: Arc<Connections>,
     here: Here,
     clock: Clock,
     /// The directory for the host keys and the log.
     folder: PathBuf,
 }
 
-impl Ground {
+impl ProvisionContext {
     fn open(context: &Context, file: &ClusterFile, purpose: Purpose) -> Result<Self, UserError> {
         let spec = Arc::new(read_spec(file)?);
         let access = Access::request(purpose, &spec, &context.options, &context.places)?;
         let clock = Clock::start();
         let folder = own_folder()?;
         let known_hosts = known_hosts(&folder, &spec);
-        let site = Site::of(&spec, &access, known_hosts, &context.places, clock)?;
+        let connections = Connections::of(&spec, &access, known_hosts, &context.places, clock)?;
         let here = Here::read(context.places.host.clone());
-        Ok(Self { spec, site: Arc::new(site), here, clock, folder })
+        Ok(Self { spec, connections: Arc::new(connections), here, clock, folder })
     }
 
     /// Plans what the file describes. `disks`: the permissions of the command line; `replaced`: the dead node whose machine is
@@ -141,10 +141,10 @@ impl Ground {
 
     /// Starts to monitor the cluster, and waits for the first data.
     async fn watch(&self, state: State) -> HeadlessSession {
-        let nodes = self.site.watched();
+        let nodes = self.connections.watched();
         let keys: Vec<_> = nodes.iter().map(|node| node.key.clone()).collect();
-        let app =
-            App::new(Source::Real, Some(&self.spec.name), &keys, self.clock.now()).read_only(self.site.is_read_only());
+        let app = App::new(Source::Real, Some(&self.spec.name), &keys, self.clock.now())
+            .read_only(self.connections.is_read_only());
         let mut session = HeadlessSession::start(app, nodes, self.clock, state);
         session.gather(Duration::from_secs(15)).await;
         session
@@ -152,7 +152,7 @@ impl Ground {
 
     /// Reads the machines and plans.
     async fn read_and_plan(&self, planner: &PlanFn) -> Result<(Facts, Plan), UserError> {
-        self.plan(planner, self.site.inspect().await).await
+        self.plan(planner, self.connections.inspect().await).await
     }
 
     /// Reads the machines and plans, after the steps of an earlier run have ended.
@@ -160,14 +160,14 @@ impl Ground {
         let on_wait = |step: &str| {
             let _ = writeln!(stderr(), "waiting for a step of an earlier run: {}", Text::new(step));
         };
-        self.plan(planner, self.site.read_when_free(on_wait).await).await
+        self.plan(planner, self.connections.read_when_free(on_wait).await).await
     }
 
     /// Makes the plan. New keys are generated only if there is something to do.
     async fn plan(&self, planner: &PlanFn, mut facts: Facts) -> Result<(Facts, Plan), UserError> {
         let mut plan = planner(&facts);
         if plan.exit_code() != 0 && !self.spec.is_adopted {
-            self.site.add_fresh(&mut facts).await?;
+            self.connections.add_fresh(&mut facts).await?;
             plan = planner(&facts);
         }
         Ok((facts, plan))

@@ -42,7 +42,7 @@ pub fn appearance_for(theme: ThemeChoice, ascii: bool, environment: &Environment
         ThemeChoice::Auto if !environment.has_many_colours() => Theme::Sixteen,
         // "15;0": light on dark; "0;15": dark on light.
         ThemeChoice::Auto
-            if environment.background.rsplit(';').next().is_some_and(|ground| matches!(ground, "7" | "15")) =>
+            if environment.background.rsplit(';').next().is_some_and(|background| matches!(background, "7" | "15")) =>
         {
             Theme::Light
         }

@@ -60,7 +60,7 @@ impl Run {
 
 /// The state of the node of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Ground {
+enum Liveness {
     Firm,
     Frozen,
     Gone,
@@ -71,27 +71,27 @@ const KEEPALIVE: Duration = Duration::from_secs(20);
 const SERVER_ALIVE: Duration = Duration::from_secs(9);
 
 impl World {
-    fn ground(&self, run: RunId) -> Ground {
-        let Some(run) = self.runs.get(&run) else { return Ground::Gone };
+    fn liveness(&self, run: RunId) -> Liveness {
+        let Some(run) = self.runs.get(&run) else { return Liveness::Gone };
         let machine = &self.machines[run.node];
         if !machine.powered || machine.boot != run.boot {
-            Ground::Gone
+            Liveness::Gone
         } else if machine.frozen {
-            Ground::Frozen
+            Liveness::Frozen
         } else {
-            Ground::Firm
+            Liveness::Firm
         }
     }
 
     /// The watcher of a run, if it can do something now; on a frozen machine, `event` comes again.
     fn watching(&mut self, id: RunId, event: Event) -> Option<&Watch> {
-        match self.ground(id) {
-            Ground::Firm => self.runs.get(&id)?.watch.as_ref(),
-            Ground::Frozen => {
+        match self.liveness(id) {
+            Liveness::Firm => self.runs.get(&id)?.watch.as_ref(),
+            Liveness::Frozen => {
                 self.after(Duration::from_secs(1), event);
                 None
             }
-            Ground::Gone => None,
+            Liveness::Gone => None,
         }
     }
 
@@ -169,7 +169,7 @@ impl World {
     }
 
     pub(super) fn stdin(&mut self, id: RunId, bytes: &[u8]) {
-        if self.ground(id) != Ground::Firm {
+        if self.liveness(id) != Liveness::Firm {
             return;
         }
         let now = self.now;
@@ -206,7 +206,7 @@ impl World {
     }
 
     pub(super) fn close_stdin(&mut self, id: RunId) {
-        if self.ground(id) == Ground::Firm {
+        if self.liveness(id) == Liveness::Firm {
             self.end_watch(id, "input");
         }
     }
@@ -244,12 +244,12 @@ impl World {
 
     pub(super) fn say_now(&mut self, id: RunId, output: Output) {
         let from_here = matches!(output, Output::Exit(Exit::Lost | Exit::NotStarted(_)));
-        match self.ground(id) {
+        match self.liveness(id) {
             _ if !self.runs.contains_key(&id) => return,
             _ if from_here => {}
-            Ground::Firm => {}
-            Ground::Frozen => return self.after(Duration::from_millis(500), Event::Say(id, output)),
-            Ground::Gone => return,
+            Liveness::Firm => {}
+            Liveness::Frozen => return self.after(Duration::from_millis(500), Event::Say(id, output)),
+            Liveness::Gone => return,
         }
         if matches!(output, Output::Exit(_)) {
             self.runs.remove(&id);
@@ -266,7 +266,7 @@ impl World {
     }
 
     pub(super) fn poll(&mut self, id: RunId) {
-        if self.ground(id) != Ground::Firm {
+        if self.liveness(id) != Liveness::Firm {
             return;
         }
         let Some(mut run) = self.runs.remove(&id) else { return };

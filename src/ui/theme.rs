@@ -150,7 +150,9 @@ impl Theme {
             Part::Frame if palette.frame == Color::Reset => style.add_modifier(Modifier::DIM),
             Part::Frame => style.fg(palette.frame),
             Part::Focus => bold.fg(palette.focus),
-            Part::Selected => palette.selected.map_or(style.add_modifier(Modifier::REVERSED), |ground| bold.bg(ground)),
+            Part::Selected => {
+                palette.selected.map_or(style.add_modifier(Modifier::REVERSED), |background| bold.bg(background))
+            }
             Part::Banner => bold.fg(palette.banner.0).bg(palette.banner.1),
             Part::Paused => bold.fg(palette.paused.0).bg(palette.paused.1),
         }

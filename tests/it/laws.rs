@@ -5,11 +5,12 @@
 //! Laws 4 and 5 are checked by the simulated machines after every command.
 
 mod changes;
-mod site;
+mod deployment;
 
 use std::time::Duration;
 
 use crate::support::given;
+use deployment::{Deployment, End, HOSTS, Interruption, Task};
 use hatui::provision::{Job, Machine, Spec, adopt, plan};
 use hatui::report::provision_text;
 use hatui::sim::machines::{Before, Done, Mishap, Past, SimulatedMachines};
@@ -20,7 +21,6 @@ use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use proptest::test_runner::RngSeed;
 use regex::Regex;
-use site::{End, HOSTS, Interruption, Site, Task};
 
 const START: Stamp = Stamp::from_secs(1_800_000_000);
 
@@ -81,11 +81,11 @@ fn obstacle() -> impl Strategy<Value = Obstacle> {
 }
 
 impl Situation {
-    fn site(&self) -> Site {
-        self.site_with(&[None, None])
+    fn simulate(&self) -> Deployment {
+        self.simulate_with(&[None, None])
     }
 
-    fn site_with(&self, obstacles: &[Option<Obstacle>; 2]) -> Site {
+    fn simulate_with(&self, obstacles: &[Option<Obstacle>; 2]) -> Deployment {
         let fresh = given::facts([Machine::default(), Machine::default()]).fresh;
         let spec = match (self.is_made, self.is_spread) {
             (true, true) => changes::spec("made pdus hosts"),
@@ -98,7 +98,7 @@ impl Situation {
         } else {
             SimulatedMachines::new(&[0, 1].map(|at| self.before(&spec, at, obstacles[at])), START)
         };
-        Site::new(spec, world, fresh, self.order)
+        Deployment::new(spec, world, fresh, self.order)
     }
 
     fn before(&self, spec: &Spec, at: usize, obstacle: Option<Obstacle>) -> Before {
@@ -121,17 +121,17 @@ impl Situation {
 }
 
 /// Whether a law was kept.
-fn keeps(site: &Site, law: u8) -> bool {
-    site.world.breaches().iter().all(|breach| breach.law != law)
+fn keeps(deployment: &Deployment, law: u8) -> bool {
+    deployment.world.breaches().iter().all(|breach| breach.law != law)
 }
 
 /// Turns all machines that do not answer off and on again, and those with a full disk.
-fn repair(site: &mut Site, interruption: Interruption) {
-    for place in site.places() {
+fn repair(deployment: &mut Deployment, interruption: Interruption) {
+    for place in deployment.places() {
         let is_full = matches!(interruption, Interruption::Mishap(Mishap::FullDisk));
-        if is_full || !site.world.answers(&place) {
-            site.world.repair(&place);
-            site.world.pass(Duration::from_mins(1));
+        if is_full || !deployment.world.answers(&place) {
+            deployment.world.repair(&place);
+            deployment.world.pass(Duration::from_mins(1));
         }
     }
 }
@@ -158,9 +158,9 @@ fn every_package_that_a_plan_installs_is_reported() {
         has_default: [false; 2],
         order: 0,
     };
-    let mut site = situation.site();
-    let facts = site.read();
-    let steps = plan(&site.spec, &facts).steps;
+    let mut deployment = situation.simulate();
+    let facts = deployment.read();
+    let steps = plan(&deployment.spec, &facts).steps;
     let installed =
         steps.iter().filter_map(|step| if let Job::Install(names) = &step.job { Some(names) } else { None });
     let installed: Vec<&String> = installed.flatten().collect();
@@ -174,13 +174,13 @@ proptest! {
 
     #[test]
     fn law_1_after_apply_the_plan_is_empty_and_the_service_runs(situation in situation()) {
-        let mut site = situation.site();
-        let end = site.apply(None);
-        prop_assert!(end == End::Done && site.world.service().is_ok(), "{}", site.story(&end));
-        site.world.pass(Duration::from_hours(1));
-        let facts = site.read();
-        let later = plan(&site.spec, &facts);
-        prop_assert!(later.steps.is_empty(), "{}", provision_text(&site.spec, &facts, &later));
+        let mut deployment = situation.simulate();
+        let end = deployment.apply(None);
+        prop_assert!(end == End::Done && deployment.world.service().is_ok(), "{}", deployment.story(&end));
+        deployment.world.pass(Duration::from_hours(1));
+        let facts = deployment.read();
+        let later = plan(&deployment.spec, &facts);
+        prop_assert!(later.steps.is_empty(), "{}", provision_text(&deployment.spec, &facts, &later));
     }
 
     #[test]
@@ -188,35 +188,35 @@ proptest! {
         situation in situation(),
         interruptions in vec(interruption(), 1..3),
     ) {
-        let mut site = situation.site();
+        let mut deployment = situation.simulate();
         for (at, interruption) in interruptions {
-            site.apply(Some((at, interruption)));
-            let down = site.places().into_iter().find(|place| !site.world.answers(place));
+            deployment.apply(Some((at, interruption)));
+            let down = deployment.places().into_iter().find(|place| !deployment.world.answers(place));
             if let Some(down) = down.filter(|down| !situation.is_made || HOSTS.contains(&down.as_str())) {
-                let end = site.apply(None);
-                prop_assert!(Site::names_unread(&end, &down), "{down} is down: {}", site.story(&end));
+                let end = deployment.apply(None);
+                prop_assert!(Deployment::names_unread(&end, &down), "{down} is down: {}", deployment.story(&end));
             }
-            repair(&mut site, interruption);
+            repair(&mut deployment, interruption);
         }
-        let end = site.apply(None);
-        prop_assert!(end == End::Done && site.world.service().is_ok(), "{}", site.story(&end));
-        let mut other = situation.site();
+        let end = deployment.apply(None);
+        prop_assert!(end == End::Done && deployment.world.service().is_ok(), "{}", deployment.story(&end));
+        let mut other = situation.simulate();
         other.apply(None);
-        let (found, expected) = (site.result(), other.result());
+        let (found, expected) = (deployment.result(), other.result());
         let more: Vec<_> = found.iter().filter(|line| !expected.contains(line)).collect();
         let less: Vec<_> = expected.iter().filter(|line| !found.contains(line)).collect();
-        prop_assert!(more.is_empty() && less.is_empty(), "new: {more:#?}\nmissing: {less:#?}\n{}", site.story(&end));
+        prop_assert!(more.is_empty() && less.is_empty(), "new: {more:#?}\nmissing: {less:#?}\n{}", deployment.story(&end));
     }
 
     #[test]
     fn law_3_a_running_cluster_can_be_described_without_changing_it(situation in situation(), is_own in any::<bool>()) {
-        let mut site = situation.site();
-        let end = site.apply(None);
-        prop_assert!(end == End::Done, "{}", site.story(&end));
+        let mut deployment = situation.simulate();
+        let end = deployment.apply(None);
+        prop_assert!(end == End::Done, "{}", deployment.story(&end));
         if !is_own {
-            site.world.disown();
+            deployment.world.disown();
         }
-        let mut facts = site.read();
+        let mut facts = deployment.read();
         facts.hosts.clear();
         let draft = adopt(&facts);
         let spec = Spec::of(&draft);
@@ -234,14 +234,14 @@ proptest! {
         interruption in interruption(),
     ) {
         let situation = Situation { is_made: false, ..situation };
-        let mut site = situation.site_with(&obstacles);
-        let end = site.apply(Some(interruption));
+        let mut deployment = situation.simulate_with(&obstacles);
+        let end = deployment.apply(Some(interruption));
         if obstacles.iter().any(Option::is_some) {
-            prop_assert!(matches!(end, End::Refused(_)), "{obstacles:?}: {}", site.story(&end));
+            prop_assert!(matches!(end, End::Refused(_)), "{obstacles:?}: {}", deployment.story(&end));
         }
-        repair(&mut site, interruption.1);
-        let end = site.apply(None);
-        prop_assert!(keeps(&site, 4), "{}", site.story(&end));
+        repair(&mut deployment, interruption.1);
+        let end = deployment.apply(None);
+        prop_assert!(keeps(&deployment, 4), "{}", deployment.story(&end));
     }
 
     #[test]
@@ -249,26 +249,26 @@ proptest! {
         situation in situation(),
         events in vec((0..2_usize, 0..4_u8, interruption()), 1..6),
     ) {
-        let mut site = situation.site();
-        let mut end = site.apply(None);
-        prop_assert!(end == End::Done, "{}", site.story(&end));
+        let mut deployment = situation.simulate();
+        let mut end = deployment.apply(None);
+        prop_assert!(end == End::Done, "{}", deployment.story(&end));
         for (at, event, interruption) in events {
-            let name = site.spec.nodes[at].name.clone();
+            let name = deployment.spec.nodes[at].name.clone();
             match event {
-                0 => site.world.cut_power(&name),
+                0 => deployment.world.cut_power(&name),
                 1 => {
-                    site.world.replace_disk(&name);
+                    deployment.world.replace_disk(&name);
                 }
-                2 => repair(&mut site, interruption.1),
-                _ => end = site.apply(Some(interruption)),
+                2 => repair(&mut deployment, interruption.1),
+                _ => end = deployment.apply(Some(interruption)),
             }
-            site.world.pass(Duration::from_mins(1));
+            deployment.world.pass(Duration::from_mins(1));
             // The service writes.
-            site.read();
+            deployment.read();
         }
-        repair(&mut site, Interruption::Killed);
-        site.apply(None);
-        prop_assert!(keeps(&site, 5), "{}", site.story(&end));
+        repair(&mut deployment, Interruption::Killed);
+        deployment.apply(None);
+        prop_assert!(keeps(&deployment, 5), "{}", deployment.story(&end));
     }
 
     #[test]
@@ -277,33 +277,33 @@ proptest! {
         dead in 0..2_usize,
         (first, second) in (interruption(), interruption()),
     ) {
-        let mut site = situation.site();
-        site.apply(None);
-        let name = site.spec.nodes[dead].name.clone();
+        let mut deployment = situation.simulate();
+        deployment.apply(None);
+        let name = deployment.spec.nodes[dead].name.clone();
         if situation.is_made {
-            site.world.cut_power(&name);
-            site.world.pass(Duration::from_mins(1));
-            site.renew_keys();
-            site.task = Task::Replace(dead);
+            deployment.world.cut_power(&name);
+            deployment.world.pass(Duration::from_mins(1));
+            deployment.renew_keys();
+            deployment.task = Task::Replace(dead);
         } else {
-            site.world.replace_disk(&name);
+            deployment.world.replace_disk(&name);
         }
-        site.apply(Some((first.0 / 2, first.1)));
-        repair(&mut site, first.1);
-        site.task = Task::Apply;
-        let end = site.apply(None);
-        site.world.pass(Duration::from_mins(1));
-        let is_whole = end == End::Done && site.world.service().is_ok() && site.world.breaches().is_empty();
+        deployment.apply(Some((first.0 / 2, first.1)));
+        repair(&mut deployment, first.1);
+        deployment.task = Task::Apply;
+        let end = deployment.apply(None);
+        deployment.world.pass(Duration::from_mins(1));
+        let is_whole = end == End::Done && deployment.world.service().is_ok() && deployment.world.breaches().is_empty();
         // If the only good copy lost power before the resync, the plan is refused until that copy can be read.
-        prop_assume!(!matches!(end, End::Refused(_)) || !site.world.breaches().is_empty());
-        prop_assert!(is_whole, "{}", site.story(&end));
-        site.task = Task::Destroy;
-        site.apply(Some((second.0 / 4, second.1)));
-        repair(&mut site, second.1);
-        let end = site.apply(None);
-        let facts = site.read();
+        prop_assume!(!matches!(end, End::Refused(_)) || !deployment.world.breaches().is_empty());
+        prop_assert!(is_whole, "{}", deployment.story(&end));
+        deployment.task = Task::Destroy;
+        deployment.apply(Some((second.0 / 4, second.1)));
+        repair(&mut deployment, second.1);
+        let end = deployment.apply(None);
+        let facts = deployment.read();
         let is_left = |machine: &Machine| machine.files.keys().any(|path| path.starts_with("/etc/hatui"));
-        let is_clean = site.spec.places().into_iter().filter_map(|place| facts.machine(place)).all(|one| !is_left(one));
-        prop_assert!(end == End::Done && is_clean && keeps(&site, 4), "{}", site.story(&end));
+        let is_clean = deployment.spec.places().into_iter().filter_map(|place| facts.machine(place)).all(|one| !is_left(one));
+        prop_assert!(end == End::Done && is_clean && keeps(&deployment, 4), "{}", deployment.story(&end));
     }
 }

@@ -199,14 +199,14 @@ impl Judge {
         if !situation.is_fresh() {
             return None;
         }
-        self.lost_ground(situation)
+        self.lost_target_or_quorum(situation)
             .or_else(|| self.blocked(situation))
             .or_else(|| self.failed_for_good(situation))
             .or_else(|| given_up_again(since, awaited, situation))
     }
 
     /// The target node or the quorum was lost.
-    fn lost_ground(&self, situation: Situation<'_>) -> Option<String> {
+    fn lost_target_or_quorum(&self, situation: Situation<'_>) -> Option<String> {
         if let Some(node) = self.target()
             && let Some(state) = situation.state(node)
             && !matches!(state, NodeState::Online | NodeState::Unknown)

@@ -59,10 +59,10 @@ impl Matrix {
         if self.out.is_some() || self.cancelled {
             return None;
         }
-        let needs_ground = self.rows.iter().any(|row| !matches!(row.question, Question::LinkDown(_)));
+        let needs_baseline = self.rows.iter().any(|row| !matches!(row.question, Question::LinkDown(_)));
         let skeleton = match &self.skeleton {
             Some(skeleton) => skeleton,
-            None if needs_ground => {
+            None if needs_baseline => {
                 self.out = Some(Out::Ground);
                 return Some(vec![Item::Plan(Vec::new())]);
             }

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use color_eyre::eyre::{self, WrapErr as _};
 
 use super::super::{Context, print};
-use super::{Ground, clusters, proof};
+use super::{ProvisionContext, clusters, proof};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
@@ -36,32 +36,32 @@ pub(super) struct Allowed<'a> {
 
 /// Applies the cluster file. The failover of a new cluster is tested at the end.
 pub(super) async fn apply(context: &Context, file: &ClusterFile, allowed: &Allowed<'_>) -> eyre::Result<ExitCode> {
-    let ground = Ground::open(context, file, Purpose::Change)?;
-    let applied = apply_on(context, &ground, allowed).await;
-    ground.site.close().await;
+    let provisioning = ProvisionContext::open(context, file, Purpose::Change)?;
+    let applied = apply_on(context, &provisioning, allowed).await;
+    provisioning.connections.close().await;
     applied
 }
 
-async fn apply_on(context: &Context, ground: &Ground, allowed: &Allowed<'_>) -> eyre::Result<ExitCode> {
-    let planner = ground.planner(allowed.disks, allowed.replace)?;
-    let (is_new, was_proved) = match change(context, ground, &planner, &Asked::Yes(allowed.yes)).await? {
+async fn apply_on(context: &Context, provisioning: &ProvisionContext, allowed: &Allowed<'_>) -> eyre::Result<ExitCode> {
+    let planner = provisioning.planner(allowed.disks, allowed.replace)?;
+    let (is_new, was_proved) = match change(context, provisioning, &planner, &Asked::Yes(allowed.yes)).await? {
         Changed::Done { is_new, was_proved } => {
-            clusters::add_and_print(context, ground)?;
+            clusters::add_and_print(context, provisioning)?;
             (is_new, was_proved)
         }
         Changed::Needless { was_proved } => {
             // The run that made the cluster may have ended before this.
-            if !ground.spec.is_adopted {
-                clusters::add(context, &ground.spec, &ground.folder);
+            if !provisioning.spec.is_adopted {
+                clusters::add(context, &provisioning.spec, &provisioning.folder);
             }
             (false, was_proved)
         }
         Changed::Not(code) => return Ok(code),
     };
     if is_new && !allowed.no_proof {
-        return Ok(Box::pin(proof::after_apply(context, ground)).await?);
+        return Ok(Box::pin(proof::after_apply(context, provisioning)).await?);
     }
-    if !was_proved && !ground.spec.is_adopted {
+    if !was_proved && !provisioning.spec.is_adopted {
         let _ = writeln!(stderr(), "failover not tested\n  fix: hatui provision test");
     }
     Ok(ExitCode::SUCCESS)
@@ -74,14 +74,14 @@ pub(super) async fn destroy(
     volumes: &[String],
     confirm: Option<&str>,
 ) -> eyre::Result<ExitCode> {
-    let ground = Ground::open(context, file, Purpose::Change)?;
+    let provisioning = ProvisionContext::open(context, file, Purpose::Change)?;
     let volumes = volumes.to_vec();
-    let planner = ground.checked(move |spec, facts| plan_to_destroy(spec, facts, &volumes));
-    let changed = change(context, &ground, &planner, &Asked::Name(confirm)).await;
-    ground.site.close().await;
+    let planner = provisioning.checked(move |spec, facts| plan_to_destroy(spec, facts, &volumes));
+    let changed = change(context, &provisioning, &planner, &Asked::Name(confirm)).await;
+    provisioning.connections.close().await;
     Ok(match changed? {
         Changed::Done { .. } | Changed::Needless { .. } => {
-            clusters::forget(context, &ground);
+            clusters::forget(context, &provisioning);
             ExitCode::SUCCESS
         }
         Changed::Not(code) => code,
@@ -102,20 +102,25 @@ enum Changed {
 }
 
 /// Shows the plan, and runs it if it is confirmed.
-async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &Asked<'_>) -> eyre::Result<Changed> {
-    let (mut facts, mut plan) = ground.read_and_plan_when_idle(planner).await?;
+async fn change(
+    context: &Context,
+    provisioning: &ProvisionContext,
+    planner: &PlanFn,
+    asked: &Asked<'_>,
+) -> eyre::Result<Changed> {
+    let (mut facts, mut plan) = provisioning.read_and_plan_when_idle(planner).await?;
     loop {
-        print(&provision_summary(&ground.spec, &facts, &plan))?;
+        print(&provision_summary(&provisioning.spec, &facts, &plan))?;
         match plan.state() {
             State::Done if plan.exit_code() == 0 => return Ok(Changed::Needless { was_proved: is_proved(&facts) }),
             State::Due => {}
             _ => return Ok(Changed::Not(ExitCode::from(plan.exit_code().max(2)))),
         }
-        if !confirmed(asked, &ground.spec.name)? {
+        if !confirmed(asked, &provisioning.spec.name)? {
             break;
         }
         // The machines may have changed while the prompt was open.
-        let (new_facts, new_plan) = ground.read_and_plan_when_idle(planner).await?;
+        let (new_facts, new_plan) = provisioning.read_and_plan_when_idle(planner).await?;
         let is_same = new_plan == plan;
         (facts, plan) = (new_facts, new_plan);
         if is_same {
@@ -123,23 +128,30 @@ async fn change(context: &Context, ground: &Ground, planner: &PlanFn, asked: &As
         }
         let _ = writeln!(stderr(), "\nThe machines changed meanwhile. This is the new plan:");
     }
-    let log = Log::open(&ground.folder.join(format!("{}.log", ground.spec.name)), ground.clock)?;
+    let log = Log::open(&provisioning.folder.join(format!("{}.log", provisioning.spec.name)), provisioning.clock)?;
     let mut lines = Lines::new(&context.environment.term, context.is_ascii());
-    let names = ground.spec.names();
+    let names = provisioning.spec.names();
     let mut apply = Apply::new(names, PlanFn::clone(planner));
-    carry_out(&mut apply, &facts, (&ground.spec, &ground.site), ground.clock, &log, &mut lines)
-        .await
-        .wrap_err("cannot listen for signals")?;
-    Ok(result(ground, &apply, &log, is_proved(&facts))?)
+    carry_out(
+        &mut apply,
+        &facts,
+        (&provisioning.spec, &provisioning.connections),
+        provisioning.clock,
+        &log,
+        &mut lines,
+    )
+    .await
+    .wrap_err("cannot listen for signals")?;
+    Ok(result(provisioning, &apply, &log, is_proved(&facts))?)
 }
 
 /// Prints the result of a run. `was_proved`: whether the failover had been tested before.
-fn result(ground: &Ground, apply: &Apply, log: &Log, was_proved: bool) -> Result<Changed, UserError> {
-    let (name, log) = (&ground.spec.name, log.path().display());
+fn result(provisioning: &ProvisionContext, apply: &Apply, log: &Log, was_proved: bool) -> Result<Changed, UserError> {
+    let (name, log) = (&provisioning.spec.name, log.path().display());
     let again = "run the same command again: it continues from there";
     let (code, text) = match apply.outcome() {
         Some(Outcome::Done) => {
-            print(&format!("{name}: done after {}\n", applied_text(apply, ground.clock.now())))?;
+            print(&format!("{name}: done after {}\n", applied_text(apply, provisioning.clock.now())))?;
             return Ok(Changed::Done { is_new: apply.is_new(), was_proved });
         }
         Some(Outcome::Refused(checks)) => (2, format!("{name}: stopped\n{}", checks_text(checks))),

@@ -7,7 +7,7 @@ use std::net::IpAddr;
 use std::path::Path;
 
 use super::super::{Context, print};
-use super::{Ground, known_hosts};
+use super::{ProvisionContext, known_hosts};
 use crate::config::Config;
 use crate::error::UserError;
 use crate::provision::{Node, Spec};
@@ -15,11 +15,11 @@ use crate::runtime::provision::{shares_a_node, way};
 use crate::transport::private_file;
 
 /// Adds the cluster to the clusters file, or prints its lines if that is not possible, and prints how to monitor it.
-pub(super) fn add_and_print(context: &Context, ground: &Ground) -> Result<(), UserError> {
-    if let Some(lines) = add(context, &ground.spec, &ground.folder) {
+pub(super) fn add_and_print(context: &Context, provisioning: &ProvisionContext) -> Result<(), UserError> {
+    if let Some(lines) = add(context, &provisioning.spec, &provisioning.folder) {
         print(&format!("Add these lines to the clusters file:\n\n{lines}\n"))?;
     }
-    print(&format!("Monitor it: hatui --cluster {}\n", ground.spec.name))?;
+    print(&format!("Monitor it: hatui --cluster {}\n", provisioning.spec.name))?;
     Ok(())
 }
 
@@ -52,7 +52,7 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
 }
 
 /// Removes the host keys of a destroyed cluster, and its lines in the clusters file unless the user edited them.
-pub(super) fn forget(context: &Context, Ground { spec, folder, .. }: &Ground) {
+pub(super) fn forget(context: &Context, ProvisionContext { spec, folder, .. }: &ProvisionContext) {
     let keys = known_hosts(folder, spec);
     let lines = entry(spec, &keys, way(spec, context.options.ssh_config.as_deref()));
     let _ = std::fs::remove_file(keys);

@@ -7,7 +7,7 @@ use std::path::{Component, Path, PathBuf};
 use std::process::ExitCode;
 
 use super::super::{Context, print};
-use super::{Ground, read_spec};
+use super::{ProvisionContext, read_spec};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::provision::{Facts, Fresh, Input, Job, Place, Probe, Spec, State, Step, expected_host, plan};
@@ -21,9 +21,9 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
     let spec = read_spec(file)?;
     let is_read = spec.machines.is_none();
     let (facts, plan) = if is_read {
-        let ground = Ground::open(context, file, Purpose::Read)?;
-        let result = ground.read_and_plan(&ground.planner(&UsedDisks::default(), None)?).await;
-        ground.site.close().await;
+        let provisioning = ProvisionContext::open(context, file, Purpose::Read)?;
+        let result = provisioning.read_and_plan(&provisioning.planner(&UsedDisks::default(), None)?).await;
+        provisioning.connections.close().await;
         result?
     } else {
         Access::request(Purpose::Read, &spec, &context.options, &context.places)?;

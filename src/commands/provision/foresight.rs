@@ -1,15 +1,15 @@
 //! What the scheduler of an adopted cluster would do if a node were lost. No list of known mistakes finds every constraint.
 
 use super::super::what_if::inquire;
-use super::Ground;
+use super::ProvisionContext;
 use crate::action::whatif::{self, Outlook, Question};
 use crate::app::Asked;
 use crate::provision::{Check, Level, Plan, Section};
 use crate::runtime::state::State;
 
 /// Adds a check for each node whose loss would leave a service down.
-pub(super) async fn add(ground: &Ground, plan: &mut Plan, ellipsis: &str) {
-    let mut session = ground.watch(State::nowhere()).await;
+pub(super) async fn add(provisioning: &ProvisionContext, plan: &mut Plan, ellipsis: &str) {
+    let mut session = provisioning.watch(State::nowhere()).await;
     let nodes = whatif::members(session.app.situation());
     let questions = nodes.iter().map(|node| Question::NodesDown(vec![node.clone()])).collect();
     inquire(&mut session, Asked::Matrix, questions, ellipsis).await;

@@ -13,7 +13,7 @@ use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::{EXAMPLE, Probe, Spec, adopt, adoption_obstacle};
 use crate::runtime::Clock;
-use crate::runtime::provision::{Site, Target};
+use crate::runtime::provision::{Connections, Target};
 use crate::runtime::select::{meant, prepare_ssh};
 
 /// Writes the example.
@@ -48,9 +48,9 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     let names: &Vec<String> = &nodes.iter().map(|node| node.address.to_string()).collect();
     let ssh = Arc::new(prepare_ssh(settings.ssh_config.as_deref(), &settings.ssh_options, places)?);
     let targets = nodes.into_iter().map(|node| Target::ssh(node.address, &ssh, settings.feeds.sudo));
-    let site = Site::running(targets.collect(), names.clone(), places, Clock::start());
-    let facts = site.read().await;
-    site.close().await;
+    let connections = Connections::running(targets.collect(), names.clone(), places, Clock::start());
+    let facts = connections.read().await;
+    connections.close().await;
     for (name, node) in names.iter().zip(&facts.nodes) {
         if let Probe::Unread(why) = node {
             return Err(UserError::unknown(format!("{name} cannot be read"), why, "solve this, and run it again"));

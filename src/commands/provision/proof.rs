@@ -10,7 +10,7 @@ use std::sync::Arc;
 use color_eyre::eyre;
 
 use super::super::{Context, print};
-use super::Ground;
+use super::ProvisionContext;
 use super::apply::{Asked, confirmed};
 use crate::app::clock::rfc3339;
 use crate::app::{App, Source};
@@ -21,7 +21,7 @@ use crate::provision::{Facts, Level, Part, Proof, ProofOutcome, Spec, record_pro
 use crate::report::{checks_text, outages_text, proof_json, proof_text, provision_summary};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
-use crate::runtime::provision::{Lines, Log, Purpose, Site, prove, run_all};
+use crate::runtime::provision::{Connections, Lines, Log, Purpose, prove, run_all};
 use crate::runtime::state::State;
 use crate::sim::{Scenario, Sim};
 use crate::transport::SimulatedCluster;
@@ -43,24 +43,25 @@ pub(super) async fn test(
     confirm: Option<&str>,
     wanted: &Wanted<'_>,
 ) -> eyre::Result<ExitCode> {
-    let ground = Ground::open(context, file, Purpose::Change)?;
-    let tested = Box::pin(test_on(context, &ground, confirm, wanted)).await;
-    ground.site.close().await;
+    let provisioning = ProvisionContext::open(context, file, Purpose::Change)?;
+    let tested = Box::pin(test_on(context, &provisioning, confirm, wanted)).await;
+    provisioning.connections.close().await;
     tested
 }
 
 async fn test_on(
     context: &Context,
-    ground: &Ground,
+    provisioning: &ProvisionContext,
     confirm: Option<&str>,
     wanted: &Wanted<'_>,
 ) -> eyre::Result<ExitCode> {
-    let (facts, mut plan) = ground.read_and_plan_when_idle(&ground.planner(&UsedDisks::default(), None)?).await?;
-    if ground.spec.is_adopted {
-        ground.here.check(&ground.spec, &facts, &mut plan);
+    let (facts, mut plan) =
+        provisioning.read_and_plan_when_idle(&provisioning.planner(&UsedDisks::default(), None)?).await?;
+    if provisioning.spec.is_adopted {
+        provisioning.here.check(&provisioning.spec, &facts, &mut plan);
     }
     if plan.state() != crate::provision::State::Done {
-        let _ = write!(stderr(), "{}", provision_summary(&ground.spec, &facts, &plan));
+        let _ = write!(stderr(), "{}", provision_summary(&provisioning.spec, &facts, &plan));
         let _ = writeln!(stderr(), "\nnot started: `hatui provision plan` must find nothing to do");
         return Ok(ExitCode::from(plan.exit_code().max(2)));
     }
@@ -68,23 +69,23 @@ async fn test_on(
         |part: &Part| wanted.only.is_empty() || wanted.only.iter().any(|word| part.word().starts_with(word));
     let parts: Vec<Part> = Part::ALL.into_iter().filter(is_wanted).collect();
     plan.checks.retain(|check| check.level == Level::Critical);
-    let _ = write!(stderr(), "{}{}", checks_text(&plan.checks), outages_text(&ground.spec, &parts));
-    confirmed(&Asked::Name(confirm), &ground.spec.name)?;
-    Ok(Box::pin(run(context, ground, &facts, &parts, wanted)).await?)
+    let _ = write!(stderr(), "{}{}", checks_text(&plan.checks), outages_text(&provisioning.spec, &parts));
+    confirmed(&Asked::Name(confirm), &provisioning.spec.name)?;
+    Ok(Box::pin(run(context, provisioning, &facts, &parts, wanted)).await?)
 }
 
 /// Runs the failover test at the end of the `apply` that made the cluster. Returns the exit code.
-pub(super) async fn after_apply(context: &Context, ground: &Ground) -> Result<ExitCode, UserError> {
-    let _ = write!(stderr(), "{}", outages_text(&ground.spec, &Part::ALL));
-    let (facts, wanted) = (ground.site.read().await, Wanted { only: &[], report: None, json: false });
-    Box::pin(run(context, ground, &facts, &Part::ALL, &wanted)).await
+pub(super) async fn after_apply(context: &Context, provisioning: &ProvisionContext) -> Result<ExitCode, UserError> {
+    let _ = write!(stderr(), "{}", outages_text(&provisioning.spec, &Part::ALL));
+    let (facts, wanted) = (provisioning.connections.read().await, Wanted { only: &[], report: None, json: false });
+    Box::pin(run(context, provisioning, &facts, &Part::ALL, &wanted)).await
 }
 
 /// Runs the failover test on a page of the wizard. Returns the report.
-pub(super) async fn on_page(context: &Context, ground: &Ground, mut lines: Lines) -> String {
-    let facts = ground.site.read().await;
-    match Box::pin(tested(context, ground, &facts, &Part::ALL, &mut lines)).await {
-        Ok((proof, _)) => proof_text(&ground.spec, &proof, ground.clock.now(), false),
+pub(super) async fn on_page(context: &Context, provisioning: &ProvisionContext, mut lines: Lines) -> String {
+    let facts = provisioning.connections.read().await;
+    match Box::pin(tested(context, provisioning, &facts, &Part::ALL, &mut lines)).await {
+        Ok((proof, _)) => proof_text(&provisioning.spec, &proof, provisioning.clock.now(), false),
         Err(error) => error.to_string(),
     }
 }
@@ -98,26 +99,26 @@ pub(super) async fn simulated(
     mut lines: Lines,
 ) -> String {
     let cluster = SimulatedCluster::new(Sim::new(scenario, 1, clock.now()), move || clock.now());
-    let site = Arc::new(Site::simulated_cluster(&cluster, spec.names(), clock));
+    let connections = Arc::new(Connections::simulated_cluster(&cluster, spec.names(), clock));
     let app = App::new(Source::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
-    let mut session = HeadlessSession::start(app, site.watched(), clock, State::nowhere());
+    let mut session = HeadlessSession::start(app, connections.watched(), clock, State::nowhere());
     let mut proof =
         Proof::new(Arc::clone(&spec), facts, &[Part::Move, Part::FenceSecondary, Part::FencePrimary], clock.now());
-    Box::pin(prove(&mut proof, &mut session, &site, clock, None, &mut lines)).await;
+    Box::pin(prove(&mut proof, &mut session, &connections, clock, None, &mut lines)).await;
     session.stop().await;
     proof_text(&spec, &proof, clock.now(), false)
 }
 
 async fn run(
     context: &Context,
-    ground: &Ground,
+    provisioning: &ProvisionContext,
     facts: &Facts,
     parts: &[Part],
     wanted: &Wanted<'_>,
 ) -> Result<ExitCode, UserError> {
-    let (spec, mut lines) = (&ground.spec, Lines::new(&context.environment.term, context.is_ascii()));
-    let (proof, state) = Box::pin(tested(context, ground, facts, parts, &mut lines)).await?;
-    let now = ground.clock.now();
+    let (spec, mut lines) = (&provisioning.spec, Lines::new(&context.environment.term, context.is_ascii()));
+    let (proof, state) = Box::pin(tested(context, provisioning, facts, parts, &mut lines)).await?;
+    let now = provisioning.clock.now();
     if proof.outcome() != Some(&ProofOutcome::Proved) {
         let _ = writeln!(stderr(), "{} is {state}", spec.name);
     }
@@ -134,25 +135,25 @@ async fn run(
 /// Tests the failover. Returns the finished test, and the state of the cluster afterwards.
 async fn tested(
     context: &Context,
-    ground: &Ground,
+    provisioning: &ProvisionContext,
     facts: &Facts,
     parts: &[Part],
     lines: &mut Lines,
 ) -> Result<(Proof, String), UserError> {
-    let (spec, clock) = (&ground.spec, ground.clock);
-    let log = Log::open(&ground.folder.join(format!("{}.log", spec.name)), clock)?;
-    let mut session = ground.watch(context.state(false)?).await;
+    let (spec, clock) = (&provisioning.spec, provisioning.clock);
+    let log = Log::open(&provisioning.folder.join(format!("{}.log", spec.name)), clock)?;
+    let mut session = provisioning.watch(context.state(false)?).await;
     let mut proof = Proof::new(Arc::clone(spec), facts.clone(), parts, clock.now());
-    Box::pin(prove(&mut proof, &mut session, &ground.site, clock, Some(&log), lines)).await;
+    Box::pin(prove(&mut proof, &mut session, &provisioning.connections, clock, Some(&log), lines)).await;
     let cluster = session.app.live();
     let state = format!("{}: {}", verdict_word(cluster), headline(cluster, session.app.now()));
     session.stop().await;
     let mut done = Vec::new();
     for step in proof.cleaning() {
-        done.push(run_all(&ground.site, [step]).await);
+        done.push(run_all(&provisioning.connections, [step]).await);
     }
     if proof.has_failed_over() {
-        done.push(run_all(&ground.site, record_proof(spec, facts, &rfc3339(clock.now()))).await);
+        done.push(run_all(&provisioning.connections, record_proof(spec, facts, &rfc3339(clock.now()))).await);
     }
     for why in done.into_iter().filter_map(Result::err) {
         lines.print(&why);

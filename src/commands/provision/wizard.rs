@@ -11,11 +11,11 @@ use color_eyre::eyre::{self, WrapErr as _};
 use super::super::demo::built;
 use super::super::watch::run_monitor;
 use super::super::{Context, print};
-use super::{Ground, clusters, own_folder, proof};
+use super::{ProvisionContext, clusters, own_folder, proof};
 use crate::error::UserError;
 use crate::provision::{Draft, Erasure, Facts, Input, Job, Plan, Spec, plan_erasing};
 use crate::runtime::Clock;
-use crate::runtime::provision::{Here, Lines, Own, Performer, Proving, Site, refuse_read_only, run_wizard};
+use crate::runtime::provision::{Connections, Here, Lines, Own, Performer, Proving, refuse_read_only, run_wizard};
 use crate::wizard::{DEMO_SPEED, Planner, Wizard};
 
 /// The cluster file, in the current directory.
@@ -47,11 +47,11 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         file: PathBuf::from(FILE),
         known,
     };
-    let prove = |site: Arc<Site>, lines: Lines| -> Proving<'_> {
+    let prove = |connections: Arc<Connections>, lines: Lines| -> Proving<'_> {
         let (here, folder) = (here.clone(), folder.clone());
         Box::pin(async move {
-            let Some(spec) = site.spec().cloned() else { return String::new() };
-            proof::on_page(context, &Ground { spec, site, here, clock, folder }, lines).await
+            let Some(spec) = connections.spec().cloned() else { return String::new() };
+            proof::on_page(context, &ProvisionContext { spec, connections, here, clock, folder }, lines).await
         })
     };
     let appearance = context.appearance(&config, 0);
@@ -101,11 +101,11 @@ pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<
     let appearance = context.appearance(&context.config()?, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
     let mut wizard = Wizard::new(true, None, Arc::new(plan_without_secrets));
-    let prove = |site: Arc<Site>, lines: Lines| -> Proving<'static> {
+    let prove = |connections: Arc<Connections>, lines: Lines| -> Proving<'static> {
         Box::pin(async move {
-            let Some(spec) = site.spec().cloned() else { return String::new() };
+            let Some(spec) = connections.spec().cloned() else { return String::new() };
             match built(&spec) {
-                Ok(scenario) => proof::simulated(spec, site.read().await, &scenario, clock, lines).await,
+                Ok(scenario) => proof::simulated(spec, connections.read().await, &scenario, clock, lines).await,
                 Err(error) => error.to_string(),
             }
         })

@@ -120,7 +120,7 @@ fn check_machine(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     }
     check_owner(planner, node, machine);
     if machine.members.len() < 2 {
-        check_site(planner, node, machine);
+        check_environment(planner, node, machine);
     }
 }
 
@@ -143,7 +143,7 @@ fn check_owner(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
 }
 
 /// Reports other software on the machine that can disturb a new cluster.
-fn check_site(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
+fn check_environment(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
     let spec = planner.spec;
     let name = Some(node.name.as_str());
     let peers = spec.nodes.iter().filter(|other| other.name != node.name);

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 use tokio::time::{MissedTickBehavior, interval};
 
+use super::connections::Connections;
 use super::lines::Lines;
 use super::log::Log;
-use super::site::Site;
 use super::step;
 use crate::app::units::whole;
 use crate::model::Text;
@@ -30,7 +30,7 @@ pub(super) enum Event {
 pub(crate) async fn carry_out(
     apply: &mut Apply,
     facts: &Facts,
-    (spec, site): (&Spec, &Arc<Site>),
+    (spec, connections): (&Spec, &Arc<Connections>),
     clock: Clock,
     log: &Log,
     lines: &mut Lines,
@@ -46,7 +46,7 @@ pub(crate) async fn carry_out(
             if let ApplyOrder::Run { step, .. } = &order {
                 begins(step, log, lines);
             }
-            perform(order, site, clock, events.clone());
+            perform(order, connections, clock, events.clone());
         }
         orders = tokio::select! {
             Some(event) = receiver.recv() => match event {
@@ -116,18 +116,18 @@ pub(super) fn log_start(step: &Step, log: &Log) {
 /// Performs an order in a task of its own, which reports the result.
 pub(super) fn perform<E: From<Event> + Send + 'static>(
     order: ApplyOrder,
-    site: &Arc<Site>,
+    connections: &Arc<Connections>,
     clock: Clock,
     events: UnboundedSender<E>,
 ) {
-    let site = Arc::clone(site);
+    let connections = Arc::clone(connections);
     tokio::spawn(async move {
         let event = match order {
-            ApplyOrder::Read => Event::Read(Box::new(site.read().await)),
+            ApplyOrder::Read => Event::Read(Box::new(connections.read().await)),
             ApplyOrder::Run { tag, step, deadline } => {
                 let began = clock.now();
                 let on_output = |bytes: &[u8]| drop(events.send(Event::Said(tag, bytes.to_vec()).into()));
-                let (exit, output) = step::run(&site, &step, deadline, &on_output).await;
+                let (exit, output) = step::run(&connections, &step, deadline, &on_output).await;
                 Event::Ended { tag, description: step.words, took: clock.now().since(began), exit, output }
             }
         };

@@ -2,21 +2,21 @@
 
 mod access;
 mod carry_out;
+mod connections;
 mod demo;
 mod fresh;
 mod here;
 mod lines;
 mod log;
 mod prove;
-mod site;
 mod step;
 mod wizard;
 
 pub(crate) use access::{Access, Purpose, refuse_read_only, shares_a_node};
 pub(crate) use carry_out::carry_out;
+pub(crate) use connections::{Connections, Target, way};
 pub(crate) use here::Here;
 pub(crate) use lines::Lines;
 pub(crate) use log::Log;
 pub(crate) use prove::{prove, run_all};
-pub(crate) use site::{Site, Target, way};
 pub(crate) use wizard::{Own, Performer, Proving, run as run_wizard};

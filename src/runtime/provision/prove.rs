@@ -7,9 +7,9 @@ use futures_util::future::join_all;
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 use tokio::task::JoinHandle;
 
+use super::connections::{Connections, describe_error};
 use super::lines::Lines;
 use super::log::Log;
-use super::site::{Site, describe_error};
 use super::step;
 use crate::action::{Level, Outcome};
 use crate::app::units::whole;
@@ -39,7 +39,7 @@ type News = (ProofNews, Stamp);
 pub(crate) async fn prove(
     proof: &mut Proof,
     session: &mut HeadlessSession,
-    site: &Arc<Site>,
+    connections: &Arc<Connections>,
     clock: Clock,
     log: Option<&Log>,
     lines: &mut Lines,
@@ -77,12 +77,12 @@ pub(crate) async fn prove(
                 is_acting = true;
             }
             Some(ProofOrder::Write(at)) => {
-                let task = write(Arc::clone(site), at, proof.volume().mount.clone(), events.clone(), clock);
+                let task = write(Arc::clone(connections), at, proof.volume().mount.clone(), events.clone(), clock);
                 if let Some(old) = writer.replace(tokio::spawn(task)) {
                     old.abort();
                 }
             }
-            Some(order) => perform(order, site, clock, events.clone()),
+            Some(order) => perform(order, connections, clock, events.clone()),
             None => {}
         }
         if proof.outcome().is_none() {
@@ -119,12 +119,12 @@ fn show(proof: &Proof, [last_test, awaited]: &mut [String; 2], now: Stamp, log: 
 }
 
 /// Performs an order in a task of its own, which reports the result.
-fn perform(order: ProofOrder, site: &Arc<Site>, clock: Clock, events: UnboundedSender<News>) {
-    let site = Arc::clone(site);
+fn perform(order: ProofOrder, connections: &Arc<Connections>, clock: Clock, events: UnboundedSender<News>) {
+    let connections = Arc::clone(connections);
     tokio::spawn(async move {
         let news = match order {
-            ProofOrder::Run(step) => ProofNews::Ended(run(&site, &step).await.map(|()| String::new())),
-            ProofOrder::Check => ProofNews::Checked(check(&site).await),
+            ProofOrder::Run(step) => ProofNews::Ended(run(&connections, &step).await.map(|()| String::new())),
+            ProofOrder::Check => ProofNews::Checked(check(&connections).await),
             ProofOrder::Act(_) | ProofOrder::Write(_) => return,
         };
         // The receiver is closed after the user left.
@@ -133,15 +133,15 @@ fn perform(order: ProofOrder, site: &Arc<Site>, clock: Clock, events: UnboundedS
 }
 
 /// Runs steps one after the other, until one fails.
-pub(crate) async fn run_all(site: &Site, steps: impl IntoIterator<Item = Step>) -> Result<(), String> {
+pub(crate) async fn run_all(connections: &Connections, steps: impl IntoIterator<Item = Step>) -> Result<(), String> {
     for step in steps {
-        run(site, &step).await.map_err(|why| format!("{}: {why}", step.words))?;
+        run(connections, &step).await.map_err(|why| format!("{}: {why}", step.words))?;
     }
     Ok(())
 }
 
-async fn run(site: &Site, step: &Step) -> Result<(), String> {
-    let (exit, output) = step::run(site, step, STEP, &|_: &[u8]| ()).await;
+async fn run(connections: &Connections, step: &Step) -> Result<(), String> {
+    let (exit, output) = step::run(connections, step, STEP, &|_: &[u8]| ()).await;
     if exit.success() {
         return Ok(());
     }
@@ -174,40 +174,46 @@ fn advance(session: &mut HeadlessSession) -> Option<Result<String, String>> {
 }
 
 /// The boot ids of the nodes, if the scheduler plans nothing; else what is missing.
-async fn check(site: &Site) -> Result<Vec<String>, String> {
+async fn check(connections: &Connections) -> Result<Vec<String>, String> {
     let boot = |at| async move {
         let argv = tool_path("cat").arg("/proc/sys/kernel/random/boot_id");
-        let output = site.ask(Place::Node(at), &argv, ASK).await;
+        let output = connections.ask(Place::Node(at), &argv, ASK).await;
         if output.is_err() {
             // A connection from before a power cut is dead, but looks open.
-            site.forget(Place::Node(at));
+            connections.forget(Place::Node(at));
         }
         output.map(|id| Text::from_bytes(id.trim_ascii()).to_string())
     };
-    let boots = join_all((0..site.nodes()).map(boot)).await.into_iter().collect::<Result<_, _>>()?;
+    let boots = join_all((0..connections.nodes()).map(boot)).await.into_iter().collect::<Result<_, _>>()?;
     let argv = tool_path("crm_resource").args(["--wait", "--timeout=20s"]);
-    site.ask(Place::Node(0), &argv, IDLE).await.map_err(|why| format!("the cluster is still working: {why}"))?;
+    connections.ask(Place::Node(0), &argv, IDLE).await.map_err(|why| format!("the cluster is still working: {why}"))?;
     Ok(boots)
 }
 
 /// Runs the writer on a node, and reports each record. The writer ends when this task is aborted.
-async fn write(site: Arc<Site>, at: usize, mount: String, events: UnboundedSender<News>, clock: Clock) {
-    let why = written(&site, Place::Node(at), &mount, &events, clock).await;
+async fn write(connections: Arc<Connections>, at: usize, mount: String, events: UnboundedSender<News>, clock: Clock) {
+    let why = written(&connections, Place::Node(at), &mount, &events, clock).await;
     let _ = events.send((ProofNews::Silent(why), clock.now()));
 }
 
 /// Runs the writer, and returns why it ended.
-async fn written(site: &Site, place: Place, mount: &str, events: &UnboundedSender<News>, clock: Clock) -> String {
+async fn written(
+    connections: &Connections,
+    place: Place,
+    mount: &str,
+    events: &UnboundedSender<News>,
+    clock: Clock,
+) -> String {
     // This opens a new connection, if the node was restarted.
-    if let Err(why) = site.ask(place, &tool_path("true"), ASK).await {
-        site.forget(place);
+    if let Err(why) = connections.ask(place, &tool_path("true"), ASK).await {
+        connections.forget(place);
         return why;
     }
-    let connection = match site.connection(place).await {
+    let connection = match connections.connection(place).await {
         Ok(connection) => connection,
         Err(error) => return describe_error(&error),
     };
-    let mut process = match connection.start(&site.as_root(place, &writer_argv(mount)), Lane::Command).await {
+    let mut process = match connection.start(&connections.as_root(place, &writer_argv(mount)), Lane::Command).await {
         Ok(process) => process,
         Err(exit) => return exit.to_string(),
     };

@@ -4,8 +4,8 @@ use core::time::Duration;
 
 use tokio::time::{sleep, timeout};
 
+use super::connections::{Connections, describe_error};
 use super::here::read_secret;
-use super::site::{Site, describe_error};
 use crate::observe::{tool_path, without_secrets};
 use crate::provision::{Input, Job, Place, Step, step_argv};
 use crate::transport::Lane;
@@ -22,46 +22,46 @@ const KEPT: usize = 1024 * 1024;
 
 /// Runs a step, and passes its output to `on_output` as it comes. Returns its exit and its output without secrets.
 pub(super) async fn run(
-    site: &Site,
+    connections: &Connections,
     step: &Step,
     deadline: Duration,
     on_output: &(dyn Fn(&[u8]) + Send + Sync),
 ) -> (Exit, Vec<u8>) {
     let mut output = Vec::new();
-    if site.is_read_only() {
+    if connections.is_read_only() {
         return (Exit::NotStarted("the cluster is read-only".to_owned()), output);
     }
     let work = async {
         match step_argv(&step.words, &step.job) {
-            Some(argv) => change(site, step, &argv, &mut output, on_output).await,
-            None => connect(site, step.place, &mut output, on_output).await,
+            Some(argv) => change(connections, step, &argv, &mut output, on_output).await,
+            None => connect(connections, step.place, &mut output, on_output).await,
         }
     };
     let exit = timeout(deadline, work).await.unwrap_or(Exit::TimedOut);
     if matches!(exit, Exit::Lost | Exit::NotStarted(_)) {
-        site.forget(step.place);
+        connections.forget(step.place);
     }
     (exit, without_secrets(output))
 }
 
 async fn change(
-    site: &Site,
+    connections: &Connections,
     step: &Step,
     argv: &Argv,
     output: &mut Vec<u8>,
     on_output: &(dyn Fn(&[u8]) + Send + Sync),
 ) -> Exit {
-    let input = match input(site, &step.job).await {
+    let input = match input(connections, &step.job).await {
         Ok(input) => input,
         Err(why) => return Exit::NotStarted(why),
     };
-    let connection = match site.connection(step.place).await {
+    let connection = match connections.connection(step.place).await {
         Ok(connection) => connection,
         Err(error) => return Exit::NotStarted(describe_error(&error)),
     };
     let length = format!("HATUI_INPUT={}", input.len());
     let argv = Argv::new("env").arg(length).args(argv.as_slice().iter().cloned()).with_input(argv.input());
-    let mut process = match connection.start(&site.as_root(step.place, &argv), Lane::Action).await {
+    let mut process = match connection.start(&connections.as_root(step.place, &argv), Lane::Action).await {
         Ok(process) => process,
         Err(exit) => return exit,
     };
@@ -83,10 +83,10 @@ async fn change(
 }
 
 /// The standard input of a job.
-async fn input(site: &Site, job: &Job) -> Result<Vec<u8>, String> {
+async fn input(connections: &Connections, job: &Job) -> Result<Vec<u8>, String> {
     if let Job::Fetch { from, argv, .. } = job {
         let argv = tool_path(argv.program()).args(argv.arguments().iter().cloned());
-        let content = site.ask(*from, &argv, FETCH).await?;
+        let content = connections.ask(*from, &argv, FETCH).await?;
         return if content.is_empty() { Err(format!("`{argv}` printed nothing")) } else { Ok(content) };
     }
     Ok(match job.input() {
@@ -98,10 +98,15 @@ async fn input(site: &Site, job: &Job) -> Result<Vec<u8>, String> {
 }
 
 /// Waits until a machine can be reached. It never gives up: the caller has a timeout. The output is the last error.
-async fn connect(site: &Site, place: Place, output: &mut Vec<u8>, on_output: &(dyn Fn(&[u8]) + Send + Sync)) -> Exit {
+async fn connect(
+    connections: &Connections,
+    place: Place,
+    output: &mut Vec<u8>,
+    on_output: &(dyn Fn(&[u8]) + Send + Sync),
+) -> Exit {
     loop {
         output.clear();
-        match site.ask(place, &tool_path("true"), PAUSE * 5).await {
+        match connections.ask(place, &tool_path("true"), PAUSE * 5).await {
             Ok(_) => return Exit::Code(0),
             Err(why) => output.extend(format!("{why}\n").bytes()),
         }

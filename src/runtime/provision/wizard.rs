@@ -15,7 +15,7 @@ use tokio::time::{MissedTickBehavior, interval};
 
 use super::carry_out::{self, log_output, log_start, perform};
 use super::demo::Demo;
-use super::{Access, Lines, Log, Purpose, Site};
+use super::{Access, Connections, Lines, Log, Purpose};
 use crate::app::{FaultOffer, Key};
 use crate::cli::Options;
 use crate::error::UserError;
@@ -50,7 +50,7 @@ pub(crate) struct Own {
 }
 
 /// The machines of the wizard: real or simulated.
-enum Ground {
+enum Backend {
     Real(Box<Own>),
     /// `None`: not described yet.
     Simulated(Option<Demo>),
@@ -70,9 +70,9 @@ impl From<carry_out::Event> for LoopEvent {
 
 /// Performs the effects of the wizard.
 pub(crate) struct Performer {
-    ground: Ground,
+    backend: Backend,
     clock: Clock,
-    site: Option<Arc<Site>>,
+    connections: Option<Arc<Connections>>,
     log: Option<Log>,
     faults: Vec<FaultOffer>,
     events: UnboundedSender<LoopEvent>,
@@ -82,17 +82,17 @@ pub(crate) struct Performer {
 impl Performer {
     /// A performer for real machines.
     pub(crate) fn real(own: Own, clock: Clock) -> Self {
-        Self::on(Ground::Real(Box::new(own)), clock)
+        Self::on(Backend::Real(Box::new(own)), clock)
     }
 
     /// A performer for simulated machines, which run by `clock`.
     pub(crate) fn simulated(clock: Clock) -> Self {
-        Self::on(Ground::Simulated(None), clock)
+        Self::on(Backend::Simulated(None), clock)
     }
 
-    fn on(ground: Ground, clock: Clock) -> Self {
+    fn on(backend: Backend, clock: Clock) -> Self {
         let (events, receiver) = unbounded_channel();
-        Self { ground, clock, site: None, log: None, faults: Vec::new(), events, receiver }
+        Self { backend, clock, connections: None, log: None, faults: Vec::new(), events, receiver }
     }
 
     fn send(&self, event: Event) {
@@ -106,20 +106,20 @@ impl Performer {
                 // No run is under way, and another hatui may begin one.
                 self.log = None;
                 match self.describe(&Arc::new(*spec), is_final) {
-                    Ok(site) => self.read(site),
+                    Ok(connections) => self.read(connections),
                     Err(error) => self.send(failed(&error)),
                 }
             }
             Effect::Run(order) => self.run(order),
             Effect::Save { text, overwrite } => {
-                if let Ground::Real(own) = &mut self.ground
+                if let Backend::Real(own) = &mut self.backend
                     && let Some(event) = save(own, text, overwrite)
                 {
                     self.send(event);
                 }
             }
             Effect::Inject(key) => {
-                if let Ground::Simulated(Some(demo)) = &mut self.ground {
+                if let Backend::Simulated(Some(demo)) = &mut self.backend {
                     demo.inject(key);
                 }
             }
@@ -129,42 +129,44 @@ impl Performer {
     }
 
     /// The machines of a description, with the connections that exist already.
-    fn describe(&mut self, spec: &Arc<Spec>, is_final: bool) -> Result<Arc<Site>, UserError> {
-        let site = match &mut self.ground {
-            Ground::Simulated(demo) => {
+    fn describe(&mut self, spec: &Arc<Spec>, is_final: bool) -> Result<Arc<Connections>, UserError> {
+        let connections = match &mut self.backend {
+            Backend::Simulated(demo) => {
                 if demo.as_ref().is_none_or(|demo| !demo.is_used) {
                     *demo = None;
                 }
                 let demo = demo.get_or_insert_with(|| Demo::new(spec, self.clock));
-                Site::simulated(spec, &demo.machines, self.clock)
+                Connections::simulated(spec, &demo.machines, self.clock)
             }
-            Ground::Real(own) => {
+            Backend::Real(own) => {
                 let access = Access::request(Purpose::Change, spec, &own.options, &own.places)?;
                 // Until the description is final, its name may be that of another cluster.
                 let name = if is_final { spec.name.as_str() } else { ".new" };
                 let known_hosts = own.folder.join(format!("{name}.known_hosts"));
-                if let Some(site) = self.site.as_ref().and_then(|site| site.described(spec, &known_hosts)) {
-                    site
+                if let Some(connections) =
+                    self.connections.as_ref().and_then(|connections| connections.described(spec, &known_hosts))
+                {
+                    connections
                 } else {
-                    if let Some(old) = self.site.take() {
+                    if let Some(old) = self.connections.take() {
                         tokio::spawn(async move { old.close().await });
                     }
-                    Site::of(spec, &access, known_hosts, &own.places, self.clock)?
+                    Connections::of(spec, &access, known_hosts, &own.places, self.clock)?
                 }
             }
         };
-        let site = Arc::new(site);
-        self.site = Some(Arc::clone(&site));
-        Ok(site)
+        let connections = Arc::new(connections);
+        self.connections = Some(Arc::clone(&connections));
+        Ok(connections)
     }
 
     /// Reads the machines of a description in a task of its own.
-    fn read(&self, site: Arc<Site>) {
+    fn read(&self, connections: Arc<Connections>) {
         let events = self.events.clone();
         tokio::spawn(async move {
-            let Some(spec) = site.spec() else { return };
-            let (mut facts, images) = (site.read().await, site.images().await);
-            let event = match site.add_fresh(&mut facts).await {
+            let Some(spec) = connections.spec() else { return };
+            let (mut facts, images) = (connections.read().await, connections.images().await);
+            let event = match connections.add_fresh(&mut facts).await {
                 Ok(()) => Event::Found(Box::new(Found { spec: Spec::clone(spec), facts, images })),
                 Err(error) => failed(&error),
             };
@@ -174,13 +176,13 @@ impl Performer {
 
     /// Carries out an order of the run.
     fn run(&mut self, order: ApplyOrder) {
-        let Some(site) = &self.site else { return };
-        match &mut self.ground {
-            Ground::Simulated(Some(demo)) => demo.is_used = true,
-            Ground::Simulated(None) => {}
-            Ground::Real(own) => {
+        let Some(connections) = &self.connections else { return };
+        match &mut self.backend {
+            Backend::Simulated(Some(demo)) => demo.is_used = true,
+            Backend::Simulated(None) => {}
+            Backend::Real(own) => {
                 if self.log.is_none()
-                    && let (ApplyOrder::Run { tag, step, .. }, Some(spec)) = (&order, site.spec())
+                    && let (ApplyOrder::Run { tag, step, .. }, Some(spec)) = (&order, connections.spec())
                 {
                     match Log::open(&own.folder.join(format!("{}.log", spec.name)), self.clock) {
                         Ok(log) => self.log = Some(log),
@@ -199,7 +201,7 @@ impl Performer {
         if let (ApplyOrder::Run { step, .. }, Some(log)) = (&order, &self.log) {
             log_start(step, log);
         }
-        perform(order, site, self.clock, self.events.clone());
+        perform(order, connections, self.clock, self.events.clone());
     }
 
     /// The event for the wizard. The output of steps is logged.
@@ -218,7 +220,7 @@ impl Performer {
 
     /// The faults of the demo as an event, if they changed.
     fn new_faults(&mut self) -> Option<Event> {
-        let Ground::Simulated(Some(demo)) = &self.ground else { return None };
+        let Backend::Simulated(Some(demo)) = &self.backend else { return None };
         let faults = demo.faults();
         if faults == self.faults {
             return None;
@@ -228,8 +230,8 @@ impl Performer {
     }
 
     async fn close(self) {
-        if let Some(site) = self.site {
-            site.close().await;
+        if let Some(connections) = self.connections {
+            connections.close().await;
         }
     }
 }
@@ -263,7 +265,7 @@ pub(crate) async fn run<'a>(
     wizard: &mut Wizard,
     mut performer: Performer,
     appearance: Appearance,
-    prove: &dyn Fn(Arc<Site>, Lines) -> Proving<'a>,
+    prove: &dyn Fn(Arc<Connections>, Lines) -> Proving<'a>,
 ) -> io::Result<bool> {
     let mut guard = Guard::take(false)?;
     let outcome = event_loop(wizard, &mut performer, appearance, prove, &mut guard).await;
@@ -276,7 +278,7 @@ async fn event_loop<'a>(
     wizard: &mut Wizard,
     performer: &mut Performer,
     appearance: Appearance,
-    prove: &dyn Fn(Arc<Site>, Lines) -> Proving<'a>,
+    prove: &dyn Fn(Arc<Connections>, Lines) -> Proving<'a>,
     guard: &mut Guard,
 ) -> io::Result<bool> {
     let mut keys = EventStream::new();
@@ -299,8 +301,8 @@ async fn event_loop<'a>(
                     Effect::Prove => {
                         // The failover test opens and locks the log itself.
                         performer.log = None;
-                        let site = performer.site.clone();
-                        proving = site.map(|site| prove(site, Lines::on_page(page.clone())));
+                        let connections = performer.connections.clone();
+                        proving = connections.map(|connections| prove(connections, Lines::on_page(page.clone())));
                     }
                     effect => performer.perform(effect),
                 }
@@ -426,7 +428,7 @@ mod tests {
         /// Waits for the end of the run: the service runs, and nothing was lost.
         async fn finish(mut self) {
             self.wait(|wizard, screen| wizard.page() == Page::Proof && screen.contains("Next is the monitor")).await;
-            let Ground::Simulated(Some(demo)) = &self.performer.ground else { panic!("no machines") };
+            let Backend::Simulated(Some(demo)) = &self.performer.backend else { panic!("no machines") };
             demo.machines.at_now(|machines| {
                 assert!(machines.service().is_ok(), "{:?}", machines.service());
                 assert!(machines.breaches().is_empty(), "{:?}", machines.breaches());

@@ -11,7 +11,7 @@ use hatui::sim::machines::{Before, Past, SimulatedMachines};
 use hatui::wire::Exit;
 use proptest::prelude::*;
 
-use super::site::{End, HOSTS, Site};
+use super::deployment::{Deployment, End, HOSTS};
 use super::{START, given, interruption, repair};
 
 /// The name, the features before (`-`: no cluster yet), the features afterwards, and whether a service is interrupted.
@@ -153,38 +153,38 @@ pub(super) fn spec(features: &str) -> Spec {
 }
 
 /// Edits the file, and gives the machines the addresses and disks that it names.
-fn edit(site: &mut Site, features: &str) {
-    site.spec = spec(features);
-    for node in &site.spec.nodes {
+fn edit(deployment: &mut Deployment, features: &str) {
+    deployment.spec = spec(features);
+    for node in &deployment.spec.nodes {
         for address in node.link.into_iter().chain([node.address]) {
-            site.world.add_address(&node.name, address);
+            deployment.world.add_address(&node.name, address);
         }
-        for disk in node.disks.values().chain(site.spec.sbd.iter().flat_map(|sbd| &sbd.devices)) {
+        for disk in node.disks.values().chain(deployment.spec.sbd.iter().flat_map(|sbd| &sbd.devices)) {
             if let Some((_, serial)) = disk.split_once("virtio-") {
-                site.world.add_disk(&node.name, serial, 1 << 30);
+                deployment.world.add_disk(&node.name, serial, 1 << 30);
             }
         }
     }
     if features.contains("password") {
-        site.secret = b"another secret";
+        deployment.secret = b"another secret";
     }
     if features.contains("softdog") {
-        site.world.remove_watchdogs();
+        deployment.world.remove_watchdogs();
     }
     if features.contains("erase") {
-        site.world.sign("ha-node-2", "/dev/vdb", "gpt");
-        site.world.confirm("ha-node-2", "/dev/vdb");
-        site.allowed.extend(Erasure::parse("ha-node-2:data-ha-node-2:gpt"));
+        deployment.world.sign("ha-node-2", "/dev/vdb", "gpt");
+        deployment.world.confirm("ha-node-2", "/dev/vdb");
+        deployment.allowed.extend(Erasure::parse("ha-node-2:data-ha-node-2:gpt"));
     }
     if features.contains("import") {
-        site.world.add_files("ha-node-2", "store");
-        site.world.confirm("ha-node-2", "/dev/vdb");
-        site.allowed = vec![Erasure { keeps: true, ..Erasure::parse("ha-node-2:data-ha-node-2:ext4").unwrap() }];
+        deployment.world.add_files("ha-node-2", "store");
+        deployment.world.confirm("ha-node-2", "/dev/vdb");
+        deployment.allowed = vec![Erasure { keeps: true, ..Erasure::parse("ha-node-2:data-ha-node-2:ext4").unwrap() }];
     }
 }
 
 /// The machines with the cluster of one file, and another file.
-fn site(before: &str, after: &str, order: u64) -> Site {
+fn simulate(before: &str, after: &str, order: u64) -> Deployment {
     let machine = |(name, n): (&str, u8)| Before {
         name: name.to_owned(),
         address: [192, 168, 122, 218 + 2 * n].into(),
@@ -202,48 +202,52 @@ fn site(before: &str, after: &str, order: u64) -> Site {
     } else {
         SimulatedMachines::new(&machines, START)
     };
-    let mut site = Site::new(spec(after), world, given::facts([]).fresh, order);
+    let mut deployment = Deployment::new(spec(after), world, given::facts([]).fresh, order);
     if before != "-" {
-        edit(&mut site, before);
-        complete(&mut site);
+        edit(&mut deployment, before);
+        complete(&mut deployment);
     }
-    edit(&mut site, after);
-    site.copy()
+    edit(&mut deployment, after);
+    deployment.copy()
 }
 
 /// Applies the file; then laws 1, 3, 4 and 5 hold.
-fn complete(site: &mut Site) {
-    let end = site.apply(None);
-    site.world.pass(Duration::from_mins(2));
+fn complete(deployment: &mut Deployment) {
+    let end = deployment.apply(None);
+    deployment.world.pass(Duration::from_mins(2));
     assert!(
-        end == End::Done && site.world.service().is_ok() && site.world.breaches().is_empty(),
+        end == End::Done && deployment.world.service().is_ok() && deployment.world.breaches().is_empty(),
         "{}",
-        site.story(&end)
+        deployment.story(&end)
     );
-    let facts = site.read();
-    for spec in [&site.spec, &Spec::parse(&adopt(&facts).text()).unwrap()] {
+    let facts = deployment.read();
+    for spec in [&deployment.spec, &Spec::parse(&adopt(&facts).text()).unwrap()] {
         let plan = plan(spec, &facts);
         assert!(
-            plan.state() == State::Done && spec.volumes.len() == site.spec.volumes.len(),
+            plan.state() == State::Done && spec.volumes.len() == deployment.spec.volumes.len(),
             "{}",
             provision_text(spec, &facts, &plan)
         );
     }
-    for volume in &site.spec.volumes {
-        assert!(site.world.room(&volume.name) > volume.size.map(|size| size / 100 * 99), "{}", site.story(&end));
+    for volume in &deployment.spec.volumes {
+        assert!(
+            deployment.world.room(&volume.name) > volume.size.map(|size| size / 100 * 99),
+            "{}",
+            deployment.story(&end)
+        );
     }
 }
 
 #[test]
 fn each_change_says_its_downtime_before() {
     for (name, before, after, is_down) in CHANGES {
-        let mut site = site(before, after, 0);
-        let (facts, outages) = (site.read(), site.world.outages());
-        let plan = plan_erasing(&site.spec, &facts, &site.allowed);
-        given::golden(&format!("change-{name}"), provision_summary(&site.spec, &facts, &plan));
-        complete(&mut site);
+        let mut deployment = simulate(before, after, 0);
+        let (facts, outages) = (deployment.read(), deployment.world.outages());
+        let plan = plan_erasing(&deployment.spec, &facts, &deployment.allowed);
+        given::golden(&format!("change-{name}"), provision_summary(&deployment.spec, &facts, &plan));
+        complete(&mut deployment);
         assert_eq!(plan.checks.iter().any(|check| check.level == Level::Downtime), *is_down, "{name}");
-        assert!(*is_down || site.world.outages() == outages, "{name}: a service was stopped");
+        assert!(*is_down || deployment.world.outages() == outages, "{name}: a service was stopped");
     }
 }
 
@@ -265,10 +269,10 @@ fn a_change_that_nobody_named_or_that_is_not_safe_is_refused() {
         ("", "moved", "ha-node-2"),
         ("", "qdevice", "qnetd"),
     ] {
-        let mut site = site(before, after, 0);
-        site.world.cut_power(lost);
-        let facts = site.read();
-        let mut plan = plan(&site.spec, &facts);
+        let mut deployment = simulate(before, after, 0);
+        deployment.world.cut_power(lost);
+        let facts = deployment.read();
+        let mut plan = plan(&deployment.spec, &facts);
         plan.checks.retain(|check| check.level <= Level::Refused);
         assert!(plan.is_refused(), "{before} to {after}");
         text.push(format!("[{before}] to [{after}]\n{}", hatui::report::checks_text(&plan.checks)));
@@ -285,21 +289,21 @@ proptest! {
         (order, step) in any::<(u64, usize)>(),
         (_, interruption) in interruption(),
     ) {
-        let mut site = site(before, after, order);
-        let mut other = site.copy();
+        let mut deployment = simulate(before, after, order);
+        let mut other = deployment.copy();
         complete(&mut other);
-        site.apply(Some((step % other.steps(), interruption)));
-        repair(&mut site, interruption);
+        deployment.apply(Some((step % other.steps(), interruption)));
+        repair(&mut deployment, interruption);
         // Until the copy of a restarted node is connected again, some changes are refused. A minute later none may be.
-        let end = site.apply(None);
-        prop_assert!(matches!(end, End::Done | End::Refused(_)), "{}", site.story(&end));
-        site.world.pass(Duration::from_mins(1));
-        complete(&mut site);
-        let (found, expected) = (site.result(), other.result());
+        let end = deployment.apply(None);
+        prop_assert!(matches!(end, End::Done | End::Refused(_)), "{}", deployment.story(&end));
+        deployment.world.pass(Duration::from_mins(1));
+        complete(&mut deployment);
+        let (found, expected) = (deployment.result(), other.result());
         // SBD that is not wanted any more runs until the next boot.
         let differs = |line: &&String| !(found.contains(line) && expected.contains(line) || line.contains("sbd.service: enabled: false"));
         let different: Vec<_> = found.iter().chain(&expected).filter(differs).collect();
-        prop_assert!(different.is_empty(), "{}\n{different:#?}", site.story(&End::Done));
+        prop_assert!(different.is_empty(), "{}\n{different:#?}", deployment.story(&End::Done));
     }
 
     #[test]
@@ -308,39 +312,39 @@ proptest! {
         (order, disk) in any::<(u64, Option<usize>)>(),
         events in proptest::collection::vec((any::<Option<usize>>(), interruption()), 1..3),
     ) {
-        let mut site = site(before, after, order);
-        let facts = site.read();
-        let steps = plan_erasing(&site.spec, &facts, &site.allowed).steps;
+        let mut deployment = simulate(before, after, order);
+        let facts = deployment.read();
+        let steps = plan_erasing(&deployment.spec, &facts, &deployment.allowed).steps;
         let disks: Vec<_> = steps.iter().filter_map(|step| match &step.job {
-            Job::Erase(blank, _) => Some((step.place.name(&site.spec).to_owned(), blank.path.as_str())),
+            Job::Erase(blank, _) => Some((step.place.name(&deployment.spec).to_owned(), blank.path.as_str())),
             _ => None,
         }).collect();
         let used = disk.and_then(|at| disks.get(at.checked_rem(disks.len())?));
-        if used.is_some_and(|(node, path)| site.world.sign(node, path, "LVM2_member")) {
-            let end = site.apply(None);
-            prop_assert!(matches!(end, End::Refused(_)), "{used:?}: {}", site.story(&end));
+        if used.is_some_and(|(node, path)| deployment.world.sign(node, path, "LVM2_member")) {
+            let end = deployment.apply(None);
+            prop_assert!(matches!(end, End::Refused(_)), "{used:?}: {}", deployment.story(&end));
         }
         for (node, (step, interruption)) in events {
-            site.apply(Some((step % steps.len(), interruption)));
+            deployment.apply(Some((step % steps.len(), interruption)));
             if let Some(at) = node {
-                site.world.cut_power(&site.spec.nodes[at % site.spec.nodes.len()].name);
+                deployment.world.cut_power(&deployment.spec.nodes[at % deployment.spec.nodes.len()].name);
             }
             // The service writes.
-            site.world.pass(Duration::from_mins(1));
-            site.read();
-            repair(&mut site, interruption);
+            deployment.world.pass(Duration::from_mins(1));
+            deployment.read();
+            repair(&mut deployment, interruption);
         }
-        let end = site.apply(None);
-        prop_assert!(site.world.breaches().is_empty(), "{}", site.story(&end));
+        let end = deployment.apply(None);
+        prop_assert!(deployment.world.breaches().is_empty(), "{}", deployment.story(&end));
     }
 }
 
 /// The plan after a change of the facts instead of the file.
 fn replanned(before: &str, after: &str, change: impl FnOnce(&mut Facts)) -> Plan {
-    let mut site = site(before, after, 0);
-    let mut facts = site.read();
+    let mut deployment = simulate(before, after, 0);
+    let mut facts = deployment.read();
     change(&mut facts);
-    plan(&site.spec, &facts)
+    plan(&deployment.spec, &facts)
 }
 
 fn node(facts: &mut Facts, at: usize) -> &mut Machine {
@@ -404,11 +408,11 @@ fn nodes_that_do_not_find_each_other_are_told_their_ports() {
 
 #[test]
 fn a_disk_of_someone_else_is_neither_attached_nor_deleted() {
-    let mut site = site("made", "made volume", 0);
-    let mut facts = site.read();
+    let mut deployment = simulate("made", "made volume", 0);
+    let mut facts = deployment.read();
     let Probe::Read(host) = &mut facts.hosts[0] else { panic!("it was read") };
     host.volumes.insert("ha-node-1-db.qcow2".to_owned(), 1 << 30);
-    for plan in [plan(&site.spec, &facts), destroy(&site.spec, &facts, &["db".to_owned()])] {
+    for plan in [plan(&deployment.spec, &facts), destroy(&deployment.spec, &facts, &["db".to_owned()])] {
         let is_touched = |step: &Step| format!("{:?}", step.job).contains("ha-node-1-db.qcow2");
         assert!(plan.is_refused() && !plan.steps.iter().any(is_touched), "{plan:?}");
     }
@@ -416,13 +420,13 @@ fn a_disk_of_someone_else_is_neither_attached_nor_deleted() {
 
 #[test]
 fn an_old_machine_stays_if_the_new_one_would_be_refused() {
-    let mut site = site("made", "made", 0);
-    site.world.cut_power("ha-node-2");
-    site.renew_keys();
-    let mut facts = site.read();
-    assert_eq!(replace(&site.spec, &facts, "ha-node-2").unwrap().state(), State::Due);
+    let mut deployment = simulate("made", "made", 0);
+    deployment.world.cut_power("ha-node-2");
+    deployment.renew_keys();
+    let mut facts = deployment.read();
+    assert_eq!(replace(&deployment.spec, &facts, "ha-node-2").unwrap().state(), State::Due);
     "StandAlone".clone_into(&mut node(&mut facts, 0).drbd.replicas.get_mut("store").unwrap().connection);
-    assert_eq!(replace(&site.spec, &facts, "ha-node-2").unwrap().state(), State::Refused);
+    assert_eq!(replace(&deployment.spec, &facts, "ha-node-2").unwrap().state(), State::Refused);
 }
 
 #[test]
@@ -441,10 +445,10 @@ fn resources_of_someone_else_are_not_started() {
 
 #[test]
 fn the_service_stops_before_its_copies_are_disconnected() {
-    let mut site = site("", "", 0);
-    let mut facts = site.read();
-    assert_eq!(destroy(&site.spec, &facts, &[]).steps[0].words, "ha-node-1: stop all resources");
+    let mut deployment = simulate("", "", 0);
+    let mut facts = deployment.read();
+    assert_eq!(destroy(&deployment.spec, &facts, &[]).steps[0].words, "ha-node-1: stop all resources");
     node(&mut facts, 1).drbd.replicas.clear();
-    let warning = &destroy(&site.spec, &facts, &[]).checks[0];
+    let warning = &destroy(&deployment.spec, &facts, &[]).checks[0];
     assert!(warning.node.as_deref() == Some("ha-node-1") && warning.what.contains("newest data"), "{warning:?}");
 }

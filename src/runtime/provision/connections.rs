@@ -62,7 +62,7 @@ impl Target {
 
 /// The machines of a cluster.
 #[derive(Debug)]
-pub(crate) struct Site {
+pub(crate) struct Connections {
     /// `None`: a running cluster that no file describes yet.
     spec: Option<Arc<Spec>>,
     targets: BTreeMap<Place, Target>,
@@ -78,7 +78,7 @@ pub(crate) struct Site {
     fresh: OnceCell<Fresh>,
 }
 
-impl Site {
+impl Connections {
     /// The machines of a specification.
     pub(crate) fn of(
         spec: &Arc<Spec>,

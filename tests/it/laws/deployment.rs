@@ -50,7 +50,7 @@ pub(crate) enum Task {
 }
 
 /// The machines of a cluster, and everything that was done there.
-pub(crate) struct Site {
+pub(crate) struct Deployment {
     pub spec: Spec,
     pub world: SimulatedMachines,
     pub allowed: Vec<Erasure>,
@@ -73,7 +73,7 @@ struct Round {
     steps: usize,
 }
 
-impl Site {
+impl Deployment {
     pub(crate) fn new(spec: Spec, world: SimulatedMachines, fresh: Fresh, order: u64) -> Self {
         Self {
             spec,
