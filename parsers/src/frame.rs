@@ -140,8 +140,8 @@ impl WatchFrames {
             self.state = match std::mem::replace(&mut self.state, State::Line) {
                 State::Line => match self.line(&mut bytes) {
                     Some(Ok(line)) if line.starts_with(&self.prefix) => self.begin(&line),
-                    Some(Ok(line)) if self.greeted => self.say(Item::Raw(line)),
-                    Some(Err(length)) => self.say(Item::Error(format!("line too long: {length} bytes"))),
+                    Some(Ok(line)) if self.greeted => self.emit(Item::Raw(line)),
+                    Some(Err(length)) => self.emit(Item::Error(format!("line too long: {length} bytes"))),
                     Some(Ok(_)) | None => State::Line,
                 },
                 State::Payload { frame, announced, received, last } => {
@@ -176,7 +176,7 @@ impl WatchFrames {
     }
 
     /// Adds an item; a line follows.
-    fn say(&mut self, item: Item) -> State {
+    fn emit(&mut self, item: Item) -> State {
         self.items.push_back(item);
         State::Line
     }
@@ -208,12 +208,12 @@ impl WatchFrames {
             Ok((frame, None)) => self.deliver(frame),
             Ok((frame, Some(announced))) => {
                 if announced > self.bounds.payload as u64 {
-                    self.say(Item::Error(format!("{} too large: {announced} bytes", frame.kind)));
+                    self.emit(Item::Error(format!("{} too large: {announced} bytes", frame.kind)));
                 }
                 State::Payload { frame, announced, received: 0, last: b'\n' }
             }
             Err(error) => {
-                let next = self.say(Item::Error(error.to_string()));
+                let next = self.emit(Item::Error(error.to_string()));
                 // The size of its payload is unknown.
                 let payload_follows = memmem::find(line, b" bytes=").is_some();
                 if payload_follows { State::Resync { skipped: 0, at_start: true } } else { next }
@@ -223,7 +223,7 @@ impl WatchFrames {
 
     fn deliver(&mut self, frame: Frame) -> State {
         self.greeted |= frame.kind == "hello";
-        self.say(Item::Frame(frame))
+        self.emit(Item::Frame(frame))
     }
 
     fn payload(&mut self, bytes: &mut &[u8], mut frame: Frame, announced: u64, received: u64, last: u8) -> State {
@@ -240,7 +240,7 @@ impl WatchFrames {
             Some(b'\n') if fits => self.deliver(frame),
             Some(b'\n') => State::Line,
             Some(_) => {
-                self.say(Item::Error(format!("{} not terminated after {announced} bytes", frame.kind)));
+                self.emit(Item::Error(format!("{} not terminated after {announced} bytes", frame.kind)));
                 State::Resync { skipped: 0, at_start: last == b'\n' }
             }
         }

@@ -55,7 +55,7 @@ impl AppContext {
     }
 
     /// Shows a notice until the next key.
-    pub(super) fn say(&mut self, message: impl Into<String>) {
+    pub(super) fn notify(&mut self, message: impl Into<String>) {
         self.screen.notice = Some(message.into());
     }
 
@@ -64,7 +64,7 @@ impl AppContext {
     pub(super) fn is_too_soon(&mut self, aim: Aim) -> bool {
         let soon = !self.screen.has_stood(aim, self.now);
         if soon {
-            self.say(match aim {
+            self.notify(match aim {
                 Aim::Row => "the selected row just changed: check it, then press again",
                 Aim::Box => "this box just appeared: read it, then press again",
                 Aim::Action => "this page just changed, nothing was run: check it, then press again",

@@ -50,7 +50,7 @@ impl App {
     /// Runs a command.
     pub(super) fn run(&mut self, command: Command) {
         if self.is_read_only() && command.entry().is_some_and(|entry| entry.group == Group::Act) {
-            return self.context.say("read-only: nothing can be changed");
+            return self.context.notify("read-only: nothing can be changed");
         }
         let screen = &mut self.context.screen;
         match command {
@@ -102,7 +102,7 @@ impl App {
             Command::Logs => self.open_logs(),
             Command::Events => screen.lay(Overlay::Events { scroll: 0 }),
             Command::Faults if matches!(self.source, Source::Simulated(_)) => screen.lay(Overlay::Faults),
-            Command::Faults => self.context.say("only `hatui demo` can break things"),
+            Command::Faults => self.context.notify("only `hatui demo` can break things"),
             Command::Failover
             | Command::Promote
             | Command::Fence
@@ -113,7 +113,7 @@ impl App {
             | Command::Unmove
             | Command::Drbd => self.act(command),
             Command::Action if self.acts.current().is_some() => screen.lay(Overlay::Action { scroll: 0 }),
-            Command::Action => self.context.say("no action running"),
+            Command::Action => self.context.notify("no action running"),
             Command::Times => screen.lay(Overlay::Times { scroll: 0 }),
             Command::Matrix => self.open_matrix(),
             Command::Fencing => self.open_fencing(),
@@ -123,7 +123,7 @@ impl App {
             Command::Redraw => self.context.effects.push(Effect::Redraw),
             // Nothing would undo the temporary changes of the action.
             Command::Suspend if self.acts.current().is_some_and(|current| current.stage.is_running()) => {
-                self.context.say("not suspended: action still running (press a)");
+                self.context.notify("not suspended: action still running (press a)");
             }
             Command::Suspend => self.context.effects.push(Effect::Suspend),
             Command::Quit => {
@@ -137,16 +137,16 @@ impl App {
     /// Handles an action key: opens the preview of the only possible action, or a menu.
     fn act(&mut self, command: Command) {
         if self.live().state().status.is_none() {
-            return self.context.say("no cluster status yet");
+            return self.context.notify("no cluster status yet");
         }
         if self.hides_what_is_meant() {
-            return self.context.say("close this page first (Esc)");
+            return self.context.notify("close this page first (Esc)");
         }
         if self.context.paused.take().is_some() {
-            return self.context.say("display resumed: check the current state, then press again");
+            return self.context.notify("display resumed: check the current state, then press again");
         }
         if let Some(what) = self.is_over() {
-            return self.context.say(format!("{what} no longer exists"));
+            return self.context.notify(format!("{what} no longer exists"));
         }
         let on_rows = self.context.screen.overlays.is_empty();
         if on_rows && self.context.is_too_soon(Aim::Row) {
@@ -163,7 +163,7 @@ impl App {
         match offers.as_slice() {
             [] => {
                 let what = command.entry().map_or("", |entry| entry.doc);
-                self.context.say(format!("not possible here: {what}"));
+                self.context.notify(format!("not possible here: {what}"));
             }
             // An action on the whole cluster always needs a choice, even if it is the only one.
             [only] if !only.intent.is_about_the_whole_cluster() => self.begin(&only.intent),
@@ -256,7 +256,7 @@ impl App {
         let shown = selected.into_iter().chain(source).find(has_any).or_else(|| self.raw_nodes().first().copied());
         match shown.cloned() {
             Some(node) => self.context.screen.lay(Overlay::Raw { node, which: 0, scroll: 0 }),
-            None => self.context.say("no output yet"),
+            None => self.context.notify("no output yet"),
         }
     }
 
@@ -302,7 +302,7 @@ impl App {
             Key::Esc | Key::Char('q' | '!') => {
                 self.context.screen.overlays.pop();
             }
-            Key::Char(letter) => self.context.say(format!("no such key in this menu: {letter}")),
+            Key::Char(letter) => self.context.notify(format!("no such key in this menu: {letter}")),
             _ => {}
         }
     }

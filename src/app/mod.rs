@@ -13,6 +13,7 @@ mod feeds;
 mod filter_text;
 mod inquiries;
 mod keys;
+pub(crate) mod labels;
 mod line;
 mod mouse;
 mod navigate;
@@ -20,7 +21,6 @@ mod pages;
 mod palette;
 mod rolling;
 mod runs;
-pub(crate) mod say;
 mod screen;
 mod subject;
 

@@ -149,7 +149,7 @@ impl App {
     /// Selects the next or previous row that matches the filter; wraps around.
     pub(super) fn match_step(&mut self, forward: bool) {
         if self.screen().filter.is_empty() {
-            return self.context.say("no filter set (press /)");
+            return self.context.notify("no filter set (press /)");
         }
         let pane = self.screen().focus;
         let rows = self.rows(pane);

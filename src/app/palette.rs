@@ -162,14 +162,14 @@ impl App {
         match action::parse(input, self.situation()) {
             Ok(intent) => return self.begin(&intent),
             Err(action::SyntaxError::NoAction) => {}
-            Err(wrong) => return self.context.say(wrong.to_string()),
+            Err(wrong) => return self.context.notify(wrong.to_string()),
         }
         match input.split_once(' ').map(|(verb, name)| (verb, name.trim())) {
             Some(("watch", name)) => return self.watch(name),
             Some(("why", name)) => return self.show_why(&ResourceId::new(name)),
             Some(("logs", name)) => match self.logs_of(name) {
                 Some(of) => return self.show_logs(of),
-                None => return self.context.say(format!("no such node or resource: {name}")),
+                None => return self.context.notify(format!("no such node or resource: {name}")),
             },
             Some(("show", name)) if self.show(name) => return,
             _ => {}
@@ -179,7 +179,7 @@ impl App {
         let near = near.into_iter().filter(|(distance, _)| *distance <= best + 1).map(|(_, offer)| offer.words);
         let near = near.take(NAMED).collect::<Vec<_>>().join(", ");
         let near = if near.is_empty() { near } else { format!("; nearest: {near}") };
-        self.context.say(format!("unknown command `{input}`{near}"));
+        self.context.notify(format!("unknown command `{input}`{near}"));
     }
 
     /// Whether the input is an action without all its arguments.
@@ -197,7 +197,7 @@ impl App {
     /// Monitors a member that was not named by the user. The name must work as an ssh destination.
     fn watch(&mut self, name: &str) {
         if !self.not_watched().any(|known| known.as_str() == name) {
-            return self.context.say(format!("already monitored, or no such node: {name}"));
+            return self.context.notify(format!("already monitored, or no such node: {name}"));
         }
         self.context.effects.push(Effect::Watch(NodeKey::new(name)));
     }

@@ -15,7 +15,7 @@ impl App {
     /// Starts rolling maintenance of the marked nodes, or of all if none is marked; or shows the running one.
     pub(super) fn open_rolling(&mut self) {
         if self.live().state().status.is_none() {
-            return self.context.say("no cluster status yet");
+            return self.context.notify("no cluster status yet");
         }
         let name = |subject: &Subject| if let Subject::Node(name) = subject { Some(name.clone()) } else { None };
         let marked: Vec<NodeName> = self.screen().marked.iter().filter_map(name).collect();
@@ -24,7 +24,7 @@ impl App {
         if self.rolling.as_ref().is_none_or(replaced) {
             let rolling = Rolling::new(self.situation(), &marked);
             if !marked.is_empty() && rolling.stops().is_empty() {
-                return self.context.say("rolling maintenance: no full cluster node is marked");
+                return self.context.notify("rolling maintenance: no full cluster node is marked");
             }
             self.rolling = Some(rolling);
         }
@@ -64,7 +64,7 @@ impl App {
             Next::Nothing => {}
             Next::Check(node) => self.inquiries.ask(Asked::Check, vec![Question::Reboot(node)], &mut self.context),
             Next::Do(intent) => self.acts.intend(&intent, &mut self.context),
-            Next::Refuse(why) => self.context.say(why),
+            Next::Refuse(why) => self.context.notify(why),
         }
     }
 }

@@ -34,15 +34,15 @@ pub fn read_why(output: &[u8]) -> Vec<Text> {
     let mut check = |check: Option<&why::Check<'_>>, of: Option<&str>| {
         let Some(check) = check else { return };
         let of = check.id.as_deref().or(of).unwrap_or("the resource");
-        let mut say = |yes: bool, sentence: String| {
+        let mut add_if = |yes: bool, sentence: String| {
             if yes {
                 reasons.push(Text::from(sentence));
             }
         };
-        say(check.remain_stopped == Some(true), format!("{of} is configured to remain stopped"));
-        say(check.promotable == Some(false), format!("{of} may run, but not be promoted"));
-        say(check.unmanaged == Some(true), format!("{of} is unmanaged"));
-        say(check.unhealthy == Some(true), format!("{of} avoids the node because of its health"));
+        add_if(check.remain_stopped == Some(true), format!("{of} is configured to remain stopped"));
+        add_if(check.promotable == Some(false), format!("{of} may run, but not be promoted"));
+        add_if(check.unmanaged == Some(true), format!("{of} is unmanaged"));
+        add_if(check.unhealthy == Some(true), format!("{of} avoids the node because of its health"));
         if let Some(node) = &check.locked_to {
             reasons.push(Text::from(format!("{of} is locked to {node}, which was shut down")));
         }

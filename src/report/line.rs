@@ -4,7 +4,7 @@ use super::TextOptions;
 use crate::action::Situation;
 use crate::app::ascii::to_ascii;
 use crate::app::clock::{date, time, zone};
-use crate::app::{say, units};
+use crate::app::{labels, units};
 use crate::model::{ResourceId, Text, headline};
 
 /// The longest line, in characters.
@@ -38,7 +38,7 @@ pub fn line(situation: Situation<'_>, title: Option<&str>, options: &TextOptions
                     format!("{} down: {}", units::count(down.len(), "service"), cut(&names.join(" "), NAME))
                 }
             };
-            let quorum = say::yes_no(situation.has_quorum());
+            let quorum = labels::yes_no(situation.has_quorum());
             format!("{online} of {} online, quorum {quorum}, {services}", units::count(nodes.len(), "node"))
         }
     };

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{current, lines};
 use crate::app::clock::{date, span, time, zone};
-use crate::app::{Branch, Context, Line, PageBuilder, Tone, say, units};
+use crate::app::{Branch, Context, Line, PageBuilder, Tone, labels, units};
 use crate::model::{
     Cluster, ClusterState, ConnectionState, Feed, Finding, Freshness, NodeName, ReplicaSet, ReplicaVolume, Severity,
     Sync, headline,
@@ -78,7 +78,7 @@ fn head(context: &Context<'_>, title: Option<&str>, options: &TextOptions, page:
     if let Some(status) = &cluster.state().status {
         let dc = status.dc.name().map_or("none or unknown", NodeName::as_str);
         let version = status.version.as_ref().map_or("unknown", |version| version.as_str());
-        let fencing = say::yes_no(status.options.fencing_enabled);
+        let fencing = labels::yes_no(status.options.fencing_enabled);
         page.put(Line::plain(format!("DC {dc}, Pacemaker {version}, fencing enabled: {fencing}")));
     }
 }
@@ -117,7 +117,7 @@ fn one_finding(context: &Context<'_>, finding: &Finding, page: &mut PageBuilder)
 fn nodes(context: &Context<'_>, page: &mut PageBuilder) {
     page.heading("NODES");
     let rows = context.cluster.state().nodes.iter().map(|row| {
-        let (_, sight, _) = say::sight(&row.sight, context.now, context.utc_offset_s);
+        let (_, sight, _) = labels::sight(&row.sight, context.now, context.utc_offset_s);
         let running =
             row.running.map_or_else(|| "? resources".to_owned(), |number| units::count(number as usize, "resource"));
         self::row([row.name.as_str(), row.state.word(), if row.is_dc { "DC" } else { "" }, &running, &sight])
@@ -195,7 +195,8 @@ fn replication(context: &Context<'_>, page: &mut PageBuilder) {
             }
         }
         for connection in &replica.ties {
-            let state_label = |state: &Option<ConnectionState>| say::known(state.as_ref().map(ConnectionState::word));
+            let state_label =
+                |state: &Option<ConnectionState>| labels::known(state.as_ref().map(ConnectionState::word));
             let split = if replica.is_split(connection) { "; split brain likely" } else { "" };
             let line = format!(
                 "connection: {} {}, {} {}{split}",
@@ -246,11 +247,11 @@ fn quorum(context: &Context<'_>, page: &mut PageBuilder) {
             let old = if current::quorum(context.cluster, context.now) { "" } else { "no current data, last known: " };
             let line = format!(
                 "{old}quorum {}: votes {}, needed {}, expected {}; ring {}; flags {}",
-                say::yes_no(quorum.quorate),
-                say::known(quorum.total_votes),
-                say::known(quorum.quorum),
-                say::known(quorum.expected_votes),
-                say::known(quorum.ring.as_ref()),
+                labels::yes_no(quorum.quorate),
+                labels::known(quorum.total_votes),
+                labels::known(quorum.quorum),
+                labels::known(quorum.expected_votes),
+                labels::known(quorum.ring.as_ref()),
                 if flags.is_empty() { "none" } else { &flags },
             );
             page.item(2, Line::plain(line));
@@ -262,9 +263,9 @@ fn quorum(context: &Context<'_>, page: &mut PageBuilder) {
             let line = format!(
                 "partition {}: ring {}, quorum {}, DC {}",
                 units::joined(&partition.members, " "),
-                say::known(partition.ring.as_ref()),
-                say::yes_no(partition.quorate),
-                say::known(partition.dc.as_ref())
+                labels::known(partition.ring.as_ref()),
+                labels::yes_no(partition.quorate),
+                labels::known(partition.dc.as_ref())
             );
             page.item(2, Line::plain(line));
         }
@@ -288,7 +289,7 @@ fn missing_data(context: &Context<'_>, page: &mut PageBuilder) {
     let mut lines = Vec::new();
     for row in &context.cluster.state().nodes {
         if !row.sight.is_fresh() {
-            let (_, description, help) = say::sight(&row.sight, context.now, context.utc_offset_s);
+            let (_, description, help) = labels::sight(&row.sight, context.now, context.utc_offset_s);
             let help = help.map_or_else(String::new, |help| format!("; fix: {help}"));
             lines.push(format!("{}: {description}{help}", row.name));
         }

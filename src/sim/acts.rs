@@ -39,14 +39,14 @@ impl World {
     pub(super) fn write_record(&mut self, id: RunId, more: u64) {
         let (Some(run), Some(disk)) = (self.runs.get(&id), self.disks.first_mut()) else { return };
         let Some(end) = disk.end_up(run.node).filter(|end| disk.copies[*end].primary) else {
-            return self.say_now(id, Output::Exit(Exit::Code(74)));
+            return self.emit(id, Output::Exit(Exit::Code(74)));
         };
         let record = disk.copies[end].record + more;
         disk.copies[end].record = record;
         if disk.connected() {
             disk.copies[1 - end].record = record;
         }
-        self.say_now(id, Output::Stdout(format!("{record}\n").into_bytes()));
+        self.emit(id, Output::Stdout(format!("{record}\n").into_bytes()));
         self.soon(300, Event::Record(id));
     }
 
@@ -189,9 +189,9 @@ impl World {
         if !success {
             let why = "No data available (Fencing did not succeed)";
             let err = format!("stonith_admin: Couldn't fence {}: {why}\n", self.name(target));
-            self.say_now(run, Output::Stderr(err.into_bytes()));
+            self.emit(run, Output::Stderr(err.into_bytes()));
         }
-        self.say_now(run, Output::Exit(Exit::Code(u8::from(!success))));
+        self.emit(run, Output::Exit(Exit::Code(u8::from(!success))));
     }
 
     /// Sets the power of a node after its fence device ran.

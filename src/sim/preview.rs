@@ -25,7 +25,7 @@ struct Talk {
 }
 
 impl Talk {
-    fn say(&mut self, ms: u64, head: &str) {
+    fn line(&mut self, ms: u64, head: &str) {
         self.output.push((ms, format!("@hatui {} {head}\n", self.nonce).into_bytes()));
     }
 
@@ -72,12 +72,12 @@ impl World {
     }
 
     fn talk(&self, node: Ix, items: &[String], talk: &mut Talk) -> Option<()> {
-        talk.say(BEGUN_MS, &format!("hello v=1 node={}", self.name(node)));
+        talk.line(BEGUN_MS, &format!("hello v=1 node={}", self.name(node)));
         let Some(side) = answers::pacemaker(self, node) else {
             let args = "Could not connect to the CIB: Transport endpoint is not connected\n\
                          Init failed, could not perform requested operations\n";
             talk.frame(TOOL_MS, "cib rc=102", args);
-            talk.say(0, "bye why=failed");
+            talk.line(0, "bye why=failed");
             return Some(());
         };
         let mut copy = cib::document(self, side);
@@ -115,11 +115,11 @@ impl World {
                 _ => return None,
             };
             if failed {
-                talk.say(0, "bye why=failed");
+                talk.line(0, "bye why=failed");
                 return Some(());
             }
         }
-        talk.say(0, "bye why=done");
+        talk.line(0, "bye why=done");
         Some(())
     }
 

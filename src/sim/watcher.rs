@@ -230,8 +230,8 @@ impl World {
     fn end_watch(&mut self, id: RunId, why: &str) {
         let Some(watch) = self.runs.get(&id).and_then(|run| run.watch.as_ref()) else { return };
         let bye = watch.frame("bye", &format!("why={why}"), None);
-        self.say_now(id, Output::Stdout(bye));
-        self.say_now(id, Output::Exit(Exit::Code(0)));
+        self.emit(id, Output::Stdout(bye));
+        self.emit(id, Output::Exit(Exit::Code(0)));
     }
 
     /// A machine lost its power: the SSH client on this side notices after a while.
@@ -242,7 +242,7 @@ impl World {
         }
     }
 
-    pub(super) fn say_now(&mut self, id: RunId, output: Output) {
+    pub(super) fn emit(&mut self, id: RunId, output: Output) {
         let from_here = matches!(output, Output::Exit(Exit::Lost | Exit::NotStarted(_)));
         match self.liveness(id) {
             _ if !self.runs.contains_key(&id) => return,
@@ -260,7 +260,7 @@ impl World {
     pub(super) fn beat(&mut self, id: RunId) {
         let Some(watch) = self.watching(id, Event::Beat(id)) else { return };
         let beat = watch.frame("beat", "", None);
-        self.say_now(id, Output::Stdout(beat));
+        self.emit(id, Output::Stdout(beat));
         self.after(Duration::from_secs(1), Event::Beat(id));
         self.poll(id);
     }
@@ -278,7 +278,7 @@ impl World {
         };
         self.runs.insert(id, run);
         if !text.is_empty() {
-            self.say_now(id, Output::Stdout(text));
+            self.emit(id, Output::Stdout(text));
         }
     }
 

@@ -263,7 +263,7 @@ impl World {
             Event::Beat(run) => self.beat(run),
             Event::Look(run) => self.poll(run),
             Event::Keepalive(run) => self.check_keepalive(run),
-            Event::Say(run, output) => self.say_now(run, output),
+            Event::Say(run, output) => self.emit(run, output),
         }
     }
 

@@ -7,7 +7,7 @@ use super::scene::Scene;
 use super::symbols;
 use super::theme::Part;
 use super::widgets::line::{after, fit, put, put_line, width};
-use crate::app::{Branch, Line, Source, Tone, clock, say};
+use crate::app::{Branch, Line, Source, Tone, clock, labels};
 use crate::model::{Dc, Equality, Feed, FenceStatus, Freshness, Primitive, Severity, Sight, verdict_word};
 
 /// The widest name of a DRBD resource.
@@ -138,7 +138,7 @@ fn copies(scene: &Scene<'_>) -> Line {
     };
     let others = scene.picture.replicas.iter().filter(|other| other.equality() != Equality::Equal).count() - 1;
     let others = if others > 0 { format!(" (+{others} more)") } else { String::new() };
-    let text = say::apart(replica, scene.now).unwrap_or_default();
+    let text = labels::apart(replica, scene.now).unwrap_or_default();
     Line::of(Tone::Dim, format!("{}: ", fit(&replica.name, NAME))).and(Tone::Warn, format!("{text}{others}"))
 }
 

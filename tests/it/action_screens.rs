@@ -35,14 +35,14 @@ fn keys(text: &str) -> Vec<Key> {
 }
 
 /// Types a command.
-fn say(session: &mut Session, command: &str) {
+fn type_command(session: &mut Session, command: &str) {
     session.press(&[Key::Char(':')]);
     session.press(&keys(command));
     session.press(&[Key::Enter]);
 }
 
 async fn ready(session: &mut Session, command: &str, danger: Danger) {
-    say(session, command);
+    type_command(session, command);
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { panic!("no plan") };
     assert_eq!(plan.confirmation.danger, danger, "{command}");
@@ -73,12 +73,12 @@ async fn a_move_from_the_menu_to_the_verdict() {
     assert!(matches!(session.app.screen().overlays.last(), Some(Overlay::Choose { .. })));
     shown("choose", &mut session);
     session.press(&[Key::Esc]);
-    say(&mut session, "resource move web ha-node-1");
+    type_command(&mut session, "resource move web ha-node-1");
     assert!(matches!(stage(&session.app), Some(Stage::Refused { .. })));
     shown("refused", &mut session);
     assert_eq!(action_page(&session.app).0, "nothing to do: web already runs on ha-node-1");
     session.press(&[Key::Esc]);
-    say(&mut session, "resource move web ha-node-2");
+    type_command(&mut session, "resource move web ha-node-2");
     assert!(matches!(stage(&session.app), Some(Stage::Previewing { .. })));
     shown("previewing", &mut session);
     session.press(&[Key::Esc]);
@@ -134,7 +134,7 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
     session.demo.inject('k').unwrap();
     let fenced = |app: &App| app.live().state().nodes.iter().any(|row| row.state == NodeState::Offline);
     session.until("the fenced node", MINUTE, fenced).await;
-    say(&mut session, "resource move web ha-node-1");
+    type_command(&mut session, "resource move web ha-node-1");
     let Some(Stage::Refused { refusal, .. }) = stage(&session.app) else { panic!("it is not refused") };
     let offline = refusal.clone();
     assert_eq!(offline.reasons[0].words.as_str(), "ha-node-1 is offline");
@@ -273,7 +273,7 @@ async fn a_verify_ends_with_its_result_or_fails_with_the_connection() {
     {
         let mut session = Session::start("two-nodes").await;
         pass(&mut session).await;
-        say(&mut session, "drbd verify store ha-node-1");
+        type_command(&mut session, "drbd verify store ha-node-1");
         session.confirm("the verify").await;
         let is_running =
             |app: &App| app.live().state().replicas[0].volumes[0].syncs.iter().any(|sync| sync.done > Some(1000));
@@ -310,7 +310,7 @@ async fn the_service_moves_to_the_copy_that_is_kept() {
     let split = |app: &App| app.live().state().replicas[0].split().is_some();
     session.until("a split brain", MINUTE, split).await;
     // The copies are read first.
-    say(&mut session, "drbd resolve store --keep ha-node-2");
+    type_command(&mut session, "drbd resolve store --keep ha-node-2");
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     let (text, _) = action_page(&session.app);
     assert!(text.contains("promote store on ha-node-2") && text.contains("changed on ha-node-1"), "{text}");

@@ -40,7 +40,7 @@ impl Session {
         }
     }
 
-    fn say(&mut self, node: &str, feed: Feed, frame: &str, payload: Option<&str>) {
+    fn send_frame(&mut self, node: &str, feed: Feed, frame: &str, payload: Option<&str>) {
         let bytes = match payload {
             Some(payload) => format!("@hatui {NONCE} {frame} bytes={}\n{payload}\n", payload.len()),
             None => format!("@hatui {NONCE} {frame}\n"),
@@ -52,14 +52,14 @@ impl Session {
     fn start(&mut self, node: &str) {
         for feed in [Feed::Corosync, Feed::Pacemaker] {
             self.update(Event::FeedStarted { node: NodeKey::new(node), feed, nonce: NONCE.to_owned() });
-            self.say(node, feed, &format!("hello v=1 feed={feed} uid=0 host={node} node={node} pid=1"), None);
+            self.send_frame(node, feed, &format!("hello v=1 feed={feed} uid=0 host={node} node={node} pid=1"), None);
         }
-        self.say(node, Feed::Corosync, "quorum rc=0", Some(QUORUM));
+        self.send_frame(node, Feed::Corosync, "quorum rc=0", Some(QUORUM));
         self.document(node, DOCUMENT);
     }
 
     fn document(&mut self, node: &str, document: &str) {
-        self.say(node, Feed::Pacemaker, "document rc=0 ms=10", Some(document));
+        self.send_frame(node, Feed::Pacemaker, "document rc=0 ms=10", Some(document));
     }
 
     fn cluster(&self) -> &Cluster {
@@ -76,8 +76,8 @@ impl Session {
         for _ in 0..seconds {
             self.at = self.at + std::time::Duration::from_secs(1);
             for node in NODES.into_iter().filter(|node| *node != silent) {
-                self.say(node, Feed::Corosync, "beat", None);
-                self.say(node, Feed::Pacemaker, "beat", None);
+                self.send_frame(node, Feed::Corosync, "beat", None);
+                self.send_frame(node, Feed::Pacemaker, "beat", None);
             }
             self.update(Event::Tick);
         }

@@ -31,7 +31,7 @@ impl App {
         let plan = action.and_then(|current| current.stage.plan());
         let commands: Vec<String> = plan.into_iter().flat_map(Plan::commands).map(ToString::to_string).collect();
         if commands.iter().any(|command| Text::new(command).as_str() != command) {
-            return self.context.say("not copied: a command contains control characters");
+            return self.context.notify("not copied: a command contains control characters");
         }
         match commands.len() {
             0 => self.copy_page(),
@@ -46,7 +46,7 @@ impl App {
         let shown = self.context.screen.overlays.last().cloned().or_else(details);
         let width = if let Some(Overlay::Help { .. }) = shown { NARROW } else { WIDE };
         let Some(page) = shown.and_then(|shown| page(self, &shown, width)) else {
-            return self.context.say("nothing to copy");
+            return self.context.notify("nothing to copy");
         };
         let (mut text, mut copied) = (page.title, 0);
         for line in &page.lines {
@@ -65,7 +65,7 @@ impl App {
     }
 
     fn hand_over(&mut self, what: &str, text: String) {
-        self.context.say(format!("{what} sent to the terminal's clipboard (OSC 52)"));
+        self.context.notify(format!("{what} sent to the terminal's clipboard (OSC 52)"));
         self.context.effects.push(Effect::Copy(text));
     }
 }

@@ -23,11 +23,11 @@ impl Acts {
     /// Plans an action and starts its preview.
     pub(in crate::app) fn intend(&mut self, intent: &Intent, context: &mut AppContext) {
         if context.read_only {
-            return context.say("read-only: nothing can be changed");
+            return context.notify("read-only: nothing can be changed");
         }
         if self.is_running() {
             context.screen.lay(Overlay::Action { scroll: 0 });
-            return context.say("one action at a time: this one is still running");
+            return context.notify("one action at a time: this one is still running");
         }
         // An action needs the live state.
         context.paused = None;

@@ -31,12 +31,12 @@ impl Acts {
             (Leaving::No, _) if self.is_running() => {
                 self.leaving = Leaving::Asked;
                 context.screen.lay(Overlay::Action { scroll: 0 });
-                context.say("action still running: press again to cancel it, undo its changes and quit");
+                context.notify("action still running: press again to cancel it, undo its changes and quit");
             }
             (Leaving::Asked, _) if self.is_running() => self.wind_up(context),
             (Leaving::No, Some(node)) => {
                 self.leaving = Leaving::Asked;
-                context.say(format!("rolling maintenance: {node} stays in standby; press q again to quit"));
+                context.notify(format!("rolling maintenance: {node} stays in standby; press q again to quit"));
             }
             _ => context.quit(),
         }
@@ -62,7 +62,7 @@ impl Acts {
         self.leaving = Leaving::Since(context.now);
         self.carry(context, Execution::cancel);
         let seconds = AT_MOST.as_secs();
-        context.say(format!("stopping the action, then quitting (max. {seconds} s); press again to quit now"));
+        context.notify(format!("stopping the action, then quitting (max. {seconds} s); press again to quit now"));
     }
 
     /// Whether hatui can end: the changes are undone, or the time limit is over.

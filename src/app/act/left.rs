@@ -91,7 +91,7 @@ impl Acts {
     pub(in crate::app) fn show_left_over(&self, context: &mut AppContext) {
         let offers = self.left_over_offers(context);
         if offers.is_empty() {
-            return context.say("nothing left over");
+            return context.notify("nothing left over");
         }
         let title = "left over".to_owned();
         context.screen.lay(Overlay::Choose { title, offers, chosen: 0 });

@@ -31,9 +31,9 @@ impl Acts {
                     self.confirm(context);
                 }
                 (Danger::Statement, Key::Enter) if !current.stated => {
-                    context.say("type the name and confirm the statement (Tab)");
+                    context.notify("type the name and confirm the statement (Tab)");
                 }
-                (_, Key::Enter) => context.say("wrong name: nothing was run"),
+                (_, Key::Enter) => context.notify("wrong name: nothing was run"),
                 (Danger::Confirm, _) | (_, Key::Up | Key::Down | Key::PageUp | Key::PageDown) => return false,
                 _ => {
                     current.typed.press(key);
@@ -49,13 +49,13 @@ impl Acts {
                 Key::Char('q') if self.leaving != Leaving::No => self.leave(None, context),
                 Key::Esc | Key::Char('q') => {
                     context.screen.overlays.pop();
-                    context.say("action still running (press a)");
+                    context.notify("action still running (press a)");
                 }
                 Key::Char('x') => self.carry(context, Execution::cancel),
                 _ => return false,
             },
             Stage::Previewing { .. } if key == Key::Enter => {
-                context.say("nothing was run: Enter came before the end of the preview");
+                context.notify("nothing was run: Enter came before the end of the preview");
             }
             stage => match (key, stage) {
                 (Key::Esc | Key::Char('q') | Key::Enter, _) => self.drop_current(context),

@@ -112,10 +112,10 @@ impl Inquiries {
     fn ask_files(&mut self, context: &mut AppContext) {
         let Some(copies) = &mut self.copies else { return };
         if context.read_only {
-            return context.say("refused: read-only, and the files are read from a temporary snapshot");
+            return context.notify("refused: read-only, and the files are read from a temporary snapshot");
         }
         if copies.is_running() || copies.reads_files() {
-            return context.say("still reading the copies");
+            return context.notify("still reading the copies");
         }
         for row in context.cluster.state().nodes.clone() {
             let (Some(key), Some(report)) = (row.key, context.cluster.copy_report(&row.name, &copies.name)) else {
@@ -189,7 +189,7 @@ impl App {
     /// Plans an action. For the end of a split brain, the copies are read first.
     pub(in crate::app) fn begin(&mut self, intent: &Intent) {
         if matches!(intent, Intent::Resolve { .. }) && self.copies().is_some_and(Copies::reads_files) {
-            return self.context.say("still reading the files");
+            return self.context.notify("still reading the files");
         }
         if let Intent::Resolve { resource, .. } = intent
             && !self.context.read_only
@@ -230,7 +230,7 @@ impl App {
         let only = replicas.iter().find(|replica| replicas.len() == 1 || replica.split().is_some());
         match self.meant().first().and_then(|one| self.replica_of(one)).or(only).map(|replica| replica.name.clone()) {
             Some(name) => self.open_copies(&name),
-            None => self.context.say("select a DRBD resource first (3)"),
+            None => self.context.notify("select a DRBD resource first (3)"),
         }
     }
 
@@ -268,10 +268,10 @@ impl App {
                     *keep = next;
                 }
             }
-            Key::Enter if replica.split().is_none() => self.context.say("no split brain now"),
+            Key::Enter if replica.split().is_none() => self.context.notify("no split brain now"),
             Key::Enter => match self.kept(&name, keep.as_ref()) {
                 Some(keep) => self.begin(&Intent::Resolve { resource: name, keep, snapshot: true }),
-                None => self.context.say("select the node to keep first (Tab)"),
+                None => self.context.notify("select the node to keep first (Tab)"),
             },
             Key::Char('r') => self.inquiries.ask_copies(&name, &mut self.context),
             Key::Char('f') => self.inquiries.ask_files(&mut self.context),

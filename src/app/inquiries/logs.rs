@@ -164,7 +164,7 @@ impl App {
         };
         match of {
             Some(of) => self.show_logs(of),
-            None => self.context.say("select a node or a resource first"),
+            None => self.context.notify("select a node or a resource first"),
         }
     }
 

@@ -109,14 +109,14 @@ impl App {
         };
         match resource {
             Some(resource) => self.show_why(&resource),
-            None => self.context.say("select a resource first"),
+            None => self.context.notify("select a resource first"),
         }
     }
 
     /// Opens the page for a resource.
     pub(in crate::app) fn show_why(&mut self, resource: &ResourceId) {
         if !self.situation().has_resource(resource) {
-            return self.context.say(format!("no such resource: {resource}"));
+            return self.context.notify(format!("no such resource: {resource}"));
         }
         self.context.screen.lay(Overlay::Why { scroll: 0 });
         self.inquiries.ask_why(resource, &mut self.context);

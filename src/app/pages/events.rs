@@ -2,7 +2,7 @@
 
 use super::{Context, Line, Page, PageBuilder, Tone};
 use crate::app::clock::{date, zone};
-use crate::app::say::severity_tone;
+use crate::app::labels::severity_tone;
 use crate::app::units::count;
 use crate::model::{Happening, Severity};
 

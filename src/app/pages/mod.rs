@@ -151,7 +151,7 @@ impl<'a> Context<'a> {
     pub(crate) fn role(&self, primitive: &Primitive) -> (Tone, String) {
         match self.doubt(primitive) {
             Some(_) => (Tone::Warn, format!("was {}", primitive.role)),
-            None => (super::say::role_tone(&primitive.role), primitive.role.to_string()),
+            None => (super::labels::role_tone(&primitive.role), primitive.role.to_string()),
         }
     }
 

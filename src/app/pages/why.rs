@@ -3,7 +3,7 @@
 use super::{Context, Line, Page, PageBuilder, Tone, padded};
 use crate::action::why::{Place, Reason, Standing, Why};
 use crate::app::clock::span;
-use crate::app::{App, say};
+use crate::app::{App, labels};
 use crate::model::findings::by_hand;
 
 /// The why page.
@@ -67,7 +67,7 @@ fn standing(place: &Place, why: &Why) -> (Tone, String) {
         Standing::Runs(role) if why.fencing.as_ref() == Some(&place.node) => {
             (Tone::Bad, format!("{role}, node must be fenced first"))
         }
-        Standing::Runs(role) if place.reasons.is_empty() => (say::role_tone(role), role.to_string()),
+        Standing::Runs(role) if place.reasons.is_empty() => (labels::role_tone(role), role.to_string()),
         Standing::Runs(role) => (Tone::Warn, format!("{role}, but would not stay here")),
         Standing::Starts if why.fencing.is_some() => (Tone::Warn, "would start here after fencing".to_owned()),
         Standing::Starts => (Tone::Good, "would start here".to_owned()),
@@ -82,7 +82,7 @@ fn standing(place: &Place, why: &Why) -> (Tone, String) {
 fn put(reason: &Reason, place: &Place, page: &mut PageBuilder) {
     page.item(2, Line::plain(reason.description()));
     if let Some(constraint) = reason.constraint() {
-        let origin = reason.origin().map_or_else(String::new, |left| format!(", {}", say::left_over(left)));
+        let origin = reason.origin().map_or_else(String::new, |left| format!(", {}", labels::left_over(left)));
         let age = reason.age().map_or_else(String::new, |age| format!(", at least {} old", span(age)));
         page.item(4, Line::of(Tone::Dim, format!("constraint {constraint}{origin}{age}")));
     }

@@ -39,27 +39,27 @@ fn uses(world: &World, node: Ix, disk: &Disk) -> Vec<(&'static str, String)> {
 /// The copies of a resource on a node.
 pub(super) fn copies(world: &World, node: Ix, nonce: &str, name: &str) -> Answer {
     let mut out = format!("@hatui {nonce} hello v=1\n");
-    let mut say = |line: &str| {
+    let mut print = |line: &str| {
         let _ = writeln!(out, "@hatui {nonce} {line}");
     };
     let events = drbd::dump(&drbd::objects(world, node));
     let events = events.trim_end();
-    say(&format!("events rc=0 bytes={}\n{events}", events.len()));
+    print(&format!("events rc=0 bytes={}\n{events}", events.len()));
     let disk = world.disks.iter().find(|disk| disk.spec.name == name);
     if let Some((disk, end)) = disk.and_then(|disk| Some((disk, disk.end_up(node)?))) {
         let (copy, spec) = (&disk.copies[end], &disk.spec);
         let head = format!("resource {name} {{\n");
-        say(&format!("policies bytes={}\n{head}", head.len()));
-        say(&format!("gi peer={} volume=0 set={}", 1 - end, identifiers(copy, disk.connected())));
+        print(&format!("policies bytes={}\n{head}", head.len()));
+        print(&format!("gi peer={} volume=0 set={}", 1 - end, identifiers(copy, disk.connected())));
         if let Some(volume) = spec.backing.strip_prefix("/dev/") {
-            say(&format!("lvm volume=0 is={volume}/{}.00/{FREE_KIB}.00/", spec.size_kib));
+            print(&format!("lvm volume=0 is={volume}/{}.00/{FREE_KIB}.00/", spec.size_kib));
         }
         for (kind, of) in uses(world, node, disk) {
-            say(&format!("{kind} volume=0 of={of}"));
+            print(&format!("{kind} volume=0 of={of}"));
         }
-        say(&format!("writes volume=0 sectors={}", if copy.primary { spec.writes_kib * 2 } else { 0 }));
+        print(&format!("writes volume=0 sectors={}", if copy.primary { spec.writes_kib * 2 } else { 0 }));
     }
-    say("bye");
+    print("bye");
     Answer::text(out, 1100)
 }
 

@@ -27,7 +27,7 @@ struct Found<'a> {
 }
 
 impl Found<'_> {
-    fn say(
+    fn change(
         &self,
         action: &'static str,
         (from, to): (Option<NodeIx>, Option<NodeIx>),
@@ -68,37 +68,37 @@ fn of(graph: &Graph, cluster: &Cluster, rsc: RscIx) -> Vec<Change> {
             if !(found.must(demote) && found.must(promote)) {
                 return Vec::new();
             }
-            found.say("re-promote", (current, next), promote, demote)
+            found.change("re-promote", (current, next), promote, demote)
         } else if !can_start {
-            found.say("stop", (current, None), stop, found.with_reason(stop, start))
+            found.change("stop", (current, None), stop, found.with_reason(stop, start))
         } else if moving {
-            found.say(if one.failed { "recover" } else { "move" }, (current, next), stop, None)
+            found.change(if one.failed { "recover" } else { "move" }, (current, next), stop, None)
         } else if one.failed {
-            found.say("recover", (current, None), stop, None)
+            found.change("recover", (current, None), stop, None)
         } else {
-            found.say("restart", (current, next), start, None)
+            found.change("restart", (current, next), start, None)
         };
         return vec![change];
     }
     if stop.is_some() && (one.next == Role::Stopped || (start.is_some() && !can_start)) {
         let stops = one.running.iter().map(|node| {
             let stop = graph.first_of(rsc, Task::Stop, Some(*node));
-            found.say("stop", (Some(*node), None), stop, found.with_reason(stop, start))
+            found.change("stop", (Some(*node), None), stop, found.with_reason(stop, start))
         });
         return stops.collect();
     }
     let change = if stop.is_some() && one.failed {
-        found.say("recover", (current, next), stop, start)
+        found.change("recover", (current, next), stop, start)
     } else if moving {
-        found.say("move", (current, next), stop, None)
+        found.change("move", (current, next), stop, None)
     } else if found.must(stop) {
-        found.say("restart", (current, next), start, None)
+        found.change("restart", (current, next), start, None)
     } else if one.role == Role::Promoted {
-        found.say("demote", (current, next), demote, None)
+        found.change("demote", (current, next), demote, None)
     } else if one.next == Role::Promoted {
-        found.say("promote", (current, next), promote, None)
+        found.change("promote", (current, next), promote, None)
     } else if one.role == Role::Stopped && one.next > Role::Stopped {
-        found.say("start", (current, next), start, None)
+        found.change("start", (current, next), start, None)
     } else {
         return Vec::new();
     };

@@ -100,7 +100,7 @@ impl World {
         let spoken = speakers.flat_map(|(_, voice)| {
             let mut sent = voice.step(step, base, now);
             by_drbd(voice);
-            sent.extend(voice.say([Observed::Pacemaker(Arc::new(voice.status.clone()))], now));
+            sent.extend(voice.observations([Observed::Pacemaker(Arc::new(voice.status.clone()))], now));
             // The state of the connection comes from hatui itself, not from the node.
             let deaf = !voice.silent.is_empty();
             sent.retain(|it| !deaf || matches!(it.seen, Observed::Contact(_)));
@@ -130,7 +130,7 @@ impl World {
         for voice in self.voices.values_mut() {
             change(&mut voice.status);
         }
-        self.say(now);
+        self.send_facts(now);
     }
 
     /// Increases the epoch of the configuration.
@@ -139,7 +139,7 @@ impl World {
         for voice in self.voices.values_mut() {
             voice.cib.epoch += by;
         }
-        self.say(now);
+        self.send_facts(now);
     }
 
     /// Stops the reports of all nodes.
@@ -155,9 +155,9 @@ impl World {
         self.hear(spoken);
     }
 
-    fn say(&mut self, at: Stamp) {
+    fn send_facts(&mut self, at: Stamp) {
         let speaking = self.voices.values().filter(|voice| voice.silent.is_empty());
-        let spoken = speaking.flat_map(|voice| voice.say(voice.facts(), at)).collect();
+        let spoken = speaking.flat_map(|voice| voice.observations(voice.facts(), at)).collect();
         self.hear(spoken);
     }
 

@@ -161,11 +161,11 @@ impl Node {
 
     /// Makes `crm_mon` or `corosync-quorumtool -m` print, which wake the watcher.
     pub(crate) fn nudge(&self, fifo: &str) {
-        self.say(fifo, "now\n");
+        self.send(fifo, "now\n");
     }
 
     /// Sends a line to a stub.
-    pub(crate) fn say(&self, fifo: &str, line: &str) {
+    pub(crate) fn send(&self, fifo: &str, line: &str) {
         // Opened for reading and writing, so that it never blocks.
         let mut pipe = fs::OpenOptions::new().read(true).write(true).open(self.dir.join(fifo)).unwrap();
         pipe.write_all(line.as_bytes()).unwrap();
@@ -307,7 +307,7 @@ impl Watcher {
         Self { child, dir, stdin, frames, keepalive, reading }
     }
 
-    pub(crate) fn say(&self, line: &str) {
+    pub(crate) fn send(&self, line: &str) {
         let mut stdin = self.stdin.lock().unwrap();
         stdin.as_mut().unwrap().write_all(format!("{line}\n").as_bytes()).unwrap();
     }

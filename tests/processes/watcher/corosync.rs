@@ -92,11 +92,11 @@ fn a_line_of_the_log_tells_when_to_ask() {
     under_each_shell(|node| {
         healthy(node);
         let log = node.dir.join("corosync.log");
-        let say = |line: &str| {
+        let append = |line: &str| {
             let mut file = std::fs::OpenOptions::new().create(true).append(true).open(&log).unwrap();
             std::io::Write::write_all(&mut file, line.as_bytes()).unwrap();
         };
-        say("Dec 17 [KNET  ] link: host: 2 link: 0 is down\n");
+        append("Dec 17 [KNET  ] link: host: 2 link: 0 is down\n");
         let keys = format!("logging.logfile (str) = {}\nlogging.to_logfile (str) = yes\n", log.display());
         node.put("corosync-cmapctl.logging..out", &keys);
         // Only root may query the path of the log.
@@ -111,11 +111,11 @@ fn a_line_of_the_log_tells_when_to_ask() {
         let asked = || (node.calls("corosync-cfgtool -s"), node.calls("corosync-quorumtool -s"));
         assert_eq!(asked(), (1, 1), "what was logged before");
         node.put("corosync-cfgtool.-s.out", "LINK ID 0 udp disconnected\n");
-        say("Dec 17 [KNET  ] link: host: 2 link: 0 is down\nDec 17 [CFG   ] something else\n");
+        append("Dec 17 [KNET  ] link: host: 2 link: 0 is down\nDec 17 [CFG   ] something else\n");
         assert!(watcher.nth("links", 2).text().contains("disconnected"));
         assert_eq!(asked(), (2, 1));
-        say("Dec 17 [KNET  ] pmtud: PMTUD link change for host: 2 link: 0 from 469 to 1397\n");
-        say("Dec 17 [QUORUM] Members[1]: 1\n");
+        append("Dec 17 [KNET  ] pmtud: PMTUD link change for host: 2 link: 0 from 469 to 1397\n");
+        append("Dec 17 [QUORUM] Members[1]: 1\n");
         until("a look at the quorum", || asked().1 == 2);
         watcher.beats(1);
         assert_eq!(asked(), (2, 2), "the links did not change");
@@ -143,7 +143,7 @@ fn refused_permission_is_told_once_and_not_asked_again_soon() {
         let fail = watcher.nth("fail", 1);
         assert!(fail.keys.starts_with("tool=corosync-cfgtool kind=links rc=1 "));
         assert!(fail.text().contains("API error 11"));
-        watcher.say("w");
+        watcher.send("w");
         watcher.beats(2);
         let asked =
             ["corosync-cfgtool -s", "corosync-quorumtool -s", "corosync-quorumtool -m"].map(|call| node.calls(call));

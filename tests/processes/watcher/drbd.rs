@@ -29,9 +29,9 @@ fn events_come_as_lines_and_statistics_when_asked_for() {
         assert!(mode.keys.starts_with("mode=poll ") && mode.text().contains("9.22.0"));
         watcher.nth("", 2);
         assert_eq!(lines(&watcher), ["exists resource name:r0 role:Primary", "exists -"]);
-        watcher.say("n");
+        watcher.send("n");
         watcher.nth("", 3);
-        watcher.say("n");
+        watcher.send("n");
         watcher.nth("", 4);
         assert_eq!(lines(&watcher)[2..], ["change statistics n", "change statistics n"]);
         watcher.beats(1);
@@ -48,7 +48,7 @@ fn a_drbdsetup_that_ends_is_told_with_its_exit_code_and_begun_again() {
         let watcher = node.watch("drbd");
         watcher.nth("", 2);
         node.put("drbd.end", "");
-        watcher.say("n");
+        watcher.send("n");
         let fail = watcher.nth("fail", 1);
         assert!(fail.keys.starts_with("tool=drbdsetup kind=poll rc=20 "), "{}", fail.keys);
         assert!(fail.text().starts_with("could not connect to"));
@@ -81,7 +81,7 @@ fn events_of_8_4_are_streamed_and_only_progress_and_counters_are_looked_at() {
         watcher.nth("", 2);
         watcher.beats(2);
         assert!(watcher.of("proc").is_empty(), "there is no device");
-        node.say("draw", "change connection name:r0 connection:StandAlone\n");
+        node.send("draw", "change connection name:r0 connection:StandAlone\n");
         assert!(watcher.nth("", 3).keys.contains("StandAlone"));
         node.put("proc-drbd", "version: 8.4.11\n 0: cs:SyncSource\n\t[=>..] sync'ed: 11.8% (464088/524236)K\n");
         assert!(watcher.nth("proc", 1).text().contains("11.8%"));
@@ -102,7 +102,7 @@ fn an_8_4_that_does_not_stream_is_looked_at() {
         assert!(watcher.nth("now", 1).text().ends_with("exists -\n"));
         assert!(watcher.nth("proc", 1).text().starts_with("version: "));
         node.put("drbdsetup.out", "exists resource name:r0 role:Secondary\nexists -\n");
-        watcher.say("w");
+        watcher.send("w");
         assert!(watcher.nth("now", 2).text().contains("Secondary"));
     });
 }
@@ -117,7 +117,7 @@ fn tools_that_cannot_be_polled_are_asked_for_json() {
             assert!(watcher.nth("mode", 1).keys.starts_with("mode=status "));
             assert_eq!(watcher.nth("status", 1).text(), "[\n]\n\n");
             node.put("drbdsetup.status_--json.out", "[\n{}\n]\n\n");
-            watcher.say("w");
+            watcher.send("w");
             assert!(watcher.nth("status", 2).text().contains("{}"));
             assert_eq!((node.calls(POLL), node.calls(NOW), watcher.of("proc").len()), (0, 0, 0));
         });
@@ -134,7 +134,7 @@ fn tools_that_know_no_json_are_told_once_and_looked_at_by_their_events() {
         let watcher = node.watch("drbd");
         assert!(watcher.nth("mode", 2).keys.starts_with("mode=now "));
         assert!(watcher.nth("now", 1).text().ends_with("exists -\n"));
-        watcher.say("w");
+        watcher.send("w");
         watcher.beats(3);
         assert_eq!((node.calls("drbdsetup status_--json"), watcher.of("fail").len()), (1, 1));
     });
@@ -150,7 +150,7 @@ fn a_module_that_refuses_is_not_asked_again_soon() {
         node.put("drbd.end", "");
         let watcher = node.watch("drbd");
         watcher.nth("mode", 1);
-        watcher.say("n");
+        watcher.send("n");
         assert!(watcher.nth("fail", 1).text().contains("not permitted"));
         watcher.beats(2);
         assert_eq!((node.calls(POLL), watcher.of("fail").len()), (1, 1));

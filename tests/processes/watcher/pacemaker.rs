@@ -45,7 +45,7 @@ fn a_document_is_sent_once_and_again_only_when_it_differs() {
         let queries = node.calls(STATUS);
         let text = std::fs::read_to_string(node.dir.join("crm_mon.out")).unwrap();
         node.put("crm_mon.out", &text.replace("now", "later"));
-        watcher.say("w");
+        watcher.send("w");
         until("another look", || node.calls(STATUS) > queries);
         let text = text.replace("now", "then").replace("crm_mon -1\">\n", "crm_mon -d\">\n");
         assert!(text.contains("then") && text.contains("-d"));
@@ -68,7 +68,7 @@ fn a_payload_is_what_the_tool_printed_byte_for_byte() {
         let watcher = node.watch("pacemaker");
         assert_eq!(watcher.nth("document", 1).text(), odd);
         node.put("crm_mon.out", &odd.repeat(3000));
-        watcher.say("w");
+        watcher.send("w");
         assert_eq!(watcher.nth("document", 2).text(), odd.repeat(3000));
     });
 }
@@ -443,12 +443,12 @@ fn the_configuration_is_sent_when_the_epoch_moved_and_it_differs() {
         assert_eq!(watcher.nth("attributes", 1).text(), "<nodes/>\n");
         node.put("cibadmin.-Q_-o_constraints.out", "<constraints><a/></constraints>\n");
         node.cib(2);
-        watcher.say("w");
+        watcher.send("w");
         watcher.nth("cib", 2);
         watcher.beats(1);
         assert_eq!(watcher.of("constraints").len(), 1, "only num_updates moved");
         node.cib_version(6, 0);
-        watcher.say("w");
+        watcher.send("w");
         assert!(watcher.nth("constraints", 2).text().contains("<a/>"));
         watcher.beats(1);
         assert_eq!(watcher.of("options").len(), 1, "it does not differ");
@@ -464,16 +464,16 @@ fn at_the_pace_of_headers_no_status_is_computed() {
         watcher.nth("cib", 2);
         assert!(watcher.of("document").is_empty());
         assert_eq!((node.calls(STATUS), node.wakers(), node.calls("cibadmin -Q_-o_nodes")), (0, 0, 0));
-        watcher.say("d");
+        watcher.send("d");
         watcher.nth("document", 1);
         until("the waker", || node.wakers() == 1);
-        watcher.say("h");
+        watcher.send("h");
         // The daemon ends with its next output.
         until("the end of the daemon", || {
             node.nudge("draw");
             !node.processes().iter().any(|(_, line)| line.contains("awk ") || line.contains("crm_mon -d"))
         });
-        watcher.say("d");
+        watcher.send("d");
         assert!(watcher.nth("document", 2).text().contains("first"), "sent anew, though it is the same");
     });
 }
@@ -498,10 +498,10 @@ fn told_to_send_headers_before_it_asked_for_all_it_rests() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         watcher.nth("document", 1);
-        watcher.say("h");
+        watcher.send("h");
         rests(&watcher);
         assert_eq!(node.calls("cibadmin -Q_-o_nodes"), 0, "asked for, after all");
-        watcher.say("d");
+        watcher.send("d");
         watcher.nth("attributes", 1);
     });
 }
@@ -540,11 +540,11 @@ fn a_daemon_that_was_ended_before_its_first_word_is_no_reason_for_another_waker(
         node.put("crm_mon.late", "");
         let watcher = node.watch("pacemaker");
         until("the waker", || node.wakers() == 1);
-        watcher.say("h");
+        watcher.send("h");
         until("the end of the daemon", || !node.processes().iter().any(|(_, line)| line.contains("awk ")));
         node.remove("crm_mon.late");
         watcher.beats(1);
-        watcher.say("d");
+        watcher.send("d");
         until("another daemon", || node.wakers() == 2);
         assert_eq!(node.calls(TEXT), 0);
     });
@@ -558,10 +558,10 @@ fn headers_and_then_documents_asked_for_during_a_look_bring_a_document_anew() {
         watcher.beats(3);
         let queries = node.calls(STATUS);
         node.put("crm_mon.delay", "1");
-        watcher.say("w");
+        watcher.send("w");
         until("a look", || node.calls(STATUS) > queries);
-        watcher.say("h");
-        watcher.say("d");
+        watcher.send("h");
+        watcher.send("d");
         assert_eq!(watcher.nth("document", 2).payload, watcher.nth("document", 1).payload);
     });
 }
@@ -572,7 +572,7 @@ fn a_look_that_failed_makes_no_header_seem_changed() {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         watcher.nth("attributes", 1);
         node.put(&status_stub_file("rc"), "124");
-        watcher.say("w");
+        watcher.send("w");
         watcher.nth("fail", 1);
         watcher.beats(3);
         assert_eq!(watcher.of("cib").len(), 1);

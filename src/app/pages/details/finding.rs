@@ -2,7 +2,7 @@
 
 use super::{Context, Line, PageBuilder, Tone};
 use crate::app::clock::span;
-use crate::app::say::severity_tone;
+use crate::app::labels::severity_tone;
 use crate::model::{FindingKey, View};
 
 /// Writes the details of a finding.

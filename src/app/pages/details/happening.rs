@@ -2,7 +2,7 @@
 
 use super::{Context, Line, PageBuilder, Tone};
 use crate::app::clock::{self, date, span, zone};
-use crate::app::say::severity_tone;
+use crate::app::labels::severity_tone;
 
 /// The number of events shown before and after the selected one.
 const AROUND: usize = 5;

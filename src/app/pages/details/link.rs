@@ -1,7 +1,7 @@
 //! Details of a link between two nodes: the state reported by each, addresses, latency.
 
 use super::{Context, Line, PageBuilder, Tone, findings_about, names};
-use crate::app::say::{self, known};
+use crate::app::labels::{self, known};
 use crate::app::units::{count, latency};
 use crate::model::{LinkState, NodeId, NodeName, ReachedLink, View};
 
@@ -12,7 +12,7 @@ pub(super) fn write(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeNa
         super::gone(&format!("link {number} between {a} and {b}"), page);
         return;
     };
-    let label_of = |state: Option<&LinkState>| say::state(state, say::link_tone, LinkState::word);
+    let label_of = |state: Option<&LinkState>| labels::state(state, labels::link_tone, LinkState::word);
     let (tone, word) = label_of(row.state());
     page.put(Line::of(tone, word));
     if row.disputed() {

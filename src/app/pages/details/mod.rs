@@ -1,8 +1,8 @@
 //! Details pages: all data on one subject, with source and age.
 
 use super::{Context, Line, Page, PageBuilder, Tone};
-use crate::app::say::severity_tone;
-use crate::app::{Subject, say};
+use crate::app::labels::severity_tone;
+use crate::app::{Subject, labels};
 use crate::model::{DrbdSettings, FactKey, Finding, Freshness, Parameters, Text};
 
 mod finding;
@@ -70,8 +70,9 @@ fn reported_by_nodes(context: &Context<'_>, keys: &[FactKey], page: &mut PageBui
         let mut lines = Vec::new();
         for (cell, (key, fresh)) in row.cells.iter().zip(&per_node.nodes) {
             let view = context.cluster.views().get(key);
-            let (age_tone, age) = view
-                .map_or((Tone::Dim, "no data yet".to_owned()), |view| say::feed_age(view, row.key.feed(), context.now));
+            let (age_tone, age) = view.map_or((Tone::Dim, "no data yet".to_owned()), |view| {
+                labels::feed_age(view, row.key.feed(), context.now)
+            });
             let (tone, text) = match cell {
                 None => (Tone::Dim, "not reported".to_owned()),
                 Some(fact) if *fresh > Freshness::Late => (Tone::Dim, fact.to_string()),

@@ -2,7 +2,7 @@
 
 use super::{Context, Line, PageBuilder, Tone, findings_about, flags, names, reported_by_nodes};
 use crate::app::clock::span;
-use crate::app::say::{self, known, yes_no};
+use crate::app::labels::{self, known, yes_no};
 use crate::app::units;
 use crate::model::{
     DiskState, DrbdMode, DrbdRole, FactKey, Feed, FenceEvent, FenceStatus, Freshness, LinkState, NodeKind, NodeName,
@@ -40,7 +40,7 @@ fn state(context: &Context<'_>, row: &NodeRow, page: &mut PageBuilder) {
     let mut line = if old {
         Line::of(Tone::Warn, format!("was {}", row.state.word()))
     } else {
-        Line::of(say::node_tone(row.state), row.state.word())
+        Line::of(labels::node_tone(row.state), row.state.word())
     };
     if row.is_dc {
         line = line.and(Tone::Accent, ", DC");
@@ -49,7 +49,7 @@ fn state(context: &Context<'_>, row: &NodeRow, page: &mut PageBuilder) {
     if old {
         page.note("last known state: no current cluster status");
     }
-    page.note(say::node_means(row.state));
+    page.note(labels::node_means(row.state));
     if let Some(member) = &row.member {
         let set = [
             (member.standby, true, "standby"),
@@ -61,7 +61,7 @@ fn state(context: &Context<'_>, row: &NodeRow, page: &mut PageBuilder) {
             page.item(2, Line::plain(format!("node health {}", format!("{health:?}").to_lowercase())));
         }
     }
-    let (tone, text, help) = say::sight(&row.sight, context.now, context.utc_offset_s);
+    let (tone, text, help) = labels::sight(&row.sight, context.now, context.utc_offset_s);
     page.field("connection", Line::of(tone, text));
     if let Some(help) = help {
         page.field("fix", Line::of(Tone::Accent, help));
@@ -100,7 +100,7 @@ fn identity(row: &NodeRow, view: Option<&View>, page: &mut PageBuilder) {
 fn feeds(context: &Context<'_>, view: &View, page: &mut PageBuilder) {
     page.heading("Data from this node:");
     let rows = Feed::ALL.map(|feed| {
-        let (tone, age) = say::feed_age(view, feed, context.now);
+        let (tone, age) = labels::feed_age(view, feed, context.now);
         let how = match view.drbd_mode.filter(|_| feed == Feed::Drbd) {
             Some(DrbdMode::Events) => ", live events",
             Some(DrbdMode::Polled) => ", polled: this DRBD version has no live events",
@@ -202,7 +202,7 @@ fn links(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
     let mut rows = Vec::new();
     for row in links.iter().filter(|row| row.a == *name || row.b == *name) {
         let other = if row.a == *name { &row.b } else { &row.a };
-        let (tone, word) = say::state(row.state(), say::link_tone, LinkState::word);
+        let (tone, word) = labels::state(row.state(), labels::link_tone, LinkState::word);
         let average = row.latency.and_then(|latency| latency.average_us);
         let latency = match row.state() {
             Some(LinkState::Connected) => average.map_or_else(|| "latency unknown".to_owned(), units::latency),
@@ -231,8 +231,8 @@ fn copies(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
                 let word = if copy.self_reported { "" } else { "reported by a peer" };
                 rows.push(vec![
                     (Tone::Plain, format!("{}/{}", replica.name, volume.number)),
-                    say::state(role, say::drbd_role_tone, DrbdRole::word),
-                    say::state(copy.disk.as_ref(), say::disk_tone, DiskState::word),
+                    labels::state(role, labels::drbd_role_tone, DrbdRole::word),
+                    labels::state(copy.disk.as_ref(), labels::disk_tone, DiskState::word),
                     (Tone::Dim, word.to_owned()),
                 ]);
             }
@@ -268,7 +268,7 @@ fn attributes(context: &Context<'_>, view: Option<&View>, name: &NodeName, page:
         let (version, ago) = (report.value.version, span(context.now.since(report.since)));
         page.heading("Configuration (CIB) on this node:");
         if view.feed_freshness(Feed::Pacemaker, context.now) > Freshness::Late {
-            let (tone, age) = say::feed_age(view, Feed::Pacemaker, context.now);
+            let (tone, age) = labels::feed_age(view, Feed::Pacemaker, context.now);
             page.item(2, Line::of(tone, age));
         }
         page.field("version", Line::plain(version.to_string()).and(Tone::Dim, format!(" for {ago}")));

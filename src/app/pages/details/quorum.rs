@@ -1,7 +1,7 @@
 //! Details of quorum: votes, members, partitions.
 
 use super::{Context, Line, PageBuilder, Tone, findings_about, reported_by_nodes};
-use crate::app::say::{self, known, yes_no};
+use crate::app::labels::{self, known, yes_no};
 use crate::app::units::{count, joined};
 use crate::model::{FactKey, Feed, Freshness, Partition, QuorumStatus, View};
 
@@ -86,7 +86,7 @@ fn votes(quorum: &QuorumStatus, old: bool, page: &mut PageBuilder) {
 }
 
 fn meaning(flag: &str) -> String {
-    say::quorum_flag(flag).map_or_else(|| ": unknown to hatui".to_owned(), |means| format!(": {means}"))
+    labels::quorum_flag(flag).map_or_else(|| ": unknown to hatui".to_owned(), |means| format!(": {means}"))
 }
 
 fn partitions(context: &Context<'_>, page: &mut PageBuilder) {

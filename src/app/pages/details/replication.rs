@@ -5,7 +5,7 @@ use core::time::Duration;
 
 use super::{Context, Line, PageBuilder, Tone, finding_line, reported_by_nodes};
 use crate::app::pages::builder::{columns, padded};
-use crate::app::{Subject, say, units};
+use crate::app::{Subject, labels, units};
 use crate::model::{ConnectionState, DiskState, DrbdName, DrbdSettings, FactKey, Finding, ReplicaSet, ReplicaVolume};
 
 mod configuration;
@@ -42,7 +42,7 @@ pub(super) fn write(
     if findings.is_empty() {
         page.put(summary(replica));
     }
-    if let Some(text) = say::apart(replica, context.now) {
+    if let Some(text) = labels::apart(replica, context.now) {
         page.put(Line::of(Tone::Warn, text));
     }
     for (node, why) in &replica.suspended {
@@ -66,7 +66,7 @@ fn focus(context: &Context<'_>, replica: &ReplicaSet, part: &Subject, page: &mut
     match part {
         Subject::Copy(_, number, node) => match volume(number).and_then(|row| row.copy(node)) {
             Some(copy) => {
-                let (tone, word) = say::state(copy.disk.as_ref(), say::disk_tone, DiskState::word);
+                let (tone, word) = labels::state(copy.disk.as_ref(), labels::disk_tone, DiskState::word);
                 page.put(Line::plain(format!("copy on {node}: ")).and(tone, word));
                 page.note(volumes::means(replica, copy));
                 page.note(if copy.self_reported {
@@ -82,7 +82,7 @@ fn focus(context: &Context<'_>, replica: &ReplicaSet, part: &Subject, page: &mut
             match resyncs.find(|resync| resync.source == *from && resync.target == *to) {
                 Some(resync) => {
                     page.put(connections::progress(context, *number, resync));
-                    page.note(&format!("{}: {}", resync.state.word(), say::replication_means(&resync.state)));
+                    page.note(&format!("{}: {}", resync.state.word(), labels::replication_means(&resync.state)));
                     page.note(&format!("source: {}", resync.reported_by));
                 }
                 None => page.put(Line::of(Tone::Dim, "resync or verify ended, or not reported")),
@@ -91,10 +91,11 @@ fn focus(context: &Context<'_>, replica: &ReplicaSet, part: &Subject, page: &mut
         Subject::Tie(_, a, b) => {
             match replica.ties.iter().find(|connection| connection.a == *a && connection.b == *b) {
                 Some(connection) => {
-                    let (tone, word) = say::state(connection.state(), say::connection_tone, ConnectionState::word);
+                    let (tone, word) =
+                        labels::state(connection.state(), labels::connection_tone, ConnectionState::word);
                     page.put(Line::of(tone, word));
                     if let Some(state) = connection.state() {
-                        page.note(say::connection_means(state));
+                        page.note(labels::connection_means(state));
                     }
                 }
                 None => super::gone("the connection", page),
@@ -138,7 +139,7 @@ fn history(context: &Context<'_>, name: &DrbdName, page: &mut PageBuilder) {
     for event in events.by_ref().take(EVENTS) {
         shown += 1;
         let start = Line::of(Tone::Dim, format!("  {} ", context.time(event.at)));
-        page.hung(start, Line::of(say::severity_tone(event.severity), event.words.as_str()));
+        page.hung(start, Line::of(labels::severity_tone(event.severity), event.words.as_str()));
     }
     match events.count() {
         0 if shown == 0 => page.note("no events"),

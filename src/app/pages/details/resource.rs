@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Context, Line, PageBuilder, Tone, findings_about, flags, names, reported_by_nodes};
-use crate::app::say::{self, yes_no};
+use crate::app::labels::{self, yes_no};
 use crate::app::units::joined;
 use crate::app::{Branch, ResourcePath};
 use crate::model::{
@@ -292,12 +292,12 @@ fn one_location(location: &Location, page: &mut PageBuilder) {
     let node = location.node.as_ref().map_or_else(|| "nodes by rule".to_owned(), ToString::to_string);
     let role = location.role.as_ref().map_or_else(String::new, |role| format!(" as {role}"));
     let ends = location.ends.as_ref().map_or_else(String::new, |ends| format!(", until {ends}"));
-    let text = format!("{}: {resource}{role} on {node}, score {}{ends}", location.id, say::score(location.score));
+    let text = format!("{}: {resource}{role} on {node}, score {}{ends}", location.id, labels::score(location.score));
     match location.left_by_move() {
         None => page.item(2, Line::plain(text)),
         Some(left) => {
             page.item(2, Line::of(Tone::Warn, text));
-            page.item(4, Line::of(Tone::Dim, say::left_over(left)));
+            page.item(4, Line::of(Tone::Dim, labels::left_over(left)));
             if left != LeftOver::DrbdHandler {
                 let text = format!("u, or :constraint remove {}", location.id);
                 page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, text));

@@ -176,7 +176,7 @@ impl Voice {
         let mut observed = vec![Observed::Contact(Contact::Connected)];
         observed.extend(self.greetings());
         observed.extend(self.facts());
-        self.say(observed, at)
+        self.observations(observed, at)
     }
 
     /// The first message of each feed.
@@ -222,11 +222,11 @@ impl Voice {
     /// A heartbeat of each feed that is not silent.
     pub(crate) fn beat(&self, at: Stamp) -> Vec<Observation> {
         let feeds = Feed::ALL.into_iter().filter(|feed| !self.silent.contains(feed));
-        self.say(feeds.map(Observed::Beat), at)
+        self.observations(feeds.map(Observed::Beat), at)
     }
 
     /// Wraps data as observations of this node.
-    pub(crate) fn say(&self, observed: impl IntoIterator<Item = Observed>, at: Stamp) -> Vec<Observation> {
+    pub(crate) fn observations(&self, observed: impl IntoIterator<Item = Observed>, at: Stamp) -> Vec<Observation> {
         observed.into_iter().map(|observed| Observation { node: self.key(), at, seen: observed }).collect()
     }
 
@@ -294,7 +294,7 @@ impl Voice {
             Observed::Copies(DrbdName::new(name), Arc::new(report))
         }));
         observed.extend(self.facts().into_iter().filter(|observed| !before.contains(observed)));
-        self.say(observed, at)
+        self.observations(observed, at)
     }
 }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::app::clock::span;
 use crate::app::pages::builder::{columns, cut_middle, padded};
 use crate::app::pages::{Context, Line, PageBuilder, Tone};
-use crate::app::{say, units};
+use crate::app::{labels, units};
 use crate::model::{ConnectionState, DrbdConnection, NodeName, Pair, PeerVolume, ReplicaSet, Replication, Sync};
 
 /// If more connections than this are healthy, they are counted, not drawn.
@@ -180,7 +180,7 @@ fn notes(context: &Context<'_>, replica: &ReplicaSet, connection: &DrbdConnectio
         [&connection.a_report, &connection.b_report].into_iter().flatten().collect();
     states.dedup();
     for state in states.into_iter().filter(|state| **state != ConnectionState::Connected) {
-        page.item(4, Line::of(Tone::Dim, format!("{}: {}", state.word(), say::connection_means(state))));
+        page.item(4, Line::of(Tone::Dim, format!("{}: {}", state.word(), labels::connection_means(state))));
     }
     let connected = connection.is_connected();
     let mut sums: BTreeMap<(Option<&NodeName>, &str), u64> = BTreeMap::new();

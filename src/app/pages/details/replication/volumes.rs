@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::grid;
 use crate::app::pages::builder::{columns, cut, cut_middle};
 use crate::app::pages::{PageBuilder, Tone};
-use crate::app::{say, units};
+use crate::app::{labels, units};
 use crate::model::{DiskState, DrbdRole, NodeName, ReplicaSet, ReplicaVolume, VolumeCopy};
 
 /// From this number of volumes on, those in the same state share a row.
@@ -105,7 +105,7 @@ fn ranges(numbers: &[u32]) -> String {
 }
 
 fn role(replica: &ReplicaSet, node: &NodeName) -> (Tone, String) {
-    let (tone, word) = say::state(replica.roles.get(node), say::drbd_role_tone, DrbdRole::word);
+    let (tone, word) = labels::state(replica.roles.get(node), labels::drbd_role_tone, DrbdRole::word);
     (tone, cut(&word, WIDEST))
 }
 
@@ -117,7 +117,7 @@ fn is_from_peer(copy: &VolumeCopy) -> bool {
 /// The state of a copy; `None`: there is none.
 fn cell(replica: &ReplicaSet, copy: Option<&VolumeCopy>) -> (Tone, String) {
     let Some(copy) = copy else { return (Tone::Dim, "none".to_owned()) };
-    let (tone, word) = say::state(copy.disk.as_ref(), say::disk_tone, DiskState::word);
+    let (tone, word) = labels::state(copy.disk.as_ref(), labels::disk_tone, DiskState::word);
     let tone = match &copy.disk {
         Some(DiskState::Diskless) if copy.client => Tone::Dim,
         Some(DiskState::UpToDate) if replica.may_be_old(&copy.node) => Tone::Warn,
@@ -131,7 +131,7 @@ pub(super) fn means(replica: &ReplicaSet, copy: &VolumeCopy) -> &'static str {
     match &copy.disk {
         Some(DiskState::Diskless) if copy.client => "by configuration, reads and writes over the network",
         Some(DiskState::UpToDate) if replica.may_be_old(&copy.node) => "may be older than the peer (not connected)",
-        Some(disk) => say::disk_means(disk),
+        Some(disk) => labels::disk_means(disk),
         None => "not reported",
     }
 }
