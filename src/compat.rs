@@ -5,6 +5,12 @@ pub(crate) mod action {
     pub use crate::action::SyntaxError as WordsError;
 }
 
+pub(crate) mod app {
+    pub use crate::app::Actions as Acts;
+    pub use crate::app::Queries as Inquiries;
+    pub use crate::app::Query as Inquiry;
+}
+
 pub(crate) mod model {
     pub use crate::model::ClusterState as Picture;
     pub use crate::model::ConnectionEnd as TieEnd;
@@ -71,6 +77,32 @@ impl crate::action::why::Reason {
     #[deprecated(since = "0.2.0", note = "use `description`")]
     pub fn words(&self) -> String {
         self.description()
+    }
+}
+
+impl crate::app::App {
+    #[deprecated(since = "0.2.0", note = "use `actions`")]
+    pub fn acts(&self) -> &crate::app::Actions {
+        self.actions()
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `queries`")]
+    pub fn inquiries(&self) -> &crate::app::Queries {
+        self.queries()
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `query`")]
+    pub fn inquire(
+        &mut self,
+        asked: crate::app::Asked,
+        questions: Vec<crate::action::whatif::Question>,
+    ) -> Vec<crate::app::Effect> {
+        self.query(asked, questions)
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `cancel_query`")]
+    pub fn stop_inquiring(&mut self, asked: crate::app::Asked) {
+        self.cancel_query(asked);
     }
 }
 

@@ -13,7 +13,7 @@ impl App {
             Key::Ctrl('c') => return self.leave(),
             Key::Char('q') if blind => return self.leave(),
             Key::Char('q') => {}
-            _ => self.acts.stay(),
+            _ => self.actions.stay(),
         }
         if blind {
             return;
@@ -41,7 +41,7 @@ impl App {
         };
         // Hidden rows are not changed.
         let hidden = !self.context.screen.overlays.is_empty();
-        let command = Command::of_key(key).filter(|command| !hidden || !acts_on_rows(*command));
+        let command = Command::of_key(key).filter(|command| !hidden || !affects_rows(*command));
         if let (false, Some(command)) = (taken, command) {
             self.run(command);
         }
@@ -71,7 +71,7 @@ impl App {
                 if let (true, Some(subject)) = (self.context.screen.overlays.is_empty(), self.selected()) {
                     self.context.screen.lay(Overlay::Details { subject, scroll: 0 });
                 }
-                self.inquiries.poll_clear_preview(true, &mut self.context);
+                self.queries.poll_clear_preview(true, &mut self.context);
             }
             Command::Back => self.back(),
             Command::Zoom => screen.zoomed = !screen.zoomed,
@@ -112,17 +112,17 @@ impl App {
             | Command::StartStop
             | Command::Unmove
             | Command::Drbd => self.act(command),
-            Command::Action if self.acts.current().is_some() => screen.lay(Overlay::Action { scroll: 0 }),
+            Command::Action if self.actions.current().is_some() => screen.lay(Overlay::Action { scroll: 0 }),
             Command::Action => self.context.notify("no action running"),
             Command::Times => screen.lay(Overlay::Times { scroll: 0 }),
             Command::Matrix => self.open_matrix(),
             Command::Fencing => self.open_fencing(),
             Command::Reboots => self.open_reboots(),
             Command::Rolling => self.open_rolling(),
-            Command::LeftOver => self.acts.show_left_over(&mut self.context),
+            Command::LeftOver => self.actions.show_left_over(&mut self.context),
             Command::Redraw => self.context.effects.push(Effect::Redraw),
             // Nothing would undo the temporary changes of the action.
-            Command::Suspend if self.acts.current().is_some_and(|current| current.stage.is_running()) => {
+            Command::Suspend if self.actions.current().is_some_and(|current| current.stage.is_running()) => {
                 self.context.notify("not suspended: action still running (press a)");
             }
             Command::Suspend => self.context.effects.push(Effect::Suspend),
@@ -207,7 +207,7 @@ impl App {
     fn press_action(&mut self, key: Key) {
         if self.asks_for_commands(key) {
             self.copy();
-        } else if !self.acts.press(key, &mut self.context)
+        } else if !self.actions.press(key, &mut self.context)
             && let Some(command) = Command::of_key(key)
         {
             self.step(command);
@@ -348,7 +348,7 @@ impl App {
 }
 
 /// Whether a command changes the selection, marks, branches or zoom of the panes.
-fn acts_on_rows(command: Command) -> bool {
+fn affects_rows(command: Command) -> bool {
     matches!(
         command,
         Command::Left | Command::Right | Command::Mark | Command::Zoom | Command::NextMatch | Command::PreviousMatch

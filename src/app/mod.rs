@@ -11,7 +11,6 @@ mod context;
 mod event;
 mod feeds;
 mod filter_text;
-mod inquiries;
 mod keys;
 pub(crate) mod labels;
 mod line;
@@ -19,19 +18,20 @@ mod mouse;
 mod navigate;
 mod pages;
 mod palette;
+mod queries;
 mod rolling;
 mod runs;
 mod screen;
 mod subject;
 
-pub use act::{Acts, Aside, Audit, Current, Offer, PastTime, Stage};
+pub use act::{Actions, Aside, Audit, Current, Offer, PastTime, Stage};
 pub use command::{COMMANDS, Command, Entry, Group};
 pub use event::{CommandLine, Effect, Event, FaultOffer, Hit, Job, Key, Mouse};
-pub use inquiries::{Asked, Copies, Explanation, Inquiries, Inquiry, Logs, LogsOf};
 pub use line::LineEdit;
 pub(crate) use pages::{Context, PageBuilder, cut, padded, reporter};
 pub use pages::{Line, Page, Tone, action_to_copy, page};
 pub use palette::{Completion, OFFERED, completions};
+pub use queries::{Asked, Copies, Explanation, Logs, LogsOf, Queries, Query};
 pub use screen::{Aim, NEEDED, Overlay, Screen};
 pub use subject::{Branch, Pane, ResourcePath, Row, Subject};
 
@@ -41,6 +41,8 @@ use crate::observe::RawOutput;
 use crate::wire::{NodeKey, RunId, Stamp};
 use context::AppContext;
 use runs::Ended;
+
+pub use crate::compat::app::*;
 
 /// The kind of cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -56,8 +58,8 @@ pub enum Source {
 pub struct App {
     context: AppContext,
     feeds: feeds::Feeds,
-    acts: Acts,
-    inquiries: Inquiries,
+    actions: Actions,
+    queries: Queries,
     rolling: Option<crate::action::rolling::Rolling>,
     faults: Vec<FaultOffer>,
     source: Source,
@@ -86,8 +88,8 @@ impl App {
         Self {
             context,
             feeds: feeds::Feeds::of(nodes),
-            acts: Acts::default(),
-            inquiries: Inquiries::default(),
+            actions: Actions::default(),
+            queries: Queries::default(),
             rolling: None,
             faults: Vec::new(),
             source,
@@ -230,7 +232,7 @@ impl App {
             Event::Ran { run, exit, stdout, stderr, nonce } => {
                 self.ran(run, &Ended { exit, stdout, stderr, nonce });
             }
-            Event::Past { left, times } => self.acts.remember(left, times),
+            Event::Past { left, times } => self.actions.remember(left, times),
             Event::Logged(line) => context.log(line),
             Event::Faults(faults) => {
                 // A key may now mean another fault.
@@ -246,7 +248,7 @@ impl App {
                     context.screen.pop_up(failure, context.now);
                 }
             }
-            Event::Terminate => self.acts.terminate(context),
+            Event::Terminate => self.actions.terminate(context),
         }
         if self.context.screen.filtered_page() != page {
             self.context.screen.page_filter.clear();
@@ -261,9 +263,9 @@ impl App {
     /// Handles the end of a command that hatui ran.
     fn ran(&mut self, run: RunId, ended: &Ended) {
         if self.context.ended(run, ended) {
-            self.acts.ran(run, ended, &mut self.context);
-            self.feeds.stale |= self.inquiries.copies_ended(run, ended, &mut self.context);
-            if self.inquiries.ran(run, ended, &mut self.context) {
+            self.actions.ran(run, ended, &mut self.context);
+            self.feeds.stale |= self.queries.copies_ended(run, ended, &mut self.context);
+            if self.queries.ran(run, ended, &mut self.context) {
                 self.poll_rolling();
             }
         }
@@ -284,8 +286,8 @@ impl App {
             self.context.screen.turned.insert(Aim::Row, self.context.now);
         }
         self.feeds.pace(&mut self.context);
-        self.inquiries.poll(&mut self.context);
-        self.acts.poll(&mut self.context);
+        self.queries.poll(&mut self.context);
+        self.actions.poll(&mut self.context);
         self.poll_rolling();
     }
 }

@@ -36,7 +36,7 @@ impl App {
     pub(super) fn poll_rolling(&mut self) {
         if let Some(rolling) = &mut self.rolling
             && *rolling.phase() == Phase::Checking
-            && let Some(row) = self.inquiries.of(Asked::Check).and_then(|inquiry| inquiry.matrix.rows().first())
+            && let Some(row) = self.queries.of(Asked::Check).and_then(|query| query.matrix.rows().first())
             && let Some(answer) = &row.answer
             && rolling.node().is_some_and(|node| row.question == Question::Reboot(node.clone()))
         {
@@ -60,10 +60,10 @@ impl App {
     /// Advances the sequence and performs its next step.
     fn roll(&mut self, go: impl FnOnce(&mut Rolling, Situation<'_>, bool) -> Next) {
         let Some(rolling) = &mut self.rolling else { return };
-        match go(rolling, self.context.situation(), self.acts.is_acting()) {
+        match go(rolling, self.context.situation(), self.actions.is_acting()) {
             Next::Nothing => {}
-            Next::Check(node) => self.inquiries.ask(Asked::Check, vec![Question::Reboot(node)], &mut self.context),
-            Next::Do(intent) => self.acts.intend(&intent, &mut self.context),
+            Next::Check(node) => self.queries.ask(Asked::Check, vec![Question::Reboot(node)], &mut self.context),
+            Next::Do(intent) => self.actions.intend(&intent, &mut self.context),
             Next::Refuse(why) => self.context.notify(why),
         }
     }

@@ -131,7 +131,7 @@ fn no_action(error: SyntaxError, action: &str) -> UserError {
 
 /// The stage of the action.
 fn stage(session: &HeadlessSession) -> Option<&Stage> {
-    session.app.acts().current().map(|current| &current.stage)
+    session.app.actions().current().map(|current| &current.stage)
 }
 
 /// Waits until `wanted` accepts the stage, and passes each new step to `on_progress`.

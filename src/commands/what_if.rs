@@ -37,7 +37,7 @@ async fn answered(
         return Err(error);
     }
     let (asked, questions) = questions(&session.app, question, names)?;
-    let outlook = inquire(session, asked, questions, context.ellipsis()).await;
+    let outlook = query(session, asked, questions, context.ellipsis()).await;
     let text = if how.json {
         report::what_if_json(&session.app, Ok(asked))
     } else {
@@ -79,23 +79,23 @@ fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(Asked, Vec<Qu
 /// Asks the questions and waits for the answers. Shows the progress on standard error if that is a terminal.
 ///
 /// The first interrupt skips the remaining questions and waits for the running one; the second one does not wait.
-pub(super) async fn inquire(
+pub(super) async fn query(
     session: &mut HeadlessSession,
     asked: Asked,
     questions: Vec<Question>,
     ellipsis: &str,
 ) -> Outlook {
-    let effects = session.app.inquire(asked, questions);
+    let effects = session.app.query(asked, questions);
     session.perform(effects);
     let mut progress = Progress { shown: std::io::stderr().is_terminal(), last_message: String::new() };
     let mut stopped = false;
-    while !session.app.inquiries().is_over(asked) {
+    while !session.app.queries().is_over(asked) {
         progress.update(&session.app, asked, ellipsis);
         match session.step().await {
             Step::Told => {}
             Step::Interrupted(_) if !stopped => {
                 stopped = true;
-                session.app.stop_inquiring(asked);
+                session.app.cancel_query(asked);
                 progress.clear();
                 let message = "hatui: interrupted: waiting for the running simulation (interrupt again to quit now)";
                 let _ = writeln!(std::io::stderr(), "{message}");
@@ -104,7 +104,7 @@ pub(super) async fn inquire(
         }
     }
     progress.clear();
-    let outlook = session.app.inquiries().of(asked).map(|inquiry| inquiry.matrix.outlook());
+    let outlook = session.app.queries().of(asked).map(|query| query.matrix.outlook());
     outlook.unwrap_or(Outlook::Unknown)
 }
 
@@ -116,9 +116,9 @@ struct Progress {
 
 impl Progress {
     fn update(&mut self, app: &App, asked: Asked, ellipsis: &str) {
-        let Some(inquiry) = app.inquiries().of(asked).filter(|_| self.shown) else { return };
-        let (done, of) = inquiry.matrix.progress();
-        let asking = inquiry.matrix.asking().map_or_else(|| "pending actions".to_owned(), Question::title);
+        let Some(query) = app.queries().of(asked).filter(|_| self.shown) else { return };
+        let (done, of) = query.matrix.progress();
+        let asking = query.matrix.asking().map_or_else(|| "pending actions".to_owned(), Question::title);
         let message = format!("{done} of {of} done: {asking} {ellipsis}");
         if message != self.last_message {
             let short: String = message.chars().take(78).collect();

@@ -66,7 +66,7 @@ fn ended(verdict: &Verdict, course: Option<&Course>) -> Value {
 
 /// The current action as JSON, or the error before its plan.
 pub fn plan_json(app: &App, error: Option<Failed<'_>>) -> String {
-    let stage = app.acts().current().map(|current| &current.stage).filter(|_| error.is_none());
+    let stage = app.actions().current().map(|current| &current.stage).filter(|_| error.is_none());
     let plan = stage.and_then(Stage::plan);
     let refusal = if let Some(Stage::Refused { refusal, .. }) = stage { Some(refusal) } else { None };
     let remarks = || plan.into_iter().flat_map(|plan| &plan.remarks);

@@ -77,8 +77,8 @@ fn one(app: &App, row: &Row) -> Value {
 
 /// The answers as JSON, or the error before the first question.
 pub fn what_if_json(app: &App, asked: Result<Asked, Failed<'_>>) -> String {
-    let inquiry = asked.ok().and_then(|asked| app.inquiries().of(asked));
-    let matrix = inquiry.map(|inquiry| &inquiry.matrix);
+    let query = asked.ok().and_then(|asked| app.queries().of(asked));
+    let matrix = query.map(|query| &query.matrix);
     let outlook = matrix.map_or(Outlook::Unknown, Matrix::outlook);
     let json = json!({
         "hatui-what-if": WHAT_IF_VERSION,
@@ -87,7 +87,7 @@ pub fn what_if_json(app: &App, asked: Result<Asked, Failed<'_>>) -> String {
         "outlook": outlook.word(),
         "exit_code": outlook.exit_code(),
         "complete": matrix.map(Matrix::progress).is_some_and(|(done, of)| done == of),
-        "asked": inquiry.and_then(|inquiry| inquiry.node.as_ref()),
+        "asked": query.and_then(|query| query.node.as_ref()),
         "cib": matrix.and_then(Matrix::revision).map(|version| version.to_string()),
         "configuration_changed": matrix.is_some_and(Matrix::has_moved),
         "busy": matrix.map(Matrix::busy).unwrap_or_default(),
@@ -101,8 +101,8 @@ pub fn what_if_json(app: &App, asked: Result<Asked, Failed<'_>>) -> String {
 ///
 /// A few answers are printed in full. Many are printed as a table, with the reasons of those that are not fine.
 pub fn what_if_text(app: &App, asked: Asked, width: usize, ascii: bool) -> String {
-    let Some(inquiry) = app.inquiries().of(asked) else { return String::new() };
-    let rows = inquiry.matrix.rows();
+    let Some(query) = app.queries().of(asked) else { return String::new() };
+    let rows = query.matrix.rows();
     let is_grid = asked == Asked::Matrix && rows.len() > FEW;
     let pages = match asked {
         Asked::Reboots => vec![Overlay::Reboots { scroll: 0 }],

@@ -4,7 +4,6 @@
 //! parsers, the model, or anything else but [`crate::wire`].
 //! It has no clock and no randomness of its own: the same scenario, seed and calls give the same bytes.
 
-mod acts;
 mod answers;
 mod config;
 #[cfg(test)]
@@ -14,6 +13,7 @@ mod edit;
 mod faults;
 mod feeds;
 mod fencing;
+mod live_commands;
 pub mod machines;
 mod membership;
 mod policy;

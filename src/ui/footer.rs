@@ -81,14 +81,14 @@ fn has_target(entry: &Entry) -> bool {
 /// The keys that fit; those of the program itself are always shown. The target is named once.
 fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<Word> {
     let demo = scene.app.is_simulated();
-    let acts = |entry: &Entry| entry.group != Group::Act || scene.app.is_offered(entry.command);
+    let is_available = |entry: &Entry| entry.group != Group::Act || scene.app.is_offered(entry.command);
     let hidden = scene.app.not_advertised();
     let fits = |entry: &Entry| !hidden.contains(&entry.command) && (entry.command != Command::Faults || demo);
     // The failover of a node is a standby: all its resources move away.
     let on_nodes = scene.app.screen().focus == Pane::Nodes;
     let word =
         |entry: &Entry| if on_nodes && entry.command == Command::Failover { "move all away" } else { entry.footer };
-    let shown = |entry: &&Entry| !entry.footer.is_empty() && fits(entry) && acts(entry);
+    let shown = |entry: &&Entry| !entry.footer.is_empty() && fits(entry) && is_available(entry);
     let entries: Vec<&Entry> = COMMANDS.iter().filter(shown).collect();
     let label = |entry: &Entry| entry.keys.first().map(|key| key.label()).unwrap_or_default();
     let wide = |entry: &Entry| width(&label(entry)) + 1 + width(word(entry));

@@ -46,7 +46,7 @@ async fn a_drill_is_previewed_timed_and_shown_as_the_last_success() {
     session.press(&[Key::Char('B'), Key::Char('F'), Key::Enter]);
     session.carry_out_until_over("the drill").await;
     assert!(shown(&session.app).contains("fenced"), "{}", shown(&session.app));
-    let course = session.app.acts().stopwatch().latest().unwrap();
+    let course = session.app.actions().stopwatch().latest().unwrap();
     let fenced = course.marks.iter().find(|mark| mark.phase == Phase::Fenced).unwrap().at;
     assert!(!course.down.is_empty() && course.down.values().all(|outage| outage.from.latest <= fenced), "{course:#?}");
     session.press(&[Key::Esc]);

@@ -401,7 +401,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     for key in "ha-node-1".chars() {
         app.update(Event::Key(Key::Char(key)), now);
     }
-    let stage = |app: &App| app.acts().current().map(|current| current.stage.clone());
+    let stage = |app: &App| app.actions().current().map(|current| current.stage.clone());
     let ready = |app: &App| matches!(stage(app), Some(Stage::Ready { plan, .. }) if !plan.refused());
     assert!(ready(&app), "{:?}", stage(&app));
     // The lost node reports again; no fact in the cluster has changed.
@@ -417,7 +417,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     let effects = app.update(Event::Contact(key, lost), now);
     unanswered(&mut app, effects);
     assert!(ready(&app), "{:?}", stage(&app));
-    let current = app.acts().current().expect("an action");
+    let current = app.actions().current().expect("an action");
     assert_eq!((current.typed.text(), current.stated), ("ha-node-1", false));
     let reason = current.refreshed.as_ref();
     assert!(reason.is_some_and(|reason| reason.contains("possible now")), "{reason:?}");

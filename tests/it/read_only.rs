@@ -37,20 +37,20 @@ fn shown(app: &mut App) -> String {
 /// Asserts that nothing was requested, offered or started, and that the refusal is shown.
 fn refused(app: &mut App, effects: &[Effect], how: &str) {
     assert!(effects.is_empty(), "{how}: {effects:?}");
-    assert!(app.acts().current().is_none() && app.rolling().is_none(), "{how}");
+    assert!(app.actions().current().is_none() && app.rolling().is_none(), "{how}");
     let offers = |overlay: &Overlay| matches!(overlay, Overlay::Choose { .. } | Overlay::Action { .. });
     assert!(!app.screen().overlays.iter().any(offers), "{how}: {:?}", app.screen().overlays);
     assert!(app.screen().notice.is_some(), "{how}: nothing is said");
 }
 
-fn acts() -> impl Iterator<Item = (Command, Key, &'static str)> {
-    let acts = COMMANDS.iter().filter(|entry| entry.group == Group::Act);
-    acts.map(|entry| (entry.command, *entry.keys.first().expect("a key"), entry.word))
+fn action_commands() -> impl Iterator<Item = (Command, Key, &'static str)> {
+    let entries = COMMANDS.iter().filter(|entry| entry.group == Group::Act);
+    entries.map(|entry| (entry.command, *entry.keys.first().expect("a key"), entry.word))
 }
 
 #[test]
 fn no_key_word_or_click_acts() {
-    for (command, key, word) in acts() {
+    for (command, key, word) in action_commands() {
         for pane in ['1', '2', '3', '6'] {
             let mut app = read_only();
             send(&mut app, Event::Key(Key::Char(pane)));
@@ -101,10 +101,12 @@ fn no_page_names_an_action_and_every_screen_says_why() {
             send(&mut app, Event::Key(Key::Char(c)));
         }
         let offered: Vec<String> = completions(&app).into_iter().map(|completion| completion.words).collect();
-        let acts = |label: &String| {
-            acts().any(|(_, _, word)| word == label) || label.starts_with("node standby") || label.contains("move")
+        let is_action = |label: &String| {
+            action_commands().any(|(_, _, word)| word == label)
+                || label.starts_with("node standby")
+                || label.contains("move")
         };
-        assert!(!offered.iter().any(acts), "{start}: {offered:?}");
+        assert!(!offered.iter().any(is_action), "{start}: {offered:?}");
         send(&mut app, Event::Key(Key::Esc));
     }
 }

@@ -21,7 +21,7 @@ pub struct Aside {
 impl App {
     /// The action whose page is closed; `None`: no action, or its page is open.
     pub fn aside(&self) -> Option<Aside> {
-        let current = self.acts.current.as_ref().filter(|_| !self.context.screen.shows_action())?;
+        let current = self.actions.current.as_ref().filter(|_| !self.context.screen.shows_action())?;
         let title = current.stage.plan().map_or_else(String::new, |plan| plan.title.clone());
         let (tone, message, since) = match &current.stage {
             Stage::Running { execution, .. } => {

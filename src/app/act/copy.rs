@@ -17,7 +17,7 @@ const NARROW: usize = 80;
 impl App {
     /// Whether a key copies the commands. While a name is typed, `Y` is text input.
     pub(in crate::app) fn asks_for_commands(&self, key: Key) -> bool {
-        let typing = match self.acts().current().map(|current| &current.stage) {
+        let typing = match self.actions().current().map(|current| &current.stage) {
             Some(Stage::Ready { plan, .. }) => !plan.refused() && plan.confirmation.danger > Danger::Confirm,
             _ => false,
         };
@@ -27,7 +27,7 @@ impl App {
     /// Copies the commands of the action on top, one per line; else the page on top, or the details of the selection.
     pub(in crate::app) fn copy(&mut self) {
         let top = self.context.screen.overlays.last();
-        let action = self.acts.current().filter(|_| matches!(top, Some(Overlay::Action { .. })));
+        let action = self.actions.current().filter(|_| matches!(top, Some(Overlay::Action { .. })));
         let plan = action.and_then(|current| current.stage.plan());
         let commands: Vec<String> = plan.into_iter().flat_map(Plan::commands).map(ToString::to_string).collect();
         if commands.iter().any(|command| Text::new(command).as_str() != command) {

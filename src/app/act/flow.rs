@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::leaving::Leaving;
-use super::{Acts, Current, Stage};
+use super::{Actions, Current, Stage};
 use crate::action::preview::Item;
 use crate::action::{
     At, Danger, Execution, Intent, JournalEntry, Level, Order, Outcome, Plan, Preview, Request, Situation, native,
@@ -19,7 +19,7 @@ use crate::wire::RunId;
 /// The time limit of a dry run.
 const DRY_RUN: Duration = Duration::from_secs(10);
 
-impl Acts {
+impl Actions {
     /// Plans an action and starts its preview.
     pub(in crate::app) fn intend(&mut self, intent: &Intent, context: &mut AppContext) {
         if context.read_only {

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::{Acts, Stage};
+use super::{Actions, Stage};
 use crate::action::{Execution, JournalEntry};
 use crate::app::context::AppContext;
 use crate::app::{App, Overlay};
@@ -24,7 +24,7 @@ pub(super) enum Leaving {
     Since(Stamp),
 }
 
-impl Acts {
+impl Actions {
     /// Quits; while an action runs, or if a node (`left`) stays in standby, only after a second press.
     pub(super) fn leave(&mut self, left: Option<&NodeName>, context: &mut AppContext) {
         match (self.leaving, left) {
@@ -77,14 +77,14 @@ impl App {
     pub(in crate::app) fn leave(&mut self) {
         let situation = self.context.situation();
         let left = self.rolling.as_ref().and_then(|rolling| rolling.in_standby(situation)).cloned();
-        self.acts.leave(left.as_ref(), &mut self.context);
+        self.actions.leave(left.as_ref(), &mut self.context);
     }
 
     /// Messages for the shell after quitting: the result of the action, and what is left over, with its fix.
     pub fn parting(&self) -> Vec<String> {
-        let Leaving::Since(_) = self.acts.leaving else { return Vec::new() };
+        let Leaving::Since(_) = self.actions.leaving else { return Vec::new() };
         let mut messages = Vec::new();
-        if let Some(current) = &self.acts.current {
+        if let Some(current) = &self.actions.current {
             let title = current.stage.plan().map(|plan| plan.title.clone()).unwrap_or_default();
             messages.push(match &current.stage {
                 Stage::Over { verdict, .. } => {
@@ -94,14 +94,14 @@ impl App {
                 Stage::Running { execution, .. } if !execution.has_begun() => {
                     format!("{title}: cancelled; nothing was changed")
                 }
-                Stage::Running { .. } if self.acts.own.is_empty() => {
+                Stage::Running { .. } if self.actions.own.is_empty() => {
                     format!("{title}: cancelled, result unknown; nothing left over")
                 }
                 Stage::Running { .. } => format!("{title}: cancelled"),
                 _ => format!("{title}: nothing was run"),
             });
         }
-        for left in self.acts.own.iter().filter_map(JournalEntry::left) {
+        for left in self.actions.own.iter().filter_map(JournalEntry::left) {
             messages.push(format!(
                 "left over: {}; fix: {}; or start hatui again and press U",
                 left.description(),

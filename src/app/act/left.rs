@@ -1,11 +1,11 @@
 //! Changes left over from actions: offered for undo at the next start, and by a key.
 
-use super::{Acts, Offer};
+use super::{Actions, Offer};
 use crate::action::{Intent, JournalEntry, Left, Outcome, Plan};
 use crate::app::context::AppContext;
 use crate::app::{Effect, Overlay, PastTime};
 
-impl Acts {
+impl Actions {
     /// The left-over changes in this cluster, of earlier sessions and of this one.
     pub(super) fn left_behind(&self, context: &AppContext) -> Vec<&JournalEntry> {
         let name = context.name();

@@ -55,7 +55,7 @@ impl App {
             Some(Overlay::Answer { row, .. }) => *row,
             _ => return Vec::new(),
         };
-        let rows = self.inquiries().of(Asked::Matrix).map_or(&[][..], |inquiry| inquiry.matrix.rows());
+        let rows = self.queries().of(Asked::Matrix).map_or(&[][..], |query| query.matrix.rows());
         let lost = rows.get(row).map_or(&[][..], |row| row.question.lost());
         lost.iter().cloned().map(Subject::Node).collect()
     }

@@ -29,7 +29,7 @@ const KEPT: usize = 200;
 
 /// The state of actions.
 #[derive(Debug, Default)]
-pub struct Acts {
+pub struct Actions {
     stopwatch: Stopwatch,
     current: Option<Current>,
     /// The running commands of the current action, with the tag that the execution gave them; the preview has none.
@@ -120,7 +120,7 @@ impl Stage {
     }
 }
 
-impl Acts {
+impl Actions {
     /// The current action.
     pub fn current(&self) -> Option<&Current> {
         self.current.as_ref()
@@ -143,8 +143,8 @@ impl Acts {
 
 impl App {
     /// The state of actions.
-    pub fn acts(&self) -> &Acts {
-        &self.acts
+    pub fn actions(&self) -> &Actions {
+        &self.actions
     }
 
     /// Plans an action and starts its preview.
@@ -155,16 +155,16 @@ impl App {
 
     /// Confirms the action, for scripts: `typed` is the name to confirm, `stated` confirms the statement of the plan.
     pub fn confirm_with(&mut self, typed: &str, stated: bool) -> Vec<Effect> {
-        if let Some(current) = &mut self.acts.current {
+        if let Some(current) = &mut self.actions.current {
             (current.typed, current.stated) = (LineEdit::new(typed), stated);
         }
-        self.acts.confirm(&mut self.context);
+        self.actions.confirm(&mut self.context);
         self.take_effects()
     }
 
     /// The left-over changes in this cluster, of earlier sessions and of this one.
     pub fn left_behind(&self) -> Vec<&JournalEntry> {
-        self.acts.left_behind(&self.context)
+        self.actions.left_behind(&self.context)
     }
 
     /// The cluster for actions: live, also while the display is paused.

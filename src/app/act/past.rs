@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Deserializer, Serialize};
 
-use super::{Acts, KEPT, Stage};
+use super::{Actions, KEPT, Stage};
 use crate::action::{Course, Downtime, Intent, Outcome};
 use crate::app::context::AppContext;
 use crate::app::{App, Effect};
@@ -144,7 +144,7 @@ impl App {
     /// The durations of this and earlier sessions in this cluster, newest first.
     pub fn times(&self) -> impl Iterator<Item = &PastTime> {
         let cluster = self.context.name();
-        self.acts.times.iter().rev().filter(move |time| time.cluster == cluster)
+        self.actions.times.iter().rev().filter(move |time| time.cluster == cluster)
     }
 
     /// The last successful action of the same kind.
@@ -162,7 +162,7 @@ impl App {
     }
 }
 
-impl Acts {
+impl Actions {
     /// Stores ended outages of the stopwatch; a more complete one replaces the stored one.
     pub(super) fn keep_times(&mut self, context: &mut AppContext) {
         for course in self.stopwatch.take_news() {

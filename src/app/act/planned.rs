@@ -26,7 +26,7 @@ impl App {
         let items = self.context.cluster.state().status.iter().flat_map(|status| &status.resources);
         let of_it =
             |item: &&Item| item.id().as_str() == service || item.primitives().any(|it| it.id.as_str() == service);
-        let course = self.acts.stopwatch.latest()?;
+        let course = self.actions.stopwatch.latest()?;
         let parts = items.filter(of_it).flat_map(Item::primitives);
         let outages = parts.filter_map(|part| course.down.get(&part.id)).filter(|outage| outage.back.is_none());
         let downtime = outages.map(|outage| outage.span(self.context.now)).max_by_key(|downtime| downtime.most())?;
@@ -36,9 +36,9 @@ impl App {
     /// The service that is down because of the running action: `web-app down 0.4 s: move web to ha-node-2`. `None`: none is, or
     /// there is a critical problem that the preview did not show.
     pub fn planned_downtime(&self) -> Option<String> {
-        let Stage::Running { execution, preview } = &self.acts.current.as_ref()?.stage else { return None };
+        let Stage::Running { execution, preview } = &self.actions.current.as_ref()?.stage else { return None };
         let (cluster, now) = (&self.context.cluster, self.context.now);
-        let course = self.acts.stopwatch.running().filter(|course| course.by_action)?;
+        let course = self.actions.stopwatch.running().filter(|course| course.by_action)?;
         let down = course.down.iter().filter(|(_, outage)| outage.back.is_none());
         let (id, downtime) = down.map(|(id, outage)| (id, outage.span(now))).max_by_key(|(_, down)| down.most())?;
         let mut findings = cluster.findings().iter().filter(|finding| finding.severity == Severity::Critical);

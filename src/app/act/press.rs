@@ -1,12 +1,12 @@
 //! Keys on the page of an action.
 
 use super::leaving::Leaving;
-use super::{Acts, Current, Stage};
+use super::{Actions, Current, Stage};
 use crate::action::{Danger, Execution, Intent, Undo};
 use crate::app::context::AppContext;
 use crate::app::{Aim, Key, LineEdit, Overlay};
 
-impl Acts {
+impl Actions {
     /// Handles a key; `false`: not handled, and the caller may only scroll with it.
     pub(in crate::app) fn press(&mut self, key: Key, context: &mut AppContext) -> bool {
         if self.is_too_soon(key, context) {

@@ -31,7 +31,7 @@ pub(super) enum Commands {
 
 /// The page of the current action.
 pub(super) fn page(app: &App, width: usize, how: Commands) -> Page {
-    let Some(current) = app.acts().current() else { return Page::without("action", "no action running", width) };
+    let Some(current) = app.actions().current() else { return Page::without("action", "no action running", width) };
     let mut page = PageBuilder::new(width);
     let mut fixed = 0;
     let (title, keys): (String, Keys) = match &current.stage {
@@ -106,7 +106,7 @@ fn running(app: &App, execution: &Execution, preview: &Preview, page: &mut PageB
         page.note(&format!("timeout of this step in {}", span(progress.until.since(app.now()))));
     }
     page.note("Esc closes this page; the action keeps running");
-    if let Some(course) = app.acts().stopwatch().running() {
+    if let Some(course) = app.actions().stopwatch().running() {
         stopwatch(page, course, app.now(), app.utc_offset_s());
     }
     commands(page, plan, Some(progress.step), how);
@@ -364,7 +364,7 @@ fn over(plan: &Plan, verdict: &Verdict, course: Option<&Course>, app: &App, page
     let mut line = Line::of(tone, format!("{sign} {}: {}", plan.title, verdict.outcome.word()));
     line = line.and(Tone::Plain, format!(" {}", took(verdict.outcome.word(), &span(verdict.took))));
     // The stopwatch may have more data since the verdict.
-    let course = course.map(|recorded| app.acts().stopwatch().of_action(recorded.began).unwrap_or(recorded));
+    let course = course.map(|recorded| app.actions().stopwatch().of_action(recorded.began).unwrap_or(recorded));
     if let Some((id, downtime)) = course.and_then(|course| course.longest(app.now())) {
         let back = course.is_some_and(|course| course.down.get(id).is_some_and(|outage| outage.back.is_some()));
         line = if back {

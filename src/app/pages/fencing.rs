@@ -3,7 +3,7 @@
 use super::{Context, Line, Page, PageBuilder, Tone};
 use crate::app::App;
 use crate::app::clock::moment;
-use crate::app::inquiries::fencing::Failure;
+use crate::app::queries::fencing::Failure;
 use crate::model::units::list;
 use crate::model::{FenceDevice, FenceSetup, FenceStatus, NodeName, PacemakerStatus};
 use crate::wire::Stamp;

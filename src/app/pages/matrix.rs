@@ -10,7 +10,7 @@ use crate::action::whatif::{Answer, Fate, Outlook, Question, Reason, Row};
 use crate::action::{Downtime, interrupted};
 use crate::app::clock::span;
 use crate::app::units::count;
-use crate::app::{App, Asked, Inquiry, units};
+use crate::app::{App, Asked, Query, units};
 use crate::model::{NodeName, ResourceId};
 
 /// The width of the result: a sign and the longest word.
@@ -41,13 +41,13 @@ fn verdict(answer: &Answer) -> &'static str {
 /// The matrix: a row for each case, a column for each service. If the columns do not fit, each row has a summary.
 pub(super) fn page(app: &App, context: &Context<'_>, chosen: usize, width: usize) -> Page {
     let title = "what if: nodes lost, resources failed";
-    let Some(inquiry) = app.inquiries().of(Asked::Matrix) else {
+    let Some(query) = app.queries().of(Asked::Matrix) else {
         return Page::without(title, "no simulation yet", width);
     };
     let mut page = PageBuilder::new(width);
     let title = title.to_owned();
-    state(app, context, inquiry, &mut page);
-    let rows = inquiry.matrix.rows();
+    state(app, context, query, &mut page);
+    let rows = query.matrix.rows();
     if rows.is_empty() {
         page.put(Line::of(Tone::Dim, "no cluster status yet"));
         return Page { title, lines: page.into_lines(), fixed: 0, keys: &[] };
@@ -59,11 +59,11 @@ pub(super) fn page(app: &App, context: &Context<'_>, chosen: usize, width: usize
     let fixed = head.len();
     let mut page = PageBuilder::new(width);
     for (at, row) in rows.iter().enumerate() {
-        let asking = inquiry.matrix.asking() == Some(&row.question);
+        let asking = query.matrix.asking() == Some(&row.question);
         page.verbatim(grid.line(row, at == chosen, asking));
     }
     let lines = head.into_iter().chain(page.into_lines()).collect();
-    let keys: &[(&str, &str)] = if inquiry.matrix.is_over() {
+    let keys: &[(&str, &str)] = if query.matrix.is_over() {
         &[("Enter", "details"), ("r", "refresh")]
     } else {
         &[("Enter", "details"), ("x", "stop")]
@@ -72,10 +72,10 @@ pub(super) fn page(app: &App, context: &Context<'_>, chosen: usize, width: usize
 }
 
 /// The progress or the totals, and warnings that make the results doubtful.
-fn state(app: &App, context: &Context<'_>, inquiry: &Inquiry, page: &mut PageBuilder) {
-    let matrix = &inquiry.matrix;
+fn state(app: &App, context: &Context<'_>, query: &Query, page: &mut PageBuilder) {
+    let matrix = &query.matrix;
     let (done, of) = matrix.progress();
-    let node = inquiry.node.as_ref().map_or("unknown", NodeName::as_str);
+    let node = query.node.as_ref().map_or("unknown", NodeName::as_str);
     if matrix.is_cancelled() {
         let text = format!("▲ stopped: {done} of {of} cases simulated");
         page.put(Line::of(Tone::Warn, text));
@@ -102,12 +102,12 @@ fn state(app: &App, context: &Context<'_>, inquiry: &Inquiry, page: &mut PageBui
             line = line.then(", one at a time");
         }
         let cib = matrix.revision().map_or_else(String::new, |version| format!(", CIB {version}"));
-        let when = format!(" · source: {node} at {}{cib}", context.time(inquiry.since));
+        let when = format!(" · source: {node} at {}{cib}", context.time(query.since));
         page.put(line.and(Tone::Dim, when));
     } else {
         let running = matrix.asking().map_or_else(|| "current state".to_owned(), Question::title);
         let text = format!("{done} of {of} simulated; now: {running} …");
-        let since = span(app.now().since(inquiry.since));
+        let since = span(app.now().since(query.since));
         page.put(Line::of(Tone::Accent, text).and(Tone::Dim, format!(" {since}")));
     }
     let newest = app.live().state().partitions.first().and_then(|partition| partition.cib);
@@ -246,7 +246,7 @@ fn cell(answer: &Answer, id: &ResourceId, prefix: &str) -> (Tone, String) {
 
 /// One case of the matrix in detail.
 pub(super) fn answer(app: &App, row: usize, width: usize) -> Page {
-    let row = app.inquiries().of(Asked::Matrix).and_then(|inquiry| inquiry.matrix.rows().get(row));
+    let row = app.queries().of(Asked::Matrix).and_then(|query| query.matrix.rows().get(row));
     let Some(row) = row else { return Page::without("what if", "this case no longer exists", width) };
     let title = format!("what if {}", row.question.title());
     let Some(answer) = &row.answer else { return Page::without(&title, "no result yet", width) };
@@ -321,12 +321,12 @@ pub(super) fn safe(app: &App, answer: &Answer) -> String {
 /// Which nodes are safe to reboot, and why.
 pub(super) fn reboots(app: &App, context: &Context<'_>, width: usize) -> Page {
     let title = "safe to reboot?";
-    let Some(inquiry) = app.inquiries().of(Asked::Reboots) else {
+    let Some(query) = app.queries().of(Asked::Reboots) else {
         return Page::without(title, "no simulation yet", width);
     };
     let mut page = PageBuilder::new(width);
-    state(app, context, inquiry, &mut page);
-    for row in inquiry.matrix.rows() {
+    state(app, context, query, &mut page);
+    for row in query.matrix.rows() {
         let Question::Reboot(node) = &row.question else { continue };
         page.blank();
         let Some(answer) = &row.answer else {
@@ -343,10 +343,10 @@ pub(super) fn reboots(app: &App, context: &Context<'_>, width: usize) -> Page {
             page.hung(Line::plain("      "), Line::of(Tone::Dim, "next: ").and(Tone::Accent, next));
         }
     }
-    if inquiry.matrix.rows().is_empty() {
+    if query.matrix.rows().is_empty() {
         page.put(Line::of(Tone::Dim, "no cluster status yet"));
     }
     let keys: &[(&str, &str)] =
-        if inquiry.matrix.is_over() { &[("r", "refresh"), ("R", "rolling maintenance")] } else { &[("x", "stop")] };
+        if query.matrix.is_over() { &[("r", "refresh"), ("R", "rolling maintenance")] } else { &[("x", "stop")] };
     Page { title: title.to_owned(), lines: page.into_lines(), fixed: 0, keys }
 }

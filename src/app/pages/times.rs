@@ -11,7 +11,7 @@ use crate::wire::Stamp;
 /// The page of durations.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     let mut page = PageBuilder::new(width);
-    if let Some(course) = app.acts().stopwatch().running() {
+    if let Some(course) = app.actions().stopwatch().running() {
         page.put(Line::of(Tone::Accent, format!("now: {}", course.title)));
         stopwatch(&mut page, course, app.now(), context.utc_offset_s);
         page.blank();
@@ -37,7 +37,7 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
         });
         page.note(&units::joined(phases, " · "));
     }
-    if app.times().next().is_none() && app.acts().stopwatch().running().is_none() {
+    if app.times().next().is_none() && app.actions().stopwatch().running().is_none() {
         page.put(Line::of(Tone::Dim, "no failover or action yet"));
     }
     let title = "failover and action times".to_owned();

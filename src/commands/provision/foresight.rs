@@ -1,6 +1,6 @@
 //! What the scheduler of an adopted cluster would do if a node were lost. No list of known mistakes finds every constraint.
 
-use super::super::what_if::inquire;
+use super::super::what_if::query;
 use super::ProvisionContext;
 use crate::action::whatif::{self, Outlook, Question};
 use crate::app::Asked;
@@ -12,13 +12,14 @@ pub(super) async fn add(provisioning: &ProvisionContext, plan: &mut Plan, ellips
     let mut session = provisioning.watch(State::nowhere()).await;
     let nodes = whatif::members(session.app.situation());
     let questions = nodes.iter().map(|node| Question::NodesDown(vec![node.clone()])).collect();
-    inquire(&mut session, Asked::Matrix, questions, ellipsis).await;
+    query(&mut session, Asked::Matrix, questions, ellipsis).await;
     let mut add =
         |level, what, fix| plan.checks.push(Check { level, section: Section::Service, node: None, what, fix });
     if nodes.is_empty() {
         add(Level::Warning, "failovers not simulated: no cluster status".to_owned(), "hatui status".to_owned());
     }
-    let rows = session.app.inquiries().of(Asked::Matrix).map(|inquiry| inquiry.matrix.rows()).unwrap_or_default();
+    let rows =
+        session.app.queries().of(Asked::Matrix).map(|matrix_query| matrix_query.matrix.rows()).unwrap_or_default();
     for (row, node) in rows.iter().zip(&nodes) {
         let outlook = row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook);
         let reason = row.answer.iter().flat_map(|answer| &answer.reasons).find(|reason| reason.level == outlook);

@@ -70,7 +70,7 @@ pub(crate) async fn prove(
             is_acting = false;
             proof.hear(ProofNews::Ended(ended), clock.now());
         }
-        match proof.poll(session.app.situation(), session.app.acts().stopwatch()) {
+        match proof.poll(session.app.situation(), session.app.actions().stopwatch()) {
             Some(ProofOrder::Act(intent)) => {
                 let effects = session.app.intend(&intent);
                 session.perform(effects);
@@ -151,7 +151,7 @@ async fn run(connections: &Connections, step: &Step) -> Result<(), String> {
 
 /// Confirms the previewed action. Returns its result once it has ended.
 fn advance(session: &mut HeadlessSession) -> Option<Result<String, String>> {
-    let name = match &session.app.acts().current()?.stage {
+    let name = match &session.app.actions().current()?.stage {
         Stage::Ready { plan, .. } if plan.refused() => {
             let refused = plan.remarks.iter().find(|remark| remark.level == Level::Refuse);
             return Some(Err(refused.map_or_else(String::new, |remark| remark.words.clone())));

@@ -19,7 +19,7 @@ fn press(app: &mut App, key: Key) -> Vec<Effect> {
 }
 
 fn typed(app: &App) -> &str {
-    app.acts().current().unwrap().typed.text()
+    app.actions().current().unwrap().typed.text()
 }
 
 #[test]
@@ -30,13 +30,13 @@ fn the_commands_are_copied_as_they_are_run() {
         assert_eq!(effects, [Effect::Copy("crm_standby -N node-2 -v on".to_owned())]);
         assert!(app.screen().notice.as_deref().unwrap_or_default().contains("clipboard"));
     }
-    assert!(matches!(app.acts().current().unwrap().stage, Stage::Ready { .. }), "nothing was confirmed");
+    assert!(matches!(app.actions().current().unwrap().stage, Stage::Ready { .. }), "nothing was confirmed");
 }
 
 #[test]
 fn while_a_name_is_typed_letters_are_no_keys() {
     let mut app = at_rest("fence node-3");
-    let Stage::Ready { plan, .. } = &app.acts().current().unwrap().stage else { panic!() };
+    let Stage::Ready { plan, .. } = &app.actions().current().unwrap().stage else { panic!() };
     assert!(plan.confirmation.danger > Danger::Confirm);
     assert_eq!(press(&mut app, Key::Char('Y')), []);
     assert_eq!(typed(&app), "Y");

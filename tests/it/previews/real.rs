@@ -147,7 +147,7 @@ fn the_output_of_the_real_scheduler_gives_the_golden_previews() {
         let mut app = app(cluster);
         let intent = parse(command, app.situation()).unwrap_or_else(|error| panic!("{command}: {error}"));
         let effects = app.intend(&intent);
-        if let Some(Stage::Refused { refusal, .. }) = app.acts().current().map(|current| &current.stage) {
+        if let Some(Stage::Refused { refusal, .. }) = app.actions().current().map(|current| &current.stage) {
             panic!("{command}: {refusal}");
         }
         answered(&mut app, cluster, &effects, simulations);

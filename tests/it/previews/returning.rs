@@ -6,7 +6,9 @@ use hatui::app::{App, Event, Key, Stage};
 use super::real::{answered, app};
 
 fn ready(app: &App) -> &Plan {
-    let Some(Stage::Ready { plan, .. }) = app.acts().current().map(|current| &current.stage) else { panic!("no plan") };
+    let Some(Stage::Ready { plan, .. }) = app.actions().current().map(|current| &current.stage) else {
+        panic!("no plan")
+    };
     plan
 }
 

@@ -50,7 +50,7 @@ async fn prove_with(session: &mut Session, proof: &mut Proof, id: fn(u32) -> Str
             record += 1;
             proof.hear(ProofNews::Wrote(record), now);
         }
-        match proof.poll(session.app.situation(), session.app.acts().stopwatch()) {
+        match proof.poll(session.app.situation(), session.app.actions().stopwatch()) {
             Some(ProofOrder::Act(intent)) => {
                 is_writing = false;
                 for effect in session.app.intend(&intent) {

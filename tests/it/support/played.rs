@@ -100,7 +100,7 @@ impl Session {
     pub(crate) async fn until_quit(&mut self, limit: Duration) {
         let start = Instant::now();
         while !self.quit {
-            assert!(start.elapsed() < limit, "waited {limit:?} for its end\n{:#?}", self.app.acts().current());
+            assert!(start.elapsed() < limit, "waited {limit:?} for its end\n{:#?}", self.app.actions().current());
             if let Ok(event) = timeout_at(Instant::now() + Duration::from_millis(500), self.events.recv()).await {
                 self.take(event.unwrap());
             } else {
@@ -116,7 +116,7 @@ impl Session {
         let mut tick = start;
         while !wanted(&self.app) {
             let rolling_phase = || self.app.rolling().map(|rolling| (rolling.node().cloned(), rolling.phase().clone()));
-            let current = || self.app.acts().current();
+            let current = || self.app.actions().current();
             assert!(start.elapsed() < limit, "waited {limit:?} for: {what}\n{:?}\n{:#?}", rolling_phase(), current());
             if let Ok(event) = timeout_at(tick, self.events.recv()).await {
                 self.take(event.unwrap());
@@ -172,10 +172,10 @@ impl Session {
 
 /// Whether the page of the action accepts keys again after its last change.
 pub(crate) fn has_stood(app: &App) -> bool {
-    app.acts().current().is_some() && app.screen().has_stood(Aim::Action, app.now())
+    app.actions().current().is_some() && app.screen().has_stood(Aim::Action, app.now())
 }
 
 /// The stage of the action on the screen.
 pub(crate) fn stage(app: &App) -> Option<&Stage> {
-    app.acts().current().map(|current| &current.stage)
+    app.actions().current().map(|current| &current.stage)
 }

@@ -83,10 +83,10 @@ fn the_real_scheduler_answers_every_question() {
     assert_eq!(whatif::members(app.situation()).len(), 3, "{:?}", app.live().state());
     let questions = whatif::everything(app.situation());
     let of = questions.len();
-    let effects = app.inquire(Asked::Matrix, questions);
+    let effects = app.query(Asked::Matrix, questions);
     let asked = answer_with(&mut app, effects, |_, args| run(&folder, args));
     assert_eq!(asked.len(), of + 1, "each once, after what it does anyway");
-    let matrix = &app.inquiries().of(Asked::Matrix).unwrap().matrix;
+    let matrix = &app.queries().of(Asked::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.busy().is_empty(), "{:?}", matrix.busy());
     let answer = |question: &Question| {
         let row = matrix.rows().iter().find(|row| row.question == *question).unwrap_or_else(|| panic!("{question:?}"));
@@ -123,10 +123,10 @@ fn the_real_scheduler_answers_every_question() {
     assert_eq!(fate(&failed("web-app", "node-1"), "g-web"), Fate::Recovered([node("node-1")].into()));
     // A reboot.
     let questions = whatif::reboots(app.situation(), Some(&node("node-1"))).unwrap();
-    let effects = app.inquire(Asked::Reboots, questions);
+    let effects = app.query(Asked::Reboots, questions);
     let asked = answer_with(&mut app, effects, |_, args| run(&folder, args));
     assert_eq!(asked[1][..5], ["set", "node", "node-1", "standby", "on"]);
-    let reboot = app.inquiries().of(Asked::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let reboot = app.queries().of(Asked::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(reboot.outlook, Outlook::Fine, "{:?}", reboot.reasons);
     assert!(reboot.reasons.iter().any(|reason| reason.words.contains("move web-app from node-1")), "{reboot:?}");
     std::fs::remove_dir_all(&folder).unwrap();

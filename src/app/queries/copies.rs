@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::Inquiries;
+use super::Queries;
 use crate::action::Intent;
 use crate::app::context::AppContext;
 use crate::app::runs::Ended;
@@ -55,7 +55,7 @@ impl Copies {
     }
 }
 
-impl Inquiries {
+impl Queries {
     /// Reads the copies on all nodes with a disk for the resource.
     pub(in crate::app) fn ask_copies(&mut self, name: &DrbdName, context: &mut AppContext) {
         // A repeated key must not use up the command slots of the nodes.
@@ -183,7 +183,7 @@ impl Inquiries {
 impl App {
     /// The reading of the copies of a DRBD resource; `None`: none was read.
     pub fn copies(&self) -> Option<&Copies> {
-        self.inquiries.copies.as_ref()
+        self.queries.copies.as_ref()
     }
 
     /// Plans an action. For the end of a split brain, the copies are read first.
@@ -195,9 +195,9 @@ impl App {
             && !self.context.read_only
             && !self.has_read(resource)
         {
-            self.inquiries.ask_copies(resource, &mut self.context);
+            self.queries.ask_copies(resource, &mut self.context);
         }
-        self.acts.intend(intent, &mut self.context);
+        self.actions.intend(intent, &mut self.context);
     }
 
     /// Whether all copies of a DRBD resource were read a moment ago.
@@ -237,7 +237,7 @@ impl App {
     /// Opens the page about a split brain, and reads the copies.
     pub(in crate::app) fn open_copies(&mut self, name: &DrbdName) {
         self.context.screen.lay(Overlay::Copies { name: name.clone(), keep: None, scroll: 0 });
-        self.inquiries.ask_copies(name, &mut self.context);
+        self.queries.ask_copies(name, &mut self.context);
     }
 
     /// The node whose data is to be kept: as selected, else as proposed.
@@ -273,8 +273,8 @@ impl App {
                 Some(keep) => self.begin(&Intent::Resolve { resource: name, keep, snapshot: true }),
                 None => self.context.notify("select the node to keep first (Tab)"),
             },
-            Key::Char('r') => self.inquiries.ask_copies(&name, &mut self.context),
-            Key::Char('f') => self.inquiries.ask_files(&mut self.context),
+            Key::Char('r') => self.queries.ask_copies(&name, &mut self.context),
+            Key::Char('f') => self.queries.ask_files(&mut self.context),
             Key::Char('d') => {
                 let offers = self.drbd_commands(&Subject::Replica(name));
                 self.context.screen.lay(Overlay::Choose { title: "drbd".to_owned(), offers, chosen: 0 });

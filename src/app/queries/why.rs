@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::{Inquiries, NOBODY};
+use super::{NOBODY, Queries};
 use crate::action::why::{self, Why};
 use crate::action::{native, whatif};
 use crate::app::context::AppContext;
@@ -42,7 +42,7 @@ impl Explanation {
     }
 }
 
-impl Inquiries {
+impl Queries {
     /// Explains a resource. The old result stays until the new one is there.
     fn ask_why(&mut self, resource: &ResourceId, context: &mut AppContext) {
         // A repeated key must not use up the command slots of the node.
@@ -90,18 +90,18 @@ impl Inquiries {
 impl App {
     /// The last explanation.
     pub fn explanation(&self) -> Option<&Explanation> {
-        self.inquiries.why.as_ref()
+        self.queries.why.as_ref()
     }
 
     /// Explains a resource. The old result stays until the new one is there.
     pub fn ask_why(&mut self, resource: &ResourceId) -> Vec<Effect> {
-        self.inquiries.ask_why(resource, &mut self.context);
+        self.queries.ask_why(resource, &mut self.context);
         self.take_effects()
     }
 
     /// Opens the page for the selected resource; on the page itself, refreshes it.
     pub(in crate::app) fn open_why(&mut self) {
-        let shown = self.inquiries.why.as_ref().map(|asked| asked.resource.clone());
+        let shown = self.queries.why.as_ref().map(|asked| asked.resource.clone());
         let resource = match (self.context.screen.overlays.last(), self.meant().into_iter().next()) {
             (Some(Overlay::Why { .. }), _) => shown,
             (_, Some(Subject::Resource(path))) => Some(path.id),
@@ -119,6 +119,6 @@ impl App {
             return self.context.notify(format!("no such resource: {resource}"));
         }
         self.context.screen.lay(Overlay::Why { scroll: 0 });
-        self.inquiries.ask_why(resource, &mut self.context);
+        self.queries.ask_why(resource, &mut self.context);
     }
 }

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Inquiries;
+use super::Queries;
 use crate::app::context::AppContext;
 use crate::app::runs::Ended;
 use crate::app::{App, Effect, Job, Overlay, ResourcePath, Subject};
@@ -46,7 +46,7 @@ impl Logs {
     }
 }
 
-impl Inquiries {
+impl Queries {
     /// Reads the logs of one node, or those of all nodes for a resource. Earlier lines of the same subject stay until the answer
     /// arrives.
     fn ask_logs(&mut self, of: LogsOf, context: &mut AppContext) {
@@ -110,7 +110,7 @@ impl Inquiries {
 impl App {
     /// The log lines that were read last.
     pub fn logs(&self) -> Option<&Logs> {
-        self.inquiries.logs.as_ref()
+        self.queries.logs.as_ref()
     }
 
     /// The first resource or node named in `text`.
@@ -152,7 +152,7 @@ impl App {
 
     /// Reads the logs of one node, or those of all nodes for a resource.
     pub fn ask_logs(&mut self, of: LogsOf) -> Vec<Effect> {
-        self.inquiries.ask_logs(of, &mut self.context);
+        self.queries.ask_logs(of, &mut self.context);
         self.take_effects()
     }
 
@@ -171,7 +171,7 @@ impl App {
     /// Opens the page at its end, where the newest lines are.
     pub(in crate::app) fn show_logs(&mut self, of: LogsOf) {
         self.context.screen.lay(Overlay::Logs { scroll: usize::MAX });
-        self.inquiries.ask_logs(of, &mut self.context);
+        self.queries.ask_logs(of, &mut self.context);
     }
 
     fn logs_about(&self, subject: &Subject) -> Option<LogsOf> {

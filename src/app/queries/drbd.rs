@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::Inquiries;
+use super::Queries;
 use crate::action::native;
 use crate::app::context::AppContext;
 use crate::app::runs::Ended;
@@ -35,7 +35,7 @@ pub(super) struct Options {
     settings: DrbdSettings,
 }
 
-impl Inquiries {
+impl Queries {
     /// Reads the options that are shown, on every node that has the resource. The old ones stay until the new ones arrive.
     ///
     /// Other nodes are not queried: `drbdsetup` would load the kernel module there.
@@ -97,6 +97,6 @@ impl Options {
 impl App {
     /// The options of a DRBD resource; `None`: not read.
     pub(in crate::app) fn drbd_settings(&self, resource: &DrbdName) -> Option<&DrbdSettings> {
-        self.inquiries.drbd.as_ref().filter(|asked| asked.resource == *resource).map(|asked| &asked.settings)
+        self.queries.drbd.as_ref().filter(|asked| asked.resource == *resource).map(|asked| &asked.settings)
     }
 }

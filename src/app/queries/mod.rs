@@ -43,7 +43,7 @@ pub enum Asked {
 
 /// A series of simulations.
 #[derive(Debug, Clone)]
-pub struct Inquiry {
+pub struct Query {
     /// The cases, with their results.
     pub matrix: Matrix,
     /// When it started.
@@ -54,7 +54,7 @@ pub struct Inquiry {
     findings: Vec<FindingKey>,
 }
 
-impl Inquiry {
+impl Query {
     /// Whether the series has ended, and either the cluster has changed since its start or no node could run it.
     fn is_outdated(&self, context: &AppContext) -> bool {
         let changed = context.cib().zip(self.matrix.revision()).is_some_and(|(now, then)| now > then);
@@ -69,8 +69,8 @@ fn findings(context: &AppContext) -> Vec<FindingKey> {
 
 /// The state of all simulations.
 #[derive(Debug, Default)]
-pub struct Inquiries {
-    all: BTreeMap<Asked, Inquiry>,
+pub struct Queries {
+    all: BTreeMap<Asked, Query>,
     /// The running simulation and its kind; `None`: its result is not needed any more.
     out: Option<(RunId, Option<Asked>)>,
     cleared: Option<cleared::Removal>,
@@ -87,15 +87,15 @@ pub struct Inquiries {
     drbd: Option<drbd::Options>,
 }
 
-impl Inquiries {
+impl Queries {
     /// The series of a kind.
-    pub fn of(&self, asked: Asked) -> Option<&Inquiry> {
+    pub fn of(&self, asked: Asked) -> Option<&Query> {
         self.all.get(&asked)
     }
 
     /// Whether the series of a kind has ended.
     pub fn is_over(&self, asked: Asked) -> bool {
-        self.all.get(&asked).is_none_or(|inquiry| inquiry.matrix.is_over())
+        self.all.get(&asked).is_none_or(|query| query.matrix.is_over())
     }
 
     /// Runs simulations for these cases, one after the other.
@@ -106,7 +106,7 @@ impl Inquiries {
             *of = None;
         }
         let (matrix, findings) = (Matrix::new(questions), findings(context));
-        self.all.insert(asked, Inquiry { matrix, since: context.now, node: None, findings });
+        self.all.insert(asked, Query { matrix, since: context.now, node: None, findings });
         self.ask_next(context);
     }
 
@@ -115,17 +115,17 @@ impl Inquiries {
             return;
         }
         let live = whatif::asked(context.situation());
-        for (asked, inquiry) in &mut self.all {
+        for (asked, query) in &mut self.all {
             // At the start, or after a lost connection, a node may become available soon.
-            if live.is_none() && inquiry.matrix.needs_a_node() && context.now.since(inquiry.since) < PATIENCE {
+            if live.is_none() && query.matrix.needs_a_node() && context.now.since(query.since) < PATIENCE {
                 continue;
             }
-            let Some(items) = inquiry.matrix.next(context.situation()) else { continue };
+            let Some(items) = query.matrix.next(context.situation()) else { continue };
             let Some((key, name)) = live.clone() else {
-                inquiry.matrix.give_up(&Text::new(NOBODY), context.situation());
+                query.matrix.give_up(&Text::new(NOBODY), context.situation());
                 continue;
             };
-            inquiry.node = Some(name);
+            query.node = Some(name);
             let run = context.preview(key, items.iter().flat_map(Item::args).collect());
             self.out = Some((run, Some(*asked)));
             return;
@@ -152,8 +152,8 @@ impl Inquiries {
         self.fencing.ended(run, ended, context);
         self.drbd_ended(run, ended, context);
         let Some((_, asked)) = self.out.take_if(|(out, _)| *out == run) else { return false };
-        if let Some(inquiry) = asked.and_then(|asked| self.all.get_mut(&asked)) {
-            inquiry.matrix.answered(ended.previewed(), context.situation());
+        if let Some(query) = asked.and_then(|asked| self.all.get_mut(&asked)) {
+            query.matrix.answered(ended.previewed(), context.situation());
         }
         self.ask_next(context);
         true
@@ -162,20 +162,20 @@ impl Inquiries {
 
 impl App {
     /// The state of all simulations.
-    pub fn inquiries(&self) -> &Inquiries {
-        &self.inquiries
+    pub fn queries(&self) -> &Queries {
+        &self.queries
     }
 
     /// Runs simulations for these cases, one after the other.
-    pub fn inquire(&mut self, asked: Asked, questions: Vec<Question>) -> Vec<Effect> {
-        self.inquiries.ask(asked, questions, &mut self.context);
+    pub fn query(&mut self, asked: Asked, questions: Vec<Question>) -> Vec<Effect> {
+        self.queries.ask(asked, questions, &mut self.context);
         self.take_effects()
     }
 
     /// Stops a series; the running simulation ends by itself.
-    pub fn stop_inquiring(&mut self, asked: Asked) {
-        if let Some(inquiry) = self.inquiries.all.get_mut(&asked) {
-            inquiry.matrix.cancel();
+    pub fn cancel_query(&mut self, asked: Asked) {
+        if let Some(query) = self.queries.all.get_mut(&asked) {
+            query.matrix.cancel();
         }
     }
 
@@ -183,29 +183,29 @@ impl App {
     pub(super) fn open_matrix(&mut self) {
         self.context.screen.lay(Overlay::Matrix { chosen: 0, scroll: 0 });
         // A matrix without rows was started before there was a cluster status.
-        let stands = |inquiry: &Inquiry| {
-            !inquiry.matrix.is_cancelled() && !inquiry.matrix.rows().is_empty() && !inquiry.is_outdated(&self.context)
+        let stands = |query: &Query| {
+            !query.matrix.is_cancelled() && !query.matrix.rows().is_empty() && !query.is_outdated(&self.context)
         };
-        if !self.inquiries.of(Asked::Matrix).is_some_and(stands) {
+        if !self.queries.of(Asked::Matrix).is_some_and(stands) {
             self.ask_matrix();
         }
     }
 
     fn ask_matrix(&mut self) {
         let questions = whatif::everything(self.situation());
-        self.inquiries.ask(Asked::Matrix, questions, &mut self.context);
+        self.queries.ask(Asked::Matrix, questions, &mut self.context);
     }
 
     /// Opens the list of nodes that are safe to reboot; always refreshes it.
     pub(super) fn open_reboots(&mut self) {
         self.context.screen.lay(Overlay::Reboots { scroll: 0 });
         let questions = whatif::reboots(self.situation(), None).unwrap_or_default();
-        self.inquiries.ask(Asked::Reboots, questions, &mut self.context);
+        self.queries.ask(Asked::Reboots, questions, &mut self.context);
     }
 
     /// Handles a key on the matrix; `false`: it has its usual meaning.
     pub(super) fn press_matrix(&mut self, key: Key) -> bool {
-        let rows = self.inquiries.of(Asked::Matrix).map_or(0, |inquiry| inquiry.matrix.rows().len());
+        let rows = self.queries.of(Asked::Matrix).map_or(0, |query| query.matrix.rows().len());
         let (width, height) = self.context.screen.size;
         let top = Overlay::Matrix { chosen: 0, scroll: 0 };
         let head = page(self, &top, usize::from(width.saturating_sub(4))).map_or(0, |page| page.fixed);
@@ -223,7 +223,7 @@ impl App {
                 self.context.screen.lay(Overlay::Answer { row, scroll: 0 });
             }
             Key::Enter => {}
-            Key::Char('x') => self.stop_inquiring(Asked::Matrix),
+            Key::Char('x') => self.cancel_query(Asked::Matrix),
             Key::Char('r') => self.ask_matrix(),
             _ => return false,
         }
@@ -234,7 +234,7 @@ impl App {
     pub(super) fn press_reboots(&mut self, key: Key) -> bool {
         match key {
             Key::Char('r') => self.open_reboots(),
-            Key::Char('x') => self.stop_inquiring(Asked::Reboots),
+            Key::Char('x') => self.cancel_query(Asked::Reboots),
             _ => return false,
         }
         true

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::Inquiries;
+use super::Queries;
 use crate::action::{native, whatif};
 use crate::app::context::AppContext;
 use crate::app::runs::Ended;
@@ -57,7 +57,7 @@ pub(super) fn renew<T>(asked: &mut Option<Configured<T>>, question: fn() -> Argv
     *asked = Some(Configured { run, since: context.now, revision, result });
 }
 
-impl Inquiries {
+impl Queries {
     /// Reads the parameters that are shown and missing or outdated.
     pub(super) fn poll_parameters(&mut self, context: &mut AppContext) {
         if let Some(Overlay::Details { subject: Subject::Resource(_), .. }) = context.screen.overlays.last() {
@@ -81,12 +81,12 @@ impl Inquiries {
 impl App {
     /// The parameters of all resources, or why they are unknown; `None`: not read yet.
     pub(in crate::app) fn parameters(&self) -> Option<&Result<Parameters, Text>> {
-        self.inquiries.parameters.as_ref()?.result.as_ref()
+        self.queries.parameters.as_ref()?.result.as_ref()
     }
 
     /// The IP address that a resource manages; `None`: it has none, or it is unknown.
     pub fn address_of(&self, resource: &ResourceId) -> Option<&Text> {
-        let parameters = self.inquiries.addresses.as_ref()?.result.as_ref()?.as_ref().ok()?;
+        let parameters = self.queries.addresses.as_ref()?.result.as_ref()?.as_ref().ok()?;
         parameters.get(resource)?.iter().find(|(name, _)| *name == "ip")?.1.as_ref()
     }
 }

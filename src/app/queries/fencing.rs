@@ -84,7 +84,7 @@ impl Board {
 
 impl App {
     pub(in crate::app) fn board(&self) -> &Board {
-        &self.inquiries.fencing
+        &self.queries.fencing
     }
 
     /// The nodes that can use fence devices.
@@ -95,7 +95,7 @@ impl App {
 
     pub(in crate::app) fn open_fencing(&mut self) {
         self.context.screen.lay(Overlay::Fencing { scroll: 0 });
-        self.inquiries.fencing.poll(&mut self.context);
+        self.queries.fencing.poll(&mut self.context);
     }
 
     /// Handles a key on the board; `false`: it has its usual meaning.
@@ -110,8 +110,8 @@ impl App {
                         all.extend(users.map(|user| (device.id.clone(), (*user).clone())));
                     }
                 }
-                self.inquiries.fencing.waiting = all.into_iter().rev().collect();
-                self.inquiries.fencing.poll(&mut self.context);
+                self.queries.fencing.waiting = all.into_iter().rev().collect();
+                self.queries.fencing.poll(&mut self.context);
             }
             (Key::Char('F'), _) => {
                 let drill = |node: &NodeName| Offer {

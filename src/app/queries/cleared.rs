@@ -1,6 +1,6 @@
 //! The preview of removing a left-over constraint, for its details page.
 
-use super::Inquiries;
+use super::Queries;
 use crate::action::preview::Item;
 use crate::action::{Intent, Preview, Request, plan};
 use crate::app::context::AppContext;
@@ -23,11 +23,11 @@ pub(super) struct Removal {
 impl App {
     /// The preview of removing a constraint; `None`: not started, or still running.
     pub fn if_cleared(&self, id: &Text) -> Option<&Result<Simulation, Text>> {
-        self.inquiries.cleared.as_ref().filter(|asked| asked.id == *id)?.outcome.as_ref()
+        self.queries.cleared.as_ref().filter(|asked| asked.id == *id)?.outcome.as_ref()
     }
 }
 
-impl Inquiries {
+impl Queries {
     /// Starts the preview when the details of a left-over constraint are open, and again after a change of the configuration.
     pub(in crate::app) fn poll_clear_preview(&mut self, opened: bool, context: &mut AppContext) {
         let Some(Overlay::Details { subject: Subject::Finding(key), .. }) = context.screen.overlays.last() else {
