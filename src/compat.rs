@@ -27,7 +27,18 @@ pub(crate) mod observe {
 }
 
 pub(crate) mod provision {
+    pub use crate::provision::FailoverTest as Proof;
     pub use crate::provision::Probe as Seen;
+    pub use crate::provision::TestEvent as ProofNews;
+    pub use crate::provision::TestOrder as ProofOrder;
+    pub use crate::provision::TestOutcome as ProofOutcome;
+    pub use crate::provision::is_tested as is_proved;
+    pub use crate::provision::record_failover_test as record_proof;
+}
+
+pub(crate) mod report {
+    pub use crate::report::failover_test_json as proof_json;
+    pub use crate::report::failover_test_text as proof_text;
 }
 
 pub(crate) mod runtime {
@@ -134,13 +145,13 @@ impl crate::provision::Apply {
     }
 }
 
-impl crate::provision::Proof {
+impl crate::provision::FailoverTest {
     #[deprecated(since = "0.2.0", note = "use `poll`")]
     pub fn look(
         &mut self,
         situation: crate::action::Situation<'_>,
         stopwatch: &crate::action::Stopwatch,
-    ) -> Option<crate::provision::ProofOrder> {
+    ) -> Option<crate::provision::TestOrder> {
         self.poll(situation, stopwatch)
     }
 }

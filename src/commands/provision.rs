@@ -2,10 +2,10 @@
 
 mod apply;
 mod clusters;
+mod failover_test;
 mod files;
 mod foresight;
 mod init;
-mod proof;
 mod wizard;
 
 use core::time::Duration;
@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 use apply::Allowed;
 use color_eyre::eyre;
-use proof::Wanted;
+use failover_test::Wanted;
 
 use super::context::state_folder;
 use super::{Context, print};
@@ -53,13 +53,13 @@ pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -
             }
             Ok(outcome?)
         }
-        Some(Provision::Apply { file, yes, no_proof, disks, replace }) => {
-            let allowed = Allowed { disks, replace: replace.as_deref(), yes: *yes, no_proof: *no_proof };
+        Some(Provision::Apply { file, yes, no_proof: skip_test, disks, replace }) => {
+            let allowed = Allowed { disks, replace: replace.as_deref(), yes: *yes, skip_test: *skip_test };
             Box::pin(apply::apply(context, file, &allowed)).await
         }
         Some(Provision::Test { file, confirm, only, report, json }) => {
             let wanted = Wanted { only, report: report.as_deref(), json: *json };
-            proof::test(context, file, confirm.as_deref(), &wanted).await
+            failover_test::test(context, file, confirm.as_deref(), &wanted).await
         }
         Some(Provision::Destroy { file, confirm, delete_data }) => {
             apply::destroy(context, file, delete_data, confirm.as_deref()).await

@@ -9,9 +9,9 @@ mod apply;
 mod draft;
 mod erase;
 mod facts;
+mod failover_test;
 mod job;
 mod plan;
-mod proof;
 pub(crate) mod signature;
 mod spec;
 
@@ -26,12 +26,12 @@ pub use facts::{
     Address, Disk, Domain, Drbd, Facts, File, Fresh, Host, KeyPair, Machine, Parameter, Probe, Replica, Unit,
     facts_argv, host_argv, read_host, read_machine,
 };
+pub use failover_test::{FailoverTest, Part, Passed, TestEvent, TestOrder, TestOutcome, writer_argv};
 pub use job::{Blank, Input, Job, Place, step_argv};
 pub use plan::{
     Check, Level, Phase, Plan, Section, State, Step, destroy, expected_host, host_key, is_image, is_new_machine,
-    is_proved, is_recorded, plan, record_proof, removal, replace,
+    is_recorded, is_tested, plan, record_failover_test, removal, replace,
 };
-pub use proof::{Part, Passed, Proof, ProofNews, ProofOrder, ProofOutcome, writer_argv};
 pub use spec::{
     Agent, Corosync, Fence, Filesystem, Machines, Module, Net, Node, Sbd, Secret, Service, Source, Spec, Value, Volume,
     Wrong, size,

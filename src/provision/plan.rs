@@ -25,7 +25,7 @@ mod system;
 use core::time::Duration;
 
 pub use destroy::destroy;
-pub use record::{is_proved, is_recorded, record_proof};
+pub use record::{is_recorded, is_tested, record_failover_test};
 pub use replace::replace;
 
 use super::{Facts, Job, Machine, Place, Probe, Spec, Volume, adopt};

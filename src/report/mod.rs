@@ -7,12 +7,12 @@ mod current;
 mod events;
 mod exit;
 mod failed;
+mod failover_test;
 mod json;
 mod line;
 mod lines;
 mod logs;
 mod plan;
-mod proof;
 mod provision;
 mod text;
 mod whatif;
@@ -22,11 +22,11 @@ pub use applying::{applied_text, progress_lines};
 pub use events::events;
 pub use exit::exit_code;
 pub use failed::Failed;
+pub use failover_test::{failover_test_json, failover_test_text, outages_text, passed_lines};
 pub use json::{VERSION, json};
 pub use line::line;
 pub use logs::logs;
 pub use plan::{plan_json, plan_text};
-pub use proof::{outages_text, passed_lines, proof_json, proof_text};
 pub use provision::{
     answer_lines, check_lines, checks_text, provision_error_json, provision_json, provision_lines, provision_summary,
     provision_text,
@@ -34,3 +34,5 @@ pub use provision::{
 pub use text::{TextOptions, text};
 pub use whatif::{WHAT_IF_VERSION, what_if_json, what_if_text};
 pub use why::{WHY_VERSION, why_json, why_text};
+
+pub use crate::compat::report::*;

@@ -74,7 +74,7 @@ enum Over {
 
 /// The test of the failover.
 #[derive(Debug, Default)]
-struct Proof {
+struct TestProgress {
     lines: Vec<String>,
     is_over: bool,
 }
@@ -112,7 +112,7 @@ pub struct Wizard {
     plan: Option<Plan>,
     erase: Vec<Erasure>,
     run: Option<Run>,
-    proof: Proof,
+    failover_test: TestProgress,
     faults: Vec<FaultOffer>,
     size: (u16, u16),
     now: Stamp,
@@ -173,7 +173,7 @@ impl Wizard {
             plan: None,
             erase: Vec::new(),
             run: None,
-            proof: Proof::default(),
+            failover_test: TestProgress::default(),
             faults: Vec::new(),
             size: (80, 24),
             now: Stamp::default(),
@@ -205,7 +205,7 @@ impl Wizard {
             Event::Key(key) => self.press(key),
             Event::Resize { columns, rows } => self.size = (columns, rows),
             Event::Found(found) => self.found(*found),
-            Event::Proof { lines, is_over } => self.proof = Proof { lines, is_over },
+            Event::Proof { lines, is_over } => self.failover_test = TestProgress { lines, is_over },
             Event::Differs => self.over = Some(Over::Overwrite),
             Event::Faults(faults) => self.faults = faults,
             Event::Failed(why) => {
@@ -240,7 +240,7 @@ impl Wizard {
                 self.effects.push(Effect::Prove);
             } else {
                 let why = "No failover test: the cluster is not new. To test it: hatui provision test";
-                self.proof = Proof { lines: vec![why.to_owned()], is_over: true };
+                self.failover_test = TestProgress { lines: vec![why.to_owned()], is_over: true };
             }
         }
     }
@@ -497,8 +497,8 @@ impl Wizard {
     /// Handles a key on the page of the failover test.
     fn end(&mut self, key: Key) {
         match key {
-            Key::Enter if self.proof.is_over => self.effects.push(Effect::Monitor),
-            Key::Esc | Key::Char('q') if self.proof.is_over => self.effects.push(Effect::Quit),
+            Key::Enter if self.failover_test.is_over => self.effects.push(Effect::Monitor),
+            Key::Esc | Key::Char('q') if self.failover_test.is_over => self.effects.push(Effect::Quit),
             _ => {}
         }
     }

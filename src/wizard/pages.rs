@@ -97,7 +97,7 @@ impl Wizard {
         let view = match self.page {
             Page::Review => self.review_view(),
             Page::Run => self.run_view(),
-            Page::Proof => self.proof_view(),
+            Page::Proof => self.failover_test_view(),
             _ => self.questions(),
         };
         View { title: self.page.word().to_owned(), ..view }
@@ -257,7 +257,7 @@ impl Wizard {
         View { place, lines: run.lines(self.now, width, rows), keys, ..View::default() }
     }
 
-    fn proof_view(&self) -> View {
+    fn failover_test_view(&self) -> View {
         let (width, rows) = self.room();
         let mut page = PageBuilder::new(width);
         if let Some(run) = &self.run {
@@ -268,8 +268,8 @@ impl Wizard {
             )));
         }
         page.blank();
-        wrap(&mut page, self.proof.lines.iter().map(Line::plain).collect());
-        let next = match (self.proof.is_over, self.is_demo()) {
+        wrap(&mut page, self.failover_test.lines.iter().map(Line::plain).collect());
+        let next = match (self.failover_test.is_over, self.is_demo()) {
             (false, _) => "testing the failover …",
             (true, true) => {
                 "Next is the monitor with this cluster. Press ! and then k there: a node loses power, is fenced, and its service \
@@ -282,7 +282,7 @@ impl Wizard {
         let mut lines = page.into_lines();
         // The last lines are the newest.
         lines.drain(..lines.len().saturating_sub(rows));
-        let keys = if self.proof.is_over {
+        let keys = if self.failover_test.is_over {
             vec![("Enter", "open the monitor"), ("q", "quit")]
         } else {
             vec![("Ctrl-C", "stop after this test; again: now")]

@@ -162,7 +162,7 @@ impl Host {
     }
 
     /// Runs the failover test, which must report this number of passed tests.
-    fn prove(&self, args: &[&str], tests: usize) {
+    fn test_failover(&self, args: &[&str], tests: usize) {
         passed(&done(self.provision(args)), tests);
     }
 
@@ -232,7 +232,7 @@ fn a_cluster_is_built_proved_and_removed() {
         let (code, text) = host.provision(args);
         assert!(code == 64 && text.contains(expected) && text.contains("--confirm my_cluster"), "exit {code}\n{text}");
     }
-    host.prove(&["test", "--only", "move,fence-primary", "--confirm", "my_cluster"], 2);
+    host.test_failover(&["test", "--only", "move,fence-primary", "--confirm", "my_cluster"], 2);
     done(host.provision(&["destroy", "--confirm", "my_cluster", "--delete-data", "store"]));
     host.is_clean();
 }
@@ -245,7 +245,7 @@ fn three_kills_the_whole_proof_and_a_deleted_machine() {
     let host = Host::up("bookworm", "ready", &cluster);
     host.play(&[
         ("three kills", kill_three_times),
-        ("the rest, and the whole proof", |host| host.prove(&["apply", "--yes"], 6)),
+        ("the rest, and the whole proof", |host| host.test_failover(&["apply", "--yes"], 6)),
         ("the machine of the Primary is deleted", replace_the_primary),
     ]);
 }
@@ -272,7 +272,7 @@ fn replace_the_primary(host: &Host) {
     assert!(code == 2 && text.contains(&fix), "exit {code}\n{text}");
     host.on(survivor, &format!("{fix} && timeout 300 sh -c 'until test -e /srv/store/data; do sleep 3; done'"));
     done(host.provision(&replace));
-    host.prove(&["test", "--only", "move", "--confirm", "my_cluster"], 1);
+    host.test_failover(&["test", "--only", "move", "--confirm", "my_cluster"], 1);
     assert_eq!(host.on(dead, "sha256sum /srv/store/data"), sum);
 }
 
@@ -286,7 +286,7 @@ fn bare_machines_that_exist() {
         ("packages and the cluster", Host::build),
         ("power cuts", |host| {
             assert!(!host.on(0, "cibadmin --query").contains("ipmi-secret"));
-            host.prove(&["test", "--only", "power", "--confirm", "my_cluster"], 2);
+            host.test_failover(&["test", "--only", "power", "--confirm", "my_cluster"], 2);
         }),
         ("destroy", destroy_on_existing_machines),
     ]);

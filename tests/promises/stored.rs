@@ -8,7 +8,7 @@ use hatui::app::{Audit, Event, PastTime};
 use hatui::config::Config;
 use hatui::model::Text;
 use hatui::provision::{
-    Draft, Facts, Job, Level, Probe, Spec, destroy, plan, read_host, read_machine, record_proof, replace,
+    Draft, Facts, Job, Level, Probe, Spec, destroy, plan, read_host, read_machine, record_failover_test, replace,
 };
 use hatui::runtime::state::State;
 use hatui::wire::{Argv, Exit, NodeKey, Stamp};
@@ -186,7 +186,7 @@ fn etc_hatui_of_the_release_opens_whole() {
         assert!(stored.is_none() || machine.text(path) == stored.as_deref(), "{path}");
     }
     // The record is written again without a loss.
-    let steps = record_proof(&spec, &facts, "due");
+    let steps = record_failover_test(&spec, &facts, "due");
     let Job::Write { content, .. } = &steps[0].job else { panic!("{steps:?}") };
     assert_eq!(*content, hatui::provision::Input::Text(released(RELEASE, "etc/hatui/cluster.json")));
 }
@@ -199,7 +199,7 @@ fn node_of_a_later_release_refuses_every_plan() {
         assert_eq!(plan.checks[0].level, Level::Refused);
         assert!(plan.checks[0].what.starts_with("/etc/hatui/cluster.json: format version 2 is from a later release"));
     }
-    assert_eq!(record_proof(&spec, &facts, "due"), []);
+    assert_eq!(record_failover_test(&spec, &facts, "due"), []);
 }
 
 #[test]

@@ -6,11 +6,11 @@ use std::process::ExitCode;
 use color_eyre::eyre::{self, WrapErr as _};
 
 use super::super::{Context, print};
-use super::{ProvisionContext, clusters, proof};
+use super::{ProvisionContext, clusters, failover_test};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
-use crate::provision::{Apply, Outcome, PlanFn, State, destroy as plan_to_destroy, is_proved};
+use crate::provision::{Apply, Outcome, PlanFn, State, destroy as plan_to_destroy, is_tested};
 use crate::report::{applied_text, checks_text, provision_summary};
 use crate::runtime::provision::{Lines, Log, Purpose, carry_out};
 
@@ -31,7 +31,7 @@ pub(super) struct Allowed<'a> {
     /// Whether the run starts without a prompt.
     pub(super) yes: bool,
     /// Whether the failover test of a new cluster is skipped.
-    pub(super) no_proof: bool,
+    pub(super) skip_test: bool,
 }
 
 /// Applies the cluster file. The failover of a new cluster is tested at the end.
@@ -44,24 +44,24 @@ pub(super) async fn apply(context: &Context, file: &ClusterFile, allowed: &Allow
 
 async fn apply_on(context: &Context, provisioning: &ProvisionContext, allowed: &Allowed<'_>) -> eyre::Result<ExitCode> {
     let planner = provisioning.planner(allowed.disks, allowed.replace)?;
-    let (is_new, was_proved) = match change(context, provisioning, &planner, &Asked::Yes(allowed.yes)).await? {
-        Changed::Done { is_new, was_proved } => {
+    let (is_new, was_tested) = match change(context, provisioning, &planner, &Asked::Yes(allowed.yes)).await? {
+        Changed::Done { is_new, was_tested } => {
             clusters::add_and_print(context, provisioning)?;
-            (is_new, was_proved)
+            (is_new, was_tested)
         }
-        Changed::Needless { was_proved } => {
+        Changed::Needless { was_tested } => {
             // The run that made the cluster may have ended before this.
             if !provisioning.spec.is_adopted {
                 clusters::add(context, &provisioning.spec, &provisioning.folder);
             }
-            (false, was_proved)
+            (false, was_tested)
         }
         Changed::Not(code) => return Ok(code),
     };
-    if is_new && !allowed.no_proof {
-        return Ok(Box::pin(proof::after_apply(context, provisioning)).await?);
+    if is_new && !allowed.skip_test {
+        return Ok(Box::pin(failover_test::after_apply(context, provisioning)).await?);
     }
-    if !was_proved && !provisioning.spec.is_adopted {
+    if !was_tested && !provisioning.spec.is_adopted {
         let _ = writeln!(stderr(), "failover not tested\n  fix: hatui provision test");
     }
     Ok(ExitCode::SUCCESS)
@@ -93,10 +93,10 @@ enum Changed {
     Done {
         /// Whether the cluster is new: its service is not in use yet.
         is_new: bool,
-        was_proved: bool,
+        was_tested: bool,
     },
     /// There was nothing to do.
-    Needless { was_proved: bool },
+    Needless { was_tested: bool },
     /// The plan was not completed: the exit code.
     Not(ExitCode),
 }
@@ -112,7 +112,7 @@ async fn change(
     loop {
         print(&provision_summary(&provisioning.spec, &facts, &plan))?;
         match plan.state() {
-            State::Done if plan.exit_code() == 0 => return Ok(Changed::Needless { was_proved: is_proved(&facts) }),
+            State::Done if plan.exit_code() == 0 => return Ok(Changed::Needless { was_tested: is_tested(&facts) }),
             State::Due => {}
             _ => return Ok(Changed::Not(ExitCode::from(plan.exit_code().max(2)))),
         }
@@ -142,17 +142,17 @@ async fn change(
     )
     .await
     .wrap_err("cannot listen for signals")?;
-    Ok(result(provisioning, &apply, &log, is_proved(&facts))?)
+    Ok(result(provisioning, &apply, &log, is_tested(&facts))?)
 }
 
-/// Prints the result of a run. `was_proved`: whether the failover had been tested before.
-fn result(provisioning: &ProvisionContext, apply: &Apply, log: &Log, was_proved: bool) -> Result<Changed, UserError> {
+/// Prints the result of a run. `was_tested`: whether the failover had been tested before.
+fn result(provisioning: &ProvisionContext, apply: &Apply, log: &Log, was_tested: bool) -> Result<Changed, UserError> {
     let (name, log) = (&provisioning.spec.name, log.path().display());
     let again = "run the same command again: it continues from there";
     let (code, text) = match apply.outcome() {
         Some(Outcome::Done) => {
             print(&format!("{name}: done after {}\n", applied_text(apply, provisioning.clock.now())))?;
-            return Ok(Changed::Done { is_new: apply.is_new(), was_proved });
+            return Ok(Changed::Done { is_new: apply.is_new(), was_tested });
         }
         Some(Outcome::Refused(checks)) => (2, format!("{name}: stopped\n{}", checks_text(checks))),
         Some(Outcome::Failed(why)) => {

@@ -11,11 +11,13 @@ use color_eyre::eyre::{self, WrapErr as _};
 use super::super::demo::built;
 use super::super::watch::run_monitor;
 use super::super::{Context, print};
-use super::{ProvisionContext, clusters, own_folder, proof};
+use super::{ProvisionContext, clusters, failover_test, own_folder};
 use crate::error::UserError;
 use crate::provision::{Draft, Erasure, Facts, Input, Job, Plan, Spec, plan_erasing};
 use crate::runtime::Clock;
-use crate::runtime::provision::{Connections, Here, Lines, Own, Performer, Proving, refuse_read_only, run_wizard};
+use crate::runtime::provision::{
+    Connections, FailoverTestFn, Here, Lines, Own, Performer, refuse_read_only, run_wizard,
+};
 use crate::wizard::{DEMO_SPEED, Planner, Wizard};
 
 /// The cluster file, in the current directory.
@@ -47,16 +49,17 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         file: PathBuf::from(FILE),
         known,
     };
-    let prove = |connections: Arc<Connections>, lines: Lines| -> Proving<'_> {
+    let test_failover = |connections: Arc<Connections>, lines: Lines| -> FailoverTestFn<'_> {
         let (here, folder) = (here.clone(), folder.clone());
         Box::pin(async move {
             let Some(spec) = connections.spec().cloned() else { return String::new() };
-            proof::on_page(context, &ProvisionContext { spec, connections, here, clock, folder }, lines).await
+            failover_test::on_page(context, &ProvisionContext { spec, connections, here, clock, folder }, lines).await
         })
     };
     let appearance = context.appearance(&config, 0);
-    let is_monitor =
-        run_wizard(&mut wizard, Performer::real(own, clock), appearance, &prove).await.wrap_err(TERMINAL_FAILED)?;
+    let is_monitor = run_wizard(&mut wizard, Performer::real(own, clock), appearance, &test_failover)
+        .await
+        .wrap_err(TERMINAL_FAILED)?;
     let Some(spec) = wizard.spec().filter(|_| is_monitor) else {
         if Path::new(FILE).exists() {
             print(&format!("Run `hatui provision` again to continue with {FILE}.\n"))?;
@@ -101,17 +104,18 @@ pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<
     let appearance = context.appearance(&context.config()?, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
     let mut wizard = Wizard::new(true, None, Arc::new(plan_without_secrets));
-    let prove = |connections: Arc<Connections>, lines: Lines| -> Proving<'static> {
+    let test_failover = |connections: Arc<Connections>, lines: Lines| -> FailoverTestFn<'static> {
         Box::pin(async move {
             let Some(spec) = connections.spec().cloned() else { return String::new() };
             match built(&spec) {
-                Ok(scenario) => proof::simulated(spec, connections.read().await, &scenario, clock, lines).await,
+                Ok(scenario) => failover_test::simulated(spec, connections.read().await, &scenario, clock, lines).await,
                 Err(error) => error.to_string(),
             }
         })
     };
-    let is_monitor =
-        run_wizard(&mut wizard, Performer::simulated(clock), appearance, &prove).await.wrap_err(TERMINAL_FAILED)?;
+    let is_monitor = run_wizard(&mut wizard, Performer::simulated(clock), appearance, &test_failover)
+        .await
+        .wrap_err(TERMINAL_FAILED)?;
     Ok(wizard.spec().filter(|_| is_monitor))
 }
 

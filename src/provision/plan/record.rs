@@ -84,16 +84,16 @@ pub fn is_recorded(facts: &Facts) -> bool {
 }
 
 /// Whether a failover test has ever passed. A replaced node has no record of that.
-pub fn is_proved(facts: &Facts) -> bool {
+pub fn is_tested(facts: &Facts) -> bool {
     records(facts).iter().flatten().any(|record| record.proof.starts_with(|c: char| c.is_ascii_digit()))
 }
 
 /// The steps that write the time of a failover test into the records.
-pub fn record_proof(spec: &Spec, facts: &Facts, proof: &str) -> Vec<Step> {
+pub fn record_failover_test(spec: &Spec, facts: &Facts, tested_at: &str) -> Vec<Step> {
     let mut steps = Vec::new();
     for (at, record) in records(facts).into_iter().enumerate() {
         let Some(record) = record else { continue };
-        let text = Record { proof: proof.to_owned(), ..record }.text();
+        let text = Record { proof: tested_at.to_owned(), ..record }.text();
         let job = Job::text(RECORD, text);
         steps.push(Step::alone(Place::Node(at), format!("{}: record the proof", spec.nodes[at].name), job));
     }

@@ -32,7 +32,7 @@ use crate::wizard::{Effect, Event, Found, Wizard};
 const TICK: Duration = Duration::from_millis(250);
 
 /// A test of the failover, with its report.
-pub(crate) type Proving<'a> = Pin<Box<dyn Future<Output = String> + 'a>>;
+pub(crate) type FailoverTestFn<'a> = Pin<Box<dyn Future<Output = String> + 'a>>;
 
 /// Real machines, and the files on this host.
 #[derive(Debug)]
@@ -260,15 +260,15 @@ fn save(own: &mut Own, text: String, overwrite: bool) -> Option<Event> {
     None
 }
 
-/// Runs the wizard until the user leaves it. Returns whether the monitor is next. `prove` tests the failover of a new cluster.
+/// Runs the wizard until the user leaves it. Returns whether the monitor is next. `test_failover` tests the failover of a new cluster.
 pub(crate) async fn run<'a>(
     wizard: &mut Wizard,
     mut performer: Performer,
     appearance: Appearance,
-    prove: &dyn Fn(Arc<Connections>, Lines) -> Proving<'a>,
+    test_failover: &dyn Fn(Arc<Connections>, Lines) -> FailoverTestFn<'a>,
 ) -> io::Result<bool> {
     let mut guard = Guard::take(false)?;
-    let outcome = event_loop(wizard, &mut performer, appearance, prove, &mut guard).await;
+    let outcome = event_loop(wizard, &mut performer, appearance, test_failover, &mut guard).await;
     drop(guard);
     performer.close().await;
     outcome
@@ -278,7 +278,7 @@ async fn event_loop<'a>(
     wizard: &mut Wizard,
     performer: &mut Performer,
     appearance: Appearance,
-    prove: &dyn Fn(Arc<Connections>, Lines) -> Proving<'a>,
+    test_failover: &dyn Fn(Arc<Connections>, Lines) -> FailoverTestFn<'a>,
     guard: &mut Guard,
 ) -> io::Result<bool> {
     let mut keys = EventStream::new();
@@ -288,10 +288,10 @@ async fn event_loop<'a>(
     let size = guard.terminal.size()?;
     let mut event = Some(Event::Resize { columns: size.width, rows: size.height });
     let (page, mut progress) = unbounded_channel();
-    let mut proving: Option<Proving<'a>> = None;
+    let mut running_test: Option<FailoverTestFn<'a>> = None;
     // Whether hatui has to end. A failover test leaves a healthy cluster first.
     let mut is_gone = false;
-    while !is_gone || proving.is_some() {
+    while !is_gone || running_test.is_some() {
         // All output that has arrived leads to one frame.
         while let Some(now) = event.take() {
             for effect in wizard.update(now, performer.clock.now()) {
@@ -302,7 +302,8 @@ async fn event_loop<'a>(
                         // The failover test opens and locks the log itself.
                         performer.log = None;
                         let connections = performer.connections.clone();
-                        proving = connections.map(|connections| prove(connections, Lines::on_page(page.clone())));
+                        running_test =
+                            connections.map(|connections| test_failover(connections, Lines::on_page(page.clone())));
                     }
                     effect => performer.perform(effect),
                 }
@@ -317,12 +318,12 @@ async fn event_loop<'a>(
             interrupt = interrupts.next() => {
                 // Steps run to their end on their machines. A failover test handles signals itself.
                 is_gone |= interrupt != Interrupt::Key;
-                (interrupt == Interrupt::Key && proving.is_none()).then_some(Event::Key(Key::Ctrl('c')))
+                (interrupt == Interrupt::Key && running_test.is_none()).then_some(Event::Key(Key::Ctrl('c')))
             }
             raw = poll_fn(|context| Pin::new(&mut keys).poll_next(context)), if !is_gone => match raw {
                 Some(Ok(Raw::Resize(columns, rows))) => Some(Event::Resize { columns, rows }),
                 Some(Ok(raw)) => match input::key(&raw) {
-                    Some(Key::Ctrl('c')) if proving.is_some() => {
+                    Some(Key::Ctrl('c')) if running_test.is_some() => {
                         let _ = kill_process(getpid(), Signal::INT);
                         None
                     }
@@ -333,8 +334,8 @@ async fn event_loop<'a>(
                     None
                 }
             },
-            report = report(&mut proving) => {
-                proving = None;
+            report = report(&mut running_test) => {
+                running_test = None;
                 Some(Event::Proof { lines: report.lines().map(str::to_owned).collect(), is_over: true })
             }
             lines = progress.recv() => lines.map(|lines| Event::Proof { lines, is_over: false }),
@@ -346,9 +347,9 @@ async fn event_loop<'a>(
 }
 
 /// Waits for the report of a failover test.
-async fn report(proving: &mut Option<Proving<'_>>) -> String {
-    match proving {
-        Some(proving) => proving.await,
+async fn report(running_test: &mut Option<FailoverTestFn<'_>>) -> String {
+    match running_test {
+        Some(running_test) => running_test.await,
         None => pending().await,
     }
 }

@@ -2,7 +2,9 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::{Domain, Facts, File, Job, Machine, Phase, Probe, Spec, is_proved, plan, record_proof, replace};
+use hatui::provision::{
+    Domain, Facts, File, Job, Machine, Phase, Probe, Spec, is_tested, plan, record_failover_test, replace,
+};
 
 use super::storage::{copy, describe_phase, with_files};
 use crate::support::given::{blank, existing, facts, golden, host, made};
@@ -132,20 +134,20 @@ fn the_new_machine_is_not_removed_again() {
 #[test]
 fn a_proof_is_recorded() {
     let spec = existing();
-    let record = |proof: &str| {
-        let text = format!(r#"{{"version":1,"cluster":"my_cluster","created":"hatui","proof":"{proof}"}}"#);
+    let record = |result: &str| {
+        let text = format!(r#"{{"version":1,"cluster":"my_cluster","created":"hatui","proof":"{result}"}}"#);
         File { text: Some(text), ..File::default() }
     };
-    let with = |proofs: [&str; 2]| {
+    let with = |results: [&str; 2]| {
         let mut machines = [blank(&spec, 0), blank(&spec, 1)];
-        for (machine, proof) in machines.iter_mut().zip(proofs) {
-            machine.files.insert("/etc/hatui/cluster.json".to_owned(), record(proof));
+        for (machine, result) in machines.iter_mut().zip(results) {
+            machine.files.insert("/etc/hatui/cluster.json".to_owned(), record(result));
         }
         facts(machines)
     };
-    assert!(!is_proved(&with(["due", "skipped"])));
-    assert!(is_proved(&with(["due", "2027-01-15T08:00:00Z"])), "one node was replaced");
-    let steps = record_proof(&spec, &with(["due", "due"]), "2027-01-15T08:00:00Z");
+    assert!(!is_tested(&with(["due", "skipped"])));
+    assert!(is_tested(&with(["due", "2027-01-15T08:00:00Z"])), "one node was replaced");
+    let steps = record_failover_test(&spec, &with(["due", "due"]), "2027-01-15T08:00:00Z");
     let texts = steps
         .iter()
         .map(|step| if let Job::Write { content, .. } = &step.job { format!("{content:?}") } else { String::new() });

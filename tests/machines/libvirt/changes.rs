@@ -11,7 +11,7 @@ fn a_running_cluster_is_changed_and_adopted() {
     host.play(&[
         ("two nodes", build),
         ("a second service, a larger volume, a second link, other timeouts", enlarge),
-        ("each service moves", |host| host.prove(&["test", "--only", "move", "--confirm", "my_cluster"], 2)),
+        ("each service moves", |host| host.test_failover(&["test", "--only", "move", "--confirm", "my_cluster"], 2)),
         // Three emulated nodes with two services need more than two cores: fence agents time out.
         ("the second service is removed", remove_service),
         ("a third node, without the link", third),

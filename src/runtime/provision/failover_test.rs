@@ -1,4 +1,4 @@
-//! Tests the failover on the machines: performs the orders of [`Proof`], shows the progress, and handles Ctrl-C.
+//! Tests the failover on the machines: performs the orders of [`FailoverTest`], shows the progress, and handles Ctrl-C.
 
 use core::time::Duration;
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use crate::app::units::whole;
 use crate::app::{Stage, cut};
 use crate::model::Text;
 use crate::observe::tool_path;
-use crate::provision::{Place, Proof, ProofNews, ProofOrder, Step, writer_argv};
+use crate::provision::{FailoverTest, Place, Step, TestEvent, TestOrder, writer_argv};
 use crate::report::passed_lines;
 use crate::runtime::Clock;
 use crate::runtime::headless::{self, HeadlessSession};
@@ -33,11 +33,11 @@ const IDLE: Duration = Duration::from_secs(40);
 /// The timeout of a step.
 const STEP: Duration = Duration::from_mins(2);
 
-type News = (ProofNews, Stamp);
+type News = (TestEvent, Stamp);
 
 /// Runs a failover test to its end. Without an outcome afterwards, the user left during a test.
-pub(crate) async fn prove(
-    proof: &mut Proof,
+pub(crate) async fn test_failover(
+    failover_test: &mut FailoverTest,
     session: &mut HeadlessSession,
     connections: &Arc<Connections>,
     clock: Clock,
@@ -48,7 +48,7 @@ pub(crate) async fn prove(
     let mut writer: Option<JoinHandle<()>> = None;
     let (mut is_acting, mut is_cancelled) = (false, false);
     let mut shown = [String::new(), String::new()];
-    while proof.outcome().is_none() {
+    while failover_test.outcome().is_none() {
         match session.step().await {
             headless::Step::Told => {}
             headless::Step::Ended => break,
@@ -59,25 +59,26 @@ pub(crate) async fn prove(
                 if !core::mem::replace(&mut is_cancelled, true) {
                     lines.print("interrupted: stopping after this test (interrupt again to leave now)");
                 }
-                proof.cancel();
+                failover_test.cancel();
             }
         }
         while let Ok((news, at)) = heard.try_recv() {
-            proof.hear(news, at);
+            failover_test.hear(news, at);
         }
         let ended = if is_acting { advance(session) } else { None };
         if let Some(ended) = ended {
             is_acting = false;
-            proof.hear(ProofNews::Ended(ended), clock.now());
+            failover_test.hear(TestEvent::Ended(ended), clock.now());
         }
-        match proof.poll(session.app.situation(), session.app.actions().stopwatch()) {
-            Some(ProofOrder::Act(intent)) => {
+        match failover_test.poll(session.app.situation(), session.app.actions().stopwatch()) {
+            Some(TestOrder::Act(intent)) => {
                 let effects = session.app.intend(&intent);
                 session.perform(effects);
                 is_acting = true;
             }
-            Some(ProofOrder::Write(at)) => {
-                let task = write(Arc::clone(connections), at, proof.volume().mount.clone(), events.clone(), clock);
+            Some(TestOrder::Write(at)) => {
+                let task =
+                    write(Arc::clone(connections), at, failover_test.volume().mount.clone(), events.clone(), clock);
                 if let Some(old) = writer.replace(tokio::spawn(task)) {
                     old.abort();
                 }
@@ -85,8 +86,8 @@ pub(crate) async fn prove(
             Some(order) => perform(order, connections, clock, events.clone()),
             None => {}
         }
-        if proof.outcome().is_none() {
-            show(proof, &mut shown, clock.now(), log, lines);
+        if failover_test.outcome().is_none() {
+            show(failover_test, &mut shown, clock.now(), log, lines);
         }
     }
     if let Some(writer) = writer {
@@ -95,13 +96,19 @@ pub(crate) async fn prove(
 }
 
 /// Shows the running test, and what it waits for. The second argument: both as they were shown before.
-fn show(proof: &Proof, [last_test, awaited]: &mut [String; 2], now: Stamp, log: Option<&Log>, lines: &mut Lines) {
-    let (test, since, missing) = proof.progress();
+fn show(
+    failover_test: &FailoverTest,
+    [last_test, awaited]: &mut [String; 2],
+    now: Stamp,
+    log: Option<&Log>,
+    lines: &mut Lines,
+) {
+    let (test, since, missing) = failover_test.progress();
     let test = if test.is_empty() { "wait for a healthy cluster" } else { test };
     if let Some(width) = lines.width() {
         let waited = whole(now.since(since).as_secs());
         // On a terminal, the report at the end has the passed tests.
-        let mut shown = if lines.is_page() { passed_lines(proof) } else { Vec::new() };
+        let mut shown = if lines.is_page() { passed_lines(failover_test) } else { Vec::new() };
         shown.push(test.to_owned());
         shown.extend((!missing.is_empty()).then(|| format!("  waiting for {waited}: {missing}")));
         lines.refresh(&shown.iter().map(|line| cut(&Text::new(line), width)).collect::<Vec<_>>());
@@ -119,13 +126,13 @@ fn show(proof: &Proof, [last_test, awaited]: &mut [String; 2], now: Stamp, log: 
 }
 
 /// Performs an order in a task of its own, which reports the result.
-fn perform(order: ProofOrder, connections: &Arc<Connections>, clock: Clock, events: UnboundedSender<News>) {
+fn perform(order: TestOrder, connections: &Arc<Connections>, clock: Clock, events: UnboundedSender<News>) {
     let connections = Arc::clone(connections);
     tokio::spawn(async move {
         let news = match order {
-            ProofOrder::Run(step) => ProofNews::Ended(run(&connections, &step).await.map(|()| String::new())),
-            ProofOrder::Check => ProofNews::Checked(check(&connections).await),
-            ProofOrder::Act(_) | ProofOrder::Write(_) => return,
+            TestOrder::Run(step) => TestEvent::Ended(run(&connections, &step).await.map(|()| String::new())),
+            TestOrder::Check => TestEvent::Checked(check(&connections).await),
+            TestOrder::Act(_) | TestOrder::Write(_) => return,
         };
         // The receiver is closed after the user left.
         let _ = events.send((news, clock.now()));
@@ -193,7 +200,7 @@ async fn check(connections: &Connections) -> Result<Vec<String>, String> {
 /// Runs the writer on a node, and reports each record. The writer ends when this task is aborted.
 async fn write(connections: Arc<Connections>, at: usize, mount: String, events: UnboundedSender<News>, clock: Clock) {
     let why = written(&connections, Place::Node(at), &mount, &events, clock).await;
-    let _ = events.send((ProofNews::Silent(why), clock.now()));
+    let _ = events.send((TestEvent::Silent(why), clock.now()));
 }
 
 /// Runs the writer, and returns why it ended.
@@ -233,7 +240,7 @@ async fn written(
                         return "the writer printed something else than a number".to_owned();
                     };
                     let is_found = core::mem::take(&mut is_first);
-                    let news = if is_found { ProofNews::Found(number) } else { ProofNews::Wrote(number) };
+                    let news = if is_found { TestEvent::Found(number) } else { TestEvent::Wrote(number) };
                     let _ = events.send((news, clock.now()));
                 }
             }

@@ -17,11 +17,11 @@ use crate::app::{App, Source};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::{headline, verdict_word};
-use crate::provision::{Facts, Level, Part, Proof, ProofOutcome, Spec, record_proof};
-use crate::report::{checks_text, outages_text, proof_json, proof_text, provision_summary};
+use crate::provision::{Facts, FailoverTest, Level, Part, Spec, TestOutcome, record_failover_test};
+use crate::report::{checks_text, failover_test_json, failover_test_text, outages_text, provision_summary};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
-use crate::runtime::provision::{Connections, Lines, Log, Purpose, prove, run_all};
+use crate::runtime::provision::{Connections, Lines, Log, Purpose, run_all, test_failover};
 use crate::runtime::state::State;
 use crate::sim::{Scenario, Sim};
 use crate::transport::SimulatedCluster;
@@ -85,7 +85,9 @@ pub(super) async fn after_apply(context: &Context, provisioning: &ProvisionConte
 pub(super) async fn on_page(context: &Context, provisioning: &ProvisionContext, mut lines: Lines) -> String {
     let facts = provisioning.connections.read().await;
     match Box::pin(tested(context, provisioning, &facts, &Part::ALL, &mut lines)).await {
-        Ok((proof, _)) => proof_text(&provisioning.spec, &proof, provisioning.clock.now(), false),
+        Ok((failover_test, _)) => {
+            failover_test_text(&provisioning.spec, &failover_test, provisioning.clock.now(), false)
+        }
         Err(error) => error.to_string(),
     }
 }
@@ -102,11 +104,15 @@ pub(super) async fn simulated(
     let connections = Arc::new(Connections::simulated_cluster(&cluster, spec.names(), clock));
     let app = App::new(Source::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
     let mut session = HeadlessSession::start(app, connections.watched(), clock, State::nowhere());
-    let mut proof =
-        Proof::new(Arc::clone(&spec), facts, &[Part::Move, Part::FenceSecondary, Part::FencePrimary], clock.now());
-    Box::pin(prove(&mut proof, &mut session, &connections, clock, None, &mut lines)).await;
+    let mut failover_test = FailoverTest::new(
+        Arc::clone(&spec),
+        facts,
+        &[Part::Move, Part::FenceSecondary, Part::FencePrimary],
+        clock.now(),
+    );
+    Box::pin(test_failover(&mut failover_test, &mut session, &connections, clock, None, &mut lines)).await;
     session.stop().await;
-    proof_text(&spec, &proof, clock.now(), false)
+    failover_test_text(&spec, &failover_test, clock.now(), false)
 }
 
 async fn run(
@@ -117,19 +123,23 @@ async fn run(
     wanted: &Wanted<'_>,
 ) -> Result<ExitCode, UserError> {
     let (spec, mut lines) = (&provisioning.spec, Lines::new(&context.environment.term, context.is_ascii()));
-    let (proof, state) = Box::pin(tested(context, provisioning, facts, parts, &mut lines)).await?;
+    let (failover_test, state) = Box::pin(tested(context, provisioning, facts, parts, &mut lines)).await?;
     let now = provisioning.clock.now();
-    if proof.outcome() != Some(&ProofOutcome::Proved) {
+    if failover_test.outcome() != Some(&TestOutcome::Proved) {
         let _ = writeln!(stderr(), "{} is {state}", spec.name);
     }
-    print(&if wanted.json { proof_json(spec, &proof, now) } else { proof_text(spec, &proof, now, false) })?;
+    print(&if wanted.json {
+        failover_test_json(spec, &failover_test, now)
+    } else {
+        failover_test_text(spec, &failover_test, now, false)
+    })?;
     if let Some(path) = wanted.report {
-        std::fs::write(path, proof_text(spec, &proof, now, true)).map_err(|error| {
+        std::fs::write(path, failover_test_text(spec, &failover_test, now, true)).map_err(|error| {
             let what = format!("cannot write {}", path.display());
             UserError::outside(what, error.to_string(), "choose another file with --report")
         })?;
     }
-    Ok(ExitCode::from(proof.exit_code()))
+    Ok(ExitCode::from(failover_test.exit_code()))
 }
 
 /// Tests the failover. Returns the finished test, and the state of the cluster afterwards.
@@ -139,24 +149,25 @@ async fn tested(
     facts: &Facts,
     parts: &[Part],
     lines: &mut Lines,
-) -> Result<(Proof, String), UserError> {
+) -> Result<(FailoverTest, String), UserError> {
     let (spec, clock) = (&provisioning.spec, provisioning.clock);
     let log = Log::open(&provisioning.folder.join(format!("{}.log", spec.name)), clock)?;
     let mut session = provisioning.watch(context.state(false)?).await;
-    let mut proof = Proof::new(Arc::clone(spec), facts.clone(), parts, clock.now());
-    Box::pin(prove(&mut proof, &mut session, &provisioning.connections, clock, Some(&log), lines)).await;
+    let mut failover_test = FailoverTest::new(Arc::clone(spec), facts.clone(), parts, clock.now());
+    Box::pin(test_failover(&mut failover_test, &mut session, &provisioning.connections, clock, Some(&log), lines))
+        .await;
     let cluster = session.app.live();
     let state = format!("{}: {}", verdict_word(cluster), headline(cluster, session.app.now()));
     session.stop().await;
     let mut done = Vec::new();
-    for step in proof.cleaning() {
+    for step in failover_test.cleaning() {
         done.push(run_all(&provisioning.connections, [step]).await);
     }
-    if proof.has_failed_over() {
-        done.push(run_all(&provisioning.connections, record_proof(spec, facts, &rfc3339(clock.now()))).await);
+    if failover_test.has_failed_over() {
+        done.push(run_all(&provisioning.connections, record_failover_test(spec, facts, &rfc3339(clock.now()))).await);
     }
     for why in done.into_iter().filter_map(Result::err) {
         lines.print(&why);
     }
-    Ok((proof, state))
+    Ok((failover_test, state))
 }

@@ -37,10 +37,10 @@ const SILENT: Duration = Duration::from_secs(5);
 /// How long the writer may take to start.
 const STARTS: Duration = Duration::from_secs(15);
 
-/// An order of [`Proof`].
+/// An order of [`FailoverTest`].
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ProofOrder {
-    /// Run an action, with its preview, and pass its end to [`Proof::hear`].
+pub enum TestOrder {
+    /// Run an action, with its preview, and pass its end to [`FailoverTest::hear`].
     Act(Intent),
     /// Run a step, and pass its end.
     Run(Box<Step>),
@@ -50,9 +50,9 @@ pub enum ProofOrder {
     Write(usize),
 }
 
-/// An event for [`Proof::hear`].
+/// An event for [`FailoverTest::hear`].
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ProofNews {
+pub enum TestEvent {
     /// An action or step ended: what was not as expected (empty: nothing), or why it failed.
     Ended(Result<String, String>),
     /// The boot ids of the nodes, or what is missing.
@@ -67,7 +67,7 @@ pub enum ProofNews {
 
 /// The result of a failover test.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ProofOutcome {
+pub enum TestOutcome {
     /// All tests that could run are passed.
     Proved,
     /// A test failed, or the cluster did not become healthy: the reason.
@@ -137,7 +137,7 @@ enum Stage {
 
 /// The failover test of a cluster.
 #[derive(Debug)]
-pub struct Proof {
+pub struct FailoverTest {
     spec: Arc<Spec>,
     facts: Facts,
     /// The index of the volume that is tested, and the tests that are left, each with that of its volume.
@@ -163,10 +163,10 @@ pub struct Proof {
     passed: Vec<Passed>,
     checks: Vec<Check>,
     is_cancelled: bool,
-    outcome: Option<ProofOutcome>,
+    outcome: Option<TestOutcome>,
 }
 
-impl Proof {
+impl FailoverTest {
     /// A failover test with these parts. `facts`: the machines of the finished cluster.
     pub fn new(spec: Arc<Spec>, facts: Facts, parts: &[Part], now: Stamp) -> Self {
         let mut left = VecDeque::new();
@@ -175,7 +175,7 @@ impl Proof {
                 Part::ALL.into_iter().filter(|part| parts.contains(part)).flat_map(|part| part.tests(&spec, at));
             left.extend(tests.map(|test| (at, test)));
         }
-        let outcome = spec.volumes.is_empty().then(|| ProofOutcome::Failed("no volume in the cluster file".to_owned()));
+        let outcome = spec.volumes.is_empty().then(|| TestOutcome::Failed("no volume in the cluster file".to_owned()));
         Self {
             volume: 0,
             left,
@@ -204,15 +204,15 @@ impl Proof {
     }
 
     /// Handles an event that results from an order.
-    pub fn hear(&mut self, news: ProofNews, at: Stamp) {
+    pub fn hear(&mut self, news: TestEvent, at: Stamp) {
         match news {
-            ProofNews::Ended(ended) => self.acted(ended, at),
-            ProofNews::Checked(checked) => self.stage = Stage::Checked(checked),
+            TestEvent::Ended(ended) => self.acted(ended, at),
+            TestEvent::Checked(checked) => self.stage = Stage::Checked(checked),
             // The writer on the previous volume may still report.
-            ProofNews::Wrote(_) if self.volume > 0 && self.records.last.is_none() => {}
-            ProofNews::Wrote(number) => self.records.wrote(number, at),
-            ProofNews::Silent(why) => self.records.writer_error = why,
-            ProofNews::Found(found) => {
+            TestEvent::Wrote(_) if self.volume > 0 && self.records.last.is_none() => {}
+            TestEvent::Wrote(number) => self.records.wrote(number, at),
+            TestEvent::Silent(why) => self.records.writer_error = why,
+            TestEvent::Found(found) => {
                 let last = self.records.last.map_or(0, |(last, _)| last);
                 if found < last {
                     self.fail(format!("data lost: record {last} was on the disk, but the last one found is {found}"));
@@ -246,7 +246,7 @@ impl Proof {
     }
 
     fn fail(&mut self, why: String) {
-        self.outcome.get_or_insert(ProofOutcome::Failed(why));
+        self.outcome.get_or_insert(TestOutcome::Failed(why));
     }
 
     fn warn(&mut self, what: String) {
@@ -260,12 +260,12 @@ impl Proof {
     }
 
     /// Returns the next order, if any. Call it after each event, and about once a second.
-    pub fn poll(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<ProofOrder> {
+    pub fn poll(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<TestOrder> {
         if self.outcome.is_some() || matches!(self.stage, Stage::Busy) {
             return None;
         }
         if self.is_cancelled && self.current.is_none() {
-            self.outcome = Some(ProofOutcome::Cancelled);
+            self.outcome = Some(TestOutcome::Cancelled);
             return None;
         }
         match self.settle(situation, stopwatch) {
@@ -278,7 +278,7 @@ impl Proof {
                 } else if situation.now.since(self.since) >= LIMIT {
                     let why = format!("{after}: not healthy after {} min: {missing}", LIMIT.as_secs() / 60);
                     let is_known = health::is_known(situation);
-                    self.outcome = Some(if is_known { ProofOutcome::Failed(why) } else { ProofOutcome::Unknown(why) });
+                    self.outcome = Some(if is_known { TestOutcome::Failed(why) } else { TestOutcome::Unknown(why) });
                 }
                 self.missing = missing;
                 None
@@ -287,7 +287,7 @@ impl Proof {
     }
 
     /// Waits for a healthy cluster, then ends the running test and begins the next one. `Err`: what is missing.
-    fn settle(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Result<Option<ProofOrder>, String> {
+    fn settle(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Result<Option<TestOrder>, String> {
         let now = situation.now;
         let stage = core::mem::replace(&mut self.stage, Stage::Settling);
         if let Some(missing) = health::missing(&self.spec, situation) {
@@ -296,7 +296,7 @@ impl Proof {
                 return Err(missing);
             };
             self.stage = Stage::Busy;
-            return Ok(Some(ProofOrder::Run(on)));
+            return Ok(Some(TestOrder::Run(on)));
         }
         let volume = &self.volume().name;
         let active =
@@ -313,11 +313,11 @@ impl Proof {
         }
         self.next_check = now + PAUSE;
         self.stage = Stage::Busy;
-        Ok(Some(ProofOrder::Check))
+        Ok(Some(TestOrder::Check))
     }
 
     /// Starts the writer on the node with the service, if needed. `Ok(None)`: it is writing.
-    fn write(&mut self, active: usize, now: Stamp) -> Result<Option<ProofOrder>, String> {
+    fn write(&mut self, active: usize, now: Stamp) -> Result<Option<TestOrder>, String> {
         let records = &mut self.records;
         let started = records.writer.filter(|(at, _)| *at == active).map(|(_, started)| started);
         let last = records.last.map(|(_, last)| last);
@@ -334,7 +334,7 @@ impl Proof {
             _ => {
                 records.writer = Some((active, now));
                 records.writer_error.clear();
-                Ok(Some(ProofOrder::Write(active)))
+                Ok(Some(TestOrder::Write(active)))
             }
         }
     }
@@ -377,7 +377,7 @@ impl Proof {
     }
 
     /// Begins the next test that is possible, or ends the failover test.
-    fn begin(&mut self, situation: Situation<'_>, active: usize) -> Option<ProofOrder> {
+    fn begin(&mut self, situation: Situation<'_>, active: usize) -> Option<TestOrder> {
         if self.outcome.is_some() || self.is_cancelled {
             return None;
         }
@@ -414,7 +414,7 @@ impl Proof {
         if self.passed.is_empty() {
             self.fail("no test was possible".to_owned());
         }
-        self.outcome.get_or_insert(ProofOutcome::Proved);
+        self.outcome.get_or_insert(TestOutcome::Proved);
         None
     }
 
@@ -425,26 +425,26 @@ impl Proof {
         target: usize,
         situation: Situation<'_>,
         active: usize,
-    ) -> Result<ProofOrder, &'static str> {
+    ) -> Result<TestOrder, &'static str> {
         let node = NodeName::new(&self.spec.nodes[target].name);
         Ok(match test {
             Test::Move => {
                 let service = health::service(&self.spec, &self.facts, self.volume(), situation, active);
                 let resource = service.ok_or("no resource mounts the volume")?;
-                ProofOrder::Act(Intent::Move { resource, to: node, keep: false })
+                TestOrder::Act(Intent::Move { resource, to: node, keep: false })
             }
-            Test::Fence(_) => ProofOrder::Act(Intent::Fence(node, FenceHow::Reboot)),
+            Test::Fence(_) => TestOrder::Act(Intent::Fence(node, FenceHow::Reboot)),
             Test::Power(_) => {
                 let step = steps::power_off(&self.spec, &self.facts, target)
                     .ok_or("no single fence device in the file cuts its power")?;
-                ProofOrder::Run(Box::new(step))
+                TestOrder::Run(Box::new(step))
             }
-            Test::Links => ProofOrder::Run(Box::new(steps::cut_links(&self.spec, &self.facts, target))),
+            Test::Links => TestOrder::Run(Box::new(steps::cut_links(&self.spec, &self.facts, target))),
         })
     }
 
     /// The result; `None`: the failover test has not ended.
-    pub fn outcome(&self) -> Option<&ProofOutcome> {
+    pub fn outcome(&self) -> Option<&TestOutcome> {
         self.outcome.as_ref()
     }
 
@@ -461,7 +461,7 @@ impl Proof {
     /// Whether all tests are passed, and the loss of a Primary was one of them.
     pub fn has_failed_over(&self) -> bool {
         let is_loss = |passed: &Passed| passed.test.moves() && passed.test != Test::Move;
-        self.outcome == Some(ProofOutcome::Proved) && self.passed.iter().any(is_loss)
+        self.outcome == Some(TestOutcome::Proved) && self.passed.iter().any(is_loss)
     }
 
     /// The parts that were not requested, or not completed.
@@ -498,9 +498,9 @@ impl Proof {
     /// The exit code: 0 passed, 1 passed with warnings, 2 failed or cancelled, 3 unknown.
     pub fn exit_code(&self) -> u8 {
         match &self.outcome {
-            Some(ProofOutcome::Proved) => u8::from(self.checks.iter().any(|check| check.level == Level::Warning)),
-            Some(ProofOutcome::Failed(_) | ProofOutcome::Cancelled) => 2,
-            Some(ProofOutcome::Unknown(_)) | None => 3,
+            Some(TestOutcome::Proved) => u8::from(self.checks.iter().any(|check| check.level == Level::Warning)),
+            Some(TestOutcome::Failed(_) | TestOutcome::Cancelled) => 2,
+            Some(TestOutcome::Unknown(_)) | None => 3,
         }
     }
 }

@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use hatui::app::{Key, Stage};
 use hatui::model::{NodeName, Sight};
-use hatui::provision::{Input, Job, Part, Proof, ProofNews, ProofOrder, ProofOutcome, Step, writer_argv};
-use hatui::report::{proof_json, proof_text};
+use hatui::provision::{FailoverTest, Input, Job, Part, Step, TestEvent, TestOrder, TestOutcome, writer_argv};
+use hatui::report::{failover_test_json, failover_test_text};
 use hatui::wire::{Argv, Stamp};
 use hatui_test_harness::require_command;
 use regex::Regex;
@@ -17,23 +17,23 @@ use super::sandbox::Sandbox;
 use crate::support::given::{blank, existing, facts, golden};
 use crate::support::played::{Session, stage};
 
-fn proof(parts: &[Part], now: Stamp) -> Proof {
+fn failover_test(parts: &[Part], now: Stamp) -> FailoverTest {
     let spec = existing();
     let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
-    Proof::new(Arc::new(spec), facts, parts, now)
+    FailoverTest::new(Arc::new(spec), facts, parts, now)
 }
 
 /// Performs the orders of a failover test on a simulated cluster. Returns the steps.
-async fn prove(session: &mut Session, proof: &mut Proof) -> Vec<Step> {
-    prove_with(session, proof, |boots| boots.to_string()).await
+async fn run_test(session: &mut Session, test: &mut FailoverTest) -> Vec<Step> {
+    run_test_with(session, test, |boots| boots.to_string()).await
 }
 
 /// Runs a failover test; `id` gives the boot id for each number of restarts.
-async fn prove_with(session: &mut Session, proof: &mut Proof, id: fn(u32) -> String) -> Vec<Step> {
+async fn run_test_with(session: &mut Session, test: &mut FailoverTest, id: fn(u32) -> String) -> Vec<Step> {
     let (mut boots, mut is_lost) = ([0, 0], [false; 2]);
     let (mut is_writing, mut record, mut restored) = (false, 0, None);
     let mut steps = Vec::new();
-    while proof.outcome().is_none() {
+    while test.outcome().is_none() {
         let now = session.clock.now() + Duration::from_millis(500);
         session.until("half a second", Duration::from_secs(5), |app| app.now() >= now).await;
         for (at, name) in ["ha-node-1", "ha-node-2"].into_iter().enumerate() {
@@ -48,10 +48,10 @@ async fn prove_with(session: &mut Session, proof: &mut Proof, id: fn(u32) -> Str
         }
         if is_writing {
             record += 1;
-            proof.hear(ProofNews::Wrote(record), now);
+            test.hear(TestEvent::Wrote(record), now);
         }
-        match proof.poll(session.app.situation(), session.app.actions().stopwatch()) {
-            Some(ProofOrder::Act(intent)) => {
+        match test.poll(session.app.situation(), session.app.actions().stopwatch()) {
+            Some(TestOrder::Act(intent)) => {
                 is_writing = false;
                 for effect in session.app.intend(&intent) {
                     session.perform(effect);
@@ -60,10 +60,10 @@ async fn prove_with(session: &mut Session, proof: &mut Proof, id: fn(u32) -> Str
                 let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("not over") };
                 let is_done = verdict.outcome.exit_code() < 2;
                 let ended = if is_done { Ok(String::new()) } else { Err(verdict.notes.join("; ")) };
-                proof.hear(ProofNews::Ended(ended), session.clock.now());
+                test.hear(TestEvent::Ended(ended), session.clock.now());
                 session.press(&[Key::Esc]);
             }
-            Some(ProofOrder::Run(step)) => {
+            Some(TestOrder::Run(step)) => {
                 is_writing = false;
                 // The demo offers to cut the power of the node with the service only.
                 let name = step.words.rsplit(' ').next().unwrap();
@@ -80,17 +80,17 @@ async fn prove_with(session: &mut Session, proof: &mut Proof, id: fn(u32) -> Str
                 } else {
                     Err("the demo cannot do that".to_owned())
                 };
-                proof.hear(ProofNews::Ended(ended), now);
+                test.hear(TestEvent::Ended(ended), now);
                 steps.push(*step);
             }
-            Some(ProofOrder::Check) => {
+            Some(TestOrder::Check) => {
                 let ids = boots.map(id);
                 let checked = if is_lost == [false; 2] { Ok(ids) } else { Err("a node is off".to_owned()) };
-                proof.hear(ProofNews::Checked(checked.map(Vec::from)), now);
+                test.hear(TestEvent::Checked(checked.map(Vec::from)), now);
             }
-            Some(ProofOrder::Write(_)) => {
+            Some(TestOrder::Write(_)) => {
                 is_writing = true;
-                proof.hear(ProofNews::Found(record), now);
+                test.hear(TestEvent::Found(record), now);
             }
             None => {}
         }
@@ -101,27 +101,28 @@ async fn prove_with(session: &mut Session, proof: &mut Proof, id: fn(u32) -> Str
 #[tokio::test(start_paused = true)]
 async fn the_failover_of_a_simulated_cluster_is_proved() {
     let mut session = Session::start("two-nodes").await;
-    let mut proof = proof(&[Part::Move, Part::FenceSecondary, Part::FencePrimary, Part::Power], session.clock.now());
-    prove(&mut session, &mut proof).await;
+    let mut test =
+        failover_test(&[Part::Move, Part::FenceSecondary, Part::FencePrimary, Part::Power], session.clock.now());
+    run_test(&mut session, &mut test).await;
     let spec = existing();
     let now = session.clock.now();
-    let text = proof_text(&spec, &proof, now, false);
-    assert_eq!(proof.outcome(), Some(&ProofOutcome::Proved), "{text}");
-    assert_eq!(proof.exit_code(), 1, "the power of one node was not cut:\n{text}");
+    let text = failover_test_text(&spec, &test, now, false);
+    assert_eq!(test.outcome(), Some(&TestOutcome::Proved), "{text}");
+    assert_eq!(test.exit_code(), 1, "the power of one node was not cut:\n{text}");
     let numbers = Regex::new(r"\d+(\.\d)?(–\d+)? (s|min|records)\b").unwrap();
     golden("proof", numbers.replace_all(&text, "N $3"));
-    golden("proof-markdown", numbers.replace_all(&proof_text(&spec, &proof, now, true), "N $3"));
-    let json: serde_json::Value = serde_json::from_str(&proof_json(&spec, &proof, now)).unwrap();
+    golden("proof-markdown", numbers.replace_all(&failover_test_text(&spec, &test, now, true), "N $3"));
+    let json: serde_json::Value = serde_json::from_str(&failover_test_json(&spec, &test, now)).unwrap();
     assert_eq!((json["state"].as_str(), json["tests"].as_array().map(Vec::len)), (Some("proved"), Some(4)));
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_fencing_after_which_the_boot_id_is_the_same_proves_nothing() {
     let mut session = Session::start("two-nodes").await;
-    let mut proof = proof(&[Part::FenceSecondary], session.clock.now());
-    prove_with(&mut session, &mut proof, |_| "same".to_owned()).await;
-    let Some(ProofOutcome::Failed(why)) = proof.outcome() else { panic!("{:?}", proof.outcome()) };
-    assert!(why.contains("did not restart") && proof.passed().is_empty(), "{why}");
+    let mut test = failover_test(&[Part::FenceSecondary], session.clock.now());
+    run_test_with(&mut session, &mut test, |_| "same".to_owned()).await;
+    let Some(TestOutcome::Failed(why)) = test.outcome() else { panic!("{:?}", test.outcome()) };
+    assert!(why.contains("did not restart") && test.passed().is_empty(), "{why}");
 }
 
 #[test]
@@ -129,21 +130,21 @@ fn sbd_alone_has_no_tested_device() {
     let mut spec = existing();
     let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     spec.fencing = None;
-    assert!(!Proof::new(Arc::new(spec), facts, &Part::ALL, Stamp::from_secs(0)).has_tested_devices());
+    assert!(!FailoverTest::new(Arc::new(spec), facts, &Part::ALL, Stamp::from_secs(0)).has_tested_devices());
 }
 
 #[tokio::test(start_paused = true)]
 async fn cut_links_are_restored_and_the_fenced_node_returns() {
     let mut session = Session::start("two-nodes").await;
-    let mut proof = proof(&[Part::Links], session.clock.now());
-    let steps = prove(&mut session, &mut proof).await;
-    let text = proof_text(&existing(), &proof, session.clock.now(), false);
-    assert_eq!(proof.outcome(), Some(&ProofOutcome::Proved), "{text}");
+    let mut test = failover_test(&[Part::Links], session.clock.now());
+    let steps = run_test(&mut session, &mut test).await;
+    let text = failover_test_text(&existing(), &test, session.clock.now(), false);
+    assert_eq!(test.outcome(), Some(&TestOutcome::Proved), "{text}");
     assert!(
         text.contains("tests passed") && text.contains("not tested: move, fence-secondary, fence-primary, power\n"),
         "{text}"
     );
-    assert_eq!(proof.cleaning().len(), 2, "the volume may be on each node");
+    assert_eq!(test.cleaning().len(), 2, "the volume may be on each node");
     assert_rules(steps.iter().find(|step| step.words.starts_with("cut the links")).unwrap());
 }
 
@@ -166,11 +167,11 @@ fn assert_rules(step: &Step) {
 async fn nothing_is_tested_on_a_cluster_that_is_not_healthy() {
     let mut session = Session::start("two-nodes").await;
     session.demo.inject('d').unwrap();
-    let mut proof = proof(&[Part::Move], session.clock.now());
-    assert!(prove(&mut session, &mut proof).await.is_empty());
-    let Some(ProofOutcome::Failed(why)) = proof.outcome() else { panic!("{:?}", proof.outcome()) };
+    let mut test = failover_test(&[Part::Move], session.clock.now());
+    assert!(run_test(&mut session, &mut test).await.is_empty());
+    let Some(TestOutcome::Failed(why)) = test.outcome() else { panic!("{:?}", test.outcome()) };
     assert!(why.contains("store: not all copies connected and UpToDate"), "{why}");
-    assert_eq!((proof.passed().len(), proof.exit_code()), (0, 2));
+    assert_eq!((test.passed().len(), test.exit_code()), (0, 2));
 }
 
 #[tokio::test(start_paused = true)]
@@ -180,30 +181,30 @@ async fn a_failed_operation_ends_the_proof_at_once() {
     let has_failed = |app: &hatui::app::App| !app.live().state().status.as_ref().unwrap().failures.is_empty();
     session.until("the failure", Duration::from_mins(1), has_failed).await;
     let began = session.clock.now();
-    let mut proof = proof(&[Part::Move], began);
-    prove(&mut session, &mut proof).await;
-    assert!(matches!(proof.outcome(), Some(ProofOutcome::Failed(why)) if why.contains("crm_resource --cleanup")));
+    let mut test = failover_test(&[Part::Move], began);
+    run_test(&mut session, &mut test).await;
+    assert!(matches!(test.outcome(), Some(TestOutcome::Failed(why)) if why.contains("crm_resource --cleanup")));
     assert!(session.clock.now().since(began) < Duration::from_secs(10));
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_cancelled_proof_begins_no_test() {
     let mut session = Session::start("two-nodes").await;
-    let mut proof = proof(&Part::ALL, session.clock.now());
-    proof.cancel();
-    prove(&mut session, &mut proof).await;
-    assert_eq!((proof.outcome(), proof.exit_code()), (Some(&ProofOutcome::Cancelled), 2));
-    assert!(proof.passed().is_empty() && proof.untested() == Part::ALL);
+    let mut test = failover_test(&Part::ALL, session.clock.now());
+    test.cancel();
+    run_test(&mut session, &mut test).await;
+    assert_eq!((test.outcome(), test.exit_code()), (Some(&TestOutcome::Cancelled), 2));
+    assert!(test.passed().is_empty() && test.untested() == Part::ALL);
 }
 
 #[test]
 fn a_record_that_is_missing_after_a_failover_is_lost_data() {
     let now = Stamp::from_secs(1_800_000_000);
     for (found, is_lost) in [(6, false), (7, false), (5, true), (0, true)] {
-        let mut proof = proof(&Part::ALL, now);
-        proof.hear(ProofNews::Wrote(6), now);
-        proof.hear(ProofNews::Found(found), now);
-        assert_eq!(matches!(proof.outcome(), Some(ProofOutcome::Failed(_))), is_lost, "{found}");
+        let mut test = failover_test(&Part::ALL, now);
+        test.hear(TestEvent::Wrote(6), now);
+        test.hear(TestEvent::Found(found), now);
+        assert_eq!(matches!(test.outcome(), Some(TestOutcome::Failed(_))), is_lost, "{found}");
     }
 }
 

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::provision::{checks_json, checks_text, clean, level};
 use crate::app::clock::{date, span};
 use crate::app::units::{count, millis};
-use crate::provision::{Part, Passed, Proof, ProofOutcome, Spec};
+use crate::provision::{FailoverTest, Part, Passed, Spec, TestOutcome};
 use crate::wire::Stamp;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -30,43 +30,43 @@ pub fn outages_text(spec: &Spec, parts: &[Part]) -> String {
 }
 
 /// The passed tests with their downtimes, what was not as expected or not tested, and what to improve.
-pub fn proof_text(spec: &Spec, proof: &Proof, now: Stamp, is_markdown: bool) -> String {
+pub fn failover_test_text(spec: &Spec, failover_test: &FailoverTest, now: Stamp, is_markdown: bool) -> String {
     let (title, item) = if is_markdown { ("# ", "- ") } else { ("", "  ") };
-    let mut text = format!("{title}{}, {}: {}\n", spec.name, date(now, 0), headline(proof));
+    let mut text = format!("{title}{}, {}: {}\n", spec.name, date(now, 0), headline(failover_test));
     if is_markdown {
         text.push('\n');
     }
-    if proof.has_tested_devices() {
+    if failover_test.has_tested_devices() {
         let except = if spec.sbd.is_some() { ", except SBD" } else { "" };
         let _ = writeln!(text, "{item}fence devices: tested when they were configured{except}");
     }
-    for line in passed_lines(proof) {
+    for line in passed_lines(failover_test) {
         let _ = writeln!(text, "{item}{line}");
     }
-    if proof.outcome() == Some(&ProofOutcome::Proved) {
-        let _ = writeln!(text, "{item}data: no record lost, {} written", count_records(proof.records()));
+    if failover_test.outcome() == Some(&TestOutcome::Proved) {
+        let _ = writeln!(text, "{item}data: no record lost, {} written", count_records(failover_test.records()));
     }
-    if !proof.untested().is_empty() {
-        let _ = writeln!(text, "{item}not tested: {}", untested(proof).join(", "));
+    if !failover_test.untested().is_empty() {
+        let _ = writeln!(text, "{item}not tested: {}", untested(failover_test).join(", "));
     }
     if is_markdown {
-        for check in proof.checks() {
+        for check in failover_test.checks() {
             let fix = if check.fix.is_empty() { String::new() } else { format!("; fix: {}", check.fix) };
             let _ = writeln!(text, "- {}: {}{fix}", level(check.level), check.what);
         }
     } else {
-        text.push_str(&checks_text(&proof.checks()));
+        text.push_str(&checks_text(&failover_test.checks()));
     }
     clean(&text)
 }
 
 /// The passed tests with their downtimes.
-pub fn passed_lines(proof: &Proof) -> Vec<String> {
-    proof.passed().iter().map(|test| format!("{}: {}", test.words, result(test))).collect()
+pub fn passed_lines(failover_test: &FailoverTest) -> Vec<String> {
+    failover_test.passed().iter().map(|test| format!("{}: {}", test.words, result(test))).collect()
 }
 
-fn untested(proof: &Proof) -> Vec<&'static str> {
-    proof.untested().into_iter().map(Part::word).collect()
+fn untested(failover_test: &FailoverTest) -> Vec<&'static str> {
+    failover_test.untested().into_iter().map(Part::word).collect()
 }
 
 fn count_records(number: u64) -> String {
@@ -78,20 +78,20 @@ fn result(test: &Passed) -> String {
     if test.pause < SHORT { down } else { format!("{down}, no write for {}", span(test.pause)) }
 }
 
-fn headline(proof: &Proof) -> String {
-    let passed = if proof.has_failed_over() { "failover proved" } else { "tests passed" };
-    match proof.outcome() {
-        Some(ProofOutcome::Proved) if proof.exit_code() == 0 => passed.to_owned(),
-        Some(ProofOutcome::Proved) => format!("{passed}, with warnings"),
-        Some(ProofOutcome::Failed(why)) => format!("failover test failed: {why}"),
-        Some(ProofOutcome::Unknown(why)) => format!("failover test stopped: {why}"),
-        Some(ProofOutcome::Cancelled) => "failover test cancelled".to_owned(),
+fn headline(failover_test: &FailoverTest) -> String {
+    let passed = if failover_test.has_failed_over() { "failover proved" } else { "tests passed" };
+    match failover_test.outcome() {
+        Some(TestOutcome::Proved) if failover_test.exit_code() == 0 => passed.to_owned(),
+        Some(TestOutcome::Proved) => format!("{passed}, with warnings"),
+        Some(TestOutcome::Failed(why)) => format!("failover test failed: {why}"),
+        Some(TestOutcome::Unknown(why)) => format!("failover test stopped: {why}"),
+        Some(TestOutcome::Cancelled) => "failover test cancelled".to_owned(),
         None => "failover test left while it was running".to_owned(),
     }
 }
 
 /// The result of a failover test as JSON.
-pub fn proof_json(spec: &Spec, proof: &Proof, now: Stamp) -> String {
+pub fn failover_test_json(spec: &Spec, failover_test: &FailoverTest, now: Stamp) -> String {
     let test = |test: &Passed| {
         json!({
             "words": test.words,
@@ -99,11 +99,11 @@ pub fn proof_json(spec: &Spec, proof: &Proof, now: Stamp) -> String {
             "pause_ms": millis(test.pause),
         })
     };
-    let (state, why) = match proof.outcome() {
-        Some(ProofOutcome::Proved) => ("proved", None),
-        Some(ProofOutcome::Failed(why)) => ("failed", Some(why)),
-        Some(ProofOutcome::Unknown(why)) => ("unknown", Some(why)),
-        Some(ProofOutcome::Cancelled) => ("cancelled", None),
+    let (state, why) = match failover_test.outcome() {
+        Some(TestOutcome::Proved) => ("proved", None),
+        Some(TestOutcome::Failed(why)) => ("failed", Some(why)),
+        Some(TestOutcome::Unknown(why)) => ("unknown", Some(why)),
+        Some(TestOutcome::Cancelled) => ("cancelled", None),
         None => ("unknown", None),
     };
     let json = json!({
@@ -112,11 +112,11 @@ pub fn proof_json(spec: &Spec, proof: &Proof, now: Stamp) -> String {
         "date": date(now, 0),
         "state": state,
         "why": why,
-        "fence_devices_tested": proof.has_tested_devices(),
-        "tests": proof.passed().iter().map(test).collect::<Value>(),
-        "not_tested": untested(proof),
-        "records": proof.records(),
-        "checks": checks_json(&proof.checks()),
+        "fence_devices_tested": failover_test.has_tested_devices(),
+        "tests": failover_test.passed().iter().map(test).collect::<Value>(),
+        "not_tested": untested(failover_test),
+        "records": failover_test.records(),
+        "checks": checks_json(&failover_test.checks()),
     });
     format!("{json:#}\n")
 }
