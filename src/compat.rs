@@ -17,6 +17,7 @@ pub(crate) mod model {
     pub use crate::model::ConnectionError as Trouble;
     pub use crate::model::ConnectionErrorKind as TroubleKind;
     pub use crate::model::DrbdConnection as Tie;
+    pub use crate::model::NodeConnection as Sight;
     pub use crate::model::Observed as Seen;
     pub use crate::model::VolumeCopy as Copy;
 }

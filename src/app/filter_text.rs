@@ -2,7 +2,7 @@
 
 use super::{Branch, Subject};
 use crate::model::{
-    Cluster, ConnectionState, DiskState, DrbdName, DrbdRole, Item, LinkState, NodeName, Primitive, Role, Sight,
+    Cluster, ConnectionState, DiskState, DrbdName, DrbdRole, Item, LinkState, NodeConnection, NodeName, Primitive, Role,
 };
 
 fn names<'a>(nodes: impl IntoIterator<Item = &'a NodeName>) -> String {
@@ -17,11 +17,11 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
         Subject::Node(name) => {
             let row = state.node(name)?;
             let contact = match &row.sight {
-                Sight::NotMonitored => "not monitored",
-                Sight::ModelOnly => "remote guest",
-                Sight::Connecting(_) => "connecting",
-                Sight::Refused(error) | Sight::Lost { trouble: error, .. } => error.kind.word(),
-                Sight::Connected(freshness, _) => freshness.word(),
+                NodeConnection::NotMonitored => "not monitored",
+                NodeConnection::ModelOnly => "remote guest",
+                NodeConnection::Connecting(_) => "connecting",
+                NodeConnection::Refused(error) | NodeConnection::Lost { trouble: error, .. } => error.kind.word(),
+                NodeConnection::Connected(freshness, _) => freshness.word(),
             };
             format!("{name} {} {} {contact}", row.state.word(), if row.is_dc { "DC" } else { "" })
         }

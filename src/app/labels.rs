@@ -4,8 +4,8 @@ use super::clock::{span, time};
 use super::pages::Tone;
 use crate::model::units::whole;
 use crate::model::{
-    ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftOver, LinkState, NodeState, ReplicaSet,
-    Replication, Role, Score, Severity, Sight, View, VolumeCopy,
+    ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftOver, LinkState, NodeConnection, NodeState,
+    ReplicaSet, Replication, Role, Score, Severity, View, VolumeCopy,
 };
 use crate::wire::Stamp;
 
@@ -211,23 +211,27 @@ pub(crate) fn feed_age(view: &View, feed: Feed, now: Stamp) -> (Tone, String) {
 }
 
 /// The connection to a node in one line, and a fix if there is a problem.
-pub(crate) fn sight(sight: &Sight, now: Stamp, utc_offset_s: i32) -> (Tone, String, Option<String>) {
-    match sight {
-        Sight::NotMonitored => {
+pub(crate) fn node_connection(
+    connection: &NodeConnection,
+    now: Stamp,
+    utc_offset_s: i32,
+) -> (Tone, String, Option<String>) {
+    match connection {
+        NodeConnection::NotMonitored => {
             let help = "add it with --node, or in the clusters file";
             (Tone::Dim, "not monitored".to_owned(), Some(help.to_owned()))
         }
-        Sight::ModelOnly => (Tone::Dim, "remote or guest node: status from the other nodes".to_owned(), None),
-        Sight::Connecting(since) => (Tone::Dim, format!("connecting for {}", span(now.since(*since))), None),
-        Sight::Connected(fresh, last_update) => {
+        NodeConnection::ModelOnly => (Tone::Dim, "remote or guest node: status from the other nodes".to_owned(), None),
+        NodeConnection::Connecting(since) => (Tone::Dim, format!("connecting for {}", span(now.since(*since))), None),
+        NodeConnection::Connected(fresh, last_update) => {
             let help = (*fresh == Freshness::Silent).then(|| "check if the node is down or overloaded".to_owned());
             (freshness_tone(*fresh), age(*fresh, *last_update, now), help)
         }
-        Sight::Refused(error) => {
+        NodeConnection::Refused(error) => {
             let text = format!("{}: {}", error.kind.word(), error.cause);
             (Tone::Bad, text, (!error.hint.is_empty()).then(|| error.hint.to_string()))
         }
-        Sight::Lost { trouble: error, last_update, retry_at } => {
+        NodeConnection::Lost { trouble: error, last_update, retry_at } => {
             let last_update = last_update.map_or_else(
                 || "no data yet".to_owned(),
                 |last_update| {

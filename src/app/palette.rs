@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::navigate::delta;
 use super::{App, COMMANDS, Command, Effect, Group, LineEdit, Overlay, Pane, Row, Subject};
 use crate::action;
-use crate::model::{NodeName, ResourceId, Sight};
+use crate::model::{NodeConnection, NodeName, ResourceId};
 use crate::wire::NodeKey;
 
 /// The largest number of completions.
@@ -191,7 +191,7 @@ impl App {
     /// The members that are not monitored.
     fn not_watched(&self) -> impl Iterator<Item = &NodeName> {
         let rows = self.cluster().state().nodes.iter();
-        rows.filter(|row| row.sight == Sight::NotMonitored).map(|row| &row.name)
+        rows.filter(|row| row.sight == NodeConnection::NotMonitored).map(|row| &row.name)
     }
 
     /// Monitors a member that was not named by the user. The name must work as an ssh destination.

@@ -73,14 +73,14 @@ pub struct NodeRow {
     /// The number of resource instances that run on it.
     pub running: Option<u32>,
     /// The connection to it.
-    pub sight: Sight,
+    pub sight: NodeConnection,
     /// Its partition, as an index into [`ClusterState::partitions`]; `None`: unknown.
     pub partition: Option<usize>,
 }
 
 /// The connection to a node, with the age of its data.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Sight {
+pub enum NodeConnection {
     /// Not monitored.
     NotMonitored,
     /// A remote or guest node: it has no feeds of its own.
@@ -102,7 +102,7 @@ pub enum Sight {
     },
 }
 
-impl Sight {
+impl NodeConnection {
     /// Whether the data of the node is current.
     pub fn is_fresh(&self) -> bool {
         matches!(self, Self::Connected(Freshness::Live | Freshness::Late, _))
@@ -169,7 +169,7 @@ impl ClusterState {
 
     /// Whether a monitored node has not sent any data yet.
     pub fn awaits_first_data(&self) -> bool {
-        self.nodes.iter().any(|row| matches!(row.sight, Sight::Connecting(_)))
+        self.nodes.iter().any(|row| matches!(row.sight, NodeConnection::Connecting(_)))
     }
 
     /// Combines the views at `now`. `shown` is the source of the last status.
@@ -292,17 +292,17 @@ fn quorum(views: &BTreeMap<NodeKey, View>, partition: Option<&Partition>, now: S
     view.quorum.as_ref().map(|stamped| stamped.value.clone())
 }
 
-fn sight(view: &View, now: Stamp) -> Sight {
+fn node_connection(view: &View, now: Stamp) -> NodeConnection {
     let last_update = view.last_update();
     match &view.contact.value {
-        Contact::NotMonitored => Sight::NotMonitored,
-        Contact::Refused(error) => Sight::Refused(error.clone()),
+        Contact::NotMonitored => NodeConnection::NotMonitored,
+        Contact::Refused(error) => NodeConnection::Refused(error.clone()),
         Contact::Lost { trouble: error, retry_at } => {
-            Sight::Lost { trouble: error.clone(), last_update, retry_at: *retry_at }
+            NodeConnection::Lost { trouble: error.clone(), last_update, retry_at: *retry_at }
         }
         Contact::Connecting | Contact::Connected => match last_update {
-            Some(last_update) => Sight::Connected(Freshness::of(Some(last_update), now), last_update),
-            None => Sight::Connecting(view.contact.since),
+            Some(last_update) => NodeConnection::Connected(Freshness::of(Some(last_update), now), last_update),
+            None => NodeConnection::Connecting(view.contact.since),
         },
     }
 }
@@ -319,7 +319,7 @@ fn nodes(
     let row = |name: &NodeName, key: Option<&NodeKey>, member: Option<&Member>| {
         let view = key.and_then(|key| views.get(key));
         let has_feeds = member.is_none_or(|member| matches!(member.kind, NodeKind::Member | NodeKind::Other(_)));
-        let unwatched = if has_feeds { Sight::NotMonitored } else { Sight::ModelOnly };
+        let unwatched = if has_feeds { NodeConnection::NotMonitored } else { NodeConnection::ModelOnly };
         let by_itself = || view?.quorum.as_ref()?.value.local;
         NodeRow {
             name: name.clone(),
@@ -329,7 +329,7 @@ fn nodes(
             is_dc: member.is_some() && dc == Some(name),
             running: member.and_then(|member| member.resources_running),
             member: member.cloned(),
-            sight: view.map_or(unwatched, |view| sight(view, now)),
+            sight: view.map_or(unwatched, |view| node_connection(view, now)),
             partition: key.and_then(|key| partitions.iter().position(|partition| partition.sources.contains(key))),
         }
     };

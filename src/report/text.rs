@@ -117,10 +117,10 @@ fn one_finding(context: &Context<'_>, finding: &Finding, page: &mut PageBuilder)
 fn nodes(context: &Context<'_>, page: &mut PageBuilder) {
     page.heading("NODES");
     let rows = context.cluster.state().nodes.iter().map(|row| {
-        let (_, sight, _) = labels::sight(&row.sight, context.now, context.utc_offset_s);
+        let (_, connection, _) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
         let running =
             row.running.map_or_else(|| "? resources".to_owned(), |number| units::count(number as usize, "resource"));
-        self::row([row.name.as_str(), row.state.word(), if row.is_dc { "DC" } else { "" }, &running, &sight])
+        self::row([row.name.as_str(), row.state.word(), if row.is_dc { "DC" } else { "" }, &running, &connection])
     });
     let rows: Vec<_> = rows.collect();
     if rows.is_empty() {
@@ -289,7 +289,7 @@ fn missing_data(context: &Context<'_>, page: &mut PageBuilder) {
     let mut lines = Vec::new();
     for row in &context.cluster.state().nodes {
         if !row.sight.is_fresh() {
-            let (_, description, help) = labels::sight(&row.sight, context.now, context.utc_offset_s);
+            let (_, description, help) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
             let help = help.map_or_else(String::new, |help| format!("; fix: {help}"));
             lines.push(format!("{}: {description}{help}", row.name));
         }

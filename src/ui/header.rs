@@ -8,7 +8,7 @@ use super::symbols;
 use super::theme::Part;
 use super::widgets::line::{after, fit, put, put_line, width};
 use crate::app::{Branch, Line, Source, Tone, clock, labels};
-use crate::model::{Dc, Equality, Feed, FenceStatus, Freshness, Primitive, Severity, Sight, verdict_word};
+use crate::model::{Dc, Equality, Feed, FenceStatus, Freshness, NodeConnection, Primitive, Severity, verdict_word};
 
 /// The widest name of a DRBD resource.
 const NAME: usize = 20;
@@ -196,12 +196,12 @@ fn monitoring(scene: &Scene<'_>) -> Line {
     let (mut watched, mut fresh) = (0_usize, 0_usize);
     for row in &scene.picture.nodes {
         let (tone, sign) = match &row.sight {
-            Sight::NotMonitored | Sight::ModelOnly => continue,
-            Sight::Connected(Freshness::Live, _) => (Tone::Good, symbols::LIVE),
-            Sight::Connected(Freshness::Late, _) => (Tone::Warn, symbols::LATE),
-            Sight::Connected(..) | Sight::Lost { .. } => (Tone::Bad, symbols::SILENT),
-            Sight::Connecting(_) => (Tone::Warn, symbols::MOVING),
-            Sight::Refused(_) => (Tone::Bad, symbols::BAD),
+            NodeConnection::NotMonitored | NodeConnection::ModelOnly => continue,
+            NodeConnection::Connected(Freshness::Live, _) => (Tone::Good, symbols::LIVE),
+            NodeConnection::Connected(Freshness::Late, _) => (Tone::Warn, symbols::LATE),
+            NodeConnection::Connected(..) | NodeConnection::Lost { .. } => (Tone::Bad, symbols::SILENT),
+            NodeConnection::Connecting(_) => (Tone::Warn, symbols::MOVING),
+            NodeConnection::Refused(_) => (Tone::Bad, symbols::BAD),
         };
         watched += 1;
         fresh += usize::from(tone == Tone::Good);

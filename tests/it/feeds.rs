@@ -6,8 +6,8 @@ use std::time::Duration;
 use crate::support::paint;
 use hatui::app::{App, Source};
 use hatui::model::{
-    Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeName, NodeState,
-    Observation, Observed, PeerVolume, Severity, Sight, Text, Verdict,
+    Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeConnection, NodeName,
+    NodeState, Observation, Observed, PeerVolume, Severity, Text, Verdict,
 };
 use hatui::observe::{Decoded, FeedDecoder, RawOutput, read_preview};
 use hatui::ui::{Appearance, Symbols, Theme};
@@ -114,7 +114,7 @@ fn a_healthy_cluster_is_healthy() {
     let names: Vec<_> = state.nodes.iter().map(|row| (row.name.as_str(), row.state)).collect();
     let online = NodeState::Online;
     assert_eq!(names, [("ha-node-1", online), ("ha-node-2", online), ("ha-node-3", online)]);
-    assert_eq!(state.node(&NodeName::new("ha-node-2")).unwrap().sight, Sight::NotMonitored);
+    assert_eq!(state.node(&NodeName::new("ha-node-2")).unwrap().sight, NodeConnection::NotMonitored);
     assert!(!state.is_partitioned());
     assert_eq!(state.links.len(), 6, "two links, three pairs: {:?}", state.links);
     assert!(state.links.iter().all(|link| link.state() == Some(&LinkState::Connected)));

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use hatui::app::{App, Effect, Event, Job, Key, Source};
-use hatui::model::{ConnectionErrorKind, Contact, Freshness, Sight};
+use hatui::model::{ConnectionErrorKind, Contact, Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
 use hatui::runtime::keeper::Watched;
 use hatui::runtime::once;
@@ -90,7 +90,11 @@ impl Session {
 
     async fn all_live(&mut self) {
         self.until("all nodes live", Duration::from_secs(10), |app| {
-            app.live().state().nodes.iter().all(|row| matches!(row.sight, Sight::Connected(Freshness::Live, _)))
+            app.live()
+                .state()
+                .nodes
+                .iter()
+                .all(|row| matches!(row.sight, NodeConnection::Connected(Freshness::Live, _)))
                 && app.live().state().status.is_some()
         })
         .await;
@@ -104,7 +108,7 @@ fn screen(app: &App, columns: u16, rows: u16) -> String {
     format!("{:?}", terminal.backend().buffer())
 }
 
-fn sight<'a>(app: &'a App, node: &str) -> &'a Sight {
+fn connection_of<'a>(app: &'a App, node: &str) -> &'a NodeConnection {
     let rows = &app.live().state().nodes;
     &rows.iter().find(|row| row.key.as_ref().is_some_and(|key| key.as_str() == node)).unwrap().sight
 }
@@ -115,24 +119,25 @@ async fn a_frozen_node_is_late_silent_torn_down_and_comes_back_while_the_others_
     session.all_live().await;
     session.keys("!z");
     let frozen = ["ha-node-1", "ha-node-2", "ha-node-3"];
-    let gone = |app: &App, wanted: fn(&Sight) -> bool| frozen.iter().any(|node| wanted(sight(app, node)));
+    let gone =
+        |app: &App, wanted: fn(&NodeConnection) -> bool| frozen.iter().any(|node| wanted(connection_of(app, node)));
     let late = session
         .until("a node late", Duration::from_secs(5), |app| {
-            gone(app, |sight| matches!(sight, Sight::Connected(Freshness::Late, _)))
+            gone(app, |connection| matches!(connection, NodeConnection::Connected(Freshness::Late, _)))
         })
         .await;
     let silent = session
         .until("a node silent", Duration::from_secs(5), |app| {
-            gone(app, |sight| matches!(sight, Sight::Connected(Freshness::Silent, _)))
+            gone(app, |connection| matches!(connection, NodeConnection::Connected(Freshness::Silent, _)))
         })
         .await;
     assert!(late <= Duration::from_secs(4) && late + silent <= Duration::from_secs(7), "{late:?} {silent:?}");
     session
         .until("the connection torn down", Duration::from_secs(20), |app| {
-            gone(app, |sight| matches!(sight, Sight::Lost { .. }))
+            gone(app, |connection| matches!(connection, NodeConnection::Lost { .. }))
         })
         .await;
-    let live = frozen.iter().filter(|node| sight(&session.app, node).is_fresh()).count();
+    let live = frozen.iter().filter(|node| connection_of(&session.app, node).is_fresh()).count();
     assert_eq!(live, 2, "{}", screen(&session.app, 120, 40));
 }
 
@@ -154,7 +159,10 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
     session
         .until("the attempt ended", Duration::from_secs(30), |app| {
             let shown = screen(app, 120, 40);
-            assert!(matches!(sight(app, "ha-node-1"), Sight::Lost { .. }) && !shown.contains("connecting"), "{shown}");
+            assert!(
+                matches!(connection_of(app, "ha-node-1"), NodeConnection::Lost { .. }) && !shown.contains("connecting"),
+                "{shown}"
+            );
             assert!(shown.contains("unreachable, "), "{shown}");
             !shown.contains("retrying")
         })
@@ -168,7 +176,7 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
     };
     let back = |app: &App| {
         is_one(app);
-        sight(app, "ha-node-1").is_fresh()
+        connection_of(app, "ha-node-1").is_fresh()
     };
     session.until("the node back and live", Duration::from_mins(2), back).await;
     let resync = |app: &App| {
@@ -250,7 +258,9 @@ async fn a_command_on_demand_is_always_answered() {
     assert!(exit == Exit::Lost && (1..=15).contains(&took.as_secs()), "{exit} {took:?}");
     assert!(matches!(session.app.live().views()[&other].contact.value, Contact::Connected));
     session
-        .until("the loss told", Duration::from_secs(15), |app| matches!(sight(app, "ha-node-1"), Sight::Lost { .. }))
+        .until("the loss told", Duration::from_secs(15), |app| {
+            matches!(connection_of(app, "ha-node-1"), NodeConnection::Lost { .. })
+        })
         .await;
     let receiver = ask(&session, &first, 5);
     assert_eq!(answered(&mut session, receiver).await, (not_connected, Duration::ZERO));

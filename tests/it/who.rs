@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use hatui::app::{App, Effect, Event, Key, Source, completions};
 use hatui::model::{
-    Cluster, ConnectionErrorKind, Contact, Freshness, Member, NodeKind, NodeName, Observation, Observed,
-    PacemakerStatus, ResourceId, Sight,
+    Cluster, ConnectionErrorKind, Contact, Freshness, Member, NodeConnection, NodeKind, NodeName, Observation,
+    Observed, PacemakerStatus, ResourceId,
 };
 use hatui::observe::FeedOptions;
 use hatui::runtime::keeper::Watched;
@@ -96,7 +96,7 @@ fn left_out(app: &App) -> Vec<(String, String)> {
 
 fn live(app: &App, name: &str) -> bool {
     let row = app.live().state().node(&NodeName::new(name));
-    row.is_some_and(|row| matches!(row.sight, Sight::Connected(Freshness::Live, _)))
+    row.is_some_and(|row| matches!(row.sight, NodeConnection::Connected(Freshness::Live, _)))
 }
 
 #[tokio::test(start_paused = true)]
@@ -214,9 +214,9 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
         cluster.apply(&Observation { node: NodeKey::new("ha-node-1"), at: now, seen: observed });
     }
     cluster.refresh(now);
-    assert_eq!(cluster.state().node(&NodeName::new("ha-node-2")).unwrap().sight, Sight::NotMonitored);
+    assert_eq!(cluster.state().node(&NodeName::new("ha-node-2")).unwrap().sight, NodeConnection::NotMonitored);
     for name in ["far", "box"] {
-        assert_eq!(cluster.state().node(&NodeName::new(name)).unwrap().sight, Sight::ModelOnly);
+        assert_eq!(cluster.state().node(&NodeName::new(name)).unwrap().sight, NodeConnection::ModelOnly);
     }
     let findings: Vec<_> = cluster.findings().iter().filter(|finding| finding.key.rule == "not-monitored").collect();
     assert_eq!(findings.len(), 1, "{findings:?}");
@@ -238,5 +238,5 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     assert_eq!(asks(":watch ha-node-2"), [Effect::Watch(NodeKey::new("ha-node-2"))]);
     // The node's row changes only when a connection starts: its address may be unknown.
     app.update(Event::Tick, now);
-    assert_eq!(app.live().state().node(&NodeName::new("ha-node-2")).unwrap().sight, Sight::NotMonitored);
+    assert_eq!(app.live().state().node(&NodeName::new("ha-node-2")).unwrap().sight, NodeConnection::NotMonitored);
 }

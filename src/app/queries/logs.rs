@@ -7,7 +7,7 @@ use super::Queries;
 use crate::app::context::AppContext;
 use crate::app::runs::Ended;
 use crate::app::{App, Effect, Job, Overlay, ResourcePath, Subject};
-use crate::model::{DrbdName, LogLine, NodeName, NodeRow, ResourceId, Sight, Text};
+use crate::model::{DrbdName, LogLine, NodeConnection, NodeName, NodeRow, ResourceId, Text};
 use crate::observe::{LOGS_LIMIT, read_logs};
 use crate::wire::{RunId, Stamp};
 
@@ -62,7 +62,11 @@ impl Queries {
         let (mut missing, mut waiting) = (Vec::new(), BTreeMap::new());
         let rows = context.cluster.state().nodes.iter();
         let wanted = |row: &&NodeRow| {
-            if of.names.is_empty() { row.name.as_str() == of.name.as_str() } else { row.sight != Sight::ModelOnly }
+            if of.names.is_empty() {
+                row.name.as_str() == of.name.as_str()
+            } else {
+                row.sight != NodeConnection::ModelOnly
+            }
         };
         let nodes: Vec<_> = rows.filter(wanted).map(|row| (row.key.clone(), row.name.clone())).collect();
         for (key, name) in nodes {

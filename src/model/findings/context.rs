@@ -2,8 +2,8 @@
 
 use super::Finding;
 use crate::model::{
-    Cluster, ClusterOptions, ClusterState, Dc, Failure, Feed, Freshness, LinkState, Member, NodeKind, NodeName,
-    NodeRow, NodeState, PacemakerStatus, Primitive, Sight, Text, View,
+    Cluster, ClusterOptions, ClusterState, Dc, Failure, Feed, Freshness, LinkState, Member, NodeConnection, NodeKind,
+    NodeName, NodeRow, NodeState, PacemakerStatus, Primitive, Text, View,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -85,7 +85,7 @@ impl<'a> RuleContext<'a> {
         let mut links = self.links_to(name).peekable();
         let all_down = links.peek().is_some() && links.all(|(.., state)| *state != LinkState::Connected);
         let silent = || match row.sight {
-            Sight::Connected(Freshness::Live, last_update) => self.is_quiet(name, last_update),
+            NodeConnection::Connected(Freshness::Live, last_update) => self.is_quiet(name, last_update),
             _ => true,
         };
         all_down && silent()

@@ -94,7 +94,7 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         );
         judgements.push(brews(context.by(Feed::Drbd, finding, source), if passing { 10 } else { 0 }));
     }
-    let out_of_sight = list(&out_of_reach);
+    let unknown_list = list(&out_of_reach);
     if good == 0 && wanted > 0 {
         let title = format!("DRBD {id}: no UpToDate copy known (0 of {wanted})");
         let help = format!("first start the node with the newest data; then on each node: drbdadm status {name}");
@@ -103,11 +103,11 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
     } else if good + covered < wanted {
         let down = out_of_reach.iter().all(|node| is_down(context, replica, node));
         let how = if down { "DRBD down on" } else { "no data from" };
-        let title = format!("DRBD {id}: {good} of {wanted} copies UpToDate, {how} {out_of_sight}");
+        let title = format!("DRBD {id}: {good} of {wanted} copies UpToDate, {how} {unknown_list}");
         let help = match (down, context.manages_drbd()) {
-            (false, _) => format!("start {out_of_sight}, or restore the connection"),
-            (true, false) => format!("on {out_of_sight}: drbdadm up {name}"),
-            (true, true) => format!("let Pacemaker start it on {out_of_sight}; what prevents it: crm_mon -1rfL"),
+            (false, _) => format!("start {unknown_list}, or restore the connection"),
+            (true, false) => format!("on {unknown_list}: drbdadm up {name}"),
+            (true, true) => format!("let Pacemaker start it on {unknown_list}; what prevents it: crm_mon -1rfL"),
         };
         let finding = warning("drbd-copies-missing", &id, title)
             .meaning("Redundancy reduced: the next failure can stop the service and lose data")

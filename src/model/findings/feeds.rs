@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::context::{RuleContext, list, span};
 use super::{Judgement, brews, critical, fires, info, warning};
 use crate::model::{
-    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeKind, PERMIT, Sight, View,
+    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeConnection, NodeKind, PERMIT, View,
 };
 use crate::wire::NodeKey;
 
@@ -94,7 +94,7 @@ fn why_no_status(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Optio
 }
 
 /// Nodes and feeds without current data.
-pub(super) fn sight(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn missing_data(context: &RuleContext<'_>) -> Vec<Judgement> {
     // One finding if no node sends data.
     let all_silent = context.cluster.views().values().all(|view| view.freshness(context.now) > Freshness::Late);
     let blind = all_silent && context.picture.source.is_some();
@@ -288,7 +288,7 @@ pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<Judgement> {
 /// Cluster nodes without a connection, and connections without a cluster node name.
 pub(super) fn unknown_nodes(context: &RuleContext<'_>) -> Vec<Judgement> {
     let mut judgements = Vec::new();
-    for row in context.picture.nodes.iter().filter(|row| row.sight == Sight::NotMonitored) {
+    for row in context.picture.nodes.iter().filter(|row| row.sight == NodeConnection::NotMonitored) {
         let remote =
             row.member.as_ref().is_some_and(|member| matches!(member.kind, NodeKind::Remote | NodeKind::Guest(_)));
         if !remote {

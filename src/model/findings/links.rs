@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, count, list};
 use super::{Finding, Judgement, brews, critical, fires, unknown, warning};
-use crate::model::{Feed, LinkRow, LinkState, NodeName, Sight, View};
+use crate::model::{Feed, LinkRow, LinkState, NodeConnection, NodeName, View};
 use crate::wire::NodeKey;
 
 /// The links between nodes that are up and in one partition: lost nodes and splits have findings of their own.
@@ -29,7 +29,7 @@ fn is_down(row: &LinkRow) -> bool {
 /// Whether both ends report their state now. An end without data may have lost power.
 fn both_report(context: &RuleContext<'_>, row: &LinkRow) -> bool {
     let reports = |name: &NodeName, report: Option<&LinkState>| {
-        report.is_some() || context.picture.node(name).is_none_or(|row| row.sight == Sight::NotMonitored)
+        report.is_some() || context.picture.node(name).is_none_or(|row| row.sight == NodeConnection::NotMonitored)
     };
     reports(&row.a, row.a_report.as_ref()) && reports(&row.b, row.b_report.as_ref())
 }

@@ -6,8 +6,8 @@ use super::context::{RuleContext, list};
 use super::fencing::by_hand;
 use super::{Finding, Judgement, brews, critical, fires, info, unknown, warning};
 use crate::model::{
-    ConnectionErrorKind, Feed, FenceStatus, Freshness, Health, Item, Member, NodeKind, NodeName, NodeState, ResourceId,
-    Sight,
+    ConnectionErrorKind, Feed, FenceStatus, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName,
+    NodeState, ResourceId,
 };
 use crate::wire::NodeKey;
 
@@ -78,7 +78,7 @@ fn how_to_start(context: &RuleContext<'_>, member: &Member) -> String {
         NodeKind::Guest(resource) => format!("crm_resource --why -r {resource}"),
         // Its state is unknown: it may be up with a stopped cluster stack.
         NodeKind::Member | NodeKind::Other(_)
-            if context.picture.node(name).is_none_or(|row| row.sight == Sight::NotMonitored) =>
+            if context.picture.node(name).is_none_or(|row| row.sight == NodeConnection::NotMonitored) =>
         {
             format!("once it is up, on {name}: systemctl start corosync pacemaker")
         }
@@ -132,7 +132,7 @@ fn unreachable(context: &RuleContext<'_>, name: &NodeName) -> Judgement {
     let row = context.picture.node(name);
     let last = row.and_then(|row| context.cluster.views().get(row.key.as_ref()?)?.last_update());
     // In the first seconds, its next data may only be late.
-    let finding = if row.is_some_and(|row| matches!(row.sight, Sight::Connected(Freshness::Live, _))) {
+    let finding = if row.is_some_and(|row| matches!(row.sight, NodeConnection::Connected(Freshness::Live, _))) {
         warning("node-unreachable", name, format!("{name} not answering: all links down"))
     } else {
         critical("node-unreachable", name, format!("{name} unreachable: no data, all links down"))

@@ -101,7 +101,7 @@ const RULES: &[(&[&str], Need, Rule)] = &[
     (&["drbd-service"], STATUS, hosts::drbd_service),
     (&["clocks-apart", "own-clock"], NOTHING, hosts::clocks),
     (&["views-differ"], NOTHING, quorum::views_differ),
-    (&["other-cluster", "node-refused", "node-silent", "data-stale"], NOTHING, feeds::sight),
+    (&["other-cluster", "node-refused", "node-silent", "data-stale"], NOTHING, feeds::missing_data),
     (&["not-permitted", "tool-missing", "service-down", "tool-failed"], NOTHING, feeds::tools),
     (&["unreadable"], NOTHING, feeds::unreadable),
     (&["nameless", "not-monitored"], NOTHING, feeds::unknown_nodes),

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::app::clock::rfc3339;
 use crate::app::units::millis;
-use crate::model::{Cluster, ConnectionError, Feed, Freshness, Member, NodeKind, NodeRow, Sight, Text, View};
+use crate::model::{Cluster, ConnectionError, Feed, Freshness, Member, NodeConnection, NodeKind, NodeRow, Text, View};
 use crate::wire::Stamp;
 
 pub(super) fn nodes(cluster: &Cluster, now: Stamp) -> Value {
@@ -39,20 +39,20 @@ fn node(cluster: &Cluster, row: &NodeRow, now: Stamp) -> Value {
         "resources": row.running,
         "partition": row.partition,
         "cib": view.and_then(|view| view.cib.as_ref()).map(|observed| observed.value.version.to_string()),
-        "sight": sight(&row.sight, view.and_then(View::last_update), now),
+        "sight": connection(&row.sight, view.and_then(View::last_update), now),
         "watchers": feeds.collect::<Value>(),
         "versions": versions.collect::<Value>(),
     })
 }
 
-fn sight(sight: &Sight, last_update: Option<Stamp>, now: Stamp) -> Value {
-    let (word, error) = match sight {
-        Sight::NotMonitored => ("not monitored", None),
-        Sight::ModelOnly => ("model only", None),
-        Sight::Connecting(_) => ("connecting", None),
-        Sight::Connected(..) => ("speaking", None),
-        Sight::Refused(error) => ("refused", Some(error)),
-        Sight::Lost { trouble: error, .. } => ("lost", Some(error)),
+fn connection(connection: &NodeConnection, last_update: Option<Stamp>, now: Stamp) -> Value {
+    let (word, error) = match connection {
+        NodeConnection::NotMonitored => ("not monitored", None),
+        NodeConnection::ModelOnly => ("model only", None),
+        NodeConnection::Connecting(_) => ("connecting", None),
+        NodeConnection::Connected(..) => ("speaking", None),
+        NodeConnection::Refused(error) => ("refused", Some(error)),
+        NodeConnection::Lost { trouble: error, .. } => ("lost", Some(error)),
     };
     let error =
         error.map(|ConnectionError { kind, cause, hint }| json!({ "kind": kind, "cause": cause, "help": hint }));

@@ -2,7 +2,7 @@
 
 use super::widest;
 use crate::app::{Line, Tone, units};
-use crate::model::{Feed, Freshness, NodeKind, NodeName, NodeRow, NodeState, Sight};
+use crate::model::{Feed, Freshness, NodeConnection, NodeKind, NodeName, NodeRow, NodeState};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::line::width;
@@ -23,7 +23,8 @@ impl Columns {
         let name = widest(rows.iter().map(|row| row.name.as_str()), room / 3);
         let states: Vec<String> = rows.iter().map(|row| state(row, scene).1).collect();
         let state = widest(states.iter().map(String::as_str), room / 2);
-        let connection_width = |brief| rows.iter().map(|row| width(&sight(row, brief, scene).1)).max().unwrap_or(0);
+        let connection_width =
+            |brief| rows.iter().map(|row| width(&connection(row, brief, scene).1)).max().unwrap_or(0);
         let fits = |gap: usize, running: bool, brief: u8| {
             let running = if running { 7 + gap } else { 0 };
             2 + name + gap + state + gap + 2 + running + gap + connection_width(brief) <= room
@@ -57,7 +58,7 @@ pub(super) fn line(name: &NodeName, columns: &Columns, scene: &Scene<'_>) -> Lin
     } else {
         cells
     };
-    let (tone, connection_text) = sight(row, columns.brief, scene);
+    let (tone, connection_text) = connection(row, columns.brief, scene);
     cells.space(columns.gap).and(tone, connection_text)
 }
 
@@ -94,20 +95,20 @@ fn running(row: &NodeRow, scene: &Scene<'_>) -> (Tone, String) {
 }
 
 /// The connection of hatui to the node; `brief`: see [`Columns`].
-fn sight(row: &NodeRow, brief: u8, scene: &Scene<'_>) -> (Tone, String) {
+fn connection(row: &NodeRow, brief: u8, scene: &Scene<'_>) -> (Tone, String) {
     match &row.sight {
-        Sight::NotMonitored => (Tone::Dim, format!("{} not monitored", symbols::INFO)),
-        Sight::ModelOnly => {
+        NodeConnection::NotMonitored => (Tone::Dim, format!("{} not monitored", symbols::INFO)),
+        NodeConnection::ModelOnly => {
             let kind = row.member.as_ref().map(|member| &member.kind);
             let word = if matches!(kind, Some(NodeKind::Guest(_))) { "guest" } else { "remote" };
             (Tone::Dim, format!("{} {word} node", symbols::INFO))
         }
-        Sight::Connecting(since) => {
+        NodeConnection::Connecting(since) => {
             let span = units::whole(scene.now.since(*since).as_secs());
             (Tone::Warn, format!("{} connecting for {span}", symbols::MOVING))
         }
-        Sight::Refused(error) => (Tone::Bad, format!("{} {}", symbols::BAD, error.kind.word())),
-        Sight::Lost { trouble: error, retry_at, .. } => {
+        NodeConnection::Refused(error) => (Tone::Bad, format!("{} {}", symbols::BAD, error.kind.word())),
+        NodeConnection::Lost { trouble: error, retry_at, .. } => {
             let left = retry_at.since(scene.now).as_secs();
             let word = error.kind.word();
             if brief > 1 {
@@ -116,7 +117,7 @@ fn sight(row: &NodeRow, brief: u8, scene: &Scene<'_>) -> (Tone, String) {
             let retry = if left == 0 { "retrying".to_owned() } else { format!("retry in {left} s") };
             (Tone::Bad, format!("{} {word}, {retry}", symbols::SILENT))
         }
-        Sight::Connected(freshness, last_update) => {
+        NodeConnection::Connected(freshness, last_update) => {
             let span = scene.age(*last_update);
             match freshness {
                 Freshness::Live => silent_feed(row, scene).unwrap_or_else(|| {

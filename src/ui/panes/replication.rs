@@ -3,8 +3,8 @@
 use super::{folded, widest};
 use crate::app::{Line, Subject, Tone, units};
 use crate::model::{
-    ConnectionState, DiskState, DrbdConnection, DrbdName, DrbdRole, Freshness, NodeName, ReplicaSet, ReplicaVolume,
-    Sight, Sync, VolumeCopy,
+    ConnectionState, DiskState, DrbdConnection, DrbdName, DrbdRole, Freshness, NodeConnection, NodeName, ReplicaSet,
+    ReplicaVolume, Sync, VolumeCopy,
 };
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -41,7 +41,7 @@ pub(super) fn lines(subject: &Subject, columns: &Columns, room: usize, scene: &S
         Subject::Copy(name, number, node) => volume(name, *number).and_then(|(replica, volume)| {
             let one = volume.copies.iter().find(|one| one.node == *node)?;
             let row = scene.picture.node(node).filter(|row| row.state.is_unclean());
-            let is_silent = row.is_some_and(|row| !matches!(row.sight, Sight::Connected(Freshness::Live, _)));
+            let is_silent = row.is_some_and(|row| !matches!(row.sight, NodeConnection::Connected(Freshness::Live, _)));
             Some(vec![copy(replica, volume, one, is_silent, columns)])
         }),
         Subject::Sync(name, number, from, to) => volume(name, *number).and_then(|(_, volume)| {

@@ -6,7 +6,7 @@ use std::time::Duration;
 use crate::support::cases::play::{Order, Outcome, play};
 use crate::support::cases::situation::{Case, File};
 use hatui::model::{
-    ConnectionState, DiskState, FactKey, Freshness, NodeName, NodeState, Observation, Observed, RingId, Sight,
+    ConnectionState, DiskState, FactKey, Freshness, NodeConnection, NodeName, NodeState, Observation, Observed, RingId,
 };
 use hatui::wire::{NodeKey, Stamp};
 
@@ -58,7 +58,7 @@ fn in_a_split_the_lost_node_is_unclean_but_still_sends_data() {
     let outcome = after(SPLIT);
     let row = outcome.cluster.state().node(&node("ha-node-3")).expect("the node");
     assert_eq!(row.state, NodeState::UncleanOffline);
-    assert!(matches!(row.sight, Sight::Connected(Freshness::Live, _)), "{:?}", row.sight);
+    assert!(matches!(row.sight, NodeConnection::Connected(Freshness::Live, _)), "{:?}", row.sight);
 }
 
 #[test]

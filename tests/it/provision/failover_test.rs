@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use hatui::app::{Key, Stage};
-use hatui::model::{NodeName, Sight};
+use hatui::model::{NodeConnection, NodeName};
 use hatui::provision::{FailoverTest, Input, Job, Part, Step, TestEvent, TestOrder, TestOutcome, writer_argv};
 use hatui::report::{failover_test_json, failover_test_text};
 use hatui::wire::{Argv, Stamp};
@@ -38,7 +38,7 @@ async fn run_test_with(session: &mut Session, test: &mut FailoverTest, id: fn(u3
         session.until("half a second", Duration::from_secs(5), |app| app.now() >= now).await;
         for (at, name) in ["ha-node-1", "ha-node-2"].into_iter().enumerate() {
             let row = session.app.live().state().node(&NodeName::new(name));
-            let is_off = row.is_some_and(|row| matches!(row.sight, Sight::Lost { .. }));
+            let is_off = row.is_some_and(|row| matches!(row.sight, NodeConnection::Lost { .. }));
             boots[at] += u32::from(is_lost[at] && !is_off);
             is_lost[at] = is_off;
         }

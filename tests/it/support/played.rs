@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use hatui::action::Danger;
 use hatui::app::{Aim, App, Effect, Event, Key, Source, Stage};
-use hatui::model::{Freshness, Sight};
+use hatui::model::{Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
 use hatui::runtime::deeds::perform;
 use hatui::runtime::keeper::Watched;
@@ -67,7 +67,8 @@ impl Session {
     pub(crate) async fn until_heard(&mut self) {
         let live = |app: &App| {
             let state = app.live().state();
-            let speaks = |sight: &Sight| matches!(sight, Sight::Connected(Freshness::Live, _));
+            let speaks =
+                |connection: &NodeConnection| matches!(connection, NodeConnection::Connected(Freshness::Live, _));
             state.status.is_some()
                 && state.quorum.is_some()
                 && !state.replicas.is_empty()

@@ -61,7 +61,7 @@ fn state(context: &Context<'_>, row: &NodeRow, page: &mut PageBuilder) {
             page.item(2, Line::plain(format!("node health {}", format!("{health:?}").to_lowercase())));
         }
     }
-    let (tone, text, help) = labels::sight(&row.sight, context.now, context.utc_offset_s);
+    let (tone, text, help) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
     page.field("connection", Line::of(tone, text));
     if let Some(help) = help {
         page.field("fix", Line::of(Tone::Accent, help));
