@@ -17,6 +17,7 @@ pub(crate) mod model {
     pub use crate::model::ConnectionError as Trouble;
     pub use crate::model::ConnectionErrorKind as TroubleKind;
     pub use crate::model::DrbdConnection as Tie;
+    pub use crate::model::LEASE_LIFETIME as LEASE_LASTS;
     pub use crate::model::NodeConnection as Sight;
     pub use crate::model::Observed as Seen;
     pub use crate::model::VolumeCopy as Copy;
@@ -146,6 +147,13 @@ impl crate::provision::Apply {
     }
 }
 
+impl crate::provision::Plan {
+    #[deprecated(since = "0.2.0", note = "use `estimate`")]
+    pub fn lasts(&self) -> core::time::Duration {
+        self.estimate()
+    }
+}
+
 impl crate::provision::FailoverTest {
     #[deprecated(since = "0.2.0", note = "use `poll`")]
     pub fn look(
@@ -154,6 +162,13 @@ impl crate::provision::FailoverTest {
         stopwatch: &crate::action::Stopwatch,
     ) -> Option<crate::provision::TestOrder> {
         self.poll(situation, stopwatch)
+    }
+}
+
+impl crate::sim::machines::SimulatedMachines {
+    #[deprecated(since = "0.2.0", note = "use `last_duration`")]
+    pub fn lasted(&self) -> core::time::Duration {
+        self.last_duration()
     }
 }
 

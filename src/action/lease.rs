@@ -4,7 +4,7 @@
 //! no other constraint.
 
 use super::command::native;
-use crate::model::{LEASE_LASTS, LEASE_PREFIX, Location, NodeName, ResourceId, Text};
+use crate::model::{LEASE_LIFETIME, LEASE_PREFIX, Location, NodeName, ResourceId, Text};
 use crate::wire::{Argv, Stamp};
 
 /// A location constraint that pins a resource to a node, usually for a limited time.
@@ -30,7 +30,7 @@ impl Lease {
             .chars()
             .map(|c| if c.is_ascii_alphanumeric() || "-_.".contains(c) { c } else { '_' })
             .collect();
-        let ends = (!keep).then(|| now + LEASE_LASTS);
+        let ends = (!keep).then(|| now + LEASE_LIFETIME);
         Self { id: Text::from(id), resource: resource.clone(), node: node.clone(), role, ends }
     }
 

@@ -66,8 +66,8 @@ pub struct Refusal {
 
 impl Refusal {
     /// A refusal with one reason.
-    pub fn because(title: impl Into<String>, message: impl Into<String>, helps: impl Into<String>) -> Self {
-        Self { title: title.into(), reasons: vec![Remark::new(Level::Refuse, message).help(helps)] }
+    pub fn because(title: impl Into<String>, message: impl Into<String>, fix: impl Into<String>) -> Self {
+        Self { title: title.into(), reasons: vec![Remark::new(Level::Refuse, message).help(fix)] }
     }
 
     /// Whether the target state is already reached, and nothing is wrong.
@@ -86,8 +86,8 @@ impl fmt::Display for Refusal {
         write!(f, "cannot {}", self.title)?;
         for reason in &self.reasons {
             write!(f, ": {}", reason.words)?;
-            if let Some(helps) = &reason.helps {
-                write!(f, " ({helps})")?;
+            if let Some(fix) = &reason.helps {
+                write!(f, " ({fix})")?;
             }
         }
         Ok(())

@@ -385,13 +385,13 @@ impl<'a> Situation<'a> {
                     let why = format!("source of a resync{}", done(resync));
                     hanging.push((&replica.name, why, "wait for the resync"));
                 } else if here && others.current.is_empty() {
-                    let (why, helps) = if others.maybe_old.is_empty() {
+                    let (why, fix) = if others.maybe_old.is_empty() {
                         ("only UpToDate copy", "wait until another copy is UpToDate")
                     } else {
                         ("the other copies are not connected and may be outdated", "connect them first")
                     };
                     if hanging.last().is_none_or(|(name, ..)| *name != &replica.name) {
-                        hanging.push((&replica.name, why.to_owned(), helps));
+                        hanging.push((&replica.name, why.to_owned(), fix));
                     }
                 }
             }

@@ -12,7 +12,7 @@ use crate::wire::Stamp;
 pub const LEASE_PREFIX: &str = "hatui-move-";
 
 /// The lifetime of a temporary constraint that hatui cannot remove.
-pub const LEASE_LASTS: Duration = Duration::from_hours(1);
+pub const LEASE_LIFETIME: Duration = Duration::from_hours(1);
 
 /// How long the move of a temporary constraint counts as running.
 const UNDER_WAY: Duration = Duration::from_mins(10);
@@ -43,7 +43,7 @@ impl Location {
 
     /// When a temporary constraint was created.
     pub fn lease_began(&self) -> Option<Stamp> {
-        Some(self.lease_ends()?.before(LEASE_LASTS))
+        Some(self.lease_ends()?.before(LEASE_LIFETIME))
     }
 
     /// Whether it is a temporary constraint that has expired.
@@ -196,7 +196,7 @@ mod tests {
             ends: ends.map(Text::new),
         };
         let began = Stamp::from_secs(1_800_000_000);
-        let ends = (began + LEASE_LASTS).utc();
+        let ends = (began + LEASE_LIFETIME).utc();
         let one = lease(Some(&ends));
         assert_eq!(one.lease_began(), Some(began));
         let at = |minutes: u64| began + Duration::from_mins(minutes);

@@ -99,10 +99,10 @@ pub(super) fn compare(planner: &mut Planner<'_>) {
 /// The resources and constraints, without temporary constraints.
 fn configured<'c, 'a>(cib: &'c Entry<'a>) -> impl Iterator<Item = &'c Entry<'a>> {
     let constraints = cib.all("constraints").into_iter().flat_map(|all| &all.children);
-    let lasts = |one: &&Entry<'_>| {
+    let is_permanent = |one: &&Entry<'_>| {
         !["cli-", "hatui-", "drbd-fence-by-handler-"].iter().any(|start| one.get("id").starts_with(start))
     };
-    cib.all("primitive").into_iter().chain(constraints.filter(lasts))
+    cib.all("primitive").into_iter().chain(constraints.filter(is_permanent))
 }
 
 /// Reports the manual changes in a cluster that hatui made.

@@ -399,7 +399,7 @@ impl Facts {
 
 impl Plan {
     /// How long the steps normally take: one phase after another, and in parallel where their order allows.
-    pub fn lasts(&self) -> Duration {
+    pub fn estimate(&self) -> Duration {
         let mut ends: Vec<Duration> = Vec::new();
         let mut phases: BTreeMap<Phase, Duration> = BTreeMap::new();
         for step in &self.steps {

@@ -12,8 +12,8 @@ pub struct Failed<'a> {
 
 impl<'a> Failed<'a> {
     /// What failed, the cause and the fix; empty texts become `null`.
-    pub fn of(what: &'a str, why: &'a str, helps: &'a str) -> Self {
+    pub fn of(what: &'a str, why: &'a str, fix: &'a str) -> Self {
         let some = |text: &'a str| (!text.is_empty()).then_some(text);
-        Self { what, why: some(why), helps: some(helps) }
+        Self { what, why: some(why), helps: some(fix) }
     }
 }

@@ -37,7 +37,7 @@ pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -
         State::Done if spec.is_adopted => "as in its file".to_owned(),
         State::Done => "nothing to do".to_owned(),
         State::Drifted => format!("{} from its file", count(of(Level::Drift), "difference")),
-        State::Due => format!("{steps}, about {}", whole(plan.lasts().as_secs())),
+        State::Due => format!("{steps}, about {}", whole(plan.estimate().as_secs())),
     };
     if of(Level::Critical) > 0 {
         headline = format!("{headline}; {} for the next failover", count(of(Level::Critical), "critical finding"));
@@ -281,7 +281,7 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
         "hatui_provision": VERSION,
         "cluster": spec.name,
         "state": plan.state().word(),
-        "lasts_ms": millis(plan.lasts()),
+        "lasts_ms": millis(plan.estimate()),
         "checks": checks_json(&plan.checks),
         "steps": plan.steps.iter().map(step).collect::<Value>(),
         "error": null,

@@ -68,18 +68,18 @@ impl SharedMachines {
     async fn run(&self, place: &str, argv: &Argv, input: &[u8], output: &Sender<Output>) -> Exit {
         let (argv, limit) = one_query(argv).unwrap_or_else(|| (argv.clone(), Duration::ZERO));
         let end = self.now() + limit;
-        let (exit, stdout, lasts) = loop {
-            let (exit, stdout, lasts) = self.at_now(|machines| {
+        let (exit, stdout, duration) = loop {
+            let (exit, stdout, duration) = self.at_now(|machines| {
                 let (exit, stdout) = machines.run(place, &argv, input);
-                (exit, stdout, machines.lasted())
+                (exit, stdout, machines.last_duration())
             });
             if !matches!(exit, Exit::Code(1..=126)) || self.now() >= end {
-                break (exit, stdout, lasts);
+                break (exit, stdout, duration);
             }
             self.pass(QUERY).await;
         };
         let lines: Vec<&[u8]> = stdout.split_inclusive(|byte| *byte == b'\n').collect();
-        let pause = lasts / u32::try_from(lines.len().max(1)).unwrap_or(u32::MAX);
+        let pause = duration / u32::try_from(lines.len().max(1)).unwrap_or(u32::MAX);
         for line in &lines {
             self.pass(pause).await;
             if output.send(Output::Stdout(line.to_vec())).await.is_err() {
@@ -87,7 +87,7 @@ impl SharedMachines {
             }
         }
         if lines.is_empty() {
-            self.pass(lasts).await;
+            self.pass(duration).await;
         }
         // The machine may have lost power meanwhile.
         if self.at_now(|machines| machines.answers(place)) { exit } else { Exit::Lost }

@@ -23,7 +23,7 @@ pub(super) struct Run {
     pub(super) apply: Apply,
     spec: Spec,
     /// How long its steps normally take.
-    lasts: Duration,
+    estimate: Duration,
     /// The machine of each running step, and the unfinished line of its output.
     open: BTreeMap<RunTag, (String, Vec<u8>)>,
     /// The last lines of output, and the results of steps.
@@ -37,7 +37,7 @@ impl Run {
         let mut run = Self {
             apply: Apply::new(names, again),
             spec,
-            lasts: plan.lasts(),
+            estimate: plan.estimate(),
             open: BTreeMap::new(),
             output: VecDeque::new(),
         };
@@ -88,7 +88,7 @@ impl Run {
         let mut page = PageBuilder::new(width);
         page.put(Line::default());
         if !self.apply.times(now).is_empty() {
-            let usual = whole(self.lasts.as_secs());
+            let usual = whole(self.estimate.as_secs());
             let usual = if self.apply.outcome().is_none() { format!(", of about {usual}") } else { String::new() };
             page.put(Line::plain(format!("{}{usual}", self.took(now))));
         }

@@ -22,8 +22,8 @@ fn level(level: Level) -> &'static str {
 }
 
 fn remark(text: &mut String, remark: &hatui::action::Remark) {
-    let helps = remark.helps.as_ref().map_or_else(String::new, |helps| format!(" ({helps})"));
-    let _ = writeln!(text, "    {}: {}{helps}", level(remark.level), remark.words);
+    let fix = remark.helps.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
+    let _ = writeln!(text, "    {}: {}{fix}", level(remark.level), remark.words);
 }
 
 fn step(text: &mut String, number: usize, step: &Step, plan: &Plan) {
@@ -229,9 +229,9 @@ fn neither_side_of_a_likely_split_brain_is_simply_promoted() {
         let world = World::named(situation);
         let intent = parse("resource move store-clone ha-node-2", world.situation()).expect("an action");
         let refusal = plan(&intent, world.situation()).expect_err(situation);
-        let helps = refusal.reasons.iter().filter_map(|reason| reason.helps.as_deref());
+        let fix = refusal.reasons.iter().filter_map(|reason| reason.helps.as_deref());
         let way_out = "ha-node-2# drbdadm secondary store; ha-node-2# drbdadm connect --discard-my-data store";
-        assert!(helps.into_iter().any(|helps| helps.contains(way_out)), "{situation}: {refusal:?}");
+        assert!(fix.into_iter().any(|fix| fix.contains(way_out)), "{situation}: {refusal:?}");
     }
 }
 
@@ -252,8 +252,8 @@ fn a_cleanup_is_named_with_its_key_and_a_command_for_a_shell() {
     let world = World::named("plans: a resource failed at its threshold");
     let intent = parse("resource move web ha-node-2", world.situation()).expect("an action");
     let refusal = plan(&intent, world.situation()).expect_err("a refusal");
-    let helps: Vec<&str> = refusal.reasons.iter().filter_map(|reason| reason.helps.as_deref()).collect();
-    assert!(helps.contains(&"press c, or: crm_resource --cleanup -r web-ip -N ha-node-2"), "{helps:?}");
+    let fixes: Vec<&str> = refusal.reasons.iter().filter_map(|reason| reason.helps.as_deref()).collect();
+    assert!(fixes.contains(&"press c, or: crm_resource --cleanup -r web-ip -N ha-node-2"), "{fixes:?}");
 }
 
 #[test]

@@ -33,8 +33,8 @@ fn preview_text(plan: &Plan, preview: &Preview, situation: Situation<'_>) -> Str
             Level::Raise => "raise",
             Level::Refuse => "refuse",
         };
-        let helps = remark.helps.as_ref().map_or_else(String::new, |helps| format!(" ({helps})"));
-        let _ = writeln!(text, "    {level}: {}{helps}", remark.words);
+        let fix = remark.helps.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
+        let _ = writeln!(text, "    {level}: {}{fix}", remark.words);
     }
     let phrases = |changes: &[hatui::model::Change]| changes.iter().map(phrase).collect::<Vec<_>>().join("; ");
     let _ = writeln!(text, "  first: {}", phrases(preview.changes()));

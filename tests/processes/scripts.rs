@@ -194,7 +194,7 @@ fn where_nothing_is_known_the_exit_code_is_3_and_json_tells_why() {
         assert_eq!((output.code, &output.err), (3, &plain.err), "{call}");
         let json = output.json();
         assert_eq!(json["error"]["what"], "cluster status unknown", "{call}");
-        assert!(json["error"]["helps"].as_str().is_some_and(|helps| helps.contains("hatui status")), "{call}");
+        assert!(json["error"]["helps"].as_str().is_some_and(|fix| fix.contains("hatui status")), "{call}");
         assert!(json["simulated"] == false && (json["state"] == "unknown" || json["outlook"] == "unknown"), "{json}");
     }
 }

@@ -124,9 +124,9 @@ fn back(replica: &ReplicaSet, node: &NodeName, task: DrbdTask) -> Undo {
 /// Refuses a task that needs the peer, if it is not connected.
 fn needs_the_peer(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName, why: &str) {
     if replica.connection(node) != Some(&ConnectionState::Connected) {
-        let helps =
+        let fix =
             replica.split().map_or_else(|| "connect it first".to_owned(), |connection| replica.way_out(connection));
-        draft.refuse(format!("{} is not connected on {node}{why}", replica.name), helps);
+        draft.refuse(format!("{} is not connected on {node}{why}", replica.name), fix);
     }
 }
 
@@ -236,11 +236,11 @@ fn pause(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName, pause: bo
     } else if !pause && !replica.is_paused_on(node) {
         let name = &replica.name;
         let other = replica.holders().into_iter().find(|other| replica.is_paused_on(other));
-        let helps = other.map_or_else(
+        let fix = other.map_or_else(
             || "wait: another resync runs first (resync-after)".to_owned(),
             |other| format!("drbd resume-sync {name} {other}"),
         );
-        draft.refuse(format!("resync of {name} was not paused on {node}"), helps);
+        draft.refuse(format!("resync of {name} was not paused on {node}"), fix);
     }
     if pause {
         draft.warn(format!("{}: redundancy reduced while the resync is paused", replica.name));

@@ -113,8 +113,8 @@ fn healthy(draft: &mut Draft<'_>, node: &NodeName, how: FenceHow) {
     let is_dc = situation.status().is_some_and(|status| status.dc.name() == Some(node));
     let dc = if is_dc { " and the DC" } else { "" };
     let then = if how == FenceHow::Off { "shut it down" } else { "reboot it" };
-    let helps = format!("if it still works: node standby {node}, then {then}");
-    draft.remark(Level::Warn, format!("{node} is online{dc}"), helps);
+    let fix = format!("if it still works: node standby {node}, then {then}");
+    draft.remark(Level::Warn, format!("{node} is online{dc}"), fix);
 }
 
 /// Warns if the last fencing of a node failed, with the reason.
@@ -125,8 +125,8 @@ fn failed(draft: &mut Draft<'_>, node: &NodeName) {
     if last.status == FenceStatus::Failed {
         let why = last.reason.as_ref().map(ToString::to_string).or_else(|| failed_device(draft.situation, node));
         let why = why.unwrap_or_else(|| "cause unknown".to_owned());
-        let helps = format!("check the fence device, then try again: fence {node}");
-        draft.remark(Level::Warn, format!("fencing of {node} failed: {why}"), helps);
+        let fix = format!("check the fence device, then try again: fence {node}");
+        draft.remark(Level::Warn, format!("fencing of {node} failed: {why}"), fix);
     }
 }
 

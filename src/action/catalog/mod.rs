@@ -39,8 +39,8 @@ const WAIT: Duration = Duration::from_mins(3);
 pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<Plan, Refusal> {
     let title = intent.title();
     if situation.status().is_none() {
-        let helps = "wait until a node reports, or see `:nodes`";
-        return Err(Refusal::because(title, "cluster state unknown", helps));
+        let fix = "wait until a node reports, or see `:nodes`";
+        return Err(Refusal::because(title, "cluster state unknown", fix));
     }
     let draft = Draft::new(intent, situation);
     match intent {
@@ -122,17 +122,17 @@ impl<'a> Draft<'a> {
         }
     }
 
-    fn remark(&mut self, level: Level, message: impl Into<String>, helps: impl Into<String>) {
+    fn remark(&mut self, level: Level, message: impl Into<String>, fix: impl Into<String>) {
         let mut remark = Remark::new(level, message);
-        let helps = helps.into();
-        if !helps.is_empty() {
-            remark = remark.help(helps);
+        let fix = fix.into();
+        if !fix.is_empty() {
+            remark = remark.help(fix);
         }
         self.remarks.push(remark);
     }
 
-    fn refuse(&mut self, message: impl Into<String>, helps: impl Into<String>) {
-        self.remark(Level::Refuse, message, helps);
+    fn refuse(&mut self, message: impl Into<String>, fix: impl Into<String>) {
+        self.remark(Level::Refuse, message, fix);
     }
 
     /// Refuses an action without effect: its target state is already reached.
@@ -142,8 +142,8 @@ impl<'a> Draft<'a> {
 
     /// Refuses an action on a node that does not exist.
     fn no_such_node(&mut self, node: &NodeName) {
-        let (message, helps) = no_such_node(self.situation, node);
-        self.refuse(message, helps);
+        let (message, fix) = no_such_node(self.situation, node);
+        self.refuse(message, fix);
     }
 
     fn warn(&mut self, message: impl Into<String>) {
@@ -198,8 +198,8 @@ impl<'a> Draft<'a> {
             self.warn("fencing disabled: after a failed stop, a service may run twice");
         }
         for node in situation.unclean() {
-            let helps = format!("fence {node}, or check why its fencing does not finish");
-            self.remark(Level::Warn, format!("{node} is UNCLEAN: recovery waits for its fencing"), helps);
+            let fix = format!("fence {node}, or check why its fencing does not finish");
+            self.remark(Level::Warn, format!("{node} is UNCLEAN: recovery waits for its fencing"), fix);
         }
         if situation.cluster.state().is_partitioned() {
             self.remark(Level::Warn, "the cluster is partitioned", "check the per-node view (v)");
@@ -307,7 +307,7 @@ fn cannot_take(situation: Situation<'_>, node: &NodeName) -> Option<(String, Str
     if situation.member(node).is_some_and(|member| member.shutdown == Some(true) && member.state().is_up()) {
         return Some((format!("{node} is shutting down"), format!("start {node} again first")));
     }
-    let (state_text, helps) = match situation.state(node) {
+    let (state_text, fix) = match situation.state(node) {
         None => return Some(no_such_node(situation, node)),
         Some(NodeState::Online) => return None,
         Some(NodeState::Standby) => ("in standby", format!("node online {node}")),
@@ -325,7 +325,7 @@ fn cannot_take(situation: Situation<'_>, node: &NodeName) -> Option<(String, Str
         }
         Some(_) => ("in an unknown state", "wait until a node reports".to_owned()),
     };
-    Some((format!("{node} is {state_text}"), helps))
+    Some((format!("{node} is {state_text}"), fix))
 }
 
 /// The id of the whole group or clone that contains the resource.
@@ -336,8 +336,8 @@ fn root_id(found: &Found<'_>) -> ResourceId {
 /// Warns about DRBD copies that depend on a node.
 fn data(draft: &mut Draft<'_>, node: &NodeName) {
     let situation = draft.situation;
-    for (name, why, helps) in situation.hangs_on(node) {
-        draft.remark(Level::Raise, format!("{name} on {node}: {why}"), helps);
+    for (name, why, fix) in situation.hangs_on(node) {
+        draft.remark(Level::Raise, format!("{name} on {node}: {why}"), fix);
     }
     for (name, done) in situation.fetches(node) {
         let message = format!("{name} on {node}: target of a resync{done}, which resumes when the node is back");

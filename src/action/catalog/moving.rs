@@ -32,8 +32,8 @@ pub(super) fn plan(mut draft: Draft<'_>, resource: &ResourceId, to: &NodeName, k
     if found.primitives().iter().all(|primitive| primitive.is_fence_device()) {
         draft.warn(format!("{root} is a fence device: all nodes can use it, wherever it runs"));
     }
-    if let Some((description, helps)) = cannot_take(situation, to) {
-        draft.refuse(description, helps);
+    if let Some((description, fix)) = cannot_take(situation, to) {
+        draft.refuse(description, fix);
     }
     let from = found.serves_on();
     if from.contains(to) {
@@ -112,8 +112,8 @@ fn left_before<'a>(draft: &mut Draft<'a>, lease: &Lease) -> Option<&'a Location>
         draft.note(format!("expired constraint {} of an earlier move is removed first", lease.id));
         return Some(before);
     }
-    let helps = format!("remove it first: constraint remove {}", lease.id);
-    draft.refuse(format!("constraint {} of another hatui move exists", lease.id), helps);
+    let fix = format!("remove it first: constraint remove {}", lease.id);
+    draft.refuse(format!("constraint {} of another hatui move exists", lease.id), fix);
     None
 }
 
@@ -135,8 +135,8 @@ fn others(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName, own: Option<&
             continue;
         }
         if pulls.as_ref().is_some_and(|node| node != to) && native::is_id(id) {
-            let helps = format!("remove it first: constraint remove {id}");
-            draft.remark(Level::Warn, format!("{id}: {what}; it may move back there"), helps);
+            let fix = format!("remove it first: constraint remove {id}");
+            draft.remark(Level::Warn, format!("{id}: {what}; it may move back there"), fix);
         } else {
             draft.note(format!("{id}: {what} (unchanged)"));
         }
@@ -148,8 +148,8 @@ fn obstacles(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName) {
     let situation = draft.situation;
     let root = found.root.id();
     let parts = found.primitives();
-    if let Some((message, helps)) = left_alone(situation, found, root) {
-        draft.refuse(message, helps);
+    if let Some((message, fix)) = left_alone(situation, found, root) {
+        draft.refuse(message, fix);
     }
     if is_disabled(found) {
         draft.refuse(format!("{root} is disabled (target-role=Stopped)"), format!("resource start {root}"));
@@ -158,19 +158,19 @@ fn obstacles(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName) {
         draft.refuse(format!("promotion of {root} is disabled (target-role)"), format!("resource promote {root}"));
     }
     if let Some(stuck) = parts.iter().find(|primitive| primitive.blocked == Some(true)) {
-        let helps = format!("fix the cause, then press c, or: crm_resource --cleanup -r {}", stuck.id);
-        draft.refuse(format!("{} is blocked", stuck.id), helps);
+        let fix = format!("fix the cause, then press c, or: crm_resource --cleanup -r {}", stuck.id);
+        draft.refuse(format!("{} is blocked", stuck.id), fix);
     }
     for (id, promoted_only) in situation.bans(found, to) {
         if promoted_only && !found.is_promotable() {
             continue;
         }
-        let helps = if native::is_id(id) {
+        let fix = if native::is_id(id) {
             format!("constraint remove {id}")
         } else {
             "remove that constraint first".to_owned()
         };
-        draft.refuse(format!("banned from {to} by constraint {id}"), helps);
+        draft.refuse(format!("banned from {to} by constraint {id}"), fix);
     }
     if let Some((id, count)) = situation.failed_out(found, to) {
         draft.refuse(
@@ -267,13 +267,13 @@ pub(super) fn ban(
     }
     let on = if promoted_only { found.serves_on() } else { found.runs_on() };
     if on.contains(node)
-        && let Some((message, helps)) = left_alone(situation, &found, &root)
+        && let Some((message, fix)) = left_alone(situation, &found, &root)
     {
-        draft.refuse(message, helps);
+        draft.refuse(message, fix);
     }
     if found.is_promotable() && found.primitives().iter().any(|primitive| super::super::situation::is_drbd(primitive)) {
-        for (name, why, helps) in situation.hangs_on(node) {
-            draft.remark(Level::Raise, format!("{name} on {node}: {why}; no other copy can be promoted"), helps);
+        for (name, why, fix) in situation.hangs_on(node) {
+            draft.remark(Level::Raise, format!("{name} on {node}: {why}; no other copy can be promoted"), fix);
         }
     }
     let mut others = situation.nodes().into_iter().filter(|other| *other != node);

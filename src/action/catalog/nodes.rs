@@ -55,8 +55,8 @@ pub(super) fn standby(mut draft: Draft<'_>, nodes: &[NodeName], on: Switch) -> R
     if wanted {
         withdrawn(&mut draft, nodes);
         for node in situation.unclean() {
-            let helps = format!("fence {node}, or check why its fencing does not finish");
-            draft.remark(Level::Warn, format!("{node} is UNCLEAN: recovery waits for its fencing"), helps);
+            let fix = format!("fence {node}, or check why its fencing does not finish");
+            draft.remark(Level::Warn, format!("{node} is UNCLEAN: recovery waits for its fencing"), fix);
         }
     }
     let left: Vec<&NodeName> = situation.able().into_iter().filter(|node| !nodes.contains(node)).collect();

@@ -120,8 +120,8 @@ fn policies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) 
         let configured = replica.policies.get(node).map(|told| &told.after_split);
         let in_force = draft.situation.cluster.copy_report(node, name).and_then(|report| report.after_split.as_ref());
         let (Some(configured), Some(in_force)) = (configured, in_force) else {
-            let helps = "run hatui as root, or with the rules of `hatui sudoers --act`";
-            draft.refuse(format!("policies after a split brain unknown on {node}"), helps);
+            let fix = "run hatui as root, or with the rules of `hatui sudoers --act`";
+            draft.refuse(format!("policies after a split brain unknown on {node}"), fix);
             continue;
         };
         let all = [configured, in_force].into_iter().flat_map(|told| told.iter().enumerate());
@@ -129,9 +129,9 @@ fn policies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) 
         if let Some((primaries, policy)) = set.find(|(_, policy)| **policy != "disconnect") {
             let message =
                 format!("after-sb-{primaries}pri is {policy} on {node}: DRBD could discard the data of {keep}");
-            let helps =
+            let fix =
                 format!("on both nodes: remove this policy from the DRBD configuration, then: drbdadm adjust {name}");
-            draft.refuse(message, helps);
+            draft.refuse(message, fix);
         }
     }
 }
@@ -171,11 +171,11 @@ fn copies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) {
             format!("on {discard}: drbdadm down {name}; drbdadm create-md {name}; drbdadm up {name}"),
         ),
         (_, Some(better)) => {
-            let helps = format!("keep the other copy: drbd resolve {name} --keep {}", better.keep);
+            let fix = format!("keep the other copy: drbd resolve {name} --keep {}", better.keep);
             draft.remark(
                 Level::Raise,
                 format!("keeping {keep} {}; keeping {} loses nothing", choice.loses(), better.keep),
-                helps,
+                fix,
             );
         }
         _ => draft.remark(
@@ -246,8 +246,8 @@ fn promote_on_the_other(
 ) -> Text {
     let (situation, clone, name) = (draft.situation, root_id(found), &replica.name);
     draft.needs_a_working_cluster();
-    if let Some((message, helps)) = cannot_take(situation, keep).or_else(|| left_alone(situation, found, &clone)) {
-        draft.refuse(message, helps);
+    if let Some((message, fix)) = cannot_take(situation, keep).or_else(|| left_alone(situation, found, &clone)) {
+        draft.refuse(message, fix);
     }
     if is_consistent(replica, keep) {
         let message = format!("the copy on {keep} is Consistent: it cannot be promoted before it is connected");

@@ -28,12 +28,12 @@ fn begin(draft: &mut Draft<'_>, resource: &ResourceId) -> Result<(ResourceId, bo
     draft.needs_a_working_cluster();
     let part = id != root_id(&found);
     let found = if part { found } else { draft.find(&id)? };
-    if let Some((message, helps)) = left_alone(situation, &found, &id) {
-        draft.refuse(message, helps);
+    if let Some((message, fix)) = left_alone(situation, &found, &id) {
+        draft.refuse(message, fix);
     }
     if let Some(stuck) = found.parts().iter().find(|primitive| primitive.blocked == Some(true)) {
-        let helps = format!("fix the cause, then press c, or: crm_resource --cleanup -r {}", stuck.id);
-        draft.refuse(format!("{} is blocked until a cleanup", stuck.id), helps);
+        let fix = format!("fix the cause, then press c, or: crm_resource --cleanup -r {}", stuck.id);
+        draft.refuse(format!("{} is blocked until a cleanup", stuck.id), fix);
     }
     let stopped = is_disabled(&found);
     if part {
@@ -70,8 +70,8 @@ pub(super) fn start(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan,
         if runs {
             draft.needless(&format!("{id} already runs"));
         } else {
-            let helps = format!("check its failures, then press c, or: crm_resource --cleanup -r {id}");
-            draft.refuse(format!("{id} is enabled, but does not run"), helps);
+            let fix = format!("check its failures, then press c, or: crm_resource --cleanup -r {id}");
+            draft.refuse(format!("{id} is enabled, but does not run"), fix);
         }
     }
     let free = Expect::ToldToStop(id.clone(), false);

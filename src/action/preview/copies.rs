@@ -141,7 +141,7 @@ pub(in crate::action) fn chosen_copy(replica: &ReplicaSet, node: &NodeName) -> O
 fn copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
     let name = &replica.name;
     let Some(doubt) = replica.doubt(node) else { return alone(replica, node) };
-    let (message, helps) = match doubt {
+    let (message, fix) = match doubt {
         Doubt::New => (
             format!("{name} was never synchronized: no copy has valid data"),
             format!("on the node with the right data: drbdadm primary --force {name}"),
@@ -161,5 +161,5 @@ fn copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
             format!("connect it and wait until it is UpToDate: drbd connect {name} {node}"),
         ),
     };
-    Some(Remark::new(Level::Refuse, message).help(helps))
+    Some(Remark::new(Level::Refuse, message).help(fix))
 }

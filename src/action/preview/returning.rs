@@ -25,8 +25,8 @@ impl Preview {
         let back: Vec<String> = changes.filter(interrupts).map(phrase).collect();
         (!back.is_empty()).then(|| {
             let message = format!("after the temporary constraint is removed, the cluster would {}", back.join(", "));
-            let helps = format!("keep the constraint: resource move-with-constraint {resource} {to}");
-            Remark::new(Level::Refuse, message).help(helps)
+            let fix = format!("keep the constraint: resource move-with-constraint {resource} {to}");
+            Remark::new(Level::Refuse, message).help(fix)
         })
     }
 }

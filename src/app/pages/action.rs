@@ -126,10 +126,10 @@ fn undo_now(undo: &Undo, situation: Situation<'_>) -> Undo {
     }
 }
 
-fn remark(page: &mut PageBuilder, tone: Tone, sign: &str, text: &str, helps: Option<&str>) {
+fn remark(page: &mut PageBuilder, tone: Tone, sign: &str, text: &str, fix: Option<&str>) {
     page.hung(Line::of(tone, format!("  {sign} ")), Line::plain(text));
-    if let Some(helps) = helps.filter(|helps| !helps.is_empty()) {
-        page.hung(Line::plain("    "), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, helps));
+    if let Some(fix) = fix.filter(|fix| !fix.is_empty()) {
+        page.hung(Line::plain("    "), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
     }
 }
 

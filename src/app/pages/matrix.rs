@@ -300,8 +300,8 @@ pub(super) fn put_reason(reason: &Reason, indent: usize, page: &mut PageBuilder)
     let (tone, sign) = if reason.level == Outlook::Fine { (Tone::Dim, "·") } else { sign(reason.level) };
     let space = " ".repeat(indent);
     page.hung(Line::plain(space.as_str()).and(tone, format!("{sign} ")), Line::plain(reason.words.as_str()));
-    if let Some(helps) = reason.helps.as_deref().filter(|helps| !helps.is_empty()) {
-        page.hung(Line::plain(format!("{space}  ")), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, helps));
+    if let Some(fix) = reason.helps.as_deref().filter(|fix| !fix.is_empty()) {
+        page.hung(Line::plain(format!("{space}  ")), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
     }
 }
 

@@ -102,10 +102,10 @@ fn read(
 
 /// The difference of two clocks, and its largest error: half of the time that the connection took.
 fn compare(there: (Stamp, Stamp), here: (Stamp, Stamp)) -> (Duration, Duration) {
-    let lasted = |(from, to): (Stamp, Stamp)| to.since(from);
-    let middle = |span: (Stamp, Stamp)| span.0 + lasted(span) / 2;
+    let duration = |(from, to): (Stamp, Stamp)| to.since(from);
+    let middle = |span: (Stamp, Stamp)| span.0 + duration(span) / 2;
     let (one, other) = (middle(there), middle(here));
-    (one.since(other).max(other.since(one)), lasted(here).saturating_sub(lasted(there)) / 2)
+    (one.since(other).max(other.since(one)), duration(here).saturating_sub(duration(there)) / 2)
 }
 
 /// A value without control characters; empty if it is missing.

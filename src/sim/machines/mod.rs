@@ -107,16 +107,16 @@ pub struct Breach {
 struct CommandOutput {
     code: u8,
     out: Vec<u8>,
-    lasts: Duration,
+    duration: Duration,
 }
 
 impl CommandOutput {
     fn fine(out: impl Into<Vec<u8>>, seconds: u64) -> Self {
-        Self { code: 0, out: out.into(), lasts: Duration::from_secs(seconds) }
+        Self { code: 0, out: out.into(), duration: Duration::from_secs(seconds) }
     }
 
     fn failed(code: u8, out: impl Into<Vec<u8>>) -> Self {
-        Self { code, out: out.into(), lasts: Duration::from_secs(1) }
+        Self { code, out: out.into(), duration: Duration::from_secs(1) }
     }
 
     fn unknown(program: &str, args: &[&str]) -> Self {
@@ -128,7 +128,7 @@ impl CommandOutput {
 #[derive(Debug, Clone)]
 pub struct SimulatedMachines {
     now: Stamp,
-    lasted: Duration,
+    last_duration: Duration,
     /// The machines that are libvirt hosts, by their index.
     hosts: BTreeMap<usize, Host>,
     machines: Vec<Machine>,
@@ -150,7 +150,7 @@ impl SimulatedMachines {
     fn empty(now: Stamp) -> Self {
         Self {
             now,
-            lasted: Duration::ZERO,
+            last_duration: Duration::ZERO,
             hosts: BTreeMap::new(),
             machines: Vec::new(),
             active: BTreeMap::new(),
@@ -212,8 +212,8 @@ impl SimulatedMachines {
     }
 
     /// The duration of the last command. Its effects apply immediately.
-    pub fn lasted(&self) -> Duration {
-        self.lasted
+    pub fn last_duration(&self) -> Duration {
+        self.last_duration
     }
 
     /// Runs a command: a program of hatui, or a tool. Returns how it ended, and its output.
@@ -241,7 +241,7 @@ impl SimulatedMachines {
         self.settle();
         self.write_record();
         self.check_copies();
-        self.lasted = output.lasts;
+        self.last_duration = output.duration;
         (exit, output.out)
     }
 

@@ -26,7 +26,7 @@ impl SimulatedMachines {
             let output = format!("another step runs: {}\n", late.args.first().map_or("", String::as_str));
             return (
                 Exit::Code(75),
-                CommandOutput { lasts: Duration::from_secs(10), ..CommandOutput::failed(75, output) },
+                CommandOutput { duration: Duration::from_secs(10), ..CommandOutput::failed(75, output) },
             );
         }
         let command = args.get(1..).unwrap_or_default();
@@ -197,7 +197,7 @@ impl SimulatedMachines {
             if matches!(output.code, 0 | 127) || waited >= limit {
                 self.now = start;
                 let out = if output.code == 0 { Vec::new() } else { output.out };
-                return CommandOutput { code: output.code, out, lasts: Duration::from_secs(waited) };
+                return CommandOutput { code: output.code, out, duration: Duration::from_secs(waited) };
             }
             waited = limit.min(waited + 1 + waited / 4);
         }

@@ -48,7 +48,7 @@ fn two(change: impl FnOnce(&mut [Before; 2])) -> SimulatedMachines {
 fn step(world: &mut SimulatedMachines, at: usize, command: &str, input: &str) -> (Exit, String) {
     let argv = Argv::new("bash").args(["-c", "eval", "hatui-step", "a step"]).args(command.split(' '));
     let (exit, output) = world.run(NAMES[at], &argv, input.as_bytes());
-    world.pass(world.lasted());
+    world.pass(world.last_duration());
     (exit, String::from_utf8(output).unwrap())
 }
 

@@ -192,7 +192,7 @@ impl Deployment {
         let (exit, output) = self.world.run(&place, &argv, &input);
         // A failed await takes no time: other steps run while it waits.
         if exit.success() || !matches!(step.job, Job::Await(..)) {
-            self.world.pass(self.world.lasted());
+            self.world.pass(self.world.last_duration());
         }
         (exit, String::from_utf8_lossy(&output).into_owned())
     }

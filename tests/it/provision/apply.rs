@@ -407,7 +407,7 @@ fn a_plan_shows_commands_and_files_and_no_secrets() {
     machine.files.insert("/etc/hosts".to_owned(), hosts);
     let (facts, plan) = (facts([machine, blank(&spec, 1)]), every_job());
     // Steps on one machine are parallel here unless they are after each other.
-    assert_eq!(plan.lasts(), Duration::from_mins(1));
+    assert_eq!(plan.estimate(), Duration::from_mins(1));
     golden("apply-plan", provision_text(&spec, &facts, &plan));
     golden("apply-plan-json", provision_json(&spec, &facts, &plan));
     let done = provision_text(&spec, &facts, &Plan::default());
