@@ -20,7 +20,9 @@ pub(crate) mod model {
     pub use crate::model::LEASE_LIFETIME as LEASE_LASTS;
     pub use crate::model::NodeConnection as Sight;
     pub use crate::model::Observed as Seen;
+    pub use crate::model::Placement as Places;
     pub use crate::model::VolumeCopy as Copy;
+    pub use crate::model::placements_of as places_of;
 }
 
 pub(crate) mod observe {
@@ -47,6 +49,10 @@ pub(crate) mod runtime {
     pub use crate::runtime::appearance_for as look_of;
 }
 
+pub(crate) mod runtime_select {
+    pub use crate::runtime::select::HostPaths as Places;
+}
+
 pub(crate) mod ui {
     pub use crate::ui::Appearance as Look;
 }
@@ -69,6 +75,18 @@ impl crate::action::Left {
     #[deprecated(since = "0.2.0", note = "use `description`")]
     pub fn words(&self) -> String {
         self.description()
+    }
+}
+
+impl crate::action::Preview {
+    #[deprecated(since = "0.2.0", note = "use `placements`")]
+    pub fn places(&self) -> Option<crate::model::Placement> {
+        self.placements()
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `first_placements`")]
+    pub fn places_at_first(&self) -> Option<crate::model::Placement> {
+        self.first_placements()
     }
 }
 
@@ -126,6 +144,13 @@ impl crate::app::Line {
     }
 }
 
+impl crate::model::Afterwards {
+    #[deprecated(since = "0.2.0", note = "use `placements`")]
+    pub fn places(&self) -> crate::model::Placement {
+        self.placements()
+    }
+}
+
 impl crate::model::Cluster {
     #[deprecated(since = "0.2.0", note = "use `state`")]
     pub fn picture(&self) -> &crate::model::ClusterState {
@@ -165,6 +190,13 @@ impl crate::provision::FailoverTest {
     }
 }
 
+impl crate::provision::Spec {
+    #[deprecated(since = "0.2.0", note = "use `machine_ids`")]
+    pub fn places(&self) -> Vec<crate::provision::Place> {
+        self.machine_ids()
+    }
+}
+
 impl crate::sim::machines::SimulatedMachines {
     #[deprecated(since = "0.2.0", note = "use `last_duration`")]
     pub fn lasted(&self) -> core::time::Duration {
@@ -183,6 +215,16 @@ impl<J: Clone> crate::steps::Run<J> {
     #[deprecated(since = "0.2.0", note = "use `poll`")]
     pub fn look(&mut self, checks: &mut impl crate::steps::Checks<J>) -> Vec<crate::steps::Order<J>> {
         self.poll(checks)
+    }
+}
+
+impl crate::ui::PaneArea {
+    #[deprecated(since = "0.2.0", note = "use `visible_rows`")]
+    pub fn places<'a>(
+        &'a self,
+        app: &'a crate::app::App,
+    ) -> impl Iterator<Item = (usize, &'a crate::app::Row, ratatui::layout::Rect)> {
+        self.visible_rows(app)
     }
 }
 

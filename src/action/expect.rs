@@ -93,11 +93,11 @@ impl Held {
 }
 
 /// Placements as text: `Started on ha-node-1`.
-fn describe_placements(places: &BTreeSet<(NodeName, Role)>) -> String {
-    if places.is_empty() {
+fn describe_placements(placements: &BTreeSet<(NodeName, Role)>) -> String {
+    if placements.is_empty() {
         return "stopped".to_owned();
     }
-    places.iter().map(|(node, role)| format!("{role} on {node}")).collect::<Vec<_>>().join(", ")
+    placements.iter().map(|(node, role)| format!("{role} on {node}")).collect::<Vec<_>>().join(", ")
 }
 
 impl Expect {
@@ -105,7 +105,7 @@ impl Expect {
     pub fn description(&self) -> String {
         let not = |on: bool, state: &str| if on { format!("is {state}") } else { format!("is not {state}") };
         match self {
-            Self::Placed(id, places) => format!("{id} is {}", describe_placements(places)),
+            Self::Placed(id, placements) => format!("{id} is {}", describe_placements(placements)),
             Self::Serves(id, node) => format!("{id} runs on {node}"),
             Self::Promoted(id, node, on) => format!("{id} {} on {node}", not(*on, "promoted")),
             Self::Stopped(id) => format!("{id} is stopped"),
@@ -157,13 +157,13 @@ impl Expect {
             _ if !situation.is_fresh() || situation.status().is_none() => {
                 Held::Unknown("no current Pacemaker status".to_owned())
             }
-            Self::Placed(id, places) => {
-                let found = situation.places().remove(id).unwrap_or_default();
+            Self::Placed(id, placements) => {
+                let found = situation.placements().remove(id).unwrap_or_default();
                 // The status shows a failed resource at its old place until the cluster has recovered it.
                 if situation.primitives().any(|primitive| primitive.id == *id && primitive.has_failed()) {
                     return Held::No(format!("{id} failed, {}", describe_placements(&found)));
                 }
-                Held::of(found == *places, || format!("{id} is {}", describe_placements(&found)))
+                Held::of(found == *placements, || format!("{id} is {}", describe_placements(&found)))
             }
             Self::Serves(..) | Self::Promoted(..) | Self::Stopped(_) | Self::Runs(_) | Self::NotOn(..) => {
                 self.runs_hold(situation)

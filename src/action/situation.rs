@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::model::{
     Cluster, Count, Dc, DrbdName, Fact, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Item, Location, Member,
     NodeKind, NodeName, NodeState, PacemakerStatus, Primitive, ReplicaSet, ResourceId, Role, Score, Sync, Text, View,
-    VolumeCopy, places_of,
+    VolumeCopy, placements_of,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -409,8 +409,8 @@ impl<'a> Situation<'a> {
     }
 
     /// The placements of all primitives.
-    pub(super) fn places(&self) -> crate::model::Places {
-        self.status().map(|status| places_of(&status.resources)).unwrap_or_default()
+    pub(super) fn placements(&self) -> crate::model::Placement {
+        self.status().map(|status| placements_of(&status.resources)).unwrap_or_default()
     }
 
     /// An identifier of the last successful fencing of a node, from the fencing history.

@@ -11,12 +11,12 @@ use crate::runtime::select::{Named, alone, meant};
 /// Connects once to each of `nodes`, by default to those that the monitor would connect to, and prints the results. Each gets
 /// the settings of its cluster in the clusters file.
 pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, UserError> {
-    let (options, config, places) = (&context.options, context.config()?, &context.places);
+    let (options, config, paths) = (&context.options, context.config()?, &context.paths);
     let selected = if nodes.is_empty() {
-        let (_, named, how) = meant(options, &config, places).await?;
+        let (_, named, how) = meant(options, &config, paths).await?;
         vec![(named, how)]
     } else {
-        nodes.iter().chain(&options.node).map(|node| alone(node, options, &config, places)).collect::<Result<_, _>>()?
+        nodes.iter().chain(&options.node).map(|node| alone(node, options, &config, paths)).collect::<Result<_, _>>()?
     };
     let mut out = std::io::stderr();
     let mut failed = 0_u8;

@@ -13,7 +13,7 @@ use crate::error::UserError;
 use crate::observe::FeedOptions;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::keeper::Watched;
-use crate::runtime::select::{Places, Selection, read_config, select};
+use crate::runtime::select::{HostPaths, Selection, read_config, select};
 use crate::runtime::state::State;
 use crate::runtime::{Clock, Environment, appearance_for, clock};
 use crate::sim::{Scenario, Sim};
@@ -28,7 +28,7 @@ const DEMO_START: Stamp = Stamp::from_secs(1_767_621_600);
 #[derive(Debug)]
 pub struct Context {
     pub(super) options: Options,
-    pub(super) places: Places,
+    pub(super) paths: HostPaths,
     pub(super) environment: Environment,
 }
 
@@ -67,7 +67,7 @@ pub(super) fn state_folder() -> Option<PathBuf> {
 impl Context {
     /// Reads the environment.
     pub fn new(options: Options) -> Self {
-        let places = Places {
+        let paths = HostPaths {
             home: std::env::home_dir(),
             xdg_runtime: std::env::var_os("XDG_RUNTIME_DIR").map(PathBuf::from),
             clusters_file: base_folder("XDG_CONFIG_HOME", ".config").map(|path| path.join("hatui/clusters.toml")),
@@ -80,7 +80,7 @@ impl Context {
             locale: ["LC_ALL", "LC_CTYPE", "LANG"].into_iter().find_map(variable).unwrap_or_default(),
             background: variable("COLORFGBG").unwrap_or_default(),
         };
-        Self { options, places, environment }
+        Self { options, paths, environment }
     }
 
     /// Whether the output must be ASCII.
@@ -102,17 +102,17 @@ impl Context {
     /// The same context with a cluster of the clusters file.
     pub(super) fn on(&self, cluster: &str) -> Self {
         let options = Options { cluster: Some(cluster.to_owned()), node: Vec::new(), ..self.options.clone() };
-        Self { options, places: self.places.clone(), environment: self.environment.clone() }
+        Self { options, paths: self.paths.clone(), environment: self.environment.clone() }
     }
 
     /// The clusters file.
     pub(super) fn config(&self) -> Result<Config, UserError> {
-        read_config(self.options.config.as_deref(), &self.places)
+        read_config(self.options.config.as_deref(), &self.paths)
     }
 
     /// The cluster that the options select.
     pub(super) async fn cluster(&self) -> Result<Target, UserError> {
-        let selection = select(&self.options, &self.config()?, &self.places).await?;
+        let selection = select(&self.options, &self.config()?, &self.paths).await?;
         Ok(Target::new(Source::Real, selection, Clock::start(), None))
     }
 
@@ -170,7 +170,7 @@ impl Context {
         let user = ["USER", "LOGNAME"].into_iter().find_map(variable).unwrap_or_else(|| {
             std::fs::metadata("/proc/self").map_or_else(|_| String::new(), |own| format!("uid {}", own.uid()))
         });
-        let host = self.places.host.as_deref().unwrap_or_default();
+        let host = self.paths.host.as_deref().unwrap_or_default();
         State::within(&folder, &(before + &user), host).map_err(|error| {
             UserError::outside(
                 format!("cannot create {}", folder.display()),

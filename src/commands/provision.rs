@@ -98,12 +98,12 @@ struct ProvisionContext {
 impl ProvisionContext {
     fn open(context: &Context, file: &ClusterFile, purpose: Purpose) -> Result<Self, UserError> {
         let spec = Arc::new(read_spec(file)?);
-        let access = Access::request(purpose, &spec, &context.options, &context.places)?;
+        let access = Access::request(purpose, &spec, &context.options, &context.paths)?;
         let clock = Clock::start();
         let folder = own_folder()?;
         let known_hosts = known_hosts(&folder, &spec);
-        let connections = Connections::of(&spec, &access, known_hosts, &context.places, clock)?;
-        let here = Here::read(context.places.host.clone());
+        let connections = Connections::of(&spec, &access, known_hosts, &context.paths, clock)?;
+        let here = Here::read(context.paths.host.clone());
         Ok(Self { spec, connections: Arc::new(connections), here, clock, folder })
     }
 

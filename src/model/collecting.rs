@@ -6,7 +6,7 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::{NodeName, PacemakerStatus, ResourceId, Role, places_of};
+use super::{NodeName, PacemakerStatus, ResourceId, Role, placements_of};
 
 /// How long an incomplete status is held back, and so the longest time that it can hide an outage.
 pub(super) const HELD: Duration = Duration::from_secs(5);
@@ -17,8 +17,8 @@ impl PacemakerStatus {
     pub(super) fn is_collected_again(&self, next: &Self, reporter: Option<&NodeName>) -> bool {
         let up = next.members.iter().filter(|member| !member.state().is_gone()).map(|member| &member.name);
         let there: BTreeSet<&NodeName> = up.chain(reporter).collect();
-        let after = places_of(&next.resources);
-        places_of(&self.resources).iter().any(|(id, before)| {
+        let after = placements_of(&next.resources);
+        placements_of(&self.resources).iter().any(|(id, before)| {
             // A resource that was removed from the configuration has no history either.
             let Some(now) = after.get(id) else { return false };
             let (before, now) = (nodes_of(before), nodes_of(now));
@@ -42,8 +42,8 @@ impl PacemakerStatus {
     }
 }
 
-fn nodes_of(places: &BTreeSet<(NodeName, Role)>) -> BTreeSet<&NodeName> {
-    places.iter().map(|(node, _)| node).collect()
+fn nodes_of(placements: &BTreeSet<(NodeName, Role)>) -> BTreeSet<&NodeName> {
+    placements.iter().map(|(node, _)| node).collect()
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::{
     ConnectionState, Dc, DiskState, DrbdName, DrbdRole, Feed, FenceStatus, Freshness, Item, NodeId, NodeName,
-    Replication, ResourceId, RingId, Role, Severity, Text, View, log, places_of,
+    Replication, ResourceId, RingId, Role, Severity, Text, View, log, placements_of,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -125,10 +125,10 @@ impl fmt::Display for Fact {
                 let names: Vec<_> = names.iter().map(NodeName::as_str).collect();
                 f.write_str(&names.join(" "))
             }
-            Self::Places(places) if places.is_empty() => f.write_str("Stopped"),
-            Self::Places(places) => {
-                let places: Vec<_> = places.iter().map(|(node, role)| format!("{role} {node}")).collect();
-                f.write_str(&places.join(", "))
+            Self::Places(placements) if placements.is_empty() => f.write_str("Stopped"),
+            Self::Places(placements) => {
+                let placements: Vec<_> = placements.iter().map(|(node, role)| format!("{role} {node}")).collect();
+                f.write_str(&placements.join(", "))
             }
         }
     }
@@ -181,7 +181,8 @@ fn pacemaker_facts(view: &View, facts: &mut BTreeMap<FactKey, Fact>) {
     for member in &status.members {
         note(facts, FactKey::Node(member.name.clone()), Some(member.state().word()));
     }
-    facts.extend(places_of(&status.resources).into_iter().map(|(id, on)| (FactKey::Resource(id), Fact::Places(on))));
+    facts
+        .extend(placements_of(&status.resources).into_iter().map(|(id, on)| (FactKey::Resource(id), Fact::Places(on))));
     for item in &status.resources {
         // Other groups are covered by their members.
         if let Item::Group(group) = item

@@ -204,7 +204,7 @@ fn changed(key: &FactKey, before: Option<&Fact>, after: Option<&Fact>) -> Vec<Li
 /// The role of a resource on each node.
 fn roles(fact: Option<&Fact>) -> BTreeMap<NodeName, Role> {
     match fact {
-        Some(Fact::Places(places)) => places.iter().cloned().collect(),
+        Some(Fact::Places(placements)) => placements.iter().cloned().collect(),
         _ => BTreeMap::new(),
     }
 }

@@ -55,8 +55,8 @@ impl PacemakerStatus {
         };
         let only_there = |item: &&Item| {
             let parts = item.primitives().filter(|part| serves(item, part));
-            let mut places = parts.flat_map(|part| &part.on).peekable();
-            places.peek().is_some() && places.all(|place| place == node)
+            let mut nodes = parts.flat_map(|part| &part.on).peekable();
+            nodes.peek().is_some() && nodes.all(|place| place == node)
         };
         self.resources.iter().filter(only_there).collect()
     }

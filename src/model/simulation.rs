@@ -7,16 +7,16 @@ use super::state_macros::words;
 use super::{CibVersion, Item, Member, NodeName, ResourceId, Role, Score, Text};
 
 /// The nodes where each primitive is active, with its role; an empty set: stopped.
-pub type Places = BTreeMap<ResourceId, BTreeSet<(NodeName, Role)>>;
+pub type Placement = BTreeMap<ResourceId, BTreeSet<(NodeName, Role)>>;
 
 /// The nodes where the primitives of these resources are active.
-pub fn places_of(resources: &[Item]) -> Places {
-    let mut places = Places::new();
+pub fn placements_of(resources: &[Item]) -> Placement {
+    let mut placements = Placement::new();
     for primitive in resources.iter().flat_map(Item::primitives) {
         let on = primitive.on.iter().map(|node| (node.clone(), primitive.role.clone()));
-        places.entry(primitive.id.clone()).or_default().extend(on);
+        placements.entry(primitive.id.clone()).or_default().extend(on);
     }
-    places
+    placements
 }
 
 /// The result of one run of `crm_simulate`.
@@ -69,8 +69,8 @@ pub struct Afterwards {
 
 impl Afterwards {
     /// The nodes where each primitive would be active.
-    pub fn places(&self) -> Places {
-        places_of(&self.resources)
+    pub fn placements(&self) -> Placement {
+        placements_of(&self.resources)
     }
 }
 
@@ -204,8 +204,8 @@ mod tests {
         let on = |node: &str, role: Role| {
             Item::Primitive(Primitive { role, on: vec![NodeName::new(node)], ..Primitive::named("store", "ocf:x:y") })
         };
-        let places = places_of(&[on("a", Role::Promoted), on("b", Role::Unpromoted)]);
-        let store = &places[&ResourceId::new("store")];
+        let placements = placements_of(&[on("a", Role::Promoted), on("b", Role::Unpromoted)]);
+        let store = &placements[&ResourceId::new("store")];
         assert!(store.contains(&(NodeName::new("a"), Role::Promoted)) && store.len() == 2);
     }
 

@@ -215,12 +215,12 @@ impl Apply {
     }
 
     fn start(&mut self, phase: Phase, all: &[Step], facts: &Facts, now: Stamp) -> Vec<ApplyOrder> {
-        let places: Vec<usize> = (0..all.len()).filter(|at| all[*at].phase == phase).collect();
-        let steps: Vec<Step> = places
+        let indexes: Vec<usize> = (0..all.len()).filter(|at| all[*at].phase == phase).collect();
+        let steps: Vec<Step> = indexes
             .iter()
             .map(|at| {
                 let before = all[*at].after.iter();
-                let after = before.filter_map(|before| places.iter().position(|at| at == before)).collect();
+                let after = before.filter_map(|before| indexes.iter().position(|at| at == before)).collect();
                 Step { after, ..all[*at].clone() }
             })
             .collect();

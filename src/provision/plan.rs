@@ -285,7 +285,7 @@ impl<'a> Planner<'a> {
             |place, end| self.plan.steps[..end].iter().rposition(|step| step.phase == phase && step.place == place);
         let after = match last(place, self.plan.steps.len()) {
             Some(before) if before >= self.barrier => vec![before],
-            _ => self.spec.places().into_iter().filter_map(|place| last(place, self.barrier)).collect(),
+            _ => self.spec.machine_ids().into_iter().filter_map(|place| last(place, self.barrier)).collect(),
         };
         self.plan.steps.push(Step {
             phase,

@@ -64,7 +64,7 @@ impl Spec {
     }
 
     /// All machines on which steps can run.
-    pub fn places(&self) -> Vec<Place> {
+    pub fn machine_ids(&self) -> Vec<Place> {
         let (hosts, leaving) = ((0..self.hosts().len()).map(Place::Host), (0..self.leaving.len()).map(Place::Leaving));
         hosts
             .chain(self.each().map(Place::Node))

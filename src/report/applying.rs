@@ -13,11 +13,11 @@ use crate::wire::Stamp;
 /// One line per machine: its current step, the elapsed and the usual time, and the last line of its output. Lines are cut at
 /// `width` columns.
 pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> Vec<String> {
-    let places = spec.places();
-    let column = places.iter().map(|place| place.name(spec).len()).max().unwrap_or_default();
+    let machine_ids = spec.machine_ids();
+    let column = machine_ids.iter().map(|place| place.name(spec).len()).max().unwrap_or_default();
     let running = apply.running();
     let mut lines = Vec::new();
-    for place in places {
+    for place in machine_ids {
         let mut line = format!("{:column$}  ", place.name(spec));
         if let Some(current) = running.iter().find(|current| current.step.place == place) {
             let (took, usual) = (now.since(current.since).as_secs(), current.step.lasts.as_secs().max(1));

@@ -59,7 +59,7 @@ pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -
             lines.push(Line::default());
             put(&mut lines, Tone::Title, &format!("phase {}", phase.word()));
         }
-        for place in spec.places() {
+        for place in spec.machine_ids() {
             let mut steps = of_phase().filter(|step| step.place == place).peekable();
             if steps.peek().is_some() {
                 put(&mut lines, Tone::Accent, &format!("  {}", place.name(spec)));

@@ -13,6 +13,8 @@ use crate::observe::{FeedOptions, tool_path};
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport, runtime_directory};
 use crate::wire::{Exit, NodeKey};
 
+pub use crate::compat::runtime_select::*;
+
 /// The selected nodes and their settings.
 #[derive(Debug)]
 pub struct Selection {
@@ -30,7 +32,7 @@ pub struct Selection {
 
 /// Paths and host name from the environment.
 #[derive(Debug, Clone, Default)]
-pub struct Places {
+pub struct HostPaths {
     /// The home directory.
     pub home: Option<PathBuf>,
     /// `$XDG_RUNTIME_DIR`.
@@ -80,16 +82,16 @@ pub(crate) struct Named {
 }
 
 /// Selects the nodes to monitor, and prepares ssh.
-pub async fn select(options: &Options, config: &Config, places: &Places) -> Result<Selection, UserError> {
-    let (title, named, how) = meant(options, config, places).await?;
-    let ssh = match prepare_ssh(how.ssh_config.as_deref(), &how.ssh_options, places) {
+pub async fn select(options: &Options, config: &Config, paths: &HostPaths) -> Result<Selection, UserError> {
+    let (title, named, how) = meant(options, config, paths).await?;
+    let ssh = match prepare_ssh(how.ssh_config.as_deref(), &how.ssh_options, paths) {
         Ok(ssh) => Some(Arc::new(ssh)),
         // ssh is needed only if a remote node is added later.
         Err(_) if named.iter().all(|node| node.local) => None,
         Err(error) => return Err(error),
     };
     let nodes = watched(named, ssh.as_ref(), how.feeds);
-    Ok(Selection { title, nodes, read_only: how.read_only, ssh, host: places.host.clone() })
+    Ok(Selection { title, nodes, read_only: how.read_only, ssh, host: paths.host.clone() })
 }
 
 /// The nodes from `--cluster` or `--node`, else of the cluster this host belongs to, else of the only cluster in the file;
@@ -97,21 +99,21 @@ pub async fn select(options: &Options, config: &Config, places: &Places) -> Resu
 pub(crate) async fn meant(
     options: &Options,
     config: &Config,
-    places: &Places,
+    paths: &HostPaths,
 ) -> Result<(Option<String>, Vec<Named>, How), UserError> {
     let mut how = How::new(options);
     let mut title = None;
     let named = if let Some(name) = &options.cluster {
         title = Some(name.clone());
-        from_cluster(config.cluster(name)?, &mut how, places)?
+        from_cluster(config.cluster(name)?, &mut how, paths)?
     } else if !options.node.is_empty() {
-        here(parse_all(&options.node)?, places)
+        here(parse_all(&options.node)?, paths)
     } else {
         match (detect().await, config.clusters.iter().collect::<Vec<_>>().as_slice()) {
             (Ok(nodes), _) => nodes,
             (Err(_), [(name, cluster)]) => {
                 title = Some((*name).clone());
-                from_cluster(cluster, &mut how, places)?
+                from_cluster(cluster, &mut how, paths)?
             }
             (Err(nothing), []) => return Err(nothing),
             (Err(_), several) => {
@@ -144,9 +146,9 @@ fn watched(named: Vec<Named>, ssh: Option<&Arc<SshOptions>>, options: FeedOption
     each.collect()
 }
 
-fn from_cluster(cluster: &ClusterConfig, how: &mut How, places: &Places) -> Result<Vec<Named>, UserError> {
+fn from_cluster(cluster: &ClusterConfig, how: &mut How, paths: &HostPaths) -> Result<Vec<Named>, UserError> {
     how.add(cluster);
-    Ok(here(listed(cluster)?, places))
+    Ok(here(listed(cluster)?, paths))
 }
 
 /// The nodes of a cluster in the clusters file, with its default user and port.
@@ -165,7 +167,7 @@ pub(crate) fn alone(
     node: &str,
     options: &Options,
     config: &Config,
-    places: &Places,
+    paths: &HostPaths,
 ) -> Result<(Vec<Named>, How), UserError> {
     let (mut how, mut address) = (How::new(options), NodeAddress::parse(node)?);
     let clusters = match &options.cluster {
@@ -187,13 +189,13 @@ pub(crate) fn alone(
             break;
         }
     }
-    Ok((here(vec![Named { address, local: false }], places), how))
+    Ok((here(vec![Named { address, local: false }], paths), how))
 }
 
 /// Marks this host, which needs no ssh. An address with a user or a port is always reached by ssh.
-fn here(mut named: Vec<Named>, places: &Places) -> Vec<Named> {
+fn here(mut named: Vec<Named>, paths: &HostPaths) -> Vec<Named> {
     for node in named.iter_mut().filter(|node| node.address.user.is_none() && node.address.port.is_none()) {
-        node.local = is_here(places.host.as_deref(), &node.address.host);
+        node.local = is_here(paths.host.as_deref(), &node.address.host);
     }
     named
 }
@@ -213,7 +215,7 @@ fn parse_all(nodes: &[String]) -> Result<Vec<Named>, UserError> {
 pub(crate) fn prepare_ssh(
     config: Option<&Path>,
     options: &[(String, String)],
-    places: &Places,
+    paths: &HostPaths,
 ) -> Result<SshOptions, UserError> {
     let what = "cannot create the directory for ssh control sockets";
     let hint = "check the permissions of $XDG_RUNTIME_DIR and /tmp";
@@ -223,9 +225,9 @@ pub(crate) fn prepare_ssh(
     }
     let config = match config {
         Some(config) => std::path::absolute(config).ok(),
-        None => places.home.as_ref().map(|home| home.join(".ssh/config")),
+        None => paths.home.as_ref().map(|home| home.join(".ssh/config")),
     };
-    let directory = runtime_directory(places.xdg_runtime.as_deref())
+    let directory = runtime_directory(paths.xdg_runtime.as_deref())
         .map_err(|error| UserError::outside(what, error.to_string(), hint))?;
     SshOptions::prepare(&directory, config.as_deref(), options)
         .map_err(|error| UserError::outside(what, error.to_string(), hint))
@@ -315,8 +317,8 @@ fn members(list: &str) -> Vec<String> {
 
 /// Reads the clusters file. A missing file counts as empty, unless the user named it.
 #[expect(clippy::disallowed_methods, reason = "this reads the clusters file")]
-pub fn read_config(asked: Option<&Path>, places: &Places) -> Result<Config, UserError> {
-    let Some(path) = asked.or(places.clusters_file.as_deref()) else { return Ok(Config::default()) };
+pub fn read_config(asked: Option<&Path>, paths: &HostPaths) -> Result<Config, UserError> {
+    let Some(path) = asked.or(paths.clusters_file.as_deref()) else { return Ok(Config::default()) };
     match std::fs::read_to_string(path) {
         Ok(text) => Config::parse(&text, path),
         Err(error) if asked.is_none() && error.kind() == std::io::ErrorKind::NotFound => Ok(Config::default()),
@@ -362,8 +364,8 @@ mod tests {
     #[test]
     fn a_host_that_is_named_and_is_this_one_needs_no_ssh() {
         let is_local = |own: &str, node: &str| {
-            let places = Places { host: (!own.is_empty()).then(|| own.to_owned()), ..Places::default() };
-            here(parse_all(&[node.to_owned()]).unwrap(), &places)[0].local
+            let paths = HostPaths { host: (!own.is_empty()).then(|| own.to_owned()), ..HostPaths::default() };
+            here(parse_all(&[node.to_owned()]).unwrap(), &paths)[0].local
         };
         assert!(is_local("ha-node-1", "ha-node-1") && is_local("ha-node-1", "HA-node-1"));
         assert!(
@@ -382,9 +384,9 @@ mod tests {
         let mut how = How::new(&Options::default());
         let file = "[cluster.shop]\nnodes = [\"ha-node-1\", \"ha-node-2\"]\n[cluster.far]\nnodes = [\"ha-node-1\"]\nuser = \"root\"\n";
         let config = Config::parse(file, Path::new("clusters.toml")).unwrap();
-        let places = Places { host: Some("ha-node-1".to_owned()), ..Places::default() };
+        let paths = HostPaths { host: Some("ha-node-1".to_owned()), ..HostPaths::default() };
         let mut local = |name: &str| -> Vec<bool> {
-            let named = from_cluster(config.cluster(name).unwrap(), &mut how, &places).unwrap();
+            let named = from_cluster(config.cluster(name).unwrap(), &mut how, &paths).unwrap();
             named.iter().map(|node| node.local).collect()
         };
         assert_eq!((local("shop"), local("far")), (vec![true, false], vec![false]));
@@ -397,7 +399,7 @@ mod tests {
         let config = Config::parse(file, Path::new("clusters.toml")).unwrap();
         let resolve = |node: &str, cluster: Option<&str>| {
             let options = Options { cluster: cluster.map(str::to_owned), ..Options::default() };
-            let (mut named, how) = alone(node, &options, &config, &Places::default()).unwrap();
+            let (mut named, how) = alone(node, &options, &config, &HostPaths::default()).unwrap();
             let NodeAddress { user, port, .. } = named.remove(0).address;
             let jumps = how.ssh_options == [("ProxyJump".to_owned(), "bastion".to_owned())];
             assert_eq!(jumps, how.ssh_config == Some(PathBuf::from("/far")), "{node}");

@@ -117,8 +117,8 @@ impl World {
     /// The resource fails on its node; the next monitor detects it.
     fn break_resource(&mut self, rsc: &str) {
         let role = |node: &Ix| self.machines[*node].lrm.get(rsc).map_or(Role::Stopped, |instance| instance.role);
-        let places = (0..self.machines.len()).filter(|node| role(node) != Role::Stopped);
-        let Some(node) = places.max_by_key(|node| (role(node), core::cmp::Reverse(*node))) else { return };
+        let active_nodes = (0..self.machines.len()).filter(|node| role(node) != Role::Stopped);
+        let Some(node) = active_nodes.max_by_key(|node| (role(node), core::cmp::Reverse(*node))) else { return };
         let interval = u64::from(self.monitor_interval(rsc, role(&node)));
         let wait = self.rng.between(200, interval.max(400));
         self.machines[node].broken.insert(rsc.to_owned());

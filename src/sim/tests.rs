@@ -130,8 +130,8 @@ fn summarize(element: &Element, lines: &mut Vec<String>) {
         }
         "resource" => {
             let failed = if is("failed") { " FAILED" } else { "" };
-            let places = element.children.iter().filter_map(|node| node.get("name"));
-            lines.extend(places.map(|node| format!("{}{failed} {} {node}", word("id"), word("role"))));
+            let nodes = element.children.iter().filter_map(|node| node.get("name"));
+            lines.extend(nodes.map(|node| format!("{}{failed} {} {node}", word("id"), word("role"))));
         }
         "failure" => lines.push(format!("failed {}", word("op_key"))),
         "fence_event" => lines.push(format!("fencing {} {}", word("target"), word("status"))),

@@ -27,7 +27,7 @@ struct Word {
 /// Draws the lines at the bottom that no overlay uses.
 pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
     if let Some(area) = regions.strip.filter(|_| !overlays::hide_overview(scene)) {
-        for (pane, place) in strip_places(regions, scene) {
+        for (pane, place) in strip_areas(regions, scene) {
             put_line(buffer, place.intersection(area), &strip_line(pane, scene), scene);
         }
     }
@@ -128,7 +128,7 @@ fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<Word> {
 /// The hidden pane at a place of the strip.
 pub(super) fn strip_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> Option<Pane> {
     regions.strip.filter(|area| area.contains(at))?;
-    strip_places(regions, scene).into_iter().find(|(_, place)| place.contains(at)).map(|(pane, _)| pane)
+    strip_areas(regions, scene).into_iter().find(|(_, place)| place.contains(at)).map(|(pane, _)| pane)
 }
 
 fn strip_line(pane: Pane, scene: &Scene<'_>) -> Line {
@@ -137,21 +137,21 @@ fn strip_line(pane: Pane, scene: &Scene<'_>) -> Line {
 }
 
 /// The places of the hidden panes in the strip.
-fn strip_places(regions: &Regions, scene: &Scene<'_>) -> Vec<(Pane, Rect)> {
+fn strip_areas(regions: &Regions, scene: &Scene<'_>) -> Vec<(Pane, Rect)> {
     let Some(area) = regions.strip else { return Vec::new() };
     let mut x = area.x + 1;
     let end = area.x + area.width;
-    let mut places = Vec::new();
+    let mut areas = Vec::new();
     for (index, pane) in regions.hidden.iter().enumerate() {
         let wanted = strip_line(*pane, scene).columns();
         // The following panes need room for their key and title.
         let later: usize = regions.hidden.iter().skip(index + 1).map(|pane| width(pane.title()) + 5).sum();
         let room = usize::from(end.saturating_sub(x)).saturating_sub(later);
         let wide = u16::try_from(wanted.min(room)).unwrap_or(0);
-        places.push((*pane, Rect { x, width: wide, ..area }));
+        areas.push((*pane, Rect { x, width: wide, ..area }));
         x = (x + wide + 3).min(end);
     }
-    places
+    areas
 }
 
 /// The status line of an action whose page is closed.

@@ -31,6 +31,6 @@ fn on_panes(app: &App, regions: &Regions, scene: &Scene<'_>, at: Position) -> Hi
     }
     let Some(pane) = regions.panes.iter().find(|pane| pane.area.contains(at)) else { return Hit::Nothing };
     let inside = pane.inner.contains(at);
-    let row = pane.places(app).find(|(_, _, place): &(_, _, Rect)| inside && place.contains(at));
+    let row = pane.visible_rows(app).find(|(_, _, place): &(_, _, Rect)| inside && place.contains(at));
     Hit::Pane(pane.pane, row.map(|(at, ..)| at))
 }

@@ -68,7 +68,7 @@ pub struct Aside {
 
 impl PaneArea {
     /// The visible rows, each with its place.
-    pub fn places<'a>(&'a self, app: &'a App) -> impl Iterator<Item = (usize, &'a Row, Rect)> {
+    pub fn visible_rows<'a>(&'a self, app: &'a App) -> impl Iterator<Item = (usize, &'a Row, Rect)> {
         let mut y = self.inner.y;
         let bottom = self.inner.y + self.inner.height;
         let (from, to) = self.shown;

@@ -4,7 +4,7 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use super::left::{constraints, running_node};
-use super::places::{Places, crm_mon_attribute, foretold};
+use super::placement::{Placement, crm_mon_attribute, foretold};
 use hatui_test_harness::hand::{Hand, VERDICT, folder};
 use hatui_test_harness::lab::{Lab, NODES};
 
@@ -16,7 +16,7 @@ struct Prepared {
 }
 
 fn prepared(lab: &Lab) -> Prepared {
-    let to = Places::settled(lab).elsewhere("slow");
+    let to = Placement::settled(lab).elsewhere("slow");
     let title = format!("move slow to {to}");
     let mut hand = Hand::on(lab);
     hand.select(2, "slow");
@@ -56,7 +56,7 @@ pub(super) fn target_dies(lab: &Lab) {
 /// No command runs; the preview is refreshed with a reason, and can be confirmed.
 pub(super) fn changed_meanwhile(lab: &Lab) {
     let Prepared { mut hand, to, title } = prepared(lab);
-    let before = Places::settled(lab);
+    let before = Placement::settled(lab);
     hand.press("\t", "\"Run it\" selected", |screen| screen.contains("▸[ Run it ]"));
     let change = ["crm_attribute", "-t", "crm_config", "-n", "cluster-recheck-interval"];
     lab.run(&[&["exec", running_node(lab)], &change[..], &["-v", "14min"]].concat());
@@ -69,7 +69,7 @@ pub(super) fn changed_meanwhile(lab: &Lab) {
         screen.contains("preview refreshed") && screen.contains("▸[ Cancel ]")
     });
     assert!(hand.audit().is_empty() && constraints(lab).is_empty(), "something was run");
-    assert_eq!(Places::settled(lab), before);
+    assert_eq!(Placement::settled(lab), before);
     // A second change, without a key press: the preview is refreshed automatically.
     hand.press("\x1b", "the page closed", |screen| !screen.contains("[ Run it ]"));
     hand.choose("f", &format!("move slow to {to}"));
@@ -81,7 +81,7 @@ pub(super) fn changed_meanwhile(lab: &Lab) {
     hand.confirm();
     let verdict = hand.verdict(&title, VERDICT);
     assert!(verdict.first.contains(": done"), "{}", verdict.page);
-    assert_eq!(Places::settled(lab).serves("slow"), to);
+    assert_eq!(Placement::settled(lab).serves("slow"), to);
 }
 
 /// Kills all sshd processes on a node except the listening one.
@@ -148,7 +148,7 @@ pub(super) fn connection_lost(lab: &Lab) {
     eprintln!("       {}", verdict.first);
     assert!(verdict.first.contains(": done, with warnings"), "{}", verdict.page);
     assert!(verdict.contains("; it took effect"), "{}", verdict.page);
-    assert_eq!(Places::settled(lab).serves("slow"), to);
+    assert_eq!(Placement::settled(lab).serves("slow"), to);
     let audit = hand.audit();
     let count = |word: &str| audit.iter().filter(|line| line.contains(word)).count();
     assert_eq!((count("--create"), count("--delete")), (1, 1), "{audit:?}");
@@ -157,7 +157,7 @@ pub(super) fn connection_lost(lab: &Lab) {
 /// The command had no effect: hatui does not run it again either.
 pub(super) fn connection_lost_in_vain(lab: &Lab) {
     let Prepared { mut hand, title, .. } = prepared(lab);
-    let before = Places::settled(lab);
+    let before = Placement::settled(lab);
     dawdling(lab, true);
     hand.confirm();
     let asked = dawdles(lab);
@@ -168,7 +168,7 @@ pub(super) fn connection_lost_in_vain(lab: &Lab) {
     eprintln!("       {}", verdict.first);
     assert!(verdict.first.contains(": failed after"), "{}", verdict.page);
     assert!(verdict.contains("it did not take effect, and was not repeated"), "{}", verdict.page);
-    assert_eq!(Places::settled(lab), before);
+    assert_eq!(Placement::settled(lab), before);
     let audit = hand.audit();
     assert_eq!(audit.iter().filter(|line| line.contains("--create")).count(), 1, "{audit:?}");
 }
@@ -176,7 +176,7 @@ pub(super) fn connection_lost_in_vain(lab: &Lab) {
 /// hatui is killed before it removes its temporary constraint: the next session offers to remove it.
 pub(super) fn killed(lab: &Lab) {
     let state = folder(lab);
-    let to = Places::settled(lab).elsewhere("slow");
+    let to = Placement::settled(lab).elsewhere("slow");
     let title = format!("move slow to {to}");
     let mut hand = Hand::with(lab, &state, &[]);
     hand.select(2, "slow");

@@ -4,7 +4,7 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use super::left::{constraints, running_node};
-use super::places::{Places, crm_mon_attribute, foretold};
+use super::placement::{Placement, crm_mon_attribute, foretold};
 use hatui_test_harness::hand::{Hand, VERDICT};
 use hatui_test_harness::lab::{Lab, NODES};
 use hatui_test_harness::shown::instances;
@@ -16,7 +16,7 @@ fn failed(screen: &str, id: &str) -> bool {
 }
 
 pub(super) fn cleanup(lab: &Lab) {
-    let node = Places::settled(lab).serves("batch").to_owned();
+    let node = Placement::settled(lab).serves("batch").to_owned();
     let mut hand = Hand::on(lab);
     // The resource stays failed until cleanup.
     lab.run(&["exec", NODES[0], "crm_attribute", "-t", "op_defaults", "-n", "on-fail", "-v", "block"]);
@@ -47,9 +47,9 @@ pub(super) fn stop_fails(lab: &Lab) {
         <op id="stubborn-stop" name="stop" interval="0" timeout="20s" on-fail="block"/>
         <op id="stubborn-monitor" name="monitor" interval="10s" timeout="20s"/></operations></primitive>"#;
     feed(lab, &["--create", "--scope", "resources"], STUBBORN);
-    let on = Places::settled(lab).serves("stubborn").to_owned();
+    let on = Placement::settled(lab).serves("stubborn").to_owned();
     lab.feed(&on, &["touch", "/run/Stubborn-stubborn.holds"], Stdio::null());
-    let to = Places::now(lab).elsewhere("stubborn");
+    let to = Placement::now(lab).elsewhere("stubborn");
     let title = format!("move stubborn to {to}");
     let mut hand = Hand::on(lab);
     hand.select(2, "stubborn");

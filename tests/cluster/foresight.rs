@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use super::places::Places;
+use super::placement::Placement;
 use hatui_test_harness::hand::Hand;
 use hatui_test_harness::lab::{Lab, NODES};
 
 /// The matrix changes nothing. Then the node with the services fails: they are recovered as in the matrix.
 pub(super) fn node_lost(lab: &Lab) {
-    let before = Places::settled(lab);
+    let before = Placement::settled(lab);
     let node = before.serves("store").to_owned();
     let mut hand = Hand::on(lab);
     hand.terminal.keys("W");
@@ -21,7 +21,7 @@ pub(super) fn node_lost(lab: &Lab) {
     assert!(row(&format!("{node} lost")).contains("recovers"), "{screen}");
     assert!(row("ha-node-1 + ha-node-2 lost").contains("no quorum"), "{screen}");
     hand.leave();
-    assert_eq!(Places::settled(lab), before, "the matrix moved something");
+    assert_eq!(Placement::settled(lab), before, "the matrix moved something");
     assert!(hand.audit().is_empty(), "the matrix changed something");
 
     let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
@@ -36,7 +36,7 @@ pub(super) fn node_lost(lab: &Lab) {
     hand.terminal.wait("the node fenced, and off", Duration::from_mins(1), |screen| {
         screen.contains(&format!("{node} OFFLINE: fenced by"))
     });
-    let after = Places::settled(lab);
+    let after = Placement::settled(lab);
     for service in answer["services"].as_array().unwrap() {
         let id = match service["id"].as_str().unwrap() {
             "web" => "web-app",
@@ -66,8 +66,8 @@ pub(super) fn rolling(lab: &Lab) {
     hand.terminal.wait("the node idle", Duration::from_secs(30), |screen| {
         screen.contains("✓ 3. idle") && screen.contains("▸ 4. your work")
     });
-    let places = Places::now(lab);
-    assert!(!places.any_on(node), "{node} is not idle: {places:?}");
+    let placement = Placement::now(lab);
+    assert!(!placement.any_on(node), "{node} is not idle: {placement:?}");
     let title = format!("end standby of {node}");
     hand.terminal.keys("\r");
     hand.ready(&title);

@@ -17,7 +17,7 @@ mod logins;
 mod measure;
 mod moves;
 mod nodes;
-mod places;
+mod placement;
 mod program;
 mod why;
 

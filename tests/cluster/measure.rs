@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use super::places::Places;
+use super::placement::Placement;
 use hatui_test_harness::hand::Hand;
 use hatui_test_harness::lab::{Lab, NODES};
 
@@ -19,9 +19,9 @@ fn load() -> String {
 
 /// From the last key of an action to the whole preview on the screen.
 pub(super) fn previews(lab: &Lab) {
-    let places = Places::settled(lab);
-    let (web, store, slow) = (places.elsewhere("web-ip"), places.elsewhere("store"), places.elsewhere("slow"));
-    let node = places.serves("web-ip").to_owned();
+    let placement = Placement::settled(lab);
+    let (web, store, slow) = (placement.elsewhere("web-ip"), placement.elsewhere("store"), placement.elsewhere("slow"));
+    let node = placement.serves("web-ip").to_owned();
     let actions: [((u8, &str), &str, String, String); 7] = [
         ((2, "web"), "f", format!("move web to {web}"), format!("move web to {web}")),
         ((2, "store-clone"), "p", format!("promote store-clone on {store}"), format!("move store-clone to {store}")),
@@ -138,7 +138,7 @@ pub(super) fn stopwatch(lab: &Lab) {
     for round in 0..4 {
         for id in ["web", "slow", "store-clone"] {
             let part = if id == "web" { "web-ip" } else { id.trim_end_matches("-clone") };
-            let to = Places::settled(lab).elsewhere(part);
+            let to = Placement::settled(lab).elsewhere(part);
             let logs = Logs::from_now(lab);
             let args = ["run", "--yes", "--json", "resource", "move", id, to];
             let (code, text) = lab.status(&[&args, &nodes[..]].concat());
@@ -160,7 +160,7 @@ pub(super) fn stopwatch(lab: &Lab) {
     }
     let hand = Hand::on(lab);
     for id in ["batch", "web-app", "slow", "batch", "web-app", "slow"] {
-        let node = Places::settled(lab).serves(id).to_owned();
+        let node = Placement::settled(lab).serves(id).to_owned();
         let before = hand.lines("times.jsonl").len();
         let logs = Logs::from_now(lab);
         lab.run(&["kill-resource", id, &node]);

@@ -1,6 +1,6 @@
 //! Actions on nodes, and maintenance.
 
-use super::places::{Places, crm_mon_attribute, foretold};
+use super::placement::{Placement, crm_mon_attribute, foretold};
 use hatui_test_harness::hand::{Hand, VERDICT};
 use hatui_test_harness::lab::{Lab, NODES};
 
@@ -10,7 +10,7 @@ fn power_log(lab: &Lab) -> String {
 
 /// Fences the node with the services: they are recovered as in the preview. A wrong name runs nothing.
 pub(super) fn fence(lab: &Lab) {
-    let node = Places::settled(lab).serves("store").to_owned();
+    let node = Placement::settled(lab).serves("store").to_owned();
     let foretold = foretold(lab, &["stonith", "fence", &node]);
     assert_eq!(foretold.plan["confirm"].as_str(), Some(node.as_str()));
     // The node stays off, so that the result can be compared.
@@ -44,7 +44,7 @@ pub(super) fn fence(lab: &Lab) {
 
 /// Standby, then undo with the key `u`.
 pub(super) fn standby(lab: &Lab) {
-    let node = Places::settled(lab).serves("web-ip").to_owned();
+    let node = Placement::settled(lab).serves("web-ip").to_owned();
     let away = foretold(lab, &["node", "standby", &node]);
     let mut hand = Hand::on(lab);
     let verdict = hand.act((1, &node), "s", "", &format!("standby {node}"));
@@ -65,7 +65,7 @@ pub(super) fn standby(lab: &Lab) {
 
 /// Maintenance of a node, a resource and the cluster; nothing moves.
 pub(super) fn maintenance(lab: &Lab) {
-    let before = Places::settled(lab);
+    let before = Placement::settled(lab);
     let mut hand = Hand::on(lab);
     let node = NODES[1];
     let assert_attribute = |kind: &str, name: &str, attribute: &str, wanted: &str, what: &str| {
@@ -91,6 +91,6 @@ pub(super) fn maintenance(lab: &Lab) {
     let title = "end maintenance of the cluster";
     hand.act((2, "slow"), "m", title, title);
     assert_attribute("cluster_options", "", "maintenance-mode", "false", "cluster out of maintenance");
-    assert_eq!(Places::settled(lab), before, "something moved");
+    assert_eq!(Placement::settled(lab), before, "something moved");
     assert_eq!(hand.audit().len(), 6);
 }

@@ -4,7 +4,7 @@ use std::fs::File;
 use std::process::Command;
 
 use super::left::running_node;
-use super::places::{Places, crm_mon_attribute, foretold};
+use super::placement::{Placement, crm_mon_attribute, foretold};
 use hatui_test_harness::hand::{Hand, folder};
 use hatui_test_harness::lab::{Lab, NODES};
 
@@ -67,8 +67,8 @@ pub(super) fn read_only(lab: &Lab) {
 /// The exit codes of `plan` and `run`; `plan` changes nothing.
 pub(super) fn exit_codes(lab: &Lab) {
     let run = |args: &[&str]| lab.status(&[args, &EVERYONE].concat());
-    let places = Places::settled(lab);
-    let (to, from) = (places.elsewhere("slow"), places.serves("slow").to_owned());
+    let placement = Placement::settled(lab);
+    let (to, from) = (placement.elsewhere("slow"), placement.serves("slow").to_owned());
     let before = epoch(lab);
     let foretold = foretold(lab, &["resource", "move", "slow", to]);
     let (code, text) = run(&["plan", "node", "standby", &from]);
@@ -110,8 +110,8 @@ pub(super) fn without_root(lab: &Lab) {
             let (code, text) = outcome(args);
             assert_eq!(code, 0, "{user}, {args:?}: {text}");
         };
-        let places = Places::settled(lab);
-        let (to, node) = (places.elsewhere("slow"), places.serves("slow").to_owned());
+        let placement = Placement::settled(lab);
+        let (to, node) = (placement.elsewhere("slow"), placement.serves("slow").to_owned());
         let moved = foretold(lab, &["resource", "move", "slow", to]);
         run(&["resource", "move", "slow", to]);
         moved.came(lab);

@@ -127,7 +127,7 @@ fn keeps(deployment: &Deployment, law: u8) -> bool {
 
 /// Turns all machines that do not answer off and on again, and those with a full disk.
 fn repair(deployment: &mut Deployment, interruption: Interruption) {
-    for place in deployment.places() {
+    for place in deployment.machine_names() {
         let is_full = matches!(interruption, Interruption::Mishap(Mishap::FullDisk));
         if is_full || !deployment.world.answers(&place) {
             deployment.world.repair(&place);
@@ -191,7 +191,7 @@ proptest! {
         let mut deployment = situation.simulate();
         for (at, interruption) in interruptions {
             deployment.apply(Some((at, interruption)));
-            let down = deployment.places().into_iter().find(|place| !deployment.world.answers(place));
+            let down = deployment.machine_names().into_iter().find(|place| !deployment.world.answers(place));
             if let Some(down) = down.filter(|down| !situation.is_made || HOSTS.contains(&down.as_str())) {
                 let end = deployment.apply(None);
                 prop_assert!(Deployment::names_unread(&end, &down), "{down} is down: {}", deployment.story(&end));
@@ -303,7 +303,7 @@ proptest! {
         let end = deployment.apply(None);
         let facts = deployment.read();
         let is_left = |machine: &Machine| machine.files.keys().any(|path| path.starts_with("/etc/hatui"));
-        let is_clean = deployment.spec.places().into_iter().filter_map(|place| facts.machine(place)).all(|one| !is_left(one));
+        let is_clean = deployment.spec.machine_ids().into_iter().filter_map(|place| facts.machine(place)).all(|one| !is_left(one));
         prop_assert!(end == End::Done && is_clean && keeps(&deployment, 4), "{}", deployment.story(&end));
     }
 }

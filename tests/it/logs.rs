@@ -78,8 +78,8 @@ fn the_logs_of_a_node_are_merged_by_time_and_errors_are_coloured() {
         "pacemaker-schedulerd: warning: Scheduling node node-2 for fencing",
         "pacemaker-fenced: error: pcmk_delay_base: empty value in mapping",
     ];
-    let places: Vec<usize> = order.iter().map(|entry| text.find(entry).expect(entry)).collect();
-    assert!(places.is_sorted(), "{places:?}\n{text}");
+    let positions: Vec<usize> = order.iter().map(|entry| text.find(entry).expect(entry)).collect();
+    assert!(positions.is_sorted(), "{positions:?}\n{text}");
     assert!(!text.contains("best link") && !text.contains("reading"), "{text}");
     let bad = |line: &Line| line.0.iter().any(|(tone, _)| *tone == Tone::Bad);
     assert!(on_top(&app).lines.iter().all(|line| bad(line) == line.text().contains(": error: ")), "{text}");

@@ -92,7 +92,7 @@ fn the_mouse_hits_what_is_drawn() {
             painted(app, DARK, columns, rows);
             let regions = ui::layout((columns, rows), app);
             for pane in &regions.panes {
-                for (row, _, place) in pane.places(app) {
+                for (row, _, place) in pane.visible_rows(app) {
                     for y in place.top()..place.bottom() {
                         let hit = ui::hit(app, &DARK, place.x + 1, y);
                         assert_eq!(hit, Hit::Pane(pane.pane, Some(row)));

@@ -121,14 +121,14 @@ fn resource_action<'a>(task: &str, rest: &'a str) -> Option<ResourceAction<'a>> 
         blocked: blocked.then_some(true),
         ..ResourceAction::default()
     };
-    places(details.strip_suffix("- blocked").unwrap_or(details), &mut it)?;
+    read_placements(details.strip_suffix("- blocked").unwrap_or(details), &mut it)?;
     Some(it)
 }
 
 /// The text between the parentheses, converted to the fields of the XML:
 /// `n1`, `ROLE n1`, `n1 -> n2`, `n1 -> n2 ROLE`, `ROLE -> ROLE n1`, `ROLE n1 -> ROLE n2`, and `ROLE n1 -> n2` of
 /// 1.1.17.
-fn places<'a>(details: &'a str, it: &mut ResourceAction<'a>) -> Option<()> {
+fn read_placements<'a>(details: &'a str, it: &mut ResourceAction<'a>) -> Option<()> {
     let Some((now, then)) = details.split_once("->") else {
         let (role, node) = place(details)?;
         it.role = role;

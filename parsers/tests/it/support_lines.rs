@@ -110,13 +110,13 @@ impl Numbers {
 pub(crate) fn damaged(input: &[u8], mut check: impl FnMut(&[u8])) {
     let mut numbers = Numbers(input.len() as u64);
     let all = input.len() <= 4096 || long();
-    let places = if all {
+    let offsets = if all {
         (0..input.len()).collect()
     } else {
         (0..2000).map(|_| numbers.below(input.len())).collect::<Vec<_>>()
     };
     let mut copy = input.to_vec();
-    for at in places {
+    for at in offsets {
         check(&input[..at]);
         let byte = copy[at];
         // One byte that is significant to the grammars, and one arbitrary byte.

@@ -11,7 +11,9 @@ use super::super::plan::Plan;
 use super::super::preview::Preview;
 use super::super::situation::Situation;
 use super::SETTLE;
-use crate::model::{ConnectionState, Failure, NodeName, NodeState, Places, ReplicaSet, ResourceId, Sync, Text, units};
+use crate::model::{
+    ConnectionState, Failure, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Sync, Text, units,
+};
 use crate::steps::{NEWS, Waited};
 use crate::wire::{NodeKey, Stamp};
 
@@ -28,7 +30,7 @@ pub(super) struct Judge {
     /// The previewed state before the last step.
     pub(super) predicted_first: Vec<(Expect, bool)>,
     /// The placements of all resources, and since when they are unchanged.
-    still: Option<(Places, Stamp)>,
+    still: Option<(Placement, Stamp)>,
     budget: Option<Duration>,
     pub(super) asked: NodeKey,
     /// The step before which the version of the configuration was last compared.
@@ -75,13 +77,13 @@ impl Before {
 impl Judge {
     pub(super) fn new(plan: Plan, preview: &Preview, situation: Situation<'_>) -> Self {
         let changed: BTreeSet<&ResourceId> = preview.changes().iter().map(|change| &change.resource).collect();
-        let of = |places: Option<Places>| -> Vec<(Expect, bool)> {
-            let places = places.into_iter().flatten().filter(|(id, _)| changed.contains(id));
-            places.map(|(id, places)| (Expect::Placed(id, places), false)).collect()
+        let of = |placements: Option<Placement>| -> Vec<(Expect, bool)> {
+            let placements = placements.into_iter().flatten().filter(|(id, _)| changed.contains(id));
+            placements.map(|(id, placements)| (Expect::Placed(id, placements), false)).collect()
         };
         Self {
-            predicted: of(preview.places()),
-            predicted_first: of(preview.places_at_first()),
+            predicted: of(preview.placements()),
+            predicted_first: of(preview.first_placements()),
             still: None,
             budget: preview.budget(situation),
             asked: plan.asked.0.clone(),
@@ -164,9 +166,9 @@ impl Judge {
             self.still = None;
             return;
         }
-        let places = situation.places();
-        if self.still.as_ref().is_none_or(|(before, _)| *before != places) {
-            self.still = Some((places, situation.now));
+        let placements = situation.placements();
+        if self.still.as_ref().is_none_or(|(before, _)| *before != placements) {
+            self.still = Some((placements, situation.now));
         }
     }
 

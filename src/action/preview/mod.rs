@@ -3,7 +3,7 @@
 mod budget;
 mod copies;
 mod interrupted;
-mod places;
+mod placement;
 mod returning;
 
 use core::time::Duration;
@@ -14,14 +14,14 @@ use super::plan::{Plan, Request};
 use super::remark::{Level, Remark};
 use super::situation::Situation;
 use crate::model::{
-    Afterwards, Change, ChangeKind, CibVersion, NodeName, Places, Previewed, ResourceId, Role, SimulatedStep,
+    Afterwards, Change, ChangeKind, CibVersion, NodeName, Placement, Previewed, ResourceId, Role, SimulatedStep,
     Simulation, Skeleton, Text, units,
 };
 
 pub use super::change::{Item, Owner};
 pub(super) use copies::{chosen_copy, copies_in_use, promotions};
 pub use interrupted::interrupted;
-pub(super) use places::moved;
+pub(super) use placement::moved;
 
 /// The program that runs on a node; its contract is `PROTOCOL.md` beside it.
 pub const PROGRAM: &str = include_str!("preview.sh");
@@ -89,8 +89,8 @@ impl Preview {
     }
 
     /// The placements of all resources in the end, by the last simulation.
-    pub fn places(&self) -> Option<Places> {
-        self.afterwards().map(Afterwards::places)
+    pub fn placements(&self) -> Option<Placement> {
+        self.afterwards().map(Afterwards::placements)
     }
 
     /// The cluster in the end; `None`: unknown.
@@ -107,8 +107,8 @@ impl Preview {
     }
 
     /// The placements of all resources before the constraint of a move is removed.
-    pub fn places_at_first(&self) -> Option<Places> {
-        Some(self.simulation.as_ref()?.after.as_ref()?.places())
+    pub fn first_placements(&self) -> Option<Placement> {
+        Some(self.simulation.as_ref()?.after.as_ref()?.placements())
     }
 
     /// Primitives that run now, or should run, and would not run afterwards.
@@ -121,18 +121,18 @@ impl Preview {
 
     /// Primitives that would not run afterwards: those that run now, and those that should run but do not run now either.
     fn down(&self, situation: Situation<'_>) -> (Vec<ResourceId>, Vec<ResourceId>) {
-        let now = situation.places();
+        let now = situation.placements();
         let is_final = self.cleared.as_ref().is_none_or(Simulation::is_nothing) && self.then_unknown.is_none();
         let (after, kept) = match (self.afterwards(), &self.simulation) {
-            (Some(after), _) => (after.places(), Some(kept_down(after))),
+            (Some(after), _) => (after.placements(), Some(kept_down(after))),
             // Only the changes are known, not the resulting state: nothing is known about resources that do not run now.
             (None, Some(simulation)) if is_final => {
                 (moved(&now, simulation.changes.as_deref().unwrap_or_default()), None)
             }
             (None, _) => return Default::default(),
         };
-        let runs = |id: &ResourceId| now.get(id).is_some_and(|places| !places.is_empty());
-        let nowhere = after.into_iter().filter(|(_, places)| places.is_empty()).map(|(id, _)| id);
+        let runs = |id: &ResourceId| now.get(id).is_some_and(|placements| !placements.is_empty());
+        let nowhere = after.into_iter().filter(|(_, placements)| placements.is_empty()).map(|(id, _)| id);
         let (gone, mut absent): (Vec<_>, Vec<_>) = nowhere.partition(runs);
         absent.retain(|id| kept.as_ref().is_some_and(|kept| !kept.contains(id)));
         (gone, absent)
@@ -152,14 +152,16 @@ impl Preview {
             _ => return None,
         };
         let simulation = self.simulation.as_ref()?;
-        let places = match &simulation.after {
-            Some(after) => after.places(),
-            None => moved(&situation.places(), simulation.changes.as_deref()?),
+        let placements = match &simulation.after {
+            Some(after) => after.placements(),
+            None => moved(&situation.placements(), simulation.changes.as_deref()?),
         };
         let found = situation.find(resource)?;
         let serves = |role: &Role| !found.is_promotable() || *role == Role::Promoted;
         let there = |id: &ResourceId| {
-            places.get(id).is_some_and(|places| places.iter().any(|(node, role)| node == to && serves(role)))
+            placements
+                .get(id)
+                .is_some_and(|placements| placements.iter().any(|(node, role)| node == to && serves(role)))
         };
         Some(found.primitives().iter().any(|primitive| there(&primitive.id)))
     }

@@ -7,10 +7,10 @@ use super::super::intent::list;
 use super::super::preview::{Preview, promotions};
 use super::super::remark::Remark;
 use super::super::situation::Situation;
-use super::fate::{fate, places_after, serving};
+use super::fate::{fate, placements_after, serving};
 use super::reasons::{blocked, failed, fencing, fewer_copies, services_down};
 use super::{Question, Votes, data};
-use crate::model::{Change, CibVersion, Item, NodeName, Places, Previewed, ResourceId, Skeleton, Text, states};
+use crate::model::{Change, CibVersion, Item, NodeName, Placement, Previewed, ResourceId, Skeleton, Text, states};
 
 states! {
     /// The result, from good to bad.
@@ -110,7 +110,7 @@ impl Answer {
         let untouched = reasons.iter().all(|reason| reason.level < Outlook::Degraded);
         let fate = if untouched { Fate::Unchanged } else { Fate::Unknown };
         let roots = situation.status().into_iter().flat_map(|status| &status.resources);
-        let now = situation.places();
+        let now = situation.placements();
         let services = roots.map(|root| Service { fate: fate.clone(), ..service(root, &now) }).collect();
         let answer = Self {
             question,
@@ -174,8 +174,8 @@ impl Answer {
             Question::NodesDown(nodes) => nodes,
             _ => &[],
         };
-        let now = situation.places();
-        let after = places_after(simulation, &now, lost);
+        let now = situation.placements();
+        let after = placements_after(simulation, &now, lost);
         let changes = simulation.changes.clone().unwrap_or_default();
         let roots = situation.status().into_iter().flat_map(|status| &status.resources);
         let services: Vec<Service> =
@@ -249,7 +249,7 @@ impl Answer {
 }
 
 /// A top-level resource in its current state.
-fn service(root: &Item, now: &Places) -> Service {
+fn service(root: &Item, now: &Placement) -> Service {
     let mut fence_device = false;
     root.each_primitive(&mut |primitive| fence_device |= primitive.is_fence_device());
     Service { id: root.id().clone(), fence_device, now: serving(root, now), fate: Fate::Unknown }

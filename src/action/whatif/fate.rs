@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::super::preview::moved;
 use super::Fate;
-use crate::model::{Change, Item, NodeName, Places, ResourceId, Role, Simulation};
+use crate::model::{Change, Item, NodeName, Placement, ResourceId, Role, Simulation};
 
 /// The primitives of a top-level resource, each id once.
 fn parts(root: &Item) -> BTreeSet<&ResourceId> {
@@ -16,42 +16,42 @@ fn parts(root: &Item) -> BTreeSet<&ResourceId> {
 }
 
 /// The nodes on which any part of a top-level resource runs.
-pub(super) fn active(root: &Item, places: &Places) -> BTreeSet<NodeName> {
-    let of = parts(root).into_iter().filter_map(|id| places.get(id)).flatten();
+pub(super) fn active(root: &Item, placements: &Placement) -> BTreeSet<NodeName> {
+    let of = parts(root).into_iter().filter_map(|id| placements.get(id)).flatten();
     of.map(|(node, _)| node.clone()).collect()
 }
 
 /// The nodes on which a top-level resource runs; of a promotable clone, where it is promoted.
-pub(super) fn serving(root: &Item, places: &Places) -> BTreeSet<NodeName> {
+pub(super) fn serving(root: &Item, placements: &Placement) -> BTreeSet<NodeName> {
     if !matches!(root, Item::Clone(set) if set.promotable) {
-        return active(root, places);
+        return active(root, placements);
     }
-    let of = parts(root).into_iter().filter_map(|id| places.get(id)).flatten();
+    let of = parts(root).into_iter().filter_map(|id| placements.get(id)).flatten();
     of.filter(|(_, role)| *role == Role::Promoted).map(|(node, _)| node.clone()).collect()
 }
 
 /// The placements of all primitives afterwards. Lost nodes are left out: without fencing, the simulation still shows resources
 /// there.
-pub(super) fn places_after(simulation: &Simulation, now: &Places, lost: &[NodeName]) -> Places {
-    let mut places = match &simulation.after {
-        Some(after) => after.places(),
+pub(super) fn placements_after(simulation: &Simulation, now: &Placement, lost: &[NodeName]) -> Placement {
+    let mut placements = match &simulation.after {
+        Some(after) => after.placements(),
         None => moved(now, simulation.changes.as_deref().unwrap_or_default()),
     };
-    for on in places.values_mut() {
+    for on in placements.values_mut() {
         on.retain(|(node, _)| !lost.contains(node));
     }
-    places
+    placements
 }
 
 /// The result for a top-level resource.
-pub(super) fn fate(root: &Item, now: &Places, after: &Places, changes: &[Change]) -> Fate {
+pub(super) fn fate(root: &Item, now: &Placement, after: &Placement, changes: &[Change]) -> Fate {
     let parts = parts(root);
     let (was, is) = (serving(root, now), serving(root, after));
     let elsewhere = if matches!(root, Item::Clone(set) if set.promotable) { Fate::Promoted } else { Fate::Recovered };
     if was.is_empty() {
         return if is.is_empty() { Fate::Unchanged } else { elsewhere(is) };
     }
-    let empty = |places: &Places, id: &ResourceId| places.get(id).is_none_or(BTreeSet::is_empty);
+    let empty = |placements: &Placement, id: &ResourceId| placements.get(id).is_none_or(BTreeSet::is_empty);
     let part_down = parts.iter().any(|id| !empty(now, id) && empty(after, id));
     if is.is_empty() || (matches!(root, Item::Group(_)) && part_down) {
         return Fate::Down;

@@ -7,7 +7,7 @@ use super::super::preview::phrase;
 use super::super::situation::Situation;
 use super::fate::active;
 use super::{Fate, Outlook, Question, Reason, Service, Votes};
-use crate::model::{Change, Item, NodeName, Places, Primitive, ResourceId, Role, Simulation};
+use crate::model::{Change, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation};
 
 /// Reasons about fencing: which nodes would be fenced, and whether it works.
 pub(super) fn fencing(
@@ -81,8 +81,8 @@ pub(super) fn services_down(question: &Question, services: &[Service], situation
 /// Reasons about clones with fewer instances. Instances on lost nodes do not count.
 pub(super) fn fewer_copies(
     services: &[Service],
-    now: &Places,
-    after: &Places,
+    now: &Placement,
+    after: &Placement,
     question: &Question,
     situation: Situation<'_>,
 ) -> Vec<Reason> {

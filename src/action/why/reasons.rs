@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use crate::action::situation::Situation;
 use crate::model::{
     Afterwards, Ban, ChangeKind, Colocation, Count, Item, LeftOver, Location, Member, NodeName, NodeScore, NodeState,
-    Places, Previewed, Relations, ResourceId, Role, Score, Simulation, Stamped, Text, View,
+    Placement, Previewed, Relations, ResourceId, Role, Score, Simulation, Stamped, Text, View,
 };
 
 /// A reason why a resource does not run on a node.
@@ -199,7 +199,7 @@ pub(super) struct WhyContext<'a> {
     relations: Option<&'a Relations>,
     locations: Option<&'a Stamped<Vec<Location>>>,
     /// The placements of all resources after the simulation; if unknown, the current ones.
-    after: Places,
+    after: Placement,
 }
 
 impl<'a> WhyContext<'a> {
@@ -214,7 +214,7 @@ impl<'a> WhyContext<'a> {
             simulation,
             relations: views().find_map(relations),
             locations: views().find_map(|view| view.locations.as_ref()),
-            after: after.map_or_else(|| situation.places(), Afterwards::places),
+            after: after.map_or_else(|| situation.placements(), Afterwards::placements),
         }
     }
 
@@ -234,13 +234,13 @@ impl<'a> WhyContext<'a> {
     }
 
     /// The nodes and roles of a primitive after the simulation.
-    fn places(&self, id: &ResourceId) -> impl Iterator<Item = &(NodeName, Role)> {
+    fn placements(&self, id: &ResourceId) -> impl Iterator<Item = &(NodeName, Role)> {
         self.after.get(id).into_iter().flatten()
     }
 
     /// Whether a primitive runs on a node after the simulation.
     pub(super) fn is_placed(&self, id: &ResourceId, node: &NodeName) -> bool {
-        self.places(id).any(|(on, _)| on == node)
+        self.placements(id).any(|(on, _)| on == node)
     }
 
     /// Why a primitive is not placed on a node, most important first. Never empty if there is a score.
@@ -266,7 +266,7 @@ impl<'a> WhyContext<'a> {
         }
         if found.is_empty() && score.is_some() {
             let allowed = score.is_some_and(|score| score >= Score::Of(0));
-            match self.places(id).next() {
+            match self.placements(id).next() {
                 Some(_) if allowed => found = self.preferences(root, id, node),
                 _ => found.push(reason(id, Cause::Unexplained(score))),
             }
@@ -335,7 +335,7 @@ impl<'a> WhyContext<'a> {
         if let Item::Clone(set) = root {
             let limit =
                 self.previewed.skeleton.own_meta(&set.id, "clone-max").and_then(|max| max.parse::<usize>().ok());
-            if let Some(limit) = limit.filter(|limit| self.places(id).count() >= *limit) {
+            if let Some(limit) = limit.filter(|limit| self.placements(id).count() >= *limit) {
                 found.push(reason(&set.id, Cause::Instances { limit }));
             }
         }
@@ -357,7 +357,7 @@ impl<'a> WhyContext<'a> {
         let counts = |is: &Role| role.is_none_or(|role| is == role || *role == Role::Started);
         let ids: BTreeSet<&ResourceId> = found.parts().iter().map(|part| &part.id).collect();
         let mut parts = ids.into_iter().map(|id| -> BTreeSet<NodeName> {
-            self.places(id).filter(|(_, is)| counts(is)).map(|(node, _)| node.clone()).collect()
+            self.placements(id).filter(|(_, is)| counts(is)).map(|(node, _)| node.clone()).collect()
         });
         let first = parts.next().unwrap_or_default();
         Some(parts.fold(first, |all, one| if whole { &all & &one } else { &all | &one }))
@@ -477,7 +477,7 @@ impl<'a> WhyContext<'a> {
 
     /// Why another allowed node is preferred.
     fn preferences(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Vec<Reason> {
-        let best = self.places(id).max_by_key(|(on, _)| self.score(id, on, false));
+        let best = self.placements(id).max_by_key(|(on, _)| self.score(id, on, false));
         let Some((best, _)) = best else { return Vec::new() };
         let family = family(root);
         let mut found = Vec::new();
@@ -508,7 +508,7 @@ impl<'a> WhyContext<'a> {
 
     /// Why the instance of a promotable clone on a node is not promoted; empty: it is.
     pub(super) fn unpromoted(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Vec<Reason> {
-        if self.places(id).any(|(on, role)| on == node && *role == Role::Promoted) {
+        if self.placements(id).any(|(on, role)| on == node && *role == Role::Promoted) {
             return Vec::new();
         }
         let mut found = Vec::new();
@@ -525,7 +525,7 @@ impl<'a> WhyContext<'a> {
         if self.has_scores() && here.is_none_or(|score| score < Score::Of(0)) && found.is_empty() {
             found.push(reason(id, Cause::NoPromotionScore));
         }
-        if let Some((other, _)) = self.places(id).find(|(_, role)| *role == Role::Promoted) {
+        if let Some((other, _)) = self.placements(id).find(|(_, role)| *role == Role::Promoted) {
             let score = self.score(id, other, true);
             found.push(reason(id, Cause::PromotedOn { node: other.clone(), score, here }));
         }

@@ -26,7 +26,7 @@ pub(super) fn add_and_print(context: &Context, provisioning: &ProvisionContext) 
 /// Adds the cluster to the end of the clusters file. Returns its lines if that is not possible.
 pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<String> {
     let lines = entry(spec, &known_hosts(folder, spec), way(spec, context.options.ssh_config.as_deref()));
-    let Some(path) = context.options.config.as_deref().or(context.places.clusters_file.as_deref()) else {
+    let Some(path) = context.options.config.as_deref().or(context.paths.clusters_file.as_deref()) else {
         return Some(lines);
     };
     let text = std::fs::read_to_string(path).unwrap_or_default();
@@ -56,7 +56,7 @@ pub(super) fn forget(context: &Context, ProvisionContext { spec, folder, .. }: &
     let keys = known_hosts(folder, spec);
     let lines = entry(spec, &keys, way(spec, context.options.ssh_config.as_deref()));
     let _ = std::fs::remove_file(keys);
-    let path = context.options.config.as_deref().or(context.places.clusters_file.as_deref());
+    let path = context.options.config.as_deref().or(context.paths.clusters_file.as_deref());
     let Some(path) = path else { return };
     let Some(rest) = std::fs::read_to_string(path).ok().and_then(|text| without(&text, &lines)) else { return };
     if let Err(error) = rewrite(path, &rest) {

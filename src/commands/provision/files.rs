@@ -26,7 +26,7 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
         provisioning.connections.close().await;
         result?
     } else {
-        Access::request(Purpose::Read, &spec, &context.options, &context.places)?;
+        Access::request(Purpose::Read, &spec, &context.options, &context.paths)?;
         let hosts = vec![Probe::Read(Box::new(expected_host(&spec))); spec.hosts().len()];
         let fresh = Fresh { logins: vec![String::new()], ..Fresh::default() };
         let others = [(Place::Qnetd, Probe::Read(Box::default()))].into();

@@ -39,16 +39,16 @@ fn write(file: &Path, text: &str, task: &str) -> Result<bool, UserError> {
 
 /// Writes the file of a running cluster, and prints its plan.
 pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<ExitCode, UserError> {
-    let Context { options, places, .. } = context;
+    let Context { options, paths, .. } = context;
     if options.node.is_empty() && options.cluster.is_none() {
         return Err(UserError::usage("no nodes given", "hatui provision adopt --node root@NAME --node root@NAME"));
     }
     let config = if options.cluster.is_some() { context.config()? } else { Config::default() };
-    let (_, nodes, settings) = meant(options, &config, places).await?;
+    let (_, nodes, settings) = meant(options, &config, paths).await?;
     let names: &Vec<String> = &nodes.iter().map(|node| node.address.to_string()).collect();
-    let ssh = Arc::new(prepare_ssh(settings.ssh_config.as_deref(), &settings.ssh_options, places)?);
+    let ssh = Arc::new(prepare_ssh(settings.ssh_config.as_deref(), &settings.ssh_options, paths)?);
     let targets = nodes.into_iter().map(|node| Target::ssh(node.address, &ssh, settings.feeds.sudo));
-    let connections = Connections::running(targets.collect(), names.clone(), places, Clock::start());
+    let connections = Connections::running(targets.collect(), names.clone(), paths, Clock::start());
     let facts = connections.read().await;
     connections.close().await;
     for (name, node) in names.iter().zip(&facts.nodes) {

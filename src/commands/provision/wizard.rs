@@ -34,7 +34,7 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
     need_terminal()?;
     let config = context.config()?;
     let (clock, folder) = (Clock::start(), own_folder()?);
-    let here = Here::read(context.places.host.clone());
+    let here = Here::read(context.paths.host.clone());
     let own_here = here.clone();
     let planner: Planner = Arc::new(move |spec: &Spec, facts: &Facts, erase: &[Erasure]| {
         let mut plan = plan_erasing(spec, facts, erase);
@@ -44,7 +44,7 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
     let (mut wizard, known) = open(planner)?;
     let own = Own {
         options: context.options.clone(),
-        places: context.places.clone(),
+        paths: context.paths.clone(),
         folder: folder.clone(),
         file: PathBuf::from(FILE),
         known,

@@ -20,7 +20,7 @@ fn is(flag: Option<bool>) -> bool {
 }
 
 /// The nodes where instances are active, without UNCLEAN nodes.
-fn places<'a>(context: &RuleContext<'_>, instances: &[&'a Primitive]) -> Vec<&'a NodeName> {
+fn active_nodes<'a>(context: &RuleContext<'_>, instances: &[&'a Primitive]) -> Vec<&'a NodeName> {
     let mut nodes: Vec<&NodeName> = instances
         .iter()
         .filter(|instance| instance.role != Role::Stopped)
@@ -66,7 +66,7 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<Judgement> {
         // A restarting resource does not run yet.
         let mut running = instances.clone();
         running.retain(|instance| !matches!(instance.role, Role::Starting | Role::Stopping));
-        let places = places(context, &running);
+        let nodes = active_nodes(context, &running);
         let blocked = instances.iter().find(|instance| is(instance.blocked));
         let failed = instances.iter().any(|instance| is(instance.failed));
         let ignored = instances.iter().all(|instance| is(instance.failure_ignored) || !is(instance.failed));
@@ -83,11 +83,11 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<Judgement> {
             (Finding::new("resource-failed", id, severity, format!("{id} FAILED{what}")), "failed")
         } else if of_it.is_empty() {
             continue;
-        } else if places.is_empty() {
+        } else if nodes.is_empty() {
             let title = format!("{id} down: failed{what}");
             (critical("resource-failed", id, title), "failure not cleaned up")
         } else {
-            let title = format!("{id} runs on {}, failed{what}", list(&places));
+            let title = format!("{id} runs on {}, failed{what}", list(&nodes));
             (warning("resource-failed", id, title), "failure not cleaned up")
         };
         let help = format!("repair the cause, then press c, or: crm_resource --cleanup -r {id}");
@@ -284,11 +284,11 @@ pub(super) fn strange(context: &RuleContext<'_>) -> Vec<Judgement> {
     }
     let all_unmanaged = context.status_options().and_then(|options| options.maintenance_mode) == Some(true);
     for (id, instances) in instances(context) {
-        let places = places(context, &instances);
+        let nodes = active_nodes(context, &instances);
         if instances.iter().any(|instance| is(instance.orphaned)) {
-            let title = format!("{id} orphaned{}: no longer configured", on(&places));
+            let title = format!("{id} orphaned{}: no longer configured", on(&nodes));
             let finding = warning("resource-orphaned", id, title)
-                .help(format!("stop it by hand{}, then: crm_resource --refresh -r {id}", on(&places)));
+                .help(format!("stop it by hand{}, then: crm_resource --refresh -r {id}", on(&nodes)));
             judgements.push(fires(context.by_source(finding, "orphaned")));
         }
         let unmanaged = instances.iter().any(|instance| {

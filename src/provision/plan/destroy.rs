@@ -50,7 +50,7 @@ pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
         machines::remove_all(&mut planner, delete);
         return planner.done();
     }
-    for place in spec.places() {
+    for place in spec.machine_ids() {
         let Some(machine) = facts.machine(place) else { continue };
         if let Some((_, record)) = own.iter().find(|(own, _)| *own == place) {
             clean(&mut planner, place, machine, record, delete);
@@ -116,11 +116,11 @@ fn keep_in_sync(planner: &mut Planner<'_>, delete: &[String]) {
 }
 
 /// Stops Pacemaker on these machines, and with it their resources, then Corosync. Neither starts at boot any more.
-pub(super) fn stop(planner: &mut Planner<'_>, places: &[Place]) {
+pub(super) fn stop(planner: &mut Planner<'_>, machine_ids: &[Place]) {
     // The qdevice would start Corosync at boot. SBD stops only with Corosync.
     for (unit, seconds) in [("pacemaker", 30), ("corosync-qdevice", 1), ("corosync", 2), ("sbd", 1)] {
         planner.barrier();
-        for place in places {
+        for place in machine_ids {
             let state = planner.facts.machine(*place).map(|machine| machine.unit(unit)).unwrap_or_default();
             if state.enabled || state.active {
                 let argv = Argv::new("systemctl").arg("disable").args((unit != "sbd").then_some("--now")).arg(unit);

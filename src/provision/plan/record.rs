@@ -58,7 +58,7 @@ impl Record {
 /// The refusal of any plan if a later release has written to a node; `None`: none has. No other check could be trusted then.
 pub(super) fn refuse_newer(spec: &Spec, facts: &Facts) -> Option<Plan> {
     let mut refusals = Vec::new();
-    for place in spec.places() {
+    for place in spec.machine_ids() {
         let text = facts.machine(place).and_then(|machine| machine.text(RECORD));
         refusals
             .extend(text.and_then(|text| NODE_RECORD.check_json(text.as_bytes()).err()).map(|newer| (place, newer)));

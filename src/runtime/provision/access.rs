@@ -6,7 +6,7 @@ use crate::cli::Options;
 use crate::config::{ClusterConfig, Config, NodeAddress};
 use crate::error::UserError;
 use crate::provision::{Node, Spec};
-use crate::runtime::select::{How, Places, read_config};
+use crate::runtime::select::{HostPaths, How, read_config};
 
 /// What a command does with the machines.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -39,13 +39,13 @@ impl Access {
         purpose: Purpose,
         spec: &Spec,
         options: &Options,
-        places: &Places,
+        paths: &HostPaths,
     ) -> Result<Self, UserError> {
         // `apply` creates a configuration that does not exist yet.
         let is_missing = options.config.as_ref().is_some_and(|path| path.try_exists().is_ok_and(|exists| !exists));
         let is_needed = purpose == Purpose::Change || options.cluster.is_some();
         let config =
-            if is_needed && !is_missing { read_config(options.config.as_deref(), places)? } else { Config::default() };
+            if is_needed && !is_missing { read_config(options.config.as_deref(), paths)? } else { Config::default() };
         let mut settings = How::new(options);
         if let Some(cluster) = selected(spec, options, &config)? {
             settings.add(cluster);

@@ -24,7 +24,7 @@ use crate::provision::{
 };
 use crate::runtime::Clock;
 use crate::runtime::keeper::{Watched, nonce};
-use crate::runtime::select::{Places, prepare_ssh};
+use crate::runtime::select::{HostPaths, prepare_ssh};
 use crate::sim::machines::HOST;
 use crate::transport::{
     Connection, Lane, SharedMachines, SimulatedCluster, SshOptions, SshTarget, Transport, private_file,
@@ -72,7 +72,7 @@ pub(crate) struct Connections {
     names: Vec<String>,
     /// The file for the ssh host keys of the machines that hatui makes.
     known_hosts: PathBuf,
-    places: Places,
+    paths: HostPaths,
     clock: Clock,
     connections: Mutex<BTreeMap<Place, Arc<Connection>>>,
     fresh: OnceCell<Fresh>,
@@ -84,16 +84,16 @@ impl Connections {
         spec: &Arc<Spec>,
         access: &Access,
         known_hosts: PathBuf,
-        places: &Places,
+        paths: &HostPaths,
         clock: Clock,
     ) -> Result<Self, UserError> {
         let ssh_config = access.ssh_config.as_deref();
         let mut options = if spec.machines.is_some() { known_hosts_options(&known_hosts) } else { Vec::new() };
         options.extend(way(spec, ssh_config).map(|way| ("ProxyCommand".to_owned(), way)));
         options.extend(access.ssh_options.iter().cloned());
-        let ssh = Arc::new(prepare_ssh(ssh_config, &options, places)?);
+        let ssh = Arc::new(prepare_ssh(ssh_config, &options, paths)?);
         // The user's own known hosts count for the machines that hatui does not make.
-        let users = Arc::new(prepare_ssh(ssh_config, &[], places)?);
+        let users = Arc::new(prepare_ssh(ssh_config, &[], paths)?);
         let mut targets = BTreeMap::new();
         for (place, address) in addresses(spec)? {
             let target = match (address, place.node(spec)) {
@@ -111,19 +111,19 @@ impl Connections {
             targets,
             purpose: access.purpose(),
             known_hosts,
-            ..Self::running(Vec::new(), spec.names(), places, clock)
+            ..Self::running(Vec::new(), spec.names(), paths, clock)
         })
     }
 
     /// Machines that exist, without a specification. They are only read.
-    pub(crate) fn running(nodes: Vec<Target>, names: Vec<String>, places: &Places, clock: Clock) -> Self {
+    pub(crate) fn running(nodes: Vec<Target>, names: Vec<String>, paths: &HostPaths, clock: Clock) -> Self {
         Self {
             spec: None,
             targets: (0..).map(Place::Node).zip(nodes).collect(),
             purpose: Purpose::Read,
             names,
             known_hosts: PathBuf::new(),
-            places: places.clone(),
+            paths: paths.clone(),
             clock,
             connections: Mutex::default(),
             fresh: OnceCell::new(),
@@ -135,14 +135,14 @@ impl Connections {
         let target =
             |name: &str| Target { transport: Transport::Machine(machines.clone(), name.to_owned()), sudo: false };
         let name = |place: Place| place.node(spec).map_or(HOST, |node| &node.name);
-        let targets = spec.places().into_iter().map(|place| (place, target(name(place)))).collect();
+        let targets = spec.machine_ids().into_iter().map(|place| (place, target(name(place)))).collect();
         let fresh = OnceCell::from(fresh::simulated(&spec.names()));
         Self {
             spec: Some(Arc::clone(spec)),
             targets,
             purpose: Purpose::Change,
             fresh,
-            ..Self::running(Vec::new(), spec.names(), &Places::default(), clock)
+            ..Self::running(Vec::new(), spec.names(), &HostPaths::default(), clock)
         }
     }
 
@@ -150,7 +150,7 @@ impl Connections {
     pub(crate) fn simulated_cluster(cluster: &SimulatedCluster, names: Vec<String>, clock: Clock) -> Self {
         let transport = |name: &String| Transport::Simulated(cluster.clone(), NodeKey::new(name));
         let nodes = names.iter().map(|name| Target { transport: transport(name), sudo: false }).collect();
-        Self { purpose: Purpose::Change, ..Self::running(nodes, names, &Places::default(), clock) }
+        Self { purpose: Purpose::Change, ..Self::running(nodes, names, &HostPaths::default(), clock) }
     }
 
     /// Whether steps and actions are refused.
@@ -172,7 +172,7 @@ impl Connections {
             purpose: self.purpose,
             names: spec.names(),
             known_hosts: self.known_hosts.clone(),
-            places: self.places.clone(),
+            paths: self.paths.clone(),
             clock: self.clock,
             connections: Mutex::new(connections),
             fresh: self.fresh.clone(),
@@ -348,8 +348,8 @@ impl Connections {
     /// Adds random keys for what does not exist yet. They are made once, and are part of all later facts.
     pub(crate) async fn add_fresh(&self, facts: &mut Facts) -> Result<(), UserError> {
         let make = async {
-            let directory = runtime_directory(self.places.xdg_runtime.as_deref()).map_err(|error| error.to_string())?;
-            fresh::make(&directory, self.places.home.as_deref(), &self.names).await
+            let directory = runtime_directory(self.paths.xdg_runtime.as_deref()).map_err(|error| error.to_string())?;
+            fresh::make(&directory, self.paths.home.as_deref(), &self.names).await
         };
         let fresh = self.fresh.get_or_try_init(|| make).await.map_err(|why| {
             UserError::outside("cannot create keys for the new cluster", why, "install the OpenSSH client")
@@ -401,8 +401,8 @@ fn addresses(spec: &Spec) -> Result<Vec<(Place, Option<NodeAddress>)>, UserError
         _ => Ok(spec.corosync.qdevice.map(|address| at("root", address))),
     };
     // Nothing is compared on the qnetd of an adopted cluster, which may belong to others.
-    let places = spec.places().into_iter().filter(|place| !spec.is_adopted || *place != Place::Qnetd);
-    places.map(|place| Ok((place, address(place)?))).collect()
+    let reached = spec.machine_ids().into_iter().filter(|place| !spec.is_adopted || *place != Place::Qnetd);
+    reached.map(|place| Ok((place, address(place)?))).collect()
 }
 
 /// Why a machine cannot be reached, and the fix.

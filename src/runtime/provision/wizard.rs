@@ -21,7 +21,7 @@ use crate::cli::Options;
 use crate::error::UserError;
 use crate::provision::{ApplyOrder, Spec};
 use crate::runtime::interrupts::{Interrupt, Interrupts};
-use crate::runtime::select::Places;
+use crate::runtime::select::HostPaths;
 use crate::runtime::terminal::Guard;
 use crate::runtime::{Clock, input};
 use crate::ui::{Appearance, draw_wizard};
@@ -40,7 +40,7 @@ pub(crate) struct Own {
     /// The options of the command line.
     pub(crate) options: Options,
     /// Paths and host name.
-    pub(crate) places: Places,
+    pub(crate) paths: HostPaths,
     /// The directory for host keys and logs.
     pub(crate) folder: PathBuf,
     /// The cluster file.
@@ -139,7 +139,7 @@ impl Performer {
                 Connections::simulated(spec, &demo.machines, self.clock)
             }
             Backend::Real(own) => {
-                let access = Access::request(Purpose::Change, spec, &own.options, &own.places)?;
+                let access = Access::request(Purpose::Change, spec, &own.options, &own.paths)?;
                 // Until the description is final, its name may be that of another cluster.
                 let name = if is_final { spec.name.as_str() } else { ".new" };
                 let known_hosts = own.folder.join(format!("{name}.known_hosts"));
@@ -151,7 +151,7 @@ impl Performer {
                     if let Some(old) = self.connections.take() {
                         tokio::spawn(async move { old.close().await });
                     }
-                    Connections::of(spec, &access, known_hosts, &own.places, self.clock)?
+                    Connections::of(spec, &access, known_hosts, &own.paths, self.clock)?
                 }
             }
         };

@@ -63,7 +63,7 @@ struct Shown<'a> {
 
 impl Shown<'_> {
     /// How many instances a top-level resource can have: all members, or the instances of a clone.
-    fn places(&self, top: &Element) -> usize {
+    fn max_instances(&self, top: &Element) -> usize {
         let most = top.pair("clone-max").and_then(|max| max.parse().ok()).unwrap_or(self.world.machines.len());
         if top.name == "clone" { most } else { 1 }
     }
@@ -79,7 +79,7 @@ impl Shown<'_> {
                  mixed_version='{mixed}'/>"
             )
         });
-        let instances = |top: &Element| self.places(top) * top.members().count();
+        let instances = |top: &Element| self.max_instances(top) * top.members().count();
         let number: usize = configuration.resources().iter().map(instances).sum();
         let disabled: usize = configuration.resources().iter().filter(|top| top.is_disabled()).map(instances).sum();
         let (now, at, client) = (ctime(self.world.now), ctime(side.change.at), &side.change.client);
@@ -154,7 +154,7 @@ impl Shown<'_> {
                     let mut running = self.active(member.id());
                     running.sort_by_key(|(node, instance)| (Reverse(instance.role), *node));
                     running.chunks(1).for_each(|one| self.primitive(&mut xml, top, member, one));
-                    (running.len()..self.places(top)).for_each(|_| self.primitive(&mut xml, top, member, &[]));
+                    (running.len()..self.max_instances(top)).for_each(|_| self.primitive(&mut xml, top, member, &[]));
                 }
                 xml.push_str("</clone>");
                 continue;

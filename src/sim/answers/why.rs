@@ -20,11 +20,11 @@ pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> Answer {
         return failed(&request, 105, "No such object", &[&error]);
     };
     let runs = |place: &&Ix| top.members().any(|member| side.status.role(member.id(), **place) != Role::Stopped);
-    let mut places = side.status.nodes.keys().filter(runs);
+    let mut active_nodes = side.status.nodes.keys().filter(runs);
     let reason = match value(args, &["-N", "--node"]) {
-        Some(name) if places.any(|place| world.name(*place) == name) => format!(" running_on='{name}'"),
+        Some(name) if active_nodes.any(|place| world.name(*place) == name) => format!(" running_on='{name}'"),
         Some(_) => String::new(),
-        None => format!(" running='{}'", places.next().is_some()),
+        None => format!(" running='{}'", active_nodes.next().is_some()),
     };
     let stopped = if top.is_disabled() { " remain_stopped='true'" } else { "" };
     let unmanaged = if top.pair("is-managed") == Some("false") { " unmanaged='true'" } else { "" };

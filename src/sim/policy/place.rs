@@ -34,10 +34,10 @@ impl Cluster {
         if let Some(last) = members.last() {
             self.rscs[*last].withs.extend(withs);
         }
-        let places: Vec<Option<NodeIx>> = members.iter().map(|member| self.assign(*member, prefer)).collect();
+        let assignments: Vec<Option<NodeIx>> = members.iter().map(|member| self.assign(*member, prefer)).collect();
         let group = &mut self.rscs[rsc];
         (group.busy, group.settled) = (false, true);
-        places.first().copied().flatten()
+        assignments.first().copied().flatten()
     }
 
     fn assign_primitive(&mut self, rsc: RscIx, prefer: Option<NodeIx>) -> Option<NodeIx> {
@@ -157,19 +157,19 @@ impl Cluster {
                     if promoted { copy.next == Role::Promoted } else { !copy.blocked }
                 };
                 if rule.score >= INFINITY {
-                    let places = copies.iter().filter(|copy| counts(copy)).filter_map(|copy| {
+                    let assignments = copies.iter().filter(|copy| counts(copy)).filter_map(|copy| {
                         let copy = &self.rscs[*copy];
                         Some((copy.place?, if promoted { copy.place_score } else { 0 }))
                     });
-                    let places: Vec<(NodeIx, i32)> = places.collect();
+                    let assignments: Vec<(NodeIx, i32)> = assignments.collect();
                     for (node, own) in self.rscs[rsc].scores.iter_mut().enumerate() {
-                        let there = places.iter().find(|(place, _)| *place == node);
+                        let there = assignments.iter().find(|(place, _)| *place == node);
                         *own = there.map_or(-INFINITY, |(_, score)| add(*own, *score));
                     }
                 } else if promoted {
-                    let places: Vec<NodeIx> =
+                    let assignments: Vec<NodeIx> =
                         copies.iter().filter(|copy| counts(copy)).filter_map(|copy| self.rscs[*copy].place).collect();
-                    for node in places {
+                    for node in assignments {
                         let own = &mut self.rscs[rsc].scores[node];
                         *own = add(*own, rule.score);
                     }

@@ -57,7 +57,7 @@ pub(super) fn draw(buffer: &mut Buffer, pane: &PaneArea, scene: &Scene<'_>) {
     }
     let selected = scene.app.selected_row(pane.pane, &pane.rows);
     let columns = Columns::of(pane, scene);
-    for (at, row, place) in pane.places(scene.app) {
+    for (at, row, place) in pane.visible_rows(scene.app) {
         let chosen = focused && selected == Some(at);
         let marked = scene.app.screen().marked.contains(&row.subject);
         let sign = match (chosen, marked) {

@@ -1,7 +1,7 @@
 //! Runs a plan in a simulated situation.
 
 use hatui::action::{Execution, Left, Order, Plan, Preview, RunTag, Verdict, parse, plan};
-use hatui::model::{Afterwards, Change, ChangeKind, CibVersion, Places, Simulation, places_of};
+use hatui::model::{Afterwards, Change, ChangeKind, CibVersion, Placement, Simulation, placements_of};
 use hatui::wire::{Argv, Exit, NodeKey};
 
 use super::deeds::Deed;
@@ -21,15 +21,15 @@ pub(crate) struct Report {
     pub(crate) asked_the_victim: bool,
 }
 
-fn placed(world: &World) -> Places {
+fn placed(world: &World) -> Placement {
     let status = world.voices.values().map(|voice| &voice.status).next_back().expect("a node");
-    places_of(&status.resources)
+    placements_of(&status.resources)
 }
 
-fn simulation(before: &Places, world: &World) -> Simulation {
+fn simulation(before: &Placement, world: &World) -> Simulation {
     let resources = world.voices.values().next_back().expect("a node").status.resources.clone();
-    let after = places_of(&resources);
-    let moved = before.iter().filter(|(id, places)| after.get(*id) != Some(places));
+    let after = placements_of(&resources);
+    let moved = before.iter().filter(|(id, nodes)| after.get(*id) != Some(nodes));
     let change = |id: &hatui::model::ResourceId| Change {
         kind: ChangeKind::Move,
         resource: id.clone(),

@@ -212,10 +212,10 @@ impl Deployment {
     }
 
     /// The names of all machines.
-    pub(crate) fn places(&self) -> Vec<String> {
+    pub(crate) fn machine_names(&self) -> Vec<String> {
         // A removed virtual machine may be gone.
         let exists = |place: &Place| self.spec.machines.is_none() || !matches!(place, Place::Leaving(_));
-        self.spec.places().into_iter().filter(exists).map(|place| self.place(place)).collect()
+        self.spec.machine_ids().into_iter().filter(exists).map(|place| self.place(place)).collect()
     }
 
     /// Reads all machines when no step runs any more. A machine that cannot be read may be starting.
@@ -249,7 +249,7 @@ impl Deployment {
             facts.hosts.push(self.report(&name, &argv, |output| read_host(NONCE, output, now, now)));
         }
         let argv = facts_argv(NONCE, Some(&self.spec));
-        for place in self.spec.places().into_iter().skip(facts.hosts.len()) {
+        for place in self.spec.machine_ids().into_iter().skip(facts.hosts.len()) {
             let (name, now) = (self.place(place), self.world.now());
             let host = place.node(&self.spec).and_then(|node| facts.host(node.host));
             let is_off = host.is_some_and(|host| !host.domains.get(&name).is_some_and(|domain| domain.running));

@@ -160,8 +160,8 @@ fn the_output_of_the_real_scheduler_gives_the_golden_previews() {
 
 /// The path of a real tool.
 pub(crate) fn real(tool: &str) -> PathBuf {
-    let places = ["/usr/sbin", "/sbin", "/usr/bin"].map(|place| Path::new(place).join(tool));
-    places.into_iter().find(|path| path.exists()).unwrap()
+    let paths = ["/usr/sbin", "/sbin", "/usr/bin"].map(|place| Path::new(place).join(tool));
+    paths.into_iter().find(|path| path.exists()).unwrap()
 }
 
 pub(crate) fn executable(path: &Path, script: &str) {
@@ -215,11 +215,11 @@ fn if_the_scheduler_aborts_the_last_stage_is_unknown() {
         assert!(!preview.changes().is_empty(), "{aborts}");
         if aborts {
             assert!(preview.cleared.is_none() && preview.then_unknown.is_some(), "{preview:?}");
-            assert_eq!(preview.places(), None, "the final places are unknown");
+            assert_eq!(preview.placements(), None, "the final places are unknown");
         } else {
             let cleared = preview.cleared.as_ref().unwrap().changes.as_ref().unwrap();
             assert!(!cleared.is_empty(), "it moves back to node-1");
-            assert!(preview.then_unknown.is_none() && preview.places().is_some());
+            assert!(preview.then_unknown.is_none() && preview.placements().is_some());
         }
     }
 }

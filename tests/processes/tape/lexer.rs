@@ -182,8 +182,8 @@ mod tests {
     #[test]
     fn places_count_lines_and_characters() {
         let all = tokens("Hide # ä\r\n  \"äö\" Show\n\nPaste").unwrap();
-        let places: Vec<_> = all.iter().map(|token| (token.place.line, token.place.column)).collect();
-        assert_eq!(places, [(1, 1), (1, 6), (2, 3), (2, 8), (4, 1)]);
+        let positions: Vec<_> = all.iter().map(|token| (token.place.line, token.place.column)).collect();
+        assert_eq!(positions, [(1, 1), (1, 6), (2, 3), (2, 8), (4, 1)]);
     }
 
     #[test]

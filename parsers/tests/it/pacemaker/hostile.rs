@@ -23,7 +23,7 @@ fn long() -> bool {
 
 /// Calls `check` with the fixture's bytes at offsets that are the same in every run, or at all offsets. A long run uses
 /// all processors, because it parses billions of bytes.
-fn at_places(fixture: &Fixture, seed: usize, check: impl Fn(&mut Vec<u8>, usize) + Sync) {
+fn check_offsets(fixture: &Fixture, seed: usize, check: impl Fn(&mut Vec<u8>, usize) + Sync) {
     let length = fixture.bytes.len();
     if long() || (length <= SMALL && fixture.name.starts_with(EXHAUSTIVE)) {
         let workers = if long() { std::thread::available_parallelism().map_or(1, usize::from) } else { 1 };
@@ -47,7 +47,7 @@ fn at_places(fixture: &Fixture, seed: usize, check: impl Fn(&mut Vec<u8>, usize)
 #[test]
 fn every_truncation_is_an_error_or_only_lacks_white_space() {
     for (seed, fixture) in all().iter().enumerate() {
-        at_places(fixture, seed, |bytes, length| {
+        check_offsets(fixture, seed, |bytes, length| {
             let (kept, lost) = bytes.split_at(length);
             let whole = lost.iter().all(u8::is_ascii_whitespace);
             assert_eq!(fixture.reads(kept), whole, "{} cut at {length}", fixture.name);
@@ -61,7 +61,7 @@ fn a_corrupted_byte_never_panics() {
     for (seed, fixture) in all().iter().enumerate() {
         // One replacement in eight is tried at each offset; all offsets together cover every replacement.
         let stride = if long() && fixture.bytes.len() <= 2 * SMALL { 1 } else { 8 };
-        at_places(fixture, seed + 1000, |bytes, at| {
+        check_offsets(fixture, seed + 1000, |bytes, at| {
             let was = bytes[at];
             for &replacement in replacements.iter().skip(at % stride).step_by(stride) {
                 bytes[at] = replacement;
@@ -77,7 +77,7 @@ fn a_corrupted_byte_never_panics() {
 #[test]
 fn a_text_that_is_cut_or_corrupted_never_panics() {
     for (seed, fixture) in texts().iter().enumerate() {
-        at_places(fixture, seed + 2000, |bytes, at| {
+        check_offsets(fixture, seed + 2000, |bytes, at| {
             fixture.survives(&bytes[..at]);
             let was = bytes[at];
             for replacement in [0, b'(', b')', b'\'', b' ', b'\n', b'>', 0x1b, 0xff] {

@@ -34,7 +34,7 @@ pub(super) fn write(
     if !above.is_empty() {
         page.field("part of", Line::plain(joined(&above, ", ")));
     }
-    places(context, branch, &primitives, page);
+    members(context, branch, &primitives, page);
     parameters(&ids, all_parameters, page);
     findings_about(context, |subject| ids.iter().any(|id| names(subject, id.as_str())), page);
     failures("Failures:", status, |id, node| ids.contains(id).then(|| format!("{id} on {node}")), page);
@@ -116,7 +116,7 @@ fn above<'a>(status: &'a PacemakerStatus, place: &[usize]) -> Vec<&'a ResourceId
 }
 
 /// The members of a group, clone or bundle, with their nodes.
-fn places(context: &Context<'_>, branch: Branch<'_>, primitives: &[&Primitive], page: &mut PageBuilder) {
+fn members(context: &Context<'_>, branch: Branch<'_>, primitives: &[&Primitive], page: &mut PageBuilder) {
     if branch.primitive().is_some() {
         return;
     }

@@ -37,10 +37,10 @@ pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, page: &mut Pa
     });
     let titles = ["", "", "file", "in force"].map(|title| (Tone::Dim, title.to_owned()));
     let mut table = vec![titles.to_vec()];
-    for ((same, name, file, in_force), places) in &rows {
+    for ((same, name, file, in_force), scopes) in &rows {
         let (tone, sign) = if *same { (Tone::Plain, "") } else { (Tone::Differs, "▲") };
         let several = rows.keys().filter(|(_, other, ..)| other == name).count() > 1;
-        let place = if several { place(replica, settings, places) } else { String::new() };
+        let place = if several { place(replica, settings, scopes) } else { String::new() };
         let cells = [sign, name, file, in_force].map(|cells| (tone, cells.to_owned()));
         table.push(cells.into_iter().chain([(Tone::Dim, place)]).collect());
     }
@@ -65,15 +65,15 @@ fn shown(value: &str) -> String {
 }
 
 /// The node, volume or peer that all rows have in common: `on ha-node-1`, `volume 1`.
-fn place(replica: &ReplicaSet, settings: &DrbdSettings, places: &[Place<'_>]) -> String {
+fn place(replica: &ReplicaSet, settings: &DrbdSettings, scopes: &[Place<'_>]) -> String {
     let mut parts = Vec::new();
-    if let Some(Some(volume)) = common(places.iter().map(|(_, option)| option.volume)) {
+    if let Some(Some(volume)) = common(scopes.iter().map(|(_, option)| option.volume)) {
         parts.push(format!("volume {volume}"));
     }
-    if let Some(node) = common(places.iter().map(|(node, _)| *node)).filter(|_| settings.len() > 1) {
+    if let Some(node) = common(scopes.iter().map(|(node, _)| *node)).filter(|_| settings.len() > 1) {
         parts.push(format!("on {node}"));
     }
-    if let Some(Some(peer)) = common(places.iter().map(|(_, option)| option.peer.as_ref()))
+    if let Some(Some(peer)) = common(scopes.iter().map(|(_, option)| option.peer.as_ref()))
         && replica.ties.len() > 1
     {
         parts.push(format!("to {peer}"));

@@ -7,9 +7,9 @@ use hatui_test_harness::lab::{Lab, NODES};
 
 /// Each resource, with its nodes and roles.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Places(BTreeMap<String, BTreeSet<(String, String)>>);
+pub(super) struct Placement(BTreeMap<String, BTreeSet<(String, String)>>);
 
-impl Places {
+impl Placement {
     /// The current state, once the cluster is idle.
     pub(super) fn settled(lab: &Lab) -> Self {
         lab.run(&["settle", "60"]);
@@ -19,16 +19,16 @@ impl Places {
     pub(super) fn now(lab: &Lab) -> Self {
         let text = lab.run(&["exec", running_node(lab), "crm_mon", "-1", "--output-as=xml", "-r"]);
         let document = roxmltree::Document::parse(&text).unwrap();
-        let mut places: BTreeMap<String, BTreeSet<(String, String)>> = BTreeMap::new();
+        let mut placement: BTreeMap<String, BTreeSet<(String, String)>> = BTreeMap::new();
         for resource in document.descendants().filter(|node| node.has_tag_name("resource")) {
-            let place = places.entry(resource.attribute("id").unwrap().to_owned()).or_default();
+            let place = placement.entry(resource.attribute("id").unwrap().to_owned()).or_default();
             let role = resource.attribute("role").unwrap();
             // A failed resource does not run, even if it is still reported on a node.
             let runs = role != "Stopped" && resource.attribute("failed") != Some("true");
             let on = resource.children().filter_map(|node| node.attribute("name"));
             place.extend(on.filter(|_| runs).map(|node| (node.to_owned(), role.to_owned())));
         }
-        Self(places)
+        Self(placement)
     }
 
     /// The node where a resource runs; for a promotable one, where it is promoted.
@@ -84,7 +84,7 @@ impl Places {
 /// The preview of an action.
 pub(super) struct Foretold {
     /// The expected nodes of all resources.
-    pub(super) places: Places,
+    pub(super) placement: Placement,
     /// The text of each operation, as on the screen.
     pub(super) operations: Vec<String>,
     pub(super) plan: serde_json::Value,
@@ -92,7 +92,7 @@ pub(super) struct Foretold {
 
 /// The preview of `hatui plan` for the current state.
 pub(super) fn foretold(lab: &Lab, args: &[&str]) -> Foretold {
-    let mut places = Places::settled(lab);
+    let mut placement = Placement::settled(lab);
     let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
     let (code, text) = lab.status(&[&["plan", "--json"], args, &nodes].concat());
     assert_eq!(code, 0, "{args:?}: {text}");
@@ -104,11 +104,11 @@ pub(super) fn foretold(lab: &Lab, args: &[&str]) -> Foretold {
     let in_order = !operations.is_empty();
     for part in ["changes", "then"] {
         for change in preview[part].as_array().into_iter().flatten() {
-            places.after(change);
+            placement.after(change);
             operations.extend((!in_order).then(|| change["words"].as_str().unwrap().to_owned()));
         }
     }
-    Foretold { places, operations, plan }
+    Foretold { placement, operations, plan }
 }
 
 impl Foretold {
@@ -121,7 +121,7 @@ impl Foretold {
 
     /// Checks that the result is as in the preview.
     pub(super) fn came(&self, lab: &Lab) {
-        assert_eq!(Places::settled(lab), self.places, "not as in the preview: {:#?}", self.operations);
+        assert_eq!(Placement::settled(lab), self.placement, "not as in the preview: {:#?}", self.operations);
     }
 }
 

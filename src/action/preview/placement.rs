@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::model::{Change, ChangeKind, NodeName, Places, Role};
+use crate::model::{Change, ChangeKind, NodeName, Placement, Role};
 
 /// The placements of all primitives after these changes.
-pub(in crate::action) fn moved(now: &Places, changes: &[Change]) -> Places {
-    let mut places = now.clone();
+pub(in crate::action) fn moved(now: &Placement, changes: &[Change]) -> Placement {
+    let mut placements = now.clone();
     for change in changes.iter().filter(|change| !change.blocked) {
-        let on = places.entry(change.resource.clone()).or_default();
+        let on = placements.entry(change.resource.clone()).or_default();
         let role_on = |on: &BTreeSet<(NodeName, Role)>, node: &NodeName| {
             on.iter().find(|(place, _)| place == node).map(|(_, role)| role.clone())
         };
@@ -31,5 +31,5 @@ pub(in crate::action) fn moved(now: &Places, changes: &[Change]) -> Places {
             ChangeKind::Restart | ChangeKind::Reload | ChangeKind::Other(_) => {}
         }
     }
-    places
+    placements
 }
