@@ -7,6 +7,7 @@ pub(crate) mod action {
 
 pub(crate) mod app {
     pub use crate::app::Actions as Acts;
+    pub use crate::app::KeyTarget as Aim;
     pub use crate::app::Queries as Inquiries;
     pub use crate::app::Query as Inquiry;
 }
@@ -141,6 +142,13 @@ impl crate::app::Line {
     #[deprecated(since = "0.2.0", note = "use `text`")]
     pub fn words(&self) -> String {
         self.text()
+    }
+}
+
+impl crate::app::Screen {
+    #[deprecated(since = "0.2.0", note = "use `is_stable`")]
+    pub fn has_stood(&self, aim: crate::app::KeyTarget, now: crate::wire::Stamp) -> bool {
+        self.is_stable(aim, now)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The state that all parts of the app share: cluster, time, screen, and effects to perform.
 
 use super::runs::Runs;
-use super::{Aim, Effect, Screen};
+use super::{Effect, KeyTarget, Screen};
 use crate::action::Situation;
 use crate::model::{CibVersion, Cluster, NodeName, Text};
 use crate::wire::Stamp;
@@ -61,13 +61,13 @@ impl AppContext {
 
     /// Whether a key comes too soon after a change of the screen: it may be aimed at the previous content. Shows a notice
     /// then.
-    pub(super) fn is_too_soon(&mut self, aim: Aim) -> bool {
-        let soon = !self.screen.has_stood(aim, self.now);
+    pub(super) fn is_too_soon(&mut self, target: KeyTarget) -> bool {
+        let soon = !self.screen.is_stable(target, self.now);
         if soon {
-            self.notify(match aim {
-                Aim::Row => "the selected row just changed: check it, then press again",
-                Aim::Box => "this box just appeared: read it, then press again",
-                Aim::Action => "this page just changed, nothing was run: check it, then press again",
+            self.notify(match target {
+                KeyTarget::Row => "the selected row just changed: check it, then press again",
+                KeyTarget::Box => "this box just appeared: read it, then press again",
+                KeyTarget::Action => "this page just changed, nothing was run: check it, then press again",
             });
         }
         soon

@@ -1,6 +1,6 @@
 //! Keys → commands → changes to the screen, or effects.
 
-use super::{Aim, App, Command, Effect, Group, Key, LineEdit, Overlay, Source, Subject};
+use super::{App, Command, Effect, Group, Key, KeyTarget, LineEdit, Overlay, Source, Subject};
 use crate::wire::NodeKey;
 
 impl App {
@@ -149,7 +149,7 @@ impl App {
             return self.context.notify(format!("{what} no longer exists"));
         }
         let on_rows = self.context.screen.overlays.is_empty();
-        if on_rows && self.context.is_too_soon(Aim::Row) {
+        if on_rows && self.context.is_too_soon(KeyTarget::Row) {
             return;
         }
         if command == Command::Drbd
@@ -179,7 +179,7 @@ impl App {
     }
 
     fn press_choose(&mut self, key: Key) {
-        if key != Key::Esc && self.context.is_too_soon(Aim::Box) {
+        if key != Key::Esc && self.context.is_too_soon(KeyTarget::Box) {
             return;
         }
         let Some(Overlay::Choose { offers, chosen, .. }) = self.context.screen.overlays.last_mut() else { return };
@@ -216,7 +216,7 @@ impl App {
 
     /// Handles a key while a failure of hatui is shown: only Enter, Esc and q close it.
     fn press_failure(&mut self, key: Key) {
-        if matches!(key, Key::Enter | Key::Esc | Key::Char('q')) && !self.context.is_too_soon(Aim::Box) {
+        if matches!(key, Key::Enter | Key::Esc | Key::Char('q')) && !self.context.is_too_soon(KeyTarget::Box) {
             self.context.screen.overlays.pop();
         }
     }
@@ -234,7 +234,7 @@ impl App {
     }
 
     fn mark(&mut self) {
-        if self.context.is_too_soon(Aim::Row) {
+        if self.context.is_too_soon(KeyTarget::Row) {
             return;
         }
         let Some(subject) = self.selected() else { return };
@@ -293,7 +293,7 @@ impl App {
     fn press_faults(&mut self, key: Key) {
         match key {
             Key::Char(letter) if self.faults.iter().any(|offer| offer.key == letter) => {
-                let soon = self.context.is_too_soon(Aim::Box);
+                let soon = self.context.is_too_soon(KeyTarget::Box);
                 if !soon {
                     self.context.screen.overlays.pop();
                     self.context.effects.push(Effect::Inject(letter));

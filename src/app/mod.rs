@@ -32,7 +32,7 @@ pub(crate) use pages::{Context, PageBuilder, cut, padded, reporter};
 pub use pages::{Line, Page, Tone, action_to_copy, page};
 pub use palette::{Completion, OFFERED, completions};
 pub use queries::{Asked, Copies, Explanation, Logs, LogsOf, Queries, Query};
-pub use screen::{Aim, NEEDED, Overlay, Screen};
+pub use screen::{KeyTarget, NEEDED, Overlay, Screen};
 pub use subject::{Branch, Pane, ResourcePath, Row, Subject};
 
 pub use crate::model::units;
@@ -237,7 +237,7 @@ impl App {
             Event::Faults(faults) => {
                 // A key may now mean another fault.
                 if self.faults != faults && context.screen.overlays.last() == Some(&Overlay::Faults) {
-                    context.screen.turned.insert(Aim::Box, context.now);
+                    context.screen.turned.insert(KeyTarget::Box, context.now);
                 }
                 self.faults = faults;
             }
@@ -283,7 +283,7 @@ impl App {
         };
         let stands = before.len() == now.len() && before.iter().zip(&now).all(same);
         if !stands && !before.is_empty() {
-            self.context.screen.turned.insert(Aim::Row, self.context.now);
+            self.context.screen.turned.insert(KeyTarget::Row, self.context.now);
         }
         self.feeds.pace(&mut self.context);
         self.queries.poll(&mut self.context);

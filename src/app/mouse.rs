@@ -1,6 +1,6 @@
 //! The mouse: a click focuses and selects, the wheel scrolls.
 
-use super::{Aim, App, Hit, Mouse};
+use super::{App, Hit, KeyTarget, Mouse};
 
 impl App {
     /// Handles a mouse event.
@@ -9,7 +9,7 @@ impl App {
             _ if self.screen().is_too_small() => {}
             // The keys of the footer move when the selection changes.
             Mouse::Click(Hit::Footer(command)) => {
-                if !self.context.is_too_soon(Aim::Row) {
+                if !self.context.is_too_soon(KeyTarget::Row) {
                     self.run(command);
                 }
             }

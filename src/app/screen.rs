@@ -40,12 +40,12 @@ pub struct Screen {
     /// A message in the footer, until the next key.
     pub notice: Option<String>,
     /// When each key target last changed without user input.
-    pub turned: BTreeMap<Aim, Stamp>,
+    pub turned: BTreeMap<KeyTarget, Stamp>,
 }
 
 /// What a key acts on; it can change without user input.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Aim {
+pub enum KeyTarget {
     /// The marked rows, or the selected one.
     Row,
     /// A menu or a message box.
@@ -61,8 +61,8 @@ impl Screen {
     }
 
     /// Whether the target has not changed for a second, the time to see it. Before that, a key may be aimed at the old one.
-    pub fn has_stood(&self, aim: Aim, now: Stamp) -> bool {
-        self.turned.get(&aim).is_none_or(|since| now.since(*since) >= Duration::from_secs(1))
+    pub fn is_stable(&self, target: KeyTarget, now: Stamp) -> bool {
+        self.turned.get(&target).is_none_or(|since| now.since(*since) >= Duration::from_secs(1))
     }
 
     /// The kind of the page that [`Screen::page_filter`] applies to.
@@ -85,13 +85,13 @@ impl Screen {
         let kind = core::mem::discriminant(&overlay);
         self.overlays.retain(|laid| core::mem::discriminant(laid) != kind);
         self.overlays.push(overlay);
-        self.turned.remove(&Aim::Box);
+        self.turned.remove(&KeyTarget::Box);
     }
 
     /// Opens a box that the user did not ask for; several of one kind can be open, so that each failure is read.
     pub(super) fn pop_up(&mut self, overlay: Overlay, now: Stamp) {
         self.overlays.push(overlay);
-        self.turned.insert(Aim::Box, now);
+        self.turned.insert(KeyTarget::Box, now);
     }
 }
 

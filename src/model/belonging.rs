@@ -131,9 +131,9 @@ mod tests {
         view
     }
 
-    /// The result for two nodes whose data has not changed for `stood` seconds.
-    fn judged(a: &NodeData<'_>, b: &NodeData<'_>, stood: u64) -> Option<String> {
-        let now = second(stood);
+    /// The result for two nodes whose data has not changed for `age_s` seconds.
+    fn judged(a: &NodeData<'_>, b: &NodeData<'_>, age_s: u64) -> Option<String> {
+        let now = second(age_s);
         strangers(&view(a, second(0), now), &view(b, second(0), now), now).map(|why| why.to_string())
     }
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::support::paint::{golden, painted};
-use crate::support::played::{Session, has_stood, stage};
+use crate::support::played::{Session, is_page_stable, stage};
 use hatui::action::{Danger, Intent, Outcome};
 use hatui::app::{App, Event, Key, Overlay, Stage, page};
 use hatui::model::NodeState;
@@ -155,7 +155,7 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
     let first = fetched(&session.app);
     let further = |app: &App| fetched(app).is_some() && fetched(app) != first;
     session.until("another percentage", MINUTE, further).await;
-    session.until("a page that stands", MINUTE, has_stood).await;
+    session.until("a page that stands", MINUTE, is_page_stable).await;
     session.press(&[Key::Esc]);
     assert!(stage(&session.app).is_none(), "the page is still open");
 }

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use hatui::action::{Intent, JournalEntry, Left};
-use hatui::app::{Aim, App, Effect, Event, Job, Key, Overlay};
+use hatui::app::{App, Effect, Event, Job, Key, KeyTarget, Overlay};
 use hatui::model::{Contact, NodeName, ResourceId, Role, Text};
 use hatui::observe::FeedOptions;
 use hatui::runtime::deeds::perform;
@@ -14,7 +14,7 @@ use hatui::runtime::{Clock, Crew};
 use hatui::transport::Transport;
 use hatui::wire::{Argv, Exit, NodeKey, RunId};
 
-use crate::support::played::{Session, has_stood, stage};
+use crate::support::played::{Session, is_page_stable, stage};
 
 const MINUTE: Duration = Duration::from_mins(1);
 
@@ -72,7 +72,7 @@ async fn offered(session: &mut Session) {
     session.until("the offer", MINUTE, |app| !offers(app).is_empty()).await;
     session.press(&[Key::Char('1'), Key::Enter]);
     assert_eq!(offers(&session.app).len(), 1, "a key that was meant for something else");
-    let stands = |app: &App| app.screen().has_stood(Aim::Box, app.now());
+    let stands = |app: &App| app.screen().is_stable(KeyTarget::Box, app.now());
     session.until("an offer that stands", MINUTE, stands).await;
 }
 
@@ -380,7 +380,7 @@ async fn a_demotion_lasts_until_the_undo() {
     // The verdict is still available if the page was closed just before the end.
     session.press(&[Key::Esc]);
     assert!(over(&session.app) && session.app.screen().overlays.is_empty(), "{:?}", session.app.screen().overlays);
-    session.until("a verdict that stands", MINUTE, has_stood).await;
+    session.until("a verdict that stands", MINUTE, is_page_stable).await;
     // `u` on the page undoes the action.
     session.press(&[Key::Char('a'), Key::Char('u')]);
     session.carry_out("its undoing").await;

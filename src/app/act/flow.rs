@@ -11,7 +11,7 @@ use crate::action::{
 };
 use crate::app::context::AppContext;
 use crate::app::runs::Ended;
-use crate::app::{Aim, Job, LineEdit, Overlay};
+use crate::app::{Job, KeyTarget, LineEdit, Overlay};
 use crate::model::Text;
 use crate::observe::PREVIEW_LIMIT;
 use crate::wire::RunId;
@@ -59,9 +59,9 @@ impl Actions {
         if reason.is_none() || context.screen.shows_action() {
             context.screen.lay(Overlay::Action { scroll: 0 });
         }
-        context.screen.turned.remove(&Aim::Action);
+        context.screen.turned.remove(&KeyTarget::Action);
         if reason.is_some() {
-            context.screen.turned.insert(Aim::Action, context.now);
+            context.screen.turned.insert(KeyTarget::Action, context.now);
         }
         self.plans += 1;
         self.current = Some(Current { stage, typed, stated: false, chosen: false, refreshed: reason });
@@ -94,7 +94,7 @@ impl Actions {
             _ => false,
         };
         if by_itself {
-            context.screen.turned.insert(Aim::Action, context.now);
+            context.screen.turned.insert(KeyTarget::Action, context.now);
         }
         // Progress and verdict are at the top of the page.
         if matches!(stage, Stage::Running { .. } | Stage::Over { .. }) {

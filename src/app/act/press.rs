@@ -4,7 +4,7 @@ use super::leaving::Leaving;
 use super::{Actions, Current, Stage};
 use crate::action::{Danger, Execution, Intent, Undo};
 use crate::app::context::AppContext;
-use crate::app::{Aim, Key, LineEdit, Overlay};
+use crate::app::{Key, KeyTarget, LineEdit, Overlay};
 
 impl Actions {
     /// Handles a key; `false`: not handled, and the caller may only scroll with it.
@@ -73,7 +73,7 @@ impl Actions {
     /// Whether the page has just changed by itself: the key may be aimed at the old one.
     fn is_too_soon(&self, key: Key, context: &mut AppContext) -> bool {
         let Some(Current { stage, .. }) = &self.current else { return false };
-        if context.screen.has_stood(Aim::Action, context.now) {
+        if context.screen.is_stable(KeyTarget::Action, context.now) {
             return false;
         }
         match (stage, key) {
@@ -87,11 +87,11 @@ impl Actions {
             {
                 false
             }
-            (_, Key::Enter) => context.is_too_soon(Aim::Action),
+            (_, Key::Enter) => context.is_too_soon(KeyTarget::Action),
             (_, Key::Char(_)) => {
-                context.is_too_soon(Aim::Action);
+                context.is_too_soon(KeyTarget::Action);
                 // The delay restarts with each letter typed for the old page.
-                context.screen.turned.insert(Aim::Action, context.now);
+                context.screen.turned.insert(KeyTarget::Action, context.now);
                 true
             }
             _ => false,

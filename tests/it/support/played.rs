@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use hatui::action::Danger;
-use hatui::app::{Aim, App, Effect, Event, Key, Source, Stage};
+use hatui::app::{App, Effect, Event, Key, KeyTarget, Source, Stage};
 use hatui::model::{Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
 use hatui::runtime::deeds::perform;
@@ -139,14 +139,14 @@ impl Session {
     pub(crate) async fn carry_out_until_over(&mut self, what: &str) {
         self.confirm(what).await;
         let minutes = Duration::from_mins(5);
-        let over = |app: &App| has_stood(app) && matches!(stage(app), Some(Stage::Over { .. }));
+        let over = |app: &App| is_page_stable(app) && matches!(stage(app), Some(Stage::Over { .. }));
         self.until(&format!("the verdict of {what}"), minutes, over).await;
     }
 
     /// Confirms the previewed action, again after each refresh of the preview.
     pub(crate) async fn confirm(&mut self, what: &str) {
         let minute = Duration::from_mins(1);
-        let ready = |app: &App| has_stood(app) && matches!(stage(app), Some(Stage::Ready { .. }));
+        let ready = |app: &App| is_page_stable(app) && matches!(stage(app), Some(Stage::Ready { .. }));
         for _ in 0..10 {
             self.until(&format!("the preview of {what}"), minute, ready).await;
             let Some(Stage::Ready { plan, .. }) = stage(&self.app) else { panic!("no plan") };
@@ -172,8 +172,8 @@ impl Session {
 }
 
 /// Whether the page of the action accepts keys again after its last change.
-pub(crate) fn has_stood(app: &App) -> bool {
-    app.actions().current().is_some() && app.screen().has_stood(Aim::Action, app.now())
+pub(crate) fn is_page_stable(app: &App) -> bool {
+    app.actions().current().is_some() && app.screen().is_stable(KeyTarget::Action, app.now())
 }
 
 /// The stage of the action on the screen.

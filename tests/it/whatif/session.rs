@@ -33,11 +33,11 @@ async fn rolling_maintenance_of_a_simulated_cluster_waits_for_its_resyncs() {
         assert!(!runs(&session.app), "{node} is idle");
         session.press(&[Key::Enter]);
         session.carry_out("the end of the standby").await;
-        let turned = |app: &App| {
+        let is_done = |app: &App| {
             let stops = app.rolling().unwrap().stops();
             stops.iter().any(|stop| stop.node == node && stop.state == StopState::Done)
         };
-        session.until("the node whole again", 10 * minute, turned).await;
+        session.until("the node whole again", 10 * minute, is_done).await;
         let replicas = &session.app.live().state().replicas;
         let volumes = replicas.iter().flat_map(|replica| &replica.volumes);
         assert!(volumes.into_iter().all(|volume| volume.up_to_date() == 2), "{replicas:?}");
