@@ -47,7 +47,9 @@ pub(crate) mod report {
 }
 
 pub(crate) mod runtime {
+    pub use crate::runtime::NodePool as Crew;
     pub use crate::runtime::appearance_for as look_of;
+    pub use crate::runtime::node_task as keeper;
 }
 
 pub(crate) mod runtime_select {

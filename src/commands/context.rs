@@ -12,7 +12,7 @@ use crate::config::Config;
 use crate::error::UserError;
 use crate::observe::FeedOptions;
 use crate::runtime::headless::HeadlessSession;
-use crate::runtime::keeper::Watched;
+use crate::runtime::node_task::Watched;
 use crate::runtime::select::{HostPaths, Selection, read_config, select};
 use crate::runtime::state::State;
 use crate::runtime::{Clock, Environment, appearance_for, clock};

@@ -11,7 +11,7 @@ use crate::app::Event;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::state::State;
-use crate::runtime::{Crew, Session, run, terminal};
+use crate::runtime::{NodePool, Session, run, terminal};
 
 /// Opens the monitor on the selected cluster, until the user quits.
 pub async fn watch(context: &Context) -> Result<ExitCode, UserError> {
@@ -33,8 +33,8 @@ pub(super) fn session(context: &Context, target: Target) -> Result<Session, User
     }
     let config = context.config()?;
     let Target { app, selection, clock, demo } = target;
-    let (crew, events, receiver) = Crew::start(selection.nodes, clock);
-    let crew = crew.reaching(selection.host, selection.ssh);
+    let (pool, events, receiver) = NodePool::start(selection.nodes, clock);
+    let pool = pool.reaching(selection.host, selection.ssh);
     terminal::install_panic_hook(move |message| {
         let _ = events.try_send(Event::Failed(Text::from(message)));
     });
@@ -46,7 +46,7 @@ pub(super) fn session(context: &Context, target: Target) -> Result<Session, User
     let options = &context.options;
     let appearance = context.appearance(&config, app.utc_offset_s());
     let mouse = !options.no_mouse && config.mouse.unwrap_or(true);
-    Ok(Session { app, crew, seen: receiver, demo, look: appearance, clock, mouse, state })
+    Ok(Session { app, crew: pool, seen: receiver, demo, look: appearance, clock, mouse, state })
 }
 
 /// Runs a session until the user quits.

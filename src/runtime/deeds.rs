@@ -1,7 +1,7 @@
 //! Performs the effects of the app, for the monitor and the subcommands.
 
-use super::crew::Crew;
-use super::keeper::Order;
+use super::node_pool::NodePool;
+use super::node_task::Order;
 use super::state::{State, Written};
 use crate::app::{Effect, Event};
 use crate::model::Text;
@@ -9,29 +9,29 @@ use crate::model::Text;
 /// Performs an effect. Effects on the terminal or the simulator are returned as `Err`, for the caller.
 ///
 /// A failure is reported to the app as an event, returned or sent later.
-pub fn perform(effect: Effect, crew: &mut Crew, state: &State) -> Result<Option<Event>, Box<Effect>> {
+pub fn perform(effect: Effect, pool: &mut NodePool, state: &State) -> Result<Option<Event>, Box<Effect>> {
     Ok(match effect {
         Effect::Pace { node, headers_only } => {
-            crew.order(&node, Order::Pace(headers_only));
+            pool.order(&node, Order::Pace(headers_only));
             None
         }
         Effect::Watch(node) => {
-            let watched = crew.watch(&node);
+            let watched = pool.watch(&node);
             let message = "no connection settings for this node: add it with --node";
             (!watched).then(|| Event::Failed(Text::new(message)))
         }
         Effect::Dismiss(node, _) => {
-            crew.dismiss(&node);
+            pool.dismiss(&node);
             None
         }
         Effect::Run { run, node, job, deadline, for_action, first } => {
             let first = first.map(|entry| state.write("the journal", move |state| state.remember(&entry)));
-            crew.run(run, &node, job, deadline, for_action, first);
+            pool.run(run, &node, job, deadline, for_action, first);
             None
         }
-        Effect::Forget(entry) => keep(crew, state.write("the journal", move |state| state.forget(&entry))),
-        Effect::Audit(audit) => keep(crew, state.write("the audit log", move |state| state.audit(&audit))),
-        Effect::KeepTime(time) => keep(crew, state.write("the list of times", move |state| state.keep_time(&time))),
+        Effect::Forget(entry) => keep(pool, state.write("the journal", move |state| state.forget(&entry))),
+        Effect::Audit(audit) => keep(pool, state.write("the audit log", move |state| state.audit(&audit))),
+        Effect::KeepTime(time) => keep(pool, state.write("the list of times", move |state| state.keep_time(&time))),
         effect @ (Effect::Quit | Effect::Suspend | Effect::Redraw | Effect::Copy(_) | Effect::Inject(_)) => {
             return Err(Box::new(effect));
         }
@@ -39,8 +39,8 @@ pub fn perform(effect: Effect, crew: &mut Crew, state: &State) -> Result<Option<
 }
 
 /// Writes a line without waiting for it. A failure is sent to the app.
-fn keep(crew: &Crew, line: Written) -> Option<Event> {
-    crew.send_when_ready(async move {
+fn keep(pool: &NodePool, line: Written) -> Option<Event> {
+    pool.send_when_ready(async move {
         let message = line.wait().await.err()?;
         log::error!("{message}");
         Some(Event::Failed(Text::from(message)))

@@ -7,10 +7,10 @@ use tokio::sync::mpsc;
 use tokio::time::{Interval, MissedTickBehavior, interval, timeout};
 
 use super::clock::{Clock, instant};
-use super::crew::Crew;
 use super::deeds::perform;
 use super::interrupts::{Interrupt, Interrupts};
-use super::keeper::Watched;
+use super::node_pool::NodePool;
+use super::node_task::Watched;
 use super::once;
 use super::state::State;
 use crate::app::{App, Effect, Event};
@@ -26,7 +26,7 @@ const SETTLES: Duration = Duration::from_millis(3500);
 pub(crate) struct HeadlessSession {
     /// The application state.
     pub(crate) app: App,
-    crew: Crew,
+    pool: NodePool,
     events: mpsc::Receiver<Event>,
     clock: Clock,
     state: State,
@@ -51,10 +51,10 @@ pub(crate) enum Step {
 impl HeadlessSession {
     /// Starts to connect.
     pub(crate) fn start(app: App, nodes: Vec<Watched>, clock: Clock, state: State) -> Self {
-        let (crew, _, events) = Crew::start(nodes, clock);
+        let (pool, _, events) = NodePool::start(nodes, clock);
         let mut tick = interval(Duration::from_millis(500));
         tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
-        Self { app, crew, events, clock, state, interrupts: None, tick, quit: false }
+        Self { app, pool, events, clock, state, interrupts: None, tick, quit: false }
     }
 
     /// Processes events until the data is complete or `wait` is over.
@@ -65,8 +65,8 @@ impl HeadlessSession {
                 let _ = writeln!(std::io::stderr(), "hatui: {warning}");
             }
         }
-        let Self { app, crew, events, clock, state, .. } = self;
-        once::gather(app, events, *clock, wait, |effect| perform(effect, crew, state).ok().flatten()).await;
+        let Self { app, pool, events, clock, state, .. } = self;
+        once::gather(app, events, *clock, wait, |effect| perform(effect, pool, state).ok().flatten()).await;
         self.send(Event::Tick);
     }
 
@@ -113,7 +113,7 @@ impl HeadlessSession {
     /// Performs effects of the app.
     pub(crate) fn perform(&mut self, effects: Vec<Effect>) {
         for effect in effects {
-            match perform(effect, &mut self.crew, &self.state) {
+            match perform(effect, &mut self.pool, &self.state) {
                 Ok(Some(event)) => self.send(event),
                 Ok(None) => {}
                 Err(effect) => self.quit |= *effect == Effect::Quit,
@@ -123,7 +123,7 @@ impl HeadlessSession {
 
     /// Closes the connections.
     pub(crate) async fn stop(self) {
-        self.crew.stop(self.events).await;
+        self.pool.stop(self.events).await;
         self.state.finish().await;
     }
 }

@@ -7,13 +7,13 @@ pub mod backoff;
 mod clipboard;
 pub mod clock;
 pub(crate) mod crash;
-mod crew;
 pub mod deeds;
 pub(crate) mod headless;
 pub mod input;
 pub mod interrupts;
-pub mod keeper;
 pub mod log_file;
+mod node_pool;
+pub mod node_task;
 pub mod once;
 pub(crate) mod provision;
 pub mod runs;
@@ -24,7 +24,7 @@ pub mod terminal;
 
 pub use appearance::{Environment, appearance_for};
 pub use clock::Clock;
-pub use crew::Crew;
+pub use node_pool::NodePool;
 pub use screen::{Session, run};
 
 use crate::app::FaultOffer;

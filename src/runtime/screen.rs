@@ -12,9 +12,9 @@ use tokio::sync::mpsc;
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until};
 
 use super::clock::{Clock, instant};
-use super::crew::Crew;
 use super::deeds::perform;
 use super::interrupts::{Interrupt, Interrupts};
+use super::node_pool::NodePool;
 use super::state::State;
 use super::terminal::Guard;
 use super::{fault_offers, input};
@@ -32,7 +32,7 @@ pub struct Session {
     /// The application state.
     pub app: App,
     /// The connections to the nodes.
-    pub crew: Crew,
+    pub crew: NodePool,
     /// Their events.
     pub seen: mpsc::Receiver<Event>,
     /// The simulator, if the cluster is simulated.

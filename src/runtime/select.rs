@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use super::keeper::Watched;
+use super::node_task::Watched;
 use crate::cli::Options;
 use crate::config::{ClusterConfig, Config, NodeAddress};
 use crate::error::UserError;

@@ -8,9 +8,9 @@ use hatui::app::{App, Effect, Event, Job, Key, KeyTarget, Overlay};
 use hatui::model::{Contact, NodeName, ResourceId, Role, Text};
 use hatui::observe::FeedOptions;
 use hatui::runtime::deeds::perform;
-use hatui::runtime::keeper::Watched;
+use hatui::runtime::node_task::Watched;
 use hatui::runtime::state::State;
-use hatui::runtime::{Clock, Crew};
+use hatui::runtime::{Clock, NodePool};
 use hatui::transport::Transport;
 use hatui::wire::{Argv, Exit, NodeKey, RunId};
 
@@ -278,7 +278,7 @@ async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
     });
     let node = NodeKey::new("here");
     let watched = Watched { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
-    let (mut crew, _, mut events) = Crew::start(vec![watched], Clock::start());
+    let (mut pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
     while events.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
     let left = Left::Constraint { id: Text::new("hatui-move-web") };
     let entry = JournalEntry::new(("shop", Vec::new()), "move web", 1, &left);
@@ -289,7 +289,7 @@ async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
     let start = std::time::Instant::now();
     // The order in the journal matters: the entry stays if it is removed before it is written.
     for effect in [Effect::Forget(entry.clone()), run(1, Some(entry)), run(2, None)] {
-        assert_eq!(perform(effect, &mut crew, &state), Ok(None));
+        assert_eq!(perform(effect, &mut pool, &state), Ok(None));
     }
     assert!(start.elapsed() < Duration::from_secs(4), "the loop waited for the home: {:?}", start.elapsed());
     let mut ended = async || loop {
@@ -304,7 +304,7 @@ async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
     assert_eq!(ended().await, (RunId(1), Exit::Code(0)));
     assert_eq!(folder.journal().lines().count(), 1);
     home.join().unwrap();
-    crew.stop(events).await;
+    pool.stop(events).await;
 }
 
 #[tokio::test(start_paused = true)]

@@ -5,9 +5,9 @@ use std::time::Duration;
 use hatui::app::{App, Effect, Event, Job, Key, Source};
 use hatui::model::{ConnectionErrorKind, Contact, Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
-use hatui::runtime::keeper::Watched;
+use hatui::runtime::node_task::Watched;
 use hatui::runtime::once;
-use hatui::runtime::{Clock, Crew, fault_offers};
+use hatui::runtime::{Clock, NodePool, fault_offers};
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::{Finished, Lane, SimulatedCluster, Transport};
 use hatui::ui::{Appearance, Symbols, Theme, draw};
@@ -21,7 +21,7 @@ use tokio::time::{Instant, timeout_at};
 /// A session whose time is tokio's paused time.
 struct Session {
     app: App,
-    crew: Crew,
+    pool: NodePool,
     events: Receiver<Event>,
     demo: SimulatedCluster,
     clock: Clock,
@@ -51,8 +51,8 @@ impl Session {
             })
             .collect();
         let app = App::new(Source::Simulated(name.to_owned()), Some("test"), &nodes(&demo), clock.now());
-        let (crew, _, events) = Crew::start(watched, clock);
-        Self { app, crew, events, demo, clock, inputs: Vec::new() }
+        let (pool, _, events) = NodePool::start(watched, clock);
+        Self { app, pool, events, demo, clock, inputs: Vec::new() }
     }
 
     fn take(&mut self, event: Event) {
@@ -236,7 +236,7 @@ async fn a_command_on_demand_is_always_answered() {
     let (first, other) = (NodeKey::new("ha-node-1"), NodeKey::new("ha-node-2"));
     let ask = |session: &Session, node: &NodeKey, limit: u64| {
         let name = Argv::new("crm_node").arg("-n");
-        session.crew.start_run(node, name, Lane::Command, Duration::from_secs(limit))
+        session.pool.start_run(node, name, Lane::Command, Duration::from_secs(limit))
     };
     let not_connected = Exit::NotStarted("not connected".to_owned());
     // While the first attempt to connect runs.
@@ -246,7 +246,7 @@ async fn a_command_on_demand_is_always_answered() {
     let receiver = ask(&session, &first, 5);
     let (exit, took) = answered(&mut session, receiver).await;
     assert!(exit == Exit::Code(0) && took < Duration::from_secs(1), "{exit} {took:?}");
-    let receiver = session.crew.start_run(&NodeKey::new("x"), Argv::new("true"), Lane::Action, Duration::from_secs(1));
+    let receiver = session.pool.start_run(&NodeKey::new("x"), Argv::new("true"), Lane::Action, Duration::from_secs(1));
     assert_eq!(answered(&mut session, receiver).await.0, Exit::NotStarted("node not monitored".to_owned()));
     // The promoted node freezes: nothing answers there any more.
     session.keys("!z");
@@ -273,7 +273,7 @@ async fn stopping_takes_no_time_to_speak_of() {
     let mut session = Session::start("three-nodes");
     session.all_live().await;
     let start = Instant::now();
-    session.crew.stop(session.events).await;
+    session.pool.stop(session.events).await;
     assert!(start.elapsed() <= Duration::from_secs(3));
 }
 
@@ -308,12 +308,12 @@ async fn the_same_inputs_give_the_same_screen() {
 async fn a_command_that_prints_a_secret_is_told_without_it() {
     let node = NodeKey::new("here");
     let watched = Watched { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
-    let (crew, _, mut events) = Crew::start(vec![watched], Clock::start());
+    let (pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
     while events.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
     let line = "Command 'drbdsetup-84 connect r0 --shared-secret=hunter2 --protocol=C' terminated with exit code 10";
     let script = format!("echo \"{line}\"; echo \"{line}\" >&2; exit 10");
     let job = Job::Change(Argv::new("sh").args(["-c", &script]));
-    crew.run(RunId(1), &node, job, Duration::from_secs(20), true, None);
+    pool.run(RunId(1), &node, job, Duration::from_secs(20), true, None);
     let (exit, stdout, stderr) = loop {
         if let Event::Ran { exit, stdout, stderr, .. } = events.recv().await.unwrap() {
             break (exit, stdout, stderr);
@@ -323,7 +323,7 @@ async fn a_command_that_prints_a_secret_is_told_without_it() {
     for output in [stdout, stderr] {
         assert_eq!(String::from_utf8(output).unwrap().trim_end(), line.replace("hunter2", "*******"));
     }
-    crew.stop(events).await;
+    pool.stop(events).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -342,7 +342,7 @@ async fn who_looks_once_tells_the_nodes_what_the_app_wants_of_them() {
         options: FeedOptions::default(),
     });
     let mut app = App::new(Source::Real, None, &nodes(&demo), clock.now());
-    let (crew, _, mut events) = Crew::start(watched.collect(), clock);
+    let (pool, _, mut events) = NodePool::start(watched.collect(), clock);
     let (mut paced, start) = (Vec::new(), Instant::now());
     once::gather(&mut app, &mut events, clock, Duration::from_mins(1), |effect| {
         if let Effect::Pace { node, headers_only } = effect {
@@ -353,5 +353,5 @@ async fn who_looks_once_tells_the_nodes_what_the_app_wants_of_them() {
     .await;
     assert!(start.elapsed() < Duration::from_secs(10), "who sends no status of its own is not waited for");
     assert_eq!(paced.iter().filter(|(_, headers_only)| *headers_only).count(), 2, "{paced:?}");
-    crew.stop(events).await;
+    pool.stop(events).await;
 }

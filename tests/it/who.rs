@@ -9,8 +9,8 @@ use hatui::model::{
     Observed, PacemakerStatus, ResourceId,
 };
 use hatui::observe::FeedOptions;
-use hatui::runtime::keeper::Watched;
-use hatui::runtime::{Clock, Crew};
+use hatui::runtime::node_task::Watched;
+use hatui::runtime::{Clock, NodePool};
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::{SimulatedCluster, Transport};
 use hatui::wire::{NodeKey, Stamp};
@@ -22,7 +22,7 @@ const TWO_NODES: &str = include_str!("../../src/sim/scenarios/two-nodes.toml");
 /// A session with nodes of several simulated clusters, at any address.
 struct Session {
     app: App,
-    crew: Crew,
+    pool: NodePool,
     events: Receiver<Event>,
     clock: Clock,
 }
@@ -49,8 +49,8 @@ impl Session {
             .collect();
         let keys: Vec<_> = watched.iter().map(|node| node.key.clone()).collect();
         let app = App::new(Source::Real, None, &keys, clock.now());
-        let (crew, _, events) = Crew::start(watched, clock);
-        Self { app, crew, events, clock }
+        let (pool, _, events) = NodePool::start(watched, clock);
+        Self { app, pool, events, clock }
     }
 
     /// Processes events while `more` is true, at most for `limit`. Returns whether `more` ended it.
@@ -66,7 +66,7 @@ impl Session {
             };
             for effect in self.app.update(event, self.clock.now()) {
                 if let Effect::Dismiss(node, _) = effect {
-                    self.crew.dismiss(&node);
+                    self.pool.dismiss(&node);
                 }
             }
             if !more(&self.app) {

@@ -10,8 +10,8 @@ use std::time::Duration;
 use hatui::app::Event;
 use hatui::model::{ConnectionErrorKind, Contact, Feed};
 use hatui::observe::{FeedOptions, connection_error, watch_argv};
-use hatui::runtime::keeper::Watched;
-use hatui::runtime::{Clock, Crew};
+use hatui::runtime::node_task::Watched;
+use hatui::runtime::{Clock, NodePool};
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::{Connection, Lane, SimulatedCluster, SshOptions, SshTarget, Transport};
 use hatui::wire::{Argv, Exit, NodeKey, Output};
@@ -249,7 +249,7 @@ async fn a_node_that_refuses_the_login_is_told_as_such_and_not_asked_again_and_a
     let key = NodeKey::new("ha-node-2");
     let watched =
         Watched { key: key.clone(), transport: sshd.transport("stranger", "known"), options: FeedOptions::default() };
-    let (crew, _, mut events) = Crew::start(vec![watched], Clock::start());
+    let (pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
     assert_eq!(events.recv().await, Some(Event::Contact(key.clone(), Contact::Connecting)));
     let Some(Event::Contact(_, Contact::Refused(error))) = timeout(LIMIT, events.recv()).await.unwrap() else {
         panic!("no refusal")
@@ -257,20 +257,20 @@ async fn a_node_that_refuses_the_login_is_told_as_such_and_not_asked_again_and_a
     assert_eq!(error.kind, ConnectionErrorKind::Login);
     assert!(error.hint.contains("hatui connect ha-node-2"), "{}", error.hint);
     assert!(timeout(Duration::from_secs(3), events.recv()).await.is_err(), "it asks again");
-    crew.stop(events).await;
+    pool.stop(events).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_member_that_is_this_host_is_watched_later_without_ssh() {
-    let (crew, _events, mut events) = Crew::start(Vec::new(), Clock::start());
-    let mut crew = crew.reaching(Some("ha-node-1.example.org".to_owned()), None);
-    assert!(!crew.watch(&NodeKey::new("ha-node-2")), "nothing tells how to reach it");
+    let (pool, _events, mut events) = NodePool::start(Vec::new(), Clock::start());
+    let mut pool = pool.reaching(Some("ha-node-1.example.org".to_owned()), None);
+    assert!(!pool.watch(&NodeKey::new("ha-node-2")), "nothing tells how to reach it");
     let key = NodeKey::new("ha-node-1");
-    assert!(crew.watch(&key));
+    assert!(pool.watch(&key));
     for contact in [Contact::Connecting, Contact::Connected] {
         assert_eq!(timeout(LIMIT, events.recv()).await.unwrap(), Some(Event::Contact(key.clone(), contact)));
     }
-    crew.stop(events).await;
+    pool.stop(events).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -279,7 +279,7 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
     let key = NodeKey::new("ha-node-1");
     let watched =
         Watched { key: key.clone(), transport: sshd.transport("user", "known"), options: FeedOptions::default() };
-    let (crew, _, mut events) = Crew::start(vec![watched], Clock::start());
+    let (pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
     let (sender, mut contacts) = tokio::sync::mpsc::unbounded_channel();
     let beats = Arc::new(AtomicUsize::new(0));
     let counted = Arc::clone(&beats);
@@ -294,7 +294,7 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
         events
     });
     while timeout(LIMIT, contacts.recv()).await.unwrap() != Some(Contact::Connected) {}
-    let ask = |script: &str, lane: Lane, limit: Duration| crew.start_run(&key, shell(script), lane, limit);
+    let ask = |script: &str, lane: Lane, limit: Duration| pool.start_run(&key, shell(script), lane, limit);
     let three = [(); 3].map(|()| ask("sleep 30", Lane::Command, LIMIT));
     until("three commands", LIMIT, || {
         sshd.processes().iter().filter(|(_, line)| line.starts_with("sleep 30")).count() == 3
@@ -331,7 +331,7 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
     assert_eq!(timeout(LIMIT, contacts.recv()).await.unwrap(), Some(Contact::Connected));
     assert_eq!(ask("true", Lane::Action, LIMIT).await.unwrap().exit, Exit::Code(0));
     let (_, closed) = tokio::sync::mpsc::channel(1);
-    crew.stop(closed).await;
+    pool.stop(closed).await;
     drop(reader);
     until("no ssh master", LIMIT, || sshd.masters() == 0).await;
 }

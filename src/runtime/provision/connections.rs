@@ -23,7 +23,7 @@ use crate::provision::{
     read_machine,
 };
 use crate::runtime::Clock;
-use crate::runtime::keeper::{Watched, nonce};
+use crate::runtime::node_task::{Watched, nonce};
 use crate::runtime::select::{HostPaths, prepare_ssh};
 use crate::sim::machines::HOST;
 use crate::transport::{

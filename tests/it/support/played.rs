@@ -7,9 +7,9 @@ use hatui::app::{App, Effect, Event, Key, KeyTarget, Source, Stage};
 use hatui::model::{Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
 use hatui::runtime::deeds::perform;
-use hatui::runtime::keeper::Watched;
+use hatui::runtime::node_task::Watched;
 use hatui::runtime::state::State;
-use hatui::runtime::{Clock, Crew};
+use hatui::runtime::{Clock, NodePool};
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::{SimulatedCluster, Transport};
 use hatui::wire::Stamp;
@@ -20,7 +20,7 @@ use tokio::time::{Instant, timeout_at};
 pub(crate) struct Session {
     pub(crate) app: App,
     pub(crate) demo: SimulatedCluster,
-    crew: Crew,
+    pool: NodePool,
     events: Receiver<Event>,
     pub(crate) clock: Clock,
     pub(crate) state: State,
@@ -48,9 +48,9 @@ impl Session {
         });
         let source = Source::Simulated("a test's".to_owned());
         let app = App::new(source, Some("test"), &demo.nodes(), clock.now());
-        let (crew, _, events) = Crew::start(watched.collect(), clock);
+        let (pool, _, events) = NodePool::start(watched.collect(), clock);
         let past = state.read();
-        let mut session = Self { app, demo, crew, events, clock, state, quit: false };
+        let mut session = Self { app, demo, pool, events, clock, state, quit: false };
         if let Some(past) = past {
             session.take(past);
         }
@@ -59,8 +59,8 @@ impl Session {
 
     /// A new session on the same cluster; this one ends as by SIGKILL.
     pub(crate) fn killed_and_started(self, state: State) -> Self {
-        let Self { demo, clock, crew, state: own, .. } = self;
-        drop((crew, own));
+        let Self { demo, clock, pool, state: own, .. } = self;
+        drop((pool, own));
         Self::on(demo, clock, state)
     }
 
@@ -84,7 +84,7 @@ impl Session {
     }
 
     pub(crate) fn perform(&mut self, effect: Effect) {
-        match perform(effect, &mut self.crew, &self.state) {
+        match perform(effect, &mut self.pool, &self.state) {
             Ok(Some(event)) => self.take(event),
             Ok(None) => {}
             Err(effect) => self.quit |= matches!(*effect, Effect::Quit),

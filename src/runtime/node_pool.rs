@@ -10,7 +10,7 @@ use tokio::task::JoinHandle;
 use tokio::time::timeout;
 
 use super::clock::{Clock, instant};
-use super::keeper::{CONNECTING, Order, Watched, keep, nonce};
+use super::node_task::{CONNECTING, Order, Watched, keep, nonce};
 use super::runs::Ask;
 use super::select::is_here;
 use super::state::Written;
@@ -25,8 +25,8 @@ const WAITING: usize = 64;
 
 /// The tasks of all nodes.
 #[derive(Debug)]
-pub struct Crew {
-    keepers: BTreeMap<NodeKey, Keeper>,
+pub struct NodePool {
+    keepers: BTreeMap<NodeKey, NodeTask>,
     events: mpsc::Sender<Event>,
     connecting: Arc<Semaphore>,
     clock: Clock,
@@ -37,20 +37,20 @@ pub struct Crew {
 }
 
 #[derive(Debug)]
-struct Keeper {
+struct NodeTask {
     orders: mpsc::Sender<Order>,
     options: FeedOptions,
     stop: watch::Sender<bool>,
     task: JoinHandle<()>,
 }
 
-impl Crew {
+impl NodePool {
     /// Starts a task for each node. Their events arrive on the returned channel.
     pub fn start(nodes: Vec<Watched>, clock: Clock) -> (Self, mpsc::Sender<Event>, mpsc::Receiver<Event>) {
         let (events, receiver) = mpsc::channel(WAITING);
         let mut ways = nodes.iter().map(|node| &node.transport);
         let pattern = ways.find(|way| !matches!(way, Transport::Local)).cloned();
-        let mut crew = Self {
+        let mut pool = Self {
             keepers: BTreeMap::new(),
             events: events.clone(),
             connecting: Arc::new(Semaphore::new(CONNECTING)),
@@ -59,9 +59,9 @@ impl Crew {
             pattern,
         };
         for node in nodes {
-            crew.add(node);
+            pool.add(node);
         }
-        (crew, events, receiver)
+        (pool, events, receiver)
     }
 
     /// Sets how to connect to members found later: `host` is this host, and `ssh` is used if there is no remote node yet.
@@ -78,7 +78,7 @@ impl Crew {
         let (stop, stopped) = watch::channel(false);
         let (key, options) = (node.key.clone(), node.options);
         let task = keep(node, self.events.clone(), waiting, stopped, Arc::clone(&self.connecting), self.clock);
-        self.keepers.insert(key, Keeper { orders, options, stop, task: tokio::spawn(task) });
+        self.keepers.insert(key, NodeTask { orders, options, stop, task: tokio::spawn(task) });
     }
 
     /// Connects to a member by its name, with the settings of the other nodes; `false`: there are no such settings.
@@ -94,14 +94,14 @@ impl Crew {
             Some(Transport::Simulated(cluster, _)) => Transport::Simulated(cluster.clone(), key.clone()),
             Some(Transport::Local | Transport::Machine(..)) | None => return false,
         };
-        let options = self.keepers.values().next().map(|keeper| keeper.options).unwrap_or_default();
+        let options = self.keepers.values().next().map(|node_task| node_task.options).unwrap_or_default();
         self.add(Watched { key: key.clone(), transport, options });
         true
     }
 
     /// Sends an order to the task of a node. If that is not possible, a command ends as not started.
     pub fn order(&self, node: &NodeKey, order: Order) {
-        hand(self.keepers.get(node).map(|keeper| &keeper.orders), order);
+        hand(self.keepers.get(node).map(|node_task| &node_task.orders), order);
     }
 
     /// Sends the event to the app when the future completes with one.
@@ -118,8 +118,8 @@ impl Crew {
     /// session undoes. `for_action`: it does not wait for commands that only answer a question. The end is always sent to the
     /// app as an event.
     pub fn run(&self, run: RunId, node: &NodeKey, job: Job, limit: Duration, for_action: bool, first: Option<Written>) {
-        let keeper = self.keepers.get(node);
-        let sudo = keeper.is_some_and(|keeper| keeper.options.sudo);
+        let node_task = self.keepers.get(node);
+        let sudo = node_task.is_some_and(|node_task| node_task.options.sudo);
         // Without a result, a change may have run. A read-only command can simply be repeated.
         let untold = match &job {
             Job::Change(_) => Exit::Lost,
@@ -137,7 +137,7 @@ impl Crew {
         };
         let (answer, result) = oneshot::channel();
         let order = Order::Run(Ask { argv, lane, limit, asked: instant(), answer });
-        let (orders, events) = (keeper.map(|keeper| keeper.orders.clone()), self.events.clone());
+        let (orders, events) = (node_task.map(|node_task| node_task.orders.clone()), self.events.clone());
         tokio::spawn(async move {
             let written = if let Some(first) = first { first.wait().await } else { Ok(()) };
             match written {
@@ -165,8 +165,8 @@ impl Crew {
 
     /// Disconnects from a node.
     pub fn dismiss(&self, node: &NodeKey) {
-        if let Some(keeper) = self.keepers.get(node) {
-            let _ = keeper.stop.send(true);
+        if let Some(node_task) = self.keepers.get(node) {
+            let _ = node_task.stop.send(true);
         }
     }
 
@@ -174,13 +174,13 @@ impl Crew {
     ///
     /// This closes the standard input of the watchers on the nodes, which ends them, and stops the ssh masters.
     pub async fn stop(self, mut receiver: mpsc::Receiver<Event>) {
-        for keeper in self.keepers.values() {
-            let _ = keeper.stop.send(true);
+        for node_task in self.keepers.values() {
+            let _ = node_task.stop.send(true);
         }
         receiver.close();
         let all = async {
-            for keeper in self.keepers.into_values() {
-                let _ = keeper.task.await;
+            for node_task in self.keepers.into_values() {
+                let _ = node_task.task.await;
             }
         };
         let _ = timeout(Duration::from_secs(3), all).await;
