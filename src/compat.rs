@@ -2,7 +2,13 @@
 #![expect(missing_docs, reason = "each deprecation names the item that is documented")]
 
 pub(crate) mod action {
+    pub use crate::action::OutageTimeline as Course;
+    pub use crate::action::ServiceOutage as Outage;
     pub use crate::action::SyntaxError as WordsError;
+}
+
+pub(crate) mod action_whatif {
+    pub use crate::action::whatif::ResourceOutcome as Fate;
 }
 
 pub(crate) mod app {
@@ -19,6 +25,7 @@ pub(crate) mod model {
     pub use crate::model::ConnectionErrorKind as TroubleKind;
     pub use crate::model::DrbdConnection as Tie;
     pub use crate::model::LEASE_LIFETIME as LEASE_LASTS;
+    pub use crate::model::LogEvent as Happening;
     pub use crate::model::NodeConnection as Sight;
     pub use crate::model::Observed as Seen;
     pub use crate::model::Placement as Places;

@@ -43,7 +43,7 @@ pub use preview::Preview;
 pub use remark::{Level, Refusal, Remark};
 pub use service_snapshot::Phase;
 pub use situation::{Situation, Still};
-pub use stopwatch::{Course, Mark, Outage, Stopwatch};
+pub use stopwatch::{Mark, OutageTimeline, ServiceOutage, Stopwatch};
 pub use syntax::{SyntaxError, completions, nearest, parse};
 pub use verdict::{Outcome, Verdict};
 pub use whatif::interrupted;

@@ -23,7 +23,7 @@ pub struct Mark {
 
 /// The downtime of a service, once or several times in the same outage.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Outage {
+pub struct ServiceOutage {
     /// The last stop.
     pub from: Moment,
     /// The next start; `None`: still down.
@@ -34,7 +34,7 @@ pub struct Outage {
     lost: BTreeSet<NodeName>,
 }
 
-impl Outage {
+impl ServiceOutage {
     fn since(from: Moment, lost: BTreeSet<NodeName>) -> Self {
         Self { from, back: None, before: Downtime::default(), lost }
     }
@@ -58,7 +58,7 @@ impl Outage {
 
 /// One outage, from the command or the first event to the last recovery.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Course {
+pub struct OutageTimeline {
     /// The title of the action, or the first event.
     pub title: Text,
     /// Whether a hatui action caused it.
@@ -72,12 +72,12 @@ pub struct Course {
     /// The time of the last event.
     pub last: Stamp,
     /// The interrupted services.
-    pub down: BTreeMap<ResourceId, Outage>,
+    pub down: BTreeMap<ResourceId, ServiceOutage>,
     /// The end, when all services were healthy again; `None`: not over.
     pub ended: Option<Stamp>,
 }
 
-impl Course {
+impl OutageTimeline {
     fn new(title: Text, by_action: bool, began: Stamp) -> Self {
         let (marks, down) = (Vec::new(), BTreeMap::new());
         Self { title, by_action, began, marks, more: 0, last: began, down, ended: None }
@@ -85,7 +85,7 @@ impl Course {
 
     /// The longest downtime of a service.
     pub fn longest(&self, now: Stamp) -> Option<(&ResourceId, Downtime)> {
-        self.down.iter().map(|(id, outage)| (id, outage.span(now))).max_by_key(|(_, downtime)| downtime.most())
+        self.down.iter().map(|(id, service)| (id, service.span(now))).max_by_key(|(_, downtime)| downtime.most())
     }
 
     /// Why the start of a downtime is not one point in time; `None`: it is.
@@ -99,7 +99,7 @@ impl Course {
 
     /// Whether any service is still down.
     pub fn is_down(&self) -> bool {
-        self.down.values().any(|outage| outage.back.is_none())
+        self.down.values().any(|service| service.back.is_none())
     }
 
     fn mark(&mut self, phase: Phase, of: &str, at: Stamp) {
@@ -118,20 +118,20 @@ impl Course {
 
     /// The time of the last recovery.
     fn last_back(&self) -> Option<Stamp> {
-        self.down.values().filter_map(|outage| Some(outage.back?.latest)).max()
+        self.down.values().filter_map(|service| Some(service.back?.latest)).max()
     }
 
     /// Drops services that were stopped on purpose or removed: they are not down.
     fn drop_unwanted(&mut self, snapshot: &ServiceSnapshot) {
-        self.down.retain(|id, outage| outage.back.is_some() || snapshot.wanted.contains(id));
+        self.down.retain(|id, service| service.back.is_some() || snapshot.wanted.contains(id));
     }
 
     /// Notes recoveries after the end of the outage; returns whether there was one.
     fn close(&mut self, snapshot: &ServiceSnapshot, at: Stamp) -> bool {
         let runs = |id: &ResourceId| snapshot.serving.get(id).is_some_and(|on| !on.is_empty());
         let mut closed = false;
-        for (_, outage) in self.down.iter_mut().filter(|(id, outage)| outage.back.is_none() && runs(id)) {
-            outage.back = Some(Moment::at(at));
+        for (_, service) in self.down.iter_mut().filter(|(id, service)| service.back.is_none() && runs(id)) {
+            service.back = Some(Moment::at(at));
             closed = true;
         }
         if closed && !self.by_action {
@@ -142,19 +142,19 @@ impl Course {
 
     /// Corrects the possible runtime on a lost node: while it reports, it may run the service, but not after it is fenced.
     fn follow(&mut self, situation: Situation<'_>) {
-        for outage in self.down.values_mut().filter(|outage| outage.back.is_none()) {
-            let report = outage.lost.iter().filter_map(|node| evidence::last_report(situation, node)).max();
+        for service in self.down.values_mut().filter(|service| service.back.is_none()) {
+            let report = service.lost.iter().filter_map(|node| evidence::last_report(situation, node)).max();
             // A report after a longer gap comes from a rebooted node.
-            let goes_on = |report: &Stamp| report.since(outage.from.latest) < Freshness::LATE;
-            outage.from.latest = report.filter(goes_on).map_or(outage.from.latest, |at| at.max(outage.from.latest));
-            let since = outage.from.earliest;
+            let goes_on = |report: &Stamp| report.since(service.from.latest) < Freshness::LATE;
+            service.from.latest = report.filter(goes_on).map_or(service.from.latest, |at| at.max(service.from.latest));
+            let since = service.from.earliest;
             let fenced = |node: &NodeName| {
                 let is_it = |mark: &&Mark| mark.phase == Phase::Fenced && mark.of == node.as_str() && mark.at >= since;
                 self.marks.iter().find(is_it).map(|mark| mark.at)
             };
-            let all: Option<Vec<Stamp>> = outage.lost.iter().map(fenced).collect();
+            let all: Option<Vec<Stamp>> = service.lost.iter().map(fenced).collect();
             if let Some(last) = all.and_then(|all| all.into_iter().max()) {
-                outage.from.latest = outage.from.latest.min(last);
+                service.from.latest = service.from.latest.min(last);
             }
         }
     }
@@ -213,42 +213,42 @@ pub struct Stopwatch {
     reported: Stamp,
     /// A gap without reports: the last report before it, and the first after it. Kept until the next status.
     gap: Option<(Stamp, Stamp)>,
-    running: Option<Course>,
-    over: Vec<Course>,
+    running: Option<OutageTimeline>,
+    over: Vec<OutageTimeline>,
     /// Outages that ended or changed, for the next call of [`Self::take_news`].
-    news: Vec<Course>,
+    news: Vec<OutageTimeline>,
 }
 
 impl Stopwatch {
     /// The current outage.
-    pub fn running(&self) -> Option<&Course> {
+    pub fn running(&self) -> Option<&OutageTimeline> {
         self.running.as_ref()
     }
 
     /// The finished outages, oldest first.
-    pub fn over(&self) -> &[Course] {
+    pub fn over(&self) -> &[OutageTimeline] {
         &self.over
     }
 
     /// The current outage, else the last one.
-    pub fn latest(&self) -> Option<&Course> {
+    pub fn latest(&self) -> Option<&OutageTimeline> {
         self.running.as_ref().or_else(|| self.over.last())
     }
 
     /// The outage of the action that started at this time.
-    pub fn of_action(&self, began: Stamp) -> Option<&Course> {
+    pub fn of_action(&self, began: Stamp) -> Option<&OutageTimeline> {
         let mut all = self.running.iter().chain(self.over.iter().rev());
-        all.find(|course| course.by_action && course.began >= began)
+        all.find(|outage| outage.by_action && outage.began >= began)
     }
 
     /// The longest downtime of a service since a time at which all ran; `None`: none was down.
     pub fn down_since(&self, since: Stamp, now: Stamp) -> Option<Downtime> {
         // An outage can be older: that of a lost node without services stays open for a while.
-        let courses = self.over.iter().chain(&self.running);
-        let outages = courses.flat_map(|course| course.down.values().map(|outage| (course.began, outage)));
-        let spans = outages.filter_map(|(began, outage)| {
-            let back = outage.back.unwrap_or(Moment::at(now));
-            let span = if began >= since { outage.span(now) } else { Downtime::of(outage.from, back) };
+        let all = self.over.iter().chain(&self.running);
+        let outages = all.flat_map(|outage| outage.down.values().map(|service| (outage.began, service)));
+        let spans = outages.filter_map(|(began, service)| {
+            let back = service.back.unwrap_or(Moment::at(now));
+            let span = if began >= since { service.span(now) } else { Downtime::of(service.from, back) };
             (back.latest > since).then_some(span)
         });
         spans.max_by_key(|down| down.most())
@@ -256,55 +256,55 @@ impl Stopwatch {
 
     /// Starts the outage of an action. All events from now on belong to it.
     pub fn begin(&mut self, title: &str, at: Stamp) {
-        if let Some(mut course) = self.running.take() {
+        if let Some(mut outage) = self.running.take() {
             if let Some(snapshot) = &self.before {
-                course.drop_unwanted(snapshot);
+                outage.drop_unwanted(snapshot);
             }
-            if course.by_action || !course.down.is_empty() {
-                self.end(course, at);
+            if outage.by_action || !outage.down.is_empty() {
+                self.end(outage, at);
             }
         }
-        let mut course = Course::new(Text::new(title), true, at);
-        course.mark(Phase::Command, title, at);
-        self.running = Some(course);
+        let mut outage = OutageTimeline::new(Text::new(title), true, at);
+        outage.mark(Phase::Command, title, at);
+        self.running = Some(outage);
     }
 
     /// Ends the outage of an action, unless a service is still down. The first successful monitor may still be added.
     pub fn settle(&mut self, at: Stamp) {
-        if let (Some(course), Some(snapshot)) = (&mut self.running, &self.before) {
-            course.drop_unwanted(snapshot);
+        if let (Some(outage), Some(snapshot)) = (&mut self.running, &self.before) {
+            outage.drop_unwanted(snapshot);
         }
-        if self.running.as_ref().is_some_and(|course| !course.is_down())
-            && let Some(course) = self.running.take()
+        if self.running.as_ref().is_some_and(|outage| !outage.is_down())
+            && let Some(outage) = self.running.take()
         {
-            self.end(course, at);
+            self.end(outage, at);
         }
     }
 
     /// Drops the outage of an action that was not started. Services that went down meanwhile get their own.
     pub fn abandon(&mut self) {
-        let Some(mut course) = self.running.take_if(|course| course.by_action) else { return };
-        course.marks.retain(|mark| mark.phase != Phase::Command);
-        if let (Some(first), false) = (course.marks.first(), course.down.is_empty()) {
-            course.began = first.at;
-            course.title = Text::from(format!("{} {}", first.of, first.phase.word()));
-            course.by_action = false;
-            self.running = Some(course);
+        let Some(mut outage) = self.running.take_if(|outage| outage.by_action) else { return };
+        outage.marks.retain(|mark| mark.phase != Phase::Command);
+        if let (Some(first), false) = (outage.marks.first(), outage.down.is_empty()) {
+            outage.began = first.at;
+            outage.title = Text::from(format!("{} {}", first.of, first.phase.word()));
+            outage.by_action = false;
+            self.running = Some(outage);
         }
     }
 
     /// The outages that ended since the last call. One is repeated if its first successful monitor came later.
-    pub fn take_news(&mut self) -> Vec<Course> {
+    pub fn take_news(&mut self) -> Vec<OutageTimeline> {
         core::mem::take(&mut self.news)
     }
 
-    fn end(&mut self, mut course: Course, at: Stamp) {
-        course.ended.get_or_insert(at);
-        self.news.push(course.clone());
+    fn end(&mut self, mut outage: OutageTimeline, at: Stamp) {
+        outage.ended.get_or_insert(at);
+        self.news.push(outage.clone());
         if self.over.len() >= KEPT {
             self.over.remove(0);
         }
-        self.over.push(course);
+        self.over.push(outage);
     }
 
     /// Observes the cluster.
@@ -322,9 +322,9 @@ impl Stopwatch {
         // The first status after a gap shows what happened during the gap.
         let known = self.gap.take_if(|(known, _)| at > *known).map(|(known, _)| known);
         self.note(&before, &snapshot, at, known, situation);
-        for course in self.over.iter_mut().filter(|course| course.is_down()) {
-            if course.close(&snapshot, at) {
-                self.news.push(course.clone());
+        for outage in self.over.iter_mut().filter(|outage| outage.is_down()) {
+            if outage.close(&snapshot, at) {
+                self.news.push(outage.clone());
             }
         }
         if let Some(last) = self.over.last_mut().filter(|_| self.running.is_none())
@@ -333,25 +333,25 @@ impl Stopwatch {
         {
             self.news.push(last.clone());
         }
-        let Some(course) = &mut self.running else { return };
-        course.follow(situation);
-        let quiet = now.since(course.last) >= PATIENCE;
-        let given_up = course.is_down() && now.since(course.last) >= LONG;
-        if quiet && !course.by_action {
-            course.drop_unwanted(&snapshot);
+        let Some(outage) = &mut self.running else { return };
+        outage.follow(situation);
+        let quiet = now.since(outage.last) >= PATIENCE;
+        let given_up = outage.is_down() && now.since(outage.last) >= LONG;
+        if quiet && !outage.by_action {
+            outage.drop_unwanted(&snapshot);
         }
-        let healthy = course.has(Phase::Healthy);
-        let back = course.last_back();
+        let healthy = outage.has(Phase::Healthy);
+        let back = outage.last_back();
         let waited = back.is_some_and(|back| now.since(back) >= PATIENCE);
-        let over = !course.is_down() && !course.down.is_empty() && (healthy || waited);
-        let nothing = quiet && !course.by_action && course.down.is_empty();
+        let over = !outage.is_down() && !outage.down.is_empty() && (healthy || waited);
+        let nothing = quiet && !outage.by_action && outage.down.is_empty();
         // A node was lost without any service: no outage.
         if nothing {
             self.running = None;
-        } else if given_up && let Some(course) = self.running.take() {
-            self.end(course, now);
-        } else if over && let Some(course) = self.running.take() {
-            self.end(course, if healthy { at } else { back.unwrap_or(at) });
+        } else if given_up && let Some(outage) = self.running.take() {
+            self.end(outage, now);
+        } else if over && let Some(outage) = self.running.take() {
+            self.end(outage, if healthy { at } else { back.unwrap_or(at) });
         }
     }
 
@@ -374,16 +374,16 @@ impl Stopwatch {
 
     /// Reopens an outage that ended too early.
     fn reopen(&mut self, gone: &[Gone<'_>], at: Stamp) {
-        let flickers = |course: &mut Course| {
-            let just = course.ended.is_some_and(|ended| at.since(ended) <= FLICKER);
-            just && gone.iter().any(|gone| course.down.contains_key(gone.id))
+        let flickers = |outage: &mut OutageTimeline| {
+            let just = outage.ended.is_some_and(|ended| at.since(ended) <= FLICKER);
+            just && gone.iter().any(|gone| outage.down.contains_key(gone.id))
         };
         if self.running.is_none()
-            && let Some(mut course) = self.over.pop_if(flickers)
+            && let Some(mut outage) = self.over.pop_if(flickers)
         {
-            course.ended = None;
-            course.marks.retain(|mark| mark.phase != Phase::Healthy);
-            self.running = Some(course);
+            outage.ended = None;
+            outage.marks.retain(|mark| mark.phase != Phase::Healthy);
+            self.running = Some(outage);
         }
     }
 
@@ -406,35 +406,35 @@ impl Stopwatch {
         let is_lost = marks.iter().any(|(phase, _)| matches!(phase, Phase::Lost));
         let begins = !gone.is_empty() || is_lost;
         // The earlier loss of a node without services must not give this one its title and its start.
-        self.running.take_if(|course| is_lost && !course.by_action && course.down.is_empty());
+        self.running.take_if(|outage| is_lost && !outage.by_action && outage.down.is_empty());
         self.reopen(&gone, at);
         if self.running.is_none() && begins {
             let first = marks.first().map(|(phase, of)| format!("{of} {}", phase.word()));
             let title = first.or_else(|| gone.first().map(|gone| format!("{} down", gone.id))).unwrap_or_default();
             // The service was down before the status showed it.
             let began = gone.iter().map(|gone| gone.from.latest).min().map_or(at, |from| from.min(at));
-            self.running = Some(Course::new(Text::from(title), false, began));
+            self.running = Some(OutageTimeline::new(Text::from(title), false, began));
         }
-        let Some(course) = &mut self.running else { return };
+        let Some(outage) = &mut self.running else { return };
         let back: Vec<ResourceId> = snapshot.back_since(before).cloned().collect();
         for (phase, of) in marks {
-            course.mark(phase, &of, at);
+            outage.mark(phase, &of, at);
         }
         for Gone { id, from, back, lost } in gone {
-            let outage = course.down.entry(id.clone()).or_insert_with(|| Outage::since(from, lost.clone()));
-            outage.again(from, lost);
-            outage.back = outage.back.or(back);
+            let service = outage.down.entry(id.clone()).or_insert_with(|| ServiceOutage::since(from, lost.clone()));
+            service.again(from, lost);
+            service.back = service.back.or(back);
         }
-        let is_busy = course.has(Phase::Lost);
+        let is_busy = outage.has(Phase::Lost);
         // A move between two observations: the downtime is below the resolution.
         for id in back {
-            if let Some(outage) = course.down.get_mut(&id) {
+            if let Some(service) = outage.down.get_mut(&id) {
                 let (by, late) =
                     if is_busy { (evidence::started_by(situation, &id, at), BUSY) } else { (at, Duration::ZERO) };
-                outage.back.get_or_insert(Moment::between(known.unwrap_or_else(|| by.before(late)), by));
+                service.back.get_or_insert(Moment::between(known.unwrap_or_else(|| by.before(late)), by));
             }
         }
-        course.note_health(snapshot, at);
+        outage.note_health(snapshot, at);
     }
 }
 
@@ -445,13 +445,13 @@ mod tests {
     #[test]
     fn a_range_has_its_reason() {
         let (id, at) = (ResourceId::new("web-app"), Stamp::from_secs(20));
-        let mut course = Course::new(Text::new("web-app failed"), false, at);
+        let mut outage = OutageTimeline::new(Text::new("web-app failed"), false, at);
         let from = Moment::between(Stamp::from_secs(10), at);
-        course.down.insert(id.clone(), Outage::since(from, BTreeSet::new()));
-        assert_eq!(course.unsure_start(&id).as_deref(), Some("exact start unknown"));
-        course.mark(Phase::Failed, "web-app", at);
-        assert_eq!(course.unsure_start(&id).as_deref(), Some("exact start unknown: monitored every 10 s"));
-        course.down.insert(id.clone(), Outage::since(Moment::at(at), BTreeSet::new()));
-        assert_eq!(course.unsure_start(&id), None);
+        outage.down.insert(id.clone(), ServiceOutage::since(from, BTreeSet::new()));
+        assert_eq!(outage.unsure_start(&id).as_deref(), Some("exact start unknown"));
+        outage.mark(Phase::Failed, "web-app", at);
+        assert_eq!(outage.unsure_start(&id).as_deref(), Some("exact start unknown: monitored every 10 s"));
+        outage.down.insert(id.clone(), ServiceOutage::since(Moment::at(at), BTreeSet::new()));
+        assert_eq!(outage.unsure_start(&id), None);
     }
 }

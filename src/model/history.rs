@@ -1,6 +1,6 @@
 //! Events from before the start of hatui: the fence history, and the last operations on each resource.
 
-use super::{FenceStatus, Happening, NodeName, PacemakerStatus, Severity, Text};
+use super::{FenceStatus, LogEvent, NodeName, PacemakerStatus, Severity, Text};
 use crate::wire::{NodeKey, Stamp};
 
 /// How many events are read from the history at most.
@@ -11,8 +11,8 @@ pub(super) fn read(
     status: &PacemakerStatus,
     source: &NodeKey,
     when: impl Fn(&NodeName, u64) -> Stamp,
-) -> Vec<Happening> {
-    let event = |at: Stamp, subject: &str, description: String, severity: Severity| Happening {
+) -> Vec<LogEvent> {
+    let event = |at: Stamp, subject: &str, description: String, severity: Severity| LogEvent {
         at,
         source: source.clone(),
         subject: Text::new(subject),
@@ -20,7 +20,7 @@ pub(super) fn read(
         severity,
         from_history: true,
     };
-    let mut events: Vec<Happening> = Vec::new();
+    let mut events: Vec<LogEvent> = Vec::new();
     // A pending fencing becomes an event of its own.
     for fencing in status.fencing.iter().flatten().filter(|fencing| fencing.status != FenceStatus::Pending) {
         let Some(completed) = fencing.completed_epoch else { continue };

@@ -8,7 +8,7 @@ use crate::wire::{NodeKey, Stamp};
 
 /// An event.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Happening {
+pub struct LogEvent {
     /// When hatui received it; for an event from the history, when it happened.
     pub at: Stamp,
     /// The source: the node that reported it.
@@ -26,7 +26,7 @@ pub struct Happening {
 /// The latest events, oldest first.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct EventLog {
-    entries: VecDeque<Happening>,
+    entries: VecDeque<LogEvent>,
     /// How many older events were dropped.
     dropped: usize,
     /// The last state of each pair of nodes: the same report from the other end is no event.
@@ -38,24 +38,24 @@ impl EventLog {
     pub const KEPT: usize = 2000;
 
     /// Adds an event.
-    pub fn push(&mut self, happening: Happening) {
+    pub fn push(&mut self, event: LogEvent) {
         if self.entries.len() >= Self::KEPT {
             self.entries.pop_front();
             self.dropped += 1;
         }
-        self.entries.push_back(happening);
+        self.entries.push_back(event);
     }
 
     /// Adds older events before all others, oldest first.
-    pub(super) fn recall(&mut self, history: Vec<Happening>) {
+    pub(super) fn recall(&mut self, history: Vec<LogEvent>) {
         let noted = core::mem::take(&mut self.entries);
-        for happening in history.into_iter().chain(noted) {
-            self.push(happening);
+        for event in history.into_iter().chain(noted) {
+            self.push(event);
         }
     }
 
     /// All events, newest first.
-    pub fn newest_first(&self) -> impl Iterator<Item = &Happening> {
+    pub fn newest_first(&self) -> impl Iterator<Item = &LogEvent> {
         self.entries.iter().rev()
     }
 
@@ -65,7 +65,7 @@ impl EventLog {
     }
 
     /// The event with this number; `None`: dropped.
-    pub fn get(&self, number: usize) -> Option<&Happening> {
+    pub fn get(&self, number: usize) -> Option<&LogEvent> {
         self.entries.get(number.checked_sub(self.dropped)?)
     }
 
@@ -118,7 +118,7 @@ impl EventLog {
 
     fn push_lines(&mut self, lines: Vec<Line>, source: &NodeKey, at: Stamp) {
         for (subject, description, severity) in lines {
-            self.push(Happening {
+            self.push(LogEvent {
                 at,
                 source: source.clone(),
                 subject,
@@ -265,7 +265,7 @@ mod tests {
 
     #[test]
     fn an_event_keeps_its_number_when_older_ones_are_dropped() {
-        let event = |number: usize| Happening {
+        let event = |number: usize| LogEvent {
             at: Stamp::default(),
             source: NodeKey::new("ha-node-1"),
             subject: Text::new("web"),

@@ -48,7 +48,7 @@ pub use findings::{Evidence, Finding, FindingKey, Severity, Verdict};
 pub use generations::{Generations, Relation};
 pub use headline::{headline, verdict_word};
 pub use ids::*;
-pub use log::{EventLog, Happening};
+pub use log::{EventLog, LogEvent};
 pub use logs::*;
 pub use member::*;
 pub use observation::*;

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::lines::plain;
 use crate::app::clock::{date, rfc3339, time, zone};
 use crate::app::{App, Context, Line, Tone, reporter};
-use crate::model::{Happening, Severity, Text};
+use crate::model::{LogEvent, Severity, Text};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const VERSION: u32 = 1;
@@ -28,10 +28,10 @@ pub fn events(app: &App, from: usize, json: bool, ascii: bool) -> String {
     let cluster = app.live();
     let (log, offset) = (cluster.log(), app.utc_offset_s());
     let context = Context { cluster, now: app.now(), utc_offset_s: offset, filter: "" };
-    let entry = |happening: &Happening| {
-        let Happening { at, subject, words: description, severity, from_history, .. } = happening;
+    let entry = |event: &LogEvent| {
+        let LogEvent { at, subject, words: description, severity, from_history, .. } = event;
         if json {
-            let node = context.called(&happening.source);
+            let node = context.called(&event.source);
             let entry = JsonEvent {
                 version: VERSION,
                 at: rfc3339(*at),
@@ -44,9 +44,9 @@ pub fn events(app: &App, from: usize, json: bool, ascii: bool) -> String {
             return serde_json::to_string(&entry).unwrap_or_default();
         }
         let when = format!("{} {} {}", date(*at, offset), time(*at, offset), zone(offset));
-        format!("{when}  {:8}  {subject} {description}{}", severity.word(), reporter(&context, happening))
+        format!("{when}  {:8}  {subject} {description}{}", severity.word(), reporter(&context, event))
     };
     let numbers = log.numbers();
     let new = (from.max(numbers.start)..numbers.end).filter_map(|number| log.get(number));
-    plain(new.map(|happening| Line::of(Tone::Plain, entry(happening))), ascii && !json)
+    plain(new.map(|event| Line::of(Tone::Plain, entry(event))), ascii && !json)
 }

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::Failed;
 use super::lines::plain;
-use crate::action::{At, Course, Danger, Level, Plan, Preview, Remark, Step, Undo, Verdict, preview::phrase};
+use crate::action::{At, Danger, Level, OutageTimeline, Plan, Preview, Remark, Step, Undo, Verdict, preview::phrase};
 use crate::app::units::millis;
 use crate::app::{App, Stage, action_to_copy};
 use crate::format::{Document, with_deprecated_keys};
@@ -46,13 +46,13 @@ fn foreseen(app: &App, plan: Option<&Plan>, preview: &Preview) -> Value {
     })
 }
 
-fn ended(verdict: &Verdict, course: Option<&Course>) -> Value {
-    let now = course.and_then(|course| course.ended).unwrap_or_default();
-    let down = course.into_iter().flat_map(|course| &course.down).map(|(id, outage)| {
-        let down = outage.span(now.max(outage.from.latest));
+fn ended(verdict: &Verdict, outage: Option<&OutageTimeline>) -> Value {
+    let now = outage.and_then(|outage| outage.ended).unwrap_or_default();
+    let down = outage.into_iter().flat_map(|outage| &outage.down).map(|(id, downtime)| {
+        let down = downtime.span(now.max(downtime.from.latest));
         json!({ "service": id, "least_ms": millis(down.least()), "most_ms": millis(down.most()) })
     });
-    let marks = course.into_iter().flat_map(|course| course.marks.iter().map(move |mark| (mark, course.began)));
+    let marks = outage.into_iter().flat_map(|outage| outage.marks.iter().map(move |mark| (mark, outage.began)));
     json!({
         "outcome": verdict.outcome.word(),
         "took_ms": millis(verdict.took),
@@ -108,7 +108,7 @@ pub fn plan_json(app: &App, error: Option<Failed<'_>>) -> String {
             Undo::No(_) => None,
         }),
         "verdict": match stage {
-            Some(Stage::Over { verdict, course, .. }) => Some(ended(verdict, course.as_ref())),
+            Some(Stage::Over { verdict, course: outage, .. }) => Some(ended(verdict, outage.as_ref())),
             _ => None,
         },
         "error": error,

@@ -9,7 +9,7 @@ use super::Failed;
 use super::lines::plain;
 use super::plan::moves;
 use crate::action::interrupted;
-use crate::action::whatif::{Answer, Fate, Matrix, Outlook, Question, Row, Service};
+use crate::action::whatif::{Answer, Matrix, Outlook, Question, ResourceOutcome, Row, Service};
 use crate::app::units::millis;
 use crate::app::{App, Asked, Line, Overlay, page};
 
@@ -31,18 +31,18 @@ fn asks(question: &Question) -> Value {
 
 fn service(service: &Service) -> Value {
     let nowhere = BTreeSet::new();
-    let (fate, then) = match &service.fate {
-        Fate::Unchanged => ("unchanged", Some(&service.now)),
-        Fate::Recovered(nodes) | Fate::Promoted(nodes) => ("recovered", Some(nodes)),
-        Fate::Fewer(nodes, _) => ("fewer", Some(nodes)),
-        Fate::Down => ("down", Some(&nowhere)),
-        Fate::Unknown => ("unknown", None),
+    let (outcome, then) = match &service.fate {
+        ResourceOutcome::Unchanged => ("unchanged", Some(&service.now)),
+        ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes) => ("recovered", Some(nodes)),
+        ResourceOutcome::Fewer(nodes, _) => ("fewer", Some(nodes)),
+        ResourceOutcome::Down => ("down", Some(&nowhere)),
+        ResourceOutcome::Unknown => ("unknown", None),
     };
     json!({
         "id": service.id,
         "fence_device": service.fence_device,
         "now": service.now,
-        "fate": fate,
+        "fate": outcome,
         "then": then,
     })
 }

@@ -46,9 +46,12 @@ async fn a_drill_is_previewed_timed_and_shown_as_the_last_success() {
     session.press(&[Key::Char('B'), Key::Char('F'), Key::Enter]);
     session.carry_out_until_over("the drill").await;
     assert!(shown(&session.app).contains("fenced"), "{}", shown(&session.app));
-    let course = session.app.actions().stopwatch().latest().unwrap();
-    let fenced = course.marks.iter().find(|mark| mark.phase == Phase::Fenced).unwrap().at;
-    assert!(!course.down.is_empty() && course.down.values().all(|outage| outage.from.latest <= fenced), "{course:#?}");
+    let interruption = session.app.actions().stopwatch().latest().unwrap();
+    let fenced = interruption.marks.iter().find(|mark| mark.phase == Phase::Fenced).unwrap().at;
+    assert!(
+        !interruption.down.is_empty() && interruption.down.values().all(|outage| outage.from.latest <= fenced),
+        "{interruption:#?}"
+    );
     session.press(&[Key::Esc]);
     session.until("the board", Duration::from_mins(1), |app| shown(app).contains("reboot done by ha-node-2, ")).await;
 }

@@ -55,8 +55,8 @@ async fn the_downtime_of_a_power_cut_is_a_narrow_range_that_holds_the_truth() {
     };
     session.until("the service on the other node", 2 * MINUTE, runs).await;
     let truth = session.clock.now().since(cut);
-    let course = session.app.actions().stopwatch().latest().unwrap();
-    let (id, downtime) = course.longest(session.app.now()).unwrap();
+    let outage = session.app.actions().stopwatch().latest().unwrap();
+    let (id, downtime) = outage.longest(session.app.now()).unwrap();
     assert_eq!(id.as_str(), "web-app");
     // The status arrives a few hundredths of a second later.
     let (least, most) = (downtime.least(), downtime.most() + Duration::from_millis(200));
@@ -90,7 +90,8 @@ async fn a_node_that_joins_again_interrupts_nothing() {
     session.until("ten quiet seconds", MINUTE, |app| app.now() >= quiet).await;
     assert!(!happened(&session.app, "Stopped on ha-node-2"));
     let stopwatch = session.app.actions().stopwatch();
-    let mut outages = stopwatch.over().iter().chain(stopwatch.running()).flat_map(|course| course.down.values());
+    let mut outages =
+        stopwatch.over().iter().chain(stopwatch.running()).flat_map(|interruption| interruption.down.values());
     assert!(outages.all(|outage| outage.from.latest <= recovered), "{:?}", stopwatch.latest());
 }
 

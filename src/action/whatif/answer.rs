@@ -7,7 +7,7 @@ use super::super::intent::list;
 use super::super::preview::{Preview, promotions};
 use super::super::remark::Remark;
 use super::super::situation::Situation;
-use super::fate::{fate, placements_after, serving};
+use super::outcome::{outcome, placements_after, serving};
 use super::reasons::{blocked, failed, fencing, fewer_copies, services_down};
 use super::{Question, Votes, data};
 use crate::model::{Change, CibVersion, Item, NodeName, Placement, Previewed, ResourceId, Skeleton, Text, states};
@@ -53,7 +53,7 @@ pub type Reason = Remark<Outlook>;
 
 /// The result for a top-level resource: a primitive, group, clone or bundle.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Fate {
+pub enum ResourceOutcome {
     /// Unchanged, or not running now either.
     Unchanged,
     /// It runs on these nodes after a stop or start.
@@ -78,7 +78,7 @@ pub struct Service {
     /// The nodes on which it runs now; of a promotable clone, where it is promoted.
     pub now: BTreeSet<NodeName>,
     /// The result.
-    pub fate: Fate,
+    pub fate: ResourceOutcome,
 }
 
 /// The answer to a question.
@@ -108,10 +108,10 @@ impl Answer {
     /// An answer without a simulation, from these reasons alone.
     pub(in crate::action) fn of_reasons(question: Question, situation: Situation<'_>, reasons: Vec<Reason>) -> Self {
         let untouched = reasons.iter().all(|reason| reason.level < Outlook::Degraded);
-        let fate = if untouched { Fate::Unchanged } else { Fate::Unknown };
+        let outcome = if untouched { ResourceOutcome::Unchanged } else { ResourceOutcome::Unknown };
         let roots = situation.status().into_iter().flat_map(|status| &status.resources);
         let now = situation.placements();
-        let services = roots.map(|root| Service { fate: fate.clone(), ..service(root, &now) }).collect();
+        let services = roots.map(|root| Service { fate: outcome.clone(), ..service(root, &now) }).collect();
         let answer = Self {
             question,
             outlook: Outlook::Fine,
@@ -132,7 +132,8 @@ impl Answer {
         let unknown = reason.level == Outlook::Unknown;
         let mut answer = Self::of_reasons(question, situation, vec![reason]);
         for service in answer.services.iter_mut().filter(|_| !unknown) {
-            service.fate = if Some(&service.id) == root.as_ref() { Fate::Down } else { Fate::Unchanged };
+            service.fate =
+                if Some(&service.id) == root.as_ref() { ResourceOutcome::Down } else { ResourceOutcome::Unchanged };
         }
         answer
     }
@@ -179,7 +180,7 @@ impl Answer {
         let changes = simulation.changes.clone().unwrap_or_default();
         let roots = situation.status().into_iter().flat_map(|status| &status.resources);
         let services: Vec<Service> =
-            roots.map(|root| Service { fate: fate(root, &now, &after, &changes), ..service(root, &now) }).collect();
+            roots.map(|root| Service { fate: outcome(root, &now, &after, &changes), ..service(root, &now) }).collect();
         let votes = Votes::without(situation, question.lost());
         let mut reasons = Vec::new();
         if !question.lost().is_empty() {
@@ -224,7 +225,11 @@ impl Answer {
 
     /// The top-level resources that would stay down.
     pub fn stays_down(&self) -> Vec<&ResourceId> {
-        self.services.iter().filter(|service| service.fate == Fate::Down).map(|service| &service.id).collect()
+        self.services
+            .iter()
+            .filter(|service| service.fate == ResourceOutcome::Down)
+            .map(|service| &service.id)
+            .collect()
     }
 
     /// A summary: services that stay down, or the new nodes of the others.
@@ -234,7 +239,7 @@ impl Answer {
             return format!("down: {}", list(&down));
         }
         let moved = self.services.iter().filter_map(|service| match &service.fate {
-            Fate::Recovered(nodes) | Fate::Promoted(nodes) => {
+            ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes) => {
                 Some(format!("{} → {}", service.id, list(&nodes.iter().collect::<Vec<_>>())))
             }
             _ => None,
@@ -252,5 +257,5 @@ impl Answer {
 fn service(root: &Item, now: &Placement) -> Service {
     let mut fence_device = false;
     root.each_primitive(&mut |primitive| fence_device |= primitive.is_fence_device());
-    Service { id: root.id().clone(), fence_device, now: serving(root, now), fate: Fate::Unknown }
+    Service { id: root.id().clone(), fence_device, now: serving(root, now), fate: ResourceOutcome::Unknown }
 }

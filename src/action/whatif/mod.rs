@@ -3,16 +3,16 @@
 
 mod answer;
 pub(super) mod data;
-mod fate;
 mod links;
 mod matrix;
+mod outcome;
 mod reasons;
 mod reboot;
 mod votes;
 
 use std::collections::BTreeSet;
 
-pub use answer::{Answer, Fate, Outlook, Reason, Service};
+pub use answer::{Answer, Outlook, Reason, ResourceOutcome, Service};
 pub use matrix::{Matrix, Row};
 pub use reboot::interrupted;
 pub(super) use votes::Votes;
@@ -23,6 +23,8 @@ use super::preview::Item;
 use super::situation::Situation;
 use crate::model::{Item as Resource, NodeKind, NodeName, Previewed, Primitive, ResourceId, Role, Skeleton};
 use crate::wire::NodeKey;
+
+pub use crate::compat::action_whatif::*;
 
 /// A what-if question.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use super::super::intent::list;
 use super::super::preview::phrase;
 use super::super::situation::Situation;
-use super::fate::active;
-use super::{Fate, Outlook, Question, Reason, Service, Votes};
+use super::outcome::active;
+use super::{Outlook, Question, Reason, ResourceOutcome, Service, Votes};
 use crate::model::{Change, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation};
 
 /// Reasons about fencing: which nodes would be fenced, and whether it works.
@@ -61,7 +61,8 @@ fn is_broken(device: &Primitive) -> bool {
 /// Reasons about services that stay down.
 pub(super) fn services_down(question: &Question, services: &[Service], situation: Situation<'_>) -> Vec<Reason> {
     let down = |fence: bool| -> Vec<&ResourceId> {
-        let of = services.iter().filter(|service| service.fate == Fate::Down && service.fence_device == fence);
+        let of =
+            services.iter().filter(|service| service.fate == ResourceOutcome::Down && service.fence_device == fence);
         of.map(|service| &service.id).collect()
     };
     let mut reasons = Vec::new();
@@ -89,7 +90,7 @@ pub(super) fn fewer_copies(
     let mut reasons = Vec::new();
     let roots = situation.status().into_iter().flat_map(|status| &status.resources);
     for (root, service) in roots.zip(services) {
-        if !matches!(root, Item::Clone(_) | Item::Bundle(_)) || service.fate == Fate::Down {
+        if !matches!(root, Item::Clone(_) | Item::Bundle(_)) || service.fate == ResourceOutcome::Down {
             continue;
         }
         let gone: Vec<NodeName> = active(root, now).difference(&active(root, after)).cloned().collect();

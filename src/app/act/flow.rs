@@ -167,8 +167,8 @@ impl Actions {
             }
         } else {
             self.forget_undone(&plan, &verdict.outcome, context);
-            let course = self.stopwatch.of_action(began).cloned();
-            self.set(Stage::Over { plan: Box::new(plan), verdict, course }, context);
+            let outage = self.stopwatch.of_action(began).cloned();
+            self.set(Stage::Over { plan: Box::new(plan), verdict, course: outage }, context);
             self.keep_outcome(context);
         }
         if leaves {

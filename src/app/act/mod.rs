@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::{App, Effect, LineEdit};
 use crate::action::{
-    Course, Execution, Intent, JournalEntry, Plan, Preview, Refusal, RunTag, Situation, Stopwatch, Verdict,
+    Execution, Intent, JournalEntry, OutageTimeline, Plan, Preview, Refusal, RunTag, Situation, Stopwatch, Verdict,
 };
 use crate::model::Text;
 use crate::wire::{RunId, Stamp};
@@ -100,7 +100,7 @@ pub enum Stage {
         /// The verdict.
         verdict: Verdict,
         /// The timeline with the downtimes; `None`: no service was down.
-        course: Option<Course>,
+        course: Option<OutageTimeline>,
     },
 }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::{Actions, KEPT, Stage};
-use crate::action::{Course, Downtime, Intent, Outcome};
+use crate::action::{Downtime, Intent, OutageTimeline, Outcome};
 use crate::app::context::AppContext;
 use crate::app::{App, Effect};
 use crate::model::{ResourceId, Text};
@@ -107,23 +107,23 @@ impl PastTime {
     }
 
     /// The duration of an outage measured by the stopwatch.
-    pub fn of(cluster: &str, kind: &str, course: &Course) -> Self {
-        let end = course.ended.unwrap_or(course.began);
-        let longest = course.longest(end);
+    pub fn of(cluster: &str, kind: &str, outage: &OutageTimeline) -> Self {
+        let end = outage.ended.unwrap_or(outage.began);
+        let longest = outage.longest(end);
         // The first mark of each phase counts.
         let mut phases = BTreeMap::new();
-        for mark in &course.marks {
-            phases.entry(mark.phase).or_insert(ms(mark.at.since(course.began)));
+        for mark in &outage.marks {
+            phases.entry(mark.phase).or_insert(ms(mark.at.since(outage.began)));
         }
         Self {
             cluster: cluster.to_owned(),
-            at: course.began.micros(),
-            title: course.title.to_string(),
+            at: outage.began.micros(),
+            title: outage.title.to_string(),
             kind: kind.to_owned(),
-            took_ms: ms(end.since(course.began)),
+            took_ms: ms(end.since(outage.began)),
             down: longest.map(|(_, downtime)| downtime),
             service: longest.map(|(id, _)| id.to_string()),
-            still_down: course.is_down(),
+            still_down: outage.is_down(),
             outcome: None,
             phases: phases.into_iter().map(|(phase, at)| (phase.word().to_owned(), at)).collect(),
         }
@@ -165,30 +165,30 @@ impl App {
 impl Actions {
     /// Stores ended outages of the stopwatch; a more complete one replaces the stored one.
     pub(super) fn keep_times(&mut self, context: &mut AppContext) {
-        for course in self.stopwatch.take_news() {
-            self.keep_time(&course, context);
+        for outage in self.stopwatch.take_news() {
+            self.keep_time(&outage, context);
         }
     }
 
     /// Stores the outcome of the action with its duration, also if all services were back before the verdict.
     pub(super) fn keep_outcome(&mut self, context: &mut AppContext) {
         self.keep_times(context);
-        if let Some(Stage::Over { course: Some(course), .. }) = self.current.as_ref().map(|current| &current.stage)
-            && course.ended.is_some()
+        if let Some(Stage::Over { course: Some(outage), .. }) = self.current.as_ref().map(|current| &current.stage)
+            && outage.ended.is_some()
         {
-            let course = course.clone();
-            self.keep_time(&course, context);
+            let outage = outage.clone();
+            self.keep_time(&outage, context);
         }
     }
 
-    fn keep_time(&mut self, course: &Course, context: &mut AppContext) {
+    fn keep_time(&mut self, outage: &OutageTimeline, context: &mut AppContext) {
         let stage = self.current.as_ref().map(|current| &current.stage);
-        let plan = stage.and_then(Stage::plan).filter(|plan| course.by_action && *course.title == *plan.title);
+        let plan = stage.and_then(Stage::plan).filter(|plan| outage.by_action && *outage.title == *plan.title);
         let kind = plan.map(|plan| kind(&plan.intent)).unwrap_or_default();
-        let mut time = PastTime::of(&context.name(), &kind, course);
+        let mut time = PastTime::of(&context.name(), &kind, outage);
         if let Some(Stage::Over { verdict, course: Some(of), .. }) = stage
-            && course.by_action
-            && of.began == course.began
+            && outage.by_action
+            && of.began == outage.began
         {
             time.outcome = Some(verdict.outcome.word().to_owned());
         }

@@ -26,10 +26,10 @@ impl App {
         let items = self.context.cluster.state().status.iter().flat_map(|status| &status.resources);
         let of_it =
             |item: &&Item| item.id().as_str() == service || item.primitives().any(|it| it.id.as_str() == service);
-        let course = self.actions.stopwatch.latest()?;
+        let outage = self.actions.stopwatch.latest()?;
         let parts = items.filter(of_it).flat_map(Item::primitives);
-        let outages = parts.filter_map(|part| course.down.get(&part.id)).filter(|outage| outage.back.is_none());
-        let downtime = outages.map(|outage| outage.span(self.context.now)).max_by_key(|downtime| downtime.most())?;
+        let outages = parts.filter_map(|part| outage.down.get(&part.id)).filter(|down| down.back.is_none());
+        let downtime = outages.map(|down| down.span(self.context.now)).max_by_key(|downtime| downtime.most())?;
         Some(format!("{state} {downtime}: {cause}"))
     }
 
@@ -38,9 +38,10 @@ impl App {
     pub fn planned_downtime(&self) -> Option<String> {
         let Stage::Running { execution, preview } = &self.actions.current.as_ref()?.stage else { return None };
         let (cluster, now) = (&self.context.cluster, self.context.now);
-        let course = self.actions.stopwatch.running().filter(|course| course.by_action)?;
-        let down = course.down.iter().filter(|(_, outage)| outage.back.is_none());
-        let (id, downtime) = down.map(|(id, outage)| (id, outage.span(now))).max_by_key(|(_, down)| down.most())?;
+        let outage = self.actions.stopwatch.running().filter(|outage| outage.by_action)?;
+        let down = outage.down.iter().filter(|(_, service_outage)| service_outage.back.is_none());
+        let (id, downtime) =
+            down.map(|(id, service_outage)| (id, service_outage.span(now))).max_by_key(|(_, down)| down.most())?;
         let mut findings = cluster.findings().iter().filter(|finding| finding.severity == Severity::Critical);
         let interrupts = |item: &Item| {
             let mut changes = preview.changes().iter().filter(|change| change.kind.interrupts());

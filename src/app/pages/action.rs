@@ -3,7 +3,7 @@
 use super::{Line, Page, PageBuilder, Tone, padded};
 use crate::action::preview::{in_order, interrupted, phrase};
 use crate::action::{
-    self, At, Course, Danger, Execution, Intent, Left, Level, Outcome, Phase, Plan, Preview, Refusal, Request,
+    self, At, Danger, Execution, Intent, Left, Level, OutageTimeline, Outcome, Phase, Plan, Preview, Refusal, Request,
     Situation, Undo, Verdict,
 };
 use crate::app::clock::{span, time};
@@ -60,9 +60,9 @@ pub(super) fn page(app: &App, width: usize, how: Commands) -> Page {
             let keys = running(app, execution, preview, &mut page, how);
             (execution.plan().title.clone(), keys)
         }
-        Stage::Over { plan, verdict, course } => {
+        Stage::Over { plan, verdict, course: outage } => {
             let undo = undo_now(&plan.undo, app.situation());
-            over(plan, verdict, course.as_ref(), app, &mut page);
+            over(plan, verdict, outage.as_ref(), app, &mut page);
             put_undo(&mut page, &undo, true);
             commands(&mut page, plan, None, how);
             let keys: Keys = if matches!(undo, Undo::By(_)) { &[("u", "undo"), ("Y", "copy")] } else { COPY };
@@ -106,8 +106,8 @@ fn running(app: &App, execution: &Execution, preview: &Preview, page: &mut PageB
         page.note(&format!("timeout of this step in {}", span(progress.until.since(app.now()))));
     }
     page.note("Esc closes this page; the action keeps running");
-    if let Some(course) = app.actions().stopwatch().running() {
-        stopwatch(page, course, app.now(), app.utc_offset_s());
+    if let Some(outage) = app.actions().stopwatch().running() {
+        stopwatch(page, outage, app.now(), app.utc_offset_s());
     }
     commands(page, plan, Some(progress.step), how);
     changes(page, "The cluster would:", preview.simulation.as_ref());
@@ -354,7 +354,7 @@ fn commands(page: &mut PageBuilder, plan: &Plan, at: Option<usize>, how: Command
     }
 }
 
-fn over(plan: &Plan, verdict: &Verdict, course: Option<&Course>, app: &App, page: &mut PageBuilder) {
+fn over(plan: &Plan, verdict: &Verdict, outage: Option<&OutageTimeline>, app: &App, page: &mut PageBuilder) {
     let (tone, sign) = match verdict.outcome {
         Outcome::Done => (Tone::Good, "●"),
         Outcome::DoneWithWarnings => (Tone::Warn, "▲"),
@@ -364,9 +364,10 @@ fn over(plan: &Plan, verdict: &Verdict, course: Option<&Course>, app: &App, page
     let mut line = Line::of(tone, format!("{sign} {}: {}", plan.title, verdict.outcome.word()));
     line = line.and(Tone::Plain, format!(" {}", took(verdict.outcome.word(), &span(verdict.took))));
     // The stopwatch may have more data since the verdict.
-    let course = course.map(|recorded| app.actions().stopwatch().of_action(recorded.began).unwrap_or(recorded));
-    if let Some((id, downtime)) = course.and_then(|course| course.longest(app.now())) {
-        let back = course.is_some_and(|course| course.down.get(id).is_some_and(|outage| outage.back.is_some()));
+    let outage = outage.map(|recorded| app.actions().stopwatch().of_action(recorded.began).unwrap_or(recorded));
+    if let Some((id, downtime)) = outage.and_then(|outage| outage.longest(app.now())) {
+        let back = outage
+            .is_some_and(|outage| outage.down.get(id).is_some_and(|service_outage| service_outage.back.is_some()));
         line = if back {
             line.and(Tone::Accent, format!(", {id} down {downtime}"))
         } else {
@@ -377,8 +378,8 @@ fn over(plan: &Plan, verdict: &Verdict, course: Option<&Course>, app: &App, page
     for note in &verdict.notes {
         remark(page, tone, "·", note, None);
     }
-    if let Some(course) = course {
-        stopwatch(page, course, app.now(), app.utc_offset_s());
+    if let Some(outage) = outage {
+        stopwatch(page, outage, app.now(), app.utc_offset_s());
     }
 }
 
@@ -411,10 +412,10 @@ pub(super) fn exact(length: core::time::Duration) -> String {
 }
 
 /// The timeline of a failover or action, and the downtimes.
-pub(super) fn stopwatch(page: &mut PageBuilder, course: &Course, now: Stamp, utc_offset_s: i32) {
+pub(super) fn stopwatch(page: &mut PageBuilder, outage: &OutageTimeline, now: Stamp, utc_offset_s: i32) {
     page.heading("Timeline:");
-    for mark in &course.marks {
-        let since = exact(mark.at.since(course.began));
+    for mark in &outage.marks {
+        let since = exact(mark.at.since(outage.began));
         let start = Line::of(Tone::Dim, format!("  {} ", time(mark.at, utc_offset_s)))
             .and(Tone::Accent, format!("{since:>8}  "));
         if mark.phase == Phase::Healthy {
@@ -423,13 +424,13 @@ pub(super) fn stopwatch(page: &mut PageBuilder, course: &Course, now: Stamp, utc
             page.hung(start.and(Tone::Plain, padded(mark.phase.word(), 10)), Line::plain(mark.of.as_str()));
         }
     }
-    for (id, outage) in &course.down {
-        let downtime = outage.span(now);
-        let line = match outage.back {
+    for (id, service_outage) in &outage.down {
+        let downtime = service_outage.span(now);
+        let line = match service_outage.back {
             Some(_) => Line::plain(format!("{id} down ")).and(Tone::Accent, downtime.to_string()),
             None => Line::of(Tone::Bad, format!("{id} still down, {downtime} so far")),
         };
-        let why = course.unsure_start(id).map_or_else(String::new, |why| format!(" ({why})"));
+        let why = outage.unsure_start(id).map_or_else(String::new, |why| format!(" ({why})"));
         page.item(2, line.and(Tone::Dim, why));
     }
 }

@@ -4,12 +4,12 @@ use super::{Context, Line, Page, PageBuilder, Tone};
 use crate::app::clock::{date, zone};
 use crate::app::labels::severity_tone;
 use crate::app::units::count;
-use crate::model::{Happening, Severity};
+use crate::model::{LogEvent, Severity};
 
 /// The source of an event, and whether it comes from the cluster's history.
-pub(crate) fn reporter(context: &Context<'_>, happening: &Happening) -> String {
-    let called = context.called(&happening.source);
-    if happening.from_history { format!(" (history, source: {called})") } else { format!(" (source: {called})") }
+pub(crate) fn reporter(context: &Context<'_>, event: &LogEvent) -> String {
+    let called = context.called(&event.source);
+    if event.from_history { format!(" (history, source: {called})") } else { format!(" (source: {called})") }
 }
 
 /// The page of all events.
@@ -18,25 +18,25 @@ pub(super) fn page(context: &Context<'_>, width: usize) -> Page {
     let mut page = PageBuilder::new(width);
     let mut day = String::new();
     let mut shown = 0;
-    for happening in log.newest_first() {
-        let source = reporter(context, happening);
-        if !context.matches(&format!("{} {}{source}", happening.subject, happening.words)) {
+    for event in log.newest_first() {
+        let source = reporter(context, event);
+        if !context.matches(&format!("{} {}{source}", event.subject, event.words)) {
             continue;
         }
         shown += 1;
-        let its = date(happening.at, context.utc_offset_s);
+        let its = date(event.at, context.utc_offset_s);
         if its != day {
             page.heading(&format!("{its} {}", zone(context.utc_offset_s)));
             day = its;
         }
-        let sign = match happening.severity {
+        let sign = match event.severity {
             Severity::Info => "      ",
             Severity::Warning => "warn  ",
             Severity::Critical => "CRIT  ",
         };
-        let tone = severity_tone(happening.severity);
-        let start = Line::of(Tone::Dim, format!("{} ", context.time(happening.at))).and(tone, sign);
-        let body = Line::of(tone, format!("{} {}", happening.subject, happening.words)).and(Tone::Dim, source);
+        let tone = severity_tone(event.severity);
+        let start = Line::of(Tone::Dim, format!("{} ", context.time(event.at))).and(tone, sign);
+        let body = Line::of(tone, format!("{} {}", event.subject, event.words)).and(Tone::Dim, source);
         page.hung(start, body);
     }
     if log.is_empty() {

@@ -6,7 +6,7 @@ use super::action::moves;
 use super::builder::{columns, cut_middle};
 use super::per_node::{common_prefix, shared};
 use super::{Context, Line, Page, PageBuilder, Tone, padded};
-use crate::action::whatif::{Answer, Fate, Outlook, Question, Reason, Row};
+use crate::action::whatif::{Answer, Outlook, Question, Reason, ResourceOutcome, Row};
 use crate::action::{Downtime, interrupted};
 use crate::app::clock::span;
 use crate::app::units::count;
@@ -229,18 +229,20 @@ fn joined(nodes: &BTreeSet<NodeName>, prefix: &str) -> String {
 
 /// The result for a service: the nodes where it recovers or is promoted, the remaining instances, `down`, or `·` if unchanged.
 fn cell(answer: &Answer, id: &ResourceId, prefix: &str) -> (Tone, String) {
-    let fate = answer.services.iter().find(|service| service.id == *id).map(|service| &service.fate);
-    match fate {
-        Some(Fate::Unchanged) => (Tone::Dim, "·".to_owned()),
-        Some(Fate::Recovered(nodes)) => (Tone::Accent, format!("recovers on {}", joined(nodes, prefix))),
-        Some(Fate::Promoted(nodes)) => (Tone::Accent, format!("promoted on {}", joined(nodes, prefix))),
-        Some(Fate::Fewer(nodes, before)) => (Tone::Dim, format!("{} of {before} running", nodes.len())),
+    let outcome = answer.services.iter().find(|service| service.id == *id).map(|service| &service.fate);
+    match outcome {
+        Some(ResourceOutcome::Unchanged) => (Tone::Dim, "·".to_owned()),
+        Some(ResourceOutcome::Recovered(nodes)) => (Tone::Accent, format!("recovers on {}", joined(nodes, prefix))),
+        Some(ResourceOutcome::Promoted(nodes)) => (Tone::Accent, format!("promoted on {}", joined(nodes, prefix))),
+        Some(ResourceOutcome::Fewer(nodes, before)) => (Tone::Dim, format!("{} of {before} running", nodes.len())),
         // The cluster would not detect the failure, and change nothing.
-        Some(Fate::Down) if matches!(answer.question, Question::ResourceFails(..)) && answer.changes.is_empty() => {
+        Some(ResourceOutcome::Down)
+            if matches!(answer.question, Question::ResourceFails(..)) && answer.changes.is_empty() =>
+        {
             (Tone::Bad, "no monitor".to_owned())
         }
-        Some(Fate::Down) => (Tone::Bad, "down".to_owned()),
-        Some(Fate::Unknown) | None => (Tone::Dim, "?".to_owned()),
+        Some(ResourceOutcome::Down) => (Tone::Bad, "down".to_owned()),
+        Some(ResourceOutcome::Unknown) | None => (Tone::Dim, "?".to_owned()),
     }
 }
 
@@ -274,12 +276,14 @@ fn in_full(answer: &Answer, page: &mut PageBuilder) {
         };
         let row = |service: &crate::action::whatif::Service| {
             let (tone, then) = match &service.fate {
-                Fate::Unchanged => (Tone::Dim, "unchanged".to_owned()),
-                Fate::Recovered(on) => (Tone::Good, format!("recovers on {}", nodes(on))),
-                Fate::Promoted(on) => (Tone::Good, format!("promoted on {}", nodes(on))),
-                Fate::Fewer(on, _) => (Tone::Plain, format!("keeps running on {}, redundancy reduced", nodes(on))),
-                Fate::Down => (Tone::Bad, "stays down".to_owned()),
-                Fate::Unknown => (Tone::Dim, "unknown".to_owned()),
+                ResourceOutcome::Unchanged => (Tone::Dim, "unchanged".to_owned()),
+                ResourceOutcome::Recovered(on) => (Tone::Good, format!("recovers on {}", nodes(on))),
+                ResourceOutcome::Promoted(on) => (Tone::Good, format!("promoted on {}", nodes(on))),
+                ResourceOutcome::Fewer(on, _) => {
+                    (Tone::Plain, format!("keeps running on {}, redundancy reduced", nodes(on)))
+                }
+                ResourceOutcome::Down => (Tone::Bad, "stays down".to_owned()),
+                ResourceOutcome::Unknown => (Tone::Dim, "unknown".to_owned()),
             };
             vec![(Tone::Plain, service.id.to_string()), (Tone::Dim, nodes(&service.now)), (tone, then)]
         };

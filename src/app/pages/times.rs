@@ -11,9 +11,9 @@ use crate::wire::Stamp;
 /// The page of durations.
 pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     let mut page = PageBuilder::new(width);
-    if let Some(course) = app.actions().stopwatch().running() {
-        page.put(Line::of(Tone::Accent, format!("now: {}", course.title)));
-        stopwatch(&mut page, course, app.now(), context.utc_offset_s);
+    if let Some(outage) = app.actions().stopwatch().running() {
+        page.put(Line::of(Tone::Accent, format!("now: {}", outage.title)));
+        stopwatch(&mut page, outage, app.now(), context.utc_offset_s);
         page.blank();
     }
     for past in app.times() {

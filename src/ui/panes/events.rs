@@ -2,7 +2,7 @@
 
 use super::widest;
 use crate::app::{Line, Subject, Tone};
-use crate::model::Happening;
+use crate::model::LogEvent;
 use crate::ui::layout::PaneArea;
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -19,30 +19,30 @@ impl Columns {
         // From the visible rows only: an old long name must not narrow the other column.
         let (from, to) = pane.shown;
         let rows = pane.rows.iter().take(to).skip(from);
-        let happenings = rows.filter_map(|row| match row.subject {
+        let events = rows.filter_map(|row| match row.subject {
             Subject::Happening(at) => log.get(at),
             _ => None,
         });
-        let visible: Vec<&Happening> = happenings.collect();
+        let visible: Vec<&LogEvent> = events.collect();
         Self {
-            when: visible.iter().map(|happening| scene.when(happening.at).len()).max().unwrap_or(0),
-            subject: widest(visible.iter().map(|happening| happening.subject.as_str()), room / 3),
+            when: visible.iter().map(|event| scene.when(event.at).len()).max().unwrap_or(0),
+            subject: widest(visible.iter().map(|event| event.subject.as_str()), room / 3),
         }
     }
 }
 
 /// The line of an event.
 pub(super) fn line(at: usize, columns: &Columns, scene: &Scene<'_>) -> Line {
-    let Some(happening) = scene.cluster.log().get(at) else { return Line::default() };
-    let (tone, sign) = symbols::severity(happening.severity);
+    let Some(event) = scene.cluster.log().get(at) else { return Line::default() };
+    let (tone, sign) = symbols::severity(event.severity);
     let text_tone = if tone == Tone::Dim { Tone::Plain } else { tone };
-    let source = if happening.from_history { " (history)" } else { "" };
-    Line::of(Tone::Dim, format!("{:>1$}", scene.when(happening.at), columns.when))
+    let source = if event.from_history { " (history)" } else { "" };
+    Line::of(Tone::Dim, format!("{:>1$}", scene.when(event.at), columns.when))
         .space(1)
         .and(tone, sign)
         .space(1)
-        .cell(columns.subject, Tone::Plain, &happening.subject)
+        .cell(columns.subject, Tone::Plain, &event.subject)
         .space(1)
-        .and(text_tone, happening.words.as_str())
+        .and(text_tone, event.words.as_str())
         .and(Tone::Dim, source)
 }

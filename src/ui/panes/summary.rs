@@ -63,10 +63,10 @@ pub(in crate::ui) fn of(pane: Pane, scene: &Scene<'_>) -> (Tone, String) {
         }
         Pane::Events => match scene.cluster.log().newest_first().next() {
             None => (Tone::Dim, "none".to_owned()),
-            Some(happening) => {
-                let at = scene.when(happening.at);
-                let tone = symbols::severity(happening.severity).0;
-                (tone, format!("{at} {} {}", happening.subject, happening.words))
+            Some(event) => {
+                let at = scene.when(event.at);
+                let tone = symbols::severity(event.severity).0;
+                (tone, format!("{at} {} {}", event.subject, event.words))
             }
         },
     }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use hatui::action::{Course, Downtime, Phase, Stopwatch};
+use hatui::action::{Downtime, OutageTimeline, Phase, Stopwatch};
 use hatui::model::{Item, NodeName, Operation, PacemakerStatus, ResourceId, Role, Task};
 
 use crate::support::world::World;
@@ -29,16 +29,16 @@ fn seconds(downtime: Downtime) -> String {
 }
 
 /// The interruption as text: each event with its second, and the downtimes.
-fn timeline(course: &Course) -> String {
+fn timeline(interruption: &OutageTimeline) -> String {
     let mut marks: Vec<String> = Vec::new();
-    for mark in &course.marks {
-        marks.push(format!("{} {} {}", mark.at.since(course.began).as_secs(), mark.phase.word(), mark.of));
+    for mark in &interruption.marks {
+        marks.push(format!("{} {} {}", mark.at.since(interruption.began).as_secs(), mark.phase.word(), mark.of));
     }
-    let end = course.ended.expect("a course that is over");
-    let down = course.down.iter().map(|(id, outage)| format!("{id} {}", seconds(outage.span(end))));
+    let end = interruption.ended.expect("a course that is over");
+    let down = interruption.down.iter().map(|(id, outage)| format!("{id} {}", seconds(outage.span(end))));
     let down: Vec<String> = down.collect();
-    let took = end.since(course.began).as_secs();
-    format!("{}: {}; down: {}; took {took} s", course.title, marks.join(", "), down.join(", "))
+    let took = end.since(interruption.began).as_secs();
+    format!("{}: {}; down: {}; took {took} s", interruption.title, marks.join(", "), down.join(", "))
 }
 
 const WEB_ON_2: &str = "resources = { \"web/web-fs\" = \"Started ha-node-2\", \"web/web-ip\" = \"Started ha-node-2\" }";
@@ -90,9 +90,9 @@ fn an_action_that_is_not_started_has_no_course() {
     watch(&mut it, &mut world, 1);
     world.status(|status| monitored(status, &["web-ip"], "ha-node-1"));
     watch(&mut it, &mut world, 1);
-    let course = it.latest().expect("a course");
-    assert!(!course.by_action, "{course:?}");
-    assert!(timeline(course).starts_with("web-ip stopped: 0 stopped web-ip, 2 started web-ip"), "{}", timeline(course));
+    let outage = it.latest().expect("a course");
+    assert!(!outage.by_action, "{outage:?}");
+    assert!(timeline(outage).starts_with("web-ip stopped: 0 stopped web-ip, 2 started web-ip"), "{}", timeline(outage));
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn a_lost_node_that_still_reports_may_run_services_until_it_is_fenced() {
     world.happens(WEB_ON_2);
     watch(&mut it, &mut world, 1);
     // Lost at 0, last report at 3, recovered at 5.
-    let (id, downtime) = it.latest().and_then(|course| course.longest(world.now)).expect("a downtime");
+    let (id, downtime) = it.latest().and_then(|outage| outage.longest(world.now)).expect("a downtime");
     assert_eq!((id.as_str(), seconds(downtime)), ("web-ip", "1–5 s".to_owned()));
 }
 
@@ -219,9 +219,9 @@ fn a_downtime_is_found_in_a_course_that_began_before_it() {
         world.happens(event);
         watch(&mut it, &mut world, 2);
     }
-    let course = it.latest().expect("a course");
-    assert!(course.began < since);
-    assert_eq!(it.down_since(since, world.now), Some(course.longest(world.now).expect("a downtime").1));
+    let outage = it.latest().expect("a course");
+    assert!(outage.began < since);
+    assert_eq!(it.down_since(since, world.now), Some(outage.longest(world.now).expect("a downtime").1));
     assert_eq!(it.down_since(world.now, world.now), None);
 }
 
@@ -369,7 +369,7 @@ fn a_node_that_was_lost_before_the_status_is_collected_counts_from_its_last_repo
     world.status(store);
     world.happens(LOST);
     watch(&mut it, &mut world, 1);
-    let (id, downtime) = it.latest().and_then(|course| course.longest(world.now)).expect("a downtime");
+    let (id, downtime) = it.latest().and_then(|outage| outage.longest(world.now)).expect("a downtime");
     assert_eq!((id.as_str(), seconds(downtime)), ("web-ip", "5–7 s".to_owned()));
 }
 
@@ -443,7 +443,7 @@ fn an_interruption_ends_after_a_long_time_even_if_a_service_stays_down() {
     // The next event starts a new interruption with its own title.
     world.happens("resources = { fence-ha-node-1 = \"Stopped\", \"web/web-fs\" = \"Stopped\" }");
     watch(&mut it, &mut world, 1);
-    assert_eq!(it.running().map(|course| course.title.to_string()).as_deref(), Some("web-fs stopped"));
+    assert_eq!(it.running().map(|outage| outage.title.to_string()).as_deref(), Some("web-fs stopped"));
 }
 
 #[test]
@@ -457,8 +457,8 @@ fn a_long_course_keeps_its_first_events_and_counts_the_others() {
             watch(&mut it, &mut world, 1);
         }
     }
-    let course = it.running().expect("a course");
-    assert_eq!((course.marks.len(), course.more), (200, 101));
+    let outage = it.running().expect("a course");
+    assert_eq!((outage.marks.len(), outage.more), (200, 101));
 }
 
 #[test]
@@ -482,7 +482,7 @@ fn the_loss_of_a_clone_instance_is_no_interruption() {
     // The loss of the instance's node is no interruption either: its record is dropped after some time.
     world.happens("nodes = { ha-node-3 = \"unclean\" }");
     watch(&mut it, &mut world, 1);
-    assert_eq!(it.running().map(|course| course.title.as_str().to_owned()).as_deref(), Some("ha-node-3 lost"));
+    assert_eq!(it.running().map(|outage| outage.title.as_str().to_owned()).as_deref(), Some("ha-node-3 lost"));
     world.happens("nodes = { ha-node-3 = \"offline\" }");
     watch(&mut it, &mut world, 150);
     assert_eq!((it.running(), it.over().len()), (None, 0));
@@ -510,10 +510,10 @@ fn standby_stops_and_starts_and_loses_nothing() {
     world.happens(WEB_ON_2);
     world.status(|status| monitored(status, &["web-fs", "web-ip", "db"], "ha-node-2"));
     assert!(watch(&mut it, &mut world, 1));
-    let course = &it.over()[0];
-    assert_eq!(course.phase(Phase::Lost), None, "a node in standby is not lost");
+    let outage = &it.over()[0];
+    assert_eq!(outage.phase(Phase::Lost), None, "a node in standby is not lost");
     assert_eq!(
-        timeline(course),
+        timeline(outage),
         "standby ha-node-1: 0 command standby ha-node-1, 0 stopped db, 0 stopped web-fs, 0 stopped web-ip, 0 promoted db, \
          2 started web-fs, 2 started web-ip, 2 healthy web-ip; down: web-fs 2 s, web-ip 2 s; took 2 s"
     );

@@ -1,6 +1,6 @@
 //! Questions and their answers.
 
-use hatui::action::whatif::{self, Answer, Fate, Outlook, Question};
+use hatui::action::whatif::{self, Answer, Outlook, Question, ResourceOutcome};
 use std::time::Duration;
 
 use hatui::app::{App, Asked, Event};
@@ -26,7 +26,7 @@ fn one(app: &mut App, question: Question) -> Answer {
     app.queries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().expect("an answer")
 }
 
-fn fate<'a>(answer: &'a Answer, id: &str) -> &'a Fate {
+fn outcome<'a>(answer: &'a Answer, id: &str) -> &'a ResourceOutcome {
     &answer.services.iter().find(|service| service.id.as_str() == id).expect("the service").fate
 }
 
@@ -45,8 +45,8 @@ fn a_lost_node_is_fenced_and_its_services_are_recovered() {
     let query = app.queries().of(Asked::Matrix).unwrap();
     let answer = query.matrix.rows()[0].answer.as_ref().unwrap();
     assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
-    assert_eq!(*fate(answer, "web"), Fate::Recovered([node("ha-node-2")].into()));
-    assert_eq!(*fate(answer, "db-clone"), Fate::Promoted([node("ha-node-2")].into()));
+    assert_eq!(*outcome(answer, "web"), ResourceOutcome::Recovered([node("ha-node-2")].into()));
+    assert_eq!(*outcome(answer, "db-clone"), ResourceOutcome::Promoted([node("ha-node-2")].into()));
     assert_eq!(answer.quorum, Some(true));
     assert_eq!(answer.fences[0].0, node("ha-node-1"));
     assert!(has_reason(answer, "quorum kept (2 votes left, 2 needed)"), "{:?}", answer.reasons);
@@ -62,7 +62,7 @@ fn two_of_three_lost_lose_quorum_and_all_stays_down() {
     let answer = app.queries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Down, Some(false)));
     // Resources that still appear on an unfenced node do not count.
-    assert_eq!(*fate(&answer, "web"), Fate::Down);
+    assert_eq!(*outcome(&answer, "web"), ResourceOutcome::Down);
     assert!(has_reason(&answer, "quorum lost (1 vote left, 2 needed)"), "{:?}", answer.reasons);
 }
 
@@ -72,7 +72,7 @@ fn one_of_two_is_enough_with_two_node_and_not_without() {
     let answer = one(&mut app, lost(&["ha-node-1"]));
     assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
     assert!(has_reason(&answer, "two_node") && has_reason(&answer, "1 UpToDate copy of store left: ha-node-2"));
-    assert_eq!(*fate(&answer, "store-clone"), Fate::Promoted([node("ha-node-2")].into()));
+    assert_eq!(*outcome(&answer, "store-clone"), ResourceOutcome::Promoted([node("ha-node-2")].into()));
     let mut app = named("two nodes without two_node lose quorum with either").app();
     let answer = one(&mut app, lost(&["ha-node-2"]));
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Down, Some(false)), "{:?}", answer.reasons);
@@ -151,7 +151,11 @@ fn a_resource_that_fails_is_found_by_the_monitor_of_its_role() {
     let matrix = &app.queries().of(Asked::Matrix).unwrap().matrix;
     assert_eq!(matrix.outlook(), Outlook::Fine, "{matrix:?}");
     let answer = matrix.rows()[1].answer.as_ref().unwrap();
-    assert_eq!(*fate(answer, "db-clone"), Fate::Recovered([node("ha-node-2")].into()), "mended where it is");
+    assert_eq!(
+        *outcome(answer, "db-clone"),
+        ResourceOutcome::Recovered([node("ha-node-2")].into()),
+        "mended where it is"
+    );
 }
 
 #[test]

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use hatui::action::preview::PROGRAM;
-use hatui::action::whatif::{self, Fate, Outlook, Question};
+use hatui::action::whatif::{self, Outlook, Question, ResourceOutcome};
 use hatui::app::{App, Asked, Event, Source};
 use hatui::model::{Feed, NodeName};
 use hatui::wire::{NodeKey, Stamp};
@@ -97,21 +97,25 @@ fn the_real_scheduler_answers_every_question() {
         assert_ne!(answer.outlook, Outlook::Unknown, "{}: {:?}", row.question.title(), answer.reasons);
         assert!(answer.revision.is_some() && answer.budget.is_some());
     }
-    let fate = |question: &Question, id: &str| {
+    let outcome = |question: &Question, id: &str| {
         let answer = answer(question);
         answer.services.iter().find(|service| service.id.as_str() == id).unwrap().fate.clone()
     };
     let lost = |names: &[&str]| Question::NodesDown(names.iter().map(|name| node(name)).collect());
     // The promoted instance is on node-3, the group on node-1.
     let one = lost(&["node-3"]);
-    assert!(matches!(fate(&one, "ms-db"), Fate::Promoted(_)), "{:?}", fate(&one, "ms-db"));
-    assert_eq!(fate(&one, "g-web"), Fate::Unchanged);
+    assert!(matches!(outcome(&one, "ms-db"), ResourceOutcome::Promoted(_)), "{:?}", outcome(&one, "ms-db"));
+    assert_eq!(outcome(&one, "g-web"), ResourceOutcome::Unchanged);
     assert_eq!(answer(&one).fences.len(), 1);
     assert_ne!(answer(&one).outlook, Outlook::Down, "{:?}", answer(&one).reasons);
-    assert!(matches!(fate(&lost(&["node-1"]), "g-web"), Fate::Recovered(_)));
+    assert!(matches!(outcome(&lost(&["node-1"]), "g-web"), ResourceOutcome::Recovered(_)));
     let two = lost(&["node-1", "node-2"]);
     assert_eq!((answer(&two).outlook, answer(&two).quorum), (Outlook::Down, Some(false)));
-    assert_eq!(fate(&two, "g-web"), Fate::Down, "what seems to run on a node that cannot be fenced does not count");
+    assert_eq!(
+        outcome(&two, "g-web"),
+        ResourceOutcome::Down,
+        "what seems to run on a node that cannot be fenced does not count"
+    );
     // A failure is recovered in place, for promoted and unpromoted instances.
     let failed = |id: &str, on: &str| Question::ResourceFails(id.into(), node(on));
     for question in
@@ -120,7 +124,7 @@ fn the_real_scheduler_answers_every_question() {
         assert_eq!(answer(&question).outlook, Outlook::Fine, "{}: {:?}", question.title(), answer(&question).reasons);
         assert!(!answer(&question).changes.is_empty());
     }
-    assert_eq!(fate(&failed("web-app", "node-1"), "g-web"), Fate::Recovered([node("node-1")].into()));
+    assert_eq!(outcome(&failed("web-app", "node-1"), "g-web"), ResourceOutcome::Recovered([node("node-1")].into()));
     // A reboot.
     let questions = whatif::reboots(app.situation(), Some(&node("node-1"))).unwrap();
     let effects = app.query(Asked::Reboots, questions);

@@ -6,8 +6,8 @@ use crate::app::{Subject, labels};
 use crate::model::{DrbdSettings, FactKey, Finding, Freshness, Parameters, Text};
 
 mod finding;
-mod happening;
 mod link;
+mod log_event;
 mod node;
 mod quorum;
 mod replication;
@@ -31,7 +31,7 @@ pub(super) fn page(
         Subject::Quorum => quorum::write(context, &mut page),
         Subject::Partition(at) => quorum::partition(context, *at, &mut page),
         Subject::Link(number, a, b) => link::write(context, *number, a, b, &mut page),
-        Subject::Happening(at) => happening::write(context, *at, &mut page),
+        Subject::Happening(at) => log_event::write(context, *at, &mut page),
         Subject::Finding(key) => finding::write(context, key, &mut page),
     }
     Page { title: title(subject), lines: page.into_lines(), fixed: 0, keys: &[] }

@@ -60,7 +60,7 @@ pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, page: &mut Page
         let mut table = vec![[(Tone::Dim, String::new())].into_iter().chain(titles).collect::<Vec<_>>()];
         for (name, trail) in rows {
             let rates =
-                RATES.map(|(_, rate)| (Tone::Plain, course(&trail.iter().map(rate).collect::<Vec<_>>(), chart)));
+                RATES.map(|(_, rate)| (Tone::Plain, rate_chart(&trail.iter().map(rate).collect::<Vec<_>>(), chart)));
             table.push([(Tone::Accent, name)].into_iter().chain(rates).collect());
         }
         grid(&table, page);
@@ -71,7 +71,7 @@ pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, page: &mut Page
 }
 
 /// The last rate, and a chart of all, `chart` columns wide.
-fn course(rates: &[u64], chart: usize) -> String {
+fn rate_chart(rates: &[u64], chart: usize) -> String {
     let last = units::rate(rates.last().copied().unwrap_or(0));
     let average = |part: &[u64]| part.iter().copied().fold(0, u64::saturating_add) / part.len().max(1) as u64;
     let points: Vec<u64> = rates.chunks(rates.len().div_ceil(chart).max(1)).map(average).collect();

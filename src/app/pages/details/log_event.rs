@@ -10,26 +10,22 @@ const AROUND: usize = 5;
 /// Writes the details of an event.
 pub(super) fn write(context: &Context<'_>, at: usize, page: &mut PageBuilder) {
     let log = context.cluster.log();
-    let Some(happening) = log.get(at) else {
+    let Some(event) = log.get(at) else {
         super::gone("the event", page);
         return;
     };
-    let tone = severity_tone(happening.severity);
-    page.put(Line::of(tone, format!("{} {}", happening.subject, happening.words)));
-    let moment = format!(
-        "{} {} {}",
-        date(happening.at, context.utc_offset_s),
-        context.time(happening.at),
-        zone(context.utc_offset_s)
-    );
-    let meaning = if happening.from_history {
+    let tone = severity_tone(event.severity);
+    page.put(Line::of(tone, format!("{} {}", event.subject, event.words)));
+    let moment =
+        format!("{} {} {}", date(event.at, context.utc_offset_s), context.time(event.at), zone(context.utc_offset_s));
+    let meaning = if event.from_history {
         "from the cluster's history, read at the start of hatui"
     } else {
         "the time is when hatui saw the event, by the clock of this machine"
     };
-    page.field("time", Line::plain(moment).and(Tone::Dim, format!(", {} ago", span(context.now.since(happening.at)))));
-    page.field("source", Line::plain(context.called(&happening.source).to_owned()));
-    page.field("severity", Line::of(tone, happening.severity.word()));
+    page.field("time", Line::plain(moment).and(Tone::Dim, format!(", {} ago", span(context.now.since(event.at)))));
+    page.field("source", Line::plain(context.called(&event.source).to_owned()));
+    page.field("severity", Line::of(tone, event.severity.word()));
     page.note(meaning);
     page.heading("Events around it, newest first:");
     let from = at.saturating_sub(AROUND);

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::super::preview::moved;
-use super::Fate;
+use super::ResourceOutcome;
 use crate::model::{Change, Item, NodeName, Placement, ResourceId, Role, Simulation};
 
 /// The primitives of a top-level resource, each id once.
@@ -44,32 +44,40 @@ pub(super) fn placements_after(simulation: &Simulation, now: &Placement, lost: &
 }
 
 /// The result for a top-level resource.
-pub(super) fn fate(root: &Item, now: &Placement, after: &Placement, changes: &[Change]) -> Fate {
+pub(super) fn outcome(root: &Item, now: &Placement, after: &Placement, changes: &[Change]) -> ResourceOutcome {
     let parts = parts(root);
     let (was, is) = (serving(root, now), serving(root, after));
-    let elsewhere = if matches!(root, Item::Clone(set) if set.promotable) { Fate::Promoted } else { Fate::Recovered };
+    let elsewhere = if matches!(root, Item::Clone(set) if set.promotable) {
+        ResourceOutcome::Promoted
+    } else {
+        ResourceOutcome::Recovered
+    };
     if was.is_empty() {
-        return if is.is_empty() { Fate::Unchanged } else { elsewhere(is) };
+        return if is.is_empty() { ResourceOutcome::Unchanged } else { elsewhere(is) };
     }
     let empty = |placements: &Placement, id: &ResourceId| placements.get(id).is_none_or(BTreeSet::is_empty);
     let part_down = parts.iter().any(|id| !empty(now, id) && empty(after, id));
     if is.is_empty() || (matches!(root, Item::Group(_)) && part_down) {
-        return Fate::Down;
+        return ResourceOutcome::Down;
     }
     let touched: Vec<&Change> =
         changes.iter().filter(|change| parts.contains(&change.resource) && change.kind.interrupts()).collect();
     if !matches!(root, Item::Clone(_) | Item::Bundle(_)) {
-        return if is == was && touched.is_empty() { Fate::Unchanged } else { Fate::Recovered(is) };
+        return if is == was && touched.is_empty() {
+            ResourceOutcome::Unchanged
+        } else {
+            ResourceOutcome::Recovered(is)
+        };
     }
     let (all_were, all_are) = (active(root, now), active(root, after));
     if is.difference(&was).next().is_some() {
         return elsewhere(is);
     }
     if all_are.difference(&all_were).next().is_none() && all_are != all_were {
-        return Fate::Fewer(all_are, all_were.len());
+        return ResourceOutcome::Fewer(all_are, all_were.len());
     }
     // An instance that is recovered in place, or started elsewhere.
     let here = |change: &&Change| change.to.clone().or_else(|| change.from.clone());
     let recovered: BTreeSet<NodeName> = touched.iter().filter_map(here).filter(|node| all_are.contains(node)).collect();
-    if recovered.is_empty() { Fate::Unchanged } else { Fate::Recovered(recovered) }
+    if recovered.is_empty() { ResourceOutcome::Unchanged } else { ResourceOutcome::Recovered(recovered) }
 }
