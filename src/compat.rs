@@ -39,8 +39,11 @@ pub(crate) mod observe {
 }
 
 pub(crate) mod provision {
+    pub use crate::provision::ExpectedDisk as Blank;
     pub use crate::provision::FailoverTest as Proof;
+    pub use crate::provision::NewKeys as Fresh;
     pub use crate::provision::Probe as Seen;
+    pub use crate::provision::SpecError as Wrong;
     pub use crate::provision::TestEvent as ProofNews;
     pub use crate::provision::TestOrder as ProofOrder;
     pub use crate::provision::TestOutcome as ProofOutcome;

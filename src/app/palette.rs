@@ -162,7 +162,7 @@ impl App {
         match action::parse(input, self.situation()) {
             Ok(intent) => return self.begin(&intent),
             Err(action::SyntaxError::NoAction) => {}
-            Err(wrong) => return self.context.notify(wrong.to_string()),
+            Err(error) => return self.context.notify(error.to_string()),
         }
         match input.split_once(' ').map(|(verb, name)| (verb, name.trim())) {
             Some(("watch", name)) => return self.watch(name),

@@ -25,11 +25,11 @@ pub(super) fn missing(given: &Confirming, asked: &Confirmation) -> Option<UserEr
     let name = given.confirm.as_deref().unwrap_or_default();
     let stated = is_stated(given, asked);
     // A wrong name is refused even if none is required: the caller means something else.
-    let is_wrong = !name.is_empty() && !asked.is_named(name);
-    if !is_wrong && asked.is_given(name, stated) {
+    let is_wrong_name = !name.is_empty() && !asked.is_named(name);
+    if !is_wrong_name && asked.is_given(name, stated) {
         return None;
     }
-    let message = if is_wrong {
+    let message = if is_wrong_name {
         format!("the name to confirm is {}, not {name}", asked.name)
     } else if name.is_empty() {
         format!("confirm it with the name {}", asked.name)
@@ -56,7 +56,7 @@ mod tests {
         let named = Confirming { yes: true, confirm: Some(node.to_string()), ..Confirming::default() };
         let known = Confirming { i_know_what_this_does: true, ..named.clone() };
         let powered_off = Confirming { seen_powered_off: true, ..named.clone() };
-        for (statement, right, wrong, hint) in [
+        for (statement, right, mismatched, hint) in [
             (Statement::KnowWhatThisDoes, &known, &powered_off, "add --confirm ha-node-1 --i-know-what-this-does"),
             (
                 Statement::SeenPoweredOff(node.clone()),
@@ -67,7 +67,7 @@ mod tests {
         ] {
             let asked = asked(statement);
             assert_eq!(missing(right, &asked), None);
-            for given in [&named, wrong] {
+            for given in [&named, mismatched] {
                 let error = missing(given, &asked).unwrap();
                 assert!(error.what.contains(&asked.statement.to_string()), "{error}");
                 assert_eq!((error.hint.as_str(), error.exit_code()), (hint, 64));

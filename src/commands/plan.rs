@@ -72,8 +72,8 @@ async fn acted(
         Some(Stage::Ready { plan, .. }) if !plan.refused() => plan,
         other => {
             let refusal = if let Some(Stage::Refused { refusal, .. }) = other { Some(refusal) } else { None };
-            if let Some(wrong) = refusal.and_then(Refusal::no_such_name) {
-                let error = UserError::usage(wrong.words.as_str(), wrong.helps.as_deref().unwrap_or_default());
+            if let Some(reason) = refusal.and_then(Refusal::no_such_name) {
+                let error = UserError::usage(reason.words.as_str(), reason.helps.as_deref().unwrap_or_default());
                 print_json_error(how, &error, |failed| report::plan_json(&session.app, Some(failed)));
                 return Err(error);
             }

@@ -167,7 +167,7 @@ impl ProvisionContext {
     async fn plan(&self, planner: &PlanFn, mut facts: Facts) -> Result<(Facts, Plan), UserError> {
         let mut plan = planner(&facts);
         if plan.exit_code() != 0 && !self.spec.is_adopted {
-            self.connections.add_fresh(&mut facts).await?;
+            self.connections.add_new_keys(&mut facts).await?;
             plan = planner(&facts);
         }
         Ok((facts, plan))
@@ -197,8 +197,8 @@ fn read_spec(ClusterFile { file }: &ClusterFile) -> Result<Spec, UserError> {
         let what = format!("cannot read the cluster file {}", file.display());
         UserError { cause: error.to_string(), ..UserError::usage(what, "write one with `hatui provision init`") }
     })?;
-    Spec::parse(&text).map_err(|wrong| {
-        let causes: Vec<String> = wrong.iter().map(ToString::to_string).collect();
+    Spec::parse(&text).map_err(|errors| {
+        let causes: Vec<String> = errors.iter().map(ToString::to_string).collect();
         let what = format!("invalid cluster file {}", file.display());
         UserError {
             cause: causes.join("\n"),

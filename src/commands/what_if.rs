@@ -50,26 +50,26 @@ async fn answered(
 /// The questions that the command line asks.
 fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(Asked, Vec<Question>), UserError> {
     let situation = app.situation();
-    let wrong = |text: String| UserError::usage(text, "`hatui status` lists nodes, resources and links");
+    let name_error = |text: String| UserError::usage(text, "`hatui status` lists nodes, resources and links");
     let usage = |text: &str| UserError::usage(format!("usage: hatui what-if {text}"), "see `hatui what-if --help`");
     let nodes: Vec<NodeName> = names.iter().map(|name| NodeName::new(name)).collect();
     let questions = match (what, names) {
-        (WhatIf::NodeDown, [_, ..]) => vec![whatif::nodes_down(situation, &nodes).map_err(wrong)?],
+        (WhatIf::NodeDown, [_, ..]) => vec![whatif::nodes_down(situation, &nodes).map_err(name_error)?],
         (WhatIf::NodeDown, []) => return Err(usage("node-down NODE...")),
         (WhatIf::LinkDown, [number]) => {
             let number = number.parse().map_err(|_| usage("link-down NUMBER, from 0"))?;
-            vec![whatif::link_down(situation, number).map_err(wrong)?]
+            vec![whatif::link_down(situation, number).map_err(name_error)?]
         }
         (WhatIf::LinkDown, _) => return Err(usage("link-down NUMBER")),
         (WhatIf::ResourceFail, [id, rest @ ..]) if rest.len() <= 1 => {
             let node = rest.first().map(|node| NodeName::new(node));
-            whatif::failures(situation, &ResourceId::new(id), node.as_ref()).map_err(wrong)?
+            whatif::failures(situation, &ResourceId::new(id), node.as_ref()).map_err(name_error)?
         }
         (WhatIf::ResourceFail, _) => return Err(usage("resource-fail RESOURCE [NODE]")),
         (WhatIf::Matrix, []) => whatif::everything(situation),
         (WhatIf::Matrix, _) => return Err(usage("matrix")),
-        (WhatIf::Reboot, []) => whatif::reboots(situation, None).map_err(wrong)?,
-        (WhatIf::Reboot, [_]) => whatif::reboots(situation, nodes.first()).map_err(wrong)?,
+        (WhatIf::Reboot, []) => whatif::reboots(situation, None).map_err(name_error)?,
+        (WhatIf::Reboot, [_]) => whatif::reboots(situation, nodes.first()).map_err(name_error)?,
         (WhatIf::Reboot, _) => return Err(usage("reboot [NODE]")),
     };
     let asked = if what == WhatIf::Reboot { Asked::Reboots } else { Asked::Matrix };

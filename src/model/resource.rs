@@ -152,7 +152,7 @@ impl Primitive {
             (self.orphaned, true, "orphaned"),
         ]
         .into_iter()
-        .filter_map(|(flag, wrong, word)| (flag == Some(wrong)).then_some(word))
+        .filter_map(|(flag, bad_value, word)| (flag == Some(bad_value)).then_some(word))
     }
 
     /// Whether it has failed, and the failure is not ignored.

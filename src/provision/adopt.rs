@@ -84,8 +84,8 @@ pub(super) fn compare(planner: &mut Planner<'_>) {
     risks::find(planner, &cib, &setup);
     match Spec::of(&adopt(planner.facts)) {
         Ok(found) => drift::find(planner, &found, &cib, &setup),
-        Err(wrong) => {
-            for one in wrong {
+        Err(errors) => {
+            for one in errors {
                 planner.check(Level::Drift, None, format!("no file can describe the cluster now: {one}"), "");
             }
         }

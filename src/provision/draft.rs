@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 
-use super::Wrong;
+use super::SpecError;
 use crate::format::{CLUSTER_FILE, NewerFormat, TomlError};
 
 /// Whether a parameter of a fence agent is a secret, or `password` with a typing error.
@@ -57,13 +57,13 @@ pub struct Draft {
 
 impl Draft {
     /// Parses the text of a cluster file.
-    pub fn parse(text: &str) -> Result<Self, Wrong> {
+    pub fn parse(text: &str) -> Result<Self, SpecError> {
         CLUSTER_FILE.parse_toml(text).map_err(|error| {
             let why = match error {
                 TomlError::Newer(newer) => format!("{newer}: {}", NewerFormat::FIX),
                 TomlError::Invalid(error) => error.to_string().trim_end().to_owned(),
             };
-            Wrong { key: "file".to_owned(), node: String::new(), why }
+            SpecError { key: "file".to_owned(), node: String::new(), why }
         })
     }
 

@@ -4,7 +4,7 @@ use core::fmt;
 use core::time::Duration;
 
 use super::plan::disks::in_service;
-use super::{Blank, Check, Disk, Facts, Job, Level, Place, Plan, Probe, Section, Spec, Step, plan, signature};
+use super::{Check, Disk, ExpectedDisk, Facts, Job, Level, Place, Plan, Probe, Section, Spec, Step, plan, signature};
 use crate::wire::Argv;
 
 /// The permission to erase one disk, for one plan: `NODE:DISK:SIGNATURES`. It names one content, and is void once that is gone.
@@ -99,8 +99,8 @@ pub fn plan_erasing(spec: &Spec, facts: &Facts, allowed: &[Erasure]) -> Plan {
     let mut plan = plan(spec, &shown);
     for (at, disk) in erased {
         let writes = |step: &Step| {
-            let Job::Erase(blank, _) = &step.job else { return false };
-            step.place == Place::Node(at) && disk.is_named(&blank.path)
+            let Job::Erase(expected, _) = &step.job else { return false };
+            step.place == Place::Node(at) && disk.is_named(&expected.path)
         };
         if let Some(first) = plan.steps.iter().position(writes) {
             // Before all other steps there: with a resource file, old metadata would look like a copy of this cluster.
@@ -155,7 +155,7 @@ fn wipe(plan: &mut Plan, first: usize, node: &str, disk: Disk) {
     let argv = Argv::new("wipefs").args(["--all", &disk.path]);
     let signatures = disk.content();
     let Disk { path, size, serial, .. } = disk;
-    let job = Job::Erase(Blank { path, size, serial, signatures, is_kept: false }, argv);
+    let job = Job::Erase(ExpectedDisk { path, size, serial, signatures, is_kept: false }, argv);
     let step = Step { words: description, job, lasts: Duration::from_secs(1), ..next.clone() };
     next.after.push(first);
     plan.steps.insert(first, step);

@@ -20,7 +20,7 @@ pub struct Facts {
     /// The machines outside the cluster: removed nodes, and that of `corosync-qnetd`.
     pub others: BTreeMap<Place, Probe<Machine>>,
     /// Random material for what does not exist yet.
-    pub fresh: Fresh,
+    pub fresh: NewKeys,
     /// The SHA-256 sums of the secrets that the cluster file names, as far as this host has them.
     pub secrets: BTreeMap<Secret, String>,
 }
@@ -48,7 +48,7 @@ impl Facts {
 
 /// Random material, new for each plan, and used only where nothing is there yet. The plan itself is a pure function.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Fresh {
+pub struct NewKeys {
     /// The user's own public ssh keys, in the format of `authorized_keys`.
     pub logins: Vec<String>,
     /// The ssh host keys for the machines, by the names of their nodes.

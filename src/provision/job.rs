@@ -48,7 +48,7 @@ pub enum Job {
     /// Run a command, with this standard input.
     Run(Argv, Input),
     /// Run a command, if the disk is still as it was planned. The only way to write to a disk.
-    Erase(Blank, Argv),
+    Erase(ExpectedDisk, Argv),
     /// Install packages without starting their daemons.
     Install(Vec<String>),
     /// Write a file, and record its checksum in `/etc/hatui/files`.
@@ -106,7 +106,7 @@ impl Job {
 
 /// A disk as it was planned. If it differs when its step runs, the step fails and writes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Blank {
+pub struct ExpectedDisk {
     /// Its path.
     pub path: String,
     /// Its size in bytes.
@@ -120,7 +120,7 @@ pub struct Blank {
     pub is_kept: bool,
 }
 
-impl Blank {
+impl ExpectedDisk {
     /// A disk as it is now.
     pub(super) fn of(disk: &Disk) -> Self {
         let (path, serial, signatures) = (disk.lasting_name().to_owned(), disk.serial.clone(), disk.content());
@@ -159,8 +159,14 @@ pub fn step_argv(description: &str, job: &Job) -> Option<Argv> {
     let program = node_program("hatui-step", PROGRAM).arg(description);
     Some(match job {
         Job::Run(argv, _) => program.arg("run").args(argv.as_slice().iter().cloned()),
-        Job::Erase(blank, argv) => program
-            .args(["erase", &blank.path, &blank.size.to_string(), &blank.serial, &blank.signatures.join(",")])
+        Job::Erase(expected, argv) => program
+            .args([
+                "erase",
+                &expected.path,
+                &expected.size.to_string(),
+                &expected.serial,
+                &expected.signatures.join(","),
+            ])
             .args(argv.as_slice().iter().cloned()),
         Job::Install(packages) => program.arg("install").args(packages.iter().cloned()),
         Job::Write { path, mode, .. } | Job::Fetch { path, mode, .. } => {

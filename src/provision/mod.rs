@@ -23,18 +23,18 @@ pub use draft::{
 };
 pub use erase::{Erasure, plan_erasing};
 pub use facts::{
-    Address, Disk, Domain, Drbd, Facts, File, Fresh, Host, KeyPair, Machine, Parameter, Probe, Replica, Unit,
+    Address, Disk, Domain, Drbd, Facts, File, Host, KeyPair, Machine, NewKeys, Parameter, Probe, Replica, Unit,
     facts_argv, host_argv, read_host, read_machine,
 };
 pub use failover_test::{FailoverTest, Part, Passed, TestEvent, TestOrder, TestOutcome, writer_argv};
-pub use job::{Blank, Input, Job, Place, step_argv};
+pub use job::{ExpectedDisk, Input, Job, Place, step_argv};
 pub use plan::{
     Check, Level, Phase, Plan, Section, State, Step, destroy, expected_host, host_key, is_image, is_new_machine,
     is_recorded, is_tested, plan, record_failover_test, removal, replace,
 };
 pub use spec::{
-    Agent, Corosync, Fence, Filesystem, Machines, Module, Net, Node, Sbd, Secret, Service, Source, Spec, Value, Volume,
-    Wrong, size,
+    Agent, Corosync, Fence, Filesystem, Machines, Module, Net, Node, Sbd, Secret, Service, Source, Spec, SpecError,
+    Value, Volume, size,
 };
 
 pub use crate::compat::provision::*;

@@ -378,7 +378,7 @@ impl fmt::Display for Net {
 
 /// An invalid value in the cluster file.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Wrong {
+pub struct SpecError {
     /// Where: `node.1.address`. Lists count from 0.
     pub key: String,
     /// The name of the node that it is about; empty: none.
@@ -387,7 +387,7 @@ pub struct Wrong {
     pub why: String,
 }
 
-impl fmt::Display for Wrong {
+impl fmt::Display for SpecError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.key.splitn(3, '.').nth(2).filter(|_| !self.node.is_empty()) {
             Some(key) => write!(f, "{}: {key}: {}", self.node, self.why),

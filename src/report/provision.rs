@@ -8,7 +8,7 @@ use crate::app::units::{count, millis, size, whole};
 use crate::app::{Line, Tone};
 use crate::model::Text;
 use crate::provision::{
-    Blank, Check, Facts, Input, Job, Level, Phase, Place, Plan, Spec, State, Step, Value as Parameter, signature,
+    Check, ExpectedDisk, Facts, Input, Job, Level, Phase, Place, Plan, Spec, State, Step, Value as Parameter, signature,
 };
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -65,7 +65,7 @@ pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -
                 put(&mut lines, Tone::Accent, &format!("  {}", place.name(spec)));
             }
             for step in steps {
-                let tone = if let Job::Erase(blank, _) = &step.job { erased(blank).0 } else { Tone::Plain };
+                let tone = if let Job::Erase(expected, _) = &step.job { erased(expected).0 } else { Tone::Plain };
                 put(&mut lines, tone, &format!("    {}", short_description(spec, step)));
                 for (tone, text) in job_lines(spec, facts, step) {
                     if details || tone != Tone::Dim {
@@ -84,12 +84,12 @@ pub fn answer_lines(spec: &Spec, plan: &Plan) -> Vec<Line> {
     for (at, node) in spec.nodes.iter().enumerate() {
         let written = plan.steps.iter().find_map(|step| match &step.job {
             // The replicated device has no size of its own.
-            Job::Erase(blank, _) if step.place == Place::Node(at) && blank.size > 0 => Some(blank),
+            Job::Erase(expected, _) if step.place == Place::Node(at) && expected.size > 0 => Some(expected),
             _ => None,
         });
-        if let Some(blank) = written {
-            let text = format!("Will be formatted: {} on {} ({})", blank.path, node.name, disk_text(blank));
-            put(&mut lines, erased(blank).0, &text);
+        if let Some(expected) = written {
+            let text = format!("Will be formatted: {} on {} ({})", expected.path, node.name, disk_text(expected));
+            put(&mut lines, erased(expected).0, &text);
         }
     }
     for node in &spec.nodes {
@@ -192,8 +192,8 @@ fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<(Tone, String)> {
         (_, Input::Hidden(_) | Input::Secret(_)) => lines.push("(secret content)".to_owned()),
     }
     let mut lines: Vec<_> = lines.into_iter().map(|line| (Tone::Dim, line)).collect();
-    if let Job::Erase(blank, _) = &step.job {
-        lines.push(erased(blank));
+    if let Job::Erase(expected, _) = &step.job {
+        lines.push(erased(expected));
     }
     lines
 }
@@ -224,30 +224,30 @@ fn indented(input: &str) -> impl Iterator<Item = String> {
 }
 
 /// Size, serial number and content of a disk.
-fn disk_text(blank: &Blank) -> String {
+fn disk_text(expected: &ExpectedDisk) -> String {
     let mut disk = Vec::new();
-    if blank.size > 0 {
-        disk.push(size(blank.size / 1024));
+    if expected.size > 0 {
+        disk.push(size(expected.size / 1024));
     }
-    if !blank.serial.is_empty() {
-        disk.push(format!("serial {}", blank.serial));
+    if !expected.serial.is_empty() {
+        disk.push(format!("serial {}", expected.serial));
     }
-    disk.push(if blank.signatures.is_empty() {
+    disk.push(if expected.signatures.is_empty() {
         "blank".to_owned()
     } else {
-        signature::kinds(&blank.signatures).join(", ")
+        signature::kinds(&expected.signatures).join(", ")
     });
     disk.join(", ")
 }
 
 /// What a step does to a disk, and how serious that is.
-fn erased(blank: &Blank) -> (Tone, String) {
-    let (tone, effect) = match (blank.signatures.is_empty(), blank.is_kept) {
+fn erased(expected: &ExpectedDisk) -> (Tone, String) {
+    let (tone, effect) = match (expected.signatures.is_empty(), expected.is_kept) {
         (true, _) => (Tone::Warn, "writes to"),
         (false, true) => (Tone::Warn, "keeps the files, and writes to the end of"),
         (false, false) => (Tone::Bad, "destroys all data on"),
     };
-    (tone, format!("{effect} {} ({})", blank.path, disk_text(blank)))
+    (tone, format!("{effect} {} ({})", expected.path, disk_text(expected)))
 }
 
 fn old_text<'a>(facts: &'a Facts, place: Place, path: &str) -> &'a str {

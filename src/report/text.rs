@@ -62,11 +62,11 @@ fn head(context: &Context<'_>, title: Option<&str>, options: &TextOptions, page:
         zone(options.utc_offset_s)
     );
     let source = match &cluster.state().source {
-        Some((key, fresh)) => format!("{} ({})", context.called(key), fresh.word()),
+        Some((key, freshness)) => format!("{} ({})", context.called(key), freshness.word()),
         None => "none".to_owned(),
     };
     page.put(Line::plain(format!("{moment}, source: {source}")));
-    if let Some((key, _)) = cluster.state().source.as_ref().filter(|(_, fresh)| *fresh > Freshness::Late) {
+    if let Some((key, _)) = cluster.state().source.as_ref().filter(|(_, freshness)| *freshness > Freshness::Late) {
         let last_update = cluster.views().get(key).and_then(|view| view.updated.get(&Feed::Pacemaker));
         let ago = last_update.map_or_else(
             || "at an unknown time".to_owned(),

@@ -87,7 +87,7 @@ impl World {
     }
 
     fn promote(&mut self, index: usize, end: usize) -> Option<Refusal> {
-        let fresh = self.fresh();
+        let generation = self.next_id();
         let disk = &mut self.disks[index];
         let connected = disk.connected();
         if connected && disk.copies[1 - end].primary {
@@ -97,7 +97,7 @@ impl World {
             return Some(NO_GOOD_DATA);
         }
         if !disk.copies[end].primary && !connected {
-            disk.diverge(end, fresh);
+            disk.diverge(end, generation);
         }
         disk.copies[end].primary = true;
         None

@@ -40,7 +40,7 @@ impl World {
         target: Ix,
         (action, client): (&'static str, String),
     ) -> u64 {
-        let event = self.fresh();
+        let event = self.next_id();
         let device = self.scenario.fence.iter().find(|device| device.target == self.name(target));
         let Some(side) = self.sides.get(&id) else { return event };
         let delegate = device.and_then(|device| {

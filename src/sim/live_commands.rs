@@ -159,7 +159,7 @@ impl World {
             self.confirm_fencing(side, node, target);
             return Some(Answer::text("", 50));
         }
-        let client = format!("stonith_admin.{}", 30_000 + self.fresh() % 900);
+        let client = format!("stonith_admin.{}", 30_000 + self.next_id() % 900);
         let event = self.begin_fencing(side, node, target, (action, client));
         self.waiting.insert(event, id);
         None
@@ -167,7 +167,7 @@ impl World {
 
     /// `stonith_admin --confirm`: the administrator confirms that a node is off.
     fn confirm_fencing(&mut self, id: u64, origin: Ix, target: Ix) {
-        let (event, at) = (self.fresh(), self.now);
+        let (event, at) = (self.next_id(), self.now);
         let client = format!("stonith_admin.{}", 30_000 + event % 900);
         let Some(side) = self.sides.get_mut(&id) else { return };
         for pending in side.fences.iter_mut().filter(|e| e.target == target && e.state == FenceState::Pending) {

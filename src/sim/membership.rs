@@ -117,7 +117,7 @@ impl World {
         let seq = from.iter().filter_map(|id| self.sides.get(id)).map(|side| side.seq).max().unwrap_or(0x1b) + 4;
         let mut side = match base.and_then(|id| self.sides.get(&id)) {
             Some(side) => side.clone(),
-            None => self.blank_side(),
+            None => self.blank_partition(),
         };
         side.seq = seq;
         side.plan = None;
@@ -139,7 +139,7 @@ impl World {
                 *status = NodeStatus::default();
             }
         }
-        let id = self.fresh();
+        let id = self.next_id();
         for node in members {
             let stays = base.is_some() && self.machines[*node].side == base;
             if stays && side.status.is_member(*node) {
@@ -170,7 +170,7 @@ impl World {
     }
 
     /// A ring of nodes that have just started: they have only the configuration on their disks.
-    fn blank_side(&self) -> Side {
+    fn blank_partition(&self) -> Side {
         let newest = self.sides.values().max_by_key(|side| (side.epoch, side.updates));
         let (configuration, epoch, change) = if let Some(side) = newest {
             (side.configuration.clone(), side.epoch, side.change.clone())

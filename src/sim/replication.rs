@@ -225,7 +225,7 @@ impl World {
     pub(super) fn drbd_follows(&mut self, node: Ix, rsc: &str, task: Task) -> Option<String> {
         let name = self.scenario.configuration.primitive(rsc)?.1.pair("drbd_resource")?.to_owned();
         let index = self.disk_named(&name)?;
-        let fresh = self.fresh();
+        let generation = self.next_id();
         let disk = self.disk(index);
         let end = disk.end(node)?;
         let connected = disk.connected();
@@ -250,7 +250,7 @@ impl World {
             Task::Promote => {
                 copy.primary = true;
                 if !connected {
-                    disk.diverge(end, fresh);
+                    disk.diverge(end, generation);
                 }
             }
             Task::Demote => copy.primary = false,
@@ -305,7 +305,7 @@ impl World {
 
     /// `drbdadm disconnect` on one end.
     pub(super) fn disconnect(&mut self, index: usize, here: usize) {
-        let (fresh, now) = (self.fresh(), self.now);
+        let (generation, now) = (self.next_id(), self.now);
         let disk = self.disk(index);
         if disk.copies[here].connection == Connection::StandAlone {
             return;
@@ -322,7 +322,7 @@ impl World {
             disk.copies[1 - here].connection = Connection::Connecting;
         }
         if peer_primary {
-            disk.diverge(1 - here, fresh);
+            disk.diverge(1 - here, generation);
         }
         self.helper(index, "disconnected");
         self.drbd_moved(index);
@@ -343,7 +343,7 @@ impl World {
 
     /// Creates a split brain: both ends were Primary while disconnected, and changed this many KiB.
     pub(super) fn split_brain(&mut self, index: usize, changed: [u64; 2]) {
-        let (generations, now) = ([self.fresh(), self.fresh()], self.now);
+        let (generations, now) = ([self.next_id(), self.next_id()], self.now);
         let disk = self.disk(index);
         disk.resync = None;
         disk.lost = Some(now);

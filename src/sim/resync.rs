@@ -15,7 +15,7 @@ impl World {
 
     /// Checks the connection between the ends of a disk, and compares their data.
     pub(super) fn check_drbd_connection(&mut self, index: usize) {
-        let (fresh, now) = (self.fresh(), self.now);
+        let (generation, now) = (self.next_id(), self.now);
         let works = self.replication_wire(&self.disks[index]);
         let awake = self.disks[index].copies.each_ref().map(|copy| !self.machines[copy.node].frozen);
         let disk = self.disk(index);
@@ -35,7 +35,7 @@ impl World {
                 disk.copies[end].connection = Connection::Connecting;
                 disk.lost = Some(now);
                 if disk.copies[end].primary {
-                    disk.diverge(end, fresh);
+                    disk.diverge(end, generation);
                 }
                 changed = true;
             }

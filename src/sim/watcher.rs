@@ -134,7 +134,7 @@ impl World {
     }
 
     fn greet(&mut self, id: RunId, node: Ix) {
-        let pid = 20_000 + self.fresh() % 9000;
+        let pid = 20_000 + self.next_id() % 9000;
         let name = self.name(node);
         let cluster = if self.machines[node].pacemaker { name } else { "" };
         let Some(watch) = self.runs.get(&id).and_then(|run| run.watch.as_ref()) else { return };

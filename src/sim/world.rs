@@ -204,13 +204,13 @@ impl World {
         world
     }
 
-    pub(super) const fn fresh(&mut self) -> u64 {
+    pub(super) const fn next_id(&mut self) -> u64 {
         self.counter += 1;
         self.counter
     }
 
     pub(super) fn queue_at(&mut self, at: Stamp, event: Event) {
-        let order = self.fresh();
+        let order = self.next_id();
         self.queue.insert((at, order), event);
     }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::{Found, Page};
 use crate::app::units::size;
 use crate::provision::{
-    Disk, Draft, Erasure, FencingDraft, MachinesDraft, NodeDraft, Probe, ServiceDraft, VolumeDraft, Wrong,
+    Disk, Draft, Erasure, FencingDraft, MachinesDraft, NodeDraft, Probe, ServiceDraft, SpecError, VolumeDraft,
 };
 
 /// The cloud image that is tested.
@@ -179,8 +179,8 @@ impl Field {
         }
     }
 
-    /// Why the value of this field is invalid. `wrong`: the errors of the draft.
-    pub(super) fn problem(self, draft: &Draft, wrong: &[Wrong]) -> Option<String> {
+    /// Why the value of this field is invalid. `errors`: the errors of the draft.
+    pub(super) fn problem(self, draft: &Draft, errors: &[SpecError]) -> Option<String> {
         let names = Self::Names.get(draft).replace(' ', " and ");
         let devices = format!("the addresses of the BMCs of {names}, in this order");
         let missing = match self {
@@ -198,7 +198,7 @@ impl Field {
         if self == Self::Password && self.get(draft).is_empty() && !Self::User.get(draft).is_empty() {
             return Some("missing: file:PATH or env:NAME".to_owned());
         }
-        wrong.iter().find(|wrong| self.owns(&wrong.key, draft)).map(|wrong| wrong.why.clone())
+        errors.iter().find(|errors| self.owns(&errors.key, draft)).map(|errors| errors.why.clone())
     }
 
     /// Its value as text.

@@ -18,7 +18,9 @@ pub use pages::View;
 
 use crate::app::{FaultOffer, Key, LineEdit};
 use crate::model::states;
-use crate::provision::{ApplyOrder, Draft, Erasure, Facts, Level, MachinesDraft, Outcome, Plan, Section, Spec, Wrong};
+use crate::provision::{
+    ApplyOrder, Draft, Erasure, Facts, Level, MachinesDraft, Outcome, Plan, Section, Spec, SpecError,
+};
 use crate::wire::Stamp;
 use fields::{Field, complete};
 use run::Run;
@@ -284,7 +286,7 @@ impl Wizard {
         self.page.fields(&self.draft)
     }
 
-    fn wrong(&self) -> Vec<Wrong> {
+    fn errors(&self) -> Vec<SpecError> {
         Spec::of(&self.draft).err().unwrap_or_default()
     }
 
@@ -355,15 +357,15 @@ impl Wizard {
 
     /// Goes to the next page if the values of this one are valid, and no check of the machines refuses them.
     fn advance(&mut self) {
-        let mut wrong = self.wrong();
+        let mut errors = self.errors();
         let is_proposed = self.page < Page::Service && self.is_open(Page::Service, Field::Address);
-        if is_proposed && Field::Address.problem(&self.draft, &wrong).is_some() {
+        if is_proposed && Field::Address.problem(&self.draft, &errors).is_some() {
             // A node got the address that was proposed for the service.
             Field::Address.set(&mut self.draft, "");
-            wrong = self.wrong();
+            errors = self.errors();
         }
-        let is_wrong = |field: &Field| field.problem(&self.draft, &wrong).is_some();
-        if let Some(first) = self.fields().iter().position(is_wrong) {
+        let is_invalid = |field: &Field| field.problem(&self.draft, &errors).is_some();
+        if let Some(first) = self.fields().iter().position(is_invalid) {
             if first != self.field {
                 self.select(first);
             }

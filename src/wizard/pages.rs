@@ -5,7 +5,7 @@ use core::cmp::Ordering;
 use super::fields::Field;
 use super::{DEMO_SPEED, Over, Page, Wizard};
 use crate::app::{Line, LineEdit, PageBuilder, Tone, padded};
-use crate::provision::{Probe, Wrong};
+use crate::provision::{Probe, SpecError};
 use crate::report::{answer_lines, check_lines, provision_lines};
 
 /// The columns of a label.
@@ -109,10 +109,10 @@ impl Wizard {
         page.put(Line::plain(self.page.about(self.draft.machines.is_some())));
         page.blank();
         let mut view = View { lines: page.into_lines(), keys: vec![("Enter", "next")], ..View::default() };
-        let wrong = self.wrong();
+        let errors = self.errors();
         let fields = self.fields();
         for (at, field) in fields.iter().enumerate() {
-            self.put_field(*field, at == self.field, &wrong, &mut view);
+            self.put_field(*field, at == self.field, &errors, &mut view);
         }
         let mut page = PageBuilder::new(width);
         if let Some(field) = fields.get(self.field).filter(|_| self.explains) {
@@ -138,7 +138,7 @@ impl Wizard {
     }
 
     /// Adds a field, with its error if the value is invalid.
-    fn put_field(&self, field: Field, is_selected: bool, wrong: &[Wrong], view: &mut View) {
+    fn put_field(&self, field: Field, is_selected: bool, errors: &[SpecError], view: &mut View) {
         let choices = field.choices(&self.draft, self.found.as_ref());
         let (sign, tone) = if is_selected { ("▸ ", Tone::Title) } else { ("  ", Tone::Plain) };
         let label = Line::of(Tone::Accent, sign).and(tone, padded(&field.label(&self.draft), LABEL));
@@ -162,7 +162,7 @@ impl Wizard {
             label.then(if is_shown { value.clone() } else { "*".repeat(value.chars().count()) })
         };
         view.lines.push(line);
-        if let Some(why) = field.problem(&self.draft, wrong) {
+        if let Some(why) = field.problem(&self.draft, errors) {
             // An empty field is not wrong yet.
             let why =
                 if value.is_empty() { Line::of(Tone::Dim, why) } else { Line::of(Tone::Warn, format!("▲ {why}")) };
@@ -199,7 +199,7 @@ impl Wizard {
                 lines.extend(provision_lines(&spec, &found.facts, plan, self.details));
                 lines
             }
-            _ => self.wrong().iter().map(|wrong| Line::of(Tone::Bad, wrong.to_string())).collect(),
+            _ => self.errors().iter().map(|error| Line::of(Tone::Bad, error.to_string())).collect(),
         };
         let mut page = PageBuilder::new(self.room().0);
         wrap(&mut page, lines);

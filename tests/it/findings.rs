@@ -19,13 +19,13 @@ fn lines(of: &[String]) -> String {
 
 #[test]
 fn every_case_has_exactly_its_findings() {
-    let mut wrong: Vec<String> = Vec::new();
+    let mut failures: Vec<String> = Vec::new();
     for (file, case) in cases() {
         let outcome = play(&case, Order::Named);
         let mut differ = |what: &str, expected: &[String], found: &[String]| {
             if expected != found {
                 let (expected, found) = (lines(expected), lines(found));
-                wrong.push(format!("{file}.toml: {}\n  {what} expected:\n{expected}\n  found:\n{found}", case.name));
+                failures.push(format!("{file}.toml: {}\n  {what} expected:\n{expected}\n  found:\n{found}", case.name));
             }
         };
         differ("findings", &case.findings, &outcome.findings);
@@ -48,7 +48,7 @@ fn every_case_has_exactly_its_findings() {
             differ("headline", std::slice::from_ref(headline), std::slice::from_ref(&outcome.headline));
         }
     }
-    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "\n{}", failures.join("\n"));
 }
 
 #[test]

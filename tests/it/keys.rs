@@ -277,7 +277,7 @@ fn after(app: &mut App, pressed: &str) -> (String, Vec<Effect>) {
 
 #[test]
 fn each_key_does_what_the_table_says() {
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for (start, pressed, then) in TABLE {
         let (screen, effects) = after(&mut demo(start), pressed);
         let (right, wanted) = match then {
@@ -286,12 +286,12 @@ fn each_key_does_what_the_table_says() {
             Asks(effect) => (effects == [effect.clone()], format!("has the effect {effect:?}")),
         };
         if !right {
-            wrong.push(format!(
+            failures.push(format!(
                 "{start:?}, keys {pressed:?}: expected: {wanted}; effects: {effects:?}; screen:\n{screen}"
             ));
         }
     }
-    assert!(wrong.is_empty(), "{} of {} rows:\n{}", wrong.len(), TABLE.len(), wrong.join("\n"));
+    assert!(failures.is_empty(), "{} of {} rows:\n{}", failures.len(), TABLE.len(), failures.join("\n"));
 }
 
 #[test]

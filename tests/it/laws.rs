@@ -86,7 +86,7 @@ impl Situation {
     }
 
     fn simulate_with(&self, obstacles: &[Option<Obstacle>; 2]) -> Deployment {
-        let fresh = given::facts([Machine::default(), Machine::default()]).fresh;
+        let new_keys = given::facts([Machine::default(), Machine::default()]).fresh;
         let spec = match (self.is_made, self.is_spread) {
             (true, true) => changes::spec("made pdus hosts"),
             (true, false) => given::made(),
@@ -98,7 +98,7 @@ impl Situation {
         } else {
             SimulatedMachines::new(&[0, 1].map(|at| self.before(&spec, at, obstacles[at])), START)
         };
-        Deployment::new(spec, world, fresh, self.order)
+        Deployment::new(spec, world, new_keys, self.order)
     }
 
     fn before(&self, spec: &Spec, at: usize, obstacle: Option<Obstacle>) -> Before {

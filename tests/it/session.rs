@@ -170,8 +170,8 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
     // The node's data from before the fencing does not count. Alone in its ring, it is not a second partition.
     let is_one = |app: &App| {
         let rules: Vec<_> = app.live().findings().iter().map(|finding| finding.key.rule).collect();
-        let wrong = ["split-cluster", "drbd-two-primaries", "links-down"];
-        assert!(!rules.iter().any(|rule| wrong.contains(rule)), "{rules:?}");
+        let forbidden = ["split-cluster", "drbd-two-primaries", "links-down"];
+        assert!(!rules.iter().any(|rule| forbidden.contains(rule)), "{rules:?}");
         assert!(!app.live().state().is_partitioned(), "{:?}", app.live().state().partitions);
     };
     let back = |app: &App| {

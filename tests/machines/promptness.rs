@@ -5,7 +5,7 @@ use std::process::Stdio;
 use std::sync::mpsc::channel;
 use std::time::{Duration, Instant};
 
-use super::replication::{Fresh, is_apart, is_equal};
+use super::replication::{NewResource, is_apart, is_equal};
 use super::{shell, user};
 use hatui_test_harness::lab::Lab;
 
@@ -13,7 +13,7 @@ const SOON: Duration = Duration::from_mins(2);
 
 pub(super) fn measure(lab: &Lab) {
     let terminal = user(lab).terminal;
-    let _fresh = Fresh::up(lab);
+    let _resource = NewResource::up(lab);
     let [first, second] = [lab.nodes[0], lab.nodes[1]];
     shell(lab, first, "drbdadm new-current-uuid --clear-bitmap fresh/0; drbdadm primary fresh");
     let mut log = lab.start(&["exec", second, "timeout", "600", "cat", "/dev/kmsg"], Stdio::piped());

@@ -22,21 +22,21 @@ const FILE: &str = "resource fresh {
 }";
 
 /// The DRBD resource `fresh`, connected and without an initial sync. It is removed on drop.
-pub(super) struct Fresh<'a>(&'a Lab);
+pub(super) struct NewResource<'a>(&'a Lab);
 
-impl<'a> Fresh<'a> {
+impl<'a> NewResource<'a> {
     pub(super) fn up(lab: &'a Lab) -> Self {
-        let fresh = Self(lab);
+        let resource = Self(lab);
         let up = "lvcreate -y -L 500M -n fresh lab; drbdadm create-md --force fresh; drbdadm up fresh";
         for node in lab.nodes {
             shell(lab, node, &format!("echo '{FILE}' >/etc/drbd.d/fresh.res; {up}"));
         }
         shell(lab, FIRST, "drbdadm wait-connect fresh");
-        fresh
+        resource
     }
 }
 
-impl Drop for Fresh<'_> {
+impl Drop for NewResource<'_> {
     fn drop(&mut self) {
         for node in self.0.nodes {
             let down = "drbdadm down fresh; rm /etc/drbd.d/fresh.res; lvremove -y lab/fresh; sync";
@@ -47,7 +47,7 @@ impl Drop for Fresh<'_> {
 
 pub(super) fn new_resource(lab: &Lab) {
     let mut hand = user(lab);
-    let _fresh = Fresh::up(lab);
+    let _resource = NewResource::up(lab);
     hand.terminal.wait_for("no initial sync yet", 60);
     done(&mut hand, "first-sync fresh on ha-node-1", Some(SECOND));
     done(&mut hand, "pause-sync fresh on ha-node-2", None);

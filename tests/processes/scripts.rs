@@ -324,9 +324,9 @@ fn a_cluster_file_is_never_overwritten_and_its_files_need_no_connection() {
     let service = std::fs::read_to_string(folder.join("ha-node-1/etc/hatui/cib-service-store.xml")).unwrap();
     assert!(service.contains(r#"type="IPaddr2""#), "{service}");
     std::fs::write(&file, "name = \"no spaces\"\n").unwrap();
-    let wrong = hatui(&home, &format!("provision|plan|{file}|--json"));
-    assert!(wrong.code == 64 && wrong.err.contains("name: `no spaces`: "), "{}", wrong.err);
-    assert!(wrong.json()["error"]["why"].as_str().unwrap().contains("node: 0 nodes"), "{}", wrong.out);
+    let invalid = hatui(&home, &format!("provision|plan|{file}|--json"));
+    assert!(invalid.code == 64 && invalid.err.contains("name: `no spaces`: "), "{}", invalid.err);
+    assert!(invalid.json()["error"]["why"].as_str().unwrap().contains("node: 0 nodes"), "{}", invalid.out);
     assert_eq!(hatui(&home, "provision").code, 64);
 }
 

@@ -111,9 +111,9 @@ fn withdrawn(draft: &mut Draft<'_>, nodes: &[NodeName]) {
 /// Warns about resources that would stay on the node.
 fn stays(draft: &mut Draft<'_>, node: &NodeName) {
     let here = |primitive: &&crate::model::Primitive| primitive.on.contains(node);
-    let ids = |wrong: fn(&crate::model::Primitive) -> bool| {
+    let ids = |matches: fn(&crate::model::Primitive) -> bool| {
         let mut ids: Vec<&ResourceId> =
-            draft.situation.primitives().filter(here).filter(|it| wrong(it)).map(|primitive| &primitive.id).collect();
+            draft.situation.primitives().filter(here).filter(|it| matches(it)).map(|primitive| &primitive.id).collect();
         ids.sort();
         ids.dedup();
         ids

@@ -121,7 +121,7 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
         all.remove(0);
     }
     let Some(((name, verb, args, _), rest)) = verb(&all) else { return Err(SyntaxError::NoAction) };
-    let wrong = |what: String| SyntaxError::Wrong { what, usage: usage(name, args) };
+    let usage_error = |what: String| SyntaxError::Wrong { what, usage: usage(name, args) };
     // Options of pcs and crmsh. `--force` and `--wait` have no effect here.
     let (mut off, mut promoted, mut snapshot) = (false, false, true);
     let mut operands: Vec<&str> = Vec::new();
@@ -132,7 +132,7 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
             "--keep" if *verb == Verb::Resolve => {}
             "--no-snapshot" if *verb == Verb::Resolve => snapshot = false,
             "--force" | "--wait" | "force" => {}
-            option if option.starts_with("--") => return Err(wrong(format!("unknown option: {option}"))),
+            option if option.starts_with("--") => return Err(usage_error(format!("unknown option: {option}"))),
             "to" | "on" if matches!(verb, Verb::Move | Verb::MoveAndKeep | Verb::Promote | Verb::Drbd(_)) => {}
             word => operands.push(word.strip_prefix("node=").unwrap_or(word)),
         }
@@ -141,25 +141,25 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
     let several = args.iter().any(|arg| matches!(arg, Nodes | Constraints));
     if operands.len() < needed {
         let missing = args.get(operands.len()).map_or_else(String::new, |arg| arg.label());
-        return Err(wrong(format!("missing argument: {missing}")));
+        return Err(usage_error(format!("missing argument: {missing}")));
     }
     if operands.len() > args.len() && !several {
         let more = operands.get(args.len()).copied().unwrap_or_default();
-        return Err(wrong(format!("unexpected argument: {more}")));
+        return Err(usage_error(format!("unexpected argument: {more}")));
     }
     let resource = |at: usize| operands.get(at).map(|word| ResourceId::new(word));
     let node = |at: usize| operands.get(at).map(|word| NodeName::new(word));
     let on_off = |at: usize| match operands.get(at).copied() {
         Some("on" | "true" | "yes") => Ok(Some(Switch::On)),
         Some("off" | "false" | "no") => Ok(Some(Switch::Off)),
-        Some(other) => Err(wrong(format!("invalid value: {other}"))),
+        Some(other) => Err(usage_error(format!("invalid value: {other}"))),
         None => Ok(None),
     };
-    let missing = || wrong("missing argument".to_owned());
+    let missing = || usage_error("missing argument".to_owned());
     let nodes = || operands.iter().map(|word| NodeName::new(word)).collect::<Vec<_>>();
     Ok(match *verb {
         Verb::Move | Verb::MoveAndKeep | Verb::Promote | Verb::Ban | Verb::ClearOf => {
-            placing(*verb, resource(0).ok_or_else(missing)?, node(1), promoted, situation).map_err(wrong)?
+            placing(*verb, resource(0).ok_or_else(missing)?, node(1), promoted, situation).map_err(usage_error)?
         }
         Verb::Start => Intent::Start(resource(0).ok_or_else(missing)?),
         Verb::Demote => Intent::Demote(resource(0).ok_or_else(missing)?),
@@ -185,12 +185,12 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
             let given_action = match operands.get(1).copied() {
                 None if off => FenceHow::Off,
                 Some(other) if off && other != "off" => {
-                    return Err(wrong(format!("conflicting arguments: {other} and --off")));
+                    return Err(usage_error(format!("conflicting arguments: {other} and --off")));
                 }
                 None | Some("reboot") => FenceHow::Reboot,
                 Some("off") => FenceHow::Off,
                 Some("on") => FenceHow::On,
-                Some(other) => return Err(wrong(format!("invalid fencing action: {other}"))),
+                Some(other) => return Err(usage_error(format!("invalid fencing action: {other}"))),
             };
             Intent::Fence(node(0).ok_or_else(missing)?, how.unwrap_or(given_action))
         }

@@ -10,7 +10,7 @@ use super::super::{Context, print};
 use super::{ProvisionContext, read_spec};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
-use crate::provision::{Facts, Fresh, Input, Job, Place, Probe, Spec, State, Step, expected_host, plan};
+use crate::provision::{Facts, Input, Job, NewKeys, Place, Probe, Spec, State, Step, expected_host, plan};
 use crate::report::checks_text;
 use crate::runtime::provision::{Access, Purpose};
 
@@ -28,9 +28,10 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
     } else {
         Access::request(Purpose::Read, &spec, &context.options, &context.paths)?;
         let hosts = vec![Probe::Read(Box::new(expected_host(&spec))); spec.hosts().len()];
-        let fresh = Fresh { logins: vec![String::new()], ..Fresh::default() };
+        let new_keys = NewKeys { logins: vec![String::new()], ..NewKeys::default() };
         let others = [(Place::Qnetd, Probe::Read(Box::default()))].into();
-        let facts = Facts { hosts, nodes: vec![Probe::Absent; spec.nodes.len()], others, fresh, ..Facts::default() };
+        let facts =
+            Facts { hosts, nodes: vec![Probe::Absent; spec.nodes.len()], others, fresh: new_keys, ..Facts::default() };
         let plan = plan(&spec, &facts);
         (facts, plan)
     };

@@ -60,8 +60,9 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     for (node, name) in draft.nodes.iter_mut().zip(names) {
         node.ssh = Some(name.clone()).filter(|name| *name != format!("root@{}", node.address));
     }
-    let wrong = || Some((Spec::of(&draft).err()?.first()?.to_string(), "hatui status works without a file".to_owned()));
-    if let Some((what, fix)) = adoption_obstacle(&facts).or_else(wrong) {
+    let spec_error =
+        || Some((Spec::of(&draft).err()?.first()?.to_string(), "hatui status works without a file".to_owned()));
+    if let Some((what, fix)) = adoption_obstacle(&facts).or_else(spec_error) {
         let _ = writeln!(std::io::stderr(), "refused: {}\n  fix: {}", Text::new(&what), Text::new(&fix));
         return Ok(ExitCode::from(2));
     }

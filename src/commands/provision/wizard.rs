@@ -82,10 +82,10 @@ fn open(planner: Planner) -> Result<(Wizard, Option<String>), UserError> {
         }
         Err(error) => return Err(UserError::outside(format!("cannot read {FILE}"), error.to_string(), "")),
     };
-    let draft = Draft::parse(&text).map_err(|wrong| {
+    let draft = Draft::parse(&text).map_err(|spec_error| {
         UserError::config(
             format!("invalid cluster file {FILE}"),
-            wrong.why,
+            spec_error.why,
             "correct it, or start in another directory",
         )
     })?;

@@ -4,7 +4,7 @@ use super::disks::with_copy;
 use super::record::{RECORD, Record, RecordedDisk};
 use super::{Level, Phase, Plan, Planner, cluster, machines, qdevice, restart, sbd};
 use crate::provision::adopt::is_foreign;
-use crate::provision::{Blank, Disk, Facts, Input, Job, Machine, Module, Place, Probe, Source, Spec};
+use crate::provision::{Disk, ExpectedDisk, Facts, Input, Job, Machine, Module, Place, Probe, Source, Spec};
 use crate::wire::Argv;
 
 /// The prefixes of the packages that only a cluster needs. Purging others would purge the programs that need them.
@@ -157,7 +157,7 @@ fn clean_volume(
     };
     let found = disk.signatures.join(", ");
     if is_deleting {
-        let job = Job::Erase(Blank::of(disk), Argv::new("wipefs").args(["--all", disk.lasting_name()]));
+        let job = Job::Erase(ExpectedDisk::of(disk), Argv::new("wipefs").args(["--all", disk.lasting_name()]));
         planner.step(place, format!("delete the data on {} ({found})", disk.path), job, 1);
     } else {
         let fix =

@@ -77,8 +77,8 @@ impl<'a> Guest<'a> {
         let domain = found.filter(|domain| domain.cluster.as_ref() == Some(&spec.name));
         let is_made = domain.is_some() && host.volumes.contains_key(&domain::system(name));
         let is_new = !is_made || host.volumes.contains_key(&domain::seed(name));
-        let fresh = facts.fresh.host_keys.get(name).map_or("", |key| &key.public);
-        let host_key = domain.filter(|_| is_made).map_or(fresh, |domain| &domain.host_key);
+        let new_key = facts.fresh.host_keys.get(name).map_or("", |key| &key.public);
+        let host_key = domain.filter(|_| is_made).map_or(new_key, |domain| &domain.host_key);
         Some(Self { spec, machines, host, node, name, found, domain, is_made, is_new, host_key })
     }
 

@@ -1,7 +1,7 @@
 //! SBD: a watchdog resets a node that has lost its quorum, or that finds a fence message on a shared disk.
 
 use super::{Level, Planner, Section, cluster, fencing};
-use crate::provision::{Blank, Job, Machine, Place, Sbd, Spec};
+use crate::provision::{ExpectedDisk, Job, Machine, Place, Sbd, Spec};
 use crate::wire::Argv;
 
 /// The package brings this file.
@@ -110,7 +110,7 @@ fn create(planner: &mut Planner<'_>, sbd: &Sbd, name: &str) {
     let (spec, path, text) = (planner.spec, mark(name), format!("timeout = {}\n", sbd.timeout));
     let blank: Vec<_> = spec
         .each()
-        .filter_map(|at| Some((at, Blank::of(planner.machines[at].disk(name).filter(|disk| disk.is_free())?))))
+        .filter_map(|at| Some((at, ExpectedDisk::of(planner.machines[at].disk(name).filter(|disk| disk.is_free())?))))
         .collect();
     let is_new = blank.len() == spec.nodes.len();
     let old = planner.machines.iter().find_map(|machine| machine.text(&path)).filter(|old| !is_new && *old != text);

@@ -9,7 +9,7 @@ use core::time::Duration;
 
 use super::disks::{choose, gib};
 use super::{Level, Planner, module, resource_file};
-use crate::provision::{Blank, Disk, Filesystem, Job, Place, Replica, Volume};
+use crate::provision::{Disk, ExpectedDisk, Filesystem, Job, Place, Replica, Volume};
 use crate::wire::Argv;
 
 /// The fence-peer handler: it calls that of drbd-utils, which does not understand Pacemaker 2.1.7 and later.
@@ -170,11 +170,11 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, at: usize, copy: Option<&
         // Room for more copies would cost a downtime later.
         let argv =
             Argv::new("drbdadm").args(["create-md", "--force"]).args(is_nine.then_some("--max-peers=3")).arg(name);
-        let job = Job::Erase(Blank { is_kept: disk.is_imported, ..Blank::of(disk) }, argv);
+        let job = Job::Erase(ExpectedDisk { is_kept: disk.is_imported, ..ExpectedDisk::of(disk) }, argv);
         planner.step(place, format!("create DRBD metadata on {}", disk.path), job, 2);
     } else if let Some(disk) = disk.filter(|_| is_old) {
         let argv = module::command(planner, at, &["convert", disk.lasting_name()]);
-        let job = Job::Erase(Blank { is_kept: true, ..Blank::of(disk) }, argv);
+        let job = Job::Erase(ExpectedDisk { is_kept: true, ..ExpectedDisk::of(disk) }, argv);
         // One copy at a time.
         planner.barrier();
         planner.step(place, format!("convert the metadata of {name} for DRBD 9"), job, 2);
@@ -245,7 +245,7 @@ fn fill(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
             Filesystem::Xfs => Argv::new("mkfs.xfs").args(["-K", &path]),
         };
         planner.step(place, format!("make {name} Primary"), Job::run("drbdadm", &["primary", name]), 1);
-        let job = Job::Erase(Blank { path, ..Blank::default() }, argv);
+        let job = Job::Erase(ExpectedDisk { path, ..ExpectedDisk::default() }, argv);
         planner.step(place, format!("create {} on {name}", volume.filesystem.word()), job, 10);
     }
     // Also after an interrupted run. Pacemaker decides from now on.

@@ -6,16 +6,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use super::{
-    Corosync, Filesystem, Machines, Module, Net, Node, Sbd, Service, Spec, Volume, Wrong, options, reserved, size,
+    Corosync, Filesystem, Machines, Module, Net, Node, Sbd, Service, Spec, SpecError, Volume, options, reserved, size,
 };
 use crate::provision::{Draft, NodeDraft, ServiceDraft};
 
 /// Collects the errors of a draft, and the values that may be used only once.
-pub(super) struct Checker(Vec<Wrong>, BTreeSet<String>);
+pub(super) struct Checker(Vec<SpecError>, BTreeSet<String>);
 
 impl Checker {
-    pub(super) fn wrong(&mut self, key: impl Into<String>, why: impl Into<String>) {
-        self.0.push(Wrong { key: key.into(), node: String::new(), why: why.into() });
+    pub(super) fn report(&mut self, key: impl Into<String>, why: impl Into<String>) {
+        self.0.push(SpecError { key: key.into(), node: String::new(), why: why.into() });
     }
 
     /// A value that `read` accepts; otherwise `why` is reported.
@@ -28,7 +28,7 @@ impl Checker {
     ) -> Option<T> {
         let value = read(text);
         if value.is_none() {
-            self.wrong(key, if text.is_empty() { format!("missing: {why}") } else { format!("`{text}`: {why}") });
+            self.report(key, if text.is_empty() { format!("missing: {why}") } else { format!("`{text}`: {why}") });
         }
         value
     }
@@ -51,7 +51,7 @@ impl Checker {
         range: RangeInclusive<u32>,
     ) -> Option<u32> {
         if number.is_some_and(|number| !range.contains(&number)) {
-            self.wrong(key, format!("{unit}, {} to {}", range.start(), range.end()));
+            self.report(key, format!("{unit}, {} to {}", range.start(), range.end()));
         }
         number
     }
@@ -74,14 +74,14 @@ impl Checker {
     /// Reports a name that a tool reads as something else. An adopted cluster is only read, whatever its names are.
     fn not_reserved(&mut self, file: &Draft, key: &str, name: &str, meaning: fn(&str) -> Option<&'static str>) {
         if let Some(meaning) = meaning(name).filter(|_| !file.adopted) {
-            self.wrong(key, format!("`{name}`: {meaning}; choose another name"));
+            self.report(key, format!("`{name}`: {meaning}; choose another name"));
         }
     }
 
     /// Reports a value that was used before for the same kind of thing.
     pub(super) fn once(&mut self, key: &str, kind: &str, value: impl core::fmt::Display) {
         if !self.1.insert(format!("{kind} {value}")) {
-            self.wrong(key, format!("`{value}`: used twice in this file"));
+            self.report(key, format!("`{value}`: used twice in this file"));
         }
     }
 
@@ -141,25 +141,25 @@ const NET: &str = "an address with its prefix length, such as `192.168.122.230/2
 
 impl Spec {
     /// Parses and checks the text of a cluster file.
-    pub fn parse(text: &str) -> Result<Self, Vec<Wrong>> {
-        Self::of(&Draft::parse(text).map_err(|wrong| vec![wrong])?)
+    pub fn parse(text: &str) -> Result<Self, Vec<SpecError>> {
+        Self::of(&Draft::parse(text).map_err(|error| vec![error])?)
     }
 
     /// Checks a draft, and reports everything that is wrong.
-    pub fn of(draft: &Draft) -> Result<Self, Vec<Wrong>> {
-        Self::checked(draft).map_err(|mut wrong| {
+    pub fn of(draft: &Draft) -> Result<Self, Vec<SpecError>> {
+        Self::checked(draft).map_err(|mut errors| {
             for (at, node) in draft.nodes.iter().enumerate() {
                 let own = format!("node.{at}.");
-                wrong
+                errors
                     .iter_mut()
                     .filter(|one| one.key.starts_with(&own))
                     .for_each(|one| one.node.clone_from(&node.name));
             }
-            wrong
+            errors
         })
     }
 
-    fn checked(draft: &Draft) -> Result<Self, Vec<Wrong>> {
+    fn checked(draft: &Draft) -> Result<Self, Vec<SpecError>> {
         let checker = &mut Checker(Vec::new(), BTreeSet::new());
         let name = checker.read("name", &draft.name, WORD, word).unwrap_or_default();
         let machines = draft.machines.as_ref().map(|machines| Machines::of(draft, machines, checker));
@@ -169,11 +169,11 @@ impl Spec {
         }
         let count = staying(draft).count();
         if !(2..=16).contains(&count) {
-            checker.wrong("node", format!("{count} nodes: a cluster has 2 to 16"));
+            checker.report("node", format!("{count} nodes: a cluster has 2 to 16"));
         }
         let kept = (0..draft.volumes.len()).filter(|at| !draft.volumes[*at].remove);
         if kept.clone().count() == 0 && !draft.adopted {
-            checker.wrong("volume", "0 volumes: a cluster needs one");
+            checker.report("volume", "0 volumes: a cluster needs one");
         }
         let mut volumes: Vec<_> = kept.filter_map(|at| Volume::of(draft, at, checker)).collect();
         let mut removed = Vec::new();
@@ -200,7 +200,7 @@ impl Spec {
         let sbd = draft.sbd.as_ref().map(|sbd| Sbd::of(sbd, corosync.qdevice.is_some(), checker));
         let module = draft.drbd.as_ref().and_then(|drbd| Module::of(drbd, checker));
         if !draft.adopted && !draft.other.is_empty() {
-            checker.wrong("other", "only for an adopted cluster");
+            checker.report("other", "only for an adopted cluster");
         }
         if !checker.0.is_empty() {
             return Err(core::mem::take(&mut checker.0));
@@ -245,7 +245,7 @@ impl Node {
         let address = checker.own_ip(&key("address"), &draft.address);
         let link = draft.link.as_ref().and_then(|link| checker.own_ip(&key("link"), link));
         if !draft.remove && staying(file).next().is_some_and(|first| first.link.is_some() != draft.link.is_some()) {
-            checker.wrong(key("link"), "the second link needs an address on all nodes");
+            checker.report(key("link"), "the second link needs an address on all nodes");
         }
         let first = file.volumes.first().map(|volume| &volume.name).zip(draft.disk.as_ref());
         let mut disks = BTreeMap::new();
@@ -254,7 +254,7 @@ impl Node {
             disks.extend(volume_name(file, &key("disks"), volume, checker).zip(checker.device(&key("disk"), disk)));
         }
         if draft.libvirt.is_some() && file.machines.is_none() {
-            checker.wrong(key("libvirt"), "only for machines that hatui makes: add [machines]");
+            checker.report(key("libvirt"), "only for machines that hatui makes: add [machines]");
         }
         let is_host = |text: &str| options::ssh_host(text).filter(|_| file.machines.is_none());
         let ssh = draft
@@ -281,7 +281,7 @@ impl Volume {
         let is_nested =
             |other: &str| Path::new(other).starts_with(&draft.mount) || Path::new(&draft.mount).starts_with(other);
         if let Some(other) = file.volumes[..at].iter().find(|other| !file.adopted && is_nested(&other.mount)) {
-            checker.wrong(key("mount"), format!("`{}`: overlaps with the mount point of {}", draft.mount, other.name));
+            checker.report(key("mount"), format!("`{}`: overlaps with the mount point of {}", draft.mount, other.name));
         }
         let size = match &draft.size {
             Some(text) => checker.size(&key("size"), text),
@@ -292,7 +292,7 @@ impl Volume {
         let filesystem = draft.filesystem.as_deref().unwrap_or("ext4");
         let filesystem = checker.read(&key("filesystem"), filesystem, "`ext4` or `xfs`", kind);
         if !matches!(draft.nodes.len(), 0 | 2..=4) {
-            checker.wrong(key("nodes"), "a volume has 2 to 4 copies");
+            checker.report(key("nodes"), "a volume has 2 to 4 copies");
         }
         let mut node = |part: &str, name: &str| {
             checker.once(&key(part), &key("nodes"), name);
@@ -304,7 +304,7 @@ impl Volume {
         let nodes =
             if nodes.is_empty() { (0..3).filter(|at| Some(*at) != tiebreaker).take(2).collect() } else { nodes };
         if tiebreaker.is_some() && staying(file).count() < 3 {
-            checker.wrong(key("tiebreaker"), "needs a third node");
+            checker.report(key("tiebreaker"), "needs a third node");
         }
         let (name, service) = (draft.name.clone(), Service::default());
         Some(Self { name, size, mount: mount?, filesystem: filesystem?, nodes, tiebreaker, service })

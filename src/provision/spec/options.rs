@@ -44,7 +44,7 @@ impl Machines {
         let image = if let Some(text) = &draft.installer {
             installer = checker.read(key, text, "an absolute path on the host", path);
             if !draft.image.is_empty() {
-                checker.wrong(key, "either `image` or `installer`");
+                checker.report(key, "either `image` or `installer`");
             }
             // The image is deleted with its cluster, and another cluster on that host can have the same name.
             Some(format!("hatui_{}_{}.qcow2", file.name, file.nodes.first().map_or("", |node| &node.name)))
@@ -53,7 +53,7 @@ impl Machines {
         };
         // The default network of libvirt ends at its host.
         if hosts.len() > 1 && (draft.network.is_none() || draft.gateway.is_none()) {
-            checker.wrong("machines.network", "several hosts need a bridged `network` and its `gateway`");
+            checker.report("machines.network", "several hosts need a bridged `network` and its `gateway`");
         }
         let mut named = |key: &str, text: Option<&String>| {
             text.map_or(Some("default".to_owned()), |text| checker.read(key, text, WORD, word)).unwrap_or_default()
@@ -79,12 +79,12 @@ impl Corosync {
         let draft = file.corosync.clone().unwrap_or_default();
         let transport = draft.transport.as_deref();
         if !matches!(transport, None | Some("knet" | "udpu")) {
-            checker.wrong("corosync.transport", "`knet` (encrypted) or `udpu` (not encrypted)");
+            checker.report("corosync.transport", "`knet` (encrypted) or `udpu` (not encrypted)");
         }
         let token = checker.within("corosync.token", draft.token, "milliseconds", 1000..=60_000).unwrap_or(5000);
         let qdevice = draft.qdevice.and_then(|text| checker.own_ip("corosync.qdevice", &text));
         if qdevice.is_some() && staying(file).count() % 2 == 1 && !file.adopted {
-            checker.wrong("corosync.qdevice", "only for an even number of nodes");
+            checker.report("corosync.qdevice", "only for an even number of nodes");
         }
         Self { udpu: transport == Some("udpu"), token: Duration::from_millis(u64::from(token)), qdevice }
     }
@@ -105,7 +105,7 @@ pub(super) fn fencing(file: &Draft, checker: &mut Checker) -> (Option<Agent>, Ve
         checker.once(&format!("{key}.name"), "fence", &draft.name);
         checker.within(&format!("{key}.level"), draft.level.map(u32::from), "a level", 1..=8);
         for name in draft.nodes.keys().filter(|name| file.nodes.iter().all(|node| node.name != **name)) {
-            checker.wrong(format!("{key}.node"), format!("`{name}`: no such node"));
+            checker.report(format!("{key}.node"), format!("`{name}`: no such node"));
         }
         let own = |at: usize| {
             let node = &file.nodes[at].name;
@@ -113,7 +113,7 @@ pub(super) fn fencing(file: &Draft, checker: &mut Checker) -> (Option<Agent>, Ve
         };
         let agent = agent(file, (&key, &draft.agent, &draft.parameters), own, checker);
         if let Some(same) = fences.iter().find(|fence| Some(&fence.agent) == agent.as_ref() && !file.adopted) {
-            checker.wrong(format!("{key}.ip"), format!("the same device as {}", same.name));
+            checker.report(format!("{key}.ip"), format!("the same device as {}", same.name));
         }
         fences.extend(name.zip(agent).map(|(name, agent)| Fence { name, level: draft.level.unwrap_or(2), agent }));
     }
@@ -144,9 +144,9 @@ fn agent(
         check_safe(&key, &own, checker);
         let key = format!("{key}.{outlet}");
         if let Some(other) = agent.shared_with(name) {
-            checker.wrong(key, format!("two nodes have the same fence device: it is that of {other}"));
+            checker.report(key, format!("two nodes have the same fence device: it is that of {other}"));
         } else if is_needed && !own.contains_key(outlet) {
-            checker.wrong(key, "missing: other nodes have one");
+            checker.report(key, "missing: other nodes have one");
         }
     }
     Some(agent)
@@ -167,7 +167,7 @@ fn check_safe(key: &str, parameters: &Texts, checker: &mut Checker) {
             }
             _ => continue,
         };
-        checker.wrong(format!("{key}.{name}"), why);
+        checker.report(format!("{key}.{name}"), why);
     }
 }
 
@@ -179,7 +179,7 @@ impl Sbd {
 
     pub(super) fn of(draft: &SbdDraft, has_qdevice: bool, checker: &mut Checker) -> Self {
         if draft.devices.len() > 3 {
-            checker.wrong("sbd.devices", "at most 3 disks");
+            checker.report("sbd.devices", "at most 3 disks");
         }
         let devices: Vec<_> = draft.devices.iter().filter_map(|text| checker.device("sbd.devices", text)).collect();
         // Corosync blocks for up to 30 s while it waits for the qdevice.
@@ -224,7 +224,7 @@ impl Module {
             }
             (None, None, names @ [_, ..]) => Source::Packages(checker.packages("drbd.packages", names)),
             _ => {
-                checker.wrong("drbd", "exactly one of `git`, `tarball` and `packages`");
+                checker.report("drbd", "exactly one of `git`, `tarball` and `packages`");
                 return None;
             }
         };
@@ -242,7 +242,7 @@ fn values(key: &str, parameters: &Texts, checker: &mut Checker) -> BTreeMap<Stri
             Value::Secret(Secret::Env(variable.to_owned()))
         } else {
             if crate::provision::draft::is_secret(name) {
-                checker.wrong(
+                checker.report(
                     format!("{key}.{name}"),
                     "a secret does not belong into this file: use `file:PATH` or `env:NAME`",
                 );
@@ -250,7 +250,7 @@ fn values(key: &str, parameters: &Texts, checker: &mut Checker) -> BTreeMap<Stri
             Value::Plain(text.clone())
         };
         if word(name).is_none() || text.chars().any(char::is_control) {
-            checker.wrong(format!("{key}.{name}"), "not a parameter of a fence agent");
+            checker.report(format!("{key}.{name}"), "not a parameter of a fence agent");
         }
         values.insert(name.clone(), value);
     }

@@ -32,7 +32,7 @@ pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp)
         "verdict": cluster.verdict(),
         "exit_code": exit_code(cluster.verdict()),
         "headline": headline(cluster, now),
-        "source": source.map(|(key, fresh)| serde_json::json!({ "node": called(cluster, key), "freshness": fresh })),
+        "source": source.map(|(key, freshness)| serde_json::json!({ "node": called(cluster, key), "freshness": freshness })),
         "cluster": status.map(resources::cluster_state),
         "findings": findings::findings(cluster),
         "unknown": findings::unknown(cluster),

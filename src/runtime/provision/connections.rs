@@ -12,14 +12,14 @@ use tokio::sync::OnceCell;
 use tokio::time::sleep;
 
 use super::access::{Access, Purpose};
-use super::fresh;
 use super::here::secret_sums;
+use super::new_keys;
 use crate::config::NodeAddress;
 use crate::error::UserError;
 use crate::model::{ConnectionError, ConnectionErrorKind, Text};
 use crate::observe::{FeedOptions, connection_error, tool_path};
 use crate::provision::{
-    Facts, Fresh, Machine, Place, Probe, Spec, facts_argv, host_argv, host_key, is_image, is_new_machine, read_host,
+    Facts, Machine, NewKeys, Place, Probe, Spec, facts_argv, host_argv, host_key, is_image, is_new_machine, read_host,
     read_machine,
 };
 use crate::runtime::Clock;
@@ -75,7 +75,7 @@ pub(crate) struct Connections {
     paths: HostPaths,
     clock: Clock,
     connections: Mutex<BTreeMap<Place, Arc<Connection>>>,
-    fresh: OnceCell<Fresh>,
+    new_keys: OnceCell<NewKeys>,
 }
 
 impl Connections {
@@ -126,7 +126,7 @@ impl Connections {
             paths: paths.clone(),
             clock,
             connections: Mutex::default(),
-            fresh: OnceCell::new(),
+            new_keys: OnceCell::new(),
         }
     }
 
@@ -136,12 +136,12 @@ impl Connections {
             |name: &str| Target { transport: Transport::Machine(machines.clone(), name.to_owned()), sudo: false };
         let name = |place: Place| place.node(spec).map_or(HOST, |node| &node.name);
         let targets = spec.machine_ids().into_iter().map(|place| (place, target(name(place)))).collect();
-        let fresh = OnceCell::from(fresh::simulated(&spec.names()));
+        let new_keys = OnceCell::from(new_keys::simulated(&spec.names()));
         Self {
             spec: Some(Arc::clone(spec)),
             targets,
             purpose: Purpose::Change,
-            fresh,
+            new_keys,
             ..Self::running(Vec::new(), spec.names(), &HostPaths::default(), clock)
         }
     }
@@ -175,7 +175,7 @@ impl Connections {
             paths: self.paths.clone(),
             clock: self.clock,
             connections: Mutex::new(connections),
-            fresh: self.fresh.clone(),
+            new_keys: self.new_keys.clone(),
         })
     }
 
@@ -224,7 +224,7 @@ impl Connections {
             }
             None => Vec::new(),
         };
-        let mut facts = Facts { hosts, fresh: self.fresh.get().cloned().unwrap_or_default(), ..Facts::default() };
+        let mut facts = Facts { hosts, fresh: self.new_keys.get().cloned().unwrap_or_default(), ..Facts::default() };
         // Simulated machines get no secret of this host.
         let is_real = self.targets.values().any(|target| matches!(target.transport, Transport::Ssh(_)));
         facts.secrets = self.spec.as_deref().filter(|_| is_real).map(secret_sums).unwrap_or_default();
@@ -346,15 +346,15 @@ impl Connections {
     }
 
     /// Adds random keys for what does not exist yet. They are made once, and are part of all later facts.
-    pub(crate) async fn add_fresh(&self, facts: &mut Facts) -> Result<(), UserError> {
+    pub(crate) async fn add_new_keys(&self, facts: &mut Facts) -> Result<(), UserError> {
         let make = async {
             let directory = runtime_directory(self.paths.xdg_runtime.as_deref()).map_err(|error| error.to_string())?;
-            fresh::make(&directory, self.paths.home.as_deref(), &self.names).await
+            new_keys::make(&directory, self.paths.home.as_deref(), &self.names).await
         };
-        let fresh = self.fresh.get_or_try_init(|| make).await.map_err(|why| {
+        let new_keys = self.new_keys.get_or_try_init(|| make).await.map_err(|why| {
             UserError::outside("cannot create keys for the new cluster", why, "install the OpenSSH client")
         })?;
-        facts.fresh = fresh.clone();
+        facts.fresh = new_keys.clone();
         self.write_known_hosts(facts);
         Ok(())
     }

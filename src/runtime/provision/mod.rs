@@ -5,10 +5,10 @@ mod carry_out;
 mod connections;
 mod demo;
 mod failover_test;
-mod fresh;
 mod here;
 mod lines;
 mod log;
+mod new_keys;
 mod step;
 mod wizard;
 

@@ -166,7 +166,7 @@ impl Performer {
         tokio::spawn(async move {
             let Some(spec) = connections.spec() else { return };
             let (mut facts, images) = (connections.read().await, connections.images().await);
-            let event = match connections.add_fresh(&mut facts).await {
+            let event = match connections.add_new_keys(&mut facts).await {
                 Ok(()) => Event::Found(Box::new(Found { spec: Spec::clone(spec), facts, images })),
                 Err(error) => failed(&error),
             };

@@ -342,13 +342,13 @@ fn invalid(configuration: &Element) -> Option<String> {
         }
         element.children.iter().for_each(|child| walk(child, ids, twice));
     }
-    let (mut ids, mut wrong) = (BTreeSet::new(), None);
+    let (mut ids, mut error) = (BTreeSet::new(), None);
     // The number of a node can be that of an old one.
     for section in configuration.children.iter().filter(|section| section.name != "nodes") {
-        walk(section, &mut ids, &mut wrong);
+        walk(section, &mut ids, &mut error);
     }
     let constraints = configuration.child("constraints").into_iter().flat_map(|all| &all.children);
     let keys = ["rsc", "with-rsc", "first", "then"];
     let mut named = constraints.flat_map(|one| keys.into_iter().filter_map(move |key| one.get(key)));
-    wrong.or_else(|| named.find(|name| !ids.contains(name)).map(|name| format!("no resource {name}")))
+    error.or_else(|| named.find(|name| !ids.contains(name)).map(|name| format!("no resource {name}")))
 }

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use hatui::provision::{
-    Check, Erasure, Facts, Fresh, Input, Job, Level, Machine, Phase, Place, Plan, Probe, Spec, Step, destroy,
+    Check, Erasure, Facts, Input, Job, Level, Machine, NewKeys, Phase, Place, Plan, Probe, Spec, Step, destroy,
     facts_argv, host_argv, plan_erasing, read_host, read_machine, replace, step_argv,
 };
 use hatui::report::provision_text;
@@ -57,7 +57,7 @@ pub(crate) struct Deployment {
     pub task: Task,
     /// The value of each secret in the file.
     pub secret: &'static [u8],
-    fresh: Fresh,
+    new_keys: NewKeys,
     /// Decides which step runs first where several can.
     order: u64,
     /// Whether a fault was injected on a machine in this run.
@@ -74,14 +74,14 @@ struct Round {
 }
 
 impl Deployment {
-    pub(crate) fn new(spec: Spec, world: SimulatedMachines, fresh: Fresh, order: u64) -> Self {
+    pub(crate) fn new(spec: Spec, world: SimulatedMachines, new_keys: NewKeys, order: u64) -> Self {
         Self {
             spec,
             world,
             allowed: Vec::new(),
             task: Task::Apply,
             secret: b"a secret",
-            fresh,
+            new_keys,
             order,
             is_hurt: false,
             rounds: Vec::new(),
@@ -243,7 +243,7 @@ impl Deployment {
     pub(crate) fn read(&mut self) -> Facts {
         let sum = format!("{:x}", Sha256::digest(self.secret));
         let secrets = self.spec.secrets().map(|secret| (secret.clone(), sum.clone())).collect();
-        let mut facts = Facts { fresh: self.fresh.clone(), secrets, ..Facts::default() };
+        let mut facts = Facts { fresh: self.new_keys.clone(), secrets, ..Facts::default() };
         for at in 0..self.spec.hosts().len() {
             let (name, argv, now) = (self.place(Place::Host(at)), host_argv(NONCE, &self.spec), self.world.now());
             facts.hosts.push(self.report(&name, &argv, |output| read_host(NONCE, output, now, now)));
@@ -267,7 +267,7 @@ impl Deployment {
 
     /// Another run of hatui has other random keys.
     pub(crate) fn renew_keys(&mut self) {
-        self.fresh.host_keys.values_mut().for_each(|pair| pair.public.push('x'));
+        self.new_keys.host_keys.values_mut().for_each(|pair| pair.public.push('x'));
     }
 
     /// The number of steps that were run.
@@ -325,7 +325,7 @@ impl Deployment {
         Self {
             allowed: self.allowed.clone(),
             secret: self.secret,
-            ..Self::new(self.spec.clone(), self.world.clone(), self.fresh.clone(), self.order)
+            ..Self::new(self.spec.clone(), self.world.clone(), self.new_keys.clone(), self.order)
         }
     }
 

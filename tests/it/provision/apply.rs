@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use hatui::provision::{
-    Apply, ApplyOrder, Blank, Check, Erasure, Facts, Input, Job, Level, Machine, Outcome, Phase, Place, Plan, PlanFn,
-    Probe, Section, Step, plan_erasing,
+    Apply, ApplyOrder, Check, Erasure, ExpectedDisk, Facts, Input, Job, Level, Machine, Outcome, Phase, Place, Plan,
+    PlanFn, Probe, Section, Step, plan_erasing,
 };
 use hatui::report::{applied_text, progress_lines, provision_json, provision_text};
 use hatui::steps::RunTag;
@@ -329,7 +329,7 @@ fn progress_has_one_line_per_machine() {
 /// A step of each kind.
 fn every_job() -> Plan {
     let argv = |args: &str| Argv::new("tool").args(args.split(' '));
-    let disk = |signatures: &[&str]| Blank {
+    let disk = |signatures: &[&str]| ExpectedDisk {
         is_kept: false,
         path: "/dev/vdb".to_owned(),
         size: 4 << 30,

@@ -101,10 +101,10 @@ fn clusters_of_others_are_not_destroyed() {
     let mut off = running();
     off.nodes[1] = Probe::Absent;
     let mut text = String::new();
-    let wrong = ["data".to_owned()];
+    let unknown_volume = ["data".to_owned()];
     let all = [("other cluster", other), ("foreign", foreign), ("unread", unread), ("off", off), ("volume", running())];
     for (name, facts) in all {
-        let delete: &[String] = if name == "volume" { &wrong } else { &[] };
+        let delete: &[String] = if name == "volume" { &unknown_volume } else { &[] };
         let plan = destroy(&spec, &facts, delete);
         assert!(plan.is_refused() && plan.steps.is_empty(), "{name}");
         let _ = writeln!(text, "{name}\n{}", describe_phase(&spec, &plan, Phase::System));

@@ -3,16 +3,16 @@
 use hatui::provision::{Draft, EXAMPLE, FencingDraft, Spec, VolumeDraft};
 
 /// The errors in the example file after a change.
-fn wrong(change: impl Fn(&mut Draft)) -> String {
+fn errors_after(change: impl Fn(&mut Draft)) -> String {
     let mut draft = Draft::parse(EXAMPLE).unwrap();
     change(&mut draft);
-    let wrong = Spec::of(&draft).err().unwrap_or_default();
-    wrong.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
+    let errors = Spec::of(&draft).err().unwrap_or_default();
+    errors.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
 }
 
 #[test]
 fn a_volume_does_not_hide_files_of_the_system() {
-    let mount = |path: &str| wrong(|draft| path.clone_into(&mut draft.volumes[0].mount));
+    let mount = |path: &str| errors_after(|draft| path.clone_into(&mut draft.volumes[0].mount));
     for path in
         ["/", "/etc", "/usr", "/var", "/var/lib", "/home", "/root", "/boot/efi", "/dev/shm", "/run/x", "/tmp", "/srv"]
     {
@@ -26,7 +26,7 @@ fn a_volume_does_not_hide_files_of_the_system() {
 #[test]
 fn each_node_has_its_own_fence_device() {
     let with = |agent: &str, fence: [&[(&str, &str)]; 2]| {
-        wrong(|draft| {
+        errors_after(|draft| {
             let agent = agent.to_owned();
             draft.fencing = Some(FencingDraft { agent, ..FencingDraft::default() });
             for (node, fence) in draft.nodes.iter_mut().zip(fence) {
@@ -49,10 +49,10 @@ fn each_node_has_its_own_fence_device() {
 
 #[test]
 fn a_wrong_value_is_named_with_its_node_and_its_reason() {
-    let address = |text: &str| wrong(|draft| text.clone_into(&mut draft.nodes[1].address));
+    let address = |text: &str| errors_after(|draft| text.clone_into(&mut draft.nodes[1].address));
     assert_eq!(address("10.0.0.300"), "ha-node-2: address: `10.0.0.300`: not a valid IP address");
     assert_eq!(address(""), "ha-node-2: address: missing: an IP address");
-    let size = |text: &str| wrong(|draft| draft.volumes[0].size = Some(text.to_owned()));
+    let size = |text: &str| errors_after(|draft| draft.volumes[0].size = Some(text.to_owned()));
     assert_eq!(size("4"), "volume.0.size: `4`: unit missing, for example `4 GiB`");
     assert_eq!(size("big"), "volume.0.size: `big`: a size such as `4 GiB`");
 }
@@ -70,8 +70,8 @@ fn each_example_of_the_documentation_is_valid() {
 #[test]
 fn a_parameter_that_defeats_fencing_is_refused() {
     let with = |line: &str| {
-        let wrong = Spec::parse(&format!("{EXAMPLE}\n[fencing]\nagent = 'fence_ipmilan'\n{line}")).err();
-        wrong.iter().flatten().map(ToString::to_string).collect::<String>()
+        let errors = Spec::parse(&format!("{EXAMPLE}\n[fencing]\nagent = 'fence_ipmilan'\n{line}")).err();
+        errors.iter().flatten().map(ToString::to_string).collect::<String>()
     };
     for (line, why) in [
         ("pcmk_host_list = 'ha-node-1 ha-node-2'", "fencing.pcmk_host_list: could fence the wrong node"),
@@ -98,23 +98,23 @@ fn numbers_and_switches_of_a_fence_agent_need_no_quotes() {
 
 #[test]
 fn names_with_another_meaning_for_drbd_are_refused() {
-    let volume = |name: &str| wrong(|draft| name.clone_into(&mut draft.volumes[0].name));
+    let volume = |name: &str| errors_after(|draft| name.clone_into(&mut draft.volumes[0].name));
     assert_eq!(
         volume("all"),
         "volume.0.name: `all`: drbdadm reads it as all resources of the node; choose another name"
     );
     assert!(volume("minor-1").contains("the device with that minor number"));
     assert!(volume("disk").contains("a keyword"));
-    assert!(wrong(|draft| "net".clone_into(&mut draft.nodes[0].name)).contains("a keyword"));
+    assert!(errors_after(|draft| "net".clone_into(&mut draft.nodes[0].name)).contains("a keyword"));
     for name in ["All", "all-data", "minor-data", "drbd0", "data"] {
         assert_eq!(volume(name), "", "{name}");
     }
     // `drbdadm down all` would stop the other volumes too.
     let removed = VolumeDraft { name: "all".to_owned(), remove: true, ..VolumeDraft::default() };
-    assert!(wrong(|draft| draft.volumes.push(removed.clone())).contains("all resources"));
+    assert!(errors_after(|draft| draft.volumes.push(removed.clone())).contains("all resources"));
     let adopt = |draft: &mut Draft| {
         draft.adopted = true;
         "all".clone_into(&mut draft.volumes[0].name);
     };
-    assert_eq!(wrong(adopt), "");
+    assert_eq!(errors_after(adopt), "");
 }

@@ -5,7 +5,8 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use hatui::provision::{
-    Blank, Input, Job, Machine, Net, Service, Spec, Unit, Value, facts_argv, host_argv, plan, read_host, read_machine,
+    ExpectedDisk, Input, Job, Machine, Net, Service, Spec, Unit, Value, facts_argv, host_argv, plan, read_host,
+    read_machine,
 };
 use hatui::wire::{Argv, Stamp};
 use hatui_test_harness::require_command;
@@ -93,7 +94,7 @@ fn only_the_planned_disk_is_written() {
     let Some(path) = sandbox.disk() else { return };
     let erase = |size, serial: &str, signatures: &[&str], args: &[&str]| {
         let signatures = signatures.iter().copied().map(str::to_owned).collect();
-        let blank = Blank { path: path.clone(), size, serial: serial.to_owned(), signatures, is_kept: false };
+        let blank = ExpectedDisk { path: path.clone(), size, serial: serial.to_owned(), signatures, is_kept: false };
         let Job::Run(argv, _) = run(args) else { unreachable!() };
         sandbox.step(&Job::Erase(blank, argv), "")
     };

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui::provision::{Address, Disk, Drbd, Facts, Fresh, Host, Input, KeyPair, Machine, Net, Probe, Spec, Unit};
+use hatui::provision::{Address, Disk, Drbd, Facts, Host, Input, KeyPair, Machine, Net, NewKeys, Probe, Spec, Unit};
 
 /// Compares a text with its golden file in `snapshots/provision`.
 pub(crate) fn golden(name: &str, text: impl AsRef<str>) {
@@ -90,7 +90,7 @@ pub(crate) fn facts(machines: impl IntoIterator<Item = Machine>) -> Facts {
         others: BTreeMap::new(),
         secrets: BTreeMap::new(),
         nodes: machines.into_iter().map(|machine| Probe::Read(Box::new(machine))).collect(),
-        fresh: Fresh {
+        fresh: NewKeys {
             logins: vec!["ssh-ed25519 AAAAlogin admin@desk".to_owned()],
             host_keys: (0..4).map(|at| (format!("ha-node-{}", at + 1), pair(&format!("host{at}")))).collect(),
             fence_key: pair("fence"),

@@ -372,12 +372,12 @@ fn safe_to_reboot_or_not_with_every_reason() {
         ("a resync with the time", "ha-node-1", Outlook::Down, "no UpToDate copy of store would be left"),
         ("no quorum anywhere", "ha-node-1", Outlook::Down, "no quorum even now"),
     ];
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for (start, name, outlook, reason) in table {
         let answer = reboot(start, name);
         if answer.outlook != *outlook || !has_reason(&answer, reason) {
-            wrong.push(format!("{start}, {name}: {:?}\n  {:#?}", answer.outlook, answer.reasons));
+            failures.push(format!("{start}, {name}: {:?}\n  {:#?}", answer.outlook, answer.reasons));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }

@@ -93,7 +93,7 @@ impl Oracle {
 }
 
 /// Whether the reasons for one node contradict the scheduler, or are missing.
-fn wrong(place: &Place, is_placed: bool, is_never: bool) -> bool {
+fn is_incorrect(place: &Place, is_placed: bool, is_never: bool) -> bool {
     let kept_away = place.reasons.iter().any(|reason| !reason.cause.is_preference());
     let explained = !place.reasons.is_empty() && place.reasons.iter().all(|reason| reason.kind() != "unexplained");
     (is_placed && kept_away) || (!is_placed && is_never && !explained)
@@ -128,7 +128,7 @@ fn check(seed: u64, folder: &Path) -> (Vec<String>, usize) {
         assert_eq!(why.missing, None, "seed {seed}");
         for place in &why.nodes {
             let key = (id.clone(), place.node.to_string());
-            if wrong(place, oracle.placed.contains(&key), oracle.never.contains(&key)) {
+            if is_incorrect(place, oracle.placed.contains(&key), oracle.never.contains(&key)) {
                 bad.push(format!("seed {seed}, {id}: {place:?}"));
             }
             checked += 1;

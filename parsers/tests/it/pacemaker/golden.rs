@@ -11,7 +11,7 @@ const WIDTH: usize = 300;
 #[test]
 fn every_fixture_gives_its_golden_facts() {
     let bless = std::env::var_os("HATUI_BLESS").is_some();
-    let mut wrong = Vec::new();
+    let mut mismatches = Vec::new();
     for fixture in all().into_iter().chain(texts()) {
         let facts = fixture.facts().unwrap_or_else(|error| panic!("{}: {error}", fixture.name));
         let facts = compact(&facts);
@@ -24,11 +24,11 @@ fn every_fixture_gives_its_golden_facts() {
             continue;
         }
         match fs::read_to_string(&golden) {
-            Err(error) => wrong.push(format!("{}: no golden facts: {error}", fixture.name)),
+            Err(error) => mismatches.push(format!("{}: no golden facts: {error}", fixture.name)),
             Ok(expected) if expected != facts => {
                 let line = expected.lines().zip(facts.lines()).position(|(was, is)| was != is);
                 let at = line.unwrap_or_else(|| expected.lines().count().min(facts.lines().count()));
-                wrong.push(format!(
+                mismatches.push(format!(
                     "{} line {}:\n  expected {}\n  found    {}",
                     fixture.name,
                     at + 1,
@@ -39,7 +39,7 @@ fn every_fixture_gives_its_golden_facts() {
             Ok(_) => {}
         }
     }
-    assert!(wrong.is_empty(), "{} fixtures differ:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(mismatches.is_empty(), "{} fixtures differ:\n{}", mismatches.len(), mismatches.join("\n"));
 }
 
 #[test]

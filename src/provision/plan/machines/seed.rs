@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use serde_json::json;
 
 use super::{Guest, domain, iso};
-use crate::provision::{Fresh, Input, Net};
+use crate::provision::{Input, Net, NewKeys};
 
 /// The size of a seed in bytes. It is constant, so that an unfinished one can be written again.
 pub(super) const SIZE: usize = 256 << 10;
@@ -14,9 +14,9 @@ pub(super) const SIZE: usize = 256 << 10;
 pub(super) const DONE: &str = "/etc/cloud/cloud-init.disabled";
 
 /// The seed of a node. It contains the private host key.
-pub(super) fn seed(guest: &Guest<'_>, network: Net, fresh: &Fresh) -> Vec<u8> {
+pub(super) fn seed(guest: &Guest<'_>, network: Net, new_keys: &NewKeys) -> Vec<u8> {
     let Guest { spec, node, name, machines, .. } = *guest;
-    let host_key = fresh.host_keys.get(name).cloned().unwrap_or_default();
+    let host_key = new_keys.host_keys.get(name).cloned().unwrap_or_default();
     let gateway = machines.gateway.unwrap_or(network.address).to_string();
     let private: Cow<'_, str> = match &host_key.private {
         Input::Text(text) => text.into(),
@@ -29,7 +29,7 @@ pub(super) fn seed(guest: &Guest<'_>, network: Net, fresh: &Fresh) -> Vec<u8> {
         // Without the default user of the image.
         "users": [{ "name": "root" }],
         "disable_root": false,
-        "ssh_authorized_keys": fresh.logins,
+        "ssh_authorized_keys": new_keys.logins,
         "ssh_pwauth": false,
         "ssh_deletekeys": true,
         "ssh_keys": { "ed25519_private": private, "ed25519_public": host_key.public },

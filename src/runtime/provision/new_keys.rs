@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read as _;
 use std::path::Path;
 
-use crate::provision::{Fresh, Input, KeyPair};
+use crate::provision::{Input, KeyPair, NewKeys};
 use crate::transport::{Connection, Lane, OwnFolder, Transport};
 use crate::wire::{Argv, Exit};
 
@@ -17,7 +17,7 @@ const LIMIT: Duration = Duration::from_secs(20);
 const AUTHKEY: usize = 256;
 
 /// Makes the keys for a new cluster. Private keys are in a folder in `directory` for a moment.
-pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String]) -> Result<Fresh, String> {
+pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String]) -> Result<NewKeys, String> {
     let here = Transport::Local.connect(LIMIT).await.map_err(|error| error.0)?;
     let folder = OwnFolder::create(directory).map_err(|error| error.to_string())?;
     let pairs = async {
@@ -33,16 +33,16 @@ pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String]
     let mut authkey = vec![0; AUTHKEY];
     let random = std::fs::File::open("/dev/urandom").and_then(|mut random| random.read_exact(&mut authkey));
     random.map_err(|error| format!("/dev/urandom: {error}"))?;
-    Ok(Fresh { logins: logins(&here, home).await, host_keys, fence_key, authkey: Input::Hidden(authkey) })
+    Ok(NewKeys { logins: logins(&here, home).await, host_keys, fence_key, authkey: Input::Hidden(authkey) })
 }
 
 /// Dummy keys, for simulated machines.
-pub(super) fn simulated(names: &[String]) -> Fresh {
+pub(super) fn simulated(names: &[String]) -> NewKeys {
     let pair = |name: &str| KeyPair {
         private: Input::Hidden(format!("PRIVATE {name}\n").into_bytes()),
         public: format!("ssh-ed25519 AAAA{name}"),
     };
-    Fresh {
+    NewKeys {
         logins: vec!["ssh-ed25519 AAAAlogin demo".to_owned()],
         host_keys: names.iter().map(|name| (name.clone(), pair(name))).collect(),
         fence_key: pair("fence"),
@@ -95,12 +95,12 @@ mod tests {
         std::fs::create_dir_all(home.join(".ssh")).unwrap();
         std::fs::write(home.join(".ssh/id.pub"), "ssh-ed25519 AAAA me\n").unwrap();
         std::fs::write(home.join(".ssh/id-cert.pub"), "ssh-ed25519-cert-v01@openssh.com AAAA me\n").unwrap();
-        let fresh = make(&directory.join("run"), Some(&home), &names).await.unwrap();
-        let [first, second] = names.map(|name| &fresh.host_keys[&name]);
-        assert!(first.public.starts_with("ssh-ed25519 ") && first.public != second.public, "{fresh:?}");
-        assert!(fresh.logins.contains(&"ssh-ed25519 AAAA me".to_owned()), "{fresh:?}");
-        assert!(fresh.logins.iter().all(|key| !key.contains("-cert-")), "{fresh:?}");
-        let Input::Hidden(key) = &first.private else { panic!("{fresh:?}") };
+        let new_keys = make(&directory.join("run"), Some(&home), &names).await.unwrap();
+        let [first, second] = names.map(|name| &new_keys.host_keys[&name]);
+        assert!(first.public.starts_with("ssh-ed25519 ") && first.public != second.public, "{new_keys:?}");
+        assert!(new_keys.logins.contains(&"ssh-ed25519 AAAA me".to_owned()), "{new_keys:?}");
+        assert!(new_keys.logins.iter().all(|key| !key.contains("-cert-")), "{new_keys:?}");
+        let Input::Hidden(key) = &first.private else { panic!("{new_keys:?}") };
         assert!(key.starts_with(b"-----BEGIN OPENSSH PRIVATE KEY-----"));
         let left = std::fs::read_dir(directory.join("run")).unwrap().flatten().filter(|entry| entry.path().is_dir());
         assert_eq!(left.count(), 0);
