@@ -7,6 +7,8 @@ use std::path::PathBuf;
 use clap::error::ErrorKind;
 use clap::{Args, CommandFactory as _, FromArgMatches as _, Parser, Subcommand, ValueEnum};
 
+pub use crate::compat::cli::*;
+
 /// The version, with the commit where it is known: `0.2.0 (1a2b3c4)`.
 pub(crate) const VERSION: &str = env!("HATUI_VERSION");
 
@@ -120,7 +122,7 @@ pub enum ThemeChoice {
 
 /// The source and the output format of a command.
 #[derive(Debug, Clone, Args)]
-pub struct Looking {
+pub struct QueryArgs {
     /// Print JSON, as described in docs/*-json.md.
     #[arg(long)]
     pub json: bool,
@@ -319,7 +321,7 @@ pub enum Command {
         line: bool,
         /// Source and output format.
         #[command(flatten)]
-        how: Looking,
+        how: QueryArgs,
     },
     /// Print the event log, oldest event first, starting with the cluster's fencing and operation history.
     Events {
@@ -328,7 +330,7 @@ pub enum Command {
         follow: bool,
         /// Source and output format.
         #[command(flatten)]
-        how: Looking,
+        how: QueryArgs,
     },
     /// Preview an action without running it. Exit code: 0 possible or nothing to do, 2 refused, 3 cluster status unknown.
     Plan {
@@ -337,7 +339,7 @@ pub enum Command {
         action: Action,
         /// Source and output format.
         #[command(flatten)]
-        how: Looking,
+        how: QueryArgs,
     },
     /// Run an action, with the same preview, checks and result as on the screen.
     ///
@@ -352,7 +354,7 @@ pub enum Command {
         confirming: Confirming,
         /// Source and output format.
         #[command(flatten)]
-        how: Looking,
+        how: QueryArgs,
     },
     /// Predict the effect of a node, link or resource failure, or of a reboot, without changing the cluster.
     ///
@@ -368,7 +370,7 @@ pub enum Command {
         names: Vec<String>,
         /// Source and output format.
         #[command(flatten)]
-        how: Looking,
+        how: QueryArgs,
     },
     /// Explain where a resource runs, where else it could run, and why not on the other nodes.
     ///
@@ -380,7 +382,7 @@ pub enum Command {
         resource: String,
         /// Source and output format.
         #[command(flatten)]
-        how: Looking,
+        how: QueryArgs,
     },
     /// Print the latest log lines of a node, or about a resource from all nodes.
     ///
@@ -392,7 +394,7 @@ pub enum Command {
         name: String,
         /// Source and output format.
         #[command(flatten)]
-        how: Looking,
+        how: QueryArgs,
     },
     /// Build, change or repair a cluster as a file describes it, or check one that exists.
     ///

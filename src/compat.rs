@@ -2,6 +2,7 @@
 #![expect(missing_docs, reason = "each deprecation names the item that is documented")]
 
 pub(crate) mod action {
+    pub use crate::action::FenceAction as FenceHow;
     pub use crate::action::OutageTimeline as Course;
     pub use crate::action::ServiceOutage as Outage;
     pub use crate::action::SyntaxError as WordsError;
@@ -16,6 +17,10 @@ pub(crate) mod app {
     pub use crate::app::KeyTarget as Aim;
     pub use crate::app::Queries as Inquiries;
     pub use crate::app::Query as Inquiry;
+}
+
+pub(crate) mod cli {
+    pub use crate::cli::QueryArgs as Looking;
 }
 
 pub(crate) mod model {

@@ -2,13 +2,13 @@
 
 use core::time::Duration;
 
-use super::intent::{DrbdTask, FenceHow, Of};
+use super::intent::{DrbdTask, FenceAction, Of};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
 use crate::wire::Argv;
 
 /// All commands that change something, and the related queries.
 pub mod native {
-    use super::{Argv, DrbdName, DrbdTask, Duration, FenceHow, NodeName, Of, ResourceId, Text};
+    use super::{Argv, DrbdName, DrbdTask, Duration, FenceAction, NodeName, Of, ResourceId, Text};
 
     /// The meta attribute that stops, demotes or starts a resource.
     pub(in crate::action) const TARGET_ROLE: &str = "target-role";
@@ -48,8 +48,8 @@ pub mod native {
         }
     }
 
-    fn forgetting(how: &str, of: &Of) -> Argv {
-        let argv = Argv::new("crm_resource").arg(how);
+    fn forgetting(flag: &str, of: &Of) -> Argv {
+        let argv = Argv::new("crm_resource").arg(flag);
         match of {
             Of::Cluster => argv,
             Of::Node(node) => argv.args(["-N", node.as_str()]),
@@ -90,12 +90,12 @@ pub mod native {
     }
 
     /// Fences a node, or confirms that it is off. The tool waits for at most `limit`.
-    pub fn fence(node: &NodeName, how: FenceHow, limit: Duration) -> Argv {
-        let flag = match how {
-            FenceHow::Reboot => "--reboot",
-            FenceHow::Off => "--fence",
-            FenceHow::On => "--unfence",
-            FenceHow::Confirm => return tool("stonith_admin", &["--confirm", node.as_str()]),
+    pub fn fence(node: &NodeName, action: FenceAction, limit: Duration) -> Argv {
+        let flag = match action {
+            FenceAction::Reboot => "--reboot",
+            FenceAction::Off => "--fence",
+            FenceAction::On => "--unfence",
+            FenceAction::Confirm => return tool("stonith_admin", &["--confirm", node.as_str()]),
         };
         tool("stonith_admin", &[flag, node.as_str(), "--timeout", &limit.as_secs().to_string()])
     }
@@ -140,8 +140,8 @@ pub mod native {
             "<rsc_location rsc=\"{clone}\" id=\"{id}\"><rule role=\"{role}\" score=\"-INFINITY\" id=\"{prefix}-rule-{clone}\">\
              <expression attribute=\"#uname\" operation=\"ne\" value=\"{node}\" id=\"{prefix}-expr-{clone}\"/></rule></rsc_location>"
         );
-        let how = if is_there { "--replace" } else { "--create" };
-        tool("cibadmin", &[how, "--scope", "constraints", "--xml-text", &xml])
+        let flag = if is_there { "--replace" } else { "--create" };
+        tool("cibadmin", &[flag, "--scope", "constraints", "--xml-text", &xml])
     }
 
     /// Queries DRBD's configuration file, which can contain secrets.
@@ -223,7 +223,7 @@ mod tests {
             native::meta(&web, "target-role", None),
             native::cleanup(&Of::ResourceOn(web.clone(), node.clone())),
             native::ban(&web, &node, Some("Promoted")),
-            native::fence(&node, FenceHow::Off, Duration::from_mins(1)),
+            native::fence(&node, FenceAction::Off, Duration::from_mins(1)),
             native::remove_constraint("a\"<b"),
             native::why(&web, Some(&node)),
         ];

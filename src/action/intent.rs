@@ -17,7 +17,7 @@ pub enum Intent {
     /// Put nodes in standby, or end that.
     Standby(Vec<NodeName>, Switch),
     /// Fence a node.
-    Fence(NodeName, FenceHow),
+    Fence(NodeName, FenceAction),
     /// Start or end maintenance.
     Maintenance(Vec<Of>, Switch),
     /// Clean up failures: the cluster then tries again.
@@ -83,7 +83,7 @@ pub enum Switch {
 
 states! {
     /// How a node is fenced.
-    FenceHow {
+    FenceAction {
         /// Power off, then on.
         Reboot = "reboot",
         /// Power off.
@@ -166,8 +166,8 @@ impl Intent {
             }
             Self::Standby(nodes, Switch::On) => format!("standby {}", list(nodes)),
             Self::Standby(nodes, Switch::Off) => format!("end standby of {}", list(nodes)),
-            Self::Fence(node, FenceHow::Confirm) => format!("confirm that {node} is powered off"),
-            Self::Fence(node, how) => format!("fence {node} ({})", how.word()),
+            Self::Fence(node, FenceAction::Confirm) => format!("confirm that {node} is powered off"),
+            Self::Fence(node, action) => format!("fence {node} ({})", action.word()),
             Self::Maintenance(of, Switch::On) => format!("start maintenance of {}", list(of)),
             Self::Maintenance(of, Switch::Off) => format!("end maintenance of {}", list(of)),
             Self::Cleanup(of) => format!("clean up failures of {}", list(of)),
@@ -195,7 +195,9 @@ impl Intent {
     /// The nodes that lose all their resources.
     pub fn emptied(&self) -> &[NodeName] {
         match self {
-            Self::Fence(node, FenceHow::Reboot | FenceHow::Off | FenceHow::Confirm) => core::slice::from_ref(node),
+            Self::Fence(node, FenceAction::Reboot | FenceAction::Off | FenceAction::Confirm) => {
+                core::slice::from_ref(node)
+            }
             Self::Standby(nodes, Switch::On) => nodes,
             _ => &[],
         }
@@ -204,7 +206,7 @@ impl Intent {
     /// The node to be fenced, or whose data are to be discarded. Scripts must name it a second time.
     pub fn victim(&self) -> Option<&NodeName> {
         match self {
-            Self::Fence(node, FenceHow::Reboot | FenceHow::Off | FenceHow::Confirm) => Some(node),
+            Self::Fence(node, FenceAction::Reboot | FenceAction::Off | FenceAction::Confirm) => Some(node),
             Self::Drbd { node, task: DrbdTask::Invalidate, .. } => Some(node),
             _ => None,
         }

@@ -35,7 +35,7 @@ pub use danger::{Confirmation, Danger, Statement};
 pub use downtime::{Downtime, Moment};
 pub use execution::{Execution, Order, Progress};
 pub use expect::{Expect, Held};
-pub use intent::{DrbdTask, FenceHow, Intent, Of, Switch};
+pub use intent::{DrbdTask, FenceAction, Intent, Of, Switch};
 pub use journal::{Entry as JournalEntry, Left};
 pub use lease::Lease;
 pub use plan::{At, Guard, Plan, Request, Step, Undo, Wait};

@@ -13,25 +13,25 @@ use crate::runtime::select::{Named, alone, meant};
 pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, UserError> {
     let (options, config, paths) = (&context.options, context.config()?, &context.paths);
     let selected = if nodes.is_empty() {
-        let (_, named, how) = meant(options, &config, paths).await?;
-        vec![(named, how)]
+        let (_, named, settings) = meant(options, &config, paths).await?;
+        vec![(named, settings)]
     } else {
         nodes.iter().chain(&options.node).map(|node| alone(node, options, &config, paths)).collect::<Result<_, _>>()?
     };
     let mut out = std::io::stderr();
     let mut failed = 0_u8;
-    for (Named { address, local }, how) in
-        selected.iter().flat_map(|(named, how)| named.iter().map(move |it| (it, how)))
+    for (Named { address, local }, settings) in
+        selected.iter().flat_map(|(named, settings)| named.iter().map(move |it| (it, settings)))
     {
         if *local {
             let _ = writeln!(out, "{}: this host, no ssh needed", address.host);
             continue;
         }
         let mut command = tokio::process::Command::new("ssh");
-        if let Some(file) = &how.ssh_config {
+        if let Some(file) = &settings.ssh_config {
             command.arg("-F").arg(file);
         }
-        for (name, value) in &how.ssh_options {
+        for (name, value) in &settings.ssh_options {
             command.arg("-o").arg(format!("{name}={value}"));
         }
         if let Some(user) = &address.user {

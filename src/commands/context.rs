@@ -7,7 +7,7 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::PathBuf;
 
 use crate::app::{App, Source};
-use crate::cli::{Looking, Options};
+use crate::cli::{Options, QueryArgs};
 use crate::config::Config;
 use crate::error::UserError;
 use crate::observe::FeedOptions;
@@ -145,8 +145,8 @@ impl Context {
     }
 
     /// A session without a screen, after the first data of all nodes. With `changes`, it may change the cluster.
-    pub(super) async fn session(&self, how: &Looking, changes: bool) -> Result<HeadlessSession, UserError> {
-        let Target { app, selection, clock, .. } = match &how.demo {
+    pub(super) async fn session(&self, args: &QueryArgs, changes: bool) -> Result<HeadlessSession, UserError> {
+        let Target { app, selection, clock, .. } = match &args.demo {
             Some(scenario) => self.scenario(scenario, 1, DEMO_START)?,
             None => self.cluster().await?,
         };
@@ -155,9 +155,9 @@ impl Context {
             return Err(UserError::usage("actions are disabled: the cluster is read-only", hint));
         }
         // A command that changes nothing needs no journal.
-        let state = if changes { self.state(how.demo.is_some())? } else { State::nowhere() };
+        let state = if changes { self.state(args.demo.is_some())? } else { State::nowhere() };
         let mut session = HeadlessSession::start(app, selection.nodes, clock, state);
-        session.gather(Duration::from_secs(how.wait)).await;
+        session.gather(Duration::from_secs(args.wait)).await;
         Ok(session)
     }
 

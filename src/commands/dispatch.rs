@@ -42,13 +42,15 @@ async fn dispatch(context: &Context, command: Option<Command>) -> Result<ExitCod
         None => Box::pin(run_monitor(context)).await?,
         Some(Command::Demo { list: true, .. }) => scenarios()?,
         Some(Command::Demo { scenario, seed, .. }) => Box::pin(run_demo(context, &scenario, seed)).await?,
-        Some(Command::Status { line, how }) => status(context, &how, line).await?,
-        Some(Command::Events { follow, how }) => events(context, &how, follow).await?,
-        Some(Command::Plan { action, how }) => plan(context, &action.words(), &how).await?,
-        Some(Command::Run { action, confirming, how }) => run(context, &action.words(), &how, &confirming).await?,
-        Some(Command::WhatIf { question, names, how }) => what_if(context, question, &names, &how).await?,
-        Some(Command::Why { resource, how }) => why(context, &resource, &how).await?,
-        Some(Command::Logs { name, how }) => logs(context, &name, &how).await?,
+        Some(Command::Status { line, how: args }) => status(context, &args, line).await?,
+        Some(Command::Events { follow, how: args }) => events(context, &args, follow).await?,
+        Some(Command::Plan { action, how: args }) => plan(context, &action.words(), &args).await?,
+        Some(Command::Run { action, confirming, how: args }) => {
+            run(context, &action.words(), &args, &confirming).await?
+        }
+        Some(Command::WhatIf { question, names, how: args }) => what_if(context, question, &names, &args).await?,
+        Some(Command::Why { resource, how: args }) => why(context, &resource, &args).await?,
+        Some(Command::Logs { name, how: args }) => logs(context, &name, &args).await?,
         Some(Command::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,
         Some(Command::Connect { nodes }) => connect(context, &nodes).await?,
         Some(Command::Sudoers { user, act: true, .. }) => sudoers(&user, Allow::Act)?,

@@ -3,15 +3,15 @@
 use std::process::ExitCode;
 
 use super::{Context, need_status, print};
-use crate::cli::Looking;
+use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, Step};
 
 /// Prints the event log and, with `follow`, each new event until an interrupt.
-pub async fn events(context: &Context, how: &Looking, follow: bool) -> Result<ExitCode, UserError> {
-    let mut session = context.session(how, false).await?;
-    let outcome = print_log(&mut session, context, how.json, follow).await;
+pub async fn events(context: &Context, args: &QueryArgs, follow: bool) -> Result<ExitCode, UserError> {
+    let mut session = context.session(args, false).await?;
+    let outcome = print_log(&mut session, context, args.json, follow).await;
     session.stop().await;
     outcome
 }

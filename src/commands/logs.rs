@@ -4,15 +4,15 @@ use std::io::Write as _;
 use std::process::ExitCode;
 
 use super::{Context, need_status, print};
-use crate::cli::Looking;
+use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, Step};
 
 /// Prints the latest log lines of a node, or about a resource.
-pub async fn logs(context: &Context, name: &str, how: &Looking) -> Result<ExitCode, UserError> {
-    let mut session = context.session(how, false).await?;
-    let outcome = print_logs(&mut session, context, name, how.json).await;
+pub async fn logs(context: &Context, name: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
+    let mut session = context.session(args, false).await?;
+    let outcome = print_logs(&mut session, context, name, args.json).await;
     session.stop().await;
     outcome
 }

@@ -32,7 +32,7 @@ pub use watch::watch;
 pub use what_if::what_if;
 pub use why::why;
 
-use crate::cli::Looking;
+use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::report::Failed;
 use crate::runtime::headless::HeadlessSession;
@@ -58,8 +58,8 @@ fn need_status(session: &HeadlessSession) -> Result<(), UserError> {
 }
 
 /// Prints an error as JSON too, if JSON was requested.
-fn print_json_error(how: &Looking, error: &UserError, json: impl FnOnce(Failed<'_>) -> String) {
-    if how.json {
+fn print_json_error(args: &QueryArgs, error: &UserError, json: impl FnOnce(Failed<'_>) -> String) {
+    if args.json {
         let _ = print(&json(Failed::of(&error.what, &error.cause, &error.hint)));
     }
 }

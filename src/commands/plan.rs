@@ -7,35 +7,35 @@ use super::confirming::{is_stated, missing};
 use super::{Context, need_status, print, print_json_error};
 use crate::action::{Outcome, Refusal, SyntaxError, nearest, parse};
 use crate::app::{Copies, Event, Key, Stage};
-use crate::cli::{Confirming, Looking};
+use crate::cli::{Confirming, QueryArgs};
 use crate::error::UserError;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, Step};
 use crate::runtime::interrupts::Interrupt;
 
 /// Prints the preview of an action.
-pub async fn plan(context: &Context, action: &[String], how: &Looking) -> Result<ExitCode, UserError> {
-    act(context, action, how, None).await
+pub async fn plan(context: &Context, action: &[String], args: &QueryArgs) -> Result<ExitCode, UserError> {
+    act(context, action, args, None).await
 }
 
 /// Runs an action, if it is confirmed as its plan requires.
 pub async fn run(
     context: &Context,
     action: &[String],
-    how: &Looking,
+    args: &QueryArgs,
     given: &Confirming,
 ) -> Result<ExitCode, UserError> {
-    act(context, action, how, Some(given)).await
+    act(context, action, args, Some(given)).await
 }
 
 async fn act(
     context: &Context,
     action: &[String],
-    how: &Looking,
+    args: &QueryArgs,
     given: Option<&Confirming>,
 ) -> Result<ExitCode, UserError> {
-    let mut session = context.session(how, true).await?;
-    let outcome = acted(&mut session, context, &action.join(" "), how, given).await;
+    let mut session = context.session(args, true).await?;
+    let outcome = acted(&mut session, context, &action.join(" "), args, given).await;
     session.stop().await;
     outcome
 }
@@ -44,11 +44,11 @@ async fn acted(
     session: &mut HeadlessSession,
     context: &Context,
     action: &str,
-    how: &Looking,
+    args: &QueryArgs,
     given: Option<&Confirming>,
 ) -> Result<ExitCode, UserError> {
     if let Err(error) = need_status(session) {
-        print_json_error(how, &error, |failed| report::plan_json(&session.app, Some(failed)));
+        print_json_error(args, &error, |failed| report::plan_json(&session.app, Some(failed)));
         return Err(error);
     }
     let intent = parse(action, session.app.situation()).map_err(|error| no_action(error, action))?;
@@ -62,7 +62,7 @@ async fn acted(
         return Err(UserError::outside("no preview", cause, "run the command again"));
     }
     let show = |session: &HeadlessSession| {
-        print(&if how.json {
+        print(&if args.json {
             report::plan_json(&session.app, None)
         } else {
             report::plan_text(&session.app, 100, context.is_ascii())
@@ -74,7 +74,7 @@ async fn acted(
             let refusal = if let Some(Stage::Refused { refusal, .. }) = other { Some(refusal) } else { None };
             if let Some(reason) = refusal.and_then(Refusal::no_such_name) {
                 let error = UserError::usage(reason.words.as_str(), reason.helps.as_deref().unwrap_or_default());
-                print_json_error(how, &error, |failed| report::plan_json(&session.app, Some(failed)));
+                print_json_error(args, &error, |failed| report::plan_json(&session.app, Some(failed)));
                 return Err(error);
             }
             let is_needless = refusal.is_some_and(Refusal::is_needless);
@@ -96,7 +96,7 @@ async fn acted(
     let effects = session.app.confirm_with(given.confirm.as_deref().unwrap_or_default(), stated);
     session.perform(effects);
     let on_progress = |action: &str| {
-        if !how.json {
+        if !args.json {
             let _ = writeln!(std::io::stderr(), "{action} {}", context.ellipsis());
         }
     };

@@ -29,7 +29,7 @@ use crate::provision::{Erasure, Facts, Plan, PlanFn, Spec, plan_erasing, replace
 use crate::report::{Failed, provision_error_json, provision_json, provision_text};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
-use crate::runtime::provision::{Access, Connections, Here, Purpose};
+use crate::runtime::provision::{Access, Connections, LocalHost, Purpose};
 use crate::runtime::state::State;
 
 pub(super) use wizard::demo;
@@ -89,7 +89,7 @@ async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDis
 struct ProvisionContext {
     spec: Arc<Spec>,
     connections: Arc<Connections>,
-    here: Here,
+    local_host: LocalHost,
     clock: Clock,
     /// The directory for the host keys and the log.
     folder: PathBuf,
@@ -103,8 +103,8 @@ impl ProvisionContext {
         let folder = own_folder()?;
         let known_hosts = known_hosts(&folder, &spec);
         let connections = Connections::of(&spec, &access, known_hosts, &context.paths, clock)?;
-        let here = Here::read(context.paths.host.clone());
-        Ok(Self { spec, connections: Arc::new(connections), here, clock, folder })
+        let local_host = LocalHost::read(context.paths.host.clone());
+        Ok(Self { spec, connections: Arc::new(connections), local_host, clock, folder })
     }
 
     /// Plans what the file describes. `disks`: the permissions of the command line; `replaced`: the dead node whose machine is
@@ -128,12 +128,12 @@ impl ProvisionContext {
 
     /// A planner that also checks this host.
     fn checked(&self, plan: impl Fn(&Spec, &Facts) -> Plan + Send + Sync + 'static) -> PlanFn {
-        let (spec, here) = (Arc::clone(&self.spec), self.here.clone());
+        let (spec, local_host) = (Arc::clone(&self.spec), self.local_host.clone());
         Arc::new(move |facts: &Facts| {
             let mut plan = plan(&spec, facts);
             // An adopted cluster is only read.
             if !spec.is_adopted {
-                here.check(&spec, facts, &mut plan);
+                local_host.check(&spec, facts, &mut plan);
             }
             plan
         })

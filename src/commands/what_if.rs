@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use super::{Context, need_status, print, print_json_error};
 use crate::action::whatif::{self, Outlook, Question};
 use crate::app::{App, Asked};
-use crate::cli::{Looking, WhatIf};
+use crate::cli::{QueryArgs, WhatIf};
 use crate::error::UserError;
 use crate::model::{NodeName, ResourceId};
 use crate::report;
@@ -17,10 +17,10 @@ pub async fn what_if(
     context: &Context,
     question: WhatIf,
     names: &[String],
-    how: &Looking,
+    args: &QueryArgs,
 ) -> Result<ExitCode, UserError> {
-    let mut session = context.session(how, false).await?;
-    let outcome = answered(&mut session, context, question, names, how).await;
+    let mut session = context.session(args, false).await?;
+    let outcome = answered(&mut session, context, question, names, args).await;
     session.stop().await;
     outcome
 }
@@ -30,15 +30,15 @@ async fn answered(
     context: &Context,
     question: WhatIf,
     names: &[String],
-    how: &Looking,
+    args: &QueryArgs,
 ) -> Result<ExitCode, UserError> {
     if let Err(error) = need_status(session) {
-        print_json_error(how, &error, |failed| report::what_if_json(&session.app, Err(failed)));
+        print_json_error(args, &error, |failed| report::what_if_json(&session.app, Err(failed)));
         return Err(error);
     }
     let (asked, questions) = questions(&session.app, question, names)?;
     let outlook = query(session, asked, questions, context.ellipsis()).await;
-    let text = if how.json {
+    let text = if args.json {
         report::what_if_json(&session.app, Ok(asked))
     } else {
         report::what_if_text(&session.app, asked, 100, context.is_ascii())

@@ -3,16 +3,16 @@
 use std::process::ExitCode;
 
 use super::{Context, need_status, print, print_json_error};
-use crate::cli::Looking;
+use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::model::ResourceId;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, Step};
 
 /// Prints why a resource runs on its node, and why not on the others.
-pub async fn why(context: &Context, resource: &str, how: &Looking) -> Result<ExitCode, UserError> {
-    let mut session = context.session(how, false).await?;
-    let outcome = answered(&mut session, context, &ResourceId::new(resource), how).await;
+pub async fn why(context: &Context, resource: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
+    let mut session = context.session(args, false).await?;
+    let outcome = answered(&mut session, context, &ResourceId::new(resource), args).await;
     session.stop().await;
     outcome
 }
@@ -21,7 +21,7 @@ async fn answered(
     session: &mut HeadlessSession,
     context: &Context,
     resource: &ResourceId,
-    how: &Looking,
+    args: &QueryArgs,
 ) -> Result<ExitCode, UserError> {
     let known = need_status(session).and_then(|()| {
         if session.app.situation().has_resource(resource) {
@@ -30,13 +30,13 @@ async fn answered(
         Err(UserError::usage(format!("no such resource: {resource}"), "`hatui status` lists the resources"))
     });
     if let Err(error) = known {
-        print_json_error(how, &error, |failed| report::why_json(&session.app, resource, Some(failed)));
+        print_json_error(args, &error, |failed| report::why_json(&session.app, resource, Some(failed)));
         return Err(error);
     }
     let effects = session.app.ask_why(resource);
     session.perform(effects);
     while session.app.explanation().is_some_and(|asked| !asked.is_over()) && session.step().await == Step::Told {}
-    let text = if how.json {
+    let text = if args.json {
         report::why_json(&session.app, resource, None)
     } else {
         report::why_text(&session.app, 100, context.is_ascii())

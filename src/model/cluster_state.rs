@@ -163,8 +163,8 @@ impl ClusterState {
             return Vec::new();
         }
         let is_unclean = |node: &NodeName| self.node(node).is_some_and(|row| row.state.is_unclean());
-        let here: Vec<&NodeName> = part.on.iter().filter(|node| !is_unclean(node)).collect();
-        if here.len() > 1 { here } else { Vec::new() }
+        let active: Vec<&NodeName> = part.on.iter().filter(|node| !is_unclean(node)).collect();
+        if active.len() > 1 { active } else { Vec::new() }
     }
 
     /// Whether a monitored node has not sent any data yet.

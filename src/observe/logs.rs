@@ -47,8 +47,8 @@ pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
             Item::Error(_) => {}
         }
     }
-    for (how, lines) in &parts {
-        let entries = match how.as_str() {
+    for (format, lines) in &parts {
+        let entries = match format.as_str() {
             "journal" => log::journal(lines),
             "dmesg" => log::dmesg(lines),
             _ => log::file(lines),

@@ -95,9 +95,9 @@ fn base(id: &str) -> ResourceId {
 }
 
 /// Converts the output of `crm_simulate` in the given mode. Only the mode `simulate` prints the resulting state.
-fn simulation(found: &simulate::Simulation<'_>, how: Option<&str>) -> Simulation {
-    let mut result = Simulation { status_stays: how != Some("simulate"), ..Simulation::default() };
-    if how == Some("text") {
+fn simulation(found: &simulate::Simulation<'_>, mode: Option<&str>) -> Simulation {
+    let mut result = Simulation { status_stays: mode != Some("simulate"), ..Simulation::default() };
+    if mode == Some("text") {
         result.troubles.push(Text::new("this version of crm_simulate prints only text: resulting state unknown"));
     }
     if let Some(status) = &found.status {
@@ -174,8 +174,8 @@ fn step(step: &simulate::Step<'_>) -> Option<SimulatedStep> {
             interval_ms: interval_ms.unwrap_or(0),
         }),
         simulate::Step::Fencing { operation, target } => {
-            let how = operation.as_deref().unwrap_or("fence");
-            Some(SimulatedStep::Fence(Text::new(how), NodeName::new(target.as_ref()?)))
+            let action = operation.as_deref().unwrap_or("fence");
+            Some(SimulatedStep::Fence(Text::new(action), NodeName::new(target.as_ref()?)))
         }
     }
 }

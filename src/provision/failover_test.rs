@@ -13,7 +13,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::{Check, Facts, Level, Section, Spec, Step, Volume, is_recorded};
-use crate::action::{Downtime, FenceHow, Intent, Situation, Stopwatch};
+use crate::action::{Downtime, FenceAction, Intent, Situation, Stopwatch};
 use crate::model::NodeName;
 use crate::wire::Stamp;
 
@@ -433,7 +433,7 @@ impl FailoverTest {
                 let resource = service.ok_or("no resource mounts the volume")?;
                 TestOrder::Act(Intent::Move { resource, to: node, keep: false })
             }
-            Test::Fence(_) => TestOrder::Act(Intent::Fence(node, FenceHow::Reboot)),
+            Test::Fence(_) => TestOrder::Act(Intent::Fence(node, FenceAction::Reboot)),
             Test::Power(_) => {
                 let step = steps::power_off(&self.spec, &self.facts, target)
                     .ok_or("no single fence device in the file cuts its power")?;

@@ -59,7 +59,7 @@ fn one(app: &App, row: &Row) -> Value {
         "outlook": answer.map_or(Outlook::Unknown, |answer| answer.outlook).word(),
         "quorum_kept": answer.and_then(|answer| answer.quorum),
         "fences": fences
-            .map(|(node, how, why)| json!({ "node": node, "how": how, "why": why }))
+            .map(|(node, action, why)| json!({ "node": node, "how": action, "why": why }))
             .collect::<Value>(),
         "services": all().flat_map(|answer| &answer.services).map(service).collect::<Value>(),
         "stays_down": answer.map(Answer::stays_down).unwrap_or_default(),

@@ -12,7 +12,7 @@ use tokio::time::timeout;
 use super::clock::{Clock, instant};
 use super::node_task::{CONNECTING, Order, Watched, keep, nonce};
 use super::runs::Ask;
-use super::select::is_here;
+use super::select::is_local_host;
 use super::state::Written;
 use crate::action::preview::PROGRAM;
 use crate::app::{Event, Job};
@@ -89,7 +89,7 @@ impl NodePool {
         let transport = match &self.pattern {
             // ssh would parse this name as an option.
             _ if key.as_str().starts_with('-') => return false,
-            _ if is_here(self.host.as_deref(), key.as_str()) => Transport::Local,
+            _ if is_local_host(self.host.as_deref(), key.as_str()) => Transport::Local,
             Some(Transport::Ssh(target)) => Transport::Ssh(SshTarget { host: key.to_string(), ..target.clone() }),
             Some(Transport::Simulated(cluster, _)) => Transport::Simulated(cluster.clone(), key.clone()),
             Some(Transport::Local | Transport::Machine(..)) | None => return false,

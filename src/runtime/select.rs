@@ -44,14 +44,14 @@ pub struct HostPaths {
 }
 
 /// The connection settings of a cluster.
-pub(crate) struct How {
+pub(crate) struct ConnectionSettings {
     pub(crate) ssh_config: Option<PathBuf>,
     pub(crate) ssh_options: Vec<(String, String)>,
     read_only: bool,
     pub(crate) feeds: FeedOptions,
 }
 
-impl How {
+impl ConnectionSettings {
     pub(crate) fn new(options: &Options) -> Self {
         Self {
             ssh_config: options.ssh_config.clone(),
@@ -83,15 +83,15 @@ pub(crate) struct Named {
 
 /// Selects the nodes to monitor, and prepares ssh.
 pub async fn select(options: &Options, config: &Config, paths: &HostPaths) -> Result<Selection, UserError> {
-    let (title, named, how) = meant(options, config, paths).await?;
-    let ssh = match prepare_ssh(how.ssh_config.as_deref(), &how.ssh_options, paths) {
+    let (title, named, settings) = meant(options, config, paths).await?;
+    let ssh = match prepare_ssh(settings.ssh_config.as_deref(), &settings.ssh_options, paths) {
         Ok(ssh) => Some(Arc::new(ssh)),
         // ssh is needed only if a remote node is added later.
         Err(_) if named.iter().all(|node| node.local) => None,
         Err(error) => return Err(error),
     };
-    let nodes = watched(named, ssh.as_ref(), how.feeds);
-    Ok(Selection { title, nodes, read_only: how.read_only, ssh, host: paths.host.clone() })
+    let nodes = watched(named, ssh.as_ref(), settings.feeds);
+    Ok(Selection { title, nodes, read_only: settings.read_only, ssh, host: paths.host.clone() })
 }
 
 /// The nodes from `--cluster` or `--node`, else of the cluster this host belongs to, else of the only cluster in the file;
@@ -100,20 +100,20 @@ pub(crate) async fn meant(
     options: &Options,
     config: &Config,
     paths: &HostPaths,
-) -> Result<(Option<String>, Vec<Named>, How), UserError> {
-    let mut how = How::new(options);
+) -> Result<(Option<String>, Vec<Named>, ConnectionSettings), UserError> {
+    let mut settings = ConnectionSettings::new(options);
     let mut title = None;
     let named = if let Some(name) = &options.cluster {
         title = Some(name.clone());
-        from_cluster(config.cluster(name)?, &mut how, paths)?
+        from_cluster(config.cluster(name)?, &mut settings, paths)?
     } else if !options.node.is_empty() {
-        here(parse_all(&options.node)?, paths)
+        mark_local(parse_all(&options.node)?, paths)
     } else {
         match (detect().await, config.clusters.iter().collect::<Vec<_>>().as_slice()) {
             (Ok(nodes), _) => nodes,
             (Err(_), [(name, cluster)]) => {
                 title = Some((*name).clone());
-                from_cluster(cluster, &mut how, paths)?
+                from_cluster(cluster, &mut settings, paths)?
             }
             (Err(nothing), []) => return Err(nothing),
             (Err(_), several) => {
@@ -125,7 +125,7 @@ pub(crate) async fn meant(
             }
         }
     };
-    Ok((title, named, how))
+    Ok((title, named, settings))
 }
 
 /// Adds the transport to each node: local for this host, ssh for the others.
@@ -146,9 +146,13 @@ fn watched(named: Vec<Named>, ssh: Option<&Arc<SshOptions>>, options: FeedOption
     each.collect()
 }
 
-fn from_cluster(cluster: &ClusterConfig, how: &mut How, paths: &HostPaths) -> Result<Vec<Named>, UserError> {
-    how.add(cluster);
-    Ok(here(listed(cluster)?, paths))
+fn from_cluster(
+    cluster: &ClusterConfig,
+    settings: &mut ConnectionSettings,
+    paths: &HostPaths,
+) -> Result<Vec<Named>, UserError> {
+    settings.add(cluster);
+    Ok(mark_local(listed(cluster)?, paths))
 }
 
 /// The nodes of a cluster in the clusters file, with its default user and port.
@@ -168,8 +172,8 @@ pub(crate) fn alone(
     options: &Options,
     config: &Config,
     paths: &HostPaths,
-) -> Result<(Vec<Named>, How), UserError> {
-    let (mut how, mut address) = (How::new(options), NodeAddress::parse(node)?);
+) -> Result<(Vec<Named>, ConnectionSettings), UserError> {
+    let (mut settings, mut address) = (ConnectionSettings::new(options), NodeAddress::parse(node)?);
     let clusters = match &options.cluster {
         Some(name) => vec![config.cluster(name)?],
         None => config.clusters.values().collect(),
@@ -181,7 +185,7 @@ pub(crate) fn alone(
         };
         let known = listed(cluster)?.into_iter().find(same).map(|known| known.address);
         if known.is_some() || options.cluster.is_some() {
-            how.add(cluster);
+            settings.add(cluster);
             // A member that the file does not name is reached like the others.
             let (user, port) = known.map_or((cluster.user.clone(), cluster.port), |known| (known.user, known.port));
             address.user = address.user.or(user);
@@ -189,19 +193,19 @@ pub(crate) fn alone(
             break;
         }
     }
-    Ok((here(vec![Named { address, local: false }], paths), how))
+    Ok((mark_local(vec![Named { address, local: false }], paths), settings))
 }
 
 /// Marks this host, which needs no ssh. An address with a user or a port is always reached by ssh.
-fn here(mut named: Vec<Named>, paths: &HostPaths) -> Vec<Named> {
+fn mark_local(mut named: Vec<Named>, paths: &HostPaths) -> Vec<Named> {
     for node in named.iter_mut().filter(|node| node.address.user.is_none() && node.address.port.is_none()) {
-        node.local = is_here(paths.host.as_deref(), &node.address.host);
+        node.local = is_local_host(paths.host.as_deref(), &node.address.host);
     }
     named
 }
 
 /// Whether `name` is this host's name `own`, with or without the domain.
-pub(super) fn is_here(own: Option<&str>, name: &str) -> bool {
+pub(super) fn is_local_host(own: Option<&str>, name: &str) -> bool {
     let own = own.unwrap_or_default();
     let short = own.split('.').next().unwrap_or_default();
     !own.is_empty() && (name.eq_ignore_ascii_case(own) || name.eq_ignore_ascii_case(short))
@@ -263,13 +267,13 @@ fn nothing(cause: Option<String>) -> UserError {
 
 /// Lists the nodes of the cluster that this host belongs to.
 async fn detect() -> Result<Vec<Named>, UserError> {
-    let here = Transport::Local.connect(Duration::from_secs(1)).await.map_err(|_| nothing(None))?;
+    let local = Transport::Local.connect(Duration::from_secs(1)).await.map_err(|_| nothing(None))?;
     let limit = Duration::from_secs(5);
-    let name = here.run(&tool_path("crm_node").arg("-n"), Lane::Command, limit).await;
+    let name = local.run(&tool_path("crm_node").arg("-n"), Lane::Command, limit).await;
     if name.exit == Exit::Code(127) {
         return Err(nothing(None));
     }
-    let list = here.run(&tool_path("crm_node").arg("-l"), Lane::Command, limit).await;
+    let list = local.run(&tool_path("crm_node").arg("-l"), Lane::Command, limit).await;
     detected(&name, &list)
 }
 
@@ -365,7 +369,7 @@ mod tests {
     fn a_host_that_is_named_and_is_this_one_needs_no_ssh() {
         let is_local = |own: &str, node: &str| {
             let paths = HostPaths { host: (!own.is_empty()).then(|| own.to_owned()), ..HostPaths::default() };
-            here(parse_all(&[node.to_owned()]).unwrap(), &paths)[0].local
+            mark_local(parse_all(&[node.to_owned()]).unwrap(), &paths)[0].local
         };
         assert!(is_local("ha-node-1", "ha-node-1") && is_local("ha-node-1", "HA-node-1"));
         assert!(
@@ -381,12 +385,12 @@ mod tests {
         for by_ssh in ["root@ha-node-1", "ha-node-1:22"] {
             assert!(!is_local("ha-node-1", by_ssh), "{by_ssh}");
         }
-        let mut how = How::new(&Options::default());
+        let mut settings = ConnectionSettings::new(&Options::default());
         let file = "[cluster.shop]\nnodes = [\"ha-node-1\", \"ha-node-2\"]\n[cluster.far]\nnodes = [\"ha-node-1\"]\nuser = \"root\"\n";
         let config = Config::parse(file, Path::new("clusters.toml")).unwrap();
         let paths = HostPaths { host: Some("ha-node-1".to_owned()), ..HostPaths::default() };
         let mut local = |name: &str| -> Vec<bool> {
-            let named = from_cluster(config.cluster(name).unwrap(), &mut how, &paths).unwrap();
+            let named = from_cluster(config.cluster(name).unwrap(), &mut settings, &paths).unwrap();
             named.iter().map(|node| node.local).collect()
         };
         assert_eq!((local("shop"), local("far")), (vec![true, false], vec![false]));
@@ -399,10 +403,10 @@ mod tests {
         let config = Config::parse(file, Path::new("clusters.toml")).unwrap();
         let resolve = |node: &str, cluster: Option<&str>| {
             let options = Options { cluster: cluster.map(str::to_owned), ..Options::default() };
-            let (mut named, how) = alone(node, &options, &config, &HostPaths::default()).unwrap();
+            let (mut named, settings) = alone(node, &options, &config, &HostPaths::default()).unwrap();
             let NodeAddress { user, port, .. } = named.remove(0).address;
-            let jumps = how.ssh_options == [("ProxyJump".to_owned(), "bastion".to_owned())];
-            assert_eq!(jumps, how.ssh_config == Some(PathBuf::from("/far")), "{node}");
+            let jumps = settings.ssh_options == [("ProxyJump".to_owned(), "bastion".to_owned())];
+            assert_eq!(jumps, settings.ssh_config == Some(PathBuf::from("/far")), "{node}");
             (user.unwrap_or_default(), port, jumps)
         };
         let is = |user: &str, port: Option<u16>, jumps: bool| (user.to_owned(), port, jumps);

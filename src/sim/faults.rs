@@ -86,8 +86,8 @@ impl World {
             }
             What::Replication(disk) | What::Data(disk) if repairs => self.reconnect(disk),
             What::Replication(disk) => {
-                let here = usize::from(self.disks[disk].copies[0].primary);
-                self.disconnect(disk, here);
+                let end = usize::from(self.disks[disk].copies[0].primary);
+                self.disconnect(disk, end);
             }
             What::Data(disk) => self.split_brain(disk, [48 * 1024; 2]),
             What::Resync(index) => {

@@ -71,39 +71,39 @@ impl Watch {
     }
 
     pub(super) fn poll_pacemaker(&mut self, world: &World, node: Ix) -> Vec<u8> {
-        let (here, machine) = ((world, node), &world.machines[node]);
+        let (source, machine) = ((world, node), &world.machines[node]);
         let (epoch, updates) = world.side_of(node).map_or((0, 0), |side| (side.epoch, side.updates));
         let state = Some((machine.side, epoch, updates, machine.pacemaker));
         if core::mem::replace(&mut self.last_state, state) == state {
             return Vec::new();
         }
-        let mut text = self.report(here, "cib", "cibadmin", &["-Q", "-n"]);
+        let mut text = self.report(source, "cib", "cibadmin", &["-Q", "-n"]);
         if !self.headers_only {
             let args = ["-1", "--output-as=xml", "-r", "-R", "--fence-history=3"];
-            text.extend(self.report(here, "document", "crm_mon", &args));
+            text.extend(self.report(source, "document", "crm_mon", &args));
         }
         let epoch = Some((machine.side, epoch));
         if core::mem::replace(&mut self.epoch, epoch) != epoch {
             for (kind, scope) in [("constraints", "constraints"), ("options", "crm_config"), ("attributes", "nodes")] {
-                text.extend(self.report(here, kind, "cibadmin", &["-Q", "-o", scope]));
+                text.extend(self.report(source, kind, "cibadmin", &["-Q", "-o", scope]));
             }
         }
         text
     }
 
     pub(super) fn poll_corosync(&mut self, world: &World, node: Ix) -> Vec<u8> {
-        let (here, machine) = ((world, node), &world.machines[node]);
+        let (source, machine) = ((world, node), &world.machines[node]);
         let mut text = Vec::new();
         let state = Some((machine.side, world.corosync_moves, 0, machine.corosync));
         if core::mem::replace(&mut self.last_state, state) != state {
-            text.extend(self.report(here, "quorum", "corosync-quorumtool", &["-s"]));
-            text.extend(self.report(here, "links", "corosync-cfgtool", &["-s"]));
-            text.extend(self.report(here, "reach", "corosync-cfgtool", &["-n"]));
+            text.extend(self.report(source, "quorum", "corosync-quorumtool", &["-s"]));
+            text.extend(self.report(source, "links", "corosync-cfgtool", &["-s"]));
+            text.extend(self.report(source, "reach", "corosync-cfgtool", &["-n"]));
         }
         let due = |last: Option<Stamp>, ms| last.is_none_or(|at| world.now.since(at).as_millis() >= ms);
         if due(self.latency_at, 4990) {
             self.latency_at = Some(world.now);
-            text.extend(self.report(here, "latency", "corosync-cmapctl", &["-m", "stats", "stats.knet."]));
+            text.extend(self.report(source, "latency", "corosync-cmapctl", &["-m", "stats", "stats.knet."]));
         }
         if due(self.clock_at, 59_990) {
             self.clock_at = Some(world.now);
@@ -115,11 +115,11 @@ impl Watch {
     pub(super) fn poll_drbd(&mut self, world: &mut World, node: Ix) -> Vec<u8> {
         (0..world.disks.len()).for_each(|index| world.disks[index].account(world.now));
         let objects = drbd::objects(world, node);
-        let here = world.disks.iter().any(|disk| disk.end(node).is_some());
+        let has_disk = world.disks.iter().any(|disk| disk.end(node).is_some());
         let is_due = core::mem::take(&mut self.asked);
         let asked = is_due && !world.scenario.drbd_84;
         let text = match &self.objects {
-            _ if !here => String::new(),
+            _ if !has_disk => String::new(),
             None => drbd::dump(&objects),
             Some(before) => drbd::changes(before, &objects, asked),
         };
@@ -127,7 +127,7 @@ impl Watch {
             self.objects = Some(objects);
         }
         let mut text = text.into_bytes();
-        if is_due && here && world.scenario.drbd_84 {
+        if is_due && has_disk && world.scenario.drbd_84 {
             text.extend(self.frame("proc", "rc=0", Some(drbd::proc_drbd(world, node).as_bytes())));
         }
         text

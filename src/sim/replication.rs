@@ -304,25 +304,25 @@ impl World {
     }
 
     /// `drbdadm disconnect` on one end.
-    pub(super) fn disconnect(&mut self, index: usize, here: usize) {
+    pub(super) fn disconnect(&mut self, index: usize, end: usize) {
         let (generation, now) = (self.next_id(), self.now);
         let disk = self.disk(index);
-        if disk.copies[here].connection == Connection::StandAlone {
+        if disk.copies[end].connection == Connection::StandAlone {
             return;
         }
         disk.lost = Some(now);
-        let peer_primary = disk.copies[1 - here].primary;
+        let peer_primary = disk.copies[1 - end].primary;
         let left = disk.break_off();
-        disk.copies[1 - here].ahead = disk.copies[1 - here].ahead.max(left);
-        if disk.copies[here].data == Data::UpToDate && peer_primary && disk.connected() {
-            disk.copies[here].data = Data::Outdated;
+        disk.copies[1 - end].ahead = disk.copies[1 - end].ahead.max(left);
+        if disk.copies[end].data == Data::UpToDate && peer_primary && disk.connected() {
+            disk.copies[end].data = Data::Outdated;
         }
-        disk.copies[here].connection = Connection::StandAlone;
-        if disk.copies[1 - here].connection == Connection::Connected {
-            disk.copies[1 - here].connection = Connection::Connecting;
+        disk.copies[end].connection = Connection::StandAlone;
+        if disk.copies[1 - end].connection == Connection::Connected {
+            disk.copies[1 - end].connection = Connection::Connecting;
         }
         if peer_primary {
-            disk.diverge(1 - here, generation);
+            disk.diverge(1 - end, generation);
         }
         self.helper(index, "disconnected");
         self.drbd_moved(index);

@@ -151,8 +151,8 @@ impl World {
                 }
             }
             Feed::Drbd => {
-                let here = self.disks.iter().any(|disk| disk.end(node).is_some());
-                let (mode, version) = match (here, self.scenario.drbd_84) {
+                let has_disk = self.disks.iter().any(|disk| disk.end(node).is_some());
+                let (mode, version) = match (has_disk, self.scenario.drbd_84) {
                     (true, false) => ("mode=poll", answers::drbd::VERSION),
                     (true, true) => ("mode=events", answers::drbd::VERSION),
                     (false, _) => ("mode=absent", ""),
@@ -243,10 +243,10 @@ impl World {
     }
 
     pub(super) fn emit(&mut self, id: RunId, output: Output) {
-        let from_here = matches!(output, Output::Exit(Exit::Lost | Exit::NotStarted(_)));
+        let is_from_client = matches!(output, Output::Exit(Exit::Lost | Exit::NotStarted(_)));
         match self.liveness(id) {
             _ if !self.runs.contains_key(&id) => return,
-            _ if from_here => {}
+            _ if is_from_client => {}
             Liveness::Firm => {}
             Liveness::Frozen => return self.after(Duration::from_millis(500), Event::Say(id, output)),
             Liveness::Gone => return,
@@ -283,9 +283,9 @@ impl World {
     }
 
     fn drbd_watchers(&self, index: usize) -> Vec<(RunId, Ix)> {
-        let here = |run: &Run| run.watch.as_ref().is_some_and(|watch| watch.feed == Feed::Drbd);
-        let here = |run: &Run| here(run) && self.disks[index].end(run.node).is_some();
-        self.runs.iter().filter(|(_, run)| here(run)).map(|(id, run)| (*id, run.node)).collect()
+        let is_watcher = |run: &Run| run.watch.as_ref().is_some_and(|watch| watch.feed == Feed::Drbd);
+        let is_watcher = |run: &Run| is_watcher(run) && self.disks[index].end(run.node).is_some();
+        self.runs.iter().filter(|(_, run)| is_watcher(run)).map(|(id, run)| (*id, run.node)).collect()
     }
 
     /// Updates the watchers of a disk after a change.

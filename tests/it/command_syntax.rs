@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use crate::support::world::World;
-use hatui::action::{DrbdTask, FenceHow, Intent, Of, Switch, SyntaxError, completions, parse, plan};
+use hatui::action::{DrbdTask, FenceAction, Intent, Of, Switch, SyntaxError, completions, parse, plan};
 use hatui::model::{DrbdName, NodeName, ResourceId, Text};
 use proptest::prelude::*;
 
@@ -81,13 +81,13 @@ fn table() -> Vec<(&'static str, Intent)> {
         ("property set maintenance-mode=false", Intent::Maintenance(vec![Of::Cluster], off)),
         ("crm configure property maintenance-mode=true", Intent::Maintenance(vec![Of::Cluster], on)),
         ("crm configure property maintenance-mode=false", Intent::Maintenance(vec![Of::Cluster], off)),
-        ("node fence ha-node-1", Intent::Fence(node("ha-node-1"), FenceHow::Reboot)),
-        ("pcs stonith fence ha-node-1", Intent::Fence(node("ha-node-1"), FenceHow::Reboot)),
-        ("pcs stonith fence ha-node-1 --off", Intent::Fence(node("ha-node-1"), FenceHow::Off)),
-        ("fence ha-node-1 off", Intent::Fence(node("ha-node-1"), FenceHow::Off)),
-        ("fence ha-node-1 on", Intent::Fence(node("ha-node-1"), FenceHow::On)),
-        ("stonith confirm ha-node-1", Intent::Fence(node("ha-node-1"), FenceHow::Confirm)),
-        ("crm node clearstate ha-node-1", Intent::Fence(node("ha-node-1"), FenceHow::Confirm)),
+        ("node fence ha-node-1", Intent::Fence(node("ha-node-1"), FenceAction::Reboot)),
+        ("pcs stonith fence ha-node-1", Intent::Fence(node("ha-node-1"), FenceAction::Reboot)),
+        ("pcs stonith fence ha-node-1 --off", Intent::Fence(node("ha-node-1"), FenceAction::Off)),
+        ("fence ha-node-1 off", Intent::Fence(node("ha-node-1"), FenceAction::Off)),
+        ("fence ha-node-1 on", Intent::Fence(node("ha-node-1"), FenceAction::On)),
+        ("stonith confirm ha-node-1", Intent::Fence(node("ha-node-1"), FenceAction::Confirm)),
+        ("crm node clearstate ha-node-1", Intent::Fence(node("ha-node-1"), FenceAction::Confirm)),
         ("constraint remove a b", Intent::Clear(vec![Text::new("a"), Text::new("b")])),
         ("constraint delete a", Intent::Clear(vec![Text::new("a")])),
         ("drbd connect store ha-node-1", drbd(DrbdTask::Connect)),

@@ -35,12 +35,12 @@ fn shown(app: &mut App) -> String {
 }
 
 /// Asserts that nothing was requested, offered or started, and that the refusal is shown.
-fn refused(app: &mut App, effects: &[Effect], how: &str) {
-    assert!(effects.is_empty(), "{how}: {effects:?}");
-    assert!(app.actions().current().is_none() && app.rolling().is_none(), "{how}");
+fn refused(app: &mut App, effects: &[Effect], label: &str) {
+    assert!(effects.is_empty(), "{label}: {effects:?}");
+    assert!(app.actions().current().is_none() && app.rolling().is_none(), "{label}");
     let offers = |overlay: &Overlay| matches!(overlay, Overlay::Choose { .. } | Overlay::Action { .. });
-    assert!(!app.screen().overlays.iter().any(offers), "{how}: {:?}", app.screen().overlays);
-    assert!(app.screen().notice.is_some(), "{how}: nothing is said");
+    assert!(!app.screen().overlays.iter().any(offers), "{label}: {:?}", app.screen().overlays);
+    assert!(app.screen().notice.is_some(), "{label}: nothing is said");
 }
 
 fn action_commands() -> impl Iterator<Item = (Command, Key, &'static str)> {

@@ -26,16 +26,16 @@ fn settings(terminal: &Terminal) -> Vec<String> {
 }
 
 /// Waits for the end and checks that the terminal is restored; returns the exit code, and the output after hatui.
-fn restored(mut terminal: Terminal, how: &str) -> (String, String) {
-    assert_eq!(terminal.wait_given_back(15), 0, "{how}");
+fn restored(mut terminal: Terminal, case: &str) -> (String, String) {
+    assert_eq!(terminal.wait_given_back(15), 0, "{case}");
     let settings = settings(&terminal);
-    assert_eq!(settings.len(), 2, "{how}: {}", terminal.screen());
-    assert_eq!(settings[0], settings[1], "{how}");
+    assert_eq!(settings.len(), 2, "{case}: {}", terminal.screen());
+    assert_eq!(settings[0], settings[1], "{case}");
     let bytes = String::from_utf8_lossy(&terminal.bytes()).into_owned();
     let after = bytes.rsplit("\x1b[?1049l").next().unwrap_or_default().to_owned();
     for mode in ["1000", "1002", "1003", "1006"] {
         let (on, off) = (format!("\x1b[?{mode}h"), format!("\x1b[?{mode}l"));
-        assert!(bytes.rfind(&on) <= bytes.rfind(&off), "{how}: mouse reports are still on ({mode})");
+        assert!(bytes.rfind(&on) <= bytes.rfind(&off), "{case}: mouse reports are still on ({mode})");
     }
     let code = after.split("exit=").nth(1).and_then(|rest| rest.split_whitespace().next()).unwrap_or_default();
     (code.to_owned(), after)

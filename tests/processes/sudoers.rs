@@ -6,7 +6,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 use std::time::Duration;
 
-use hatui::action::{DrbdTask, FenceHow, Lease, Of, native};
+use hatui::action::{DrbdTask, FenceAction, Lease, Of, native};
 use hatui::commands::sudoers::{Allow, text as sudoers};
 use hatui::model::{DrbdName, NodeName, ResourceId};
 use hatui::wire::{Argv, Stamp};
@@ -58,8 +58,8 @@ fn acting() -> Vec<Argv> {
     {
         all.extend([native::cleanup(&of), native::refresh(&of)]);
     }
-    for how in [FenceHow::Reboot, FenceHow::Off, FenceHow::On, FenceHow::Confirm] {
-        all.push(native::fence(&node, how, Duration::from_mins(1)));
+    for mode in [FenceAction::Reboot, FenceAction::Off, FenceAction::On, FenceAction::Confirm] {
+        all.push(native::fence(&node, mode, Duration::from_mins(1)));
     }
     for task in DrbdTask::ALL {
         let command = native::drbd(task, &r0);

@@ -84,7 +84,7 @@ fn action(line: &str) -> Option<Action<'_>> {
 /// `(reboot) n3 'reason'`, `g1 (resource: vm) 'reason'` or `n1`, after the action.
 fn node_action<'a>(task: &'a str, rest: &'a str) -> Option<NodeAction<'a>> {
     let (task, rest) = match rest.strip_prefix('(').and_then(|rest| rest.split_once(')')) {
-        Some((how, rest)) => (format!("{task} ({how})").into(), rest.trim()),
+        Some((operation, rest)) => (format!("{task} ({operation})").into(), rest.trim()),
         None => (task.into(), rest),
     };
     let (node, reason) = match rest.split_once(" '") {

@@ -91,11 +91,11 @@ const NOT_RUNNING: u32 = 7;
 fn found_dead(situation: super::Situation<'_>, of: &Of) -> Vec<Item> {
     let failures = situation.status().into_iter().flat_map(|status| &status.failures);
     let dead = failures.filter(|failure| {
-        let here = |primitive: &Primitive| {
+        let is_failed_there = |primitive: &Primitive| {
             primitive.id == failure.resource && primitive.failed == Some(true) && primitive.on.contains(&failure.node)
         };
         let ours = is_of(of, &failure.resource, &failure.node, situation);
-        failure.code == Some(NOT_RUNNING) && ours && situation.primitives().any(here)
+        failure.code == Some(NOT_RUNNING) && ours && situation.primitives().any(is_failed_there)
     });
     let mut all: Vec<(&ResourceId, &NodeName)> = dead.map(|failure| (&failure.resource, &failure.node)).collect();
     all.sort();

@@ -5,13 +5,13 @@ use core::time::Duration;
 use super::super::change::Item;
 use super::super::command::native;
 use super::super::danger::{Danger, Statement};
-use super::super::intent::FenceHow;
+use super::super::intent::FenceAction;
 use super::super::whatif::{self, Outlook};
 use super::{Draft, Expect, Guard, Level, NodeName, Plan, Refusal, Request, Step, Undo, Votes, data};
 use crate::model::{FactKey, Feed, FenceStatus, Freshness, NodeState, Role};
 
 /// Fences a node.
-pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, how: FenceHow) -> Result<Plan, Refusal> {
+pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, action: FenceAction) -> Result<Plan, Refusal> {
     let situation = draft.situation;
     draft.name = node.to_string();
     draft.danger = Danger::Name;
@@ -28,7 +28,7 @@ pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, how: FenceHow) -> Resu
     if !situation.is_member(node) {
         draft.warn(format!("{node} is a remote or guest node: its own resource is recovered too"));
     }
-    if how == FenceHow::Confirm {
+    if action == FenceAction::Confirm {
         return confirm(draft, node, state);
     }
     let options = situation.status().map(|status| &status.options);
@@ -39,22 +39,22 @@ pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, how: FenceHow) -> Resu
         );
     }
     devices(&mut draft, node);
-    if how == FenceHow::On && state.is_up() {
+    if action == FenceAction::On && state.is_up() {
         draft.needless(&format!("{node} is {}: already powered on", state.word()));
     }
     if pending(situation, node) {
         draft.warn(format!("fencing of {node} already pending"));
     }
     let others: Vec<&NodeName> = situation.able().into_iter().filter(|other| *other != node).collect();
-    if how != FenceHow::On && others.is_empty() {
+    if action != FenceAction::On && others.is_empty() {
         draft.remark(
             Level::Raise,
             format!("no other node can take over the resources of {node}"),
             "bring another node online first",
         );
     }
-    if how != FenceHow::On {
-        healthy(&mut draft, node, how);
+    if action != FenceAction::On {
+        healthy(&mut draft, node, action);
         data(&mut draft, node);
         if situation.has_quorum() == Some(false) {
             draft.remark(
@@ -68,51 +68,51 @@ pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, how: FenceHow) -> Resu
         if matches!(state, NodeState::Offline | NodeState::OfflineStandby) {
             draft.warn(format!("{node} is already offline, and not UNCLEAN"));
         }
-        if how == FenceHow::Off {
+        if action == FenceAction::Off {
             draft.note(format!("{node} stays off until it is powered on"));
         }
     }
     let expect = Expect::Fenced(node.clone(), situation.last_fenced(node));
     let limit = situation.fencing_limit();
-    let description = match how {
-        FenceHow::Reboot => format!("power {node} off and on"),
-        FenceHow::Off => format!("power {node} off"),
+    let description = match action {
+        FenceAction::Reboot => format!("power {node} off and on"),
+        FenceAction::Off => format!("power {node} off"),
         _ => format!("power {node} on"),
     };
     let guard = Guard::Unchanged(draft.keys.clone());
-    let fence = Step::new(description, native::fence(node, how, limit), guard, vec![expect.clone()]);
+    let fence = Step::new(description, native::fence(node, action, limit), guard, vec![expect.clone()]);
     // With levels, Pacemaker gives each device a fifth more than the limit. At most four count: a BMC, two PDUs and SBD.
     let devices = situation.primitives().filter(|primitive| primitive.is_fence_device()).take(4);
     let longest = devices.map(|_| limit * 6 / 5).sum::<Duration>().max(limit);
     draft.steps.push(Step { deadline: longest + Duration::from_secs(20), ..fence });
     let leaves = "fencing cannot be undone";
-    let description = match how {
-        FenceHow::On => format!("until the fencing history shows that {node} was powered on"),
+    let description = match action {
+        FenceAction::On => format!("until the fencing history shows that {node} was powered on"),
         _ => format!("until {node} is fenced and its services are recovered"),
     };
     draft.wait(description, vec![expect.clone()], leaves);
     draft.expected.push(expect);
-    draft.request = match how {
-        FenceHow::On => Request::None("no preview for powering a node on".to_owned()),
+    draft.request = match action {
+        FenceAction::On => Request::None("no preview for powering a node on".to_owned()),
         _ => Request::Copy(vec![Item::Plan(vec!["--node-fail".to_owned(), node.to_string()])]),
     };
-    let undo = match how {
-        FenceHow::Off => Undo::By(super::Intent::Fence(node.clone(), FenceHow::On)),
-        FenceHow::On => Undo::By(super::Intent::Fence(node.clone(), FenceHow::Off)),
+    let undo = match action {
+        FenceAction::Off => Undo::By(super::Intent::Fence(node.clone(), FenceAction::On)),
+        FenceAction::On => Undo::By(super::Intent::Fence(node.clone(), FenceAction::Off)),
         _ => Undo::No("data not yet written to disk is lost".to_owned()),
     };
     draft.finish(undo)
 }
 
 /// Warns if the node is online: it could be emptied and rebooted without fencing.
-fn healthy(draft: &mut Draft<'_>, node: &NodeName, how: FenceHow) {
+fn healthy(draft: &mut Draft<'_>, node: &NodeName, action: FenceAction) {
     let situation = draft.situation;
     if situation.state(node) != Some(NodeState::Online) {
         return;
     }
     let is_dc = situation.status().is_some_and(|status| status.dc.name() == Some(node));
     let dc = if is_dc { " and the DC" } else { "" };
-    let then = if how == FenceHow::Off { "shut it down" } else { "reboot it" };
+    let then = if action == FenceAction::Off { "shut it down" } else { "reboot it" };
     let fix = format!("if it still works: node standby {node}, then {then}");
     draft.remark(Level::Warn, format!("{node} is online{dc}"), fix);
 }
@@ -224,7 +224,7 @@ fn confirm(mut draft: Draft<'_>, node: &NodeName, state: NodeState) -> Result<Pl
     }
     let expect = Expect::NotUnclean(node.clone());
     let description = format!("confirm to the cluster that {node} is off");
-    let argv = native::fence(node, FenceHow::Confirm, Duration::ZERO);
+    let argv = native::fence(node, FenceAction::Confirm, Duration::ZERO);
     draft.steps.push(Step::new(description, argv, Guard::Unchanged(draft.keys.clone()), vec![expect.clone()]));
     draft.wait(format!("until {node} is no longer UNCLEAN"), vec![expect.clone()], "the cluster continues");
     draft.expected.push(expect);

@@ -404,7 +404,7 @@ fn others_constraints(situation: Situation<'_>, found: &Found<'_>) -> BTreeMap<T
     all.filter(|location| location.resource.as_ref().is_some_and(bears))
         .map(|location| {
             let node = location.node.as_ref().map_or_else(|| "some nodes".to_owned(), ToString::to_string);
-            let how = match location.score {
+            let effect = match location.score {
                 Some(Score::MinusInfinity) => "bans it from",
                 Some(Score::Of(score)) if score < 0 => "negative score on",
                 Some(Score::Infinity) => "pins it to",
@@ -412,7 +412,7 @@ fn others_constraints(situation: Situation<'_>, found: &Found<'_>) -> BTreeMap<T
                 None => "rule for",
             };
             let pulls = location.node.clone().filter(|_| location.score == Some(Score::Infinity));
-            (location.id.clone(), (format!("{how} {node}"), pulls))
+            (location.id.clone(), (format!("{effect} {node}"), pulls))
         })
         .collect()
 }

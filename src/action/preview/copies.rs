@@ -151,9 +151,9 @@ fn copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
             format!("connect it: drbd connect {name} {node}"),
         ),
         Doubt::NotUpToDate(disk, resync) => {
-            let how = resync.map_or_else(String::new, |sync| format!(", SyncTarget{}", done(sync)));
+            let progress = resync.map_or_else(String::new, |sync| format!(", SyncTarget{}", done(sync)));
             let word = disk.map_or("unknown", DiskState::word);
-            (format!("{name} on {node}: disk {word}{how}"), "wait until it is UpToDate".to_owned())
+            (format!("{name} on {node}: disk {word}{progress}"), "wait until it is UpToDate".to_owned())
         }
         Doubt::Split(connection) => (format!("{name}: copies differ (split brain)"), replica.way_out(connection)),
         Doubt::Apart(used) => (

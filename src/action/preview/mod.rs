@@ -280,7 +280,7 @@ pub fn in_order(simulation: &Simulation) -> Vec<String> {
             Some(format!("{task} {resource}{node}"))
         }
         SimulatedStep::Operation { .. } => None,
-        SimulatedStep::Fence(how, node) => Some(format!("fence {node} ({how})")),
+        SimulatedStep::Fence(action, node) => Some(format!("fence {node} ({action})")),
     };
     simulation.steps.iter().flatten().filter_map(describe).collect()
 }

@@ -2,7 +2,7 @@
 
 mod verbs;
 
-use super::intent::{FenceHow, Intent, Of, Switch};
+use super::intent::{FenceAction, Intent, Of, Switch};
 use super::situation::Situation;
 use crate::model::{ConnectionState, DrbdName, LeftOver, Location, NodeName, ResourceId, Text};
 
@@ -181,18 +181,18 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
             };
             Intent::Maintenance(vec![Of::Cluster], on)
         }
-        Verb::Fence(how) => {
+        Verb::Fence(action) => {
             let given_action = match operands.get(1).copied() {
-                None if off => FenceHow::Off,
+                None if off => FenceAction::Off,
                 Some(other) if off && other != "off" => {
                     return Err(usage_error(format!("conflicting arguments: {other} and --off")));
                 }
-                None | Some("reboot") => FenceHow::Reboot,
-                Some("off") => FenceHow::Off,
-                Some("on") => FenceHow::On,
+                None | Some("reboot") => FenceAction::Reboot,
+                Some("off") => FenceAction::Off,
+                Some("on") => FenceAction::On,
                 Some(other) => return Err(usage_error(format!("invalid fencing action: {other}"))),
             };
-            Intent::Fence(node(0).ok_or_else(missing)?, how.unwrap_or(given_action))
+            Intent::Fence(node(0).ok_or_else(missing)?, action.unwrap_or(given_action))
         }
         Verb::Remove => Intent::Clear(operands.iter().map(|word| Text::new(word)).collect()),
         Verb::Drbd(_) | Verb::Resolve => {

@@ -1,6 +1,6 @@
 //! The commands: those of crmsh and pcs, and a few shorter ones.
 
-use super::super::intent::{DrbdTask, FenceHow, Switch};
+use super::super::intent::{DrbdTask, FenceAction, Switch};
 
 /// The action of a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub(super) enum Verb {
     Standby(Switch),
     NodeMaintenance(Switch),
     ClusterMaintenance(Option<Switch>),
-    Fence(Option<FenceHow>),
+    Fence(Option<FenceAction>),
     Remove,
     Drbd(DrbdTask),
     Resolve,
@@ -75,7 +75,7 @@ pub(super) const VERBS: &[Entry] = &[
     ("node online", Verb::Standby(Switch::Off), &[Nodes], "end standby of nodes"),
     ("node maintenance", Verb::NodeMaintenance(Switch::On), &[Nodes], "start maintenance of nodes"),
     ("node ready", Verb::NodeMaintenance(Switch::Off), &[Nodes], "end maintenance of nodes"),
-    ("node clearstate", Verb::Fence(Some(FenceHow::Confirm)), &[Node], "confirm that a node is powered off"),
+    ("node clearstate", Verb::Fence(Some(FenceAction::Confirm)), &[Node], "confirm that a node is powered off"),
     ("node fence", Verb::Fence(None), &[Node, Maybe(&How)], "fence a node"),
     (
         "resource move-with-constraint",
@@ -88,7 +88,7 @@ pub(super) const VERBS: &[Entry] = &[
     ("node unstandby", Verb::Standby(Switch::Off), &[Nodes], "end standby of nodes"),
     ("node unmaintenance", Verb::NodeMaintenance(Switch::Off), &[Nodes], "end maintenance of nodes"),
     ("stonith fence", Verb::Fence(None), &[Node, Maybe(&How)], "fence a node"),
-    ("stonith confirm", Verb::Fence(Some(FenceHow::Confirm)), &[Node], "confirm that a node is powered off"),
+    ("stonith confirm", Verb::Fence(Some(FenceAction::Confirm)), &[Node], "confirm that a node is powered off"),
     (
         "property set maintenance-mode=true",
         Verb::ClusterMaintenance(Some(Switch::On)),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::action::{DrbdTask, Expect, FenceHow, Held, Intent, Of, Situation, Switch};
+use crate::action::{DrbdTask, Expect, FenceAction, Held, Intent, Of, Situation, Switch};
 use crate::app::{App, Command, Pane, Subject};
 use crate::model::{
     DiskState, DrbdConnection, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, Primitive,
@@ -113,8 +113,8 @@ impl App {
         };
         let promotable = roots.into_iter().filter(|item| is_promotable(item));
         let mut offers: Vec<Offer> = promotable.flat_map(|root| moves(root, status)).collect();
-        if let Subject::Node(here) | Subject::Copy(_, _, here) = subject {
-            offers.retain(|offer| matches!(&offer.intent, Intent::Move { to, .. } if to == here));
+        if let Subject::Node(target_node) | Subject::Copy(_, _, target_node) = subject {
+            offers.retain(|offer| matches!(&offer.intent, Intent::Move { to, .. } if to == target_node));
         }
         if let (true, Subject::Copy(name, _, node)) = (offers.is_empty(), subject)
             && self.clone_of(name).is_none()
@@ -130,13 +130,13 @@ impl App {
         let Subject::Node(node) = subject else { return Vec::new() };
         let fence = |how| Intent::Fence(node.clone(), how);
         let mut offers = vec![
-            offer(fence(FenceHow::Reboot), format!("reboot {node}"), "fence: power off and on"),
-            offer(fence(FenceHow::Off), format!("power off {node}"), "fence: stays off"),
-            offer(fence(FenceHow::On), format!("power on {node}"), ""),
+            offer(fence(FenceAction::Reboot), format!("reboot {node}"), "fence: power off and on"),
+            offer(fence(FenceAction::Off), format!("power off {node}"), "fence: stays off"),
+            offer(fence(FenceAction::On), format!("power on {node}"), ""),
         ];
         if self.cluster().state().node(node).is_some_and(|row| row.state == NodeState::UncleanOffline) {
             let doc = "only if you have checked that it is off";
-            offers.push(titled(fence(FenceHow::Confirm), doc));
+            offers.push(titled(fence(FenceAction::Confirm), doc));
         }
         offers
     }

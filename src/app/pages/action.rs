@@ -30,7 +30,7 @@ pub(super) enum Commands {
 }
 
 /// The page of the current action.
-pub(super) fn page(app: &App, width: usize, how: Commands) -> Page {
+pub(super) fn page(app: &App, width: usize, layout: Commands) -> Page {
     let Some(current) = app.actions().current() else { return Page::without("action", "no action running", width) };
     let mut page = PageBuilder::new(width);
     let mut fixed = 0;
@@ -42,7 +42,7 @@ pub(super) fn page(app: &App, width: usize, how: Commands) -> Page {
         Stage::Previewing { plan, since } => {
             let text = format!("preview running on {} … {}", plan.asked.1, span(app.now().since(*since)));
             page.put(Line::of(Tone::Accent, text));
-            commands(&mut page, plan, None, how);
+            commands(&mut page, plan, None, layout);
             (plan.title.clone(), COPY)
         }
         Stage::Ready { plan, preview } => {
@@ -53,18 +53,18 @@ pub(super) fn page(app: &App, width: usize, how: Commands) -> Page {
                 page.verbatim(choice.and(Tone::Dim, "  (Enter)"));
                 fixed = 1;
             }
-            ready(app, current, (plan, preview), &mut page, how);
+            ready(app, current, (plan, preview), &mut page, layout);
             (plan.title.clone(), if returns { KEEP } else { ready_keys(current, plan) })
         }
         Stage::Running { execution, preview } => {
-            let keys = running(app, execution, preview, &mut page, how);
+            let keys = running(app, execution, preview, &mut page, layout);
             (execution.plan().title.clone(), keys)
         }
         Stage::Over { plan, verdict, course: outage } => {
             let undo = undo_now(&plan.undo, app.situation());
             over(plan, verdict, outage.as_ref(), app, &mut page);
             put_undo(&mut page, &undo, true);
-            commands(&mut page, plan, None, how);
+            commands(&mut page, plan, None, layout);
             let keys: Keys = if matches!(undo, Undo::By(_)) { &[("u", "undo"), ("Y", "copy")] } else { COPY };
             (plan.title.clone(), keys)
         }
@@ -86,7 +86,7 @@ fn refused(page: &mut PageBuilder, refusal: &Refusal) {
 }
 
 /// The progress of a running action; returns the keys.
-fn running(app: &App, execution: &Execution, preview: &Preview, page: &mut PageBuilder, how: Commands) -> Keys {
+fn running(app: &App, execution: &Execution, preview: &Preview, page: &mut PageBuilder, layout: Commands) -> Keys {
     let plan = execution.plan();
     let progress = execution.progress(app.now());
     let of = plan.steps.len();
@@ -109,7 +109,7 @@ fn running(app: &App, execution: &Execution, preview: &Preview, page: &mut PageB
     if let Some(outage) = app.actions().stopwatch().running() {
         stopwatch(page, outage, app.now(), app.utc_offset_s());
     }
-    commands(page, plan, Some(progress.step), how);
+    commands(page, plan, Some(progress.step), layout);
     changes(page, "The cluster would:", preview.simulation.as_ref());
     let Some(leaves) = &progress.cancel_leaves else { return COPY };
     page.heading("If you cancel now (x):");
@@ -133,7 +133,7 @@ fn remark(page: &mut PageBuilder, tone: Tone, sign: &str, text: &str, fix: Optio
     }
 }
 
-fn ready(app: &App, current: &Current, (plan, preview): (&Plan, &Preview), page: &mut PageBuilder, how: Commands) {
+fn ready(app: &App, current: &Current, (plan, preview): (&Plan, &Preview), page: &mut PageBuilder, layout: Commands) {
     let refused = plan.refused();
     if !refused {
         interruption(app, plan, preview, page);
@@ -169,7 +169,7 @@ fn ready(app: &App, current: &Current, (plan, preview): (&Plan, &Preview), page:
         });
         lines_of(page, cleared);
     }
-    commands(page, plan, None, how);
+    commands(page, plan, None, layout);
     if let Some(budget) = preview.budget(app.situation()).filter(|budget| !budget.is_zero()) {
         page.heading("Time:");
         page.item(2, Line::plain(format!("operation timeouts on this path: {}", span(budget))));
@@ -327,7 +327,7 @@ pub(super) fn if_cleared(app: &App, key: &FindingKey, width: usize) -> Vec<Line>
 }
 
 /// The exact commands; `at`: the running step.
-fn commands(page: &mut PageBuilder, plan: &Plan, at: Option<usize>, how: Commands) {
+fn commands(page: &mut PageBuilder, plan: &Plan, at: Option<usize>, layout: Commands) {
     page.heading("Commands:");
     for (number, step) in plan.steps.iter().enumerate() {
         let (tone, sign) = match at {
@@ -337,7 +337,7 @@ fn commands(page: &mut PageBuilder, plan: &Plan, at: Option<usize>, how: Command
         };
         let place = if let At::Node(node) = &step.at { node } else { &plan.asked.1 };
         let sign = Line::of(tone, format!("  {sign} "));
-        match how {
+        match layout {
             Commands::Folded => {
                 page.hung(sign, Line::plain(step.words.as_str()));
                 let prompt = Line::plain("    ").and(Tone::Dim, format!("{place}# "));

@@ -21,11 +21,11 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
         let start = Line::of(Tone::Dim, format!("{} {}  ", date(at, context.utc_offset_s), context.time(at)));
         let length = exact(Duration::from_millis(past.took_ms));
         let tone = if past.is_measure() { Tone::Plain } else { Tone::Warn };
-        let how = match &past.outcome {
+        let result = match &past.outcome {
             Some(outcome) => format!("{outcome} {}", took(outcome, &length)),
             None => format!("took {length}"),
         };
-        let mut line = Line::plain(format!("{}: ", past.title)).and(tone, how);
+        let mut line = Line::plain(format!("{}: ", past.title)).and(tone, result);
         if let (Some(downtime), Some(service)) = (past.down, &past.service) {
             let at_least = if past.still_down { "at least " } else { "" };
             line = line.then(", ").and(Tone::Accent, format!("{service} down {at_least}{downtime}"));

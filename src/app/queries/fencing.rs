@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::parameters::{Configured, renew};
-use crate::action::{FenceHow, Intent, native};
+use crate::action::{FenceAction, Intent, native};
 use crate::app::context::AppContext;
 use crate::app::runs::Ended;
 use crate::app::{App, Job, Key, Offer, Overlay};
@@ -115,7 +115,7 @@ impl App {
             }
             (Key::Char('F'), _) => {
                 let drill = |node: &NodeName| Offer {
-                    intent: Intent::Fence(node.clone(), FenceHow::Reboot),
+                    intent: Intent::Fence(node.clone(), FenceAction::Reboot),
                     words: format!("reboot {node}"),
                     doc: "a real fencing, after its preview".to_owned(),
                 };

@@ -58,7 +58,7 @@ async fn test_on(
     let (facts, mut plan) =
         provisioning.read_and_plan_when_idle(&provisioning.planner(&UsedDisks::default(), None)?).await?;
     if provisioning.spec.is_adopted {
-        provisioning.here.check(&provisioning.spec, &facts, &mut plan);
+        provisioning.local_host.check(&provisioning.spec, &facts, &mut plan);
     }
     if plan.state() != crate::provision::State::Done {
         let _ = write!(stderr(), "{}", provision_summary(&provisioning.spec, &facts, &plan));

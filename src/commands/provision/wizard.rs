@@ -16,7 +16,7 @@ use crate::error::UserError;
 use crate::provision::{Draft, Erasure, Facts, Input, Job, Plan, Spec, plan_erasing};
 use crate::runtime::Clock;
 use crate::runtime::provision::{
-    Connections, FailoverTestFn, Here, Lines, Own, Performer, refuse_read_only, run_wizard,
+    Connections, FailoverTestFn, Lines, LocalHost, Performer, WizardFiles, refuse_read_only, run_wizard,
 };
 use crate::wizard::{DEMO_SPEED, Planner, Wizard};
 
@@ -34,15 +34,15 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
     need_terminal()?;
     let config = context.config()?;
     let (clock, folder) = (Clock::start(), own_folder()?);
-    let here = Here::read(context.paths.host.clone());
-    let own_here = here.clone();
+    let local_host = LocalHost::read(context.paths.host.clone());
+    let planner_host = local_host.clone();
     let planner: Planner = Arc::new(move |spec: &Spec, facts: &Facts, erase: &[Erasure]| {
         let mut plan = plan_erasing(spec, facts, erase);
-        own_here.check(spec, facts, &mut plan);
+        planner_host.check(spec, facts, &mut plan);
         plan
     });
     let (mut wizard, known) = open(planner)?;
-    let own = Own {
+    let own = WizardFiles {
         options: context.options.clone(),
         paths: context.paths.clone(),
         folder: folder.clone(),
@@ -50,10 +50,11 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         known,
     };
     let test_failover = |connections: Arc<Connections>, lines: Lines| -> FailoverTestFn<'_> {
-        let (here, folder) = (here.clone(), folder.clone());
+        let (local_host, folder) = (local_host.clone(), folder.clone());
         Box::pin(async move {
             let Some(spec) = connections.spec().cloned() else { return String::new() };
-            failover_test::on_page(context, &ProvisionContext { spec, connections, here, clock, folder }, lines).await
+            failover_test::on_page(context, &ProvisionContext { spec, connections, local_host, clock, folder }, lines)
+                .await
         })
     };
     let appearance = context.appearance(&config, 0);

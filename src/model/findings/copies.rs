@@ -102,8 +102,8 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         judgements.push(fires(finding));
     } else if good + covered < wanted {
         let down = out_of_reach.iter().all(|node| is_down(context, replica, node));
-        let how = if down { "DRBD down on" } else { "no data from" };
-        let title = format!("DRBD {id}: {good} of {wanted} copies UpToDate, {how} {unknown_list}");
+        let cause = if down { "DRBD down on" } else { "no data from" };
+        let title = format!("DRBD {id}: {good} of {wanted} copies UpToDate, {cause} {unknown_list}");
         let help = match (down, context.manages_drbd()) {
             (false, _) => format!("start {unknown_list}, or restore the connection"),
             (true, false) => format!("on {unknown_list}: drbdadm up {name}"),

@@ -30,7 +30,7 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<Judgement> {
         }
         NodeState::UncleanOnline | NodeState::UncleanPending | NodeState::UncleanOffline => unclean(context, member),
         NodeState::Offline | NodeState::OfflineStandby | NodeState::OfflineMaintenance => {
-            let how = match member.expected_up {
+            let cause = match member.expected_up {
                 _ if fencing_is_enabled(context) => {
                     fenced(context, name).unwrap_or_else(|| "stopped cleanly".to_owned())
                 }
@@ -42,9 +42,9 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<Judgement> {
             let kind = if member.kind == NodeKind::Remote { "remote node " } else { "" };
             match up_again(context, name) {
                 Some((state, help)) => warning("node-offline", name, format!("{name} up, {state}"))
-                    .meaning(format!("{word}: {how}. It runs resources only after it has joined the cluster"))
+                    .meaning(format!("{word}: {cause}. It runs resources only after it has joined the cluster"))
                     .help(help),
-                None => warning("node-offline", name, format!("{kind}{name} {word}: {how}"))
+                None => warning("node-offline", name, format!("{kind}{name} {word}: {cause}"))
                     .help(how_to_start(context, member)),
             }
         }

@@ -71,7 +71,7 @@ pub fn read_host(nonce: &str, output: &[u8], began: Stamp, now: Stamp) -> Result
 fn read(
     nonce: &str,
     output: &[u8],
-    here: (Stamp, Stamp),
+    local: (Stamp, Stamp),
     mut learn: impl FnMut(&Frame),
 ) -> Result<Option<(Duration, Duration)>, String> {
     let nonce = Nonce::new(nonce).map_err(|error| error.to_string())?;
@@ -94,18 +94,18 @@ fn read(
         }
     }
     if is_complete {
-        Ok(first.zip(last).map(|there| compare(there, here)))
+        Ok(first.zip(last).map(|there| compare(there, local)))
     } else {
         Err("the report is incomplete".to_owned())
     }
 }
 
 /// The difference of two clocks, and its largest error: half of the time that the connection took.
-fn compare(there: (Stamp, Stamp), here: (Stamp, Stamp)) -> (Duration, Duration) {
+fn compare(there: (Stamp, Stamp), local: (Stamp, Stamp)) -> (Duration, Duration) {
     let duration = |(from, to): (Stamp, Stamp)| to.since(from);
     let middle = |span: (Stamp, Stamp)| span.0 + duration(span) / 2;
-    let (one, other) = (middle(there), middle(here));
-    (one.since(other).max(other.since(one)), duration(here).saturating_sub(duration(there)) / 2)
+    let (one, other) = (middle(there), middle(local));
+    (one.since(other).max(other.since(one)), duration(local).saturating_sub(duration(there)) / 2)
 }
 
 /// A value without control characters; empty if it is missing.

@@ -40,21 +40,21 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
         if signer.zip(server.files.get(&authority)).is_some_and(|(own, wanted)| own.sum == wanted.sum) {
             continue;
         }
-        let (here, node) = (Place::Node(at), &spec.nodes[at].name);
+        let (node_place, node) = (Place::Node(at), &spec.nodes[at].name);
         let tool = |args: &[&str]| Job::run("corosync-qdevice-net-certutil", args);
         let pass = |from, source: String| Job::copy(from, &source, PASSED, 0o644);
         let remove = || Job::Remove(vec![PASSED.to_owned()]);
         let probe = Argv::new("bash").args(["-c", r#"exec 3<>"/dev/tcp/$1/5403""#, "port", &address.to_string()]);
         for (place, args, job) in [
-            (here, "connect to TCP 5403 of qnetd", Job::Await(Duration::from_secs(20), probe)),
-            (here, "copy the certificate of qnetd", pass(Place::Qnetd, authority.clone())),
-            (here, "delete earlier certificates for the qdevice", forget()),
-            (here, "trust the certificate of qnetd", tool(&["-i", "-c", PASSED])),
-            (here, "request a certificate", tool(&["-r", "-n", name])),
+            (node_place, "connect to TCP 5403 of qnetd", Job::Await(Duration::from_secs(20), probe)),
+            (node_place, "copy the certificate of qnetd", pass(Place::Qnetd, authority.clone())),
+            (node_place, "delete earlier certificates for the qdevice", forget()),
+            (node_place, "trust the certificate of qnetd", tool(&["-i", "-c", PASSED])),
+            (node_place, "request a certificate", tool(&["-r", "-n", name])),
             (
                 Place::Qnetd,
                 &format!("copy the request of {node}"),
-                pass(here, format!("{CLIENT}/qdevice-net-node.crq")),
+                pass(node_place, format!("{CLIENT}/qdevice-net-node.crq")),
             ),
             (
                 Place::Qnetd,
@@ -62,16 +62,16 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
                 Job::run("corosync-qnetd-certutil", &["-s", "-c", PASSED, "-n", name]),
             ),
             (Place::Qnetd, &format!("remove the request of {node}"), remove()),
-            (here, "copy its certificate", pass(Place::Qnetd, format!("{SERVER}/cluster-{name}.crt"))),
-            (here, "install its certificate", tool(&["-M", "-c", PASSED])),
-            (here, "remove the copy of its certificate", remove()),
-            (here, "record which qnetd signed it", Job::copy(Place::Qnetd, &authority, SIGNER, 0o644)),
+            (node_place, "copy its certificate", pass(Place::Qnetd, format!("{SERVER}/cluster-{name}.crt"))),
+            (node_place, "install its certificate", tool(&["-M", "-c", PASSED])),
+            (node_place, "remove the copy of its certificate", remove()),
+            (node_place, "record which qnetd signed it", Job::copy(Place::Qnetd, &authority, SIGNER, 0o644)),
         ] {
             planner.barrier();
             planner.step(place, args, job, 1);
         }
         if planner.machines[at].unit(UNIT).active {
-            planner.step(here, "restart the qdevice", Job::run("systemctl", &["restart", UNIT]), 2);
+            planner.step(node_place, "restart the qdevice", Job::run("systemctl", &["restart", UNIT]), 2);
         }
     }
 }

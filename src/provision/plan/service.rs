@@ -134,9 +134,9 @@ fn bans(planner: &Planner<'_>, volume: &Volume, promoted: &str) -> String {
         } else {
             ("clone", "not", never)
         };
-        for (kind, how, more) in [clone, ("group", "not", never)] {
+        for (kind, relation, more) in [clone, ("group", "not", never)] {
             let resource = format!("{}-{kind}", volume.name);
-            xml += &cib::ban(&format!("{resource}-{how}-on-{}", node.name), &resource, &node.name, more);
+            xml += &cib::ban(&format!("{resource}-{relation}-on-{}", node.name), &resource, &node.name, more);
         }
     }
     xml

@@ -6,7 +6,7 @@ use crate::cli::Options;
 use crate::config::{ClusterConfig, Config, NodeAddress};
 use crate::error::UserError;
 use crate::provision::{Node, Spec};
-use crate::runtime::select::{HostPaths, How, read_config};
+use crate::runtime::select::{ConnectionSettings, HostPaths, read_config};
 
 /// What a command does with the machines.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,14 +46,14 @@ impl Access {
         let is_needed = purpose == Purpose::Change || options.cluster.is_some();
         let config =
             if is_needed && !is_missing { read_config(options.config.as_deref(), paths)? } else { Config::default() };
-        let mut settings = How::new(options);
+        let mut settings = ConnectionSettings::new(options);
         if let Some(cluster) = selected(spec, options, &config)? {
             settings.add(cluster);
         }
         if purpose == Purpose::Change {
             refuse_read_only(options, Some((spec, &config)))?;
         }
-        let How { ssh_config, ssh_options, feeds, .. } = settings;
+        let ConnectionSettings { ssh_config, ssh_options, feeds, .. } = settings;
         Ok(Self { purpose, ssh_config, ssh_options, sudo: feeds.sudo })
     }
 

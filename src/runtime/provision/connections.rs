@@ -12,7 +12,7 @@ use tokio::sync::OnceCell;
 use tokio::time::sleep;
 
 use super::access::{Access, Purpose};
-use super::here::secret_sums;
+use super::local_host::secret_sums;
 use super::new_keys;
 use crate::config::NodeAddress;
 use crate::error::UserError;

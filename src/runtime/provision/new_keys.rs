@@ -18,14 +18,14 @@ const AUTHKEY: usize = 256;
 
 /// Makes the keys for a new cluster. Private keys are in a folder in `directory` for a moment.
 pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String]) -> Result<NewKeys, String> {
-    let here = Transport::Local.connect(LIMIT).await.map_err(|error| error.0)?;
+    let local = Transport::Local.connect(LIMIT).await.map_err(|error| error.0)?;
     let folder = OwnFolder::create(directory).map_err(|error| error.to_string())?;
     let pairs = async {
         let mut hosts = BTreeMap::new();
         for name in names {
-            hosts.insert(name.clone(), pair(&here, &folder.path, name).await?);
+            hosts.insert(name.clone(), pair(&local, &folder.path, name).await?);
         }
-        Ok::<_, String>((hosts, pair(&here, &folder.path, "hatui-fence").await?))
+        Ok::<_, String>((hosts, pair(&local, &folder.path, "hatui-fence").await?))
     };
     let pairs = pairs.await;
     let _ = std::fs::remove_dir_all(&folder.path);
@@ -33,7 +33,7 @@ pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String]
     let mut authkey = vec![0; AUTHKEY];
     let random = std::fs::File::open("/dev/urandom").and_then(|mut random| random.read_exact(&mut authkey));
     random.map_err(|error| format!("/dev/urandom: {error}"))?;
-    Ok(NewKeys { logins: logins(&here, home).await, host_keys, fence_key, authkey: Input::Hidden(authkey) })
+    Ok(NewKeys { logins: logins(&local, home).await, host_keys, fence_key, authkey: Input::Hidden(authkey) })
 }
 
 /// Dummy keys, for simulated machines.
@@ -51,10 +51,10 @@ pub(super) fn simulated(names: &[String]) -> NewKeys {
 }
 
 /// A new ssh key pair.
-async fn pair(here: &Connection, folder: &Path, name: &str) -> Result<KeyPair, String> {
+async fn pair(local: &Connection, folder: &Path, name: &str) -> Result<KeyPair, String> {
     let path = folder.join(format!("key-{name}"));
     let argv = Argv::new("ssh-keygen").args(["-q", "-t", "ed25519", "-N", "", "-C", name, "-f"]);
-    let done = here.run(&argv.arg(path.to_string_lossy()), Lane::Command, LIMIT).await;
+    let done = local.run(&argv.arg(path.to_string_lossy()), Lane::Command, LIMIT).await;
     if done.exit != Exit::Code(0) {
         return Err(format!("ssh-keygen: {}", done.exit));
     }
@@ -66,8 +66,8 @@ async fn pair(here: &Connection, folder: &Path, name: &str) -> Result<KeyPair, S
 }
 
 /// The user's own public keys: from the ssh agent and from `~/.ssh`.
-async fn logins(here: &Connection, home: Option<&Path>) -> Vec<String> {
-    let agent = here.run(&Argv::new("ssh-add").arg("-L"), Lane::Command, LIMIT).await;
+async fn logins(local: &Connection, home: Option<&Path>) -> Vec<String> {
+    let agent = local.run(&Argv::new("ssh-add").arg("-L"), Lane::Command, LIMIT).await;
     let mut texts = vec![String::from_utf8_lossy(&agent.stdout).into_owned()];
     let folder = home.and_then(|home| std::fs::read_dir(home.join(".ssh")).ok());
     let paths = folder.into_iter().flatten().flatten().map(|entry| entry.path());

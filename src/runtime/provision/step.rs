@@ -5,7 +5,7 @@ use core::time::Duration;
 use tokio::time::{sleep, timeout};
 
 use super::connections::{Connections, describe_error};
-use super::here::read_secret;
+use super::local_host::read_secret;
 use crate::observe::{tool_path, without_secrets};
 use crate::provision::{Input, Job, Place, Step, step_argv};
 use crate::transport::Lane;

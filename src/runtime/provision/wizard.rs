@@ -36,7 +36,7 @@ pub(crate) type FailoverTestFn<'a> = Pin<Box<dyn Future<Output = String> + 'a>>;
 
 /// Real machines, and the files on this host.
 #[derive(Debug)]
-pub(crate) struct Own {
+pub(crate) struct WizardFiles {
     /// The options of the command line.
     pub(crate) options: Options,
     /// Paths and host name.
@@ -51,7 +51,7 @@ pub(crate) struct Own {
 
 /// The machines of the wizard: real or simulated.
 enum Backend {
-    Real(Box<Own>),
+    Real(Box<WizardFiles>),
     /// `None`: not described yet.
     Simulated(Option<Demo>),
 }
@@ -81,7 +81,7 @@ pub(crate) struct Performer {
 
 impl Performer {
     /// A performer for real machines.
-    pub(crate) fn real(own: Own, clock: Clock) -> Self {
+    pub(crate) fn real(own: WizardFiles, clock: Clock) -> Self {
         Self::on(Backend::Real(Box::new(own)), clock)
     }
 
@@ -244,7 +244,7 @@ fn failed(error: &UserError) -> Event {
 
 /// Writes the cluster file, unless someone else changed it.
 #[expect(clippy::disallowed_methods, reason = "this writes the cluster file")]
-fn save(own: &mut Own, text: String, overwrite: bool) -> Option<Event> {
+fn save(own: &mut WizardFiles, text: String, overwrite: bool) -> Option<Event> {
     let failed = |error: &io::Error| Event::Failed(format!("cannot save {}: {error}", own.file.display()));
     match std::fs::read_to_string(&own.file) {
         Ok(now) if !overwrite && own.known.as_ref() != Some(&now) => return Some(Event::Differs),

@@ -257,7 +257,7 @@ impl Shown<'_> {
     }
 
     /// The fence events, the newest first.
-    fn fences(&self, here: Ix) -> String {
+    fn fences(&self, local_node: Ix) -> String {
         let mut events: Vec<_> = self.side.fences.iter().collect();
         events.sort_by_key(|event| (event.state != FenceState::Pending, Reverse(event.at)));
         let mut xml = String::new();
@@ -270,7 +270,9 @@ impl Shown<'_> {
             );
             let _ = match (event.state, event.delegate.map(|delegate| self.world.name(delegate))) {
                 // Only the node that requested the fencing reports that the device is running.
-                (FenceState::Pending, _) => write!(xml, " extended-status='{}'/>", u8::from(event.origin == here)),
+                (FenceState::Pending, _) => {
+                    write!(xml, " extended-status='{}'/>", u8::from(event.origin == local_node))
+                }
                 (_, Some(delegate)) => write!(xml, " delegate='{delegate}' completed='{}'/>", event.at.utc()),
                 (_, None) => write!(xml, " completed='{}'/>", event.at.utc()),
             };

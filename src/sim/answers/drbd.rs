@@ -160,8 +160,8 @@ pub(in super::super) fn proc_drbd(world: &World, node: Ix) -> String {
 
 /// The DRBD objects of a node.
 pub(in super::super) fn objects(world: &World, node: Ix) -> Vec<Object> {
-    let here = world.disks.iter().filter_map(|disk| Some((disk, disk.end_up(node)?)));
-    here.flat_map(|(disk, end)| of_disk(world, disk, end)).collect()
+    let local_disks = world.disks.iter().filter_map(|disk| Some((disk, disk.end_up(node)?)));
+    local_disks.flat_map(|(disk, end)| of_disk(world, disk, end)).collect()
 }
 
 fn of_disk(world: &World, disk: &Disk, end: usize) -> Vec<Object> {
@@ -252,9 +252,9 @@ pub(in super::super) fn changes(before: &[Object], now: &[Object], asked: bool) 
 
 /// The parts of `drbdadm -d dump` that the watcher sends.
 pub(in super::super) fn policies(world: &World, node: Ix) -> String {
-    let here = world.disks.iter().filter(|disk| disk.end(node).is_some());
+    let local_disks = world.disks.iter().filter(|disk| disk.end(node).is_some());
     let lines = "fencing          resource-and-stonith;\nfence-peer       /usr/lib/drbd/crm-fence-peer.9.sh;\n";
-    here.flat_map(|disk| ["resource ", &disk.spec.name, " {\n", lines]).collect()
+    local_disks.flat_map(|disk| ["resource ", &disk.spec.name, " {\n", lines]).collect()
 }
 
 /// A resource as `drbdsetup show` prints it.
@@ -313,15 +313,15 @@ resource NAME {
 
 /// `drbdsetup show`, without the defaults that `--show-defaults` adds.
 pub(in super::super) fn in_force(world: &World, node: Ix) -> String {
-    let here = world.disks.iter().filter_map(|disk| Some((disk, disk.end_up(node)?)));
-    let text: String = here.map(|(disk, end)| filled(IN_FORCE, world, disk, end)).collect();
+    let local_disks = world.disks.iter().filter_map(|disk| Some((disk, disk.end_up(node)?)));
+    let text: String = local_disks.map(|(disk, end)| filled(IN_FORCE, world, disk, end)).collect();
     if text.is_empty() { "# No currently configured DRBD found.\n".to_owned() } else { text }
 }
 
 /// `drbdadm dump`.
 pub(in super::super) fn file(world: &World, node: Ix) -> String {
-    let here = world.disks.iter().filter_map(|disk| Some((disk, disk.end(node)?)));
-    let text: String = here.map(|(disk, end)| filled(FILE, world, disk, end)).collect();
+    let local_disks = world.disks.iter().filter_map(|disk| Some((disk, disk.end(node)?)));
+    let text: String = local_disks.map(|(disk, end)| filled(FILE, world, disk, end)).collect();
     format!("# /etc/drbd.conf\nglobal {{\n    usage-count no;\n}}\n\ncommon {{\n}}\n\n{text}")
 }
 

@@ -11,13 +11,13 @@ use crate::wire::Stamp;
 /// All log lines of the node, oldest first.
 pub(super) fn logs(world: &World, node: Ix, nonce: &str) -> Answer {
     let mut entries: Vec<(Stamp, &str, u8, String)> = Vec::new();
-    let here = world.name(node);
+    let node_name = world.name(node);
     for (rsc, instance) in &world.machines[node].lrm {
         for done in [&instance.last, &instance.monitor, &instance.failure].into_iter().flatten() {
             let reason = if done.reason.is_empty() { String::new() } else { format!(" ({})", done.reason) };
             let (level, word) = if matches!(done.rc, 0 | 8) { (5, "notice") } else { (4, "warning") };
             let (task, result) = (done.task.word(), rc_text(done.rc));
-            let text = format!("{word}: Result of {task} operation for {rsc} on {here}: {result}{reason}");
+            let text = format!("{word}: Result of {task} operation for {rsc} on {node_name}: {result}{reason}");
             entries.push((done.at, "pacemaker-controld", level, text));
         }
     }

@@ -17,8 +17,8 @@ impl Cluster {
             self.offer_promotions(clone);
         }
         for at in self.rscs[clone].withs.clone() {
-            let how = Merge { rollback: true, positive: true };
-            self.merge_into(clone, at, how);
+            let options = Merge { rollback: true, positive: true };
+            self.merge_into(clone, at, options);
         }
         let mut copies = self.rscs[clone].children.clone();
         copies.sort_by(|a, b| self.by_need(*a, *b));
@@ -31,10 +31,10 @@ impl Cluster {
         (one.busy, one.settled) = (false, true);
     }
 
-    fn merge_into(&mut self, clone: RscIx, colocation: usize, how: Merge) {
+    fn merge_into(&mut self, clone: RscIx, colocation: usize, options: Merge) {
         let (dependent, score) = (self.colocations[colocation].rsc, self.colocations[colocation].score);
         let mut scores = self.rscs[clone].scores.clone();
-        self.merge(dependent, &mut scores, score as f32 / INFINITY as f32, how);
+        self.merge(dependent, &mut scores, score as f32 / INFINITY as f32, options);
         self.rscs[clone].scores = scores;
     }
 
@@ -72,8 +72,8 @@ impl Cluster {
             scores[node] = 0;
             for at in self.rscs[parent].withs.clone() {
                 let rule = &self.colocations[at];
-                let how = Merge { rollback: false, positive: true };
-                scratch.merge(rule.rsc, &mut scores, rule.score as f32 / INFINITY as f32, how);
+                let options = Merge { rollback: false, positive: true };
+                scratch.merge(rule.rsc, &mut scores, rule.score as f32 / INFINITY as f32, options);
             }
             let _ = rsc;
             scores[node]

@@ -202,10 +202,10 @@ impl Cluster {
     }
 
     /// Adds the scores of a colocated resource, and of the resources that are colocated with that.
-    pub(super) fn merge(&mut self, rsc: RscIx, scores: &mut Vec<i32>, factor: f32, how: Merge) {
+    pub(super) fn merge(&mut self, rsc: RscIx, scores: &mut Vec<i32>, factor: f32, options: Merge) {
         if self.rscs[rsc].kind == Kind::Group {
             if let Some(first) = self.rscs[rsc].children.first().copied() {
-                self.merge(first, scores, factor, how);
+                self.merge(first, scores, factor, options);
             }
             return;
         }
@@ -225,9 +225,9 @@ impl Cluster {
                 part = if factor > 0.0 { 1 } else { -1 };
             }
             let new = add(part, *sum);
-            if how.positive && new < 0 && *sum > 0 {
+            if options.positive && new < 0 && *sum > 0 {
                 *sum = SPENT;
-            } else if !(how.positive && new < 0) {
+            } else if !(options.positive && new < 0) {
                 *sum = new;
             }
         }
@@ -235,15 +235,15 @@ impl Cluster {
         if any {
             for at in self.rscs[rsc].withs.clone() {
                 let (dependent, score) = (self.colocations[at].rsc, self.colocations[at].score);
-                let next = Merge { rollback: true, ..how };
+                let next = Merge { rollback: true, ..options };
                 let sign = if factor < 0.0 { -1.0 } else { 1.0 };
                 self.merge(dependent, &mut work, sign * score as f32 / INFINITY as f32, next);
             }
-        } else if how.rollback {
+        } else if options.rollback {
             self.rscs[rsc].merging = false;
             return;
         }
-        if how.positive {
+        if options.positive {
             work.iter_mut().filter(|sum| **sum == SPENT).for_each(|sum| *sum = 1);
         }
         *scores = work;

@@ -122,9 +122,9 @@ fn printed(cluster: &str, args: &[String], simulations: &[(&str, &str)]) -> Stri
             args.next();
         }
         if word == "plan" {
-            let (how, what) = left.next().unwrap();
+            let (mode, what) = left.next().unwrap();
             let document = fixture(&format!("pacemaker-2.1.5-simulated/{what}/crm_simulate.xml"));
-            out += &frame(&format!("plan n={number} how={how} rc=0"), &document);
+            out += &frame(&format!("plan n={number} how={mode} rc=0"), &document);
         } else {
             out += &frame(&format!("tried n={number} rc=0"), "");
         }

@@ -28,8 +28,8 @@ pub(super) fn write(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeNa
     findings_about(context, |subject| is_about(subject, number, a, b), page);
     let up = row.state() == Some(&LinkState::Connected);
     page.heading(if up { "Latency:" } else { "Latency while connected:" });
-    for (here, there) in [(a, b), (b, a)] {
-        measured(context, number, here, there, page);
+    for (local, there) in [(a, b), (b, a)] {
+        measured(context, number, local, there, page);
     }
     trail(&row.trail, page);
     others(context, number, a, b, page);
@@ -42,9 +42,9 @@ fn is_about(subject: &str, number: u32, a: &NodeName, b: &NodeName) -> bool {
     subject == this || (ends && (!subject.starts_with("link ") || subject.starts_with(&format!("{this} "))))
 }
 
-/// The data of node `here`, and the Corosync ID of node `there`.
-fn end<'a>(context: &Context<'a>, here: &NodeName, there: &NodeName) -> Option<(&'a View, NodeId)> {
-    let view = context.cluster.views().values().find(|view| view.name() == Some(here))?;
+/// The data of node `local`, and the Corosync ID of node `there`.
+fn end<'a>(context: &Context<'a>, local: &NodeName, there: &NodeName) -> Option<(&'a View, NodeId)> {
+    let view = context.cluster.views().values().find(|view| view.name() == Some(local))?;
     let by_quorum = || {
         let quorum = &view.quorum.as_ref()?.value;
         quorum.members.iter().find(|voter| voter.name == *there).map(|voter| voter.id)
@@ -53,9 +53,9 @@ fn end<'a>(context: &Context<'a>, here: &NodeName, there: &NodeName) -> Option<(
     Some((view, id))
 }
 
-fn measured(context: &Context<'_>, number: u32, here: &NodeName, there: &NodeName, page: &mut PageBuilder) {
-    let stats = end(context, here, there).and_then(|(view, id)| view.latency.as_ref()?.value.get(&(id, number)));
-    let start = Line::of(Tone::Accent, here.to_string()).then(": ");
+fn measured(context: &Context<'_>, number: u32, local: &NodeName, there: &NodeName, page: &mut PageBuilder) {
+    let stats = end(context, local, there).and_then(|(view, id)| view.latency.as_ref()?.value.get(&(id, number)));
+    let start = Line::of(Tone::Accent, local.to_string()).then(": ");
     let Some(stats) = stats else {
         page.item(2, start.and(Tone::Dim, "unknown"));
         return;
@@ -85,20 +85,20 @@ fn trail(trail: &[u32], page: &mut PageBuilder) {
 
 /// Addresses and MTU, from `corosync-cfgtool -n`.
 fn others(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeName, page: &mut PageBuilder) {
-    let reached = |here: &NodeName, there: &NodeName| -> Option<ReachedLink> {
-        let (view, id) = end(context, here, there)?;
+    let reached = |local: &NodeName, there: &NodeName| -> Option<ReachedLink> {
+        let (view, id) = end(context, local, there)?;
         let links = view.reach.as_ref()?.value.links.get(&id)?;
         links.iter().find(|link| link.number == number).cloned()
     };
     page.heading("Path:");
-    for (here, there) in [(a, b), (b, a)] {
-        let text = match reached(here, there) {
+    for (local, there) in [(a, b), (b, a)] {
+        let text = match reached(local, there) {
             Some(link) => {
                 let mtu = link.mtu.map_or_else(|| "unknown".to_owned(), |mtu| format!("{mtu} bytes"));
                 format!("from {} to {}, MTU {mtu}", known(link.from), known(link.to))
             }
             None => "unknown".to_owned(),
         };
-        page.item(2, Line::of(Tone::Accent, here.to_string()).then(format!(": {text}")));
+        page.item(2, Line::of(Tone::Accent, local.to_string()).then(format!(": {text}")));
     }
 }

@@ -101,13 +101,13 @@ fn feeds(context: &Context<'_>, view: &View, page: &mut PageBuilder) {
     page.heading("Data from this node:");
     let rows = Feed::ALL.map(|feed| {
         let (tone, age) = labels::feed_age(view, feed, context.now);
-        let how = match view.drbd_mode.filter(|_| feed == Feed::Drbd) {
+        let mode = match view.drbd_mode.filter(|_| feed == Feed::Drbd) {
             Some(DrbdMode::Events) => ", live events",
             Some(DrbdMode::Polled) => ", polled: this DRBD version has no live events",
             Some(DrbdMode::Absent) => ", no DRBD",
             None => "",
         };
-        vec![(Tone::Plain, feed.word().to_owned()), (tone, format!("{age}{how}"))]
+        vec![(Tone::Plain, feed.word().to_owned()), (tone, format!("{age}{mode}"))]
     });
     page.table(2, rows.into());
     for (feed, report) in &view.ended {

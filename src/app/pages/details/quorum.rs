@@ -75,11 +75,11 @@ fn votes(quorum: &QuorumStatus, old: bool, page: &mut PageBuilder) {
     page.heading("Members:");
     let rows = quorum.members.iter().map(|voter| {
         let votes = voter.votes.map_or_else(|| "votes unknown".to_owned(), |votes| count(votes as usize, "vote"));
-        let here = if quorum.local == Some(voter.id) { " (source)" } else { "" };
+        let marker = if quorum.local == Some(voter.id) { " (source)" } else { "" };
         vec![
             (Tone::Plain, voter.name.to_string()),
             (Tone::Dim, format!("id {}", voter.id)),
-            (Tone::Plain, format!("{votes}{here}")),
+            (Tone::Plain, format!("{votes}{marker}")),
         ]
     });
     page.table(2, rows.collect());

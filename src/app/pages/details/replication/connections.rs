@@ -172,8 +172,8 @@ fn notes(context: &Context<'_>, replica: &ReplicaSet, connection: &DrbdConnectio
         page.item(4, progress(context, volume, resync));
     }
     if replica.is_split(connection) {
-        let how = if connection.split_reported { "reported by DRBD" } else { "likely" };
-        let text = format!("split brain {how}: each node may have data that the other lacks");
+        let certainty = if connection.split_reported { "reported by DRBD" } else { "likely" };
+        let text = format!("split brain {certainty}: each node may have data that the other lacks");
         page.item(4, Line::of(Tone::Bad, text));
     }
     let mut states: Vec<&ConnectionState> =

@@ -6,18 +6,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use sha2::{Digest as _, Sha256};
 
 use crate::provision::{Check, Facts, Input, Level, Plan, Secret, Section, Spec};
-use crate::runtime::select::is_here;
+use crate::runtime::select::is_local_host;
 
 /// The identity of this host.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Here {
+pub(crate) struct LocalHost {
     /// Its name; `None`: unknown.
     pub(crate) name: Option<String>,
     /// Its machine id; empty: unknown.
     pub(crate) id: String,
 }
 
-impl Here {
+impl LocalHost {
     /// Reads the machine id of this host, called `name`.
     pub(crate) fn read(name: Option<String>) -> Self {
         let id = std::fs::read_to_string("/etc/machine-id").unwrap_or_default().trim().to_owned();
@@ -28,7 +28,7 @@ impl Here {
     pub(crate) fn check(&self, spec: &Spec, facts: &Facts, plan: &mut Plan) {
         for (node, probe) in spec.nodes.iter().zip(&facts.nodes) {
             let id = probe.read().map_or("", |machine| machine.id.as_str());
-            if is_here(self.name.as_deref(), &node.name) || (!id.is_empty() && id == self.id) {
+            if is_local_host(self.name.as_deref(), &node.name) || (!id.is_empty() && id == self.id) {
                 plan.checks.push(Check {
                     level: Level::Refused,
                     section: Section::Machines,
@@ -89,7 +89,7 @@ mod tests {
         let facts = Facts { nodes: vec![Probe::Absent, Probe::Read(Box::new(machine))], ..Facts::default() };
         let refused = |name: &str, id: &str| {
             let mut plan = Plan::default();
-            Here { name: Some(name.to_owned()), id: id.to_owned() }.check(&spec, &facts, &mut plan);
+            LocalHost { name: Some(name.to_owned()), id: id.to_owned() }.check(&spec, &facts, &mut plan);
             plan.checks.into_iter().filter(|check| check.level == Level::Refused).find_map(|check| check.node)
         };
         assert_eq!(refused(&spec.nodes[0].name, "2e").as_ref(), Some(&spec.nodes[0].name));
@@ -104,7 +104,7 @@ mod tests {
         let spec = Spec::parse(&text).unwrap();
         let facts = Facts { nodes: vec![Probe::Absent; 2], ..Facts::default() };
         let mut plan = crate::provision::plan(&spec, &facts);
-        Here::default().check(&spec, &facts, &mut plan);
+        LocalHost::default().check(&spec, &facts, &mut plan);
         assert!(plan.checks.iter().any(|check| check.what.contains("/no/such")), "{:?}", plan.checks);
     }
 
