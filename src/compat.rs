@@ -64,6 +64,7 @@ pub(crate) mod report {
 pub(crate) mod runtime {
     pub use crate::runtime::NodePool as Crew;
     pub use crate::runtime::appearance_for as look_of;
+    pub use crate::runtime::effects as deeds;
     pub use crate::runtime::node_task as keeper;
 }
 

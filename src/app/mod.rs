@@ -3,7 +3,7 @@
 //! Feeds, actions, queries and rolling maintenance own their state and share one `AppContext`. `App` passes events to them and
 //! collects the effects.
 
-mod act;
+mod actions;
 pub mod ascii;
 pub mod clock;
 mod command;
@@ -24,7 +24,7 @@ mod runs;
 mod screen;
 mod subject;
 
-pub use act::{Actions, Aside, Audit, Current, Offer, PastTime, Stage};
+pub use actions::{Actions, Aside, Audit, Current, Offer, PastTime, Stage};
 pub use command::{COMMANDS, Command, Entry, Group};
 pub use event::{CommandLine, Effect, Event, FaultOffer, Hit, Job, Key, Mouse};
 pub use line::LineEdit;

@@ -4,7 +4,7 @@ use core::mem::Discriminant;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::act::Offer;
+use super::actions::Offer;
 use super::line::LineEdit;
 use super::palette::Completion;
 use super::subject::{Pane, ResourcePath, Subject};

@@ -1,6 +1,6 @@
 //! The subcommands, one per file, and their shared functions.
 
-mod confirming;
+mod confirmation;
 mod connect;
 mod context;
 mod demo;

@@ -3,7 +3,7 @@
 use std::io::Write as _;
 use std::process::ExitCode;
 
-use super::confirming::{is_stated, missing};
+use super::confirmation::{is_stated, missing};
 use super::{Context, need_status, print, print_json_error};
 use crate::action::{Outcome, Refusal, SyntaxError, nearest, parse};
 use crate::app::{Copies, Event, Key, Stage};

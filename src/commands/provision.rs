@@ -4,8 +4,8 @@ mod apply;
 mod clusters;
 mod failover_test;
 mod files;
-mod foresight;
 mod init;
+mod node_loss;
 mod wizard;
 
 use core::time::Duration;
@@ -75,7 +75,7 @@ async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDis
     provisioning.connections.close().await;
     let (facts, mut plan) = planned?;
     if provisioning.spec.is_adopted && !plan.is_refused() {
-        Box::pin(foresight::add(&provisioning, &mut plan, context.ellipsis())).await;
+        Box::pin(node_loss::add(&provisioning, &mut plan, context.ellipsis())).await;
     }
     print(&if json {
         provision_json(&provisioning.spec, &facts, &plan)

@@ -5,12 +5,12 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use super::belonging::cluster_name;
+use super::cluster_identity::cluster_name;
 use super::cluster_state::host_names;
 use super::facts::differing;
 use super::findings::{self, Finding, FindingKey, Verdict};
 use super::history;
-use super::progress::Progress;
+use super::replication_history::Progress;
 use super::traffic::Meters;
 use super::{
     ClusterState, Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName, Observation, Observed,

@@ -3,11 +3,10 @@
 //! No I/O, no clock, no colour. The data of each node is kept apart ([`View`]). The cluster that is shown ([`ClusterState`])
 //! combines the views and keeps the source of each fact. Differences between the views are facts too.
 
-mod belonging;
 pub mod bounds;
 mod cluster;
+mod cluster_identity;
 mod cluster_state;
-mod collecting;
 mod config;
 mod connection;
 mod corosync;
@@ -24,19 +23,20 @@ mod logs;
 mod member;
 mod observation;
 mod pacemaker;
-mod progress;
 mod replication;
+mod replication_history;
 mod resource;
 mod simulation;
 mod split;
 mod state_macros;
+mod status_refresh;
 mod text;
 mod traffic;
 pub mod units;
 mod view;
 
-pub use belonging::strangers;
 pub use cluster::Cluster;
+pub use cluster_identity::strangers;
 pub use cluster_state::*;
 pub use config::*;
 pub use connection::*;

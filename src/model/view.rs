@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::bounds::TOOLS;
-use super::collecting::HELD;
+use super::status_refresh::HELD;
 use super::{
     ConnectionError, ConnectionErrorKind, Contact, CopyReport, DrbdMode, DrbdName, Feed, Freshness, Identity,
     Latencies, Latest, NodeName, Observation, Observed, PacemakerStatus, Text,

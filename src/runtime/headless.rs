@@ -7,7 +7,7 @@ use tokio::sync::mpsc;
 use tokio::time::{Interval, MissedTickBehavior, interval, timeout};
 
 use super::clock::{Clock, instant};
-use super::deeds::perform;
+use super::effects::perform;
 use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
 use super::node_task::Watched;

@@ -7,7 +7,7 @@ pub mod backoff;
 mod clipboard;
 pub mod clock;
 pub(crate) mod crash;
-pub mod deeds;
+pub mod effects;
 pub(crate) mod headless;
 pub mod input;
 pub mod interrupts;

@@ -12,7 +12,7 @@ use tokio::sync::mpsc;
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until};
 
 use super::clock::{Clock, instant};
-use super::deeds::perform;
+use super::effects::perform;
 use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
 use super::state::State;

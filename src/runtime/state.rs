@@ -3,8 +3,8 @@
 //! Each session holds a lock while it runs, so that no other session undoes its changes.
 #![expect(clippy::disallowed_methods, reason = "these are files")]
 
-mod beside;
 mod lines;
+mod writer;
 
 use std::io::{self, Write};
 use std::os::unix::fs::DirBuilderExt;
@@ -14,8 +14,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinHandle;
 
-pub use beside::Written;
 use lines::{AUDIT, JOURNAL, LineFile, TIMES};
+pub use writer::Written;
 
 use crate::action::JournalEntry;
 use crate::app::{Audit, Event, PastTime};

@@ -6,24 +6,24 @@
 
 mod answers;
 mod config;
-#[cfg(test)]
-mod deeds;
 mod drbdadm;
 mod edit;
 mod faults;
 mod feeds;
 mod fencing;
+#[cfg(test)]
+mod format_tests;
 mod live_commands;
 pub mod machines;
 mod membership;
+#[cfg(test)]
+mod operator_tests;
 mod policy;
 mod preview;
 mod replication;
 mod resync;
 mod rng;
 mod scenario;
-#[cfg(test)]
-mod shapes;
 mod status;
 #[cfg(test)]
 mod tests;

@@ -2,7 +2,7 @@
 //!
 //! Drawing and mouse use the same [`layout()`].
 
-mod aside;
+mod details_preview;
 mod footer;
 mod header;
 mod hits;
@@ -66,7 +66,7 @@ fn paint(buffer: &mut Buffer, scene: &Scene<'_>) -> Option<Position> {
             panes::draw(buffer, pane, scene);
         }
         if let Some(aside) = regions.aside {
-            aside::draw(buffer, aside, scene);
+            details_preview::draw(buffer, aside, scene);
         }
     }
     footer::draw(buffer, &regions, scene);

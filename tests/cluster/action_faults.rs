@@ -3,10 +3,10 @@
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use super::left::{constraints, running_node};
+use super::leftovers::{constraints, running_node};
 use super::placement::{Placement, crm_mon_attribute, foretold};
-use hatui_test_harness::hand::{Hand, VERDICT, folder};
 use hatui_test_harness::lab::{Lab, NODES};
+use hatui_test_harness::operator::{Hand, VERDICT, folder};
 
 /// The preview of a move of `slow`, which needs two seconds to stop and two to start.
 struct Prepared {

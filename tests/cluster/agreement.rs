@@ -5,7 +5,7 @@
 use std::time::{Duration, Instant};
 
 use hatui_test_harness::lab::Lab;
-use hatui_test_harness::shown::{Instance, instances, node_row};
+use hatui_test_harness::screen::{Instance, instances, node_row};
 use hatui_test_harness::terminal::Terminal;
 
 /// The output of `crm_mon`.

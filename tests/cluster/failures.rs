@@ -3,11 +3,11 @@
 use std::process::Stdio;
 use std::time::Duration;
 
-use super::left::{constraints, running_node};
+use super::leftovers::{constraints, running_node};
 use super::placement::{Placement, crm_mon_attribute, foretold};
-use hatui_test_harness::hand::{Hand, VERDICT};
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::shown::instances;
+use hatui_test_harness::operator::{Hand, VERDICT};
+use hatui_test_harness::screen::instances;
 
 /// Whether the screen shows a resource as failed.
 fn failed(screen: &str, id: &str) -> bool {

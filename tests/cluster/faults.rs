@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::agreement::agrees;
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::shown::{age, per_node, row};
+use hatui_test_harness::screen::{age, per_node, row};
 
 pub(super) fn standby(lab: &Lab) {
     let terminal = lab.watching();

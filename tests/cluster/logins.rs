@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::shown::row;
+use hatui_test_harness::screen::row;
 
 /// The number of connections of the user `operator` that Corosync on the first node has denied.
 fn refusals(lab: &Lab) -> usize {

@@ -4,21 +4,21 @@
 //! left over. Both mostly wait, so they run side by side. A scene that fails does not hide the others.
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
-mod absent;
 mod action_faults;
 mod agreement;
-mod belonging;
+mod cluster_identity;
 mod failures;
 mod faults;
-mod foresight;
-mod leaving;
-mod left;
+mod leftovers;
 mod logins;
 mod measure;
+mod missing_nodes;
 mod moves;
 mod nodes;
 mod placement;
 mod program;
+mod quit;
+mod what_if;
 mod why;
 
 use std::process::ExitCode;
@@ -30,7 +30,7 @@ use hatui_test_harness::may_skip;
 use hatui_test_harness::scenes;
 use hatui_test_harness::scenes::After::{AsBefore, Changed};
 use hatui_test_harness::scenes::Scene;
-use hatui_test_harness::shown;
+use hatui_test_harness::screen;
 use libtest_mimic::{Arguments, Completion, Trial};
 
 const WATCHING: &[Scene] = &[
@@ -45,16 +45,16 @@ const WATCHING: &[Scene] = &[
     ("a clean stop of a node", Changed, faults::clean_stop),
     ("a node without power is fenced and recovered", Changed, faults::power_off),
     ("a split cluster, seen from both sides", Changed, faults::split),
-    ("exit codes of hatui status, and a start while a node is off", Changed, absent::exit_codes_and_late_start),
-    ("a frozen node: data late, missing, fenced, back", Changed, absent::frozen_node),
+    ("exit codes of hatui status, and a start while a node is off", Changed, missing_nodes::exit_codes_and_late_start),
+    ("a frozen node: data late, missing, fenced, back", Changed, missing_nodes::frozen_node),
     ("a member of haclient, and few failing queries to Corosync", AsBefore, logins::operator),
     ("a user with sudo sees everything", AsBefore, logins::sudoer),
     ("a plain user gets a fix, and no false states", AsBefore, logins::plain),
     ("an unknown host key is never accepted", AsBefore, logins::unknown_host_key),
-    ("hatui on a node finds its cluster", AsBefore, belonging::found_on_a_node),
-    ("nodes of two clusters", Changed, belonging::two_clusters),
-    ("no processes left after q, SIGTERM and SIGKILL", AsBefore, leaving::nothing_stays),
-    ("no processes left without a network", Changed, leaving::nothing_stays_without_a_network),
+    ("hatui on a node finds its cluster", AsBefore, cluster_identity::found_on_a_node),
+    ("nodes of two clusters", Changed, cluster_identity::two_clusters),
+    ("no processes left after q, SIGTERM and SIGKILL", AsBefore, quit::nothing_stays),
+    ("no processes left without a network", Changed, quit::nothing_stays_without_a_network),
 ];
 
 const ACTING: &[Scene] = &[
@@ -70,8 +70,8 @@ const ACTING: &[Scene] = &[
     ("connection lost during a command", Changed, action_faults::connection_lost),
     ("connection lost during a command without effect", Changed, action_faults::connection_lost_in_vain),
     ("hatui is killed during a move", AsBefore, action_faults::killed),
-    ("a node is lost, with the result of the what-if matrix", Changed, foresight::node_lost),
-    ("rolling maintenance of one node", AsBefore, foresight::rolling),
+    ("a node is lost, with the result of the what-if matrix", Changed, what_if::node_lost),
+    ("rolling maintenance of one node", AsBefore, what_if::rolling),
     ("read-only mode has no actions", AsBefore, program::read_only),
     ("exit codes, and plan changes nothing", AsBefore, program::exit_codes),
     ("adopt, and a drift", AsBefore, program::adopt),
@@ -86,8 +86,8 @@ const MEASURING: &[Scene] =
 fn main() -> ExitCode {
     let tests = vec![
         test("watching_a_real_cluster", WATCHING, |_| (), Lab::heal),
-        test("acting_on_a_real_cluster", ACTING, left::nothing, left::heal),
-        test("measuring_a_real_cluster", MEASURING, left::nothing, left::heal).with_ignored_flag(true),
+        test("acting_on_a_real_cluster", ACTING, leftovers::nothing, leftovers::heal),
+        test("measuring_a_real_cluster", MEASURING, leftovers::nothing, leftovers::heal).with_ignored_flag(true),
     ];
     libtest_mimic::run(&Arguments::from_args(), tests).exit_code()
 }
@@ -106,7 +106,7 @@ fn everything_appears(lab: &Lab) {
     let terminal = lab.watching();
     agreement::agrees(lab, &terminal, NODES[0], "store Promoted");
     terminal.wait("how many resources each node runs", Duration::from_secs(20), |screen| {
-        screen.contains("HEALTHY") && NODES.iter().all(|node| shown::row(screen, node, " res "))
+        screen.contains("HEALTHY") && NODES.iter().all(|node| screen::row(screen, node, " res "))
     });
     // The comparison relies on crm_mon; these resources are known to exist in the lab.
     for id in ["fence-1", "fence-2", "fence-3", "web-fs", "web-ip", "web-app", "store", "ping", "batch", "slow"] {

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use super::placement::Placement;
-use hatui_test_harness::hand::Hand;
 use hatui_test_harness::lab::{Lab, NODES};
+use hatui_test_harness::operator::Hand;
 
 /// A percentile.
 fn part(sorted: &[i64], per_cent: usize) -> i64 {

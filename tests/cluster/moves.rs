@@ -1,8 +1,8 @@
 //! Successful moves.
 
 use super::placement::{Placement, foretold};
-use hatui_test_harness::hand::Hand;
 use hatui_test_harness::lab::Lab;
+use hatui_test_harness::operator::Hand;
 
 /// The group moves together with the promoted instance that it needs.
 pub(super) fn group(lab: &Lab) {
@@ -15,7 +15,7 @@ pub(super) fn group(lab: &Lab) {
     hand.ready(&title);
     foretold.is_shown(&hand.terminal.screen());
     hand.confirm();
-    let verdict = hand.verdict(&title, hatui_test_harness::hand::VERDICT);
+    let verdict = hand.verdict(&title, hatui_test_harness::operator::VERDICT);
     eprintln!("       {}", verdict.first);
     assert!(verdict.first.contains(": done in") && verdict.first.contains(" down "), "{}", verdict.page);
     foretold.came(lab);

@@ -1,8 +1,8 @@
 //! Actions on nodes, and maintenance.
 
 use super::placement::{Placement, crm_mon_attribute, foretold};
-use hatui_test_harness::hand::{Hand, VERDICT};
 use hatui_test_harness::lab::{Lab, NODES};
+use hatui_test_harness::operator::{Hand, VERDICT};
 
 fn power_log(lab: &Lab) -> String {
     std::fs::read_to_string(lab.directory.join("log/power.log")).unwrap_or_default()

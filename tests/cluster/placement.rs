@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::left::running_node;
+use super::leftovers::running_node;
 use hatui_test_harness::lab::{Lab, NODES};
 
 /// Each resource, with its nodes and roles.

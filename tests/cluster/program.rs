@@ -3,10 +3,10 @@
 use std::fs::File;
 use std::process::Command;
 
-use super::left::running_node;
+use super::leftovers::running_node;
 use super::placement::{Placement, crm_mon_attribute, foretold};
-use hatui_test_harness::hand::{Hand, folder};
 use hatui_test_harness::lab::{Lab, NODES};
+use hatui_test_harness::operator::{Hand, folder};
 
 const EVERYONE: [&str; 6] = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
 

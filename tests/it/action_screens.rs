@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
+use crate::support::key_session::{Session, is_page_stable, stage};
 use crate::support::paint::{golden, painted};
-use crate::support::played::{Session, is_page_stable, stage};
 use hatui::action::{Danger, Intent, Outcome};
 use hatui::app::{App, Event, Key, Overlay, Stage, page};
 use hatui::model::NodeState;

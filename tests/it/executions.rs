@@ -1,14 +1,14 @@
 //! Running plans with a fault at each step: the commands, temporary changes that are left, and the verdict.
 
-mod deeds;
+mod actions;
 mod driver;
 mod faults;
-mod watch;
+mod stopwatch;
 
 use std::fmt::Write as _;
 
 use crate::support::world::World;
-use deeds::{DEEDS, Deed, Effect};
+use actions::{DEEDS, Deed, Effect};
 use driver::{Report, drive, version};
 use faults::{FAULTS, Fault};
 use hatui::action::{Execution, Order, Preview, parse, plan};

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
+use crate::support::key_session::Session;
 use crate::support::paint;
-use crate::support::played::Session;
 use hatui::action::Phase;
 use hatui::app::{App, Key, Line, page};
 use hatui::model::NodeName;

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
+use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};
-use crate::support::played::Session;
 use crate::support::situations::named;
 use hatui::app::{App, Effect, Event, Job, Key, Line, Overlay, Page, Tone, page};
 use hatui::model::ResourceId;

@@ -1,12 +1,12 @@
 //! Golden previews: a command in a situation, and the simulation of the cluster → the plan with its remarks.
 
-mod copied;
+mod clipboard;
 mod daemons;
-mod foreseen;
+mod move_back;
 mod program;
 mod real;
-mod returning;
 mod rows;
+mod short_simulations;
 mod time;
 
 use std::fmt::Write as _;
@@ -59,7 +59,7 @@ fn row(command: &str, stages: &str, world: &World) -> String {
     let outcome = match plan(&intent, situation) {
         Err(refusal) => format!("  REFUSED WITHOUT A PREVIEW: {refusal}\n"),
         Ok(plan) => {
-            let preview = Preview::of(foreseen::preview_output(stages, world));
+            let preview = Preview::of(short_simulations::preview_output(stages, world));
             preview_text(&plan.previewed(&preview, situation), &preview, situation)
         }
     };

@@ -18,8 +18,8 @@ mod sites;
 mod storage;
 mod system;
 
-use crate::support::given;
-use crate::support::given::{blank, existing, facts, golden, made};
+use crate::support::provision_fixtures;
+use crate::support::provision_fixtures::{blank, existing, facts, golden, made};
 use hatui::provision::{Facts, Probe, Spec, plan};
 
 /// The plan as the user sees it.
@@ -38,6 +38,6 @@ fn machines_that_libvirt_makes() {
     let spec = made();
     let mut facts = facts([blank(&spec, 0), blank(&spec, 1)]);
     facts.nodes = vec![Probe::Absent, Probe::Absent];
-    facts.hosts = vec![Probe::Read(Box::new(given::host()))];
+    facts.hosts = vec![Probe::Read(Box::new(provision_fixtures::host()))];
     golden("libvirt", shown(&spec, &facts));
 }

@@ -2,11 +2,11 @@
 
 pub(crate) mod cases;
 pub(crate) mod generate;
-pub(crate) mod given;
 pub(crate) mod histories;
 pub(crate) mod hostile;
+pub(crate) mod key_session;
 pub(crate) mod paint;
-pub(crate) mod played;
+pub(crate) mod provision_fixtures;
 pub(crate) mod replicated;
 pub(crate) mod scenes;
 pub(crate) mod situations;

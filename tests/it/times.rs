@@ -8,7 +8,7 @@ use hatui::app::{App, Key, PastTime, Stage};
 use hatui::model::{NodeName, NodeState, ResourceId, Verdict};
 use hatui::runtime::state::State;
 
-use crate::support::played::{Session, stage};
+use crate::support::key_session::{Session, stage};
 
 const MINUTE: Duration = Duration::from_mins(1);
 

@@ -1,9 +1,9 @@
 //! What-if questions, the matrix, safe to reboot and rolling maintenance: with a simple built-in scheduler, and with the real
 //! preview program and scheduler if they are installed.
 
-mod asked;
+mod goldens;
 mod questions;
 mod real;
 mod rolling;
 mod session;
-mod shown;
+mod stub_scheduler;

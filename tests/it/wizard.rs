@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use crate::support::given;
 use crate::support::paint;
+use crate::support::provision_fixtures;
 use hatui::app::{FaultOffer, Key};
 use hatui::provision::{ApplyOrder, Draft, Facts, Probe, Spec, plan_erasing};
 use hatui::ui::{Appearance, Symbols, Theme, draw_wizard};
@@ -115,11 +115,12 @@ impl Session {
 
 /// Blank machines that are as described, and a libvirt host for new ones.
 fn report(spec: Spec, change: fn(&mut Facts)) -> Found {
-    let mut facts = given::facts([given::blank(&spec, 0), given::blank(&spec, 1)]);
+    let mut facts =
+        provision_fixtures::facts([provision_fixtures::blank(&spec, 0), provision_fixtures::blank(&spec, 1)]);
     let mut images = Vec::new();
     if spec.machines.is_some() {
         facts.nodes = vec![Probe::Absent, Probe::Absent];
-        facts.hosts = vec![Probe::Read(Box::new(given::host()))];
+        facts.hosts = vec![Probe::Read(Box::new(provision_fixtures::host()))];
         images.push("debian-12-genericcloud-amd64.qcow2".to_owned());
     }
     change(&mut facts);

@@ -5,24 +5,24 @@
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
 mod handlers;
+mod latency;
 mod libvirt;
 mod load;
 mod nodes;
 mod power;
-mod promptness;
 mod replication;
 mod split_brain;
 
 use std::fs::File;
 use std::time::Duration;
 
-use hatui_test_harness::hand;
 use hatui_test_harness::lab;
 use hatui_test_harness::lab::Lab;
+use hatui_test_harness::operator;
 use hatui_test_harness::scenes;
 use hatui_test_harness::scenes::After::{AsBefore, Changed};
 use hatui_test_harness::scenes::Scene;
-use hatui_test_harness::shown;
+use hatui_test_harness::screen;
 
 const SCENES: &[Scene] = &[
     ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
@@ -80,7 +80,7 @@ fn power_cuts_and_split_brain_on_virtual_machines() {
 fn machines_are_measured() {
     let measures: &[Scene] = &[
         ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
-        ("time from the kernel's log to the screen", AsBefore, promptness::measure),
+        ("time from the kernel's log to the screen", AsBefore, latency::measure),
         ("CPU time in a quiet minute", AsBefore, load::quiet),
         ("CPU time during a failover", Changed, load::failover),
     ];
@@ -131,8 +131,8 @@ fn shell(lab: &Lab, node: &str, commands: &str) -> String {
 }
 
 /// A user at the screen of a healthy cluster.
-fn user(lab: &Lab) -> hand::Hand {
+fn user(lab: &Lab) -> operator::Hand {
     let terminal = lab.watching();
     terminal.wait_for("HEALTHY", 90);
-    hand::Hand { terminal, state: lab.home().join("state/hatui") }
+    operator::Hand { terminal, state: lab.home().join("state/hatui") }
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::active;
 use hatui_test_harness::lab::Lab;
-use hatui_test_harness::shown::row;
+use hatui_test_harness::screen::row;
 
 pub(super) fn without_stack(lab: &Lab) {
     let terminal = lab.watching();

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::process::Child;
 use std::time::Duration;
 
-use super::{active, other, shown, until};
+use super::{active, other, screen, until};
 use hatui_test_harness::lab::Lab;
 
 /// Texts that must not appear while a node is fenced, boots and joins again.
@@ -36,7 +36,7 @@ pub(super) fn cut(lab: &Lab) {
     terminal.wait("the service on the other node", Duration::from_mins(10), |screen| {
         check(screen);
         let ids = ["web-ip".to_owned()];
-        let running = shown::instances(screen, &ids, &[survivor.to_owned()]);
+        let running = screen::instances(screen, &ids, &[survivor.to_owned()]);
         assert!(screen.contains("CRITICAL") || !running.is_empty(), "service down, but not CRITICAL:\n{screen}");
         running.iter().any(|one| one.word == "Started" && !one.doubtful && one.node.is_some())
     });

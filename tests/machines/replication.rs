@@ -5,8 +5,8 @@ use std::time::{Duration, Instant};
 use regex::Regex;
 
 use super::{shell, user};
-use hatui_test_harness::hand::{Hand, Verdict};
 use hatui_test_harness::lab::Lab;
+use hatui_test_harness::operator::{Hand, Verdict};
 
 const FIRST: &str = "ha-node-1";
 const SECOND: &str = "ha-node-2";

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use super::{active, other, shell, until, user};
-use hatui_test_harness::hand::Hand;
 use hatui_test_harness::lab::Lab;
+use hatui_test_harness::operator::Hand;
 
 const SOON: Duration = Duration::from_mins(3);
 

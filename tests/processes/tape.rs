@@ -5,10 +5,10 @@
 
 mod cast;
 mod grammar;
+mod grammar_tests;
 mod keys;
 mod lexer;
 mod player;
-mod readings;
 mod settings;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};

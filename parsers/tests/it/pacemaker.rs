@@ -9,4 +9,4 @@ mod handmade;
 mod hostile;
 mod simulations;
 mod skeletons;
-mod whys;
+mod why_output;

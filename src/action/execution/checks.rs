@@ -8,7 +8,7 @@ use super::super::intent::list;
 use super::super::journal::Left;
 use super::super::plan::{At, Guard, Step};
 use super::super::situation::Situation;
-use super::judge::{Judge, late, missing};
+use super::verifier::{Judge, late, missing};
 use crate::observe::read_revision;
 use crate::steps::{Checks, Ended, Gate, Waited};
 use crate::wire::{Argv, NodeKey, Stamp};

@@ -1,8 +1,8 @@
 //! A running plan: [`crate::steps`] runs the commands, and the model shows their effects.
 
 mod checks;
-mod judge;
 mod progress;
+mod verifier;
 
 use core::time::Duration;
 
@@ -20,8 +20,8 @@ use crate::steps::{self, Ended, GRACE, NEWS, Record, Run, RunTag};
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 use checks::StepChecks;
-use judge::{Judge, late, missing};
 pub use progress::Progress;
+use verifier::{Judge, late, missing};
 
 /// A request of an execution.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -3,8 +3,8 @@
 mod budget;
 mod copies;
 mod interrupted;
+mod move_back;
 mod placement;
-mod returning;
 
 use core::time::Duration;
 use std::collections::BTreeSet;

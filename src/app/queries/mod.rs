@@ -1,11 +1,11 @@
 //! Simulations that change nothing, run one at a time: what if, safe to reboot, why.
 
-mod cleared;
 mod copies;
 mod drbd;
 pub(super) mod fencing;
 mod logs;
 mod parameters;
+mod removal_preview;
 mod why;
 
 use core::time::Duration;
@@ -73,7 +73,7 @@ pub struct Queries {
     all: BTreeMap<Asked, Query>,
     /// The running simulation and its kind; `None`: its result is not needed any more.
     out: Option<(RunId, Option<Asked>)>,
-    cleared: Option<cleared::Removal>,
+    cleared: Option<removal_preview::Removal>,
     why: Option<Explanation>,
     logs: Option<Logs>,
     copies: Option<Copies>,

@@ -8,8 +8,8 @@ use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 use tokio::task::JoinHandle;
 
 use super::connections::{Connections, describe_error};
-use super::lines::Lines;
 use super::log::Log;
+use super::progress::Lines;
 use super::step;
 use crate::action::{Level, Outcome};
 use crate::app::units::whole;

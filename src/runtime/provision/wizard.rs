@@ -13,8 +13,8 @@ use rustix::process::{Signal, getpid, kill_process};
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 use tokio::time::{MissedTickBehavior, interval};
 
-use super::carry_out::{self, log_output, log_start, perform};
 use super::demo::Demo;
+use super::driver::{self, log_output, log_start, perform};
 use super::{Access, Connections, Lines, Log, Purpose};
 use crate::app::{FaultOffer, Key};
 use crate::cli::Options;
@@ -59,11 +59,11 @@ enum Backend {
 /// An event that the event loop waits for.
 enum LoopEvent {
     Wizard(Event),
-    Machines(carry_out::Event),
+    Machines(driver::Event),
 }
 
-impl From<carry_out::Event> for LoopEvent {
-    fn from(event: carry_out::Event) -> Self {
+impl From<driver::Event> for LoopEvent {
+    fn from(event: driver::Event) -> Self {
         Self::Machines(event)
     }
 }
@@ -190,7 +190,7 @@ impl Performer {
                             let output = format!("{}; {}", error.what, error.hint).into_bytes();
                             let (tag, description) = (*tag, step.words.clone());
                             let (took, exit) = (Duration::ZERO, Exit::Code(1));
-                            let ended = carry_out::Event::Ended { tag, description, took, exit, output };
+                            let ended = driver::Event::Ended { tag, description, took, exit, output };
                             let _ = self.events.send(ended.into());
                             return;
                         }
@@ -208,10 +208,10 @@ impl Performer {
     fn event(&self, loop_event: LoopEvent) -> Event {
         match loop_event {
             LoopEvent::Wizard(event) => event,
-            LoopEvent::Machines(carry_out::Event::Read(facts)) => Event::Read(facts),
-            LoopEvent::Machines(carry_out::Event::Said(tag, bytes)) => Event::Said(tag, bytes),
-            LoopEvent::Machines(carry_out::Event::Ended { tag, description, took, exit, output }) => {
-                let result = carry_out::result(&description, took, &exit);
+            LoopEvent::Machines(driver::Event::Read(facts)) => Event::Read(facts),
+            LoopEvent::Machines(driver::Event::Said(tag, bytes)) => Event::Said(tag, bytes),
+            LoopEvent::Machines(driver::Event::Ended { tag, description, took, exit, output }) => {
+                let result = driver::result(&description, took, &exit);
                 let last = log_output(&output, &result, self.log.as_ref()).to_string();
                 Event::Ended { tag, exit, result, last }
             }

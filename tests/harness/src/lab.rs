@@ -6,7 +6,7 @@ use std::process::{Child, Command, Output, Stdio};
 use std::sync::atomic::{AtomicU8, Ordering};
 use std::time::{Duration, Instant};
 
-use crate::shown::node_row;
+use crate::screen::node_row;
 use crate::terminal::Terminal;
 
 pub const NODES: [&str; 3] = ["ha-node-1", "ha-node-2", "ha-node-3"];

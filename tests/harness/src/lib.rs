@@ -8,11 +8,11 @@
     reason = "code for tests with real processes"
 )]
 
-pub mod hand;
 pub mod lab;
+pub mod operator;
 mod require;
 pub mod scenes;
-pub mod shown;
+pub mod screen;
 pub mod terminal;
 
 pub use require::{may_skip, require, require_command, require_file, require_pacemaker_2_1_5};

@@ -4,7 +4,7 @@ use hatui::action::{Execution, Left, Order, Plan, Preview, RunTag, Verdict, pars
 use hatui::model::{Afterwards, Change, ChangeKind, CibVersion, Placement, Simulation, placements_of};
 use hatui::wire::{Argv, Exit, NodeKey};
 
-use super::deeds::Deed;
+use super::actions::Deed;
 use super::faults::Fault;
 use crate::support::world::World;
 

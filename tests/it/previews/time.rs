@@ -5,7 +5,7 @@ use std::time::Duration;
 use hatui::action::Preview;
 use hatui::model::ResourceId;
 
-use super::foreseen::preview_output;
+use super::short_simulations::preview_output;
 use crate::support::world::World;
 
 fn budget(world: &World, stages: &str, timeouts: &[(&str, &str, u64)]) -> u64 {

@@ -6,7 +6,7 @@ use std::process::{Command, Output};
 use hatui::provision::{Facts, Input, Job, Plan, Probe, Spec, plan};
 use hatui_test_harness::require_command;
 
-use crate::support::given::{blank, existing, facts, host, made};
+use crate::support::provision_fixtures::{blank, existing, facts, host, made};
 
 fn folder(name: &str) -> PathBuf {
     let folder = std::env::temp_dir().join(format!("hatui-accepted-{}-{name}", std::process::id()));

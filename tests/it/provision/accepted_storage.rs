@@ -8,7 +8,7 @@ use hatui::provision::{Input, Job, Place, Plan, Spec, plan};
 use hatui_test_harness::require_file;
 
 use super::service::configuration;
-use crate::support::given::{EXISTING, blank, existing, facts};
+use crate::support::provision_fixtures::{EXISTING, blank, existing, facts};
 
 /// A temporary folder, removed after the test.
 struct Folder(PathBuf);

@@ -3,7 +3,7 @@
 use hatui::provision::{Facts, File, Level, Machine, Probe, Spec, State, Unit, adopt, destroy, plan};
 
 use super::storage::copy;
-use crate::support::given::{blank, existing, facts, golden};
+use crate::support::provision_fixtures::{blank, existing, facts, golden};
 
 const COROSYNC: &str = "totem {
     version: 2

@@ -12,7 +12,7 @@ use hatui::report::{applied_text, progress_lines, provision_json, provision_text
 use hatui::steps::RunTag;
 use hatui::wire::{Argv, Exit, Stamp};
 
-use crate::support::given::{blank, existing, facts, golden, made};
+use crate::support::provision_fixtures::{blank, existing, facts, golden, made};
 
 const START: Stamp = Stamp::from_secs(1_800_000_000);
 

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use hatui::provision::{Facts, File, Machine, Phase, Probe, Spec, Unit, destroy};
 
 use super::storage::{copy, describe_phase, with_files};
-use crate::support::given::{blank, existing, facts, golden, host, made};
+use crate::support::provision_fixtures::{blank, existing, facts, golden, host, made};
 
 fn record(cluster: &str) -> File {
     let text = format!(

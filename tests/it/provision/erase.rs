@@ -4,7 +4,7 @@ use hatui::provision::{Erasure, Job, Level, Machine, Plan, Spec, plan_erasing, r
 use hatui::wire::Stamp;
 
 use super::storage::{copy, with_files};
-use crate::support::given::{blank, existing, facts};
+use crate::support::provision_fixtures::{blank, existing, facts};
 
 /// A CIB in which Pacemaker manages the volume.
 const CIB: &str = r#"<configuration><resources><primitive id="store-drbd" class="ocf" provider="linbit" type="drbd">

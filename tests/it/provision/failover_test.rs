@@ -14,8 +14,8 @@ use hatui_test_harness::require_command;
 use regex::Regex;
 
 use super::sandbox::Sandbox;
-use crate::support::given::{blank, existing, facts, golden};
-use crate::support::played::{Session, stage};
+use crate::support::key_session::{Session, stage};
+use crate::support::provision_fixtures::{blank, existing, facts, golden};
 
 fn failover_test(parts: &[Part], now: Stamp) -> FailoverTest {
     let spec = existing();

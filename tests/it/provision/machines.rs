@@ -6,7 +6,7 @@ use hatui::provision::{Domain, Facts, Host, Input, Job, Level, Net, Phase, Place
 use hatui_test_harness::require;
 
 use super::shown;
-use crate::support::given::{blank, facts, golden, host, made};
+use crate::support::provision_fixtures::{blank, facts, golden, host, made};
 
 const VOLUMES: [&str; 2] = ["ha-node-1.qcow2", "ha-node-1-store.qcow2"];
 

@@ -12,7 +12,7 @@ use hatui::wire::{Argv, Stamp};
 use hatui_test_harness::require_command;
 
 use super::sandbox::{NONCE, Sandbox, sized};
-use crate::support::given::{blank, existing, facts, made};
+use crate::support::provision_fixtures::{blank, existing, facts, made};
 
 fn run(args: &[&str]) -> Job {
     let (program, arguments) = args.split_first().unwrap();

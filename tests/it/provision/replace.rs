@@ -7,7 +7,7 @@ use hatui::provision::{
 };
 
 use super::storage::{copy, describe_phase, with_files};
-use crate::support::given::{blank, existing, facts, golden, host, made};
+use crate::support::provision_fixtures::{blank, existing, facts, golden, host, made};
 
 /// The constraint with which DRBD allows a promotion on one node only.
 fn constraint(node: &str) -> String {

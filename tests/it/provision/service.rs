@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use hatui::provision::{Facts, File, Input, Job, Level, Machine, Phase, Plan, Probe, Spec, Unit};
 
 use super::storage::{copy, describe_phase, with_files};
-use crate::support::given::{blank, existing, facts, golden, host, made};
+use crate::support::provision_fixtures::{blank, existing, facts, golden, host, made};
 
 /// A cluster with a web server and a finished volume.
 fn ready() -> (Spec, [Machine; 2]) {

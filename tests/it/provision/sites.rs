@@ -7,7 +7,7 @@ use hatui::wire::Argv;
 use hatui_test_harness::require_command;
 
 use super::sandbox::Sandbox;
-use crate::support::given::{EXISTING, blank, facts, golden, host};
+use crate::support::provision_fixtures::{EXISTING, blank, facts, golden, host};
 
 const MODULE: &str = include_str!("../../../src/provision/plan/module.sh");
 const THIRD: &str = "[[node]]\nname = 'ha-node-3'\naddress = '192.168.122.224'\nfence.ip = '10.0.0.13'\n";

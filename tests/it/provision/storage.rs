@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use hatui::provision::{Disk, File, Input, Job, Machine, Phase, Place, Plan, Replica, Spec};
 
-use crate::support::given::{blank, existing, facts, golden};
+use crate::support::provision_fixtures::{blank, existing, facts, golden};
 
 /// The plan with only those checks that are about the volume.
 fn plan(spec: &Spec, machines: [Machine; 2]) -> Plan {

@@ -7,7 +7,7 @@ use hatui::provision::{
 };
 use hatui::wire::Argv;
 
-use crate::support::given::{blank, existing, facts, golden, host, made};
+use crate::support::provision_fixtures::{blank, existing, facts, golden, host, made};
 
 const COROSYNC: &str = "/etc/corosync/corosync.conf";
 
@@ -186,8 +186,11 @@ fn a_module_that_is_built_gets_the_headers_of_libc() {
     let sum = "0".repeat(64);
     let tarball = format!("tarball = '/srv/drbd.tar.gz'\nsha256 = '{sum}'");
     for source in ["git = '/srv/drbd'", &tarball, "packages = ['drbd-dkms']"] {
-        let spec =
-            Spec::parse(&format!("{}[drbd]\nversion = '9.3.3'\n{source}", crate::support::given::EXISTING)).unwrap();
+        let spec = Spec::parse(&format!(
+            "{}[drbd]\nversion = '9.3.3'\n{source}",
+            crate::support::provision_fixtures::EXISTING
+        ))
+        .unwrap();
         let plan = hatui::provision::plan(&spec, &facts([blank(&spec, 0), blank(&spec, 1)]));
         let installs = |step: &&hatui::provision::Step| matches!(&step.job, Job::Install(packages) if packages.iter().any(|name| name == "libc6-dev"));
         assert_eq!(plan.steps.iter().filter(installs).count(), 2, "{source}");

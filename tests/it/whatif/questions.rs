@@ -6,7 +6,7 @@ use std::time::Duration;
 use hatui::app::{App, Asked, Event};
 use hatui::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Observed, Text};
 
-use super::asked::{NONCE, answer_all, answer_with, frame, ran, run_of};
+use super::stub_scheduler::{NONCE, answer_all, answer_with, frame, ran, run_of};
 use crate::support::situations::{Situation, named};
 
 const THREE: &str = "three nodes, healthy";
@@ -176,7 +176,7 @@ fn a_failure_that_the_scheduler_ignores_is_unknown() {
     let questions = whatif::failures(app.situation(), &"web-fs".into(), None).unwrap();
     let effects = app.query(Asked::Matrix, questions);
     // The scheduler's output ignores the failure.
-    answer_with(&mut app, effects, |app, _| super::asked::reply(app, &["plan".into(), "0".into()]));
+    answer_with(&mut app, effects, |app, _| super::stub_scheduler::reply(app, &["plan".into(), "0".into()]));
     let answer = app.queries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(answer.outlook, Outlook::Unknown, "{:?}", answer.reasons);
 }
@@ -249,13 +249,13 @@ fn one_question_is_pending_at_a_time_and_a_cancel_ends_the_list() {
     // Another query waits for the pending one.
     let reboots = whatif::reboots(app.situation(), None).unwrap();
     assert_eq!(app.query(Asked::Reboots, reboots), [], "one at a time");
-    let stdout = super::asked::reply(&app, &args);
+    let stdout = super::stub_scheduler::reply(&app, &args);
     let next = ran(&mut app, run, stdout);
     let (run, args) = run_of(&next).unwrap();
     app.cancel_query(Asked::Matrix);
     app.cancel_query(Asked::Reboots);
     assert!(!app.queries().is_over(Asked::Matrix) || args == ["plan", "0"]);
-    let stdout = super::asked::reply(&app, &args);
+    let stdout = super::stub_scheduler::reply(&app, &args);
     assert_eq!(ran(&mut app, run, stdout), [], "nothing more");
     let matrix = &app.queries().of(Asked::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.is_cancelled());
@@ -268,7 +268,7 @@ fn an_answer_to_an_earlier_question_is_ignored() {
     let old = app.query(Asked::Matrix, vec![lost(&["ha-node-1"])]);
     let (run, args) = run_of(&old).unwrap();
     assert_eq!(app.query(Asked::Matrix, vec![lost(&["ha-node-2"])]), []);
-    let stdout = super::asked::reply(&app, &args);
+    let stdout = super::stub_scheduler::reply(&app, &args);
     let next = ran(&mut app, run, stdout);
     assert_eq!(run_of(&next).unwrap().1, ["plan", "0"], "asked from the start");
 }

@@ -11,7 +11,7 @@ use hatui::model::{Feed, NodeName};
 use hatui::wire::{NodeKey, Stamp};
 use hatui_test_harness::require_command;
 
-use super::asked::{NONCE, answer_with, frame};
+use super::stub_scheduler::{NONCE, answer_with, frame};
 
 const SITUATION: &str = "parsers/fixtures/pacemaker-2.1.5-namespaces/promotable-swapped/node-2";
 

@@ -7,7 +7,7 @@ use hatui::app::{App, Effect, Event, Key, Overlay, Source};
 use hatui::model::{Item, Observed, PacemakerStatus};
 use hatui::wire::Stamp;
 
-use super::asked::{answer_all, run_of};
+use super::stub_scheduler::{answer_all, run_of};
 use crate::support::situations::{Situation, named};
 
 const THREE: &str = "three nodes, healthy";

@@ -6,7 +6,7 @@ use std::time::Duration;
 use hatui::action::rolling::{Phase, StopState};
 use hatui::app::{App, Key};
 
-use crate::support::played::Session;
+use crate::support::key_session::Session;
 
 fn phase(app: &App) -> &Phase {
     app.rolling().expect("a maintenance").phase()

@@ -1,6 +1,6 @@
 //! Keys on the page of an action.
 
-use super::leaving::Leaving;
+use super::quit::Leaving;
 use super::{Actions, Current, Stage};
 use crate::action::{Danger, Execution, Intent, Undo};
 use crate::app::context::AppContext;

@@ -7,14 +7,14 @@ use hatui::action::{Intent, JournalEntry, Left};
 use hatui::app::{App, Effect, Event, Job, Key, KeyTarget, Overlay};
 use hatui::model::{Contact, NodeName, ResourceId, Role, Text};
 use hatui::observe::FeedOptions;
-use hatui::runtime::deeds::perform;
+use hatui::runtime::effects::perform;
 use hatui::runtime::node_task::Watched;
 use hatui::runtime::state::State;
 use hatui::runtime::{Clock, NodePool};
 use hatui::transport::Transport;
 use hatui::wire::{Argv, Exit, NodeKey, RunId};
 
-use crate::support::played::{Session, is_page_stable, stage};
+use crate::support::key_session::{Session, is_page_stable, stage};
 
 const MINUTE: Duration = Duration::from_mins(1);
 

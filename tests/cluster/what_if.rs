@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use super::placement::Placement;
-use hatui_test_harness::hand::Hand;
 use hatui_test_harness::lab::{Lab, NODES};
+use hatui_test_harness::operator::Hand;
 
 /// The matrix changes nothing. Then the node with the services fails: they are recovered as in the matrix.
 pub(super) fn node_lost(lab: &Lab) {

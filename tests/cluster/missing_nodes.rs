@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use super::agreement::agrees;
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::shown::{age, row};
+use hatui_test_harness::screen::{age, row};
 
 /// Repeats `hatui status` until it has the expected exit code.
 fn status_becomes(lab: &Lab, wanted: i32, expected_text: &str) {

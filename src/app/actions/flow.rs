@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::leaving::Leaving;
+use super::quit::Leaving;
 use super::{Actions, Current, Stage};
 use crate::action::preview::Item;
 use crate::action::{

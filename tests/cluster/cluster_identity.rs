@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::agreement::agrees;
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::shown::row;
+use hatui_test_harness::screen::row;
 
 /// The path of hatui on the node; removed by the next boot.
 const PROGRAM: &str = "/run/hatui";

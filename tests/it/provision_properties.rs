@@ -9,7 +9,7 @@ mod deployment;
 
 use std::time::Duration;
 
-use crate::support::given;
+use crate::support::provision_fixtures;
 use deployment::{Deployment, End, HOSTS, Interruption, Task};
 use hatui::provision::{Job, Machine, Spec, adopt, plan};
 use hatui::report::provision_text;
@@ -86,11 +86,11 @@ impl Situation {
     }
 
     fn simulate_with(&self, obstacles: &[Option<Obstacle>; 2]) -> Deployment {
-        let new_keys = given::facts([Machine::default(), Machine::default()]).fresh;
+        let new_keys = provision_fixtures::facts([Machine::default(), Machine::default()]).fresh;
         let spec = match (self.is_made, self.is_spread) {
             (true, true) => changes::spec("made pdus hosts"),
-            (true, false) => given::made(),
-            (false, _) => given::existing(),
+            (true, false) => provision_fixtures::made(),
+            (false, _) => provision_fixtures::existing(),
         };
         let world = if self.is_made {
             let addresses = spec.nodes.iter().map(|node| (node.name.clone(), node.address)).collect();

@@ -7,8 +7,8 @@ use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 use tokio::time::{MissedTickBehavior, interval};
 
 use super::connections::Connections;
-use super::lines::Lines;
 use super::log::Log;
+use super::progress::Lines;
 use super::step;
 use crate::app::units::whole;
 use crate::model::Text;

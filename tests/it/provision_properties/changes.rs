@@ -12,7 +12,7 @@ use hatui::wire::Exit;
 use proptest::prelude::*;
 
 use super::deployment::{Deployment, End, HOSTS};
-use super::{START, given, interruption, repair};
+use super::{START, interruption, provision_fixtures, repair};
 
 /// The name, the features before (`-`: no cluster yet), the features afterwards, and whether a service is interrupted.
 const CHANGES: &[(&str, &str, &str, bool)] = &[
@@ -69,7 +69,8 @@ fn part(text: &str) -> Draft {
 
 pub(super) fn spec(features: &str) -> Spec {
     let is_made = features.contains("made");
-    let mut file = part(if is_made { include_str!("../../libvirt/cluster.toml") } else { given::EXISTING });
+    let mut file =
+        part(if is_made { include_str!("../../libvirt/cluster.toml") } else { provision_fixtures::EXISTING });
     let text = |text: &str| Some(text.to_owned());
     for feature in features.split_whitespace() {
         match feature {
@@ -202,7 +203,7 @@ fn simulate(before: &str, after: &str, order: u64) -> Deployment {
     } else {
         SimulatedMachines::new(&machines, START)
     };
-    let mut deployment = Deployment::new(spec(after), world, given::facts([]).fresh, order);
+    let mut deployment = Deployment::new(spec(after), world, provision_fixtures::facts([]).fresh, order);
     if before != "-" {
         edit(&mut deployment, before);
         complete(&mut deployment);
@@ -244,7 +245,7 @@ fn each_change_says_its_downtime_before() {
         let mut deployment = simulate(before, after, 0);
         let (facts, outages) = (deployment.read(), deployment.world.outages());
         let plan = plan_erasing(&deployment.spec, &facts, &deployment.allowed);
-        given::golden(&format!("change-{name}"), provision_summary(&deployment.spec, &facts, &plan));
+        provision_fixtures::golden(&format!("change-{name}"), provision_summary(&deployment.spec, &facts, &plan));
         complete(&mut deployment);
         assert_eq!(plan.checks.iter().any(|check| check.level == Level::Downtime), *is_down, "{name}");
         assert!(*is_down || deployment.world.outages() == outages, "{name}: a service was stopped");
@@ -277,7 +278,7 @@ fn a_change_that_nobody_named_or_that_is_not_safe_is_refused() {
         assert!(plan.is_refused(), "{before} to {after}");
         text.push(format!("[{before}] to [{after}]\n{}", hatui::report::checks_text(&plan.checks)));
     }
-    given::golden("change-refused", text.join("\n"));
+    provision_fixtures::golden("change-refused", text.join("\n"));
 }
 
 proptest! {

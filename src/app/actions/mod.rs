@@ -1,15 +1,15 @@
 //! Actions: one at a time, from the intent to the verdict.
 
-mod aside;
-mod copy;
+mod audit;
+mod clipboard;
 mod flow;
-mod leaving;
-mod left;
-mod meant;
+mod headline;
+mod keys;
+mod leftovers;
 mod offers;
-mod past;
-mod planned;
-mod press;
+mod quit;
+mod status_line;
+mod target;
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -20,9 +20,9 @@ use crate::action::{
 use crate::model::Text;
 use crate::wire::{RunId, Stamp};
 
-pub use aside::Aside;
+pub use audit::{Audit, PastTime};
 pub use offers::Offer;
-pub use past::{Audit, PastTime};
+pub use status_line::Aside;
 
 /// The number of stored durations.
 const KEPT: usize = 200;
@@ -41,7 +41,7 @@ pub struct Actions {
     /// Temporary changes of this session that are not undone yet.
     own: Vec<JournalEntry>,
     /// Whether the user quits while an action runs.
-    leaving: leaving::Leaving,
+    leaving: quit::Leaving,
     /// Whether the left-over changes of earlier sessions were offered for undo.
     offered: bool,
     times: VecDeque<PastTime>,

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use crate::lab::{Lab, NODES};
-use crate::shown::node_row;
+use crate::screen::node_row;
 use crate::terminal::Terminal;
 
 /// The time limit for the effect of a key on the screen.

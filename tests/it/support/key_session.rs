@@ -6,7 +6,7 @@ use hatui::action::Danger;
 use hatui::app::{App, Effect, Event, Key, KeyTarget, Source, Stage};
 use hatui::model::{Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
-use hatui::runtime::deeds::perform;
+use hatui::runtime::effects::perform;
 use hatui::runtime::node_task::Watched;
 use hatui::runtime::state::State;
 use hatui::runtime::{Clock, NodePool};

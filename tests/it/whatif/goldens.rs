@@ -5,7 +5,7 @@ use hatui::model::{Item, NodeName, Observed, Primitive, Role};
 use hatui::report::{what_if_json, what_if_text};
 use hatui::ui::{Appearance, Symbols, Theme};
 
-use super::asked::{answer_all, reply, run_of};
+use super::stub_scheduler::{answer_all, reply, run_of};
 use crate::support::paint::{golden, painted};
 use crate::support::situations::named;
 
@@ -75,7 +75,7 @@ fn the_matrix_while_it_is_asked_and_cancelled() {
     for _ in 0..5 {
         let (run, args) = run_of(&effects).unwrap();
         let stdout = reply(&app, &args);
-        effects = super::asked::ran(&mut app, run, stdout);
+        effects = super::stub_scheduler::ran(&mut app, run, stdout);
     }
     golden!("what-if-asking", app, DARK, size);
     press(&mut app, Key::Char('x'));
