@@ -31,7 +31,7 @@ pub struct Cli {
     pub options: Options,
     /// The command; `None`: the full-screen monitor.
     #[command(subcommand)]
-    pub command: Option<Command>,
+    pub command: Option<CliCommand>,
 }
 
 impl Cli {
@@ -136,7 +136,7 @@ pub struct QueryArgs {
 
 /// An action.
 #[derive(Debug, Clone, Args)]
-pub struct Action {
+pub struct ActionArgs {
     /// Action in crmsh or pcs syntax: `resource move web ha-node-2`, `node standby ha-node-1`.
     #[arg(required = true, value_name = "WORDS")]
     words: Vec<String>,
@@ -145,7 +145,7 @@ pub struct Action {
     keep: Option<String>,
 }
 
-impl Action {
+impl ActionArgs {
     /// Its words, as typed in the monitor.
     pub fn words(self) -> Vec<String> {
         let keep = self.keep.map(|node| format!("--keep {node}"));
@@ -155,7 +155,7 @@ impl Action {
 
 /// The confirmation of an action.
 #[derive(Debug, Clone, Default, Args)]
-pub struct Confirming {
+pub struct ConfirmArgs {
     /// Run the action; without this option, only its preview is shown.
     #[arg(long)]
     pub yes: bool,
@@ -301,7 +301,7 @@ pub struct UsedDisks {
 
 /// A command.
 #[derive(Debug, Clone, Subcommand)]
-pub enum Command {
+pub enum CliCommand {
     /// Open the monitor on a simulated cluster; press `!` to inject faults.
     Demo {
         /// Scenario. `provision` builds the cluster first, on simulated machines.
@@ -336,7 +336,7 @@ pub enum Command {
     Plan {
         /// Action.
         #[command(flatten)]
-        action: Action,
+        action: ActionArgs,
         /// Source and output format.
         #[command(flatten)]
         how: QueryArgs,
@@ -348,10 +348,10 @@ pub enum Command {
     Run {
         /// Action.
         #[command(flatten)]
-        action: Action,
+        action: ActionArgs,
         /// Confirmation.
         #[command(flatten)]
-        confirming: Confirming,
+        confirming: ConfirmArgs,
         /// Source and output format.
         #[command(flatten)]
         how: QueryArgs,

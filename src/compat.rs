@@ -2,40 +2,113 @@
 #![expect(missing_docs, reason = "each deprecation names the item that is documented")]
 
 pub(crate) mod action {
+    pub use crate::action::ActionPlan as Plan;
+    pub use crate::action::ActionStep as Step;
+    pub use crate::action::ActionTarget as Of;
+    pub use crate::action::ActionVerdict as Verdict;
+    pub use crate::action::BasisChange as Moved;
+    pub use crate::action::ExecutionOrder as Order;
+    pub use crate::action::ExecutionProgress as Progress;
+    pub use crate::action::ExpectResult as Held;
     pub use crate::action::FenceAction as FenceHow;
+    pub use crate::action::OutagePhase as Phase;
     pub use crate::action::OutageTimeline as Course;
+    pub use crate::action::PhaseMark as Mark;
+    pub use crate::action::PreviewRequest as Request;
+    pub use crate::action::RemainingResource as Still;
+    pub use crate::action::RemarkLevel as Level;
     pub use crate::action::ServiceOutage as Outage;
+    pub use crate::action::StepNode as At;
     pub use crate::action::SyntaxError as WordsError;
+    pub use crate::action::TemporaryChange as Left;
+    pub use crate::action::TimeRange as Moment;
+}
+
+pub(crate) mod action_preview {
+    pub use crate::action::preview::PreviewStep as Item;
+}
+
+pub(crate) mod action_rolling {
+    pub use crate::action::rolling::RollingNode as Stop;
+    pub use crate::action::rolling::RollingNodeState as StopState;
+    pub use crate::action::rolling::RollingPhase as Phase;
+    pub use crate::action::rolling::RollingRequest as Next;
 }
 
 pub(crate) mod action_whatif {
+    pub use crate::action::whatif::AnswerReason as Reason;
+    pub use crate::action::whatif::MatrixRow as Row;
     pub use crate::action::whatif::ResourceOutcome as Fate;
+    pub use crate::action::whatif::ServiceOutcome as Service;
+}
+
+pub(crate) mod action_why {
+    pub use crate::action::why::NodeAnswer as Place;
+    pub use crate::action::why::PlacementStatus as Standing;
+    pub use crate::action::why::WhyAnswer as Why;
 }
 
 pub(crate) mod app {
     pub use crate::app::Actions as Acts;
+    pub use crate::app::ClusterKind as Source;
+    pub use crate::app::CommandEntry as Entry;
+    pub use crate::app::CopiesQuery as Copies;
+    pub use crate::app::CurrentAction as Current;
+    pub use crate::app::DurationRecord as PastTime;
+    pub use crate::app::HelpGroup as Group;
     pub use crate::app::KeyTarget as Aim;
+    pub use crate::app::LogSubject as LogsOf;
+    pub use crate::app::NodeJob as Job;
     pub use crate::app::Queries as Inquiries;
     pub use crate::app::Query as Inquiry;
+    pub use crate::app::QueryKind as Asked;
+    pub use crate::app::StatusLine as Aside;
 }
 
 pub(crate) mod cli {
+    pub use crate::cli::ActionArgs as Action;
+    pub use crate::cli::CliCommand as Command;
+    pub use crate::cli::ConfirmArgs as Confirming;
     pub use crate::cli::QueryArgs as Looking;
 }
 
+pub(crate) mod error {
+    pub use crate::error::UserErrorKind as Kind;
+}
+
 pub(crate) mod model {
+    pub use crate::model::BundleReplica as Replica;
     pub use crate::model::ClusterState as Picture;
+    pub use crate::model::CompletedOperation as Operation;
     pub use crate::model::ConnectionEnd as TieEnd;
     pub use crate::model::ConnectionError as Trouble;
     pub use crate::model::ConnectionErrorKind as TroubleKind;
+    pub use crate::model::CopyPair as Pair;
     pub use crate::model::DrbdConnection as Tie;
+    pub use crate::model::DrbdVolume as Volume;
     pub use crate::model::LEASE_LIFETIME as LEASE_LASTS;
+    pub use crate::model::LeftoverKind as LeftOver;
     pub use crate::model::LogEvent as Happening;
     pub use crate::model::NodeConnection as Sight;
     pub use crate::model::Observed as Seen;
     pub use crate::model::Placement as Places;
+    pub use crate::model::PreviewOutput as Previewed;
+    pub use crate::model::PromotionRisk as Doubt;
+    pub use crate::model::ReachableLink as ReachedLink;
+    pub use crate::model::ReachablePeers as Reach;
+    pub use crate::model::RemainingCopies as Remaining;
+    pub use crate::model::ResourceConfig as Configured;
+    pub use crate::model::Resync as Sync;
+    pub use crate::model::SimulatedStatus as Afterwards;
+    pub use crate::model::SplitSide as Side;
+    pub use crate::model::ToolFailure as Failing;
+    pub use crate::model::VerifyResult as Verified;
     pub use crate::model::VolumeCopy as Copy;
     pub use crate::model::placements_of as places_of;
+}
+
+pub(crate) mod model_findings {
+    pub use crate::model::findings::RuleResult as Judgement;
 }
 
 pub(crate) mod observe {
@@ -44,19 +117,28 @@ pub(crate) mod observe {
 }
 
 pub(crate) mod provision {
+    pub use crate::provision::ApplyOutcome as Outcome;
+    pub use crate::provision::DrbdCopy as Replica;
     pub use crate::provision::ExpectedDisk as Blank;
     pub use crate::provision::FailoverTest as Proof;
+    pub use crate::provision::MachineId as Place;
+    pub use crate::provision::ModuleSource as Source;
     pub use crate::provision::NewKeys as Fresh;
+    pub use crate::provision::PassedTest as Passed;
+    pub use crate::provision::PlanState as State;
     pub use crate::provision::Probe as Seen;
+    pub use crate::provision::RunningStep as Current;
     pub use crate::provision::SpecError as Wrong;
     pub use crate::provision::TestEvent as ProofNews;
     pub use crate::provision::TestOrder as ProofOrder;
     pub use crate::provision::TestOutcome as ProofOutcome;
+    pub use crate::provision::TestPart as Part;
     pub use crate::provision::is_tested as is_proved;
     pub use crate::provision::record_failover_test as record_proof;
 }
 
 pub(crate) mod report {
+    pub use crate::report::JsonError as Failed;
     pub use crate::report::failover_test_json as proof_json;
     pub use crate::report::failover_test_text as proof_text;
 }
@@ -68,17 +150,75 @@ pub(crate) mod runtime {
     pub use crate::runtime::node_task as keeper;
 }
 
+pub(crate) mod runtime_node_task {
+    pub use crate::runtime::node_task::EventSender as Events;
+    pub use crate::runtime::node_task::MonitoredNode as Watched;
+    pub use crate::runtime::node_task::NodeOrder as Order;
+}
+
+pub(crate) mod runtime_runs {
+    pub use crate::runtime::runs::RunRequest as Ask;
+}
+
 pub(crate) mod runtime_select {
     pub use crate::runtime::select::HostPaths as Places;
 }
 
+pub(crate) mod runtime_state {
+    pub use crate::runtime::state::PendingWrite as Written;
+    pub use crate::runtime::state::StateDir as State;
+}
+
+pub(crate) mod runtime_terminal {
+    pub use crate::runtime::terminal::TerminalGuard as Guard;
+}
+
+pub(crate) mod sim {
+    pub use crate::sim::FaultMenuEntry as FaultOffer;
+    pub use crate::sim::FaultTarget as What;
+    pub use crate::sim::SimulateOutput as Simulated;
+    pub use crate::sim::Unsupported as Outside;
+}
+
+pub(crate) mod sim_machines {
+    pub use crate::sim::machines::InitialMachine as Before;
+    pub use crate::sim::machines::PriorCluster as Past;
+    pub use crate::sim::machines::StepCompletion as Done;
+    pub use crate::sim::machines::StepFault as Mishap;
+    pub use crate::sim::machines::Violation as Breach;
+}
+
+pub(crate) mod steps {
+    pub use crate::steps::JobResult as Ended;
+    pub use crate::steps::JournalRecord as Record;
+    pub use crate::steps::RunOrder as Order;
+    pub use crate::steps::RunStep as Step;
+    pub use crate::steps::StepStage as Stage;
+    pub use crate::steps::UnsureCause as Missed;
+    pub use crate::steps::WaitState as Waited;
+}
+
+pub(crate) mod transport {
+    pub use crate::transport::NoSuchFault as Broken;
+}
+
 pub(crate) mod ui {
     pub use crate::ui::Appearance as Look;
+    pub use crate::ui::DetailsArea as Aside;
+}
+
+pub(crate) mod wizard {
+    pub use crate::wizard::Discovery as Found;
+    pub use crate::wizard::WizardEffect as Effect;
+    pub use crate::wizard::WizardEvent as Event;
+    pub use crate::wizard::WizardPage as Page;
+    pub use crate::wizard::WizardPlanFn as Planner;
+    pub use crate::wizard::WizardView as View;
 }
 
 impl crate::action::Execution {
     #[deprecated(since = "0.2.0", note = "use `poll`")]
-    pub fn look(&mut self, situation: crate::action::Situation<'_>) -> Vec<crate::action::Order> {
+    pub fn look(&mut self, situation: crate::action::Situation<'_>) -> Vec<crate::action::ExecutionOrder> {
         self.poll(situation)
     }
 }
@@ -90,7 +230,7 @@ impl crate::action::Expect {
     }
 }
 
-impl crate::action::Left {
+impl crate::action::TemporaryChange {
     #[deprecated(since = "0.2.0", note = "use `description`")]
     pub fn words(&self) -> String {
         self.description()
@@ -109,7 +249,7 @@ impl crate::action::Preview {
     }
 }
 
-impl crate::action::preview::Item {
+impl crate::action::preview::PreviewStep {
     #[deprecated(since = "0.2.0", note = "use `args`")]
     pub fn words(&self) -> Vec<String> {
         self.args()
@@ -118,7 +258,11 @@ impl crate::action::preview::Item {
 
 impl crate::action::rolling::Rolling {
     #[deprecated(since = "0.2.0", note = "use `poll`")]
-    pub fn look(&mut self, situation: crate::action::Situation<'_>, acting: bool) -> crate::action::rolling::Next {
+    pub fn look(
+        &mut self,
+        situation: crate::action::Situation<'_>,
+        acting: bool,
+    ) -> crate::action::rolling::RollingRequest {
         self.poll(situation, acting)
     }
 }
@@ -144,14 +288,14 @@ impl crate::app::App {
     #[deprecated(since = "0.2.0", note = "use `query`")]
     pub fn inquire(
         &mut self,
-        asked: crate::app::Asked,
+        asked: crate::app::QueryKind,
         questions: Vec<crate::action::whatif::Question>,
     ) -> Vec<crate::app::Effect> {
         self.query(asked, questions)
     }
 
     #[deprecated(since = "0.2.0", note = "use `cancel_query`")]
-    pub fn stop_inquiring(&mut self, asked: crate::app::Asked) {
+    pub fn stop_inquiring(&mut self, asked: crate::app::QueryKind) {
         self.cancel_query(asked);
     }
 }
@@ -170,7 +314,7 @@ impl crate::app::Screen {
     }
 }
 
-impl crate::model::Afterwards {
+impl crate::model::SimulatedStatus {
     #[deprecated(since = "0.2.0", note = "use `placements`")]
     pub fn places(&self) -> crate::model::Placement {
         self.placements()
@@ -218,7 +362,7 @@ impl crate::provision::FailoverTest {
 
 impl crate::provision::Spec {
     #[deprecated(since = "0.2.0", note = "use `machine_ids`")]
-    pub fn places(&self) -> Vec<crate::provision::Place> {
+    pub fn places(&self) -> Vec<crate::provision::MachineId> {
         self.machine_ids()
     }
 }
@@ -230,7 +374,7 @@ impl crate::sim::machines::SimulatedMachines {
     }
 }
 
-impl crate::steps::Ended<'_> {
+impl crate::steps::JobResult<'_> {
     #[deprecated(since = "0.2.0", note = "use `summary`")]
     pub fn words(&self) -> String {
         self.summary()
@@ -239,7 +383,7 @@ impl crate::steps::Ended<'_> {
 
 impl<J: Clone> crate::steps::Run<J> {
     #[deprecated(since = "0.2.0", note = "use `poll`")]
-    pub fn look(&mut self, checks: &mut impl crate::steps::Checks<J>) -> Vec<crate::steps::Order<J>> {
+    pub fn look(&mut self, checks: &mut impl crate::steps::Checks<J>) -> Vec<crate::steps::RunOrder<J>> {
         self.poll(checks)
     }
 }

@@ -4,9 +4,11 @@ use core::fmt;
 
 use color_eyre::eyre::Report;
 
+pub use crate::compat::error::*;
+
 /// The kind of an error; it determines the exit code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
+pub enum UserErrorKind {
     /// Wrong use of the command line. Exit code 64.
     Usage,
     /// Invalid configuration. Exit code 78.
@@ -21,7 +23,7 @@ pub enum Kind {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UserError {
     /// The kind.
-    pub kind: Kind,
+    pub kind: UserErrorKind,
     /// What failed.
     pub what: String,
     /// The cause; empty if unknown.
@@ -33,22 +35,22 @@ pub struct UserError {
 impl UserError {
     /// A usage error.
     pub fn usage(what: impl Into<String>, hint: impl Into<String>) -> Self {
-        Self { kind: Kind::Usage, what: what.into(), cause: String::new(), hint: hint.into() }
+        Self { kind: UserErrorKind::Usage, what: what.into(), cause: String::new(), hint: hint.into() }
     }
 
     /// A configuration error.
     pub fn config(what: impl Into<String>, cause: impl Into<String>, hint: impl Into<String>) -> Self {
-        Self { kind: Kind::Config, what: what.into(), cause: cause.into(), hint: hint.into() }
+        Self { kind: UserErrorKind::Config, what: what.into(), cause: cause.into(), hint: hint.into() }
     }
 
     /// A failure outside hatui.
     pub fn outside(what: impl Into<String>, cause: impl Into<String>, hint: impl Into<String>) -> Self {
-        Self { kind: Kind::Outside, what: what.into(), cause: cause.into(), hint: hint.into() }
+        Self { kind: UserErrorKind::Outside, what: what.into(), cause: cause.into(), hint: hint.into() }
     }
 
     /// An unknown cluster status.
     pub fn unknown(what: impl Into<String>, cause: impl Into<String>, hint: impl Into<String>) -> Self {
-        Self { kind: Kind::Unknown, what: what.into(), cause: cause.into(), hint: hint.into() }
+        Self { kind: UserErrorKind::Unknown, what: what.into(), cause: cause.into(), hint: hint.into() }
     }
 
     /// The error in a report. An unexpected one counts as a failure outside hatui.
@@ -57,13 +59,13 @@ impl UserError {
         report.downcast_ref().cloned().unwrap_or_else(|| Self::outside(report.to_string(), causes(), ""))
     }
 
-    /// The exit code, from `sysexits.h` except for [`Kind::Unknown`].
+    /// The exit code, from `sysexits.h` except for [`UserErrorKind::Unknown`].
     pub fn exit_code(&self) -> u8 {
         match self.kind {
-            Kind::Usage => 64,
-            Kind::Config => 78,
-            Kind::Outside => 69,
-            Kind::Unknown => 3,
+            UserErrorKind::Usage => 64,
+            UserErrorKind::Config => 78,
+            UserErrorKind::Outside => 69,
+            UserErrorKind::Unknown => 3,
         }
     }
 }

@@ -1,6 +1,6 @@
 //! hatui with the data of a cluster with 1,000 resource instances on four nodes.
 
-use hatui::app::{App, Event, Key, Source};
+use hatui::app::{App, ClusterKind, Event, Key};
 use hatui::model::{Contact, Feed};
 use hatui::wire::{NodeKey, Stamp};
 
@@ -51,7 +51,7 @@ pub(crate) fn framed(node: &str, kind: &str, payload: &str) -> Event {
 /// hatui on a screen of this size, with the document of the first node.
 pub(crate) fn app(columns: u16, rows: u16, now: Stamp) -> App {
     let keys = NODES.map(NodeKey::new);
-    let mut app = App::new(Source::Real, Some("shops"), &keys, now);
+    let mut app = App::new(ClusterKind::Real, Some("shops"), &keys, now);
     app.update(Event::Resize { columns, rows }, now);
     for key in &keys {
         app.update(Event::Contact(key.clone(), Contact::Connected), now);

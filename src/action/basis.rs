@@ -18,7 +18,7 @@ pub struct Basis {
 
 /// A change since the plan was made.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Moved {
+pub struct BasisChange {
     /// What changed: the configuration, or a fact.
     pub what: Text,
     /// The old value.
@@ -27,7 +27,7 @@ pub struct Moved {
     pub after: Text,
 }
 
-impl core::fmt::Display for Moved {
+impl core::fmt::Display for BasisChange {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         write!(f, "{}: {} → {}", self.what, self.before, self.after)
     }
@@ -35,14 +35,14 @@ impl core::fmt::Display for Moved {
 
 impl Basis {
     /// The facts that changed, among those that a step relies on.
-    pub fn moved(&self, relies_on: &[FactKey], situation: Situation<'_>) -> Vec<Moved> {
+    pub fn moved(&self, relies_on: &[FactKey], situation: Situation<'_>) -> Vec<BasisChange> {
         let now = situation.facts(relies_on);
         let word = |fact: Option<&Fact>| Text::from(fact.map_or_else(|| "unknown".to_owned(), ToString::to_string));
         relies_on
             .iter()
             .filter_map(|key| {
                 let (before, after) = (self.facts.get(key)?.as_ref(), now.get(key).and_then(Option::as_ref));
-                (before != after).then(|| Moved {
+                (before != after).then(|| BasisChange {
                     what: Text::from(key.to_string()),
                     before: word(before),
                     after: word(after),
@@ -53,10 +53,10 @@ impl Basis {
 
     /// The change of the configuration by others, if there was one. The plan itself made at most `own` changes: some of its
     /// commands change only the status, such as the end of a standby until reboot.
-    pub(super) fn outdated(&self, found: CibVersion, own: u64) -> Option<Moved> {
+    pub(super) fn outdated(&self, found: CibVersion, own: u64) -> Option<BasisChange> {
         let (admin_epoch, epoch) = self.revision?;
         let expected = epoch..=epoch + own;
-        (found.admin_epoch != admin_epoch || !expected.contains(&found.epoch)).then(|| Moved {
+        (found.admin_epoch != admin_epoch || !expected.contains(&found.epoch)).then(|| BasisChange {
             what: Text::new("configuration changed"),
             before: Text::from(format!("CIB {admin_epoch}.{}", epoch + own)),
             after: Text::from(format!("CIB {}.{}", found.admin_epoch, found.epoch)),

@@ -8,16 +8,16 @@ use crate::wire::Argv;
 
 /// A change of the configuration.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Change {
+pub(super) struct ConfigChange {
     /// The command for the cluster.
     pub(super) argv: Argv,
     /// Its equivalent for a copy.
-    pub(super) on_copy: Item,
+    pub(super) on_copy: PreviewStep,
 }
 
-impl Change {
+impl ConfigChange {
     fn attribute(argv: Argv, owner: Owner, name: &str, value: Option<&str>) -> Self {
-        Self { argv, on_copy: Item::Attribute(owner, name.to_owned(), value.map(ToOwned::to_owned)) }
+        Self { argv, on_copy: PreviewStep::Attribute(owner, name.to_owned(), value.map(ToOwned::to_owned)) }
     }
 
     /// Standby of a node, or its end.
@@ -50,18 +50,18 @@ impl Change {
         let xml = format!(
             "<rsc_location id=\"cli-ban-{rsc}-on-{uname}\" rsc=\"{rsc}\" role=\"{role_word}\" node=\"{uname}\" score=\"-INFINITY\"/>"
         );
-        Self { argv: native::ban(resource, node, role), on_copy: Item::Try(native::add_constraint(&xml)) }
+        Self { argv: native::ban(resource, node, role), on_copy: PreviewStep::Try(native::add_constraint(&xml)) }
     }
 
     /// A constraint added or removed by `cibadmin`, which works the same on a copy.
     pub(super) fn constraint(argv: Argv) -> Self {
-        Self { on_copy: Item::Try(argv.clone()), argv }
+        Self { on_copy: PreviewStep::Try(argv.clone()), argv }
     }
 }
 
 /// One step on the copy of the CIB.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Item {
+pub enum PreviewStep {
     /// Runs `cibadmin` on it: the only command that never touches the live cluster.
     Try(Argv),
     /// Sets or removes an attribute, with the same result as the cluster's own commands.
@@ -85,7 +85,7 @@ pub enum Owner {
     Cluster,
 }
 
-impl Item {
+impl PreviewStep {
     /// The arguments for the preview program.
     pub fn args(&self) -> Vec<String> {
         let counted = |name: &str, args: &[String]| {

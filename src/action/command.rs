@@ -2,13 +2,13 @@
 
 use core::time::Duration;
 
-use super::intent::{DrbdTask, FenceAction, Of};
+use super::intent::{ActionTarget, DrbdTask, FenceAction};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
 use crate::wire::Argv;
 
 /// All commands that change something, and the related queries.
 pub mod native {
-    use super::{Argv, DrbdName, DrbdTask, Duration, FenceAction, NodeName, Of, ResourceId, Text};
+    use super::{ActionTarget, Argv, DrbdName, DrbdTask, Duration, FenceAction, NodeName, ResourceId, Text};
 
     /// The meta attribute that stops, demotes or starts a resource.
     pub(in crate::action) const TARGET_ROLE: &str = "target-role";
@@ -48,23 +48,23 @@ pub mod native {
         }
     }
 
-    fn forgetting(flag: &str, of: &Of) -> Argv {
+    fn forgetting(flag: &str, of: &ActionTarget) -> Argv {
         let argv = Argv::new("crm_resource").arg(flag);
         match of {
-            Of::Cluster => argv,
-            Of::Node(node) => argv.args(["-N", node.as_str()]),
-            Of::Resource(resource) => argv.args(["-r", resource.as_str()]),
-            Of::ResourceOn(resource, node) => argv.args(["-r", resource.as_str(), "-N", node.as_str()]),
+            ActionTarget::Cluster => argv,
+            ActionTarget::Node(node) => argv.args(["-N", node.as_str()]),
+            ActionTarget::Resource(resource) => argv.args(["-r", resource.as_str()]),
+            ActionTarget::ResourceOn(resource, node) => argv.args(["-r", resource.as_str(), "-N", node.as_str()]),
         }
     }
 
     /// Cleans up failures.
-    pub fn cleanup(of: &Of) -> Argv {
+    pub fn cleanup(of: &ActionTarget) -> Argv {
         forgetting("--cleanup", of)
     }
 
     /// Deletes all history; the cluster then probes the current state.
-    pub fn refresh(of: &Of) -> Argv {
+    pub fn refresh(of: &ActionTarget) -> Argv {
         forgetting("--refresh", of)
     }
 
@@ -221,7 +221,7 @@ mod tests {
             native::cluster_maintenance(false),
             native::meta(&web, "target-role", Some("Stopped")),
             native::meta(&web, "target-role", None),
-            native::cleanup(&Of::ResourceOn(web.clone(), node.clone())),
+            native::cleanup(&ActionTarget::ResourceOn(web.clone(), node.clone())),
             native::ban(&web, &node, Some("Promoted")),
             native::fence(&node, FenceAction::Off, Duration::from_mins(1)),
             native::remove_constraint("a\"<b"),

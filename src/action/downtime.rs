@@ -10,14 +10,14 @@ use crate::wire::Stamp;
 
 /// The time of an event, as a range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Moment {
+pub struct TimeRange {
     /// The earliest possible time.
     pub earliest: Stamp,
     /// The latest possible time.
     pub latest: Stamp,
 }
 
-impl Moment {
+impl TimeRange {
     /// An observed event.
     pub fn at(at: Stamp) -> Self {
         Self { earliest: at, latest: at }
@@ -43,7 +43,7 @@ const EXACT_MS: u64 = 500;
 
 impl Downtime {
     /// The downtime between the stop of a service and its next start.
-    pub fn of(from: Moment, to: Moment) -> Self {
+    pub fn of(from: TimeRange, to: TimeRange) -> Self {
         let ms = |span: Duration| u64::try_from(span.as_millis()).unwrap_or(u64::MAX);
         Self { least_ms: ms(to.earliest.since(from.latest)), most_ms: ms(to.latest.since(from.earliest)) }
     }
@@ -132,10 +132,10 @@ mod tests {
     #[test]
     fn it_lasts_from_the_last_sign_of_life_to_the_next() {
         let at = |second: u64| Stamp::from_secs(second);
-        let (cut, back) = (Moment::between(at(10), at(11)), Moment::between(at(39), at(40)));
+        let (cut, back) = (TimeRange::between(at(10), at(11)), TimeRange::between(at(39), at(40)));
         let downtime = Downtime::of(cut, back);
         assert_eq!((downtime.least(), downtime.most()), (Duration::from_secs(28), Duration::from_secs(30)));
         assert_eq!(Downtime::of(back, cut), Downtime::default(), "an end before the start is no downtime");
-        assert_eq!((downtime + Downtime::of(Moment::at(at(1)), Moment::at(at(3)))).to_string(), "30–32 s");
+        assert_eq!((downtime + Downtime::of(TimeRange::at(at(1)), TimeRange::at(at(3)))).to_string(), "30–32 s");
     }
 }

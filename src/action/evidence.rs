@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::downtime::Moment;
+use super::downtime::TimeRange;
 use super::situation::Situation;
 use crate::model::{FenceStatus, NodeName, ResourceId, Task};
 use crate::wire::Stamp;
@@ -26,14 +26,14 @@ pub(super) fn last_report(situation: Situation<'_>, node: &NodeName) -> Option<S
 }
 
 /// When the resources on lost nodes went down: after the last report. The status at `at` was the first to show the loss.
-pub(super) fn lost(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, at: Stamp) -> Moment {
+pub(super) fn lost(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, at: Stamp) -> TimeRange {
     let token = situation.cluster.views().values().filter_map(|view| Some(view.token.as_ref()?.value)).max();
     // Corosync waits for the token, then 1.2 times as long for consensus.
     let noticed = at.before(token.map_or(NOTICED, |token| token * 11 / 5 + ELECTION));
     match nodes.iter().filter_map(|node| last_report(situation, node)).max() {
-        Some(report) if report >= noticed => Moment::between(report.min(at), at.min(report + REPORT)),
+        Some(report) if report >= noticed => TimeRange::between(report.min(at), at.min(report + REPORT)),
         // hatui was not connected at that time.
-        _ => Moment::between(noticed, at),
+        _ => TimeRange::between(noticed, at),
     }
 }
 
@@ -59,7 +59,7 @@ pub(super) fn missed(
     id: &ResourceId,
     (before, after): (&BTreeSet<NodeName>, &BTreeSet<NodeName>),
     (known, at): (Stamp, Stamp),
-) -> Option<(Moment, Moment)> {
+) -> Option<(TimeRange, TimeRange)> {
     let status = situation.status()?;
     let last = |tasks: &[Task], nodes: &BTreeSet<NodeName>| {
         let of = status.operations.iter().filter(|one| one.resource == *id && nodes.contains(&one.node));
@@ -70,19 +70,19 @@ pub(super) fn missed(
     let started = last(&[Task::Start, Task::Promote, Task::MigrateFrom], after);
     let back = match started {
         Some((_, one)) if one.task == Task::MigrateFrom => return None,
-        Some((began, one)) => Moment::between(began + one.took, began + one.took + SECOND),
-        None if before.is_disjoint(after) => Moment::between(known, at),
+        Some((began, one)) => TimeRange::between(began + one.took, began + one.took + SECOND),
+        None if before.is_disjoint(after) => TimeRange::between(known, at),
         None => return None,
     };
-    let stopped = last(&[Task::Stop, Task::Demote], before).map(|(began, _)| Moment::between(began, began + SECOND));
+    let stopped = last(&[Task::Stop, Task::Demote], before).map(|(began, _)| TimeRange::between(began, began + SECOND));
     let fenced = || {
         let of = status.fencing.iter().flatten().filter(|event| before.contains(&event.target));
         let done = of.filter(|event| event.status == FenceStatus::Success).filter_map(|event| {
             let by = event.delegate.as_ref().unwrap_or(&event.target);
             Some(situation.cluster.by_clock_of(by, event.completed_epoch?))
         });
-        done.filter(|done| *done >= known).min().map(|done| Moment::between(known, done + SECOND))
+        done.filter(|done| *done >= known).min().map(|done| TimeRange::between(known, done + SECOND))
     };
-    let from = stopped.or_else(fenced).unwrap_or_else(|| Moment::between(known, back.latest));
+    let from = stopped.or_else(fenced).unwrap_or_else(|| TimeRange::between(known, back.latest));
     Some((from, back))
 }

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::intent::Of;
+use super::intent::ActionTarget;
 use super::lease::Lease;
-use super::situation::{Found, Situation};
+use super::situation::{FoundResource, Situation};
 use crate::model::{
     ConnectionState, DiskState, DrbdName, DrbdRole, FenceStatus, Item, Member, NodeName, NodeState, ResourceId, Role,
     Text, VolumeCopy,
@@ -40,7 +40,7 @@ pub enum Expect {
     /// The target role of a promotable clone is Unpromoted, or not.
     ToldToDemote(ResourceId, bool),
     /// The status shows no failure.
-    NoFailures(Of),
+    NoFailures(ActionTarget),
     /// A node was fenced. The text is the end of its last fencing before, from the fencing history.
     Fenced(NodeName, Option<Text>),
     /// A node is not UNCLEAN.
@@ -77,7 +77,7 @@ pub enum Expect {
 
 /// Whether an expected state holds.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Held {
+pub enum ExpectResult {
     /// It holds.
     Yes,
     /// It does not hold; the actual state.
@@ -86,7 +86,7 @@ pub enum Held {
     Unknown(String),
 }
 
-impl Held {
+impl ExpectResult {
     fn of(yes: bool, instead: impl FnOnce() -> String) -> Self {
         if yes { Self::Yes } else { Self::No(instead()) }
     }
@@ -141,7 +141,7 @@ impl Expect {
     }
 
     /// Whether the expected state holds in this situation.
-    pub fn holds(&self, situation: Situation<'_>) -> Held {
+    pub fn holds(&self, situation: Situation<'_>) -> ExpectResult {
         match self {
             Self::DrbdConnected(..)
             | Self::DrbdRole(..)
@@ -155,15 +155,15 @@ impl Expect {
             | Self::DrbdGrown(..)
             | Self::DrbdVerified(..) => self.drbd_holds(situation),
             _ if !situation.is_fresh() || situation.status().is_none() => {
-                Held::Unknown("no current Pacemaker status".to_owned())
+                ExpectResult::Unknown("no current Pacemaker status".to_owned())
             }
             Self::Placed(id, placements) => {
                 let found = situation.placements().remove(id).unwrap_or_default();
                 // The status shows a failed resource at its old place until the cluster has recovered it.
                 if situation.primitives().any(|primitive| primitive.id == *id && primitive.has_failed()) {
-                    return Held::No(format!("{id} failed, {}", describe_placements(&found)));
+                    return ExpectResult::No(format!("{id} failed, {}", describe_placements(&found)));
                 }
-                Held::of(found == *placements, || format!("{id} is {}", describe_placements(&found)))
+                ExpectResult::of(found == *placements, || format!("{id} is {}", describe_placements(&found)))
             }
             Self::Serves(..) | Self::Promoted(..) | Self::Stopped(_) | Self::Runs(_) | Self::NotOn(..) => {
                 self.runs_hold(situation)
@@ -173,8 +173,8 @@ impl Expect {
             }
             Self::ClusterMaintenance(on) => match situation.status().and_then(|status| status.options.maintenance_mode)
             {
-                Some(is) => Held::of(is == *on, || format!("maintenance-mode is {is}")),
-                None => Held::Unknown("maintenance-mode unknown".to_owned()),
+                Some(is) => ExpectResult::of(is == *on, || format!("maintenance-mode is {is}")),
+                None => ExpectResult::Unknown("maintenance-mode unknown".to_owned()),
             },
             Self::ResourceMaintenance(id, on) => in_maintenance(situation, id, *on),
             Self::Managed(id, on) => managed(situation, id, *on),
@@ -187,36 +187,36 @@ impl Expect {
                 let left: BTreeSet<&ResourceId> =
                     still.iter().filter(|still| still.managed).map(|still| still.id).collect();
                 let names = left.iter().map(|id| id.as_str()).collect::<Vec<_>>().join(", ");
-                Held::of(left.is_empty(), || format!("still running on {node}: {names}"))
+                ExpectResult::of(left.is_empty(), || format!("still running on {node}: {names}"))
             }
             Self::Constraint(id, there) => match situation.locations() {
                 Some(locations) => {
                     let is = locations.iter().any(|location| location.id == *id);
-                    Held::of(is == *there, || {
+                    ExpectResult::of(is == *there, || {
                         format!("constraint {id} {}", if is { "exists" } else { "does not exist" })
                     })
                 }
-                None => Held::Unknown("constraints unknown".to_owned()),
+                None => ExpectResult::Unknown("constraints unknown".to_owned()),
             },
             Self::Leased(lease) => match situation.locations() {
                 Some(locations) => match locations.iter().find(|location| location.id == lease.id) {
-                    Some(location) => {
-                        Held::of(lease.is(location), || format!("constraint {} is not from this action", lease.id))
-                    }
-                    None => Held::No(format!("constraint {} does not exist", lease.id)),
+                    Some(location) => ExpectResult::of(lease.is(location), || {
+                        format!("constraint {} is not from this action", lease.id)
+                    }),
+                    None => ExpectResult::No(format!("constraint {} does not exist", lease.id)),
                 },
-                None => Held::Unknown("constraints unknown".to_owned()),
+                None => ExpectResult::Unknown("constraints unknown".to_owned()),
             },
         }
     }
 
-    fn runs_hold(&self, situation: Situation<'_>) -> Held {
+    fn runs_hold(&self, situation: Situation<'_>) -> ExpectResult {
         let (Self::Serves(id, _) | Self::Promoted(id, ..) | Self::Stopped(id) | Self::Runs(id) | Self::NotOn(id, _)) =
             self
         else {
-            return Held::Yes;
+            return ExpectResult::Yes;
         };
-        let Some(found) = situation.find(id) else { return Held::No(format!("no such resource: {id}")) };
+        let Some(found) = situation.find(id) else { return ExpectResult::No(format!("no such resource: {id}")) };
         let serves = found.serves_on();
         let now = || {
             let mut on = BTreeSet::new();
@@ -233,14 +233,14 @@ impl Expect {
                 let wanted = found.wanted();
                 let bundle = matches!(found.root, Item::Bundle(_));
                 let all = !wanted.is_empty() && wanted.iter().all(there);
-                Held::of(if bundle { serves.contains(node) } else { all }, now)
+                ExpectResult::of(if bundle { serves.contains(node) } else { all }, now)
             }
-            Self::Promoted(_, node, on) => Held::of(serves.contains(node) == *on, now),
-            Self::NotOn(_, node) => Held::of(!found.runs_on().contains(node), now),
+            Self::Promoted(_, node, on) => ExpectResult::of(serves.contains(node) == *on, now),
+            Self::NotOn(_, node) => ExpectResult::of(!found.runs_on().contains(node), now),
             Self::Stopped(_) => {
                 let stopped =
                     |primitive: &&crate::model::Primitive| primitive.on.is_empty() && primitive.role == Role::Stopped;
-                Held::of(found.parts().iter().all(stopped), now)
+                ExpectResult::of(found.parts().iter().all(stopped), now)
             }
             _ => {
                 let well =
@@ -251,29 +251,31 @@ impl Expect {
                     _ => wanted.iter().any(well),
                 };
                 let promoted = !found.is_promotable() || !serves.is_empty() || is_promotion_disabled(&found);
-                Held::of(whole && promoted, now)
+                ExpectResult::of(whole && promoted, now)
             }
         }
     }
 
-    fn node_holds(&self, node: &NodeName, situation: Situation<'_>) -> Held {
+    fn node_holds(&self, node: &NodeName, situation: Situation<'_>) -> ExpectResult {
         let members = situation.status().into_iter().flat_map(|status| &status.members);
         let Some(member): Option<&Member> = members.into_iter().find(|member| member.name == *node) else {
-            return Held::No(format!("no such node: {node}"));
+            return ExpectResult::No(format!("no such node: {node}"));
         };
         let state = member.state();
         let flag = |flag: Option<bool>, wanted: bool, what: &str| match flag {
-            Some(is) => Held::of(is == wanted, || format!("{node} is {}", state.word())),
-            None => Held::Unknown(format!("{what} of {node} unknown")),
+            Some(is) => ExpectResult::of(is == wanted, || format!("{node} is {}", state.word())),
+            None => ExpectResult::Unknown(format!("{what} of {node} unknown")),
         };
         match self {
             Self::Standby(_, on) => flag(member.standby, *on, "standby"),
             Self::NodeMaintenance(_, on) => flag(member.maintenance, *on, "maintenance"),
-            _ => Held::of(!state.is_unclean() && state != NodeState::Unknown, || format!("{node} is {}", state.word())),
+            _ => ExpectResult::of(!state.is_unclean() && state != NodeState::Unknown, || {
+                format!("{node} is {}", state.word())
+            }),
         }
     }
 
-    fn drbd_holds(&self, situation: Situation<'_>) -> Held {
+    fn drbd_holds(&self, situation: Situation<'_>) -> ExpectResult {
         let (Self::DrbdConnected(name, node, _)
         | Self::DrbdRole(name, node, _)
         | Self::DrbdPaused(name, node, _)
@@ -286,10 +288,10 @@ impl Expect {
         | Self::DrbdGrown(name, node, _)
         | Self::DrbdVerified(name, node)) = self
         else {
-            return Held::Yes;
+            return ExpectResult::Yes;
         };
         let Some(replica) = situation.replica(name) else {
-            return Held::Unknown(format!("state of DRBD resource {name} unknown"));
+            return ExpectResult::Unknown(format!("state of DRBD resource {name} unknown"));
         };
         let connection = replica.connection(node);
         let now = || format!("{name} is {}", connection.map_or("not connected", ConnectionState::word));
@@ -300,34 +302,34 @@ impl Expect {
         let mut copies = replica.copies_on(node).peekable();
         let is_there = copies.peek().is_some();
         match self {
-            Self::DrbdConnected(_, _, true) => Held::of(replica.replicates(node), now),
-            Self::DrbdConnected(_, _, false) => Held::of(replica.is_alone(node), now),
+            Self::DrbdConnected(_, _, true) => ExpectResult::of(replica.replicates(node), now),
+            Self::DrbdConnected(_, _, false) => ExpectResult::of(replica.is_alone(node), now),
             Self::DrbdRole(_, _, role) => {
                 let is = replica.roles.get(node);
                 let word = is.map_or("unknown", DrbdRole::word);
-                Held::of(is == Some(role), || format!("{name}: role {word} on {node}"))
+                ExpectResult::of(is == Some(role), || format!("{name}: role {word} on {node}"))
             }
             Self::DrbdPaused(_, _, on) => {
                 let mut of = replica.resyncs().filter(|resync| resync.is_of(node)).peekable();
                 if of.peek().is_none() {
-                    return Held::of(!*on, || format!("no resync of {name} on {node}"));
+                    return ExpectResult::of(!*on, || format!("no resync of {name} on {node}"));
                 }
-                Held::of(of.all(|resync| resync.state.is_paused() == *on), || {
+                ExpectResult::of(of.all(|resync| resync.state.is_paused() == *on), || {
                     format!("resync of {name} still {}", if *on { "running" } else { "paused" })
                 })
             }
-            Self::DrbdVerifies(..) => Held::of(verifies(), || format!("no verify of {name} running")),
-            Self::DrbdVerified(..) => Held::of(!verifies(), || format!("verify of {name} still running")),
+            Self::DrbdVerifies(..) => ExpectResult::of(verifies(), || format!("no verify of {name} running")),
+            Self::DrbdVerified(..) => ExpectResult::of(!verifies(), || format!("verify of {name} still running")),
             Self::DrbdConnects(..) => {
-                Held::of(connection.is_some_and(|state| *state != ConnectionState::StandAlone), now)
+                ExpectResult::of(connection.is_some_and(|state| *state != ConnectionState::StandAlone), now)
             }
-            Self::DrbdUpToDate(..) => {
-                Held::of(is_there && copies.all(VolumeCopy::is_good), || format!("{name} is not UpToDate on {node}"))
-            }
+            Self::DrbdUpToDate(..) => ExpectResult::of(is_there && copies.all(VolumeCopy::is_good), || {
+                format!("{name} is not UpToDate on {node}")
+            }),
             Self::DrbdSynced(..) => {
                 // Before DRBD has compared the copies, both are UpToDate too.
                 let is_idle = replica.replicates(node) && replica.resyncs().all(|resync| !resync.is_of(node));
-                Held::of(is_idle && copies.all(VolumeCopy::is_good), || {
+                ExpectResult::of(is_idle && copies.all(VolumeCopy::is_good), || {
                     format!("resync of {name} to {node} not finished")
                 })
             }
@@ -336,40 +338,44 @@ impl Expect {
                     let lost = [DiskState::Diskless, DiskState::Attaching, DiskState::Detaching, DiskState::Failed];
                     copy.disk.as_ref().is_some_and(|disk| !lost.contains(disk))
                 };
-                Held::of(is_there && copies.all(has_disk), || format!("{name} has no disk on {node}"))
+                ExpectResult::of(is_there && copies.all(has_disk), || format!("{name} has no disk on {node}"))
             }
             Self::DrbdGrown(_, _, before) => {
                 let grown = replica.size_kib() > *before;
-                Held::of(grown, || format!("size of {name} unchanged: its disks have not grown on all nodes"))
+                ExpectResult::of(grown, || format!("size of {name} unchanged: its disks have not grown on all nodes"))
             }
             _ => {
                 let fetches = replica.resyncs().any(|resync| resync.target == *node);
-                Held::of(fetches, || format!("no resync of {name} to {node}"))
+                ExpectResult::of(fetches, || format!("no resync of {name} to {node}"))
             }
         }
     }
 }
 
-fn fenced(situation: Situation<'_>, node: &NodeName, before: Option<&Text>) -> Held {
+fn fenced(situation: Situation<'_>, node: &NodeName, before: Option<&Text>) -> ExpectResult {
     let Some(history) = situation.status().and_then(|status| status.fencing.as_ref()) else {
         // This version has no fencing history: the node counts as fenced once it is offline and not UNCLEAN.
         let off = situation.state(node).is_some_and(|state| !state.is_unclean() && !state.is_up());
-        return if off { Held::Yes } else { Held::Unknown(format!("fencing of {node} unknown: no fencing history")) };
+        return if off {
+            ExpectResult::Yes
+        } else {
+            ExpectResult::Unknown(format!("fencing of {node} unknown: no fencing history"))
+        };
     };
     let last = situation.last_fenced(node);
     if last.is_some() && last.as_ref() != before {
-        return Held::Yes;
+        return ExpectResult::Yes;
     }
     match history.iter().find(|event| event.target == *node).map(|event| &event.status) {
-        Some(FenceStatus::Pending) => Held::No(format!("fencing of {node} pending")),
-        Some(FenceStatus::Failed) => Held::No(format!("last fencing of {node} failed")),
-        _ => Held::No(format!("{node} not fenced")),
+        Some(FenceStatus::Pending) => ExpectResult::No(format!("fencing of {node} pending")),
+        Some(FenceStatus::Failed) => ExpectResult::No(format!("last fencing of {node} failed")),
+        _ => ExpectResult::No(format!("{node} not fenced")),
     }
 }
 
 /// Whether a resource is in maintenance; if the status does not show that, whether it is unmanaged.
-fn in_maintenance(situation: Situation<'_>, id: &ResourceId, wanted: bool) -> Held {
-    let Some(found) = situation.find(id) else { return Held::No(format!("no such resource: {id}")) };
+fn in_maintenance(situation: Situation<'_>, id: &ResourceId, wanted: bool) -> ExpectResult {
+    let Some(found) = situation.find(id) else { return ExpectResult::No(format!("no such resource: {id}")) };
     let own = match found.root {
         Item::Group(group) => group.maintenance,
         Item::Clone(set) => set.maintenance,
@@ -384,18 +390,18 @@ fn in_maintenance(situation: Situation<'_>, id: &ResourceId, wanted: bool) -> He
     } else {
         return managed(situation, id, !wanted);
     };
-    Held::of(is == wanted, || format!("{id} is {}in maintenance", if is { "" } else { "not " }))
+    ExpectResult::of(is == wanted, || format!("{id} is {}in maintenance", if is { "" } else { "not " }))
 }
 
-fn managed(situation: Situation<'_>, id: &ResourceId, wanted: bool) -> Held {
-    let Some(found) = situation.find(id) else { return Held::No(format!("no such resource: {id}")) };
+fn managed(situation: Situation<'_>, id: &ResourceId, wanted: bool) -> ExpectResult {
+    let Some(found) = situation.find(id) else { return ExpectResult::No(format!("no such resource: {id}")) };
     let parts = found.parts();
     let reported: Vec<bool> = parts.iter().filter_map(|primitive| primitive.managed).collect();
     if reported.is_empty() {
-        return Held::Unknown(format!("is-managed of {id} unknown"));
+        return ExpectResult::Unknown(format!("is-managed of {id} unknown"));
     }
     let word = if wanted { "unmanaged" } else { "managed" };
-    Held::of(reported.iter().all(|is| *is == wanted), || format!("{id} is {word}"))
+    ExpectResult::of(reported.iter().all(|is| *is == wanted), || format!("{id} is {word}"))
 }
 
 /// Whether a resource has this target role.
@@ -404,15 +410,15 @@ fn target_role(
     id: &ResourceId,
     wanted: bool,
     role: &Role,
-    has: fn(&Found<'_>) -> bool,
-) -> Held {
-    let Some(found) = situation.find(id) else { return Held::No(format!("no such resource: {id}")) };
+    has: fn(&FoundResource<'_>) -> bool,
+) -> ExpectResult {
+    let Some(found) = situation.find(id) else { return ExpectResult::No(format!("no such resource: {id}")) };
     let has = has(&found);
-    Held::of(has == wanted, || format!("target-role of {id} is {}{role}", if has { "" } else { "not " }))
+    ExpectResult::of(has == wanted, || format!("target-role of {id} is {}{role}", if has { "" } else { "not " }))
 }
 
 /// Whether the target role of a promotable clone is Unpromoted, set on the clone or on the resource in it.
-pub(super) fn is_promotion_disabled(found: &Found<'_>) -> bool {
+pub(super) fn is_promotion_disabled(found: &FoundResource<'_>) -> bool {
     let root = matches!(found.root, Item::Clone(set) if set.target == Some(Role::Unpromoted));
     let parts = found.parts();
     let all = !parts.is_empty() && parts.iter().all(|primitive| primitive.target == Some(Role::Unpromoted));
@@ -420,33 +426,35 @@ pub(super) fn is_promotion_disabled(found: &Found<'_>) -> bool {
 }
 
 /// Whether the target role of a resource is Stopped, set on the resource or on its group or clone.
-pub(super) fn is_disabled(found: &Found<'_>) -> bool {
+pub(super) fn is_disabled(found: &FoundResource<'_>) -> bool {
     let root = found.root.is_disabled();
     let parts = found.parts();
     root || (!parts.is_empty() && parts.iter().all(|primitive| primitive.target == Some(Role::Stopped)))
 }
 
-fn no_failures(situation: Situation<'_>, of: &Of) -> Held {
-    let Some(status) = situation.status() else { return Held::Unknown("no Pacemaker status".to_owned()) };
+fn no_failures(situation: Situation<'_>, of: &ActionTarget) -> ExpectResult {
+    let Some(status) = situation.status() else { return ExpectResult::Unknown("no Pacemaker status".to_owned()) };
     let failure = status.failures.iter().find(|failure| is_of(of, &failure.resource, &failure.node, situation));
     let count = status
         .fail_counts
         .iter()
         .find(|count| is_of(of, &count.resource, &count.node, situation) && count.count != crate::model::Count::Of(0));
     match (failure, count) {
-        (Some(failure), _) => Held::No(format!("{} failed on {}", failure.resource, failure.node)),
-        (None, Some(count)) => Held::No(format!("{} has fail count {} on {}", count.resource, count.count, count.node)),
-        (None, None) => Held::Yes,
+        (Some(failure), _) => ExpectResult::No(format!("{} failed on {}", failure.resource, failure.node)),
+        (None, Some(count)) => {
+            ExpectResult::No(format!("{} has fail count {} on {}", count.resource, count.count, count.node))
+        }
+        (None, None) => ExpectResult::Yes,
     }
 }
 
 /// Whether a failure on a node belongs to `of`.
-pub(super) fn is_of(of: &Of, failed: &ResourceId, on: &NodeName, situation: Situation<'_>) -> bool {
+pub(super) fn is_of(of: &ActionTarget, failed: &ResourceId, on: &NodeName, situation: Situation<'_>) -> bool {
     match of {
-        Of::Cluster => true,
-        Of::Node(node) => on == node,
-        Of::Resource(id) => concerns(situation, id, failed),
-        Of::ResourceOn(id, node) => on == node && concerns(situation, id, failed),
+        ActionTarget::Cluster => true,
+        ActionTarget::Node(node) => on == node,
+        ActionTarget::Resource(id) => concerns(situation, id, failed),
+        ActionTarget::ResourceOn(id, node) => on == node && concerns(situation, id, failed),
     }
 }
 

@@ -19,11 +19,11 @@ pub enum Intent {
     /// Fence a node.
     Fence(NodeName, FenceAction),
     /// Start or end maintenance.
-    Maintenance(Vec<Of>, Switch),
+    Maintenance(Vec<ActionTarget>, Switch),
     /// Clean up failures: the cluster then tries again.
-    Cleanup(Vec<Of>),
+    Cleanup(Vec<ActionTarget>),
     /// Delete all history: the cluster then probes the current state.
-    Refresh(Of),
+    Refresh(ActionTarget),
     /// Start a resource.
     Start(ResourceId),
     /// Stop a resource.
@@ -97,7 +97,7 @@ states! {
 
 /// The target of an action.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Of {
+pub enum ActionTarget {
     /// The whole cluster.
     Cluster,
     /// A node.
@@ -108,7 +108,7 @@ pub enum Of {
     ResourceOn(ResourceId, NodeName),
 }
 
-impl core::fmt::Display for Of {
+impl core::fmt::Display for ActionTarget {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         match self {
             Self::Cluster => f.write_str("the cluster"),
@@ -155,7 +155,7 @@ pub(super) fn list<T: ToString>(names: &[T]) -> String {
 impl Intent {
     /// Whether the target is the whole cluster.
     pub fn is_about_the_whole_cluster(&self) -> bool {
-        matches!(self, Self::Maintenance(of, _) | Self::Cleanup(of) if of.contains(&Of::Cluster))
+        matches!(self, Self::Maintenance(of, _) | Self::Cleanup(of) if of.contains(&ActionTarget::Cluster))
     }
 
     /// The action as an imperative phrase: `move web to ha-node-2`.

@@ -3,14 +3,14 @@
 use serde::{Deserialize, Serialize};
 
 use super::command::native;
-use super::expect::{Expect, Held};
+use super::expect::{Expect, ExpectResult};
 use super::situation::Situation;
 use crate::model::{NodeName, ResourceId, Text};
 use crate::wire::Argv;
 
 /// A temporary change, to be undone.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Left {
+pub enum TemporaryChange {
     /// hatui's own location constraint.
     Constraint {
         /// Its id.
@@ -25,7 +25,7 @@ pub enum Left {
     },
 }
 
-impl Left {
+impl TemporaryChange {
     /// The command that undoes it.
     pub fn undo(&self) -> Argv {
         match self {
@@ -39,7 +39,7 @@ impl Left {
         match self {
             Self::Constraint { id } => situation.location_ids().is_some_and(|ids| !ids.contains(id)),
             Self::TargetRole { resource, .. } => {
-                matches!(Expect::ToldToStop(resource.clone(), true).holds(situation), Held::No(_))
+                matches!(Expect::ToldToStop(resource.clone(), true).holds(situation), ExpectResult::No(_))
             }
         }
     }
@@ -55,7 +55,7 @@ impl Left {
 
 /// A line of the journal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Entry {
+pub struct JournalEntry {
     /// The name of the cluster; empty if it has none.
     pub cluster: String,
     /// Its nodes, since many clusters have the same name. Empty: unknown.
@@ -76,9 +76,9 @@ pub struct Entry {
     pub before: Option<String>,
 }
 
-impl Entry {
+impl JournalEntry {
     /// The line for a temporary change.
-    pub fn new(cluster: (&str, Vec<String>), title: &str, at: u64, left: &Left) -> Self {
+    pub fn new(cluster: (&str, Vec<String>), title: &str, at: u64, left: &TemporaryChange) -> Self {
         let mut entry = Self {
             cluster: cluster.0.to_owned(),
             nodes: cluster.1,
@@ -89,8 +89,8 @@ impl Entry {
             before: None,
         };
         match left {
-            Left::Constraint { id } => entry.constraint = Some(id.to_string()),
-            Left::TargetRole { resource, before } => {
+            TemporaryChange::Constraint { id } => entry.constraint = Some(id.to_string()),
+            TemporaryChange::TargetRole { resource, before } => {
                 entry.resource = Some(resource.to_string());
                 entry.before = before.as_ref().map(ToString::to_string);
             }
@@ -107,12 +107,12 @@ impl Entry {
     }
 
     /// The temporary change; `None`: the line contains none.
-    pub fn left(&self) -> Option<Left> {
+    pub fn left(&self) -> Option<TemporaryChange> {
         if let Some(id) = &self.constraint {
-            return Some(Left::Constraint { id: Text::new(id) });
+            return Some(TemporaryChange::Constraint { id: Text::new(id) });
         }
         let resource = ResourceId::new(self.resource.as_ref()?);
-        Some(Left::TargetRole { resource, before: self.before.as_deref().map(Text::new) })
+        Some(TemporaryChange::TargetRole { resource, before: self.before.as_deref().map(Text::new) })
     }
 }
 
@@ -123,24 +123,29 @@ mod tests {
     #[test]
     fn what_is_written_down_is_read_back() {
         let lefts = [
-            Left::Constraint { id: Text::new("hatui-move-web") },
-            Left::TargetRole { resource: ResourceId::new("web"), before: Some(Text::new("Started")) },
-            Left::TargetRole { resource: ResourceId::new("web"), before: None },
+            TemporaryChange::Constraint { id: Text::new("hatui-move-web") },
+            TemporaryChange::TargetRole { resource: ResourceId::new("web"), before: Some(Text::new("Started")) },
+            TemporaryChange::TargetRole { resource: ResourceId::new("web"), before: None },
         ];
         for left in lefts {
-            let line = serde_json::to_string(&Entry::new(("shop", vec!["ha-node-1".to_owned()]), "move web", 5, &left))
-                .unwrap();
-            let read: Entry = serde_json::from_str(&line).unwrap();
+            let line =
+                serde_json::to_string(&JournalEntry::new(("shop", vec!["ha-node-1".to_owned()]), "move web", 5, &left))
+                    .unwrap();
+            let read: JournalEntry = serde_json::from_str(&line).unwrap();
             assert_eq!(read.left(), Some(left));
         }
     }
 
     #[test]
     fn a_cluster_is_known_by_its_name_and_a_node() {
-        let left = Left::Constraint { id: Text::new("hatui-move-web") };
-        let with_nodes =
-            Entry::new(("hacluster", vec!["ha-node-1".to_owned(), "ha-node-2".to_owned()]), "move web", 5, &left);
-        let untold = Entry::new(("hacluster", Vec::new()), "move web", 5, &left);
+        let left = TemporaryChange::Constraint { id: Text::new("hatui-move-web") };
+        let with_nodes = JournalEntry::new(
+            ("hacluster", vec!["ha-node-1".to_owned(), "ha-node-2".to_owned()]),
+            "move web",
+            5,
+            &left,
+        );
+        let untold = JournalEntry::new(("hacluster", Vec::new()), "move web", 5, &left);
         let (ours, others) = ([NodeName::new("ha-node-2"), NodeName::new("ha-node-3")], [NodeName::new("db-1")]);
         assert!(with_nodes.is_of("hacluster", &ours) && untold.is_of("hacluster", &others));
         assert!(
@@ -148,7 +153,7 @@ mod tests {
                 && !with_nodes.is_of("shop", &ours)
                 && !with_nodes.is_of("hacluster", [])
         );
-        let early = Entry::new(("", vec!["ha-node-1".to_owned(), "ha-node-2".to_owned()]), "move web", 5, &left);
+        let early = JournalEntry::new(("", vec!["ha-node-1".to_owned(), "ha-node-2".to_owned()]), "move web", 5, &left);
         assert!(early.is_of("hacluster", &ours) && !early.is_of("hacluster", &others));
         assert!(with_nodes.is_of("", &ours) && !untold.is_of("", &ours));
     }

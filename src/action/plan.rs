@@ -3,20 +3,20 @@
 use core::time::Duration;
 
 use super::basis::Basis;
-use super::change::Item;
+use super::change::PreviewStep;
 use super::command::native::{self, TARGET_ROLE};
 use super::danger::Confirmation;
 use super::expect::{Expect, concerns};
 use super::intent::Intent;
-use super::journal::Left;
-use super::remark::{Level, Remark};
+use super::journal::TemporaryChange;
+use super::remark::{Remark, RemarkLevel};
 use super::situation::Situation;
 use crate::model::{FactKey, NodeName, ResourceId, Skeleton};
 use crate::wire::{Argv, NodeKey};
 
 /// The plan of an action.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Plan {
+pub struct ActionPlan {
     /// What the operator wants to do.
     pub intent: Intent,
     /// The intent as text.
@@ -24,7 +24,7 @@ pub struct Plan {
     /// The state that the plan was made for.
     pub basis: Basis,
     /// The commands, in order.
-    pub steps: Vec<Step>,
+    pub steps: Vec<ActionStep>,
     /// The required result, independent of the preview.
     pub expected: Vec<Expect>,
     /// The resources that the action targets. The preview warns about others.
@@ -36,7 +36,7 @@ pub struct Plan {
     /// hatui's own remarks, most important first.
     pub remarks: Vec<Remark>,
     /// How to get the preview.
-    pub request: Request,
+    pub request: PreviewRequest,
     /// The node that runs the commands: its key and its name.
     pub asked: (NodeKey, NodeName),
     /// The nodes that must not run the commands.
@@ -45,9 +45,9 @@ pub struct Plan {
 
 /// How to get a preview.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Request {
+pub enum PreviewRequest {
     /// On a copy of the CIB, with these steps.
-    Copy(Vec<Item>),
+    Copy(Vec<PreviewStep>),
     /// By the dry run of a tool.
     DryRun(Argv),
     /// There is no preview; the reason.
@@ -67,13 +67,13 @@ pub enum Undo {
 
 /// One command, and what to wait for after it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Step {
+pub struct ActionStep {
     /// The purpose, as an imperative phrase.
     pub words: String,
     /// The command, without environment and sudo.
     pub argv: Argv,
     /// Where it runs.
-    pub at: At,
+    pub at: StepNode,
     /// The timeout of the command itself.
     pub deadline: Duration,
     /// When it may run.
@@ -85,14 +85,14 @@ pub struct Step {
     /// What to wait for after it.
     pub wait: Option<Wait>,
     /// The temporary change that it makes, until a later step undoes it.
-    pub leaves: Option<Left>,
+    pub leaves: Option<TemporaryChange>,
     /// Whether it undoes the temporary change of an earlier step.
     pub releases: bool,
 }
 
 /// Where a step runs.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum At {
+pub enum StepNode {
     /// On the best connected node.
     Asked,
     /// On this node, since the command works only there.
@@ -125,7 +125,7 @@ pub struct Wait {
     pub cancel_leaves: String,
 }
 
-impl Plan {
+impl ActionPlan {
     /// Whether the action targets a resource, or a group or clone that contains it.
     pub(super) fn is_about(&self, id: &ResourceId, situation: Situation<'_>) -> bool {
         self.about.iter().any(|about| concerns(situation, about, id))
@@ -139,7 +139,7 @@ impl Plan {
     /// The plan with one more remark, which may require a stronger confirmation.
     #[must_use]
     pub fn with(mut self, remark: Remark) -> Self {
-        if remark.level == Level::Raise {
+        if remark.level == RemarkLevel::Raise {
             self.confirmation.danger = self.confirmation.danger.raised();
         }
         self.remarks.push(remark);
@@ -163,7 +163,7 @@ impl Plan {
             if step.releases {
                 step.argv = native::meta(resource, TARGET_ROLE, before.map(|value| &**value));
             }
-            if let Some(Left::TargetRole { before: kept, .. }) = &mut step.leaves {
+            if let Some(TemporaryChange::TargetRole { before: kept, .. }) = &mut step.leaves {
                 *kept = before.cloned();
             }
         }

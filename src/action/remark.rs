@@ -6,7 +6,7 @@ use crate::model::states;
 
 states! {
     /// The level of a remark.
-    Level {
+    RemarkLevel {
         /// For information.
         Note = "note",
         /// A warning.
@@ -20,7 +20,7 @@ states! {
 
 /// A remark to read before an action is confirmed, or about an answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Remark<L = Level> {
+pub struct Remark<L = RemarkLevel> {
     /// The level.
     pub level: L,
     /// The fact, without a full stop.
@@ -37,7 +37,7 @@ const NO_SUCH: &str = "no such ";
 impl Remark {
     /// The refusal of an action without effect: its target state is already reached.
     pub(super) fn needless(message: &str) -> Self {
-        Self::new(Level::Refuse, format!("{NEEDLESS}{message}"))
+        Self::new(RemarkLevel::Refuse, format!("{NEEDLESS}{message}"))
     }
 }
 
@@ -67,7 +67,7 @@ pub struct Refusal {
 impl Refusal {
     /// A refusal with one reason.
     pub fn because(title: impl Into<String>, message: impl Into<String>, fix: impl Into<String>) -> Self {
-        Self { title: title.into(), reasons: vec![Remark::new(Level::Refuse, message).help(fix)] }
+        Self { title: title.into(), reasons: vec![Remark::new(RemarkLevel::Refuse, message).help(fix)] }
     }
 
     /// Whether the target state is already reached, and nothing is wrong.

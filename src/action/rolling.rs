@@ -6,20 +6,22 @@ use super::situation::{Situation, done};
 use super::whatif::{Answer, Outlook};
 use crate::model::{ConnectionState, DiskState, NodeName, NodeState};
 
+pub use crate::compat::action_rolling::*;
+
 /// A node of the sequence.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Stop {
+pub struct RollingNode {
     /// The node.
     pub node: NodeName,
     /// Its progress.
-    pub state: StopState,
+    pub state: RollingNodeState,
     /// Why it was skipped; else empty.
     pub why: String,
 }
 
 /// The progress of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum StopState {
+pub enum RollingNodeState {
     /// Not started.
     Waiting,
     /// The current node.
@@ -32,7 +34,7 @@ pub enum StopState {
 
 /// The phase of the current node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Phase {
+pub enum RollingPhase {
     /// The cluster is asked whether the node is safe to reboot.
     Checking,
     /// Not safe, or unknown. The answer has the reasons.
@@ -55,7 +57,7 @@ pub enum Phase {
 
 /// A request to the caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Next {
+pub enum RollingRequest {
     /// Nothing.
     Nothing,
     /// Ask whether this node is safe to reboot, and pass the answer to [`Rolling::answered`].
@@ -69,8 +71,8 @@ pub enum Next {
 /// Rolling maintenance.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Rolling {
-    stops: Vec<Stop>,
-    phase: Phase,
+    stops: Vec<RollingNode>,
+    phase: RollingPhase,
     /// Whether the check of the current node was requested.
     asked: bool,
 }
@@ -83,190 +85,195 @@ impl Rolling {
         let mut nodes: Vec<&NodeName> =
             situation.nodes().into_iter().filter(|node| situation.is_member(node) && is_wanted(node)).collect();
         nodes.sort_by_key(|node| (Some(*node) == dc, (*node).clone()));
-        let stops: Vec<Stop> = nodes
+        let stops: Vec<RollingNode> = nodes
             .into_iter()
-            .map(|node| Stop { node: node.clone(), state: StopState::Waiting, why: String::new() })
+            .map(|node| RollingNode { node: node.clone(), state: RollingNodeState::Waiting, why: String::new() })
             .collect();
-        let mut rolling = Self { stops, phase: Phase::Checking, asked: false };
+        let mut rolling = Self { stops, phase: RollingPhase::Checking, asked: false };
         rolling.next_stop();
         rolling
     }
 
     /// The nodes in order.
-    pub fn stops(&self) -> &[Stop] {
+    pub fn stops(&self) -> &[RollingNode] {
         &self.stops
     }
 
     /// The phase of the current node.
-    pub fn phase(&self) -> &Phase {
+    pub fn phase(&self) -> &RollingPhase {
         &self.phase
     }
 
     /// The current node.
     pub fn node(&self) -> Option<&NodeName> {
-        self.stops.iter().find(|stop| stop.state == StopState::Now).map(|stop| &stop.node)
+        self.stops.iter().find(|stop| stop.state == RollingNodeState::Now).map(|stop| &stop.node)
     }
 
     /// Whether the sequence is finished.
     pub fn is_over(&self) -> bool {
-        matches!(self.phase, Phase::Done | Phase::Aborted(None))
+        matches!(self.phase, RollingPhase::Done | RollingPhase::Aborted(None))
     }
 
     /// Whether no node was put in standby or skipped yet.
     pub fn is_untouched(&self) -> bool {
-        matches!(self.phase, Phase::Checking | Phase::Held(_) | Phase::Ready(_))
-            && self.stops.iter().all(|stop| matches!(stop.state, StopState::Waiting | StopState::Now))
+        matches!(self.phase, RollingPhase::Checking | RollingPhase::Held(_) | RollingPhase::Ready(_))
+            && self.stops.iter().all(|stop| matches!(stop.state, RollingNodeState::Waiting | RollingNodeState::Now))
     }
 
     /// The node that stays in standby if the sequence ends now.
     pub fn in_standby(&self, situation: Situation<'_>) -> Option<&NodeName> {
-        let node = if let Phase::Aborted(left) = &self.phase { left.as_ref() } else { self.node() };
+        let node = if let RollingPhase::Aborted(left) = &self.phase { left.as_ref() } else { self.node() };
         node.filter(|node| standby(situation, node) == Some(true))
     }
 
     /// Ends the current node; `why` it was skipped, else empty.
-    fn mark(&mut self, state: StopState, why: String) {
-        if let Some(stop) = self.stops.iter_mut().find(|stop| stop.state == StopState::Now) {
+    fn mark(&mut self, state: RollingNodeState, why: String) {
+        if let Some(stop) = self.stops.iter_mut().find(|stop| stop.state == RollingNodeState::Now) {
             (stop.state, stop.why) = (state, why);
         }
     }
 
     fn next_stop(&mut self) {
         self.asked = false;
-        self.phase = match self.stops.iter_mut().find(|stop| stop.state == StopState::Waiting) {
+        self.phase = match self.stops.iter_mut().find(|stop| stop.state == RollingNodeState::Waiting) {
             Some(stop) => {
-                stop.state = StopState::Now;
-                Phase::Checking
+                stop.state = RollingNodeState::Now;
+                RollingPhase::Checking
             }
-            None => Phase::Done,
+            None => RollingPhase::Done,
         };
     }
 
     fn check_again(&mut self) {
-        self.phase = Phase::Checking;
+        self.phase = RollingPhase::Checking;
         self.asked = false;
     }
 
     /// Continues after an update of the model. `acting`: an action is running, or waits for its confirmation.
-    pub fn poll(&mut self, situation: Situation<'_>, acting: bool) -> Next {
+    pub fn poll(&mut self, situation: Situation<'_>, acting: bool) -> RollingRequest {
         let Some(node) = self.node().cloned() else {
-            if let Phase::Aborted(Some(left)) = &self.phase
+            if let RollingPhase::Aborted(Some(left)) = &self.phase
                 && situation.is_fresh()
                 && standby(situation, left) == Some(false)
             {
-                self.phase = Phase::Aborted(None);
+                self.phase = RollingPhase::Aborted(None);
             }
-            return Next::Nothing;
+            return RollingRequest::Nothing;
         };
         let standby = standby(situation, &node).filter(|_| situation.is_fresh());
         match self.phase {
             // Standby counts, whoever set it.
-            Phase::Checking | Phase::Held(_) | Phase::Ready(_) if standby == Some(true) => {
-                self.phase = Phase::Leaving;
+            RollingPhase::Checking | RollingPhase::Held(_) | RollingPhase::Ready(_) if standby == Some(true) => {
+                self.phase = RollingPhase::Leaving;
                 return self.poll(situation, acting);
             }
-            Phase::Checking if !self.asked => {
+            RollingPhase::Checking if !self.asked => {
                 self.asked = true;
-                return Next::Check(node);
+                return RollingRequest::Check(node);
             }
-            Phase::Leaving if standby == Some(true) && situation.is_idle(&node) => self.phase = Phase::Work,
+            RollingPhase::Leaving if standby == Some(true) && situation.is_idle(&node) => {
+                self.phase = RollingPhase::Work
+            }
             // The action was refused or cancelled, or it failed.
-            Phase::Leaving if !acting && standby == Some(false) => {
+            RollingPhase::Leaving if !acting && standby == Some(false) => {
                 self.check_again();
                 return self.poll(situation, acting);
             }
-            Phase::Work | Phase::Returning if standby == Some(false) => {
-                self.phase = Phase::Settling(Vec::new());
+            RollingPhase::Work | RollingPhase::Returning if standby == Some(false) => {
+                self.phase = RollingPhase::Settling(Vec::new());
                 return self.poll(situation, acting);
             }
-            Phase::Returning if !acting => self.phase = Phase::Work,
-            Phase::Settling(_) => {
+            RollingPhase::Returning if !acting => self.phase = RollingPhase::Work,
+            RollingPhase::Settling(_) => {
                 let missing = missing(situation, &node);
                 if missing.is_empty() {
-                    self.mark(StopState::Done, String::new());
+                    self.mark(RollingNodeState::Done, String::new());
                     self.next_stop();
                     return self.poll(situation, acting);
                 }
-                self.phase = Phase::Settling(missing);
+                self.phase = RollingPhase::Settling(missing);
             }
             _ => {}
         }
-        Next::Nothing
+        RollingRequest::Nothing
     }
 
     /// Takes the answer whether the current node is safe to reboot.
     pub fn answered(&mut self, answer: Answer) {
-        if self.phase != Phase::Checking
+        if self.phase != RollingPhase::Checking
             || !self.asked
             || self.node().is_none_or(|node| !answer.question.lost().contains(node))
         {
             return;
         }
         let answer = Box::new(answer);
-        self.phase = if answer.outlook <= Outlook::Degraded { Phase::Ready(answer) } else { Phase::Held(answer) };
+        self.phase =
+            if answer.outlook <= Outlook::Degraded { RollingPhase::Ready(answer) } else { RollingPhase::Held(answer) };
     }
 
     /// Continues, on request of the operator.
-    pub fn go_on(&mut self, situation: Situation<'_>) -> Next {
+    pub fn go_on(&mut self, situation: Situation<'_>) -> RollingRequest {
         let node = self.node().cloned();
         match (&self.phase, node) {
-            (Phase::Held(_), Some(_)) => {
+            (RollingPhase::Held(_), Some(_)) => {
                 self.check_again();
                 self.poll(situation, false)
             }
-            (Phase::Ready(_), Some(node)) => {
-                self.phase = Phase::Leaving;
-                Next::Do(Intent::Standby(vec![node], Switch::On))
+            (RollingPhase::Ready(_), Some(node)) => {
+                self.phase = RollingPhase::Leaving;
+                RollingRequest::Do(Intent::Standby(vec![node], Switch::On))
             }
-            (Phase::Work, Some(node)) => match situation.state(&node) {
+            (RollingPhase::Work, Some(node)) => match situation.state(&node) {
                 Some(NodeState::Standby | NodeState::StandbyOnFail) if situation.is_fresh() => {
-                    self.phase = Phase::Returning;
-                    Next::Do(Intent::Standby(vec![node], Switch::Off))
+                    self.phase = RollingPhase::Returning;
+                    RollingRequest::Do(Intent::Standby(vec![node], Switch::Off))
                 }
                 _ if !situation.is_fresh() => {
-                    Next::Refuse("no current Pacemaker status: wait until a node reports".to_owned())
+                    RollingRequest::Refuse("no current Pacemaker status: wait until a node reports".to_owned())
                 }
                 Some(state) => {
-                    Next::Refuse(format!("{node} is {}: wait until it is back in the cluster", state.word()))
+                    RollingRequest::Refuse(format!("{node} is {}: wait until it is back in the cluster", state.word()))
                 }
-                None => Next::Refuse(format!("no such node: {node}")),
+                None => RollingRequest::Refuse(format!("no such node: {node}")),
             },
-            (Phase::Aborted(Some(left)), _) => Next::Do(Intent::Standby(vec![left.clone()], Switch::Off)),
-            (Phase::Checking, _) => Next::Refuse("check still running".to_owned()),
-            (Phase::Settling(_), _) => {
-                Next::Refuse("continues automatically once the node is healthy again".to_owned())
+            (RollingPhase::Aborted(Some(left)), _) => {
+                RollingRequest::Do(Intent::Standby(vec![left.clone()], Switch::Off))
             }
-            _ => Next::Nothing,
+            (RollingPhase::Checking, _) => RollingRequest::Refuse("check still running".to_owned()),
+            (RollingPhase::Settling(_), _) => {
+                RollingRequest::Refuse("continues automatically once the node is healthy again".to_owned())
+            }
+            _ => RollingRequest::Nothing,
         }
     }
 
     /// Skips the current node, if it is not in standby yet.
-    pub fn skip(&mut self, situation: Situation<'_>) -> Next {
+    pub fn skip(&mut self, situation: Situation<'_>) -> RollingRequest {
         match self.phase {
-            Phase::Checking | Phase::Held(_) | Phase::Ready(_) => {
-                let reason = if let Phase::Held(answer) = &self.phase { answer.reasons.first() } else { None };
+            RollingPhase::Checking | RollingPhase::Held(_) | RollingPhase::Ready(_) => {
+                let reason = if let RollingPhase::Held(answer) = &self.phase { answer.reasons.first() } else { None };
                 let why = reason.map_or_else(|| "by key n".to_owned(), |reason| reason.words.clone());
-                self.mark(StopState::Skipped, why);
+                self.mark(RollingNodeState::Skipped, why);
                 self.next_stop();
                 self.poll(situation, false)
             }
-            Phase::Done | Phase::Aborted(_) => Next::Nothing,
-            _ => Next::Refuse("already in standby: end standby first, or stop".to_owned()),
+            RollingPhase::Done | RollingPhase::Aborted(_) => RollingRequest::Nothing,
+            _ => RollingRequest::Refuse("already in standby: end standby first, or stop".to_owned()),
         }
     }
 
     /// Cancels the sequence. A node that is still in standby is reported. `acting`: an action is running.
-    pub fn abort(&mut self, situation: Situation<'_>, acting: bool) -> Next {
-        if matches!(self.phase, Phase::Done | Phase::Aborted(_)) {
-            return Next::Nothing;
+    pub fn abort(&mut self, situation: Situation<'_>, acting: bool) -> RollingRequest {
+        if matches!(self.phase, RollingPhase::Done | RollingPhase::Aborted(_)) {
+            return RollingRequest::Nothing;
         }
-        if acting && matches!(self.phase, Phase::Leaving | Phase::Returning) {
-            return Next::Refuse("an action is still running: stop it first (a)".to_owned());
+        if acting && matches!(self.phase, RollingPhase::Leaving | RollingPhase::Returning) {
+            return RollingRequest::Refuse("an action is still running: stop it first (a)".to_owned());
         }
         let left = self.in_standby(situation).cloned();
-        self.mark(StopState::Skipped, "rolling maintenance stopped".to_owned());
-        self.phase = Phase::Aborted(left);
-        Next::Nothing
+        self.mark(RollingNodeState::Skipped, "rolling maintenance stopped".to_owned());
+        self.phase = RollingPhase::Aborted(left);
+        RollingRequest::Nothing
     }
 }
 

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::downtime::Moment;
+use super::downtime::TimeRange;
 use super::evidence;
 use super::situation::{Situation, fenced_at};
 use crate::model::{Failure, FenceStatus, Item, NodeName, ResourceId, Role, Text, states};
@@ -11,7 +11,7 @@ use crate::wire::Stamp;
 
 states! {
     /// An event around a downtime.
-    Phase {
+    OutagePhase {
         /// The action was started.
         Command = "command",
         /// A node was lost.
@@ -47,38 +47,38 @@ pub(super) struct ServiceSnapshot {
 }
 
 /// A service that went down since the last observation.
-pub(super) struct Gone<'a> {
+pub(super) struct DownService<'a> {
     pub(super) id: &'a ResourceId,
     /// The time of the stop.
-    pub(super) from: Moment,
+    pub(super) from: TimeRange,
     /// The time of the next start, if it runs again already.
-    pub(super) back: Option<Moment>,
+    pub(super) back: Option<TimeRange>,
     /// The lost nodes on which it ran.
     pub(super) lost: BTreeSet<NodeName>,
 }
 
 impl ServiceSnapshot {
     /// The events since an earlier observation.
-    pub(super) fn marks_since(&self, before: &Self) -> Vec<(Phase, Text)> {
-        let mut marks: Vec<(Phase, Text)> = Vec::new();
+    pub(super) fn marks_since(&self, before: &Self) -> Vec<(OutagePhase, Text)> {
+        let mut marks: Vec<(OutagePhase, Text)> = Vec::new();
         let name = |node: &NodeName| Text::new(node.as_str());
         let id = |resource: &ResourceId| Text::new(resource.as_str());
         let failed: BTreeSet<&ResourceId> = self.failed.difference(&before.failed).map(|(id, ..)| id).collect();
-        marks.extend(failed.into_iter().map(|resource| (Phase::Failed, id(resource))));
-        marks.extend(self.lost.difference(&before.lost).map(|node| (Phase::Lost, name(node))));
+        marks.extend(failed.into_iter().map(|resource| (OutagePhase::Failed, id(resource))));
+        marks.extend(self.lost.difference(&before.lost).map(|node| (OutagePhase::Lost, name(node))));
         for (resource, on) in &before.serving {
             let now = self.serving.get(resource);
             if on.iter().any(|node| now.is_none_or(|now| !now.contains(node)) && !self.lost.contains(node)) {
-                marks.push((Phase::Stopped, id(resource)));
+                marks.push((OutagePhase::Stopped, id(resource)));
             }
         }
         for (node, done) in &self.fenced {
             if before.fenced.get(node) != Some(done) {
-                marks.push((Phase::Fenced, name(node)));
+                marks.push((OutagePhase::Fenced, name(node)));
             }
         }
         marks.extend(self.back_since(before).map(|resource| {
-            let phase = if self.promotable.contains(resource) { Phase::Promoted } else { Phase::Started };
+            let phase = if self.promotable.contains(resource) { OutagePhase::Promoted } else { OutagePhase::Started };
             (phase, id(resource))
         }));
         marks
@@ -100,12 +100,12 @@ impl ServiceSnapshot {
         before: &Self,
         (known, at): (Option<Stamp>, Stamp),
         situation: Situation<'_>,
-    ) -> Option<Gone<'a>> {
+    ) -> Option<DownService<'a>> {
         let now = self.serving.get(id)?;
         let lost: BTreeSet<NodeName> = on.intersection(&self.lost).cloned().collect();
         if let (Some(known), false) = (known, now.is_empty()) {
             let (from, back) = evidence::missed(situation, id, (on, now), (known, at))?;
-            return Some(Gone { id, from, back: Some(back), lost });
+            return Some(DownService { id, from, back: Some(back), lost });
         }
         let all_lost = lost.len() == on.len();
         // A service that already runs elsewhere was moved between two observations, unless its node was lost.
@@ -117,12 +117,12 @@ impl ServiceSnapshot {
             (Some(known), _) if all_lost && evidence::is_lost_before(situation, &lost, known) => {
                 evidence::lost(situation, &lost, known)
             }
-            (Some(known), _) => Moment::between(known, at),
+            (Some(known), _) => TimeRange::between(known, at),
             _ if all_lost => evidence::lost(situation, &lost, at),
-            (_, Some(unwatched)) => Moment::between(at.before(unwatched), at),
-            _ => Moment::at(at),
+            (_, Some(unwatched)) => TimeRange::between(at.before(unwatched), at),
+            _ => TimeRange::at(at),
         };
-        Some(Gone { id, from, back: None, lost })
+        Some(DownService { id, from, back: None, lost })
     }
 }
 

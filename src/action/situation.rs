@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{
     Cluster, Count, Dc, DrbdName, Fact, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Item, Location, Member,
-    NodeKind, NodeName, NodeState, PacemakerStatus, Primitive, ReplicaSet, ResourceId, Role, Score, Sync, Text, View,
+    NodeKind, NodeName, NodeState, PacemakerStatus, Primitive, ReplicaSet, ResourceId, Resync, Role, Score, Text, View,
     VolumeCopy, placements_of,
 };
 use crate::wire::{NodeKey, Stamp};
@@ -21,7 +21,7 @@ pub struct Situation<'a> {
 
 /// A resource in the resource tree.
 #[derive(Debug, Clone)]
-pub(super) struct Found<'a> {
+pub(super) struct FoundResource<'a> {
     /// The top-level resource, which gets constraints and meta attributes.
     pub(super) root: &'a Item,
     /// The primitive, if the resource is one.
@@ -30,7 +30,7 @@ pub(super) struct Found<'a> {
     parts: Vec<&'a Primitive>,
 }
 
-impl<'a> Found<'a> {
+impl<'a> FoundResource<'a> {
     /// All primitives of the top-level resource.
     pub(super) fn primitives(&self) -> Vec<&'a Primitive> {
         primitives_of(self.root)
@@ -75,7 +75,7 @@ impl<'a> Found<'a> {
 
 /// A resource that still runs on a node in standby.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Still<'a> {
+pub struct RemainingResource<'a> {
     /// The resource.
     pub id: &'a ResourceId,
     /// Why it may stay there; `None`: it is being moved.
@@ -149,24 +149,24 @@ impl<'a> Situation<'a> {
     }
 
     /// A resource by its id: top-level, a member of a group, or a primitive or group in a clone.
-    pub(super) fn find(&self, id: &ResourceId) -> Option<Found<'a>> {
+    pub(super) fn find(&self, id: &ResourceId) -> Option<FoundResource<'a>> {
         let roots = &self.status()?.resources;
         if let Some(root) = roots.iter().find(|root| root.id() == id) {
             let member = if let Item::Primitive(primitive) = root { Some(primitive) } else { None };
-            return Some(Found { root, member, parts: primitives_of(root) });
+            return Some(FoundResource { root, member, parts: primitives_of(root) });
         }
         roots.iter().find_map(|root| {
             let mut parts = primitives_of(root);
             parts.retain(|primitive| primitive.id == *id);
             let member = parts.first().copied();
             if member.is_some() {
-                return Some(Found { root, member, parts });
+                return Some(FoundResource { root, member, parts });
             }
             // A group in a clone has its own id.
             let Item::Clone(set) = root else { return None };
             let inner: Vec<&Item> = set.instances.iter().filter(|instance| instance.id() == id).collect();
             let parts = inner.iter().flat_map(|instance| primitives_of(instance)).collect();
-            (!inner.is_empty()).then_some(Found { root, member: None, parts })
+            (!inner.is_empty()).then_some(FoundResource { root, member: None, parts })
         })
     }
 
@@ -209,8 +209,8 @@ impl<'a> Situation<'a> {
     }
 
     /// The resources that still run on a node, each once, and why they may stay there.
-    pub fn still_on(&self, node: &NodeName) -> Vec<Still<'a>> {
-        let mut still: Vec<Still<'a>> = Vec::new();
+    pub fn still_on(&self, node: &NodeName) -> Vec<RemainingResource<'a>> {
+        let mut still: Vec<RemainingResource<'a>> = Vec::new();
         for primitive in self.primitives().filter(|primitive| primitive.on.contains(node)) {
             let why = if primitive.managed == Some(false) {
                 Some("unmanaged: stays there")
@@ -220,7 +220,7 @@ impl<'a> Situation<'a> {
                 None
             };
             if still.iter().all(|other| other.id != &primitive.id) {
-                still.push(Still { id: &primitive.id, why, managed: primitive.managed != Some(false) });
+                still.push(RemainingResource { id: &primitive.id, why, managed: primitive.managed != Some(false) });
             }
         }
         still
@@ -246,7 +246,7 @@ impl<'a> Situation<'a> {
 
     /// The constraints that ban a resource, or a part of it, from a node: their ids, and whether they ban only the promoted
     /// role. If the constraints are unknown, the bans in the status.
-    pub(super) fn bans(&self, found: &Found<'_>, node: &NodeName) -> Vec<(&'a Text, bool)> {
+    pub(super) fn bans(&self, found: &FoundResource<'_>, node: &NodeName) -> Vec<(&'a Text, bool)> {
         let ids: Vec<&ResourceId> = found.primitives().into_iter().map(|primitive| &primitive.id).collect();
         let is_of = |id: &ResourceId| id == found.root.id() || ids.contains(&id);
         let promoted = |role: &Text| matches!(role.as_str(), "Promoted" | "Master");
@@ -264,7 +264,7 @@ impl<'a> Situation<'a> {
     }
 
     /// The fail count of a part of a resource on a node, if it reached the threshold.
-    pub(super) fn failed_out(&self, found: &Found<'_>, node: &NodeName) -> Option<(&'a ResourceId, Count)> {
+    pub(super) fn failed_out(&self, found: &FoundResource<'_>, node: &NodeName) -> Option<(&'a ResourceId, Count)> {
         let ids: Vec<&ResourceId> = found.parts().iter().map(|primitive| &primitive.id).collect();
         let counts = self.status().into_iter().flat_map(|status| &status.fail_counts);
         let mut out =
@@ -446,6 +446,6 @@ pub(super) fn is_drbd(primitive: &Primitive) -> bool {
 }
 
 /// The progress of a resync: ` (38 %)`; empty if unknown.
-pub(super) fn done(resync: &Sync) -> String {
+pub(super) fn done(resync: &Resync) -> String {
     resync.done.map_or_else(String::new, |done| format!(" ({} %)", done / 100))
 }

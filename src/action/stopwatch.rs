@@ -3,18 +3,18 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::downtime::{Downtime, Moment};
+use super::downtime::{Downtime, TimeRange};
 use super::evidence;
-use super::service_snapshot::{Gone, Phase, ServiceSnapshot, observe};
+use super::service_snapshot::{DownService, OutagePhase, ServiceSnapshot, observe};
 use super::situation::Situation;
 use crate::model::{Freshness, NodeName, ResourceId, Text, View};
 use crate::wire::Stamp;
 
 /// An observed event.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Mark {
+pub struct PhaseMark {
     /// The event.
-    pub phase: Phase,
+    pub phase: OutagePhase,
     /// The node or resource.
     pub of: Text,
     /// Its time, by the clock of the machine that runs hatui.
@@ -25,9 +25,9 @@ pub struct Mark {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ServiceOutage {
     /// The last stop.
-    pub from: Moment,
+    pub from: TimeRange,
     /// The next start; `None`: still down.
-    pub back: Option<Moment>,
+    pub back: Option<TimeRange>,
     /// The total of earlier downtimes.
     pub before: Downtime,
     /// The lost nodes on which it ran. A lost node that still reports may run it until it is fenced.
@@ -35,22 +35,22 @@ pub struct ServiceOutage {
 }
 
 impl ServiceOutage {
-    fn since(from: Moment, lost: BTreeSet<NodeName>) -> Self {
+    fn since(from: TimeRange, lost: BTreeSet<NodeName>) -> Self {
         Self { from, back: None, before: Downtime::default(), lost }
     }
 
     /// The total downtime at `now`, without the time between.
     pub fn span(&self, now: Stamp) -> Downtime {
-        self.before + Downtime::of(self.from, self.back.unwrap_or(Moment::at(now)))
+        self.before + Downtime::of(self.from, self.back.unwrap_or(TimeRange::at(now)))
     }
 
     /// Notes another stop. If it follows at once, the service had not really started.
-    fn again(&mut self, from: Moment, lost: BTreeSet<NodeName>) {
+    fn again(&mut self, from: TimeRange, lost: BTreeSet<NodeName>) {
         let Some(back) = self.back else { return };
         if from.latest.since(back.latest) <= FLICKER {
             self.back = None;
         } else {
-            let from = Moment { earliest: from.earliest.max(back.latest), ..from };
+            let from = TimeRange { earliest: from.earliest.max(back.latest), ..from };
             *self = Self { before: self.span(back.latest), ..Self::since(from, lost) };
         }
     }
@@ -66,7 +66,7 @@ pub struct OutageTimeline {
     /// The start.
     pub began: Stamp,
     /// The events in order; of a long outage only the first.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<PhaseMark>,
     /// The number of further events.
     pub more: usize,
     /// The time of the last event.
@@ -92,7 +92,7 @@ impl OutageTimeline {
     pub fn unsure_start(&self, id: &ResourceId) -> Option<String> {
         let from = self.down.get(id)?.from;
         let seconds = from.latest.since(from.earliest).as_secs();
-        let failed = self.marks.iter().any(|mark| mark.phase == Phase::Failed && mark.of == id.as_str());
+        let failed = self.marks.iter().any(|mark| mark.phase == OutagePhase::Failed && mark.of == id.as_str());
         let why = if failed { format!(": monitored every {seconds} s") } else { String::new() };
         (seconds > 0).then(|| format!("exact start unknown{why}"))
     }
@@ -102,17 +102,17 @@ impl OutageTimeline {
         self.down.values().any(|service| service.back.is_none())
     }
 
-    fn mark(&mut self, phase: Phase, of: &str, at: Stamp) {
+    fn mark(&mut self, phase: OutagePhase, of: &str, at: Stamp) {
         self.last = at;
         // The first successful monitor is always noted.
-        if self.marks.len() < MARKS || phase == Phase::Healthy {
-            self.marks.push(Mark { phase, of: Text::new(of), at });
+        if self.marks.len() < MARKS || phase == OutagePhase::Healthy {
+            self.marks.push(PhaseMark { phase, of: Text::new(of), at });
         } else {
             self.more += 1;
         }
     }
 
-    fn has(&self, phase: Phase) -> bool {
+    fn has(&self, phase: OutagePhase) -> bool {
         self.marks.iter().any(|mark| mark.phase == phase)
     }
 
@@ -131,7 +131,7 @@ impl OutageTimeline {
         let runs = |id: &ResourceId| snapshot.serving.get(id).is_some_and(|on| !on.is_empty());
         let mut closed = false;
         for (_, service) in self.down.iter_mut().filter(|(id, service)| service.back.is_none() && runs(id)) {
-            service.back = Some(Moment::at(at));
+            service.back = Some(TimeRange::at(at));
             closed = true;
         }
         if closed && !self.by_action {
@@ -149,7 +149,9 @@ impl OutageTimeline {
             service.from.latest = report.filter(goes_on).map_or(service.from.latest, |at| at.max(service.from.latest));
             let since = service.from.earliest;
             let fenced = |node: &NodeName| {
-                let is_it = |mark: &&Mark| mark.phase == Phase::Fenced && mark.of == node.as_str() && mark.at >= since;
+                let is_it = |mark: &&PhaseMark| {
+                    mark.phase == OutagePhase::Fenced && mark.of == node.as_str() && mark.at >= since
+                };
                 self.marks.iter().find(is_it).map(|mark| mark.at)
             };
             let all: Option<Vec<Stamp>> = service.lost.iter().map(fenced).collect();
@@ -166,16 +168,16 @@ impl OutageTimeline {
             on.any(|node| snapshot.monitored.contains(&(resource.clone(), node.clone())))
         };
         let back = !self.down.is_empty() && !self.is_down();
-        let first = back && !self.has(Phase::Healthy) && self.down.keys().all(monitored);
+        let first = back && !self.has(OutagePhase::Healthy) && self.down.keys().all(monitored);
         if first {
             let of = self.down.keys().next_back().map_or("all", ResourceId::as_str).to_owned();
-            self.mark(Phase::Healthy, &of, at);
+            self.mark(OutagePhase::Healthy, &of, at);
         }
         first
     }
 
     /// The first event of a phase, counted from the start.
-    pub fn phase(&self, phase: Phase) -> Option<Duration> {
+    pub fn phase(&self, phase: OutagePhase) -> Option<Duration> {
         self.marks.iter().find(|mark| mark.phase == phase).map(|mark| mark.at.since(self.began))
     }
 }
@@ -247,7 +249,7 @@ impl Stopwatch {
         let all = self.over.iter().chain(&self.running);
         let outages = all.flat_map(|outage| outage.down.values().map(|service| (outage.began, service)));
         let spans = outages.filter_map(|(began, service)| {
-            let back = service.back.unwrap_or(Moment::at(now));
+            let back = service.back.unwrap_or(TimeRange::at(now));
             let span = if began >= since { service.span(now) } else { Downtime::of(service.from, back) };
             (back.latest > since).then_some(span)
         });
@@ -265,7 +267,7 @@ impl Stopwatch {
             }
         }
         let mut outage = OutageTimeline::new(Text::new(title), true, at);
-        outage.mark(Phase::Command, title, at);
+        outage.mark(OutagePhase::Command, title, at);
         self.running = Some(outage);
     }
 
@@ -284,7 +286,7 @@ impl Stopwatch {
     /// Drops the outage of an action that was not started. Services that went down meanwhile get their own.
     pub fn abandon(&mut self) {
         let Some(mut outage) = self.running.take_if(|outage| outage.by_action) else { return };
-        outage.marks.retain(|mark| mark.phase != Phase::Command);
+        outage.marks.retain(|mark| mark.phase != OutagePhase::Command);
         if let (Some(first), false) = (outage.marks.first(), outage.down.is_empty()) {
             outage.began = first.at;
             outage.title = Text::from(format!("{} {}", first.of, first.phase.word()));
@@ -340,7 +342,7 @@ impl Stopwatch {
         if quiet && !outage.by_action {
             outage.drop_unwanted(&snapshot);
         }
-        let healthy = outage.has(Phase::Healthy);
+        let healthy = outage.has(OutagePhase::Healthy);
         let back = outage.last_back();
         let waited = back.is_some_and(|back| now.since(back) >= PATIENCE);
         let over = !outage.is_down() && !outage.down.is_empty() && (healthy || waited);
@@ -373,7 +375,7 @@ impl Stopwatch {
     }
 
     /// Reopens an outage that ended too early.
-    fn reopen(&mut self, gone: &[Gone<'_>], at: Stamp) {
+    fn reopen(&mut self, gone: &[DownService<'_>], at: Stamp) {
         let flickers = |outage: &mut OutageTimeline| {
             let just = outage.ended.is_some_and(|ended| at.since(ended) <= FLICKER);
             just && gone.iter().any(|gone| outage.down.contains_key(gone.id))
@@ -382,7 +384,7 @@ impl Stopwatch {
             && let Some(mut outage) = self.over.pop_if(flickers)
         {
             outage.ended = None;
-            outage.marks.retain(|mark| mark.phase != Phase::Healthy);
+            outage.marks.retain(|mark| mark.phase != OutagePhase::Healthy);
             self.running = Some(outage);
         }
     }
@@ -397,13 +399,13 @@ impl Stopwatch {
         situation: Situation<'_>,
     ) {
         let marks = snapshot.marks_since(before);
-        let gone: Vec<Gone<'_>> = before
+        let gone: Vec<DownService<'_>> = before
             .serving
             .iter()
             .filter(|(_, on)| !on.is_empty())
             .filter_map(|(id, on)| snapshot.gone((id, on), before, (known, at), situation))
             .collect();
-        let is_lost = marks.iter().any(|(phase, _)| matches!(phase, Phase::Lost));
+        let is_lost = marks.iter().any(|(phase, _)| matches!(phase, OutagePhase::Lost));
         let begins = !gone.is_empty() || is_lost;
         // The earlier loss of a node without services must not give this one its title and its start.
         self.running.take_if(|outage| is_lost && !outage.by_action && outage.down.is_empty());
@@ -420,18 +422,18 @@ impl Stopwatch {
         for (phase, of) in marks {
             outage.mark(phase, &of, at);
         }
-        for Gone { id, from, back, lost } in gone {
+        for DownService { id, from, back, lost } in gone {
             let service = outage.down.entry(id.clone()).or_insert_with(|| ServiceOutage::since(from, lost.clone()));
             service.again(from, lost);
             service.back = service.back.or(back);
         }
-        let is_busy = outage.has(Phase::Lost);
+        let is_busy = outage.has(OutagePhase::Lost);
         // A move between two observations: the downtime is below the resolution.
         for id in back {
             if let Some(service) = outage.down.get_mut(&id) {
                 let (by, late) =
                     if is_busy { (evidence::started_by(situation, &id, at), BUSY) } else { (at, Duration::ZERO) };
-                service.back.get_or_insert(Moment::between(known.unwrap_or_else(|| by.before(late)), by));
+                service.back.get_or_insert(TimeRange::between(known.unwrap_or_else(|| by.before(late)), by));
             }
         }
         outage.note_health(snapshot, at);
@@ -446,12 +448,12 @@ mod tests {
     fn a_range_has_its_reason() {
         let (id, at) = (ResourceId::new("web-app"), Stamp::from_secs(20));
         let mut outage = OutageTimeline::new(Text::new("web-app failed"), false, at);
-        let from = Moment::between(Stamp::from_secs(10), at);
+        let from = TimeRange::between(Stamp::from_secs(10), at);
         outage.down.insert(id.clone(), ServiceOutage::since(from, BTreeSet::new()));
         assert_eq!(outage.unsure_start(&id).as_deref(), Some("exact start unknown"));
-        outage.mark(Phase::Failed, "web-app", at);
+        outage.mark(OutagePhase::Failed, "web-app", at);
         assert_eq!(outage.unsure_start(&id).as_deref(), Some("exact start unknown: monitored every 10 s"));
-        outage.down.insert(id.clone(), ServiceOutage::since(Moment::at(at), BTreeSet::new()));
+        outage.down.insert(id.clone(), ServiceOutage::since(TimeRange::at(at), BTreeSet::new()));
         assert_eq!(outage.unsure_start(&id), None);
     }
 }

@@ -2,11 +2,11 @@
 
 use core::time::Duration;
 
-use super::basis::Moved;
+use super::basis::BasisChange;
 
 /// How an action ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Verdict {
+pub struct ActionVerdict {
     /// The outcome.
     pub outcome: Outcome,
     /// The duration, from the first command to the end of the last wait.
@@ -25,7 +25,7 @@ pub enum Outcome {
     /// The required result is not there.
     NotDone,
     /// Something changed since the preview: nothing was run. A new preview is needed.
-    Moved(Vec<Moved>),
+    Moved(Vec<BasisChange>),
     /// The operator cancelled it.
     Cancelled,
     /// Unknown whether a command took effect. It was not run again.

@@ -108,7 +108,7 @@ pub enum Command {
 
 /// A row of the table.
 #[derive(Debug, Clone, Copy)]
-pub struct Entry {
+pub struct CommandEntry {
     /// The command.
     pub command: Command,
     /// Its keys; the footer shows the first one.
@@ -118,14 +118,14 @@ pub struct Entry {
     /// What it does: an imperative, without a full stop.
     pub doc: &'static str,
     /// The heading in the help.
-    pub group: Group,
+    pub group: HelpGroup,
     /// Its label in the footer; empty: not shown there.
     pub footer: &'static str,
 }
 
 states! {
     /// Headings of the help.
-    Group {
+    HelpGroup {
         /// Changes to the cluster.
         Act = "Actions",
         /// Views.
@@ -142,17 +142,17 @@ const fn entry(
     keys: &'static [Key],
     word: &'static str,
     doc: &'static str,
-    group: Group,
+    group: HelpGroup,
     footer: &'static str,
-) -> Entry {
-    Entry { command, keys, word, doc, group, footer }
+) -> CommandEntry {
+    CommandEntry { command, keys, word, doc, group, footer }
 }
 
-use Group::{Act, Look, Move, Program};
+use HelpGroup::{Act, Look, Move, Program};
 use Key::Char;
 
 /// The table of commands.
-pub const COMMANDS: &[Entry] = &[
+pub const COMMANDS: &[CommandEntry] = &[
     entry(Command::Failover, &[Char('f')], "fail-over", "move the selected resources to another node", Act, "failover"),
     entry(Command::Promote, &[Char('p')], "promote-here", "promote a clone on a node", Act, "promote"),
     entry(Command::Fence, &[Char('F')], "fence-node", "fence the selected node", Act, "fence"),
@@ -246,7 +246,7 @@ pub const COMMANDS: &[Entry] = &[
 
 impl Command {
     /// The entry of this command in the table.
-    pub fn entry(self) -> Option<&'static Entry> {
+    pub fn entry(self) -> Option<&'static CommandEntry> {
         COMMANDS.iter().find(|entry| entry.command == self)
     }
 

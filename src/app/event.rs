@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::{Audit, Command, Pane, PastTime};
+use super::{Audit, Command, DurationRecord, Pane};
 use crate::action::JournalEntry;
 use crate::model::{Contact, DrbdName, Feed, NodeName, Text};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
@@ -70,7 +70,7 @@ pub enum Event {
         /// Left-over changes that were not undone.
         left: Vec<JournalEntry>,
         /// Durations of failovers and actions, oldest first.
-        times: Vec<PastTime>,
+        times: Vec<DurationRecord>,
     },
     /// A command that the runtime ran, for the log of commands.
     Logged(CommandLine),
@@ -165,7 +165,7 @@ pub struct FaultOffer {
 
 /// A command to run on a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Job {
+pub enum NodeJob {
     /// A tool that changes nothing; without environment and sudo.
     Ask(Argv),
     /// A tool that changes something: a channel is reserved for it.
@@ -180,7 +180,7 @@ pub enum Job {
     Files(Vec<String>),
 }
 
-impl core::fmt::Display for Job {
+impl core::fmt::Display for NodeJob {
     /// Formats the job for the log of commands.
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         match self {
@@ -213,7 +213,7 @@ pub enum Effect {
         /// The node.
         node: NodeKey,
         /// The command.
-        job: Job,
+        job: NodeJob,
         /// The time limit.
         deadline: Duration,
         /// Whether an action waits for the command: then it is never queued behind read-only queries.
@@ -226,7 +226,7 @@ pub enum Effect {
     /// Write a command that changed something to the audit.
     Audit(Audit),
     /// Store the duration of a failover or action.
-    KeepTime(PastTime),
+    KeepTime(DurationRecord),
     /// Make a node send Pacemaker documents, or headers only.
     Pace {
         /// Which node.

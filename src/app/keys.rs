@@ -1,6 +1,6 @@
 //! Keys → commands → changes to the screen, or effects.
 
-use super::{App, Command, Effect, Group, Key, KeyTarget, LineEdit, Overlay, Source, Subject};
+use super::{App, ClusterKind, Command, Effect, HelpGroup, Key, KeyTarget, LineEdit, Overlay, Subject};
 use crate::wire::NodeKey;
 
 impl App {
@@ -49,7 +49,7 @@ impl App {
 
     /// Runs a command.
     pub(super) fn run(&mut self, command: Command) {
-        if self.is_read_only() && command.entry().is_some_and(|entry| entry.group == Group::Act) {
+        if self.is_read_only() && command.entry().is_some_and(|entry| entry.group == HelpGroup::Act) {
             return self.context.notify("read-only: nothing can be changed");
         }
         let screen = &mut self.context.screen;
@@ -101,7 +101,7 @@ impl App {
             Command::Why => self.open_why(),
             Command::Logs => self.open_logs(),
             Command::Events => screen.lay(Overlay::Events { scroll: 0 }),
-            Command::Faults if matches!(self.source, Source::Simulated(_)) => screen.lay(Overlay::Faults),
+            Command::Faults if matches!(self.source, ClusterKind::Simulated(_)) => screen.lay(Overlay::Faults),
             Command::Faults => self.context.notify("only `hatui demo` can break things"),
             Command::Failover
             | Command::Promote

@@ -4,8 +4,8 @@ use super::clock::{span, time};
 use super::pages::Tone;
 use crate::model::units::whole;
 use crate::model::{
-    ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftOver, LinkState, NodeConnection, NodeState,
-    ReplicaSet, Replication, Role, Score, Severity, View, VolumeCopy,
+    ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftoverKind, LinkState, NodeConnection,
+    NodeState, ReplicaSet, Replication, Role, Score, Severity, View, VolumeCopy,
 };
 use crate::wire::Stamp;
 
@@ -252,12 +252,12 @@ pub(crate) fn score(score: Option<Score>) -> String {
 }
 
 /// The origin of a left-over constraint.
-pub(crate) fn left_over(left: LeftOver) -> &'static str {
+pub(crate) fn left_over(left: LeftoverKind) -> &'static str {
     match left {
-        LeftOver::Ban => "left over from a move or ban",
-        LeftOver::Prefer => "left over from a move",
-        LeftOver::Lease => "temporary constraint of a hatui move",
-        LeftOver::DrbdHandler => "set by DRBD's fence-peer handler until the peer is UpToDate",
+        LeftoverKind::Ban => "left over from a move or ban",
+        LeftoverKind::Prefer => "left over from a move",
+        LeftoverKind::Lease => "temporary constraint of a hatui move",
+        LeftoverKind::DrbdHandler => "set by DRBD's fence-peer handler until the peer is UpToDate",
     }
 }
 

@@ -24,14 +24,14 @@ mod runs;
 mod screen;
 mod subject;
 
-pub use actions::{Actions, Aside, Audit, Current, Offer, PastTime, Stage};
-pub use command::{COMMANDS, Command, Entry, Group};
-pub use event::{CommandLine, Effect, Event, FaultOffer, Hit, Job, Key, Mouse};
+pub use actions::{Actions, Audit, CurrentAction, DurationRecord, Offer, Stage, StatusLine};
+pub use command::{COMMANDS, Command, CommandEntry, HelpGroup};
+pub use event::{CommandLine, Effect, Event, FaultOffer, Hit, Key, Mouse, NodeJob};
 pub use line::LineEdit;
-pub(crate) use pages::{Context, PageBuilder, cut, padded, reporter};
 pub use pages::{Line, Page, Tone, action_to_copy, page};
+pub(crate) use pages::{PageBuilder, PageContext, cut, padded, reporter};
 pub use palette::{Completion, OFFERED, completions};
-pub use queries::{Asked, Copies, Explanation, Logs, LogsOf, Queries, Query};
+pub use queries::{CopiesQuery, Explanation, LogSubject, Logs, Queries, Query, QueryKind};
 pub use screen::{KeyTarget, NEEDED, Overlay, Screen};
 pub use subject::{Branch, Pane, ResourcePath, Row, Subject};
 
@@ -40,13 +40,13 @@ use crate::model::{Cluster, Observed, Text};
 use crate::observe::RawOutput;
 use crate::wire::{NodeKey, RunId, Stamp};
 use context::AppContext;
-use runs::Ended;
+use runs::CommandResult;
 
 pub use crate::compat::app::*;
 
 /// The kind of cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Source {
+pub enum ClusterKind {
     /// Real nodes.
     Real,
     /// A simulated cluster: the name of the scenario.
@@ -62,7 +62,7 @@ pub struct App {
     queries: Queries,
     rolling: Option<crate::action::rolling::Rolling>,
     faults: Vec<FaultOffer>,
-    source: Source,
+    source: ClusterKind,
     /// How far local time is ahead of UTC, in seconds.
     utc_offset_s: i32,
     /// Whether the screen may have changed since [`App::take_changed`].
@@ -71,7 +71,7 @@ pub struct App {
 
 impl App {
     /// A new session at `now`, for the nodes with these keys.
-    pub fn new(source: Source, title: Option<&str>, nodes: &[NodeKey], now: Stamp) -> Self {
+    pub fn new(source: ClusterKind, title: Option<&str>, nodes: &[NodeKey], now: Stamp) -> Self {
         let mut cluster = Cluster::new(nodes.iter().cloned(), now);
         cluster.refresh(now);
         let context = AppContext {
@@ -160,13 +160,13 @@ impl App {
     }
 
     /// The kind of cluster.
-    pub fn source(&self) -> &Source {
+    pub fn source(&self) -> &ClusterKind {
         &self.source
     }
 
     /// Whether the cluster is simulated.
     pub fn is_simulated(&self) -> bool {
-        matches!(self.source, Source::Simulated(_))
+        matches!(self.source, ClusterKind::Simulated(_))
     }
 
     /// The name of the cluster: as the user gave it, else `cluster-name` from its configuration.
@@ -230,7 +230,7 @@ impl App {
             Event::FeedBytes { node, feed, bytes } => feeds.bytes(&(node, feed), &bytes, context),
             Event::FeedEnded { node, feed, exit } => feeds.end(node, feed, &exit, context),
             Event::Ran { run, exit, stdout, stderr, nonce } => {
-                self.ran(run, &Ended { exit, stdout, stderr, nonce });
+                self.ran(run, &CommandResult { exit, stdout, stderr, nonce });
             }
             Event::Past { left, times } => self.actions.remember(left, times),
             Event::Logged(line) => context.log(line),
@@ -261,7 +261,7 @@ impl App {
     }
 
     /// Handles the end of a command that hatui ran.
-    fn ran(&mut self, run: RunId, ended: &Ended) {
+    fn ran(&mut self, run: RunId, ended: &CommandResult) {
         if self.context.ended(run, ended) {
             self.actions.ran(run, ended, &mut self.context);
             self.feeds.stale |= self.queries.copies_ended(run, ended, &mut self.context);

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::navigate::delta;
-use super::{App, COMMANDS, Command, Effect, Group, LineEdit, Overlay, Pane, Row, Subject};
+use super::{App, COMMANDS, Command, Effect, HelpGroup, LineEdit, Overlay, Pane, Row, Subject};
 use crate::action;
 use crate::model::{NodeConnection, NodeName, ResourceId};
 use crate::wire::NodeKey;
@@ -64,7 +64,7 @@ pub fn completions(app: &App) -> Vec<Completion> {
 fn offers(app: &App, typed: &str) -> Vec<Completion> {
     let offer = |text: String, doc: &str| Completion { words: text, doc: doc.to_owned() };
     let own = COMMANDS.iter().filter(|entry| {
-        let allowed = entry.group != Group::Act || !app.is_read_only();
+        let allowed = entry.group != HelpGroup::Act || !app.is_read_only();
         (entry.command != Command::Faults || app.is_simulated()) && allowed && !is_step(entry.command)
     });
     let mut offers: Vec<Completion> = own.map(|entry| offer(entry.word.to_owned(), entry.doc)).collect();

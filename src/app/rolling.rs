@@ -1,8 +1,8 @@
 //! Rolling maintenance: runs the checks and actions of the sequence, each with its preview.
 
-use super::{App, Asked, Key, Overlay, Subject};
+use super::{App, Key, Overlay, QueryKind, Subject};
 use crate::action::Situation;
-use crate::action::rolling::{Next, Phase, Rolling};
+use crate::action::rolling::{Rolling, RollingPhase, RollingRequest};
 use crate::action::whatif::Question;
 use crate::model::NodeName;
 
@@ -35,8 +35,8 @@ impl App {
     /// Continues the sequence after an update of the cluster state.
     pub(super) fn poll_rolling(&mut self) {
         if let Some(rolling) = &mut self.rolling
-            && *rolling.phase() == Phase::Checking
-            && let Some(row) = self.queries.of(Asked::Check).and_then(|query| query.matrix.rows().first())
+            && *rolling.phase() == RollingPhase::Checking
+            && let Some(row) = self.queries.of(QueryKind::Check).and_then(|query| query.matrix.rows().first())
             && let Some(answer) = &row.answer
             && rolling.node().is_some_and(|node| row.question == Question::Reboot(node.clone()))
         {
@@ -58,13 +58,15 @@ impl App {
     }
 
     /// Advances the sequence and performs its next step.
-    fn roll(&mut self, go: impl FnOnce(&mut Rolling, Situation<'_>, bool) -> Next) {
+    fn roll(&mut self, go: impl FnOnce(&mut Rolling, Situation<'_>, bool) -> RollingRequest) {
         let Some(rolling) = &mut self.rolling else { return };
         match go(rolling, self.context.situation(), self.actions.is_acting()) {
-            Next::Nothing => {}
-            Next::Check(node) => self.queries.ask(Asked::Check, vec![Question::Reboot(node)], &mut self.context),
-            Next::Do(intent) => self.actions.intend(&intent, &mut self.context),
-            Next::Refuse(why) => self.context.notify(why),
+            RollingRequest::Nothing => {}
+            RollingRequest::Check(node) => {
+                self.queries.ask(QueryKind::Check, vec![Question::Reboot(node)], &mut self.context)
+            }
+            RollingRequest::Do(intent) => self.actions.intend(&intent, &mut self.context),
+            RollingRequest::Refuse(why) => self.context.notify(why),
         }
     }
 }

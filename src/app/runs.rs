@@ -4,9 +4,9 @@ use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
 use super::context::AppContext;
-use super::{Audit, CommandLine, Effect, Job};
+use super::{Audit, CommandLine, Effect, NodeJob};
 use crate::action::JournalEntry;
-use crate::model::{Previewed, Text};
+use crate::model::{PreviewOutput, Text};
 use crate::observe::{PREVIEW_LIMIT, read_preview};
 use crate::wire::{Argv, Exit, NodeKey, RunId, Stamp};
 
@@ -21,7 +21,7 @@ const STDERR: usize = 400;
 pub(super) struct Runs {
     /// The log, oldest first.
     pub(super) log: VecDeque<(Stamp, CommandLine)>,
-    out: BTreeMap<RunId, Run>,
+    out: BTreeMap<RunId, RunningCommand>,
     last: u64,
     /// The journal entry to write before the next change.
     pub(super) unwritten: Option<JournalEntry>,
@@ -29,7 +29,7 @@ pub(super) struct Runs {
 
 /// A running command.
 #[derive(Debug)]
-struct Run {
+struct RunningCommand {
     at: Stamp,
     line: CommandLine,
     /// The entry in the audit, if the command changes something.
@@ -39,7 +39,7 @@ struct Run {
 }
 
 /// The end of a command: its exit and its output.
-pub(super) struct Ended {
+pub(super) struct CommandResult {
     pub(super) exit: Exit,
     pub(super) stdout: Vec<u8>,
     pub(super) stderr: Vec<u8>,
@@ -47,9 +47,9 @@ pub(super) struct Ended {
     pub(super) nonce: Option<String>,
 }
 
-impl Ended {
+impl CommandResult {
     /// The result of the preview program.
-    pub(super) fn previewed(&self) -> Previewed {
+    pub(super) fn previewed(&self) -> PreviewOutput {
         let ended = match &self.exit {
             Exit::Code(0) => None,
             Exit::Code(124) => Some("timed out".to_owned()),
@@ -68,16 +68,16 @@ impl Ended {
 impl AppContext {
     /// Runs the preview program with these arguments, for a query.
     pub(super) fn preview(&mut self, node: NodeKey, args: Vec<String>) -> RunId {
-        self.ask(node, Job::Preview(args), PREVIEW_LIMIT)
+        self.ask(node, NodeJob::Preview(args), PREVIEW_LIMIT)
     }
 
     /// Runs a command that changes nothing, for a query.
-    pub(super) fn ask(&mut self, node: NodeKey, job: Job, deadline: Duration) -> RunId {
+    pub(super) fn ask(&mut self, node: NodeKey, job: NodeJob, deadline: Duration) -> RunId {
         self.start(node, job, deadline, false, None)
     }
 
     /// Runs a command that changes nothing, and that an action waits for.
-    pub(super) fn check(&mut self, node: NodeKey, job: Job, deadline: Duration) -> RunId {
+    pub(super) fn check(&mut self, node: NodeKey, job: NodeJob, deadline: Duration) -> RunId {
         self.start(node, job, deadline, true, None)
     }
 
@@ -100,16 +100,23 @@ impl AppContext {
             plan: format!("{:x}-{plan}", self.began.micros()),
             title: title.to_owned(),
         };
-        self.start(node, Job::Change(argv), deadline, true, Some(audit))
+        self.start(node, NodeJob::Change(argv), deadline, true, Some(audit))
     }
 
-    fn start(&mut self, node: NodeKey, job: Job, deadline: Duration, for_action: bool, audit: Option<Audit>) -> RunId {
+    fn start(
+        &mut self,
+        node: NodeKey,
+        job: NodeJob,
+        deadline: Duration,
+        for_action: bool,
+        audit: Option<Audit>,
+    ) -> RunId {
         self.runs.last += 1;
         let run = RunId(self.runs.last);
         let line = CommandLine { node: node.clone(), words: Text::from(job.to_string()), ended: None };
         self.log(line.clone());
         let first = if audit.is_some() { self.runs.unwritten.take() } else { None };
-        self.runs.out.insert(run, Run { at: self.now, line, audit, first: first.clone() });
+        self.runs.out.insert(run, RunningCommand { at: self.now, line, audit, first: first.clone() });
         self.effects.push(Effect::Run { run, node, job, deadline, for_action, first });
         run
     }
@@ -124,8 +131,8 @@ impl AppContext {
 
     /// Handles the end of a command: updates the log, and the audit if it changed something. `false`: no such command was
     /// running.
-    pub(super) fn ended(&mut self, run: RunId, ended: &Ended) -> bool {
-        let Some(Run { at, line, audit, first }) = self.runs.out.remove(&run) else { return false };
+    pub(super) fn ended(&mut self, run: RunId, ended: &CommandResult) -> bool {
+        let Some(RunningCommand { at, line, audit, first }) = self.runs.out.remove(&run) else { return false };
         let took = self.now.since(at);
         if let Some((_, running)) = self.runs.log.iter_mut().rev().find(|(_, other)| *other == line) {
             running.ended = Some((ended.exit.clone(), took));
@@ -149,7 +156,7 @@ impl AppContext {
 
     /// Ends hatui now. Running commands go into the audit without an exit.
     pub(super) fn quit(&mut self) {
-        for Run { at, audit, .. } in core::mem::take(&mut self.runs.out).into_values() {
+        for RunningCommand { at, audit, .. } in core::mem::take(&mut self.runs.out).into_values() {
             let took = self.now.since(at);
             self.effects.extend(audit.map(|audit| Effect::Audit(Audit { took, ..audit })));
         }

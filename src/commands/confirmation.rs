@@ -1,7 +1,7 @@
 //! Confirmation of an action on the command line: `--yes`, `--confirm` and the statements.
 
 use crate::action::{Confirmation, Danger, Statement};
-use crate::cli::Confirming;
+use crate::cli::ConfirmArgs;
 use crate::error::UserError;
 
 /// The option that makes a statement.
@@ -13,7 +13,7 @@ fn flag(statement: &Statement) -> &'static str {
 }
 
 /// Whether the required statement was made.
-pub(super) fn is_stated(given: &Confirming, asked: &Confirmation) -> bool {
+pub(super) fn is_stated(given: &ConfirmArgs, asked: &Confirmation) -> bool {
     match asked.statement {
         Statement::KnowWhatThisDoes => given.i_know_what_this_does,
         Statement::SeenPoweredOff(_) => given.seen_powered_off,
@@ -21,7 +21,7 @@ pub(super) fn is_stated(given: &Confirming, asked: &Confirmation) -> bool {
 }
 
 /// The missing or wrong confirmation; `None`: the action is confirmed.
-pub(super) fn missing(given: &Confirming, asked: &Confirmation) -> Option<UserError> {
+pub(super) fn missing(given: &ConfirmArgs, asked: &Confirmation) -> Option<UserError> {
     let name = given.confirm.as_deref().unwrap_or_default();
     let stated = is_stated(given, asked);
     // A wrong name is refused even if none is required: the caller means something else.
@@ -53,9 +53,9 @@ mod tests {
     fn a_name_makes_no_statement() {
         let node = NodeName::new("ha-node-1");
         let asked = |statement| Confirmation { danger: Danger::Statement, name: node.to_string(), statement };
-        let named = Confirming { yes: true, confirm: Some(node.to_string()), ..Confirming::default() };
-        let known = Confirming { i_know_what_this_does: true, ..named.clone() };
-        let powered_off = Confirming { seen_powered_off: true, ..named.clone() };
+        let named = ConfirmArgs { yes: true, confirm: Some(node.to_string()), ..ConfirmArgs::default() };
+        let known = ConfirmArgs { i_know_what_this_does: true, ..named.clone() };
+        let powered_off = ConfirmArgs { seen_powered_off: true, ..named.clone() };
         for (statement, right, mismatched, hint) in [
             (Statement::KnowWhatThisDoes, &known, &powered_off, "add --confirm ha-node-1 --i-know-what-this-does"),
             (
@@ -72,7 +72,7 @@ mod tests {
                 assert!(error.what.contains(&asked.statement.to_string()), "{error}");
                 assert_eq!((error.hint.as_str(), error.exit_code()), (hint, 64));
             }
-            let unnamed = Confirming { confirm: None, ..right.clone() };
+            let unnamed = ConfirmArgs { confirm: None, ..right.clone() };
             assert!(missing(&unnamed, &asked).is_some(), "a statement does not replace the name");
         }
     }

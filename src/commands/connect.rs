@@ -6,7 +6,7 @@ use std::process::ExitCode;
 
 use super::Context;
 use crate::error::UserError;
-use crate::runtime::select::{Named, alone, meant};
+use crate::runtime::select::{SelectedNode, alone, meant};
 
 /// Connects once to each of `nodes`, by default to those that the monitor would connect to, and prints the results. Each gets
 /// the settings of its cluster in the clusters file.
@@ -20,7 +20,7 @@ pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, Us
     };
     let mut out = std::io::stderr();
     let mut failed = 0_u8;
-    for (Named { address, local }, settings) in
+    for (SelectedNode { address, local }, settings) in
         selected.iter().flat_map(|(named, settings)| named.iter().map(move |it| (it, settings)))
     {
         if *local {

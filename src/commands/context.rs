@@ -6,15 +6,15 @@ use std::io::IsTerminal as _;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::PathBuf;
 
-use crate::app::{App, Source};
+use crate::app::{App, ClusterKind};
 use crate::cli::{Options, QueryArgs};
 use crate::config::Config;
 use crate::error::UserError;
 use crate::observe::FeedOptions;
 use crate::runtime::headless::HeadlessSession;
-use crate::runtime::node_task::Watched;
+use crate::runtime::node_task::MonitoredNode;
 use crate::runtime::select::{HostPaths, Selection, read_config, select};
-use crate::runtime::state::State;
+use crate::runtime::state::StateDir;
 use crate::runtime::{Clock, Environment, appearance_for, clock};
 use crate::sim::{Scenario, Sim};
 use crate::transport::{SimulatedCluster, Transport};
@@ -33,7 +33,7 @@ pub struct Context {
 }
 
 /// The selected cluster, real or simulated, before hatui connects to it.
-pub(super) struct Target {
+pub(super) struct SelectedCluster {
     pub(super) app: App,
     pub(super) selection: Selection,
     pub(super) clock: Clock,
@@ -111,13 +111,13 @@ impl Context {
     }
 
     /// The cluster that the options select.
-    pub(super) async fn cluster(&self) -> Result<Target, UserError> {
+    pub(super) async fn cluster(&self) -> Result<SelectedCluster, UserError> {
         let selection = select(&self.options, &self.config()?, &self.paths).await?;
-        Ok(Target::new(Source::Real, selection, Clock::start(), None))
+        Ok(SelectedCluster::new(ClusterKind::Real, selection, Clock::start(), None))
     }
 
     /// A simulated cluster. Its clock stops while the machine is suspended.
-    pub(super) fn scenario(&self, name: &str, seed: u64, start: Stamp) -> Result<Target, UserError> {
+    pub(super) fn scenario(&self, name: &str, seed: u64, start: Stamp) -> Result<SelectedCluster, UserError> {
         let scenario = Scenario::named(name).ok_or_else(|| {
             let hint = format!("choose one of: {}", Scenario::names().join(", "));
             UserError::usage(format!("no such scenario: {name}"), hint)
@@ -126,10 +126,10 @@ impl Context {
     }
 
     /// The simulated cluster of a scenario.
-    pub(super) fn simulated(&self, name: &str, scenario: &Scenario, seed: u64, start: Stamp) -> Target {
+    pub(super) fn simulated(&self, name: &str, scenario: &Scenario, seed: u64, start: Stamp) -> SelectedCluster {
         let clock = Clock::starting_at(start);
         let demo = SimulatedCluster::new(Sim::new(scenario, seed, start), move || clock.now());
-        let watched = |key: NodeKey| Watched {
+        let watched = |key: NodeKey| MonitoredNode {
             transport: Transport::Simulated(demo.clone(), key.clone()),
             key,
             options: FeedOptions::default(),
@@ -141,12 +141,12 @@ impl Context {
             ssh: None,
             host: None,
         };
-        Target::new(Source::Simulated(name.to_owned()), selection, clock, Some(demo))
+        SelectedCluster::new(ClusterKind::Simulated(name.to_owned()), selection, clock, Some(demo))
     }
 
     /// A session without a screen, after the first data of all nodes. With `changes`, it may change the cluster.
     pub(super) async fn session(&self, args: &QueryArgs, changes: bool) -> Result<HeadlessSession, UserError> {
-        let Target { app, selection, clock, .. } = match &args.demo {
+        let SelectedCluster { app, selection, clock, .. } = match &args.demo {
             Some(scenario) => self.scenario(scenario, 1, DEMO_START)?,
             None => self.cluster().await?,
         };
@@ -155,7 +155,7 @@ impl Context {
             return Err(UserError::usage("actions are disabled: the cluster is read-only", hint));
         }
         // A command that changes nothing needs no journal.
-        let state = if changes { self.state(args.demo.is_some())? } else { State::nowhere() };
+        let state = if changes { self.state(args.demo.is_some())? } else { StateDir::nowhere() };
         let mut session = HeadlessSession::start(app, selection.nodes, clock, state);
         session.gather(Duration::from_secs(args.wait)).await;
         Ok(session)
@@ -163,15 +163,15 @@ impl Context {
 
     /// The directory of journal, audit log and times: `$XDG_STATE_HOME/hatui`, else `~/.local/state/hatui`. Actions on a
     /// simulated cluster are not recorded.
-    pub(super) fn state(&self, simulated: bool) -> Result<State, UserError> {
-        let Some(folder) = state_folder().filter(|_| !simulated) else { return Ok(State::nowhere()) };
+    pub(super) fn state(&self, simulated: bool) -> Result<StateDir, UserError> {
+        let Some(folder) = state_folder().filter(|_| !simulated) else { return Ok(StateDir::nowhere()) };
         // With sudo, USER is root: name the person too.
         let before = variable("SUDO_USER").map(|name| format!("{name} as ")).unwrap_or_default();
         let user = ["USER", "LOGNAME"].into_iter().find_map(variable).unwrap_or_else(|| {
             std::fs::metadata("/proc/self").map_or_else(|_| String::new(), |own| format!("uid {}", own.uid()))
         });
         let host = self.paths.host.as_deref().unwrap_or_default();
-        State::within(&folder, &(before + &user), host).map_err(|error| {
+        StateDir::within(&folder, &(before + &user), host).map_err(|error| {
             UserError::outside(
                 format!("cannot create {}", folder.display()),
                 error.to_string(),
@@ -181,8 +181,8 @@ impl Context {
     }
 }
 
-impl Target {
-    fn new(source: Source, selection: Selection, clock: Clock, demo: Option<SimulatedCluster>) -> Self {
+impl SelectedCluster {
+    fn new(source: ClusterKind, selection: Selection, clock: Clock, demo: Option<SimulatedCluster>) -> Self {
         let keys: Vec<NodeKey> = selection.nodes.iter().map(|node| node.key.clone()).collect();
         let app = App::new(source, selection.title.as_deref(), &keys, clock.now())
             .read_only(selection.read_only)

@@ -12,7 +12,7 @@ use super::provision::run_provision;
 use super::sudoers::{Allow, sudoers};
 use super::watch::run_monitor;
 use super::{Context, connect, events, logs, plan, print, run, scenarios, status, test_panic, what_if, why};
-use crate::cli::{Cli, Command};
+use crate::cli::{Cli, CliCommand};
 use crate::runtime::{crash, log_file};
 
 /// Runs hatui with the command line of this process. It is public only for the binary.
@@ -37,30 +37,30 @@ fn execute(Cli { options, command }: Cli) -> Result<ExitCode> {
     outcome
 }
 
-async fn dispatch(context: &Context, command: Option<Command>) -> Result<ExitCode> {
+async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<ExitCode> {
     Ok(match command {
         None => Box::pin(run_monitor(context)).await?,
-        Some(Command::Demo { list: true, .. }) => scenarios()?,
-        Some(Command::Demo { scenario, seed, .. }) => Box::pin(run_demo(context, &scenario, seed)).await?,
-        Some(Command::Status { line, how: args }) => status(context, &args, line).await?,
-        Some(Command::Events { follow, how: args }) => events(context, &args, follow).await?,
-        Some(Command::Plan { action, how: args }) => plan(context, &action.words(), &args).await?,
-        Some(Command::Run { action, confirming, how: args }) => {
+        Some(CliCommand::Demo { list: true, .. }) => scenarios()?,
+        Some(CliCommand::Demo { scenario, seed, .. }) => Box::pin(run_demo(context, &scenario, seed)).await?,
+        Some(CliCommand::Status { line, how: args }) => status(context, &args, line).await?,
+        Some(CliCommand::Events { follow, how: args }) => events(context, &args, follow).await?,
+        Some(CliCommand::Plan { action, how: args }) => plan(context, &action.words(), &args).await?,
+        Some(CliCommand::Run { action, confirming, how: args }) => {
             run(context, &action.words(), &args, &confirming).await?
         }
-        Some(Command::WhatIf { question, names, how: args }) => what_if(context, question, &names, &args).await?,
-        Some(Command::Why { resource, how: args }) => why(context, &resource, &args).await?,
-        Some(Command::Logs { name, how: args }) => logs(context, &name, &args).await?,
-        Some(Command::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,
-        Some(Command::Connect { nodes }) => connect(context, &nodes).await?,
-        Some(Command::Sudoers { user, act: true, .. }) => sudoers(&user, Allow::Act)?,
-        Some(Command::Sudoers { user, preview: true, .. }) => sudoers(&user, Allow::Preview)?,
-        Some(Command::Sudoers { user, .. }) => sudoers(&user, Allow::Watch)?,
-        Some(Command::Completions { shell }) => {
+        Some(CliCommand::WhatIf { question, names, how: args }) => what_if(context, question, &names, &args).await?,
+        Some(CliCommand::Why { resource, how: args }) => why(context, &resource, &args).await?,
+        Some(CliCommand::Logs { name, how: args }) => logs(context, &name, &args).await?,
+        Some(CliCommand::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,
+        Some(CliCommand::Connect { nodes }) => connect(context, &nodes).await?,
+        Some(CliCommand::Sudoers { user, act: true, .. }) => sudoers(&user, Allow::Act)?,
+        Some(CliCommand::Sudoers { user, preview: true, .. }) => sudoers(&user, Allow::Preview)?,
+        Some(CliCommand::Sudoers { user, .. }) => sudoers(&user, Allow::Watch)?,
+        Some(CliCommand::Completions { shell }) => {
             let mut text = Vec::new();
             clap_complete::generate(shell, &mut Cli::command(), "hatui", &mut text);
             print(&String::from_utf8_lossy(&text)).map(|_| ExitCode::SUCCESS)?
         }
-        Some(Command::Man) => print(include_str!("../../docs/hatui.1")).map(|_| ExitCode::SUCCESS)?,
+        Some(CliCommand::Man) => print(include_str!("../../docs/hatui.1")).map(|_| ExitCode::SUCCESS)?,
     })
 }

@@ -6,7 +6,7 @@ use super::{Context, need_status, print};
 use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::report;
-use crate::runtime::headless::{HeadlessSession, Step};
+use crate::runtime::headless::{HeadlessSession, StepResult};
 
 /// Prints the event log and, with `follow`, each new event until an interrupt.
 pub async fn events(context: &Context, args: &QueryArgs, follow: bool) -> Result<ExitCode, UserError> {
@@ -39,7 +39,7 @@ async fn print_log(
                 break;
             }
         }
-        if !follow || session.step().await != Step::Told {
+        if !follow || session.step().await != StepResult::Told {
             break;
         }
     }

@@ -7,7 +7,7 @@ use super::{Context, need_status, print};
 use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::report;
-use crate::runtime::headless::{HeadlessSession, Step};
+use crate::runtime::headless::{HeadlessSession, StepResult};
 
 /// Prints the latest log lines of a node, or about a resource.
 pub async fn logs(context: &Context, name: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
@@ -32,7 +32,7 @@ async fn print_logs(
     let effects = session.app.ask_logs(of);
     session.perform(effects);
     let waits = |session: &HeadlessSession| session.app.logs().is_some_and(|logs| logs.waiting().next().is_some());
-    while waits(session) && session.step().await == Step::Told {}
+    while waits(session) && session.step().await == StepResult::Told {}
     let Some(logs) = session.app.logs() else { return Ok(ExitCode::from(3)) };
     print(&report::logs(&session.app, logs, json, context.is_ascii()))?;
     for (node, why) in &logs.missing {

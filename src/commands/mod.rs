@@ -34,7 +34,7 @@ pub use why::why;
 
 use crate::cli::QueryArgs;
 use crate::error::UserError;
-use crate::report::Failed;
+use crate::report::JsonError;
 use crate::runtime::headless::HeadlessSession;
 
 /// Writes to standard output; `false`: the reader closed the pipe, which is not an error.
@@ -58,8 +58,8 @@ fn need_status(session: &HeadlessSession) -> Result<(), UserError> {
 }
 
 /// Prints an error as JSON too, if JSON was requested.
-fn print_json_error(args: &QueryArgs, error: &UserError, json: impl FnOnce(Failed<'_>) -> String) {
+fn print_json_error(args: &QueryArgs, error: &UserError, json: impl FnOnce(JsonError<'_>) -> String) {
     if args.json {
-        let _ = print(&json(Failed::of(&error.what, &error.cause, &error.hint)));
+        let _ = print(&json(JsonError::of(&error.what, &error.cause, &error.hint)));
     }
 }

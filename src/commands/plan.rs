@@ -6,11 +6,11 @@ use std::process::ExitCode;
 use super::confirmation::{is_stated, missing};
 use super::{Context, need_status, print, print_json_error};
 use crate::action::{Outcome, Refusal, SyntaxError, nearest, parse};
-use crate::app::{Copies, Event, Key, Stage};
-use crate::cli::{Confirming, QueryArgs};
+use crate::app::{CopiesQuery, Event, Key, Stage};
+use crate::cli::{ConfirmArgs, QueryArgs};
 use crate::error::UserError;
 use crate::report;
-use crate::runtime::headless::{HeadlessSession, Step};
+use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
 
 /// Prints the preview of an action.
@@ -23,7 +23,7 @@ pub async fn run(
     context: &Context,
     action: &[String],
     args: &QueryArgs,
-    given: &Confirming,
+    given: &ConfirmArgs,
 ) -> Result<ExitCode, UserError> {
     act(context, action, args, Some(given)).await
 }
@@ -32,7 +32,7 @@ async fn act(
     context: &Context,
     action: &[String],
     args: &QueryArgs,
-    given: Option<&Confirming>,
+    given: Option<&ConfirmArgs>,
 ) -> Result<ExitCode, UserError> {
     let mut session = context.session(args, true).await?;
     let outcome = acted(&mut session, context, &action.join(" "), args, given).await;
@@ -45,7 +45,7 @@ async fn acted(
     context: &Context,
     action: &str,
     args: &QueryArgs,
-    given: Option<&Confirming>,
+    given: Option<&ConfirmArgs>,
 ) -> Result<ExitCode, UserError> {
     if let Err(error) = need_status(session) {
         print_json_error(args, &error, |failed| report::plan_json(&session.app, Some(failed)));
@@ -55,7 +55,7 @@ async fn acted(
     let effects = session.app.intend(&intent);
     session.perform(effects);
     // The end of a split brain is planned after the copies are read.
-    while session.app.copies().is_some_and(Copies::is_running) && session.step().await == Step::Told {}
+    while session.app.copies().is_some_and(CopiesQuery::is_running) && session.step().await == StepResult::Told {}
     until(session, |stage| !matches!(stage, Some(Stage::Previewing { .. })), |_| ()).await;
     if matches!(stage(session), Some(Stage::Previewing { .. })) {
         let cause = "interrupted or timed out; nothing was changed";
@@ -151,13 +151,13 @@ async fn until(session: &mut HeadlessSession, wanted: impl Fn(Option<&Stage>) ->
         }
         let running = stage(session).is_some_and(Stage::is_running);
         match session.step().await {
-            Step::Told => {}
-            Step::Interrupted(Interrupt::Key) if interrupted => {
+            StepResult::Told => {}
+            StepResult::Interrupted(Interrupt::Key) if interrupted => {
                 // As in the monitor: the running command is written to the audit log without an exit.
                 session.send(Event::Key(Key::Ctrl('c')));
                 break;
             }
-            Step::Interrupted(_) => {
+            StepResult::Interrupted(_) => {
                 session.send(Event::Terminate);
                 if !running {
                     break;
@@ -166,7 +166,7 @@ async fn until(session: &mut HeadlessSession, wanted: impl Fn(Option<&Stage>) ->
                     on_progress("interrupted: cancelling, and undoing temporary changes (interrupt again to quit now)");
                 }
             }
-            Step::Ended => break,
+            StepResult::Ended => break,
         }
     }
 }

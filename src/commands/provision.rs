@@ -15,22 +15,22 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 
-use apply::Allowed;
+use apply::ApplyOptions;
 use color_eyre::eyre;
-use failover_test::Wanted;
+use failover_test::TestOptions;
 
 use super::context::state_folder;
 use super::{Context, print};
-use crate::app::{App, Source};
+use crate::app::{App, ClusterKind};
 use crate::cli::{ClusterFile, Provision, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::{Erasure, Facts, Plan, PlanFn, Spec, plan_erasing, replace};
-use crate::report::{Failed, provision_error_json, provision_json, provision_text};
+use crate::report::{JsonError, provision_error_json, provision_json, provision_text};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::provision::{Access, Connections, LocalHost, Purpose};
-use crate::runtime::state::State;
+use crate::runtime::state::StateDir;
 
 pub(super) use wizard::demo;
 
@@ -49,16 +49,16 @@ pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -
         Some(Provision::Plan { file, json, disks, .. }) => {
             let outcome = plan(context, file, *json, disks).await;
             if let (true, Err(error)) = (*json, &outcome) {
-                print(&provision_error_json(Failed::of(&error.what, &error.cause, &error.hint)))?;
+                print(&provision_error_json(JsonError::of(&error.what, &error.cause, &error.hint)))?;
             }
             Ok(outcome?)
         }
         Some(Provision::Apply { file, yes, no_proof: skip_test, disks, replace }) => {
-            let allowed = Allowed { disks, replace: replace.as_deref(), yes: *yes, skip_test: *skip_test };
+            let allowed = ApplyOptions { disks, replace: replace.as_deref(), yes: *yes, skip_test: *skip_test };
             Box::pin(apply::apply(context, file, &allowed)).await
         }
         Some(Provision::Test { file, confirm, only, report, json }) => {
-            let wanted = Wanted { only, report: report.as_deref(), json: *json };
+            let wanted = TestOptions { only, report: report.as_deref(), json: *json };
             failover_test::test(context, file, confirm.as_deref(), &wanted).await
         }
         Some(Provision::Destroy { file, confirm, delete_data }) => {
@@ -140,10 +140,10 @@ impl ProvisionContext {
     }
 
     /// Starts to monitor the cluster, and waits for the first data.
-    async fn watch(&self, state: State) -> HeadlessSession {
+    async fn watch(&self, state: StateDir) -> HeadlessSession {
         let nodes = self.connections.watched();
         let keys: Vec<_> = nodes.iter().map(|node| node.key.clone()).collect();
-        let app = App::new(Source::Real, Some(&self.spec.name), &keys, self.clock.now())
+        let app = App::new(ClusterKind::Real, Some(&self.spec.name), &keys, self.clock.now())
             .read_only(self.connections.is_read_only());
         let mut session = HeadlessSession::start(app, nodes, self.clock, state);
         session.gather(Duration::from_secs(15)).await;

@@ -5,12 +5,12 @@ use std::process::ExitCode;
 
 use color_eyre::eyre::{self, WrapErr as _};
 
-use super::context::Target;
+use super::context::SelectedCluster;
 use super::{Context, test_panic};
 use crate::app::Event;
 use crate::error::UserError;
 use crate::model::Text;
-use crate::runtime::state::State;
+use crate::runtime::state::StateDir;
 use crate::runtime::{NodePool, Session, run, terminal};
 
 /// Opens the monitor on the selected cluster, until the user quits.
@@ -26,13 +26,13 @@ pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {
 }
 
 /// Starts to connect, and returns the session for the full screen.
-pub(super) fn session(context: &Context, target: Target) -> Result<Session, UserError> {
+pub(super) fn session(context: &Context, target: SelectedCluster) -> Result<Session, UserError> {
     if !std::io::stdout().is_terminal() || !std::io::stdin().is_terminal() {
         let hint = "use `hatui status` in pipes and scripts";
         return Err(UserError::usage("the monitor needs a terminal", hint));
     }
     let config = context.config()?;
-    let Target { app, selection, clock, demo } = target;
+    let SelectedCluster { app, selection, clock, demo } = target;
     let (pool, events, receiver) = NodePool::start(selection.nodes, clock);
     let pool = pool.reaching(selection.host, selection.ssh);
     terminal::install_panic_hook(move |message| {
@@ -40,7 +40,7 @@ pub(super) fn session(context: &Context, target: Target) -> Result<Session, User
     });
     let state = match context.state(demo.is_some()) {
         // On a broken node whose disk is read-only, hatui must still show the cluster.
-        Err(_) if app.is_read_only() => State::nowhere(),
+        Err(_) if app.is_read_only() => StateDir::nowhere(),
         state => state?,
     };
     let options = &context.options;

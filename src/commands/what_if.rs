@@ -5,12 +5,12 @@ use std::process::ExitCode;
 
 use super::{Context, need_status, print, print_json_error};
 use crate::action::whatif::{self, Outlook, Question};
-use crate::app::{App, Asked};
+use crate::app::{App, QueryKind};
 use crate::cli::{QueryArgs, WhatIf};
 use crate::error::UserError;
 use crate::model::{NodeName, ResourceId};
 use crate::report;
-use crate::runtime::headless::{HeadlessSession, Step};
+use crate::runtime::headless::{HeadlessSession, StepResult};
 
 /// Prints the answers. The worst outlook determines the exit code.
 pub async fn what_if(
@@ -48,7 +48,7 @@ async fn answered(
 }
 
 /// The questions that the command line asks.
-fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(Asked, Vec<Question>), UserError> {
+fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(QueryKind, Vec<Question>), UserError> {
     let situation = app.situation();
     let name_error = |text: String| UserError::usage(text, "`hatui status` lists nodes, resources and links");
     let usage = |text: &str| UserError::usage(format!("usage: hatui what-if {text}"), "see `hatui what-if --help`");
@@ -72,7 +72,7 @@ fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(Asked, Vec<Qu
         (WhatIf::Reboot, [_]) => whatif::reboots(situation, nodes.first()).map_err(name_error)?,
         (WhatIf::Reboot, _) => return Err(usage("reboot [NODE]")),
     };
-    let asked = if what == WhatIf::Reboot { Asked::Reboots } else { Asked::Matrix };
+    let asked = if what == WhatIf::Reboot { QueryKind::Reboots } else { QueryKind::Matrix };
     Ok((asked, questions))
 }
 
@@ -81,26 +81,26 @@ fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(Asked, Vec<Qu
 /// The first interrupt skips the remaining questions and waits for the running one; the second one does not wait.
 pub(super) async fn query(
     session: &mut HeadlessSession,
-    asked: Asked,
+    asked: QueryKind,
     questions: Vec<Question>,
     ellipsis: &str,
 ) -> Outlook {
     let effects = session.app.query(asked, questions);
     session.perform(effects);
-    let mut progress = Progress { shown: std::io::stderr().is_terminal(), last_message: String::new() };
+    let mut progress = ProgressLine { shown: std::io::stderr().is_terminal(), last_message: String::new() };
     let mut stopped = false;
     while !session.app.queries().is_over(asked) {
         progress.update(&session.app, asked, ellipsis);
         match session.step().await {
-            Step::Told => {}
-            Step::Interrupted(_) if !stopped => {
+            StepResult::Told => {}
+            StepResult::Interrupted(_) if !stopped => {
                 stopped = true;
                 session.app.cancel_query(asked);
                 progress.clear();
                 let message = "hatui: interrupted: waiting for the running simulation (interrupt again to quit now)";
                 let _ = writeln!(std::io::stderr(), "{message}");
             }
-            Step::Interrupted(_) | Step::Ended => break,
+            StepResult::Interrupted(_) | StepResult::Ended => break,
         }
     }
     progress.clear();
@@ -109,13 +109,13 @@ pub(super) async fn query(
 }
 
 /// A progress line that is overwritten in place.
-struct Progress {
+struct ProgressLine {
     shown: bool,
     last_message: String,
 }
 
-impl Progress {
-    fn update(&mut self, app: &App, asked: Asked, ellipsis: &str) {
+impl ProgressLine {
+    fn update(&mut self, app: &App, asked: QueryKind, ellipsis: &str) {
         let Some(query) = app.queries().of(asked).filter(|_| self.shown) else { return };
         let (done, of) = query.matrix.progress();
         let asking = query.matrix.asking().map_or_else(|| "pending actions".to_owned(), Question::title);

@@ -7,7 +7,7 @@ use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::model::ResourceId;
 use crate::report;
-use crate::runtime::headless::{HeadlessSession, Step};
+use crate::runtime::headless::{HeadlessSession, StepResult};
 
 /// Prints why a resource runs on its node, and why not on the others.
 pub async fn why(context: &Context, resource: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
@@ -35,7 +35,7 @@ async fn answered(
     }
     let effects = session.app.ask_why(resource);
     session.perform(effects);
-    while session.app.explanation().is_some_and(|asked| !asked.is_over()) && session.step().await == Step::Told {}
+    while session.app.explanation().is_some_and(|asked| !asked.is_over()) && session.step().await == StepResult::Told {}
     let text = if args.json {
         report::why_json(&session.app, resource, None)
     } else {

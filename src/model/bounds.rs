@@ -16,8 +16,8 @@ pub const PEERS: usize = 64;
 mod tests {
     use super::*;
     use crate::model::{
-        ConnectionError, ConnectionErrorKind, Contact, DrbdName, DrbdResource, DrbdStatus, Feed, Observation, Observed,
-        Peer, Text, View, Volume,
+        ConnectionError, ConnectionErrorKind, Contact, DrbdName, DrbdResource, DrbdStatus, DrbdVolume, Feed,
+        Observation, Observed, Peer, Text, View,
     };
     use crate::wire::{NodeKey, Stamp};
 
@@ -31,7 +31,7 @@ mod tests {
         assert_eq!(status.resources.len(), RESOURCES);
         assert!(status.update(of(7..8, &empty)) && !status.update(of(9000..9001, &empty)));
         let full = DrbdResource {
-            volumes: (0..10_000).map(|number| (number, Volume::default())).collect(),
+            volumes: (0..10_000).map(|number| (number, DrbdVolume::default())).collect(),
             peers: (0..10_000).map(|id| (id, Peer::default())).collect(),
             ..DrbdResource::default()
         };

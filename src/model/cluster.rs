@@ -10,7 +10,7 @@ use super::cluster_state::host_names;
 use super::facts::differing;
 use super::findings::{self, Finding, FindingKey, Verdict};
 use super::history;
-use super::replication_history::Progress;
+use super::replication_history::ReplicationHistory;
 use super::traffic::Meters;
 use super::{
     ClusterState, Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName, Observation, Observed,
@@ -25,18 +25,18 @@ const PROPAGATION: Duration = Freshness::LATE;
 /// How many DC changes are kept.
 const DC_CHANGES: usize = 16;
 
-type Facts = Arc<BTreeMap<FactKey, Fact>>;
+type NodeFacts = Arc<BTreeMap<FactKey, Fact>>;
 
 /// All data of one cluster.
 #[derive(Debug, Clone, Default)]
 pub struct Cluster {
     views: BTreeMap<NodeKey, View>,
-    facts: BTreeMap<NodeKey, Facts>,
+    facts: BTreeMap<NodeKey, NodeFacts>,
     held: BTreeMap<FactKey, Reported>,
     differing: BTreeMap<FactKey, Stamp>,
     since: BTreeMap<FindingKey, Stamp>,
     state: ClusterState,
-    progress: Progress,
+    progress: ReplicationHistory,
     meters: Meters,
     /// When the first Pacemaker status arrived.
     first_status: Option<Stamp>,

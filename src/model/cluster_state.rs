@@ -15,9 +15,9 @@ use crate::wire::{NodeKey, Stamp};
 mod copies;
 mod replicas;
 
-pub use copies::{ConnectionEnd, Doubt, Remaining};
+pub use copies::{ConnectionEnd, PromotionRisk, RemainingCopies};
 pub(super) use replicas::host_names;
-pub use replicas::{DrbdConnection, Equality, Pair, Replica as ReplicaSet, ReplicaVolume, Sync, Verified, VolumeCopy};
+pub use replicas::{CopyPair, DrbdConnection, Equality, ReplicaSet, ReplicaVolume, Resync, VerifyResult, VolumeCopy};
 
 /// The state of a cluster at one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -240,7 +240,7 @@ const SLOWEST: Duration = Duration::from_secs(15);
 const ECHO: Duration = Duration::from_millis(100);
 
 /// The criteria for the source of the status, most important first.
-type Weight = (bool, bool, Option<Stamp>, Option<Stamp>, bool, Option<CibVersion>, Reverse<NodeKey>);
+type SourceRank = (bool, bool, Option<Stamp>, Option<Stamp>, bool, Option<CibVersion>, Reverse<NodeKey>);
 
 /// The source of the cluster status: a node with current data, with quorum, with a newer status than the DC, the DC,
 /// the node with the newest CIB, then by name, so that it does not change without need.
@@ -272,7 +272,7 @@ fn source(views: &BTreeMap<NodeKey, View>, shown: Option<&NodeKey>, now: Stamp) 
         let pause = if shown == Some(key) { since(dc)?.since(dc_began) * 16 } else { Duration::ZERO };
         (later && now.since(came) < pause.clamp(NEWS, SLOWEST)).then_some(began)
     };
-    let weight = |key: &NodeKey, view: &View| -> Weight {
+    let weight = |key: &NodeKey, view: &View| -> SourceRank {
         let fresh = view.is_fresh(Feed::Pacemaker, now);
         let stale_rank = if fresh { None } else { view.updated.get(&Feed::Pacemaker).copied() };
         let quorate = has_quorum(view);

@@ -37,7 +37,7 @@ pub struct Location {
 impl Location {
     /// When a temporary constraint expires; `None`: another constraint, one that was kept, or an unreadable time.
     pub fn lease_ends(&self) -> Option<Stamp> {
-        let ends = self.ends.as_ref().filter(|_| self.left_by_move() == Some(LeftOver::Lease))?;
+        let ends = self.ends.as_ref().filter(|_| self.left_by_move() == Some(LeftoverKind::Lease))?;
         Stamp::from_utc(ends)
     }
 
@@ -62,15 +62,15 @@ impl Location {
     }
 
     /// The program that created it, by its id; `None`: an administrator.
-    pub fn left_by_move(&self) -> Option<LeftOver> {
-        LeftOver::of(&self.id)
+    pub fn left_by_move(&self) -> Option<LeftoverKind> {
+        LeftoverKind::of(&self.id)
     }
 }
 
 /// The programs that leave constraints over.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum LeftOver {
+pub enum LeftoverKind {
     /// `crm_resource --ban`, or a move without a node.
     Ban,
     /// `crm_resource --move`.
@@ -81,7 +81,7 @@ pub enum LeftOver {
     Lease,
 }
 
-impl LeftOver {
+impl LeftoverKind {
     /// The program that creates ids like this; `None`: an administrator.
     pub fn of(id: &str) -> Option<Self> {
         let prefixes = [

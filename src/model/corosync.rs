@@ -91,14 +91,14 @@ pub type Latencies = BTreeMap<(NodeId, u32), Latency>;
 
 /// The reachable peers with the addresses of their links (`corosync-cfgtool -n`).
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Reach {
+pub struct ReachablePeers {
     /// The links to each peer.
-    pub links: BTreeMap<NodeId, Vec<ReachedLink>>,
+    pub links: BTreeMap<NodeId, Vec<ReachableLink>>,
 }
 
 /// A link to a reachable peer.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ReachedLink {
+pub struct ReachableLink {
     /// Its number.
     pub number: u32,
     /// The address of this node.

@@ -289,10 +289,10 @@ impl PerNodeRow {
 }
 
 /// The facts that each node reports.
-pub(super) type Facts = BTreeMap<NodeKey, Arc<BTreeMap<FactKey, Fact>>>;
+pub(super) type FactsByNode = BTreeMap<NodeKey, Arc<BTreeMap<FactKey, Fact>>>;
 
 /// Puts the facts of all nodes side by side.
-pub fn per_node(facts: &Facts, views: &BTreeMap<NodeKey, View>, now: Stamp) -> PerNodeView {
+pub fn per_node(facts: &FactsByNode, views: &BTreeMap<NodeKey, View>, now: Stamp) -> PerNodeView {
     let nodes: Vec<_> = facts
         .keys()
         .map(|key| (key.clone(), views.get(key).map_or(Freshness::Never, |view| view.freshness(now))))
@@ -306,12 +306,12 @@ pub fn per_node(facts: &Facts, views: &BTreeMap<NodeKey, View>, now: Stamp) -> P
 }
 
 /// All facts that any node reports, in order.
-fn keys(facts: &Facts) -> BTreeSet<&FactKey> {
+fn keys(facts: &FactsByNode) -> BTreeSet<&FactKey> {
     facts.values().flat_map(|facts| facts.keys()).collect()
 }
 
 /// Whether current data of the nodes differs in a fact.
-fn differs(key: &FactKey, facts: &Facts, views: &BTreeMap<NodeKey, View>, now: Stamp) -> bool {
+fn differs(key: &FactKey, facts: &FactsByNode, views: &BTreeMap<NodeKey, View>, now: Stamp) -> bool {
     // The last report of a node that stopped sending is no disagreement.
     let is_fresh =
         |node: &NodeKey| views.get(node).is_some_and(|view| view.feed_freshness(key.feed(), now) == Freshness::Live);
@@ -325,6 +325,6 @@ fn differs(key: &FactKey, facts: &Facts, views: &BTreeMap<NodeKey, View>, now: S
 }
 
 /// The facts in which current data of the nodes differs.
-pub(super) fn differing(facts: &Facts, views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<FactKey> {
+pub(super) fn differing(facts: &FactsByNode, views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<FactKey> {
     keys(facts).into_iter().filter(|key| differs(key, facts, views, now)).cloned().collect()
 }

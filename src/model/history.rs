@@ -44,7 +44,7 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::model::{Cluster, FenceEvent, Observation, Observed, Operation, ResourceId, Task};
+    use crate::model::{Cluster, CompletedOperation, FenceEvent, Observation, Observed, ResourceId, Task};
 
     #[test]
     fn the_log_starts_with_the_history_of_the_cluster() {
@@ -60,7 +60,7 @@ mod tests {
             completed_epoch: Some(second),
             reason: None,
         };
-        let started = Operation {
+        let started = CompletedOperation {
             resource: ResourceId::new("web-ip"),
             node: NodeName::new("ha-node-2"),
             task: Task::Start,

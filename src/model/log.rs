@@ -116,7 +116,7 @@ impl EventLog {
         }
     }
 
-    fn push_lines(&mut self, lines: Vec<Line>, source: &NodeKey, at: Stamp) {
+    fn push_lines(&mut self, lines: Vec<EventLine>, source: &NodeKey, at: Stamp) {
         for (subject, description, severity) in lines {
             self.push(LogEvent {
                 at,
@@ -176,14 +176,14 @@ fn of_pair(key: &FactKey, fact: &Fact) -> Option<(FactKey, Text)> {
 }
 
 /// A line of the log: subject, event, severity.
-type Line = (Text, Text, Severity);
+type EventLine = (Text, Text, Severity);
 
-fn line(subject: impl AsRef<str>, description: impl AsRef<str>, severity: Severity) -> Line {
+fn line(subject: impl AsRef<str>, description: impl AsRef<str>, severity: Severity) -> EventLine {
     (Text::new(subject.as_ref()), Text::new(description.as_ref()), severity)
 }
 
 /// The log lines for a change of a fact.
-fn changed(key: &FactKey, before: Option<&Fact>, after: Option<&Fact>) -> Vec<Line> {
+fn changed(key: &FactKey, before: Option<&Fact>, after: Option<&Fact>) -> Vec<EventLine> {
     match (key, before, after) {
         (FactKey::Members, Some(Fact::Names(before)), Some(Fact::Names(after))) => {
             let lost = before.difference(after).map(|name| line(name, "left the membership", Critical));
@@ -210,7 +210,7 @@ fn roles(fact: Option<&Fact>) -> BTreeMap<NodeName, Role> {
 }
 
 /// The log line for a new state: none for a normal state that is seen for the first time.
-fn word_changed(key: &FactKey, known: bool, word: Option<&str>) -> Option<Line> {
+fn word_changed(key: &FactKey, known: bool, word: Option<&str>) -> Option<EventLine> {
     Some(match (key, word) {
         (FactKey::Quorate, Some("yes")) if known => line("quorum", "regained", Info),
         (FactKey::Quorate, Some("no")) => line("quorum", "lost", Critical),

@@ -59,7 +59,7 @@ pub use simulation::*;
 pub use split::*;
 pub use text::Text;
 pub use traffic::Traffic;
-pub use view::{Failing, Stamped, View};
+pub use view::{Stamped, ToolFailure, View};
 
 pub use crate::compat::model::*;
 pub(crate) use state_macros::states;

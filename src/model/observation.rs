@@ -7,7 +7,8 @@ use std::sync::Arc;
 use super::view::store;
 use super::{
     CibVersion, ClusterOption, ConnectionError, Contact, CopyReport, DrbdName, DrbdPolicies, DrbdStatus, Feed,
-    Latencies, Link, Location, NodeAttribute, NodeName, PacemakerStatus, QuorumStatus, Reach, Relations, Stamped, Text,
+    Latencies, Link, Location, NodeAttribute, NodeName, PacemakerStatus, QuorumStatus, ReachablePeers, Relations,
+    Stamped, Text,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -115,7 +116,7 @@ facts! {
     /// The links of this node.
     Corosync links: Links(Vec<Link>),
     /// The reachable peers, with their addresses.
-    Corosync reach: Reach(Reach),
+    Corosync reach: Reach(ReachablePeers),
     /// The latency of the links.
     Corosync latency: Latency(Latencies),
     /// The token timeout of Corosync (`runtime.config.totem.token`).

@@ -38,7 +38,7 @@ pub struct PacemakerStatus {
     /// Resources whose last recurring monitor on a node succeeded (exit code 0 or 8).
     pub monitored: BTreeSet<(ResourceId, NodeName)>,
     /// The last operations of each resource on each node.
-    pub operations: Vec<Operation>,
+    pub operations: Vec<CompletedOperation>,
 }
 
 impl PacemakerStatus {
@@ -179,7 +179,7 @@ impl Failure {
 
 /// A successful operation from the operation history.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Operation {
+pub struct CompletedOperation {
     /// The resource.
     pub resource: ResourceId,
     /// The node.

@@ -21,7 +21,7 @@ pub struct DrbdResource {
     /// Why I/O is suspended, in DRBD's words; empty: not suspended; `None`: unknown.
     pub suspended: Option<Vec<Text>>,
     /// Its volumes on this node.
-    pub volumes: BTreeMap<u32, Volume>,
+    pub volumes: BTreeMap<u32, DrbdVolume>,
     /// Its connections, by the DRBD node id of the peer (0 in DRBD 8.4, which has one peer).
     pub peers: BTreeMap<u32, Peer>,
 }
@@ -40,7 +40,7 @@ words! {
 
 /// A volume on one node.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Volume {
+pub struct DrbdVolume {
     /// Its minor number (`/dev/drbdN`).
     pub minor: Option<u32>,
     /// The state of the copy on this node.
@@ -277,12 +277,12 @@ impl DrbdResource {
     fn update(&mut self, new: Self) -> bool {
         set_if_known(&mut self.role, new.role);
         set_if_known(&mut self.suspended, new.suspended);
-        let fits = merge(&mut self.volumes, new.volumes, VOLUMES, Volume::update);
+        let fits = merge(&mut self.volumes, new.volumes, VOLUMES, DrbdVolume::update);
         merge(&mut self.peers, new.peers, PEERS, Peer::update) && fits
     }
 }
 
-impl Volume {
+impl DrbdVolume {
     fn update(&mut self, new: Self) -> bool {
         set_if_known(&mut self.minor, new.minor);
         set_if_known(&mut self.disk, new.disk);

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::bounds::RESOURCES;
-use super::{DrbdName, Equality, NodeName, Pair, ReplicaSet, Replication, Sync, Verified, VolumeCopy};
+use super::{CopyPair, DrbdName, Equality, NodeName, ReplicaSet, Replication, Resync, VerifyResult, VolumeCopy};
 use crate::wire::Stamp;
 
 /// The time span of the average rate.
@@ -19,27 +19,27 @@ const AGAIN: u16 = 1000;
 
 /// The history of replication. It is kept while a resource is not reported.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Progress {
+pub(super) struct ReplicationHistory {
     /// Each volume between each two nodes, by resource.
-    pasts: BTreeMap<DrbdName, Vec<Past>>,
+    pasts: BTreeMap<DrbdName, Vec<PairHistory>>,
     /// The connections with a split brain that DRBD reported. A new dump of its state does not contain it.
     splits: Vec<(DrbdName, NodeName, NodeName)>,
 }
 
 #[derive(Debug, Clone)]
-struct Past {
+struct PairHistory {
     volume: u32,
     a: NodeName,
     b: NodeName,
     equal_at: Option<Stamp>,
-    verified: Option<Verified>,
+    verified: Option<VerifyResult>,
     /// The running resync or verify.
-    run: Option<Run>,
+    run: Option<ResyncRun>,
 }
 
 /// The progress of one resync or verify over time.
 #[derive(Debug, Clone)]
-struct Run {
+struct ResyncRun {
     verify: bool,
     source: NodeName,
     /// Whether its start was observed.
@@ -52,7 +52,7 @@ struct Run {
     still_since: Stamp,
 }
 
-impl Progress {
+impl ReplicationHistory {
     /// Completes the DRBD resources with values from the history, and updates the history.
     pub(super) fn follow(&mut self, replicas: &mut [ReplicaSet], now: Stamp) {
         if self.pasts.len() > RESOURCES {
@@ -80,12 +80,14 @@ impl Progress {
                 for pair in &mut volume.pairs {
                     let mut between = volume.syncs.iter_mut();
                     let resync = between.find(|resync| resync.is_of(&pair.a) && resync.is_of(&pair.b));
-                    let is_it = |past: &&mut Past| past.volume == volume.number && past.a == pair.a && past.b == pair.b;
+                    let is_it =
+                        |past: &&mut PairHistory| past.volume == volume.number && past.a == pair.a && past.b == pair.b;
                     if let Some(past) = pasts.iter_mut().find(is_it) {
                         past.follow(pair, &volume.copies, resync, true, now);
                     } else {
                         let (a, b) = (pair.a.clone(), pair.b.clone());
-                        let mut past = Past { volume: volume.number, a, b, equal_at: None, verified: None, run: None };
+                        let mut past =
+                            PairHistory { volume: volume.number, a, b, equal_at: None, verified: None, run: None };
                         past.follow(pair, &volume.copies, resync, false, now);
                         pasts.push(past);
                     }
@@ -95,9 +97,16 @@ impl Progress {
     }
 }
 
-impl Past {
+impl PairHistory {
     /// Updates the pair and its history. `known`: whether the pair was observed before.
-    fn follow(&mut self, pair: &mut Pair, copies: &[VolumeCopy], resync: Option<&mut Sync>, known: bool, now: Stamp) {
+    fn follow(
+        &mut self,
+        pair: &mut CopyPair,
+        copies: &[VolumeCopy],
+        resync: Option<&mut Resync>,
+        known: bool,
+        now: Stamp,
+    ) {
         if pair.is_equal(copies) {
             self.equal_at = Some(now);
             pair.equality = Equality::Equal;
@@ -106,7 +115,7 @@ impl Past {
         }
         if let Some(resync) = resync {
             let mut run =
-                self.run.take().filter(|run| run.is_same(resync)).unwrap_or_else(|| Run::new(resync, known, now));
+                self.run.take().filter(|run| run.is_same(resync)).unwrap_or_else(|| ResyncRun::new(resync, known, now));
             run.follow(resync, now);
             self.run = Some(run);
         } else if self.run.take().is_some_and(|run| run.verify) {
@@ -114,14 +123,14 @@ impl Past {
             let ended = |state: &Replication| *state == Replication::Established;
             let whole = pair.reports().any(|(.., report)| report.replication.as_ref().is_some_and(ended));
             let found_kib = pair.reports().filter_map(|(.., report)| report.out_of_sync_kib).max().filter(|_| whole);
-            self.verified = Some(Verified { at: now, found_kib });
+            self.verified = Some(VerifyResult { at: now, found_kib });
         }
         pair.verified = self.verified;
     }
 }
 
-impl Run {
-    fn new(resync: &Sync, is_whole: bool, now: Stamp) -> Self {
+impl ResyncRun {
+    fn new(resync: &Resync, is_whole: bool, now: Stamp) -> Self {
         Self {
             verify: resync.verify,
             source: resync.source.clone(),
@@ -134,7 +143,7 @@ impl Run {
     }
 
     /// Whether this is still the same run.
-    fn is_same(&self, resync: &Sync) -> bool {
+    fn is_same(&self, resync: &Resync) -> bool {
         let fell = self.done.zip(resync.done).is_some_and(|(before, done)| done.saturating_add(AGAIN) <= before);
         // Each resync begins with an exchange of the bitmaps, without progress.
         let begins = resync.done.is_none() && !resync.state.is_moving() && self.done.is_some_and(|done| done > 0);
@@ -142,7 +151,7 @@ impl Run {
     }
 
     /// Completes a resync or verify: progress, average rate, time left, and since when it has made no progress.
-    fn follow(&mut self, resync: &mut Sync, now: Stamp) {
+    fn follow(&mut self, resync: &mut Resync, now: Stamp) {
         if let Some(left) = resync.left_kib {
             self.note(left, resync, now);
         }
@@ -164,7 +173,7 @@ impl Run {
         }
     }
 
-    fn note(&mut self, left: u64, resync: &Sync, now: Stamp) {
+    fn note(&mut self, left: u64, resync: &Resync, now: Stamp) {
         // Before the bitmaps are exchanged, the amount is unknown.
         if !resync.state.is_moving() {
             return;

@@ -228,7 +228,7 @@ pub struct Bundle {
     /// The container image.
     pub image: Text,
     /// Its replicas.
-    pub replicas: Vec<Replica>,
+    pub replicas: Vec<BundleReplica>,
     /// Whether the cluster manages it.
     pub managed: Option<bool>,
     /// Whether an operation of it failed.
@@ -239,7 +239,7 @@ pub struct Bundle {
 
 /// A replica: one container of a bundle.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Replica {
+pub struct BundleReplica {
     /// Its number, from 0.
     pub number: u32,
     /// Its address, service, container and remote node, as far as they exist.

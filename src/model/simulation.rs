@@ -29,7 +29,7 @@ pub struct Simulation {
     /// The planned steps, in order; `None` if only the plan was requested.
     pub steps: Option<Vec<SimulatedStep>>,
     /// The cluster afterwards; `None` if only the plan was requested.
-    pub after: Option<Afterwards>,
+    pub after: Option<SimulatedStatus>,
     /// Whether the copy of the CIB kept its old status: then further simulations on it start from the wrong state.
     pub status_stays: bool,
     /// The score of each node for each primitive; `None`: not requested, or unknown.
@@ -60,14 +60,14 @@ impl Simulation {
 
 /// The cluster after a simulated transition.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Afterwards {
+pub struct SimulatedStatus {
     /// The nodes.
     pub members: Vec<Member>,
     /// The resources.
     pub resources: Vec<Item>,
 }
 
-impl Afterwards {
+impl SimulatedStatus {
     /// The nodes where each primitive would be active.
     pub fn placements(&self) -> Placement {
         placements_of(&self.resources)
@@ -148,12 +148,12 @@ pub enum SimulatedStep {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Skeleton {
     /// All resources, by id.
-    pub resources: BTreeMap<ResourceId, Configured>,
+    pub resources: BTreeMap<ResourceId, ResourceConfig>,
 }
 
 /// The configuration of one resource.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Configured {
+pub struct ResourceConfig {
     /// Its own meta attributes: name, value.
     pub meta: BTreeMap<Text, Text>,
     /// The operation timeouts, by task; for recurring monitors the longest.
@@ -183,7 +183,7 @@ impl Skeleton {
 
 /// The output of the preview program on a node.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Previewed {
+pub struct PreviewOutput {
     /// The version of the copied CIB.
     pub revision: Option<CibVersion>,
     /// Its resources.

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::generations::{Generations, Relation, compare};
 use super::units::size;
 use super::{
-    Cluster, DiskState, DrbdConnection, DrbdName, DrbdResource, DrbdRole, Equality, NodeName, Pair, ReplicaSet,
+    Cluster, CopyPair, DiskState, DrbdConnection, DrbdName, DrbdResource, DrbdRole, Equality, NodeName, ReplicaSet,
     ReplicaVolume, Replication, Text,
 };
 use crate::wire::Stamp;
@@ -72,7 +72,7 @@ pub struct LogicalVolume {
 
 /// A copy of one volume, as its own node reports it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Side {
+pub struct SplitSide {
     /// Its generation identifiers.
     pub generations: Option<Generations>,
     /// The data changed on it without the other copy, in KiB.
@@ -106,7 +106,7 @@ pub struct Choice {
 }
 
 /// What is lost if the copy `discard` is replaced by the copy `keep`.
-fn loss(keep: &Side, discard: &Side) -> Loss {
+fn loss(keep: &SplitSide, discard: &SplitSide) -> Loss {
     let relation = keep.generations.zip(discard.generations).map(|(keep, discard)| compare(&keep, &discard));
     match (relation, discard.changed_kib) {
         (Some(Relation::Unrelated), _) => Loss::Unrelated,
@@ -155,10 +155,10 @@ impl CopyReport {
     }
 
     /// The copy of a volume, compared with that of a peer.
-    pub fn side(&self, peer: &NodeName, volume: u32) -> Side {
-        let Some(id) = self.peer(peer) else { return Side::default() };
+    pub fn side(&self, peer: &NodeName, volume: u32) -> SplitSide {
+        let Some(id) = self.peer(peer) else { return SplitSide::default() };
         let of_peer = self.status.peers.get(&id).and_then(|peer| peer.volumes.get(&volume));
-        Side {
+        SplitSide {
             generations: self.generations.get(&(id, volume)).copied(),
             changed_kib: of_peer.and_then(|volume| volume.out_of_sync_kib),
         }
@@ -206,15 +206,15 @@ impl Cluster {
     }
 
     /// The copy of a volume on a node, compared with that of a peer: as it was read, with what was written since.
-    fn side(&self, replica: &ReplicaSet, volume: &ReplicaVolume, node: &NodeName, peer: &NodeName) -> Side {
-        let Some(report) = self.copy_report(node, &replica.name) else { return Side::default() };
+    fn side(&self, replica: &ReplicaSet, volume: &ReplicaVolume, node: &NodeName, peer: &NodeName) -> SplitSide {
+        let Some(report) = self.copy_report(node, &replica.name) else { return SplitSide::default() };
         let read = report.side(peer, volume.number);
-        let mut reports = volume.pairs.iter().flat_map(Pair::reports);
+        let mut reports = volume.pairs.iter().flat_map(CopyPair::reports);
         let now = reports.find(|(by, of, _)| *by == node && *of == peer).and_then(|(.., now)| now.out_of_sync_kib);
         // The first write of the node without the peer began a new generation.
         let was_writing = report.status.role == Some(DrbdRole::Primary) && read.changed_kib > Some(0);
         let generations = read.generations.filter(|_| was_writing || now <= read.changed_kib);
-        Side { generations, changed_kib: read.changed_kib.map(|read| read.max(now.unwrap_or(0))) }
+        SplitSide { generations, changed_kib: read.changed_kib.map(|read| read.max(now.unwrap_or(0))) }
     }
 
     /// The data changed on a node without a peer, in KiB; `None`: unknown for a volume.

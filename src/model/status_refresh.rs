@@ -49,7 +49,7 @@ fn nodes_of(placements: &BTreeSet<(NodeName, Role)>) -> BTreeSet<&NodeName> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::{Item, Operation, Primitive, Task};
+    use crate::model::{CompletedOperation, Item, Primitive, Task};
 
     #[test]
     fn a_first_status_without_any_history_may_be_incomplete() {
@@ -62,7 +62,13 @@ mod tests {
         assert!(of(&web).is_blank());
         assert!(!of(&stopped).is_blank() && !PacemakerStatus::default().is_blank());
         let node = NodeName::new("ha-node-1");
-        let done = Operation { resource: web.id.clone(), node, task: Task::Stop, began_epoch: 0, took: Duration::ZERO };
+        let done = CompletedOperation {
+            resource: web.id.clone(),
+            node,
+            task: Task::Stop,
+            began_epoch: 0,
+            took: Duration::ZERO,
+        };
         assert!(!PacemakerStatus { operations: vec![done], ..of(&web) }.is_blank());
     }
 }

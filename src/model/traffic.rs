@@ -33,21 +33,21 @@ pub struct Traffic {
 
 /// The traffic of all volumes, by node.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Meters(BTreeMap<NodeName, Node>);
+pub(super) struct Meters(BTreeMap<NodeName, NodeMeters>);
 
 #[derive(Debug, Clone, Default)]
-struct Node {
+struct NodeMeters {
     /// The last moment with current data.
     updated_at: Stamp,
     /// The last change of its DRBD status.
     since: Stamp,
     /// The last point of the trails.
     drawn: Stamp,
-    volumes: BTreeMap<DrbdName, BTreeMap<u32, Volume>>,
+    volumes: BTreeMap<DrbdName, BTreeMap<u32, VolumeMeters>>,
 }
 
 #[derive(Debug, Clone, Default)]
-struct Volume {
+struct VolumeMeters {
     /// Read, written, sent, received.
     meters: [Meter; 4],
     trail: Vec<Traffic>,
@@ -90,7 +90,7 @@ impl Meters {
             let node = self.0.entry(name.clone()).or_default();
             if now.since(node.updated_at) > IDLE {
                 // What was counted in the meantime is no rate.
-                *node = Node::default();
+                *node = NodeMeters::default();
             }
             node.updated_at = now;
             if drbd.since > node.since {
@@ -114,7 +114,7 @@ impl Meters {
     }
 }
 
-impl Node {
+impl NodeMeters {
     fn read(&mut self, name: &DrbdName, resource: &DrbdResource) {
         let volumes = self.volumes.entry(name.clone()).or_default();
         volumes.retain(|number, _| resource.volumes.contains_key(number));
@@ -130,7 +130,7 @@ impl Node {
     }
 }
 
-impl Volume {
+impl VolumeMeters {
     fn draw(&mut self, now: Stamp) {
         if self.trail.len() >= TRAIL {
             self.trail.remove(0);
@@ -161,7 +161,7 @@ mod tests {
         };
         apply(&mut cluster, 100, Observed::Hello(Feed::Drbd, identity));
         let counted = |written: u64| {
-            let volume = model::Volume { written_kib: Some(written), ..model::Volume::default() };
+            let volume = model::DrbdVolume { written_kib: Some(written), ..model::DrbdVolume::default() };
             let resource = DrbdResource { volumes: BTreeMap::from([(0, volume)]), ..DrbdResource::default() };
             Observed::Drbd(Arc::new(DrbdStatus { resources: BTreeMap::from([(store.clone(), resource)]) }))
         };

@@ -22,7 +22,7 @@ pub struct Stamped<T> {
 
 /// A failing tool.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Failing {
+pub struct ToolFailure {
     /// The reason.
     pub value: ConnectionError,
     /// Since when it fails for this reason, by hatui's clock.
@@ -43,7 +43,7 @@ pub struct View {
     /// Feeds that ended, with the reason.
     pub ended: BTreeMap<Feed, Stamped<Text>>,
     /// Failing tools.
-    pub failing: BTreeMap<(Feed, Text), Failing>,
+    pub failing: BTreeMap<(Feed, Text), ToolFailure>,
     /// The latest unreadable output of each feed.
     pub unreadable: BTreeMap<Feed, Stamped<Text>>,
     /// The Pacemaker status, or why there is none.
@@ -232,7 +232,7 @@ impl View {
                 self.unreadable.insert(*feed, Stamped { value: Text::from(message), since: at });
             }
             Observed::ToolFailed(feed, tool, kind, error) => {
-                let new = || Failing { value: error.clone(), since: at, lacks: BTreeSet::new() };
+                let new = || ToolFailure { value: error.clone(), since: at, lacks: BTreeSet::new() };
                 let failing = self.failing.entry((*feed, tool.clone())).or_insert_with(new);
                 if failing.value != *error {
                     (failing.value, failing.since) = (error.clone(), at);
@@ -261,7 +261,7 @@ impl View {
     /// Marks other Pacemaker tools as denied too. Without permission for `crm_mon` there is none for `cibadmin`, which then
     /// reports no connection (102), as if Pacemaker was stopped.
     fn believe_refusals(&mut self) {
-        let refused = |failing: &Failing| failing.value.kind == ConnectionErrorKind::Denied;
+        let refused = |failing: &ToolFailure| failing.value.kind == ConnectionErrorKind::Denied;
         let denied = self.failing.iter().find(|((feed, _), failure)| *feed == Feed::Pacemaker && refused(failure));
         let Some(hint) = denied.map(|(_, failure)| failure.value.hint.clone()) else { return };
         for ((feed, _), failure) in &mut self.failing {
@@ -348,7 +348,7 @@ pub(super) fn store<T: PartialEq>(old: &mut Option<Stamped<T>>, value: T, at: St
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::{QuorumStatus, Reach};
+    use crate::model::{QuorumStatus, ReachablePeers};
 
     fn apply(view: &mut View, second: u64, observed: Observed) {
         view.apply(&Observation { node: crate::wire::NodeKey::new("a"), at: Stamp::from_secs(second), seen: observed });
@@ -425,7 +425,7 @@ mod tests {
         let failed = |feed: Feed, tool: &str, kind: &str| fails(feed, tool, kind, ConnectionErrorKind::Failed);
         let works = |feed: Feed, tool: &str, kind: &str| Observed::ToolWorks(feed, Text::new(tool), Text::new(kind));
         apply(&mut view, 1, Observed::Links(Vec::new()));
-        apply(&mut view, 1, Observed::Reach(Reach::default()));
+        apply(&mut view, 1, Observed::Reach(ReachablePeers::default()));
         apply(&mut view, 1, failed(Feed::Corosync, "corosync-cfgtool", "links"));
         assert!(view.links.is_none() && view.reach.is_some(), "other data stays");
         apply(&mut view, 1, failed(Feed::Corosync, "corosync-cfgtool", "reach"));

@@ -3,7 +3,8 @@
 use hatui_parsers::{cfgtool, cmap, quorumtool};
 
 use crate::model::{
-    Latencies, Latency, Link, LinkState, NodeId, NodeName, QuorumStatus, Reach, ReachedLink, RingId, Text, Voter,
+    Latencies, Latency, Link, LinkState, NodeId, NodeName, QuorumStatus, ReachableLink, ReachablePeers, RingId, Text,
+    Voter,
 };
 
 /// The quorum status of `corosync-quorumtool -s`.
@@ -48,15 +49,15 @@ pub(super) fn links(status: &cfgtool::Status, ids: &[NodeId]) -> Vec<Link> {
 }
 
 /// The reachable nodes of `corosync-cfgtool -n`.
-pub(super) fn reach(neighbours: &[cfgtool::Neighbour]) -> Reach {
-    let of = |link: &cfgtool::NeighbourLink| ReachedLink {
+pub(super) fn reach(neighbours: &[cfgtool::Neighbour]) -> ReachablePeers {
+    let of = |link: &cfgtool::NeighbourLink| ReachableLink {
         number: link.id,
         from: Some(Text::new(&link.from)),
         to: link.to.as_deref().map(Text::new),
         mtu: link.mtu,
     };
     let reachable = neighbours.iter().filter(|node| node.reachable);
-    Reach { links: reachable.map(|node| (NodeId(node.node), node.links.iter().map(of).collect())).collect() }
+    ReachablePeers { links: reachable.map(|node| (NodeId(node.node), node.links.iter().map(of).collect())).collect() }
 }
 
 /// The latencies in the statistics of knet, without the node's own entry.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use hatui_parsers::events2::{Connection, Event, Object, PeerDevice, Resource};
 use hatui_parsers::proc_drbd;
 
-use crate::model::{DrbdName, DrbdResource, DrbdStatus, NodeName, Peer, PeerVolume, Text, Volume};
+use crate::model::{DrbdName, DrbdResource, DrbdStatus, DrbdVolume, NodeName, Peer, PeerVolume, Text};
 
 /// Why something is suspended: `no`, or reasons separated by commas.
 pub(super) fn reasons(text: &str) -> Vec<Text> {
@@ -42,7 +42,7 @@ pub(super) fn apply(status: &mut DrbdStatus, event: &Event<'_>) -> bool {
             resource.name
         }
         Object::Device(device) => {
-            let volume = Volume {
+            let volume = DrbdVolume {
                 minor: device.minor,
                 disk: device.disk.map(Into::into),
                 client: device.client,
@@ -129,8 +129,11 @@ fn peer_volume(device: &PeerDevice<'_>) -> PeerVolume {
 /// What `/proc/drbd` of DRBD 8.4 adds to its events: progress, speed and time left, and the current counters, which the
 /// events contain only when a state changes.
 pub(super) fn progress(devices: &[proc_drbd::Device], status: &DrbdStatus) -> DrbdStatus {
-    let volume =
-        |device: &proc_drbd::Device| Volume { read_kib: device.read, written_kib: device.written, ..Volume::default() };
+    let volume = |device: &proc_drbd::Device| DrbdVolume {
+        read_kib: device.read,
+        written_kib: device.written,
+        ..DrbdVolume::default()
+    };
     let peer_volume = |device: &proc_drbd::Device| PeerVolume {
         done: device.progress.map(|progress| progress.done),
         rate_kib_s: device.progress.and_then(|progress| progress.speed),
@@ -143,7 +146,7 @@ pub(super) fn progress(devices: &[proc_drbd::Device], status: &DrbdStatus) -> Dr
         ..PeerVolume::default()
     };
     let resource = |(name, known): (&DrbdName, &DrbdResource)| {
-        let matched = |(&number, of): (&u32, &Volume)| {
+        let matched = |(&number, of): (&u32, &DrbdVolume)| {
             Some((number, devices.iter().find(|device| Some(device.minor) == of.minor)?))
         };
         let matched: Vec<(u32, &proc_drbd::Device)> = known.volumes.iter().filter_map(matched).collect();

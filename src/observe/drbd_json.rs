@@ -6,7 +6,7 @@
 use serde::Deserialize;
 
 use super::drbd;
-use crate::model::{DrbdName, DrbdResource, DrbdStatus, Peer, PeerVolume, Text, Volume};
+use crate::model::{DrbdName, DrbdResource, DrbdStatus, DrbdVolume, Peer, PeerVolume, Text};
 
 /// The value for an unknown time left.
 const NO_ESTIMATE: u64 = 987_654_321;
@@ -14,7 +14,7 @@ const NO_ESTIMATE: u64 = 987_654_321;
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 #[expect(clippy::struct_excessive_bools, reason = "as the tool prints them")]
-struct Resource {
+struct JsonResource {
     name: String,
     role: Option<String>,
     suspended: Option<bool>,
@@ -27,14 +27,14 @@ struct Resource {
     #[serde(default)]
     suspended_quorum: bool,
     #[serde(default)]
-    devices: Vec<Device>,
+    devices: Vec<JsonDevice>,
     #[serde(default)]
-    connections: Vec<Connection>,
+    connections: Vec<JsonConnection>,
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
-struct Device {
+struct JsonDevice {
     volume: u32,
     minor: Option<u32>,
     disk_state: Option<String>,
@@ -50,7 +50,7 @@ struct Device {
 
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
-struct Connection {
+struct JsonConnection {
     peer_node_id: u32,
     name: Option<String>,
     #[serde(rename = "connection-state")]
@@ -59,12 +59,12 @@ struct Connection {
     /// Sectors of 512 bytes.
     ap_in_flight: Option<u64>,
     #[serde(default, rename = "peer_devices")]
-    peer_devices: Vec<PeerDevice>,
+    peer_devices: Vec<JsonPeerDevice>,
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
-struct PeerDevice {
+struct JsonPeerDevice {
     volume: u32,
     replication_state: Option<String>,
     peer_disk_state: Option<String>,
@@ -92,8 +92,8 @@ struct PeerDevice {
 /// # Errors
 /// Invalid JSON, with line and column.
 pub(super) fn status(text: &[u8]) -> Result<DrbdStatus, serde_json::Error> {
-    let resources: Vec<Resource> = serde_json::from_slice(text)?;
-    let resource = |it: &Resource| {
+    let resources: Vec<JsonResource> = serde_json::from_slice(text)?;
+    let resource = |it: &JsonResource| {
         let converted = DrbdResource {
             role: it.role.as_deref().map(Into::into),
             suspended: suspended(it),
@@ -105,7 +105,7 @@ pub(super) fn status(text: &[u8]) -> Result<DrbdStatus, serde_json::Error> {
     Ok(DrbdStatus { resources: resources.iter().map(resource).collect() })
 }
 
-fn suspended(resource: &Resource) -> Option<Vec<Text>> {
+fn suspended(resource: &JsonResource) -> Option<Vec<Text>> {
     let reasons = [
         (resource.suspended_user, "user"),
         (resource.suspended_no_data, "no-data"),
@@ -119,8 +119,8 @@ fn suspended(resource: &Resource) -> Option<Vec<Text>> {
     Some(active)
 }
 
-fn volume(device: &Device) -> Volume {
-    Volume {
+fn volume(device: &JsonDevice) -> DrbdVolume {
+    DrbdVolume {
         minor: device.minor,
         disk: device.disk_state.as_deref().map(Into::into),
         client: device.client,
@@ -131,7 +131,7 @@ fn volume(device: &Device) -> Volume {
     }
 }
 
-fn peer(connection: &Connection) -> Peer {
+fn peer(connection: &JsonConnection) -> Peer {
     Peer {
         name: drbd::peer_name(connection.name.as_deref()),
         connection: connection.state.as_deref().map(Into::into),
@@ -142,7 +142,7 @@ fn peer(connection: &Connection) -> Peer {
     }
 }
 
-fn peer_volume(device: &PeerDevice) -> PeerVolume {
+fn peer_volume(device: &JsonPeerDevice) -> PeerVolume {
     PeerVolume {
         replication: device.replication_state.as_deref().map(Into::into),
         disk: device.peer_disk_state.as_deref().map(Into::into),

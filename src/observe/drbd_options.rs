@@ -9,7 +9,7 @@ const MOST: usize = 4000;
 
 /// The place of a block in the configuration.
 #[derive(Debug, Clone, Copy)]
-struct Place<'a> {
+struct BlockScope<'a> {
     /// The node that printed it.
     host: &'a str,
     volume: Option<u32>,
@@ -31,7 +31,7 @@ pub fn read_drbd_options(output: &[u8], resource: &DrbdName, host: &str) -> Resu
             _ => false,
         };
         if is_wanted {
-            read(block, Place { host, volume: None, peer: None }, &mut found);
+            read(block, BlockScope { host, volume: None, peer: None }, &mut found);
         }
     }
     found.truncate(MOST);
@@ -39,7 +39,7 @@ pub fn read_drbd_options(output: &[u8], resource: &DrbdName, host: &str) -> Resu
 }
 
 /// Adds the options of a block and of those in it, as far as they apply to this node.
-fn read<'a>(block: &'a Block, place: Place<'a>, found: &mut Vec<DrbdOption>) {
+fn read<'a>(block: &'a Block, place: BlockScope<'a>, found: &mut Vec<DrbdOption>) {
     let has_options = block.head.first().is_some_and(|kind| ["net", "disk", "options"].contains(&kind.as_str()));
     for tokens in &block.options {
         let Some((name, values)) = tokens.split_first() else { continue };

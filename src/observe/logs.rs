@@ -25,14 +25,14 @@ pub fn logs_argv(nonce: &str) -> Argv {
 pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
     let mut node_log = NodeLog::default();
     let Ok(nonce) = Nonce::new(nonce) else { return node_log };
-    let mut clock = Clock::default();
+    let mut clock = NodeClock::default();
     let mut parts: Vec<(String, String)> = Vec::new();
     let mut frames = WatchFrames::new(&nonce, Bounds::default());
     frames.push(output);
     while let Some(item) = frames.next() {
         match item {
             Item::Frame(frame) => match frame.kind.as_str() {
-                "hello" => clock = Clock::of(&frame),
+                "hello" => clock = NodeClock::of(&frame),
                 "part" => parts.push((frame.text("how").unwrap_or_default().to_owned(), String::new())),
                 "denied" => node_log.denied.extend(frame.text("of").map(Text::new)),
                 _ => {}
@@ -71,14 +71,14 @@ fn matters(entry: &Entry<'_>) -> bool {
 
 /// The clock of the node at the time of the query.
 #[derive(Debug, Clone, Copy, Default)]
-struct Clock {
+struct NodeClock {
     now: Stamp,
     /// The offset of its time zone from UTC, in seconds.
     ahead: i64,
     started: Stamp,
 }
 
-impl Clock {
+impl NodeClock {
     fn of(hello: &Frame) -> Self {
         let seconds = hello.number("now").and_then(|now| u64::try_from(now).ok()).unwrap_or_default();
         let now = Stamp::from_secs(seconds);

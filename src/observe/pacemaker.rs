@@ -5,10 +5,10 @@ use core::time::Duration;
 use hatui_parsers::{cib, crm_mon};
 
 use crate::model::{
-    Ban, Bundle, CibHeader, CibVersion, CloneSet, ClusterOption, ClusterOptions, Colocation, ConnectionError,
-    ConnectionErrorKind, Count, Dc, FailCount, Failure, FenceEvent, Group, Health, Item, LastChange, Location, Member,
-    NodeAttribute, NodeId, NodeKind, NodeName, Operation, PacemakerStatus, Primitive, Relations, Replica, ResourceId,
-    Role, Score, StartOrder, Task, Text,
+    Ban, Bundle, BundleReplica, CibHeader, CibVersion, CloneSet, ClusterOption, ClusterOptions, Colocation,
+    CompletedOperation, ConnectionError, ConnectionErrorKind, Count, Dc, FailCount, Failure, FenceEvent, Group, Health,
+    Item, LastChange, Location, Member, NodeAttribute, NodeId, NodeKind, NodeName, PacemakerStatus, Primitive,
+    Relations, ResourceId, Role, Score, StartOrder, Task, Text,
 };
 
 type RawText<'a> = hatui_parsers::xml::Text<'a>;
@@ -77,9 +77,9 @@ pub(super) fn starting(status: &PacemakerStatus) -> Option<ConnectionError> {
 }
 
 /// The successful operations of a resource on a node, with their times.
-fn operations(of: &crm_mon::ResourceHistory<'_>) -> impl Iterator<Item = Operation> {
+fn operations(of: &crm_mon::ResourceHistory<'_>) -> impl Iterator<Item = CompletedOperation> {
     of.operations.iter().filter(|one| one.rc == Some(0)).filter_map(move |one| {
-        Some(Operation {
+        Some(CompletedOperation {
             task: Task::named(one.task.as_deref()?)?,
             resource: ResourceId::new(of.id.as_ref()?),
             node: name(of.node.as_ref())?,
@@ -169,9 +169,9 @@ pub(super) fn item(resource: &crm_mon::Resource<'_>) -> Option<Item> {
 }
 
 /// Converts a replica of a bundle. Its position is its number if it has no numeric id.
-fn replica((replica, place): (&crm_mon::Resource<'_>, u32)) -> Replica {
+fn replica((replica, place): (&crm_mon::Resource<'_>, u32)) -> BundleReplica {
     let number = replica.id.as_ref().and_then(|id| id.parse().ok()).unwrap_or(place);
-    Replica { number, members: primitives(replica) }
+    BundleReplica { number, members: primitives(replica) }
 }
 
 /// Whether an instance is above `clone-max`. `crm_mon` can show it as orphaned and stopped, in a healthy cluster too.
@@ -300,7 +300,7 @@ pub(super) fn locations(constraints: &cib::Constraints<'_>) -> Vec<Location> {
             ends: location.ends.as_ref().and_then(|time| text(Some(&time.text))),
         };
         // DRBD's handler accepts its constraint only with its own spelling of the role.
-        if read.left_by_move() == Some(crate::model::LeftOver::DrbdHandler) {
+        if read.left_by_move() == Some(crate::model::LeftoverKind::DrbdHandler) {
             read.role = text(location.role.as_ref());
         }
         Some(read)

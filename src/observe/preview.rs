@@ -10,8 +10,8 @@ use super::errors::permit_reading;
 use super::pacemaker;
 use super::sources::{program, tool_path};
 use crate::model::{
-    Afterwards, Change, Configured, NodeName, NodeScore, Previewed, ResourceId, Score, SimulatedStep, Simulation,
-    Skeleton, Text,
+    Change, NodeName, NodeScore, PreviewOutput, ResourceConfig, ResourceId, Score, SimulatedStatus, SimulatedStep,
+    Simulation, Skeleton, Text,
 };
 use crate::wire::Argv;
 
@@ -28,14 +28,14 @@ pub fn preview_argv(text: &'static str, nonce: &str, sudo: bool, items: &[String
 
 /// Reads the whole output of the program. `ended`: its exit, if it failed. `nonce`: the one given to the program; with an
 /// invalid one, the output is ignored.
-pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> Previewed {
-    let mut preview = Previewed::default();
+pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> PreviewOutput {
+    let mut preview = PreviewOutput::default();
     let Ok(nonce) = Nonce::new(nonce) else {
         preview.failed = Some(Text::from(ended.unwrap_or("not started")));
         return preview;
     };
     let mut done = false;
-    let fail = |preview: &mut Previewed, message: String| {
+    let fail = |preview: &mut PreviewOutput, message: String| {
         preview.failed.get_or_insert_with(|| Text::from(message));
     };
     let mut frames = WatchFrames::new(&nonce, Bounds::default());
@@ -126,7 +126,7 @@ fn simulation(found: &simulate::Simulation<'_>, mode: Option<&str>) -> Simulatio
     });
     result.steps = found.transition.as_ref().map(|steps| steps.iter().filter_map(step).collect());
     result.scores = found.scores.as_deref().map(scores);
-    result.after = found.revised.as_ref().map(|after| Afterwards {
+    result.after = found.revised.as_ref().map(|after| SimulatedStatus {
         members: after.nodes.iter().flatten().filter_map(pacemaker::member).collect(),
         resources: after.resources.iter().flatten().filter_map(pacemaker::item).collect(),
     });
@@ -189,7 +189,7 @@ fn configured(found: &skeleton::Skeleton) -> Skeleton {
 
 fn gather(timeouts: &skeleton::Timeouts<'_>, resource: &skeleton::Resource, result: &mut Skeleton) {
     let Some(id) = &resource.id else { return };
-    let mut configured = Configured::default();
+    let mut configured = ResourceConfig::default();
     for pair in resource.meta.iter().filter(|set| !set.conditional).flat_map(|set| &set.pairs) {
         if let (Some(name), Some(value)) = (&pair.name, &pair.value) {
             configured.meta.entry(Text::new(name)).or_insert_with(|| Text::new(value));

@@ -10,8 +10,8 @@ pub use describe::adopt;
 use hatui_parsers::cib::{Entry, configuration};
 use hatui_parsers::skeleton::truth;
 
-use super::plan::corosync_conf::{Conf, PATH};
-use super::plan::resource_file::Resource;
+use super::plan::corosync_conf::{CorosyncConf, PATH};
+use super::plan::resource_file::ConfiguredResource;
 use super::plan::{Level, Planner};
 use super::{Facts, Machine, Probe, Spec};
 use crate::observe::read_fence_setup;
@@ -21,7 +21,7 @@ pub(super) fn is_foreign(machine: &Machine) -> bool {
     let is_real =
         |node: &BTreeMap<String, String>| node.get("ring0_addr").is_some_and(|address| address != "127.0.0.1");
     machine.files.get(PATH).is_some_and(|file| file.written.is_none())
-        && Conf::on(machine).is_some_and(|corosync| corosync.nodes.iter().any(is_real))
+        && CorosyncConf::on(machine).is_some_and(|corosync| corosync.nodes.iter().any(is_real))
 }
 
 /// The package of LINSTOR on a machine.
@@ -49,7 +49,7 @@ pub fn adoption_obstacle(facts: &Facts) -> Option<(String, String)> {
                 "use root@HOST, or USER@HOST with sudo without a password".to_owned(),
             ));
         }
-        let (Some(file), Some(_)) = (Conf::on(machine), &machine.cib) else {
+        let (Some(file), Some(_)) = (CorosyncConf::on(machine), &machine.cib) else {
             return Some((
                 format!("{name} has no readable corosync.conf or CIB"),
                 format!("on {name}: cibadmin -Q; ls -l {PATH}"),
@@ -165,7 +165,7 @@ fn show(planner: &mut Planner<'_>, cib: &Entry<'_>, is_in_file: &dyn Fn(&str) ->
     let resources = planner
         .machines
         .iter()
-        .flat_map(Resource::all)
+        .flat_map(ConfiguredResource::all)
         .filter(|file| !file.is_own && !spec.volume_names().any(|name| name == file.name));
     others.extend(resources.map(|file| format!("DRBD {}", file.name)).collect::<std::collections::BTreeSet<_>>());
     if !others.is_empty() {

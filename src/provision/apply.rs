@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{Check, Facts, Job, Level, Phase, Plan, Probe, Step};
-use crate::steps::{self, Checks, Ended, Run, RunTag, Stage};
+use crate::steps::{self, Checks, JobResult, Run, RunTag, StepStage};
 use crate::wire::{Exit, NodeKey, Stamp};
 
 /// The pause before the machines are read again.
@@ -45,7 +45,7 @@ pub enum ApplyOrder {
 
 /// The result of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Outcome {
+pub enum ApplyOutcome {
     /// Nothing is left to do.
     Done,
     /// The plan was refused, or what is left needs the operator: the checks give the reasons.
@@ -60,7 +60,7 @@ pub enum Outcome {
 
 /// A running step.
 #[derive(Debug, Clone, Copy)]
-pub struct Current<'a> {
+pub struct RunningStep<'a> {
     /// The step.
     pub step: &'a Step,
     /// Its start.
@@ -74,10 +74,10 @@ pub struct Apply {
     /// The names of the nodes.
     names: Vec<String>,
     plan: PlanFn,
-    state: State,
+    state: ApplyState,
     /// Why nothing runs now, and since when.
-    held: Option<(String, Stamp, Wait)>,
-    tries: Vec<Try>,
+    held: Option<(String, Stamp, WaitReason)>,
+    tries: Vec<Attempt>,
     /// The phases that ran, with their starts.
     phases: Vec<(Phase, Stamp)>,
     ended: Option<Stamp>,
@@ -89,7 +89,7 @@ pub struct Apply {
 
 /// What is waited for before the next plan.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Wait {
+enum WaitReason {
     /// A fact that a busy machine has not reported yet.
     Answer,
     /// A machine that cannot be read: it may be starting.
@@ -98,7 +98,7 @@ enum Wait {
     Step,
 }
 
-impl Wait {
+impl WaitReason {
     fn limit(self) -> Duration {
         Duration::from_mins(match self {
             Self::Answer => 1,
@@ -108,17 +108,17 @@ impl Wait {
     }
 }
 
-enum State {
+enum ApplyState {
     /// The machines are being read.
     Reading,
     /// The machines are read again at this time.
     Waiting(Stamp),
     /// The steps of a phase run.
-    Running(Box<Running>),
-    Over(Outcome),
+    Running(Box<RunningPhase>),
+    Over(ApplyOutcome),
 }
 
-struct Running {
+struct RunningPhase {
     run: Run<usize>,
     /// The steps of the phase; the jobs of `run` are their indexes.
     steps: Vec<Step>,
@@ -127,7 +127,7 @@ struct Running {
 }
 
 /// A step that ended.
-struct Try {
+struct Attempt {
     step: Step,
     /// The boot ids of the nodes before it.
     boots: Vec<String>,
@@ -142,7 +142,7 @@ impl Apply {
         Self {
             names,
             plan,
-            state: State::Reading,
+            state: ApplyState::Reading,
             held: None,
             tries: Vec::new(),
             phases: Vec::new(),
@@ -155,7 +155,7 @@ impl Apply {
 
     /// Plans again from new facts, and starts the first phase that has steps.
     pub fn read(&mut self, facts: &Facts, now: Stamp) -> Vec<ApplyOrder> {
-        if !matches!(self.state, State::Reading) {
+        if !matches!(self.state, ApplyState::Reading) {
             return Vec::new();
         }
         // The long wait for a step does not use up the time that a machine has for an answer.
@@ -163,15 +163,15 @@ impl Apply {
         let since = |wait| held.as_ref().filter(|(.., own)| *own == wait).map_or(now, |(_, since, _)| *since);
         if let Some((why, wait)) = self.obstacle(facts) {
             if now.since(since(wait)) >= wait.limit() {
-                return self.end(Outcome::Unknown(why), now);
+                return self.end(ApplyOutcome::Unknown(why), now);
             }
             return self.wait(why, since(wait), wait, now);
         }
         let mut plan = (self.plan)(facts);
         if let Some(check) = plan.checks.iter().find(|check| check.level == Level::Unread)
-            && now.since(since(Wait::Answer)) < Wait::Answer.limit()
+            && now.since(since(WaitReason::Answer)) < WaitReason::Answer.limit()
         {
-            return self.wait(check.what.clone(), since(Wait::Answer), Wait::Answer, now);
+            return self.wait(check.what.clone(), since(WaitReason::Answer), WaitReason::Answer, now);
         }
         let down = plan.checks.iter_mut().find(|check| check.level == Level::Downtime);
         if let (false, Some(check)) = (*self.may_interrupt.get_or_insert(down.is_some()), down) {
@@ -179,29 +179,29 @@ impl Apply {
                 (Level::Refused, "this downtime was not in the plan: apply again to confirm it".to_owned());
         }
         if plan.is_refused() {
-            return self.end(Outcome::Refused(plan.checks), now);
+            return self.end(ApplyOutcome::Refused(plan.checks), now);
         }
         self.is_new |= plan.is_new;
         plan.checks.retain(|check| check.level == Level::Critical);
         match plan.steps.iter().map(|step| step.phase).min() {
-            None if plan.checks.is_empty() => self.end(Outcome::Done, now),
-            None => self.end(Outcome::Refused(plan.checks), now),
+            None if plan.checks.is_empty() => self.end(ApplyOutcome::Done, now),
+            None => self.end(ApplyOutcome::Refused(plan.checks), now),
             Some(phase) => self.start(phase, &plan.steps, facts, now),
         }
     }
 
     /// Reads the machines again after a pause.
-    fn wait(&mut self, why: String, since: Stamp, wait: Wait, now: Stamp) -> Vec<ApplyOrder> {
+    fn wait(&mut self, why: String, since: Stamp, wait: WaitReason, now: Stamp) -> Vec<ApplyOrder> {
         self.held = Some((why, since, wait));
         // Reading a slow machine takes processor time from the step that is waited for.
-        self.state = State::Waiting(now + (now.since(since) / 10).clamp(PAUSE, LONGEST_PAUSE));
+        self.state = ApplyState::Waiting(now + (now.since(since) / 10).clamp(PAUSE, LONGEST_PAUSE));
         Vec::new()
     }
 
     /// What to wait for before the next plan, and why.
-    fn obstacle(&self, facts: &Facts) -> Option<(String, Wait)> {
+    fn obstacle(&self, facts: &Facts) -> Option<(String, WaitReason)> {
         if let Some(step) = facts.busy() {
-            return Some((format!("a step still runs: {step}"), Wait::Step));
+            return Some((format!("a step still runs: {step}"), WaitReason::Step));
         }
         let host = facts
             .hosts
@@ -211,7 +211,7 @@ impl Apply {
         let node = || {
             nodes.find_map(|(node, name)| if let Probe::Unread(why) = node { Some((name.as_str(), why)) } else { None })
         };
-        host.or_else(node).map(|(name, why)| (format!("{name}: cannot be read: {why}"), Wait::Machine))
+        host.or_else(node).map(|(name, why)| (format!("{name}: cannot be read: {why}"), WaitReason::Machine))
     }
 
     fn start(&mut self, phase: Phase, all: &[Step], facts: &Facts, now: Stamp) -> Vec<ApplyOrder> {
@@ -230,12 +230,12 @@ impl Apply {
             .map(|node| node.read().map_or_else(String::new, |machine| machine.boot.clone()))
             .collect();
         if let Some(why) = steps.iter().find_map(|step| self.stuck(step, &boots)) {
-            return self.end(Outcome::Failed(why), now);
+            return self.end(ApplyOutcome::Failed(why), now);
         }
         if self.phases.last().is_none_or(|(last, _)| *last != phase) {
             self.phases.push((phase, now));
         }
-        let parts = steps.iter().enumerate().map(|(job, step)| steps::Step {
+        let parts = steps.iter().enumerate().map(|(job, step)| steps::RunStep {
             words: step.words.clone(),
             job,
             after: step.after.clone(),
@@ -244,8 +244,8 @@ impl Apply {
             undoes: None,
         });
         let mut run = Run::new(parts.collect());
-        let orders = run.poll(&mut Judge(now));
-        self.state = State::Running(Box::new(Running { run, steps, boots, failed: None }));
+        let orders = run.poll(&mut ApplyChecks(now));
+        self.state = ApplyState::Running(Box::new(RunningPhase { run, steps, boots, failed: None }));
         self.go_on(orders, now)
     }
 
@@ -262,18 +262,18 @@ impl Apply {
 
     /// Adds output of a running step, split at any place.
     pub fn push_output(&mut self, tag: RunTag, bytes: &[u8]) {
-        if let State::Running(running) = &mut self.state {
+        if let ApplyState::Running(running) = &mut self.state {
             running.run.output(tag, bytes);
         }
     }
 
     /// Handles the end of a step. `output`: the end of its output, without secrets.
     pub fn ended(&mut self, tag: RunTag, exit: &Exit, output: &str, now: Stamp) -> Vec<ApplyOrder> {
-        let State::Running(running) = &mut self.state else { return Vec::new() };
-        let is_it = |stage: &Stage| matches!(stage, Stage::Running { tag: out, .. } if *out == tag);
+        let ApplyState::Running(running) = &mut self.state else { return Vec::new() };
+        let is_it = |stage: &StepStage| matches!(stage, StepStage::Running { tag: out, .. } if *out == tag);
         let Some(at) = running.run.stages().position(is_it) else { return Vec::new() };
         let step = running.steps[at].clone();
-        let result = Ended { exit, stdout: b"", message: output }.summary();
+        let result = JobResult { exit, stdout: b"", message: output }.summary();
         let is_known = match exit {
             Exit::Code(code) => !CHANGED.contains(code),
             // Waiting for ssh changes nothing, so its timeout is a known result.
@@ -283,22 +283,23 @@ impl Apply {
         if is_known && !exit.success() {
             running.failed.get_or_insert_with(|| format!("{}: {result}{}", step.words, ports(&step.job)));
         }
-        self.tries.push(Try { step, boots: running.boots.clone(), result, succeeded: exit.success() });
+        self.tries.push(Attempt { step, boots: running.boots.clone(), result, succeeded: exit.success() });
         let exit = match (is_known, exit.success()) {
             (true, true) => Exit::Code(0),
             (true, false) => Exit::Code(1),
             // Even a step that was not started is planned again from new facts.
             (false, _) => Exit::Lost,
         };
-        let orders = running.run.ended(tag, &Ended { exit: &exit, stdout: b"", message: output }, &mut Judge(now));
+        let orders =
+            running.run.ended(tag, &JobResult { exit: &exit, stdout: b"", message: output }, &mut ApplyChecks(now));
         self.go_on(orders, now)
     }
 
     /// Advances the time. Call it about once a second.
     pub fn tick(&mut self, now: Stamp) -> Vec<ApplyOrder> {
         match self.state {
-            State::Waiting(next) if now >= next => {
-                self.state = State::Reading;
+            ApplyState::Waiting(next) if now >= next => {
+                self.state = ApplyState::Reading;
                 vec![ApplyOrder::Read]
             }
             _ => Vec::new(),
@@ -309,54 +310,54 @@ impl Apply {
     pub fn cancel(&mut self, now: Stamp) -> Vec<ApplyOrder> {
         self.cancelled = true;
         match &mut self.state {
-            State::Running(running) => {
-                let orders = running.run.cancel(String::new(), &mut Judge(now));
+            ApplyState::Running(running) => {
+                let orders = running.run.cancel(String::new(), &mut ApplyChecks(now));
                 self.go_on(orders, now)
             }
-            State::Reading | State::Waiting(_) => self.end(Outcome::Cancelled, now),
-            State::Over(_) => Vec::new(),
+            ApplyState::Reading | ApplyState::Waiting(_) => self.end(ApplyOutcome::Cancelled, now),
+            ApplyState::Over(_) => Vec::new(),
         }
     }
 
     /// Passes on the orders of the run. When no step runs any more, the machines are read again.
-    fn go_on(&mut self, orders: Vec<steps::Order<usize>>, now: Stamp) -> Vec<ApplyOrder> {
-        let State::Running(running) = &self.state else { return Vec::new() };
-        if running.run.stages().any(|stage| matches!(stage, Stage::Running { .. })) {
+    fn go_on(&mut self, orders: Vec<steps::RunOrder<usize>>, now: Stamp) -> Vec<ApplyOrder> {
+        let ApplyState::Running(running) = &self.state else { return Vec::new() };
+        if running.run.stages().any(|stage| matches!(stage, StepStage::Running { .. })) {
             let orders = orders.into_iter().filter_map(|order| match order {
-                steps::Order::Run { tag, job, deadline, .. } => {
+                steps::RunOrder::Run { tag, job, deadline, .. } => {
                     Some(ApplyOrder::Run { tag, step: Box::new(running.steps[job].clone()), deadline })
                 }
                 // The facts replace the journal.
-                steps::Order::Write(_) => None,
+                steps::RunOrder::Write(_) => None,
             });
             return orders.collect();
         }
         // After a lost result, other steps can fail because of it: then only the facts count.
-        let is_unsure = running.run.stages().any(|stage| matches!(stage, Stage::Unsure { .. }));
+        let is_unsure = running.run.stages().any(|stage| matches!(stage, StepStage::Unsure { .. }));
         if let Some(why) = running.failed.clone().filter(|_| !is_unsure) {
-            return self.end(Outcome::Failed(why), now);
+            return self.end(ApplyOutcome::Failed(why), now);
         }
         if self.cancelled {
-            return self.end(Outcome::Cancelled, now);
+            return self.end(ApplyOutcome::Cancelled, now);
         }
         if is_unsure {
             // Steps that leave no facts, such as tests of fence devices, are planned again with the others.
             let round = running.steps.len();
             self.tries.iter_mut().rev().take(round).for_each(|one| one.succeeded = false);
         }
-        self.state = State::Reading;
+        self.state = ApplyState::Reading;
         vec![ApplyOrder::Read]
     }
 
-    fn end(&mut self, outcome: Outcome, now: Stamp) -> Vec<ApplyOrder> {
+    fn end(&mut self, outcome: ApplyOutcome, now: Stamp) -> Vec<ApplyOrder> {
         self.ended = Some(now);
-        self.state = State::Over(outcome);
+        self.state = ApplyState::Over(outcome);
         Vec::new()
     }
 
     /// The result; `None`: the run has not ended.
-    pub fn outcome(&self) -> Option<&Outcome> {
-        if let State::Over(outcome) = &self.state { Some(outcome) } else { None }
+    pub fn outcome(&self) -> Option<&ApplyOutcome> {
+        if let ApplyState::Over(outcome) = &self.state { Some(outcome) } else { None }
     }
 
     /// Whether this run made the cluster: only then a failover test may follow without a question.
@@ -365,12 +366,12 @@ impl Apply {
     }
 
     /// The running steps.
-    pub fn running(&self) -> Vec<Current<'_>> {
-        let State::Running(running) = &self.state else { return Vec::new() };
+    pub fn running(&self) -> Vec<RunningStep<'_>> {
+        let ApplyState::Running(running) = &self.state else { return Vec::new() };
         let mut current = Vec::new();
         for (stage, step) in running.run.stages().zip(&running.steps) {
-            if let Stage::Running { since, .. } = stage {
-                current.push(Current { step, since: *since, line: stage.last_line() });
+            if let StepStage::Running { since, .. } = stage {
+                current.push(RunningStep { step, since: *since, line: stage.last_line() });
             }
         }
         current
@@ -445,9 +446,9 @@ fn not_shown(job: &Job) -> String {
 }
 
 /// The checks for the step runner. Only the next facts show whether a step took effect.
-struct Judge(Stamp);
+struct ApplyChecks(Stamp);
 
-impl Checks<usize> for Judge {
+impl Checks<usize> for ApplyChecks {
     fn now(&self) -> Stamp {
         self.0
     }

@@ -4,7 +4,9 @@ use core::fmt;
 use core::time::Duration;
 
 use super::plan::disks::in_service;
-use super::{Check, Disk, ExpectedDisk, Facts, Job, Level, Place, Plan, Probe, Section, Spec, Step, plan, signature};
+use super::{
+    Check, Disk, ExpectedDisk, Facts, Job, Level, MachineId, Plan, Probe, Section, Spec, Step, plan, signature,
+};
 use crate::wire::Argv;
 
 /// The permission to erase one disk, for one plan: `NODE:DISK:SIGNATURES`. It names one content, and is void once that is gone.
@@ -100,7 +102,7 @@ pub fn plan_erasing(spec: &Spec, facts: &Facts, allowed: &[Erasure]) -> Plan {
     for (at, disk) in erased {
         let writes = |step: &Step| {
             let Job::Erase(expected, _) = &step.job else { return false };
-            step.place == Place::Node(at) && disk.is_named(&expected.path)
+            step.place == MachineId::Node(at) && disk.is_named(&expected.path)
         };
         if let Some(first) = plan.steps.iter().position(writes) {
             // Before all other steps there: with a resource file, old metadata would look like a copy of this cluster.

@@ -6,7 +6,7 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::{Input, Net, Place, Secret};
+use super::{Input, MachineId, Net, Secret};
 
 pub use read::{facts_argv, host_argv, read_host, read_machine};
 
@@ -18,7 +18,7 @@ pub struct Facts {
     /// The machines of the nodes, in their order.
     pub nodes: Vec<Probe<Machine>>,
     /// The machines outside the cluster: removed nodes, and that of `corosync-qnetd`.
-    pub others: BTreeMap<Place, Probe<Machine>>,
+    pub others: BTreeMap<MachineId, Probe<Machine>>,
     /// Random material for what does not exist yet.
     pub fresh: NewKeys,
     /// The SHA-256 sums of the secrets that the cluster file names, as far as this host has them.
@@ -32,17 +32,17 @@ impl Facts {
     }
 
     /// The report of any machine.
-    pub fn machine(&self, place: Place) -> Option<&Machine> {
+    pub fn machine(&self, place: MachineId) -> Option<&Machine> {
         match place {
-            Place::Host(at) => self.host(at).map(|host| &host.machine),
-            Place::Node(at) => self.nodes.get(at)?.read(),
-            Place::Leaving(_) | Place::Qnetd => self.others.get(&place)?.read(),
+            MachineId::Host(at) => self.host(at).map(|host| &host.machine),
+            MachineId::Node(at) => self.nodes.get(at)?.read(),
+            MachineId::Leaving(_) | MachineId::Qnetd => self.others.get(&place)?.read(),
         }
     }
 
     /// Adds the report of a machine that is not a libvirt host. Nodes are added in their order.
-    pub fn add(&mut self, place: Place, probe: Probe<Machine>) {
-        if let Place::Node(_) = place { self.nodes.push(probe) } else { drop(self.others.insert(place, probe)) }
+    pub fn add(&mut self, place: MachineId, probe: Probe<Machine>) {
+        if let MachineId::Node(_) = place { self.nodes.push(probe) } else { drop(self.others.insert(place, probe)) }
     }
 }
 
@@ -166,7 +166,7 @@ impl Machine {
     }
 
     /// Its copy of a volume; the default if the resource is not configured here.
-    pub fn replica(&self, volume: &str) -> Replica {
+    pub fn replica(&self, volume: &str) -> DrbdCopy {
         self.drbd.replicas.get(volume).cloned().unwrap_or_default()
     }
 
@@ -281,12 +281,12 @@ pub struct Drbd {
     /// The versions that the running kernel and the newest one would load, by kernel; empty: their own.
     pub kernels: BTreeMap<String, String>,
     /// The resources that are configured, by name.
-    pub replicas: BTreeMap<String, Replica>,
+    pub replicas: BTreeMap<String, DrbdCopy>,
 }
 
 /// The copy of a DRBD resource on one machine, with DRBD's state names. Empty: unknown, because it is down.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Replica {
+pub struct DrbdCopy {
     /// The format of its metadata: 8 or 9; 0: none or unknown.
     pub format: u8,
     /// For how many other copies its metadata has room; 0: unknown.
@@ -305,7 +305,7 @@ pub struct Replica {
     pub size: u64,
 }
 
-impl Replica {
+impl DrbdCopy {
     /// Whether it is started.
     pub fn is_up(&self) -> bool {
         !self.disk.is_empty()

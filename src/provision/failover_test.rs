@@ -18,8 +18,8 @@ use crate::model::NodeName;
 use crate::wire::Stamp;
 
 use improvements::improvements;
-pub use parts::Part;
-use parts::Test;
+use parts::TestCase;
+pub use parts::TestPart;
 pub use steps::writer_argv;
 
 /// The longest wait for a healthy cluster. An emulated machine needs minutes to start.
@@ -80,20 +80,20 @@ pub enum TestOutcome {
 
 /// A passed test.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Passed {
+pub struct PassedTest {
     /// What was done: `fence ha-node-1 (Primary)`.
     pub words: String,
     /// The downtime of the service; `None`: it was not down.
     pub down: Option<Downtime>,
     /// The longest time without a write to the volume, while the service stayed on its node.
     pub pause: Duration,
-    test: Test,
+    test: TestCase,
 }
 
 /// The running test.
 #[derive(Debug)]
-struct Current {
-    test: Test,
+struct RunningTest {
+    test: TestCase,
     description: String,
     target: usize,
     /// Where the service ran before.
@@ -126,7 +126,7 @@ impl Records {
 }
 
 #[derive(Debug)]
-enum Stage {
+enum TestStage {
     /// Waiting for a healthy cluster.
     Settling,
     /// Waiting for the end of an order.
@@ -142,15 +142,15 @@ pub struct FailoverTest {
     facts: Facts,
     /// The index of the volume that is tested, and the tests that are left, each with that of its volume.
     volume: usize,
-    left: VecDeque<(usize, Test)>,
+    left: VecDeque<(usize, TestCase)>,
     /// The parts that were not asked for.
-    omitted: Vec<Part>,
+    omitted: Vec<TestPart>,
     /// The number of records on the volumes that were tested before.
     earlier: u64,
-    current: Option<Current>,
+    current: Option<RunningTest>,
     /// Turns the target of the last power cut on again, if the cluster does not.
     on: Option<Box<Step>>,
-    stage: Stage,
+    stage: TestStage,
     /// The start of the wait for a healthy cluster.
     since: Stamp,
     /// What is missing for a healthy cluster.
@@ -160,7 +160,7 @@ pub struct FailoverTest {
     /// The boot ids before the running test.
     boots: Vec<String>,
     records: Records,
-    passed: Vec<Passed>,
+    passed: Vec<PassedTest>,
     checks: Vec<Check>,
     is_cancelled: bool,
     outcome: Option<TestOutcome>,
@@ -168,25 +168,25 @@ pub struct FailoverTest {
 
 impl FailoverTest {
     /// A failover test with these parts. `facts`: the machines of the finished cluster.
-    pub fn new(spec: Arc<Spec>, facts: Facts, parts: &[Part], now: Stamp) -> Self {
+    pub fn new(spec: Arc<Spec>, facts: Facts, parts: &[TestPart], now: Stamp) -> Self {
         let mut left = VecDeque::new();
         for at in 0..spec.volumes.len() {
             let tests =
-                Part::ALL.into_iter().filter(|part| parts.contains(part)).flat_map(|part| part.tests(&spec, at));
+                TestPart::ALL.into_iter().filter(|part| parts.contains(part)).flat_map(|part| part.tests(&spec, at));
             left.extend(tests.map(|test| (at, test)));
         }
         let outcome = spec.volumes.is_empty().then(|| TestOutcome::Failed("no volume in the cluster file".to_owned()));
         Self {
             volume: 0,
             left,
-            omitted: Part::ALL.into_iter().filter(|part| !parts.contains(part)).collect(),
+            omitted: TestPart::ALL.into_iter().filter(|part| !parts.contains(part)).collect(),
             earlier: 0,
             checks: improvements(&spec),
             spec,
             facts,
             current: None,
             on: None,
-            stage: Stage::Settling,
+            stage: TestStage::Settling,
             since: now,
             missing: String::new(),
             next_check: now,
@@ -207,7 +207,7 @@ impl FailoverTest {
     pub fn hear(&mut self, news: TestEvent, at: Stamp) {
         match news {
             TestEvent::Ended(ended) => self.acted(ended, at),
-            TestEvent::Checked(checked) => self.stage = Stage::Checked(checked),
+            TestEvent::Checked(checked) => self.stage = TestStage::Checked(checked),
             // The writer on the previous volume may still report.
             TestEvent::Wrote(_) if self.volume > 0 && self.records.last.is_none() => {}
             TestEvent::Wrote(number) => self.records.wrote(number, at),
@@ -225,7 +225,7 @@ impl FailoverTest {
     }
 
     fn acted(&mut self, ended: Result<String, String>, at: Stamp) {
-        self.stage = Stage::Settling;
+        self.stage = TestStage::Settling;
         let Some(current) = &mut self.current else { return };
         // The second step of a test only turns its node on.
         if core::mem::replace(&mut current.has_acted, true) {
@@ -236,7 +236,9 @@ impl FailoverTest {
         match ended {
             Ok(remark) if remark.is_empty() => {}
             Ok(remark) => self.warn(format!("{description}: {remark}")),
-            Err(why) if matches!(test, Test::Move | Test::Fence(_)) => self.fail(format!("{description}: {why}")),
+            Err(why) if matches!(test, TestCase::Move | TestCase::Fence(_)) => {
+                self.fail(format!("{description}: {why}"))
+            }
             Err(why) => {
                 // The power may be off all the same: `self.on` stays.
                 self.current = None;
@@ -261,7 +263,7 @@ impl FailoverTest {
 
     /// Returns the next order, if any. Call it after each event, and about once a second.
     pub fn poll(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<TestOrder> {
-        if self.outcome.is_some() || matches!(self.stage, Stage::Busy) {
+        if self.outcome.is_some() || matches!(self.stage, TestStage::Busy) {
             return None;
         }
         if self.is_cancelled && self.current.is_none() {
@@ -289,13 +291,13 @@ impl FailoverTest {
     /// Waits for a healthy cluster, then ends the running test and begins the next one. `Err`: what is missing.
     fn settle(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Result<Option<TestOrder>, String> {
         let now = situation.now;
-        let stage = core::mem::replace(&mut self.stage, Stage::Settling);
+        let stage = core::mem::replace(&mut self.stage, TestStage::Settling);
         if let Some(missing) = health::missing(&self.spec, situation) {
             let is_late = now.since(self.since) >= POWER_ON;
             let Some(on) = self.on.take_if(|_| is_late) else {
                 return Err(missing);
             };
-            self.stage = Stage::Busy;
+            self.stage = TestStage::Busy;
             return Ok(Some(TestOrder::Run(on)));
         }
         let volume = &self.volume().name;
@@ -304,7 +306,7 @@ impl FailoverTest {
         if let Some(order) = self.write(active, now)? {
             return Ok(Some(order));
         }
-        if let Stage::Checked(checked) = stage {
+        if let TestStage::Checked(checked) = stage {
             self.conclude(checked?, active, now, stopwatch)?;
             return Ok(self.begin(situation, active));
         }
@@ -312,7 +314,7 @@ impl FailoverTest {
             return Ok(None);
         }
         self.next_check = now + PAUSE;
-        self.stage = Stage::Busy;
+        self.stage = TestStage::Busy;
         Ok(Some(TestOrder::Check))
     }
 
@@ -344,17 +346,19 @@ impl FailoverTest {
         let restarted: Vec<_> = self.spec.each().map(|at| boots.get(at) != self.boots.get(at)).collect();
         let restarts = restarted.iter().filter(|is| **is).count();
         let spec = Arc::clone(&self.spec);
-        if let Some(Current { test, target, .. }) = &self.current {
+        if let Some(RunningTest { test, target, .. }) = &self.current {
             match test {
-                Test::Fence(_) | Test::Power(_) if !restarted[*target] => {
+                TestCase::Fence(_) | TestCase::Power(_) if !restarted[*target] => {
                     return Err(format!("{} did not restart yet", spec.nodes[*target].name));
                 }
-                Test::Links if restarts == 0 => return Err("no node was fenced yet".to_owned()),
+                TestCase::Links if restarts == 0 => return Err("no node was fenced yet".to_owned()),
                 _ => {}
             }
         }
         self.boots = boots;
-        let Some(Current { test, description, active: before, began, .. }) = self.current.take() else { return Ok(()) };
+        let Some(RunningTest { test, description, active: before, began, .. }) = self.current.take() else {
+            return Ok(());
+        };
         let is_moved = active != before;
         if test.moves() && !is_moved {
             self.fail(format!("{description}: the service did not start on another node"));
@@ -363,16 +367,16 @@ impl FailoverTest {
         if is_moved && !test.moves() {
             self.warn(format!("{description}: the service moved to {}", spec.nodes[active].name));
         }
-        if restarts > usize::from(test != Test::Move) {
+        if restarts > usize::from(test != TestCase::Move) {
             self.warn(format!("{description}: a node restarted that should not"));
         }
         let pause = core::mem::take(&mut self.records.pause);
         // While the links are cut, the other node reports the service as lost, although it runs. An unmount ends the writer.
         let is_same_writer = self.records.writer.is_some_and(|(_, started)| started < began);
-        let has_stayed = test == Test::Links && !is_moved && !restarted[active];
+        let has_stayed = test == TestCase::Links && !is_moved && !restarted[active];
         let has_run = |down: &Downtime| has_stayed && (is_same_writer || down.least().is_zero());
         let down = stopwatch.down_since(began, now).filter(|down| !has_run(down));
-        self.passed.push(Passed { words: description, down, pause, test });
+        self.passed.push(PassedTest { words: description, down, pause, test });
         Ok(())
     }
 
@@ -392,7 +396,7 @@ impl FailoverTest {
             let mut description = test.description(&self.spec, self.volume(), target);
             // The downtime of other services on the target is part of the result.
             let others =
-                self.spec.volumes.iter().filter(|other| test != Test::Move && other.name != self.volume().name);
+                self.spec.volumes.iter().filter(|other| test != TestCase::Move && other.name != self.volume().name);
             for other in others.filter(|other| health::active(&self.spec, &other.name, situation) == Some(target)) {
                 description = format!("{description}, with the service of {}", other.name);
             }
@@ -403,12 +407,12 @@ impl FailoverTest {
                     continue;
                 }
             };
-            let on = matches!(test, Test::Power(_)).then(|| steps::power_on(&self.spec, &self.facts, target));
+            let on = matches!(test, TestCase::Power(_)).then(|| steps::power_on(&self.spec, &self.facts, target));
             self.on = on.flatten().map(Box::new);
             let began = situation.now;
-            self.current = Some(Current { test, description, target, active, began, has_acted: false });
+            self.current = Some(RunningTest { test, description, target, active, began, has_acted: false });
             self.records.pause = Duration::ZERO;
-            self.stage = Stage::Busy;
+            self.stage = TestStage::Busy;
             return Some(order);
         }
         if self.passed.is_empty() {
@@ -421,25 +425,25 @@ impl FailoverTest {
     /// What a test does; `Err`: why it is not possible.
     fn order(
         &self,
-        test: Test,
+        test: TestCase,
         target: usize,
         situation: Situation<'_>,
         active: usize,
     ) -> Result<TestOrder, &'static str> {
         let node = NodeName::new(&self.spec.nodes[target].name);
         Ok(match test {
-            Test::Move => {
+            TestCase::Move => {
                 let service = health::service(&self.spec, &self.facts, self.volume(), situation, active);
                 let resource = service.ok_or("no resource mounts the volume")?;
                 TestOrder::Act(Intent::Move { resource, to: node, keep: false })
             }
-            Test::Fence(_) => TestOrder::Act(Intent::Fence(node, FenceAction::Reboot)),
-            Test::Power(_) => {
+            TestCase::Fence(_) => TestOrder::Act(Intent::Fence(node, FenceAction::Reboot)),
+            TestCase::Power(_) => {
                 let step = steps::power_off(&self.spec, &self.facts, target)
                     .ok_or("no single fence device in the file cuts its power")?;
                 TestOrder::Run(Box::new(step))
             }
-            Test::Links => TestOrder::Run(Box::new(steps::cut_links(&self.spec, &self.facts, target))),
+            TestCase::Links => TestOrder::Run(Box::new(steps::cut_links(&self.spec, &self.facts, target))),
         })
     }
 
@@ -454,21 +458,21 @@ impl FailoverTest {
     }
 
     /// The passed tests, in order.
-    pub fn passed(&self) -> &[Passed] {
+    pub fn passed(&self) -> &[PassedTest] {
         &self.passed
     }
 
     /// Whether all tests are passed, and the loss of a Primary was one of them.
     pub fn has_failed_over(&self) -> bool {
-        let is_loss = |passed: &Passed| passed.test.moves() && passed.test != Test::Move;
+        let is_loss = |passed: &PassedTest| passed.test.moves() && passed.test != TestCase::Move;
         self.outcome == Some(TestOutcome::Proved) && self.passed.iter().any(is_loss)
     }
 
     /// The parts that were not requested, or not completed.
-    pub fn untested(&self) -> Vec<Part> {
+    pub fn untested(&self) -> Vec<TestPart> {
         let open = || self.left.iter().map(|(_, test)| *test).chain(self.current.iter().map(|current| current.test));
-        let is_open = |part: &Part| open().any(|test| part.tests(&self.spec, 0).contains(&test));
-        Part::ALL.into_iter().filter(|part| self.omitted.contains(part) || is_open(part)).collect()
+        let is_open = |part: &TestPart| open().any(|test| part.tests(&self.spec, 0).contains(&test));
+        TestPart::ALL.into_iter().filter(|part| self.omitted.contains(part) || is_open(part)).collect()
     }
 
     /// What was not as expected or not tested, then what to improve.

@@ -12,7 +12,7 @@ const PROGRAM: &str = concat!(include_str!("common.sh"), include_str!("step.sh")
 
 /// A machine of the plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Place {
+pub enum MachineId {
     /// The libvirt host with this index.
     Host(usize),
     /// The machine of the node with this index.
@@ -23,7 +23,7 @@ pub enum Place {
     Qnetd,
 }
 
-impl Place {
+impl MachineId {
     /// The name of the machine, for the screen.
     pub fn name(self, spec: &Spec) -> &str {
         match self {
@@ -65,7 +65,7 @@ pub enum Job {
     /// Run a command elsewhere, and write its output to a file here. Secrets go this way from node to node.
     Fetch {
         /// The other machine.
-        from: Place,
+        from: MachineId,
         /// The command there.
         argv: Argv,
         /// The absolute path of the file here.
@@ -91,7 +91,7 @@ impl Job {
     }
 
     /// A copy of a file on another machine.
-    pub(super) fn copy(from: Place, source: &str, path: &str, mode: u32) -> Self {
+    pub(super) fn copy(from: MachineId, source: &str, path: &str, mode: u32) -> Self {
         Self::Fetch { from, argv: Argv::new("cat").arg(source), path: path.to_owned(), mode }
     }
 

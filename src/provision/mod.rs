@@ -16,25 +16,25 @@ pub(crate) mod signature;
 mod spec;
 
 pub use adopt::{adopt, adoption_obstacle};
-pub use apply::{Apply, ApplyOrder, Current, Outcome, PlanFn};
+pub use apply::{Apply, ApplyOrder, ApplyOutcome, PlanFn, RunningStep};
 pub use draft::{
     CorosyncDraft, Draft, DrbdDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft, ServiceDraft,
     VolumeDraft,
 };
 pub use erase::{Erasure, plan_erasing};
 pub use facts::{
-    Address, Disk, Domain, Drbd, Facts, File, Host, KeyPair, Machine, NewKeys, Parameter, Probe, Replica, Unit,
+    Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, KeyPair, Machine, NewKeys, Parameter, Probe, Unit,
     facts_argv, host_argv, read_host, read_machine,
 };
-pub use failover_test::{FailoverTest, Part, Passed, TestEvent, TestOrder, TestOutcome, writer_argv};
-pub use job::{ExpectedDisk, Input, Job, Place, step_argv};
+pub use failover_test::{FailoverTest, PassedTest, TestEvent, TestOrder, TestOutcome, TestPart, writer_argv};
+pub use job::{ExpectedDisk, Input, Job, MachineId, step_argv};
 pub use plan::{
-    Check, Level, Phase, Plan, Section, State, Step, destroy, expected_host, host_key, is_image, is_new_machine,
+    Check, Level, Phase, Plan, PlanState, Section, Step, destroy, expected_host, host_key, is_image, is_new_machine,
     is_recorded, is_tested, plan, record_failover_test, removal, replace,
 };
 pub use spec::{
-    Agent, Corosync, Fence, Filesystem, Machines, Module, Net, Node, Sbd, Secret, Service, Source, Spec, SpecError,
-    Value, Volume, size,
+    Agent, Corosync, Fence, Filesystem, Machines, Module, ModuleSource, Net, Node, Sbd, Secret, Service, Spec,
+    SpecError, Value, Volume, size,
 };
 
 pub use crate::compat::provision::*;

@@ -28,7 +28,7 @@ pub use destroy::destroy;
 pub use record::{is_recorded, is_tested, record_failover_test};
 pub use replace::replace;
 
-use super::{Facts, Job, Machine, Place, Probe, Spec, Volume, adopt};
+use super::{Facts, Job, Machine, MachineId, Probe, Spec, Volume, adopt};
 use crate::model::states;
 
 pub use machines::{expected_host, host_key, is_image, is_new_machine, removal};
@@ -51,27 +51,31 @@ impl Plan {
     }
 
     /// Its result in one word.
-    pub fn state(&self) -> State {
+    pub fn state(&self) -> PlanState {
         let has = |level| self.checks.iter().any(|check| check.level == level);
-        let worst = [(Level::Unread, State::Unknown), (Level::Refused, State::Refused), (Level::Drift, State::Drifted)];
-        let otherwise = if self.steps.is_empty() { State::Done } else { State::Due };
+        let worst = [
+            (Level::Unread, PlanState::Unknown),
+            (Level::Refused, PlanState::Refused),
+            (Level::Drift, PlanState::Drifted),
+        ];
+        let otherwise = if self.steps.is_empty() { PlanState::Done } else { PlanState::Due };
         worst.into_iter().find(|(level, _)| has(*level)).map_or(otherwise, |(_, state)| state)
     }
 
     /// The exit code: 0 nothing to do, 1 something to do, also by hand, 2 refused, 3 a machine cannot be read.
     pub fn exit_code(&self) -> u8 {
         match self.state() {
-            State::Done => u8::from(self.checks.iter().any(|check| check.level == Level::Critical)),
-            State::Due | State::Drifted => 1,
-            State::Refused => 2,
-            State::Unknown => 3,
+            PlanState::Done => u8::from(self.checks.iter().any(|check| check.level == Level::Critical)),
+            PlanState::Due | PlanState::Drifted => 1,
+            PlanState::Refused => 2,
+            PlanState::Unknown => 3,
         }
     }
 }
 
 states! {
     /// The result of a plan.
-    State {
+    PlanState {
         /// All is as the file says.
         Done = "done",
         /// There are steps.
@@ -171,7 +175,7 @@ pub struct Step {
     /// Its phase.
     pub phase: Phase,
     /// Where it runs.
-    pub place: Place,
+    pub place: MachineId,
     /// The description, unique in a plan: `ha-node-1: install corosync and pacemaker`.
     pub words: String,
     /// The job.
@@ -184,7 +188,7 @@ pub struct Step {
 
 impl Step {
     /// A step outside a plan.
-    pub(super) fn alone(place: Place, description: String, job: Job) -> Self {
+    pub(super) fn alone(place: MachineId, description: String, job: Job) -> Self {
         Self { phase: Phase::Service, place, words: description, job, after: Vec::new(), lasts: Duration::from_secs(5) }
     }
 }
@@ -208,7 +212,7 @@ pub(super) struct Planner<'a> {
 
 impl<'a> Planner<'a> {
     fn new(spec: &'a Spec, facts: &'a Facts) -> Self {
-        let machine = |at| facts.machine(Place::Node(at)).cloned().unwrap_or_else(|| machines::expected(spec, at));
+        let machine = |at| facts.machine(MachineId::Node(at)).cloned().unwrap_or_else(|| machines::expected(spec, at));
         let (machines, phase, section) = (spec.each().map(machine).collect(), Phase::Machines, Section::Machines);
         Self { spec, facts, machines, barrier: 0, is_stopping: false, plan: Plan::default(), phase, section }
     }
@@ -220,8 +224,8 @@ impl<'a> Planner<'a> {
     }
 
     /// Where commands for the whole cluster run.
-    fn lead(&self) -> Place {
-        Place::Node(self.leader().unwrap_or_default())
+    fn lead(&self) -> MachineId {
+        MachineId::Node(self.leader().unwrap_or_default())
     }
 
     /// The configuration of Pacemaker as XML; empty: there is none.
@@ -275,9 +279,9 @@ impl<'a> Planner<'a> {
     }
 
     /// Adds a step after all earlier ones at the same place, and returns its index. `seconds`: how long it normally takes.
-    pub(super) fn step(&mut self, place: Place, description: impl Into<String>, job: Job, seconds: u64) -> usize {
+    pub(super) fn step(&mut self, place: MachineId, description: impl Into<String>, job: Job, seconds: u64) -> usize {
         let description = match place {
-            Place::Host(_) if self.spec.hosts().len() < 2 => description.into(),
+            MachineId::Host(_) if self.spec.hosts().len() < 2 => description.into(),
             _ => format!("{}: {}", place.name(self.spec), description.into()),
         };
         let phase = self.phase;
@@ -325,11 +329,11 @@ pub fn plan(spec: &Spec, facts: &Facts) -> Plan {
         checks::check(&mut planner);
         adopt::show_own(&mut planner);
         let is_in_use = !planner.running().is_empty();
-        if planner.plan.state() != State::Unknown {
+        if planner.plan.state() != PlanState::Unknown {
             steps(&mut planner);
         }
         let is_quiet = planner.plan.checks.iter().all(|check| check.level != Level::Downtime);
-        if is_in_use && is_quiet && planner.plan.state() == State::Due && !machines::are_off(spec, facts) {
+        if is_in_use && is_quiet && planner.plan.state() == PlanState::Due && !machines::are_off(spec, facts) {
             planner.check(Level::Note, None, "no downtime: the services keep running", "");
         }
     }

@@ -9,7 +9,7 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::Place;
+use super::MachineId;
 
 /// What the cluster shall be.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -64,12 +64,13 @@ impl Spec {
     }
 
     /// All machines on which steps can run.
-    pub fn machine_ids(&self) -> Vec<Place> {
-        let (hosts, leaving) = ((0..self.hosts().len()).map(Place::Host), (0..self.leaving.len()).map(Place::Leaving));
+    pub fn machine_ids(&self) -> Vec<MachineId> {
+        let (hosts, leaving) =
+            ((0..self.hosts().len()).map(MachineId::Host), (0..self.leaving.len()).map(MachineId::Leaving));
         hosts
-            .chain(self.each().map(Place::Node))
+            .chain(self.each().map(MachineId::Node))
             .chain(leaving)
-            .chain(self.corosync.qdevice.map(|_| Place::Qnetd))
+            .chain(self.corosync.qdevice.map(|_| MachineId::Qnetd))
             .collect()
     }
 
@@ -260,12 +261,12 @@ pub struct Module {
     /// The version that must be loaded.
     pub version: String,
     /// Where it comes from.
-    pub source: Source,
+    pub source: ModuleSource,
 }
 
 /// Where a module comes from. Paths are on the nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Source {
+pub enum ModuleSource {
     /// A repository as URL or path, and a tag.
     Git(String, String),
     /// A tarball as URL or path, and its SHA-256 sum.

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::lines::plain;
 use crate::app::clock::{date, rfc3339, time, zone};
-use crate::app::{App, Context, Line, Tone, reporter};
+use crate::app::{App, Line, PageContext, Tone, reporter};
 use crate::model::{LogEvent, Severity, Text};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -27,7 +27,7 @@ struct JsonEvent<'a> {
 pub fn events(app: &App, from: usize, json: bool, ascii: bool) -> String {
     let cluster = app.live();
     let (log, offset) = (cluster.log(), app.utc_offset_s());
-    let context = Context { cluster, now: app.now(), utc_offset_s: offset, filter: "" };
+    let context = PageContext { cluster, now: app.now(), utc_offset_s: offset, filter: "" };
     let entry = |event: &LogEvent| {
         let LogEvent { at, subject, words: description, severity, from_history, .. } = event;
         if json {

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::provision::{checks_json, checks_text, clean, level};
 use crate::app::clock::{date, span};
 use crate::app::units::{count, millis};
-use crate::provision::{FailoverTest, Part, Passed, Spec, TestOutcome};
+use crate::provision::{FailoverTest, PassedTest, Spec, TestOutcome, TestPart};
 use crate::wire::Stamp;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -18,7 +18,7 @@ const VERSION: u32 = 1;
 const SHORT: Duration = Duration::from_secs(2);
 
 /// What a failover test with these parts does to the service.
-pub fn outages_text(spec: &Spec, parts: &[Part]) -> String {
+pub fn outages_text(spec: &Spec, parts: &[TestPart]) -> String {
     let mut text = format!("The failover test of {} interrupts its service:\n", spec.name);
     for part in parts {
         let _ = writeln!(text, "  {}: {}", part.word(), part.outage());
@@ -66,14 +66,14 @@ pub fn passed_lines(failover_test: &FailoverTest) -> Vec<String> {
 }
 
 fn untested(failover_test: &FailoverTest) -> Vec<&'static str> {
-    failover_test.untested().into_iter().map(Part::word).collect()
+    failover_test.untested().into_iter().map(TestPart::word).collect()
 }
 
 fn count_records(number: u64) -> String {
     count(usize::try_from(number).unwrap_or(usize::MAX), "record")
 }
 
-fn result(test: &Passed) -> String {
+fn result(test: &PassedTest) -> String {
     let down = test.down.map_or_else(|| "no downtime".to_owned(), |down| format!("down {down}"));
     if test.pause < SHORT { down } else { format!("{down}, no write for {}", span(test.pause)) }
 }
@@ -92,7 +92,7 @@ fn headline(failover_test: &FailoverTest) -> String {
 
 /// The result of a failover test as JSON.
 pub fn failover_test_json(spec: &Spec, failover_test: &FailoverTest, now: Stamp) -> String {
-    let test = |test: &Passed| {
+    let test = |test: &PassedTest| {
         json!({
             "words": test.words,
             "down": test.down.map(|down| json!({ "least_ms": millis(down.least()), "most_ms": millis(down.most()) })),

@@ -23,7 +23,7 @@ pub use events::events;
 pub use exit::exit_code;
 pub use failover_test::{failover_test_json, failover_test_text, outages_text, passed_lines};
 pub use json::{VERSION, json};
-pub use json_error::Failed;
+pub use json_error::JsonError;
 pub use line::line;
 pub use logs::logs;
 pub use plan::{plan_json, plan_text};

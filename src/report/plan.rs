@@ -2,9 +2,12 @@
 
 use serde_json::{Value, json};
 
-use super::Failed;
+use super::JsonError;
 use super::lines::plain;
-use crate::action::{At, Danger, Level, OutageTimeline, Plan, Preview, Remark, Step, Undo, Verdict, preview::phrase};
+use crate::action::{
+    ActionPlan, ActionStep, ActionVerdict, Danger, OutageTimeline, Preview, Remark, RemarkLevel, StepNode, Undo,
+    preview::phrase,
+};
 use crate::app::units::millis;
 use crate::app::{App, Stage, action_to_copy};
 use crate::format::{Document, with_deprecated_keys};
@@ -27,7 +30,7 @@ pub(super) fn moves(changes: &[Change]) -> Value {
     changes.iter().map(one).collect()
 }
 
-fn foreseen(app: &App, plan: Option<&Plan>, preview: &Preview) -> Value {
+fn foreseen(app: &App, plan: Option<&ActionPlan>, preview: &Preview) -> Value {
     let of = |simulation: &Simulation| moves(simulation.changes.as_deref().unwrap_or_default());
     let nodes = preview.simulation.iter().flat_map(|simulation| &simulation.nodes);
     let last = plan.and_then(|plan| app.last_like(&plan.intent));
@@ -46,7 +49,7 @@ fn foreseen(app: &App, plan: Option<&Plan>, preview: &Preview) -> Value {
     })
 }
 
-fn ended(verdict: &Verdict, outage: Option<&OutageTimeline>) -> Value {
+fn ended(verdict: &ActionVerdict, outage: Option<&OutageTimeline>) -> Value {
     let now = outage.and_then(|outage| outage.ended).unwrap_or_default();
     let down = outage.into_iter().flat_map(|outage| &outage.down).map(|(id, downtime)| {
         let down = downtime.span(now.max(downtime.from.latest));
@@ -65,12 +68,12 @@ fn ended(verdict: &Verdict, outage: Option<&OutageTimeline>) -> Value {
 }
 
 /// The current action as JSON, or the error before its plan.
-pub fn plan_json(app: &App, error: Option<Failed<'_>>) -> String {
+pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
     let stage = app.actions().current().map(|current| &current.stage).filter(|_| error.is_none());
     let plan = stage.and_then(Stage::plan);
     let refusal = if let Some(Stage::Refused { refusal, .. }) = stage { Some(refusal) } else { None };
     let remarks = || plan.into_iter().flat_map(|plan| &plan.remarks);
-    let by_preview = remarks().filter(|remark| remark.level == Level::Refuse);
+    let by_preview = remarks().filter(|remark| remark.level == RemarkLevel::Refuse);
     let refused = refusal.into_iter().flat_map(|refusal| &refusal.reasons).chain(by_preview);
     let refused: Vec<Value> = refused.map(|reason| json!({ "words": reason.words, "helps": reason.helps })).collect();
     let state = match stage {
@@ -120,8 +123,8 @@ fn remark(remark: &Remark) -> Value {
     json!({ "level": remark.level.word(), "words": remark.words, "helps": remark.helps })
 }
 
-fn command(plan: &Plan, step: &Step) -> Value {
-    let node = if let At::Node(node) = &step.at { node } else { &plan.asked.1 };
+fn command(plan: &ActionPlan, step: &ActionStep) -> Value {
+    let node = if let StepNode::Node(node) = &step.at { node } else { &plan.asked.1 };
     json!({ "words": step.words, "node": node, "argv": step.argv.as_slice() })
 }
 

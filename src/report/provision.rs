@@ -3,12 +3,13 @@
 use serde_json::{Value, json};
 use similar::TextDiff;
 
-use super::Failed;
+use super::JsonError;
 use crate::app::units::{count, millis, size, whole};
 use crate::app::{Line, Tone};
 use crate::model::Text;
 use crate::provision::{
-    Check, ExpectedDisk, Facts, Input, Job, Level, Phase, Place, Plan, Spec, State, Step, Value as Parameter, signature,
+    Check, ExpectedDisk, Facts, Input, Job, Level, MachineId, Phase, Plan, PlanState, Spec, Step, Value as Parameter,
+    signature,
 };
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -32,12 +33,12 @@ pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -
     let steps = count(plan.steps.len(), "step");
     let of = |level| plan.checks.iter().filter(|check| check.level == level).count();
     let mut headline = match plan.state() {
-        State::Unknown => "unknown: a machine cannot be read".to_owned(),
-        State::Refused => "refused".to_owned(),
-        State::Done if spec.is_adopted => "as in its file".to_owned(),
-        State::Done => "nothing to do".to_owned(),
-        State::Drifted => format!("{} from its file", count(of(Level::Drift), "difference")),
-        State::Due => format!("{steps}, about {}", whole(plan.estimate().as_secs())),
+        PlanState::Unknown => "unknown: a machine cannot be read".to_owned(),
+        PlanState::Refused => "refused".to_owned(),
+        PlanState::Done if spec.is_adopted => "as in its file".to_owned(),
+        PlanState::Done => "nothing to do".to_owned(),
+        PlanState::Drifted => format!("{} from its file", count(of(Level::Drift), "difference")),
+        PlanState::Due => format!("{steps}, about {}", whole(plan.estimate().as_secs())),
     };
     if of(Level::Critical) > 0 {
         headline = format!("{headline}; {} for the next failover", count(of(Level::Critical), "critical finding"));
@@ -84,7 +85,7 @@ pub fn answer_lines(spec: &Spec, plan: &Plan) -> Vec<Line> {
     for (at, node) in spec.nodes.iter().enumerate() {
         let written = plan.steps.iter().find_map(|step| match &step.job {
             // The replicated device has no size of its own.
-            Job::Erase(expected, _) if step.place == Place::Node(at) && expected.size > 0 => Some(expected),
+            Job::Erase(expected, _) if step.place == MachineId::Node(at) && expected.size > 0 => Some(expected),
             _ => None,
         });
         if let Some(expected) = written {
@@ -250,7 +251,7 @@ fn erased(expected: &ExpectedDisk) -> (Tone, String) {
     (tone, format!("{effect} {} ({})", expected.path, disk_text(expected)))
 }
 
-fn old_text<'a>(facts: &'a Facts, place: Place, path: &str) -> &'a str {
+fn old_text<'a>(facts: &'a Facts, place: MachineId, path: &str) -> &'a str {
     facts.machine(place).and_then(|machine| machine.text(path)).unwrap_or_default()
 }
 
@@ -290,7 +291,7 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
 }
 
 /// An error before the plan, in the JSON format of the plan.
-pub fn provision_error_json(failed: Failed<'_>) -> String {
+pub fn provision_error_json(failed: JsonError<'_>) -> String {
     let json = json!({
         "hatui_provision": VERSION,
         "cluster": null,

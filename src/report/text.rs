@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use super::{current, lines};
 use crate::app::clock::{date, span, time, zone};
-use crate::app::{Branch, Context, Line, PageBuilder, Tone, labels, units};
+use crate::app::{Branch, Line, PageBuilder, PageContext, Tone, labels, units};
 use crate::model::{
-    Cluster, ClusterState, ConnectionState, Feed, Finding, Freshness, NodeName, ReplicaSet, ReplicaVolume, Severity,
-    Sync, headline,
+    Cluster, ClusterState, ConnectionState, Feed, Finding, Freshness, NodeName, ReplicaSet, ReplicaVolume, Resync,
+    Severity, headline,
 };
 use crate::wire::Stamp;
 use core::time::Duration;
@@ -33,7 +33,7 @@ impl Default for TextOptions {
 
 /// The status of `cluster`, called `title`, at `now`.
 pub fn text(cluster: &Cluster, title: Option<&str>, now: Stamp, options: &TextOptions) -> String {
-    let context = Context { cluster, now, utc_offset_s: options.utc_offset_s, filter: "" };
+    let context = PageContext { cluster, now, utc_offset_s: options.utc_offset_s, filter: "" };
     let mut page = PageBuilder::new(options.width.max(20));
     head(&context, title, options, &mut page);
     findings(&context, &mut page);
@@ -50,7 +50,7 @@ fn row<const N: usize>(cells: [&str; N]) -> Vec<(Tone, String)> {
     cells.map(|cell| (Tone::Plain, cell.to_owned())).into()
 }
 
-fn head(context: &Context<'_>, title: Option<&str>, options: &TextOptions, page: &mut PageBuilder) {
+fn head(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, page: &mut PageBuilder) {
     let cluster = context.cluster;
     let simulated = if options.simulated { " (SIMULATED)" } else { "" };
     let name = title.unwrap_or("cluster");
@@ -83,7 +83,7 @@ fn head(context: &Context<'_>, title: Option<&str>, options: &TextOptions, page:
     }
 }
 
-fn findings(context: &Context<'_>, page: &mut PageBuilder) {
+fn findings(context: &PageContext<'_>, page: &mut PageBuilder) {
     page.heading("FINDINGS");
     let findings = context.cluster.findings();
     if findings.is_empty() && context.cluster.unknown().is_empty() {
@@ -96,7 +96,7 @@ fn findings(context: &Context<'_>, page: &mut PageBuilder) {
     }
 }
 
-fn one_finding(context: &Context<'_>, finding: &Finding, page: &mut PageBuilder) {
+fn one_finding(context: &PageContext<'_>, finding: &Finding, page: &mut PageBuilder) {
     let severity = match finding.severity {
         Severity::Info => "info",
         Severity::Warning => "WARNING",
@@ -114,7 +114,7 @@ fn one_finding(context: &Context<'_>, finding: &Finding, page: &mut PageBuilder)
     page.fix(6, &finding.help);
 }
 
-fn nodes(context: &Context<'_>, page: &mut PageBuilder) {
+fn nodes(context: &PageContext<'_>, page: &mut PageBuilder) {
     page.heading("NODES");
     let rows = context.cluster.state().nodes.iter().map(|row| {
         let (_, connection, _) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
@@ -129,7 +129,7 @@ fn nodes(context: &Context<'_>, page: &mut PageBuilder) {
     page.table(2, rows);
 }
 
-fn resources(context: &Context<'_>, page: &mut PageBuilder) {
+fn resources(context: &PageContext<'_>, page: &mut PageBuilder) {
     page.heading("RESOURCES");
     let Some(status) = &context.cluster.state().status else {
         page.item(2, Line::plain("unknown: no data"));
@@ -174,7 +174,7 @@ fn branch(branch: Branch<'_>, depth: usize, rows: &mut Vec<Vec<(Tone, String)>>)
     }
 }
 
-fn replication(context: &Context<'_>, page: &mut PageBuilder) {
+fn replication(context: &PageContext<'_>, page: &mut PageBuilder) {
     let replicas = &context.cluster.state().replicas;
     let is_current = current::replication(context.cluster, context.now);
     if replicas.is_empty() && is_current {
@@ -220,7 +220,7 @@ fn copies(replica: &ReplicaSet, volume: &ReplicaVolume, page: &mut PageBuilder) 
     page.table(4, rows.collect());
 }
 
-fn resync(resync: &Sync) -> String {
+fn resync(resync: &Resync) -> String {
     let what = if resync.verify { "verify" } else { "resync" };
     let done = resync.done.map_or_else(|| "progress unknown".to_owned(), units::percent);
     let left =
@@ -238,7 +238,7 @@ fn resync(resync: &Sync) -> String {
     )
 }
 
-fn quorum(context: &Context<'_>, page: &mut PageBuilder) {
+fn quorum(context: &PageContext<'_>, page: &mut PageBuilder) {
     let cluster_state: &ClusterState = context.cluster.state();
     page.heading("QUORUM AND LINKS");
     match &cluster_state.quorum {
@@ -285,7 +285,7 @@ fn quorum(context: &Context<'_>, page: &mut PageBuilder) {
 }
 
 /// Nodes, tools and checks without data, with the cause. Rules that lack the same data share a line.
-fn missing_data(context: &Context<'_>, page: &mut PageBuilder) {
+fn missing_data(context: &PageContext<'_>, page: &mut PageBuilder) {
     let mut lines = Vec::new();
     for row in &context.cluster.state().nodes {
         if !row.sight.is_fresh() {

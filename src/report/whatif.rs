@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use super::Failed;
+use super::JsonError;
 use super::lines::plain;
 use super::plan::moves;
 use crate::action::interrupted;
-use crate::action::whatif::{Answer, Matrix, Outlook, Question, ResourceOutcome, Row, Service};
+use crate::action::whatif::{Answer, Matrix, MatrixRow, Outlook, Question, ResourceOutcome, ServiceOutcome};
 use crate::app::units::millis;
-use crate::app::{App, Asked, Line, Overlay, page};
+use crate::app::{App, Line, Overlay, QueryKind, page};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 pub const WHAT_IF_VERSION: u32 = 1;
@@ -29,7 +29,7 @@ fn asks(question: &Question) -> Value {
     json!({ "kind": kind, "nodes": nodes, "link": link, "resource": resource })
 }
 
-fn service(service: &Service) -> Value {
+fn service(service: &ServiceOutcome) -> Value {
     let nowhere = BTreeSet::new();
     let (outcome, then) = match &service.fate {
         ResourceOutcome::Unchanged => ("unchanged", Some(&service.now)),
@@ -47,7 +47,7 @@ fn service(service: &Service) -> Value {
     })
 }
 
-fn one(app: &App, row: &Row) -> Value {
+fn one(app: &App, row: &MatrixRow) -> Value {
     let answer = row.answer.as_ref();
     let all = || answer.into_iter();
     let fences = all().flat_map(|answer| &answer.fences);
@@ -76,7 +76,7 @@ fn one(app: &App, row: &Row) -> Value {
 }
 
 /// The answers as JSON, or the error before the first question.
-pub fn what_if_json(app: &App, asked: Result<Asked, Failed<'_>>) -> String {
+pub fn what_if_json(app: &App, asked: Result<QueryKind, JsonError<'_>>) -> String {
     let query = asked.ok().and_then(|asked| app.queries().of(asked));
     let matrix = query.map(|query| &query.matrix);
     let outlook = matrix.map_or(Outlook::Unknown, Matrix::outlook);
@@ -100,12 +100,12 @@ pub fn what_if_json(app: &App, asked: Result<Asked, Failed<'_>>) -> String {
 /// The answers as text of at most `width` columns; empty if no such question was asked.
 ///
 /// A few answers are printed in full. Many are printed as a table, with the reasons of those that are not fine.
-pub fn what_if_text(app: &App, asked: Asked, width: usize, ascii: bool) -> String {
+pub fn what_if_text(app: &App, asked: QueryKind, width: usize, ascii: bool) -> String {
     let Some(query) = app.queries().of(asked) else { return String::new() };
     let rows = query.matrix.rows();
-    let is_grid = asked == Asked::Matrix && rows.len() > FEW;
+    let is_grid = asked == QueryKind::Matrix && rows.len() > FEW;
     let pages = match asked {
-        Asked::Reboots => vec![Overlay::Reboots { scroll: 0 }],
+        QueryKind::Reboots => vec![Overlay::Reboots { scroll: 0 }],
         // No row has this number: none is selected.
         _ if rows.len() > FEW => vec![Overlay::Matrix { chosen: usize::MAX, scroll: 0 }],
         _ => (0..rows.len()).map(|row| Overlay::Answer { row, scroll: 0 }).collect(),

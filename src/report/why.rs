@@ -2,16 +2,16 @@
 
 use serde_json::{Value, json};
 
-use super::Failed;
+use super::JsonError;
 use super::lines::plain;
-use crate::action::why::{Place, Reason, Standing};
+use crate::action::why::{NodeAnswer, PlacementStatus, Reason};
 use crate::app::{App, Overlay, page};
 use crate::model::ResourceId;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 pub const WHY_VERSION: u32 = 1;
 
-fn on_node(place: &Place) -> Value {
+fn on_node(place: &NodeAnswer) -> Value {
     let because = |reason: &Reason| {
         json!({
             "kind": reason.kind(),
@@ -27,7 +27,7 @@ fn on_node(place: &Place) -> Value {
     json!({
         "node": place.node,
         "standing": place.standing.word(),
-        "role": if let Standing::Runs(role) = &place.standing { Some(role.word()) } else { None },
+        "role": if let PlacementStatus::Runs(role) = &place.standing { Some(role.word()) } else { None },
         "about": place.about,
         "score": place.score.map(|score| score.to_string()),
         "reasons": place.reasons.iter().map(because).collect::<Value>(),
@@ -36,7 +36,7 @@ fn on_node(place: &Place) -> Value {
 }
 
 /// The explanation for `resource` as JSON, or the error before it.
-pub fn why_json(app: &App, resource: &ResourceId, error: Option<Failed<'_>>) -> String {
+pub fn why_json(app: &App, resource: &ResourceId, error: Option<JsonError<'_>>) -> String {
     let asked = app.explanation().filter(|_| error.is_none());
     let why = asked.and_then(|asked| asked.why.as_ref());
     let json = json!({

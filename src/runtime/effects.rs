@@ -1,18 +1,18 @@
 //! Performs the effects of the app, for the monitor and the subcommands.
 
 use super::node_pool::NodePool;
-use super::node_task::Order;
-use super::state::{State, Written};
+use super::node_task::NodeOrder;
+use super::state::{PendingWrite, StateDir};
 use crate::app::{Effect, Event};
 use crate::model::Text;
 
 /// Performs an effect. Effects on the terminal or the simulator are returned as `Err`, for the caller.
 ///
 /// A failure is reported to the app as an event, returned or sent later.
-pub fn perform(effect: Effect, pool: &mut NodePool, state: &State) -> Result<Option<Event>, Box<Effect>> {
+pub fn perform(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Result<Option<Event>, Box<Effect>> {
     Ok(match effect {
         Effect::Pace { node, headers_only } => {
-            pool.order(&node, Order::Pace(headers_only));
+            pool.order(&node, NodeOrder::Pace(headers_only));
             None
         }
         Effect::Watch(node) => {
@@ -39,7 +39,7 @@ pub fn perform(effect: Effect, pool: &mut NodePool, state: &State) -> Result<Opt
 }
 
 /// Writes a line without waiting for it. A failure is sent to the app.
-fn keep(pool: &NodePool, line: Written) -> Option<Event> {
+fn keep(pool: &NodePool, line: PendingWrite) -> Option<Event> {
     pool.send_when_ready(async move {
         let message = line.wait().await.err()?;
         log::error!("{message}");

@@ -10,9 +10,9 @@ use super::clock::{Clock, instant};
 use super::effects::perform;
 use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
-use super::node_task::Watched;
+use super::node_task::MonitoredNode;
 use super::once;
-use super::state::State;
+use super::state::StateDir;
 use crate::app::{App, Effect, Event};
 
 /// The timeout for reading the journal and the times from disk.
@@ -29,7 +29,7 @@ pub(crate) struct HeadlessSession {
     pool: NodePool,
     events: mpsc::Receiver<Event>,
     clock: Clock,
-    state: State,
+    state: StateDir,
     /// The signal handlers, installed by [`HeadlessSession::listen`] or the first step. Before that, signals end the process.
     interrupts: Option<Interrupts>,
     tick: Interval,
@@ -39,7 +39,7 @@ pub(crate) struct HeadlessSession {
 
 /// The reason why [`HeadlessSession::step`] returned.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Step {
+pub(crate) enum StepResult {
     /// The app processed an event or a tick of 0.5 s.
     Told,
     /// A signal to end.
@@ -50,7 +50,7 @@ pub(crate) enum Step {
 
 impl HeadlessSession {
     /// Starts to connect.
-    pub(crate) fn start(app: App, nodes: Vec<Watched>, clock: Clock, state: State) -> Self {
+    pub(crate) fn start(app: App, nodes: Vec<MonitoredNode>, clock: Clock, state: StateDir) -> Self {
         let (pool, _, events) = NodePool::start(nodes, clock);
         let mut tick = interval(Duration::from_millis(500));
         tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
@@ -89,19 +89,19 @@ impl HeadlessSession {
     }
 
     /// Waits for the next event and passes it to the app.
-    pub(crate) async fn step(&mut self) -> Step {
+    pub(crate) async fn step(&mut self) -> StepResult {
         if self.quit {
-            return Step::Ended;
+            return StepResult::Ended;
         }
         self.listen();
         let event = tokio::select! {
-            interrupt = asked_to_end(&mut self.interrupts) => return Step::Interrupted(interrupt),
+            interrupt = asked_to_end(&mut self.interrupts) => return StepResult::Interrupted(interrupt),
             event = self.events.recv() => event,
             _ = self.tick.tick() => Some(Event::Tick),
         };
-        let Some(event) = event else { return Step::Ended };
+        let Some(event) = event else { return StepResult::Ended };
         self.send(event);
-        Step::Told
+        StepResult::Told
     }
 
     /// Passes an event to the app and performs the effects.
@@ -138,16 +138,16 @@ async fn asked_to_end(interrupts: &mut Option<Interrupts>) -> Interrupt {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::Source;
+    use crate::app::ClusterKind;
     use crate::wire::Stamp;
 
     #[tokio::test(start_paused = true)]
     async fn a_session_ends_when_the_app_quits() {
         let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000));
-        let app = App::new(Source::Real, None, &[], clock.now());
-        let mut session = HeadlessSession::start(app, Vec::new(), clock, State::nowhere());
-        assert_eq!(session.step().await, Step::Told);
+        let app = App::new(ClusterKind::Real, None, &[], clock.now());
+        let mut session = HeadlessSession::start(app, Vec::new(), clock, StateDir::nowhere());
+        assert_eq!(session.step().await, StepResult::Told);
         session.send(Event::Terminate);
-        assert_eq!(session.step().await, Step::Ended);
+        assert_eq!(session.step().await, StepResult::Ended);
     }
 }

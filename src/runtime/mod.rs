@@ -34,8 +34,8 @@ use crate::sim;
 pub use crate::compat::runtime::*;
 
 /// Converts the faults of the simulator for the app; the two modules are independent.
-pub fn fault_offers(offers: &[sim::FaultOffer]) -> Vec<FaultOffer> {
-    let offer = |offer: &sim::FaultOffer| FaultOffer {
+pub fn fault_offers(offers: &[sim::FaultMenuEntry]) -> Vec<FaultOffer> {
+    let offer = |offer: &sim::FaultMenuEntry| FaultOffer {
         key: offer.key,
         words: Text::new(&offer.words),
         repairs: offer.fault.repairs,

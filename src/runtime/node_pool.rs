@@ -10,12 +10,12 @@ use tokio::task::JoinHandle;
 use tokio::time::timeout;
 
 use super::clock::{Clock, instant};
-use super::node_task::{CONNECTING, Order, Watched, keep, nonce};
-use super::runs::Ask;
+use super::node_task::{CONNECTING, MonitoredNode, NodeOrder, keep, nonce};
+use super::runs::RunRequest;
 use super::select::is_local_host;
-use super::state::Written;
+use super::state::PendingWrite;
 use crate::action::preview::PROGRAM;
-use crate::app::{Event, Job};
+use crate::app::{Event, NodeJob};
 use crate::observe::{FeedOptions, copies_argv, files_argv, logs_argv, preview_argv, tool_argv, without_secrets};
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
@@ -38,7 +38,7 @@ pub struct NodePool {
 
 #[derive(Debug)]
 struct NodeTask {
-    orders: mpsc::Sender<Order>,
+    orders: mpsc::Sender<NodeOrder>,
     options: FeedOptions,
     stop: watch::Sender<bool>,
     task: JoinHandle<()>,
@@ -46,7 +46,7 @@ struct NodeTask {
 
 impl NodePool {
     /// Starts a task for each node. Their events arrive on the returned channel.
-    pub fn start(nodes: Vec<Watched>, clock: Clock) -> (Self, mpsc::Sender<Event>, mpsc::Receiver<Event>) {
+    pub fn start(nodes: Vec<MonitoredNode>, clock: Clock) -> (Self, mpsc::Sender<Event>, mpsc::Receiver<Event>) {
         let (events, receiver) = mpsc::channel(WAITING);
         let mut ways = nodes.iter().map(|node| &node.transport);
         let pattern = ways.find(|way| !matches!(way, Transport::Local)).cloned();
@@ -73,7 +73,7 @@ impl NodePool {
         self
     }
 
-    fn add(&mut self, node: Watched) {
+    fn add(&mut self, node: MonitoredNode) {
         let (orders, waiting) = mpsc::channel(16);
         let (stop, stopped) = watch::channel(false);
         let (key, options) = (node.key.clone(), node.options);
@@ -95,12 +95,12 @@ impl NodePool {
             Some(Transport::Local | Transport::Machine(..)) | None => return false,
         };
         let options = self.keepers.values().next().map(|node_task| node_task.options).unwrap_or_default();
-        self.add(Watched { key: key.clone(), transport, options });
+        self.add(MonitoredNode { key: key.clone(), transport, options });
         true
     }
 
     /// Sends an order to the task of a node. If that is not possible, a command ends as not started.
-    pub fn order(&self, node: &NodeKey, order: Order) {
+    pub fn order(&self, node: &NodeKey, order: NodeOrder) {
         hand(self.keepers.get(node).map(|node_task| &node_task.orders), order);
     }
 
@@ -117,26 +117,34 @@ impl NodePool {
     /// Runs a job on a node, after `first` is written to the journal: without that line, a crash would leave a change that no
     /// session undoes. `for_action`: it does not wait for commands that only answer a question. The end is always sent to the
     /// app as an event.
-    pub fn run(&self, run: RunId, node: &NodeKey, job: Job, limit: Duration, for_action: bool, first: Option<Written>) {
+    pub fn run(
+        &self,
+        run: RunId,
+        node: &NodeKey,
+        job: NodeJob,
+        limit: Duration,
+        for_action: bool,
+        first: Option<PendingWrite>,
+    ) {
         let node_task = self.keepers.get(node);
         let sudo = node_task.is_some_and(|node_task| node_task.options.sudo);
         // Without a result, a change may have run. A read-only command can simply be repeated.
         let untold = match &job {
-            Job::Change(_) => Exit::Lost,
+            NodeJob::Change(_) => Exit::Lost,
             _ => Exit::NotStarted("not connected".to_owned()),
         };
         let asks = if for_action { Lane::Check } else { Lane::Command };
         let own = nonce();
         let (argv, lane, nonce) = match job {
-            Job::Ask(argv) => (tool_argv(&argv, sudo), asks, None),
-            Job::Change(argv) => (tool_argv(&argv, sudo), Lane::Action, None),
-            Job::Preview(args) => (preview_argv(PROGRAM, &own, sudo, &args), asks, Some(own)),
-            Job::Logs => (logs_argv(&own), asks, Some(own)),
-            Job::Copies(name) => (copies_argv(&own, sudo, &name), asks, Some(own)),
-            Job::Files(volumes) => (files_argv(&own, &volumes), asks, Some(own)),
+            NodeJob::Ask(argv) => (tool_argv(&argv, sudo), asks, None),
+            NodeJob::Change(argv) => (tool_argv(&argv, sudo), Lane::Action, None),
+            NodeJob::Preview(args) => (preview_argv(PROGRAM, &own, sudo, &args), asks, Some(own)),
+            NodeJob::Logs => (logs_argv(&own), asks, Some(own)),
+            NodeJob::Copies(name) => (copies_argv(&own, sudo, &name), asks, Some(own)),
+            NodeJob::Files(volumes) => (files_argv(&own, &volumes), asks, Some(own)),
         };
         let (answer, result) = oneshot::channel();
-        let order = Order::Run(Ask { argv, lane, limit, asked: instant(), answer });
+        let order = NodeOrder::Run(RunRequest { argv, lane, limit, asked: instant(), answer });
         let (orders, events) = (node_task.map(|node_task| node_task.orders.clone()), self.events.clone());
         tokio::spawn(async move {
             let written = if let Some(first) = first { first.wait().await } else { Ok(()) };
@@ -159,7 +167,7 @@ impl NodePool {
     /// when the receiver is dropped.
     pub fn start_run(&self, node: &NodeKey, argv: Argv, lane: Lane, limit: Duration) -> oneshot::Receiver<Finished> {
         let (answer, result) = oneshot::channel();
-        self.order(node, Order::Run(Ask { argv, lane, limit, asked: instant(), answer }));
+        self.order(node, NodeOrder::Run(RunRequest { argv, lane, limit, asked: instant(), answer }));
         result
     }
 
@@ -188,7 +196,7 @@ impl NodePool {
 }
 
 /// Sends an order to a node task, or refuses it.
-fn hand(orders: Option<&mpsc::Sender<Order>>, order: Order) {
+fn hand(orders: Option<&mpsc::Sender<NodeOrder>>, order: NodeOrder) {
     let Some(orders) = orders else {
         order.refuse("node not monitored");
         return;

@@ -14,12 +14,14 @@ use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use super::backoff::{REFUSED, pause};
 use super::clock::{Clock, instant};
-use super::runs::Ask;
+use super::runs::RunRequest;
 use crate::app::{CommandLine, Event};
 use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Text};
 use crate::observe::{FeedOptions, STREAM_DEADLINE, connection_error, keepalive, watch_argv};
 use crate::transport::{Connection, Lane, Process, Transport};
 use crate::wire::{Exit, NodeKey, Output};
+
+pub use crate::compat::runtime_node_task::*;
 
 /// The timeout of a connection attempt.
 const CONNECT: Duration = Duration::from_secs(20);
@@ -29,7 +31,7 @@ pub const CONNECTING: usize = 5;
 
 /// A node to monitor.
 #[derive(Debug, Clone)]
-pub struct Watched {
+pub struct MonitoredNode {
     /// The address of the node.
     pub key: NodeKey,
     /// How to connect to it.
@@ -40,14 +42,14 @@ pub struct Watched {
 
 /// An order to a node task.
 #[derive(Debug)]
-pub enum Order {
+pub enum NodeOrder {
     /// Run a command.
-    Run(Ask),
+    Run(RunRequest),
     /// Send headers only (`true`) or whole documents.
     Pace(bool),
 }
 
-impl Order {
+impl NodeOrder {
     /// Ends a command as not started, with the reason.
     pub fn refuse(self, why: &str) {
         if let Self::Run(ask) = self {
@@ -56,7 +58,7 @@ impl Order {
     }
 }
 
-impl Watched {
+impl MonitoredNode {
     /// A number from 0 to 1: random, so that nodes are not retried at the same time. In the demo it is reproducible.
     fn jitter(&self, failures: u32) -> f64 {
         let bits = if matches!(self.transport, Transport::Simulated(..)) {
@@ -69,13 +71,13 @@ impl Watched {
 }
 
 /// The channel for the events of a node. The receiver adds the time.
-pub type Events = mpsc::Sender<Event>;
+pub type EventSender = mpsc::Sender<Event>;
 
 /// Monitors a node until `stop` is set.
 pub async fn keep(
-    watched: Watched,
-    events: Events,
-    mut orders: mpsc::Receiver<Order>,
+    watched: MonitoredNode,
+    events: EventSender,
+    mut orders: mpsc::Receiver<NodeOrder>,
     mut stop: watch::Receiver<bool>,
     connecting: Arc<Semaphore>,
     clock: Clock,
@@ -88,8 +90,8 @@ pub async fn keep(
     loop {
         let outcome = attempt(&watched, &events, &mut orders, &mut stop, &connecting, &mut failures, clock).await;
         let (contact, wait) = match outcome {
-            Ended::Closed => return,
-            Ended::Failed(error) => {
+            Disconnect::Closed => return,
+            Disconnect::Failed(error) => {
                 let no = matches!(error.kind, ConnectionErrorKind::HostKey | ConnectionErrorKind::Login);
                 failures += 1;
                 let wait = if no { REFUSED } else { pause(failures, watched.jitter(failures)) };
@@ -111,14 +113,14 @@ pub async fn keep(
 }
 
 /// Refuses all orders while there is no connection. Never returns.
-async fn refuse_all(orders: &mut mpsc::Receiver<Order>) {
+async fn refuse_all(orders: &mut mpsc::Receiver<NodeOrder>) {
     while let Some(order) = orders.recv().await {
         order.refuse("not connected");
     }
     core::future::pending::<()>().await;
 }
 
-enum Ended {
+enum Disconnect {
     /// The app has ended, or the node task was stopped.
     Closed,
     /// The connection failed or was lost.
@@ -127,14 +129,14 @@ enum Ended {
 
 /// Opens one connection and uses it until it ends.
 async fn attempt(
-    watched: &Watched,
-    events: &Events,
-    orders: &mut mpsc::Receiver<Order>,
+    watched: &MonitoredNode,
+    events: &EventSender,
+    orders: &mut mpsc::Receiver<NodeOrder>,
     stop: &mut watch::Receiver<bool>,
     connecting: &Semaphore,
     failures: &mut u32,
     clock: Clock,
-) -> Ended {
+) -> Disconnect {
     let key = &watched.key;
     let connect = async {
         let _turn = connecting.acquire().await;
@@ -142,16 +144,16 @@ async fn attempt(
     };
     let connected = tokio::select! {
         biased;
-        _ = stop.wait_for(|stop| *stop) => return Ended::Closed,
+        _ = stop.wait_for(|stop| *stop) => return Disconnect::Closed,
         connected = connect => connected,
-        () = refuse_all(orders) => return Ended::Closed,
+        () = refuse_all(orders) => return Disconnect::Closed,
     };
     let connection = match connected {
         Ok(connection) => Arc::new(connection),
-        Err(error) => return Ended::Failed(connection_error(key.as_str(), &error.0)),
+        Err(error) => return Disconnect::Failed(connection_error(key.as_str(), &error.0)),
     };
     log::info!("{key}: connected");
-    let mut feeds = Feeds {
+    let mut feeds = Watchers {
         watched,
         connection: &connection,
         events,
@@ -162,7 +164,7 @@ async fn attempt(
     };
     let ended = tokio::select! {
         biased;
-        _ = stop.wait_for(|stop| *stop) => Ended::Closed,
+        _ = stop.wait_for(|stop| *stop) => Disconnect::Closed,
         ended = feeds.run(orders) => ended,
     };
     drop(feeds);
@@ -172,7 +174,7 @@ async fn attempt(
 }
 
 /// A watcher that runs or waits for its restart.
-struct Running {
+struct WatcherState {
     process: Option<Process>,
     next_keepalive: Instant,
     start_at: Instant,
@@ -180,24 +182,24 @@ struct Running {
     began: Instant,
 }
 
-struct Feeds<'a> {
-    watched: &'a Watched,
+struct Watchers<'a> {
+    watched: &'a MonitoredNode,
     connection: &'a Arc<Connection>,
-    events: &'a Events,
-    running: BTreeMap<Feed, Running>,
+    events: &'a EventSender,
+    running: BTreeMap<Feed, WatcherState>,
     last_data: Instant,
     failures: &'a mut u32,
     clock: Clock,
 }
 
-impl Feeds<'_> {
-    async fn run(&mut self, orders: &mut mpsc::Receiver<Order>) -> Ended {
+impl Watchers<'_> {
+    async fn run(&mut self, orders: &mut mpsc::Receiver<NodeOrder>) -> Disconnect {
         if let Err(ended) = self.send(Event::Contact(self.watched.key.clone(), Contact::Connected)).await {
             return ended;
         }
         let now = instant();
         for feed in Feed::ALL {
-            let running = Running { process: None, next_keepalive: now, start_at: now, failures: 0, began: now };
+            let running = WatcherState { process: None, next_keepalive: now, start_at: now, failures: 0, began: now };
             self.running.insert(feed, running);
         }
         self.last_data = now;
@@ -214,7 +216,7 @@ impl Feeds<'_> {
                 biased;
                 order = orders.recv() => match order {
                     Some(order) => self.order(order),
-                    None => return Ended::Closed,
+                    None => return Disconnect::Closed,
                 },
                 (feed, output) = next_output(&mut self.running) => {
                     if let Err(ended) = self.output(feed, output).await {
@@ -224,7 +226,7 @@ impl Feeds<'_> {
                 () = sleep_until(next.min(silent)) => {
                     if instant() >= silent && self.running.values().any(|running| running.process.is_some()) {
                         let message = format!("closed after {} s without data", STREAM_DEADLINE.as_secs());
-                        return Ended::Failed(connection_error(self.watched.key.as_str(), &message));
+                        return Disconnect::Failed(connection_error(self.watched.key.as_str(), &message));
                     }
                 }
             }
@@ -232,7 +234,7 @@ impl Feeds<'_> {
     }
 
     /// Starts the watchers that are due.
-    async fn start_due(&mut self) -> Result<(), Ended> {
+    async fn start_due(&mut self) -> Result<(), Disconnect> {
         let now = instant();
         for feed in Feed::ALL {
             let due =
@@ -244,7 +246,7 @@ impl Feeds<'_> {
         Ok(())
     }
 
-    async fn start(&mut self, feed: Feed) -> Result<(), Ended> {
+    async fn start(&mut self, feed: Feed) -> Result<(), Disconnect> {
         let nonce = nonce();
         let Ok(parsed) = hatui_parsers::frame::Nonce::new(&nonce) else { return Ok(()) };
         let argv = watch_argv(feed, &parsed, self.watched.options);
@@ -262,7 +264,9 @@ impl Feeds<'_> {
                 Ok(())
             }
             Ok(Err(exit)) => self.feed_ended(feed, exit).await,
-            Err(_) => Err(Ended::Failed(connection_error(self.watched.key.as_str(), "timed out starting a watcher"))),
+            Err(_) => {
+                Err(Disconnect::Failed(connection_error(self.watched.key.as_str(), "timed out starting a watcher")))
+            }
         }
     }
 
@@ -287,7 +291,7 @@ impl Feeds<'_> {
             .map_or(far, |next| next.min(far))
     }
 
-    async fn output(&mut self, feed: Feed, output: Output) -> Result<(), Ended> {
+    async fn output(&mut self, feed: Feed, output: Output) -> Result<(), Disconnect> {
         let node = self.watched.key.clone();
         match output {
             Output::Stdout(bytes) => {
@@ -307,7 +311,7 @@ impl Feeds<'_> {
 
     /// Schedules the restart of a watcher, with longer pauses if it fails repeatedly. If all watchers were lost, the
     /// connection counts as lost.
-    async fn feed_ended(&mut self, feed: Feed, exit: Exit) -> Result<(), Ended> {
+    async fn feed_ended(&mut self, feed: Feed, exit: Exit) -> Result<(), Disconnect> {
         let node = self.watched.key.clone();
         let now = instant();
         if let Some(running) = self.running.get_mut(&feed) {
@@ -320,29 +324,29 @@ impl Feeds<'_> {
         log::info!("{node}: {feed} ended: {message}");
         self.send(Event::FeedEnded { node, feed, exit }).await?;
         if lost && self.running.values().all(|running| running.process.is_none()) {
-            return Err(Ended::Failed(connection_error(self.watched.key.as_str(), &message)));
+            return Err(Disconnect::Failed(connection_error(self.watched.key.as_str(), &message)));
         }
         Ok(())
     }
 
-    fn order(&mut self, order: Order) {
+    fn order(&mut self, order: NodeOrder) {
         match order {
-            Order::Pace(headers_only) => {
+            NodeOrder::Pace(headers_only) => {
                 if let Some(process) = self.running.get(&Feed::Pacemaker).and_then(|running| running.process.as_ref()) {
                     process.write(if headers_only { b"h\n" } else { b"d\n" });
                 }
             }
-            Order::Run(ask) => ask.start(Arc::clone(self.connection)),
+            NodeOrder::Run(ask) => ask.start(Arc::clone(self.connection)),
         }
     }
 
-    async fn send(&self, event: Event) -> Result<(), Ended> {
-        self.events.send(event).await.map_err(|_| Ended::Closed)
+    async fn send(&self, event: Event) -> Result<(), Disconnect> {
+        self.events.send(event).await.map_err(|_| Disconnect::Closed)
     }
 }
 
 /// The next output of any running watcher. Waits forever if none runs.
-async fn next_output(running: &mut BTreeMap<Feed, Running>) -> (Feed, Output) {
+async fn next_output(running: &mut BTreeMap<Feed, WatcherState>) -> (Feed, Output) {
     poll_fn(|context| {
         let mut processes = running.iter_mut().filter_map(|(feed, running)| Some((*feed, running.process.as_mut()?)));
         let ready = processes.find_map(|(feed, process)| match process.poll_next(context) {

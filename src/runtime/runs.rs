@@ -10,12 +10,14 @@ use super::clock::instant;
 use crate::transport::{Connection, Finished, Lane};
 use crate::wire::{Argv, Exit};
 
+pub use crate::compat::runtime_runs::*;
+
 /// How long a command may wait for its node task. A later start could be after the verdict of its action.
 const LATEST: Duration = Duration::from_secs(20);
 
 /// A command to run on a node.
 #[derive(Debug)]
-pub struct Ask {
+pub struct RunRequest {
     /// The command.
     pub argv: Argv,
     /// Its lane.
@@ -28,7 +30,7 @@ pub struct Ask {
     pub answer: oneshot::Sender<Finished>,
 }
 
-impl Ask {
+impl RunRequest {
     /// Starts the command and returns immediately.
     pub(super) fn start(self, connection: Arc<Connection>) {
         if instant() - self.asked >= LATEST {
@@ -60,7 +62,7 @@ mod tests {
     async fn a_command_that_waited_too_long_is_not_started() {
         let connection = Arc::new(Transport::Local.connect(LATEST).await.unwrap());
         let (answer, result) = oneshot::channel();
-        let ask = Ask { argv: Argv::new("true"), lane: Lane::Action, limit: LATEST, asked: instant(), answer };
+        let ask = RunRequest { argv: Argv::new("true"), lane: Lane::Action, limit: LATEST, asked: instant(), answer };
         tokio::time::advance(LATEST).await;
         ask.start(connection);
         assert!(matches!(result.await.unwrap().exit, Exit::NotStarted(_)));

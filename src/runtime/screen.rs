@@ -15,8 +15,8 @@ use super::clock::{Clock, instant};
 use super::effects::perform;
 use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
-use super::state::State;
-use super::terminal::Guard;
+use super::state::StateDir;
+use super::terminal::TerminalGuard;
 use super::{fault_offers, input};
 use crate::app::{App, Effect, Event};
 use crate::model::Text;
@@ -44,12 +44,12 @@ pub struct Session {
     /// Whether the mouse is used.
     pub mouse: bool,
     /// Journal, audit log and times on disk.
-    pub state: State,
+    pub state: StateDir,
 }
 
 /// Runs a session until the user quits.
 pub async fn run(mut session: Session) -> io::Result<()> {
-    let mut guard = Guard::take(session.mouse)?;
+    let mut guard = TerminalGuard::take(session.mouse)?;
     let outcome = event_loop(&mut session, &mut guard).await;
     drop(guard);
     for message in session.app.parting() {
@@ -60,7 +60,7 @@ pub async fn run(mut session: Session) -> io::Result<()> {
     outcome
 }
 
-async fn event_loop(session: &mut Session, guard: &mut Guard) -> io::Result<()> {
+async fn event_loop(session: &mut Session, guard: &mut TerminalGuard) -> io::Result<()> {
     let mut keys = EventStream::new();
     let mut interrupts = Interrupts::listen()?;
     // Without a terminal nothing is drawn, but running actions are still finished or undone.
@@ -102,16 +102,16 @@ async fn event_loop(session: &mut Session, guard: &mut Guard) -> io::Result<()> 
             raw = poll_fn(|context| Pin::new(&mut keys).poll_next(context)), if !gone => if let Some(Ok(raw)) = raw {
                 match input::event(&raw, &session.app, &session.look) {
                     Some(event) => session.take(event, guard),
-                    None => Changed::default(),
+                    None => LoopAction::default(),
                 }
             } else {
                 gone = true;
                 session.take(Event::Terminate, guard)
             },
-            () = sleep_until(due), if changed.draw && !gone => Changed::default(),
+            () = sleep_until(due), if changed.draw && !gone => LoopAction::default(),
             event = session.seen.recv() => match event {
                 Some(event) => session.take(event, guard),
-                None => Changed { quit: true, draw: false },
+                None => LoopAction { quit: true, draw: false },
             },
             _ = tick.tick() => {
                 if let Some(demo) = &session.demo {
@@ -123,7 +123,7 @@ async fn event_loop(session: &mut Session, guard: &mut Guard) -> io::Result<()> 
                 session.take(Event::Tick, guard)
             }
         };
-        changed = Changed { quit: more.quit, draw: changed.draw || more.draw };
+        changed = LoopAction { quit: more.quit, draw: changed.draw || more.draw };
     }
     outcome
 }
@@ -133,7 +133,7 @@ const CONTINUED: i32 = 18;
 
 /// The result of an event for the loop.
 #[derive(Debug, Clone, Copy, Default)]
-struct Changed {
+struct LoopAction {
     quit: bool,
     draw: bool,
 }
@@ -144,8 +144,8 @@ impl Session {
     }
 
     /// Passes an event to the app and performs the effects. Errors of the terminal are ignored: the next frame fails too.
-    fn take(&mut self, event: Event, guard: &mut Guard) -> Changed {
-        let mut changed = Changed { quit: false, draw: false };
+    fn take(&mut self, event: Event, guard: &mut TerminalGuard) -> LoopAction {
+        let mut changed = LoopAction { quit: false, draw: false };
         let mut effects = VecDeque::from(self.update(event));
         while let Some(effect) = effects.pop_front() {
             match effect {

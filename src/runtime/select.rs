@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use super::node_task::Watched;
+use super::node_task::MonitoredNode;
 use crate::cli::Options;
 use crate::config::{ClusterConfig, Config, NodeAddress};
 use crate::error::UserError;
@@ -21,7 +21,7 @@ pub struct Selection {
     /// The name of the cluster in the clusters file.
     pub title: Option<String>,
     /// The nodes.
-    pub nodes: Vec<Watched>,
+    pub nodes: Vec<MonitoredNode>,
     /// Whether all actions are disabled.
     pub read_only: bool,
     /// The options for ssh.
@@ -75,7 +75,7 @@ impl ConnectionSettings {
 }
 
 /// A selected node, with the defaults of its cluster.
-pub(crate) struct Named {
+pub(crate) struct SelectedNode {
     pub(crate) address: NodeAddress,
     /// Whether it is this host.
     pub(crate) local: bool,
@@ -100,7 +100,7 @@ pub(crate) async fn meant(
     options: &Options,
     config: &Config,
     paths: &HostPaths,
-) -> Result<(Option<String>, Vec<Named>, ConnectionSettings), UserError> {
+) -> Result<(Option<String>, Vec<SelectedNode>, ConnectionSettings), UserError> {
     let mut settings = ConnectionSettings::new(options);
     let mut title = None;
     let named = if let Some(name) = &options.cluster {
@@ -129,7 +129,7 @@ pub(crate) async fn meant(
 }
 
 /// Adds the transport to each node: local for this host, ssh for the others.
-fn watched(named: Vec<Named>, ssh: Option<&Arc<SshOptions>>, options: FeedOptions) -> Vec<Watched> {
+fn watched(named: Vec<SelectedNode>, ssh: Option<&Arc<SshOptions>>, options: FeedOptions) -> Vec<MonitoredNode> {
     let each = unique(named).into_iter().filter_map(|(key, node)| {
         let transport = match (ssh, node.local) {
             (_, true) => Transport::Local,
@@ -141,7 +141,7 @@ fn watched(named: Vec<Named>, ssh: Option<&Arc<SshOptions>>, options: FeedOption
             }),
             (None, false) => return None,
         };
-        Some(Watched { key, transport, options })
+        Some(MonitoredNode { key, transport, options })
     });
     each.collect()
 }
@@ -150,13 +150,13 @@ fn from_cluster(
     cluster: &ClusterConfig,
     settings: &mut ConnectionSettings,
     paths: &HostPaths,
-) -> Result<Vec<Named>, UserError> {
+) -> Result<Vec<SelectedNode>, UserError> {
     settings.add(cluster);
     Ok(mark_local(listed(cluster)?, paths))
 }
 
 /// The nodes of a cluster in the clusters file, with its default user and port.
-fn listed(cluster: &ClusterConfig) -> Result<Vec<Named>, UserError> {
+fn listed(cluster: &ClusterConfig) -> Result<Vec<SelectedNode>, UserError> {
     let mut named = parse_all(&cluster.nodes)?;
     for node in &mut named {
         node.address.user = node.address.user.take().or_else(|| cluster.user.clone());
@@ -172,14 +172,14 @@ pub(crate) fn alone(
     options: &Options,
     config: &Config,
     paths: &HostPaths,
-) -> Result<(Vec<Named>, ConnectionSettings), UserError> {
+) -> Result<(Vec<SelectedNode>, ConnectionSettings), UserError> {
     let (mut settings, mut address) = (ConnectionSettings::new(options), NodeAddress::parse(node)?);
     let clusters = match &options.cluster {
         Some(name) => vec![config.cluster(name)?],
         None => config.clusters.values().collect(),
     };
     for cluster in clusters {
-        let same = |known: &Named| {
+        let same = |known: &SelectedNode| {
             let port = known.address.port.unwrap_or(22);
             known.address.host == address.host && address.port.is_none_or(|given| given == port)
         };
@@ -193,11 +193,11 @@ pub(crate) fn alone(
             break;
         }
     }
-    Ok((mark_local(vec![Named { address, local: false }], paths), settings))
+    Ok((mark_local(vec![SelectedNode { address, local: false }], paths), settings))
 }
 
 /// Marks this host, which needs no ssh. An address with a user or a port is always reached by ssh.
-fn mark_local(mut named: Vec<Named>, paths: &HostPaths) -> Vec<Named> {
+fn mark_local(mut named: Vec<SelectedNode>, paths: &HostPaths) -> Vec<SelectedNode> {
     for node in named.iter_mut().filter(|node| node.address.user.is_none() && node.address.port.is_none()) {
         node.local = is_local_host(paths.host.as_deref(), &node.address.host);
     }
@@ -211,8 +211,8 @@ pub(super) fn is_local_host(own: Option<&str>, name: &str) -> bool {
     !own.is_empty() && (name.eq_ignore_ascii_case(own) || name.eq_ignore_ascii_case(short))
 }
 
-fn parse_all(nodes: &[String]) -> Result<Vec<Named>, UserError> {
-    nodes.iter().map(|node| Ok(Named { address: NodeAddress::parse(node)?, local: false })).collect()
+fn parse_all(nodes: &[String]) -> Result<Vec<SelectedNode>, UserError> {
+    nodes.iter().map(|node| Ok(SelectedNode { address: NodeAddress::parse(node)?, local: false })).collect()
 }
 
 /// Prepares ssh with another configuration than `~/.ssh/config`, if given, and with options that come before it.
@@ -238,9 +238,9 @@ pub(crate) fn prepare_ssh(
 }
 
 /// The keys of the nodes: the host, with the port if several nodes have the same host.
-fn unique(named: Vec<Named>) -> Vec<(NodeKey, Named)> {
+fn unique(named: Vec<SelectedNode>) -> Vec<(NodeKey, SelectedNode)> {
     let hosts: Vec<String> = named.iter().map(|node| node.address.host.clone()).collect();
-    let mut keyed: Vec<(NodeKey, Named)> = Vec::new();
+    let mut keyed: Vec<(NodeKey, SelectedNode)> = Vec::new();
     for node in named {
         let shared = hosts.iter().filter(|host| **host == node.address.host).count() > 1;
         let key = match (shared, node.address.port) {
@@ -266,7 +266,7 @@ fn nothing(cause: Option<String>) -> UserError {
 }
 
 /// Lists the nodes of the cluster that this host belongs to.
-async fn detect() -> Result<Vec<Named>, UserError> {
+async fn detect() -> Result<Vec<SelectedNode>, UserError> {
     let local = Transport::Local.connect(Duration::from_secs(1)).await.map_err(|_| nothing(None))?;
     let limit = Duration::from_secs(5);
     let name = local.run(&tool_path("crm_node").arg("-n"), Lane::Command, limit).await;
@@ -278,7 +278,7 @@ async fn detect() -> Result<Vec<Named>, UserError> {
 }
 
 /// The nodes from the output of `crm_node -n` and `crm_node -l`.
-fn detected(name: &Finished, list: &Finished) -> Result<Vec<Named>, UserError> {
+fn detected(name: &Finished, list: &Finished) -> Result<Vec<SelectedNode>, UserError> {
     for (flag, output) in [("-n", name), ("-l", list)] {
         match &output.exit {
             Exit::Code(0) => {}
@@ -297,12 +297,12 @@ fn detected(name: &Finished, list: &Finished) -> Result<Vec<Named>, UserError> {
 }
 
 /// The nodes in `list`, the output of `crm_node -l`; `None` if `name`, this host, is not among them.
-fn found(name: &str, list: &str) -> Option<Vec<Named>> {
-    let named: Vec<Named> = members(list)
+fn found(name: &str, list: &str) -> Option<Vec<SelectedNode>> {
+    let named: Vec<SelectedNode> = members(list)
         .into_iter()
         .filter_map(|member| {
             let local = member == name;
-            Some(Named { address: NodeAddress::parse(&member).ok()?, local })
+            Some(SelectedNode { address: NodeAddress::parse(&member).ok()?, local })
         })
         .collect();
     named.iter().any(|node| node.local).then_some(named)

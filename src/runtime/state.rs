@@ -15,12 +15,14 @@ use serde::{Deserialize, Serialize};
 use tokio::task::JoinHandle;
 
 use lines::{AUDIT, JOURNAL, LineFile, TIMES};
-pub use writer::Written;
+pub use writer::PendingWrite;
 
 use crate::action::JournalEntry;
-use crate::app::{Audit, Event, PastTime};
+use crate::app::{Audit, DurationRecord, Event};
 use crate::format::{Document, NewerFormat, with_deprecated_keys};
 use crate::transport::{OwnFolder, private_file};
+
+pub use crate::compat::runtime_state::*;
 
 /// The number of times that are read.
 const KEPT_TIMES: usize = 200;
@@ -30,7 +32,7 @@ const SESSIONS: &str = "sessions";
 
 /// The state directory, or none (in the demo and in tests).
 #[derive(Debug, Clone, Default)]
-pub struct State {
+pub struct StateDir {
     directory: Option<PathBuf>,
     user: String,
     host: String,
@@ -67,7 +69,7 @@ struct AuditLine<'a> {
     title: &'a str,
 }
 
-impl State {
+impl StateDir {
     /// A state that is not saved.
     pub fn nowhere() -> Self {
         Self::default()
@@ -89,8 +91,8 @@ impl State {
     /// are skipped.
     pub fn read(&self) -> Option<Event> {
         let directory = self.directory.as_ref()?;
-        let mut times: Vec<PastTime> = Vec::new();
-        for time in TIMES.read::<PastTime>(directory) {
+        let mut times: Vec<DurationRecord> = Vec::new();
+        for time in TIMES.read::<DurationRecord>(directory) {
             // A later line can replace an earlier one about the same interruption.
             match times.iter_mut().rev().take(KEPT_TIMES).find(|earlier| earlier.is_same(&time)) {
                 Some(earlier) => *earlier = time,
@@ -105,7 +107,7 @@ impl State {
         Some(Event::Past { left: left.collect(), times })
     }
 
-    /// A message for each file with lines of a later release, which [`State::read`] leaves out.
+    /// A message for each file with lines of a later release, which [`StateDir::read`] leaves out.
     fn newer_formats(&self) -> Vec<String> {
         let Some(directory) = &self.directory else { return Vec::new() };
         let message = |file: LineFile| {
@@ -181,7 +183,7 @@ impl State {
     }
 
     /// Records the time of an action or failover.
-    pub fn keep_time(&self, time: &PastTime) -> io::Result<()> {
+    pub fn keep_time(&self, time: &DurationRecord) -> io::Result<()> {
         self.append(TIMES, time)
     }
 
@@ -199,16 +201,16 @@ mod tests {
 
     use super::lines::FULL;
     use super::*;
-    use crate::action::Left;
+    use crate::action::TemporaryChange;
     use crate::model::Text;
 
     #[test]
     fn an_entry_is_kept_until_its_change_is_undone() {
         let folder = std::env::temp_dir().join(format!("hatui-state-{}", std::process::id()));
-        let state = State::within(&folder, "night", "desk").unwrap();
+        let state = StateDir::within(&folder, "night", "desk").unwrap();
         // Entries of the first session are hidden while it holds its lock.
-        let next = State::within(&folder, "night", "desk").unwrap();
-        let left = |id: &str| Left::Constraint { id: Text::new(id) };
+        let next = StateDir::within(&folder, "night", "desk").unwrap();
+        let left = |id: &str| TemporaryChange::Constraint { id: Text::new(id) };
         let entry = |cluster: &str, id: &str| JournalEntry::new((cluster, Vec::new()), "move", 1, &left(id));
         for (cluster, id) in [("shop", "hatui-move-a"), ("shop", "hatui-move-b"), ("other", "hatui-move-a")] {
             state.remember(&entry(cluster, id)).unwrap();
@@ -230,15 +232,16 @@ mod tests {
     #[test]
     fn a_line_cut_off_by_a_crash_damages_no_other_line() {
         let folder = std::env::temp_dir().join(format!("hatui-state-cut-{}", std::process::id()));
-        let state = State::within(&folder, "night", "desk").unwrap();
-        let entry =
-            |id: &str| JournalEntry::new(("shop", Vec::new()), "move", 1, &Left::Constraint { id: Text::new(id) });
+        let state = StateDir::within(&folder, "night", "desk").unwrap();
+        let entry = |id: &str| {
+            JournalEntry::new(("shop", Vec::new()), "move", 1, &TemporaryChange::Constraint { id: Text::new(id) })
+        };
         std::fs::write(folder.join("journal.jsonl"), b"\xff\xfe not ours\n{\"cluster\":\"sh").unwrap();
         state.remember(&entry("hatui-move-a")).unwrap();
         state.remember(&entry("hatui-move-b")).unwrap();
         state.forget(&entry("hatui-move-a")).unwrap();
         drop(state);
-        let next = State::within(&folder, "night", "desk").unwrap();
+        let next = StateDir::within(&folder, "night", "desk").unwrap();
         let Some(Event::Past { left, .. }) = next.read() else { panic!("no state") };
         assert_eq!(left, [entry("hatui-move-b")]);
         let kept = std::fs::read(folder.join("journal.jsonl")).unwrap();
@@ -249,7 +252,7 @@ mod tests {
     #[test]
     fn the_audit_log_has_user_command_node_and_exit() {
         let folder = std::env::temp_dir().join(format!("hatui-state-audit-{}", std::process::id()));
-        let state = State::within(&folder, "night", "desk").unwrap();
+        let state = StateDir::within(&folder, "night", "desk").unwrap();
         let mut audit = Audit {
             at: crate::wire::Stamp::from_secs(1_800_000_000),
             cluster: "shop".to_owned(),
@@ -280,7 +283,7 @@ mod tests {
     #[test]
     fn long_files_are_rotated() {
         let folder = std::env::temp_dir().join(format!("hatui-state-long-{}", std::process::id()));
-        let state = State::within(&folder, "night", "desk").unwrap();
+        let state = StateDir::within(&folder, "night", "desk").unwrap();
         let length = |name: &str| std::fs::metadata(folder.join(name)).map(|file| file.len()).ok();
         for round in 1..=2 {
             for file in [AUDIT, JOURNAL] {

@@ -13,6 +13,8 @@ use ratatui::Terminal;
 use ratatui::backend::CrosstermBackend;
 use ratatui::layout::Rect;
 
+pub use crate::compat::runtime_terminal::*;
+
 /// Whether the terminal is set up for hatui. Restoring it twice must do nothing.
 static TAKEN: AtomicBool = AtomicBool::new(false);
 
@@ -21,14 +23,14 @@ static PENDING: Mutex<Vec<String>> = Mutex::new(Vec::new());
 
 /// The terminal. Dropping the guard restores it.
 #[derive(Debug)]
-pub struct Guard {
+pub struct TerminalGuard {
     /// The terminal to draw on. It is not dropped: ratatui would panic if the terminal is closed, and the last lines of the
     /// journal and the audit log would be lost.
     pub terminal: ManuallyDrop<Terminal<CrosstermBackend<Stdout>>>,
     mouse: bool,
 }
 
-impl Guard {
+impl TerminalGuard {
     /// Sets up the terminal.
     pub fn take(mouse: bool) -> io::Result<Self> {
         enter(mouse)?;
@@ -59,7 +61,7 @@ impl Guard {
     }
 }
 
-impl Drop for Guard {
+impl Drop for TerminalGuard {
     fn drop(&mut self) {
         give_back();
     }

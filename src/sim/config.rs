@@ -1,6 +1,6 @@
 //! Queries on the `configuration` section of a CIB: options, nodes, resources and constraints.
 
-use super::status::Role;
+use super::status::SimRole;
 use super::xml::Element;
 
 impl Element {
@@ -63,7 +63,7 @@ impl Element {
     }
 
     /// Milliseconds between the monitors of a primitive in a role.
-    pub(super) fn monitor_ms(&self, role: Role) -> u32 {
+    pub(super) fn monitor_ms(&self, role: SimRole) -> u32 {
         let mut monitors = self.all("operations").flat_map(|operations| &operations.children);
         let monitor = monitors.find(|op| op.get("role").is_none_or(|wanted| wanted == role.word()));
         let interval = monitor.and_then(|op| op.get("interval")).unwrap_or_default();

@@ -1,18 +1,18 @@
 //! `drbdadm` on a node: roles, connections, resync and verify, with the errors of DRBD.
 
-use super::answers::Answer;
-use super::replication::{Connection, Data, Resync};
-use super::status::{Ix, Role};
-use super::world::{Event, World};
+use super::answers::ToolOutput;
+use super::replication::{SimConnectionState, SimDiskState, SimResync};
+use super::status::{Ix, SimRole};
+use super::world::{SimEvent, World};
 
 /// Why DRBD refuses something, and its exit code.
-type Refusal = (&'static str, u8);
+type DrbdError = (&'static str, u8);
 
-const NO_GOOD_DATA: Refusal = ("(-2) Need access to UpToDate data", 17);
+const NO_GOOD_DATA: DrbdError = ("(-2) Need access to UpToDate data", 17);
 
 impl World {
     /// Runs `drbdadm VERB RESOURCE`; `None`: it is a query.
-    pub(super) fn drbdadm(&mut self, node: Ix, args: &[&str]) -> Option<Answer> {
+    pub(super) fn drbdadm(&mut self, node: Ix, args: &[&str]) -> Option<ToolOutput> {
         let verbs = [
             "connect",
             "disconnect",
@@ -29,12 +29,12 @@ impl World {
         let name = args.iter().copied().rfind(|word| !word.starts_with('-') && *word != verb)?;
         let found = self.disk_named(name).and_then(|index| Some((index, self.disks[index].end(node)?)));
         let Some((index, end)) = found else {
-            return Some(Answer::error(format!("'{name}' not defined in your config (for this host).\n"), 1, 8));
+            return Some(ToolOutput::error(format!("'{name}' not defined in your config (for this host).\n"), 1, 8));
         };
         if args.iter().any(|word| matches!(*word, "-d" | "--dry-run")) {
             let discards = if args.contains(&"--discard-my-data") { " --discard-my-data" } else { "" };
             let out = self.dry_run(index, end, verb, name);
-            return Some(Answer::text(format!("{}{discards}\n", out.trim_end()), 8));
+            return Some(ToolOutput::text(format!("{}{discards}\n", out.trim_end()), 8));
         }
         self.disk(index);
         let refusal = match verb {
@@ -55,16 +55,16 @@ impl World {
             "verify" => self.verify(index, end),
             "attach" => {
                 let why = "0: Failure: (124) Device is attached to a disk (use detach first)\n";
-                return Some(Answer::error(why, 10, 30));
+                return Some(ToolOutput::error(why, 10, 30));
             }
             // The simulated disks have a fixed size.
             "resize" => None,
             _ => self.invalidate(index, end),
         };
         self.drbd_moved(index);
-        let Some((why, code)) = refusal else { return Some(Answer::text("", 45)) };
+        let Some((why, code)) = refusal else { return Some(ToolOutput::text("", 45)) };
         let failed = format!("Command 'drbdsetup {verb} {name}' terminated with exit code {code}\n");
-        Some(Answer::error(format!("{name}: State change failed: {why}\n{failed}"), code, 30))
+        Some(ToolOutput::error(format!("{name}: State change failed: {why}\n{failed}"), code, 30))
     }
 
     /// The output of `drbdadm -d`: the commands that it would run.
@@ -79,21 +79,21 @@ impl World {
 
     fn connect(&mut self, index: usize, end: usize, discards: bool) {
         let copy = &mut self.disks[index].copies[end];
-        if copy.connection == Connection::StandAlone {
-            copy.connection = Connection::Connecting;
+        if copy.connection == SimConnectionState::StandAlone {
+            copy.connection = SimConnectionState::Connecting;
             copy.discards = discards;
-            self.soon(900, Event::Wire(index));
+            self.soon(900, SimEvent::Wire(index));
         }
     }
 
-    fn promote(&mut self, index: usize, end: usize) -> Option<Refusal> {
+    fn promote(&mut self, index: usize, end: usize) -> Option<DrbdError> {
         let generation = self.next_id();
         let disk = &mut self.disks[index];
         let connected = disk.connected();
         if connected && disk.copies[1 - end].primary {
             return Some(("(-1) Multiple primaries not allowed by config", 11));
         }
-        if disk.copies[end].data != Data::UpToDate {
+        if disk.copies[end].data != SimDiskState::UpToDate {
             return Some(NO_GOOD_DATA);
         }
         if !disk.copies[end].primary && !connected {
@@ -104,13 +104,13 @@ impl World {
     }
 
     /// Demotes one end. Fails if a file system on the device is mounted.
-    fn demote(&mut self, index: usize, end: usize) -> Option<Refusal> {
+    fn demote(&mut self, index: usize, end: usize) -> Option<DrbdError> {
         let device = format!("/dev/drbd{}", self.disks[index].spec.minor);
         let copy = &mut self.disks[index].copies[end];
         let running = &self.machines[copy.node].lrm;
         let mut mounts =
             self.scenario.configuration.primitives().filter(|(_, one)| one.pair("device") == Some(&device));
-        if mounts.any(|(_, mount)| running.get(mount.id()).is_some_and(|instance| instance.role != Role::Stopped)) {
+        if mounts.any(|(_, mount)| running.get(mount.id()).is_some_and(|instance| instance.role != SimRole::Stopped)) {
             return Some(("(-12) Device is held open by someone", 11));
         }
         copy.primary = false;
@@ -123,26 +123,26 @@ impl World {
         if let Some(resync) = disk.resync.as_mut() {
             resync.rate = 0;
         }
-        self.soon(120, Event::Resync(index));
+        self.soon(120, SimEvent::Resync(index));
     }
 
-    fn verify(&mut self, index: usize, end: usize) -> Option<Refusal> {
+    fn verify(&mut self, index: usize, end: usize) -> Option<DrbdError> {
         let disk = &mut self.disks[index];
         if !disk.connected() || disk.resync.is_some() {
             return Some(("(-15) Need a connection to start verify or resync", 11));
         }
         let total = disk.spec.size_kib;
-        disk.resync = Some(Resync { source: end, exchanging: false, verify: true, total, left: total, rate: 0 });
-        self.soon(120, Event::Resync(index));
+        disk.resync = Some(SimResync { source: end, exchanging: false, verify: true, total, left: total, rate: 0 });
+        self.soon(120, SimEvent::Resync(index));
         None
     }
 
-    fn invalidate(&mut self, index: usize, end: usize) -> Option<Refusal> {
+    fn invalidate(&mut self, index: usize, end: usize) -> Option<DrbdError> {
         let disk = &mut self.disks[index];
-        if disk.copies[end].primary || !disk.connected() || disk.copies[1 - end].data != Data::UpToDate {
+        if disk.copies[end].primary || !disk.connected() || disk.copies[1 - end].data != SimDiskState::UpToDate {
             return Some(NO_GOOD_DATA);
         }
-        disk.copies[end].data = Data::Outdated;
+        disk.copies[end].data = SimDiskState::Outdated;
         self.begin_resync(index, 1 - end, u64::MAX);
         None
     }
@@ -150,7 +150,7 @@ impl World {
 
 #[cfg(test)]
 mod tests {
-    use crate::sim::What;
+    use crate::sim::FaultTarget;
     use crate::sim::tests::Bench;
 
     /// The states on a node, without the counters.
@@ -163,7 +163,7 @@ mod tests {
     fn a_split_brain_ends_when_one_end_discards_its_data() {
         let mut bench = Bench::new("two-nodes", 1);
         bench.wait(20_000);
-        bench.breaks(What::Data(0));
+        bench.breaks(FaultTarget::Data(0));
         bench.wait(2000);
         // Without `--discard-my-data`, the connection becomes StandAlone again.
         for node in ["ha-node-2", "ha-node-1"] {

@@ -4,14 +4,14 @@ use super::xml::Element;
 
 /// The result of a command: output, exit code, and whether the CIB changed.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct Edited {
+pub(super) struct EditResult {
     pub(super) out: String,
     pub(super) err: String,
     pub(super) code: u8,
     pub(super) changed: bool,
 }
 
-impl Edited {
+impl EditResult {
     fn changed(out: String) -> Self {
         Self { out, changed: true, ..Self::default() }
     }
@@ -36,7 +36,7 @@ pub(super) fn has(args: &[&str], options: &[&str]) -> bool {
 }
 
 /// Runs a command on a CIB; `None`: it does not change the configuration.
-pub(super) fn edit(cib: &mut Element, program: &str, args: &[&str]) -> Option<Edited> {
+pub(super) fn edit(cib: &mut Element, program: &str, args: &[&str]) -> Option<EditResult> {
     let before = cib.clone();
     let edited = match program {
         "cibadmin" if has(args, &["--create", "-C"]) => create(cib, value(args, &["--xml-text", "-X"])?),
@@ -75,16 +75,16 @@ pub(super) fn edit(cib: &mut Element, program: &str, args: &[&str]) -> Option<Ed
         cib.set("epoch", &epoch.to_string());
         cib.set("num_updates", "0");
     }
-    Some(Edited { changed: *cib != before, ..edited })
+    Some(EditResult { changed: *cib != before, ..edited })
 }
 
 fn configuration<'a>(cib: &'a mut Element, section: &str) -> &'a mut Element {
     cib.child_mut("configuration").child_mut(section)
 }
 
-fn create(cib: &mut Element, text: &str) -> Edited {
+fn create(cib: &mut Element, text: &str) -> EditResult {
     let Ok(element) = Element::parse(text) else {
-        return Edited::refused("Call failed: Update does not conform to the configured schema\n", 78);
+        return EditResult::refused("Call failed: Update does not conform to the configured schema\n", 78);
     };
     let known = cib.child("configuration").is_some_and(|all| all.find_id(element.id()).is_some());
     let rsc = element.get("rsc").unwrap_or_default();
@@ -101,36 +101,36 @@ fn create(cib: &mut Element, text: &str) -> Edited {
             ],
         );
         let out = Element::new("failed", &[]).with(failed.with(element)).to_string();
-        return Edited { out, err: "Call failed: File exists\n".to_owned(), code: 108, changed: false };
+        return EditResult { out, err: "Call failed: File exists\n".to_owned(), code: 108, changed: false };
     }
     if element.name != "rsc_location" || !there {
-        return Edited::refused("Call failed: Update does not conform to the configured schema\n", 78);
+        return EditResult::refused("Call failed: Update does not conform to the configured schema\n", 78);
     }
     configuration(cib, "constraints").children.push(element);
-    Edited::changed(String::new())
+    EditResult::changed(String::new())
 }
 
 /// Replaces a constraint by its id.
-fn replace(cib: &mut Element, text: &str) -> Edited {
+fn replace(cib: &mut Element, text: &str) -> EditResult {
     let Ok(element) = Element::parse(text) else {
-        return Edited::refused("Call failed: Update does not conform to the configured schema\n", 78);
+        return EditResult::refused("Call failed: Update does not conform to the configured schema\n", 78);
     };
     let constraints = &mut configuration(cib, "constraints").children;
     let Some(old) = constraints.iter_mut().find(|old| old.name == element.name && old.id() == element.id()) else {
-        return Edited::refused("Call failed: No such device or address\n", 105);
+        return EditResult::refused("Call failed: No such device or address\n", 105);
     };
     *old = element;
-    Edited::changed(String::new())
+    EditResult::changed(String::new())
 }
 
 /// Deletes a constraint by its id. An unknown id is not an error.
-fn delete(cib: &mut Element, text: &str) -> Edited {
+fn delete(cib: &mut Element, text: &str) -> EditResult {
     let Ok(element) = Element::parse(text) else {
-        return Edited::refused("Call failed: Update does not conform to the configured schema\n", 78);
+        return EditResult::refused("Call failed: Update does not conform to the configured schema\n", 78);
     };
     let same = |child: &Element| child.name == element.name && child.get("id") == element.get("id");
     configuration(cib, "constraints").children.retain(|child| !same(child));
-    Edited::changed(String::new())
+    EditResult::changed(String::new())
 }
 
 fn put(set: &mut Element, name: &str, value: &str) -> String {
@@ -149,14 +149,14 @@ fn take(set: &mut Element, name: &str) -> Option<String> {
     Some(set.children.remove(place).id().to_owned())
 }
 
-fn node_attribute(cib: &mut Element, node: &str, name: &str, value: Option<&str>) -> Edited {
+fn node_attribute(cib: &mut Element, node: &str, name: &str, value: Option<&str>) -> EditResult {
     let nodes = configuration(cib, "nodes");
     let Some(found) = nodes.children.iter_mut().find(|found| found.get("uname") == Some(node)) else {
-        return Edited::refused(&format!("crm_attribute: Could not map name={node} to a UUID\n"), 105);
+        return EditResult::refused(&format!("crm_attribute: Could not map name={node} to a UUID\n"), 105);
     };
     let id = format!("nodes-{}", found.id());
     if value.is_none() && found.child("instance_attributes").is_none() {
-        return Edited::default();
+        return EditResult::default();
     }
     let set = found.child_mut("instance_attributes");
     if set.get("id").is_none() {
@@ -164,24 +164,24 @@ fn node_attribute(cib: &mut Element, node: &str, name: &str, value: Option<&str>
     }
     if let Some(value) = value {
         put(set, name, value);
-        return Edited::changed(String::new());
+        return EditResult::changed(String::new());
     }
     let gone = take(set, name);
     let message = gone.map(|id| format!("Deleted nodes attribute: id={id} name={name}\n"));
-    Edited::changed(message.unwrap_or_default())
+    EditResult::changed(message.unwrap_or_default())
 }
 
-fn option(cib: &mut Element, name: &str, value: Option<&str>) -> Edited {
+fn option(cib: &mut Element, name: &str, value: Option<&str>) -> EditResult {
     let set = configuration(cib, "crm_config").child_mut("cluster_property_set");
     if set.get("id").is_none() {
         set.set("id", "cib-bootstrap-options");
     }
     if let Some(value) = value {
         put(set, name, value);
-        return Edited::changed(String::new());
+        return EditResult::changed(String::new());
     }
     let message = take(set, name).map(|id| format!("Deleted crm_config option: id={id} name={name}\n"));
-    Edited::changed(message.unwrap_or_default())
+    EditResult::changed(message.unwrap_or_default())
 }
 
 /// The resource whose attributes are changed (for the member of a clone, the clone), and the tool's notice about that.
@@ -202,9 +202,9 @@ fn find<'a>(element: &'a mut Element, id: &str) -> Option<&'a mut Element> {
     element.children.iter_mut().find_map(|child| find(child, id))
 }
 
-fn set_meta(cib: &mut Element, rsc: &str, name: &str, value: &str) -> Edited {
-    let Some((id, message)) = owner(cib, rsc) else { return Edited::not_found(&format!("Resource '{rsc}'")) };
-    let Some(element) = find(configuration(cib, "resources"), &id) else { return Edited::default() };
+fn set_meta(cib: &mut Element, rsc: &str, name: &str, value: &str) -> EditResult {
+    let Some((id, message)) = owner(cib, rsc) else { return EditResult::not_found(&format!("Resource '{rsc}'")) };
+    let Some(element) = find(configuration(cib, "resources"), &id) else { return EditResult::default() };
     // In the schema, the attributes of a group or clone come before its members, those of a primitive after its
     // operations.
     if element.child("meta_attributes").is_none() {
@@ -216,24 +216,24 @@ fn set_meta(cib: &mut Element, rsc: &str, name: &str, value: &str) -> Edited {
     let set_id = set.id().to_owned();
     let pair = put(set, name, value);
     let message = message.replace("{}", name);
-    Edited::changed(format!("{message}Set '{id}' option: id={pair} set={set_id} name={name} value={value}\n"))
+    EditResult::changed(format!("{message}Set '{id}' option: id={pair} set={set_id} name={name} value={value}\n"))
 }
 
-fn delete_meta(cib: &mut Element, rsc: &str, name: &str) -> Edited {
-    let Some((id, _)) = owner(cib, rsc) else { return Edited::not_found(&format!("Resource '{rsc}'")) };
-    let Some(element) = find(configuration(cib, "resources"), &id) else { return Edited::default() };
+fn delete_meta(cib: &mut Element, rsc: &str, name: &str) -> EditResult {
+    let Some((id, _)) = owner(cib, rsc) else { return EditResult::not_found(&format!("Resource '{rsc}'")) };
+    let Some(element) = find(configuration(cib, "resources"), &id) else { return EditResult::default() };
     let set = element.children.iter_mut().find(|child| child.name == "meta_attributes");
     match set.and_then(|set| take(set, name)) {
-        Some(pair) => Edited::changed(format!("Deleted '{id}' option: id={pair} name={name}\n")),
-        None => Edited::default(),
+        Some(pair) => EditResult::changed(format!("Deleted '{id}' option: id={pair} name={name}\n")),
+        None => EditResult::default(),
     }
 }
 
-fn ban(cib: &mut Element, rsc: &str, node: &str, promoted: bool) -> Edited {
-    let Some((id, _)) = owner(cib, rsc) else { return Edited::not_found(&format!("Resource '{rsc}'")) };
+fn ban(cib: &mut Element, rsc: &str, node: &str, promoted: bool) -> EditResult {
+    let Some((id, _)) = owner(cib, rsc) else { return EditResult::not_found(&format!("Resource '{rsc}'")) };
     let named = |found: &Element| found.get("uname") == Some(node);
     if !configuration(cib, "nodes").children.iter().any(named) {
-        return Edited::not_found(&format!("Node '{node}'"));
+        return EditResult::not_found(&format!("Node '{node}'"));
     }
     let constraint = format!("cli-ban-{id}-on-{node}");
     let (role, verb) = if promoted { ("Promoted", "being promoted") } else { ("Started", "running") };
@@ -244,7 +244,7 @@ fn ban(cib: &mut Element, rsc: &str, node: &str, promoted: bool) -> Edited {
     let list = configuration(cib, "constraints");
     list.children.retain(|child| child.id() != constraint);
     list.children.push(element);
-    Edited::changed(format!(
+    EditResult::changed(format!(
         "WARNING: Creating rsc_location constraint '{constraint}' with a score of -INFINITY for resource {id} on {node}.\n\
          \tThis will prevent {id} from {verb} on {node} until the constraint is removed using the clear option or by \
          editing the CIB with an appropriate tool\n\

@@ -1,12 +1,12 @@
 //! Faults and repairs for the menu of the demo.
 
-use super::replication::Connection;
-use super::status::{Ix, Role};
-use super::world::{Event, Machine, World};
+use super::replication::SimConnectionState;
+use super::status::{Ix, SimRole};
+use super::world::{SimEvent, SimNode, World};
 
 /// A part that can fail and be repaired. Nodes, links and DRBD resources are identified by their index in the scenario.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum What {
+pub enum FaultTarget {
     /// The power of a node.
     Power(usize),
     /// A node hangs: its power stays on, but no process runs.
@@ -33,14 +33,14 @@ pub enum What {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Fault {
     /// The affected part.
-    pub what: What,
+    pub what: FaultTarget,
     /// Whether it is the repair.
     pub repairs: bool,
 }
 
 /// An entry in the menu of faults.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct FaultOffer {
+pub struct FaultMenuEntry {
     /// The key, unique in the menu.
     pub key: char,
     /// The label.
@@ -53,12 +53,12 @@ impl World {
     pub(super) fn inject(&mut self, fault: &Fault) {
         let repairs = fault.repairs;
         match fault.what {
-            What::Power(node) if repairs => self.power_on(node),
-            What::Power(node) => self.power_off(node),
-            What::Hang(node) => self.set_frozen(node, !repairs),
-            What::Stack(node) if repairs => self.start_stack(node),
-            What::Stack(node) => self.stop_stack(node),
-            What::Link(node, link) => {
+            FaultTarget::Power(node) if repairs => self.power_on(node),
+            FaultTarget::Power(node) => self.power_off(node),
+            FaultTarget::Hang(node) => self.set_frozen(node, !repairs),
+            FaultTarget::Stack(node) if repairs => self.start_stack(node),
+            FaultTarget::Stack(node) => self.stop_stack(node),
+            FaultTarget::Link(node, link) => {
                 if repairs {
                     self.cut.remove(&(node, link));
                 } else {
@@ -66,7 +66,7 @@ impl World {
                 }
                 self.wires_changed(!repairs);
             }
-            What::Split => {
+            FaultTarget::Split => {
                 if repairs {
                     self.far.clear();
                     self.cut.clear();
@@ -75,28 +75,28 @@ impl World {
                 }
                 self.wires_changed(!repairs);
             }
-            What::Resource(ref resource) => self.break_resource(resource),
-            What::Fencing(node) if repairs => self.mend_device(node),
-            What::Fencing(node) => {
+            FaultTarget::Resource(ref resource) => self.break_resource(resource),
+            FaultTarget::Fencing(node) if repairs => self.mend_device(node),
+            FaultTarget::Fencing(node) => {
                 self.fence_broken.insert(node);
                 // Its monitor fails too.
                 if let Some(device) = self.device_of(node) {
                     self.break_resource(&device);
                 }
             }
-            What::Replication(disk) | What::Data(disk) if repairs => self.reconnect(disk),
-            What::Replication(disk) => {
+            FaultTarget::Replication(disk) | FaultTarget::Data(disk) if repairs => self.reconnect(disk),
+            FaultTarget::Replication(disk) => {
                 let end = usize::from(self.disks[disk].copies[0].primary);
                 self.disconnect(disk, end);
             }
-            What::Data(disk) => self.split_brain(disk, [48 * 1024; 2]),
-            What::Resync(index) => {
+            FaultTarget::Data(disk) => self.split_brain(disk, [48 * 1024; 2]),
+            FaultTarget::Resync(index) => {
                 let disk = self.disk(index);
                 disk.slow = !repairs;
                 let rate = disk.rate();
                 if let Some(resync) = disk.resync.as_mut() {
                     resync.rate = rate;
-                    self.soon(100, Event::Resync(index));
+                    self.soon(100, SimEvent::Resync(index));
                 }
             }
         }
@@ -109,86 +109,86 @@ impl World {
             let side = machine.side.filter(|_| !frozen);
             self.wires_changed(frozen);
             if let Some(side) = side {
-                self.soon(200, Event::Think(side));
+                self.soon(200, SimEvent::Think(side));
             }
         }
     }
 
     /// The resource fails on its node; the next monitor detects it.
     fn break_resource(&mut self, rsc: &str) {
-        let role = |node: &Ix| self.machines[*node].lrm.get(rsc).map_or(Role::Stopped, |instance| instance.role);
-        let active_nodes = (0..self.machines.len()).filter(|node| role(node) != Role::Stopped);
+        let role = |node: &Ix| self.machines[*node].lrm.get(rsc).map_or(SimRole::Stopped, |instance| instance.role);
+        let active_nodes = (0..self.machines.len()).filter(|node| role(node) != SimRole::Stopped);
         let Some(node) = active_nodes.max_by_key(|node| (role(node), core::cmp::Reverse(*node))) else { return };
         let interval = u64::from(self.monitor_interval(rsc, role(&node)));
         let wait = self.rng.between(200, interval.max(400));
         self.machines[node].broken.insert(rsc.to_owned());
-        self.after(wait, Event::Monitor(node, rsc.to_owned()));
+        self.after(wait, SimEvent::Monitor(node, rsc.to_owned()));
     }
 
     /// The faults and repairs that are possible now.
-    pub(super) fn offers(&self) -> Vec<FaultOffer> {
+    pub(super) fn offers(&self) -> Vec<FaultMenuEntry> {
         let mut offers = Vec::new();
-        let mut offer = |key: char, repairs: bool, label: String, what: What| {
-            offers.push(FaultOffer { key, words: label, fault: Fault { what, repairs } });
+        let mut offer = |key: char, repairs: bool, label: String, what: FaultTarget| {
+            offers.push(FaultMenuEntry { key, words: label, fault: Fault { what, repairs } });
         };
-        let first = |wanted: fn(&Machine) -> bool| {
+        let first = |wanted: fn(&SimNode) -> bool| {
             let place = self.machines.iter().position(wanted);
             place.map(|node| (node, self.name(node)))
         };
         let load = |node: &Ix| {
             let roles = self.machines[*node].lrm.values().map(|instance| instance.role);
-            roles.map(|role| if role == Role::Promoted { 11 } else { 1 }).sum::<u32>()
+            roles.map(|role| if role == SimRole::Promoted { 11 } else { 1 }).sum::<u32>()
         };
         let busiest = (0..self.machines.len()).filter(|node| self.machines[*node].talks()).max_by_key(load);
         if let Some((node, name)) = busiest.map(|node| (node, self.name(node))) {
-            offer('k', false, format!("power off {name}"), What::Power(node));
-            offer('z', false, format!("freeze {name}"), What::Hang(node));
-            offer('x', false, format!("stop the cluster stack on {name}"), What::Stack(node));
+            offer('k', false, format!("power off {name}"), FaultTarget::Power(node));
+            offer('z', false, format!("freeze {name}"), FaultTarget::Hang(node));
+            offer('x', false, format!("stop the cluster stack on {name}"), FaultTarget::Stack(node));
         }
         if let Some((node, name)) = first(|machine| !machine.powered) {
-            offer('p', true, format!("power on {name}"), What::Power(node));
+            offer('p', true, format!("power on {name}"), FaultTarget::Power(node));
         }
         if let Some((node, name)) = first(|machine| machine.frozen) {
-            offer('t', true, format!("unfreeze {name}"), What::Hang(node));
+            offer('t', true, format!("unfreeze {name}"), FaultTarget::Hang(node));
         }
         if let Some((node, name)) = first(|machine| machine.powered && machine.ssh && !machine.corosync) {
-            offer('X', true, format!("start the cluster stack on {name}"), What::Stack(node));
+            offer('X', true, format!("start the cluster stack on {name}"), FaultTarget::Stack(node));
         }
         let last = self.machines.len() - 1;
         let name = self.name(last);
         for (link, key) in (0..self.link_count()).zip(['l', 'L']) {
             let cut = self.cut.contains(&(last, link));
             let verb = if cut { "repair" } else { "cut" };
-            offer(key, cut, format!("{verb} link {link} of {name}"), What::Link(last, link));
+            offer(key, cut, format!("{verb} link {link} of {name}"), FaultTarget::Link(last, link));
         }
         if self.far.is_empty() {
-            offer('s', false, format!("split the cluster: isolate {name}"), What::Split);
+            offer('s', false, format!("split the cluster: isolate {name}"), FaultTarget::Split);
         } else {
-            offer('h', true, "end the split".to_owned(), What::Split);
+            offer('h', true, "end the split".to_owned(), FaultTarget::Split);
         }
         let tops = self.scenario.configuration.resources().iter().filter(|top| top.name != "clone");
         let service =
             tops.filter_map(|top| top.members().last()).rfind(|member| member.get("class") != Some("stonith"));
         if let Some(id) = service.map(|member| member.id().to_owned()) {
-            offer('a', false, format!("crash {id}"), What::Resource(id));
+            offer('a', false, format!("crash {id}"), FaultTarget::Resource(id));
         }
         for (node, key) in (0..self.machines.len()).zip('1'..='9') {
             let broken = self.fence_broken.contains(&node);
             let verb = if broken { "repair" } else { "break" };
-            offer(key, broken, format!("{verb} the fence device of {}", self.name(node)), What::Fencing(node));
+            offer(key, broken, format!("{verb} the fence device of {}", self.name(node)), FaultTarget::Fencing(node));
         }
         if let Some(disk) = self.disks.first() {
             let name = &disk.spec.name;
-            if disk.copies.iter().any(|copy| copy.up && copy.connection == Connection::StandAlone) {
-                offer('c', true, format!("reconnect DRBD resource {name}"), What::Replication(0));
+            if disk.copies.iter().any(|copy| copy.up && copy.connection == SimConnectionState::StandAlone) {
+                offer('c', true, format!("reconnect DRBD resource {name}"), FaultTarget::Replication(0));
             } else {
-                offer('d', false, format!("disconnect DRBD resource {name}"), What::Replication(0));
-                offer('b', false, format!("split brain on DRBD resource {name}"), What::Data(0));
+                offer('d', false, format!("disconnect DRBD resource {name}"), FaultTarget::Replication(0));
+                offer('b', false, format!("split brain on DRBD resource {name}"), FaultTarget::Data(0));
             }
             if disk.slow {
-                offer('w', true, format!("resync {name} at full speed"), What::Resync(0));
+                offer('w', true, format!("resync {name} at full speed"), FaultTarget::Resync(0));
             } else {
-                offer('w', false, format!("slow down the resync of {name}"), What::Resync(0));
+                offer('w', false, format!("slow down the resync of {name}"), FaultTarget::Resync(0));
             }
         }
         offers

@@ -2,11 +2,11 @@
 
 use super::answers::{self, drbd};
 use super::status::Ix;
-use super::watcher::{Feed, GREETED, Watch};
+use super::watcher::{FeedKind, GREETED, Watch};
 use super::world::World;
 use crate::wire::{Argv, Stamp};
 
-impl Feed {
+impl FeedKind {
     pub(super) const fn word(self) -> &'static str {
         match self {
             Self::Pacemaker => "pacemaker",
@@ -30,7 +30,7 @@ impl Watch {
     pub(super) fn from_argv(argv: &Argv, now: Stamp) -> Option<Self> {
         let mut args = argv.as_slice().iter().skip_while(|word| *word != "hatui-watch").skip(1);
         let (nonce, feed) = (args.next()?.clone(), args.next()?);
-        let feeds = [Feed::Pacemaker, Feed::Corosync, Feed::Drbd];
+        let feeds = [FeedKind::Pacemaker, FeedKind::Corosync, FeedKind::Drbd];
         let feed = feeds.into_iter().find(|known| known.word() == feed)?;
         let headers_only = args.nth(1).is_some_and(|pace| pace == "header");
         Some(Self { nonce, feed, headers_only, heard: now, ready: now + GREETED, ..Self::default() })

@@ -2,8 +2,8 @@
 
 use core::time::Duration;
 
-use super::status::{FenceEvent, FenceState, Ix, NodeStatus, Role, Task};
-use super::world::{Event, Machine, World};
+use super::status::{AgentTask, FenceAttempt, FenceState, Ix, NodeStatus, SimRole};
+use super::world::{SimEvent, SimNode, World};
 
 /// How many fence events are kept.
 const HISTORY: usize = 100;
@@ -44,7 +44,7 @@ impl World {
         let device = self.scenario.fence.iter().find(|device| device.target == self.name(target));
         let Some(side) = self.sides.get(&id) else { return event };
         let delegate = device.and_then(|device| {
-            let runs = side.members.iter().find(|node| side.status.role(&device.device, **node) != Role::Stopped);
+            let runs = side.members.iter().find(|node| side.status.role(&device.device, **node) != SimRole::Stopped);
             let able = |node: &&Ix| !side.configuration.keeps_off(&device.device, self.name(**node));
             runs.or_else(|| side.members.iter().find(able)).copied()
         });
@@ -58,17 +58,17 @@ impl World {
                 side.fences.remove(0);
             }
             let (state, at) = (FenceState::Pending, self.now);
-            side.fences.push(FenceEvent { id: event, target, origin, delegate, action, client, state, at });
+            side.fences.push(FenceAttempt { id: event, target, origin, delegate, action, client, state, at });
         }
         let extra = self.rng.below(400);
-        self.after(Duration::from_millis(delay + extra), Event::Fenced(event, origin));
+        self.after(Duration::from_millis(delay + extra), SimEvent::Fenced(event, origin));
         self.touch(id);
         event
     }
 
     /// Why a fence device cannot be started.
-    pub(super) fn device_refuses(&self, rsc: &str, task: Task) -> Option<String> {
-        let device = self.scenario.fence.iter().find(|device| device.device == rsc && task == Task::Start)?;
+    pub(super) fn device_refuses(&self, rsc: &str, task: AgentTask) -> Option<String> {
+        let device = self.scenario.fence.iter().find(|device| device.device == rsc && task == AgentTask::Start)?;
         let broken = self.fence_broken.contains(&self.find(&device.target)?);
         broken.then(|| self.scenario.fails_with.get(rsc).cloned().unwrap_or_default())
     }
@@ -93,7 +93,7 @@ impl World {
             instance.forget_failures();
             self.publish(node, &device);
             if let Some(side) = side {
-                self.soon(50, Event::Think(side));
+                self.soon(50, SimEvent::Think(side));
             }
         }
     }
@@ -102,7 +102,7 @@ impl World {
     pub(super) fn fenced(&mut self, id: u64, origin: Ix) {
         let now = self.now;
         if self.machines[origin].frozen {
-            self.after(Duration::from_secs(1), Event::Fenced(id, origin));
+            self.after(Duration::from_secs(1), SimEvent::Fenced(id, origin));
             return;
         }
         let Some(side_id) = self.machines[origin].side else { return };
@@ -123,12 +123,12 @@ impl World {
                 side.status.node(target).expected_up = false;
             }
             self.switch(target, action);
-            self.soon(250, Event::Think(side_id));
+            self.soon(250, SimEvent::Think(side_id));
         } else {
             if !asked {
                 side.fence_after.insert(target, now + retry);
             }
-            self.after(retry, Event::Think(side_id));
+            self.after(retry, SimEvent::Think(side_id));
         }
         self.touch(side_id);
         self.answer_fencing(id, target, success);
@@ -138,7 +138,7 @@ impl World {
     pub(super) fn power_off(&mut self, node: Ix) {
         let machine = &mut self.machines[node];
         let was_on = machine.powered;
-        *machine = Machine { boot: machine.boot + 1, calls: machine.calls, ..Machine::default() };
+        *machine = SimNode { boot: machine.boot + 1, calls: machine.calls, ..SimNode::default() };
         if was_on {
             self.drbd_power_lost(node);
             self.lose_streams(node);
@@ -152,19 +152,19 @@ impl World {
             machine.powered = true;
             machine.boot += 1;
             let boot = machine.boot;
-            self.soon(self.scenario.boot_seconds * 800, Event::SshUp(node, boot));
+            self.soon(self.scenario.boot_seconds * 800, SimEvent::SshUp(node, boot));
         }
     }
 
     /// The machine, if it has not been powered on again since the event was planned.
-    fn alive(&mut self, node: Ix, boot: u64) -> Option<&mut Machine> {
+    fn alive(&mut self, node: Ix, boot: u64) -> Option<&mut SimNode> {
         Some(&mut self.machines[node]).filter(|machine| machine.boot == boot)
     }
 
     pub(super) fn ssh_up(&mut self, node: Ix, boot: u64) {
         let Some(machine) = self.alive(node, boot) else { return };
         machine.ssh = true;
-        self.soon(self.scenario.boot_seconds * 200, Event::CorosyncUp(node, boot));
+        self.soon(self.scenario.boot_seconds * 200, SimEvent::CorosyncUp(node, boot));
     }
 
     pub(super) fn corosync_up(&mut self, node: Ix, boot: u64) {
@@ -173,18 +173,18 @@ impl World {
         machine.taken_in = false;
         self.corosync_moves += 1;
         self.wires_changed(false);
-        self.soon(2300, Event::PacemakerUp(node, boot));
+        self.soon(2300, SimEvent::PacemakerUp(node, boot));
     }
 
     pub(super) fn pacemaker_up(&mut self, node: Ix, boot: u64) {
         let Some(machine) = self.alive(node, boot) else { return };
         machine.pacemaker = true;
         let side = machine.side;
-        self.soon(1600, Event::Joined(node));
+        self.soon(1600, SimEvent::Joined(node));
         if let Some(id) = side {
             self.wake_side(id);
             let wait = self.sides.get(&id).map_or(0, |side| self.election_ms(&side.members));
-            self.soon(wait, Event::Elect(id));
+            self.soon(wait, SimEvent::Elect(id));
         }
     }
 
@@ -202,11 +202,11 @@ impl World {
                 side.status.nodes.insert(node, NodeStatus::default());
             }
             let machine = &mut self.machines[node];
-            let Machine { powered, boot, ssh, frozen, calls, .. } = *machine;
-            *machine = Machine { powered, boot, ssh, frozen, calls, leaving: true, ..Machine::default() };
+            let SimNode { powered, boot, ssh, frozen, calls, .. } = *machine;
+            *machine = SimNode { powered, boot, ssh, frozen, calls, leaving: true, ..SimNode::default() };
             self.corosync_moves += 1;
-            self.soon(60, Event::Membership);
-            self.soon(900, Event::Knet);
+            self.soon(60, SimEvent::Membership);
+            self.soon(900, SimEvent::Knet);
         }
         self.touch(id);
     }
@@ -221,7 +221,7 @@ impl World {
                 side.status.node(node).shutdown = true;
             }
             self.touch(id);
-            self.soon(150, Event::Think(id));
+            self.soon(150, SimEvent::Think(id));
         }
     }
 
@@ -231,7 +231,7 @@ impl World {
         if machine.powered && machine.ssh && !machine.corosync {
             machine.leaving = false;
             let boot = machine.boot;
-            self.soon(900, Event::CorosyncUp(node, boot));
+            self.soon(900, SimEvent::CorosyncUp(node, boot));
         }
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::tests::{Bench, NODE_2};
 use super::xml::Element;
-use super::{Scenario, What};
+use super::{FaultTarget, Scenario};
 use crate::wire::{Exit, RunId};
 
 /// Elements of `crm_mon --output-as=xml` with the attributes they were seen with, in this order; `?` may be absent.
@@ -117,7 +117,7 @@ fn documents_have_the_elements_and_attributes_of_the_real_ones_in_every_trouble(
 #[test]
 fn the_document_where_the_cluster_is_not_running_is_that_of_pacemaker() {
     let mut bench = Bench::new("two-nodes", 1);
-    bench.breaks(What::Stack(NODE_2));
+    bench.breaks(FaultTarget::Stack(NODE_2));
     bench.wait(10_000);
     let (text, exit) = bench.ask("ha-node-2", &["crm_mon", "-1", "--output-as=xml"]);
     assert_eq!(exit, Exit::Code(102));

@@ -3,20 +3,20 @@
 use core::fmt::Write as _;
 use core::time::Duration;
 
-use super::answers::{self, Answer, bare, cib};
+use super::answers::{self, ToolOutput, bare, cib};
 use super::edit::{edit, has, value};
-use super::status::{Done, FenceEvent, FenceState, Ix, NodeStatus, Role, Task};
-use super::world::{Change, Event, World};
+use super::status::{AgentTask, FenceAttempt, FenceState, FinishedOperation, Ix, NodeStatus, SimRole};
+use super::world::{ChangeAuthor, SimEvent, World};
 use super::xml::Element;
 use crate::wire::{Argv, Exit, Output, RunId};
 
 impl World {
     /// Runs a command on a node. `None`: the command ends later, when the event that it waits for occurs.
-    pub(super) fn act(&mut self, id: RunId, node: Ix, argv: &Argv) -> Option<Answer> {
+    pub(super) fn act(&mut self, id: RunId, node: Ix, argv: &Argv) -> Option<ToolOutput> {
         let (program, args) = bare(argv);
         let acted = match program {
             "crm_resource" if has(&args, &["--cleanup", "-C", "--refresh", "-R"]) => Some(self.clean_up(node, &args)),
-            "crm_resource" if has(&args, &["--wait"]) => Some(Answer::text("", 2000)),
+            "crm_resource" if has(&args, &["--wait"]) => Some(ToolOutput::text("", 2000)),
             "bash" if has(&args, &["hatui-proof"]) => {
                 self.write_record(id, 0);
                 return None;
@@ -25,7 +25,7 @@ impl World {
             "stonith_admin" if args.first() == Some(&"--query") => {
                 let is_broken =
                     self.fence_broken.iter().any(|target| self.device_of(*target).as_deref() == args.last().copied());
-                return Some(Answer::error("", u8::from(is_broken), 400));
+                return Some(ToolOutput::error("", u8::from(is_broken), 400));
             }
             "stonith_admin" => return self.asked_to_fence(id, node, &args),
             "drbdadm" => self.drbdadm(node, &args),
@@ -47,11 +47,11 @@ impl World {
             disk.copies[1 - end].record = record;
         }
         self.emit(id, Output::Stdout(format!("{record}\n").into_bytes()));
-        self.soon(300, Event::Record(id));
+        self.soon(300, SimEvent::Record(id));
     }
 
     /// Changes the configuration; `None`: it is another command.
-    fn configure(&mut self, node: Ix, program: &str, args: &[&str]) -> Option<Answer> {
+    fn configure(&mut self, node: Ix, program: &str, args: &[&str]) -> Option<ToolOutput> {
         let side = answers::pacemaker(self, node);
         let connected = side.is_some();
         let mut copy = side.map_or_else(Element::default, |side| cib::document(self, side));
@@ -60,7 +60,7 @@ impl World {
         if !connected {
             let tool = if client == "cibadmin" { String::new() } else { format!("{client}: ") };
             let err = format!("{tool}Could not connect to the CIB: Transport endpoint is not connected\n");
-            return Some(Answer::error(err, 102, 20));
+            return Some(ToolOutput::error(err, 102, 20));
         }
         if edited.changed
             && let Some(id) = self.machines[node].side
@@ -69,20 +69,20 @@ impl World {
             side.configuration = core::mem::take(copy.child_mut("configuration"));
             side.epoch += 1;
             side.updates = 0;
-            side.change = Change { at: self.now, client: client.to_owned(), origin: node };
+            side.change = ChangeAuthor { at: self.now, client: client.to_owned(), origin: node };
             self.wake_side(id);
-            self.soon(60, Event::Think(id));
+            self.soon(60, SimEvent::Think(id));
         }
         let ms = if program == "crm_standby" { 60 } else { 35 };
-        Some(Answer { out: edited.out.into_bytes(), err: edited.err.into_bytes(), code: edited.code, ms })
+        Some(ToolOutput { out: edited.out.into_bytes(), err: edited.err.into_bytes(), code: edited.code, ms })
     }
 
     /// `crm_resource --cleanup` and `--refresh`: removes failures, and probes the resources again.
-    fn clean_up(&mut self, node: Ix, args: &[&str]) -> Answer {
+    fn clean_up(&mut self, node: Ix, args: &[&str]) -> ToolOutput {
         let Some(side) = answers::pacemaker(self, node) else {
             let err = "crm_resource: Could not connect to the CIB: Transport endpoint is not connected\n\
                        Error performing operation: Not connected\n";
-            return Answer::error(err, 102, 20);
+            return ToolOutput::error(err, 102, 20);
         };
         let all = has(args, &["--refresh", "-R"]);
         let (rsc, at) = (value(args, &["-r", "--resource"]), value(args, &["-N", "--node"]));
@@ -91,7 +91,7 @@ impl World {
         let members: Vec<String> = members.collect();
         if let Some(rsc) = rsc.filter(|_| members.is_empty()) {
             let err = format!("crm_resource: Resource '{rsc}' not found\nError performing operation: No such object\n");
-            return Answer::error(err, 105, 20);
+            return ToolOutput::error(err, 105, 20);
         }
         let nodes: Vec<Ix> = side.members.iter().copied().filter(|n| at.is_none_or(|at| self.name(*n) == at)).collect();
         let (mut out, mut replies) = (String::new(), 0);
@@ -114,9 +114,9 @@ impl World {
             out.push_str("... got reply (done)\n");
         }
         if let Some(side) = self.machines[node].side {
-            self.soon(120, Event::Think(side));
+            self.soon(120, SimEvent::Think(side));
         }
-        Answer::text(out, 420)
+        ToolOutput::text(out, 420)
     }
 
     /// Removes the failures of a resource on a node. Returns whether there were any.
@@ -129,11 +129,11 @@ impl World {
         if known {
             // The probe after a cleanup.
             let role = instance.role;
-            let probe = Done::monitor(machine.calls, role, 0, self.now, 30);
-            if role == Role::Stopped {
+            let probe = FinishedOperation::monitor(machine.calls, role, 0, self.now, 30);
+            if role == SimRole::Stopped {
                 instance.last = Some(probe);
             } else if instance.last.as_ref().is_some_and(|last| last.rc != 0) {
-                instance.last = Some(Done { rc: 0, task: Task::Start, ..probe });
+                instance.last = Some(FinishedOperation { rc: 0, task: AgentTask::Start, ..probe });
             }
             if let Some(monitor) = instance.monitor.as_mut().filter(|monitor| !matches!(monitor.rc, 0 | 8)) {
                 monitor.rc = role.rc();
@@ -145,19 +145,20 @@ impl World {
     }
 
     /// Runs `stonith_admin`. The command ends when the fencing does.
-    fn asked_to_fence(&mut self, id: RunId, node: Ix, args: &[&str]) -> Option<Answer> {
+    fn asked_to_fence(&mut self, id: RunId, node: Ix, args: &[&str]) -> Option<ToolOutput> {
         let actions = [("--reboot", "reboot"), ("--fence", "off"), ("--unfence", "on"), ("--confirm", "confirm")];
         let asked = actions.iter().find_map(|(option, action)| Some((value(args, &[*option])?, *action)));
         let (name, action) = asked.unwrap_or_default();
-        let refuse =
-            |why: &str, code| Some(Answer::error(format!("stonith_admin: Couldn't fence {name}: {why}\n"), code, 30));
+        let refuse = |why: &str, code| {
+            Some(ToolOutput::error(format!("stonith_admin: Couldn't fence {name}: {why}\n"), code, 30))
+        };
         let Some(side) = self.machines[node].side.filter(|_| self.machines[node].pacemaker) else {
             return refuse("Transport endpoint is not connected", 102);
         };
         let Some(target) = self.find(name) else { return refuse("No such device", 105) };
         if action == "confirm" {
             self.confirm_fencing(side, node, target);
-            return Some(Answer::text("", 50));
+            return Some(ToolOutput::text("", 50));
         }
         let client = format!("stonith_admin.{}", 30_000 + self.next_id() % 900);
         let event = self.begin_fencing(side, node, target, (action, client));
@@ -174,13 +175,13 @@ impl World {
             (pending.state, pending.at) = (FenceState::Failed, at);
         }
         let state = FenceState::Success;
-        side.fences.push(FenceEvent { id: event, target, origin, delegate: None, action: "off", client, state, at });
+        side.fences.push(FenceAttempt { id: event, target, origin, delegate: None, action: "off", client, state, at });
         side.fence_after.remove(&target);
         if !side.members.contains(&target) {
             side.status.nodes.insert(target, NodeStatus::default());
         }
         self.touch(id);
-        self.soon(200, Event::Think(id));
+        self.soon(200, SimEvent::Think(id));
     }
 
     /// Ends the commands that requested a fencing, when it has ended.
@@ -200,7 +201,7 @@ impl World {
             self.power_off(target);
         }
         if action != "off" {
-            self.after(Duration::from_millis(400), Event::PowerOn(target));
+            self.after(Duration::from_millis(400), SimEvent::PowerOn(target));
         }
     }
 }

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::status::{Ix, Join, NodeStatus};
-use super::world::{Change, Event, Side, World};
+use super::world::{ChangeAuthor, SimEvent, SimPartition, World};
 use crate::wire::Stamp;
 
 /// How long `crm_mon` shows the members without their history: it shows later changes with a delay.
@@ -24,17 +24,17 @@ impl World {
     /// Plans the reaction to a changed network or node: first by knet, then by Totem.
     pub(super) fn wires_changed(&mut self, lost: bool) {
         if lost {
-            self.soon(1000, Event::Knet);
+            self.soon(1000, SimEvent::Knet);
             let slack = self.rng.below(200);
             let wait = self.scenario.token_ms + self.scenario.consensus_ms;
-            self.after(Duration::from_millis(wait.saturating_sub(slack)), Event::Membership);
+            self.after(Duration::from_millis(wait.saturating_sub(slack)), SimEvent::Membership);
         } else {
-            self.soon(800, Event::Knet);
-            self.soon(1300, Event::Membership);
+            self.soon(800, SimEvent::Knet);
+            self.soon(1300, SimEvent::Membership);
         }
         for disk in 0..self.disks.len() {
             let delay = if lost { self.rng.between(1500, 4500) } else { self.rng.between(900, 2200) };
-            self.after(delay, Event::Wire(disk));
+            self.after(delay, SimEvent::Wire(disk));
         }
     }
 
@@ -147,7 +147,7 @@ impl World {
             }
             side.status.nodes.insert(*node, NodeStatus { join: Join::Pending, ..NodeStatus::default() });
             if self.machines[*node].pacemaker {
-                self.soon(1400, Event::Joined(*node));
+                self.soon(1400, SimEvent::Joined(*node));
             }
         }
         if members.len() == self.machines.len() {
@@ -157,8 +157,8 @@ impl World {
         side.dc = side.dc.filter(|dc| members.contains(dc));
         side.members.clone_from(members);
         let (wait, next) = match side.dc {
-            Some(_) => (300, Event::Think(id)),
-            None => (self.election_ms(members), Event::Elect(id)),
+            Some(_) => (300, SimEvent::Think(id)),
+            None => (self.election_ms(members), SimEvent::Elect(id)),
         };
         self.sides.insert(id, side);
         for node in members {
@@ -170,15 +170,15 @@ impl World {
     }
 
     /// A ring of nodes that have just started: they have only the configuration on their disks.
-    fn blank_partition(&self) -> Side {
+    fn blank_partition(&self) -> SimPartition {
         let newest = self.sides.values().max_by_key(|side| (side.epoch, side.updates));
         let (configuration, epoch, change) = if let Some(side) = newest {
             (side.configuration.clone(), side.epoch, side.change.clone())
         } else {
             let at = Stamp::from_secs(self.now.secs().saturating_sub(86_477));
-            (self.scenario.configuration.clone(), 24, Change { at, client: "cibadmin".to_owned(), origin: 0 })
+            (self.scenario.configuration.clone(), 24, ChangeAuthor { at, client: "cibadmin".to_owned(), origin: 0 })
         };
-        Side { configuration, epoch, change, ..Side::default() }
+        SimPartition { configuration, epoch, change, ..SimPartition::default() }
     }
 
     /// The votes needed, by the expected votes.
@@ -207,17 +207,17 @@ impl World {
         side.dc = Some(dc);
         self.joined(dc);
         for node in joining {
-            self.soon(700, Event::Joined(node));
+            self.soon(700, SimEvent::Joined(node));
         }
         self.touch(id);
-        self.soon(250, Event::Think(id));
+        self.soon(250, SimEvent::Think(id));
     }
 
     /// A node joins the DC, and sends its operation history.
     pub(super) fn joined(&mut self, node: Ix) {
         let machine = &mut self.machines[node];
         if machine.powered && machine.frozen {
-            self.soon(1000, Event::Joined(node));
+            self.soon(1000, SimEvent::Joined(node));
             return;
         }
         let Some(id) = machine.side.filter(|_| machine.pacemaker && machine.talks()) else { return };
@@ -232,12 +232,12 @@ impl World {
         side.status.nodes.insert(node, status);
         side.collects = side.dc.is_some_and(|dc| dc != node && side.status.is_member(dc));
         if side.collects {
-            self.after(COLLECTS, Event::Collected(id));
+            self.after(COLLECTS, SimEvent::Collected(id));
         }
         self.machines[node].taken_in = true;
         self.touch(id);
         // Resources are started there only after the probes.
-        self.soon(700, Event::Think(id));
+        self.soon(700, SimEvent::Think(id));
     }
 
     /// The DC has collected the history of all members.

@@ -32,12 +32,14 @@ mod watcher;
 mod world;
 mod xml;
 
-pub use faults::{Fault, FaultOffer, What};
-pub use policy::{Outside, Simulated, simulate};
+pub use faults::{Fault, FaultMenuEntry, FaultTarget};
+pub use policy::{SimulateOutput, Unsupported, simulate};
 pub use scenario::{Scenario, ScenarioError};
 
 use crate::wire::{Argv, NodeKey, Output, RunId, Stamp};
 use world::World;
+
+pub use crate::compat::sim::*;
 
 /// A simulated cluster.
 #[derive(Debug)]
@@ -94,7 +96,7 @@ impl Sim {
     }
 
     /// The faults and repairs that are possible now, each with its key.
-    pub fn faults(&self) -> Vec<FaultOffer> {
+    pub fn faults(&self) -> Vec<FaultMenuEntry> {
         self.world.offers()
     }
 }

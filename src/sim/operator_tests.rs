@@ -1,7 +1,7 @@
 //! Tests of changes by operators: temporary constraints, cleanup, fencing, DRBD; and of the preview.
 
 use super::tests::{Bench, NODE_1};
-use super::{What, policy};
+use super::{FaultTarget, policy};
 use crate::wire::Exit;
 
 const UNTIL: &str = "2099-11-25 22:00:00Z";
@@ -152,7 +152,7 @@ fn a_node_that_is_to_fail_is_foretold_to_be_fenced() {
 fn failures_are_cleaned_up_and_the_resource_may_return() {
     let mut bench = Bench::new("three-nodes", 1);
     for _ in 0..3 {
-        bench.breaks(What::Resource("batch".to_owned()));
+        bench.breaks(FaultTarget::Resource("batch".to_owned()));
         bench.wait(25_000);
     }
     assert!(!bench.mon("ha-node-1").contains("batch Started ha-node-3"));
@@ -186,11 +186,11 @@ fn fencing_that_is_asked_for_ends_when_the_node_is_off() {
 #[test]
 fn fencing_with_a_broken_device_fails_and_can_be_confirmed_by_hand() {
     let mut bench = Bench::new("two-nodes", 1);
-    bench.breaks(What::Fencing(NODE_1));
+    bench.breaks(FaultTarget::Fencing(NODE_1));
     let run = bench.start("ha-node-2", &["stonith_admin", "--reboot", "ha-node-1"]);
     bench.wait(20_000);
     assert_eq!(bench.exit(run), Some(Exit::Code(1)));
-    bench.breaks(What::Power(NODE_1));
+    bench.breaks(FaultTarget::Power(NODE_1));
     bench.until("ha-node-2", "UNCLEAN", 20);
     let (_, exit) = bench.ask("ha-node-2", &["stonith_admin", "--confirm", "ha-node-1"]);
     assert_eq!(exit, Exit::Code(0));

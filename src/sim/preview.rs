@@ -6,7 +6,7 @@ use super::answers::{self, cib};
 use super::edit::edit;
 use super::policy;
 use super::status::Ix;
-use super::world::{Event, World};
+use super::world::{SimEvent, World};
 use super::xml::Element;
 use crate::wire::{Argv, Exit, Output, RunId};
 
@@ -16,15 +16,15 @@ const TOOL_MS: u64 = 14;
 const SIMULATION_MS: u64 = 40;
 
 /// A change of the history of a resource on a node.
-type Change = fn(&mut Element, &str, &str);
+type HistoryEdit = fn(&mut Element, &str, &str);
 
-struct Talk {
+struct FrameWriter {
     nonce: String,
     /// The output of the program, each part with its duration in milliseconds.
     output: Vec<(u64, Vec<u8>)>,
 }
 
-impl Talk {
+impl FrameWriter {
     fn line(&mut self, ms: u64, head: &str) {
         self.output.push((ms, format!("@hatui {} {head}\n", self.nonce).into_bytes()));
     }
@@ -56,22 +56,22 @@ impl World {
         let Some(place) = args.iter().position(|word| word == "hatui-preview") else { return false };
         let rest = args.get(place + 1..).unwrap_or(&[]);
         let (Some(nonce), Some(items)) = (rest.first(), rest.get(2..)) else { return false };
-        let mut talk = Talk { nonce: nonce.clone(), output: Vec::new() };
+        let mut talk = FrameWriter { nonce: nonce.clone(), output: Vec::new() };
         let refused = self.talk(node, items, &mut talk).is_none();
         let mut wait = Duration::ZERO;
         for (ms, text) in talk.output {
             wait += self.rng.about(ms);
-            self.after(wait, Event::Say(id, Output::Stdout(text)));
+            self.after(wait, SimEvent::Say(id, Output::Stdout(text)));
         }
         if refused {
-            self.after(wait, Event::Say(id, Output::Stderr(b"hatui-preview: an item that is none\n".to_vec())));
+            self.after(wait, SimEvent::Say(id, Output::Stderr(b"hatui-preview: an item that is none\n".to_vec())));
         }
         let code = if refused { 64 } else { 0 };
-        self.after(wait + Duration::from_millis(2), Event::Say(id, Output::Exit(Exit::Code(code))));
+        self.after(wait + Duration::from_millis(2), SimEvent::Say(id, Output::Exit(Exit::Code(code))));
         true
     }
 
-    fn talk(&self, node: Ix, items: &[String], talk: &mut Talk) -> Option<()> {
+    fn talk(&self, node: Ix, items: &[String], talk: &mut FrameWriter) -> Option<()> {
         talk.line(BEGUN_MS, &format!("hello v=1 node={}", self.name(node)));
         let Some(side) = answers::pacemaker(self, node) else {
             let args = "Could not connect to the CIB: Transport endpoint is not connected\n\
@@ -106,7 +106,8 @@ impl World {
                 "forget" | "lose" => {
                     let ([rsc, node], left) = rest.split_first_chunk::<2>()?;
                     rest = left;
-                    let (change, tools) = if item == "forget" { (forget as Change, 2) } else { (lose as Change, 1) };
+                    let (change, tools) =
+                        if item == "forget" { (forget as HistoryEdit, 2) } else { (lose as HistoryEdit, 1) };
                     change(&mut copy, rsc, node);
                     talk.frame(tools * TOOL_MS, &format!("tried n={number} rc=0"), "");
                     false
@@ -123,7 +124,7 @@ impl World {
         Some(())
     }
 
-    fn planned(&self, copy: &mut Element, args: &[String], number: usize, talk: &mut Talk) -> bool {
+    fn planned(&self, copy: &mut Element, args: &[String], number: usize, talk: &mut FrameWriter) -> bool {
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
         match policy::simulate(&copy.to_string(), &args, true, self.now.secs()) {
             Ok(simulated) if simulated.code == 0 => {
@@ -148,7 +149,7 @@ impl World {
 }
 
 /// Sets or removes an attribute: the same as the command on the live cluster. Returns whether it failed.
-fn attribute(copy: &mut Element, args: &[String], number: usize, talk: &mut Talk) -> Option<bool> {
+fn attribute(copy: &mut Element, args: &[String], number: usize, talk: &mut FrameWriter) -> Option<bool> {
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     let &[kind, id, name, ref value @ ..] = args.as_slice() else { return None };
     let value = value.first().copied();
@@ -163,7 +164,7 @@ fn attribute(copy: &mut Element, args: &[String], number: usize, talk: &mut Talk
 }
 
 /// Runs a tool on the copy. Returns whether it failed.
-fn tried(copy: &mut Element, program: &str, args: &[&str], number: usize, talk: &mut Talk) -> bool {
+fn tried(copy: &mut Element, program: &str, args: &[&str], number: usize, talk: &mut FrameWriter) -> bool {
     let (code, text) = match edit(copy, program, args) {
         Some(edited) => (edited.code, edited.out + &edited.err),
         None => (127, format!("{program}: not found\n")),

@@ -2,21 +2,21 @@
 
 use super::rng::Rng;
 use super::scenario::{DrbdSpec, Scenario};
-use super::status::{Ix, Task};
-use super::world::{Event, World};
+use super::status::{AgentTask, Ix};
+use super::world::{SimEvent, World};
 use super::xml::Element;
 use crate::wire::Stamp;
 
 /// The state of a copy, as DRBD names it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(super) enum Data {
+pub(super) enum SimDiskState {
     #[default]
     UpToDate,
     Outdated,
     Inconsistent,
 }
 
-impl Data {
+impl SimDiskState {
     pub(super) const fn word(self) -> &'static str {
         match self {
             Self::UpToDate => "UpToDate",
@@ -28,14 +28,14 @@ impl Data {
 
 /// The connection state on one end.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(super) enum Connection {
+pub(super) enum SimConnectionState {
     StandAlone,
     #[default]
     Connecting,
     Connected,
 }
 
-impl Connection {
+impl SimConnectionState {
     pub(super) const fn word(self) -> &'static str {
         match self {
             Self::StandAlone => "StandAlone",
@@ -52,8 +52,8 @@ pub(super) struct SimCopy {
     pub(super) node: Ix,
     pub(super) up: bool,
     pub(super) primary: bool,
-    pub(super) data: Data,
-    pub(super) connection: Connection,
+    pub(super) data: SimDiskState,
+    pub(super) connection: SimConnectionState,
     /// The generation of the data, and the earlier ones.
     pub(super) generation: u64,
     pub(super) past: Vec<u64>,
@@ -73,7 +73,7 @@ pub(super) struct SimCopy {
 
 /// A running resync or verify.
 #[derive(Debug, Clone)]
-pub(super) struct Resync {
+pub(super) struct SimResync {
     /// The copy that is the source: 0 or 1.
     pub(super) source: usize,
     /// The bitmaps are still being exchanged.
@@ -88,11 +88,11 @@ pub(super) struct Resync {
 
 /// A DRBD resource with one volume and two copies.
 #[derive(Debug, Clone)]
-pub(super) struct Disk {
+pub(super) struct SimDrbd {
     pub(super) spec: DrbdSpec,
     pub(super) slow: bool,
     pub(super) copies: [SimCopy; 2],
-    pub(super) resync: Option<Resync>,
+    pub(super) resync: Option<SimResync>,
     /// Ends where resync was paused by hand.
     pub(super) paused: [bool; 2],
     /// When the connection was lost last.
@@ -100,7 +100,7 @@ pub(super) struct Disk {
     accounted: Option<Stamp>,
 }
 
-impl Disk {
+impl SimDrbd {
     pub(super) fn all(scenario: &Scenario) -> Vec<Self> {
         let copy = |name: &String| SimCopy {
             node: scenario.node.iter().position(|node| node.name == *name).unwrap_or(0),
@@ -132,7 +132,7 @@ impl Disk {
     }
 
     pub(super) fn connected(&self) -> bool {
-        self.copies.iter().all(|copy| copy.up && copy.connection == Connection::Connected)
+        self.copies.iter().all(|copy| copy.up && copy.connection == SimConnectionState::Connected)
     }
 
     /// Updates the amounts written and resynced since the last call.
@@ -203,7 +203,7 @@ impl World {
     }
 
     /// A disk with its current amounts.
-    pub(super) fn disk(&mut self, index: usize) -> &mut Disk {
+    pub(super) fn disk(&mut self, index: usize) -> &mut SimDrbd {
         let disk = &mut self.disks[index];
         disk.account(self.now);
         disk
@@ -215,14 +215,14 @@ impl World {
             for copy in &mut self.disks[index].copies {
                 copy.generation = 1;
                 copy.past.clear();
-                copy.connection = Connection::Connected;
+                copy.connection = SimConnectionState::Connected;
             }
             self.disk(index);
         }
     }
 
     /// Runs an operation of the DRBD agent on a node. The error is the reason of a failure.
-    pub(super) fn drbd_follows(&mut self, node: Ix, rsc: &str, task: Task) -> Option<String> {
+    pub(super) fn drbd_follows(&mut self, node: Ix, rsc: &str, task: AgentTask) -> Option<String> {
         let name = self.scenario.configuration.primitive(rsc)?.1.pair("drbd_resource")?.to_owned();
         let index = self.disk_named(&name)?;
         let generation = self.next_id();
@@ -233,31 +233,33 @@ impl World {
         let copy = &mut disk.copies[end];
         let mut refused = None;
         match task {
-            Task::Start => {
+            AgentTask::Start => {
                 copy.up = true;
-                copy.connection = Connection::Connecting;
+                copy.connection = SimConnectionState::Connecting;
             }
-            Task::Stop => {
+            AgentTask::Stop => {
                 copy.up = false;
                 copy.primary = false;
                 if peer_primary {
-                    copy.data = Data::Outdated;
+                    copy.data = SimDiskState::Outdated;
                 }
-                copy.connection = Connection::Connecting;
+                copy.connection = SimConnectionState::Connecting;
             }
-            Task::Promote if copy.data != Data::UpToDate => refused = Some("(-2) Need access to UpToDate data"),
-            Task::Promote if peer_primary => refused = Some("(-1) Multiple primaries not allowed by config"),
-            Task::Promote => {
+            AgentTask::Promote if copy.data != SimDiskState::UpToDate => {
+                refused = Some("(-2) Need access to UpToDate data")
+            }
+            AgentTask::Promote if peer_primary => refused = Some("(-1) Multiple primaries not allowed by config"),
+            AgentTask::Promote => {
                 copy.primary = true;
                 if !connected {
                     disk.diverge(end, generation);
                 }
             }
-            Task::Demote => copy.primary = false,
-            Task::Monitor => {}
+            AgentTask::Demote => copy.primary = false,
+            AgentTask::Monitor => {}
         }
-        if matches!(task, Task::Start | Task::Stop) {
-            self.soon(if task == Task::Start { 700 } else { 60 }, Event::Wire(index));
+        if matches!(task, AgentTask::Start | AgentTask::Stop) {
+            self.soon(if task == AgentTask::Start { 700 } else { 60 }, SimEvent::Wire(index));
         }
         self.wake_drbd_watchers(index);
         refused.map(|why| format!("{name}: State change failed: {why}"))
@@ -267,9 +269,9 @@ impl World {
     pub(super) fn drbd_score(&self, node: Ix, name: &str) -> Option<&'static str> {
         let disk = &self.disks[self.disk_named(name)?];
         match disk.copies[disk.end(node)?].data {
-            Data::UpToDate => Some("10000"),
-            Data::Inconsistent if disk.connected() => Some("10"),
-            Data::Inconsistent | Data::Outdated => None,
+            SimDiskState::UpToDate => Some("10000"),
+            SimDiskState::Inconsistent if disk.connected() => Some("10"),
+            SimDiskState::Inconsistent | SimDiskState::Outdated => None,
         }
     }
 
@@ -299,7 +301,7 @@ impl World {
             copy.crashed |= copy.primary;
             copy.up = false;
             copy.primary = false;
-            copy.connection = Connection::Connecting;
+            copy.connection = SimConnectionState::Connecting;
         }
     }
 
@@ -307,19 +309,19 @@ impl World {
     pub(super) fn disconnect(&mut self, index: usize, end: usize) {
         let (generation, now) = (self.next_id(), self.now);
         let disk = self.disk(index);
-        if disk.copies[end].connection == Connection::StandAlone {
+        if disk.copies[end].connection == SimConnectionState::StandAlone {
             return;
         }
         disk.lost = Some(now);
         let peer_primary = disk.copies[1 - end].primary;
         let left = disk.break_off();
         disk.copies[1 - end].ahead = disk.copies[1 - end].ahead.max(left);
-        if disk.copies[end].data == Data::UpToDate && peer_primary && disk.connected() {
-            disk.copies[end].data = Data::Outdated;
+        if disk.copies[end].data == SimDiskState::UpToDate && peer_primary && disk.connected() {
+            disk.copies[end].data = SimDiskState::Outdated;
         }
-        disk.copies[end].connection = Connection::StandAlone;
-        if disk.copies[1 - end].connection == Connection::Connected {
-            disk.copies[1 - end].connection = Connection::Connecting;
+        disk.copies[end].connection = SimConnectionState::StandAlone;
+        if disk.copies[1 - end].connection == SimConnectionState::Connected {
+            disk.copies[1 - end].connection = SimConnectionState::Connecting;
         }
         if peer_primary {
             disk.diverge(1 - end, generation);
@@ -334,11 +336,11 @@ impl World {
         let victim = usize::from(disk.copies[0].primary);
         let generation = disk.copies[victim].generation;
         disk.copies[1 - victim].past.push(generation);
-        for copy in disk.copies.iter_mut().filter(|copy| copy.connection == Connection::StandAlone) {
-            copy.connection = Connection::Connecting;
+        for copy in disk.copies.iter_mut().filter(|copy| copy.connection == SimConnectionState::StandAlone) {
+            copy.connection = SimConnectionState::Connecting;
         }
         self.wake_drbd_watchers(index);
-        self.soon(900, Event::Wire(index));
+        self.soon(900, SimEvent::Wire(index));
     }
 
     /// Creates a split brain: both ends were Primary while disconnected, and changed this many KiB.
@@ -350,8 +352,8 @@ impl World {
         for (end, generation) in generations.into_iter().enumerate() {
             disk.diverge(end, generation);
             let copy = &mut disk.copies[end];
-            copy.connection = Connection::StandAlone;
-            copy.data = Data::UpToDate;
+            copy.connection = SimConnectionState::StandAlone;
+            copy.data = SimDiskState::UpToDate;
             copy.ahead += changed[end];
         }
         self.helper(index, "split-brain");

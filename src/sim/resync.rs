@@ -2,12 +2,12 @@
 
 use core::time::Duration;
 
-use super::replication::{Connection, Data, Disk, Resync};
-use super::world::{Event, World};
+use super::replication::{SimConnectionState, SimDiskState, SimDrbd, SimResync};
+use super::world::{SimEvent, World};
 
 impl World {
     /// Whether the network connection of DRBD between the ends of a disk works.
-    fn replication_wire(&self, disk: &Disk) -> bool {
+    fn replication_wire(&self, disk: &SimDrbd) -> bool {
         let [a, b] = &disk.copies;
         let alive = [a, b].iter().all(|copy| copy.up && self.machines[copy.node].runs());
         alive && self.far.contains(&a.node) == self.far.contains(&b.node)
@@ -20,19 +20,19 @@ impl World {
         let awake = self.disks[index].copies.each_ref().map(|copy| !self.machines[copy.node].frozen);
         let disk = self.disk(index);
         let ends = [disk.copies[0].connection, disk.copies[1].connection];
-        if works && ends == [Connection::Connecting; 2] {
+        if works && ends == [SimConnectionState::Connecting; 2] {
             self.shake_hands(index);
             return;
         }
-        let broken = !works || ends != [Connection::Connected; 2];
+        let broken = !works || ends != [SimConnectionState::Connected; 2];
         let mut changed = false;
         for (end, awake) in awake.into_iter().enumerate() {
             let copy = &disk.copies[end];
-            if broken && copy.up && awake && copy.connection == Connection::Connected {
+            if broken && copy.up && awake && copy.connection == SimConnectionState::Connected {
                 // The rest of an aborted resync is still missing.
                 let left = disk.break_off();
                 disk.copies[end].ahead = disk.copies[end].ahead.max(left);
-                disk.copies[end].connection = Connection::Connecting;
+                disk.copies[end].connection = SimConnectionState::Connecting;
                 disk.lost = Some(now);
                 if disk.copies[end].primary {
                     disk.diverge(end, generation);
@@ -42,7 +42,7 @@ impl World {
         }
         if changed {
             if works {
-                self.soon(1000, Event::Wire(index));
+                self.soon(1000, SimEvent::Wire(index));
             }
             self.helper(index, "disconnected");
             self.drbd_moved(index);
@@ -57,7 +57,8 @@ impl World {
         let [a_yields, b_yields] = [a, b].map(|copy| copy.discards && !copy.primary);
         let source = if a.generation == b.generation {
             let unequal = crashed || a.data != b.data || a.ahead + b.ahead > 0;
-            let first = a.primary || (a.data == Data::UpToDate && (b.data != Data::UpToDate || a.crashed));
+            let first =
+                a.primary || (a.data == SimDiskState::UpToDate && (b.data != SimDiskState::UpToDate || a.crashed));
             Ok(unequal.then_some(usize::from(!first)))
         } else if a.past.contains(&b.generation) && !b.primary {
             Ok(Some(0))
@@ -72,18 +73,18 @@ impl World {
         for copy in &mut disk.copies {
             copy.discards = false;
             if source.is_ok() {
-                copy.connection = Connection::Connected;
+                copy.connection = SimConnectionState::Connected;
                 (copy.sent, copy.received) = (0, 0);
                 copy.crashed = false;
             } else {
-                copy.connection = Connection::StandAlone;
+                copy.connection = SimConnectionState::StandAlone;
             }
         }
         match source {
             Err(()) => self.helper(index, "split-brain"),
             Ok(None) => {}
             Ok(Some(source)) => {
-                disk.copies[1 - source].data = Data::Outdated;
+                disk.copies[1 - source].data = SimDiskState::Outdated;
                 disk.copies[0].ahead = 0;
                 disk.copies[1].ahead = 0;
                 self.begin_resync(index, source, missing);
@@ -95,9 +96,9 @@ impl World {
     /// Starts a resync from `source` of this many KiB. The bitmaps are exchanged first.
     pub(super) fn begin_resync(&mut self, index: usize, source: usize, missing: u64) {
         let total = missing.clamp(4, self.disks[index].spec.size_kib);
-        let resync = Resync { source, exchanging: true, verify: false, total, left: total, rate: 0 };
+        let resync = SimResync { source, exchanging: true, verify: false, total, left: total, rate: 0 };
         self.disks[index].resync = Some(resync);
-        self.soon(240, Event::Resync(index));
+        self.soon(240, SimEvent::Resync(index));
     }
 
     pub(super) fn resync_step(&mut self, index: usize) {
@@ -116,7 +117,7 @@ impl World {
         let rest = resync.left.saturating_mul(1_000_000) / rate + 1000;
         (resync.exchanging, resync.rate) = (false, rate);
         if begins {
-            disk.copies[1 - source].data = Data::Inconsistent;
+            disk.copies[1 - source].data = SimDiskState::Inconsistent;
             self.helper(index, "before-resync");
         } else if ends {
             disk.resync = None;
@@ -124,12 +125,12 @@ impl World {
                 let (generation, past) = (disk.copies[source].generation, disk.copies[source].past.clone());
                 disk.copies[1 - source].record = disk.copies[source].record;
                 let target = &mut disk.copies[1 - source];
-                (target.generation, target.past, target.data) = (generation, past, Data::UpToDate);
+                (target.generation, target.past, target.data) = (generation, past, SimDiskState::UpToDate);
                 self.helper(index, "after-resync");
             }
         }
         if !ends {
-            self.after(Duration::from_micros(rest.min(3_000_000)), Event::Resync(index));
+            self.after(Duration::from_micros(rest.min(3_000_000)), SimEvent::Resync(index));
         }
         if begins || ends {
             self.drbd_moved(index);

@@ -12,7 +12,7 @@ pub(super) const INFINITY: u32 = 1_000_000;
 
 /// The state of a resource on one node, in ascending order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
-pub(super) enum Role {
+pub(super) enum SimRole {
     /// Unknown: no decision of the scheduler, or no history.
     Unknown,
     #[default]
@@ -22,7 +22,7 @@ pub(super) enum Role {
     Promoted,
 }
 
-impl Role {
+impl SimRole {
     pub(super) const fn word(self) -> &'static str {
         match self {
             Self::Unknown => "Unknown",
@@ -55,7 +55,7 @@ impl Role {
 
 /// An operation of an agent that changes something.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(super) enum Task {
+pub(super) enum AgentTask {
     Start,
     Stop,
     Promote,
@@ -64,7 +64,7 @@ pub(super) enum Task {
     Monitor,
 }
 
-impl Task {
+impl AgentTask {
     pub(super) const fn word(self) -> &'static str {
         match self {
             Self::Start => "start",
@@ -89,9 +89,9 @@ impl Task {
 
 /// A finished operation.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Done {
+pub(super) struct FinishedOperation {
     pub(super) call: u32,
-    pub(super) task: Task,
+    pub(super) task: AgentTask,
     pub(super) rc: u8,
     /// Milliseconds between recurrences; 0 for an operation that does not recur.
     pub(super) interval_ms: u32,
@@ -101,24 +101,33 @@ pub(super) struct Done {
     pub(super) reason: String,
 }
 
-impl Done {
+impl FinishedOperation {
     /// A monitor that finds the resource in this role.
-    pub(super) const fn monitor(call: u32, role: Role, interval_ms: u32, at: Stamp, exec_ms: u32) -> Self {
-        Self { call, task: Task::Monitor, rc: role.rc(), interval_ms, at, exec_ms, queue_ms: 0, reason: String::new() }
+    pub(super) const fn monitor(call: u32, role: SimRole, interval_ms: u32, at: Stamp, exec_ms: u32) -> Self {
+        Self {
+            call,
+            task: AgentTask::Monitor,
+            rc: role.rc(),
+            interval_ms,
+            at,
+            exec_ms,
+            queue_ms: 0,
+            reason: String::new(),
+        }
     }
 }
 
 /// A resource on a node.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Instance {
-    pub(super) role: Role,
+    pub(super) role: SimRole,
     pub(super) failed: bool,
     /// The running operation.
-    pub(super) pending: Option<Task>,
-    pub(super) last: Option<Done>,
-    pub(super) monitor: Option<Done>,
+    pub(super) pending: Option<AgentTask>,
+    pub(super) last: Option<FinishedOperation>,
+    pub(super) monitor: Option<FinishedOperation>,
     /// The last failed operation, until it is cleaned up.
-    pub(super) failure: Option<Done>,
+    pub(super) failure: Option<FinishedOperation>,
     pub(super) fail_count: u32,
     pub(super) last_failure: Option<Stamp>,
 }
@@ -126,7 +135,7 @@ pub(super) struct Instance {
 impl Instance {
     /// Whether it may be active there.
     pub(super) fn is_active(&self) -> bool {
-        self.role != Role::Stopped || self.pending == Some(Task::Start)
+        self.role != SimRole::Stopped || self.pending == Some(AgentTask::Start)
     }
 
     pub(super) fn forget_failures(&mut self) {
@@ -161,8 +170,8 @@ pub(super) struct NodeStatus {
 }
 
 impl NodeStatus {
-    pub(super) fn role(&self, rsc: &str) -> Role {
-        self.instances.get(rsc).map_or(Role::Stopped, |instance| instance.role)
+    pub(super) fn role(&self, rsc: &str) -> SimRole {
+        self.instances.get(rsc).map_or(SimRole::Stopped, |instance| instance.role)
     }
 
     pub(super) fn busy(&self) -> bool {
@@ -176,13 +185,13 @@ impl NodeStatus {
 
 /// The status of all nodes, by their index in the scenario.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Status {
+pub(super) struct CibStatus {
     pub(super) nodes: BTreeMap<Ix, NodeStatus>,
 }
 
-impl Status {
-    pub(super) fn role(&self, rsc: &str, node: Ix) -> Role {
-        self.nodes.get(&node).map_or(Role::Stopped, |status| status.role(rsc))
+impl CibStatus {
+    pub(super) fn role(&self, rsc: &str, node: Ix) -> SimRole {
+        self.nodes.get(&node).map_or(SimRole::Stopped, |status| status.role(rsc))
     }
 
     pub(super) fn node(&mut self, node: Ix) -> &mut NodeStatus {
@@ -214,7 +223,7 @@ impl FenceState {
 
 /// One attempt to fence, as in the fencing history.
 #[derive(Debug, Clone)]
-pub(super) struct FenceEvent {
+pub(super) struct FenceAttempt {
     pub(super) id: u64,
     pub(super) target: Ix,
     pub(super) origin: Ix,

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::xml::Element;
-use super::{Fault, Scenario, Sim, What};
+use super::{Fault, FaultTarget, Scenario, Sim};
 use crate::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 
 /// The indexes of the nodes in the scenarios.
@@ -95,11 +95,11 @@ impl Bench {
         panic!("waited {seconds} s for {text:?} on {node}; last was\n{last}");
     }
 
-    pub(super) fn breaks(&mut self, what: What) {
+    pub(super) fn breaks(&mut self, what: FaultTarget) {
         self.sim.inject(&Fault { what, repairs: false });
     }
 
-    pub(super) fn repairs(&mut self, what: What) {
+    pub(super) fn repairs(&mut self, what: FaultTarget) {
         self.sim.inject(&Fault { what, repairs: true });
     }
 
@@ -154,7 +154,7 @@ fn a_healthy_cluster_has_its_services_started_and_a_promoted_copy() {
 fn services_are_recovered_only_after_fencing_succeeded_and_promotion_comes_first() {
     let mut bench = Bench::new("two-nodes", 1);
     bench.wait(5000);
-    bench.breaks(What::Power(NODE_1));
+    bench.breaks(FaultTarget::Power(NODE_1));
     let lost = bench.until("ha-node-2", "ha-node-1 UNCLEAN", 10);
     assert!((2..=5).contains(&lost.as_secs()), "{lost:?}");
     bench.until("ha-node-2", "fencing ha-node-1 pending", 5);
@@ -195,7 +195,7 @@ fn a_group_starts_in_its_order() {
 #[test]
 fn nothing_starts_on_the_new_node_before_the_promotion_there() {
     let mut bench = Bench::new("two-nodes", 2);
-    bench.breaks(What::Stack(NODE_1));
+    bench.breaks(FaultTarget::Stack(NODE_1));
     for _ in 0..60 {
         let text = bench.mon("ha-node-2");
         if text.contains("store-fs Starting ha-node-2") {
@@ -210,7 +210,7 @@ fn nothing_starts_on_the_new_node_before_the_promotion_there() {
 fn the_fenced_node_boots_rejoins_and_is_resynced() {
     let mut bench = Bench::new("two-nodes", 1);
     let feed = bench.watch("ha-node-2", "drbd");
-    bench.breaks(What::Power(NODE_1));
+    bench.breaks(FaultTarget::Power(NODE_1));
     for _ in 0..80 {
         bench.wait(1000);
         bench.sim.stdin(feed, b"k\n");
@@ -234,9 +234,9 @@ fn the_fenced_node_boots_rejoins_and_is_resynced() {
 #[test]
 fn a_node_that_starts_is_alone_then_without_a_dc_then_in_the_cluster() {
     let mut bench = Bench::new("two-nodes", 1);
-    bench.breaks(What::Stack(NODE_2));
+    bench.breaks(FaultTarget::Stack(NODE_2));
     bench.until("ha-node-1", "ha-node-2 offline", 20);
-    bench.repairs(What::Stack(NODE_2));
+    bench.repairs(FaultTarget::Stack(NODE_2));
     let mut phases = Vec::new();
     for _ in 0..60 {
         let (quorum, _) = bench.ask("ha-node-2", &["corosync-quorumtool", "-s"]);
@@ -253,9 +253,9 @@ fn a_node_that_starts_is_alone_then_without_a_dc_then_in_the_cluster() {
 #[test]
 fn when_a_node_joins_the_resources_of_all_nodes_look_stopped_for_a_moment() {
     let mut bench = Bench::new("two-nodes", 1);
-    bench.breaks(What::Stack(NODE_2));
+    bench.breaks(FaultTarget::Stack(NODE_2));
     bench.until("ha-node-1", "ha-node-2 offline", 20);
-    bench.repairs(What::Stack(NODE_2));
+    bench.repairs(FaultTarget::Stack(NODE_2));
     bench.until("ha-node-1", "ha-node-2 online", 30);
     let text = bench.mon("ha-node-1");
     assert!(text.contains("ha-node-1 online") && !text.contains("web-app"), "{text}");
@@ -266,10 +266,10 @@ fn when_a_node_joins_the_resources_of_all_nodes_look_stopped_for_a_moment() {
 fn nodes_that_start_together_wait_for_a_dc_before_they_elect_one() {
     let mut bench = Bench::new("two-nodes", 1);
     for node in [NODE_1, NODE_2] {
-        bench.breaks(What::Power(node));
+        bench.breaks(FaultTarget::Power(node));
     }
     for node in [NODE_1, NODE_2] {
-        bench.repairs(What::Power(node));
+        bench.repairs(FaultTarget::Power(node));
     }
     bench.until("ha-node-2", "no DC", 60);
     let text = bench.mon("ha-node-2");
@@ -283,13 +283,13 @@ fn nodes_that_start_together_wait_for_a_dc_before_they_elect_one() {
 #[test]
 fn while_fencing_fails_the_node_stays_unclean_and_each_attempt_is_told() {
     let mut bench = Bench::new("two-nodes", 1);
-    bench.breaks(What::Fencing(NODE_1));
-    bench.breaks(What::Power(NODE_1));
+    bench.breaks(FaultTarget::Fencing(NODE_1));
+    bench.breaks(FaultTarget::Power(NODE_1));
     bench.wait(40_000);
     let text = bench.mon("ha-node-2");
     assert!(text.contains("store-fs Started ha-node-1") && text.contains("ha-node-1 UNCLEAN"), "{text}");
     assert!(text.matches("fencing ha-node-1 failed").count() >= 3, "{text}");
-    bench.repairs(What::Fencing(NODE_1));
+    bench.repairs(FaultTarget::Fencing(NODE_1));
     bench.until("ha-node-2", "store Promoted ha-node-2", 20);
     assert!(bench.mon("ha-node-2").contains("fencing ha-node-1 success"));
 }
@@ -313,7 +313,7 @@ fn in_a_split_of_two_one_side_wins_the_fence_race() {
 #[test]
 fn a_minority_stops_its_services_and_is_fenced_by_the_majority() {
     let mut bench = Bench::new("three-nodes", 1);
-    bench.breaks(What::Fencing(NODE_3));
+    bench.breaks(FaultTarget::Fencing(NODE_3));
     bench.fault('s');
     bench.wait(20_000);
     let (text, exit) = bench.ask("ha-node-3", &["corosync-quorumtool", "-s"]);
@@ -323,7 +323,7 @@ fn a_minority_stops_its_services_and_is_fenced_by_the_majority() {
     assert!(text.contains("without quorum"), "{text}");
     assert!(text.contains("ha-node-1 UNCLEAN"), "{text}");
     assert!(!text.contains("Started ha-node-3") && !text.contains("romoted ha-node-3"), "{text}");
-    bench.repairs(What::Fencing(NODE_3));
+    bench.repairs(FaultTarget::Fencing(NODE_3));
     bench.until("ha-node-1", "batch Started ha-node-2", 20);
 }
 
@@ -331,7 +331,7 @@ fn a_minority_stops_its_services_and_is_fenced_by_the_majority() {
 fn a_resource_that_dies_is_restarted_in_place_and_after_three_failures_it_moves() {
     let mut bench = Bench::new("three-nodes", 1);
     for count in 1..=3 {
-        bench.breaks(What::Resource("batch".to_owned()));
+        bench.breaks(FaultTarget::Resource("batch".to_owned()));
         bench.wait(25_000);
         let (text, _) = bench.ask("ha-node-1", &["crm_mon", "-1", "--output-as=xml"]);
         assert!(text.contains(&format!("migration-threshold=\"3\" fail-count=\"{count}\"")), "{text}");
@@ -407,12 +407,12 @@ fn a_frozen_node_is_silent_and_answers_again_if_it_is_thawed_in_time() {
     let mut bench = Bench::new("two-nodes", 1);
     let feed = bench.watch("ha-node-2", "pacemaker");
     bench.wait(2000);
-    bench.breaks(What::Hang(NODE_2));
+    bench.breaks(FaultTarget::Hang(NODE_2));
     bench.wait(500);
     let before = bench.printed(feed).len();
     bench.wait(2000);
     assert_eq!(bench.printed(feed).len(), before);
-    bench.repairs(What::Hang(NODE_2));
+    bench.repairs(FaultTarget::Hang(NODE_2));
     bench.wait(4000);
     assert!(bench.printed(feed).len() > before);
     assert!(bench.mon("ha-node-1").contains("ha-node-1 online\nha-node-2 online"));
@@ -423,8 +423,8 @@ fn a_dead_node_refuses_commands_and_its_streams_are_lost_after_a_while() {
     let mut bench = Bench::new("two-nodes", 1);
     let feed = bench.watch("ha-node-1", "corosync");
     bench.wait(1000);
-    bench.breaks(What::Fencing(NODE_1));
-    bench.breaks(What::Power(NODE_1));
+    bench.breaks(FaultTarget::Fencing(NODE_1));
+    bench.breaks(FaultTarget::Power(NODE_1));
     bench.wait(8900);
     assert_eq!(bench.exit(feed), None);
     bench.wait(200);
@@ -438,7 +438,7 @@ fn cib_versions_are_equal_within_a_partition_and_part_with_it() {
     let mut bench = Bench::new("three-nodes", 1);
     let ask = |bench: &mut Bench, node: &str| bench.ask(node, &["cibadmin", "-Q", "-n"]).0;
     assert_eq!(ask(&mut bench, "ha-node-1"), ask(&mut bench, "ha-node-3"));
-    bench.breaks(What::Fencing(NODE_3));
+    bench.breaks(FaultTarget::Fencing(NODE_3));
     bench.fault('s');
     bench.wait(15_000);
     bench.ask("ha-node-1", &["crm_standby", "-N", "ha-node-1", "-v", "on"]);
@@ -467,14 +467,14 @@ fn the_same_seed_and_calls_give_the_same_bytes() {
 #[test]
 fn nothing_is_started_anywhere_while_a_node_waits_to_be_fenced() {
     let mut bench = Bench::new("three-nodes", 1);
-    bench.breaks(What::Fencing(NODE_1));
-    bench.breaks(What::Power(NODE_1));
+    bench.breaks(FaultTarget::Fencing(NODE_1));
+    bench.breaks(FaultTarget::Power(NODE_1));
     bench.until("ha-node-3", "UNCLEAN", 10);
-    bench.breaks(What::Resource("batch".to_owned()));
+    bench.breaks(FaultTarget::Resource("batch".to_owned()));
     bench.wait(20_000);
     let text = bench.mon("ha-node-3");
     assert!(text.contains("failed batch_monitor_10000") && !text.contains("\nbatch "), "{text}");
-    bench.repairs(What::Fencing(NODE_1));
+    bench.repairs(FaultTarget::Fencing(NODE_1));
     bench.until("ha-node-3", "batch Started ha-node-3", 20);
 }
 
@@ -483,7 +483,7 @@ fn it_does_not_matter_in_how_many_steps_time_passes() {
     let play = |step: u64| {
         let mut bench = Bench::new("two-nodes", 9);
         bench.watch("ha-node-2", "pacemaker");
-        bench.breaks(What::Power(NODE_1));
+        bench.breaks(FaultTarget::Power(NODE_1));
         (0..12_000 / step).for_each(|_| bench.wait(step));
         bench.heard
     };
@@ -493,11 +493,11 @@ fn it_does_not_matter_in_how_many_steps_time_passes() {
 #[test]
 fn a_clean_stop_hands_services_over_without_fencing() {
     let mut bench = Bench::new("three-nodes", 1);
-    bench.breaks(What::Stack(NODE_1));
+    bench.breaks(FaultTarget::Stack(NODE_1));
     bench.until("ha-node-2", "ha-node-1 offline", 20);
     bench.until("ha-node-2", "nfs-ip Started ha-node-2", 20);
     assert!(!bench.mon("ha-node-2").contains("fencing"));
-    bench.repairs(What::Stack(NODE_1));
+    bench.repairs(FaultTarget::Stack(NODE_1));
     bench.until("ha-node-1", "ha-node-1 online\nha-node-2 online\nha-node-3 online", 20);
 }
 

@@ -4,16 +4,16 @@ use core::time::Duration;
 
 use super::answers::cib;
 use super::policy;
-use super::status::{Done, INFINITY, Instance, Ix, Join, Role, Task};
-use super::world::{Event, Operation, Progress, World};
+use super::status::{AgentTask, FinishedOperation, INFINITY, Instance, Ix, Join, SimRole};
+use super::world::{ActionProgress, RunningOperation, SimEvent, World};
 use crate::wire::Stamp;
 
-fn task(word: &str) -> Task {
+fn task(word: &str) -> AgentTask {
     match word {
-        "stop" => Task::Stop,
-        "promote" => Task::Promote,
-        "demote" => Task::Demote,
-        _ => Task::Start,
+        "stop" => AgentTask::Stop,
+        "promote" => AgentTask::Promote,
+        "demote" => AgentTask::Demote,
+        _ => AgentTask::Start,
     }
 }
 
@@ -34,7 +34,7 @@ impl World {
     }
 
     /// The transition for a partition. Outside of the simulated subset nothing changes.
-    fn steps(&self, id: u64) -> Vec<policy::Step> {
+    fn steps(&self, id: u64) -> Vec<policy::TransitionStep> {
         policy::steps(&cib::document(self, &self.sides[&id]), self.now.secs()).unwrap_or_default()
     }
 
@@ -48,15 +48,15 @@ impl World {
             if members.any(|state| state.join == Join::Member && state.busy()) {
                 return;
             }
-            self.steps(id).into_iter().map(|step| (step, Progress::Waiting)).collect()
+            self.steps(id).into_iter().map(|step| (step, ActionProgress::Waiting)).collect()
         };
-        let over = |at: &usize| plan.get(*at).is_some_and(|(_, progress)| *progress == Progress::Over);
-        let ready = |(step, progress): &&(policy::Step, Progress)| {
-            *progress == Progress::Waiting && !step.fenced && step.after.iter().all(over)
+        let over = |at: &usize| plan.get(*at).is_some_and(|(_, progress)| *progress == ActionProgress::Over);
+        let ready = |(step, progress): &&(policy::TransitionStep, ActionProgress)| {
+            *progress == ActionProgress::Waiting && !step.fenced && step.after.iter().all(over)
         };
-        let next: Vec<policy::Step> = plan.iter().filter(ready).map(|(step, _)| step.clone()).collect();
-        let idle = plan.iter().all(|(step, progress)| *progress == Progress::Over || step.fenced);
-        let ended = idle && plan.iter().any(|(_, progress)| *progress == Progress::Over);
+        let next: Vec<policy::TransitionStep> = plan.iter().filter(ready).map(|(step, _)| step.clone()).collect();
+        let idle = plan.iter().all(|(step, progress)| *progress == ActionProgress::Over || step.fenced);
+        let ended = idle && plan.iter().any(|(_, progress)| *progress == ActionProgress::Over);
         if let Some(side) = self.sides.get_mut(&id) {
             side.plan = Some(plan);
         }
@@ -64,22 +64,22 @@ impl World {
             self.begin(id, &step);
         }
         if ended {
-            self.soon(30, Event::Think(id));
+            self.soon(30, SimEvent::Think(id));
         } else if idle {
             self.let_leavers_go(id);
         }
     }
 
     /// The duration of one run of an operation.
-    fn takes(&mut self, rsc: &str, task: Task) -> Duration {
+    fn takes(&mut self, rsc: &str, task: AgentTask) -> Duration {
         let primitive = self.scenario.configuration.primitive(rsc);
         let agent = primitive.and_then(|(_, primitive)| self.scenario.takes_ms.get(&primitive.agent()));
         let milliseconds = agent.map_or(60, |agent| agent.get(task.word()).copied().unwrap_or(0));
         self.rng.about(milliseconds)
     }
 
-    fn begin(&mut self, id: u64, step: &policy::Step) {
-        self.mark(id, &step.rsc, &step.node, step.task, Progress::Running);
+    fn begin(&mut self, id: u64, step: &policy::TransitionStep) {
+        self.mark(id, &step.rsc, &step.node, step.task, ActionProgress::Running);
         let Some(node) = self.find(&step.node) else { return };
         let (rsc, task, began) = (step.rsc.clone(), task(step.task), self.now);
         let duration = self.takes(&rsc, task) + Duration::from_millis(6);
@@ -90,36 +90,36 @@ impl World {
         machine.lrm.entry(rsc.clone()).or_default().pending = Some(task);
         let boot = machine.boot;
         self.publish(node, &rsc);
-        self.after(duration, Event::Finished(node, Operation { rsc, task, began, boot }));
+        self.after(duration, SimEvent::Finished(node, RunningOperation { rsc, task, began, boot }));
     }
 
-    fn mark(&mut self, id: u64, rsc: &str, node: &str, task: &str, progress: Progress) {
+    fn mark(&mut self, id: u64, rsc: &str, node: &str, task: &str, progress: ActionProgress) {
         let plan = self.sides.get_mut(&id).and_then(|side| side.plan.as_mut());
-        let same = |step: &policy::Step| step.rsc == rsc && step.node == node && step.task == task;
+        let same = |step: &policy::TransitionStep| step.rsc == rsc && step.node == node && step.task == task;
         for (_, state) in plan.into_iter().flatten().filter(|(step, _)| same(step)) {
             *state = progress;
         }
     }
 
     /// An operation ended on a node.
-    pub(super) fn finished(&mut self, node: Ix, operation: Operation) {
+    pub(super) fn finished(&mut self, node: Ix, operation: RunningOperation) {
         if self.machines[node].boot != operation.boot {
             return;
         }
         if self.machines[node].frozen {
-            self.after(Duration::from_secs(1), Event::Finished(node, operation));
+            self.after(Duration::from_secs(1), SimEvent::Finished(node, operation));
             return;
         }
-        let Operation { rsc, task, began, .. } = operation;
+        let RunningOperation { rsc, task, began, .. } = operation;
         let refused = self.drbd_follows(node, &rsc, task).or_else(|| self.device_refuses(&rsc, task));
         let role = match (task, refused.is_some()) {
-            (Task::Start, false) if self.is_promotable(&rsc) => Role::Unpromoted,
-            (Task::Start, false) | (Task::Monitor, _) => Role::Started,
-            (Task::Promote, false) => Role::Promoted,
-            (Task::Demote, _) | (Task::Promote, true) => Role::Unpromoted,
-            (Task::Stop, _) | (Task::Start, true) => Role::Stopped,
+            (AgentTask::Start, false) if self.is_promotable(&rsc) => SimRole::Unpromoted,
+            (AgentTask::Start, false) | (AgentTask::Monitor, _) => SimRole::Started,
+            (AgentTask::Promote, false) => SimRole::Promoted,
+            (AgentTask::Demote, _) | (AgentTask::Promote, true) => SimRole::Unpromoted,
+            (AgentTask::Stop, _) | (AgentTask::Start, true) => SimRole::Stopped,
         };
-        let monitor_ms = self.takes(&rsc, Task::Monitor).as_millis() as u32;
+        let monitor_ms = self.takes(&rsc, AgentTask::Monitor).as_millis() as u32;
         let queue_ms = self.rng.below(6).saturating_sub(3) as u32;
         let (now, interval_ms) = (self.now, self.monitor_interval(&rsc, role));
         let exec_ms = now.since(began).as_millis() as u32;
@@ -127,30 +127,30 @@ impl World {
         let Some(instance) = machine.lrm.get_mut(&rsc) else { return };
         machine.calls += 1;
         let (call, rc, reason) = (machine.calls, u8::from(refused.is_some()), refused.clone().unwrap_or_default());
-        let done = Done { call, task, rc, interval_ms: 0, at: began, exec_ms, queue_ms, reason };
+        let done = FinishedOperation { call, task, rc, interval_ms: 0, at: began, exec_ms, queue_ms, reason };
         instance.pending = None;
         instance.role = role;
-        instance.failed = refused.is_some() && role != Role::Stopped;
+        instance.failed = refused.is_some() && role != SimRole::Stopped;
         if refused.is_some() {
-            instance.fail_count = if task == Task::Start { INFINITY } else { instance.fail_count + 1 };
+            instance.fail_count = if task == AgentTask::Start { INFINITY } else { instance.fail_count + 1 };
             instance.last_failure = Some(now);
             instance.failure = Some(done.clone());
         }
         instance.last = Some(done);
         instance.monitor = None;
-        if role != Role::Stopped {
+        if role != SimRole::Stopped {
             machine.calls += 2;
-            instance.monitor = Some(Done::monitor(machine.calls, role, interval_ms, now, monitor_ms));
+            instance.monitor = Some(FinishedOperation::monitor(machine.calls, role, interval_ms, now, monitor_ms));
         }
-        if task == Task::Stop {
+        if task == AgentTask::Stop {
             machine.broken.remove(&rsc);
         }
         self.offer_promotion(node, &rsc);
         self.publish(node, &rsc);
         if let Some(id) = self.machines[node].side {
             let name = self.name(node).to_owned();
-            self.mark(id, &rsc, &name, task.word(), Progress::Over);
-            self.soon(35, if refused.is_some() { Event::Think(id) } else { Event::Proceed(id) });
+            self.mark(id, &rsc, &name, task.word(), ActionProgress::Over);
+            self.soon(35, if refused.is_some() { SimEvent::Think(id) } else { SimEvent::Proceed(id) });
         }
     }
 
@@ -158,24 +158,24 @@ impl World {
         self.scenario.configuration.primitive(rsc).is_some_and(|(top, _)| top.is_on("promotable"))
     }
 
-    pub(super) fn monitor_interval(&self, rsc: &str, role: Role) -> u32 {
+    pub(super) fn monitor_interval(&self, rsc: &str, role: SimRole) -> u32 {
         self.scenario.configuration.primitive(rsc).map_or(0, |(_, primitive)| primitive.monitor_ms(role))
     }
 
     /// Sets the node attributes of an agent: the promotion score, or the attribute of a ping clone.
     pub(super) fn offer_promotion(&mut self, node: Ix, rsc: &str) {
         let Some((top, member)) = self.scenario.configuration.primitive(rsc) else { return };
-        let role = self.machines[node].lrm.get(rsc).map_or(Role::Stopped, |instance| instance.role);
+        let role = self.machines[node].lrm.get(rsc).map_or(SimRole::Stopped, |instance| instance.role);
         if top.is_on("promotable") {
             let score = match (role, member.pair("drbd_resource")) {
-                (Role::Stopped, _) => None,
+                (SimRole::Stopped, _) => None,
                 (_, Some(name)) => self.drbd_score(node, name),
-                (Role::Promoted, None) => Some("10"),
+                (SimRole::Promoted, None) => Some("10"),
                 (_, None) => Some("5"),
             };
             self.set_attribute(node, &format!("master-{rsc}"), score);
         } else if member.get("type") == Some("ping") {
-            self.set_attribute(node, "pingd", (role != Role::Stopped).then_some("100"));
+            self.set_attribute(node, "pingd", (role != SimRole::Stopped).then_some("100"));
         }
     }
 
@@ -189,13 +189,22 @@ impl World {
             return;
         }
         let Some(instance) = machine.lrm.get_mut(rsc) else { return };
-        if instance.role == Role::Stopped || instance.pending.is_some() {
+        if instance.role == SimRole::Stopped || instance.pending.is_some() {
             return;
         }
         machine.calls += 2;
         let interval_ms = instance.monitor.as_ref().map_or(10_000, |monitor| monitor.interval_ms);
         let (call, rc) = (machine.calls, if reason.is_empty() { 7 } else { 1 });
-        let failed = Done { call, task: Task::Monitor, rc, interval_ms, at: now, exec_ms, queue_ms: 0, reason };
+        let failed = FinishedOperation {
+            call,
+            task: AgentTask::Monitor,
+            rc,
+            interval_ms,
+            at: now,
+            exec_ms,
+            queue_ms: 0,
+            reason,
+        };
         instance.failed = true;
         instance.fail_count += 1;
         instance.last_failure = Some(now);
@@ -203,7 +212,7 @@ impl World {
         instance.failure = Some(failed);
         self.publish(node, rsc);
         if let Some(id) = self.machines[node].side {
-            self.soon(60, Event::Think(id));
+            self.soon(60, SimEvent::Think(id));
         }
     }
 
@@ -222,9 +231,9 @@ impl World {
             for step in self.steps(id) {
                 let Some(node) = self.find(&step.node) else { continue };
                 let role = match task(step.task) {
-                    Task::Promote => Role::Promoted,
-                    _ if self.is_promotable(&step.rsc) => Role::Unpromoted,
-                    _ => Role::Started,
+                    AgentTask::Promote => SimRole::Promoted,
+                    _ if self.is_promotable(&step.rsc) => SimRole::Unpromoted,
+                    _ => SimRole::Started,
                 };
                 self.place(node, &step.rsc, role, began);
             }
@@ -234,20 +243,21 @@ impl World {
         }
     }
 
-    fn place(&mut self, node: Ix, rsc: &str, role: Role, began: Stamp) {
-        let task = if role == Role::Promoted { Task::Promote } else { Task::Start };
-        if role == Role::Promoted {
-            self.drbd_follows(node, rsc, Task::Start);
+    fn place(&mut self, node: Ix, rsc: &str, role: SimRole, began: Stamp) {
+        let task = if role == SimRole::Promoted { AgentTask::Promote } else { AgentTask::Start };
+        if role == SimRole::Promoted {
+            self.drbd_follows(node, rsc, AgentTask::Start);
         }
         self.drbd_follows(node, rsc, task);
         let interval_ms = self.monitor_interval(rsc, role);
         let exec_ms = self.takes(rsc, task).as_millis() as u32;
-        let monitor_ms = self.takes(rsc, Task::Monitor).as_millis() as u32;
+        let monitor_ms = self.takes(rsc, AgentTask::Monitor).as_millis() as u32;
         let machine = &mut self.machines[node];
         let at = began + Duration::from_millis(u64::from(machine.calls) * 90);
-        let last = Some(Done { call: machine.calls + 3, task, at, exec_ms, ..Done::default() });
+        let last =
+            Some(FinishedOperation { call: machine.calls + 3, task, at, exec_ms, ..FinishedOperation::default() });
         machine.calls += 5;
-        let monitor = Some(Done::monitor(machine.calls, role, interval_ms, at, monitor_ms));
+        let monitor = Some(FinishedOperation::monitor(machine.calls, role, interval_ms, at, monitor_ms));
         machine.lrm.insert(rsc.to_owned(), Instance { role, last, monitor, ..Instance::default() });
         self.offer_promotion(node, rsc);
         self.publish(node, rsc);

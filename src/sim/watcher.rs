@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 use super::answers::{self, drbd::Object};
 use super::status::Ix;
-use super::world::{Event, World};
+use super::world::{SimEvent, World};
 use crate::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 
 /// What a feed reports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(super) enum Feed {
+pub(super) enum FeedKind {
     #[default]
     Pacemaker,
     Corosync,
@@ -21,7 +21,7 @@ pub(super) enum Feed {
 #[derive(Debug, Default)]
 pub(super) struct Watch {
     pub(super) nonce: String,
-    pub(super) feed: Feed,
+    pub(super) feed: FeedKind,
     pub(super) headers_only: bool,
     pub(super) heard: Stamp,
     /// The time of its first frame.
@@ -46,15 +46,15 @@ pub(super) const GREETED: Duration = Duration::from_millis(75);
 
 /// A run on a node.
 #[derive(Debug)]
-pub(super) struct Run {
+pub(super) struct SimRun {
     pub(super) node: Ix,
     boot: u64,
     pub(super) watch: Option<Watch>,
 }
 
-impl Run {
+impl SimRun {
     pub(super) fn wants_cib(&self) -> bool {
-        self.watch.as_ref().is_some_and(|watch| watch.feed == Feed::Pacemaker)
+        self.watch.as_ref().is_some_and(|watch| watch.feed == FeedKind::Pacemaker)
     }
 }
 
@@ -84,7 +84,7 @@ impl World {
     }
 
     /// The watcher of a run, if it can do something now; on a frozen machine, `event` comes again.
-    fn watching(&mut self, id: RunId, event: Event) -> Option<&Watch> {
+    fn watching(&mut self, id: RunId, event: SimEvent) -> Option<&Watch> {
         match self.liveness(id) {
             Liveness::Firm => self.runs.get(&id)?.watch.as_ref(),
             Liveness::Frozen => {
@@ -109,10 +109,10 @@ impl World {
         };
         let watch = Watch::from_argv(argv, self.now).filter(|_| refused.is_none());
         let watches = watch.is_some();
-        self.runs.insert(id, Run { node, boot: machine.boot, watch });
+        self.runs.insert(id, SimRun { node, boot: machine.boot, watch });
         if let Some((wait, why)) = refused {
             let why = format!("connect to host {key} port 22: {why}");
-            self.soon(wait, Event::Say(id, Output::Exit(Exit::NotStarted(why))));
+            self.soon(wait, SimEvent::Say(id, Output::Exit(Exit::NotStarted(why))));
             return;
         }
         if watches {
@@ -125,12 +125,12 @@ impl World {
         let Some(answer) = self.act(id, node, argv) else { return };
         let wait = self.rng.about(answer.ms + 4);
         if !answer.out.is_empty() {
-            self.after(wait, Event::Say(id, Output::Stdout(answer.out)));
+            self.after(wait, SimEvent::Say(id, Output::Stdout(answer.out)));
         }
         if !answer.err.is_empty() {
-            self.after(wait, Event::Say(id, Output::Stderr(answer.err)));
+            self.after(wait, SimEvent::Say(id, Output::Stderr(answer.err)));
         }
-        self.after(wait + Duration::from_millis(1), Event::Say(id, Output::Exit(Exit::Code(answer.code))));
+        self.after(wait + Duration::from_millis(1), SimEvent::Say(id, Output::Exit(Exit::Code(answer.code))));
     }
 
     fn greet(&mut self, id: RunId, node: Ix) {
@@ -142,15 +142,15 @@ impl World {
         let keys = format!("v=1 feed={} uid=0 host={name} node={cluster} pid={pid}", feed.word());
         let mut text = watch.frame("hello", &keys, None);
         match feed {
-            Feed::Pacemaker => {}
-            Feed::Corosync => {
+            FeedKind::Pacemaker => {}
+            FeedKind::Corosync => {
                 text.extend(watch.frame("units", "rc=0", Some(answers::UNITS.as_bytes())));
                 let policies = answers::drbd::policies(self, node);
                 if !policies.is_empty() {
                     text.extend(watch.frame("policies", "rc=0", Some(policies.as_bytes())));
                 }
             }
-            Feed::Drbd => {
+            FeedKind::Drbd => {
                 let has_disk = self.disks.iter().any(|disk| disk.end(node).is_some());
                 let (mode, version) = match (has_disk, self.scenario.drbd_84) {
                     (true, false) => ("mode=poll", answers::drbd::VERSION),
@@ -160,12 +160,12 @@ impl World {
                 text.extend(watch.frame("mode", mode, Some(version.as_bytes())));
             }
         }
-        self.after(Duration::from_millis(38), Event::Say(id, Output::Stdout(text)));
-        self.after(GREETED, Event::Look(id));
-        if feed != Feed::Drbd {
-            self.after(Duration::from_millis(1040), Event::Beat(id));
+        self.after(Duration::from_millis(38), SimEvent::Say(id, Output::Stdout(text)));
+        self.after(GREETED, SimEvent::Look(id));
+        if feed != FeedKind::Drbd {
+            self.after(Duration::from_millis(1040), SimEvent::Beat(id));
         }
-        self.after(KEEPALIVE, Event::Keepalive(id));
+        self.after(KEEPALIVE, SimEvent::Keepalive(id));
     }
 
     pub(super) fn stdin(&mut self, id: RunId, bytes: &[u8]) {
@@ -186,22 +186,22 @@ impl World {
         for word in lines {
             watch.heard = now;
             match (word.as_slice(), watch.feed) {
-                (b"d", Feed::Pacemaker) => (watch.headers_only, watch.last_state) = (false, None),
-                (b"h", Feed::Pacemaker) => watch.headers_only = true,
+                (b"d", FeedKind::Pacemaker) => (watch.headers_only, watch.last_state) = (false, None),
+                (b"h", FeedKind::Pacemaker) => watch.headers_only = true,
                 (b"w", _) => watch.last_state = None,
-                (b"n", Feed::Drbd) => watch.asked = true,
+                (b"n", FeedKind::Drbd) => watch.asked = true,
                 _ => {}
             }
             should_poll |= matches!(word.as_slice(), b"w" | b"d") || watch.asked;
-            beats += usize::from(watch.feed == Feed::Drbd);
+            beats += usize::from(watch.feed == FeedKind::Drbd);
         }
         let beat = watch.frame("beat", "", None);
         let now = now.max(watch.ready);
         for _ in 0..beats {
-            self.queue_at(now + Duration::from_millis(5), Event::Say(id, Output::Stdout(beat.clone())));
+            self.queue_at(now + Duration::from_millis(5), SimEvent::Say(id, Output::Stdout(beat.clone())));
         }
         if should_poll {
-            self.queue_at(now + Duration::from_millis(9), Event::Look(id));
+            self.queue_at(now + Duration::from_millis(9), SimEvent::Look(id));
         }
     }
 
@@ -218,12 +218,12 @@ impl World {
     }
 
     pub(super) fn check_keepalive(&mut self, id: RunId) {
-        let Some(watch) = self.watching(id, Event::Keepalive(id)) else { return };
+        let Some(watch) = self.watching(id, SimEvent::Keepalive(id)) else { return };
         let due = watch.heard + KEEPALIVE;
         if self.now >= due {
             self.end_watch(id, "keepalive");
         } else {
-            self.queue_at(due, Event::Keepalive(id));
+            self.queue_at(due, SimEvent::Keepalive(id));
         }
     }
 
@@ -238,7 +238,7 @@ impl World {
     pub(super) fn lose_streams(&mut self, node: Ix) {
         let lost: Vec<RunId> = self.runs.iter().filter(|(_, run)| run.node == node).map(|(id, _)| *id).collect();
         for id in lost {
-            self.after(SERVER_ALIVE, Event::Say(id, Output::Exit(Exit::Lost)));
+            self.after(SERVER_ALIVE, SimEvent::Say(id, Output::Exit(Exit::Lost)));
         }
     }
 
@@ -248,7 +248,7 @@ impl World {
             _ if !self.runs.contains_key(&id) => return,
             _ if is_from_client => {}
             Liveness::Firm => {}
-            Liveness::Frozen => return self.after(Duration::from_millis(500), Event::Say(id, output)),
+            Liveness::Frozen => return self.after(Duration::from_millis(500), SimEvent::Say(id, output)),
             Liveness::Gone => return,
         }
         if matches!(output, Output::Exit(_)) {
@@ -258,10 +258,10 @@ impl World {
     }
 
     pub(super) fn beat(&mut self, id: RunId) {
-        let Some(watch) = self.watching(id, Event::Beat(id)) else { return };
+        let Some(watch) = self.watching(id, SimEvent::Beat(id)) else { return };
         let beat = watch.frame("beat", "", None);
         self.emit(id, Output::Stdout(beat));
-        self.after(Duration::from_secs(1), Event::Beat(id));
+        self.after(Duration::from_secs(1), SimEvent::Beat(id));
         self.poll(id);
     }
 
@@ -271,9 +271,9 @@ impl World {
         }
         let Some(mut run) = self.runs.remove(&id) else { return };
         let text = match run.watch.as_mut().map(|watch| (watch.feed, watch)) {
-            Some((Feed::Pacemaker, watch)) => watch.poll_pacemaker(self, run.node),
-            Some((Feed::Corosync, watch)) => watch.poll_corosync(self, run.node),
-            Some((Feed::Drbd, watch)) => watch.poll_drbd(self, run.node),
+            Some((FeedKind::Pacemaker, watch)) => watch.poll_pacemaker(self, run.node),
+            Some((FeedKind::Corosync, watch)) => watch.poll_corosync(self, run.node),
+            Some((FeedKind::Drbd, watch)) => watch.poll_drbd(self, run.node),
             None => Vec::new(),
         };
         self.runs.insert(id, run);
@@ -283,15 +283,15 @@ impl World {
     }
 
     fn drbd_watchers(&self, index: usize) -> Vec<(RunId, Ix)> {
-        let is_watcher = |run: &Run| run.watch.as_ref().is_some_and(|watch| watch.feed == Feed::Drbd);
-        let is_watcher = |run: &Run| is_watcher(run) && self.disks[index].end(run.node).is_some();
+        let is_watcher = |run: &SimRun| run.watch.as_ref().is_some_and(|watch| watch.feed == FeedKind::Drbd);
+        let is_watcher = |run: &SimRun| is_watcher(run) && self.disks[index].end(run.node).is_some();
         self.runs.iter().filter(|(_, run)| is_watcher(run)).map(|(id, run)| (*id, run.node)).collect()
     }
 
     /// Updates the watchers of a disk after a change.
     pub(super) fn wake_drbd_watchers(&mut self, index: usize) {
         for (id, _) in self.drbd_watchers(index) {
-            self.after(Duration::from_millis(12), Event::Look(id));
+            self.after(Duration::from_millis(12), SimEvent::Look(id));
         }
     }
 
@@ -300,7 +300,7 @@ impl World {
         for (id, node) in self.drbd_watchers(index) {
             let text = answers::drbd::helper_lines(self, &self.disks[index], node, what);
             if !text.is_empty() {
-                self.after(Duration::from_millis(10), Event::Say(id, Output::Stdout(text.into_bytes())));
+                self.after(Duration::from_millis(10), SimEvent::Say(id, Output::Stdout(text.into_bytes())));
             }
         }
     }

@@ -6,18 +6,18 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::policy::Step;
-use super::replication::Disk;
+use super::policy::TransitionStep;
+use super::replication::SimDrbd;
 use super::rng::Rng;
 use super::scenario::Scenario;
-use super::status::{FenceEvent, Instance, Ix, Status, Task};
-use super::watcher::Run;
+use super::status::{AgentTask, CibStatus, FenceAttempt, Instance, Ix};
+use super::watcher::SimRun;
 use super::xml::Element;
 use crate::wire::{Output, RunId, Stamp};
 
 /// A planned event.
 #[derive(Debug, Clone)]
-pub(super) enum Event {
+pub(super) enum SimEvent {
     /// knet detects changed links.
     Knet,
     /// Totem forms a new membership.
@@ -30,7 +30,7 @@ pub(super) enum Event {
     Think(u64),
     /// An operation ended: the DC starts the next one of its transition.
     Proceed(u64),
-    Finished(Ix, Operation),
+    Finished(Ix, RunningOperation),
     /// The next monitor of a failed resource.
     Monitor(Ix, String),
     /// An attempt to fence, by its number and the node that asked for it.
@@ -59,7 +59,7 @@ pub(super) enum Event {
     clippy::struct_excessive_bools,
     reason = "what runs on a machine and what hangs are independent of each other"
 )]
-pub(super) struct Machine {
+pub(super) struct SimNode {
     pub(super) powered: bool,
     /// Counts power-ons, so that events planned before the last one are dropped.
     pub(super) boot: u64,
@@ -82,7 +82,7 @@ pub(super) struct Machine {
     pub(super) calls: u32,
 }
 
-impl Machine {
+impl SimNode {
     pub(super) const fn runs(&self) -> bool {
         self.powered && !self.frozen
     }
@@ -95,9 +95,9 @@ impl Machine {
 
 /// A running operation of an executor.
 #[derive(Debug, Clone)]
-pub(super) struct Operation {
+pub(super) struct RunningOperation {
     pub(super) rsc: String,
-    pub(super) task: Task,
+    pub(super) task: AgentTask,
     pub(super) began: Stamp,
     /// The power-on of the machine that it belongs to.
     pub(super) boot: u64,
@@ -105,7 +105,7 @@ pub(super) struct Operation {
 
 /// The author of the last change of the configuration.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Change {
+pub(super) struct ChangeAuthor {
     pub(super) at: Stamp,
     pub(super) client: String,
     pub(super) origin: Ix,
@@ -113,7 +113,7 @@ pub(super) struct Change {
 
 /// The progress of an action of a transition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Progress {
+pub(super) enum ActionProgress {
     Waiting,
     Running,
     Over,
@@ -121,7 +121,7 @@ pub(super) enum Progress {
 
 /// A partition: nodes that share a ring, a CIB and a DC.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Side {
+pub(super) struct SimPartition {
     pub(super) members: BTreeSet<Ix>,
     pub(super) seq: u64,
     pub(super) quorate: bool,
@@ -130,15 +130,15 @@ pub(super) struct Side {
     pub(super) collects: bool,
     /// The configuration half of the CIB.
     pub(super) configuration: Element,
-    pub(super) status: Status,
+    pub(super) status: CibStatus,
     pub(super) epoch: u64,
     pub(super) updates: u64,
-    pub(super) change: Change,
-    pub(super) fences: Vec<FenceEvent>,
+    pub(super) change: ChangeAuthor,
+    pub(super) fences: Vec<FenceAttempt>,
     /// When a node may be fenced again after an attempt that failed.
     pub(super) fence_after: BTreeMap<Ix, Stamp>,
     /// The running transition.
-    pub(super) plan: Option<Vec<(Step, Progress)>>,
+    pub(super) plan: Option<Vec<(TransitionStep, ActionProgress)>>,
 }
 
 /// The whole simulation.
@@ -148,8 +148,8 @@ pub(super) struct World {
     pub(super) now: Stamp,
     pub(super) rng: Rng,
     /// In the order of the scenario; the Corosync node id of each is its position, from 1.
-    pub(super) machines: Vec<Machine>,
-    pub(super) sides: BTreeMap<u64, Side>,
+    pub(super) machines: Vec<SimNode>,
+    pub(super) sides: BTreeMap<u64, SimPartition>,
     /// Ports that are unplugged: node, link.
     pub(super) cut: BTreeSet<(Ix, usize)>,
     /// The nodes on the far side of a split.
@@ -158,20 +158,20 @@ pub(super) struct World {
     pub(super) links: BTreeSet<(Ix, Ix, usize)>,
     pub(super) flaps: BTreeMap<(Ix, Ix, usize), u32>,
     pub(super) fence_broken: BTreeSet<Ix>,
-    pub(super) disks: Vec<Disk>,
-    pub(super) runs: BTreeMap<RunId, Run>,
+    pub(super) disks: Vec<SimDrbd>,
+    pub(super) runs: BTreeMap<RunId, SimRun>,
     pub(super) outputs: Vec<(Stamp, RunId, Output)>,
     /// Runs that wait for a fencing to end, by its number.
     pub(super) waiting: BTreeMap<u64, RunId>,
     /// A counter that increases whenever the output of Corosync's tools changes.
     pub(super) corosync_moves: u64,
-    queue: BTreeMap<(Stamp, u64), Event>,
+    queue: BTreeMap<(Stamp, u64), SimEvent>,
     counter: u64,
 }
 
 impl World {
     pub(super) fn new(scenario: &Scenario, seed: u64, start: Stamp) -> Self {
-        let machine = Machine {
+        let machine = SimNode {
             powered: true,
             ssh: true,
             corosync: true,
@@ -179,7 +179,7 @@ impl World {
             taken_in: true,
             has_seen_all: true,
             calls: 5,
-            ..Machine::default()
+            ..SimNode::default()
         };
         let mut world = Self {
             scenario: scenario.clone(),
@@ -192,7 +192,7 @@ impl World {
             links: BTreeSet::new(),
             flaps: BTreeMap::new(),
             fence_broken: BTreeSet::new(),
-            disks: Disk::all(scenario),
+            disks: SimDrbd::all(scenario),
             runs: BTreeMap::new(),
             outputs: Vec::new(),
             waiting: BTreeMap::new(),
@@ -209,17 +209,17 @@ impl World {
         self.counter
     }
 
-    pub(super) fn queue_at(&mut self, at: Stamp, event: Event) {
+    pub(super) fn queue_at(&mut self, at: Stamp, event: SimEvent) {
         let order = self.next_id();
         self.queue.insert((at, order), event);
     }
 
-    pub(super) fn after(&mut self, delay: Duration, event: Event) {
+    pub(super) fn after(&mut self, delay: Duration, event: SimEvent) {
         self.queue_at(self.now + delay, event);
     }
 
     /// Plans an event in about `milliseconds`.
-    pub(super) fn soon(&mut self, milliseconds: u64, event: Event) {
+    pub(super) fn soon(&mut self, milliseconds: u64, event: SimEvent) {
         let delay = self.rng.about(milliseconds);
         self.after(delay, event);
     }
@@ -241,29 +241,29 @@ impl World {
         self.now = self.now.max(to);
     }
 
-    fn happen(&mut self, event: Event) {
+    fn happen(&mut self, event: SimEvent) {
         match event {
-            Event::Knet => self.notice_links(),
-            Event::Membership => self.form_membership(),
-            Event::Elect(side) => self.elect(side),
-            Event::Joined(node) => self.joined(node),
-            Event::Collected(side) => self.collected(side),
-            Event::Think(side) => self.think(side),
-            Event::Proceed(side) => self.proceed(side),
-            Event::Finished(node, operation) => self.finished(node, operation),
-            Event::Monitor(node, rsc) => self.monitor_fails(node, &rsc),
-            Event::Fenced(id, origin) => self.fenced(id, origin),
-            Event::PowerOn(node) => self.power_on(node),
-            Event::SshUp(node, boot) => self.ssh_up(node, boot),
-            Event::CorosyncUp(node, boot) => self.corosync_up(node, boot),
-            Event::PacemakerUp(node, boot) => self.pacemaker_up(node, boot),
-            Event::Wire(disk) => self.check_drbd_connection(disk),
-            Event::Resync(disk) => self.resync_step(disk),
-            Event::Record(run) => self.write_record(run, 1),
-            Event::Beat(run) => self.beat(run),
-            Event::Look(run) => self.poll(run),
-            Event::Keepalive(run) => self.check_keepalive(run),
-            Event::Say(run, output) => self.emit(run, output),
+            SimEvent::Knet => self.notice_links(),
+            SimEvent::Membership => self.form_membership(),
+            SimEvent::Elect(side) => self.elect(side),
+            SimEvent::Joined(node) => self.joined(node),
+            SimEvent::Collected(side) => self.collected(side),
+            SimEvent::Think(side) => self.think(side),
+            SimEvent::Proceed(side) => self.proceed(side),
+            SimEvent::Finished(node, operation) => self.finished(node, operation),
+            SimEvent::Monitor(node, rsc) => self.monitor_fails(node, &rsc),
+            SimEvent::Fenced(id, origin) => self.fenced(id, origin),
+            SimEvent::PowerOn(node) => self.power_on(node),
+            SimEvent::SshUp(node, boot) => self.ssh_up(node, boot),
+            SimEvent::CorosyncUp(node, boot) => self.corosync_up(node, boot),
+            SimEvent::PacemakerUp(node, boot) => self.pacemaker_up(node, boot),
+            SimEvent::Wire(disk) => self.check_drbd_connection(disk),
+            SimEvent::Resync(disk) => self.resync_step(disk),
+            SimEvent::Record(run) => self.write_record(run, 1),
+            SimEvent::Beat(run) => self.beat(run),
+            SimEvent::Look(run) => self.poll(run),
+            SimEvent::Keepalive(run) => self.check_keepalive(run),
+            SimEvent::Say(run, output) => self.emit(run, output),
         }
     }
 
@@ -276,16 +276,16 @@ impl World {
     }
 
     /// The partition that a node is in.
-    pub(super) fn side_of(&self, node: Ix) -> Option<&Side> {
+    pub(super) fn side_of(&self, node: Ix) -> Option<&SimPartition> {
         self.sides.get(&self.machines[node].side?)
     }
 
     /// Wakes the watchers on the nodes of a partition after a change of its CIB.
     pub(super) fn wake_side(&mut self, side: u64) {
-        let there = |run: &Run| run.wants_cib() && self.machines[run.node].side == Some(side);
+        let there = |run: &SimRun| run.wants_cib() && self.machines[run.node].side == Some(side);
         let runs: Vec<RunId> = self.runs.iter().filter(|(_, run)| there(run)).map(|(id, _)| *id).collect();
         for run in runs {
-            self.soon(70, Event::Look(run));
+            self.soon(70, SimEvent::Look(run));
         }
     }
 
@@ -317,6 +317,6 @@ impl World {
         let Some(side) = self.sides.get_mut(&id).filter(|side| side.status.is_member(node)) else { return };
         side.status.node(node).attributes.clone_from(&machine.attributes);
         self.touch(id);
-        self.soon(40, Event::Think(id));
+        self.soon(40, SimEvent::Think(id));
     }
 }

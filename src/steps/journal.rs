@@ -4,14 +4,14 @@ use core::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::run::Part;
-use super::{Missed, Run, RunTag, Stage, Step};
+use super::run::TrackedStep;
+use super::{Run, RunStep, RunTag, StepStage, UnsureCause};
 use crate::wire::Stamp;
 
 /// A line of the journal. A step is identified by its description.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "record", rename_all = "kebab-case")]
-pub enum Record {
+pub enum JournalRecord {
     /// A step is about to start.
     Begins {
         /// The step.
@@ -36,32 +36,33 @@ pub enum Record {
 impl<J: Clone> Run<J> {
     /// Resumes an interrupted run from its journal. A step that may have run is checked first, and repeated only if it did not
     /// take effect. If an undo was interrupted, only that is finished.
-    pub fn resume(steps: Vec<Step<J>>, journal: &[Record], now: Stamp) -> Self {
+    pub fn resume(steps: Vec<RunStep<J>>, journal: &[JournalRecord], now: Stamp) -> Self {
         let mut run = Self::new(steps);
         for record in journal {
-            let (Record::Begins { step: description, .. }
-            | Record::Done { step: description }
-            | Record::Gone { step: description }) = record;
+            let (JournalRecord::Begins { step: description, .. }
+            | JournalRecord::Done { step: description }
+            | JournalRecord::Gone { step: description }) = record;
             let Some(part) = run.parts.iter_mut().find(|part| part.step.words == *description) else {
-                if let Record::Begins { .. } = record {
+                if let JournalRecord::Begins { .. } = record {
                     run.notes.push(format!("unknown step in the journal: \"{description}\""));
                 }
                 continue;
             };
             match record {
-                Record::Begins { at, held_before, .. } => {
+                JournalRecord::Begins { at, held_before, .. } => {
                     let left = part.step.deadline.saturating_sub(now.since(Stamp::from_micros(*at)));
                     let under_way = if part.step.lingers { left } else { Duration::ZERO };
                     part.begin(*held_before);
-                    part.stage = Stage::unsure(RunTag(0), now, "hatui ended".to_owned(), Missed::CutOff, under_way);
+                    part.stage =
+                        StepStage::unsure(RunTag(0), now, "hatui ended".to_owned(), UnsureCause::CutOff, under_way);
                 }
-                Record::Done { .. } => part.end_well(),
-                Record::Gone { .. } if part.stage == Stage::Over => part.left = false,
-                Record::Gone { .. } => *part = Part::new(part.step.clone()),
+                JournalRecord::Done { .. } => part.end_well(),
+                JournalRecord::Gone { .. } if part.stage == StepStage::Over => part.left = false,
+                JournalRecord::Gone { .. } => *part = TrackedStep::new(part.step.clone()),
             }
         }
         let is_early =
-            |(at, part): (usize, &Part<J>)| part.step.undoes.is_some() && part.has_begun() && !run.is_free(at);
+            |(at, part): (usize, &TrackedStep<J>)| part.step.undoes.is_some() && part.has_begun() && !run.is_free(at);
         if run.parts.iter().enumerate().any(is_early) {
             run.failed = Some("hatui ended during the undo: start again".to_owned());
         }

@@ -8,14 +8,16 @@ mod run;
 
 use core::time::Duration;
 
-pub use journal::Record;
-pub use run::{GRACE, LOST, Missed, NEWS, Run, Stage};
+pub use journal::JournalRecord;
+pub use run::{GRACE, LOST, NEWS, Run, StepStage, UnsureCause};
 
 use crate::wire::{Exit, NodeKey, Stamp};
 
+pub use crate::compat::steps::*;
+
 /// One step on one node. `J` is the type of its job, such as a command.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Step<J> {
+pub struct RunStep<J> {
     /// The description, unique in a run: the journal identifies the step by it.
     pub words: String,
     /// The job.
@@ -36,9 +38,9 @@ pub struct RunTag(pub u32);
 
 /// An order of a run. Orders must be carried out in sequence.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Order<J> {
+pub enum RunOrder<J> {
     /// Write a record to the journal. If that fails, the following orders are not run.
-    Write(Record),
+    Write(JournalRecord),
     /// Run a job, and pass its result to [`Run::ended`].
     Run {
         /// The id.
@@ -56,7 +58,7 @@ pub enum Order<J> {
 
 /// The result of a job.
 #[derive(Debug, Clone, Copy)]
-pub struct Ended<'a> {
+pub struct JobResult<'a> {
     /// The exit.
     pub exit: &'a Exit,
     /// The standard output.
@@ -65,7 +67,7 @@ pub struct Ended<'a> {
     pub message: &'a str,
 }
 
-impl Ended<'_> {
+impl JobResult<'_> {
     /// The result in one line.
     pub fn summary(&self) -> String {
         if self.message.is_empty() { self.exit.to_string() } else { format!("{}: {}", self.exit, self.message) }
@@ -96,7 +98,7 @@ pub enum Gate<J> {
 
 /// The state of the wait after a step.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Waited {
+pub enum WaitState {
     /// Not yet.
     Not,
     /// The wait is over, with an optional note.
@@ -125,13 +127,13 @@ pub trait Checks<J> {
     }
 
     /// Whether a step may start, after a query.
-    fn answered(&mut self, _step: usize, end: &Ended<'_>) -> Gate<J> {
+    fn answered(&mut self, _step: usize, end: &JobResult<'_>) -> Gate<J> {
         if end.exit.success() { Gate::Open } else { Gate::Shut(end.summary()) }
     }
 
     /// The state of the wait that began at `_since`.
-    fn waited(&mut self, _step: usize, _since: Stamp) -> Waited {
-        Waited::Over(None)
+    fn waited(&mut self, _step: usize, _since: Stamp) -> WaitState {
+        WaitState::Over(None)
     }
 
     /// Why this exit code means that the step had no effect; `None`: it does not.

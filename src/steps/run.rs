@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::{Checks, Ended, Gate, Order, Record, RunTag, Step, Waited};
+use super::{Checks, Gate, JobResult, JournalRecord, RunOrder, RunStep, RunTag, WaitState};
 use crate::wire::{Exit, NodeKey, Stamp};
 
 /// The longest delay until a change is visible to [`Checks`].
@@ -28,8 +28,8 @@ const OUTPUT: usize = 400;
 /// A run of steps.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Run<J> {
-    pub(super) parts: Vec<Part<J>>,
-    orders: Vec<Order<J>>,
+    pub(super) parts: Vec<TrackedStep<J>>,
+    orders: Vec<RunOrder<J>>,
     tags: u32,
     /// Why the run failed; afterwards only undo steps run.
     pub failed: Option<String>,
@@ -43,10 +43,10 @@ pub struct Run<J> {
 
 /// A step and its state.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Part<J> {
-    pub(super) step: Step<J>,
-    pub(super) stage: Stage,
-    effect: Effect,
+pub(super) struct TrackedStep<J> {
+    pub(super) step: RunStep<J>,
+    pub(super) stage: StepStage,
+    effect: TookEffect,
     /// Whether an effect may remain that another step undoes.
     pub(super) left: bool,
     /// Whether its effect existed before, and therefore proves nothing.
@@ -59,7 +59,7 @@ pub(super) struct Part<J> {
 
 /// Whether a step took effect, as far as known.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Effect {
+enum TookEffect {
     No,
     Maybe,
     Yes,
@@ -67,7 +67,7 @@ enum Effect {
 
 /// The stage of a step.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Stage {
+pub enum StepStage {
     /// Not started.
     Due,
     /// A query decides whether it may start.
@@ -87,7 +87,7 @@ pub enum Stage {
         since: Stamp,
         /// The deadline.
         until: Stamp,
-        /// The end of its output: see [`Stage::last_line`].
+        /// The end of its output: see [`StepStage::last_line`].
         output: Vec<u8>,
     },
     /// The job failed or its result was lost: whether it took effect is being checked.
@@ -101,7 +101,7 @@ pub enum Stage {
         /// The failure.
         why: String,
         /// The kind of failure.
-        missed: Missed,
+        missed: UnsureCause,
         /// How long a missing effect proves nothing.
         settled: Duration,
         /// How long to wait for the result of the check.
@@ -127,7 +127,7 @@ pub enum Stage {
 
 /// Why it is unknown whether a job took effect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Missed {
+pub enum UnsureCause {
     /// The job failed.
     Failed,
     /// Its result was lost.
@@ -136,10 +136,10 @@ pub enum Missed {
     CutOff,
 }
 
-impl Stage {
+impl StepStage {
     /// The stage after a lost or failed job, which may still run for `under_way`.
-    pub(super) fn unsure(tag: RunTag, since: Stamp, why: String, missed: Missed, under_way: Duration) -> Self {
-        let patience = if missed == Missed::Failed { NEWS } else { LOST.max(under_way) };
+    pub(super) fn unsure(tag: RunTag, since: Stamp, why: String, missed: UnsureCause, under_way: Duration) -> Self {
+        let patience = if missed == UnsureCause::Failed { NEWS } else { LOST.max(under_way) };
         Self::Unsure { tag, since, absent: None, why, missed, settled: NEWS.max(under_way), patience }
     }
 
@@ -151,35 +151,35 @@ impl Stage {
     }
 }
 
-impl<J> Part<J> {
-    pub(super) fn new(step: Step<J>) -> Self {
-        let (stage, effect) = (Stage::Due, Effect::No);
+impl<J> TrackedStep<J> {
+    pub(super) fn new(step: RunStep<J>) -> Self {
+        let (stage, effect) = (StepStage::Due, TookEffect::No);
         Self { step, stage, effect, left: false, held_before: false, tries: 0, reaching: None }
     }
 
     /// Marks the step as started: from now on it may have taken effect.
     pub(super) fn begin(&mut self, held_before: bool) {
-        (self.effect, self.left, self.held_before) = (Effect::Maybe, true, held_before);
+        (self.effect, self.left, self.held_before) = (TookEffect::Maybe, true, held_before);
     }
 
     pub(super) fn has_begun(&self) -> bool {
-        self.effect != Effect::No
+        self.effect != TookEffect::No
     }
 
     /// Ends the step successfully.
     pub(super) fn end_well(&mut self) {
-        self.stage = Stage::Over;
+        self.stage = StepStage::Over;
         if self.has_begun() {
-            self.effect = Effect::Yes;
+            self.effect = TookEffect::Yes;
         }
     }
 }
 
 impl<J: Clone> Run<J> {
     /// A new run. The first [`Run::poll`] starts it.
-    pub fn new(steps: Vec<Step<J>>) -> Self {
+    pub fn new(steps: Vec<RunStep<J>>) -> Self {
         Self {
-            parts: steps.into_iter().map(Part::new).collect(),
+            parts: steps.into_iter().map(TrackedStep::new).collect(),
             orders: Vec::new(),
             tags: 0,
             failed: None,
@@ -196,21 +196,21 @@ impl<J: Clone> Run<J> {
 
     /// Whether all steps have ended.
     pub fn is_over(&self) -> bool {
-        self.parts.iter().all(|part| part.stage == Stage::Over)
+        self.parts.iter().all(|part| part.stage == StepStage::Over)
     }
 
     /// Whether any step may have taken effect.
     pub fn has_begun(&self) -> bool {
-        self.parts.iter().any(Part::has_begun)
+        self.parts.iter().any(TrackedStep::has_begun)
     }
 
     /// The indexes of the steps that took effect.
     pub fn done(&self) -> impl Iterator<Item = usize> {
-        self.parts.iter().enumerate().filter(|(_, part)| part.effect == Effect::Yes).map(|(at, _)| at)
+        self.parts.iter().enumerate().filter(|(_, part)| part.effect == TookEffect::Yes).map(|(at, _)| at)
     }
 
     /// The stages of all steps, in order.
-    pub fn stages(&self) -> impl Iterator<Item = &Stage> {
+    pub fn stages(&self) -> impl Iterator<Item = &StepStage> {
         self.parts.iter().map(|part| &part.stage)
     }
 
@@ -221,16 +221,16 @@ impl<J: Clone> Run<J> {
     }
 
     /// Continues the run after new data or some time. The first call starts it.
-    pub fn poll(&mut self, checks: &mut impl Checks<J>) -> Vec<Order<J>> {
-        let late = Ended { exit: &Exit::TimedOut, stdout: b"", message: "" };
+    pub fn poll(&mut self, checks: &mut impl Checks<J>) -> Vec<RunOrder<J>> {
+        let late = JobResult { exit: &Exit::TimedOut, stdout: b"", message: "" };
         let now = checks.now();
         for at in 0..self.parts.len() {
             match &self.parts[at].stage {
-                Stage::Asking { until, .. } if now >= *until + GRACE => self.answered(at, &late, checks),
-                Stage::Running { until, .. } if now >= *until + GRACE => self.came_back(at, &late, checks),
-                Stage::Unsure { .. } => self.find_out(at, checks),
-                Stage::Reaching { .. } => self.reach(at, checks),
-                Stage::Waiting { .. } => self.wait(at, checks),
+                StepStage::Asking { until, .. } if now >= *until + GRACE => self.answered(at, &late, checks),
+                StepStage::Running { until, .. } if now >= *until + GRACE => self.came_back(at, &late, checks),
+                StepStage::Unsure { .. } => self.find_out(at, checks),
+                StepStage::Reaching { .. } => self.reach(at, checks),
+                StepStage::Waiting { .. } => self.wait(at, checks),
                 _ => {}
             }
         }
@@ -240,7 +240,7 @@ impl<J: Clone> Run<J> {
     /// Adds output of a running job, split at any place.
     pub fn output(&mut self, tag: RunTag, bytes: &[u8]) {
         for part in &mut self.parts {
-            if let Stage::Running { tag: out, output, .. } = &mut part.stage
+            if let StepStage::Running { tag: out, output, .. } = &mut part.stage
                 && *out == tag
             {
                 output.extend_from_slice(bytes);
@@ -250,16 +250,16 @@ impl<J: Clone> Run<J> {
     }
 
     /// Passes the result of a job. Results of abandoned jobs are ignored.
-    pub fn ended(&mut self, tag: RunTag, end: &Ended<'_>, checks: &mut impl Checks<J>) -> Vec<Order<J>> {
-        let is_out = |stage: &Stage| match stage {
-            Stage::Asking { tag: out, .. } | Stage::Running { tag: out, .. } => *out == tag,
+    pub fn ended(&mut self, tag: RunTag, end: &JobResult<'_>, checks: &mut impl Checks<J>) -> Vec<RunOrder<J>> {
+        let is_out = |stage: &StepStage| match stage {
+            StepStage::Asking { tag: out, .. } | StepStage::Running { tag: out, .. } => *out == tag,
             // The result arrived after the timeout.
-            Stage::Unsure { tag: out, .. } => *out == tag && matches!(end.exit, Exit::Code(_)),
+            StepStage::Unsure { tag: out, .. } => *out == tag && matches!(end.exit, Exit::Code(_)),
             _ => false,
         };
         let out = self.stages().position(is_out);
         if let Some(at) = out {
-            if let Stage::Asking { .. } = self.parts[at].stage {
+            if let StepStage::Asking { .. } = self.parts[at].stage {
                 self.answered(at, end, checks);
             } else {
                 self.came_back(at, end, checks);
@@ -269,20 +269,22 @@ impl<J: Clone> Run<J> {
     }
 
     /// Cancels the run: waits end, running jobs finish, and only undo steps start. `leaves` describes what remains.
-    pub fn cancel(&mut self, leaves: String, checks: &mut impl Checks<J>) -> Vec<Order<J>> {
+    pub fn cancel(&mut self, leaves: String, checks: &mut impl Checks<J>) -> Vec<RunOrder<J>> {
         self.cancelled.get_or_insert(leaves);
         for part in &mut self.parts {
-            let retries = matches!(part.stage, Stage::Reaching { .. }) && part.step.undoes.is_none();
-            if retries || matches!(part.stage, Stage::Waiting { .. }) {
-                part.stage = Stage::Over;
+            let retries = matches!(part.stage, StepStage::Reaching { .. }) && part.step.undoes.is_none();
+            if retries || matches!(part.stage, StepStage::Waiting { .. }) {
+                part.stage = StepStage::Over;
             }
         }
         self.go_on(checks)
     }
 
     /// Starts every step that is due.
-    fn go_on(&mut self, checks: &mut impl Checks<J>) -> Vec<Order<J>> {
-        while let Some(at) = (0..self.parts.len()).find(|at| self.parts[*at].stage == Stage::Due && self.is_free(*at)) {
+    fn go_on(&mut self, checks: &mut impl Checks<J>) -> Vec<RunOrder<J>> {
+        while let Some(at) =
+            (0..self.parts.len()).find(|at| self.parts[*at].stage == StepStage::Due && self.is_free(*at))
+        {
             let needed = match self.parts[at].step.undoes {
                 None => !self.is_stopped(),
                 // There is nothing to undo if the other step was never started.
@@ -292,7 +294,7 @@ impl<J: Clone> Run<J> {
                 let gate = checks.may_begin(at);
                 self.pass(at, gate, checks);
             } else {
-                self.parts[at].stage = Stage::Over;
+                self.parts[at].stage = StepStage::Over;
             }
         }
         core::mem::take(&mut self.orders)
@@ -302,7 +304,7 @@ impl<J: Clone> Run<J> {
     pub(super) fn is_free(&self, at: usize) -> bool {
         let step = &self.parts[at].step;
         let mut before = step.after.iter().chain(&step.undoes).filter(|before| **before < at);
-        before.all(|before| self.parts[*before].stage == Stage::Over)
+        before.all(|before| self.parts[*before].stage == StepStage::Over)
     }
 
     fn pass(&mut self, at: usize, gate: Gate<J>, checks: &mut impl Checks<J>) {
@@ -315,7 +317,7 @@ impl<J: Clone> Run<J> {
             }
             Gate::Ask { node, job, deadline } => {
                 let (tag, since) = (self.order(node, job, deadline, false), checks.now());
-                self.parts[at].stage = Stage::Asking { tag, since, until: since + deadline };
+                self.parts[at].stage = StepStage::Asking { tag, since, until: since + deadline };
             }
             Gate::Unknown(why) => self.try_again(at, why, checks),
             Gate::Shut(why) => self.come_to_nothing(at, &why, checks),
@@ -328,15 +330,15 @@ impl<J: Clone> Run<J> {
         self.parts[at].tries += 1;
         let tries = self.parts[at].tries;
         if tries < TRIES {
-            self.parts[at].stage = Stage::Reaching { since, next: since + pause(tries), why };
+            self.parts[at].stage = StepStage::Reaching { since, next: since + pause(tries), why };
         } else {
             self.come_to_nothing(at, &why, checks);
         }
     }
 
-    fn answered(&mut self, at: usize, end: &Ended<'_>, checks: &mut impl Checks<J>) {
+    fn answered(&mut self, at: usize, end: &JobResult<'_>, checks: &mut impl Checks<J>) {
         if self.is_stopped() && self.parts[at].step.undoes.is_none() {
-            self.parts[at].stage = Stage::Over;
+            self.parts[at].stage = StepStage::Over;
             return;
         }
         let gate = checks.answered(at, end);
@@ -351,23 +353,23 @@ impl<J: Clone> Run<J> {
         let held_before = checks.holds(at) == Some(true);
         self.parts[at].begin(held_before);
         let (step, now) = (self.parts[at].step.words.clone(), checks.now());
-        self.orders.push(Order::Write(Record::Begins { step, at: now.micros(), held_before }));
+        self.orders.push(RunOrder::Write(JournalRecord::Begins { step, at: now.micros(), held_before }));
         self.command(at, node, now);
     }
 
     fn command(&mut self, at: usize, node: NodeKey, since: Stamp) {
         let (job, deadline) = (self.parts[at].step.job.clone(), self.parts[at].step.deadline);
         let tag = self.order(node, job, deadline, true);
-        self.parts[at].stage = Stage::Running { tag, since, until: since + deadline, output: Vec::new() };
+        self.parts[at].stage = StepStage::Running { tag, since, until: since + deadline, output: Vec::new() };
     }
 
     fn order(&mut self, node: NodeKey, job: J, deadline: Duration, changes: bool) -> RunTag {
         let tag = self.tag();
-        self.orders.push(Order::Run { tag, node, job, deadline, changes });
+        self.orders.push(RunOrder::Run { tag, node, job, deadline, changes });
         tag
     }
 
-    fn came_back(&mut self, at: usize, end: &Ended<'_>, checks: &mut impl Checks<J>) {
+    fn came_back(&mut self, at: usize, end: &JobResult<'_>, checks: &mut impl Checks<J>) {
         match end.exit {
             Exit::Code(0) => self.took_effect(at, checks),
             Exit::NotStarted(why) => self.not_started(at, why, checks),
@@ -376,11 +378,11 @@ impl<J: Clone> Run<J> {
                     self.gone(at);
                     self.come_to_nothing(at, &format!("{message}: {}", end.summary()), checks);
                 } else {
-                    self.doubt(at, end.summary(), Missed::Failed, checks);
+                    self.doubt(at, end.summary(), UnsureCause::Failed, checks);
                 }
             }
             Exit::Lost | Exit::TimedOut | Exit::Cancelled => {
-                self.doubt(at, end.exit.to_string(), Missed::Lost, checks);
+                self.doubt(at, end.exit.to_string(), UnsureCause::Lost, checks);
             }
         }
     }
@@ -392,10 +394,10 @@ impl<J: Clone> Run<J> {
             let part = &mut self.parts[at];
             part.tries += 1;
             let since = *part.reaching.get_or_insert(now);
-            part.stage = Stage::Reaching { since, next: now + pause(part.tries), why: why.to_owned() };
+            part.stage = StepStage::Reaching { since, next: now + pause(part.tries), why: why.to_owned() };
             self.reach(at, checks);
         } else {
-            self.parts[at].effect = Effect::No;
+            self.parts[at].effect = TookEffect::No;
             self.gone(at);
             let message = format!("\"{}\" not started: {why}", self.parts[at].step.words);
             self.try_again(at, message, checks);
@@ -404,12 +406,12 @@ impl<J: Clone> Run<J> {
 
     /// Retries a step after its pause. An undo step is retried until a node is connected.
     fn reach(&mut self, at: usize, checks: &mut impl Checks<J>) {
-        let Stage::Reaching { since, next, why } = &self.parts[at].stage else { return };
+        let StepStage::Reaching { since, next, why } = &self.parts[at].stage else { return };
         let (now, next) = (checks.now(), *next);
         if self.parts[at].step.undoes.is_none() {
             if now >= next {
                 // The situation may have changed during the pause: everything is checked again.
-                self.parts[at].stage = Stage::Due;
+                self.parts[at].stage = StepStage::Due;
             }
         } else if now.since(*since) >= LOST {
             let message = format!("command not started: {why}");
@@ -422,32 +424,32 @@ impl<J: Clone> Run<J> {
     }
 
     fn took_effect(&mut self, at: usize, checks: &mut impl Checks<J>) {
-        self.parts[at].effect = Effect::Yes;
+        self.parts[at].effect = TookEffect::Yes;
         self.undone_by(at);
         let undoes = self.parts[at].step.undoes.is_some();
         if self.failed.is_none() && (self.cancelled.is_none() || undoes) {
-            self.parts[at].stage = Stage::Waiting { since: checks.now() };
+            self.parts[at].stage = StepStage::Waiting { since: checks.now() };
             self.wait(at, checks);
         } else {
-            self.parts[at].stage = Stage::Over;
+            self.parts[at].stage = StepStage::Over;
         }
     }
 
     fn wait(&mut self, at: usize, checks: &mut impl Checks<J>) {
-        let Stage::Waiting { since } = self.parts[at].stage else { return };
+        let StepStage::Waiting { since } = self.parts[at].stage else { return };
         match checks.waited(at, since) {
-            Waited::Not => {}
-            Waited::Over(note) => {
+            WaitState::Not => {}
+            WaitState::Over(note) => {
                 self.notes.extend(note);
                 self.done_with(at);
             }
-            Waited::Failed(why) => self.fail(at, &why),
+            WaitState::Failed(why) => self.fail(at, &why),
         }
     }
 
     fn done_with(&mut self, at: usize) {
         let step = self.parts[at].step.words.clone();
-        self.orders.push(Order::Write(Record::Done { step }));
+        self.orders.push(RunOrder::Write(JournalRecord::Done { step }));
         self.parts[at].end_well();
     }
 
@@ -461,13 +463,13 @@ impl<J: Clone> Run<J> {
     fn gone(&mut self, at: usize) {
         if let Some(part) = self.parts.get_mut(at).filter(|part| part.left) {
             part.left = false;
-            self.orders.push(Order::Write(Record::Gone { step: part.step.words.clone() }));
+            self.orders.push(RunOrder::Write(JournalRecord::Gone { step: part.step.words.clone() }));
         }
     }
 
     fn fail(&mut self, at: usize, why: &str) {
         self.failed.get_or_insert_with(|| why.to_owned());
-        self.parts[at].stage = Stage::Over;
+        self.parts[at].stage = StepStage::Over;
     }
 
     fn come_to_nothing(&mut self, at: usize, why: &str, checks: &mut impl Checks<J>) {
@@ -475,34 +477,36 @@ impl<J: Clone> Run<J> {
             let (note, fails) = checks.stays(at, why);
             self.notes.push(note);
             if !fails {
-                self.parts[at].stage = Stage::Over;
+                self.parts[at].stage = StepStage::Over;
                 return;
             }
         }
         self.fail(at, why);
     }
 
-    fn doubt(&mut self, at: usize, why: String, missed: Missed, checks: &mut impl Checks<J>) {
-        let (Stage::Running { tag, .. } | Stage::Unsure { tag, .. }) = self.parts[at].stage else { return };
+    fn doubt(&mut self, at: usize, why: String, missed: UnsureCause, checks: &mut impl Checks<J>) {
+        let (StepStage::Running { tag, .. } | StepStage::Unsure { tag, .. }) = self.parts[at].stage else { return };
         let step = &self.parts[at].step;
-        let lingers = missed == Missed::Lost && step.lingers;
+        let lingers = missed == UnsureCause::Lost && step.lingers;
         let under_way = if lingers { LOST.max(step.deadline) } else { Duration::ZERO };
-        self.parts[at].stage = Stage::unsure(tag, checks.now(), why, missed, under_way);
+        self.parts[at].stage = StepStage::unsure(tag, checks.now(), why, missed, under_way);
         self.find_out(at, checks);
     }
 
     /// Checks whether a job with a failed or lost result took effect.
     fn find_out(&mut self, at: usize, checks: &mut impl Checks<J>) {
         let part = &self.parts[at];
-        let Stage::Unsure { since, absent, why, missed, settled, patience, .. } = part.stage.clone() else { return };
+        let StepStage::Unsure { since, absent, why, missed, settled, patience, .. } = part.stage.clone() else {
+            return;
+        };
         let (step, held_before, undoes) = (part.step.words.clone(), part.held_before, part.step.undoes.is_some());
         let (now, holds) = (checks.now(), checks.holds(at));
         // An effect that existed before proves nothing. For an undo step, the absence of the other effect is enough.
         if holds == Some(true) && (!held_before || undoes) {
             if !held_before {
                 self.notes.push(match missed {
-                    Missed::Failed => format!("\"{step}\" failed with {why}, but took effect"),
-                    Missed::Lost | Missed::CutOff => format!("{why} during \"{step}\"; it took effect"),
+                    UnsureCause::Failed => format!("\"{step}\" failed with {why}, but took effect"),
+                    UnsureCause::Lost | UnsureCause::CutOff => format!("{why} during \"{step}\"; it took effect"),
                 });
             }
             self.took_effect(at, checks);
@@ -513,13 +517,13 @@ impl<J: Clone> Run<J> {
         let waited = now.since(since);
         let is_settled = waited >= settled && absent.is_some_and(|absent| now.since(absent) >= NEWS);
         let message = match missed {
-            Missed::Failed if is_settled || holds == Some(true) => format!("\"{step}\" failed: {why}"),
-            Missed::Lost if is_settled => {
+            UnsureCause::Failed if is_settled || holds == Some(true) => format!("\"{step}\" failed: {why}"),
+            UnsureCause::Lost if is_settled => {
                 format!("{why} during \"{step}\": it did not take effect, and was not repeated")
             }
-            Missed::CutOff if is_settled => {
+            UnsureCause::CutOff if is_settled => {
                 self.gone(at);
-                self.parts[at] = Part::new(self.parts[at].step.clone());
+                self.parts[at] = TrackedStep::new(self.parts[at].step.clone());
                 return;
             }
             _ if waited >= patience * 2 || (waited >= patience.max(LOST) && absent.is_none()) => {
@@ -527,7 +531,7 @@ impl<J: Clone> Run<J> {
                 format!("{why} during \"{step}\": unknown whether it took effect")
             }
             _ => {
-                if let Stage::Unsure { absent: known, .. } = &mut self.parts[at].stage {
+                if let StepStage::Unsure { absent: known, .. } = &mut self.parts[at].stage {
                     *known = absent;
                 }
                 return;

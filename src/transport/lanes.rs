@@ -8,7 +8,7 @@ use core::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::timeout;
 
-use super::streams::Gone;
+use super::streams::ClosedSignal;
 use crate::wire::Exit;
 
 /// The purpose of a channel.
@@ -45,11 +45,11 @@ impl Default for Lanes {
 
 /// A permit for a lane, released when dropped.
 #[derive(Debug)]
-pub(super) struct Place(#[expect(dead_code, reason = "held for its drop")] OwnedSemaphorePermit);
+pub(super) struct LanePermit(#[expect(dead_code, reason = "held for its drop")] OwnedSemaphorePermit);
 
 impl Lanes {
     /// Waits for a free permit, for at most `limit`.
-    pub(super) async fn enter(&self, lane: Lane, limit: Duration, mut gone: Gone) -> Result<Place, Exit> {
+    pub(super) async fn enter(&self, lane: Lane, limit: Duration, mut gone: ClosedSignal) -> Result<LanePermit, Exit> {
         let (semaphore, full) = match lane {
             Lane::Stream => (&self.streams, "three watchers already running there"),
             Lane::Command => (&self.commands, "three commands already running there"),
@@ -62,7 +62,7 @@ impl Lanes {
             place = timeout(limit, Arc::clone(semaphore).acquire_owned()) => place,
         };
         match place {
-            Ok(Ok(place)) => Ok(Place(place)),
+            Ok(Ok(place)) => Ok(LanePermit(place)),
             // A lane is never closed.
             Ok(Err(_)) | Err(_) => {
                 Err(Exit::NotStarted(format!("{full}, none ended within {} s", limit.as_secs_f32())))

@@ -7,8 +7,8 @@ use std::process::Stdio;
 use tokio::time::sleep;
 
 use super::Lane;
-use super::lanes::Place;
-use super::streams::{Gone, Streams, carry, exit_of, streams};
+use super::lanes::LanePermit;
+use super::streams::{ClosedSignal, Streams, carry, exit_of, streams};
 use crate::wire::{Argv, Exit};
 
 /// How long an abandoned program may take to end by itself. A watcher ends when its standard input is closed.
@@ -21,7 +21,13 @@ impl LocalConnection {
     /// Starts a program. An abandoned program is killed after a short time, or at once when the connection closes. A change
     /// always runs to its end, in its own process group, out of reach of Ctrl-C in hatui's terminal: half a change is worse
     /// than a late one.
-    pub(super) fn start(&self, argv: &Argv, lane: Lane, place: Place, gone: Gone) -> Result<Streams, Exit> {
+    pub(super) fn start(
+        &self,
+        argv: &Argv,
+        lane: Lane,
+        place: LanePermit,
+        gone: ClosedSignal,
+    ) -> Result<Streams, Exit> {
         let Self = self;
         let mut command = tokio::process::Command::new(argv.program());
         command.args(argv.arguments()).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());

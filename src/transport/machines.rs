@@ -6,8 +6,8 @@ use tokio::sync::mpsc::Sender;
 use tokio::time::{Duration, sleep};
 
 use super::ConnectError;
-use super::lanes::Place;
-use super::streams::{Gone, Streams, streams};
+use super::lanes::LanePermit;
+use super::streams::{ClosedSignal, Streams, streams};
 use crate::sim::machines::SimulatedMachines;
 use crate::wire::{Argv, Exit, Output, Stamp};
 
@@ -20,10 +20,10 @@ const QUERY: Duration = Duration::from_secs(1);
 /// Simulated machines, shared by several connections. They run by the given clock.
 #[derive(Clone)]
 pub struct SharedMachines {
-    shared: Arc<Shared>,
+    shared: Arc<MachinesShared>,
 }
 
-struct Shared {
+struct MachinesShared {
     machines: Mutex<SimulatedMachines>,
     now: Box<dyn Fn() -> Stamp + Send + Sync>,
 }
@@ -37,7 +37,7 @@ impl core::fmt::Debug for SharedMachines {
 impl SharedMachines {
     /// Machines that run by the clock `now`.
     pub fn new(machines: SimulatedMachines, now: impl Fn() -> Stamp + Send + Sync + 'static) -> Self {
-        Self { shared: Arc::new(Shared { machines: Mutex::new(machines), now: Box::new(now) }) }
+        Self { shared: Arc::new(MachinesShared { machines: Mutex::new(machines), now: Box::new(now) }) }
     }
 
     /// Advances the machines to the current time, then calls `act` to read or change them.
@@ -122,7 +122,7 @@ impl MachineConnection {
         }
     }
 
-    pub(super) fn start(&self, argv: &Argv, lane: Place, mut gone: Gone) -> Streams {
+    pub(super) fn start(&self, argv: &Argv, lane: LanePermit, mut gone: ClosedSignal) -> Streams {
         let (streams, (sender, mut stdin)) = streams();
         let (machines, place, argv) = (self.machines.clone(), self.place.clone(), argv.clone());
         tokio::spawn(async move {

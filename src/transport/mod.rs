@@ -25,17 +25,19 @@ pub(crate) use folder::OwnFolder;
 pub use folder::{private_file, runtime_directory};
 pub use lanes::Lane;
 pub use machines::SharedMachines;
-pub use simulated::{Broken, SimulatedCluster};
+pub use simulated::{NoSuchFault, SimulatedCluster};
 pub use ssh::{SshOptions, SshTarget};
 pub use ssh_config::ssh_config;
 
 use crate::wire::{Argv, Exit, Output};
-use lanes::{Lanes, Place};
+use lanes::{LanePermit, Lanes};
 use local::LocalConnection;
 use machines::MachineConnection;
 use simulated::SimulatedConnection;
 use ssh::SshConnection;
-use streams::Gone;
+use streams::ClosedSignal;
+
+pub use crate::compat::transport::*;
 
 /// The number of output pieces in the queue of a program. If it is full, only this program waits.
 const WAITING: usize = 16;
@@ -65,14 +67,14 @@ pub enum Transport {
 /// A connection to a node.
 #[derive(Debug)]
 pub struct Connection {
-    way: Way,
+    way: ConnectionKind,
     lanes: Lanes,
     closed: watch::Sender<bool>,
-    gone: Gone,
+    gone: ClosedSignal,
 }
 
 #[derive(Debug)]
-enum Way {
+enum ConnectionKind {
     Ssh(SshConnection),
     Local(LocalConnection),
     Simulated(SimulatedConnection),
@@ -98,19 +100,19 @@ impl Transport {
     pub async fn connect(&self, limit: Duration) -> Result<Connection, ConnectError> {
         let way = async {
             match self {
-                Self::Ssh(target) => SshConnection::open(target).await.map(Way::Ssh),
-                Self::Local => Ok(Way::Local(LocalConnection)),
+                Self::Ssh(target) => SshConnection::open(target).await.map(ConnectionKind::Ssh),
+                Self::Local => Ok(ConnectionKind::Local(LocalConnection)),
                 Self::Simulated(cluster, node) => {
-                    SimulatedConnection::open(cluster.clone(), node.clone()).await.map(Way::Simulated)
+                    SimulatedConnection::open(cluster.clone(), node.clone()).await.map(ConnectionKind::Simulated)
                 }
                 Self::Machine(machines, name) => {
-                    MachineConnection::open(machines.clone(), name.clone()).map(Way::Machine)
+                    MachineConnection::open(machines.clone(), name.clone()).map(ConnectionKind::Machine)
                 }
             }
         };
         let way =
             timeout(limit, way).await.map_err(|_| ConnectError(format!("timed out after {} s", limit.as_secs())))??;
-        let (closed, gone) = Gone::sign();
+        let (closed, gone) = ClosedSignal::sign();
         Ok(Connection { way, lanes: Lanes::default(), closed, gone })
     }
 }
@@ -118,7 +120,7 @@ impl Transport {
 impl Connection {
     /// Whether it is still open, as far as this host knows. ssh closes a connection that is unused for some seconds.
     pub fn is_open(&self) -> bool {
-        if let Way::Ssh(connection) = &self.way { connection.is_open() } else { true }
+        if let ConnectionKind::Ssh(connection) = &self.way { connection.is_open() } else { true }
     }
 
     /// Starts a program in a lane. If the lane is full, it waits for at most 8 s.
@@ -127,16 +129,16 @@ impl Connection {
         self.start_at(argv, lane, place).await
     }
 
-    async fn start_at(&self, argv: &Argv, lane: Lane, place: Place) -> Result<Process, Exit> {
+    async fn start_at(&self, argv: &Argv, lane: Lane, place: LanePermit) -> Result<Process, Exit> {
         let gone = self.gone.clone();
         let (output, input) = match &self.way {
-            Way::Ssh(connection) => connection.start(argv, place, gone).await?,
-            Way::Local(connection) => connection.start(argv, lane, place, gone)?,
-            Way::Simulated(connection) => connection.start(argv, place, gone),
-            Way::Machine(connection) => connection.start(argv, place, gone),
+            ConnectionKind::Ssh(connection) => connection.start(argv, place, gone).await?,
+            ConnectionKind::Local(connection) => connection.start(argv, lane, place, gone)?,
+            ConnectionKind::Simulated(connection) => connection.start(argv, place, gone),
+            ConnectionKind::Machine(connection) => connection.start(argv, place, gone),
         };
         // The queue is still empty. The simulator recognises programs by name.
-        if !argv.input().is_empty() && !matches!(self.way, Way::Simulated(_) | Way::Machine(_)) {
+        if !argv.input().is_empty() && !matches!(self.way, ConnectionKind::Simulated(_) | ConnectionKind::Machine(_)) {
             let _ = input.try_send(argv.input().into());
         }
         Ok(Process { output, input: Some(input) })
@@ -173,7 +175,7 @@ impl Connection {
     /// Closes the connection and stops its programs, within 2 s.
     pub async fn close(&self) {
         let _ = self.closed.send(true);
-        if let Way::Ssh(connection) = &self.way {
+        if let ConnectionKind::Ssh(connection) = &self.way {
             // A master that does not stop in time exits by itself soon.
             let _ = timeout(Duration::from_secs(2), connection.close()).await;
         }

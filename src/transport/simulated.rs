@@ -7,24 +7,24 @@ use tokio::sync::{Notify, mpsc};
 use tokio::time::{Duration, sleep};
 
 use super::ConnectError;
-use super::lanes::Place;
-use super::streams::{Gone, Streams, streams};
-use crate::sim::{FaultOffer, Sim};
+use super::lanes::LanePermit;
+use super::streams::{ClosedSignal, Streams, streams};
+use crate::sim::{FaultMenuEntry, Sim};
 use crate::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 
 /// A simulated cluster, shared by several connections. It runs by the given clock.
 #[derive(Clone)]
 pub struct SimulatedCluster {
-    shared: Arc<Shared>,
+    shared: Arc<ClusterShared>,
 }
 
-struct Shared {
-    inside: Mutex<Inside>,
+struct ClusterShared {
+    inside: Mutex<SimState>,
     changed: Notify,
     now: Box<dyn Fn() -> Stamp + Send + std::marker::Sync>,
 }
 
-struct Inside {
+struct SimState {
     sim: Sim,
     next_run: u64,
     outputs: BTreeMap<RunId, mpsc::UnboundedSender<Output>>,
@@ -32,7 +32,7 @@ struct Inside {
 
 /// No such fault is possible now.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Broken;
+pub struct NoSuchFault;
 
 impl core::fmt::Debug for SimulatedCluster {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
@@ -44,8 +44,8 @@ impl SimulatedCluster {
     /// A cluster that runs by the clock `now`. A task on the current runtime drives it until the last clone of this handle is
     /// dropped.
     pub fn new(sim: Sim, now: impl Fn() -> Stamp + Send + std::marker::Sync + 'static) -> Self {
-        let inside = Inside { sim, next_run: 0, outputs: BTreeMap::new() };
-        let shared = Arc::new(Shared { inside: Mutex::new(inside), changed: Notify::new(), now: Box::new(now) });
+        let inside = SimState { sim, next_run: 0, outputs: BTreeMap::new() };
+        let shared = Arc::new(ClusterShared { inside: Mutex::new(inside), changed: Notify::new(), now: Box::new(now) });
         let weak = Arc::downgrade(&shared);
         tokio::spawn(async move {
             loop {
@@ -70,16 +70,16 @@ impl SimulatedCluster {
     }
 
     /// The faults and repairs that are possible now.
-    pub fn faults(&self) -> Vec<FaultOffer> {
+    pub fn faults(&self) -> Vec<FaultMenuEntry> {
         self.shared.lock().sim.faults()
     }
 
     /// Injects the fault or repair with this key.
-    pub fn inject(&self, key: char) -> Result<FaultOffer, Broken> {
+    pub fn inject(&self, key: char) -> Result<FaultMenuEntry, NoSuchFault> {
         self.shared.advance();
         let offer = {
             let mut inside = self.shared.lock();
-            let offer = inside.sim.faults().into_iter().find(|offer| offer.key == key).ok_or(Broken)?;
+            let offer = inside.sim.faults().into_iter().find(|offer| offer.key == key).ok_or(NoSuchFault)?;
             inside.sim.inject(&offer.fault);
             offer
         };
@@ -101,8 +101,8 @@ impl SimulatedCluster {
     }
 }
 
-impl Shared {
-    fn lock(&self) -> std::sync::MutexGuard<'_, Inside> {
+impl ClusterShared {
+    fn lock(&self) -> std::sync::MutexGuard<'_, SimState> {
         self.inside.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -147,7 +147,7 @@ impl SimulatedConnection {
         Err(ConnectError("connection lost".to_owned()))
     }
 
-    pub(super) fn start(&self, argv: &Argv, place: Place, mut gone: Gone) -> Streams {
+    pub(super) fn start(&self, argv: &Argv, place: LanePermit, mut gone: ClosedSignal) -> Streams {
         let (mut from_sim, run) = self.cluster.start(&self.node, argv);
         let (streams, (sender, mut stdin)) = streams();
         let cluster = self.cluster.clone();

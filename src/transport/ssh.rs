@@ -9,9 +9,9 @@ use tokio::sync::oneshot;
 
 use super::ConnectError;
 use super::folder::{OwnFolder, private_file};
-use super::lanes::Place;
+use super::lanes::LanePermit;
 use super::master::Master;
-use super::streams::{Gone, Streams, carry, exit_of, streams};
+use super::streams::{ClosedSignal, Streams, carry, exit_of, streams};
 use crate::wire::{Argv, Exit};
 
 /// The host to connect to.
@@ -75,7 +75,7 @@ impl SshConnection {
     }
 
     /// Starts a program. Its channel stays in use until the program has ended on the node, even if it is abandoned.
-    pub(super) async fn start(&self, argv: &Argv, place: Place, mut gone: Gone) -> Result<Streams, Exit> {
+    pub(super) async fn start(&self, argv: &Argv, place: LanePermit, mut gone: ClosedSignal) -> Result<Streams, Exit> {
         let mut command = Arc::clone(&self.session).arc_command(argv.program().to_owned());
         command.args(argv.arguments()).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let (started, receiver) = oneshot::channel();

@@ -5,7 +5,7 @@ use std::process::ExitStatus;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::sync::{mpsc, watch};
 
-use super::lanes::Place;
+use super::lanes::LanePermit;
 use super::{PIECE, WAITING};
 use crate::wire::{Exit, Output};
 
@@ -13,10 +13,10 @@ use crate::wire::{Exit, Output};
 pub(super) type Streams = (mpsc::Receiver<Output>, mpsc::Sender<Vec<u8>>);
 
 /// The program's ends.
-pub(super) type Ends = (mpsc::Sender<Output>, mpsc::Receiver<Vec<u8>>);
+pub(super) type ProgramStreams = (mpsc::Sender<Output>, mpsc::Receiver<Vec<u8>>);
 
 /// Both ends of a program's streams.
-pub(super) fn streams() -> (Streams, Ends) {
+pub(super) fn streams() -> (Streams, ProgramStreams) {
     let (sender, output) = mpsc::channel(WAITING);
     let (input, receiver) = mpsc::channel(WAITING);
     ((output, input), (sender, receiver))
@@ -24,9 +24,9 @@ pub(super) fn streams() -> (Streams, Ends) {
 
 /// The signal that the connection is closed.
 #[derive(Debug, Clone)]
-pub(super) struct Gone(watch::Receiver<bool>);
+pub(super) struct ClosedSignal(watch::Receiver<bool>);
 
-impl Gone {
+impl ClosedSignal {
     /// A new signal, and its sender. The signal fires when `true` is sent or the sender is dropped.
     pub(super) fn sign() -> (watch::Sender<bool>, Self) {
         let (closed, sign) = watch::channel(false);
@@ -42,10 +42,10 @@ impl Gone {
 /// an abandoned program still uses its channel.
 pub(super) async fn carry<W, O, E>(
     (stdin, stdout, stderr): (Option<W>, Option<O>, Option<E>),
-    (sender, input): Ends,
+    (sender, input): ProgramStreams,
     end: impl Future<Output = Exit>,
-    place: Place,
-    mut gone: Gone,
+    place: LanePermit,
+    mut gone: ClosedSignal,
 ) where
     W: AsyncWrite + Unpin,
     O: AsyncRead + Unpin,

@@ -3,14 +3,14 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 
-use super::layout::Aside;
+use super::layout::DetailsArea;
 use super::scene::Scene;
 use super::widgets::frame::frame;
 use super::widgets::line::put_lines;
 use crate::app::{Line, Overlay, Tone, page};
 
 /// Draws the details.
-pub(super) fn draw(buffer: &mut Buffer, aside: Aside, scene: &Scene<'_>) {
+pub(super) fn draw(buffer: &mut Buffer, aside: DetailsArea, scene: &Scene<'_>) {
     let Some(subject) = scene.app.selected() else { return };
     let area = aside.area;
     let row = Rect { y: area.y + 1, height: area.height.saturating_sub(1), ..area };

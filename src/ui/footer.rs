@@ -8,15 +8,15 @@ use super::overlays;
 use super::panes::summary;
 use super::scene::Scene;
 use super::symbols;
-use super::theme::Part;
+use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, fit, put, put_line, width};
-use crate::app::{Aside, COMMANDS, Command, Entry, Group, Line, Overlay, Pane, Tone, clock, units};
+use crate::app::{COMMANDS, Command, CommandEntry, HelpGroup, Line, Overlay, Pane, StatusLine, Tone, clock, units};
 
 /// The largest width of the target's name.
 const TARGET: usize = 24;
 
 /// A key of the footer, with its place.
-struct Word {
+struct KeyHint {
     key: String,
     doc: String,
     command: Command,
@@ -63,35 +63,36 @@ pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> 
 }
 
 /// The priority of a key; smaller is shown first.
-fn rank(entry: &Entry) -> usize {
+fn rank(entry: &CommandEntry) -> usize {
     match (entry.group, entry.command) {
-        (Group::Program, _) => 0,
+        (HelpGroup::Program, _) => 0,
         (_, Command::Open | Command::Compare) => 1,
-        (Group::Act, _) => 2,
+        (HelpGroup::Act, _) => 2,
         (_, Command::Filter | Command::Zoom) => 3,
         _ => 4,
     }
 }
 
 /// Whether the entry is an action on the selected or marked rows.
-fn has_target(entry: &Entry) -> bool {
-    entry.group == Group::Act && entry.command != Command::Unmove
+fn has_target(entry: &CommandEntry) -> bool {
+    entry.group == HelpGroup::Act && entry.command != Command::Unmove
 }
 
 /// The keys that fit; those of the program itself are always shown. The target is named once.
-fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<Word> {
+fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<KeyHint> {
     let demo = scene.app.is_simulated();
-    let is_available = |entry: &Entry| entry.group != Group::Act || scene.app.is_offered(entry.command);
+    let is_available = |entry: &CommandEntry| entry.group != HelpGroup::Act || scene.app.is_offered(entry.command);
     let hidden = scene.app.not_advertised();
-    let fits = |entry: &Entry| !hidden.contains(&entry.command) && (entry.command != Command::Faults || demo);
+    let fits = |entry: &CommandEntry| !hidden.contains(&entry.command) && (entry.command != Command::Faults || demo);
     // The failover of a node is a standby: all its resources move away.
     let on_nodes = scene.app.screen().focus == Pane::Nodes;
-    let word =
-        |entry: &Entry| if on_nodes && entry.command == Command::Failover { "move all away" } else { entry.footer };
-    let shown = |entry: &&Entry| !entry.footer.is_empty() && fits(entry) && is_available(entry);
-    let entries: Vec<&Entry> = COMMANDS.iter().filter(shown).collect();
-    let label = |entry: &Entry| entry.keys.first().map(|key| key.label()).unwrap_or_default();
-    let wide = |entry: &Entry| width(&label(entry)) + 1 + width(word(entry));
+    let word = |entry: &CommandEntry| {
+        if on_nodes && entry.command == Command::Failover { "move all away" } else { entry.footer }
+    };
+    let shown = |entry: &&CommandEntry| !entry.footer.is_empty() && fits(entry) && is_available(entry);
+    let entries: Vec<&CommandEntry> = COMMANDS.iter().filter(shown).collect();
+    let label = |entry: &CommandEntry| entry.keys.first().map(|key| key.label()).unwrap_or_default();
+    let wide = |entry: &CommandEntry| width(&label(entry)) + 1 + width(word(entry));
     let gap = 2;
     let target = scene.app.target().filter(|_| entries.iter().any(|entry| has_target(entry)));
     let target = target.map_or_else(String::new, |name| format!(" {}", fit(&name, TARGET)));
@@ -100,12 +101,12 @@ fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<Word> {
     order.sort_by_key(|entry| rank(entry));
     let mut kept: Vec<Command> = Vec::new();
     for entry in order {
-        if entry.group == Group::Program || wide(entry) + gap <= free {
+        if entry.group == HelpGroup::Program || wide(entry) + gap <= free {
             free = free.saturating_sub(wide(entry) + gap);
             kept.push(entry.command);
         }
     }
-    let kept: Vec<&Entry> = entries.into_iter().filter(|entry| kept.contains(&entry.command)).collect();
+    let kept: Vec<&CommandEntry> = entries.into_iter().filter(|entry| kept.contains(&entry.command)).collect();
     // The target is preferably named at the key that does most harm on the wrong node.
     let first = |command: Command| kept.iter().find(|entry| entry.command == command);
     let named = first(Command::Fence).or_else(|| first(Command::Standby));
@@ -118,7 +119,7 @@ fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<Word> {
         let key = label(entry);
         let Ok(wide) = u16::try_from(width(&key) + 1 + width(&doc)) else { continue };
         if x + wide <= columns {
-            hints.push(Word { key, doc, command: entry.command, x, wide });
+            hints.push(KeyHint { key, doc, command: entry.command, x, wide });
             x += wide + 2;
         }
     }
@@ -155,7 +156,7 @@ fn strip_areas(regions: &Regions, scene: &Scene<'_>) -> Vec<(Pane, Rect)> {
 }
 
 /// The status line of an action whose page is closed.
-fn action_line(aside: &Aside, scene: &Scene<'_>) -> Line {
+fn action_line(aside: &StatusLine, scene: &Scene<'_>) -> Line {
     let sign = match aside.tone {
         Tone::Good => symbols::GOOD,
         Tone::Warn => symbols::WARN,
@@ -176,8 +177,8 @@ fn draw_status(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
         let age = units::whole(scene.app.now().since(since).as_secs());
         let at = clock::time(since, scene.clock);
         let text = format!(" PAUSED at {at}, {age} ago (P: resume) ");
-        buffer.set_style(area, scene.part(Part::Paused));
-        rest = put(buffer, rest, &text, scene.part(Part::Paused));
+        buffer.set_style(area, scene.part(ScreenPart::Paused));
+        rest = put(buffer, rest, &text, scene.part(ScreenPart::Paused));
     }
     if let Some(aside) = scene.app.aside() {
         let line = action_line(&aside, scene);

@@ -5,9 +5,9 @@ use ratatui::layout::Rect;
 
 use super::scene::Scene;
 use super::symbols;
-use super::theme::Part;
+use super::theme::ScreenPart;
 use super::widgets::line::{after, fit, put, put_line, width};
-use crate::app::{Branch, Line, Source, Tone, clock, labels};
+use crate::app::{Branch, ClusterKind, Line, Tone, clock, labels};
 use crate::model::{Dc, Equality, Feed, FenceStatus, Freshness, NodeConnection, Primitive, Severity, verdict_word};
 
 /// The widest name of a DRBD resource.
@@ -22,18 +22,18 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
 }
 
 /// Labels for a cluster that is simulated, paused or read-only.
-pub(super) fn banners(scene: &Scene<'_>, short: bool) -> Vec<(Part, String)> {
+pub(super) fn banners(scene: &Scene<'_>, short: bool) -> Vec<(ScreenPart, String)> {
     let mut banners = Vec::new();
     if let Some(since) = scene.app.paused_since() {
         let at = clock::time(since, scene.clock);
         let text = if short { format!(" PAUSED {at} ") } else { format!(" PAUSED since {at} ") };
-        banners.push((Part::Paused, text));
+        banners.push((ScreenPart::Paused, text));
     }
     if scene.app.is_read_only() {
-        banners.push((Part::Banner, " READ-ONLY ".to_owned()));
+        banners.push((ScreenPart::Banner, " READ-ONLY ".to_owned()));
     }
     if scene.app.is_simulated() {
-        banners.push((Part::Banner, " DEMO ".to_owned()));
+        banners.push((ScreenPart::Banner, " DEMO ".to_owned()));
     }
     banners
 }
@@ -42,8 +42,8 @@ pub(super) fn banners(scene: &Scene<'_>, short: bool) -> Vec<(Part, String)> {
 pub(super) fn name<'a>(scene: &Scene<'a>) -> &'a str {
     match (scene.app.title(), scene.app.source()) {
         (Some(title), _) => title,
-        (None, Source::Simulated(name)) => name,
-        (None, Source::Real) => "cluster",
+        (None, ClusterKind::Simulated(name)) => name,
+        (None, ClusterKind::Real) => "cluster",
     }
 }
 

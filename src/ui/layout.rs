@@ -29,7 +29,7 @@ pub struct Regions {
     /// The visible panes.
     pub panes: Vec<PaneArea>,
     /// The details of the selection, if there are spare rows.
-    pub aside: Option<Aside>,
+    pub aside: Option<DetailsArea>,
     /// The line with a summary of the hidden panes.
     pub strip: Option<Rect>,
     /// The hidden panes, in the order of the strip.
@@ -59,7 +59,7 @@ pub struct PaneArea {
 
 /// The place of the details of the selection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Aside {
+pub struct DetailsArea {
     /// Its area.
     pub area: Rect,
     /// Whether it has a box around it; else a line above it.
@@ -83,7 +83,7 @@ impl PaneArea {
 }
 
 /// The height that a pane needs, in rows inside its frame.
-struct Need {
+struct PaneHeight {
     pane: Pane,
     rows: Vec<Row>,
     least: u16,
@@ -142,7 +142,7 @@ pub fn layout(size: (u16, u16), app: &App) -> Regions {
     regions
 }
 
-fn need(app: &App, pane: Pane, width: u16) -> Need {
+fn need(app: &App, pane: Pane, width: u16) -> PaneHeight {
     let rows = app.rows(pane);
     // No screen shows more than 300 rows.
     let wanted: u16 = rows.iter().take(300).map(|row| panes::height(app, pane, row, width)).sum();
@@ -155,14 +155,14 @@ fn need(app: &App, pane: Pane, width: u16) -> Need {
         Pane::Events => (2, 3),
     };
     let wanted = if rows.is_empty() { panes::empty_height(app, pane, width).max(1) } else { wanted };
-    Need { pane, rows, least: wanted.min(least), fair: wanted.min(fair), wanted, height: None }
+    PaneHeight { pane, rows, least: wanted.min(least), fair: wanted.min(fair), wanted, height: None }
 }
 
 /// Places panes below each other: the focused one first, the others by rank, as many as fit.
-fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<Need>, boxed: bool) {
+fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<PaneHeight>, boxed: bool) {
     let frame: u16 = if boxed { 2 } else { 1 };
     let focus = app.screen().focus;
-    let place = |panes: &[Pane], need: &Need| panes.iter().position(|pane| *pane == need.pane);
+    let place = |panes: &[Pane], need: &PaneHeight| panes.iter().position(|pane| *pane == need.pane);
     let order: Vec<Pane> = needs.iter().map(|need| need.pane).collect();
     needs.sort_by_key(|need| (need.pane != focus, place(&RANKS, need)));
     let mut free = room.height;
@@ -192,7 +192,7 @@ fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<Nee
     let right = needs.iter().any(|need| need.pane == Pane::Events) && boxed && needs.len() > 1;
     let aside = if free >= SPARE && !right && app.selected().is_some() { core::mem::take(&mut free) } else { 0 };
     needs.sort_by_key(|need| place(&order, need));
-    let fills = |need: &Need| (need.height.is_some(), need.pane == Pane::Events, need.pane == Pane::Resources);
+    let fills = |need: &PaneHeight| (need.height.is_some(), need.pane == Pane::Events, need.pane == Pane::Resources);
     if let Some(height) = needs.iter_mut().max_by_key(|need| fills(need)).and_then(|need| need.height.as_mut()) {
         *height += free;
     }
@@ -212,7 +212,7 @@ fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<Nee
         regions.panes.push(PaneArea { pane: need.pane, area, inner, boxed, rows: need.rows, shown });
     }
     if aside > 0 {
-        regions.aside = Some(Aside { area: Rect { y, height: aside, ..room }, boxed });
+        regions.aside = Some(DetailsArea { area: Rect { y, height: aside, ..room }, boxed });
     }
 }
 

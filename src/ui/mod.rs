@@ -20,7 +20,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Position;
 
 pub use hits::hit;
-pub use layout::{Aside, PaneArea, Regions, layout};
+pub use layout::{DetailsArea, PaneArea, Regions, layout};
 pub use symbols::Symbols;
 pub use theme::Theme;
 pub use wizard::draw_wizard;

@@ -1,6 +1,6 @@
 //! The input for drawing: the app, the cluster and the time that are shown.
 
-use super::theme::{Part, Theme};
+use super::theme::{ScreenPart, Theme};
 use super::{Appearance, symbols};
 use crate::app::clock::moment;
 use crate::app::{App, Tone, units};
@@ -44,7 +44,7 @@ impl<'a> Scene<'a> {
         self.theme.tone(tone)
     }
 
-    pub(super) fn part(&self, part: Part) -> Style {
+    pub(super) fn part(&self, part: ScreenPart) -> Style {
         self.theme.part(part)
     }
 
@@ -56,7 +56,7 @@ impl<'a> Scene<'a> {
             (false, true) => symbols::PAUSED,
             (true, true) => symbols::PAUSED_FOCUS,
         };
-        (set, self.part(if focused { Part::Focus } else { Part::Frame }))
+        (set, self.part(if focused { ScreenPart::Focus } else { ScreenPart::Frame }))
     }
 
     /// The age of something: `0.4 s`, `12 s`.

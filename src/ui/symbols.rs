@@ -122,7 +122,7 @@ pub(super) fn verdict(verdict: Verdict) -> (Tone, &'static str) {
 mod tests {
     use super::*;
     use crate::app::units::STEPS;
-    use crate::app::{App, Overlay, Source, page};
+    use crate::app::{App, ClusterKind, Overlay, page};
     use crate::wire::Stamp;
     use unicode_width::UnicodeWidthStr;
 
@@ -153,7 +153,7 @@ mod tests {
 
     #[test]
     fn the_help_explains_every_sign() {
-        let app = App::new(Source::Real, None, &[], Stamp::from_secs(1));
+        let app = App::new(ClusterKind::Real, None, &[], Stamp::from_secs(1));
         let help = page(&app, &Overlay::Help { scroll: 0 }, 78).unwrap_or_default();
         let text: String = help.lines.iter().map(|line| line.text() + "\n").collect();
         for sign in ALL {

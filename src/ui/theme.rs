@@ -20,7 +20,7 @@ pub enum Theme {
 
 /// Parts of the screen that have a style of their own.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Part {
+pub(super) enum ScreenPart {
     /// The frame of a pane.
     Frame,
     /// The frame of the focused pane.
@@ -134,27 +134,27 @@ impl Theme {
     }
 
     /// The style of a part.
-    pub(super) fn part(self, part: Part) -> Style {
+    pub(super) fn part(self, part: ScreenPart) -> Style {
         let style = Style::new();
         let bold = style.add_modifier(Modifier::BOLD);
         let reversed = bold.add_modifier(Modifier::REVERSED);
         let Some(palette) = self.palette() else {
             return match part {
-                Part::Frame => style.add_modifier(Modifier::DIM),
-                Part::Focus => bold,
-                Part::Selected => style.add_modifier(Modifier::REVERSED),
-                Part::Banner | Part::Paused => reversed,
+                ScreenPart::Frame => style.add_modifier(Modifier::DIM),
+                ScreenPart::Focus => bold,
+                ScreenPart::Selected => style.add_modifier(Modifier::REVERSED),
+                ScreenPart::Banner | ScreenPart::Paused => reversed,
             };
         };
         match part {
-            Part::Frame if palette.frame == Color::Reset => style.add_modifier(Modifier::DIM),
-            Part::Frame => style.fg(palette.frame),
-            Part::Focus => bold.fg(palette.focus),
-            Part::Selected => {
+            ScreenPart::Frame if palette.frame == Color::Reset => style.add_modifier(Modifier::DIM),
+            ScreenPart::Frame => style.fg(palette.frame),
+            ScreenPart::Focus => bold.fg(palette.focus),
+            ScreenPart::Selected => {
                 palette.selected.map_or(style.add_modifier(Modifier::REVERSED), |background| bold.bg(background))
             }
-            Part::Banner => bold.fg(palette.banner.0).bg(palette.banner.1),
-            Part::Paused => bold.fg(palette.paused.0).bg(palette.paused.1),
+            ScreenPart::Banner => bold.fg(palette.banner.0).bg(palette.banner.1),
+            ScreenPart::Paused => bold.fg(palette.paused.0).bg(palette.paused.1),
         }
     }
 }

@@ -5,7 +5,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Position, Rect};
 
 use super::symbols::{self, Symbols};
-use super::theme::Part;
+use super::theme::ScreenPart;
 use super::widgets::frame::frame as draw_frame;
 use super::widgets::input::typed;
 use super::widgets::line::{after, put, put_line, put_lines, width};
@@ -38,13 +38,13 @@ fn paint(buffer: &mut Buffer, wizard: &Wizard, theme: Theme) -> Option<Position>
     if wizard.is_demo() {
         let message = " DEMO ";
         let left = area.width.saturating_sub(u16::try_from(width(message)).unwrap_or(u16::MAX));
-        put(buffer, after(row(0), left), message, theme.part(Part::Banner));
+        put(buffer, after(row(0), left), message, theme.part(ScreenPart::Banner));
     }
     put_line(buffer, row(1), &wizard.steps(), theme);
     let view = wizard.view();
     let page = Rect { y: area.y + 2, height: area.height - 3, ..area };
     let titles = (&Line::of(Tone::Key, format!(" {} ", view.title)), &Line::of(Tone::Dim, view.place));
-    draw_frame(buffer, (page, true), (symbols::FOCUS, theme.part(Part::Focus)), titles, theme);
+    draw_frame(buffer, (page, true), (symbols::FOCUS, theme.part(ScreenPart::Focus)), titles, theme);
     let inside = page.inner(Margin::new(2, 1));
     put_lines(buffer, inside, &view.lines, theme);
     let footer = row(area.height - 1);

@@ -7,7 +7,7 @@ use crate::wire::Exit;
 
 /// An event.
 #[derive(Debug)]
-pub enum Event {
+pub enum WizardEvent {
     /// A key was pressed.
     Key(Key),
     /// The size of the terminal, in cells. The first event.
@@ -19,8 +19,8 @@ pub enum Event {
     },
     /// Time passed.
     Tick,
-    /// What the machines report, after [`Effect::Read`].
-    Found(Box<Found>),
+    /// What the machines report, after [`WizardEffect::Read`].
+    Found(Box<Discovery>),
     /// What the machines report, after an order of the run.
     Read(Box<Facts>),
     /// Output of a step, cut at any byte.
@@ -53,7 +53,7 @@ pub enum Event {
 
 /// An effect: something that the runtime has to do.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Effect {
+pub enum WizardEffect {
     /// Read the machines of a description.
     Read {
         /// The description.
@@ -82,7 +82,7 @@ pub enum Effect {
 
 /// What the machines of a description report.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Found {
+pub struct Discovery {
     /// The description.
     pub spec: Spec,
     /// The report.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Found, Page};
+use super::{Discovery, WizardPage};
 use crate::app::units::size;
 use crate::provision::{
     Disk, Draft, Erasure, FencingDraft, MachinesDraft, NodeDraft, Probe, ServiceDraft, SpecError, VolumeDraft,
@@ -41,14 +41,14 @@ pub(super) enum Field {
 
 /// A value that can be chosen.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Choice {
+pub(super) struct FieldChoice {
     pub(super) value: String,
     pub(super) label: String,
     /// The permission that it needs, if data is destroyed.
     pub(super) erasure: Option<Erasure>,
 }
 
-impl Page {
+impl WizardPage {
     /// The fields. The first one is the question of the page; the others have a value, as far as possible.
     pub(super) fn fields(self, draft: &Draft) -> &'static [Field] {
         let is_made = draft.machines.is_some();
@@ -290,8 +290,8 @@ impl Field {
     }
 
     /// The values to choose from; empty: the value is typed.
-    pub(super) fn choices(self, draft: &Draft, found: Option<&Found>) -> Vec<Choice> {
-        let plain = |value: &str| Choice { value: value.to_owned(), label: value.to_owned(), erasure: None };
+    pub(super) fn choices(self, draft: &Draft, found: Option<&Discovery>) -> Vec<FieldChoice> {
+        let plain = |value: &str| FieldChoice { value: value.to_owned(), label: value.to_owned(), erasure: None };
         match self {
             Self::Filesystem => ["ext4", "xfs"].map(plain).into(),
             Self::Image => {
@@ -315,7 +315,7 @@ impl Field {
     }
 
     /// The index of the chosen value. Without one, the only blank disk is used.
-    pub(super) fn chosen(self, draft: &Draft, choices: &[Choice]) -> Option<usize> {
+    pub(super) fn chosen(self, draft: &Draft, choices: &[FieldChoice]) -> Option<usize> {
         let value = self.get(draft);
         let mut blank = choices.iter().enumerate().filter(|(_, choice)| choice.erasure.is_none());
         match (value.is_empty(), blank.next(), blank.next()) {
@@ -325,7 +325,7 @@ impl Field {
     }
 }
 
-fn disk_choice(node: &str, disk: &Disk) -> Choice {
+fn disk_choice(node: &str, disk: &Disk) -> FieldChoice {
     let mut label = format!("{}  {}", disk.path, size(disk.size / 1024));
     if !disk.serial.is_empty() {
         label = format!("{label}  serial {}", disk.serial);
@@ -335,7 +335,7 @@ fn disk_choice(node: &str, disk: &Disk) -> Choice {
         label = format!("{label}  ERASE {}", disk.signatures.join(", "));
     }
     let value = if disk.link.is_empty() { &disk.path } else { &disk.link };
-    Choice { value: value.clone(), label, erasure }
+    FieldChoice { value: value.clone(), label, erasure }
 }
 
 /// The values of both nodes, with a space between them.

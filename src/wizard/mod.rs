@@ -13,24 +13,26 @@ mod suggest;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-pub use event::{Effect, Event, Found};
-pub use pages::View;
+pub use event::{Discovery, WizardEffect, WizardEvent};
+pub use pages::WizardView;
 
 use crate::app::{FaultOffer, Key, LineEdit};
 use crate::model::states;
 use crate::provision::{
-    ApplyOrder, Draft, Erasure, Facts, Level, MachinesDraft, Outcome, Plan, Section, Spec, SpecError,
+    ApplyOrder, ApplyOutcome, Draft, Erasure, Facts, Level, MachinesDraft, Plan, Section, Spec, SpecError,
 };
 use crate::wire::Stamp;
 use fields::{Field, complete};
-use run::Run;
+use run::WizardRun;
+
+pub use crate::compat::wizard::*;
 
 /// How many times as fast as real time the simulated machines run.
 pub const DEMO_SPEED: u32 = 4;
 
 states! {
     /// A page.
-    Page {
+    WizardPage {
         /// Machines that exist, or new ones.
         Machines = "machines",
         /// Their addresses.
@@ -51,11 +53,11 @@ states! {
 }
 
 /// Makes plans; the permissions to erase disks come last.
-pub type Planner = Arc<dyn Fn(&Spec, &Facts, &[Erasure]) -> Plan + Send + Sync>;
+pub type WizardPlanFn = Arc<dyn Fn(&Spec, &Facts, &[Erasure]) -> Plan + Send + Sync>;
 
 /// What happens when the machines were read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-enum Goal {
+enum AfterRead {
     /// Show what was found.
     #[default]
     Stay,
@@ -67,7 +69,7 @@ enum Goal {
 
 /// A box over the page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Over {
+enum Dialog {
     /// Whether to overwrite the cluster file.
     Overwrite,
     /// The faults of the demo.
@@ -85,15 +87,15 @@ struct TestProgress {
 pub struct Wizard {
     draft: Draft,
     /// The pages that were answered: only their parts are saved.
-    answered: BTreeSet<Page>,
+    answered: BTreeSet<WizardPage>,
     /// The fields with a value from the user, also if it is empty. No report of the machines replaces it.
     typed: BTreeSet<Field>,
-    planner: Planner,
+    planner: WizardPlanFn,
     /// The name of the cluster file; `None`: simulated machines, and nothing is saved.
     file: Option<String>,
     /// What was saved last; `None`: the user keeps the file as it is.
     saved: Option<String>,
-    page: Page,
+    page: WizardPage,
     /// The index of the selected field, and its text. On the review page, the text that starts the run.
     field: usize,
     line: LineEdit,
@@ -101,56 +103,56 @@ pub struct Wizard {
     explains: bool,
     /// Whether the run was cancelled: then the same key leaves it.
     is_leaving: bool,
-    over: Option<Over>,
+    over: Option<Dialog>,
     notice: String,
     /// The first visible line of the plan, and whether it contains commands and files.
     scroll: usize,
     details: bool,
     /// The description whose machines are being read.
     asked: Option<Spec>,
-    goal: Goal,
-    found: Option<Found>,
+    goal: AfterRead,
+    found: Option<Discovery>,
     /// The plan for the present answers; `None`: they changed since the machines were read.
     plan: Option<Plan>,
     erase: Vec<Erasure>,
-    run: Option<Run>,
+    run: Option<WizardRun>,
     failover_test: TestProgress,
     faults: Vec<FaultOffer>,
     size: (u16, u16),
     now: Stamp,
-    effects: Vec<Effect>,
+    effects: Vec<WizardEffect>,
 }
 
 impl Wizard {
     /// A new cluster. `libvirt`: whether new virtual machines on this host are proposed. `file`: the name of the cluster file;
     /// `None`: the machines are simulated, and nothing is saved.
-    pub fn new(libvirt: bool, file: Option<String>, planner: Planner) -> Self {
+    pub fn new(libvirt: bool, file: Option<String>, planner: WizardPlanFn) -> Self {
         let machines =
             libvirt.then(|| MachinesDraft { libvirt: "qemu:///system".to_owned(), ..MachinesDraft::default() });
         Self::with(Draft { machines, ..Draft::default() }, BTreeSet::new(), file, planner)
     }
 
     /// Continues with a cluster file, at the first page without an answer.
-    pub fn resume(draft: Draft, file: String, planner: Planner) -> Self {
+    pub fn resume(draft: Draft, file: String, planner: WizardPlanFn) -> Self {
         let is_made = draft.machines.is_some();
         let answered = [
-            (Page::Machines, is_made || draft.nodes.iter().any(|node| !node.address.is_empty())),
-            (Page::Network, !draft.name.is_empty()),
-            (Page::Storage, !draft.volumes.is_empty()),
-            (Page::Service, !draft.services.is_empty()),
-            (Page::Fencing, draft.fencing.is_some() || (is_made && !draft.services.is_empty())),
+            (WizardPage::Machines, is_made || draft.nodes.iter().any(|node| !node.address.is_empty())),
+            (WizardPage::Network, !draft.name.is_empty()),
+            (WizardPage::Storage, !draft.volumes.is_empty()),
+            (WizardPage::Service, !draft.services.is_empty()),
+            (WizardPage::Fencing, draft.fencing.is_some() || (is_made && !draft.services.is_empty())),
         ];
         let answered = answered.into_iter().filter(|(_, is_there)| *is_there).map(|(page, _)| page).collect();
         let mut wizard = Self::with(draft, answered, Some(file), planner);
-        let open = Page::ALL.into_iter().find(|page| !wizard.answered.contains(page));
-        wizard.open(open.unwrap_or(Page::Review));
-        if wizard.page != Page::Machines {
-            wizard.request_facts(Goal::Stay);
+        let open = WizardPage::ALL.into_iter().find(|page| !wizard.answered.contains(page));
+        wizard.open(open.unwrap_or(WizardPage::Review));
+        if wizard.page != WizardPage::Machines {
+            wizard.request_facts(AfterRead::Stay);
         }
         wizard
     }
 
-    fn with(mut draft: Draft, answered: BTreeSet<Page>, file: Option<String>, planner: Planner) -> Self {
+    fn with(mut draft: Draft, answered: BTreeSet<WizardPage>, file: Option<String>, planner: WizardPlanFn) -> Self {
         let saved = Some(draft.text());
         complete(&mut draft);
         let mut wizard = Self {
@@ -160,7 +162,7 @@ impl Wizard {
             planner,
             file,
             saved,
-            page: Page::Machines,
+            page: WizardPage::Machines,
             field: 0,
             line: LineEdit::default(),
             explains: false,
@@ -170,7 +172,7 @@ impl Wizard {
             scroll: 0,
             details: false,
             asked: None,
-            goal: Goal::Stay,
+            goal: AfterRead::Stay,
             found: None,
             plan: None,
             erase: Vec::new(),
@@ -181,12 +183,12 @@ impl Wizard {
             now: Stamp::default(),
             effects: Vec::new(),
         };
-        wizard.open(Page::Machines);
+        wizard.open(WizardPage::Machines);
         wizard
     }
 
     /// The page.
-    pub fn page(&self) -> Page {
+    pub fn page(&self) -> WizardPage {
         self.page
     }
 
@@ -201,32 +203,34 @@ impl Wizard {
     }
 
     /// Takes an event at the time `now`, and returns the effects.
-    pub fn update(&mut self, event: Event, now: Stamp) -> Vec<Effect> {
+    pub fn update(&mut self, event: WizardEvent, now: Stamp) -> Vec<WizardEffect> {
         self.now = now;
         match event {
-            Event::Key(key) => self.press(key),
-            Event::Resize { columns, rows } => self.size = (columns, rows),
-            Event::Found(found) => self.found(*found),
-            Event::Proof { lines, is_over } => self.failover_test = TestProgress { lines, is_over },
-            Event::Differs => self.over = Some(Over::Overwrite),
-            Event::Faults(faults) => self.faults = faults,
-            Event::Failed(why) => {
-                (self.asked, self.goal) = (None, Goal::Stay);
+            WizardEvent::Key(key) => self.press(key),
+            WizardEvent::Resize { columns, rows } => self.size = (columns, rows),
+            WizardEvent::Found(found) => self.found(*found),
+            WizardEvent::Proof { lines, is_over } => self.failover_test = TestProgress { lines, is_over },
+            WizardEvent::Differs => self.over = Some(Dialog::Overwrite),
+            WizardEvent::Faults(faults) => self.faults = faults,
+            WizardEvent::Failed(why) => {
+                (self.asked, self.goal) = (None, AfterRead::Stay);
                 self.notice = why;
             }
-            Event::Tick => self.go_on(|run| run.apply.tick(now)),
-            Event::Read(facts) => self.go_on(|run| run.apply.read(&facts, now)),
-            Event::Said(tag, bytes) => self.go_on(|run| {
+            WizardEvent::Tick => self.go_on(|run| run.apply.tick(now)),
+            WizardEvent::Read(facts) => self.go_on(|run| run.apply.read(&facts, now)),
+            WizardEvent::Said(tag, bytes) => self.go_on(|run| {
                 run.push_output(tag, &bytes);
                 Vec::new()
             }),
-            Event::Ended { tag, exit, result, last } => self.go_on(|run| run.ended(tag, &exit, &result, &last, now)),
+            WizardEvent::Ended { tag, exit, result, last } => {
+                self.go_on(|run| run.ended(tag, &exit, &result, &last, now))
+            }
         }
         core::mem::take(&mut self.effects)
     }
 
     /// Continues the run, and starts the failover test after it.
-    fn go_on(&mut self, act: impl FnOnce(&mut Run) -> Vec<ApplyOrder>) {
+    fn go_on(&mut self, act: impl FnOnce(&mut WizardRun) -> Vec<ApplyOrder>) {
         let Some(run) = &mut self.run else { return };
         let was_over = run.apply.outcome().is_some();
         let orders = act(run);
@@ -235,11 +239,11 @@ impl Wizard {
             // The notice was about the running steps.
             self.notice.clear();
         }
-        self.effects.extend(orders.into_iter().map(Effect::Run));
-        if self.page == Page::Run && run.apply.outcome() == Some(&Outcome::Done) {
-            self.page = Page::Proof;
+        self.effects.extend(orders.into_iter().map(WizardEffect::Run));
+        if self.page == WizardPage::Run && run.apply.outcome() == Some(&ApplyOutcome::Done) {
+            self.page = WizardPage::Proof;
             if run.apply.is_new() {
-                self.effects.push(Effect::Prove);
+                self.effects.push(WizardEffect::Prove);
             } else {
                 let why = "No failover test: the cluster is not new. To test it: hatui provision test";
                 self.failover_test = TestProgress { lines: vec![why.to_owned()], is_over: true };
@@ -251,21 +255,21 @@ impl Wizard {
         self.notice.clear();
         match (self.over.take(), key) {
             (_, Key::Ctrl('c')) => self.leave(),
-            (Some(Over::Overwrite), Key::Char('y')) => self.save(true),
-            (Some(Over::Overwrite), _) => {
+            (Some(Dialog::Overwrite), Key::Char('y')) => self.save(true),
+            (Some(Dialog::Overwrite), _) => {
                 self.saved = None;
                 self.notice =
                     format!("{} stays as it is: the answers are not saved", self.file.as_deref().unwrap_or_default());
             }
-            (Some(Over::Faults), Key::Char(key)) if self.faults.iter().any(|fault| fault.key == key) => {
-                self.effects.push(Effect::Inject(key));
+            (Some(Dialog::Faults), Key::Char(key)) if self.faults.iter().any(|fault| fault.key == key) => {
+                self.effects.push(WizardEffect::Inject(key));
             }
-            (Some(Over::Faults), _) => {}
-            (None, Key::Char('!')) if self.is_demo() => self.over = Some(Over::Faults),
+            (Some(Dialog::Faults), _) => {}
+            (None, Key::Char('!')) if self.is_demo() => self.over = Some(Dialog::Faults),
             (None, key) => match self.page {
-                Page::Review => self.review(key),
-                Page::Run => self.watch(key),
-                Page::Proof => self.end(key),
+                WizardPage::Review => self.review(key),
+                WizardPage::Run => self.watch(key),
+                WizardPage::Proof => self.end(key),
                 _ => self.answer(key),
             },
         }
@@ -274,9 +278,10 @@ impl Wizard {
     /// Quits. During a run, the first call cancels the run, and the second quits without waiting.
     fn leave(&mut self) {
         let now = self.now;
-        let is_running = self.page == Page::Run && self.run.as_ref().is_some_and(|run| run.apply.outcome().is_none());
+        let is_running =
+            self.page == WizardPage::Run && self.run.as_ref().is_some_and(|run| run.apply.outcome().is_none());
         if !is_running || core::mem::replace(&mut self.is_leaving, true) {
-            return self.effects.push(Effect::Quit);
+            return self.effects.push(WizardEffect::Quit);
         }
         "waiting for the running steps; Ctrl-C leaves now, and they run to their end".clone_into(&mut self.notice);
         self.go_on(|run| run.apply.cancel(now));
@@ -293,7 +298,7 @@ impl Wizard {
     /// Handles a key on a page with questions.
     fn answer(&mut self, key: Key) {
         // A key press cancels the pending move to the next page.
-        self.goal = Goal::Stay;
+        self.goal = AfterRead::Stay;
         let fields = self.fields();
         let count = fields.len().max(1);
         match key {
@@ -351,14 +356,14 @@ impl Wizard {
     }
 
     /// Whether a field of a page is unanswered, so that the report of the machines may fill it in.
-    fn is_open(&self, page: Page, field: Field) -> bool {
+    fn is_open(&self, page: WizardPage, field: Field) -> bool {
         !self.answered.contains(&page) && !self.typed.contains(&field)
     }
 
     /// Goes to the next page if the values of this one are valid, and no check of the machines refuses them.
     fn advance(&mut self) {
         let mut errors = self.errors();
-        let is_proposed = self.page < Page::Service && self.is_open(Page::Service, Field::Address);
+        let is_proposed = self.page < WizardPage::Service && self.is_open(WizardPage::Service, Field::Address);
         if is_proposed && Field::Address.problem(&self.draft, &errors).is_some() {
             // A node got the address that was proposed for the service.
             Field::Address.set(&mut self.draft, "");
@@ -374,7 +379,7 @@ impl Wizard {
         let spec = self.spec();
         let is_known = self.plan.is_some() && self.found.as_ref().map(|found| &found.spec) == spec.as_ref();
         if spec.is_some() && (!is_known || self.is_refused_here()) {
-            self.request_facts(Goal::Next);
+            self.request_facts(AfterRead::Next);
         } else {
             self.next();
         }
@@ -382,37 +387,38 @@ impl Wizard {
 
     fn next(&mut self) {
         self.answered.insert(self.page);
-        let next = Page::ALL.into_iter().find(|page| *page > self.page).unwrap_or(Page::Review);
+        let next = WizardPage::ALL.into_iter().find(|page| *page > self.page).unwrap_or(WizardPage::Review);
         self.open(next);
         self.save(false);
-        if next == Page::Review {
-            self.request_facts(Goal::Stay);
+        if next == WizardPage::Review {
+            self.request_facts(AfterRead::Stay);
         }
     }
 
     fn go_back(&mut self) {
-        if let Some(before) = Page::ALL.into_iter().rev().find(|page| *page < self.page) {
+        if let Some(before) = WizardPage::ALL.into_iter().rev().find(|page| *page < self.page) {
             self.open(before);
         }
     }
 
-    fn open(&mut self, page: Page) {
-        (self.page, self.scroll, self.goal) = (page, 0, Goal::Stay);
+    fn open(&mut self, page: WizardPage) {
+        (self.page, self.scroll, self.goal) = (page, 0, AfterRead::Stay);
         self.select(0);
     }
 
     /// Requests the facts of the machines.
-    fn request_facts(&mut self, goal: Goal) {
+    fn request_facts(&mut self, goal: AfterRead) {
         let Some(spec) = self.spec() else { return };
         self.goal = goal;
         if self.asked.as_ref() != Some(&spec) {
-            self.effects.push(Effect::Read { spec: Box::new(spec.clone()), is_final: self.page == Page::Review });
+            self.effects
+                .push(WizardEffect::Read { spec: Box::new(spec.clone()), is_final: self.page == WizardPage::Review });
             self.asked = Some(spec);
         }
     }
 
     /// Handles the report of the machines.
-    fn found(&mut self, found: Found) {
+    fn found(&mut self, found: Discovery) {
         if self.asked.as_ref() != Some(&found.spec) {
             return;
         }
@@ -422,16 +428,16 @@ impl Wizard {
         let plan = self.spec().map(|spec| (self.planner)(&spec, &found.facts, &self.erase));
         let is_same = plan == self.plan;
         (self.found, self.plan) = (Some(found), plan);
-        if self.page == Page::Review && !is_same {
+        if self.page == WizardPage::Review && !is_same {
             // The typed confirmation was for another plan.
             self.line = LineEdit::new("");
         }
         match goal {
-            Goal::Stay => {}
-            Goal::Next if self.is_refused_here() => {}
-            Goal::Next => self.next(),
-            Goal::Start if is_same => self.start(),
-            Goal::Start => "the machines changed meanwhile: this is the new plan".clone_into(&mut self.notice),
+            AfterRead::Stay => {}
+            AfterRead::Next if self.is_refused_here() => {}
+            AfterRead::Next => self.next(),
+            AfterRead::Start if is_same => self.start(),
+            AfterRead::Start => "the machines changed meanwhile: this is the new plan".clone_into(&mut self.notice),
         }
         // Shows a filled-in value in the selected field too.
         if self.fields().get(self.field).is_some_and(|field| field.get(&self.draft) != self.line.text().trim()) {
@@ -449,12 +455,12 @@ impl Wizard {
     /// The part of the cluster file on this page.
     fn section(&self) -> Option<Section> {
         Some(match self.page {
-            Page::Machines => Section::Machines,
-            Page::Network => Section::Network,
-            Page::Storage => Section::Storage,
-            Page::Service => Section::Service,
-            Page::Fencing => Section::Fencing,
-            Page::Review | Page::Run | Page::Proof => return None,
+            WizardPage::Machines => Section::Machines,
+            WizardPage::Network => Section::Network,
+            WizardPage::Storage => Section::Storage,
+            WizardPage::Service => Section::Service,
+            WizardPage::Fencing => Section::Fencing,
+            WizardPage::Review | WizardPage::Run | WizardPage::Proof => return None,
         })
     }
 
@@ -463,22 +469,22 @@ impl Wizard {
         let (Some(saved), Some(_)) = (&mut self.saved, &self.file) else { return };
         let mut draft = self.draft.clone();
         let is_open = |page| !self.answered.contains(&page);
-        if is_open(Page::Network) {
+        if is_open(WizardPage::Network) {
             draft.name.clear();
         }
-        if is_open(Page::Storage) {
+        if is_open(WizardPage::Storage) {
             draft.volumes.clear();
         }
-        if is_open(Page::Service) {
+        if is_open(WizardPage::Service) {
             draft.services.clear();
         }
-        if is_open(Page::Fencing) {
+        if is_open(WizardPage::Fencing) {
             draft.fencing = None;
         }
         let text = draft.text();
         if overwrite || text != *saved {
             saved.clone_from(&text);
-            self.effects.push(Effect::Save { text, overwrite });
+            self.effects.push(WizardEffect::Save { text, overwrite });
         }
     }
 
@@ -488,8 +494,8 @@ impl Wizard {
         match key {
             Key::Enter | Key::Esc if is_over => {
                 (self.run, self.plan, self.is_leaving) = (None, None, false);
-                self.open(Page::Review);
-                self.request_facts(Goal::Stay);
+                self.open(WizardPage::Review);
+                self.request_facts(AfterRead::Stay);
             }
             Key::Esc | Key::Char('q') => self.leave(),
             _ => {}
@@ -499,8 +505,8 @@ impl Wizard {
     /// Handles a key on the page of the failover test.
     fn end(&mut self, key: Key) {
         match key {
-            Key::Enter if self.failover_test.is_over => self.effects.push(Effect::Monitor),
-            Key::Esc | Key::Char('q') if self.failover_test.is_over => self.effects.push(Effect::Quit),
+            Key::Enter if self.failover_test.is_over => self.effects.push(WizardEffect::Monitor),
+            Key::Esc | Key::Char('q') if self.failover_test.is_over => self.effects.push(WizardEffect::Quit),
             _ => {}
         }
     }

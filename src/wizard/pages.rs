@@ -3,7 +3,7 @@
 use core::cmp::Ordering;
 
 use super::fields::Field;
-use super::{DEMO_SPEED, Over, Page, Wizard};
+use super::{DEMO_SPEED, Dialog, Wizard, WizardPage};
 use crate::app::{Line, LineEdit, PageBuilder, Tone, padded};
 use crate::provision::{Probe, SpecError};
 use crate::report::{answer_lines, check_lines, provision_lines};
@@ -13,7 +13,7 @@ const LABEL: usize = 16;
 
 /// What is on the screen between header and footer.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct View {
+pub struct WizardView {
     /// Its title.
     pub title: String,
     /// The visible part, if it scrolls.
@@ -39,7 +39,7 @@ fn is_reference(text: &str) -> bool {
     ["file:", "env:"].iter().any(|start| text.starts_with(start) || start.starts_with(text))
 }
 
-impl Page {
+impl WizardPage {
     /// What the page is about.
     fn about(self, is_made: bool) -> &'static str {
         match self {
@@ -65,7 +65,7 @@ impl Wizard {
 
     /// All pages, with the present one.
     pub fn steps(&self) -> Line {
-        Page::ALL.into_iter().fold(Line::default(), |line, page| {
+        WizardPage::ALL.into_iter().fold(Line::default(), |line, page| {
             let (sign, tone) = match page.cmp(&self.page) {
                 Ordering::Less => ("●", Tone::Good),
                 Ordering::Equal => ("▸", Tone::Title),
@@ -77,7 +77,7 @@ impl Wizard {
 
     /// A message or question in place of the keys; empty: none.
     pub fn notice(&self) -> String {
-        if self.over == Some(Over::Overwrite) {
+        if self.over == Some(Dialog::Overwrite) {
             let file = self.file.as_deref().unwrap_or_default();
             return format!("{file} has other content. Overwrite it? y: yes, other keys: no");
         }
@@ -90,25 +90,25 @@ impl Wizard {
     }
 
     /// The page, or the box over it.
-    pub fn view(&self) -> View {
-        if self.over == Some(Over::Faults) {
+    pub fn view(&self) -> WizardView {
+        if self.over == Some(Dialog::Faults) {
             return self.faults_view();
         }
         let view = match self.page {
-            Page::Review => self.review_view(),
-            Page::Run => self.run_view(),
-            Page::Proof => self.failover_test_view(),
+            WizardPage::Review => self.review_view(),
+            WizardPage::Run => self.run_view(),
+            WizardPage::Proof => self.failover_test_view(),
             _ => self.questions(),
         };
-        View { title: self.page.word().to_owned(), ..view }
+        WizardView { title: self.page.word().to_owned(), ..view }
     }
 
-    fn questions(&self) -> View {
+    fn questions(&self) -> WizardView {
         let (width, height) = self.room();
         let mut page = PageBuilder::new(width);
         page.put(Line::plain(self.page.about(self.draft.machines.is_some())));
         page.blank();
-        let mut view = View { lines: page.into_lines(), keys: vec![("Enter", "next")], ..View::default() };
+        let mut view = WizardView { lines: page.into_lines(), keys: vec![("Enter", "next")], ..WizardView::default() };
         let errors = self.errors();
         let fields = self.fields();
         for (at, field) in fields.iter().enumerate() {
@@ -129,7 +129,7 @@ impl Wizard {
         view.lines.truncate(height);
         let more = [
             (fields.len() > 1, ("Tab", "next field")),
-            (self.page > Page::Machines, ("Esc", "back")),
+            (self.page > WizardPage::Machines, ("Esc", "back")),
             (!fields.is_empty(), ("?", "explain")),
         ];
         view.keys.extend(more.into_iter().filter(|(is_there, _)| *is_there).map(|(_, key)| key));
@@ -138,7 +138,7 @@ impl Wizard {
     }
 
     /// Adds a field, with its error if the value is invalid.
-    fn put_field(&self, field: Field, is_selected: bool, errors: &[SpecError], view: &mut View) {
+    fn put_field(&self, field: Field, is_selected: bool, errors: &[SpecError], view: &mut WizardView) {
         let choices = field.choices(&self.draft, self.found.as_ref());
         let (sign, tone) = if is_selected { ("▸ ", Tone::Title) } else { ("  ", Tone::Plain) };
         let label = Line::of(Tone::Accent, sign).and(tone, padded(&field.label(&self.draft), LABEL));
@@ -175,7 +175,7 @@ impl Wizard {
     /// What the machines report about this page.
     fn reports(&self) -> Vec<Line> {
         let mut lines = Vec::new();
-        let is_network = self.page == Page::Network;
+        let is_network = self.page == WizardPage::Network;
         let nodes = self.found.iter().filter(|_| is_network).flat_map(|found| &found.facts.nodes);
         for machine in nodes.filter_map(Probe::read) {
             let addresses: Vec<String> = machine.addresses.iter().map(|own| own.net.to_string()).collect();
@@ -211,7 +211,7 @@ impl Wizard {
         self.plan_lines().len().saturating_sub(self.room().1.saturating_sub(2))
     }
 
-    fn review_view(&self) -> View {
+    fn review_view(&self) -> WizardView {
         let room = self.room().1.saturating_sub(2);
         let lines = self.plan_lines();
         let all = lines.len();
@@ -241,12 +241,12 @@ impl Wizard {
             ("Esc", "back"),
             ("Ctrl-C", "quit"),
         ];
-        View { place, lines, input, keys, ..View::default() }
+        WizardView { place, lines, input, keys, ..WizardView::default() }
     }
 
-    fn run_view(&self) -> View {
+    fn run_view(&self) -> WizardView {
         let (width, rows) = self.room();
-        let Some(run) = &self.run else { return View::default() };
+        let Some(run) = &self.run else { return WizardView::default() };
         let mut keys = if run.apply.outcome().is_some() {
             vec![("Enter", "continue"), ("q", "quit")]
         } else {
@@ -254,10 +254,10 @@ impl Wizard {
         };
         keys.extend(self.is_demo().then_some(("!", "break or repair")));
         let place = if self.is_demo() { format!(" time runs {DEMO_SPEED} times as fast ") } else { String::new() };
-        View { place, lines: run.lines(self.now, width, rows), keys, ..View::default() }
+        WizardView { place, lines: run.lines(self.now, width, rows), keys, ..WizardView::default() }
     }
 
-    fn failover_test_view(&self) -> View {
+    fn failover_test_view(&self) -> WizardView {
         let (width, rows) = self.room();
         let mut page = PageBuilder::new(width);
         if let Some(run) = &self.run {
@@ -287,16 +287,16 @@ impl Wizard {
         } else {
             vec![("Ctrl-C", "stop after this test; again: now")]
         };
-        View { lines, keys, ..View::default() }
+        WizardView { lines, keys, ..WizardView::default() }
     }
 
-    fn faults_view(&self) -> View {
+    fn faults_view(&self) -> WizardView {
         let fault = |key: char, label: &str| Line::of(Tone::Key, format!("  {key}  ")).then(label);
         let mut lines: Vec<Line> = self.faults.iter().map(|offer| fault(offer.key, &offer.words)).collect();
         if lines.is_empty() {
             lines.push(Line::of(Tone::Dim, "no faults available now"));
         }
         let title = "Break or repair the simulated machines".to_owned();
-        View { title, lines, keys: vec![("letter", "run"), ("Esc", "back")], ..View::default() }
+        WizardView { title, lines, keys: vec![("letter", "run"), ("Esc", "back")], ..WizardView::default() }
     }
 }

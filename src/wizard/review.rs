@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use super::run::Run;
-use super::{Goal, Page, Wizard};
+use super::run::WizardRun;
+use super::{AfterRead, Wizard, WizardPage};
 use crate::app::Key;
 use crate::provision::{Facts, Job};
 
@@ -29,9 +29,9 @@ impl Wizard {
     /// Starts the run if the user typed the confirmation. The machines are read again: they may have changed meanwhile.
     fn confirm(&mut self) {
         let plan = self.plan.as_ref().filter(|plan| !plan.is_refused());
-        let Some(plan) = plan else { return self.request_facts(Goal::Stay) };
+        let Some(plan) = plan else { return self.request_facts(AfterRead::Stay) };
         if plan.steps.is_empty() || self.line.text().trim() == self.wanted() {
-            self.request_facts(Goal::Start);
+            self.request_facts(AfterRead::Start);
         } else {
             self.notice = format!("type {} to start", self.wanted());
         }
@@ -53,8 +53,8 @@ impl Wizard {
         let (Some(found), Some(plan), Some(spec)) = (&self.found, &self.plan, self.spec()) else { return };
         let (planner, own, erase) = (Arc::clone(&self.planner), spec.clone(), self.erase.clone());
         let again = Arc::new(move |facts: &Facts| planner(&own, facts, &erase));
-        let (run, orders) = Run::start(spec, plan, again, &found.facts, self.now);
-        (self.run, self.page) = (Some(run), Page::Run);
+        let (run, orders) = WizardRun::start(spec, plan, again, &found.facts, self.now);
+        (self.run, self.page) = (Some(run), WizardPage::Run);
         self.go_on(|_| orders);
     }
 }

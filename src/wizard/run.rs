@@ -7,7 +7,7 @@ use crate::app::units::whole;
 use crate::app::{Line, PageBuilder, Tone};
 use crate::model::Text;
 use crate::observe::without_secrets;
-use crate::provision::{Apply, ApplyOrder, Facts, Outcome, Plan, PlanFn, Spec};
+use crate::provision::{Apply, ApplyOrder, ApplyOutcome, Facts, Plan, PlanFn, Spec};
 use crate::report::{applied_text, check_lines, progress_lines};
 use crate::steps::RunTag;
 use crate::wire::{Exit, Stamp};
@@ -19,7 +19,7 @@ const KEPT: usize = 100;
 const LONGEST: usize = 4096;
 
 /// A run.
-pub(super) struct Run {
+pub(super) struct WizardRun {
     pub(super) apply: Apply,
     spec: Spec,
     /// How long its steps normally take.
@@ -30,7 +30,7 @@ pub(super) struct Run {
     output: VecDeque<Line>,
 }
 
-impl Run {
+impl WizardRun {
     /// Starts with the plan that was made from `facts`. `again` makes the next ones.
     pub(super) fn start(spec: Spec, plan: &Plan, again: PlanFn, facts: &Facts, now: Stamp) -> (Self, Vec<ApplyOrder>) {
         let names = spec.names();
@@ -94,18 +94,18 @@ impl Run {
         }
         let stopped = |message: &str| Line::of(Tone::Bad, message.to_owned());
         match self.apply.outcome() {
-            None | Some(Outcome::Done) => {}
-            Some(Outcome::Refused(checks)) => {
+            None | Some(ApplyOutcome::Done) => {}
+            Some(ApplyOutcome::Refused(checks)) => {
                 page.put(stopped("stopped"));
                 for line in check_lines(checks) {
                     page.put(line);
                 }
             }
-            Some(Outcome::Failed(why)) => page.put(stopped(&format!("failed: {why}"))),
-            Some(Outcome::Unknown(why)) => page.put(stopped(&format!("stopped: {why}"))),
-            Some(Outcome::Cancelled) => page.put(Line::of(Tone::Warn, "cancelled")),
+            Some(ApplyOutcome::Failed(why)) => page.put(stopped(&format!("failed: {why}"))),
+            Some(ApplyOutcome::Unknown(why)) => page.put(stopped(&format!("stopped: {why}"))),
+            Some(ApplyOutcome::Cancelled) => page.put(Line::of(Tone::Warn, "cancelled")),
         }
-        if self.apply.outcome().is_some_and(|outcome| *outcome != Outcome::Done) {
+        if self.apply.outcome().is_some_and(|outcome| *outcome != ApplyOutcome::Done) {
             page.put(Line::plain("What is done stays. Enter shows what is left to do."));
         }
         page.put(Line::default());

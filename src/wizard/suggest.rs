@@ -3,17 +3,17 @@
 use core::net::{IpAddr, Ipv4Addr};
 
 use super::fields::Field;
-use super::{Found, Page, Wizard};
+use super::{Discovery, Wizard, WizardPage};
 use crate::provision::{Draft, Host, Machine, Net, NodeDraft, Probe};
 
 impl Wizard {
     /// Fills in the draft from the report.
-    pub(super) fn fill(&mut self, found: &Found) {
+    pub(super) fn fill(&mut self, found: &Discovery) {
         let fields = [
-            (Page::Machines, Field::Image),
-            (Page::Network, Field::Addresses),
-            (Page::Network, Field::Links),
-            (Page::Service, Field::Address),
+            (WizardPage::Machines, Field::Image),
+            (WizardPage::Network, Field::Addresses),
+            (WizardPage::Network, Field::Links),
+            (WizardPage::Service, Field::Address),
         ];
         let [image, addresses, links, service] = fields.map(|(page, field)| self.is_open(page, field));
         let draft = &mut self.draft;

@@ -6,23 +6,23 @@ use std::time::{Duration, Instant};
 use super::leftovers::{constraints, running_node};
 use super::placement::{Placement, crm_mon_attribute, foretold};
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::operator::{Hand, VERDICT, folder};
+use hatui_test_harness::operator::{Operator, VERDICT, folder};
 
 /// The preview of a move of `slow`, which needs two seconds to stop and two to start.
-struct Prepared {
-    hand: Hand,
+struct PreparedMove {
+    hand: Operator,
     to: &'static str,
     title: String,
 }
 
-fn prepared(lab: &Lab) -> Prepared {
+fn prepared(lab: &Lab) -> PreparedMove {
     let to = Placement::settled(lab).elsewhere("slow");
     let title = format!("move slow to {to}");
-    let mut hand = Hand::on(lab);
+    let mut hand = Operator::on(lab);
     hand.select(2, "slow");
     hand.choose("f", &format!("move slow to {to}"));
     hand.ready(&title);
-    Prepared { hand, to, title }
+    PreparedMove { hand, to, title }
 }
 
 /// Waits for the temporary constraint of the move.
@@ -35,7 +35,7 @@ fn leased(lab: &Lab) {
 
 /// The target node loses power: the verdict shows it, and the temporary constraint is removed.
 pub(super) fn target_dies(lab: &Lab) {
-    let Prepared { mut hand, to, title } = prepared(lab);
+    let PreparedMove { mut hand, to, title } = prepared(lab);
     hand.confirm();
     leased(lab);
     lab.run(&["power", "off", to]);
@@ -55,7 +55,7 @@ pub(super) fn target_dies(lab: &Lab) {
 
 /// No command runs; the preview is refreshed with a reason, and can be confirmed.
 pub(super) fn changed_meanwhile(lab: &Lab) {
-    let Prepared { mut hand, to, title } = prepared(lab);
+    let PreparedMove { mut hand, to, title } = prepared(lab);
     let before = Placement::settled(lab);
     hand.press("\t", "\"Run it\" selected", |screen| screen.contains("▸[ Run it ]"));
     let change = ["crm_attribute", "-t", "crm_config", "-n", "cluster-recheck-interval"];
@@ -138,7 +138,7 @@ fn dawdles(lab: &Lab) -> &'static str {
 
 /// The command had taken effect: hatui finds out and does not run it again.
 pub(super) fn connection_lost(lab: &Lab) {
-    let Prepared { mut hand, to, title } = prepared(lab);
+    let PreparedMove { mut hand, to, title } = prepared(lab);
     dawdling(lab, false);
     hand.confirm();
     let asked = dawdles(lab);
@@ -156,7 +156,7 @@ pub(super) fn connection_lost(lab: &Lab) {
 
 /// The command had no effect: hatui does not run it again either.
 pub(super) fn connection_lost_in_vain(lab: &Lab) {
-    let Prepared { mut hand, title, .. } = prepared(lab);
+    let PreparedMove { mut hand, title, .. } = prepared(lab);
     let before = Placement::settled(lab);
     dawdling(lab, true);
     hand.confirm();
@@ -178,7 +178,7 @@ pub(super) fn killed(lab: &Lab) {
     let state = folder(lab);
     let to = Placement::settled(lab).elsewhere("slow");
     let title = format!("move slow to {to}");
-    let mut hand = Hand::with(lab, &state, &[]);
+    let mut hand = Operator::with(lab, &state, &[]);
     hand.select(2, "slow");
     hand.choose("f", &format!("move slow to {to}"));
     hand.ready(&title);
@@ -192,7 +192,7 @@ pub(super) fn killed(lab: &Lab) {
     lab.run(&["settle", "60"]);
     assert_eq!(constraints(lab), ["hatui-move-slow"]);
     let foretold = foretold(lab, &["constraint", "remove", "hatui-move-slow"]);
-    let mut hand = Hand::with(lab, &state, &[]);
+    let mut hand = Operator::with(lab, &state, &[]);
     hand.terminal.wait("the menu of left-over changes", VERDICT, |screen| {
         screen.contains("remove hatui-move-slow") && screen.contains(&title)
     });

@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::leftovers::{constraints, running_node};
 use super::placement::{Placement, crm_mon_attribute, foretold};
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::operator::{Hand, VERDICT};
+use hatui_test_harness::operator::{Operator, VERDICT};
 use hatui_test_harness::screen::instances;
 
 /// Whether the screen shows a resource as failed.
@@ -17,7 +17,7 @@ fn failed(screen: &str, id: &str) -> bool {
 
 pub(super) fn cleanup(lab: &Lab) {
     let node = Placement::settled(lab).serves("batch").to_owned();
-    let mut hand = Hand::on(lab);
+    let mut hand = Operator::on(lab);
     // The resource stays failed until cleanup.
     lab.run(&["exec", NODES[0], "crm_attribute", "-t", "op_defaults", "-n", "on-fail", "-v", "block"]);
     lab.run(&["kill-resource", "batch", &node]);
@@ -51,7 +51,7 @@ pub(super) fn stop_fails(lab: &Lab) {
     lab.feed(&on, &["touch", "/run/Stubborn-stubborn.holds"], Stdio::null());
     let to = Placement::now(lab).elsewhere("stubborn");
     let title = format!("move stubborn to {to}");
-    let mut hand = Hand::on(lab);
+    let mut hand = Operator::on(lab);
     hand.select(2, "stubborn");
     hand.choose("f", &format!("move stubborn to {to}"));
     hand.ready(&title);

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use super::placement::Placement;
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::operator::Hand;
+use hatui_test_harness::operator::Operator;
 
 /// A percentile.
 fn part(sorted: &[i64], per_cent: usize) -> i64 {
@@ -32,7 +32,7 @@ pub(super) fn previews(lab: &Lab) {
         ((2, "batch"), "t", "restart batch".to_owned(), "restart batch".to_owned()),
     ];
     let mut all = Vec::new();
-    let mut hand = Hand::on(lab);
+    let mut hand = Operator::on(lab);
     for ((pane, name), key, offer, title) in &actions {
         let mut took = Vec::new();
         hand.select(*pane, name);
@@ -158,7 +158,7 @@ pub(super) fn stopwatch(lab: &Lab) {
             compare(&format!("{round} move {id}"), &away, &logs.downtimes(lab));
         }
     }
-    let hand = Hand::on(lab);
+    let hand = Operator::on(lab);
     for id in ["batch", "web-app", "slow", "batch", "web-app", "slow"] {
         let node = Placement::settled(lab).serves(id).to_owned();
         let before = hand.lines("times.jsonl").len();

@@ -2,13 +2,13 @@
 
 use super::placement::{Placement, foretold};
 use hatui_test_harness::lab::Lab;
-use hatui_test_harness::operator::Hand;
+use hatui_test_harness::operator::Operator;
 
 /// The group moves together with the promoted instance that it needs.
 pub(super) fn group(lab: &Lab) {
     let to = Placement::settled(lab).elsewhere("web-ip");
     let foretold = foretold(lab, &["resource", "move", "web", to]);
-    let mut hand = Hand::on(lab);
+    let mut hand = Operator::on(lab);
     let title = format!("move web to {to}");
     hand.select(2, "web");
     hand.choose("f", &format!("move web to {to}"));
@@ -29,7 +29,7 @@ pub(super) fn promoted_role(lab: &Lab) {
     let from = Placement::settled(lab).serves("store").to_owned();
     let to = Placement::now(lab).elsewhere("store");
     let there = foretold(lab, &["resource", "promote", "store-clone", to]);
-    let mut hand = Hand::on(lab);
+    let mut hand = Operator::on(lab);
     hand.act((2, "store-clone"), "p", &format!("promote store-clone on {to}"), &format!("move store-clone to {to}"));
     there.came(lab);
     hand.leave();

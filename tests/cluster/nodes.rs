@@ -2,7 +2,7 @@
 
 use super::placement::{Placement, crm_mon_attribute, foretold};
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::operator::{Hand, VERDICT};
+use hatui_test_harness::operator::{Operator, VERDICT};
 
 fn power_log(lab: &Lab) -> String {
     std::fs::read_to_string(lab.directory.join("log/power.log")).unwrap_or_default()
@@ -16,7 +16,7 @@ pub(super) fn fence(lab: &Lab) {
     // The node stays off, so that the result can be compared.
     lab.run(&["fence-fault", &node, "noboot"]);
     let title = format!("fence {node} (reboot)");
-    let mut hand = Hand::on(lab);
+    let mut hand = Operator::on(lab);
     hand.press("B", "the fencing board", |screen| screen.contains("none in the fence history"));
     hand.press("r", "the checks", |screen| screen.contains(": ok at ") && !screen.contains(": running"));
     assert!(!hand.terminal.screen().contains("failed"), "{}", hand.terminal.screen());
@@ -46,7 +46,7 @@ pub(super) fn fence(lab: &Lab) {
 pub(super) fn standby(lab: &Lab) {
     let node = Placement::settled(lab).serves("web-ip").to_owned();
     let away = foretold(lab, &["node", "standby", &node]);
-    let mut hand = Hand::on(lab);
+    let mut hand = Operator::on(lab);
     let verdict = hand.act((1, &node), "s", "", &format!("standby {node}"));
     eprintln!("       {}", verdict.first);
     away.came(lab);
@@ -66,7 +66,7 @@ pub(super) fn standby(lab: &Lab) {
 /// Maintenance of a node, a resource and the cluster; nothing moves.
 pub(super) fn maintenance(lab: &Lab) {
     let before = Placement::settled(lab);
-    let mut hand = Hand::on(lab);
+    let mut hand = Operator::on(lab);
     let node = NODES[1];
     let assert_attribute = |kind: &str, name: &str, attribute: &str, wanted: &str, what: &str| {
         assert_eq!(crm_mon_attribute(lab, kind, name, attribute).as_deref(), Some(wanted), "{what}");

@@ -82,7 +82,7 @@ impl Placement {
 }
 
 /// The preview of an action.
-pub(super) struct Foretold {
+pub(super) struct Prediction {
     /// The expected nodes of all resources.
     pub(super) placement: Placement,
     /// The text of each operation, as on the screen.
@@ -91,7 +91,7 @@ pub(super) struct Foretold {
 }
 
 /// The preview of `hatui plan` for the current state.
-pub(super) fn foretold(lab: &Lab, args: &[&str]) -> Foretold {
+pub(super) fn foretold(lab: &Lab, args: &[&str]) -> Prediction {
     let mut placement = Placement::settled(lab);
     let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
     let (code, text) = lab.status(&[&["plan", "--json"], args, &nodes].concat());
@@ -108,10 +108,10 @@ pub(super) fn foretold(lab: &Lab, args: &[&str]) -> Foretold {
             operations.extend((!in_order).then(|| change["words"].as_str().unwrap().to_owned()));
         }
     }
-    Foretold { placement, operations, plan }
+    Prediction { placement, operations, plan }
 }
 
-impl Foretold {
+impl Prediction {
     /// Checks that the screen shows the same preview.
     pub(super) fn is_shown(&self, screen: &str) {
         for operation in &self.operations {

@@ -6,7 +6,7 @@ use std::process::Command;
 use super::leftovers::running_node;
 use super::placement::{Placement, crm_mon_attribute, foretold};
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::operator::{Hand, folder};
+use hatui_test_harness::operator::{Operator, folder};
 
 const EVERYONE: [&str; 6] = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
 
@@ -22,7 +22,7 @@ fn epoch(lab: &Lab) -> String {
 /// No key runs an action, and no page mentions one.
 pub(super) fn read_only(lab: &Lab) {
     let before = epoch(lab);
-    let mut hand = Hand::with(lab, &folder(lab), &["--read-only"]);
+    let mut hand = Operator::with(lab, &folder(lab), &["--read-only"]);
     for (pane, name) in [(1, NODES[0]), (2, "web"), (2, "store-clone")] {
         hand.select(pane, name);
         let screen = hand.terminal.screen();

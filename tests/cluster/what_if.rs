@@ -4,13 +4,13 @@ use std::time::Duration;
 
 use super::placement::Placement;
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::operator::Hand;
+use hatui_test_harness::operator::Operator;
 
 /// The matrix changes nothing. Then the node with the services fails: they are recovered as in the matrix.
 pub(super) fn node_lost(lab: &Lab) {
     let before = Placement::settled(lab);
     let node = before.serves("store").to_owned();
-    let mut hand = Hand::on(lab);
+    let mut hand = Operator::on(lab);
     hand.terminal.keys("W");
     hand.terminal.wait("the complete matrix", Duration::from_mins(1), |screen| {
         screen.contains(" cases: ") && screen.contains("· source: ha-node-")
@@ -51,7 +51,7 @@ pub(super) fn node_lost(lab: &Lab) {
 
 /// Rolling maintenance of one node: safe to reboot, standby, idle, work, online, healthy again.
 pub(super) fn rolling(lab: &Lab) {
-    let mut hand = Hand::on(lab);
+    let mut hand = Operator::on(lab);
     hand.press("R", "the first node safe to reboot", |screen| {
         screen.contains("rolling maintenance") && screen.contains("✓ 1. safe to reboot")
     });

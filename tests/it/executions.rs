@@ -8,10 +8,10 @@ mod stopwatch;
 use std::fmt::Write as _;
 
 use crate::support::world::World;
-use actions::{DEEDS, Deed, Effect};
+use actions::{ActionCase, DEEDS, Effect};
 use driver::{Report, drive, version};
 use faults::{FAULTS, Fault};
-use hatui::action::{Execution, Order, Preview, parse, plan};
+use hatui::action::{Execution, ExecutionOrder, Preview, parse, plan};
 use hatui::wire::Exit;
 
 /// The report as text.
@@ -33,7 +33,7 @@ fn report_text(report: &Report) -> String {
     }
     let _ = writeln!(text, "    ran: {}", if ran.is_empty() { "nothing".to_owned() } else { ran.join(", ") });
     if !report.left.is_empty() {
-        let left: Vec<String> = report.left.iter().map(hatui::action::Left::description).collect();
+        let left: Vec<String> = report.left.iter().map(hatui::action::TemporaryChange::description).collect();
         let _ = writeln!(text, "    left: {}", left.join(", "));
     }
     text
@@ -106,7 +106,7 @@ fn every_plan_succeeds_without_a_fault() {
 /// The end of a temporary standby does not change the configuration.
 #[test]
 fn a_standby_of_two_nodes_ends_whether_or_not_the_epoch_moves() {
-    let deed = Deed {
+    let deed = ActionCase {
         name: "online-of-two",
         situation: "plans: two nodes of three are in standby",
         command: "node online ha-node-2 ha-node-3",
@@ -143,7 +143,9 @@ fn the_check_before_a_step_is_repeated_after_a_pause_not_at_once() {
     let mut checks = Vec::new();
     for second in 0..10 {
         for order in core::mem::take(&mut orders) {
-            let Order::Run { tag, changes: false, .. } = order else { panic!("run without a check: {order:?}") };
+            let ExecutionOrder::Run { tag, changes: false, .. } = order else {
+                panic!("run without a check: {order:?}")
+            };
             checks.push(second);
             let stderr = b"Could not connect to controller: Connection refused";
             let more = execution.ran(tag, &Exit::Code(102), b"", stderr, world.situation());
@@ -173,7 +175,7 @@ fn a_move_cancelled_at_once_removes_its_constraint_although_the_status_shows_the
             assert!(!orders.is_empty() || execution.verdict().is_some(), "not cancelled");
             continue;
         };
-        let Order::Run { tag, argv, changes, .. } = order else { continue };
+        let ExecutionOrder::Run { tag, argv, changes, .. } = order else { continue };
         let mut cib = String::new();
         if changes {
             ran.push(argv.to_string());

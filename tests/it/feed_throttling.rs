@@ -1,6 +1,6 @@
 //! In a large cluster one node of a partition sends documents, the others the versions of their CIBs only.
 
-use hatui::app::{App, Effect, Event, Source};
+use hatui::app::{App, ClusterKind, Effect, Event};
 use hatui::model::{Cluster, Feed};
 use hatui::wire::{Exit, NodeKey, Stamp};
 
@@ -23,7 +23,7 @@ impl Session {
     fn new() -> Self {
         let at = Stamp::from_secs(1_767_621_600);
         let keys = NODES.map(NodeKey::new);
-        let app = App::new(Source::Simulated("test".to_owned()), None, &keys, at);
+        let app = App::new(ClusterKind::Simulated("test".to_owned()), None, &keys, at);
         let mut session = Self { app, at, pace_orders: Vec::new() };
         for node in NODES {
             session.start(node);

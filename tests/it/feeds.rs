@@ -4,7 +4,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use crate::support::paint;
-use hatui::app::{App, Source};
+use hatui::app::{App, ClusterKind};
 use hatui::model::{
     Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeConnection, NodeName,
     NodeState, Observation, Observed, PeerVolume, Severity, Text, Verdict,
@@ -598,7 +598,7 @@ fn benchmarks_find_their_texts_on_the_screen() {
     }
     let missing = |situation: &str, nodes: &[&str]| {
         let cluster = cluster(&nodes.iter().map(|node| both(situation, node)).collect::<Vec<_>>());
-        let mut app = App::new(Source::Real, Some("lab"), &[], at(10)).with_cluster(cluster);
+        let mut app = App::new(ClusterKind::Real, Some("lab"), &[], at(10)).with_cluster(cluster);
         let look = Appearance { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
         let screen = paint::screen_text(&paint::painted(&mut app, look, 200, 60));
         let mut reader = std::process::Command::new("python3");

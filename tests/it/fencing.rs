@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use crate::support::key_session::Session;
 use crate::support::paint;
-use hatui::action::Phase;
+use hatui::action::OutagePhase;
 use hatui::app::{App, Key, Line, page};
 use hatui::model::NodeName;
 use hatui::observe::read_fence_setup;
@@ -47,7 +47,7 @@ async fn a_drill_is_previewed_timed_and_shown_as_the_last_success() {
     session.carry_out_until_over("the drill").await;
     assert!(shown(&session.app).contains("fenced"), "{}", shown(&session.app));
     let interruption = session.app.actions().stopwatch().latest().unwrap();
-    let fenced = interruption.marks.iter().find(|mark| mark.phase == Phase::Fenced).unwrap().at;
+    let fenced = interruption.marks.iter().find(|mark| mark.phase == OutagePhase::Fenced).unwrap().at;
     assert!(
         !interruption.down.is_empty() && interruption.down.values().all(|outage| outage.from.latest <= fenced),
         "{interruption:#?}"

@@ -52,7 +52,7 @@ fn keys(written: &str) -> Vec<Key> {
 
 /// The expected result of a row.
 #[expect(clippy::large_enum_variant, reason = "a table of constants")]
-enum Then {
+enum Expected {
     /// The screen shows this text; several spaces count as one.
     Shows(&'static str),
     /// The screen does not show this text.
@@ -60,9 +60,9 @@ enum Then {
     /// The last key has exactly this effect.
     Asks(Effect),
 }
-use Then::{Asks, Hides, Shows};
+use Expected::{Asks, Hides, Shows};
 
-const TABLE: &[(&str, &str, Then)] = &[
+const TABLE: &[(&str, &str, Expected)] = &[
     // Views.
     (WELL, "", Shows(">1 Nodes")),
     (WELL, "?", Shows("show details of the selection")),

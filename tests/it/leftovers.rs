@@ -3,13 +3,13 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use hatui::action::{Intent, JournalEntry, Left};
-use hatui::app::{App, Effect, Event, Job, Key, KeyTarget, Overlay};
+use hatui::action::{Intent, JournalEntry, TemporaryChange};
+use hatui::app::{App, Effect, Event, Key, KeyTarget, NodeJob, Overlay};
 use hatui::model::{Contact, NodeName, ResourceId, Role, Text};
 use hatui::observe::FeedOptions;
 use hatui::runtime::effects::perform;
-use hatui::runtime::node_task::Watched;
-use hatui::runtime::state::State;
+use hatui::runtime::node_task::MonitoredNode;
+use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool};
 use hatui::transport::Transport;
 use hatui::wire::{Argv, Exit, NodeKey, RunId};
@@ -26,8 +26,8 @@ impl Folder {
         Self(std::env::temp_dir().join(format!("hatui-left-{name}-{}", std::process::id())))
     }
 
-    fn state(&self) -> State {
-        State::within(&self.0, "night", "desk").unwrap()
+    fn state(&self) -> StateDir {
+        StateDir::within(&self.0, "night", "desk").unwrap()
     }
 
     fn journal(&self) -> String {
@@ -128,7 +128,7 @@ async fn an_interrupted_restart_gets_its_target_role_back() {
     // As if target-role=Started had been set before.
     let journal = folder.journal();
     let entry: JournalEntry = serde_json::from_str(journal.trim()).unwrap();
-    let replacement = Left::TargetRole { resource: web(), before: Some(Text::new("Started")) };
+    let replacement = TemporaryChange::TargetRole { resource: web(), before: Some(Text::new("Started")) };
     let replacement = JournalEntry::new((&entry.cluster, entry.nodes.clone()), &entry.title, entry.at, &replacement);
     folder.state().forget(&entry).unwrap();
     folder.state().remember(&replacement).unwrap();
@@ -144,11 +144,11 @@ async fn an_interrupted_restart_gets_its_target_role_back() {
 #[tokio::test(start_paused = true)]
 async fn the_journal_drops_removed_constraints_and_keeps_those_of_other_clusters() {
     let folder = Folder::new("others");
-    let left = Left::Constraint { id: Text::new("hatui-move-web") };
+    let left = TemporaryChange::Constraint { id: Text::new("hatui-move-web") };
     let ours = JournalEntry::new(("test", vec!["ha-node-1".to_owned()]), "move web", 1, &left);
     let same_name = JournalEntry::new(("test", vec!["db-1".to_owned()]), "move web", 2, &left);
     let other = JournalEntry::new(("other", vec!["ha-node-1".to_owned()]), "move web", 3, &left);
-    let runs = Left::TargetRole { resource: web(), before: None };
+    let runs = TemporaryChange::TargetRole { resource: web(), before: None };
     let runs = JournalEntry::new(("test", vec!["ha-node-1".to_owned()]), "restart web", 4, &runs);
     for entry in [&ours, &same_name, &other, &runs] {
         folder.state().remember(entry).unwrap();
@@ -277,13 +277,13 @@ async fn a_hanging_home_directory_delays_only_commands_that_need_the_journal() {
         drop(hung);
     });
     let node = NodeKey::new("here");
-    let watched = Watched { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
+    let watched = MonitoredNode { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
     let (mut pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
     while events.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
-    let left = Left::Constraint { id: Text::new("hatui-move-web") };
+    let left = TemporaryChange::Constraint { id: Text::new("hatui-move-web") };
     let entry = JournalEntry::new(("shop", Vec::new()), "move web", 1, &left);
     let run = |number: u64, first: Option<JournalEntry>| {
-        let job = Job::Ask(Argv::new("true"));
+        let job = NodeJob::Ask(Argv::new("true"));
         Effect::Run { run: RunId(number), node: node.clone(), job, deadline: MINUTE, for_action: true, first }
     };
     let start = std::time::Instant::now();
@@ -391,6 +391,6 @@ async fn a_demotion_lasts_until_the_undo() {
 fn a_folder_of_another_user_is_an_error() {
     let folder = Folder::new("file");
     std::fs::write(&folder.0, "").unwrap();
-    assert!(State::within(Path::new(&folder.0), "night", "desk").is_err());
+    assert!(StateDir::within(Path::new(&folder.0), "night", "desk").is_err());
     std::fs::remove_file(&folder.0).unwrap();
 }

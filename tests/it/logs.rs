@@ -5,7 +5,7 @@ use std::time::Duration;
 use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};
 use crate::support::situations::named;
-use hatui::app::{App, Effect, Event, Job, Key, Line, Overlay, Page, Tone, page};
+use hatui::app::{App, Effect, Event, Key, Line, NodeJob, Overlay, Page, Tone, page};
 use hatui::model::ResourceId;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::{Exit, RunId};
@@ -32,7 +32,7 @@ fn press(app: &mut App, text: &str) -> Vec<Effect> {
 /// The nodes whose logs are requested.
 fn asked(effects: &[Effect]) -> Vec<(String, RunId)> {
     let logs = effects.iter().filter_map(|effect| match effect {
-        Effect::Run { run, node, job: Job::Logs, for_action: false, .. } => Some((node.to_string(), *run)),
+        Effect::Run { run, node, job: NodeJob::Logs, for_action: false, .. } => Some((node.to_string(), *run)),
         _ => None,
     });
     logs.collect()
@@ -184,7 +184,7 @@ fn options_in_force_are_compared_with_the_file() {
     let now = app.now();
     let effects = app.update(Event::Tick, now);
     let queries = effects.into_iter().filter_map(|effect| match effect {
-        Effect::Run { run, node, job: Job::Ask(argv), .. } => Some((run, node, argv.to_string())),
+        Effect::Run { run, node, job: NodeJob::Ask(argv), .. } => Some((run, node, argv.to_string())),
         _ => None,
     });
     let queries: Vec<_> = queries.collect();

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui::app::{App, Effect, Event, Key, Source, completions};
+use hatui::app::{App, ClusterKind, Effect, Event, Key, completions};
 use hatui::model::{
     Cluster, ConnectionErrorKind, Contact, Freshness, Member, NodeConnection, NodeKind, NodeName, Observation,
     Observed, PacemakerStatus, ResourceId,
 };
 use hatui::observe::FeedOptions;
-use hatui::runtime::node_task::Watched;
+use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::{Clock, NodePool};
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::{SimulatedCluster, Transport};
@@ -41,14 +41,14 @@ impl Session {
     fn start(nodes: &[(&str, &SimulatedCluster, &str)], clock: Clock) -> Self {
         let watched: Vec<_> = nodes
             .iter()
-            .map(|(address, cluster, name)| Watched {
+            .map(|(address, cluster, name)| MonitoredNode {
                 key: NodeKey::new(address),
                 transport: Transport::Simulated((*cluster).clone(), NodeKey::new(name)),
                 options: FeedOptions::default(),
             })
             .collect();
         let keys: Vec<_> = watched.iter().map(|node| node.key.clone()).collect();
-        let app = App::new(Source::Real, None, &keys, clock.now());
+        let app = App::new(ClusterKind::Real, None, &keys, clock.now());
         let (pool, _, events) = NodePool::start(watched, clock);
         Self { app, pool, events, clock }
     }
@@ -220,7 +220,7 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     }
     let findings: Vec<_> = cluster.findings().iter().filter(|finding| finding.key.rule == "not-monitored").collect();
     assert_eq!(findings.len(), 1, "{findings:?}");
-    let mut app = App::new(Source::Real, None, &[], now).with_cluster(cluster);
+    let mut app = App::new(ClusterKind::Real, None, &[], now).with_cluster(cluster);
     let mut typed = |text: &str| -> Vec<Effect> {
         text.chars().map(Key::Char).flat_map(|key| app.update(Event::Key(key), now)).collect()
     };

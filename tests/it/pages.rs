@@ -6,7 +6,7 @@ use std::time::Duration;
 use crate::support::hostile;
 use crate::support::replicated::{between, replicated};
 use crate::support::situations::{Situation, all, named};
-use hatui::app::{App, CommandLine, Event, Overlay, Page, Pane, ResourcePath, Source, Subject, Tone, page};
+use hatui::app::{App, ClusterKind, CommandLine, Event, Overlay, Page, Pane, ResourcePath, Subject, Tone, page};
 use hatui::model::*;
 use hatui::wire::{Exit, NodeKey, Stamp};
 use unicode_width::UnicodeWidthStr;
@@ -62,8 +62,8 @@ fn finding(situation: &Situation, rule: &str) -> Subject {
 fn measured(situation: &mut Situation) {
     let latency =
         |average| Latency { average_us: Some(average), max_us: Some(2140), samples: Some(1200), down_count: Some(1) };
-    let path = ReachedLink { number: 0, from: Some("10.0.0.1".into()), to: Some("10.0.0.2".into()), mtu: Some(1397) };
-    let reach = Reach { links: [(NodeId(2), vec![path])].into() };
+    let path = ReachableLink { number: 0, from: Some("10.0.0.1".into()), to: Some("10.0.0.2".into()), mtu: Some(1397) };
+    let reach = ReachablePeers { links: [(NodeId(2), vec![path])].into() };
     situation.hear(
         "ha-node-1",
         [
@@ -371,7 +371,7 @@ fn the_help_lists_every_command_in_one_or_two_columns() {
         }
         assert!(!text.contains("break or repair"), "faults are for the demo only");
     }
-    let demo = App::new(Source::Simulated("x".into()), None, &[], Stamp::from_secs(1));
+    let demo = App::new(ClusterKind::Simulated("x".into()), None, &[], Stamp::from_secs(1));
     assert!(written(&show(&demo, &Overlay::Help { scroll: 0 }, 78)).contains("break or repair"));
 }
 
@@ -393,7 +393,7 @@ fn the_log_shows_the_end_of_each_command() {
 fn app_with_constraints(payload: &[u8]) -> App {
     let node = NodeKey::new("ha-node-1");
     let at = Stamp::from_secs(1_800_000_000);
-    let mut app = App::new(Source::Real, None, std::slice::from_ref(&node), at);
+    let mut app = App::new(ClusterKind::Real, None, std::slice::from_ref(&node), at);
     let nonce = "0123456789abcdef".to_owned();
     app.update(Event::FeedStarted { node: node.clone(), feed: Feed::Pacemaker, nonce: nonce.clone() }, at);
     let mut bytes =

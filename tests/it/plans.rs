@@ -5,19 +5,22 @@ mod rows;
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use crate::support::world::{Voice, World};
-use hatui::action::preview::Item;
-use hatui::action::{At, Danger, Guard, Left, Level, Plan, Refusal, Request, Step, Undo, parse, plan};
-use hatui::app::{App, Effect, Event, Key, Source, Stage};
+use crate::support::world::{NodeData, World};
+use hatui::action::preview::PreviewStep;
+use hatui::action::{
+    ActionPlan, ActionStep, Danger, Guard, PreviewRequest, Refusal, RemarkLevel, StepNode, TemporaryChange, Undo,
+    parse, plan,
+};
+use hatui::app::{App, ClusterKind, Effect, Event, Key, Stage};
 use hatui::model::{Cluster, Contact, Dc, Feed, Observed, RingId};
 use hatui::wire::{Exit, NodeKey};
 
-fn level(level: Level) -> &'static str {
+fn level(level: RemarkLevel) -> &'static str {
     match level {
-        Level::Note => "note",
-        Level::Warn => "warn",
-        Level::Raise => "raise",
-        Level::Refuse => "refuse",
+        RemarkLevel::Note => "note",
+        RemarkLevel::Warn => "warn",
+        RemarkLevel::Raise => "raise",
+        RemarkLevel::Refuse => "refuse",
     }
 }
 
@@ -26,12 +29,12 @@ fn remark(text: &mut String, remark: &hatui::action::Remark) {
     let _ = writeln!(text, "    {}: {}{fix}", level(remark.level), remark.words);
 }
 
-fn step(text: &mut String, number: usize, step: &Step, plan: &Plan) {
+fn step(text: &mut String, number: usize, step: &ActionStep, plan: &ActionPlan) {
     let _ = writeln!(text, "  {number}. {}", step.words);
     let _ = writeln!(text, "       {}", step.argv);
     let at = match &step.at {
-        At::Asked => format!("on {} (best node)", plan.asked.1),
-        At::Node(node) => format!("on {node}"),
+        StepNode::Asked => format!("on {} (best node)", plan.asked.1),
+        StepNode::Node(node) => format!("on {node}"),
     };
     let guard = match &step.guard {
         Guard::Unchanged(facts) => format!("if {} facts are unchanged", facts.len()),
@@ -47,8 +50,10 @@ fn step(text: &mut String, number: usize, step: &Step, plan: &Plan) {
     let _ = writeln!(text, "       effect: {}", effect.join("; "));
     if let Some(left) = &step.leaves {
         let before = match left {
-            Left::TargetRole { before, .. } => format!(" (before: {})", before.as_deref().unwrap_or("nothing")),
-            Left::Constraint { .. } => String::new(),
+            TemporaryChange::TargetRole { before, .. } => {
+                format!(" (before: {})", before.as_deref().unwrap_or("nothing"))
+            }
+            TemporaryChange::Constraint { .. } => String::new(),
         };
         let _ = writeln!(text, "       temporary: {}{before}; undo: {}", left.description(), left.undo());
     }
@@ -62,23 +67,23 @@ fn step(text: &mut String, number: usize, step: &Step, plan: &Plan) {
     }
 }
 
-fn preview(request: &Request) -> String {
+fn preview(request: &PreviewRequest) -> String {
     match request {
-        Request::DryRun(argv) => format!("dry run: {argv}"),
-        Request::None(why) => format!("none: {why}"),
-        Request::Copy(items) => {
-            let item = |item: &Item| match item {
-                Item::Try(argv) => format!("try {argv}"),
-                Item::Attribute(..) | Item::Forget(..) | Item::Lose(..) => item.args().join(" "),
-                Item::Plan(args) if args.is_empty() => "plan".to_owned(),
-                Item::Plan(args) => format!("plan {}", args.join(" ")),
+        PreviewRequest::DryRun(argv) => format!("dry run: {argv}"),
+        PreviewRequest::None(why) => format!("none: {why}"),
+        PreviewRequest::Copy(items) => {
+            let item = |item: &PreviewStep| match item {
+                PreviewStep::Try(argv) => format!("try {argv}"),
+                PreviewStep::Attribute(..) | PreviewStep::Forget(..) | PreviewStep::Lose(..) => item.args().join(" "),
+                PreviewStep::Plan(args) if args.is_empty() => "plan".to_owned(),
+                PreviewStep::Plan(args) => format!("plan {}", args.join(" ")),
             };
             items.iter().map(item).collect::<Vec<_>>().join("; ")
         }
     }
 }
 
-fn planned(plan: &Plan) -> String {
+fn planned(plan: &ActionPlan) -> String {
     let confirmation = &plan.confirmation;
     let typed = match confirmation.danger {
         Danger::Confirm => "confirm".to_owned(),
@@ -308,7 +313,7 @@ fn fencing_a_node_removes_its_votes() {
 }
 
 /// A plan with partial data: one node reports only Pacemaker, the others only Corosync. `change` modifies the data of that node.
-fn half_heard(teller: &str, change: impl Fn(&mut Voice)) -> Result<Plan, Refusal> {
+fn half_heard(teller: &str, change: impl Fn(&mut NodeData)) -> Result<ActionPlan, Refusal> {
     let mut world = World::named("three nodes, healthy");
     world.cluster = Cluster::new(world.voices.keys().map(|name| NodeKey::new(name)), world.now);
     for (name, voice) in &mut world.voices {
@@ -342,7 +347,7 @@ fn half_heard(teller: &str, change: impl Fn(&mut Voice)) -> Result<Plan, Refusal
 fn a_node_with_an_unknown_ring_is_used_only_with_quorum_and_without_another_ring() {
     let planned = half_heard("ha-node-1", |_| ()).expect("a plan");
     assert_eq!(planned.asked.1.as_str(), "ha-node-1");
-    let nobody = |change: fn(&mut Voice)| {
+    let nobody = |change: fn(&mut NodeData)| {
         let refusal = half_heard("ha-node-1", change).expect_err("a refusal");
         assert_eq!(refusal.reasons[0].words, "no connected node has a current Pacemaker status");
     };
@@ -384,7 +389,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     let keys: Vec<NodeKey> = world.voices.keys().map(|name| NodeKey::new(name)).collect();
     let (now, cluster) = (world.now, world.cluster.clone());
     let lost = cluster.views()[&key].contact.value.clone();
-    let mut app = App::new(Source::Simulated("test".to_owned()), None, &keys, now).with_cluster(cluster);
+    let mut app = App::new(ClusterKind::Simulated("test".to_owned()), None, &keys, now).with_cluster(cluster);
     let intent = parse("stonith confirm ha-node-1", app.situation()).expect("words that are understood");
     // No node can run the preview.
     let unanswered = |app: &mut App, effects: Vec<Effect>| {

@@ -13,11 +13,11 @@ use std::fmt::Write as _;
 
 use crate::support::world::World;
 use hatui::action::preview::phrase;
-use hatui::action::{Danger, Level, Plan, Preview, Situation, parse, plan};
+use hatui::action::{ActionPlan, Danger, Preview, RemarkLevel, Situation, parse, plan};
 use hatui::model::{Item, Role};
 
 /// The plan after its preview, as text.
-fn preview_text(plan: &Plan, preview: &Preview, situation: Situation<'_>) -> String {
+fn preview_text(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) -> String {
     let mut text = String::new();
     let danger = match plan.confirmation.danger {
         _ if plan.refused() => "refused".to_owned(),
@@ -28,10 +28,10 @@ fn preview_text(plan: &Plan, preview: &Preview, situation: Situation<'_>) -> Str
     let _ = writeln!(text, "  {} [{danger}]", plan.title);
     for remark in &plan.remarks {
         let level = match remark.level {
-            Level::Note => "note",
-            Level::Warn => "warn",
-            Level::Raise => "raise",
-            Level::Refuse => "refuse",
+            RemarkLevel::Note => "note",
+            RemarkLevel::Warn => "warn",
+            RemarkLevel::Raise => "raise",
+            RemarkLevel::Refuse => "refuse",
         };
         let fix = remark.helps.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
         let _ = writeln!(text, "    {level}: {}{fix}", remark.words);

@@ -13,7 +13,7 @@ use crate::support::provision_fixtures;
 use deployment::{Deployment, End, HOSTS, Interruption, Task};
 use hatui::provision::{Job, Machine, Spec, adopt, plan};
 use hatui::report::provision_text;
-use hatui::sim::machines::{Before, Done, Mishap, Past, SimulatedMachines};
+use hatui::sim::machines::{InitialMachine, PriorCluster, SimulatedMachines, StepCompletion, StepFault};
 use hatui::wire::Stamp;
 use proptest::array::uniform2;
 use proptest::collection::vec;
@@ -63,13 +63,13 @@ fn situation() -> impl Strategy<Value = Situation> {
 /// The number of a step, and the interruption at that step.
 fn interruption() -> impl Strategy<Value = (usize, Interruption)> {
     let mishaps = [
-        Mishap::PowerCut(Done::No),
-        Mishap::PowerCut(Done::Half),
-        Mishap::PowerCut(Done::Yes),
-        Mishap::ConnectionLost,
-        Mishap::Fails,
-        Mishap::Hangs,
-        Mishap::FullDisk,
+        StepFault::PowerCut(StepCompletion::No),
+        StepFault::PowerCut(StepCompletion::Half),
+        StepFault::PowerCut(StepCompletion::Yes),
+        StepFault::ConnectionLost,
+        StepFault::Fails,
+        StepFault::Hangs,
+        StepFault::FullDisk,
     ];
     let all = mishaps.into_iter().map(Interruption::Mishap).chain([Interruption::Killed]);
     (0..80_usize, select(all.collect::<Vec<_>>()))
@@ -101,14 +101,14 @@ impl Situation {
         Deployment::new(spec, world, new_keys, self.order)
     }
 
-    fn before(&self, spec: &Spec, at: usize, obstacle: Option<Obstacle>) -> Before {
+    fn before(&self, spec: &Spec, at: usize, obstacle: Option<Obstacle>) -> InitialMachine {
         let (signatures, past) = match obstacle {
-            Some(Obstacle::Signature(signature)) => (vec![signature.to_owned()], Past::None),
-            Some(Obstacle::Cluster) => (Vec::new(), Past::Foreign),
-            None if self.has_default[at] => (Vec::new(), Past::Default),
-            None => (Vec::new(), Past::None),
+            Some(Obstacle::Signature(signature)) => (vec![signature.to_owned()], PriorCluster::None),
+            Some(Obstacle::Cluster) => (Vec::new(), PriorCluster::Foreign),
+            None if self.has_default[at] => (Vec::new(), PriorCluster::Default),
+            None => (Vec::new(), PriorCluster::None),
         };
-        Before {
+        InitialMachine {
             name: spec.nodes[at].name.clone(),
             address: spec.nodes[at].address,
             bmc: format!("10.0.0.{}", 11 + at),
@@ -128,7 +128,7 @@ fn keeps(deployment: &Deployment, law: u8) -> bool {
 /// Turns all machines that do not answer off and on again, and those with a full disk.
 fn repair(deployment: &mut Deployment, interruption: Interruption) {
     for place in deployment.machine_names() {
-        let is_full = matches!(interruption, Interruption::Mishap(Mishap::FullDisk));
+        let is_full = matches!(interruption, Interruption::Mishap(StepFault::FullDisk));
         if is_full || !deployment.world.answers(&place) {
             deployment.world.repair(&place);
             deployment.world.pass(Duration::from_mins(1));

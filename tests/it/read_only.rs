@@ -5,8 +5,8 @@ use std::process::Command as Process;
 
 use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::scene;
-use hatui::action::{JournalEntry, Left};
-use hatui::app::{App, COMMANDS, Command, Effect, Event, Group, Hit, Key, Mouse, Overlay, completions, page};
+use hatui::action::{JournalEntry, TemporaryChange};
+use hatui::app::{App, COMMANDS, Command, Effect, Event, HelpGroup, Hit, Key, Mouse, Overlay, completions, page};
 use hatui::model::Text;
 use hatui::ui::{Appearance, Symbols, Theme};
 
@@ -21,7 +21,7 @@ fn send(app: &mut App, event: Event) -> Vec<Effect> {
 /// A read-only app, with a constraint left over from an earlier session.
 fn read_only() -> App {
     let mut app = scene(WELL).read_only(true);
-    let left = Left::Constraint { id: Text::new("hatui-move-web") };
+    let left = TemporaryChange::Constraint { id: Text::new("hatui-move-web") };
     let cluster = app.title().map(ToString::to_string).unwrap_or_default();
     let entry = JournalEntry::new((&cluster, Vec::new()), "move web to ha-node-2", 1, &left);
     send(&mut app, Event::Past { left: vec![entry], times: Vec::new() });
@@ -44,7 +44,7 @@ fn refused(app: &mut App, effects: &[Effect], label: &str) {
 }
 
 fn action_commands() -> impl Iterator<Item = (Command, Key, &'static str)> {
-    let entries = COMMANDS.iter().filter(|entry| entry.group == Group::Act);
+    let entries = COMMANDS.iter().filter(|entry| entry.group == HelpGroup::Act);
     entries.map(|entry| (entry.command, *entry.keys.first().expect("a key"), entry.word))
 }
 
@@ -92,7 +92,7 @@ fn no_page_names_an_action_and_every_screen_says_why() {
     let help = page(&app, &Overlay::Help { scroll: 0 }, 100).expect("a page");
     let text = |line: &hatui::app::Line| line.0.iter().map(|(_, text)| text.as_str()).collect::<String>();
     let help: String = help.lines.iter().map(|line| text(line) + "\n").collect();
-    for entry in COMMANDS.iter().filter(|entry| entry.group == Group::Act) {
+    for entry in COMMANDS.iter().filter(|entry| entry.group == HelpGroup::Act) {
         assert!(!help.contains(entry.doc), "the help tells of {}", entry.word);
     }
     for start in ["", "res", "node sta", "fence", "take"] {

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use hatui::app::{App, Effect, Event, Job, Key, Source};
+use hatui::app::{App, ClusterKind, Effect, Event, Key, NodeJob};
 use hatui::model::{ConnectionErrorKind, Contact, Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
-use hatui::runtime::node_task::Watched;
+use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::once;
 use hatui::runtime::{Clock, NodePool, fault_offers};
 use hatui::sim::{Scenario, Sim};
@@ -44,13 +44,13 @@ impl Session {
         let demo = SimulatedCluster::new(sim, move || clock.now());
         let watched = nodes(&demo)
             .into_iter()
-            .map(|key| Watched {
+            .map(|key| MonitoredNode {
                 transport: Transport::Simulated(demo.clone(), key.clone()),
                 key,
                 options: FeedOptions::default(),
             })
             .collect();
-        let app = App::new(Source::Simulated(name.to_owned()), Some("test"), &nodes(&demo), clock.now());
+        let app = App::new(ClusterKind::Simulated(name.to_owned()), Some("test"), &nodes(&demo), clock.now());
         let (pool, _, events) = NodePool::start(watched, clock);
         Self { app, pool, events, demo, clock, inputs: Vec::new() }
     }
@@ -293,7 +293,7 @@ async fn the_same_inputs_give_the_same_screen() {
     let nodes = nodes(&session.demo);
     let (end, shown) =
         (session.clock.now(), [(120, 40), (80, 24)].map(|(columns, rows)| screen(&session.app, columns, rows)));
-    let source = Source::Simulated("two-nodes".to_owned());
+    let source = ClusterKind::Simulated("two-nodes".to_owned());
     let mut again = App::new(source, Some("test"), &nodes, Stamp::from_secs(1_767_621_600));
     let inputs = session.inputs;
     assert!(inputs.len() > 100 && inputs.last().unwrap().0 <= end, "{} inputs", inputs.len());
@@ -307,12 +307,12 @@ async fn the_same_inputs_give_the_same_screen() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_command_that_prints_a_secret_is_told_without_it() {
     let node = NodeKey::new("here");
-    let watched = Watched { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
+    let watched = MonitoredNode { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
     let (pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
     while events.recv().await.unwrap() != Event::Contact(node.clone(), Contact::Connected) {}
     let line = "Command 'drbdsetup-84 connect r0 --shared-secret=hunter2 --protocol=C' terminated with exit code 10";
     let script = format!("echo \"{line}\"; echo \"{line}\" >&2; exit 10");
-    let job = Job::Change(Argv::new("sh").args(["-c", &script]));
+    let job = NodeJob::Change(Argv::new("sh").args(["-c", &script]));
     pool.run(RunId(1), &node, job, Duration::from_secs(20), true, None);
     let (exit, stdout, stderr) = loop {
         if let Event::Ran { exit, stdout, stderr, .. } = events.recv().await.unwrap() {
@@ -336,12 +336,12 @@ async fn who_looks_once_tells_the_nodes_what_the_app_wants_of_them() {
     let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
     let sim = Sim::new(&Scenario::from_toml(&scenario).unwrap(), 7, clock.now());
     let demo = SimulatedCluster::new(sim, move || clock.now());
-    let watched = nodes(&demo).into_iter().map(|key| Watched {
+    let watched = nodes(&demo).into_iter().map(|key| MonitoredNode {
         transport: Transport::Simulated(demo.clone(), key.clone()),
         key,
         options: FeedOptions::default(),
     });
-    let mut app = App::new(Source::Real, None, &nodes(&demo), clock.now());
+    let mut app = App::new(ClusterKind::Real, None, &nodes(&demo), clock.now());
     let (pool, _, mut events) = NodePool::start(watched.collect(), clock);
     let (mut paced, start) = (Vec::new(), Instant::now());
     once::gather(&mut app, &mut events, clock, Duration::from_mins(1), |effect| {

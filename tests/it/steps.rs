@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use hatui::provision::Input;
-use hatui::steps::{Checks, Ended, Gate, Order, Record, Run, RunTag, Step};
+use hatui::steps::{Checks, Gate, JobResult, JournalRecord, Run, RunOrder, RunStep, RunTag};
 use hatui::wire::{Argv, Exit, NodeKey, Stamp};
 
 const START: Stamp = Stamp::from_secs(1_800_000_000);
@@ -63,8 +63,8 @@ fn write(path: &str, content: &str) -> Job {
 }
 
 /// Packages, a key and a service on two machines. Services are blocked during the set-up, and must be released at the end.
-fn steps() -> Vec<Step<Job>> {
-    let step = |description: &str, on: &str, job: Job, after: &[usize]| Step {
+fn steps() -> Vec<RunStep<Job>> {
+    let step = |description: &str, on: &str, job: Job, after: &[usize]| RunStep {
         words: format!("{description} on {on}"),
         job,
         after: after.to_vec(),
@@ -102,7 +102,7 @@ fn steps() -> Vec<Step<Job>> {
 const WANTED: [usize; 6] = [2, 3, 6, 7, 8, 9];
 
 /// A job on a machine.
-struct Out {
+struct PendingJob {
     until: Stamp,
     tag: RunTag,
     step: usize,
@@ -112,12 +112,12 @@ struct Out {
 
 struct World {
     now: Stamp,
-    steps: Vec<Step<Job>>,
+    steps: Vec<RunStep<Job>>,
     /// The steps in effect.
     there: BTreeSet<usize>,
     /// How often each step took effect.
     times: Vec<u32>,
-    out: Vec<Out>,
+    out: Vec<PendingJob>,
     journal: Vec<String>,
     /// The faults, each at the first run of its step.
     faults: Vec<(Fault, usize)>,
@@ -178,11 +178,11 @@ impl World {
         self.there.insert(step);
     }
 
-    fn obey(&mut self, orders: Vec<Order<Job>>) {
+    fn obey(&mut self, orders: Vec<RunOrder<Job>>) {
         for order in orders {
             match order {
-                Order::Write(record) => self.journal.push(serde_json::to_string(&record).unwrap()),
-                Order::Run { tag, node, job, .. } => self.give(tag, &node, &job),
+                RunOrder::Write(record) => self.journal.push(serde_json::to_string(&record).unwrap()),
+                RunOrder::Run { tag, node, job, .. } => self.give(tag, &node, &job),
             }
         }
     }
@@ -208,7 +208,7 @@ impl World {
         };
         for (after, works, exit) in ends {
             let until = self.now + Duration::from_secs(after);
-            self.out.push(Out { until, tag, step, works, exit });
+            self.out.push(PendingJob { until, tag, step, works, exit });
         }
         self.cancelled |= fault == Some(Fault::Cancelled);
         self.killed |= matches!(fault, Some(Fault::KilledBefore | Fault::KilledAfter | Fault::KilledGoesOn));
@@ -217,15 +217,15 @@ impl World {
     /// Ends jobs, and reports them while hatui is running.
     fn end_jobs(&mut self, run: &mut Run<Job>) {
         let now = self.now;
-        let (over, out): (Vec<Out>, Vec<Out>) =
+        let (over, out): (Vec<PendingJob>, Vec<PendingJob>) =
             core::mem::take(&mut self.out).into_iter().partition(|out| out.until <= now);
         self.out = out;
-        for Out { tag, step, works, exit, .. } in over {
+        for PendingJob { tag, step, works, exit, .. } in over {
             if works {
                 self.works(step);
             }
             if let Some(exit) = exit.filter(|_| !self.killed) {
-                let orders = run.ended(tag, &Ended { exit: &exit, stdout: b"", message: "" }, self);
+                let orders = run.ended(tag, &JobResult { exit: &exit, stdout: b"", message: "" }, self);
                 self.obey(orders);
             }
         }
@@ -246,7 +246,7 @@ impl World {
                 for out in &mut self.out {
                     out.exit = None;
                 }
-                let journal: Vec<Record> =
+                let journal: Vec<JournalRecord> =
                     self.journal.iter().map(|line| serde_json::from_str(line).unwrap()).collect();
                 run = Run::resume(self.steps.clone(), &journal, self.now);
             }
@@ -319,15 +319,15 @@ fn a_step_that_could_not_start_is_tried_again_after_growing_pauses() {
     let mut world = World::new(&[]);
     let mut run = Run::new(vec![steps().swap_remove(0)]);
     let exit = Exit::NotStarted("connection refused".to_owned());
-    let refused = Ended { exit: &exit, stdout: b"", message: "" };
+    let refused = JobResult { exit: &exit, stdout: b"", message: "" };
     let mut starts = Vec::new();
     for second in 0..10 {
         world.now = START + Duration::from_secs(second);
         for order in run.poll(&mut world) {
-            if let Order::Run { tag, .. } = order {
+            if let RunOrder::Run { tag, .. } = order {
                 starts.push(second);
                 let orders = run.ended(tag, &refused, &mut world);
-                assert!(!orders.iter().any(|order| matches!(order, Order::Run { .. })), "no pause: {orders:?}");
+                assert!(!orders.iter().any(|order| matches!(order, RunOrder::Run { .. })), "no pause: {orders:?}");
             }
         }
     }
@@ -339,9 +339,9 @@ fn a_step_that_could_not_start_is_tried_again_after_growing_pauses() {
 #[test]
 fn a_long_job_shows_its_progress() {
     let mut world = World::new(&[]);
-    let mut run = Run::new(vec![Step { after: Vec::new(), ..steps().swap_remove(2) }]);
+    let mut run = Run::new(vec![RunStep { after: Vec::new(), ..steps().swap_remove(2) }]);
     let orders = run.poll(&mut world);
-    let Some(Order::Run { tag, .. }) = orders.last() else { panic!("{orders:?}") };
+    let Some(RunOrder::Run { tag, .. }) = orders.last() else { panic!("{orders:?}") };
     let line = |run: &Run<Job>| {
         run.stages().map(|stage| String::from_utf8_lossy(stage.last_line()).into_owned()).collect::<String>()
     };

@@ -4,9 +4,9 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use hatui::action::Intent;
-use hatui::app::{App, Key, PastTime, Stage};
+use hatui::app::{App, DurationRecord, Key, Stage};
 use hatui::model::{NodeName, NodeState, ResourceId, Verdict};
-use hatui::runtime::state::State;
+use hatui::runtime::state::StateDir;
 
 use crate::support::key_session::{Session, stage};
 
@@ -16,8 +16,8 @@ const MINUTE: Duration = Duration::from_mins(1);
 struct Folder(PathBuf);
 
 impl Folder {
-    fn state(&self) -> State {
-        State::within(&self.0, "night", "desk").unwrap()
+    fn state(&self) -> StateDir {
+        StateDir::within(&self.0, "night", "desk").unwrap()
     }
 }
 
@@ -122,7 +122,7 @@ async fn the_downtime_of_a_move_is_shown_as_planned_until_the_service_is_back() 
 #[tokio::test(start_paused = true)]
 async fn only_what_was_done_in_this_cluster_tells_how_long_it_takes() {
     let folder = Folder(std::env::temp_dir().join(format!("hatui-times-{}", std::process::id())));
-    let elsewhere = PastTime {
+    let elsewhere = DurationRecord {
         cluster: "other".to_owned(),
         at: 5,
         title: "move web to ha-node-2".to_owned(),

@@ -9,7 +9,7 @@ use hatui::app::{FaultOffer, Key};
 use hatui::provision::{ApplyOrder, Draft, Facts, Probe, Spec, plan_erasing};
 use hatui::ui::{Appearance, Symbols, Theme, draw_wizard};
 use hatui::wire::{Exit, Stamp};
-use hatui::wizard::{Effect, Event, Found, Page, Wizard};
+use hatui::wizard::{Discovery, Wizard, WizardEffect, WizardEvent, WizardPage};
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 
@@ -27,13 +27,13 @@ struct Session {
     /// How often Enter was pressed.
     enters: usize,
     /// The other effects.
-    effects: VecDeque<Effect>,
+    effects: VecDeque<WizardEffect>,
 }
 
 impl Session {
     fn with(wizard: Wizard) -> Self {
         let mut session = Self { wizard, change: |_| {}, file: String::new(), enters: 0, effects: VecDeque::new() };
-        session.take(Event::Resize { columns: 80, rows: 24 });
+        session.take(WizardEvent::Resize { columns: 80, rows: 24 });
         session
     }
 
@@ -51,19 +51,19 @@ impl Session {
         session.key(Key::Enter);
         session.text("file:/root/ipmi");
         session.key(Key::Enter);
-        assert_eq!(session.wizard.page(), Page::Review, "{}", session.screen(80, 24));
+        assert_eq!(session.wizard.page(), WizardPage::Review, "{}", session.screen(80, 24));
         session
     }
 
-    fn take(&mut self, event: Event) {
+    fn take(&mut self, event: WizardEvent) {
         let mut effects = VecDeque::from(self.wizard.update(event, NOW));
         while let Some(effect) = effects.pop_front() {
             match effect {
-                Effect::Read { spec, .. } => {
+                WizardEffect::Read { spec, .. } => {
                     let found = report(*spec, self.change);
-                    effects.extend(self.wizard.update(Event::Found(Box::new(found)), NOW));
+                    effects.extend(self.wizard.update(WizardEvent::Found(Box::new(found)), NOW));
                 }
-                Effect::Save { text, .. } => self.file = text,
+                WizardEffect::Save { text, .. } => self.file = text,
                 effect => self.effects.push_back(effect),
             }
         }
@@ -71,7 +71,7 @@ impl Session {
 
     fn key(&mut self, key: Key) {
         self.enters += usize::from(key == Key::Enter);
-        self.take(Event::Key(key));
+        self.take(WizardEvent::Key(key));
     }
 
     fn text(&mut self, text: &str) {
@@ -79,7 +79,7 @@ impl Session {
     }
 
     fn screen(&mut self, columns: u16, rows: u16) -> String {
-        self.take(Event::Resize { columns, rows });
+        self.take(WizardEvent::Resize { columns, rows });
         let mut terminal = Terminal::new(TestBackend::new(columns, rows)).unwrap();
         terminal.draw(|frame| draw_wizard(frame, &self.wizard, &APPEARANCE)).unwrap();
         paint::screen_text(terminal.backend().buffer())
@@ -104,17 +104,17 @@ impl Session {
     fn end_steps(&mut self, first: &Exit) {
         let mut exit = first.clone();
         while let Some(effect) = self.effects.pop_front() {
-            let Effect::Run(ApplyOrder::Run { tag, step, .. }) = effect else { continue };
-            self.take(Event::Said(tag, b"Reading package lists...\nE: No space left\n".to_vec()));
+            let WizardEffect::Run(ApplyOrder::Run { tag, step, .. }) = effect else { continue };
+            self.take(WizardEvent::Said(tag, b"Reading package lists...\nE: No space left\n".to_vec()));
             let result = format!("{}: {exit}", step.words);
-            self.take(Event::Ended { tag, exit, result, last: "E: No space left".to_owned() });
+            self.take(WizardEvent::Ended { tag, exit, result, last: "E: No space left".to_owned() });
             exit = Exit::Code(0);
         }
     }
 }
 
 /// Blank machines that are as described, and a libvirt host for new ones.
-fn report(spec: Spec, change: fn(&mut Facts)) -> Found {
+fn report(spec: Spec, change: fn(&mut Facts)) -> Discovery {
     let mut facts =
         provision_fixtures::facts([provision_fixtures::blank(&spec, 0), provision_fixtures::blank(&spec, 1)]);
     let mut images = Vec::new();
@@ -124,7 +124,7 @@ fn report(spec: Spec, change: fn(&mut Facts)) -> Found {
         images.push("debian-12-genericcloud-amd64.qcow2".to_owned());
     }
     change(&mut facts);
-    Found { spec, facts, images }
+    Discovery { spec, facts, images }
 }
 
 /// Puts a file system on the data disks.
@@ -141,7 +141,7 @@ fn at_most_six_questions_lead_to_the_plan() {
     let session = Session::reviewed();
     assert!(session.enters <= 6 && session.wizard.spec().is_some(), "{} questions", session.enters);
     let mut session = Session::new(true);
-    while session.wizard.page() != Page::Review {
+    while session.wizard.page() != WizardPage::Review {
         session.key(Key::Enter);
     }
     assert!(session.enters <= 6 && session.wizard.spec().is_some(), "{} questions", session.enters);
@@ -183,7 +183,7 @@ fn a_wrong_value_has_its_reason_beside_it_and_stops_the_way_on() {
     let mut session = Session::new(false);
     session.text("192.168.122.220 node-2");
     session.key(Key::Enter);
-    assert_eq!(session.wizard.page(), Page::Machines);
+    assert_eq!(session.wizard.page(), WizardPage::Machines);
     session.golden("wrong-address");
     session.key(Key::Ctrl('u'));
     session.text("192.168.122.220 192.168.122.220");
@@ -191,7 +191,7 @@ fn a_wrong_value_has_its_reason_beside_it_and_stops_the_way_on() {
     session.key(Key::Backspace);
     session.text("1");
     session.key(Key::Enter);
-    assert_eq!(session.wizard.page(), Page::Network);
+    assert_eq!(session.wizard.page(), WizardPage::Network);
 }
 
 #[test]
@@ -204,8 +204,8 @@ fn nothing_is_lost_on_the_way_back() {
     session.key(Key::Ctrl('u'));
     session.text("192.168.122.240/24");
     (0..3).for_each(|_| session.key(Key::Esc));
-    assert_eq!(session.wizard.page(), Page::Machines);
-    while session.wizard.page() != Page::Review {
+    assert_eq!(session.wizard.page(), WizardPage::Machines);
+    while session.wizard.page() != WizardPage::Review {
         session.key(Key::Enter);
     }
     let spec = session.wizard.spec().unwrap();
@@ -220,7 +220,7 @@ fn what_was_typed_is_never_replaced() {
     session.key(Key::Ctrl('u'));
     session.text("10.9.9.1 10.9.9.2");
     session.key(Key::Enter);
-    assert_eq!(session.wizard.page(), Page::Network);
+    assert_eq!(session.wizard.page(), WizardPage::Network);
     assert!(session.shows("10.9.9.1 is not in the libvirt network default"));
     assert_eq!(session.wizard.spec().unwrap().nodes[0].address.to_string(), "10.9.9.1");
 
@@ -233,14 +233,14 @@ fn what_was_typed_is_never_replaced() {
         session.key(key);
         assert_eq!(session.wizard.spec().unwrap().volumes[0].service.address, None, "{}", session.wizard.page());
     }
-    assert_eq!(session.wizard.page(), Page::Review);
+    assert_eq!(session.wizard.page(), WizardPage::Review);
 }
 
 #[test]
 fn the_next_session_continues_where_this_one_was_left() {
     let mut session = Session::new(false);
     session.text(ADDRESSES);
-    for page in [Page::Network, Page::Storage, Page::Service, Page::Fencing] {
+    for page in [WizardPage::Network, WizardPage::Storage, WizardPage::Service, WizardPage::Fencing] {
         session.key(Key::Enter);
         let draft = Draft::parse(&session.file).unwrap();
         assert_eq!(draft.text(), session.file);
@@ -251,7 +251,7 @@ fn the_next_session_continues_where_this_one_was_left() {
     let draft = Draft::parse(&session.file).unwrap();
     assert_eq!(Spec::of(&draft).ok(), session.wizard.spec());
     let later = Session::with(Wizard::resume(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
-    assert_eq!(later.wizard.page(), Page::Review);
+    assert_eq!(later.wizard.page(), WizardPage::Review);
 }
 
 #[test]
@@ -260,14 +260,14 @@ fn a_check_is_on_the_page_that_it_is_about() {
     session.change = with_data;
     session.text(ADDRESSES);
     (0..3).for_each(|_| session.key(Key::Enter));
-    assert_eq!(session.wizard.page(), Page::Storage);
+    assert_eq!(session.wizard.page(), WizardPage::Storage);
     session.golden("storage-refused");
     session.change = |facts| facts.nodes[1] = Probe::Unread("timed out".to_owned());
     (0..2).for_each(|_| session.key(Key::Esc));
     session.key(Key::Backspace);
     session.text("3");
     session.key(Key::Enter);
-    assert_eq!(session.wizard.page(), Page::Machines);
+    assert_eq!(session.wizard.page(), WizardPage::Machines);
     assert!(session.shows("cannot be read: timed out"));
 }
 
@@ -292,11 +292,11 @@ fn a_disk_with_data_is_erased_only_after_the_name_was_typed() {
     session.golden("review-erases");
     session.text("yes");
     session.key(Key::Enter);
-    assert_eq!(session.wizard.page(), Page::Review);
+    assert_eq!(session.wizard.page(), WizardPage::Review);
     (0..3).for_each(|_| session.key(Key::Backspace));
     session.text("my_cluster");
     session.key(Key::Enter);
-    assert_eq!(session.wizard.page(), Page::Run);
+    assert_eq!(session.wizard.page(), WizardPage::Run);
 }
 
 #[test]
@@ -305,13 +305,13 @@ fn a_refused_plan_does_not_start() {
     session.change = with_data;
     session.text("yes");
     session.key(Key::Enter);
-    assert_eq!(session.wizard.page(), Page::Review);
+    assert_eq!(session.wizard.page(), WizardPage::Review);
     session.golden("review-refused");
     session.change = |_| {};
     session.key(Key::Enter);
     session.text("yes");
     session.key(Key::Enter);
-    assert_eq!(session.wizard.page(), Page::Run);
+    assert_eq!(session.wizard.page(), WizardPage::Run);
 }
 
 #[test]
@@ -319,17 +319,17 @@ fn a_failed_step_is_shown_and_the_rest_can_be_done_later() {
     let mut session = Session::reviewed();
     session.text("yes");
     session.key(Key::Enter);
-    assert_eq!(session.wizard.page(), Page::Run);
+    assert_eq!(session.wizard.page(), WizardPage::Run);
     session.golden("run");
     session.end_steps(&Exit::Code(100));
     session.golden("run-failed");
     // These keys come before the machines have answered.
     let keys = [Key::Enter, Key::Char('y'), Key::Char('e'), Key::Char('s')];
-    let effects: Vec<_> = keys.into_iter().flat_map(|key| session.wizard.update(Event::Key(key), NOW)).collect();
+    let effects: Vec<_> = keys.into_iter().flat_map(|key| session.wizard.update(WizardEvent::Key(key), NOW)).collect();
     assert!(session.shows("reading the machines") && !session.shows("steps"));
-    let [Effect::Read { spec, .. }] = effects.as_slice() else { panic!("{effects:?}") };
-    session.take(Event::Found(Box::new(report((**spec).clone(), |_| {}))));
-    assert_eq!(session.wizard.page(), Page::Review);
+    let [WizardEffect::Read { spec, .. }] = effects.as_slice() else { panic!("{effects:?}") };
+    session.take(WizardEvent::Found(Box::new(report((**spec).clone(), |_| {}))));
+    assert_eq!(session.wizard.page(), WizardPage::Review);
     assert!(session.shows("Type yes to start:") && !session.shows("start: yes"));
 }
 
@@ -339,11 +339,11 @@ fn a_cancelled_run_waits_for_its_steps() {
     session.text("yes");
     session.key(Key::Enter);
     session.key(Key::Ctrl('c'));
-    assert!(session.shows("waiting for the running steps") && !session.effects.contains(&Effect::Quit));
+    assert!(session.shows("waiting for the running steps") && !session.effects.contains(&WizardEffect::Quit));
     session.end_steps(&Exit::Code(0));
     assert!(session.shows("cancelled") && !session.shows("waiting for the running steps"));
     session.key(Key::Char('q'));
-    assert_eq!(session.effects.pop_back(), Some(Effect::Quit));
+    assert_eq!(session.effects.pop_back(), Some(WizardEffect::Quit));
 }
 
 #[test]
@@ -361,7 +361,7 @@ fn a_password_is_neither_shown_nor_saved() {
     assert!(session.shows("*******") && session.shows("a secret does not belong into this file"));
     assert!(!session.shows("hunter2"));
     session.key(Key::Enter);
-    assert_eq!(session.wizard.page(), Page::Fencing);
+    assert_eq!(session.wizard.page(), WizardPage::Fencing);
     assert!(!session.file.contains("hunter2"));
 }
 
@@ -371,7 +371,7 @@ fn the_file_of_someone_else_is_overwritten_only_if_the_user_allows_it() {
         let mut session = Session::new(true);
         session.key(Key::Enter);
         session.file.clear();
-        session.take(Event::Differs);
+        session.take(WizardEvent::Differs);
         assert!(session.shows("Overwrite it?"));
         session.key(Key::Char(answer));
         session.key(Key::Enter);
@@ -391,14 +391,14 @@ fn every_size_can_be_drawn() {
 fn the_demo_has_faults_on_keys() {
     for (file, is_demo) in [(None, true), (Some("cluster.toml".to_owned()), false)] {
         let mut session = Session::with(Wizard::new(true, file, Arc::new(plan_erasing)));
-        session.take(Event::Faults(vec![FaultOffer { key: 'k', words: "power off a".into(), repairs: false }]));
+        session.take(WizardEvent::Faults(vec![FaultOffer { key: 'k', words: "power off a".into(), repairs: false }]));
         session.text("!");
         assert_eq!(session.shows("power off a"), is_demo);
         session.text("x!k");
         let keys = session
             .effects
             .iter()
-            .filter_map(|effect| if let Effect::Inject(key) = effect { Some(*key) } else { None });
+            .filter_map(|effect| if let WizardEffect::Inject(key) = effect { Some(*key) } else { None });
         assert_eq!(keys.collect::<String>(), if is_demo { "k" } else { "" });
     }
 }

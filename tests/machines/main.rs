@@ -131,8 +131,8 @@ fn shell(lab: &Lab, node: &str, commands: &str) -> String {
 }
 
 /// A user at the screen of a healthy cluster.
-fn user(lab: &Lab) -> operator::Hand {
+fn user(lab: &Lab) -> operator::Operator {
     let terminal = lab.watching();
     terminal.wait_for("HEALTHY", 90);
-    operator::Hand { terminal, state: lab.home().join("state/hatui") }
+    operator::Operator { terminal, state: lab.home().join("state/hatui") }
 }

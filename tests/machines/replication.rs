@@ -6,7 +6,7 @@ use regex::Regex;
 
 use super::{shell, user};
 use hatui_test_harness::lab::Lab;
-use hatui_test_harness::operator::{Hand, Verdict};
+use hatui_test_harness::operator::{Operator, Verdict};
 
 const FIRST: &str = "ha-node-1";
 const SECOND: &str = "ha-node-2";
@@ -94,7 +94,7 @@ pub(super) fn is_apart(screen: &str) -> bool {
 }
 
 /// Chooses a command of DRBD in the menu of the resource, and confirms it. `typed`: the name to confirm with.
-fn run(hand: &mut Hand, offer: &str, typed: Option<&str>) -> Verdict {
+fn run(hand: &mut Operator, offer: &str, typed: Option<&str>) -> Verdict {
     hand.press("3g", "the resource selected", |screen| screen.contains("▸fresh"));
     hand.terminal.moment();
     if offer.starts_with("connect") {
@@ -118,13 +118,13 @@ fn run(hand: &mut Hand, offer: &str, typed: Option<&str>) -> Verdict {
     verdict
 }
 
-fn done(hand: &mut Hand, offer: &str, typed: Option<&str>) {
+fn done(hand: &mut Operator, offer: &str, typed: Option<&str>) {
     let verdict = run(hand, offer, typed);
     assert!(verdict.first.contains(": done in"), "{}", verdict.page);
 }
 
 /// Compares the progress on the screen with that of the kernel, and the time left with the real one.
-fn follow_the_resync(lab: &Lab, hand: &Hand) {
+fn follow_the_resync(lab: &Lab, hand: &Operator) {
     let of_kernel = Regex::new(r"sync'ed: *([\d.]+)%").unwrap();
     let of_hatui = Regex::new(r"fresh: resync ([\d.]+) ?%, (\d+) s left").unwrap();
     let (began, mut points, mut promised) = (Instant::now(), Vec::new(), Vec::new());

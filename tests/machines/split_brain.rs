@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::{active, other, shell, until, user};
 use hatui_test_harness::lab::Lab;
-use hatui_test_harness::operator::Hand;
+use hatui_test_harness::operator::Operator;
 
 const SOON: Duration = Duration::from_mins(3);
 
@@ -67,7 +67,7 @@ pub(super) fn service_stays(lab: &Lab) {
 }
 
 /// Cuts the replication link, and writes to both copies. Returns their checksums, first those of the node with the service.
-fn make(lab: &Lab, hand: &Hand, runs: &str) -> [String; 2] {
+fn make(lab: &Lab, hand: &Operator, runs: &str) -> [String; 2] {
     let forced = other(lab, runs);
     lab.run(&["link", "down", forced, "1"]);
     hand.terminal.wait("the cut link", SOON, |screen| {
@@ -89,7 +89,7 @@ fn make(lab: &Lab, hand: &Hand, runs: &str) -> [String; 2] {
 }
 
 /// The service runs on the kept data, the discarded data is in a snapshot, and nothing else has changed.
-fn check(lab: &Lab, hand: &Hand, kept: &str, sums: &str, configuration: &str) {
+fn check(lab: &Lab, hand: &Operator, kept: &str, sums: &str, configuration: &str) {
     let victim = other(lab, kept);
     assert_eq!(shell(lab, kept, "drbdadm dstate store").trim(), "UpToDate/UpToDate");
     assert_eq!(shell(lab, kept, &format!("cd /srv/store; {SUMS}")), sums);

@@ -6,7 +6,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 use std::time::Duration;
 
-use hatui::action::{DrbdTask, FenceAction, Lease, Of, native};
+use hatui::action::{ActionTarget, DrbdTask, FenceAction, Lease, native};
 use hatui::commands::sudoers::{Allow, text as sudoers};
 use hatui::model::{DrbdName, NodeName, ResourceId};
 use hatui::wire::{Argv, Stamp};
@@ -53,9 +53,12 @@ fn acting() -> Vec<Argv> {
         lease(Some("Master"), true).add(),
         lease(None, false).remove(),
     ]);
-    for of in
-        [Of::Cluster, Of::Node(node.clone()), Of::Resource(web.clone()), Of::ResourceOn(web.clone(), node.clone())]
-    {
+    for of in [
+        ActionTarget::Cluster,
+        ActionTarget::Node(node.clone()),
+        ActionTarget::Resource(web.clone()),
+        ActionTarget::ResourceOn(web.clone(), node.clone()),
+    ] {
         all.extend([native::cleanup(&of), native::refresh(&of)]);
     }
     for mode in [FenceAction::Reboot, FenceAction::Off, FenceAction::On, FenceAction::Confirm] {

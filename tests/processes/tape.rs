@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 
 use grammar::{Command, Key, Scope, Tape, read};
 use hatui_test_harness::terminal;
-use player::{Played, Stage, play};
+use player::{PlayOptions, Playback, play};
 
 /// A directory that is removed after the test.
 struct Folder(PathBuf);
@@ -40,9 +40,9 @@ fn demo() -> Tape {
     read(&text).unwrap_or_else(|fault| panic!("demo.tape:{fault}"))
 }
 
-fn perform(tape: &Tape, name: &str, home: &Folder, pace: u32) -> Played {
+fn perform(tape: &Tape, name: &str, home: &Folder, pace: u32) -> Playback {
     let programs = Path::new(env!("CARGO_BIN_EXE_hatui")).parent().unwrap().to_owned();
-    play(tape, name, &Stage { pace, programs, home: home.0.clone() })
+    play(tape, name, &PlayOptions { pace, programs, home: home.0.clone() })
 }
 
 /// The error of a small tape that fails.

@@ -10,7 +10,7 @@ use std::time::Duration;
 use hatui::app::Event;
 use hatui::model::{ConnectionErrorKind, Contact, Feed};
 use hatui::observe::{FeedOptions, connection_error, watch_argv};
-use hatui::runtime::node_task::Watched;
+use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::{Clock, NodePool};
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::{Connection, Lane, SimulatedCluster, SshOptions, SshTarget, Transport};
@@ -247,8 +247,11 @@ async fn ssh_never_accepts_a_host_key_by_itself_and_tells_what_is_wrong() {
 async fn a_node_that_refuses_the_login_is_told_as_such_and_not_asked_again_and_again() {
     let Some(sshd) = Sshd::start("login-refused") else { return };
     let key = NodeKey::new("ha-node-2");
-    let watched =
-        Watched { key: key.clone(), transport: sshd.transport("stranger", "known"), options: FeedOptions::default() };
+    let watched = MonitoredNode {
+        key: key.clone(),
+        transport: sshd.transport("stranger", "known"),
+        options: FeedOptions::default(),
+    };
     let (pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
     assert_eq!(events.recv().await, Some(Event::Contact(key.clone(), Contact::Connecting)));
     let Some(Event::Contact(_, Contact::Refused(error))) = timeout(LIMIT, events.recv()).await.unwrap() else {
@@ -278,7 +281,7 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
     let Some(sshd) = Sshd::start("demand") else { return };
     let key = NodeKey::new("ha-node-1");
     let watched =
-        Watched { key: key.clone(), transport: sshd.transport("user", "known"), options: FeedOptions::default() };
+        MonitoredNode { key: key.clone(), transport: sshd.transport("user", "known"), options: FeedOptions::default() };
     let (pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
     let (sender, mut contacts) = tokio::sync::mpsc::unbounded_channel();
     let beats = Arc::new(AtomicUsize::new(0));

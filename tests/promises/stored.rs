@@ -4,13 +4,13 @@ use std::path::Path;
 use std::time::Duration;
 
 use hatui::action::{Downtime, JournalEntry};
-use hatui::app::{Audit, Event, PastTime};
+use hatui::app::{Audit, DurationRecord, Event};
 use hatui::config::Config;
 use hatui::model::Text;
 use hatui::provision::{
     Draft, Facts, Job, Level, Probe, Spec, destroy, plan, read_host, read_machine, record_failover_test, replace,
 };
-use hatui::runtime::state::State;
+use hatui::runtime::state::StateDir;
 use hatui::wire::{Argv, Exit, NodeKey, Stamp};
 use serde_json::{Value, json};
 
@@ -19,16 +19,16 @@ use crate::{EARLIER_RELEASE, Home, RELEASE, released, released_path, shape};
 const NODES: [&str; 2] = ["ha-node-1", "ha-node-2"];
 
 /// A state directory with the files of a release.
-fn state_of(release: &str, test: &str) -> (Home, State) {
+fn state_of(release: &str, test: &str) -> (Home, StateDir) {
     let home = Home::new(&format!("{test}-{release}"));
     for name in ["times.jsonl", "audit.jsonl", "journal.jsonl"] {
         std::fs::write(home.0.join(name), released(release, name)).unwrap();
     }
-    let state = State::within(&home.0, "admin", "desk").unwrap();
+    let state = StateDir::within(&home.0, "admin", "desk").unwrap();
     (home, state)
 }
 
-fn read(state: &State) -> (Vec<JournalEntry>, Vec<PastTime>) {
+fn read(state: &StateDir) -> (Vec<JournalEntry>, Vec<DurationRecord>) {
     let Some(Event::Past { left, times }) = state.read() else { panic!("no state") };
     (left, times)
 }
@@ -60,7 +60,7 @@ fn times_of_the_earlier_release_open_whole() {
     assert_eq!(times[0].down.map(Downtime::most), Some(Duration::from_millis(4057)));
     // That release wrote this key only while a service was still down.
     let line = r#"{"cluster":"shop","at":1,"title":"web stopped","kind":"","took_ms":9,"away_ms":9,"still_away":true}"#;
-    assert!(serde_json::from_str::<PastTime>(line).unwrap().still_down);
+    assert!(serde_json::from_str::<DurationRecord>(line).unwrap().still_down);
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn audit_logs_stay_whole_and_new_lines_have_all_their_keys() {
 fn lines_of_a_later_release_are_named_and_kept() {
     let home = Home::new("later-lines");
     let directory = home.0.join(".local/state/hatui");
-    let state = State::within(&directory, "admin", "desk").unwrap();
+    let state = StateDir::within(&directory, "admin", "desk").unwrap();
     let later = |name: &str| released(RELEASE, name).replace("{\"cluster\"", "{\"version\":9,\"cluster\"");
     for name in ["times.jsonl", "journal.jsonl"] {
         std::fs::write(directory.join(name), later(name)).unwrap();
@@ -206,7 +206,7 @@ fn node_of_a_later_release_refuses_every_plan() {
 fn machine_of_a_later_release_is_not_changed() {
     let (spec, facts) = built_cluster(|report| report.replace(" domain name=", " domain version=2 name="));
     for plan in [plan(&spec, &facts), destroy(&spec, &facts, &[])] {
-        assert_eq!((plan.state(), plan.exit_code()), (hatui::provision::State::Unknown, 3));
+        assert_eq!((plan.state(), plan.exit_code()), (hatui::provision::PlanState::Unknown, 3));
         assert!(plan.checks[0].what.contains("metadata of ha-node-1: format version 2 is from a later"), "{plan:?}");
     }
 }

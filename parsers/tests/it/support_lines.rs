@@ -96,9 +96,9 @@ pub(crate) fn long() -> bool {
 }
 
 /// A small generator of numbers, the same in every run.
-pub(crate) struct Numbers(pub(crate) u64);
+pub(crate) struct Rng(pub(crate) u64);
 
-impl Numbers {
+impl Rng {
     pub(crate) fn below(&mut self, bound: usize) -> usize {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         usize::try_from(self.0 >> 33).unwrap() % bound.max(1)
@@ -108,7 +108,7 @@ impl Numbers {
 /// Calls `check` with `input` truncated and with single bytes replaced: at every offset if it is small (or in a long run),
 /// otherwise at a sample of offsets.
 pub(crate) fn damaged(input: &[u8], mut check: impl FnMut(&[u8])) {
-    let mut numbers = Numbers(input.len() as u64);
+    let mut numbers = Rng(input.len() as u64);
     let all = input.len() <= 4096 || long();
     let offsets = if all {
         (0..input.len()).collect()

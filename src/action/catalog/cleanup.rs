@@ -1,25 +1,28 @@
 //! Cleanup of failures, and refresh of states.
 
-use super::super::change::Item;
+use super::super::change::PreviewStep;
 use super::super::command::native;
-use super::super::expect::{Held, is_of};
-use super::super::intent::Of;
-use super::{Draft, Expect, Guard, Level, NodeName, Plan, QUICK, Refusal, Request, ResourceId, Step, Undo};
+use super::super::expect::{ExpectResult, is_of};
+use super::super::intent::ActionTarget;
+use super::{
+    ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
+    ResourceId, Undo,
+};
 use crate::model::Primitive;
 
 /// Checks that the target exists, and adds its facts to those that the plan relies on.
-fn rely(draft: &mut Draft<'_>, of: &Of) -> Result<(), Refusal> {
+fn rely(draft: &mut PlanDraft<'_>, of: &ActionTarget) -> Result<(), Refusal> {
     let situation = draft.situation;
     match of {
-        Of::Cluster => {}
-        Of::Node(node) => {
+        ActionTarget::Cluster => {}
+        ActionTarget::Node(node) => {
             if situation.state(node).is_none() {
                 draft.no_such_node(node);
             }
         }
-        Of::Resource(id) | Of::ResourceOn(id, _) => {
+        ActionTarget::Resource(id) | ActionTarget::ResourceOn(id, _) => {
             draft.find(id)?;
-            if let Of::ResourceOn(_, node) = of
+            if let ActionTarget::ResourceOn(_, node) = of
                 && situation.state(node).is_none()
             {
                 draft.no_such_node(node);
@@ -32,16 +35,16 @@ fn rely(draft: &mut Draft<'_>, of: &Of) -> Result<(), Refusal> {
 }
 
 /// The name to type for the confirmation.
-fn name(of: &Of) -> String {
+fn name(of: &ActionTarget) -> String {
     match of {
-        Of::Cluster => "cluster".to_owned(),
-        Of::ResourceOn(id, _) => id.to_string(),
+        ActionTarget::Cluster => "cluster".to_owned(),
+        ActionTarget::ResourceOn(id, _) => id.to_string(),
         other => other.to_string(),
     }
 }
 
 /// Cleans up failures: the cluster then tries again.
-pub(super) fn cleanup(mut draft: Draft<'_>, of: &[Of]) -> Result<Plan, Refusal> {
+pub(super) fn cleanup(mut draft: PlanDraft<'_>, of: &[ActionTarget]) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
     if of.is_empty() {
         draft.refuse("no target given", "give a resource or a node");
@@ -53,9 +56,9 @@ pub(super) fn cleanup(mut draft: Draft<'_>, of: &[Of]) -> Result<Plan, Refusal> 
         rely(&mut draft, one)?;
         let expect = Expect::NoFailures(one.clone());
         match expect.holds(situation) {
-            Held::Yes => draft.needless(&format!("{one} has no failures")),
-            Held::Unknown(why) => draft.refuse(why, "wait until a node reports"),
-            Held::No(_) => {}
+            ExpectResult::Yes => draft.needless(&format!("{one} has no failures")),
+            ExpectResult::Unknown(why) => draft.refuse(why, "wait until a node reports"),
+            ExpectResult::No(_) => {}
         }
         let status = situation.status();
         for failure in status.into_iter().flat_map(|status| &status.failures) {
@@ -77,9 +80,9 @@ pub(super) fn cleanup(mut draft: Draft<'_>, of: &[Of]) -> Result<Plan, Refusal> 
         draft.expected.push(expect);
     }
     draft.warn("fails again unless the cause is fixed");
-    items.push(Item::Plan(Vec::new()));
+    items.push(PreviewStep::Plan(Vec::new()));
     draft.wait("until no failures are left", until, "the cluster keeps trying");
-    draft.request = Request::Copy(items);
+    draft.request = PreviewRequest::Copy(items);
     draft.finish(Undo::No("the failure history is deleted; the logs of the nodes still contain it".to_owned()))
 }
 
@@ -88,7 +91,7 @@ const NOT_RUNNING: u32 = 7;
 
 /// Resources that a monitor found stopped, and that the status still shows as running there. After the cleanup the cluster
 /// probes them again, and starts them where they belong.
-fn found_dead(situation: super::Situation<'_>, of: &Of) -> Vec<Item> {
+fn found_dead(situation: super::Situation<'_>, of: &ActionTarget) -> Vec<PreviewStep> {
     let failures = situation.status().into_iter().flat_map(|status| &status.failures);
     let dead = failures.filter(|failure| {
         let is_failed_there = |primitive: &Primitive| {
@@ -100,40 +103,43 @@ fn found_dead(situation: super::Situation<'_>, of: &Of) -> Vec<Item> {
     let mut all: Vec<(&ResourceId, &NodeName)> = dead.map(|failure| (&failure.resource, &failure.node)).collect();
     all.sort();
     all.dedup();
-    all.into_iter().map(|(id, node)| Item::Lose(id.clone(), node.clone())).collect()
+    all.into_iter().map(|(id, node)| PreviewStep::Lose(id.clone(), node.clone())).collect()
 }
 
 /// The failures that the preview removes from the copy: of a group or clone, those of each part.
-fn forgotten(situation: super::Situation<'_>, of: &Of) -> Vec<Item> {
+fn forgotten(situation: super::Situation<'_>, of: &ActionTarget) -> Vec<PreviewStep> {
     let parts = |id: &ResourceId| -> Vec<ResourceId> {
         let found = situation.find(id);
-        let parts = found.iter().flat_map(super::Found::parts);
+        let parts = found.iter().flat_map(super::FoundResource::parts);
         let mut ids: Vec<ResourceId> = parts.map(|primitive| primitive.id.clone()).collect();
         ids.sort();
         ids.dedup();
         ids
     };
     match of {
-        Of::Cluster => vec![Item::Forget(None, None)],
-        Of::Node(node) => vec![Item::Forget(None, Some(node.clone()))],
-        Of::Resource(id) => parts(id).into_iter().map(|id| Item::Forget(Some(id), None)).collect(),
-        Of::ResourceOn(id, node) => {
-            parts(id).into_iter().map(|id| Item::Forget(Some(id), Some(node.clone()))).collect()
+        ActionTarget::Cluster => vec![PreviewStep::Forget(None, None)],
+        ActionTarget::Node(node) => vec![PreviewStep::Forget(None, Some(node.clone()))],
+        ActionTarget::Resource(id) => parts(id).into_iter().map(|id| PreviewStep::Forget(Some(id), None)).collect(),
+        ActionTarget::ResourceOn(id, node) => {
+            parts(id).into_iter().map(|id| PreviewStep::Forget(Some(id), Some(node.clone()))).collect()
         }
     }
 }
 
-fn step(description: String, argv: crate::wire::Argv, draft: &Draft<'_>, effect: Vec<Expect>) -> Step {
-    Step { deadline: QUICK * 3, ..Step::new(description, argv, Guard::Unchanged(draft.relied_on()), effect) }
+fn step(description: String, argv: crate::wire::Argv, draft: &PlanDraft<'_>, effect: Vec<Expect>) -> ActionStep {
+    ActionStep {
+        deadline: QUICK * 3,
+        ..ActionStep::new(description, argv, Guard::Unchanged(draft.relied_on()), effect)
+    }
 }
 
 /// Deletes all history: the cluster then probes the current state.
-pub(super) fn refresh(mut draft: Draft<'_>, of: &Of) -> Result<Plan, Refusal> {
+pub(super) fn refresh(mut draft: PlanDraft<'_>, of: &ActionTarget) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
     rely(&mut draft, of)?;
     draft.name = name(of);
-    let all = matches!(of, Of::Cluster);
-    let level = if all { Level::Raise } else { Level::Warn };
+    let all = matches!(of, ActionTarget::Cluster);
+    let level = if all { RemarkLevel::Raise } else { RemarkLevel::Warn };
     let message = "starts new probes: on a loaded cluster, monitors may time out";
     draft.remark(level, message, "use cleanup to delete failures only");
     let expect = Expect::NoFailures(of.clone());
@@ -142,7 +148,7 @@ pub(super) fn refresh(mut draft: Draft<'_>, of: &Of) -> Result<Plan, Refusal> {
     draft.expected.push(expect);
     let mut items = forgotten(situation, of);
     items.extend(found_dead(situation, of));
-    items.push(Item::Plan(Vec::new()));
-    draft.request = Request::Copy(items);
+    items.push(PreviewStep::Plan(Vec::new()));
+    draft.request = PreviewRequest::Copy(items);
     draft.finish(Undo::No("only the history changes".to_owned()))
 }

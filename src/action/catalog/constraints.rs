@@ -1,11 +1,11 @@
 //! Removal of left-over constraints, each by its exact id.
 
 use super::super::command::native;
-use super::{Change, Draft, Expect, Level, NodeName, Plan, Refusal, ResourceId, Text, Undo};
-use crate::model::{LeftOver, Location, ReplicaSet, Score};
+use super::{ActionPlan, ConfigChange, Expect, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId, Text, Undo};
+use crate::model::{LeftoverKind, Location, ReplicaSet, Score};
 
 /// Removes constraints.
-pub(super) fn clear(mut draft: Draft<'_>, ids: &[Text]) -> Result<Plan, Refusal> {
+pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
     if ids.is_empty() {
         draft.refuse("no constraint given", "give a constraint id");
@@ -18,7 +18,7 @@ pub(super) fn clear(mut draft: Draft<'_>, ids: &[Text]) -> Result<Plan, Refusal>
     draft.needs_a_dc();
     if situation.has_quorum() == Some(false) {
         draft.remark(
-            Level::Warn,
+            RemarkLevel::Warn,
             "no quorum: the change may be refused, or lost when other nodes join",
             "bring more nodes online",
         );
@@ -34,31 +34,31 @@ pub(super) fn clear(mut draft: Draft<'_>, ids: &[Text]) -> Result<Plan, Refusal>
             continue;
         };
         match location.left_by_move() {
-            Some(LeftOver::DrbdHandler) if whole(situation) => {
+            Some(LeftoverKind::DrbdHandler) if whole(situation) => {
                 draft.note(format!("{id}: set by DRBD's fence-peer handler; all copies are UpToDate again"));
             }
-            Some(LeftOver::DrbdHandler) => draft.remark(
-                Level::Raise,
+            Some(LeftoverKind::DrbdHandler) => draft.remark(
+                RemarkLevel::Raise,
                 format!("{id}: set by DRBD's fence-peer handler to keep an outdated copy from being promoted"),
                 "wait for the resync: the handler then removes it",
             ),
-            Some(LeftOver::Lease) if location.lease_ends().is_none() => {
+            Some(LeftoverKind::Lease) if location.lease_ends().is_none() => {
                 draft.note(format!("{id}: constraint of a hatui move, kept on purpose"));
             }
-            Some(LeftOver::Lease) if location.is_under_way(situation.now) => draft.remark(
-                Level::Warn,
+            Some(LeftoverKind::Lease) if location.is_under_way(situation.now) => draft.remark(
+                RemarkLevel::Warn,
                 format!("{id}: constraint of a hatui move that may still be running"),
                 "wait until the move is finished",
             ),
-            Some(LeftOver::Lease) if location.is_over(situation.now) => {
+            Some(LeftoverKind::Lease) if location.is_over(situation.now) => {
                 draft.note(format!("{id}: expired constraint of a hatui move, without effect"));
             }
-            Some(LeftOver::Lease) => {
+            Some(LeftoverKind::Lease) => {
                 draft.note(format!("{id}: left over from an interrupted hatui move"));
             }
-            Some(LeftOver::Ban | LeftOver::Prefer) => {}
+            Some(LeftoverKind::Ban | LeftoverKind::Prefer) => {}
             None => draft.remark(
-                Level::Raise,
+                RemarkLevel::Raise,
                 format!("{id}: not left over from a move, probably set on purpose"),
                 "ask the other administrators first",
             ),
@@ -71,7 +71,11 @@ pub(super) fn clear(mut draft: Draft<'_>, ids: &[Text]) -> Result<Plan, Refusal>
         let gone = Expect::Constraint(id.clone(), false);
         until.push(gone.clone());
         draft.expected.push(gone.clone());
-        draft.change(format!("remove constraint {id}"), Change::constraint(native::remove_constraint(id)), vec![gone]);
+        draft.change(
+            format!("remove constraint {id}"),
+            ConfigChange::constraint(native::remove_constraint(id)),
+            vec![gone],
+        );
     }
     let what = if ids.len() == 1 { "the constraint is" } else { "the constraints are" };
     draft.wait(format!("until {what} removed"), until, "removed constraints stay removed");

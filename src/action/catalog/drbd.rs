@@ -2,15 +2,18 @@
 
 use super::super::command::native;
 use super::super::danger::Danger;
-use super::super::expect::Held;
+use super::super::expect::ExpectResult;
 use super::super::intent::{DrbdTask, list};
-use super::{At, Draft, Expect, Guard, Level, NodeName, Plan, QUICK, Refusal, Request, Step, Undo};
+use super::{
+    ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel, StepNode,
+    Undo,
+};
 use crate::model::{ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, ReplicaSet, ReplicaVolume, VolumeCopy};
 use crate::steps::NEWS;
 use crate::wire::Argv;
 
 /// The DRBD resource with this name, or a refusal.
-pub(super) fn known<'a>(draft: &mut Draft<'a>, name: &DrbdName) -> Option<&'a ReplicaSet> {
+pub(super) fn known<'a>(draft: &mut PlanDraft<'a>, name: &DrbdName) -> Option<&'a ReplicaSet> {
     if DrbdName::other_meaning(name.as_str()).is_some() {
         draft.refuse(format!("invalid DRBD resource name: {name}"), "rename it in the DRBD configuration");
         return None;
@@ -23,20 +26,29 @@ pub(super) fn known<'a>(draft: &mut Draft<'a>, name: &DrbdName) -> Option<&'a Re
 }
 
 /// Refuses an action that needs `drbdadm` on a node without a connection to it.
-pub(super) fn needs_a_connection(draft: &mut Draft<'_>, node: &NodeName) {
+pub(super) fn needs_a_connection(draft: &mut PlanDraft<'_>, node: &NodeName) {
     if draft.situation.key_of(node).is_none() {
         draft.refuse(format!("not connected to {node}: drbdadm must run there"), format!("`:watch {node}`"));
     }
 }
 
 /// A command on a node that does not change the configuration.
-pub(super) fn step(node: &NodeName, argv: Argv, guard: Guard, effect: Vec<Expect>) -> Step {
+pub(super) fn step(node: &NodeName, argv: Argv, guard: Guard, effect: Vec<Expect>) -> ActionStep {
     let description = format!("run {argv} on {node}");
-    Step { at: At::Node(node.clone()), deadline: QUICK * 2, ..Step::new(description, argv, guard, effect) }
+    ActionStep {
+        at: StepNode::Node(node.clone()),
+        deadline: QUICK * 2,
+        ..ActionStep::new(description, argv, guard, effect)
+    }
 }
 
 /// Runs a task of `drbdadm` on a node.
-pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, node: &NodeName, task: DrbdTask) -> Result<Plan, Refusal> {
+pub(super) fn plan(
+    mut draft: PlanDraft<'_>,
+    name: &DrbdName,
+    node: &NodeName,
+    task: DrbdTask,
+) -> Result<ActionPlan, Refusal> {
     draft.name = node.to_string();
     let Some(replica) = known(&mut draft, name) else { return draft.finish(Undo::No(String::new())) };
     needs_a_connection(&mut draft, node);
@@ -69,7 +81,7 @@ pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, node: &NodeName, task:
         DrbdTask::FirstSync => Expect::DrbdUpToDate(name, own),
     };
     let argv = native::drbd(task, &replica.name);
-    draft.request = Request::DryRun(native::dry_run(&argv));
+    draft.request = PreviewRequest::DryRun(native::dry_run(&argv));
     let effect = if task == DrbdTask::Verify {
         Expect::DrbdVerifies(replica.name.clone(), node.clone())
     } else {
@@ -99,12 +111,12 @@ pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, node: &NodeName, task:
 }
 
 /// Connects the other ends that are StandAlone too: two ends that wait for each other are one action.
-fn connect_the_others(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) {
+fn connect_the_others(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) {
     for peer in replica.given_up_on(node) {
         let begun = Expect::DrbdConnects(replica.name.clone(), node.clone());
         if draft.situation.key_of(peer).is_none() {
             let message = format!("{peer} is also StandAlone and must be connected too");
-            draft.remark(Level::Warn, message, format!("then run: drbd connect {} {peer}", replica.name));
+            draft.remark(RemarkLevel::Warn, message, format!("then run: drbd connect {} {peer}", replica.name));
             continue;
         }
         if let Some(first) = draft.steps.first_mut() {
@@ -122,7 +134,7 @@ fn back(replica: &ReplicaSet, node: &NodeName, task: DrbdTask) -> Undo {
 }
 
 /// Refuses a task that needs the peer, if it is not connected.
-fn needs_the_peer(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName, why: &str) {
+fn needs_the_peer(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName, why: &str) {
     if replica.connection(node) != Some(&ConnectionState::Connected) {
         let fix =
             replica.split().map_or_else(|| "connect it first".to_owned(), |connection| replica.way_out(connection));
@@ -135,7 +147,7 @@ fn resyncs(replica: &ReplicaSet, node: &NodeName) -> bool {
     replica.resyncs().any(|resync| resync.is_of(node))
 }
 
-fn connect(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
+fn connect(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     match replica.connection(node) {
         None | Some(ConnectionState::StandAlone) => {}
         Some(ConnectionState::Connected) => {
@@ -149,7 +161,7 @@ fn connect(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo
 }
 
 /// Warns about a connect in a possible split brain: DRBD goes StandAlone again, or discards the data of a node.
-fn split(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) {
+fn split(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) {
     let split = replica.split();
     let way_out = split.map_or_else(String::new, |connection| replica.way_out(connection));
     let unsure = replica.ends(node).filter(|end| end.tie.given_up() && replica.older_end(end.tie).is_none());
@@ -162,14 +174,14 @@ fn split(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) {
         let why = if policies_known { "after-sb-* policies" } else { "after-sb-* policies unknown" };
         draft.danger = Danger::Name;
         draft.name = lost.iter().map(|node| node.as_str()).collect::<Vec<_>>().join(" ");
-        draft.remark(Level::Warn, format!("DRBD may discard the data of {} ({why})", list(&lost)), way_out);
+        draft.remark(RemarkLevel::Warn, format!("DRBD may discard the data of {} ({why})", list(&lost)), way_out);
     } else if split.is_some() {
         let message = "possible split brain: DRBD would go StandAlone again";
-        draft.remark(Level::Warn, message, way_out);
+        draft.remark(RemarkLevel::Warn, message, way_out);
     }
 }
 
-fn disconnect(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
+fn disconnect(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     if replica.is_alone(node) {
         draft.needless(&format!("{} is already disconnected on {node}", replica.name));
     }
@@ -179,14 +191,18 @@ fn disconnect(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> U
             "move it to another node first, or wait for the resync",
         );
     }
-    draft.remark(Level::Raise, format!("{}: redundancy reduced until reconnected and resynced", replica.name), "");
+    draft.remark(
+        RemarkLevel::Raise,
+        format!("{}: redundancy reduced until reconnected and resynced", replica.name),
+        "",
+    );
     if resyncs(replica, node) {
-        draft.remark(Level::Raise, "resync running: its target stays Inconsistent", "wait for the resync");
+        draft.remark(RemarkLevel::Raise, "resync running: its target stays Inconsistent", "wait for the resync");
     }
     back(replica, node, DrbdTask::Connect)
 }
 
-fn managed(draft: &mut Draft<'_>, name: &DrbdName) {
+fn managed(draft: &mut PlanDraft<'_>, name: &DrbdName) {
     if let Some(manager) = draft.situation.manager_of(name) {
         draft.refuse(
             format!("Pacemaker manages DRBD here ({manager}), including the role of {name}"),
@@ -195,7 +211,7 @@ fn managed(draft: &mut Draft<'_>, name: &DrbdName) {
     }
 }
 
-fn primary(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
+fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     managed(draft, &replica.name);
     if replica.is_primary(node) {
         draft.needless(&format!("{} is already Primary on {node}", replica.name));
@@ -209,7 +225,7 @@ fn primary(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo
     draft.remarks.extend(super::super::preview::chosen_copy(replica, node));
     if replica.connection(node).is_some_and(|state| *state != ConnectionState::Connected) {
         draft.remark(
-            Level::Raise,
+            RemarkLevel::Raise,
             "peer not connected: if it is Primary too, a split brain follows",
             "connect it first",
         );
@@ -217,7 +233,7 @@ fn primary(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo
     back(replica, node, DrbdTask::Secondary)
 }
 
-fn secondary(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
+fn secondary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     managed(draft, &replica.name);
     if !replica.is_primary(node) {
         draft.needless(&format!("{} is not Primary on {node}", replica.name));
@@ -226,7 +242,7 @@ fn secondary(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Un
     back(replica, node, DrbdTask::Primary)
 }
 
-fn pause(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName, pause: bool) -> Undo {
+fn pause(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName, pause: bool) -> Undo {
     let paused = replica.resyncs().any(|resync| resync.is_of(node) && resync.state.is_paused());
     if !resyncs(replica, node) {
         draft.needless(&format!("no resync of {} on {node}", replica.name));
@@ -248,7 +264,7 @@ fn pause(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName, pause: bo
     back(replica, node, if pause { DrbdTask::ResumeSync } else { DrbdTask::PauseSync })
 }
 
-fn verify(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
+fn verify(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     needs_the_peer(draft, replica, node, "");
     if resyncs(replica, node) {
         draft.refuse("resync running", "wait for the resync");
@@ -262,7 +278,7 @@ fn verify(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo 
     Undo::No("a verify changes no data".to_owned())
 }
 
-fn invalidate(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
+fn invalidate(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     draft.danger = Danger::Name;
     if replica.is_primary(node) {
         draft.refuse(
@@ -296,24 +312,24 @@ fn invalidate(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> U
     Undo::No("the local copy is discarded".to_owned())
 }
 
-fn attach(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
+fn attach(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     let name = &replica.name;
     if replica.copies_on(node).all(|copy| copy.client) {
         draft.refuse(format!("{node} has no disk for {name}"), "choose a node that has one");
-    } else if Expect::DrbdAttached(name.clone(), node.clone()).holds(draft.situation) == Held::Yes {
+    } else if Expect::DrbdAttached(name.clone(), node.clone()).holds(draft.situation) == ExpectResult::Yes {
         draft.needless(&format!("the disk of {name} is already attached on {node}"));
     }
     draft.note(format!("{name}: changes since the disk was detached are resynced"));
     Undo::Words(format!("on {node}: drbdadm detach {name}"))
 }
 
-fn resize(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
+fn resize(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     needs_the_peer(draft, replica, node, "");
     if !replica.is_whole() || replica.resyncs().next().is_some() {
         draft.refuse(format!("not all copies of {} are UpToDate", replica.name), "wait for the resync");
     }
     draft.remark(
-        Level::Warn,
+        RemarkLevel::Warn,
         "the disks below DRBD must have grown on all nodes",
         "on each node: lvextend, or as needed",
     );
@@ -321,14 +337,14 @@ fn resize(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo 
     Undo::No("DRBD does not shrink a volume in use".to_owned())
 }
 
-fn first_sync(draft: &mut Draft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
+fn first_sync(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     let name = &replica.name;
     if !replica.volumes.iter().all(ReplicaVolume::is_new) {
         draft.refuse(format!("{name} is not new: its copies have data"), "see its state: press 3");
     }
     if let Some(manager) = draft.situation.manager_of(name) {
         let message = format!("{name} is Primary for a moment: Pacemaker may count that as a failure of {manager}");
-        draft.remark(Level::Warn, message, format!("then: resource cleanup {manager}"));
+        draft.remark(RemarkLevel::Warn, message, format!("then: resource cleanup {manager}"));
     }
     // The other copies are overwritten.
     let others: Vec<&NodeName> = replica.holders().into_iter().filter(|holder| *holder != node).collect();

@@ -2,16 +2,18 @@
 
 use core::time::Duration;
 
-use super::super::change::Item;
+use super::super::change::PreviewStep;
 use super::super::command::native;
 use super::super::danger::{Danger, Statement};
 use super::super::intent::FenceAction;
 use super::super::whatif::{self, Outlook};
-use super::{Draft, Expect, Guard, Level, NodeName, Plan, Refusal, Request, Step, Undo, Votes, data};
+use super::{
+    ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo, Votes, data,
+};
 use crate::model::{FactKey, Feed, FenceStatus, Freshness, NodeState, Role};
 
 /// Fences a node.
-pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, action: FenceAction) -> Result<Plan, Refusal> {
+pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceAction) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
     draft.name = node.to_string();
     draft.danger = Danger::Name;
@@ -48,7 +50,7 @@ pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, action: FenceAction) -
     let others: Vec<&NodeName> = situation.able().into_iter().filter(|other| *other != node).collect();
     if action != FenceAction::On && others.is_empty() {
         draft.remark(
-            Level::Raise,
+            RemarkLevel::Raise,
             format!("no other node can take over the resources of {node}"),
             "bring another node online first",
         );
@@ -58,12 +60,12 @@ pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, action: FenceAction) -
         data(&mut draft, node);
         if situation.has_quorum() == Some(false) {
             draft.remark(
-                Level::Raise,
+                RemarkLevel::Raise,
                 "no quorum here: the other partition may run the services",
                 "check the per-node view (v) first",
             );
         } else if Votes::lost_with(situation, node) && state.is_up() {
-            draft.remark(Level::Raise, "quorum lost without this node", "bring more nodes online first");
+            draft.remark(RemarkLevel::Raise, "quorum lost without this node", "bring more nodes online first");
         }
         if matches!(state, NodeState::Offline | NodeState::OfflineStandby) {
             draft.warn(format!("{node} is already offline, and not UNCLEAN"));
@@ -80,11 +82,11 @@ pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, action: FenceAction) -
         _ => format!("power {node} on"),
     };
     let guard = Guard::Unchanged(draft.keys.clone());
-    let fence = Step::new(description, native::fence(node, action, limit), guard, vec![expect.clone()]);
+    let fence = ActionStep::new(description, native::fence(node, action, limit), guard, vec![expect.clone()]);
     // With levels, Pacemaker gives each device a fifth more than the limit. At most four count: a BMC, two PDUs and SBD.
     let devices = situation.primitives().filter(|primitive| primitive.is_fence_device()).take(4);
     let longest = devices.map(|_| limit * 6 / 5).sum::<Duration>().max(limit);
-    draft.steps.push(Step { deadline: longest + Duration::from_secs(20), ..fence });
+    draft.steps.push(ActionStep { deadline: longest + Duration::from_secs(20), ..fence });
     let leaves = "fencing cannot be undone";
     let description = match action {
         FenceAction::On => format!("until the fencing history shows that {node} was powered on"),
@@ -93,8 +95,8 @@ pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, action: FenceAction) -
     draft.wait(description, vec![expect.clone()], leaves);
     draft.expected.push(expect);
     draft.request = match action {
-        FenceAction::On => Request::None("no preview for powering a node on".to_owned()),
-        _ => Request::Copy(vec![Item::Plan(vec!["--node-fail".to_owned(), node.to_string()])]),
+        FenceAction::On => PreviewRequest::None("no preview for powering a node on".to_owned()),
+        _ => PreviewRequest::Copy(vec![PreviewStep::Plan(vec!["--node-fail".to_owned(), node.to_string()])]),
     };
     let undo = match action {
         FenceAction::Off => Undo::By(super::Intent::Fence(node.clone(), FenceAction::On)),
@@ -105,7 +107,7 @@ pub(super) fn plan(mut draft: Draft<'_>, node: &NodeName, action: FenceAction) -
 }
 
 /// Warns if the node is online: it could be emptied and rebooted without fencing.
-fn healthy(draft: &mut Draft<'_>, node: &NodeName, action: FenceAction) {
+fn healthy(draft: &mut PlanDraft<'_>, node: &NodeName, action: FenceAction) {
     let situation = draft.situation;
     if situation.state(node) != Some(NodeState::Online) {
         return;
@@ -114,11 +116,11 @@ fn healthy(draft: &mut Draft<'_>, node: &NodeName, action: FenceAction) {
     let dc = if is_dc { " and the DC" } else { "" };
     let then = if action == FenceAction::Off { "shut it down" } else { "reboot it" };
     let fix = format!("if it still works: node standby {node}, then {then}");
-    draft.remark(Level::Warn, format!("{node} is online{dc}"), fix);
+    draft.remark(RemarkLevel::Warn, format!("{node} is online{dc}"), fix);
 }
 
 /// Warns if the last fencing of a node failed, with the reason.
-fn failed(draft: &mut Draft<'_>, node: &NodeName) {
+fn failed(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let mut events = draft.situation.status().and_then(|status| status.fencing.as_ref()).into_iter().flatten();
     // Newest first.
     let Some(last) = events.find(|event| event.target == *node && event.status != FenceStatus::Pending) else { return };
@@ -126,7 +128,7 @@ fn failed(draft: &mut Draft<'_>, node: &NodeName) {
         let why = last.reason.as_ref().map(ToString::to_string).or_else(|| failed_device(draft.situation, node));
         let why = why.unwrap_or_else(|| "cause unknown".to_owned());
         let fix = format!("check the fence device, then try again: fence {node}");
-        draft.remark(Level::Warn, format!("fencing of {node} failed: {why}"), fix);
+        draft.remark(RemarkLevel::Warn, format!("fencing of {node} failed: {why}"), fix);
     }
 }
 
@@ -140,7 +142,7 @@ fn failed_device(situation: super::Situation<'_>, node: &NodeName) -> Option<Str
 }
 
 /// Checks the fence devices.
-fn devices(draft: &mut Draft<'_>, node: &NodeName) {
+fn devices(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let by_watchdog = draft
         .situation
         .option(&["stonith-watchdog-timeout", "fencing-watchdog-timeout"])
@@ -155,7 +157,7 @@ fn devices(draft: &mut Draft<'_>, node: &NodeName) {
         draft.refuse("all fence devices are disabled (target-role=Stopped)", format!("resource start {}", first.id));
     } else if !devices.iter().any(|device| device.failed != Some(true) && device.on.iter().any(|on| on != node)) {
         draft.remark(
-            Level::Raise,
+            RemarkLevel::Raise,
             format!("no working fence device on any other node than {node}: fencing may fail"),
             "check the fence devices first",
         );
@@ -182,7 +184,7 @@ fn members_with<'a>(situation: super::Situation<'a>, node: &NodeName) -> Option<
 }
 
 /// Confirms to the cluster that a node is powered off.
-fn confirm(mut draft: Draft<'_>, node: &NodeName, state: NodeState) -> Result<Plan, Refusal> {
+fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Result<ActionPlan, Refusal> {
     draft.danger = Danger::Statement;
     draft.statement = Statement::SeenPoweredOff(node.clone());
     if !state.is_unclean() {
@@ -205,13 +207,13 @@ fn confirm(mut draft: Draft<'_>, node: &NodeName, state: NodeState) -> Result<Pl
         }
     }
     if pending(draft.situation, node) {
-        draft.remark(Level::Warn, format!("fencing of {node} already pending"), "wait until it is finished");
+        draft.remark(RemarkLevel::Warn, format!("fencing of {node} already pending"), "wait until it is finished");
     }
     if draft.situation.cluster.state().node(node).is_some_and(|row| row.sight.is_fresh()) {
         draft.refuse(format!("{node} still reports to hatui: it is not powered off"), "fence it instead");
     }
     draft.remark(
-        Level::Warn,
+        RemarkLevel::Warn,
         format!("if {node} still runs, services run twice and data is destroyed"),
         "check its power on site, or switch it off by hand",
     );
@@ -225,9 +227,9 @@ fn confirm(mut draft: Draft<'_>, node: &NodeName, state: NodeState) -> Result<Pl
     let expect = Expect::NotUnclean(node.clone());
     let description = format!("confirm to the cluster that {node} is off");
     let argv = native::fence(node, FenceAction::Confirm, Duration::ZERO);
-    draft.steps.push(Step::new(description, argv, Guard::Unchanged(draft.keys.clone()), vec![expect.clone()]));
+    draft.steps.push(ActionStep::new(description, argv, Guard::Unchanged(draft.keys.clone()), vec![expect.clone()]));
     draft.wait(format!("until {node} is no longer UNCLEAN"), vec![expect.clone()], "the cluster continues");
     draft.expected.push(expect);
-    draft.request = Request::Copy(vec![Item::Plan(vec!["--node-down".to_owned(), node.to_string()])]);
+    draft.request = PreviewRequest::Copy(vec![PreviewStep::Plan(vec!["--node-down".to_owned(), node.to_string()])]);
     draft.finish(Undo::No("the cluster recovers its services on other nodes at once".to_owned()))
 }

@@ -1,11 +1,14 @@
 //! Maintenance of nodes, resources and the whole cluster; managed and unmanaged resources.
 
-use super::super::intent::{Of, Switch};
-use super::{Change, Draft, Expect, Found, Intent, Level, NodeName, Plan, Refusal, ResourceId, Undo, root_id};
+use super::super::intent::{ActionTarget, Switch};
+use super::{
+    ActionPlan, ConfigChange, Expect, FoundResource, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId,
+    Undo, root_id,
+};
 use crate::model::NodeState;
 
 /// Starts or ends maintenance.
-pub(super) fn plan(mut draft: Draft<'_>, of: &[Of], on: Switch) -> Result<Plan, Refusal> {
+pub(super) fn plan(mut draft: PlanDraft<'_>, of: &[ActionTarget], on: Switch) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
     let wanted = on == Switch::On;
     if of.is_empty() {
@@ -15,21 +18,25 @@ pub(super) fn plan(mut draft: Draft<'_>, of: &[Of], on: Switch) -> Result<Plan, 
     let mut until = Vec::new();
     for one in of {
         let (expect, description, change) = match one {
-            Of::Cluster => {
+            ActionTarget::Cluster => {
                 "cluster".clone_into(&mut draft.name);
                 let description =
                     if wanted { "start maintenance of the cluster" } else { "end maintenance of the cluster" };
-                (Expect::ClusterMaintenance(wanted), description.to_owned(), Change::cluster_maintenance(wanted))
+                (Expect::ClusterMaintenance(wanted), description.to_owned(), ConfigChange::cluster_maintenance(wanted))
             }
-            Of::Node(node) => {
+            ActionTarget::Node(node) => {
                 if situation.state(node).is_none() {
                     draft.no_such_node(node);
                 }
                 let description =
                     if wanted { format!("start maintenance of {node}") } else { format!("end maintenance of {node}") };
-                (Expect::NodeMaintenance(node.clone(), wanted), description, Change::node_maintenance(node, wanted))
+                (
+                    Expect::NodeMaintenance(node.clone(), wanted),
+                    description,
+                    ConfigChange::node_maintenance(node, wanted),
+                )
             }
-            Of::Resource(id) | Of::ResourceOn(id, _) => {
+            ActionTarget::Resource(id) | ActionTarget::ResourceOn(id, _) => {
                 let root = root_id(&draft.find(id)?);
                 let found = draft.find(&root)?;
                 if !wanted {
@@ -42,11 +49,11 @@ pub(super) fn plan(mut draft: Draft<'_>, of: &[Of], on: Switch) -> Result<Plan, 
                 draft.keys.extend(situation.keys(&[&root]));
                 let description =
                     if wanted { format!("start maintenance of {root}") } else { format!("end maintenance of {root}") };
-                let change = Change::meta(&root, "maintenance", wanted.then_some("true"));
+                let change = ConfigChange::meta(&root, "maintenance", wanted.then_some("true"));
                 (Expect::ResourceMaintenance(root, wanted), description, change)
             }
         };
-        if expect.holds(situation) == super::super::expect::Held::Yes {
+        if expect.holds(situation) == super::super::expect::ExpectResult::Yes {
             draft.needless(&format!("{one} {} in maintenance", if wanted { "is already" } else { "is not" }));
         }
         until.push(expect.clone());
@@ -56,7 +63,7 @@ pub(super) fn plan(mut draft: Draft<'_>, of: &[Of], on: Switch) -> Result<Plan, 
     draft.needs_a_dc();
     if situation.has_quorum() == Some(false) {
         let description = "no quorum: the change may be refused, or lost when other nodes join";
-        draft.remark(Level::Warn, description, "bring more nodes online");
+        draft.remark(RemarkLevel::Warn, description, "bring more nodes online");
     }
     if wanted {
         draft.warn("the cluster does not recover failures during maintenance");
@@ -75,7 +82,7 @@ pub(super) fn plan(mut draft: Draft<'_>, of: &[Of], on: Switch) -> Result<Plan, 
 }
 
 /// Refuses if the cluster or a node in maintenance keeps the resource unmanaged.
-fn above(draft: &mut Draft<'_>, found: &Found<'_>) {
+fn above(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>) {
     let situation = draft.situation;
     let options = situation.status().map(|status| &status.options);
     if options.and_then(|options| options.maintenance_mode) == Some(true) {
@@ -90,7 +97,7 @@ fn above(draft: &mut Draft<'_>, found: &Found<'_>) {
 }
 
 /// Manages or unmanages a resource.
-pub(super) fn manage(mut draft: Draft<'_>, resource: &ResourceId, on: Switch) -> Result<Plan, Refusal> {
+pub(super) fn manage(mut draft: PlanDraft<'_>, resource: &ResourceId, on: Switch) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
     let root = root_id(&draft.find(resource)?);
     let found = draft.find(&root)?;
@@ -104,14 +111,14 @@ pub(super) fn manage(mut draft: Draft<'_>, resource: &ResourceId, on: Switch) ->
     draft.keys = situation.keys(&[&root]);
     let state = if wanted { "managed" } else { "unmanaged" };
     let expect = Expect::Managed(root.clone(), wanted);
-    if expect.holds(situation) == super::super::expect::Held::Yes {
+    if expect.holds(situation) == super::super::expect::ExpectResult::Yes {
         draft.needless(&format!("{root} is already {state}"));
     }
     if wanted {
         above(&mut draft, &found);
         let own = Expect::ResourceMaintenance(root.clone(), true);
         let is_reported = found.parts().iter().any(|primitive| primitive.maintenance == Some(true));
-        if is_reported && own.holds(situation) == super::super::expect::Held::Yes {
+        if is_reported && own.holds(situation) == super::super::expect::ExpectResult::Yes {
             draft.refuse(format!("{root} is in maintenance"), format!("resource maintenance {root} off"));
         }
     }
@@ -121,13 +128,17 @@ pub(super) fn manage(mut draft: Draft<'_>, resource: &ResourceId, on: Switch) ->
     let failed = found.primitives().iter().any(|primitive| primitive.failed == Some(true));
     if wanted && failed {
         draft.remark(
-            Level::Warn,
+            RemarkLevel::Warn,
             format!("{root} has failed: the cluster reacts at once"),
             format!("press c, or: crm_resource --cleanup -r {root}"),
         );
     }
     let description = format!("{} {root}", if wanted { "manage" } else { "unmanage" });
-    draft.change(description, Change::meta(&root, "is-managed", (!wanted).then_some("false")), vec![expect.clone()]);
+    draft.change(
+        description,
+        ConfigChange::meta(&root, "is-managed", (!wanted).then_some("false")),
+        vec![expect.clone()],
+    );
     draft.wait("until the status shows it", vec![expect.clone()], format!("{root} stays {state}"));
     draft.expected.push(expect);
     draft.request = draft.simulated();

@@ -14,13 +14,13 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::basis::Basis;
-use super::change::{Change, Item};
+use super::change::{ConfigChange, PreviewStep};
 use super::danger::{Confirmation, Danger, Statement};
 use super::expect::Expect;
 use super::intent::Intent;
-use super::plan::{At, Guard, Plan, Request, Step, Undo, Wait};
-use super::remark::{Level, Refusal, Remark};
-use super::situation::{Found, Situation};
+use super::plan::{ActionPlan, ActionStep, Guard, PreviewRequest, StepNode, Undo, Wait};
+use super::remark::{Refusal, Remark, RemarkLevel};
+use super::situation::{FoundResource, Situation};
 use super::whatif::Votes;
 use crate::model::{Dc, FactKey, Item as Resource, NodeName, NodeState, ResourceId, Score, Text};
 use crate::wire::Argv;
@@ -36,13 +36,13 @@ const WAIT: Duration = Duration::from_mins(3);
 /// # Errors
 ///
 /// A [`Refusal`] with all reasons, each with the next step.
-pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<Plan, Refusal> {
+pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Refusal> {
     let title = intent.title();
     if situation.status().is_none() {
         let fix = "wait until a node reports, or see `:nodes`";
         return Err(Refusal::because(title, "cluster state unknown", fix));
     }
-    let draft = Draft::new(intent, situation);
+    let draft = PlanDraft::new(intent, situation);
     match intent {
         Intent::Move { resource, to, keep } => moving::plan(draft, resource, to, *keep),
         Intent::Ban { resource, node, promoted_only } => moving::ban(draft, resource, node, *promoted_only),
@@ -63,13 +63,13 @@ pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<Plan, Refusal> 
     }
 }
 
-impl Step {
+impl ActionStep {
     /// A short command on the best connected node, which does not change the configuration.
     fn new(description: impl Into<String>, argv: Argv, guard: Guard, effect: Vec<Expect>) -> Self {
         Self {
             words: description.into(),
             argv,
-            at: At::Asked,
+            at: StepNode::Asked,
             deadline: QUICK,
             guard,
             bumps: 0,
@@ -83,10 +83,10 @@ impl Step {
 
 /// An unfinished plan.
 #[derive(Debug)]
-pub(super) struct Draft<'a> {
+pub(super) struct PlanDraft<'a> {
     situation: Situation<'a>,
     intent: Intent,
-    steps: Vec<Step>,
+    steps: Vec<ActionStep>,
     expected: Vec<Expect>,
     about: Vec<ResourceId>,
     remarks: Vec<Remark>,
@@ -97,12 +97,12 @@ pub(super) struct Draft<'a> {
     /// The facts that earlier steps change: later steps do not rely on them.
     own: Vec<FactKey>,
     /// The changes so far, for a copy of the CIB.
-    on_copy: Vec<Item>,
-    request: Request,
+    on_copy: Vec<PreviewStep>,
+    request: PreviewRequest,
     not_asked: Vec<NodeName>,
 }
 
-impl<'a> Draft<'a> {
+impl<'a> PlanDraft<'a> {
     fn new(intent: &Intent, situation: Situation<'a>) -> Self {
         Self {
             situation,
@@ -117,12 +117,12 @@ impl<'a> Draft<'a> {
             keys: situation.keys(&[]),
             own: Vec::new(),
             on_copy: Vec::new(),
-            request: Request::Copy(Vec::new()),
+            request: PreviewRequest::Copy(Vec::new()),
             not_asked: Vec::new(),
         }
     }
 
-    fn remark(&mut self, level: Level, message: impl Into<String>, fix: impl Into<String>) {
+    fn remark(&mut self, level: RemarkLevel, message: impl Into<String>, fix: impl Into<String>) {
         let mut remark = Remark::new(level, message);
         let fix = fix.into();
         if !fix.is_empty() {
@@ -132,7 +132,7 @@ impl<'a> Draft<'a> {
     }
 
     fn refuse(&mut self, message: impl Into<String>, fix: impl Into<String>) {
-        self.remark(Level::Refuse, message, fix);
+        self.remark(RemarkLevel::Refuse, message, fix);
     }
 
     /// Refuses an action without effect: its target state is already reached.
@@ -147,15 +147,15 @@ impl<'a> Draft<'a> {
     }
 
     fn warn(&mut self, message: impl Into<String>) {
-        self.remark(Level::Warn, message, "");
+        self.remark(RemarkLevel::Warn, message, "");
     }
 
     fn note(&mut self, message: impl Into<String>) {
-        self.remark(Level::Note, message, "");
+        self.remark(RemarkLevel::Note, message, "");
     }
 
     /// The resource, or a refusal if it does not exist.
-    fn find(&self, id: &ResourceId) -> Result<Found<'a>, Refusal> {
+    fn find(&self, id: &ResourceId) -> Result<FoundResource<'a>, Refusal> {
         self.situation.find(id).ok_or_else(|| {
             Refusal::because(
                 self.intent.title(),
@@ -176,7 +176,7 @@ impl<'a> Draft<'a> {
         match situation.has_quorum() {
             Some(true) => {}
             Some(false) if ignored => self.remark(
-                Level::Raise,
+                RemarkLevel::Raise,
                 "no quorum (no-quorum-policy=ignore): the other partition may run the services too",
                 "check the per-node view (v) first",
             ),
@@ -199,10 +199,10 @@ impl<'a> Draft<'a> {
         }
         for node in situation.unclean() {
             let fix = format!("fence {node}, or check why its fencing does not finish");
-            self.remark(Level::Warn, format!("{node} is UNCLEAN: recovery waits for its fencing"), fix);
+            self.remark(RemarkLevel::Warn, format!("{node} is UNCLEAN: recovery waits for its fencing"), fix);
         }
         if situation.cluster.state().is_partitioned() {
-            self.remark(Level::Warn, "the cluster is partitioned", "check the per-node view (v)");
+            self.remark(RemarkLevel::Warn, "the cluster is partitioned", "check the per-node view (v)");
         }
         if Votes::lost_with_any(situation) && situation.has_quorum() != Some(false) {
             self.warn("quorum lost if one more node fails");
@@ -231,7 +231,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Adds a step that changes the CIB. It runs only if the facts of the plan have not changed.
-    fn change(&mut self, description: impl Into<String>, change: Change, effect: Vec<Expect>) {
+    fn change(&mut self, description: impl Into<String>, change: ConfigChange, effect: Vec<Expect>) {
         let keys = self.relied_on();
         self.own.extend(effect.iter().filter_map(|expect| match expect {
             Expect::Standby(node, _) | Expect::NodeMaintenance(node, _) => Some(FactKey::Node(node.clone())),
@@ -239,7 +239,8 @@ impl<'a> Draft<'a> {
             _ => None,
         }));
         self.on_copy.push(change.on_copy);
-        self.steps.push(Step { bumps: 1, ..Step::new(description, change.argv, Guard::Unchanged(keys), effect) });
+        self.steps
+            .push(ActionStep { bumps: 1, ..ActionStep::new(description, change.argv, Guard::Unchanged(keys), effect) });
     }
 
     /// Sets what to wait for after the last step.
@@ -252,14 +253,14 @@ impl<'a> Draft<'a> {
     }
 
     /// The preview of all changes so far.
-    fn simulated(&self) -> Request {
+    fn simulated(&self) -> PreviewRequest {
         let mut items = self.on_copy.clone();
-        items.push(Item::Plan(Vec::new()));
-        Request::Copy(items)
+        items.push(PreviewStep::Plan(Vec::new()));
+        PreviewRequest::Copy(items)
     }
 
     /// The finished plan, or all reasons to refuse it.
-    fn finish(mut self, undo: Undo) -> Result<Plan, Refusal> {
+    fn finish(mut self, undo: Undo) -> Result<ActionPlan, Refusal> {
         let title = self.intent.title();
         let not: Vec<&NodeName> = self.not_asked.iter().collect();
         let asked = self.situation.asked(&not);
@@ -273,13 +274,13 @@ impl<'a> Draft<'a> {
         }
         self.remarks.sort_by_key(|remark| core::cmp::Reverse(remark.level));
         let (reasons, remarks): (Vec<_>, Vec<_>) =
-            self.remarks.into_iter().partition(|remark| remark.level == Level::Refuse);
+            self.remarks.into_iter().partition(|remark| remark.level == RemarkLevel::Refuse);
         let (true, Some(asked)) = (reasons.is_empty(), asked) else { return Err(Refusal { title, reasons }) };
-        let raised = remarks.iter().filter(|remark| remark.level == Level::Raise).count();
+        let raised = remarks.iter().filter(|remark| remark.level == RemarkLevel::Raise).count();
         let danger = (0..raised).fold(self.danger, |danger, _| danger.raised());
         let name = if self.name.is_empty() { asked.1.to_string() } else { self.name };
         let facts = self.situation.facts(&self.keys);
-        Ok(Plan {
+        Ok(ActionPlan {
             title,
             basis: Basis { revision: None, facts },
             steps: self.steps,
@@ -329,25 +330,25 @@ fn cannot_take(situation: Situation<'_>, node: &NodeName) -> Option<(String, Str
 }
 
 /// The id of the whole group or clone that contains the resource.
-fn root_id(found: &Found<'_>) -> ResourceId {
+fn root_id(found: &FoundResource<'_>) -> ResourceId {
     found.root.id().clone()
 }
 
 /// Warns about DRBD copies that depend on a node.
-fn data(draft: &mut Draft<'_>, node: &NodeName) {
+fn data(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let situation = draft.situation;
     for (name, why, fix) in situation.hangs_on(node) {
-        draft.remark(Level::Raise, format!("{name} on {node}: {why}"), fix);
+        draft.remark(RemarkLevel::Raise, format!("{name} on {node}: {why}"), fix);
     }
     for (name, done) in situation.fetches(node) {
         let message = format!("{name} on {node}: target of a resync{done}, which resumes when the node is back");
-        draft.remark(Level::Warn, message, "wait for the resync");
+        draft.remark(RemarkLevel::Warn, message, "wait for the resync");
     }
 }
 
 /// Why the cluster does not manage a resource, with the next step; `None`: it does. Maintenance of the whole cluster is
 /// checked elsewhere.
-fn left_alone(situation: Situation<'_>, found: &Found<'_>, id: &ResourceId) -> Option<(String, String)> {
+fn left_alone(situation: Situation<'_>, found: &FoundResource<'_>, id: &ResourceId) -> Option<(String, String)> {
     let parts = found.parts();
     if !parts.iter().any(|part| part.managed == Some(false) || part.maintenance == Some(true)) {
         return None;
@@ -379,14 +380,14 @@ fn left_alone(situation: Situation<'_>, found: &Found<'_>, id: &ResourceId) -> O
 }
 
 /// Whether a node could run a resource: it is online, and no known ban or failure prevents it.
-fn could_have(situation: Situation<'_>, found: &Found<'_>, node: &NodeName) -> bool {
+fn could_have(situation: Situation<'_>, found: &FoundResource<'_>, node: &NodeName) -> bool {
     cannot_take(situation, node).is_none()
         && situation.bans(found, node).is_empty()
         && situation.failed_out(found, node).is_none()
 }
 
 /// The kind of a resource.
-fn kind(found: &Found<'_>) -> &'static str {
+fn kind(found: &FoundResource<'_>) -> &'static str {
     match found.root {
         Resource::Primitive(_) => "resource",
         Resource::Group(_) => "group",
@@ -397,7 +398,10 @@ fn kind(found: &Found<'_>) -> &'static str {
 }
 
 /// The existing constraints of a resource: the effect of each, and the node that it pins the resource to.
-fn others_constraints(situation: Situation<'_>, found: &Found<'_>) -> BTreeMap<Text, (String, Option<NodeName>)> {
+fn others_constraints(
+    situation: Situation<'_>,
+    found: &FoundResource<'_>,
+) -> BTreeMap<Text, (String, Option<NodeName>)> {
     let parts: Vec<&ResourceId> = found.primitives().into_iter().map(|primitive| &primitive.id).collect();
     let bears = |id: &ResourceId| id == found.root.id() || parts.contains(&id);
     let all = situation.locations().into_iter().flatten();

@@ -2,17 +2,23 @@
 
 use super::super::command::native;
 use super::super::expect::{is_disabled, is_promotion_disabled};
-use super::super::journal::Left;
+use super::super::journal::TemporaryChange;
 use super::super::lease::Lease;
 use super::super::preview::{chosen_copy, copies_in_use};
 use super::{
-    Change, Draft, Expect, Found, Guard, Intent, Item, Level, NodeName, Plan, Refusal, Request, ResourceId, Step, Text,
-    Undo, cannot_take, could_have, kind, left_alone, others_constraints, root_id,
+    ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, Intent, NodeName, PlanDraft, PreviewRequest,
+    PreviewStep, Refusal, RemarkLevel, ResourceId, Text, Undo, cannot_take, could_have, kind, left_alone,
+    others_constraints, root_id,
 };
 use crate::model::{Location, NodeState, Role};
 
 /// Moves a resource or group to `to`; of a promotable clone, the promoted role.
-pub(super) fn plan(mut draft: Draft<'_>, resource: &ResourceId, to: &NodeName, keep: bool) -> Result<Plan, Refusal> {
+pub(super) fn plan(
+    mut draft: PlanDraft<'_>,
+    resource: &ResourceId,
+    to: &NodeName,
+    keep: bool,
+) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
     let root = root_id(&draft.find(resource)?);
     let found = draft.find(&root)?;
@@ -55,7 +61,11 @@ pub(super) fn plan(mut draft: Draft<'_>, resource: &ResourceId, to: &NodeName, k
     let relies_on = draft.relied_on();
     if over.is_some() {
         let gone = Expect::Constraint(lease.id.clone(), false);
-        draft.change(format!("remove expired constraint {}", lease.id), Change::constraint(lease.remove()), vec![gone]);
+        draft.change(
+            format!("remove expired constraint {}", lease.id),
+            ConfigChange::constraint(lease.remove()),
+            vec![gone],
+        );
     }
     let there = Expect::Leased(lease.clone());
     let (serves, runs) = if found.is_promotable() {
@@ -68,7 +78,7 @@ pub(super) fn plan(mut draft: Draft<'_>, resource: &ResourceId, to: &NodeName, k
     } else {
         format!("add temporary constraint {} (expires in 1 h)", lease.id)
     };
-    draft.change(description, Change::constraint(lease.add()), vec![there.clone()]);
+    draft.change(description, ConfigChange::constraint(lease.add()), vec![there.clone()]);
     if let Some(step) = draft.steps.last_mut() {
         // An expired constraint has no effect: its removal moves nothing.
         step.guard = Guard::Unchanged(relies_on);
@@ -91,11 +101,16 @@ pub(super) fn plan(mut draft: Draft<'_>, resource: &ResourceId, to: &NodeName, k
         return draft.finish(undo);
     }
     if let Some(step) = draft.steps.last_mut() {
-        step.leaves = Some(Left::Constraint { id: lease.id.clone() });
+        step.leaves = Some(TemporaryChange::Constraint { id: lease.id.clone() });
     }
-    let mut items = if over.is_some() { vec![Item::Try(lease.remove())] } else { Vec::new() };
-    items.extend([Item::Try(lease.add()), Item::Plan(Vec::new()), Item::Try(lease.remove()), Item::Plan(Vec::new())]);
-    draft.request = Request::Copy(items);
+    let mut items = if over.is_some() { vec![PreviewStep::Try(lease.remove())] } else { Vec::new() };
+    items.extend([
+        PreviewStep::Try(lease.add()),
+        PreviewStep::Plan(Vec::new()),
+        PreviewStep::Try(lease.remove()),
+        PreviewStep::Plan(Vec::new()),
+    ]);
+    draft.request = PreviewRequest::Copy(items);
     draft.steps.push(release(&lease));
     let undo = from.iter().next().map_or_else(
         || Undo::Words("nothing to restore: it did not run before".to_owned()),
@@ -105,7 +120,7 @@ pub(super) fn plan(mut draft: Draft<'_>, resource: &ResourceId, to: &NodeName, k
 }
 
 /// The expired constraint of an earlier hatui move, to be removed first. If it has not expired, the new move is refused.
-fn left_before<'a>(draft: &mut Draft<'a>, lease: &Lease) -> Option<&'a Location> {
+fn left_before<'a>(draft: &mut PlanDraft<'a>, lease: &Lease) -> Option<&'a Location> {
     let situation = draft.situation;
     let before = situation.locations().into_iter().flatten().find(|location| location.id == lease.id)?;
     if before.is_over(situation.now_on_nodes()) && before.resource.as_ref() == Some(&lease.resource) {
@@ -118,14 +133,14 @@ fn left_before<'a>(draft: &mut Draft<'a>, lease: &Lease) -> Option<&'a Location>
 }
 
 /// The last step of a move with a temporary constraint.
-fn release(lease: &Lease) -> Step {
+fn release(lease: &Lease) -> ActionStep {
     let description = format!("remove temporary constraint {}", lease.id);
     let gone = vec![Expect::Constraint(lease.id.clone(), false)];
-    Step { bumps: 1, releases: true, ..Step::new(description, lease.remove(), Guard::Always, gone) }
+    ActionStep { bumps: 1, releases: true, ..ActionStep::new(description, lease.remove(), Guard::Always, gone) }
 }
 
 /// Notes on other constraints of the resource: they stay, and may move it back. `own` is removed by the plan.
-fn others(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName, own: Option<&Text>) {
+fn others(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeName, own: Option<&Text>) {
     let situation = draft.situation;
     if situation.locations().is_none() {
         draft.warn("constraints unknown: another one may move it back");
@@ -136,7 +151,7 @@ fn others(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName, own: Option<&
         }
         if pulls.as_ref().is_some_and(|node| node != to) && native::is_id(id) {
             let fix = format!("remove it first: constraint remove {id}");
-            draft.remark(Level::Warn, format!("{id}: {what}; it may move back there"), fix);
+            draft.remark(RemarkLevel::Warn, format!("{id}: {what}; it may move back there"), fix);
         } else {
             draft.note(format!("{id}: {what} (unchanged)"));
         }
@@ -144,7 +159,7 @@ fn others(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName, own: Option<&
 }
 
 /// Refuses and warns about everything known that prevents a resource from running on a node.
-fn obstacles(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName) {
+fn obstacles(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeName) {
     let situation = draft.situation;
     let root = found.root.id();
     let parts = found.primitives();
@@ -199,13 +214,13 @@ fn obstacles(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName) {
 }
 
 /// Checks the state of the DRBD copies.
-fn disks(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName) {
+fn disks(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeName) {
     let situation = draft.situation;
     if !found.is_promotable() {
         // The effect of colocations is only in the preview.
         for copy in copies_in_use(situation, &found.serves_on(), to) {
             let message = format!("{}; resources that need it cannot run there", copy.words);
-            draft.remark(Level::Warn, message, copy.helps.unwrap_or_default());
+            draft.remark(RemarkLevel::Warn, message, copy.helps.unwrap_or_default());
         }
         return;
     }
@@ -229,7 +244,7 @@ fn disks(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName) {
                 }
             }
             None => draft.remark(
-                Level::Raise,
+                RemarkLevel::Raise,
                 format!("state of the DRBD copies of {} unknown", primitive.id),
                 "connect to their nodes",
             ),
@@ -239,11 +254,11 @@ fn disks(draft: &mut Draft<'_>, found: &Found<'_>, to: &NodeName) {
 
 /// Bans a resource from a node.
 pub(super) fn ban(
-    mut draft: Draft<'_>,
+    mut draft: PlanDraft<'_>,
     resource: &ResourceId,
     node: &NodeName,
     promoted_only: bool,
-) -> Result<Plan, Refusal> {
+) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
     let root = root_id(&draft.find(resource)?);
     let found = draft.find(&root)?;
@@ -273,13 +288,13 @@ pub(super) fn ban(
     }
     if found.is_promotable() && found.primitives().iter().any(|primitive| super::super::situation::is_drbd(primitive)) {
         for (name, why, fix) in situation.hangs_on(node) {
-            draft.remark(Level::Raise, format!("{name} on {node}: {why}; no other copy can be promoted"), fix);
+            draft.remark(RemarkLevel::Raise, format!("{name} on {node}: {why}; no other copy can be promoted"), fix);
         }
     }
     let mut others = situation.nodes().into_iter().filter(|other| *other != node);
     if on.contains(node) && on.len() == 1 && !others.any(|other| could_have(situation, &found, other)) {
         draft.remark(
-            Level::Raise,
+            RemarkLevel::Raise,
             format!("no other node can run {root}: it would stop"),
             "bring another node online first",
         );
@@ -291,7 +306,7 @@ pub(super) fn ban(
     } else {
         (Expect::NotOn(root.clone(), node.clone()), root.to_string(), "is not")
     };
-    draft.change(format!("ban {what} from {node}"), Change::ban(&root, node, role), vec![there.clone()]);
+    draft.change(format!("ban {what} from {node}"), ConfigChange::ban(&root, node, role), vec![there.clone()]);
     draft.wait(
         format!("until {root} {is} on {node}"),
         vec![there, off.clone()],

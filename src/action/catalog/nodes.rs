@@ -1,11 +1,13 @@
 //! Standby of nodes.
 
 use super::super::intent::Switch;
-use super::{Change, Draft, Expect, Intent, Level, NodeName, Plan, Refusal, ResourceId, Undo, data};
+use super::{
+    ActionPlan, ConfigChange, Expect, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId, Undo, data,
+};
 use crate::model::NodeState;
 
 /// Puts nodes in standby, or ends that.
-pub(super) fn standby(mut draft: Draft<'_>, nodes: &[NodeName], on: Switch) -> Result<Plan, Refusal> {
+pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
     let wanted = on == Switch::On;
     draft.name = nodes.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
@@ -56,12 +58,12 @@ pub(super) fn standby(mut draft: Draft<'_>, nodes: &[NodeName], on: Switch) -> R
         withdrawn(&mut draft, nodes);
         for node in situation.unclean() {
             let fix = format!("fence {node}, or check why its fencing does not finish");
-            draft.remark(Level::Warn, format!("{node} is UNCLEAN: recovery waits for its fencing"), fix);
+            draft.remark(RemarkLevel::Warn, format!("{node} is UNCLEAN: recovery waits for its fencing"), fix);
         }
     }
     let left: Vec<&NodeName> = situation.able().into_iter().filter(|node| !nodes.contains(node)).collect();
     if wanted && left.is_empty() {
-        draft.remark(Level::Raise, "no other node can run resources: all services stop", "keep one node online");
+        draft.remark(RemarkLevel::Raise, "no other node can run resources: all services stop", "keep one node online");
     }
     let maintained = options.and_then(|options| options.maintenance_mode) == Some(true);
     let mut until = Vec::new();
@@ -77,7 +79,7 @@ pub(super) fn standby(mut draft: Draft<'_>, nodes: &[NodeName], on: Switch) -> R
         until.push(is.clone());
         draft.expected.push(is.clone());
         let message = if wanted { format!("put {node} in standby") } else { format!("end standby of {node}") };
-        draft.change(message, Change::standby(node, wanted), vec![is]);
+        draft.change(message, ConfigChange::standby(node, wanted), vec![is]);
     }
     let all = super::super::intent::list(nodes);
     let (are, stay) = if nodes.len() == 1 { ("is", "stays") } else { ("are", "stay") };
@@ -93,7 +95,7 @@ pub(super) fn standby(mut draft: Draft<'_>, nodes: &[NodeName], on: Switch) -> R
 }
 
 /// Warns about DRBD resources without an UpToDate copy outside these nodes. Each node alone may be harmless.
-fn withdrawn(draft: &mut Draft<'_>, nodes: &[NodeName]) {
+fn withdrawn(draft: &mut PlanDraft<'_>, nodes: &[NodeName]) {
     if nodes.len() < 2 {
         return;
     }
@@ -102,14 +104,14 @@ fn withdrawn(draft: &mut Draft<'_>, nodes: &[NodeName]) {
         for volume in &replica.volumes {
             if volume.up_to_date() > 0 && replica.without(volume, nodes).current.is_empty() {
                 let message = format!("no UpToDate copy of {} would stay online", replica.name);
-                draft.remark(Level::Raise, message, "keep one node online");
+                draft.remark(RemarkLevel::Raise, message, "keep one node online");
             }
         }
     }
 }
 
 /// Warns about resources that would stay on the node.
-fn stays(draft: &mut Draft<'_>, node: &NodeName) {
+fn stays(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let here = |primitive: &&crate::model::Primitive| primitive.on.contains(node);
     let ids = |matches: fn(&crate::model::Primitive) -> bool| {
         let mut ids: Vec<&ResourceId> =
@@ -123,7 +125,7 @@ fn stays(draft: &mut Draft<'_>, node: &NodeName) {
     if let Some(first) = blocked.first() {
         let message = format!("blocked, and would stay on {node}: {}", super::super::intent::list(&blocked));
         draft.remark(
-            Level::Warn,
+            RemarkLevel::Warn,
             message,
             format!("fix the cause, then press c, or: crm_resource --cleanup -r {first}"),
         );
@@ -133,6 +135,6 @@ fn stays(draft: &mut Draft<'_>, node: &NodeName) {
         && draft.situation.state(node) != Some(NodeState::Maintenance)
     {
         let message = format!("unmanaged, and would stay on {node}: {}", super::super::intent::list(&unmanaged));
-        draft.remark(Level::Warn, message, format!("resource manage {first}"));
+        draft.remark(RemarkLevel::Warn, message, format!("resource manage {first}"));
     }
 }

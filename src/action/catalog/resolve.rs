@@ -11,11 +11,11 @@ use super::super::danger::Danger;
 use super::super::intent::{DrbdTask, list};
 use super::drbd::{known, needs_a_connection, step};
 use super::{
-    Change, Draft, Expect, Found, Guard, Item, Level, NodeName, Plan, Refusal, Request, ResourceId, Situation, Step,
-    Text, Undo, cannot_take, left_alone, root_id,
+    ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, NodeName, PlanDraft, PreviewRequest,
+    PreviewStep, Refusal, RemarkLevel, ResourceId, Situation, Text, Undo, cannot_take, left_alone, root_id,
 };
 use crate::model::generations::Relation;
-use crate::model::{DiskState, DrbdName, DrbdRole, FactKey, LeftOver, Location, Loss, ReplicaSet, proposal, units};
+use crate::model::{DiskState, DrbdName, DrbdRole, FactKey, LeftoverKind, Location, Loss, ReplicaSet, proposal, units};
 
 /// How long a report about the copies is valid.
 const VALID: Duration = Duration::from_mins(10);
@@ -28,18 +28,23 @@ const EXTENT_KIB: u64 = 4096;
 
 /// The split brain to end.
 #[derive(Clone, Copy)]
-struct Split<'a> {
+struct SplitBrain<'a> {
     replica: &'a ReplicaSet,
     keep: &'a NodeName,
     discard: &'a NodeName,
 }
 
 /// Ends a split brain: keeps the data of `keep`.
-pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, keep: &NodeName, snapshot: bool) -> Result<Plan, Refusal> {
+pub(super) fn plan(
+    mut draft: PlanDraft<'_>,
+    name: &DrbdName,
+    keep: &NodeName,
+    snapshot: bool,
+) -> Result<ActionPlan, Refusal> {
     let nothing = || Undo::No(String::new());
     let Some(replica) = known(&mut draft, name) else { return draft.finish(nothing()) };
     let Some(discard) = other_node(&mut draft, replica, keep) else { return draft.finish(nothing()) };
-    let split = Split { replica, keep, discard };
+    let split = SplitBrain { replica, keep, discard };
     (draft.name, draft.danger) = (discard.to_string(), Danger::Name);
     draft.keys = draft.situation.disk_keys();
     draft.keys.extend([keep, discard].map(|node| FactKey::Node(node.clone())));
@@ -52,15 +57,15 @@ pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, keep: &NodeName, snaps
         let gone = Expect::Constraint(id.clone(), false);
         let synced = Guard::Holds(vec![Expect::DrbdSynced(name.clone(), discard.clone())]);
         let description = format!("remove constraint {id}");
-        draft.steps.push(Step {
+        draft.steps.push(ActionStep {
             bumps: 1,
-            ..Step::new(description, native::remove_constraint(id), synced, vec![gone.clone()])
+            ..ActionStep::new(description, native::remove_constraint(id), synced, vec![gone.clone()])
         });
         draft.wait("until the constraint is removed", vec![gone.clone()], format!("constraint {id} stays"));
         draft.expected.push(gone);
     }
-    if matches!(draft.request, Request::Copy(ref items) if items.is_empty()) {
-        draft.request = Request::DryRun(native::dry_run(&native::drbd_discard(name)));
+    if matches!(draft.request, PreviewRequest::Copy(ref items) if items.is_empty()) {
+        draft.request = PreviewRequest::DryRun(native::dry_run(&native::drbd_discard(name)));
     }
     draft.finish(match kept.as_slice() {
         [] => Undo::No(format!("the changes on {discard} are discarded")),
@@ -73,7 +78,7 @@ pub(super) fn plan(mut draft: Draft<'_>, name: &DrbdName, keep: &NodeName, snaps
 }
 
 /// The node whose data is discarded, or a refusal.
-fn other_node<'a>(draft: &mut Draft<'_>, replica: &'a ReplicaSet, keep: &'a NodeName) -> Option<&'a NodeName> {
+fn other_node<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep: &'a NodeName) -> Option<&'a NodeName> {
     let name = &replica.name;
     let holders: Vec<&NodeName> = replica.holders().into_iter().collect();
     if !holders.contains(&keep) {
@@ -114,7 +119,7 @@ fn other_node<'a>(draft: &mut Draft<'_>, replica: &'a ReplicaSet, keep: &'a Node
 }
 
 /// Refuses unless all `after-sb-*` policies are `disconnect`: DRBD must not resolve a split brain by itself.
-fn policies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) {
+fn policies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }: SplitBrain<'_>) {
     let name = &replica.name;
     for node in [keep, discard] {
         let configured = replica.policies.get(node).map(|told| &told.after_split);
@@ -137,7 +142,7 @@ fn policies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) 
 }
 
 /// Checks the reports about both copies, and notes which data would be lost.
-fn copies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) {
+fn copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }: SplitBrain<'_>) {
     let (situation, name) = (draft.situation, &replica.name);
     for (node, peer) in [(keep, discard), (discard, keep)] {
         let Some(report) = situation.cluster.copy_report(node, name) else {
@@ -173,13 +178,13 @@ fn copies(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) {
         (_, Some(better)) => {
             let fix = format!("keep the other copy: drbd resolve {name} --keep {}", better.keep);
             draft.remark(
-                Level::Raise,
+                RemarkLevel::Raise,
                 format!("keeping {keep} {}; keeping {} loses nothing", choice.loses(), better.keep),
                 fix,
             );
         }
         _ => draft.remark(
-            Level::Warn,
+            RemarkLevel::Warn,
             format!("keeping {keep} {}", choice.loses()),
             "compare the newest files first (f on the page of the copies)",
         ),
@@ -197,8 +202,8 @@ fn is_consistent(replica: &ReplicaSet, node: &NodeName) -> bool {
 
 /// Makes the node to discard Secondary: if the cluster promoted it, by moving the promoted role, and with it the services, to
 /// the other node. Returns the constraint to remove after the resync.
-fn make_secondary(draft: &mut Draft<'_>, split: Split<'_>) -> Option<Text> {
-    let (situation, Split { replica, discard, .. }) = (draft.situation, split);
+fn make_secondary(draft: &mut PlanDraft<'_>, split: SplitBrain<'_>) -> Option<Text> {
+    let (situation, SplitBrain { replica, discard, .. }) = (draft.situation, split);
     let name = &replica.name;
     let is_agent = |id: &&ResourceId| situation.find(id).is_some_and(|found| found.is_promotable());
     let mut own = situation.primitives().filter(|one| situation.replica_of(one).is_some_and(|its| its.name == *name));
@@ -234,14 +239,14 @@ fn make_secondary(draft: &mut Draft<'_>, split: Split<'_>) -> Option<Text> {
 /// The constraint of DRBD's fence-peer handler for a clone, if there is one.
 fn handler_constraint<'a>(situation: Situation<'a>, clone: &ResourceId) -> Option<&'a Location> {
     let mut all = situation.locations().into_iter().flatten();
-    all.find(|one| one.left_by_move() == Some(LeftOver::DrbdHandler) && one.resource.as_ref() == Some(clone))
+    all.find(|one| one.left_by_move() == Some(LeftoverKind::DrbdHandler) && one.resource.as_ref() == Some(clone))
 }
 
 /// Lets only the node to keep be promoted, with the constraint that DRBD's fence-peer handler would set itself.
 fn promote_on_the_other(
-    draft: &mut Draft<'_>,
-    Split { replica, keep, discard }: Split<'_>,
-    found: &Found<'_>,
+    draft: &mut PlanDraft<'_>,
+    SplitBrain { replica, keep, discard }: SplitBrain<'_>,
+    found: &FoundResource<'_>,
     before: Option<&Location>,
 ) -> Text {
     let (situation, clone, name) = (draft.situation, root_id(found), &replica.name);
@@ -267,7 +272,7 @@ fn promote_on_the_other(
     let effect = if before.is_some() { promoted.clone() } else { Expect::Constraint(id.clone(), true) };
     draft.change(
         format!("allow the promotion of {clone} on {keep} only"),
-        Change::constraint(argv.clone()),
+        ConfigChange::constraint(argv.clone()),
         vec![effect],
     );
     let secondary = Expect::DrbdRole(name.clone(), discard.clone(), DrbdRole::Secondary);
@@ -275,13 +280,18 @@ fn promote_on_the_other(
     let leaves = format!("constraint {id} stays: {clone} is promoted on {keep} only");
     draft.wait(format!("until {clone} is promoted on {keep}"), until, leaves);
     draft.expected.push(promoted);
-    let removal = Item::Try(native::remove_constraint(&id));
-    draft.request = Request::Copy(vec![Item::Try(argv), Item::Plan(Vec::new()), removal, Item::Plan(Vec::new())]);
+    let removal = PreviewStep::Try(native::remove_constraint(&id));
+    draft.request = PreviewRequest::Copy(vec![
+        PreviewStep::Try(argv),
+        PreviewStep::Plan(Vec::new()),
+        removal,
+        PreviewStep::Plan(Vec::new()),
+    ]);
     id
 }
 
 /// Keeps snapshots of the data to discard where LVM allows it. Returns their names.
-fn keep_snapshots(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) -> Vec<String> {
+fn keep_snapshots(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }: SplitBrain<'_>) -> Vec<String> {
     let (cluster, name) = (draft.situation.cluster, &replica.name);
     let Some(report) = cluster.copy_report(discard, name) else { return Vec::new() };
     let by_other = cluster.changed_kib(replica, keep, discard);
@@ -309,14 +319,14 @@ fn keep_snapshots(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split
         let secondary = Expect::DrbdRole(name.clone(), discard.clone(), DrbdRole::Secondary);
         let description = format!("keep the data of {discard} in snapshot {snapshot}");
         let guard = Guard::Holds(vec![secondary]);
-        draft.steps.push(Step { words: description, ..step(discard, argv, guard, Vec::new()) });
+        draft.steps.push(ActionStep { words: description, ..step(discard, argv, guard, Vec::new()) });
         kept.push(format!("{}/{snapshot}", lvm.group));
     }
     kept
 }
 
 /// Connects the copies again, the one to discard last, and waits for the resync.
-fn reconnect(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>) {
+fn reconnect(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }: SplitBrain<'_>) {
     let name = &replica.name;
     let secondary = Expect::DrbdRole(name.clone(), discard.clone(), DrbdRole::Secondary);
     let alone = Expect::DrbdConnected(name.clone(), discard.clone(), false);
@@ -340,7 +350,9 @@ fn reconnect(draft: &mut Draft<'_>, Split { replica, keep, discard }: Split<'_>)
     let begun = Expect::DrbdConnects(name.clone(), discard.clone());
     let guard = Guard::Holds(vec![secondary, alone, good]);
     let description = format!("discard the changes on {discard}, and connect it");
-    draft.steps.push(Step { words: description, ..step(discard, native::drbd_discard(name), guard, vec![begun]) });
+    draft
+        .steps
+        .push(ActionStep { words: description, ..step(discard, native::drbd_discard(name), guard, vec![begun]) });
     let synced = vec![
         Expect::DrbdConnected(name.clone(), discard.clone(), true),
         Expect::DrbdSynced(name.clone(), discard.clone()),

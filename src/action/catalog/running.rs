@@ -1,24 +1,24 @@
 //! Start, stop, restart and demotion of a resource.
 
-use super::super::change::Item;
+use super::super::change::PreviewStep;
 use super::super::command::native::{self, TARGET_ROLE};
-use super::super::expect::{Held, is_disabled, is_promotion_disabled};
-use super::super::journal::Left;
+use super::super::expect::{ExpectResult, is_disabled, is_promotion_disabled};
+use super::super::journal::TemporaryChange;
 use super::{
-    Change, Draft, Expect, Found, Guard, Intent, Level, Plan, Refusal, Request, ResourceId, Step, Text, Undo,
-    left_alone, root_id,
+    ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, Intent, PlanDraft, PreviewRequest, Refusal,
+    RemarkLevel, ResourceId, Text, Undo, left_alone, root_id,
 };
 use crate::model::{Item as Resource, Role};
 
 /// The resource that gets the target role: the whole group or clone, or a single member of a group.
-fn target(found: &Found<'_>, resource: &ResourceId) -> ResourceId {
+fn target(found: &FoundResource<'_>, resource: &ResourceId) -> ResourceId {
     match found.root {
         Resource::Group(_) if found.member.is_some() => resource.clone(),
         _ => root_id(found),
     }
 }
 
-fn begin(draft: &mut Draft<'_>, resource: &ResourceId) -> Result<(ResourceId, bool), Refusal> {
+fn begin(draft: &mut PlanDraft<'_>, resource: &ResourceId) -> Result<(ResourceId, bool), Refusal> {
     let found = draft.find(resource)?;
     let situation = draft.situation;
     let id = target(&found, resource);
@@ -52,7 +52,7 @@ fn target_role(role: &Role, situation: super::Situation<'_>) -> String {
 }
 
 /// Starts a resource.
-pub(super) fn start(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan, Refusal> {
+pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<ActionPlan, Refusal> {
     let (id, stopped) = begin(&mut draft, resource)?;
     let found = draft.find(&id)?;
     let root = root_id(&found);
@@ -66,7 +66,7 @@ pub(super) fn start(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan,
             format!("resource start {first}"),
         );
     } else if !stopped {
-        let runs = Expect::Runs(id.clone()).holds(draft.situation) == Held::Yes;
+        let runs = Expect::Runs(id.clone()).holds(draft.situation) == ExpectResult::Yes;
         if runs {
             draft.needless(&format!("{id} already runs"));
         } else {
@@ -76,7 +76,7 @@ pub(super) fn start(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan,
     }
     let free = Expect::ToldToStop(id.clone(), false);
     let runs = Expect::Runs(id.clone());
-    draft.change(format!("start {id}"), Change::meta(&id, TARGET_ROLE, None), vec![free.clone()]);
+    draft.change(format!("start {id}"), ConfigChange::meta(&id, TARGET_ROLE, None), vec![free.clone()]);
     draft.wait(format!("until {id} runs"), vec![free, runs.clone()], format!("{id} stays enabled"));
     draft.expected.push(runs);
     draft.request = draft.simulated();
@@ -84,7 +84,7 @@ pub(super) fn start(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan,
 }
 
 /// Stops a resource.
-pub(super) fn stop(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan, Refusal> {
+pub(super) fn stop(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<ActionPlan, Refusal> {
     let (id, stopped) = begin(&mut draft, resource)?;
     if stopped {
         draft.needless(&format!("{id} is already disabled (target-role=Stopped)"));
@@ -92,12 +92,12 @@ pub(super) fn stop(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan, 
     let found = draft.find(&id)?;
     if found.parts().iter().any(|primitive| primitive.is_fence_device()) {
         let message = format!("{id} is a fence device: fencing may fail without it");
-        draft.remark(Level::Raise, message, "put the node in standby or maintenance instead");
+        draft.remark(RemarkLevel::Raise, message, "put the node in standby or maintenance instead");
     }
     draft.warn(format!("{id} stays stopped until it is started again"));
     let disabled = Expect::ToldToStop(id.clone(), true);
     let gone = Expect::Stopped(id.clone());
-    draft.change(format!("stop {id}"), Change::meta(&id, TARGET_ROLE, Some("Stopped")), vec![disabled]);
+    draft.change(format!("stop {id}"), ConfigChange::meta(&id, TARGET_ROLE, Some("Stopped")), vec![disabled]);
     draft.wait(format!("until {id} is stopped"), vec![gone.clone()], format!("{id} still stops, and stays stopped"));
     draft.expected.push(gone);
     draft.request = draft.simulated();
@@ -105,7 +105,7 @@ pub(super) fn stop(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan, 
 }
 
 /// The resource's own target role, as far as the status shows it. The preview has the exact value.
-fn own_role(found: &Found<'_>, situation: super::Situation<'_>) -> Option<Text> {
+fn own_role(found: &FoundResource<'_>, situation: super::Situation<'_>) -> Option<Text> {
     let own = match found.root {
         Resource::Clone(set) => set.target.as_ref(),
         _ => found.member.and_then(|member| member.target.as_ref()),
@@ -114,7 +114,7 @@ fn own_role(found: &Found<'_>, situation: super::Situation<'_>) -> Option<Text> 
 }
 
 /// Demotes all instances of a promotable clone. They keep running.
-pub(super) fn demote(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan, Refusal> {
+pub(super) fn demote(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<ActionPlan, Refusal> {
     let (id, stopped) = begin(&mut draft, resource)?;
     let situation = draft.situation;
     let found = draft.find(&id)?;
@@ -131,7 +131,7 @@ pub(super) fn demote(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan
     draft.warn(format!("{id} stays demoted; to allow promotion again: resource promote {id}"));
     let demoted = Expect::ToldToDemote(id.clone(), true);
     let word = target_role(&Role::Unpromoted, situation);
-    draft.change(format!("demote {id}"), Change::meta(&id, TARGET_ROLE, Some(&word)), vec![demoted]);
+    draft.change(format!("demote {id}"), ConfigChange::meta(&id, TARGET_ROLE, Some(&word)), vec![demoted]);
     let gone: Vec<Expect> = promoted.into_iter().map(|node| Expect::Promoted(id.clone(), node, false)).collect();
     draft.wait(
         format!("until no instance of {id} is promoted"),
@@ -145,7 +145,11 @@ pub(super) fn demote(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan
 }
 
 /// Restores the target role of a resource.
-pub(super) fn put_back(mut draft: Draft<'_>, resource: &ResourceId, role: Option<&Text>) -> Result<Plan, Refusal> {
+pub(super) fn put_back(
+    mut draft: PlanDraft<'_>,
+    resource: &ResourceId,
+    role: Option<&Text>,
+) -> Result<ActionPlan, Refusal> {
     let (id, stopped) = begin(&mut draft, resource)?;
     let situation = draft.situation;
     let found = draft.find(&id)?;
@@ -169,7 +173,7 @@ pub(super) fn put_back(mut draft: Draft<'_>, resource: &ResourceId, role: Option
         || format!("remove target-role of {id}"),
         |role| format!("set target-role of {id} back to {role}"),
     );
-    draft.change(description, Change::meta(&id, TARGET_ROLE, role.map(|role| &**role)), states.clone());
+    draft.change(description, ConfigChange::meta(&id, TARGET_ROLE, role.map(|role| &**role)), states.clone());
     states.push(after.clone());
     draft.wait(format!("until {}", after.description()), states, format!("the target-role of {id} stays restored"));
     draft.expected.push(after);
@@ -183,12 +187,12 @@ pub(super) fn put_back(mut draft: Draft<'_>, resource: &ResourceId, role: Option
 }
 
 /// Stops a resource, then restores its target role.
-pub(super) fn restart(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Plan, Refusal> {
+pub(super) fn restart(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<ActionPlan, Refusal> {
     let (id, stopped) = begin(&mut draft, resource)?;
     let situation = draft.situation;
     if stopped {
         draft.refuse(format!("{id} is disabled (target-role=Stopped)"), format!("resource start {id}"));
-    } else if Expect::Stopped(id.clone()).holds(situation) == Held::Yes {
+    } else if Expect::Stopped(id.clone()).holds(situation) == ExpectResult::Yes {
         draft.refuse(
             format!("{id} does not run"),
             format!("check its failures, then press c, or: crm_resource --cleanup -r {id}"),
@@ -203,24 +207,24 @@ pub(super) fn restart(mut draft: Draft<'_>, resource: &ResourceId) -> Result<Pla
     }
     draft.change(
         format!("stop {id}"),
-        Change::meta(&id, TARGET_ROLE, Some("Stopped")),
+        ConfigChange::meta(&id, TARGET_ROLE, Some("Stopped")),
         vec![Expect::ToldToStop(id.clone(), true)],
     );
     draft.wait(format!("until {id} is stopped"), vec![gone], format!("{id} is started again at once"));
     if let Some(step) = draft.steps.last_mut() {
-        step.leaves = Some(Left::TargetRole { resource: id.clone(), before: before.clone() });
+        step.leaves = Some(TemporaryChange::TargetRole { resource: id.clone(), before: before.clone() });
     }
     let argv = native::meta(&id, TARGET_ROLE, before.as_deref());
     let started = vec![Expect::ToldToStop(id.clone(), false)];
-    let start = Step::new(format!("start {id} again"), argv, Guard::Always, started);
-    draft.steps.push(Step { bumps: 1, releases: true, ..start });
+    let start = ActionStep::new(format!("start {id} again"), argv, Guard::Always, started);
+    draft.steps.push(ActionStep { bumps: 1, releases: true, ..start });
     draft.wait(format!("until {id} runs again"), vec![runs.clone()], format!("{id} still starts"));
     draft.expected.push(runs);
-    draft.request = Request::Copy(vec![
-        Change::meta(&id, TARGET_ROLE, Some("Stopped")).on_copy,
-        Item::Plan(Vec::new()),
-        Change::meta(&id, TARGET_ROLE, before.as_deref()).on_copy,
-        Item::Plan(Vec::new()),
+    draft.request = PreviewRequest::Copy(vec![
+        ConfigChange::meta(&id, TARGET_ROLE, Some("Stopped")).on_copy,
+        PreviewStep::Plan(Vec::new()),
+        ConfigChange::meta(&id, TARGET_ROLE, before.as_deref()).on_copy,
+        PreviewStep::Plan(Vec::new()),
     ]);
     draft.finish(Undo::No("a restart has nothing to undo".to_owned()))
 }

@@ -1,16 +1,16 @@
 //! The checks that the runner needs for the steps of a plan, from the state of the cluster.
 
-use super::super::basis::Moved;
+use super::super::basis::BasisChange;
 use super::super::catalog::QUICK;
 use super::super::command::native;
-use super::super::expect::{Expect, Held};
+use super::super::expect::{Expect, ExpectResult};
 use super::super::intent::list;
-use super::super::journal::Left;
-use super::super::plan::{At, Guard, Step};
+use super::super::journal::TemporaryChange;
+use super::super::plan::{ActionStep, Guard, StepNode};
 use super::super::situation::Situation;
-use super::verifier::{Judge, late, missing};
+use super::verifier::{Verifier, late, missing};
 use crate::observe::read_revision;
-use crate::steps::{Checks, Ended, Gate, Waited};
+use crate::steps::{Checks, Gate, JobResult, WaitState};
 use crate::wire::{Argv, NodeKey, Stamp};
 
 /// The exit codes of `cibadmin --create` if the id exists already (1.1: errno; 2.0 and later: its own codes).
@@ -18,12 +18,12 @@ const EXISTS: [u8; 3] = [17, 76, 108];
 
 /// The checks of the steps: the verifier of the plan, and the cluster at a moment.
 pub(super) struct StepChecks<'a> {
-    pub(super) judge: &'a mut Judge,
+    pub(super) judge: &'a mut Verifier,
     pub(super) situation: Situation<'a>,
 }
 
 impl StepChecks<'_> {
-    fn step(&self, at: usize) -> Option<&Step> {
+    fn step(&self, at: usize) -> Option<&ActionStep> {
         self.judge.plan.steps.get(at)
     }
 
@@ -36,14 +36,14 @@ impl StepChecks<'_> {
         }
     }
 
-    fn moved(&mut self, moved: Vec<Moved>) -> Gate<Argv> {
+    fn moved(&mut self, moved: Vec<BasisChange>) -> Gate<Argv> {
         let message = format!("unexpected change during the action: {}", list(&moved));
         self.judge.moved = Some(moved);
         Gate::Shut(message)
     }
 
     /// The changed facts, among those that a step relies on.
-    fn facts_moved(&self, at: usize) -> Vec<Moved> {
+    fn facts_moved(&self, at: usize) -> Vec<BasisChange> {
         match self.step(at).map(|step| &step.guard) {
             Some(Guard::Unchanged(keys)) => self.judge.plan.basis.moved(keys, self.situation),
             Some(Guard::Holds(_) | Guard::Always) | None => Vec::new(),
@@ -54,12 +54,12 @@ impl StepChecks<'_> {
     fn states_hold(&self, states: &[Expect], effect: &[Expect]) -> Gate<Argv> {
         for state in states {
             match state.holds(self.situation) {
-                Held::Yes => {}
-                Held::No(instead) => return Gate::Shut(format!("unexpected state: {instead}")),
-                Held::Unknown(why) => return Gate::Unknown(why),
+                ExpectResult::Yes => {}
+                ExpectResult::No(instead) => return Gate::Shut(format!("unexpected state: {instead}")),
+                ExpectResult::Unknown(why) => return Gate::Unknown(why),
             }
         }
-        let done = !effect.is_empty() && effect.iter().all(|state| state.holds(self.situation) == Held::Yes);
+        let done = !effect.is_empty() && effect.iter().all(|state| state.holds(self.situation) == ExpectResult::Yes);
         if done { Gate::Skip(None) } else { Gate::Open }
     }
 }
@@ -70,7 +70,7 @@ impl Checks<Argv> for StepChecks<'_> {
     }
 
     fn node(&mut self, step: usize, tries: u32) -> Option<NodeKey> {
-        if let At::Node(name) = &self.step(step)?.at {
+        if let StepNode::Node(name) = &self.step(step)?.at {
             return self.situation.key_of(name).filter(|_| tries == 0);
         }
         let found = self.judge.choose_node(self.situation);
@@ -83,7 +83,7 @@ impl Checks<Argv> for StepChecks<'_> {
             let message = "the constraint with this id is not from this action: not removed";
             return Gate::Skip(Some(message.to_owned()));
         }
-        if let Some(Step { guard: Guard::Holds(states), effect, .. }) = self.step(step) {
+        if let Some(ActionStep { guard: Guard::Holds(states), effect, .. }) = self.step(step) {
             return self.states_hold(states, effect);
         }
         let moved = self.facts_moved(step);
@@ -96,7 +96,7 @@ impl Checks<Argv> for StepChecks<'_> {
         }
     }
 
-    fn answered(&mut self, step: usize, end: &Ended<'_>) -> Gate<Argv> {
+    fn answered(&mut self, step: usize, end: &JobResult<'_>) -> Gate<Argv> {
         let Some(found) = read_revision(end.stdout).filter(|_| end.exit.success()) else {
             return Gate::Unknown(format!("CIB version unknown: {}", end.summary()));
         };
@@ -115,21 +115,21 @@ impl Checks<Argv> for StepChecks<'_> {
 
     fn holds(&mut self, step: usize) -> Option<bool> {
         let effects = self.step(step).into_iter().flat_map(|step| &step.effect);
-        let held: Vec<Held> = effects.map(|effect| effect.holds(self.situation)).collect();
-        if held.iter().all(|held| *held == Held::Yes) {
+        let held: Vec<ExpectResult> = effects.map(|effect| effect.holds(self.situation)).collect();
+        if held.iter().all(|held| *held == ExpectResult::Yes) {
             return Some(true);
         }
-        let is_known = self.situation.is_fresh() && !held.iter().any(|held| matches!(held, Held::Unknown(_)));
+        let is_known = self.situation.is_fresh() && !held.iter().any(|held| matches!(held, ExpectResult::Unknown(_)));
         is_known.then_some(false)
     }
 
-    fn waited(&mut self, step: usize, since: Stamp) -> Waited {
+    fn waited(&mut self, step: usize, since: Stamp) -> WaitState {
         let (judge, situation) = (&*self.judge, self.situation);
         let Some(wait) = judge.plan.steps.get(step).and_then(|step| step.wait.as_ref()) else {
-            return Waited::Over(None);
+            return WaitState::Over(None);
         };
         if situation.now.since(since) < wait.at_least {
-            return Waited::Not;
+            return WaitState::Not;
         }
         let missing = missing(&wait.until, situation);
         let last = step + 1 == judge.plan.steps.len();
@@ -138,16 +138,16 @@ impl Checks<Argv> for StepChecks<'_> {
             return judge.reached(since, situation);
         }
         if let Some(stuck) = judge.stuck(since, &wait.until, situation) {
-            return Waited::Failed(stuck);
+            return WaitState::Failed(stuck);
         }
         let (at_most, is_there) = (judge.at_most(step), missing.is_empty());
         let over = situation.now.since(judge.synced.map_or(since, |synced| synced.max(since))) >= at_most;
         if is_there && (over || judge.is_still(since, situation.now)) {
-            Waited::Over(Some(format!("not as previewed: {}", list(&late(&judge.predicted_first, situation)))))
+            WaitState::Over(Some(format!("not as previewed: {}", list(&late(&judge.predicted_first, situation)))))
         } else if over {
-            Waited::Failed(format!("timeout: waited {} s {}; {}", at_most.as_secs(), wait.words, list(&missing)))
+            WaitState::Failed(format!("timeout: waited {} s {}; {}", at_most.as_secs(), wait.words, list(&missing)))
         } else {
-            Waited::Not
+            WaitState::Not
         }
     }
 
@@ -158,10 +158,10 @@ impl Checks<Argv> for StepChecks<'_> {
 
     fn stays(&mut self, step: usize, why: &str) -> (String, bool) {
         let left = || self.judge.plan.steps.iter().filter_map(|step| step.leaves.as_ref());
-        let leftovers = list(&left().map(Left::description).collect::<Vec<_>>());
+        let leftovers = list(&left().map(TemporaryChange::description).collect::<Vec<_>>());
         let by_hand = self.step(step).map_or_else(String::new, |step| step.argv.to_string());
         // A move is successful even if its constraint stays until it expires. A restart is not if the resource stays stopped.
-        let fails = left().any(|left| matches!(left, Left::TargetRole { .. }));
+        let fails = left().any(|left| matches!(left, TemporaryChange::TargetRole { .. }));
         (format!("not undone: {leftovers}: {why}; fix: {by_hand}"), fails)
     }
 }

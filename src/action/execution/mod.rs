@@ -9,23 +9,23 @@ use core::time::Duration;
 use super::catalog::QUICK;
 use super::command::native;
 use super::intent::{DrbdTask, Intent, list};
-use super::journal::Left;
-use super::plan::{At, Plan, Step};
+use super::journal::TemporaryChange;
+use super::plan::{ActionPlan, ActionStep, StepNode};
 use super::preview::Preview;
 use super::situation::Situation;
-use super::verdict::{Outcome, Verdict};
+use super::verdict::{ActionVerdict, Outcome};
 use crate::model::{NodeName, NodeState, Text};
 use crate::observe::read_why;
-use crate::steps::{self, Ended, GRACE, NEWS, Record, Run, RunTag};
+use crate::steps::{self, GRACE, JobResult, JournalRecord, NEWS, Run, RunTag};
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 use checks::StepChecks;
-pub use progress::Progress;
-use verifier::{Judge, late, missing};
+pub use progress::ExecutionProgress;
+use verifier::{Verifier, late, missing};
 
 /// A request of an execution.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Order {
+pub enum ExecutionOrder {
     /// Run a command, and pass its result to [`Execution::ran`].
     Run {
         /// Its tag.
@@ -40,13 +40,13 @@ pub enum Order {
         changes: bool,
     },
     /// Record a temporary change in the journal, before the next command is run.
-    Remember(Left),
+    Remember(TemporaryChange),
     /// Remove it from the journal: it was undone.
-    Forget(Left),
+    Forget(TemporaryChange),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-enum Stage {
+enum ExecutionStage {
     /// The steps are running.
     Steps,
     /// All steps are done; the result is checked.
@@ -58,7 +58,7 @@ enum Stage {
         tag: RunTag,
         since: Stamp,
     },
-    Ended(Verdict),
+    Ended(ActionVerdict),
 }
 
 /// How long previewed services may take once the required result is reached.
@@ -67,9 +67,9 @@ const SETTLE: Duration = Duration::from_secs(30);
 /// A running plan.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Execution {
-    judge: Judge,
+    judge: Verifier,
     run: Run<Argv>,
-    stage: Stage,
+    stage: ExecutionStage,
     began: Stamp,
     /// The node on which a command was running when its result was lost.
     lost_on: Option<NodeName>,
@@ -77,9 +77,9 @@ pub struct Execution {
 
 impl Execution {
     /// Starts a plan at `situation.now`.
-    pub fn start(plan: Plan, preview: &Preview, situation: Situation<'_>) -> (Self, Vec<Order>) {
+    pub fn start(plan: ActionPlan, preview: &Preview, situation: Situation<'_>) -> (Self, Vec<ExecutionOrder>) {
         let leaves = plan.steps.iter().position(|step| step.leaves.is_some());
-        let steps = plan.steps.iter().enumerate().map(|(at, step)| steps::Step {
+        let steps = plan.steps.iter().enumerate().map(|(at, step)| steps::RunStep {
             words: step.words.clone(),
             job: step.argv.clone(),
             after: at.checked_sub(1).into_iter().collect(),
@@ -89,14 +89,14 @@ impl Execution {
             undoes: leaves.filter(|_| step.releases),
         });
         let run = Run::new(steps.collect());
-        let judge = Judge::new(plan, preview, situation);
-        let mut execution = Self { judge, run, stage: Stage::Steps, began: situation.now, lost_on: None };
+        let judge = Verifier::new(plan, preview, situation);
+        let mut execution = Self { judge, run, stage: ExecutionStage::Steps, began: situation.now, lost_on: None };
         let orders = execution.go_on(situation, |run, checks| run.poll(checks));
         (execution, orders)
     }
 
     /// The plan.
-    pub fn plan(&self) -> &Plan {
+    pub fn plan(&self) -> &ActionPlan {
         &self.judge.plan
     }
 
@@ -111,25 +111,25 @@ impl Execution {
     }
 
     /// The verdict; `None`: still running.
-    pub fn verdict(&self) -> Option<&Verdict> {
-        if let Stage::Ended(verdict) = &self.stage { Some(verdict) } else { None }
+    pub fn verdict(&self) -> Option<&ActionVerdict> {
+        if let ExecutionStage::Ended(verdict) = &self.stage { Some(verdict) } else { None }
     }
 
     /// The current step, counted from 0; the number of steps once all are done.
     fn step(&self) -> usize {
-        self.run.stages().take_while(|stage| **stage == steps::Stage::Over).count()
+        self.run.stages().take_while(|stage| **stage == steps::StepStage::Over).count()
     }
 
     /// The node of the current step.
     fn node(&self, situation: Situation<'_>) -> Option<NodeName> {
         match &self.plan().steps.get(self.step())?.at {
-            At::Node(name) => Some(name.clone()),
-            At::Asked => situation.cluster.views().get(&self.judge.asked)?.name().cloned(),
+            StepNode::Node(name) => Some(name.clone()),
+            StepNode::Asked => situation.cluster.views().get(&self.judge.asked)?.name().cloned(),
         }
     }
 
     /// The steps that took effect.
-    fn done(&self) -> impl Iterator<Item = &Step> {
+    fn done(&self) -> impl Iterator<Item = &ActionStep> {
         self.run.done().filter_map(move |at| self.plan().steps.get(at))
     }
 
@@ -141,17 +141,17 @@ impl Execution {
         stdout: &[u8],
         stderr: &[u8],
         situation: Situation<'_>,
-    ) -> Vec<Order> {
+    ) -> Vec<ExecutionOrder> {
         match &self.stage {
-            Stage::Steps => {
+            ExecutionStage::Steps => {
                 if *exit == Exit::Lost {
                     self.lost_on = self.node(situation);
                 }
                 let message = complaint(stdout, stderr);
-                let end = Ended { exit, stdout, message: &message };
+                let end = JobResult { exit, stdout, message: &message };
                 self.go_on(situation, |run, checks| run.ended(tag, &end, checks))
             }
-            Stage::Diagnosing { tag: due, .. } if *due == tag => {
+            ExecutionStage::Diagnosing { tag: due, .. } if *due == tag => {
                 if exit.success() {
                     self.run.notes.extend(read_why(stdout).into_iter().map(|reason| reason.to_string()));
                 }
@@ -164,26 +164,26 @@ impl Execution {
     }
 
     /// Continues after an update of the model, or after some time.
-    pub fn poll(&mut self, situation: Situation<'_>) -> Vec<Order> {
+    pub fn poll(&mut self, situation: Situation<'_>) -> Vec<ExecutionOrder> {
         let mut orders = Vec::new();
         self.latch(situation);
         self.judge.before.outlived(situation);
         match &self.stage {
-            Stage::Steps => orders = self.go_on(situation, |run, checks| run.poll(checks)),
-            Stage::Settling { .. } => self.settle(situation, &mut orders),
-            Stage::Diagnosing { since, .. } if situation.now.since(*since) >= QUICK + GRACE => {
+            ExecutionStage::Steps => orders = self.go_on(situation, |run, checks| run.poll(checks)),
+            ExecutionStage::Settling { .. } => self.settle(situation, &mut orders),
+            ExecutionStage::Diagnosing { since, .. } if situation.now.since(*since) >= QUICK + GRACE => {
                 self.finish(situation);
             }
-            Stage::Diagnosing { .. } | Stage::Ended(_) => {}
+            ExecutionStage::Diagnosing { .. } | ExecutionStage::Ended(_) => {}
         }
         orders
     }
 
-    /// Cancels as soon as it is safe. No effect while [`Progress::cancel_leaves`] is `None`.
-    pub fn cancel(&mut self, situation: Situation<'_>) -> Vec<Order> {
+    /// Cancels as soon as it is safe. No effect while [`ExecutionProgress::cancel_leaves`] is `None`.
+    pub fn cancel(&mut self, situation: Situation<'_>) -> Vec<ExecutionOrder> {
         let mut orders = Vec::new();
         let Some(leaves) = self.progress(situation.now).cancel_leaves else { return orders };
-        if let Stage::Settling { .. } = self.stage {
+        if let ExecutionStage::Settling { .. } = self.stage {
             self.run.cancelled = Some(leaves);
             self.conclude(situation, &mut orders);
             return orders;
@@ -195,10 +195,10 @@ impl Execution {
     fn go_on(
         &mut self,
         situation: Situation<'_>,
-        go: impl FnOnce(&mut Run<Argv>, &mut StepChecks<'_>) -> Vec<steps::Order<Argv>>,
-    ) -> Vec<Order> {
+        go: impl FnOnce(&mut Run<Argv>, &mut StepChecks<'_>) -> Vec<steps::RunOrder<Argv>>,
+    ) -> Vec<ExecutionOrder> {
         let orders = go(&mut self.run, &mut StepChecks { judge: &mut self.judge, situation });
-        let mut orders: Vec<Order> = orders.into_iter().filter_map(|order| self.order(order)).collect();
+        let mut orders: Vec<ExecutionOrder> = orders.into_iter().filter_map(|order| self.order(order)).collect();
         if !self.run.is_over() {
             return orders;
         }
@@ -206,7 +206,7 @@ impl Execution {
             Some(moved) if !self.has_begun() => self.end(Outcome::Moved(moved), Vec::new(), situation.now),
             _ if self.run.is_stopped() => self.conclude(situation, &mut orders),
             _ => {
-                self.stage = Stage::Settling { since: situation.now };
+                self.stage = ExecutionStage::Settling { since: situation.now };
                 self.settle(situation, &mut orders);
             }
         }
@@ -214,18 +214,18 @@ impl Execution {
     }
 
     /// Translates an order of the runner. Of its journal, only temporary changes are recorded.
-    fn order(&self, order: steps::Order<Argv>) -> Option<Order> {
+    fn order(&self, order: steps::RunOrder<Argv>) -> Option<ExecutionOrder> {
         let left = |description: &str| {
             let mut steps = self.plan().steps.iter().filter(|step| step.words == description);
             steps.find_map(|step| step.leaves.clone())
         };
         match order {
-            steps::Order::Run { tag, node, job: argv, deadline, changes } => {
-                Some(Order::Run { tag, node, argv, deadline, changes })
+            steps::RunOrder::Run { tag, node, job: argv, deadline, changes } => {
+                Some(ExecutionOrder::Run { tag, node, argv, deadline, changes })
             }
-            steps::Order::Write(Record::Begins { step, .. }) => left(&step).map(Order::Remember),
-            steps::Order::Write(Record::Gone { step }) => left(&step).map(Order::Forget),
-            steps::Order::Write(Record::Done { .. }) => None,
+            steps::RunOrder::Write(JournalRecord::Begins { step, .. }) => left(&step).map(ExecutionOrder::Remember),
+            steps::RunOrder::Write(JournalRecord::Gone { step }) => left(&step).map(ExecutionOrder::Forget),
+            steps::RunOrder::Write(JournalRecord::Done { .. }) => None,
         }
     }
 
@@ -236,8 +236,8 @@ impl Execution {
         }
     }
 
-    fn settle(&mut self, situation: Situation<'_>, orders: &mut Vec<Order>) {
-        let Stage::Settling { since } = self.stage else { return };
+    fn settle(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) {
+        let ExecutionStage::Settling { since } = self.stage else { return };
         self.latch(situation);
         let missing = missing(&self.plan().expected, situation);
         let late = late(&self.judge.predicted, situation);
@@ -267,15 +267,15 @@ impl Execution {
     }
 
     /// Ends the action. If it failed, the cause is queried first.
-    fn conclude(&mut self, situation: Situation<'_>, orders: &mut Vec<Order>) {
+    fn conclude(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) {
         let about = self.plan().about.first().cloned().filter(|_| self.run.failed.is_some() && self.has_begun());
         if let Some(about) = about
             && self.judge.choose_node(situation)
         {
             let (tag, node) = (self.run.tag(), self.judge.asked.clone());
             let argv = native::why(&about, None);
-            orders.push(Order::Run { tag, node, argv, deadline: QUICK, changes: false });
-            self.stage = Stage::Diagnosing { tag, since: situation.now };
+            orders.push(ExecutionOrder::Run { tag, node, argv, deadline: QUICK, changes: false });
+            self.stage = ExecutionStage::Diagnosing { tag, since: situation.now };
             return;
         }
         self.finish(situation);
@@ -334,8 +334,8 @@ impl Execution {
             return None;
         }
         let next = self.run.done().last().map_or(0, |last| last + 1);
-        let command = |step: &Step| {
-            let node = if let At::Node(node) = &step.at { node } else { &plan.asked.1 };
+        let command = |step: &ActionStep| {
+            let node = if let StepNode::Node(node) = &step.at { node } else { &plan.asked.1 };
             format!("{node}# {}", step.argv)
         };
         let commands: Vec<String> = plan.steps.iter().skip(next).map(command).collect();
@@ -343,7 +343,7 @@ impl Execution {
     }
 
     fn end(&mut self, outcome: Outcome, notes: Vec<String>, now: Stamp) {
-        self.stage = Stage::Ended(Verdict { outcome, took: now.since(self.began), notes });
+        self.stage = ExecutionStage::Ended(ActionVerdict { outcome, took: now.since(self.began), notes });
     }
 }
 

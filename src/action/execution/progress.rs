@@ -1,14 +1,14 @@
 //! The progress of an execution, and the result of a cancel.
 
 use super::super::catalog::QUICK;
-use super::{Execution, SETTLE, Situation, Stage};
-use crate::model::Sync;
+use super::{Execution, ExecutionStage, SETTLE, Situation};
+use crate::model::Resync;
 use crate::steps::{self, LOST};
 use crate::wire::Stamp;
 
 /// The progress of an execution.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Progress {
+pub struct ExecutionProgress {
     /// The current step, counted from 0; the number of steps once all are done.
     pub step: usize,
     /// The current activity, as an imperative phrase.
@@ -23,23 +23,23 @@ pub struct Progress {
 
 impl Execution {
     /// The progress at `now`.
-    pub fn progress(&self, now: Stamp) -> Progress {
+    pub fn progress(&self, now: Stamp) -> ExecutionProgress {
         let at_most = self.judge.at_most(self.step());
         let (description, since, until, cancel) = match &self.stage {
-            Stage::Steps => self.progress_of_step(now),
-            Stage::Settling { since } => {
+            ExecutionStage::Steps => self.progress_of_step(now),
+            ExecutionStage::Settling { since } => {
                 let leaves = "completed steps stay in effect; the result is not checked";
                 ("check the result".to_owned(), *since, *since + at_most.max(SETTLE), Some(leaves.to_owned()))
             }
-            Stage::Diagnosing { since, .. } => ("query the cause".to_owned(), *since, *since + QUICK, None),
-            Stage::Ended(verdict) => (verdict.outcome.word().to_owned(), now, now, None),
+            ExecutionStage::Diagnosing { since, .. } => ("query the cause".to_owned(), *since, *since + QUICK, None),
+            ExecutionStage::Ended(verdict) => (verdict.outcome.word().to_owned(), now, now, None),
         };
         let cancel_leaves = cancel.filter(|_| !self.run.is_stopped());
-        Progress { step: self.step(), words: description, since, until, cancel_leaves }
+        ExecutionProgress { step: self.step(), words: description, since, until, cancel_leaves }
     }
 
     /// The resyncs or verifies that the action waits for, unless they are stalled.
-    pub fn syncs<'a>(&self, situation: Situation<'a>) -> Vec<&'a Sync> {
+    pub fn syncs<'a>(&self, situation: Situation<'a>) -> Vec<&'a Resync> {
         self.judge.syncs(situation)
     }
 
@@ -51,10 +51,10 @@ impl Execution {
         let stays = "completed steps stay in effect";
         let so_far = if self.has_begun() { stays } else { "nothing was changed" };
         match self.run.stages().nth(at) {
-            Some(steps::Stage::Asking { since, until, .. }) => {
+            Some(steps::StepStage::Asking { since, until, .. }) => {
                 ("check for changes since the preview".to_owned(), *since, *until, Some(so_far.to_owned()))
             }
-            Some(steps::Stage::Running { since, until, .. }) => {
+            Some(steps::StepStage::Running { since, until, .. }) => {
                 let description = step.map_or_else(String::new, |step| step.words.clone());
                 // An undo cannot be cancelled.
                 let leaves = step
@@ -62,22 +62,22 @@ impl Execution {
                     .map(|_| wait.map_or_else(|| stays.to_owned(), |wait| wait.cancel_leaves.clone()));
                 (description, *since, *until, leaves)
             }
-            Some(steps::Stage::Unsure { since, why, patience, .. }) => {
+            Some(steps::StepStage::Unsure { since, why, patience, .. }) => {
                 (format!("check whether it took effect: {why}"), *since, *since + *patience, None)
             }
-            Some(steps::Stage::Reaching { since, next, why }) if step.is_some_and(|step| !step.releases) => {
+            Some(steps::StepStage::Reaching { since, next, why }) if step.is_some_and(|step| !step.releases) => {
                 (format!("try again after a pause: {why}"), *since, *next, Some(so_far.to_owned()))
             }
-            Some(steps::Stage::Reaching { since, why, .. }) => {
+            Some(steps::StepStage::Reaching { since, why, .. }) => {
                 (format!("wait for a node to undo temporary changes: {why}"), *since, *since + LOST, None)
             }
-            Some(steps::Stage::Waiting { since }) => {
+            Some(steps::StepStage::Waiting { since }) => {
                 let description = wait.map_or_else(String::new, |wait| format!("wait {}", wait.words));
                 let leaves = wait.map(|wait| wait.cancel_leaves.clone());
                 let last = self.judge.synced.map_or(*since, |synced| synced.max(*since));
                 (description, *since, last + self.judge.at_most(at), leaves)
             }
-            Some(steps::Stage::Due | steps::Stage::Over) | None => (String::new(), now, now, None),
+            Some(steps::StepStage::Due | steps::StepStage::Over) | None => (String::new(), now, now, None),
         }
     }
 }

@@ -3,18 +3,18 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::super::basis::Moved;
-use super::super::expect::{Expect, Held, is_of};
+use super::super::basis::BasisChange;
+use super::super::expect::{Expect, ExpectResult, is_of};
 use super::super::intent::{DrbdTask, Intent};
 use super::super::lease::Lease;
-use super::super::plan::Plan;
+use super::super::plan::ActionPlan;
 use super::super::preview::Preview;
 use super::super::situation::Situation;
 use super::SETTLE;
 use crate::model::{
-    ConnectionState, Failure, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Sync, Text, units,
+    ConnectionState, Failure, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Text, units,
 };
-use crate::steps::{NEWS, Waited};
+use crate::steps::{NEWS, WaitState};
 use crate::wire::{NodeKey, Stamp};
 
 /// How long the cluster must be idle before hatui no longer waits for a previewed change. Pacemaker holds operations back on a
@@ -23,8 +23,8 @@ const STILL: Duration = Duration::from_secs(40);
 
 /// A plan and its observed effects.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Judge {
-    pub(super) plan: Plan,
+pub(super) struct Verifier {
+    pub(super) plan: ActionPlan,
     /// The previewed end state, and whether it was reached once: a returning node may change it again.
     pub(super) predicted: Vec<(Expect, bool)>,
     /// The previewed state before the last step.
@@ -36,21 +36,21 @@ pub(super) struct Judge {
     /// The step before which the version of the configuration was last compared.
     pub(super) revision_step: usize,
     /// The changes since the preview, or since a step.
-    pub(super) moved: Option<Vec<Moved>>,
+    pub(super) moved: Option<Vec<BasisChange>>,
     /// When the resync or verify that the action waits for was last seen running.
     pub(super) synced: Option<Stamp>,
-    pub(super) before: Before,
+    pub(super) before: PriorProblems,
 }
 
 /// Problems that existed before the action.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Before {
+pub(super) struct PriorProblems {
     failures: BTreeSet<(ResourceId, NodeName, Option<Text>)>,
     blocked: BTreeSet<ResourceId>,
     quorum: Option<bool>,
 }
 
-impl Before {
+impl PriorProblems {
     fn of(situation: Situation<'_>) -> Self {
         let failures = situation.status().into_iter().flat_map(|status| &status.failures);
         let blocked = situation.primitives().filter(|primitive| primitive.blocked == Some(true));
@@ -74,8 +74,8 @@ impl Before {
     }
 }
 
-impl Judge {
-    pub(super) fn new(plan: Plan, preview: &Preview, situation: Situation<'_>) -> Self {
+impl Verifier {
+    pub(super) fn new(plan: ActionPlan, preview: &Preview, situation: Situation<'_>) -> Self {
         let changed: BTreeSet<&ResourceId> = preview.changes().iter().map(|change| &change.resource).collect();
         let of = |placements: Option<Placement>| -> Vec<(Expect, bool)> {
             let placements = placements.into_iter().flatten().filter(|(id, _)| changed.contains(id));
@@ -90,7 +90,7 @@ impl Judge {
             revision_step: 0,
             moved: None,
             synced: None,
-            before: Before::of(situation),
+            before: PriorProblems::of(situation),
             plan,
         }
     }
@@ -124,12 +124,12 @@ impl Judge {
         // Before the last step, the end state may be reached only because nothing has happened yet.
         let in_the_end = self.predicted.iter_mut().filter(|_| last);
         for (expect, reached) in in_the_end.chain(&mut self.predicted_first) {
-            *reached |= expect.holds(situation) == Held::Yes;
+            *reached |= expect.holds(situation) == ExpectResult::Yes;
         }
     }
 
     /// The resyncs or verifies that the action waits for, unless they are stalled.
-    pub(super) fn syncs<'a>(&self, situation: Situation<'a>) -> Vec<&'a Sync> {
+    pub(super) fn syncs<'a>(&self, situation: Situation<'a>) -> Vec<&'a Resync> {
         let awaits = matches!(self.plan.intent, Intent::Drbd { task: DrbdTask::Verify, .. } | Intent::Resolve { .. });
         let volumes = self.replica(situation).filter(|_| awaits).into_iter().flat_map(|replica| &replica.volumes);
         volumes.flat_map(|volume| &volume.syncs).filter(|resync| resync.stalled(situation.now).is_none()).collect()
@@ -142,20 +142,20 @@ impl Judge {
     }
 
     /// The end of a wait whose states are reached. After a verify, it includes the result of the verify.
-    pub(super) fn reached(&self, since: Stamp, situation: Situation<'_>) -> Waited {
+    pub(super) fn reached(&self, since: Stamp, situation: Situation<'_>) -> WaitState {
         let (Intent::Drbd { task: DrbdTask::Verify, node, .. }, Some(replica)) =
             (&self.plan.intent, self.replica(situation))
         else {
-            return Waited::Over(None);
+            return WaitState::Over(None);
         };
         let pairs = replica.volumes.iter().flat_map(|volume| &volume.pairs);
         let mut results = pairs.filter(|pair| pair.a == *node || pair.b == *node).filter_map(|pair| pair.verified);
         if !replica.replicates(node) || results.any(|result| result.at >= since && result.found_kib.is_none()) {
-            return Waited::Failed(format!("verify of {} did not reach the end: connection lost", replica.name));
+            return WaitState::Failed(format!("verify of {} did not reach the end: connection lost", replica.name));
         }
         let kib = replica.volumes.iter().filter_map(|volume| volume.out_of_sync_kib).fold(0, u64::saturating_add);
         let note = || format!("{} differ between the copies; the findings have the fix", units::size(kib));
-        Waited::Over((kib > 0).then(note))
+        WaitState::Over((kib > 0).then(note))
     }
 
     /// Notes since when the cluster is idle. An idle cluster makes no further changes by itself.
@@ -185,7 +185,7 @@ impl Judge {
 
     /// Whether the status shows the constraint of the move.
     pub(super) fn is_lease_visible(&self, situation: Situation<'_>) -> bool {
-        self.lease().is_some_and(|lease| Expect::Leased(lease.clone()).holds(situation) == Held::Yes)
+        self.lease().is_some_and(|lease| Expect::Leased(lease.clone()).holds(situation) == ExpectResult::Yes)
     }
 
     /// Whether a constraint with the same id exists that is not from this move. An expired one does not count: the plan
@@ -295,8 +295,8 @@ fn given_up_again(since: Stamp, awaited: &[Expect], situation: Situation<'_>) ->
 /// The expected states that do not hold, or are unknown.
 pub(super) fn missing<'a>(expected: impl IntoIterator<Item = &'a Expect>, situation: Situation<'_>) -> Vec<String> {
     let instead = |expect: &Expect| match expect.holds(situation) {
-        Held::Yes => None,
-        Held::No(instead) | Held::Unknown(instead) => Some(instead),
+        ExpectResult::Yes => None,
+        ExpectResult::No(instead) | ExpectResult::Unknown(instead) => Some(instead),
     };
     expected.into_iter().filter_map(instead).collect()
 }

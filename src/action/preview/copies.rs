@@ -17,15 +17,15 @@
 use std::collections::BTreeSet;
 
 use crate::action::intent::{DrbdTask, Intent};
-use crate::action::plan::Plan;
-use crate::action::remark::{Level, Remark};
+use crate::action::plan::ActionPlan;
+use crate::action::remark::{Remark, RemarkLevel};
 use crate::action::situation::{Situation, done, is_drbd};
-use crate::model::{Change, ChangeKind, ConnectionState, DiskState, Doubt, DrbdName, NodeName, ReplicaSet};
+use crate::model::{Change, ChangeKind, ConnectionState, DiskState, DrbdName, NodeName, PromotionRisk, ReplicaSet};
 
 /// The level of a remark against a promotion.
-fn weight(intent: &Intent) -> Level {
+fn weight(intent: &Intent) -> RemarkLevel {
     match intent {
-        Intent::Move { .. } | Intent::Drbd { task: DrbdTask::Primary, .. } => Level::Refuse,
+        Intent::Move { .. } | Intent::Drbd { task: DrbdTask::Primary, .. } => RemarkLevel::Refuse,
         Intent::Fence(..)
         | Intent::Standby(..)
         | Intent::Maintenance(..)
@@ -40,7 +40,7 @@ fn weight(intent: &Intent) -> Level {
         | Intent::Demote(_)
         | Intent::Ban { .. }
         | Intent::Drbd { .. }
-        | Intent::Resolve { .. } => Level::Raise,
+        | Intent::Resolve { .. } => RemarkLevel::Raise,
     }
 }
 
@@ -56,23 +56,23 @@ fn leaving(intent: &Intent) -> &[NodeName] {
 
 /// The remarks against the promotions among these changes, with their level for this plan.
 pub(super) fn remarks<'a>(
-    plan: &Plan,
+    plan: &ActionPlan,
     changes: impl IntoIterator<Item = &'a Change>,
     situation: Situation<'_>,
 ) -> Vec<Remark> {
     let weight = weight(&plan.intent);
-    let was_raised = plan.remarks.iter().any(|remark| remark.level == Level::Raise);
+    let was_raised = plan.remarks.iter().any(|remark| remark.level == RemarkLevel::Raise);
     let leaving = leaving(&plan.intent).iter().filter(|_| was_raised);
     let warned: BTreeSet<&DrbdName> =
         leaving.flat_map(|node| situation.hangs_on(node)).map(|(name, ..)| name).collect();
     let mut raised = false;
     let weigh = |(name, mut remark): (Option<DrbdName>, Remark)| {
-        if remark.level == Level::Refuse {
+        if remark.level == RemarkLevel::Refuse {
             remark.level = weight;
         }
-        if remark.level == Level::Raise {
+        if remark.level == RemarkLevel::Raise {
             let again = raised || name.is_some_and(|name| warned.contains(&name));
-            remark.level = if again { Level::Warn } else { Level::Raise };
+            remark.level = if again { RemarkLevel::Warn } else { RemarkLevel::Raise };
             raised = true;
         }
         remark
@@ -99,7 +99,7 @@ pub(in crate::action) fn promotions<'a>(
             remarks.extend(copy_remark(replica, node).map(|remark| (Some(replica.name.clone()), remark)));
         } else if is_drbd(primitive) {
             let message = format!("{} would be promoted on {node}: its DRBD resource is unknown", change.resource);
-            remarks.push((None, Remark::new(Level::Warn, message)));
+            remarks.push((None, Remark::new(RemarkLevel::Warn, message)));
         }
     }
     remarks
@@ -127,14 +127,17 @@ fn alone(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
         is_alone && replica.older_end(end.tie).is_none()
     })?;
     let message = format!("{} on {node}: StandAlone, may be older than the copy on {}", replica.name, end.peer);
-    Some(Remark::new(Level::Raise, message).help(format!("connect it first: drbd connect {} {node}", replica.name)))
+    Some(
+        Remark::new(RemarkLevel::Raise, message)
+            .help(format!("connect it first: drbd connect {} {node}", replica.name)),
+    )
 }
 
 /// The remark on promoting the copy on a node that the operator chose.
 pub(in crate::action) fn chosen_copy(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
     let is_diskless = || replica.copies_on(node).any(|copy| copy.client);
     let message = || format!("{} on {node}: diskless, reads and writes go over the network", replica.name);
-    copy_remark(replica, node).or_else(|| is_diskless().then(|| Remark::new(Level::Warn, message())))
+    copy_remark(replica, node).or_else(|| is_diskless().then(|| Remark::new(RemarkLevel::Warn, message())))
 }
 
 /// The remark against promoting the copy on `node`; `None`: nothing is known against it.
@@ -142,24 +145,26 @@ fn copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
     let name = &replica.name;
     let Some(doubt) = replica.doubt(node) else { return alone(replica, node) };
     let (message, fix) = match doubt {
-        Doubt::New => (
+        PromotionRisk::New => (
             format!("{name} was never synchronized: no copy has valid data"),
             format!("on the node with the right data: drbdadm primary --force {name}"),
         ),
-        Doubt::NoData => (
+        PromotionRisk::NoData => (
             format!("{name} on {node}: diskless, not connected to an UpToDate copy"),
             format!("connect it: drbd connect {name} {node}"),
         ),
-        Doubt::NotUpToDate(disk, resync) => {
+        PromotionRisk::NotUpToDate(disk, resync) => {
             let progress = resync.map_or_else(String::new, |sync| format!(", SyncTarget{}", done(sync)));
             let word = disk.map_or("unknown", DiskState::word);
             (format!("{name} on {node}: disk {word}{progress}"), "wait until it is UpToDate".to_owned())
         }
-        Doubt::Split(connection) => (format!("{name}: copies differ (split brain)"), replica.way_out(connection)),
-        Doubt::Apart(used) => (
+        PromotionRisk::Split(connection) => {
+            (format!("{name}: copies differ (split brain)"), replica.way_out(connection))
+        }
+        PromotionRisk::Apart(used) => (
             format!("{name} on {node}: not connected to the copy in use on {used}, may be outdated"),
             format!("connect it and wait until it is UpToDate: drbd connect {name} {node}"),
         ),
     };
-    Some(Remark::new(Level::Refuse, message).help(fix))
+    Some(Remark::new(RemarkLevel::Refuse, message).help(fix))
 }

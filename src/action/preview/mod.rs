@@ -10,17 +10,19 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::intent::{Intent, Switch, list};
-use super::plan::{Plan, Request};
-use super::remark::{Level, Remark};
+use super::plan::{ActionPlan, PreviewRequest};
+use super::remark::{Remark, RemarkLevel};
 use super::situation::Situation;
 use crate::model::{
-    Afterwards, Change, ChangeKind, CibVersion, NodeName, Placement, Previewed, ResourceId, Role, SimulatedStep,
-    Simulation, Skeleton, Text, units,
+    Change, ChangeKind, CibVersion, NodeName, Placement, PreviewOutput, ResourceId, Role, SimulatedStatus,
+    SimulatedStep, Simulation, Skeleton, Text, units,
 };
 
-pub use super::change::{Item, Owner};
+pub use super::change::{Owner, PreviewStep};
 pub(super) use copies::{chosen_copy, copies_in_use, promotions};
 pub use interrupted::interrupted;
+
+pub use crate::compat::action_preview::*;
 pub(super) use placement::moved;
 
 /// The program that runs on a node; its contract is `PROTOCOL.md` beside it.
@@ -48,7 +50,7 @@ pub struct Preview {
 
 impl Preview {
     /// The preview from the output of the preview program.
-    pub fn of(previewed: Previewed) -> Self {
+    pub fn of(previewed: PreviewOutput) -> Self {
         let mut simulations = previewed.simulations.into_iter();
         let simulation = simulations.next();
         let second = simulations.next();
@@ -90,11 +92,11 @@ impl Preview {
 
     /// The placements of all resources in the end, by the last simulation.
     pub fn placements(&self) -> Option<Placement> {
-        self.afterwards().map(Afterwards::placements)
+        self.afterwards().map(SimulatedStatus::placements)
     }
 
     /// The cluster in the end; `None`: unknown.
-    fn afterwards(&self) -> Option<&Afterwards> {
+    fn afterwards(&self) -> Option<&SimulatedStatus> {
         if self.then_unknown.is_some() {
             return None;
         }
@@ -145,7 +147,7 @@ impl Preview {
 
     /// Whether any part of the resource of a move would run on the target, promoted if it is a promotable clone; `None`: no
     /// move, or unknown. The end of a split brain can be a move too.
-    fn arrives(&self, plan: &Plan, situation: Situation<'_>) -> Option<bool> {
+    fn arrives(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<bool> {
         let (resource, to) = match &plan.intent {
             Intent::Move { resource, to, .. } => (resource, to),
             Intent::Resolve { keep, .. } => (plan.about.first()?, keep),
@@ -180,11 +182,11 @@ impl Preview {
     }
 
     /// The remarks that follow from the preview.
-    pub fn remarks(&self, plan: &Plan, situation: Situation<'_>) -> Vec<Remark> {
+    pub fn remarks(&self, plan: &ActionPlan, situation: Situation<'_>) -> Vec<Remark> {
         let mut remarks = Vec::new();
         if let Some(why) = &self.missing {
             let message = format!("no preview from the cluster, only hatui's own checks: {why}");
-            remarks.push(Remark::new(Level::Raise, message));
+            remarks.push(Remark::new(RemarkLevel::Raise, message));
             return remarks;
         }
         let Some(simulation) = &self.simulation else { return remarks };
@@ -192,7 +194,7 @@ impl Preview {
             let meant = plan.intent.victim() == Some(node);
             if !meant {
                 let why = reason.as_ref().map_or_else(String::new, |reason| format!(": {reason}"));
-                remarks.push(Remark::new(Level::Raise, format!("side effect on {node}: {task}{why}")));
+                remarks.push(Remark::new(RemarkLevel::Raise, format!("side effect on {node}: {task}{why}")));
             }
         }
         let (down, absent) = self.down(situation);
@@ -207,20 +209,23 @@ impl Preview {
                 [] => format!("{names}: no node left to run on"),
                 nodes => format!("{names} down until {} is online again", units::joined(nodes, " or ")),
             };
-            remarks.push(Remark::new(Level::Note, message));
+            remarks.push(Remark::new(RemarkLevel::Note, message));
         }
         if !unmeant.is_empty() {
             let names = list(&unmeant);
-            remarks.push(Remark::new(Level::Raise, format!("{names} would stay down")));
+            remarks.push(Remark::new(RemarkLevel::Raise, format!("{names} would stay down")));
         }
         let absent: Vec<&ResourceId> = absent.iter().filter(|id| plan.is_about(id, situation)).collect();
         if !absent.is_empty() && plan.lets_run() {
             let names = list(&absent);
             let message = format!("{names} would still not run");
-            remarks.push(Remark::new(Level::Warn, message).help("check its failures and bans"));
+            remarks.push(Remark::new(RemarkLevel::Warn, message).help("check its failures and bans"));
         }
         for change in self.changes().iter().filter(|change| change.blocked) {
-            remarks.push(Remark::new(Level::Warn, format!("{} of {} is blocked", change.kind.word(), change.resource)));
+            remarks.push(Remark::new(
+                RemarkLevel::Warn,
+                format!("{} of {} is blocked", change.kind.word(), change.resource),
+            ));
         }
         let returns = self.returns(plan, situation);
         let moves = matches!(plan.intent, Intent::Move { .. });
@@ -231,7 +236,7 @@ impl Preview {
             if !back.is_empty() {
                 remarks.push(
                     Remark::new(
-                        Level::Warn,
+                        RemarkLevel::Warn,
                         format!("after the constraint is removed, the cluster would {}", back.join(", ")),
                     )
                     .help("keep the constraint, or put the other node in standby"),
@@ -253,21 +258,25 @@ impl Preview {
         {
             let message =
                 format!("the cluster would not promote DRBD on {keep}: another constraint or score prevents it");
-            remarks.push(Remark::new(Level::Refuse, message).help("see why (w)"));
+            remarks.push(Remark::new(RemarkLevel::Refuse, message).help("see why (w)"));
         }
         remarks
     }
 }
 
 /// The refusal of a move that would not bring its resource to the target.
-fn stays_away(plan: &Plan, situation: Situation<'_>) -> Remark {
+fn stays_away(plan: &ActionPlan, situation: Situation<'_>) -> Remark {
     if let Intent::Move { resource, to, .. } = &plan.intent
         && let Some(found) = situation.find(resource)
         && let Some(copy) = copies_in_use(situation, &found.serves_on(), to).into_iter().next()
     {
-        return Remark { level: Level::Refuse, words: format!("not possible yet: {}", copy.words), helps: copy.helps };
+        return Remark {
+            level: RemarkLevel::Refuse,
+            words: format!("not possible yet: {}", copy.words),
+            helps: copy.helps,
+        };
     }
-    Remark::new(Level::Refuse, "the cluster would not move it: another constraint or score keeps it there")
+    Remark::new(RemarkLevel::Refuse, "the cluster would not move it: another constraint or score keeps it there")
         .help("see why (w), or move the resource that it runs with")
 }
 
@@ -286,17 +295,17 @@ pub fn in_order(simulation: &Simulation) -> Vec<String> {
 }
 
 /// The remark on a last step that could not be simulated.
-fn then_unknown(plan: &Plan, why: &Text) -> Remark {
+fn then_unknown(plan: &ActionPlan, why: &Text) -> Remark {
     if matches!(plan.intent, Intent::Move { .. }) {
         let message = format!("unknown whether it moves back after the constraint is removed: {why}");
-        Remark::new(Level::Raise, message).help("keep the constraint")
+        Remark::new(RemarkLevel::Raise, message).help("keep the constraint")
     } else {
-        Remark::new(Level::Warn, format!("unknown where it starts again: {why}"))
+        Remark::new(RemarkLevel::Warn, format!("unknown where it starts again: {why}"))
     }
 }
 
 /// Primitives that are stopped on purpose, unmanaged ones, and fence devices, which need not run.
-fn kept_down(after: &Afterwards) -> BTreeSet<ResourceId> {
+fn kept_down(after: &SimulatedStatus) -> BTreeSet<ResourceId> {
     let mut kept = BTreeSet::new();
     for root in &after.resources {
         let whole = root.is_disabled();
@@ -332,7 +341,7 @@ pub fn phrase(change: &Change) -> String {
     }
 }
 
-impl Plan {
+impl ActionPlan {
     /// Whether the plan may start a resource.
     fn lets_run(&self) -> bool {
         match &self.intent {
@@ -349,16 +358,19 @@ impl Plan {
         let mut plan = self.informed(&preview.skeleton);
         // Without a preview, the plan is bound to the version that the nodes report.
         let reported = situation.cluster.state().partitions.first().and_then(|partition| partition.cib);
-        let version = preview.revision.or(reported.filter(|_| matches!(plan.request, Request::Copy(_))));
+        let version = preview.revision.or(reported.filter(|_| matches!(plan.request, PreviewRequest::Copy(_))));
         plan.basis.revision = version.map(|version| (version.admin_epoch, version.epoch));
         // A preview that is missing by design is no danger.
-        let remarks =
-            if matches!(plan.request, Request::None(_)) { Vec::new() } else { preview.remarks(&plan, situation) };
-        remarks.into_iter().fold(plan, Plan::with)
+        let remarks = if matches!(plan.request, PreviewRequest::None(_)) {
+            Vec::new()
+        } else {
+            preview.remarks(&plan, situation)
+        };
+        remarks.into_iter().fold(plan, ActionPlan::with)
     }
 
     /// Whether a remark refuses the plan.
     pub fn refused(&self) -> bool {
-        self.remarks.iter().any(|remark| remark.level == Level::Refuse)
+        self.remarks.iter().any(|remark| remark.level == RemarkLevel::Refuse)
     }
 }

@@ -2,14 +2,14 @@
 
 use super::{Preview, phrase};
 use crate::action::intent::Intent;
-use crate::action::plan::Plan;
-use crate::action::remark::{Level, Remark};
+use crate::action::plan::ActionPlan;
+use crate::action::remark::{Remark, RemarkLevel};
 use crate::action::situation::Situation;
 use crate::model::{Change, ChangeKind};
 
 impl Preview {
     /// The refusal of a move whose resource would be interrupted a second time; `None`: it stays, or this is unknown.
-    pub fn returns(&self, plan: &Plan, situation: Situation<'_>) -> Option<Remark> {
+    pub fn returns(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Remark> {
         let Intent::Move { resource, to, keep: false } = &plan.intent else { return None };
         let interrupts = |change: &&Change| {
             let harmless = matches!(
@@ -26,7 +26,7 @@ impl Preview {
         (!back.is_empty()).then(|| {
             let message = format!("after the temporary constraint is removed, the cluster would {}", back.join(", "));
             let fix = format!("keep the constraint: resource move-with-constraint {resource} {to}");
-            Remark::new(Level::Refuse, message).help(fix)
+            Remark::new(RemarkLevel::Refuse, message).help(fix)
         })
     }
 }

@@ -2,12 +2,12 @@
 
 mod verbs;
 
-use super::intent::{FenceAction, Intent, Of, Switch};
+use super::intent::{ActionTarget, FenceAction, Intent, Switch};
 use super::situation::Situation;
-use crate::model::{ConnectionState, DrbdName, LeftOver, Location, NodeName, ResourceId, Text};
+use crate::model::{ConnectionState, DrbdName, LeftoverKind, Location, NodeName, ResourceId, Text};
 
 use verbs::Arg::{Constraints, Maybe, Nodes};
-use verbs::{Arg, Entry, VERBS, Verb};
+use verbs::{Arg, VERBS, Verb, VerbEntry};
 
 /// Why a typed command is not an action.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -89,7 +89,7 @@ fn usage(name: &str, args: &[Arg]) -> String {
 }
 
 /// The command at the start of the words, and its arguments.
-fn verb<'a>(tokens: &'a [&'a str]) -> Option<(&'static Entry, &'a [&'a str])> {
+fn verb<'a>(tokens: &'a [&'a str]) -> Option<(&'static VerbEntry, &'a [&'a str])> {
     let best = VERBS.iter().filter_map(|entry| {
         let own: Vec<&str> = entry.0.split(' ').collect();
         let rest = tokens.get(own.len()..)?;
@@ -170,16 +170,16 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
         Verb::Manage(on) => Intent::Manage(resource(0).ok_or_else(missing)?, on),
         Verb::ResourceMaintenance(_) => {
             let on = on_off(1)?.unwrap_or(Switch::On);
-            Intent::Maintenance(vec![Of::Resource(resource(0).ok_or_else(missing)?)], on)
+            Intent::Maintenance(vec![ActionTarget::Resource(resource(0).ok_or_else(missing)?)], on)
         }
         Verb::Standby(on) => Intent::Standby(nodes(), on),
-        Verb::NodeMaintenance(on) => Intent::Maintenance(nodes().into_iter().map(Of::Node).collect(), on),
+        Verb::NodeMaintenance(on) => Intent::Maintenance(nodes().into_iter().map(ActionTarget::Node).collect(), on),
         Verb::ClusterMaintenance(on) => {
             let on = match on {
                 Some(on) => on,
                 None => on_off(0)?.ok_or_else(missing)?,
             };
-            Intent::Maintenance(vec![Of::Cluster], on)
+            Intent::Maintenance(vec![ActionTarget::Cluster], on)
         }
         Verb::Fence(action) => {
             let given_action = match operands.get(1).copied() {
@@ -268,16 +268,16 @@ fn is_held_back(resource: &ResourceId, situation: Situation<'_>) -> bool {
 }
 
 /// The target of a cleanup. A single argument may also be a node.
-fn of(resource: Option<ResourceId>, node: Option<NodeName>, situation: Situation<'_>) -> Of {
+fn of(resource: Option<ResourceId>, node: Option<NodeName>, situation: Situation<'_>) -> ActionTarget {
     match (resource, node) {
-        (None, _) => Of::Cluster,
-        (Some(resource), Some(node)) => Of::ResourceOn(resource, node),
+        (None, _) => ActionTarget::Cluster,
+        (Some(resource), Some(node)) => ActionTarget::ResourceOn(resource, node),
         (Some(resource), None) => {
             let node = NodeName::new(resource.as_str());
             if situation.find(&resource).is_none() && situation.state(&node).is_some() {
-                Of::Node(node)
+                ActionTarget::Node(node)
             } else {
-                Of::Resource(resource)
+                ActionTarget::Resource(resource)
             }
         }
     }
@@ -310,7 +310,7 @@ fn only_one(resource: &ResourceId, situation: Situation<'_>) -> Result<NodeName,
 /// clone.
 fn left_of(resource: &ResourceId, node: Option<&NodeName>, situation: Situation<'_>) -> Vec<Text> {
     let root = situation.find(resource).map(|found| found.root.id());
-    let left = |location: &Location| location.left_by_move().is_some_and(|kind| kind != LeftOver::DrbdHandler);
+    let left = |location: &Location| location.left_by_move().is_some_and(|kind| kind != LeftoverKind::DrbdHandler);
     let all = situation.locations().into_iter().flatten().filter(|location| left(location));
     all.filter(|location| {
         let of = location.resource.as_ref();

@@ -47,10 +47,10 @@ pub(super) enum Arg {
 use self::Arg::{Constraints, Drbd, How, Keep, Maybe, Node, Nodes, OnOff, Resource};
 
 /// A command: its words, action, arguments and description.
-pub(super) type Entry = (&'static str, Verb, &'static [Arg], &'static str);
+pub(super) type VerbEntry = (&'static str, Verb, &'static [Arg], &'static str);
 
 /// All commands: those of crmsh first, then of pcs, then hatui's own.
-pub(super) const VERBS: &[Entry] = &[
+pub(super) const VERBS: &[VerbEntry] = &[
     ("resource move", Verb::Move, &[Resource, Maybe(&Node)], "move a resource to a node"),
     ("resource migrate", Verb::Move, &[Resource, Maybe(&Node)], "move a resource to a node"),
     ("resource promote", Verb::Promote, &[Resource, Maybe(&Node)], "promote a clone instance on a node"),

@@ -10,7 +10,7 @@ use super::super::situation::Situation;
 use super::outcome::{outcome, placements_after, serving};
 use super::reasons::{blocked, failed, fencing, fewer_copies, services_down};
 use super::{Question, Votes, data};
-use crate::model::{Change, CibVersion, Item, NodeName, Placement, Previewed, ResourceId, Skeleton, Text, states};
+use crate::model::{Change, CibVersion, Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton, Text, states};
 
 states! {
     /// The result, from good to bad.
@@ -49,7 +49,7 @@ impl Outlook {
 }
 
 /// A reason for the answer, with the result by this reason alone. With [`Outlook::Fine`] it is for information only.
-pub type Reason = Remark<Outlook>;
+pub type AnswerReason = Remark<Outlook>;
 
 /// The result for a top-level resource: a primitive, group, clone or bundle.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -70,7 +70,7 @@ pub enum ResourceOutcome {
 
 /// A top-level resource, and the result for it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Service {
+pub struct ServiceOutcome {
     /// Its id.
     pub id: ResourceId,
     /// Whether it is a fence device, which is no service for users.
@@ -91,13 +91,13 @@ pub struct Answer {
     /// The nodes that would be fenced or shut down: name, action, reason.
     pub fences: Vec<(NodeName, Text, Option<Text>)>,
     /// The top-level resources, in the order of the configuration.
-    pub services: Vec<Service>,
+    pub services: Vec<ServiceOutcome>,
     /// The changes of primitives, by the simulation.
     pub changes: Vec<Change>,
     /// Whether the remaining nodes keep quorum; `None`: unknown, or not asked.
     pub quorum: Option<bool>,
     /// The reasons, most important first.
-    pub reasons: Vec<Reason>,
+    pub reasons: Vec<AnswerReason>,
     /// The sum of the operation timeouts; `None`: unknown.
     pub budget: Option<Duration>,
     /// The version of the simulated CIB; `None`: no simulation.
@@ -106,12 +106,16 @@ pub struct Answer {
 
 impl Answer {
     /// An answer without a simulation, from these reasons alone.
-    pub(in crate::action) fn of_reasons(question: Question, situation: Situation<'_>, reasons: Vec<Reason>) -> Self {
+    pub(in crate::action) fn of_reasons(
+        question: Question,
+        situation: Situation<'_>,
+        reasons: Vec<AnswerReason>,
+    ) -> Self {
         let untouched = reasons.iter().all(|reason| reason.level < Outlook::Degraded);
         let outcome = if untouched { ResourceOutcome::Unchanged } else { ResourceOutcome::Unknown };
         let roots = situation.status().into_iter().flat_map(|status| &status.resources);
         let now = situation.placements();
-        let services = roots.map(|root| Service { fate: outcome.clone(), ..service(root, &now) }).collect();
+        let services = roots.map(|root| ServiceOutcome { fate: outcome.clone(), ..service(root, &now) }).collect();
         let answer = Self {
             question,
             outlook: Outlook::Fine,
@@ -127,7 +131,12 @@ impl Answer {
     }
 
     /// The answer for a failure that the cluster does not detect.
-    pub(super) fn unnoticed(question: Question, id: &ResourceId, reason: Reason, situation: Situation<'_>) -> Self {
+    pub(super) fn unnoticed(
+        question: Question,
+        id: &ResourceId,
+        reason: AnswerReason,
+        situation: Situation<'_>,
+    ) -> Self {
         let root = situation.find(id).map(|found| found.root.id().clone());
         let unknown = reason.level == Outlook::Unknown;
         let mut answer = Self::of_reasons(question, situation, vec![reason]);
@@ -142,7 +151,7 @@ impl Answer {
     pub(in crate::action) fn unknown(question: Question, situation: Situation<'_>, why: &str) -> Self {
         let message = format!("no simulation from the cluster: {why}");
         let votes = Votes::without(situation, question.lost());
-        let mut reasons = vec![Reason::new(Outlook::Unknown, message)];
+        let mut reasons = vec![AnswerReason::new(Outlook::Unknown, message)];
         // Votes and copies do not need the simulation.
         if !question.lost().is_empty() {
             reasons.push(votes.reason());
@@ -156,7 +165,7 @@ impl Answer {
     /// The answer from the output of the preview program.
     pub(in crate::action) fn of(
         question: Question,
-        previewed: Previewed,
+        previewed: PreviewOutput,
         skeleton: &Skeleton,
         situation: Situation<'_>,
     ) -> Self {
@@ -179,8 +188,9 @@ impl Answer {
         let after = placements_after(simulation, &now, lost);
         let changes = simulation.changes.clone().unwrap_or_default();
         let roots = situation.status().into_iter().flat_map(|status| &status.resources);
-        let services: Vec<Service> =
-            roots.map(|root| Service { fate: outcome(root, &now, &after, &changes), ..service(root, &now) }).collect();
+        let services: Vec<ServiceOutcome> = roots
+            .map(|root| ServiceOutcome { fate: outcome(root, &now, &after, &changes), ..service(root, &now) })
+            .collect();
         let votes = Votes::without(situation, question.lost());
         let mut reasons = Vec::new();
         if !question.lost().is_empty() {
@@ -191,7 +201,7 @@ impl Answer {
         reasons.extend(services_down(&question, &services, situation));
         reasons.extend(fewer_copies(&services, &now, &after, &question, situation));
         reasons.extend(blocked(&changes, lost));
-        reasons.extend(promotions(&changes, situation).into_iter().map(|(_, remark)| Reason {
+        reasons.extend(promotions(&changes, situation).into_iter().map(|(_, remark)| AnswerReason {
             level: Outlook::Down,
             words: remark.words,
             helps: remark.helps,
@@ -199,7 +209,7 @@ impl Answer {
         if let Question::ResourceFails(id, node) = &question {
             reasons.extend(failed(id, node, simulation));
         }
-        reasons.extend(simulation.troubles.iter().map(|error| Reason::new(Outlook::Fine, error.to_string())));
+        reasons.extend(simulation.troubles.iter().map(|error| AnswerReason::new(Outlook::Fine, error.to_string())));
         let answer = Self {
             outlook: Outlook::Fine,
             fences: simulation.nodes.clone(),
@@ -216,7 +226,7 @@ impl Answer {
 
     /// The answer with more reasons.
     #[must_use]
-    pub(in crate::action) fn with(mut self, reasons: Vec<Reason>) -> Self {
+    pub(in crate::action) fn with(mut self, reasons: Vec<AnswerReason>) -> Self {
         self.reasons.extend(reasons);
         self.reasons.sort_by_key(|reason| core::cmp::Reverse(reason.level));
         self.outlook = self.reasons.first().map_or(Outlook::Fine, |reason| reason.level);
@@ -254,8 +264,8 @@ impl Answer {
 }
 
 /// A top-level resource in its current state.
-fn service(root: &Item, now: &Placement) -> Service {
+fn service(root: &Item, now: &Placement) -> ServiceOutcome {
     let mut fence_device = false;
     root.each_primitive(&mut |primitive| fence_device |= primitive.is_fence_device());
-    Service { id: root.id().clone(), fence_device, now: serving(root, now), fate: ResourceOutcome::Unknown }
+    ServiceOutcome { id: root.id().clone(), fence_device, now: serving(root, now), fate: ResourceOutcome::Unknown }
 }

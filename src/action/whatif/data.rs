@@ -2,21 +2,21 @@
 
 use super::super::intent::list;
 use super::super::situation::{Situation, done, is_drbd};
-use super::{Outlook, Reason};
+use super::{AnswerReason, Outlook};
 use crate::model::{DiskState, NodeName, ReplicaSet, ReplicaVolume};
 
 /// The reasons from DRBD if these nodes are lost.
-pub(in crate::action) fn without(situation: Situation<'_>, lost: &[NodeName]) -> Vec<Reason> {
+pub(in crate::action) fn without(situation: Situation<'_>, lost: &[NodeName]) -> Vec<AnswerReason> {
     let replicas = &situation.cluster.state().replicas;
     if replicas.is_empty() && situation.primitives().any(is_drbd) {
         let message = "state of the DRBD copies unknown";
-        return vec![Reason::new(Outlook::Unknown, message)];
+        return vec![AnswerReason::new(Outlook::Unknown, message)];
     }
     replicas.iter().flat_map(|replica| of_replica(replica, lost)).collect()
 }
 
-fn of_replica(replica: &ReplicaSet, lost: &[NodeName]) -> Vec<Reason> {
-    let mut reasons: Vec<Reason> = Vec::new();
+fn of_replica(replica: &ReplicaSet, lost: &[NodeName]) -> Vec<AnswerReason> {
+    let mut reasons: Vec<AnswerReason> = Vec::new();
     let many = replica.volumes.len() > 1;
     for volume in &replica.volumes {
         let name = if many { format!("{}/{}", replica.name, volume.number) } else { replica.name.to_string() };
@@ -25,7 +25,7 @@ fn of_replica(replica: &ReplicaSet, lost: &[NodeName]) -> Vec<Reason> {
     reasons
 }
 
-fn of_volume(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[NodeName]) -> Vec<Reason> {
+fn of_volume(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[NodeName]) -> Vec<AnswerReason> {
     let copies = || volume.copies.iter().filter(|copy| !copy.client);
     if !copies().any(|copy| lost.contains(&copy.node)) {
         return Vec::new();
@@ -36,15 +36,16 @@ fn of_volume(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[N
     match left.current.as_slice() {
         [] if rest.iter().any(|copy| copy.disk.is_none()) => {
             let message = format!("state of the remaining copies of {name} unknown");
-            reasons.push(Reason::new(Outlook::Unknown, message));
+            reasons.push(AnswerReason::new(Outlook::Unknown, message));
         }
         [] if !left.maybe_old.is_empty() => {
             let message =
                 format!("remaining copies of {name} are not connected and may be outdated: {}", list(&left.maybe_old));
-            reasons.push(Reason::new(Outlook::Down, message).help("connect them and wait until they are UpToDate"));
+            reasons
+                .push(AnswerReason::new(Outlook::Down, message).help("connect them and wait until they are UpToDate"));
         }
         [] if rest.is_empty() => {
-            reasons.push(Reason::new(Outlook::Down, format!("no copy of {name} would be left")));
+            reasons.push(AnswerReason::new(Outlook::Down, format!("no copy of {name} would be left")));
         }
         [] => {
             let is = |copy: &&crate::model::VolumeCopy| {
@@ -52,14 +53,14 @@ fn of_volume(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[N
             };
             let states: Vec<String> = rest.iter().map(is).collect();
             let message = format!("no UpToDate copy of {name} would be left: {}", list(&states));
-            reasons.push(Reason::new(Outlook::Down, message).help("wait until another copy is UpToDate"));
+            reasons.push(AnswerReason::new(Outlook::Down, message).help("wait until another copy is UpToDate"));
         }
         [one] => {
-            reasons.push(Reason::new(Outlook::Fine, format!("1 UpToDate copy of {name} left: {one}")));
+            reasons.push(AnswerReason::new(Outlook::Fine, format!("1 UpToDate copy of {name} left: {one}")));
         }
         more => {
             let message = format!("{} UpToDate copies of {name} left: {}", more.len(), list(more));
-            reasons.push(Reason::new(Outlook::Fine, message));
+            reasons.push(AnswerReason::new(Outlook::Fine, message));
         }
     }
     for resync in volume.resyncs() {
@@ -67,7 +68,7 @@ fn of_volume(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[N
         if source || target {
             let message =
                 format!("resync of {name} from {} to {}{} would stop", resync.source, resync.target, done(resync));
-            reasons.push(Reason::new(Outlook::Degraded, message).help("wait for the resync"));
+            reasons.push(AnswerReason::new(Outlook::Degraded, message).help("wait for the resync"));
         }
     }
     reasons

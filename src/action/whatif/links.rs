@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::intent::list;
 use super::super::situation::Situation;
-use super::{Answer, Outlook, Question, Reason, votes};
+use super::{Answer, AnswerReason, Outlook, Question, votes};
 use crate::model::{LinkState, NodeName};
 
 /// The answer for a link that is down between all nodes.
@@ -13,7 +13,7 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Answer {
     let rows = &situation.cluster.state().links;
     if rows.is_empty() {
         let message = "Corosync links unknown";
-        return Answer::of_reasons(question, situation, vec![Reason::new(Outlook::Unknown, message)]);
+        return Answer::of_reasons(question, situation, vec![AnswerReason::new(Outlook::Unknown, message)]);
     }
     let mut left: BTreeMap<(&NodeName, &NodeName), Vec<u32>> = BTreeMap::new();
     for row in rows {
@@ -28,16 +28,17 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Answer {
         match connected.as_slice() {
             [] => broken.push((*a, *b)),
             [one] => {
-                reasons.push(Reason::new(Outlook::Fine, format!("{a} and {b}: only link {one} left")));
+                reasons.push(AnswerReason::new(Outlook::Fine, format!("{a} and {b}: only link {one} left")));
             }
-            more => reasons.push(Reason::new(Outlook::Fine, format!("{a} and {b}: links {} left", list(more)))),
+            more => reasons.push(AnswerReason::new(Outlook::Fine, format!("{a} and {b}: links {} left", list(more)))),
         }
     }
     let mut kept = Some(true);
     if !broken.is_empty() {
         for (a, b) in &broken {
             let message = format!("{a} and {b}: no link left");
-            reasons.push(Reason::new(Outlook::Degraded, message).help("repair another link first, see `:quorum`"));
+            reasons
+                .push(AnswerReason::new(Outlook::Degraded, message).help("repair another link first, see `:quorum`"));
         }
         let nodes: BTreeSet<&NodeName> = left.keys().flat_map(|(a, b)| [*a, *b]).collect();
         let joined: Vec<(&NodeName, &NodeName)> =
@@ -66,10 +67,10 @@ fn parts(nodes: &BTreeSet<&NodeName>, joined: &[(&NodeName, &NodeName)]) -> Vec<
 }
 
 /// The reasons if some pairs do not reach each other, and whether any partition keeps quorum.
-fn partitioned(parts: &[Vec<NodeName>], situation: Situation<'_>) -> (Vec<Reason>, Option<bool>) {
+fn partitioned(parts: &[Vec<NodeName>], situation: Situation<'_>) -> (Vec<AnswerReason>, Option<bool>) {
     if parts.len() < 2 {
         let message = "Corosync needs a link between every pair: unknown which nodes would stay together";
-        return (vec![Reason::new(Outlook::Unknown, message)], None);
+        return (vec![AnswerReason::new(Outlook::Unknown, message)], None);
     }
     let mut reasons = Vec::new();
     let sides = votes::sides(situation, parts);
@@ -79,29 +80,29 @@ fn partitioned(parts: &[Vec<NodeName>], situation: Situation<'_>) -> (Vec<Reason
             Some(false) => format!("{side} would be a partition without quorum: it stops its services or is fenced"),
             None => format!("{side} would be a partition, quorum unknown: {}", votes.why),
         };
-        reasons.push(Reason::new(Outlook::Degraded, message));
+        reasons.push(AnswerReason::new(Outlook::Degraded, message));
     }
     let with = sides.iter().filter(|(_, votes)| votes.kept == Some(true)).count();
     let unknown = sides.iter().any(|(_, votes)| votes.kept.is_none());
     let kept = match with {
         0 if unknown => {
-            reasons.push(Reason::new(Outlook::Unknown, "unknown whether any partition keeps quorum"));
+            reasons.push(AnswerReason::new(Outlook::Unknown, "unknown whether any partition keeps quorum"));
             None
         }
         0 => {
-            reasons.push(Reason::new(Outlook::Down, "no partition keeps quorum: all services stop"));
+            reasons.push(AnswerReason::new(Outlook::Down, "no partition keeps quorum: all services stop"));
             Some(false)
         }
         1 => {
             let winner = sides.iter().find(|(_, votes)| votes.kept == Some(true)).map_or("", |(side, _)| side.as_str());
             let losers: Vec<&NodeName> = parts.iter().filter(|part| list(part) != winner).flatten().collect();
             let message = format!("{winner} would fence {} and recover the resources there", list(&losers));
-            reasons.push(Reason::new(Outlook::Degraded, message).help("see `hatui what-if node-down NODE…`"));
+            reasons.push(AnswerReason::new(Outlook::Degraded, message).help("see `hatui what-if node-down NODE…`"));
             Some(true)
         }
         _ => {
             let message = "several partitions keep quorum: they fence each other, the first one wins";
-            reasons.push(Reason::new(Outlook::Degraded, message));
+            reasons.push(AnswerReason::new(Outlook::Degraded, message));
             Some(true)
         }
     };

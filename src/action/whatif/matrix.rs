@@ -1,14 +1,14 @@
 //! A list of what-if questions, asked one at a time: a state machine without I/O.
 
-use super::super::preview::Item;
+use super::super::preview::PreviewStep;
 use super::super::situation::Situation;
 use super::reasons::busy;
-use super::{Answer, Outlook, Question, Way};
-use crate::model::{CibVersion, Previewed, Skeleton, Text};
+use super::{Answer, AnswerMethod, Outlook, Question};
+use crate::model::{CibVersion, PreviewOutput, Skeleton, Text};
 
 /// A question and its answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Row {
+pub struct MatrixRow {
     /// The question.
     pub question: Question,
     /// The answer; `None`: not asked yet.
@@ -17,7 +17,7 @@ pub struct Row {
 
 /// The pending question.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Out {
+enum PendingQuestion {
     /// The initial query: the changes that the cluster is about to make anyway, and the configuration.
     Ground,
     /// The question of a row.
@@ -27,8 +27,8 @@ enum Out {
 /// Questions and answers. At most one question is pending at a time, to keep the load on the cluster low.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Matrix {
-    rows: Vec<Row>,
-    out: Option<Out>,
+    rows: Vec<MatrixRow>,
+    out: Option<PendingQuestion>,
     skeleton: Option<Skeleton>,
     /// The changes that the cluster is about to make anyway.
     busy: Vec<String>,
@@ -42,7 +42,7 @@ impl Matrix {
     /// A list with these questions.
     pub fn new(questions: Vec<Question>) -> Self {
         Self {
-            rows: questions.into_iter().map(|question| Row { question, answer: None }).collect(),
+            rows: questions.into_iter().map(|question| MatrixRow { question, answer: None }).collect(),
             out: None,
             skeleton: None,
             busy: Vec::new(),
@@ -55,7 +55,7 @@ impl Matrix {
     /// The next input for the preview program; `None`: a question is pending, or all are answered.
     ///
     /// Questions that need no simulation are answered here.
-    pub fn next(&mut self, situation: Situation<'_>) -> Option<Vec<Item>> {
+    pub fn next(&mut self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
         if self.out.is_some() || self.cancelled {
             return None;
         }
@@ -63,16 +63,16 @@ impl Matrix {
         let skeleton = match &self.skeleton {
             Some(skeleton) => skeleton,
             None if needs_baseline => {
-                self.out = Some(Out::Ground);
-                return Some(vec![Item::Plan(Vec::new())]);
+                self.out = Some(PendingQuestion::Ground);
+                return Some(vec![PreviewStep::Plan(Vec::new())]);
             }
             None => &Skeleton::default(),
         };
         for (at, row) in self.rows.iter_mut().enumerate().filter(|(_, row)| row.answer.is_none()) {
             match row.question.way(situation, skeleton) {
-                Way::Known(answer) => row.answer = Some(*answer),
-                Way::Simulated(items) => {
-                    self.out = Some(Out::Row(at));
+                AnswerMethod::Known(answer) => row.answer = Some(*answer),
+                AnswerMethod::Simulated(items) => {
+                    self.out = Some(PendingQuestion::Row(at));
                     return Some(items);
                 }
             }
@@ -81,14 +81,14 @@ impl Matrix {
     }
 
     /// Takes the answer of the preview program to the pending question.
-    pub fn answered(&mut self, previewed: Previewed, situation: Situation<'_>) {
+    pub fn answered(&mut self, previewed: PreviewOutput, situation: Situation<'_>) {
         let Some(out) = self.out.take() else { return };
         if let (Some(before), Some(now)) = (self.revision, previewed.revision) {
             self.moved |= (before.admin_epoch, before.epoch) != (now.admin_epoch, now.epoch);
         }
         self.revision = self.revision.or(previewed.revision);
         match out {
-            Out::Ground => {
+            PendingQuestion::Ground => {
                 if let (Some(why), None) = (&previewed.failed, previewed.simulations.first()) {
                     self.give_up(&why.clone(), situation);
                     return;
@@ -96,7 +96,7 @@ impl Matrix {
                 self.busy = previewed.simulations.first().map(busy).unwrap_or_default();
                 self.skeleton = Some(previewed.skeleton);
             }
-            Out::Row(at) => {
+            PendingQuestion::Row(at) => {
                 let skeleton = self.skeleton.clone().unwrap_or_default();
                 if let Some(row) = self.rows.get_mut(at) {
                     row.answer = Some(super::answered(&row.question, previewed, &skeleton, situation));
@@ -147,13 +147,13 @@ impl Matrix {
     /// The pending question; `None`: none, or the initial query.
     pub fn asking(&self) -> Option<&Question> {
         match self.out? {
-            Out::Ground => None,
-            Out::Row(at) => self.rows.get(at).map(|row| &row.question),
+            PendingQuestion::Ground => None,
+            PendingQuestion::Row(at) => self.rows.get(at).map(|row| &row.question),
         }
     }
 
     /// The questions and answers, in order.
-    pub fn rows(&self) -> &[Row] {
+    pub fn rows(&self) -> &[MatrixRow] {
         &self.rows
     }
 

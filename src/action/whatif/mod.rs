@@ -12,16 +12,16 @@ mod votes;
 
 use std::collections::BTreeSet;
 
-pub use answer::{Answer, Outlook, Reason, ResourceOutcome, Service};
-pub use matrix::{Matrix, Row};
+pub use answer::{Answer, AnswerReason, Outlook, ResourceOutcome, ServiceOutcome};
+pub use matrix::{Matrix, MatrixRow};
 pub use reboot::interrupted;
 pub(super) use votes::Votes;
 
-use super::change::Change;
+use super::change::ConfigChange;
 use super::intent::list;
-use super::preview::Item;
+use super::preview::PreviewStep;
 use super::situation::Situation;
-use crate::model::{Item as Resource, NodeKind, NodeName, Previewed, Primitive, ResourceId, Role, Skeleton};
+use crate::model::{Item as Resource, NodeKind, NodeName, PreviewOutput, Primitive, ResourceId, Role, Skeleton};
 use crate::wire::NodeKey;
 
 pub use crate::compat::action_whatif::*;
@@ -41,9 +41,9 @@ pub enum Question {
 
 /// The way to answer a question.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Way {
+pub(super) enum AnswerMethod {
     /// By the preview program, with this input.
-    Simulated(Vec<Item>),
+    Simulated(Vec<PreviewStep>),
     /// Without a simulation.
     Known(Box<Answer>),
 }
@@ -70,7 +70,7 @@ impl Question {
     }
 
     /// The way to answer the question; `skeleton` is the configuration of the resources.
-    pub(super) fn way(&self, situation: Situation<'_>, skeleton: &Skeleton) -> Way {
+    pub(super) fn way(&self, situation: Situation<'_>, skeleton: &Skeleton) -> AnswerMethod {
         match self {
             Self::NodesDown(nodes) => {
                 let mut args: Vec<String> = Vec::new();
@@ -81,17 +81,21 @@ impl Question {
                 if let Some(kept) = Votes::without(situation, nodes).kept {
                     args.extend(["--quorum".to_owned(), if kept { "1" } else { "0" }.to_owned()]);
                 }
-                Way::Simulated(vec![Item::Plan(args)])
+                AnswerMethod::Simulated(vec![PreviewStep::Plan(args)])
             }
-            Self::LinkDown(number) => Way::Known(Box::new(links::answer(*number, situation))),
+            Self::LinkDown(number) => AnswerMethod::Known(Box::new(links::answer(*number, situation))),
             Self::ResourceFails(resource, node) => match monitor(situation, skeleton, resource, node) {
                 Ok(ms) => {
                     let spec = format!("{resource}_monitor_{ms}@{node}=7");
-                    Way::Simulated(vec![Item::Plan(vec!["--op-inject".to_owned(), spec])])
+                    AnswerMethod::Simulated(vec![PreviewStep::Plan(vec!["--op-inject".to_owned(), spec])])
                 }
-                Err(reason) => Way::Known(Box::new(Answer::unnoticed(self.clone(), resource, reason, situation))),
+                Err(reason) => {
+                    AnswerMethod::Known(Box::new(Answer::unnoticed(self.clone(), resource, reason, situation)))
+                }
             },
-            Self::Reboot(node) => Way::Simulated(vec![Change::standby(node, true).on_copy, Item::Plan(Vec::new())]),
+            Self::Reboot(node) => {
+                AnswerMethod::Simulated(vec![ConfigChange::standby(node, true).on_copy, PreviewStep::Plan(Vec::new())])
+            }
         }
     }
 }
@@ -102,14 +106,14 @@ fn monitor(
     skeleton: &Skeleton,
     resource: &ResourceId,
     node: &NodeName,
-) -> Result<u128, Reason> {
+) -> Result<u128, AnswerReason> {
     let here = situation.primitives().find(|primitive| primitive.id == *resource && primitive.on.contains(node));
     let Some(here) = here else {
-        return Err(Reason::new(Outlook::Unknown, format!("{resource} does not run on {node}")));
+        return Err(AnswerReason::new(Outlook::Unknown, format!("{resource} does not run on {node}")));
     };
     let Some(configured) = skeleton.resources.get(resource) else {
         let message = format!("monitor of {resource} unknown");
-        return Err(Reason::new(Outlook::Unknown, message));
+        return Err(AnswerReason::new(Outlook::Unknown, message));
     };
     // A monitor without a role applies to all roles that have no monitor of their own.
     let exact = |role: &Option<Role>| role.as_ref().is_some_and(|role| same_role(role, &here.role));
@@ -120,7 +124,7 @@ fn monitor(
     }
     let weight = if here.is_fence_device() { Outlook::Degraded } else { Outlook::Down };
     let message = format!("failure not detected: no monitor for {resource} in role {}", here.role);
-    Err(Reason::new(weight, message).help("configure a recurring monitor for this role"))
+    Err(AnswerReason::new(weight, message).help("configure a recurring monitor for this role"))
 }
 
 /// Whether a configured role matches the one in the status. Some versions show an unpromoted instance as `Started`.
@@ -245,7 +249,7 @@ pub fn link_down(situation: Situation<'_>, number: u32) -> Result<Question, Stri
 }
 
 /// The answer from the output of the preview program, with additional checks for a reboot.
-fn answered(question: &Question, previewed: Previewed, skeleton: &Skeleton, situation: Situation<'_>) -> Answer {
+fn answered(question: &Question, previewed: PreviewOutput, skeleton: &Skeleton, situation: Situation<'_>) -> Answer {
     let answer = Answer::of(question.clone(), previewed, skeleton, situation);
     match question {
         Question::Reboot(node) => reboot::judged(answer, node, situation),

@@ -6,7 +6,7 @@ use super::super::intent::list;
 use super::super::preview::phrase;
 use super::super::situation::Situation;
 use super::outcome::active;
-use super::{Outlook, Question, Reason, ResourceOutcome, Service, Votes};
+use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
 use crate::model::{Change, Item, NodeName, Placement, Primitive, ResourceId, Role, Simulation};
 
 /// Reasons about fencing: which nodes would be fenced, and whether it works.
@@ -15,13 +15,13 @@ pub(super) fn fencing(
     simulation: &Simulation,
     votes: &Votes,
     situation: Situation<'_>,
-) -> Vec<Reason> {
+) -> Vec<AnswerReason> {
     let mut reasons = Vec::new();
     let lost: &[NodeName] = if let Question::NodesDown(nodes) = question { nodes } else { &[] };
     for (node, task, why) in &simulation.nodes {
         if !lost.contains(node) {
             let why = why.as_ref().map_or_else(String::new, |why| format!(": {why}"));
-            reasons.push(Reason::new(Outlook::Degraded, format!("side effect on {node}: {task}{why}")));
+            reasons.push(AnswerReason::new(Outlook::Degraded, format!("side effect on {node}: {task}{why}")));
         }
     }
     if lost.is_empty() {
@@ -30,13 +30,13 @@ pub(super) fn fencing(
     let enabled = situation.status().and_then(|status| status.options.fencing_enabled);
     if enabled == Some(false) {
         let message = "fencing disabled: if a lost node still runs, services run twice";
-        reasons.push(Reason::new(Outlook::Degraded, message).help("configure fencing"));
+        reasons.push(AnswerReason::new(Outlook::Degraded, message).help("configure fencing"));
     } else if votes.kept != Some(false) {
         let spared: Vec<&NodeName> =
             lost.iter().filter(|node| !simulation.nodes.iter().any(|(fenced, ..)| fenced == *node)).collect();
         if !spared.is_empty() {
             let message = format!("{} would not be fenced", list(&spared));
-            reasons.push(Reason::new(Outlook::Degraded, message));
+            reasons.push(AnswerReason::new(Outlook::Degraded, message));
         }
         let failed: BTreeSet<&ResourceId> = situation
             .primitives()
@@ -48,7 +48,7 @@ pub(super) fn fencing(
                 "{} not working: if fencing fails, nothing is recovered",
                 list(&failed.into_iter().collect::<Vec<_>>())
             );
-            reasons.push(Reason::new(Outlook::Degraded, message).help("repair it first"));
+            reasons.push(AnswerReason::new(Outlook::Degraded, message).help("repair it first"));
         }
     }
     reasons
@@ -59,7 +59,11 @@ fn is_broken(device: &Primitive) -> bool {
 }
 
 /// Reasons about services that stay down.
-pub(super) fn services_down(question: &Question, services: &[Service], situation: Situation<'_>) -> Vec<Reason> {
+pub(super) fn services_down(
+    question: &Question,
+    services: &[ServiceOutcome],
+    situation: Situation<'_>,
+) -> Vec<AnswerReason> {
     let down = |fence: bool| -> Vec<&ResourceId> {
         let of =
             services.iter().filter(|service| service.fate == ResourceOutcome::Down && service.fence_device == fence);
@@ -68,25 +72,25 @@ pub(super) fn services_down(question: &Question, services: &[Service], situation
     let mut reasons = Vec::new();
     let (services_down, devices) = (down(false), down(true));
     if !services_down.is_empty() {
-        reasons.push(Reason::new(Outlook::Down, format!("stays down: {}", list(&services_down))));
+        reasons.push(AnswerReason::new(Outlook::Down, format!("stays down: {}", list(&services_down))));
     }
     if !devices.is_empty() {
         let left = super::members(situation).into_iter().filter(|node| !question.lost().contains(node)).count();
         // With one node left, there is no node to fence.
         let weight = if left > 1 { Outlook::Degraded } else { Outlook::Fine };
-        reasons.push(Reason::new(weight, format!("fence devices stay down: {}", list(&devices))));
+        reasons.push(AnswerReason::new(weight, format!("fence devices stay down: {}", list(&devices))));
     }
     reasons
 }
 
 /// Reasons about clones with fewer instances. Instances on lost nodes do not count.
 pub(super) fn fewer_copies(
-    services: &[Service],
+    services: &[ServiceOutcome],
     now: &Placement,
     after: &Placement,
     question: &Question,
     situation: Situation<'_>,
-) -> Vec<Reason> {
+) -> Vec<AnswerReason> {
     let mut reasons = Vec::new();
     let roots = situation.status().into_iter().flat_map(|status| &status.resources);
     for (root, service) in roots.zip(services) {
@@ -97,23 +101,23 @@ pub(super) fn fewer_copies(
         let beyond: Vec<&NodeName> = gone.iter().filter(|node| !question.lost().contains(node)).collect();
         if !beyond.is_empty() {
             let message = format!("{} loses its instance on {}", service.id, list(&beyond));
-            reasons.push(Reason::new(Outlook::Degraded, message));
+            reasons.push(AnswerReason::new(Outlook::Degraded, message));
         }
     }
     reasons
 }
 
 /// Reasons about blocked changes.
-pub(super) fn blocked(changes: &[Change], lost: &[NodeName]) -> Vec<Reason> {
+pub(super) fn blocked(changes: &[Change], lost: &[NodeName]) -> Vec<AnswerReason> {
     let stuck = changes.iter().filter(|change| {
         let at_lost = change.from.as_ref().is_some_and(|node| lost.contains(node));
         change.blocked && !at_lost
     });
-    stuck.map(|change| Reason::new(Outlook::Degraded, format!("blocked: {}", phrase(change)))).collect()
+    stuck.map(|change| AnswerReason::new(Outlook::Degraded, format!("blocked: {}", phrase(change)))).collect()
 }
 
 /// The reason if the cluster would not react to the failure of a primitive.
-pub(super) fn failed(id: &ResourceId, node: &NodeName, simulation: &Simulation) -> Option<Reason> {
+pub(super) fn failed(id: &ResourceId, node: &NodeName, simulation: &Simulation) -> Option<AnswerReason> {
     let touched = simulation.changes.iter().flatten().any(|change| change.resource == *id);
     let fenced = simulation.nodes.iter().any(|(fenced, ..)| fenced == node);
     if touched || fenced {
@@ -130,9 +134,9 @@ pub(super) fn failed(id: &ResourceId, node: &NodeName, simulation: &Simulation) 
     Some(match left {
         Some(true) => {
             let message = format!("the cluster would not recover {id}");
-            Reason::new(Outlook::Down, message).help("check its on-fail, maintenance and is-managed")
+            AnswerReason::new(Outlook::Down, message).help("check its on-fail, maintenance and is-managed")
         }
-        _ => Reason::new(
+        _ => AnswerReason::new(
             Outlook::Unknown,
             format!("no reaction of the cluster: unknown whether it counts {id} as failed"),
         ),

@@ -3,7 +3,7 @@
 use super::super::intent::list;
 use super::super::preview::{self, phrase};
 use super::super::situation::{Situation, done};
-use super::{Answer, Outlook, Question, Reason};
+use super::{Answer, AnswerReason, Outlook, Question};
 use crate::model::{NodeName, NodeState, ResourceId};
 
 /// The services that are interrupted by the standby before a reboot, each with its primitives; those that stay down are left out.
@@ -32,54 +32,55 @@ pub(super) fn judged(answer: Answer, node: &NodeName, situation: Situation<'_>) 
     let moved: Vec<String> = answer.changes.iter().map(phrase).collect();
     let message =
         if moved.is_empty() { "nothing moves".to_owned() } else { format!("the cluster would {}", moved.join(", ")) };
-    answer.with(vec![Reason::new(Outlook::Fine, message)])
+    answer.with(vec![AnswerReason::new(Outlook::Fine, message)])
 }
 
-fn own_state(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reason>) {
+fn own_state(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
     if !situation.is_fresh() {
         let message = "no current Pacemaker status";
-        reasons.push(Reason::new(Outlook::Unknown, message).help("wait until a node reports"));
+        reasons.push(AnswerReason::new(Outlook::Unknown, message).help("wait until a node reports"));
     }
     match situation.state(node) {
         None | Some(NodeState::Unknown) => {
-            reasons.push(Reason::new(Outlook::Unknown, format!("state of {node} unknown")));
+            reasons.push(AnswerReason::new(Outlook::Unknown, format!("state of {node} unknown")));
         }
         Some(state) if state.is_unclean() => {
             let message = format!("{node} is {}: the cluster waits for its fencing", state.word());
-            reasons.push(Reason::new(Outlook::Down, message));
+            reasons.push(AnswerReason::new(Outlook::Down, message));
         }
         Some(state) if !state.is_up() => {
             reasons.push(
-                Reason::new(Outlook::Down, format!("{node} is already {}", state.word())).help("bring it online first"),
+                AnswerReason::new(Outlook::Down, format!("{node} is already {}", state.word()))
+                    .help("bring it online first"),
             );
         }
         Some(_) => {}
     }
 }
 
-fn others(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reason>) {
+fn others(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
     for other in situation.nodes().into_iter().filter(|other| *other != node) {
         match situation.state(other) {
             Some(state) if state.is_unclean() => {
                 let message = format!("{other} is {}: it must be fenced first", state.word());
-                reasons.push(Reason::new(Outlook::Down, message).help("wait for the fencing"));
+                reasons.push(AnswerReason::new(Outlook::Down, message).help("wait for the fencing"));
             }
             Some(NodeState::Online) => {}
             Some(state) => {
                 let message = format!("{other} is {}: redundancy already reduced", state.word());
-                reasons.push(Reason::new(Outlook::Degraded, message).help("bring it online first"));
+                reasons.push(AnswerReason::new(Outlook::Degraded, message).help("bring it online first"));
             }
             None => {}
         }
     }
     let pending = situation.being_fenced();
     if !pending.is_empty() {
-        reasons.push(Reason::new(Outlook::Down, format!("fencing of {} pending", list(&pending))));
+        reasons.push(AnswerReason::new(Outlook::Down, format!("fencing of {} pending", list(&pending))));
     }
 }
 
 /// Reasons about resources that the cluster would not move away.
-fn left_alone(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reason>) {
+fn left_alone(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
     let here: Vec<_> = situation.primitives().filter(|primitive| primitive.on.contains(node)).collect();
     let whole = situation.status().and_then(|status| status.options.maintenance_mode) == Some(true);
     let own = situation.state(node) == Some(NodeState::Maintenance);
@@ -89,7 +90,7 @@ fn left_alone(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reaso
     if whole || own {
         let what = if whole { "the cluster".to_owned() } else { node.to_string() };
         let message = format!("{what} is in maintenance: resources on {node} go down and are not recovered");
-        reasons.push(Reason::new(Outlook::Down, message).help("end the maintenance first"));
+        reasons.push(AnswerReason::new(Outlook::Down, message).help("end the maintenance first"));
         return;
     }
     let mut unmanaged: Vec<_> =
@@ -97,16 +98,16 @@ fn left_alone(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reaso
     unmanaged.dedup();
     if !unmanaged.is_empty() {
         let message = format!("unmanaged, and not moved away: {}", list(&unmanaged));
-        reasons.push(Reason::new(Outlook::Down, message).help("manage it again, or stop it by hand"));
+        reasons.push(AnswerReason::new(Outlook::Down, message).help("manage it again, or stop it by hand"));
     }
 }
 
 /// Reasons about split brain and other resyncs.
-fn replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reason>) {
+fn replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
     for replica in &situation.cluster.state().replicas {
         if replica.split().is_some() {
             let message = format!("{}: copies differ (split brain)", replica.name);
-            reasons.push(Reason::new(Outlook::Down, message).help("resolve the split brain first"));
+            reasons.push(AnswerReason::new(Outlook::Down, message).help("resolve the split brain first"));
         }
         if let Some(resync) = replica.resyncs().find(|resync| !resync.is_of(node)) {
             let message = format!(
@@ -116,7 +117,7 @@ fn replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Reas
                 resync.target,
                 done(resync)
             );
-            reasons.push(Reason::new(Outlook::Degraded, message).help("wait for the resync"));
+            reasons.push(AnswerReason::new(Outlook::Degraded, message).help("wait for the resync"));
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::super::intent::list;
 use super::super::situation::Situation;
-use super::{Outlook, Reason};
+use super::{AnswerReason, Outlook};
 use crate::model::NodeName;
 
 /// The votes without some nodes.
@@ -79,7 +79,7 @@ impl Votes {
     }
 
     /// The votes as a reason.
-    pub(in crate::action) fn reason(&self) -> Reason {
+    pub(in crate::action) fn reason(&self) -> AnswerReason {
         let besides = if self.why.is_empty() { String::new() } else { format!(": {}", self.why) };
         let count = match (self.left, self.needed) {
             (Some(1), Some(needed)) => format!(" (1 vote left, {needed} needed)"),
@@ -87,12 +87,11 @@ impl Votes {
             _ => String::new(),
         };
         match self.kept {
-            Some(true) => Reason::new(Outlook::Fine, format!("quorum kept{count}{besides}")),
-            Some(false) => {
-                Reason::new(Outlook::Down, format!("quorum lost{count}{besides}")).help("bring more nodes online first")
-            }
+            Some(true) => AnswerReason::new(Outlook::Fine, format!("quorum kept{count}{besides}")),
+            Some(false) => AnswerReason::new(Outlook::Down, format!("quorum lost{count}{besides}"))
+                .help("bring more nodes online first"),
             None => {
-                let reason = Reason::new(Outlook::Unknown, format!("quorum unknown{count}{besides}"));
+                let reason = AnswerReason::new(Outlook::Unknown, format!("quorum unknown{count}{besides}"));
                 if self.left.is_none() { reason.help("see `hatui status` for the Corosync error") } else { reason }
             }
         }

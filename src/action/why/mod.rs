@@ -11,19 +11,21 @@ use std::collections::BTreeSet;
 use reasons::WhyContext;
 pub use reasons::{Cause, Reason};
 
-use super::preview::Item as Step;
-use super::situation::{Found, Situation};
-use crate::model::{CibVersion, Item, NodeName, Previewed, Primitive, ResourceId, Role, Score, Text};
+use super::preview::PreviewStep as Step;
+use super::situation::{FoundResource, Situation};
+use crate::model::{CibVersion, Item, NodeName, PreviewOutput, Primitive, ResourceId, Role, Score, Text};
+
+pub use crate::compat::action_why::*;
 
 /// The answer for one resource.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Why {
+pub struct WhyAnswer {
     /// The resource.
     pub resource: ResourceId,
     /// The UNCLEAN node that must be fenced before the resource recovers on another one; `None`: there is none.
     pub fencing: Option<NodeName>,
     /// Each node, in the order of the status.
-    pub nodes: Vec<Place>,
+    pub nodes: Vec<NodeAnswer>,
     /// The version of the CIB for the scores; `None`: no scores.
     pub revision: Option<CibVersion>,
     /// Why there are no scores.
@@ -32,11 +34,11 @@ pub struct Why {
 
 /// The answer for one node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Place {
+pub struct NodeAnswer {
     /// The node.
     pub node: NodeName,
     /// Whether the resource runs there, or could.
-    pub standing: Standing,
+    pub standing: PlacementStatus,
     /// The primitive for score and reasons: of a group, the first member that is not placed there.
     pub about: ResourceId,
     /// The scheduler's score of the node for this primitive; `None`: unknown.
@@ -49,7 +51,7 @@ pub struct Place {
 
 /// Whether a resource runs on a node, or could.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Standing {
+pub enum PlacementStatus {
     /// It runs there. If there are reasons, the cluster would stop or move it.
     Runs(Role),
     /// The cluster would start it there.
@@ -64,7 +66,7 @@ pub enum Standing {
     Unknown,
 }
 
-impl Standing {
+impl PlacementStatus {
     /// The value in JSON.
     pub fn word(&self) -> &'static str {
         match self {
@@ -84,7 +86,7 @@ pub fn question() -> Vec<String> {
 }
 
 /// The answer from the output of the preview program to [`question`]; `None`: no such resource.
-pub fn explain(situation: Situation<'_>, id: &ResourceId, previewed: &Previewed) -> Option<Why> {
+pub fn explain(situation: Situation<'_>, id: &ResourceId, previewed: &PreviewOutput) -> Option<WhyAnswer> {
     let found = situation.find(id)?;
     let context = WhyContext::new(situation, previewed);
     let order = in_order(&found);
@@ -97,11 +99,11 @@ pub fn explain(situation: Situation<'_>, id: &ResourceId, previewed: &Previewed)
         Some(why.unwrap_or_else(|| Text::new("crm_simulate printed no scores")))
     };
     let revision = previewed.revision.filter(|_| missing.is_none());
-    Some(Why { resource: id.clone(), fencing: awaited(situation, &found), nodes, revision, missing })
+    Some(WhyAnswer { resource: id.clone(), fencing: awaited(situation, &found), nodes, revision, missing })
 }
 
 /// The UNCLEAN node from which the resource recovers only after fencing.
-fn awaited(situation: Situation<'_>, found: &Found<'_>) -> Option<NodeName> {
+fn awaited(situation: Situation<'_>, found: &FoundResource<'_>) -> Option<NodeName> {
     let is_fenced = situation.status().is_some_and(|status| status.options.fencing_enabled != Some(false));
     let is_device = found.parts().iter().all(|part| part.is_fence_device());
     if !is_fenced || is_device || found.is_plain_clone() {
@@ -113,7 +115,7 @@ fn awaited(situation: Situation<'_>, found: &Found<'_>) -> Option<NodeName> {
 
 /// The primitives to check in order. The first one that is not placed on a node decides; a member of a group depends on those
 /// before it.
-fn in_order<'a>(found: &Found<'a>) -> Vec<&'a ResourceId> {
+fn in_order<'a>(found: &FoundResource<'a>) -> Vec<&'a ResourceId> {
     let members = match found.root {
         Item::Clone(set) => set.instances.first().map_or(&[][..], members_of),
         item => members_of(item),
@@ -136,7 +138,12 @@ fn members_of(item: &Item) -> &[Primitive] {
 }
 
 /// The answer for one node; `None`: the resource has no parts.
-fn place<'a>(context: &WhyContext<'a>, found: &Found<'a>, order: &[&ResourceId], node: &NodeName) -> Option<Place> {
+fn place<'a>(
+    context: &WhyContext<'a>,
+    found: &FoundResource<'a>,
+    order: &[&ResourceId],
+    node: &NodeName,
+) -> Option<NodeAnswer> {
     let is_there = if matches!(found.root, Item::Bundle(_)) {
         order.iter().any(|id| context.is_placed(id, node))
     } else {
@@ -148,22 +155,24 @@ fn place<'a>(context: &WhyContext<'a>, found: &Found<'a>, order: &[&ResourceId],
     let reasons = missing.map_or_else(Vec::new, |missing| context.reasons(found.root, missing, node, score));
     let kept_away = reasons.iter().any(|reason| !reason.cause.is_preference());
     let standing = match (role_on(found, node), missing) {
-        (Some(role), _) => Standing::Runs(role),
-        (None, None) => Standing::Starts,
-        (None, Some(_)) if kept_away => context.followed(&reasons, node).map_or(Standing::Away, Standing::Follows),
-        (None, Some(_)) if score.is_some() => Standing::Could,
-        (None, Some(_)) => Standing::Unknown,
+        (Some(role), _) => PlacementStatus::Runs(role),
+        (None, None) => PlacementStatus::Starts,
+        (None, Some(_)) if kept_away => {
+            context.followed(&reasons, node).map_or(PlacementStatus::Away, PlacementStatus::Follows)
+        }
+        (None, Some(_)) if score.is_some() => PlacementStatus::Could,
+        (None, Some(_)) => PlacementStatus::Unknown,
     };
     let unpromoted = if found.is_promotable() && context.is_placed(about, node) {
         context.unpromoted(found.root, about, node)
     } else {
         Vec::new()
     };
-    Some(Place { node: node.clone(), standing, about: about.clone(), score, reasons, unpromoted })
+    Some(NodeAnswer { node: node.clone(), standing, about: about.clone(), score, reasons, unpromoted })
 }
 
 /// The role of a resource on a node; `None`: it does not run there completely. Of a bundle, one replica is enough.
-fn role_on(found: &Found<'_>, node: &NodeName) -> Option<Role> {
+fn role_on(found: &FoundResource<'_>, node: &NodeName) -> Option<Role> {
     let here: Vec<&Primitive> = found.parts().iter().copied().filter(|part| part.on.contains(node)).collect();
     let all: BTreeSet<&ResourceId> = found.parts().iter().map(|part| &part.id).collect();
     let running: BTreeSet<&ResourceId> = here.iter().map(|part| &part.id).collect();

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 
 use crate::action::situation::Situation;
 use crate::model::{
-    Afterwards, Ban, ChangeKind, Colocation, Count, Item, LeftOver, Location, Member, NodeName, NodeScore, NodeState,
-    Placement, Previewed, Relations, ResourceId, Role, Score, Simulation, Stamped, Text, View,
+    Ban, ChangeKind, Colocation, Count, Item, LeftoverKind, Location, Member, NodeName, NodeScore, NodeState,
+    Placement, PreviewOutput, Relations, ResourceId, Role, Score, SimulatedStatus, Simulation, Stamped, Text, View,
 };
 
 /// A reason why a resource does not run on a node.
@@ -72,7 +72,7 @@ pub enum Cause {
         /// Whether it applies to the promoted role only.
         promoted: bool,
         /// Who left it behind; `None`: an administrator.
-        origin: Option<LeftOver>,
+        origin: Option<LeftoverKind>,
         /// Its minimum age; `None`: unknown.
         age: Option<Duration>,
     },
@@ -85,7 +85,7 @@ pub enum Cause {
         /// Its score, positive.
         score: Score,
         /// Who left it behind; `None`: an administrator.
-        origin: Option<LeftOver>,
+        origin: Option<LeftoverKind>,
     },
     /// Its stickiness keeps it on its current node.
     Sticks {
@@ -194,7 +194,7 @@ fn family(root: &Item) -> BTreeSet<&ResourceId> {
 /// The data in which the reasons are searched.
 pub(super) struct WhyContext<'a> {
     situation: Situation<'a>,
-    previewed: &'a Previewed,
+    previewed: &'a PreviewOutput,
     simulation: Option<&'a Simulation>,
     relations: Option<&'a Relations>,
     locations: Option<&'a Stamped<Vec<Location>>>,
@@ -203,7 +203,7 @@ pub(super) struct WhyContext<'a> {
 }
 
 impl<'a> WhyContext<'a> {
-    pub(super) fn new(situation: Situation<'a>, previewed: &'a Previewed) -> Self {
+    pub(super) fn new(situation: Situation<'a>, previewed: &'a PreviewOutput) -> Self {
         let (cluster, simulation) = (situation.cluster, previewed.simulations.first());
         let after = simulation.and_then(|simulation| simulation.after.as_ref());
         let views = || cluster.source().into_iter().chain(cluster.views().values());
@@ -214,7 +214,7 @@ impl<'a> WhyContext<'a> {
             simulation,
             relations: views().find_map(relations),
             locations: views().find_map(|view| view.locations.as_ref()),
-            after: after.map_or_else(|| situation.placements(), Afterwards::placements),
+            after: after.map_or_else(|| situation.placements(), SimulatedStatus::placements),
         }
     }
 
@@ -399,7 +399,7 @@ impl<'a> WhyContext<'a> {
             constraint: ban.id.clone(),
             score: Score::new(ban.weight),
             promoted: ban.promoted_only,
-            origin: LeftOver::of(&ban.id),
+            origin: LeftoverKind::of(&ban.id),
             age: began.map(|began| self.situation.now.since(began)),
         }
     }

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::{Cause, Reason};
 use crate::action::intent::list;
-use crate::model::{LeftOver, NodeName, NodeState, Role, Score, Text};
+use crate::model::{LeftoverKind, NodeName, NodeState, Role, Score, Text};
 
 impl Reason {
     /// The reason as text: `web must run with db (Promoted), which is on ha-node-1`.
@@ -111,7 +111,7 @@ impl Reason {
     }
 
     /// The origin of a left-over constraint; `None`: set by an administrator, or there is none.
-    pub fn origin(&self) -> Option<LeftOver> {
+    pub fn origin(&self) -> Option<LeftoverKind> {
         match &self.cause {
             Cause::Ban { origin, .. } | Cause::Prefers { origin, .. } => *origin,
             _ => None,
@@ -131,8 +131,8 @@ impl Reason {
             Cause::Stopped | Cause::NotToPromote => format!("crm_resource -r {id} --meta -d target-role"),
             Cause::Blocked | Cause::Failures { .. } => format!("crm_resource --cleanup -r {id} -N {node}"),
             Cause::Follower { because, .. } => return because.fix(node),
-            Cause::Ban { constraint, origin: Some(LeftOver::Ban | LeftOver::Lease), .. }
-            | Cause::Prefers { constraint, origin: Some(LeftOver::Prefer | LeftOver::Lease), .. } => {
+            Cause::Ban { constraint, origin: Some(LeftoverKind::Ban | LeftoverKind::Lease), .. }
+            | Cause::Prefers { constraint, origin: Some(LeftoverKind::Prefer | LeftoverKind::Lease), .. } => {
                 format!("cibadmin --delete --xpath \"//rsc_location[@id='{constraint}']\"")
             }
             Cause::Node(NodeState::Standby) => format!("crm_standby -N {node} -D"),

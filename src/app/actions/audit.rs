@@ -37,7 +37,7 @@ pub struct Audit {
 
 /// The stored duration of a failover or action.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PastTime {
+pub struct DurationRecord {
     /// The name of the cluster.
     pub cluster: String,
     /// When it started, in microseconds since 1970.
@@ -94,7 +94,7 @@ fn ms(span: Duration) -> u64 {
     u64::try_from(span.as_millis()).unwrap_or(u64::MAX)
 }
 
-impl PastTime {
+impl DurationRecord {
     /// Whether both are the same failover or action; one may be more complete.
     pub fn is_same(&self, other: &Self) -> bool {
         (&self.cluster, self.at, &self.title) == (&other.cluster, other.at, &other.title)
@@ -142,21 +142,21 @@ pub(super) fn kind(intent: &Intent) -> String {
 
 impl App {
     /// The durations of this and earlier sessions in this cluster, newest first.
-    pub fn times(&self) -> impl Iterator<Item = &PastTime> {
+    pub fn times(&self) -> impl Iterator<Item = &DurationRecord> {
         let cluster = self.context.name();
         self.actions.times.iter().rev().filter(move |time| time.cluster == cluster)
     }
 
     /// The last successful action of the same kind.
-    pub fn last_like(&self, intent: &Intent) -> Option<&PastTime> {
+    pub fn last_like(&self, intent: &Intent) -> Option<&DurationRecord> {
         let kind = kind(intent);
         self.times().find(|time| time.kind == kind && time.is_measure())
     }
 
     /// The last downtime of one of these services during a move; `None`: unknown.
     pub fn last_downtime(&self, services: &[ResourceId]) -> Option<Downtime> {
-        let moves = |time: &PastTime| ["move ", "standby "].iter().any(|kind| time.kind.starts_with(kind));
-        let is_of = |time: &PastTime| services.iter().any(|id| time.service.as_deref() == Some(id.as_str()));
+        let moves = |time: &DurationRecord| ["move ", "standby "].iter().any(|kind| time.kind.starts_with(kind));
+        let is_of = |time: &DurationRecord| services.iter().any(|id| time.service.as_deref() == Some(id.as_str()));
         let mut times = self.times().filter(|time| moves(time) && time.is_measure() && !time.still_down);
         times.find(|time| is_of(time))?.down
     }
@@ -185,7 +185,7 @@ impl Actions {
         let stage = self.current.as_ref().map(|current| &current.stage);
         let plan = stage.and_then(Stage::plan).filter(|plan| outage.by_action && *outage.title == *plan.title);
         let kind = plan.map(|plan| kind(&plan.intent)).unwrap_or_default();
-        let mut time = PastTime::of(&context.name(), &kind, outage);
+        let mut time = DurationRecord::of(&context.name(), &kind, outage);
         if let Some(Stage::Over { verdict, course: Some(of), .. }) = stage
             && outage.by_action
             && of.began == outage.began

@@ -1,7 +1,7 @@
 //! Copies to the terminal's clipboard: the commands of an action, or the text of a page.
 
 use super::Stage;
-use crate::action::{Danger, Plan};
+use crate::action::{ActionPlan, Danger};
 use crate::app::{App, Effect, Key, Overlay, page};
 use crate::model::Text;
 
@@ -29,7 +29,7 @@ impl App {
         let top = self.context.screen.overlays.last();
         let action = self.actions.current().filter(|_| matches!(top, Some(Overlay::Action { .. })));
         let plan = action.and_then(|current| current.stage.plan());
-        let commands: Vec<String> = plan.into_iter().flat_map(Plan::commands).map(ToString::to_string).collect();
+        let commands: Vec<String> = plan.into_iter().flat_map(ActionPlan::commands).map(ToString::to_string).collect();
         if commands.iter().any(|command| Text::new(command).as_str() != command) {
             return self.context.notify("not copied: a command contains control characters");
         }

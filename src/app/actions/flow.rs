@@ -2,16 +2,16 @@
 
 use core::time::Duration;
 
-use super::quit::Leaving;
-use super::{Actions, Current, Stage};
-use crate::action::preview::Item;
+use super::quit::QuitState;
+use super::{Actions, CurrentAction, Stage};
+use crate::action::preview::PreviewStep;
 use crate::action::{
-    At, Danger, Execution, Intent, JournalEntry, Level, Order, Outcome, Plan, Preview, Request, Situation, native,
-    plan, whatif,
+    ActionPlan, Danger, Execution, ExecutionOrder, Intent, JournalEntry, Outcome, Preview, PreviewRequest, RemarkLevel,
+    Situation, StepNode, native, plan, whatif,
 };
 use crate::app::context::AppContext;
-use crate::app::runs::Ended;
-use crate::app::{Job, KeyTarget, LineEdit, Overlay};
+use crate::app::runs::CommandResult;
+use crate::app::{KeyTarget, LineEdit, NodeJob, Overlay};
 use crate::model::Text;
 use crate::observe::PREVIEW_LIMIT;
 use crate::wire::RunId;
@@ -64,16 +64,16 @@ impl Actions {
             context.screen.turned.insert(KeyTarget::Action, context.now);
         }
         self.plans += 1;
-        self.current = Some(Current { stage, typed, stated: false, chosen: false, refreshed: reason });
+        self.current = Some(CurrentAction { stage, typed, stated: false, chosen: false, refreshed: reason });
     }
 
     /// Handles the end of a command of the action.
-    pub(in crate::app) fn ran(&mut self, run: RunId, ended: &Ended, context: &mut AppContext) {
+    pub(in crate::app) fn ran(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) {
         let Some(current) = &self.current else { return };
         match (self.runs.remove(&run), &current.stage) {
             (Some(None), Stage::Previewing { plan, .. }) => {
                 let preview = match plan.request {
-                    Request::DryRun(_) => dry_run(ended),
+                    PreviewRequest::DryRun(_) => dry_run(ended),
                     _ => Preview::of(ended.previewed()),
                 };
                 let stage = ready((**plan).clone(), preview, context.situation());
@@ -111,35 +111,35 @@ impl Actions {
     pub(super) fn carry(
         &mut self,
         context: &mut AppContext,
-        go: impl FnOnce(&mut Execution, Situation<'_>) -> Vec<Order>,
+        go: impl FnOnce(&mut Execution, Situation<'_>) -> Vec<ExecutionOrder>,
     ) {
-        if let Some(Current { stage: Stage::Running { execution, .. }, .. }) = &mut self.current {
+        if let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &mut self.current {
             let orders = go(execution, context.situation());
             self.obey(orders, context);
         }
     }
 
-    fn obey(&mut self, orders: Vec<Order>, context: &mut AppContext) {
-        let Some(Current { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
+    fn obey(&mut self, orders: Vec<ExecutionOrder>, context: &mut AppContext) {
+        let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
         let title = execution.plan().title.clone();
         for order in orders {
             match order {
-                Order::Run { tag, node, argv, deadline, changes } => {
+                ExecutionOrder::Run { tag, node, argv, deadline, changes } => {
                     let run = if changes {
                         context.change(node, argv, deadline, (self.plans, &title))
                     } else {
-                        context.check(node, Job::Ask(argv), deadline)
+                        context.check(node, NodeJob::Ask(argv), deadline)
                     };
                     self.runs.insert(run, Some(tag));
                 }
-                Order::Remember(left) => {
+                ExecutionOrder::Remember(left) => {
                     let nodes = context.members().map(ToString::to_string).collect();
                     let entry = JournalEntry::new((&context.name(), nodes), &title, context.now.micros(), &left);
                     self.own.push(entry.clone());
                     // Written together with the next change, which is not run if that fails.
                     context.runs.unwritten = Some(entry);
                 }
-                Order::Forget(left) => {
+                ExecutionOrder::Forget(left) => {
                     context.runs.unwritten = None;
                     self.forget(&[left], context);
                 }
@@ -150,7 +150,7 @@ impl Actions {
 
     /// Turns an ended execution into a verdict, or into a new preview if the state had changed before the first command.
     fn finish_if_ended(&mut self, context: &mut AppContext) {
-        let Some(Current { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
+        let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
         let Some(verdict) = execution.verdict().cloned() else { return };
         let (plan, begun, began) = (execution.plan().clone(), execution.has_begun(), execution.began());
         if begun && !matches!(verdict.outcome, Outcome::Moved(_)) {
@@ -158,7 +158,7 @@ impl Actions {
         } else {
             self.stopwatch.abandon();
         }
-        let leaves = matches!(self.leaving, Leaving::Since(_));
+        let leaves = matches!(self.leaving, QuitState::Since(_));
         if let Outcome::Moved(moved) = &verdict.outcome {
             if !leaves {
                 let what = moved.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ");
@@ -178,7 +178,9 @@ impl Actions {
 
     /// Starts the confirmed action.
     pub(in crate::app) fn confirm(&mut self, context: &mut AppContext) {
-        let Some(Current { stage: Stage::Ready { plan, preview }, typed, stated, .. }) = &self.current else { return };
+        let Some(CurrentAction { stage: Stage::Ready { plan, preview }, typed, stated, .. }) = &self.current else {
+            return;
+        };
         if plan.refused() || !plan.confirmation.is_given(typed.text(), *stated) {
             return;
         }
@@ -240,27 +242,27 @@ impl Actions {
 }
 
 /// Starts the preview; `None`: the plan has none.
-fn ask(plan: &Plan, context: &mut AppContext) -> Option<RunId> {
+fn ask(plan: &ActionPlan, context: &mut AppContext) -> Option<RunId> {
     let asked = plan.asked.0.clone();
     match &plan.request {
-        Request::Copy(items) => {
-            let args = items.iter().flat_map(Item::args).collect();
-            Some(context.check(asked, Job::Preview(args), PREVIEW_LIMIT))
+        PreviewRequest::Copy(items) => {
+            let args = items.iter().flat_map(PreviewStep::args).collect();
+            Some(context.check(asked, NodeJob::Preview(args), PREVIEW_LIMIT))
         }
-        Request::DryRun(argv) => {
+        PreviewRequest::DryRun(argv) => {
             let tried = plan.steps.iter().find(|step| native::dry_run(&step.argv) == *argv);
             let node = match tried.or(plan.steps.first()).map(|step| &step.at) {
-                Some(At::Node(name)) => context.cluster.state().node(name).and_then(|row| row.key.clone()),
+                Some(StepNode::Node(name)) => context.cluster.state().node(name).and_then(|row| row.key.clone()),
                 _ => None,
             };
-            Some(context.check(node.unwrap_or(asked), Job::Ask(argv.clone()), DRY_RUN))
+            Some(context.check(node.unwrap_or(asked), NodeJob::Ask(argv.clone()), DRY_RUN))
         }
-        Request::None(_) => None,
+        PreviewRequest::None(_) => None,
     }
 }
 
 /// The result of a dry run.
-fn dry_run(ended: &Ended) -> Preview {
+fn dry_run(ended: &CommandResult) -> Preview {
     if !ended.exit.success() {
         let stderr = Text::from_bytes(&ended.stderr);
         return Preview::missing(format!("dry run of drbdadm failed ({}): {stderr}", ended.exit));
@@ -269,13 +271,13 @@ fn dry_run(ended: &Ended) -> Preview {
     Preview { dry_run: lines.lines().take(40).map(Text::new).collect(), ..Preview::default() }
 }
 
-fn ready(plan: Plan, preview: Preview, situation: Situation<'_>) -> Stage {
+fn ready(plan: ActionPlan, preview: Preview, situation: Situation<'_>) -> Stage {
     let plan = plan.previewed(&preview, situation);
     Stage::Ready { plan: Box::new(plan), preview: Box::new(preview) }
 }
 
 /// The facts that the plan relies on and that have changed since its preview.
-fn what_moved(plan: &Plan, preview: &Preview, context: &AppContext) -> Vec<String> {
+fn what_moved(plan: &ActionPlan, preview: &Preview, context: &AppContext) -> Vec<String> {
     let keys: Vec<_> = plan.basis.facts.keys().cloned().collect();
     let mut moved: Vec<String> = plan.basis.moved(&keys, context.situation()).iter().map(ToString::to_string).collect();
     if context.is_reconfigured(preview.revision) {
@@ -285,7 +287,10 @@ fn what_moved(plan: &Plan, preview: &Preview, context: &AppContext) -> Vec<Strin
 }
 
 /// The danger and the warnings of a plan. Notes are left out: they change without a new preview.
-fn weight(plan: &Plan) -> (Danger, Vec<Level>) {
+fn weight(plan: &ActionPlan) -> (Danger, Vec<RemarkLevel>) {
     let levels = plan.remarks.iter().map(|remark| remark.level);
-    (plan.confirmation.danger, levels.filter(|level| matches!(level, Level::Raise | Level::Refuse)).collect())
+    (
+        plan.confirmation.danger,
+        levels.filter(|level| matches!(level, RemarkLevel::Raise | RemarkLevel::Refuse)).collect(),
+    )
 }

@@ -1,7 +1,7 @@
 //! Keys on the page of an action.
 
-use super::quit::Leaving;
-use super::{Actions, Current, Stage};
+use super::quit::QuitState;
+use super::{Actions, CurrentAction, Stage};
 use crate::action::{Danger, Execution, Intent, Undo};
 use crate::app::context::AppContext;
 use crate::app::{Key, KeyTarget, LineEdit, Overlay};
@@ -46,7 +46,7 @@ impl Actions {
                 self.toggle_keep(context);
             }
             Stage::Running { .. } => match key {
-                Key::Char('q') if self.leaving != Leaving::No => self.leave(None, context),
+                Key::Char('q') if self.leaving != QuitState::No => self.leave(None, context),
                 Key::Esc | Key::Char('q') => {
                     context.screen.overlays.pop();
                     context.notify("action still running (press a)");
@@ -72,7 +72,7 @@ impl Actions {
 
     /// Whether the page has just changed by itself: the key may be aimed at the old one.
     fn is_too_soon(&self, key: Key, context: &mut AppContext) -> bool {
-        let Some(Current { stage, .. }) = &self.current else { return false };
+        let Some(CurrentAction { stage, .. }) = &self.current else { return false };
         if context.screen.is_stable(KeyTarget::Action, context.now) {
             return false;
         }
@@ -100,7 +100,7 @@ impl Actions {
 
     /// Switches a move between a temporary and a permanent constraint.
     fn toggle_keep(&mut self, context: &mut AppContext) {
-        let Some(Current { stage: Stage::Ready { plan, .. }, refreshed, .. }) = &self.current else { return };
+        let Some(CurrentAction { stage: Stage::Ready { plan, .. }, refreshed, .. }) = &self.current else { return };
         let Intent::Move { resource, to, keep } = &plan.intent else { return };
         let intent = Intent::Move { resource: resource.clone(), to: to.clone(), keep: !keep };
         let reason = refreshed.clone();

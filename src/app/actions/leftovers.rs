@@ -1,9 +1,9 @@
 //! Changes left over from actions: offered for undo at the next start, and by a key.
 
 use super::{Actions, Offer};
-use crate::action::{Intent, JournalEntry, Left, Outcome, Plan};
+use crate::action::{ActionPlan, Intent, JournalEntry, Outcome, TemporaryChange};
 use crate::app::context::AppContext;
-use crate::app::{Effect, Overlay, PastTime};
+use crate::app::{DurationRecord, Effect, Overlay};
 
 impl Actions {
     /// The left-over changes in this cluster, of earlier sessions and of this one.
@@ -13,7 +13,7 @@ impl Actions {
     }
 
     /// Removes changes from the journal that are undone or gone.
-    pub(super) fn forget(&mut self, gone: &[Left], context: &mut AppContext) {
+    pub(super) fn forget(&mut self, gone: &[TemporaryChange], context: &mut AppContext) {
         let is_gone = |entry: &&JournalEntry| entry.left().is_some_and(|left| gone.contains(&left));
         let void: Vec<JournalEntry> = self.left_behind(context).into_iter().filter(is_gone).cloned().collect();
         for list in [&mut self.left, &mut self.own] {
@@ -23,25 +23,25 @@ impl Actions {
     }
 
     /// Removes changes from the journal that an action has undone.
-    pub(super) fn forget_undone(&mut self, plan: &Plan, outcome: &Outcome, context: &mut AppContext) {
+    pub(super) fn forget_undone(&mut self, plan: &ActionPlan, outcome: &Outcome, context: &mut AppContext) {
         if !matches!(outcome, Outcome::Done | Outcome::DoneWithWarnings) {
             return;
         }
-        let done = |left: &Left| match (left, &plan.intent) {
-            (Left::Constraint { id }, Intent::Clear(ids)) => ids.contains(id),
+        let done = |left: &TemporaryChange| match (left, &plan.intent) {
+            (TemporaryChange::Constraint { id }, Intent::Clear(ids)) => ids.contains(id),
             (
-                Left::TargetRole { resource, .. },
+                TemporaryChange::TargetRole { resource, .. },
                 Intent::Start(target) | Intent::Stop(target) | Intent::PutBack { resource: target, .. },
             ) => resource == target,
             _ => false,
         };
-        let void: Vec<Left> =
+        let void: Vec<TemporaryChange> =
             self.left_behind(context).into_iter().filter_map(JournalEntry::left).filter(done).collect();
         self.forget(&void, context);
     }
 
     /// Loads the state files of earlier sessions, for all clusters.
-    pub(in crate::app) fn remember(&mut self, left: Vec<JournalEntry>, times: Vec<PastTime>) {
+    pub(in crate::app) fn remember(&mut self, left: Vec<JournalEntry>, times: Vec<DurationRecord>) {
         (self.left, self.times, self.offered) = (left, times.into(), false);
     }
 
@@ -61,7 +61,8 @@ impl Actions {
         }
         self.offered = true;
         let earlier = self.left_behind(context).into_iter().filter(|entry| self.left.contains(entry));
-        let gone: Vec<Left> = earlier.filter_map(JournalEntry::left).filter(|left| left.is_gone(situation)).collect();
+        let gone: Vec<TemporaryChange> =
+            earlier.filter_map(JournalEntry::left).filter(|left| left.is_gone(situation)).collect();
         self.forget(&gone, context);
         let offers = self.left_over_offers(context);
         if !offers.is_empty() {
@@ -74,8 +75,8 @@ impl Actions {
         let mut offers = Vec::new();
         for entry in self.left_behind(context) {
             let (label, intent) = match entry.left() {
-                Some(Left::Constraint { id }) => (format!("remove {id}"), Intent::Clear(vec![id])),
-                Some(Left::TargetRole { resource, before }) => {
+                Some(TemporaryChange::Constraint { id }) => (format!("remove {id}"), Intent::Clear(vec![id])),
+                Some(TemporaryChange::TargetRole { resource, before }) => {
                     (format!("start {resource} again"), Intent::PutBack { resource, role: before })
                 }
                 None => continue,

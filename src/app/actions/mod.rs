@@ -15,14 +15,15 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::{App, Effect, LineEdit};
 use crate::action::{
-    Execution, Intent, JournalEntry, OutageTimeline, Plan, Preview, Refusal, RunTag, Situation, Stopwatch, Verdict,
+    ActionPlan, ActionVerdict, Execution, Intent, JournalEntry, OutageTimeline, Preview, Refusal, RunTag, Situation,
+    Stopwatch,
 };
 use crate::model::Text;
 use crate::wire::{RunId, Stamp};
 
-pub use audit::{Audit, PastTime};
+pub use audit::{Audit, DurationRecord};
 pub use offers::Offer;
-pub use status_line::Aside;
+pub use status_line::StatusLine;
 
 /// The number of stored durations.
 const KEPT: usize = 200;
@@ -31,7 +32,7 @@ const KEPT: usize = 200;
 #[derive(Debug, Default)]
 pub struct Actions {
     stopwatch: Stopwatch,
-    current: Option<Current>,
+    current: Option<CurrentAction>,
     /// The running commands of the current action, with the tag that the execution gave them; the preview has none.
     runs: BTreeMap<RunId, Option<RunTag>>,
     /// The number of the current preview.
@@ -41,15 +42,15 @@ pub struct Actions {
     /// Temporary changes of this session that are not undone yet.
     own: Vec<JournalEntry>,
     /// Whether the user quits while an action runs.
-    leaving: quit::Leaving,
+    leaving: quit::QuitState,
     /// Whether the left-over changes of earlier sessions were offered for undo.
     offered: bool,
-    times: VecDeque<PastTime>,
+    times: VecDeque<DurationRecord>,
 }
 
 /// The current action.
 #[derive(Debug, Clone)]
-pub struct Current {
+pub struct CurrentAction {
     /// Its stage.
     pub stage: Stage,
     /// The name typed to confirm it.
@@ -75,14 +76,14 @@ pub enum Stage {
     /// The preview is running.
     Previewing {
         /// The plan.
-        plan: Box<Plan>,
+        plan: Box<ActionPlan>,
         /// When the preview started.
         since: Stamp,
     },
     /// The preview is done: the action can be confirmed.
     Ready {
         /// The plan.
-        plan: Box<Plan>,
+        plan: Box<ActionPlan>,
         /// The preview.
         preview: Box<Preview>,
     },
@@ -96,9 +97,9 @@ pub enum Stage {
     /// The action has ended.
     Over {
         /// The plan.
-        plan: Box<Plan>,
+        plan: Box<ActionPlan>,
         /// The verdict.
-        verdict: Verdict,
+        verdict: ActionVerdict,
         /// The timeline with the downtimes; `None`: no service was down.
         course: Option<OutageTimeline>,
     },
@@ -106,7 +107,7 @@ pub enum Stage {
 
 impl Stage {
     /// The plan; `None`: refused.
-    pub fn plan(&self) -> Option<&Plan> {
+    pub fn plan(&self) -> Option<&ActionPlan> {
         match self {
             Self::Refused { .. } => None,
             Self::Previewing { plan, .. } | Self::Ready { plan, .. } | Self::Over { plan, .. } => Some(plan),
@@ -122,7 +123,7 @@ impl Stage {
 
 impl Actions {
     /// The current action.
-    pub fn current(&self) -> Option<&Current> {
+    pub fn current(&self) -> Option<&CurrentAction> {
         self.current.as_ref()
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::action::{DrbdTask, Expect, FenceAction, Held, Intent, Of, Situation, Switch};
+use crate::action::{ActionTarget, DrbdTask, Expect, ExpectResult, FenceAction, Intent, Situation, Switch};
 use crate::app::{App, Command, Pane, Subject};
 use crate::model::{
     DiskState, DrbdConnection, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, Primitive,
@@ -142,12 +142,12 @@ impl App {
     }
 
     /// The target nodes and resources, each once; `whole`: the group instead of its member.
-    fn things(&self, meant: &[Subject], whole: bool) -> Vec<Of> {
+    fn things(&self, meant: &[Subject], whole: bool) -> Vec<ActionTarget> {
         let mut things = Vec::new();
         for subject in meant {
             let thing = match (subject, self.resource_of(subject)) {
-                (Subject::Node(name), _) => Of::Node(name.clone()),
-                (_, Some((root, id))) => Of::Resource(if whole { root.id().clone() } else { id }),
+                (Subject::Node(name), _) => ActionTarget::Node(name.clone()),
+                (_, Some((root, id))) => ActionTarget::Resource(if whole { root.id().clone() } else { id }),
                 _ => continue,
             };
             if !things.contains(&thing) {
@@ -158,13 +158,13 @@ impl App {
     }
 
     fn maintenances(&self, meant: &[Subject]) -> Vec<Offer> {
-        let is = |one: &Of| is_in_maintenance(one, self.situation());
+        let is = |one: &ActionTarget| is_in_maintenance(one, self.situation());
         let mut offers =
             switches(self.things(meant, true), is, Intent::Maintenance, "not started, stopped or monitored");
-        offers.push(if is(&Of::Cluster) {
-            titled(Intent::Maintenance(vec![Of::Cluster], Switch::Off), "")
+        offers.push(if is(&ActionTarget::Cluster) {
+            titled(Intent::Maintenance(vec![ActionTarget::Cluster], Switch::Off), "")
         } else {
-            offer(Intent::Maintenance(vec![Of::Cluster], Switch::On), "maintenance of the whole cluster", "")
+            offer(Intent::Maintenance(vec![ActionTarget::Cluster], Switch::On), "maintenance of the whole cluster", "")
         });
         offers
     }
@@ -178,7 +178,7 @@ impl App {
         for subject in meant {
             if let Subject::Finding(key) = subject {
                 let id = ResourceId::new(key.subject.split_whitespace().next().unwrap_or_default());
-                of.extend(failed(&id).then_some(Of::Resource(id)));
+                of.extend(failed(&id).then_some(ActionTarget::Resource(id)));
             }
         }
         let mut offers = Vec::new();
@@ -188,7 +188,7 @@ impl App {
         }
         if !status.failures.is_empty() {
             offers.push(offer(
-                Intent::Cleanup(vec![Of::Cluster]),
+                Intent::Cleanup(vec![ActionTarget::Cluster]),
                 "clean up all failures",
                 "removes the whole failure history",
             ));
@@ -210,7 +210,9 @@ impl App {
         } else {
             offers.push(titled(Intent::Stop(id.clone()), "stays stopped until started"));
             offers.push(titled(Intent::Restart(id.clone()), ""));
-            if is_promotable(root) && Expect::ToldToDemote(id.clone(), true).holds(self.situation()) == Held::Yes {
+            if is_promotable(root)
+                && Expect::ToldToDemote(id.clone(), true).holds(self.situation()) == ExpectResult::Yes
+            {
                 let label = format!("allow promotion of {id} again");
                 offers.push(offer(Intent::PutBack { resource: id, role: None }, label, ""));
             } else if is_promotable(root) {
@@ -353,14 +355,16 @@ fn switches<T>(
     all.map(|(things, switch, doc)| titled(intent(things, switch), doc)).collect()
 }
 
-fn is_in_maintenance(of: &Of, situation: Situation<'_>) -> bool {
+fn is_in_maintenance(of: &ActionTarget, situation: Situation<'_>) -> bool {
     let Some(status) = situation.cluster.state().status.as_deref() else { return false };
     match of {
-        Of::Cluster => status.options.maintenance_mode == Some(true),
-        Of::Node(node) => status.members.iter().any(|member| member.name == *node && member.maintenance == Some(true)),
+        ActionTarget::Cluster => status.options.maintenance_mode == Some(true),
+        ActionTarget::Node(node) => {
+            status.members.iter().any(|member| member.name == *node && member.maintenance == Some(true))
+        }
         // Older versions of crm_mon report a resource in maintenance only as unmanaged.
-        Of::Resource(id) | Of::ResourceOn(id, _) => {
-            Expect::ResourceMaintenance(id.clone(), true).holds(situation) == Held::Yes
+        ActionTarget::Resource(id) | ActionTarget::ResourceOn(id, _) => {
+            Expect::ResourceMaintenance(id.clone(), true).holds(situation) == ExpectResult::Yes
         }
     }
 }

@@ -14,7 +14,7 @@ const AT_MOST: Duration = Duration::from_secs(10);
 
 /// The state of quitting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(super) enum Leaving {
+pub(super) enum QuitState {
     /// Not quitting.
     #[default]
     No,
@@ -28,14 +28,14 @@ impl Actions {
     /// Quits; while an action runs, or if a node (`left`) stays in standby, only after a second press.
     pub(super) fn leave(&mut self, left: Option<&NodeName>, context: &mut AppContext) {
         match (self.leaving, left) {
-            (Leaving::No, _) if self.is_running() => {
-                self.leaving = Leaving::Asked;
+            (QuitState::No, _) if self.is_running() => {
+                self.leaving = QuitState::Asked;
                 context.screen.lay(Overlay::Action { scroll: 0 });
                 context.notify("action still running: press again to cancel it, undo its changes and quit");
             }
-            (Leaving::Asked, _) if self.is_running() => self.wind_up(context),
-            (Leaving::No, Some(node)) => {
-                self.leaving = Leaving::Asked;
+            (QuitState::Asked, _) if self.is_running() => self.wind_up(context),
+            (QuitState::No, Some(node)) => {
+                self.leaving = QuitState::Asked;
                 context.notify(format!("rolling maintenance: {node} stays in standby; press q again to quit"));
             }
             _ => context.quit(),
@@ -46,20 +46,20 @@ impl Actions {
     pub(in crate::app) fn terminate(&mut self, context: &mut AppContext) {
         match self.leaving {
             _ if !self.is_running() => context.quit(),
-            Leaving::Since(_) => {}
-            Leaving::No | Leaving::Asked => self.wind_up(context),
+            QuitState::Since(_) => {}
+            QuitState::No | QuitState::Asked => self.wind_up(context),
         }
     }
 
     /// Cancels the first press of quit: another key was pressed.
     pub(in crate::app) fn stay(&mut self) {
-        if self.leaving == Leaving::Asked {
-            self.leaving = Leaving::No;
+        if self.leaving == QuitState::Asked {
+            self.leaving = QuitState::No;
         }
     }
 
     fn wind_up(&mut self, context: &mut AppContext) {
-        self.leaving = Leaving::Since(context.now);
+        self.leaving = QuitState::Since(context.now);
         self.carry(context, Execution::cancel);
         let seconds = AT_MOST.as_secs();
         context.notify(format!("stopping the action, then quitting (max. {seconds} s); press again to quit now"));
@@ -67,7 +67,7 @@ impl Actions {
 
     /// Whether hatui can end: the changes are undone, or the time limit is over.
     pub(super) fn is_done_leaving(&self, context: &AppContext) -> bool {
-        let Leaving::Since(since) = self.leaving else { return false };
+        let QuitState::Since(since) = self.leaving else { return false };
         (self.own.is_empty() && !context.is_changing()) || context.now.since(since) >= AT_MOST
     }
 }
@@ -82,7 +82,7 @@ impl App {
 
     /// Messages for the shell after quitting: the result of the action, and what is left over, with its fix.
     pub fn parting(&self) -> Vec<String> {
-        let Leaving::Since(_) = self.actions.leaving else { return Vec::new() };
+        let QuitState::Since(_) = self.actions.leaving else { return Vec::new() };
         let mut messages = Vec::new();
         if let Some(current) = &self.actions.current {
             let title = current.stage.plan().map(|plan| plan.title.clone()).unwrap_or_default();

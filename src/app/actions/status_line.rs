@@ -7,7 +7,7 @@ use crate::wire::Stamp;
 
 /// An action in one line.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Aside {
+pub struct StatusLine {
     /// The tone of its state.
     pub tone: Tone,
     /// Its title.
@@ -20,7 +20,7 @@ pub struct Aside {
 
 impl App {
     /// The action whose page is closed; `None`: no action, or its page is open.
-    pub fn aside(&self) -> Option<Aside> {
+    pub fn aside(&self) -> Option<StatusLine> {
         let current = self.actions.current.as_ref().filter(|_| !self.context.screen.shows_action())?;
         let title = current.stage.plan().map_or_else(String::new, |plan| plan.title.clone());
         let (tone, message, since) = match &current.stage {
@@ -40,6 +40,6 @@ impl App {
             Stage::Previewing { since, .. } => (Tone::Key, "preview running".to_owned(), Some(*since)),
             Stage::Ready { .. } => (Tone::Warn, "preview refreshed, not confirmed".to_owned(), None),
         };
-        Some(Aside { tone, title, words: message, since })
+        Some(StatusLine { tone, title, words: message, since })
     }
 }

@@ -1,6 +1,6 @@
 //! The target of an action key: the selection, the marked rows, or the subject of the page on top; never a hidden row.
 
-use crate::app::{App, Asked, Overlay, Subject};
+use crate::app::{App, Overlay, QueryKind, Subject};
 use crate::model::{Item, ResourceId};
 
 impl App {
@@ -55,7 +55,7 @@ impl App {
             Some(Overlay::Answer { row, .. }) => *row,
             _ => return Vec::new(),
         };
-        let rows = self.queries().of(Asked::Matrix).map_or(&[][..], |query| query.matrix.rows());
+        let rows = self.queries().of(QueryKind::Matrix).map_or(&[][..], |query| query.matrix.rows());
         let lost = rows.get(row).map_or(&[][..], |row| row.question.lost());
         lost.iter().cloned().map(Subject::Node).collect()
     }

@@ -3,26 +3,26 @@
 use super::{Line, Page, PageBuilder, Tone, padded};
 use crate::action::preview::{in_order, interrupted, phrase};
 use crate::action::{
-    self, At, Danger, Execution, Intent, Left, Level, OutageTimeline, Outcome, Phase, Plan, Preview, Refusal, Request,
-    Situation, Undo, Verdict,
+    self, ActionPlan, ActionVerdict, Danger, Execution, Intent, OutagePhase, OutageTimeline, Outcome, Preview,
+    PreviewRequest, Refusal, RemarkLevel, Situation, StepNode, TemporaryChange, Undo,
 };
 use crate::app::clock::{span, time};
 use crate::app::units::{percent, whole};
-use crate::app::{App, Current, Stage, units};
+use crate::app::{App, CurrentAction, Stage, units};
 use crate::model::{Change, ChangeKind, FindingKey, NodeName, ResourceId, Simulation, Text};
 use crate::wire::Stamp;
 
 /// Keys of the page, with their labels.
-type Keys = &'static [(&'static str, &'static str)];
+type ActionKeys = &'static [(&'static str, &'static str)];
 
-const COPY: Keys = &[("Y", "copy")];
+const COPY: ActionKeys = &[("Y", "copy")];
 
 /// The keys for a move that would be reversed after its temporary constraint is removed.
-const KEEP: Keys = &[("Enter", "keep the constraint"), ("Y", "copy")];
+const KEEP: ActionKeys = &[("Enter", "keep the constraint"), ("Y", "copy")];
 
 /// The layout of commands.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Commands {
+pub(super) enum CommandLayout {
     /// Folded to the width of the page.
     Folded,
     /// Each on one line, for copying.
@@ -30,11 +30,11 @@ pub(super) enum Commands {
 }
 
 /// The page of the current action.
-pub(super) fn page(app: &App, width: usize, layout: Commands) -> Page {
+pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
     let Some(current) = app.actions().current() else { return Page::without("action", "no action running", width) };
     let mut page = PageBuilder::new(width);
     let mut fixed = 0;
-    let (title, keys): (String, Keys) = match &current.stage {
+    let (title, keys): (String, ActionKeys) = match &current.stage {
         Stage::Refused { refusal, .. } => {
             refused(&mut page, refusal);
             (refusal.title.clone(), &[])
@@ -65,7 +65,7 @@ pub(super) fn page(app: &App, width: usize, layout: Commands) -> Page {
             over(plan, verdict, outage.as_ref(), app, &mut page);
             put_undo(&mut page, &undo, true);
             commands(&mut page, plan, None, layout);
-            let keys: Keys = if matches!(undo, Undo::By(_)) { &[("u", "undo"), ("Y", "copy")] } else { COPY };
+            let keys: ActionKeys = if matches!(undo, Undo::By(_)) { &[("u", "undo"), ("Y", "copy")] } else { COPY };
             (plan.title.clone(), keys)
         }
     };
@@ -86,7 +86,13 @@ fn refused(page: &mut PageBuilder, refusal: &Refusal) {
 }
 
 /// The progress of a running action; returns the keys.
-fn running(app: &App, execution: &Execution, preview: &Preview, page: &mut PageBuilder, layout: Commands) -> Keys {
+fn running(
+    app: &App,
+    execution: &Execution,
+    preview: &Preview,
+    page: &mut PageBuilder,
+    layout: CommandLayout,
+) -> ActionKeys {
     let plan = execution.plan();
     let progress = execution.progress(app.now());
     let of = plan.steps.len();
@@ -133,7 +139,13 @@ fn remark(page: &mut PageBuilder, tone: Tone, sign: &str, text: &str, fix: Optio
     }
 }
 
-fn ready(app: &App, current: &Current, (plan, preview): (&Plan, &Preview), page: &mut PageBuilder, layout: Commands) {
+fn ready(
+    app: &App,
+    current: &CurrentAction,
+    (plan, preview): (&ActionPlan, &Preview),
+    page: &mut PageBuilder,
+    layout: CommandLayout,
+) {
     let refused = plan.refused();
     if !refused {
         interruption(app, plan, preview, page);
@@ -142,29 +154,29 @@ fn ready(app: &App, current: &Current, (plan, preview): (&Plan, &Preview), page:
         page.put(Line::of(Tone::Warn, format!("▲ {reason}")));
     }
     // Warnings do not matter while the action is refused.
-    for one in plan.remarks.iter().filter(|one| !refused || one.level == Level::Refuse) {
+    for one in plan.remarks.iter().filter(|one| !refused || one.level == RemarkLevel::Refuse) {
         let (tone, sign) = match one.level {
-            Level::Refuse => (Tone::Bad, "✗"),
-            Level::Raise => (Tone::Bad, "▲"),
-            Level::Warn => (Tone::Warn, "▲"),
-            Level::Note => (Tone::Dim, "·"),
+            RemarkLevel::Refuse => (Tone::Bad, "✗"),
+            RemarkLevel::Raise => (Tone::Bad, "▲"),
+            RemarkLevel::Warn => (Tone::Warn, "▲"),
+            RemarkLevel::Note => (Tone::Dim, "·"),
         };
         remark(page, tone, sign, &one.words, one.helps.as_deref());
     }
     match &plan.request {
-        Request::Copy(_) => changes(page, "The cluster would:", preview.simulation.as_ref()),
-        Request::DryRun(_) => {
+        PreviewRequest::Copy(_) => changes(page, "The cluster would:", preview.simulation.as_ref()),
+        PreviewRequest::DryRun(_) => {
             page.heading("drbdadm would run:");
             for line in &preview.dry_run {
                 page.note(line);
             }
         }
-        Request::None(why) => page.note(why),
+        PreviewRequest::None(why) => page.note(why),
     }
     if let Some(cleared) = &preview.cleared {
         let undone = plan.steps.iter().find_map(|step| step.leaves.as_ref());
         page.heading(&match undone {
-            Some(Left::Constraint { id }) => format!("After temporary constraint {id} is removed:"),
+            Some(TemporaryChange::Constraint { id }) => format!("After temporary constraint {id} is removed:"),
             _ => "The cluster would then:".to_owned(),
         });
         lines_of(page, cleared);
@@ -186,7 +198,7 @@ fn ready(app: &App, current: &Current, (plan, preview): (&Plan, &Preview), page:
 }
 
 /// The services that the action interrupts, with the downtime expected from the last move.
-fn interruption(app: &App, plan: &Plan, preview: &Preview, page: &mut PageBuilder) {
+fn interruption(app: &App, plan: &ActionPlan, preview: &Preview, page: &mut PageBuilder) {
     if preview.missing.is_some() || preview.simulation.is_none() {
         return;
     }
@@ -209,7 +221,7 @@ fn interruption(app: &App, plan: &Plan, preview: &Preview, page: &mut PageBuilde
 }
 
 /// Puts the confirmation on the fixed lines at the top; returns their number.
-fn confirmation(page: &mut PageBuilder, current: &Current, plan: &Plan) -> usize {
+fn confirmation(page: &mut PageBuilder, current: &CurrentAction, plan: &ActionPlan) -> usize {
     if plan.refused() {
         return 0;
     }
@@ -239,7 +251,7 @@ fn confirmation(page: &mut PageBuilder, current: &Current, plan: &Plan) -> usize
     1 + usize::from(confirmation.danger == Danger::Statement)
 }
 
-fn ready_keys(current: &Current, plan: &Plan) -> Keys {
+fn ready_keys(current: &CurrentAction, plan: &ActionPlan) -> ActionKeys {
     match (plan.confirmation.danger, &plan.intent) {
         _ if plan.refused() => COPY,
         (Danger::Confirm, Intent::Move { keep, .. }) => match (current.chosen, *keep) {
@@ -327,7 +339,7 @@ pub(super) fn if_cleared(app: &App, key: &FindingKey, width: usize) -> Vec<Line>
 }
 
 /// The exact commands; `at`: the running step.
-fn commands(page: &mut PageBuilder, plan: &Plan, at: Option<usize>, layout: Commands) {
+fn commands(page: &mut PageBuilder, plan: &ActionPlan, at: Option<usize>, layout: CommandLayout) {
     page.heading("Commands:");
     for (number, step) in plan.steps.iter().enumerate() {
         let (tone, sign) = match at {
@@ -335,15 +347,15 @@ fn commands(page: &mut PageBuilder, plan: &Plan, at: Option<usize>, layout: Comm
             Some(at) if number == at => (Tone::Accent, "↻"),
             _ => (Tone::Dim, "·"),
         };
-        let place = if let At::Node(node) = &step.at { node } else { &plan.asked.1 };
+        let place = if let StepNode::Node(node) = &step.at { node } else { &plan.asked.1 };
         let sign = Line::of(tone, format!("  {sign} "));
         match layout {
-            Commands::Folded => {
+            CommandLayout::Folded => {
                 page.hung(sign, Line::plain(step.words.as_str()));
                 let prompt = Line::plain("    ").and(Tone::Dim, format!("{place}# "));
                 page.hung(prompt, Line::of(Tone::Key, step.argv.to_string()));
             }
-            Commands::Whole => {
+            CommandLayout::Whole => {
                 page.hung(sign, Line::plain(format!("{}, on {place}:", step.words)));
                 page.whole(Line::plain("    ").and(Tone::Key, step.argv.to_string()));
             }
@@ -354,7 +366,13 @@ fn commands(page: &mut PageBuilder, plan: &Plan, at: Option<usize>, layout: Comm
     }
 }
 
-fn over(plan: &Plan, verdict: &Verdict, outage: Option<&OutageTimeline>, app: &App, page: &mut PageBuilder) {
+fn over(
+    plan: &ActionPlan,
+    verdict: &ActionVerdict,
+    outage: Option<&OutageTimeline>,
+    app: &App,
+    page: &mut PageBuilder,
+) {
     let (tone, sign) = match verdict.outcome {
         Outcome::Done => (Tone::Good, "●"),
         Outcome::DoneWithWarnings => (Tone::Warn, "▲"),
@@ -418,7 +436,7 @@ pub(super) fn stopwatch(page: &mut PageBuilder, outage: &OutageTimeline, now: St
         let since = exact(mark.at.since(outage.began));
         let start = Line::of(Tone::Dim, format!("  {} ", time(mark.at, utc_offset_s)))
             .and(Tone::Accent, format!("{since:>8}  "));
-        if mark.phase == Phase::Healthy {
+        if mark.phase == OutagePhase::Healthy {
             page.hung(start, Line::plain(phase(mark.phase.word())));
         } else {
             page.hung(start.and(Tone::Plain, padded(mark.phase.word(), 10)), Line::plain(mark.of.as_str()));
@@ -437,5 +455,5 @@ pub(super) fn stopwatch(page: &mut PageBuilder, outage: &OutageTimeline, now: St
 
 /// A phase as text. The services run again, but the cluster may still have problems.
 pub(super) fn phase(word: &str) -> &str {
-    if word == Phase::Healthy.word() { "services running" } else { word }
+    if word == OutagePhase::Healthy.word() { "services running" } else { word }
 }

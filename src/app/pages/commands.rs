@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use super::{Context, Line, Page, PageBuilder, Tone};
+use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::App;
 use crate::app::clock::{span, time};
 use crate::app::units::count;
 use crate::model::Contact;
 
 /// The page of the command log.
-pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
+pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let mut page = PageBuilder::new(width);
     let mut number = 0_usize;
     let mut newer = BTreeSet::new();

@@ -1,7 +1,7 @@
 //! A split brain: the copies side by side, what each choice would lose, and the proposal.
 
-use super::{Context, Line, Page, PageBuilder, Tone};
-use crate::app::{App, Copies, units};
+use super::{Line, Page, PageBuilder, PageContext, Tone};
+use crate::app::{App, CopiesQuery, units};
 use crate::model::generations::short;
 use crate::model::{
     Choice, CopyReport, DrbdConnection, DrbdName, Item, Loss, NodeName, Primitive, ReplicaSet, Role, Text, VolumeUse,
@@ -14,7 +14,13 @@ const KEYS: &[(&str, &str)] =
     &[("Tab", "select"), ("Enter", "plan"), ("f", "files"), ("r", "refresh"), ("d", "commands")];
 
 /// The page that compares the copies. `keep`: the selected node.
-pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Option<&NodeName>, width: usize) -> Page {
+pub(super) fn page(
+    app: &App,
+    context: &PageContext<'_>,
+    name: &DrbdName,
+    keep: Option<&NodeName>,
+    width: usize,
+) -> Page {
     let replicas = &context.cluster.state().replicas;
     let Some(replica) = replicas.iter().find(|replica| replica.name == *name) else {
         return Page::without(&format!("copies of {name}"), "no data", width);
@@ -67,9 +73,9 @@ pub(super) fn page(app: &App, context: &Context<'_>, name: &DrbdName, keep: Opti
 }
 
 /// The proposal with its reason, and what each choice loses.
-fn advice(page: &mut PageBuilder, replica: &ReplicaSet, choices: &[Choice], read: Option<&Copies>) {
+fn advice(page: &mut PageBuilder, replica: &ReplicaSet, choices: &[Choice], read: Option<&CopiesQuery>) {
     let is_known = choices.iter().all(|choice| choice.loss != Loss::Unknown);
-    if read.is_some_and(Copies::is_running) {
+    if read.is_some_and(CopiesQuery::is_running) {
         page.put(Line::of(Tone::Accent, format!("reading the copies of {}", replica.name)));
     } else if replica.split().is_none() {
         if read.is_some_and(|read| !read.missing.is_empty()) {
@@ -104,10 +110,10 @@ fn advice(page: &mut PageBuilder, replica: &ReplicaSet, choices: &[Choice], read
     }
 }
 
-type Row = Vec<(Tone, String)>;
+type CopyRow = Vec<(Tone, String)>;
 
 /// A row: a label, and a cell for each node; `None`: unknown.
-fn row(label: &str, nodes: &[&NodeName], cell: &dyn Fn(&NodeName) -> Option<String>) -> Row {
+fn row(label: &str, nodes: &[&NodeName], cell: &dyn Fn(&NodeName) -> Option<String>) -> CopyRow {
     let mut row = vec![(Tone::Dim, label.to_owned())];
     row.extend(nodes.iter().map(|node| match cell(node) {
         Some(text) => (Tone::Plain, text),
@@ -124,10 +130,10 @@ fn used(report: &CopyReport, of: fn(&VolumeUse) -> Vec<&Text>) -> Option<String>
 }
 
 /// The evidence: one column for each node.
-fn columns(app: &App, context: &Context<'_>, replica: &ReplicaSet, nodes: &[&NodeName]) -> Vec<Row> {
+fn columns(app: &App, context: &PageContext<'_>, replica: &ReplicaSet, nodes: &[&NodeName]) -> Vec<CopyRow> {
     let name = &replica.name;
     let report = |node: &NodeName| context.cluster.copy_report(node, name);
-    let mut head: Row = vec![(Tone::Dim, String::new())];
+    let mut head: CopyRow = vec![(Tone::Dim, String::new())];
     head.extend(nodes.iter().map(|node| (Tone::Accent, node.to_string())));
     let disk = |node: &NodeName| {
         let worst = replica.copies_on(node).map(|copy| copy.disk.as_ref()).min()??;
@@ -193,7 +199,7 @@ fn services(app: &App, replica: &ReplicaSet, node: &NodeName) -> Option<String> 
 }
 
 /// The newest files of each copy. Those that another copy has too, with the same time and size, are dim.
-fn files(page: &mut PageBuilder, context: &Context<'_>, read: &Copies) {
+fn files(page: &mut PageBuilder, context: &PageContext<'_>, read: &CopiesQuery) {
     let lists = || read.files.values().flatten().flatten();
     for (node, files) in &read.files {
         page.heading(&format!("Newest files on {node}:"));

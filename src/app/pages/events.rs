@@ -1,19 +1,19 @@
 //! All events, newest first, with a heading for each day.
 
-use super::{Context, Line, Page, PageBuilder, Tone};
+use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::clock::{date, zone};
 use crate::app::labels::severity_tone;
 use crate::app::units::count;
 use crate::model::{LogEvent, Severity};
 
 /// The source of an event, and whether it comes from the cluster's history.
-pub(crate) fn reporter(context: &Context<'_>, event: &LogEvent) -> String {
+pub(crate) fn reporter(context: &PageContext<'_>, event: &LogEvent) -> String {
     let called = context.called(&event.source);
     if event.from_history { format!(" (history, source: {called})") } else { format!(" (source: {called})") }
 }
 
 /// The page of all events.
-pub(super) fn page(context: &Context<'_>, width: usize) -> Page {
+pub(super) fn page(context: &PageContext<'_>, width: usize) -> Page {
     let log = context.cluster.log();
     let mut page = PageBuilder::new(width);
     let mut day = String::new();

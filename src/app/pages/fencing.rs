@@ -1,15 +1,15 @@
 //! The fencing board: who can fence whom, when that last worked, and who wins a race.
 
-use super::{Context, Line, Page, PageBuilder, Tone};
+use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::App;
 use crate::app::clock::moment;
-use crate::app::queries::fencing::Failure;
+use crate::app::queries::fencing::CheckFailure;
 use crate::model::units::list;
 use crate::model::{FenceDevice, FenceSetup, FenceStatus, NodeName, PacemakerStatus};
 use crate::wire::Stamp;
 
 /// The page of the fencing board.
-pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
+pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let title = "fencing";
     let status = context.cluster.state().status.as_deref().filter(|_| context.status_is_fresh());
     let (setup, status) = match (app.board().setup(), status) {
@@ -18,7 +18,7 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
         (Some(Err(why)), _) => return Page::without(title, &format!("configuration unknown: {why}"), width),
         (Some(Ok(setup)), Some(status)) => (setup, status),
     };
-    let mut board = Board { app, context, setup, status, nodes: app.fencers(), page: PageBuilder::new(width) };
+    let mut board = FencingBoard { app, context, setup, status, nodes: app.fencers(), page: PageBuilder::new(width) };
     board.summary();
     board.page.note("A check only logs in. A drill shows that the right node is fenced.");
     // The nodes that need attention come first.
@@ -35,16 +35,16 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     }
 }
 
-struct Board<'a> {
+struct FencingBoard<'a> {
     app: &'a App,
-    context: &'a Context<'a>,
+    context: &'a PageContext<'a>,
     setup: &'a FenceSetup,
     status: &'a PacemakerStatus,
     nodes: Vec<&'a NodeName>,
     page: PageBuilder,
 }
 
-impl<'a> Board<'a> {
+impl<'a> FencingBoard<'a> {
     fn summary(&mut self) {
         if !self.setup.is_enabled {
             return self.page.put(Line::of(Tone::Bad, "fencing disabled: the cluster fences no lost node"));
@@ -167,8 +167,8 @@ impl<'a> Board<'a> {
             _ if board.is_checking(&which) => (Tone::Dim, "running".to_owned()),
             Some((at, Ok(()))) if has_failed => (Tone::Warn, format!("ok at {at}, but failed in Pacemaker")),
             Some((at, Ok(()))) => (Tone::Good, format!("ok at {at}")),
-            Some((at, Err(Failure::Denied(why)))) => (Tone::Warn, format!("not permitted at {at}: {why}")),
-            Some((at, Err(Failure::Device(why)))) => (Tone::Bad, format!("failed at {at}: {why}")),
+            Some((at, Err(CheckFailure::Denied(why)))) => (Tone::Warn, format!("not permitted at {at}: {why}")),
+            Some((at, Err(CheckFailure::Device(why)))) => (Tone::Bad, format!("failed at {at}: {why}")),
             None if has_failed => (Tone::Bad, "failed in Pacemaker".to_owned()),
             None if runs && self.status.monitored.contains(&which) => (Tone::Good, "last monitor ok".to_owned()),
             None => (Tone::Dim, "none (press r)".to_owned()),

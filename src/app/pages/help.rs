@@ -1,7 +1,7 @@
 //! The help: keys, from the table of commands, signs and terms.
 
 use super::{Line, Page, PageBuilder, Tone, padded};
-use crate::app::{COMMANDS, Command, Entry, Group, Key, Source};
+use crate::app::{COMMANDS, ClusterKind, Command, CommandEntry, HelpGroup, Key};
 
 /// From this width on, the help has two columns.
 const TWO: usize = 100;
@@ -54,14 +54,14 @@ const TERMS: &[(&str, &str)] = &[
 ];
 
 /// The help page.
-pub(super) fn page(source: &Source, read_only: bool, width: usize) -> Page {
-    let demo = matches!(source, Source::Simulated(_));
+pub(super) fn page(source: &ClusterKind, read_only: bool, width: usize) -> Page {
+    let demo = matches!(source, ClusterKind::Simulated(_));
     let mut page = PageBuilder::new(width);
-    for group in Group::ALL {
-        let entries: Vec<&Entry> = COMMANDS
+    for group in HelpGroup::ALL {
+        let entries: Vec<&CommandEntry> = COMMANDS
             .iter()
             .filter(|entry| entry.group == group && (demo || entry.command != Command::Faults))
-            .filter(|_| group != Group::Act || !read_only)
+            .filter(|_| group != HelpGroup::Act || !read_only)
             .collect();
         if entries.is_empty() {
             continue;
@@ -93,7 +93,7 @@ pub(super) fn page(source: &Source, read_only: bool, width: usize) -> Page {
 }
 
 /// The keys of a command, as many as fit.
-fn keys(entry: &Entry) -> String {
+fn keys(entry: &CommandEntry) -> String {
     let mut labels = String::new();
     for label in entry.keys.iter().copied().map(Key::label) {
         if !labels.is_empty() && labels.len() + 1 + label.len() >= KEYS {
@@ -113,7 +113,7 @@ fn row(page: &mut PageBuilder, tone: Tone, what: &str, doc: &str) {
 }
 
 /// Two columns: the first half at the left, the second at the right.
-fn side_by_side(page: &mut PageBuilder, entries: &[&Entry]) {
+fn side_by_side(page: &mut PageBuilder, entries: &[&CommandEntry]) {
     let half = page.width() / 2;
     let rows = entries.len().div_ceil(2);
     for at in 0..rows {

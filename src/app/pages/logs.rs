@@ -1,12 +1,12 @@
 //! The last log lines of a node or about a resource, newest last; warnings and errors are coloured.
 
-use super::{Context, Line, Page, PageBuilder, Tone};
+use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::App;
 use crate::app::clock::date;
 use crate::model::{LogLevel, NodeName};
 
 /// The page of log lines.
-pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
+pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let Some(logs) = app.logs() else { return Page::without("logs", "no logs yet", width) };
     let mut page = PageBuilder::new(width);
     let today = date(app.now(), context.utc_offset_s);

@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use super::action::moves;
 use super::builder::{columns, cut_middle};
 use super::per_node::{common_prefix, shared};
-use super::{Context, Line, Page, PageBuilder, Tone, padded};
-use crate::action::whatif::{Answer, Outlook, Question, Reason, ResourceOutcome, Row};
+use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
+use crate::action::whatif::{Answer, AnswerReason, MatrixRow, Outlook, Question, ResourceOutcome};
 use crate::action::{Downtime, interrupted};
 use crate::app::clock::span;
 use crate::app::units::count;
-use crate::app::{App, Asked, Query, units};
+use crate::app::{App, Query, QueryKind, units};
 use crate::model::{NodeName, ResourceId};
 
 /// The width of the result: a sign and the longest word.
@@ -39,9 +39,9 @@ fn verdict(answer: &Answer) -> &'static str {
 }
 
 /// The matrix: a row for each case, a column for each service. If the columns do not fit, each row has a summary.
-pub(super) fn page(app: &App, context: &Context<'_>, chosen: usize, width: usize) -> Page {
+pub(super) fn page(app: &App, context: &PageContext<'_>, chosen: usize, width: usize) -> Page {
     let title = "what if: nodes lost, resources failed";
-    let Some(query) = app.queries().of(Asked::Matrix) else {
+    let Some(query) = app.queries().of(QueryKind::Matrix) else {
         return Page::without(title, "no simulation yet", width);
     };
     let mut page = PageBuilder::new(width);
@@ -72,7 +72,7 @@ pub(super) fn page(app: &App, context: &Context<'_>, chosen: usize, width: usize
 }
 
 /// The progress or the totals, and warnings that make the results doubtful.
-fn state(app: &App, context: &Context<'_>, query: &Query, page: &mut PageBuilder) {
+fn state(app: &App, context: &PageContext<'_>, query: &Query, page: &mut PageBuilder) {
     let matrix = &query.matrix;
     let (done, of) = matrix.progress();
     let node = query.node.as_ref().map_or("unknown", NodeName::as_str);
@@ -132,7 +132,7 @@ struct Grid<'a> {
 }
 
 impl<'a> Grid<'a> {
-    fn fitting(rows: &[Row], names: &[&'a str], width: usize) -> Self {
+    fn fitting(rows: &[MatrixRow], names: &[&'a str], width: usize) -> Self {
         let mut services: Vec<ResourceId> = Vec::new();
         for answer in rows.iter().filter_map(|row| row.answer.as_ref()) {
             let of = answer.services.iter().filter(|service| !service.fence_device).map(|service| &service.id);
@@ -187,7 +187,7 @@ impl<'a> Grid<'a> {
         line
     }
 
-    fn line(&self, row: &Row, chosen: bool, asking: bool) -> Line {
+    fn line(&self, row: &MatrixRow, chosen: bool, asking: bool) -> Line {
         let cursor = if chosen { "▸ " } else { "  " };
         let tone = if chosen { Tone::Title } else { Tone::Plain };
         let title = padded(&cut_middle(&short_title(&row.question, self.prefix), self.title), self.title);
@@ -248,7 +248,7 @@ fn cell(answer: &Answer, id: &ResourceId, prefix: &str) -> (Tone, String) {
 
 /// One case of the matrix in detail.
 pub(super) fn answer(app: &App, row: usize, width: usize) -> Page {
-    let row = app.queries().of(Asked::Matrix).and_then(|query| query.matrix.rows().get(row));
+    let row = app.queries().of(QueryKind::Matrix).and_then(|query| query.matrix.rows().get(row));
     let Some(row) = row else { return Page::without("what if", "this case no longer exists", width) };
     let title = format!("what if {}", row.question.title());
     let Some(answer) = &row.answer else { return Page::without(&title, "no result yet", width) };
@@ -274,7 +274,7 @@ fn in_full(answer: &Answer, page: &mut PageBuilder) {
         let nodes = |nodes: &BTreeSet<NodeName>| {
             if nodes.is_empty() { "nowhere".to_owned() } else { units::joined(nodes, ", ") }
         };
-        let row = |service: &crate::action::whatif::Service| {
+        let row = |service: &crate::action::whatif::ServiceOutcome| {
             let (tone, then) = match &service.fate {
                 ResourceOutcome::Unchanged => (Tone::Dim, "unchanged".to_owned()),
                 ResourceOutcome::Recovered(on) => (Tone::Good, format!("recovers on {}", nodes(on))),
@@ -300,7 +300,7 @@ fn in_full(answer: &Answer, page: &mut PageBuilder) {
 }
 
 /// A reason with its sign, and its fix below.
-pub(super) fn put_reason(reason: &Reason, indent: usize, page: &mut PageBuilder) {
+pub(super) fn put_reason(reason: &AnswerReason, indent: usize, page: &mut PageBuilder) {
     let (tone, sign) = if reason.level == Outlook::Fine { (Tone::Dim, "·") } else { sign(reason.level) };
     let space = " ".repeat(indent);
     page.hung(Line::plain(space.as_str()).and(tone, format!("{sign} ")), Line::plain(reason.words.as_str()));
@@ -323,9 +323,9 @@ pub(super) fn safe(app: &App, answer: &Answer) -> String {
 }
 
 /// Which nodes are safe to reboot, and why.
-pub(super) fn reboots(app: &App, context: &Context<'_>, width: usize) -> Page {
+pub(super) fn reboots(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let title = "safe to reboot?";
-    let Some(query) = app.queries().of(Asked::Reboots) else {
+    let Some(query) = app.queries().of(QueryKind::Reboots) else {
         return Page::without(title, "no simulation yet", width);
     };
     let mut page = PageBuilder::new(width);

@@ -91,7 +91,7 @@ impl Page {
 
 /// The input of pages: the cluster and the time that are shown.
 #[derive(Clone, Copy)]
-pub(crate) struct Context<'a> {
+pub(crate) struct PageContext<'a> {
     /// The cluster.
     pub(crate) cluster: &'a Cluster,
     /// The time.
@@ -102,7 +102,7 @@ pub(crate) struct Context<'a> {
     pub(crate) filter: &'a str,
 }
 
-impl<'a> Context<'a> {
+impl<'a> PageContext<'a> {
     /// A time of day in local time.
     pub(crate) fn time(&self, at: Stamp) -> String {
         time(at, self.utc_offset_s)
@@ -165,7 +165,7 @@ impl<'a> Context<'a> {
 /// The page of an overlay, in lines of at most `width` columns; `None`: it is a menu or an input line.
 pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
     let filter = app.screen().page_filter.as_str();
-    let context = Context { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.utc_offset_s(), filter };
+    let context = PageContext { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.utc_offset_s(), filter };
     match overlay {
         Overlay::Help { .. } => Some(help::page(app.source(), app.is_read_only(), width)),
         Overlay::Details { subject, .. } => {
@@ -180,7 +180,7 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
         Overlay::PerNode { only_different, .. } => Some(per_node::page(&context, *only_different, width)),
         Overlay::CommandLog { .. } => Some(commands::page(app, &context, width)),
         Overlay::Events { .. } => Some(events::page(&context, width)),
-        Overlay::Action { .. } => Some(action::page(app, width, action::Commands::Folded)),
+        Overlay::Action { .. } => Some(action::page(app, width, action::CommandLayout::Folded)),
         Overlay::Times { .. } => Some(times::page(app, &context, width)),
         Overlay::Matrix { chosen, .. } => Some(matrix::page(app, &context, *chosen, width)),
         Overlay::Answer { row, .. } => Some(matrix::answer(app, *row, width)),
@@ -200,7 +200,7 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
 
 /// The page of the action for copying: lines of at most `width` columns, but each command on one line.
 pub fn action_to_copy(app: &App, width: usize) -> Page {
-    action::page(app, width, action::Commands::Whole)
+    action::page(app, width, action::CommandLayout::Whole)
 }
 
 impl App {

@@ -3,7 +3,7 @@
 use core::cmp::Reverse;
 
 use super::builder::{columns, cut, cut_front, cut_middle};
-use super::{Context, Line, Page, PageBuilder, Tone, padded};
+use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
 use crate::app::clock::span;
 use crate::app::units::{count, joined, list};
 use crate::model::{Fact, FactKey, Freshness, PerNodeView, View};
@@ -13,7 +13,7 @@ use crate::wire::NodeKey;
 const NARROW: usize = 6;
 
 /// The page of the per-node view.
-pub(super) fn page(context: &Context<'_>, only_different: bool, width: usize) -> Page {
+pub(super) fn page(context: &PageContext<'_>, only_different: bool, width: usize) -> Page {
     let per_node = context.cluster.per_node(context.now);
     let differing = per_node.rows.iter().filter(|row| row.differs).count();
     let mut rows: Vec<_> = per_node
@@ -96,7 +96,7 @@ pub(super) fn page(context: &Context<'_>, only_different: bool, width: usize) ->
 }
 
 /// The age of the data of a node; `live` if it is current.
-fn age(context: &Context<'_>, key: &NodeKey, fresh: Freshness) -> String {
+fn age(context: &PageContext<'_>, key: &NodeKey, fresh: Freshness) -> String {
     let last_update = context.cluster.views().get(key).and_then(View::last_update);
     match last_update {
         Some(_) if fresh == Freshness::Live => "live".to_owned(),
@@ -106,7 +106,7 @@ fn age(context: &Context<'_>, key: &NodeKey, fresh: Freshness) -> String {
 }
 
 /// The nodes without differences, and the age of the data that was not compared.
-fn agreement(context: &Context<'_>, per_node: &PerNodeView) -> String {
+fn agreement(context: &PageContext<'_>, per_node: &PerNodeView) -> String {
     let (live, old): (Vec<_>, Vec<_>) = per_node.nodes.iter().partition(|(_, fresh)| *fresh <= Freshness::Late);
     let live: Vec<&str> = live.into_iter().map(|(key, _)| context.called(key)).collect();
     let old = old.into_iter().map(|(key, fresh)| format!("; {}: {}", context.called(key), age(context, key, *fresh)));

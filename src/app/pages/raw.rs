@@ -1,7 +1,7 @@
 //! Raw output of a tool: passwords hidden, control characters visible, length limited.
 
 use super::builder::columns;
-use super::{Context, Line, Page, PageBuilder, Tone, padded};
+use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
 use crate::app::App;
 use crate::app::clock::span;
 use crate::app::units::count;
@@ -17,7 +17,7 @@ const FOLDS: usize = 8;
 const TAB: usize = 8;
 
 /// The page: output number `which` of `node`, or of the first node that has output.
-pub(super) fn page(app: &App, context: &Context<'_>, node: &NodeKey, which: usize, width: usize) -> Page {
+pub(super) fn page(app: &App, context: &PageContext<'_>, node: &NodeKey, which: usize, width: usize) -> Page {
     let keys = &[("h l", "other tool"), ("Tab", "other node")];
     let nodes = app.raw_nodes();
     let node = if nodes.contains(&node) { Some(node) } else { nodes.first().copied() };

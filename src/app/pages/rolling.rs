@@ -3,13 +3,13 @@
 use super::matrix::{put_reason, safe};
 use super::{Line, Page, PageBuilder, Tone, padded};
 use crate::action::Situation;
-use crate::action::rolling::{Phase, Rolling, StopState};
+use crate::action::rolling::{Rolling, RollingNodeState, RollingPhase};
 use crate::action::whatif::{Answer, Outlook};
 use crate::app::App;
 use crate::model::NodeState;
 
 /// Keys of the page, with their labels.
-type Keys = &'static [(&'static str, &'static str)];
+type RollingKeys = &'static [(&'static str, &'static str)];
 
 /// The steps for each node, in order.
 const STEPS: [&str; 6] = ["safe to reboot", "standby", "idle", "your work", "online", "healthy again"];
@@ -28,10 +28,10 @@ fn nodes(rolling: &Rolling, page: &mut PageBuilder) {
     let widest = rolling.stops().iter().map(|stop| super::builder::columns(stop.node.as_str())).max().unwrap_or(0);
     for stop in rolling.stops() {
         let (tone, sign, label) = match stop.state {
-            StopState::Waiting => (Tone::Dim, "·", "waiting".to_owned()),
-            StopState::Now => (Tone::Accent, "▸", now(rolling.phase()).to_owned()),
-            StopState::Done => (Tone::Good, "●", "done".to_owned()),
-            StopState::Skipped => (Tone::Dim, "○", format!("skipped: {}", stop.why)),
+            RollingNodeState::Waiting => (Tone::Dim, "·", "waiting".to_owned()),
+            RollingNodeState::Now => (Tone::Accent, "▸", now(rolling.phase()).to_owned()),
+            RollingNodeState::Done => (Tone::Good, "●", "done".to_owned()),
+            RollingNodeState::Skipped => (Tone::Dim, "○", format!("skipped: {}", stop.why)),
         };
         let start = Line::of(tone, format!("  {sign} ")).then(padded(stop.node.as_str(), widest + 2));
         page.hung(start, Line::of(tone, label));
@@ -39,71 +39,71 @@ fn nodes(rolling: &Rolling, page: &mut PageBuilder) {
 }
 
 /// The state of the current node.
-fn now(phase: &Phase) -> &'static str {
+fn now(phase: &RollingPhase) -> &'static str {
     match phase {
-        Phase::Checking => "checking",
-        Phase::Held(_) => "not safe to reboot now",
-        Phase::Ready(answer) if answer.outlook > Outlook::Fine => answer.outlook.safe(),
-        Phase::Ready(_) => "safe to reboot",
-        Phase::Leaving => "standby in progress",
-        Phase::Work => "your work",
-        Phase::Returning => "coming online",
-        Phase::Settling(_) => "not healthy yet",
-        Phase::Done | Phase::Aborted(_) => "",
+        RollingPhase::Checking => "checking",
+        RollingPhase::Held(_) => "not safe to reboot now",
+        RollingPhase::Ready(answer) if answer.outlook > Outlook::Fine => answer.outlook.safe(),
+        RollingPhase::Ready(_) => "safe to reboot",
+        RollingPhase::Leaving => "standby in progress",
+        RollingPhase::Work => "your work",
+        RollingPhase::Returning => "coming online",
+        RollingPhase::Settling(_) => "not healthy yet",
+        RollingPhase::Done | RollingPhase::Aborted(_) => "",
     }
 }
 
-fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> Keys {
+fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> RollingKeys {
     let situation = app.situation();
     let node = rolling.node().map(ToString::to_string).unwrap_or_default();
     match rolling.phase() {
-        Phase::Done => {
+        RollingPhase::Done => {
             page.heading("Done:");
             page.item(2, Line::of(Tone::Good, "no nodes left to do"));
             &[]
         }
-        Phase::Aborted(None) => {
+        RollingPhase::Aborted(None) => {
             page.heading("Stopped:");
             page.item(2, Line::plain("no node left in standby"));
             &[]
         }
-        Phase::Aborted(Some(left)) => {
+        RollingPhase::Aborted(Some(left)) => {
             page.heading("Stopped:");
             page.item(2, Line::of(Tone::Warn, format!("▲ {left} still in standby")));
             page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, format!(":node online {left}")));
             &[("Enter", "online")]
         }
-        Phase::Checking => {
+        RollingPhase::Checking => {
             steps(&node, 0, page);
             page.note("simulation running");
             &[("n", "skip"), ("x", "stop rolling")]
         }
-        Phase::Held(answer) => {
+        RollingPhase::Held(answer) => {
             steps(&node, 0, page);
             reasons(&format!("Reboot {node}: {}", safe(app, answer)), answer, page);
             &[("Enter", "check again"), ("n", "skip"), ("x", "stop rolling")]
         }
-        Phase::Ready(answer) => {
+        RollingPhase::Ready(answer) => {
             steps(&node, 1, page);
             reasons(&format!("Reboot {node}: {}", safe(app, answer)), answer, page);
             &[("Enter", "standby"), ("n", "skip"), ("x", "stop rolling")]
         }
-        Phase::Leaving => {
+        RollingPhase::Leaving => {
             steps(&node, if is_standby(rolling, situation) { 2 } else { 1 }, page);
             still(rolling, situation, page);
             &[("a", "show action"), ("x", "stop rolling")]
         }
-        Phase::Work => {
+        RollingPhase::Work => {
             steps(&node, 3, page);
             page.item(6, Line::plain(format!("reboot or update {node} now, then press Enter")));
             still(rolling, situation, page);
             &[("Enter", "work done"), ("x", "stop rolling")]
         }
-        Phase::Returning => {
+        RollingPhase::Returning => {
             steps(&node, 4, page);
             &[("a", "show action"), ("x", "stop rolling")]
         }
-        Phase::Settling(missing) => {
+        RollingPhase::Settling(missing) => {
             steps(&node, 5, page);
             for one in missing {
                 page.item(6, Line::of(Tone::Warn, one.as_str()));

@@ -3,13 +3,13 @@
 use core::time::Duration;
 
 use super::action::{self, exact, stopwatch, took};
-use super::{Context, Line, Page, PageBuilder, Tone};
+use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::clock::date;
 use crate::app::{App, units};
 use crate::wire::Stamp;
 
 /// The page of durations.
-pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
+pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let mut page = PageBuilder::new(width);
     if let Some(outage) = app.actions().stopwatch().running() {
         page.put(Line::of(Tone::Accent, format!("now: {}", outage.title)));

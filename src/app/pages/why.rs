@@ -1,13 +1,13 @@
 //! The why page: why a resource runs where it does, and not on the other nodes.
 
-use super::{Context, Line, Page, PageBuilder, Tone, padded};
-use crate::action::why::{Place, Reason, Standing, Why};
+use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
+use crate::action::why::{NodeAnswer, PlacementStatus, Reason, WhyAnswer};
 use crate::app::clock::span;
 use crate::app::{App, labels};
 use crate::model::findings::by_hand;
 
 /// The why page.
-pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
+pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let Some(asked) = app.explanation() else { return Page::without("why", "no resource selected", width) };
     let mut page = PageBuilder::new(width);
     if let Some(node) = &asked.node {
@@ -31,7 +31,7 @@ pub(super) fn page(app: &App, context: &Context<'_>, width: usize) -> Page {
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[("r", "refresh")] }
 }
 
-fn answer(why: &Why, page: &mut PageBuilder) {
+fn answer(why: &WhyAnswer, page: &mut PageBuilder) {
     if let Some(node) = &why.fencing {
         page.put(Line::of(Tone::Bad, format!("waits for fencing of {node}")));
         for step in by_hand(node) {
@@ -46,7 +46,7 @@ fn answer(why: &Why, page: &mut PageBuilder) {
         page.blank();
         let (tone, text) = standing(place, why);
         // The score of a follower is -INFINITY until the other resource is promoted there.
-        let score = place.score.filter(|_| !matches!(place.standing, Standing::Follows(_)));
+        let score = place.score.filter(|_| !matches!(place.standing, PlacementStatus::Follows(_)));
         let score = score.map_or_else(String::new, |score| format!("  score {score}"));
         let start = Line::of(Tone::Accent, padded(place.node.as_str(), widest + 2));
         page.hung(start, Line::of(tone, text).and(Tone::Dim, score));
@@ -62,24 +62,24 @@ fn answer(why: &Why, page: &mut PageBuilder) {
     }
 }
 
-fn standing(place: &Place, why: &Why) -> (Tone, String) {
+fn standing(place: &NodeAnswer, why: &WhyAnswer) -> (Tone, String) {
     match &place.standing {
-        Standing::Runs(role) if why.fencing.as_ref() == Some(&place.node) => {
+        PlacementStatus::Runs(role) if why.fencing.as_ref() == Some(&place.node) => {
             (Tone::Bad, format!("{role}, node must be fenced first"))
         }
-        Standing::Runs(role) if place.reasons.is_empty() => (labels::role_tone(role), role.to_string()),
-        Standing::Runs(role) => (Tone::Warn, format!("{role}, but would not stay here")),
-        Standing::Starts if why.fencing.is_some() => (Tone::Warn, "would start here after fencing".to_owned()),
-        Standing::Starts => (Tone::Good, "would start here".to_owned()),
-        Standing::Could => (Tone::Plain, "could run here".to_owned()),
-        Standing::Follows(with) => (Tone::Good, format!("can take over: follows {with} (Promoted)")),
-        Standing::Away => (Tone::Warn, "cannot run here".to_owned()),
-        Standing::Unknown => (Tone::Dim, "unknown".to_owned()),
+        PlacementStatus::Runs(role) if place.reasons.is_empty() => (labels::role_tone(role), role.to_string()),
+        PlacementStatus::Runs(role) => (Tone::Warn, format!("{role}, but would not stay here")),
+        PlacementStatus::Starts if why.fencing.is_some() => (Tone::Warn, "would start here after fencing".to_owned()),
+        PlacementStatus::Starts => (Tone::Good, "would start here".to_owned()),
+        PlacementStatus::Could => (Tone::Plain, "could run here".to_owned()),
+        PlacementStatus::Follows(with) => (Tone::Good, format!("can take over: follows {with} (Promoted)")),
+        PlacementStatus::Away => (Tone::Warn, "cannot run here".to_owned()),
+        PlacementStatus::Unknown => (Tone::Dim, "unknown".to_owned()),
     }
 }
 
 /// A reason, its constraint, and its fix.
-fn put(reason: &Reason, place: &Place, page: &mut PageBuilder) {
+fn put(reason: &Reason, place: &NodeAnswer, page: &mut PageBuilder) {
     page.item(2, Line::plain(reason.description()));
     if let Some(constraint) = reason.constraint() {
         let origin = reason.origin().map_or_else(String::new, |left| format!(", {}", labels::left_over(left)));

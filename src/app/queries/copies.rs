@@ -7,8 +7,8 @@ use std::sync::Arc;
 use super::Queries;
 use crate::action::Intent;
 use crate::app::context::AppContext;
-use crate::app::runs::Ended;
-use crate::app::{App, Job, Key, Overlay, Subject};
+use crate::app::runs::CommandResult;
+use crate::app::{App, Key, NodeJob, Overlay, Subject};
 use crate::model::{DrbdName, NewFile, NodeName, Observation, Observed, ReplicaSet, Text, View, proposal};
 use crate::observe::{COPIES_LIMIT, FILES_LIMIT, LOGS_LIMIT, read_copies, read_files, read_logs};
 use crate::wire::{NodeKey, RunId, Stamp};
@@ -21,7 +21,7 @@ const PAUSE: Duration = Duration::from_secs(10);
 
 /// The reading of the copies of a DRBD resource. What was read is part of the cluster.
 #[derive(Debug, Clone)]
-pub struct Copies {
+pub struct CopiesQuery {
     /// The DRBD resource.
     pub name: DrbdName,
     /// When it was requested.
@@ -32,21 +32,21 @@ pub struct Copies {
     pub lost: BTreeMap<NodeName, Stamp>,
     /// The newest files of each copy, or why they are unknown; `None`: they are being read.
     pub files: BTreeMap<NodeName, Option<Result<Vec<NewFile>, Text>>>,
-    waiting: BTreeMap<RunId, (NodeKey, NodeName, What)>,
+    waiting: BTreeMap<RunId, (NodeKey, NodeName, ReadKind)>,
 }
 
 /// What a command reads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum What {
+enum ReadKind {
     Copies,
     Log,
     Files,
 }
 
-impl Copies {
+impl CopiesQuery {
     /// Whether a node has not answered yet.
     pub fn is_running(&self) -> bool {
-        self.waiting.values().any(|(.., what)| *what == What::Copies)
+        self.waiting.values().any(|(.., what)| *what == ReadKind::Copies)
     }
 
     /// Whether files are being read: their snapshots take free space meanwhile.
@@ -77,13 +77,14 @@ impl Queries {
                 missing.push((node, Text::new("not connected")));
                 continue;
             };
-            for (job, limit, what) in
-                [(Job::Copies(name.clone()), COPIES_LIMIT, What::Copies), (Job::Logs, LOGS_LIMIT, What::Log)]
-            {
+            for (job, limit, what) in [
+                (NodeJob::Copies(name.clone()), COPIES_LIMIT, ReadKind::Copies),
+                (NodeJob::Logs, LOGS_LIMIT, ReadKind::Log),
+            ] {
                 waiting.insert(context.ask(key.clone(), job, limit), (key.clone(), node.clone(), what));
             }
         }
-        self.copies = Some(Copies {
+        self.copies = Some(CopiesQuery {
             name: name.clone(),
             since: context.now,
             missing,
@@ -128,18 +129,19 @@ impl Queries {
                 continue;
             };
             copies.files.insert(row.name.clone(), None);
-            copies
-                .waiting
-                .insert(context.ask(key.clone(), Job::Files(volumes), FILES_LIMIT), (key, row.name, What::Files));
+            copies.waiting.insert(
+                context.ask(key.clone(), NodeJob::Files(volumes), FILES_LIMIT),
+                (key, row.name, ReadKind::Files),
+            );
         }
     }
 
     /// Handles the end of a command. Returns whether the data of the copies changed.
-    pub(in crate::app) fn copies_ended(&mut self, run: RunId, ended: &Ended, context: &mut AppContext) -> bool {
+    pub(in crate::app) fn copies_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
         let Some(copies) = &mut self.copies else { return false };
         let Some((key, node, what)) = copies.waiting.remove(&run) else { return false };
         let nonce = ended.nonce.as_deref().unwrap_or_default();
-        if what == What::Files {
+        if what == ReadKind::Files {
             let files = if ended.exit.success() {
                 read_files(nonce, &ended.stdout).ok_or_else(|| Text::new("unreadable output"))
             } else {
@@ -148,7 +150,7 @@ impl Queries {
             copies.files.insert(node, Some(files));
             return false;
         }
-        if what == What::Log {
+        if what == ReadKind::Log {
             let drbd = format!("drbd {}", copies.name);
             let lines = read_logs(nonce, &ended.stdout).lines.into_iter();
             let mut lost = lines.filter(|line| {
@@ -182,13 +184,13 @@ impl Queries {
 
 impl App {
     /// The reading of the copies of a DRBD resource; `None`: none was read.
-    pub fn copies(&self) -> Option<&Copies> {
+    pub fn copies(&self) -> Option<&CopiesQuery> {
         self.queries.copies.as_ref()
     }
 
     /// Plans an action. For the end of a split brain, the copies are read first.
     pub(in crate::app) fn begin(&mut self, intent: &Intent) {
-        if matches!(intent, Intent::Resolve { .. }) && self.copies().is_some_and(Copies::reads_files) {
+        if matches!(intent, Intent::Resolve { .. }) && self.copies().is_some_and(CopiesQuery::reads_files) {
             return self.context.notify("still reading the files");
         }
         if let Intent::Resolve { resource, .. } = intent

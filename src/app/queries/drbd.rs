@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use super::Queries;
 use crate::action::native;
 use crate::app::context::AppContext;
-use crate::app::runs::Ended;
-use crate::app::{App, Job, Overlay};
+use crate::app::runs::CommandResult;
+use crate::app::{App, NodeJob, Overlay};
 use crate::model::{DrbdName, DrbdOption, DrbdSetting, DrbdSettings, Feed, NodeName, Text};
 use crate::observe::{permit_reading, read_drbd_options};
 use crate::wire::{Argv, NodeKey, RunId, Stamp};
@@ -25,7 +25,7 @@ fn queries() -> [Argv; 3] {
 
 /// The options of one resource.
 #[derive(Debug)]
-pub(super) struct Options {
+pub(super) struct DrbdOptionsQuery {
     resource: DrbdName,
     since: Stamp,
     /// The running queries: the node, and the index in [`queries`].
@@ -59,14 +59,15 @@ impl Queries {
         let mut waiting = BTreeMap::new();
         for (key, node) in nodes {
             for (place, query) in queries().into_iter().enumerate() {
-                waiting.insert(context.ask(key.clone(), Job::Ask(query), TOOL_LIMIT), (node.clone(), place));
+                waiting.insert(context.ask(key.clone(), NodeJob::Ask(query), TOOL_LIMIT), (node.clone(), place));
             }
         }
-        self.drbd = Some(Options { resource: name, since: context.now, waiting, parts: BTreeMap::new(), settings });
+        self.drbd =
+            Some(DrbdOptionsQuery { resource: name, since: context.now, waiting, parts: BTreeMap::new(), settings });
     }
 
     /// Handles the end of a command.
-    pub(super) fn drbd_ended(&mut self, run: RunId, ended: &Ended, context: &AppContext) {
+    pub(super) fn drbd_ended(&mut self, run: RunId, ended: &CommandResult, context: &AppContext) {
         let Some(asked) = &mut self.drbd else { return };
         let Some((node, place)) = asked.waiting.remove(&run) else { return };
         let part = if ended.exit.success() {
@@ -87,7 +88,7 @@ impl Queries {
     }
 }
 
-impl Options {
+impl DrbdOptionsQuery {
     /// Whether to read the options again.
     fn is_old(&self, now: Stamp) -> bool {
         self.waiting.is_empty() && now.since(self.since) >= PAUSE

@@ -3,11 +3,11 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::parameters::{Configured, renew};
+use super::parameters::{ConfigQuery, renew};
 use crate::action::{FenceAction, Intent, native};
 use crate::app::context::AppContext;
-use crate::app::runs::Ended;
-use crate::app::{App, Job, Key, Offer, Overlay};
+use crate::app::runs::CommandResult;
+use crate::app::{App, Key, NodeJob, Offer, Overlay};
 use crate::model::{Feed, FenceSetup, NodeKind, NodeName, ResourceId, Text};
 use crate::observe::{read_fence_setup, sudo_refused};
 use crate::wire::{RunId, Stamp};
@@ -16,11 +16,11 @@ use crate::wire::{RunId, Stamp};
 const LIMIT: Duration = Duration::from_mins(1);
 
 /// A device, and the node that uses it.
-type Use = (ResourceId, NodeName);
+type DeviceOnNode = (ResourceId, NodeName);
 
 /// Why a check failed.
 #[derive(Debug)]
-pub(in crate::app) enum Failure {
+pub(in crate::app) enum CheckFailure {
     /// The user may not run the check: the device may still work.
     Denied(Text),
     Device(Text),
@@ -28,23 +28,23 @@ pub(in crate::app) enum Failure {
 
 /// What the board shows besides the cluster status.
 #[derive(Debug, Default)]
-pub(in crate::app) struct Board {
-    setup: Option<Configured<FenceSetup>>,
+pub(in crate::app) struct FencingQuery {
+    setup: Option<ConfigQuery<FenceSetup>>,
     /// The checks that are still to run. One runs at a time: many devices allow only one login.
-    waiting: Vec<Use>,
-    running: Option<(RunId, Use)>,
+    waiting: Vec<DeviceOnNode>,
+    running: Option<(RunId, DeviceOnNode)>,
     /// When the last check of each device and node ended, and why it failed.
-    pub(in crate::app) checked: BTreeMap<Use, (Stamp, Result<(), Failure>)>,
+    pub(in crate::app) checked: BTreeMap<DeviceOnNode, (Stamp, Result<(), CheckFailure>)>,
 }
 
-impl Board {
+impl FencingQuery {
     /// The configuration, or why it is unknown; `None`: not read yet.
     pub(in crate::app) fn setup(&self) -> Option<&Result<FenceSetup, Text>> {
         self.setup.as_ref()?.result.as_ref()
     }
 
     /// Whether a check runs or waits.
-    pub(in crate::app) fn is_checking(&self, which: &Use) -> bool {
+    pub(in crate::app) fn is_checking(&self, which: &DeviceOnNode) -> bool {
         self.waiting.contains(which) || self.running.as_ref().is_some_and(|(_, running)| running == which)
     }
 
@@ -61,20 +61,20 @@ impl Board {
             let found =
                 views.find(|(_, view)| view.name() == Some(&which.1) && view.is_fresh(Feed::Pacemaker, context.now));
             if let Some(key) = found.map(|(key, _)| key.clone()) {
-                self.running = Some((context.ask(key, Job::Ask(native::check_device(&which.0)), LIMIT), which));
+                self.running = Some((context.ask(key, NodeJob::Ask(native::check_device(&which.0)), LIMIT), which));
             }
         }
     }
 
     /// Handles the end of a command.
-    pub(super) fn ended(&mut self, run: RunId, ended: &Ended, context: &mut AppContext) {
+    pub(super) fn ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) {
         if self.setup.as_mut().is_some_and(|setup| setup.ended(run, ended, read_fence_setup)) {
             // The devices may have other parameters now.
             self.checked.retain(|_, (_, result)| result.is_err());
         }
         if let Some((_, which)) = self.running.take_if(|(own, _)| *own == run) {
             // The agent's own "permission denied" is a wrong password.
-            let failure = if sudo_refused(&ended.stderr) { Failure::Denied } else { Failure::Device };
+            let failure = if sudo_refused(&ended.stderr) { CheckFailure::Denied } else { CheckFailure::Device };
             let result = if ended.exit.success() { Ok(()) } else { Err(failure(Text::from(ended.error_message()))) };
             self.checked.insert(which, (context.now, result));
             self.poll(context);
@@ -83,7 +83,7 @@ impl Board {
 }
 
 impl App {
-    pub(in crate::app) fn board(&self) -> &Board {
+    pub(in crate::app) fn board(&self) -> &FencingQuery {
         &self.queries.fencing
     }
 

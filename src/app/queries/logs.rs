@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Queries;
 use crate::app::context::AppContext;
-use crate::app::runs::Ended;
-use crate::app::{App, Effect, Job, Overlay, ResourcePath, Subject};
+use crate::app::runs::CommandResult;
+use crate::app::{App, Effect, NodeJob, Overlay, ResourcePath, Subject};
 use crate::model::{DrbdName, LogLine, NodeConnection, NodeName, NodeRow, ResourceId, Text};
 use crate::observe::{LOGS_LIMIT, read_logs};
 use crate::wire::{RunId, Stamp};
@@ -16,7 +16,7 @@ const KEPT: usize = 1000;
 
 /// What to show the log lines of.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct LogsOf {
+pub struct LogSubject {
     /// The name of the node or resource.
     pub name: Text,
     /// The names of the resource and its parts in logs; empty for a node: all its lines are shown.
@@ -27,7 +27,7 @@ pub struct LogsOf {
 #[derive(Debug, Clone)]
 pub struct Logs {
     /// The node or resource.
-    pub of: LogsOf,
+    pub of: LogSubject,
     /// When they were requested.
     pub since: Stamp,
     /// The lines and their nodes, oldest first, by hatui's clock.
@@ -49,7 +49,7 @@ impl Logs {
 impl Queries {
     /// Reads the logs of one node, or those of all nodes for a resource. Earlier lines of the same subject stay until the answer
     /// arrives.
-    fn ask_logs(&mut self, of: LogsOf, context: &mut AppContext) {
+    fn ask_logs(&mut self, of: LogSubject, context: &mut AppContext) {
         // A repeated key must not use up the command slots of the nodes.
         if self.logs.as_ref().is_some_and(|logs| logs.of == of && !logs.waiting.is_empty()) {
             return;
@@ -71,7 +71,7 @@ impl Queries {
         let nodes: Vec<_> = rows.filter(wanted).map(|row| (row.key.clone(), row.name.clone())).collect();
         for (key, name) in nodes {
             if let Some(key) = key {
-                waiting.insert(context.ask(key, Job::Logs, LOGS_LIMIT), name);
+                waiting.insert(context.ask(key, NodeJob::Logs, LOGS_LIMIT), name);
             } else {
                 missing.push((name, Text::new("not connected")));
             }
@@ -80,7 +80,7 @@ impl Queries {
     }
 
     /// Handles the end of a command.
-    pub(super) fn logs_ended(&mut self, run: RunId, ended: &Ended, context: &AppContext) {
+    pub(super) fn logs_ended(&mut self, run: RunId, ended: &CommandResult, context: &AppContext) {
         let Some(logs) = &mut self.logs else { return };
         let Some(node) = logs.waiting.remove(&run) else { return };
         let output = read_logs(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout);
@@ -118,16 +118,16 @@ impl App {
     }
 
     /// The first resource or node named in `text`.
-    pub fn logs_of(&self, text: &str) -> Option<LogsOf> {
+    pub fn logs_of(&self, text: &str) -> Option<LogSubject> {
         text.split([' ', ',', '/']).find_map(|word| {
             let names = self.names_in_logs(word);
             if !names.is_empty() {
-                return Some(LogsOf { name: Text::new(word), names });
+                return Some(LogSubject { name: Text::new(word), names });
             }
             let mut rows = self.live().state().nodes.iter();
             let is = |name: &str| name == word;
             let row = rows.find(|row| is(&row.name) || row.key.as_ref().is_some_and(|key| is(key.as_str())))?;
-            Some(LogsOf { name: Text::new(&row.name), names })
+            Some(LogSubject { name: Text::new(&row.name), names })
         })
     }
 
@@ -155,7 +155,7 @@ impl App {
     }
 
     /// Reads the logs of one node, or those of all nodes for a resource.
-    pub fn ask_logs(&mut self, of: LogsOf) -> Vec<Effect> {
+    pub fn ask_logs(&mut self, of: LogSubject) -> Vec<Effect> {
         self.queries.ask_logs(of, &mut self.context);
         self.take_effects()
     }
@@ -173,15 +173,15 @@ impl App {
     }
 
     /// Opens the page at its end, where the newest lines are.
-    pub(in crate::app) fn show_logs(&mut self, of: LogsOf) {
+    pub(in crate::app) fn show_logs(&mut self, of: LogSubject) {
         self.context.screen.lay(Overlay::Logs { scroll: usize::MAX });
         self.queries.ask_logs(of, &mut self.context);
     }
 
-    fn logs_about(&self, subject: &Subject) -> Option<LogsOf> {
+    fn logs_about(&self, subject: &Subject) -> Option<LogSubject> {
         match subject {
             // A resource may have the same name.
-            Subject::Node(name) => Some(LogsOf { name: Text::new(name), names: BTreeSet::new() }),
+            Subject::Node(name) => Some(LogSubject { name: Text::new(name), names: BTreeSet::new() }),
             Subject::Resource(path) => self.logs_of(&path.id),
             Subject::Replica(name) | Subject::Copy(name, ..) | Subject::Sync(name, ..) | Subject::Tie(name, ..) => {
                 self.logs_of(name)

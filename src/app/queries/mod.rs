@@ -13,15 +13,15 @@ use std::collections::BTreeMap;
 
 use super::context::AppContext;
 use super::navigate::delta;
-use super::runs::Ended;
+use super::runs::CommandResult;
 use super::{App, Command, Effect, Key, Overlay, page};
-use crate::action::preview::Item;
+use crate::action::preview::PreviewStep;
 use crate::action::whatif::{self, Matrix, Question};
 use crate::model::{FindingKey, NodeName, Text};
 use crate::wire::{RunId, Stamp};
 
-pub use copies::Copies;
-pub use logs::{Logs, LogsOf};
+pub use copies::CopiesQuery;
+pub use logs::{LogSubject, Logs};
 pub use why::Explanation;
 
 /// How long to wait for a node that can run simulations.
@@ -32,7 +32,7 @@ const NOBODY: &str = "no connected node has a current Pacemaker status";
 
 /// The kinds of simulations, in the order of priority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Asked {
+pub enum QueryKind {
     /// Whether the current node of rolling maintenance is safe to reboot.
     Check,
     /// Whether each node is safe to reboot.
@@ -70,36 +70,36 @@ fn findings(context: &AppContext) -> Vec<FindingKey> {
 /// The state of all simulations.
 #[derive(Debug, Default)]
 pub struct Queries {
-    all: BTreeMap<Asked, Query>,
+    all: BTreeMap<QueryKind, Query>,
     /// The running simulation and its kind; `None`: its result is not needed any more.
-    out: Option<(RunId, Option<Asked>)>,
-    cleared: Option<removal_preview::Removal>,
+    out: Option<(RunId, Option<QueryKind>)>,
+    cleared: Option<removal_preview::RemovalPreview>,
     why: Option<Explanation>,
     logs: Option<Logs>,
-    copies: Option<Copies>,
+    copies: Option<CopiesQuery>,
     /// The parameters of all resources, for the details page.
-    parameters: Option<parameters::Configured>,
+    parameters: Option<parameters::ConfigQuery>,
     /// The parameters of the resources that manage an IP address, for the list of resources.
-    addresses: Option<parameters::Configured>,
+    addresses: Option<parameters::ConfigQuery>,
     /// The configuration of fencing, and the checks of its devices.
-    fencing: fencing::Board,
+    fencing: fencing::FencingQuery,
     /// The options of a DRBD resource, for the details page.
-    drbd: Option<drbd::Options>,
+    drbd: Option<drbd::DrbdOptionsQuery>,
 }
 
 impl Queries {
     /// The series of a kind.
-    pub fn of(&self, asked: Asked) -> Option<&Query> {
+    pub fn of(&self, asked: QueryKind) -> Option<&Query> {
         self.all.get(&asked)
     }
 
     /// Whether the series of a kind has ended.
-    pub fn is_over(&self, asked: Asked) -> bool {
+    pub fn is_over(&self, asked: QueryKind) -> bool {
         self.all.get(&asked).is_none_or(|query| query.matrix.is_over())
     }
 
     /// Runs simulations for these cases, one after the other.
-    pub(super) fn ask(&mut self, asked: Asked, questions: Vec<Question>, context: &mut AppContext) {
+    pub(super) fn ask(&mut self, asked: QueryKind, questions: Vec<Question>, context: &mut AppContext) {
         if let Some((_, of)) = &mut self.out
             && *of == Some(asked)
         {
@@ -126,7 +126,7 @@ impl Queries {
                 continue;
             };
             query.node = Some(name);
-            let run = context.preview(key, items.iter().flat_map(Item::args).collect());
+            let run = context.preview(key, items.iter().flat_map(PreviewStep::args).collect());
             self.out = Some((run, Some(*asked)));
             return;
         }
@@ -144,7 +144,7 @@ impl Queries {
     }
 
     /// Handles the end of a command; whether it belonged to a series.
-    pub(super) fn ran(&mut self, run: RunId, ended: &Ended, context: &mut AppContext) -> bool {
+    pub(super) fn ran(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
         self.cleared_ended(run, ended);
         self.why_ended(run, ended, context);
         self.logs_ended(run, ended, context);
@@ -167,13 +167,13 @@ impl App {
     }
 
     /// Runs simulations for these cases, one after the other.
-    pub fn query(&mut self, asked: Asked, questions: Vec<Question>) -> Vec<Effect> {
+    pub fn query(&mut self, asked: QueryKind, questions: Vec<Question>) -> Vec<Effect> {
         self.queries.ask(asked, questions, &mut self.context);
         self.take_effects()
     }
 
     /// Stops a series; the running simulation ends by itself.
-    pub fn cancel_query(&mut self, asked: Asked) {
+    pub fn cancel_query(&mut self, asked: QueryKind) {
         if let Some(query) = self.queries.all.get_mut(&asked) {
             query.matrix.cancel();
         }
@@ -186,26 +186,26 @@ impl App {
         let stands = |query: &Query| {
             !query.matrix.is_cancelled() && !query.matrix.rows().is_empty() && !query.is_outdated(&self.context)
         };
-        if !self.queries.of(Asked::Matrix).is_some_and(stands) {
+        if !self.queries.of(QueryKind::Matrix).is_some_and(stands) {
             self.ask_matrix();
         }
     }
 
     fn ask_matrix(&mut self) {
         let questions = whatif::everything(self.situation());
-        self.queries.ask(Asked::Matrix, questions, &mut self.context);
+        self.queries.ask(QueryKind::Matrix, questions, &mut self.context);
     }
 
     /// Opens the list of nodes that are safe to reboot; always refreshes it.
     pub(super) fn open_reboots(&mut self) {
         self.context.screen.lay(Overlay::Reboots { scroll: 0 });
         let questions = whatif::reboots(self.situation(), None).unwrap_or_default();
-        self.queries.ask(Asked::Reboots, questions, &mut self.context);
+        self.queries.ask(QueryKind::Reboots, questions, &mut self.context);
     }
 
     /// Handles a key on the matrix; `false`: it has its usual meaning.
     pub(super) fn press_matrix(&mut self, key: Key) -> bool {
-        let rows = self.queries.of(Asked::Matrix).map_or(0, |query| query.matrix.rows().len());
+        let rows = self.queries.of(QueryKind::Matrix).map_or(0, |query| query.matrix.rows().len());
         let (width, height) = self.context.screen.size;
         let top = Overlay::Matrix { chosen: 0, scroll: 0 };
         let head = page(self, &top, usize::from(width.saturating_sub(4))).map_or(0, |page| page.fixed);
@@ -223,7 +223,7 @@ impl App {
                 self.context.screen.lay(Overlay::Answer { row, scroll: 0 });
             }
             Key::Enter => {}
-            Key::Char('x') => self.cancel_query(Asked::Matrix),
+            Key::Char('x') => self.cancel_query(QueryKind::Matrix),
             Key::Char('r') => self.ask_matrix(),
             _ => return false,
         }
@@ -234,7 +234,7 @@ impl App {
     pub(super) fn press_reboots(&mut self, key: Key) -> bool {
         match key {
             Key::Char('r') => self.open_reboots(),
-            Key::Char('x') => self.cancel_query(Asked::Reboots),
+            Key::Char('x') => self.cancel_query(QueryKind::Reboots),
             _ => return false,
         }
         true

@@ -5,8 +5,8 @@ use core::time::Duration;
 use super::Queries;
 use crate::action::{native, whatif};
 use crate::app::context::AppContext;
-use crate::app::runs::Ended;
-use crate::app::{App, Job, Overlay, Subject};
+use crate::app::runs::CommandResult;
+use crate::app::{App, NodeJob, Overlay, Subject};
 use crate::model::{CibVersion, Parameters, Primitive, ResourceId, Text};
 use crate::observe::{permit_reading, read_parameters};
 use crate::wire::{Argv, RunId, Stamp};
@@ -22,7 +22,7 @@ const AFTER_FAILURE: Duration = Duration::from_mins(1);
 
 /// A query of the configuration and its result.
 #[derive(Debug)]
-pub(super) struct Configured<T = Parameters> {
+pub(super) struct ConfigQuery<T = Parameters> {
     run: RunId,
     since: Stamp,
     /// The version of the CIB at that time.
@@ -31,9 +31,9 @@ pub(super) struct Configured<T = Parameters> {
     pub(super) result: Option<Result<T, Text>>,
 }
 
-impl<T> Configured<T> {
+impl<T> ConfigQuery<T> {
     /// Parses the output if `run` is the command of this query. Returns whether it is.
-    pub(super) fn ended(&mut self, run: RunId, ended: &Ended, read: fn(&[u8]) -> Result<T, Text>) -> bool {
+    pub(super) fn ended(&mut self, run: RunId, ended: &CommandResult, read: fn(&[u8]) -> Result<T, Text>) -> bool {
         if self.run == run {
             let error = || Err(Text::from(ended.error_message() + permit_reading(&ended.stderr)));
             self.result = Some(if ended.exit.success() { read(&ended.stdout) } else { error() });
@@ -43,7 +43,7 @@ impl<T> Configured<T> {
 }
 
 /// Queries the configuration if there is no answer yet or it changed since. The old answer stays until the new one arrives.
-pub(super) fn renew<T>(asked: &mut Option<Configured<T>>, question: fn() -> Argv, context: &mut AppContext) {
+pub(super) fn renew<T>(asked: &mut Option<ConfigQuery<T>>, question: fn() -> Argv, context: &mut AppContext) {
     if let Some(asked) = asked {
         let failed = matches!(asked.result, Some(Err(_)));
         let pause = if failed { AFTER_FAILURE } else { PAUSE };
@@ -52,9 +52,9 @@ pub(super) fn renew<T>(asked: &mut Option<Configured<T>>, question: fn() -> Argv
         }
     }
     let (Some(revision), Some((node, _))) = (context.cib(), whatif::asked(context.situation())) else { return };
-    let run = context.ask(node, Job::Ask(question()), TOOL_LIMIT);
+    let run = context.ask(node, NodeJob::Ask(question()), TOOL_LIMIT);
     let result = asked.take().and_then(|before| before.result);
-    *asked = Some(Configured { run, since: context.now, revision, result });
+    *asked = Some(ConfigQuery { run, since: context.now, revision, result });
 }
 
 impl Queries {
@@ -71,7 +71,7 @@ impl Queries {
     }
 
     /// Handles the end of a command.
-    pub(super) fn parameters_ended(&mut self, run: RunId, ended: &Ended) {
+    pub(super) fn parameters_ended(&mut self, run: RunId, ended: &CommandResult) {
         for asked in self.parameters.iter_mut().chain(&mut self.addresses) {
             asked.ended(run, ended, read_parameters);
         }

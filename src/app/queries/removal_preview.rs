@@ -1,17 +1,17 @@
 //! The preview of removing a left-over constraint, for its details page.
 
 use super::Queries;
-use crate::action::preview::Item;
-use crate::action::{Intent, Preview, Request, plan};
+use crate::action::preview::PreviewStep;
+use crate::action::{Intent, Preview, PreviewRequest, plan};
 use crate::app::context::AppContext;
-use crate::app::runs::Ended;
+use crate::app::runs::CommandResult;
 use crate::app::{App, Overlay, Subject};
 use crate::model::{CibVersion, Simulation, Text};
 use crate::wire::RunId;
 
 /// The preview for one constraint.
 #[derive(Debug)]
-pub(super) struct Removal {
+pub(super) struct RemovalPreview {
     id: Text,
     run: RunId,
     /// The CIB version of the preview.
@@ -41,13 +41,13 @@ impl Queries {
         }
         let id = key.subject.clone();
         let Ok(plan) = plan(&Intent::Clear(vec![id.clone()]), context.situation()) else { return };
-        let Request::Copy(items) = plan.request else { return };
-        let run = context.preview(plan.asked.0, items.iter().flat_map(Item::args).collect());
-        self.cleared = Some(Removal { id, run, revision: None, outcome: None });
+        let PreviewRequest::Copy(items) = plan.request else { return };
+        let run = context.preview(plan.asked.0, items.iter().flat_map(PreviewStep::args).collect());
+        self.cleared = Some(RemovalPreview { id, run, revision: None, outcome: None });
     }
 
     /// Handles the end of a command.
-    pub(super) fn cleared_ended(&mut self, run: RunId, ended: &Ended) {
+    pub(super) fn cleared_ended(&mut self, run: RunId, ended: &CommandResult) {
         let Some(asked) = self.cleared.as_mut().filter(|asked| asked.run == run) else { return };
         let preview = Preview::of(ended.previewed());
         asked.revision = preview.revision;

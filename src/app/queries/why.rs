@@ -3,12 +3,12 @@
 use core::time::Duration;
 
 use super::{NOBODY, Queries};
-use crate::action::why::{self, Why};
+use crate::action::why::{self, WhyAnswer};
 use crate::action::{native, whatif};
 use crate::app::context::AppContext;
-use crate::app::runs::Ended;
-use crate::app::{App, Effect, Job, Overlay, Subject};
-use crate::model::{NodeName, Previewed, ResourceId, Text};
+use crate::app::runs::CommandResult;
+use crate::app::{App, Effect, NodeJob, Overlay, Subject};
+use crate::model::{NodeName, PreviewOutput, ResourceId, Text};
 use crate::observe::read_why;
 use crate::wire::{RunId, Stamp};
 
@@ -28,7 +28,7 @@ pub struct Explanation {
     /// When it was started.
     pub since: Stamp,
     /// The result; `None`: none yet, or no such resource.
-    pub why: Option<Why>,
+    pub why: Option<WhyAnswer>,
     /// The output of `crm_resource --why`.
     pub settings: Vec<Text>,
     preview: Option<RunId>,
@@ -56,16 +56,16 @@ impl Queries {
         if let Some((key, name)) = whatif::asked(context.situation()) {
             asked.node = Some(name);
             asked.preview = Some(context.preview(key.clone(), why::question()));
-            asked.tool = Some(context.ask(key, Job::Ask(native::why(&asked.resource, None)), TOOL_LIMIT));
+            asked.tool = Some(context.ask(key, NodeJob::Ask(native::why(&asked.resource, None)), TOOL_LIMIT));
         } else {
-            let untold = Previewed { failed: Some(Text::new(NOBODY)), ..Previewed::default() };
+            let untold = PreviewOutput { failed: Some(Text::new(NOBODY)), ..PreviewOutput::default() };
             asked.why = why::explain(context.situation(), &asked.resource, &untold);
         }
         self.why = Some(asked);
     }
 
     /// Handles the end of a command.
-    pub(super) fn why_ended(&mut self, run: RunId, ended: &Ended, context: &AppContext) {
+    pub(super) fn why_ended(&mut self, run: RunId, ended: &CommandResult, context: &AppContext) {
         let Some(asked) = &mut self.why else { return };
         if asked.preview.take_if(|out| *out == run).is_some() {
             asked.why = why::explain(context.situation(), &asked.resource, &ended.previewed());

@@ -10,12 +10,12 @@ use super::{ProvisionContext, clusters, failover_test};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
-use crate::provision::{Apply, Outcome, PlanFn, State, destroy as plan_to_destroy, is_tested};
+use crate::provision::{Apply, ApplyOutcome, PlanFn, PlanState, destroy as plan_to_destroy, is_tested};
 use crate::report::{applied_text, checks_text, provision_summary};
-use crate::runtime::provision::{Lines, Log, Purpose, carry_out};
+use crate::runtime::provision::{Log, ProgressLines, Purpose, carry_out};
 
 /// What confirms a plan.
-pub(super) enum Asked<'a> {
+pub(super) enum PlanConfirmation<'a> {
     /// `--yes`.
     Yes(bool),
     /// The name of the cluster, with `--confirm`.
@@ -23,7 +23,7 @@ pub(super) enum Asked<'a> {
 }
 
 /// What `hatui provision apply` may do.
-pub(super) struct Allowed<'a> {
+pub(super) struct ApplyOptions<'a> {
     /// The permissions for disks that are not blank.
     pub(super) disks: &'a UsedDisks,
     /// The dead node whose machine is replaced.
@@ -35,29 +35,34 @@ pub(super) struct Allowed<'a> {
 }
 
 /// Applies the cluster file. The failover of a new cluster is tested at the end.
-pub(super) async fn apply(context: &Context, file: &ClusterFile, allowed: &Allowed<'_>) -> eyre::Result<ExitCode> {
+pub(super) async fn apply(context: &Context, file: &ClusterFile, allowed: &ApplyOptions<'_>) -> eyre::Result<ExitCode> {
     let provisioning = ProvisionContext::open(context, file, Purpose::Change)?;
     let applied = apply_on(context, &provisioning, allowed).await;
     provisioning.connections.close().await;
     applied
 }
 
-async fn apply_on(context: &Context, provisioning: &ProvisionContext, allowed: &Allowed<'_>) -> eyre::Result<ExitCode> {
+async fn apply_on(
+    context: &Context,
+    provisioning: &ProvisionContext,
+    allowed: &ApplyOptions<'_>,
+) -> eyre::Result<ExitCode> {
     let planner = provisioning.planner(allowed.disks, allowed.replace)?;
-    let (is_new, was_tested) = match change(context, provisioning, &planner, &Asked::Yes(allowed.yes)).await? {
-        Changed::Done { is_new, was_tested } => {
-            clusters::add_and_print(context, provisioning)?;
-            (is_new, was_tested)
-        }
-        Changed::Needless { was_tested } => {
-            // The run that made the cluster may have ended before this.
-            if !provisioning.spec.is_adopted {
-                clusters::add(context, &provisioning.spec, &provisioning.folder);
+    let (is_new, was_tested) =
+        match change(context, provisioning, &planner, &PlanConfirmation::Yes(allowed.yes)).await? {
+            ChangeOutcome::Done { is_new, was_tested } => {
+                clusters::add_and_print(context, provisioning)?;
+                (is_new, was_tested)
             }
-            (false, was_tested)
-        }
-        Changed::Not(code) => return Ok(code),
-    };
+            ChangeOutcome::Needless { was_tested } => {
+                // The run that made the cluster may have ended before this.
+                if !provisioning.spec.is_adopted {
+                    clusters::add(context, &provisioning.spec, &provisioning.folder);
+                }
+                (false, was_tested)
+            }
+            ChangeOutcome::Not(code) => return Ok(code),
+        };
     if is_new && !allowed.skip_test {
         return Ok(Box::pin(failover_test::after_apply(context, provisioning)).await?);
     }
@@ -77,19 +82,19 @@ pub(super) async fn destroy(
     let provisioning = ProvisionContext::open(context, file, Purpose::Change)?;
     let volumes = volumes.to_vec();
     let planner = provisioning.checked(move |spec, facts| plan_to_destroy(spec, facts, &volumes));
-    let changed = change(context, &provisioning, &planner, &Asked::Name(confirm)).await;
+    let changed = change(context, &provisioning, &planner, &PlanConfirmation::Name(confirm)).await;
     provisioning.connections.close().await;
     Ok(match changed? {
-        Changed::Done { .. } | Changed::Needless { .. } => {
+        ChangeOutcome::Done { .. } | ChangeOutcome::Needless { .. } => {
             clusters::forget(context, &provisioning);
             ExitCode::SUCCESS
         }
-        Changed::Not(code) => code,
+        ChangeOutcome::Not(code) => code,
     })
 }
 
 /// Whether the machines were changed as planned.
-enum Changed {
+enum ChangeOutcome {
     Done {
         /// Whether the cluster is new: its service is not in use yet.
         is_new: bool,
@@ -106,15 +111,17 @@ async fn change(
     context: &Context,
     provisioning: &ProvisionContext,
     planner: &PlanFn,
-    asked: &Asked<'_>,
-) -> eyre::Result<Changed> {
+    asked: &PlanConfirmation<'_>,
+) -> eyre::Result<ChangeOutcome> {
     let (mut facts, mut plan) = provisioning.read_and_plan_when_idle(planner).await?;
     loop {
         print(&provision_summary(&provisioning.spec, &facts, &plan))?;
         match plan.state() {
-            State::Done if plan.exit_code() == 0 => return Ok(Changed::Needless { was_tested: is_tested(&facts) }),
-            State::Due => {}
-            _ => return Ok(Changed::Not(ExitCode::from(plan.exit_code().max(2)))),
+            PlanState::Done if plan.exit_code() == 0 => {
+                return Ok(ChangeOutcome::Needless { was_tested: is_tested(&facts) });
+            }
+            PlanState::Due => {}
+            _ => return Ok(ChangeOutcome::Not(ExitCode::from(plan.exit_code().max(2)))),
         }
         if !confirmed(asked, &provisioning.spec.name)? {
             break;
@@ -129,7 +136,7 @@ async fn change(
         let _ = writeln!(stderr(), "\nThe machines changed meanwhile. This is the new plan:");
     }
     let log = Log::open(&provisioning.folder.join(format!("{}.log", provisioning.spec.name)), provisioning.clock)?;
-    let mut lines = Lines::new(&context.environment.term, context.is_ascii());
+    let mut lines = ProgressLines::new(&context.environment.term, context.is_ascii());
     let names = provisioning.spec.names();
     let mut apply = Apply::new(names, PlanFn::clone(planner));
     carry_out(
@@ -146,20 +153,25 @@ async fn change(
 }
 
 /// Prints the result of a run. `was_tested`: whether the failover had been tested before.
-fn result(provisioning: &ProvisionContext, apply: &Apply, log: &Log, was_tested: bool) -> Result<Changed, UserError> {
+fn result(
+    provisioning: &ProvisionContext,
+    apply: &Apply,
+    log: &Log,
+    was_tested: bool,
+) -> Result<ChangeOutcome, UserError> {
     let (name, log) = (&provisioning.spec.name, log.path().display());
     let again = "run the same command again: it continues from there";
     let (code, text) = match apply.outcome() {
-        Some(Outcome::Done) => {
+        Some(ApplyOutcome::Done) => {
             print(&format!("{name}: done after {}\n", applied_text(apply, provisioning.clock.now())))?;
-            return Ok(Changed::Done { is_new: apply.is_new(), was_tested });
+            return Ok(ChangeOutcome::Done { is_new: apply.is_new(), was_tested });
         }
-        Some(Outcome::Refused(checks)) => (2, format!("{name}: stopped\n{}", checks_text(checks))),
-        Some(Outcome::Failed(why)) => {
+        Some(ApplyOutcome::Refused(checks)) => (2, format!("{name}: stopped\n{}", checks_text(checks))),
+        Some(ApplyOutcome::Failed(why)) => {
             (2, format!("{name}: failed: {}\n  log: {log}\n  fix: {again}\n", Text::new(why)))
         }
-        Some(Outcome::Cancelled) => (2, format!("{name}: cancelled\n  fix: {again}\n")),
-        Some(Outcome::Unknown(why)) => {
+        Some(ApplyOutcome::Cancelled) => (2, format!("{name}: cancelled\n  fix: {again}\n")),
+        Some(ApplyOutcome::Unknown(why)) => {
             return Err(UserError::unknown(format!("{name}: stopped"), Text::new(why).as_str(), again));
         }
         None => {
@@ -174,20 +186,20 @@ fn result(provisioning: &ProvisionContext, apply: &Apply, log: &Log, was_tested:
         }
     };
     let _ = write!(stderr(), "{text}");
-    Ok(Changed::Not(ExitCode::from(code)))
+    Ok(ChangeOutcome::Not(ExitCode::from(code)))
 }
 
 /// Whether the user was asked on the terminal, and agreed. `false`: an option confirmed it.
-pub(super) fn confirmed(asked: &Asked<'_>, cluster: &str) -> eyre::Result<bool> {
+pub(super) fn confirmed(asked: &PlanConfirmation<'_>, cluster: &str) -> eyre::Result<bool> {
     let (wanted, hint) = match asked {
-        Asked::Yes(true) => return Ok(false),
-        Asked::Name(Some(name)) if *name == cluster => return Ok(false),
-        Asked::Name(Some(name)) => {
+        PlanConfirmation::Yes(true) => return Ok(false),
+        PlanConfirmation::Name(Some(name)) if *name == cluster => return Ok(false),
+        PlanConfirmation::Name(Some(name)) => {
             let what = format!("not started: the name to confirm is {cluster}, not {name}");
             return Err(UserError::usage(what, format!("add --confirm {cluster}")).into());
         }
-        Asked::Yes(false) => ("yes", "add --yes".to_owned()),
-        Asked::Name(None) => (cluster, format!("add --confirm {cluster}")),
+        PlanConfirmation::Yes(false) => ("yes", "add --yes".to_owned()),
+        PlanConfirmation::Name(None) => (cluster, format!("add --confirm {cluster}")),
     };
     if stdin().is_terminal() && stderr().is_terminal() {
         write!(stderr(), "\nType {wanted} to start: ").wrap_err("cannot ask for the confirmation")?;

@@ -11,23 +11,23 @@ use color_eyre::eyre;
 
 use super::super::{Context, print};
 use super::ProvisionContext;
-use super::apply::{Asked, confirmed};
+use super::apply::{PlanConfirmation, confirmed};
 use crate::app::clock::rfc3339;
-use crate::app::{App, Source};
+use crate::app::{App, ClusterKind};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::{headline, verdict_word};
-use crate::provision::{Facts, FailoverTest, Level, Part, Spec, TestOutcome, record_failover_test};
+use crate::provision::{Facts, FailoverTest, Level, Spec, TestOutcome, TestPart, record_failover_test};
 use crate::report::{checks_text, failover_test_json, failover_test_text, outages_text, provision_summary};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
-use crate::runtime::provision::{Connections, Lines, Log, Purpose, run_all, test_failover};
-use crate::runtime::state::State;
+use crate::runtime::provision::{Connections, Log, ProgressLines, Purpose, run_all, test_failover};
+use crate::runtime::state::StateDir;
 use crate::sim::{Scenario, Sim};
 use crate::transport::SimulatedCluster;
 
 /// What `hatui provision test` does, and how it reports the result.
-pub(super) struct Wanted<'a> {
+pub(super) struct TestOptions<'a> {
     /// The names of the parts to run; empty: all.
     pub(super) only: &'a [String],
     /// The file for the report as Markdown.
@@ -41,7 +41,7 @@ pub(super) async fn test(
     context: &Context,
     file: &ClusterFile,
     confirm: Option<&str>,
-    wanted: &Wanted<'_>,
+    wanted: &TestOptions<'_>,
 ) -> eyre::Result<ExitCode> {
     let provisioning = ProvisionContext::open(context, file, Purpose::Change)?;
     let tested = Box::pin(test_on(context, &provisioning, confirm, wanted)).await;
@@ -53,38 +53,38 @@ async fn test_on(
     context: &Context,
     provisioning: &ProvisionContext,
     confirm: Option<&str>,
-    wanted: &Wanted<'_>,
+    wanted: &TestOptions<'_>,
 ) -> eyre::Result<ExitCode> {
     let (facts, mut plan) =
         provisioning.read_and_plan_when_idle(&provisioning.planner(&UsedDisks::default(), None)?).await?;
     if provisioning.spec.is_adopted {
         provisioning.local_host.check(&provisioning.spec, &facts, &mut plan);
     }
-    if plan.state() != crate::provision::State::Done {
+    if plan.state() != crate::provision::PlanState::Done {
         let _ = write!(stderr(), "{}", provision_summary(&provisioning.spec, &facts, &plan));
         let _ = writeln!(stderr(), "\nnot started: `hatui provision plan` must find nothing to do");
         return Ok(ExitCode::from(plan.exit_code().max(2)));
     }
     let is_wanted =
-        |part: &Part| wanted.only.is_empty() || wanted.only.iter().any(|word| part.word().starts_with(word));
-    let parts: Vec<Part> = Part::ALL.into_iter().filter(is_wanted).collect();
+        |part: &TestPart| wanted.only.is_empty() || wanted.only.iter().any(|word| part.word().starts_with(word));
+    let parts: Vec<TestPart> = TestPart::ALL.into_iter().filter(is_wanted).collect();
     plan.checks.retain(|check| check.level == Level::Critical);
     let _ = write!(stderr(), "{}{}", checks_text(&plan.checks), outages_text(&provisioning.spec, &parts));
-    confirmed(&Asked::Name(confirm), &provisioning.spec.name)?;
+    confirmed(&PlanConfirmation::Name(confirm), &provisioning.spec.name)?;
     Ok(Box::pin(run(context, provisioning, &facts, &parts, wanted)).await?)
 }
 
 /// Runs the failover test at the end of the `apply` that made the cluster. Returns the exit code.
 pub(super) async fn after_apply(context: &Context, provisioning: &ProvisionContext) -> Result<ExitCode, UserError> {
-    let _ = write!(stderr(), "{}", outages_text(&provisioning.spec, &Part::ALL));
-    let (facts, wanted) = (provisioning.connections.read().await, Wanted { only: &[], report: None, json: false });
-    Box::pin(run(context, provisioning, &facts, &Part::ALL, &wanted)).await
+    let _ = write!(stderr(), "{}", outages_text(&provisioning.spec, &TestPart::ALL));
+    let (facts, wanted) = (provisioning.connections.read().await, TestOptions { only: &[], report: None, json: false });
+    Box::pin(run(context, provisioning, &facts, &TestPart::ALL, &wanted)).await
 }
 
 /// Runs the failover test on a page of the wizard. Returns the report.
-pub(super) async fn on_page(context: &Context, provisioning: &ProvisionContext, mut lines: Lines) -> String {
+pub(super) async fn on_page(context: &Context, provisioning: &ProvisionContext, mut lines: ProgressLines) -> String {
     let facts = provisioning.connections.read().await;
-    match Box::pin(tested(context, provisioning, &facts, &Part::ALL, &mut lines)).await {
+    match Box::pin(tested(context, provisioning, &facts, &TestPart::ALL, &mut lines)).await {
         Ok((failover_test, _)) => {
             failover_test_text(&provisioning.spec, &failover_test, provisioning.clock.now(), false)
         }
@@ -98,16 +98,16 @@ pub(super) async fn simulated(
     facts: Facts,
     scenario: &Scenario,
     clock: Clock,
-    mut lines: Lines,
+    mut lines: ProgressLines,
 ) -> String {
     let cluster = SimulatedCluster::new(Sim::new(scenario, 1, clock.now()), move || clock.now());
     let connections = Arc::new(Connections::simulated_cluster(&cluster, spec.names(), clock));
-    let app = App::new(Source::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
-    let mut session = HeadlessSession::start(app, connections.watched(), clock, State::nowhere());
+    let app = App::new(ClusterKind::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
+    let mut session = HeadlessSession::start(app, connections.watched(), clock, StateDir::nowhere());
     let mut failover_test = FailoverTest::new(
         Arc::clone(&spec),
         facts,
-        &[Part::Move, Part::FenceSecondary, Part::FencePrimary],
+        &[TestPart::Move, TestPart::FenceSecondary, TestPart::FencePrimary],
         clock.now(),
     );
     Box::pin(test_failover(&mut failover_test, &mut session, &connections, clock, None, &mut lines)).await;
@@ -119,10 +119,10 @@ async fn run(
     context: &Context,
     provisioning: &ProvisionContext,
     facts: &Facts,
-    parts: &[Part],
-    wanted: &Wanted<'_>,
+    parts: &[TestPart],
+    wanted: &TestOptions<'_>,
 ) -> Result<ExitCode, UserError> {
-    let (spec, mut lines) = (&provisioning.spec, Lines::new(&context.environment.term, context.is_ascii()));
+    let (spec, mut lines) = (&provisioning.spec, ProgressLines::new(&context.environment.term, context.is_ascii()));
     let (failover_test, state) = Box::pin(tested(context, provisioning, facts, parts, &mut lines)).await?;
     let now = provisioning.clock.now();
     if failover_test.outcome() != Some(&TestOutcome::Proved) {
@@ -147,8 +147,8 @@ async fn tested(
     context: &Context,
     provisioning: &ProvisionContext,
     facts: &Facts,
-    parts: &[Part],
-    lines: &mut Lines,
+    parts: &[TestPart],
+    lines: &mut ProgressLines,
 ) -> Result<(FailoverTest, String), UserError> {
     let (spec, clock) = (&provisioning.spec, provisioning.clock);
     let log = Log::open(&provisioning.folder.join(format!("{}.log", spec.name)), clock)?;

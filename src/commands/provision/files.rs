@@ -10,7 +10,7 @@ use super::super::{Context, print};
 use super::{ProvisionContext, read_spec};
 use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
-use crate::provision::{Facts, Input, Job, NewKeys, Place, Probe, Spec, State, Step, expected_host, plan};
+use crate::provision::{Facts, Input, Job, MachineId, NewKeys, PlanState, Probe, Spec, Step, expected_host, plan};
 use crate::report::checks_text;
 use crate::runtime::provision::{Access, Purpose};
 
@@ -29,7 +29,7 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
         Access::request(Purpose::Read, &spec, &context.options, &context.paths)?;
         let hosts = vec![Probe::Read(Box::new(expected_host(&spec))); spec.hosts().len()];
         let new_keys = NewKeys { logins: vec![String::new()], ..NewKeys::default() };
-        let others = [(Place::Qnetd, Probe::Read(Box::default()))].into();
+        let others = [(MachineId::Qnetd, Probe::Read(Box::default()))].into();
         let facts =
             Facts { hosts, nodes: vec![Probe::Absent; spec.nodes.len()], others, fresh: new_keys, ..Facts::default() };
         let plan = plan(&spec, &facts);
@@ -39,7 +39,7 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
     if !is_read {
         let _ = writeln!(stderr(), "note: no machine was read: facts are assumed, and fence agents are not checked");
     }
-    if plan.state() == State::Unknown {
+    if plan.state() == PlanState::Unknown {
         let _ = writeln!(stderr(), "no files written: those of existing machines depend on their disks and versions");
         return Ok(ExitCode::from(plan.exit_code()));
     }

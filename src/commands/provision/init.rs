@@ -13,7 +13,7 @@ use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::{EXAMPLE, Probe, Spec, adopt, adoption_obstacle};
 use crate::runtime::Clock;
-use crate::runtime::provision::{Connections, Target};
+use crate::runtime::provision::{Connections, Endpoint};
 use crate::runtime::select::{meant, prepare_ssh};
 
 /// Writes the example.
@@ -47,7 +47,7 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     let (_, nodes, settings) = meant(options, &config, paths).await?;
     let names: &Vec<String> = &nodes.iter().map(|node| node.address.to_string()).collect();
     let ssh = Arc::new(prepare_ssh(settings.ssh_config.as_deref(), &settings.ssh_options, paths)?);
-    let targets = nodes.into_iter().map(|node| Target::ssh(node.address, &ssh, settings.feeds.sudo));
+    let targets = nodes.into_iter().map(|node| Endpoint::ssh(node.address, &ssh, settings.feeds.sudo));
     let connections = Connections::running(targets.collect(), names.clone(), paths, Clock::start());
     let facts = connections.read().await;
     connections.close().await;

@@ -3,23 +3,23 @@
 use super::super::what_if::query;
 use super::ProvisionContext;
 use crate::action::whatif::{self, Outlook, Question};
-use crate::app::Asked;
+use crate::app::QueryKind;
 use crate::provision::{Check, Level, Plan, Section};
-use crate::runtime::state::State;
+use crate::runtime::state::StateDir;
 
 /// Adds a check for each node whose loss would leave a service down.
 pub(super) async fn add(provisioning: &ProvisionContext, plan: &mut Plan, ellipsis: &str) {
-    let mut session = provisioning.watch(State::nowhere()).await;
+    let mut session = provisioning.watch(StateDir::nowhere()).await;
     let nodes = whatif::members(session.app.situation());
     let questions = nodes.iter().map(|node| Question::NodesDown(vec![node.clone()])).collect();
-    query(&mut session, Asked::Matrix, questions, ellipsis).await;
+    query(&mut session, QueryKind::Matrix, questions, ellipsis).await;
     let mut add =
         |level, what, fix| plan.checks.push(Check { level, section: Section::Service, node: None, what, fix });
     if nodes.is_empty() {
         add(Level::Warning, "failovers not simulated: no cluster status".to_owned(), "hatui status".to_owned());
     }
     let rows =
-        session.app.queries().of(Asked::Matrix).map(|matrix_query| matrix_query.matrix.rows()).unwrap_or_default();
+        session.app.queries().of(QueryKind::Matrix).map(|matrix_query| matrix_query.matrix.rows()).unwrap_or_default();
     for (row, node) in rows.iter().zip(&nodes) {
         let outlook = row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook);
         let reason = row.answer.iter().flat_map(|answer| &answer.reasons).find(|reason| reason.level == outlook);

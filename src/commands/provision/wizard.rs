@@ -16,9 +16,9 @@ use crate::error::UserError;
 use crate::provision::{Draft, Erasure, Facts, Input, Job, Plan, Spec, plan_erasing};
 use crate::runtime::Clock;
 use crate::runtime::provision::{
-    Connections, FailoverTestFn, Lines, LocalHost, Performer, WizardFiles, refuse_read_only, run_wizard,
+    Connections, EffectRunner, FailoverTestFn, LocalHost, ProgressLines, WizardFiles, refuse_read_only, run_wizard,
 };
-use crate::wizard::{DEMO_SPEED, Planner, Wizard};
+use crate::wizard::{DEMO_SPEED, Wizard, WizardPlanFn};
 
 /// The cluster file, in the current directory.
 const FILE: &str = "cluster.toml";
@@ -36,7 +36,7 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
     let (clock, folder) = (Clock::start(), own_folder()?);
     let local_host = LocalHost::read(context.paths.host.clone());
     let planner_host = local_host.clone();
-    let planner: Planner = Arc::new(move |spec: &Spec, facts: &Facts, erase: &[Erasure]| {
+    let planner: WizardPlanFn = Arc::new(move |spec: &Spec, facts: &Facts, erase: &[Erasure]| {
         let mut plan = plan_erasing(spec, facts, erase);
         planner_host.check(spec, facts, &mut plan);
         plan
@@ -49,7 +49,7 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         file: PathBuf::from(FILE),
         known,
     };
-    let test_failover = |connections: Arc<Connections>, lines: Lines| -> FailoverTestFn<'_> {
+    let test_failover = |connections: Arc<Connections>, lines: ProgressLines| -> FailoverTestFn<'_> {
         let (local_host, folder) = (local_host.clone(), folder.clone());
         Box::pin(async move {
             let Some(spec) = connections.spec().cloned() else { return String::new() };
@@ -58,7 +58,7 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         })
     };
     let appearance = context.appearance(&config, 0);
-    let is_monitor = run_wizard(&mut wizard, Performer::real(own, clock), appearance, &test_failover)
+    let is_monitor = run_wizard(&mut wizard, EffectRunner::real(own, clock), appearance, &test_failover)
         .await
         .wrap_err(TERMINAL_FAILED)?;
     let Some(spec) = wizard.spec().filter(|_| is_monitor) else {
@@ -75,7 +75,7 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
 }
 
 /// The wizard, with the text of the cluster file if the wizard can write all of it.
-fn open(planner: Planner) -> Result<(Wizard, Option<String>), UserError> {
+fn open(planner: WizardPlanFn) -> Result<(Wizard, Option<String>), UserError> {
     let text = match std::fs::read_to_string(FILE) {
         Ok(text) => text,
         Err(error) if error.kind() == ErrorKind::NotFound => {
@@ -105,7 +105,7 @@ pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<
     let appearance = context.appearance(&context.config()?, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
     let mut wizard = Wizard::new(true, None, Arc::new(plan_without_secrets));
-    let test_failover = |connections: Arc<Connections>, lines: Lines| -> FailoverTestFn<'static> {
+    let test_failover = |connections: Arc<Connections>, lines: ProgressLines| -> FailoverTestFn<'static> {
         Box::pin(async move {
             let Some(spec) = connections.spec().cloned() else { return String::new() };
             match built(&spec) {
@@ -114,7 +114,7 @@ pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<
             }
         })
     };
-    let is_monitor = run_wizard(&mut wizard, Performer::simulated(clock), appearance, &test_failover)
+    let is_monitor = run_wizard(&mut wizard, EffectRunner::simulated(clock), appearance, &test_failover)
         .await
         .wrap_err(TERMINAL_FAILED)?;
     Ok(wizard.spec().filter(|_| is_monitor))

@@ -4,7 +4,7 @@
 use core::time::Duration;
 
 use super::ClusterState;
-use super::replicas::{DrbdConnection, Equality, Pair, Replica, ReplicaVolume, Sync, VolumeCopy};
+use super::replicas::{CopyPair, DrbdConnection, Equality, ReplicaSet, ReplicaVolume, Resync, VolumeCopy};
 use crate::model::units::{joined, list};
 use crate::model::{ConnectionState, DiskState, DrbdName, DrbdPolicies, DrbdRole, NodeName, PeerVolume, Replication};
 use crate::wire::Stamp;
@@ -24,7 +24,7 @@ pub struct ConnectionEnd<'a> {
 
 /// The UpToDate copies of a volume that remain after the loss of nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Remaining<'a> {
+pub struct RemainingCopies<'a> {
     /// Copies with all data.
     pub current: Vec<&'a NodeName>,
     /// Copies that may be old: not connected to the Primary that is lost.
@@ -33,13 +33,13 @@ pub struct Remaining<'a> {
 
 /// A reason not to promote a copy.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Doubt<'a> {
+pub enum PromotionRisk<'a> {
     /// No initial sync yet.
     New,
     /// Diskless by configuration, and not connected to an UpToDate copy.
     NoData,
     /// Not UpToDate: its state, if known, and the resync to it.
-    NotUpToDate(Option<&'a DiskState>, Option<&'a Sync>),
+    NotUpToDate(Option<&'a DiskState>, Option<&'a Resync>),
     /// A split brain on this connection.
     Split(&'a DrbdConnection),
     /// The copy may be old: not connected to the Primary on this node.
@@ -56,7 +56,7 @@ impl VolumeCopy {
 /// A resync or verify without progress for this long is stalled. DRBD reports its progress every 3 s.
 const STALL: Duration = Duration::from_secs(10);
 
-impl Sync {
+impl Resync {
     /// Whether a node is its source or target.
     pub fn is_of(&self, node: &NodeName) -> bool {
         self.source == *node || self.target == *node
@@ -123,7 +123,7 @@ impl ReplicaVolume {
     }
 
     /// The resyncs, running or paused.
-    pub fn resyncs(&self) -> impl Iterator<Item = &Sync> {
+    pub fn resyncs(&self) -> impl Iterator<Item = &Resync> {
         self.syncs.iter().filter(|resync| !resync.verify)
     }
 
@@ -141,7 +141,7 @@ impl ReplicaVolume {
     }
 }
 
-impl Replica {
+impl ReplicaSet {
     /// Whether all copies are equal, or since when not. A new volume has no data that could differ.
     pub fn equality(&self) -> Equality {
         let pairs = self.volumes.iter().filter(|volume| !volume.is_new()).flat_map(|volume| {
@@ -167,7 +167,7 @@ impl Replica {
     }
 
     /// The resyncs of all volumes.
-    pub fn resyncs(&self) -> impl Iterator<Item = &Sync> {
+    pub fn resyncs(&self) -> impl Iterator<Item = &Resync> {
         self.volumes.iter().flat_map(ReplicaVolume::resyncs)
     }
 
@@ -193,7 +193,7 @@ impl Replica {
 
     /// What a node reports about the replication of its volumes.
     fn reports_of(&self, node: &NodeName) -> impl Iterator<Item = &PeerVolume> {
-        let all = self.volumes.iter().flat_map(|volume| &volume.pairs).flat_map(Pair::reports);
+        let all = self.volumes.iter().flat_map(|volume| &volume.pairs).flat_map(CopyPair::reports);
         all.filter(move |(by, ..)| *by == node).map(|(.., report)| report)
     }
 
@@ -225,7 +225,7 @@ impl Replica {
     }
 
     /// The UpToDate copies of a volume that remain after the loss of these nodes.
-    pub fn without<'a>(&'a self, volume: &'a ReplicaVolume, lost: &[NodeName]) -> Remaining<'a> {
+    pub fn without<'a>(&'a self, volume: &'a ReplicaVolume, lost: &[NodeName]) -> RemainingCopies<'a> {
         let good = volume.copies.iter().filter(|copy| copy.is_good() && !lost.contains(&copy.node));
         // A copy that is not connected to the Primary misses its writes.
         let current = |node: &&NodeName| {
@@ -233,7 +233,7 @@ impl Replica {
             in_use.all(|used| self.are_connected(used, node))
         };
         let (current, maybe_old) = good.map(|copy| &copy.node).partition(current);
-        Remaining { current, maybe_old }
+        RemainingCopies { current, maybe_old }
     }
 
     /// The end of a connection with the older copy, and its state. If it is known, there is no split brain.
@@ -267,25 +267,25 @@ impl Replica {
     }
 
     /// A reason not to promote the copy on a node; `None`: none known.
-    pub fn doubt(&self, node: &NodeName) -> Option<Doubt<'_>> {
+    pub fn doubt(&self, node: &NodeName) -> Option<PromotionRisk<'_>> {
         for volume in &self.volumes {
             if volume.is_new() {
-                return Some(Doubt::New);
+                return Some(PromotionRisk::New);
             }
             let copy = volume.copy(node);
             if copy.is_some_and(|copy| copy.client) {
                 // A diskless client can be Primary: it reads and writes over the network.
                 let reaches = |copy: &VolumeCopy| copy.is_good() && self.are_connected(node, &copy.node);
                 if !volume.copies.iter().any(reaches) {
-                    return Some(Doubt::NoData);
+                    return Some(PromotionRisk::NoData);
                 }
             } else if !copy.is_some_and(VolumeCopy::is_good) {
                 let resync = volume.resyncs().find(|sync| sync.target == *node);
-                return Some(Doubt::NotUpToDate(copy.and_then(|copy| copy.disk.as_ref()), resync));
+                return Some(PromotionRisk::NotUpToDate(copy.and_then(|copy| copy.disk.as_ref()), resync));
             }
         }
         let apart = || self.primaries().find(|used| *used != node && !self.are_connected(used, node));
-        self.split().map(Doubt::Split).or_else(|| apart().map(Doubt::Apart))
+        self.split().map(PromotionRisk::Split).or_else(|| apart().map(PromotionRisk::Apart))
     }
 
     /// The ends whose data DRBD may discard by itself when it reconnects after a split brain (`after-sb-*`). Both, if

@@ -10,7 +10,7 @@ use crate::wire::{NodeKey, Stamp};
 
 /// A DRBD resource.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Replica {
+pub struct ReplicaSet {
     /// Its name in DRBD.
     pub name: DrbdName,
     /// Its volumes, by number.
@@ -37,9 +37,9 @@ pub struct ReplicaVolume {
     /// The data out of sync in KiB: the largest value reported; `None`: unknown.
     pub out_of_sync_kib: Option<u64>,
     /// Its resyncs and verifies.
-    pub syncs: Vec<Sync>,
+    pub syncs: Vec<Resync>,
     /// Its replication between each two nodes.
-    pub pairs: Vec<Pair>,
+    pub pairs: Vec<CopyPair>,
 }
 
 /// One node's copy of a volume.
@@ -57,7 +57,7 @@ pub struct VolumeCopy {
 
 /// A resync or verify.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Sync {
+pub struct Resync {
     /// The node that sends the data.
     pub source: NodeName,
     /// The node that receives the data.
@@ -91,7 +91,7 @@ pub struct Sync {
 
 /// The replication of a volume between two nodes, with the reports of both ends. They can differ.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Pair {
+pub struct CopyPair {
     /// One end, the first by name.
     pub a: NodeName,
     /// The other end.
@@ -103,7 +103,7 @@ pub struct Pair {
     /// Whether the two copies are equal.
     pub equality: Equality,
     /// The last verify.
-    pub verified: Option<Verified>,
+    pub verified: Option<VerifyResult>,
 }
 
 /// Whether two copies are equal: connected, UpToDate, and without known differences. Ordered by age, the oldest
@@ -120,7 +120,7 @@ pub enum Equality {
 
 /// A verify that has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Verified {
+pub struct VerifyResult {
     /// When it ended.
     pub at: Stamp,
     /// The differences that it found, in KiB; `None`: it did not reach the end of the volume.
@@ -175,7 +175,7 @@ struct NodeReport<'a> {
 }
 
 /// Combines the reports of all nodes.
-pub(super) fn replicas(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<Replica> {
+pub(super) fn replicas(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<ReplicaSet> {
     let hosts = host_names(views);
     let mut by_name: BTreeMap<&DrbdName, Vec<NodeReport<'_>>> = BTreeMap::new();
     for view in views.values().filter(|view| view.is_fresh(Feed::Drbd, now)) {
@@ -187,7 +187,8 @@ pub(super) fn replicas(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<Repli
     by_name
         .into_iter()
         .map(|(name, reports)| {
-            let known = Known { hosts: &hosts, holders: holders(views, name), policies: policies(views, name, now) };
+            let known =
+                PeerHints { hosts: &hosts, holders: holders(views, name), policies: policies(views, name, now) };
             replica(name, &reports, known)
         })
         .collect()
@@ -202,7 +203,7 @@ fn policies(views: &BTreeMap<NodeKey, View>, name: &DrbdName, now: Stamp) -> BTr
 }
 
 /// Data from other sources than DRBD, used to find the names of peers.
-struct Known<'a> {
+struct PeerHints<'a> {
     /// The cluster node names by host name.
     hosts: &'a BTreeMap<Text, NodeName>,
     /// The nodes with this resource.
@@ -236,7 +237,7 @@ pub(in crate::model) fn host_names(views: &BTreeMap<NodeKey, View>) -> BTreeMap<
 
 /// The cluster node name of a peer. DRBD 8.4 reports no name: with two nodes it is the other one. Without any name it
 /// is `peer`, so that its copy still counts.
-fn peer_name(peer: &Peer, me: &NodeName, known: &Known<'_>) -> NodeName {
+fn peer_name(peer: &Peer, me: &NodeName, known: &PeerHints<'_>) -> NodeName {
     if let Some(name) = &peer.name {
         return known.hosts.get(name.as_str()).unwrap_or(name).clone();
     }
@@ -280,7 +281,7 @@ fn volume(volumes: &mut BTreeMap<u32, ReplicaVolume>, number: u32) -> &mut Repli
     volumes.entry(number).or_insert_with(|| ReplicaVolume { number, ..ReplicaVolume::default() })
 }
 
-fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: Known<'_>) -> Replica {
+fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: PeerHints<'_>) -> ReplicaSet {
     let mut roles = BTreeMap::new();
     let mut suspended = BTreeMap::new();
     let mut connections = ConnectionMap::default();
@@ -333,7 +334,7 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: Known<'_>) -> Rep
         row.syncs = row.pairs.iter().filter_map(|pair| pair.resync(row.size_kib)).collect();
     }
     let connections = connections.0.into_values().collect();
-    Replica { name: name.clone(), volumes, ties: connections, roles, suspended, policies: known.policies }
+    ReplicaSet { name: name.clone(), volumes, ties: connections, roles, suspended, policies: known.policies }
 }
 
 impl ReplicaVolume {
@@ -360,13 +361,13 @@ impl ReplicaVolume {
             Some(pair) => pair.b_report = report,
             None => {
                 let (a_report, b_report) = if first { (report, None) } else { (None, report) };
-                self.pairs.push(Pair { a, b, a_report, b_report, equality: Equality::NotSeen, verified: None });
+                self.pairs.push(CopyPair { a, b, a_report, b_report, equality: Equality::NotSeen, verified: None });
             }
         }
     }
 }
 
-impl Pair {
+impl CopyPair {
     /// The reports: node, peer, report.
     pub fn reports(&self) -> impl Iterator<Item = (&NodeName, &NodeName, &PeerVolume)> {
         let ends = [(&self.a, &self.b, &self.a_report), (&self.b, &self.a, &self.b_report)];
@@ -384,7 +385,7 @@ impl Pair {
     }
 
     /// The resync or verify that any end reports.
-    fn resync(&self, size_kib: Option<u64>) -> Option<Sync> {
+    fn resync(&self, size_kib: Option<u64>) -> Option<Resync> {
         let is_source = |state: &Replication| state.is_source() || *state == Replication::VerifyS;
         let running = self.reports().filter_map(|(node, peer, end_report)| {
             let state = end_report.replication.as_ref().filter(|state| state.is_resync() || state.is_verify())?;
@@ -411,7 +412,7 @@ impl Pair {
         let held_back = end_report.resync_suspended.clone().unwrap_or_default();
         let by_hand =
             self.reports().filter(|(.., report)| report.resync_suspended.iter().flatten().any(|why| *why == "user"));
-        Some(Sync {
+        Some(Resync {
             source: source.clone(),
             target: target.clone(),
             state: state.clone(),

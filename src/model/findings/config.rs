@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, list};
-use super::{Finding, Judgement, Severity, brews, critical, fires, unknown, warning};
-use crate::model::{Dc, LeftOver, Location, NodeName, ReplicaSet, ResourceId, Score, Text};
+use super::{Finding, RuleResult, Severity, brews, critical, fires, unknown, warning};
+use crate::model::{Dc, LeftoverKind, Location, NodeName, ReplicaSet, ResourceId, Score, Text};
 use crate::wire::{NodeKey, Stamp};
 
 /// Cluster options that stop resources or put them at risk.
-pub(super) fn modes(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn modes(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some(options) = context.status_options() else { return Vec::new() };
     let mut judgements = Vec::new();
     if options.maintenance_mode == Some(true) {
@@ -36,7 +36,7 @@ pub(super) fn modes(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// Constraints that a move, a ban or a DRBD handler left over.
-pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if let Some((key, stamped)) = context.configured(|view| view.locations.as_ref()) {
         return stamped.value.iter().filter_map(|location| left(context, location, key, stamped.since)).collect();
     }
@@ -52,12 +52,12 @@ pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<Judgement> {
         role: ban.promoted_only.then(|| Text::new("Promoted")),
         ends: None,
     });
-    let mut judgements: Vec<Judgement> = locations.filter_map(|location| left(context, &location, key, at)).collect();
+    let mut judgements: Vec<RuleResult> = locations.filter_map(|location| left(context, &location, key, at)).collect();
     judgements.push(unknown("left-over", "cluster", "constraints unknown, except bans"));
     judgements
 }
 
-fn left(context: &RuleContext<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Option<Judgement> {
+fn left(context: &RuleContext<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Option<RuleResult> {
     let kind = location.left_by_move()?;
     if location.is_under_way(context.now) {
         return None;
@@ -70,37 +70,37 @@ fn left(context: &RuleContext<'_>, location: &Location, key: &NodeKey, at: Stamp
     let ends = location.ends.as_ref().map_or_else(String::new, |ends| format!("; {expires} {ends}"));
     let pinned = format!("{resource}{role} pinned to {node} by constraint {id}");
     let (severity, title, meaning) = match kind {
-        LeftOver::Ban => (
+        LeftoverKind::Ban => (
             Severity::Warning,
             format!("{resource}{role} banned from {node} by constraint {id}"),
             "Left over from a move or ban: the resource cannot fail over there until it is removed",
         ),
-        LeftOver::Prefer => {
+        LeftoverKind::Prefer => {
             (Severity::Info, pinned, "Left over from a move: the resource returns there whenever possible")
         }
-        LeftOver::Lease if location.is_over(context.now) => (
+        LeftoverKind::Lease if location.is_over(context.now) => (
             Severity::Info,
             format!("{resource}{role}: expired constraint {id} left over"),
             "Left over from an interrupted move by hatui: it has no effect any more",
         ),
-        LeftOver::Lease if location.ends.is_some() => {
+        LeftoverKind::Lease if location.ends.is_some() => {
             (Severity::Info, pinned, "Temporary constraint of a move by hatui that may have been interrupted")
         }
-        LeftOver::Lease => {
+        LeftoverKind::Lease => {
             (Severity::Info, pinned, "Kept on purpose by a move by hatui: the resource returns there whenever possible")
         }
-        LeftOver::DrbdHandler if whole(context) => (
+        LeftoverKind::DrbdHandler if whole(context) => (
             Severity::Warning,
             format!("{resource}: DRBD fence constraint left over, all copies UpToDate"),
             "Set by DRBD's fence-peer handler while a copy was old; its unfence handler did not remove it",
         ),
-        LeftOver::DrbdHandler => (
+        LeftoverKind::DrbdHandler => (
             Severity::Info,
             format!("{resource}: promotion limited by DRBD fencing until all copies are UpToDate"),
             "Set by DRBD's fence-peer handler; its unfence handler removes it after the resync",
         ),
     };
-    let of_handler = kind == LeftOver::DrbdHandler;
+    let of_handler = kind == LeftoverKind::DrbdHandler;
     // `crm_resource --clear` would also remove constraints that others set on the resource.
     let remove = format!("cibadmin --delete --xpath \"//rsc_location[@id='{id}']\"");
     let (name, help) = if of_handler && severity == Severity::Info {
@@ -123,7 +123,7 @@ fn whole(context: &RuleContext<'_>) -> bool {
 }
 
 /// Resources that wait for a node that was shut down.
-pub(super) fn shutdown_lock(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn shutdown_lock(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut kept: BTreeMap<&NodeName, BTreeSet<&ResourceId>> = BTreeMap::new();
     for primitive in context.primitives() {
         if let Some(node) = &primitive.locked_to {
@@ -144,7 +144,7 @@ pub(super) fn shutdown_lock(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// Pacemaker and Corosync report different quorum states.
-pub(super) fn quorum_disputed(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn quorum_disputed(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some((key, view)) = context.source().filter(|_| context.status_is_fresh()) else { return Vec::new() };
     let Some(Dc::Node { name: dc, with_quorum: Some(by_pacemaker) }) = context.status().map(|status| &status.dc) else {
         return Vec::new();

@@ -4,10 +4,10 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::context::{RuleContext, list, percent, size, span};
-use super::{Finding, Judgement, Severity, brews, critical, fires, info, warning};
+use super::{Finding, RuleResult, Severity, brews, critical, fires, info, warning};
 use crate::model::{
-    ConnectionState, DiskState, Feed, NodeName, Pair, PeerVolume, ReplicaSet, ReplicaVolume, Replication, Sync, Text,
-    Verified, VolumeCopy,
+    ConnectionState, CopyPair, DiskState, Feed, NodeName, PeerVolume, ReplicaSet, ReplicaVolume, Replication, Resync,
+    Text, VerifyResult, VolumeCopy,
 };
 
 /// How long the result of a verify without differences is shown.
@@ -18,7 +18,7 @@ fn subject(replica: &ReplicaSet, volume: &ReplicaVolume) -> String {
 }
 
 /// A new resource without an initial sync: DRBD cannot decide which copy to keep.
-fn never_synced(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Judgement {
+fn never_synced(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> RuleResult {
     let (id, name) = (subject(replica, volume), &replica.name);
     let title = format!("DRBD {id}: no initial sync yet, all copies Inconsistent");
     let finding = critical("drbd-never-synced", &id, title)
@@ -36,7 +36,7 @@ fn disk_evidence(volume: &ReplicaVolume) -> impl Iterator<Item = (&NodeName, Str
 }
 
 /// Copies that are not UpToDate, or whose state is unknown.
-pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Vec<Judgement> {
+pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Vec<RuleResult> {
     let (id, name) = (subject(replica, volume), &replica.name);
     if volume.is_new() {
         return vec![never_synced(context, replica, volume)];
@@ -130,8 +130,8 @@ pub(super) fn resync(
     context: &RuleContext<'_>,
     replica: &ReplicaSet,
     volume: &ReplicaVolume,
-    resync: &Sync,
-) -> Judgement {
+    resync: &Resync,
+) -> RuleResult {
     let id = subject(replica, volume);
     let key = if volume.syncs.len() > 1 { format!("{id} {}", resync.target) } else { id.clone() };
     let done = resync.done.map_or_else(String::new, |done| format!(" {}", percent(done)));
@@ -174,9 +174,9 @@ pub(super) fn resync(
 }
 
 /// What each end reports about a resync or verify.
-fn both_ends<'a>(volume: &'a ReplicaVolume, resync: &'a Sync) -> impl Iterator<Item = (&'a NodeName, String)> {
+fn both_ends<'a>(volume: &'a ReplicaVolume, resync: &'a Resync) -> impl Iterator<Item = (&'a NodeName, String)> {
     let pair = volume.pairs.iter().filter(move |pair| resync.is_of(&pair.a) && resync.is_of(&pair.b));
-    pair.flat_map(Pair::reports).map(|(node, _, report)| {
+    pair.flat_map(CopyPair::reports).map(|(node, _, report)| {
         let state = report.replication.as_ref().map_or("unknown", Replication::word);
         let at = report.done.map_or_else(String::new, |done| format!(" at {}", percent(done)));
         (node, format!("replication: {state}{at}"))
@@ -188,7 +188,7 @@ fn standstill(
     context: &RuleContext<'_>,
     replica: &ReplicaSet,
     volume: &ReplicaVolume,
-    resync: &Sync,
+    resync: &Resync,
 ) -> (String, String) {
     let name = &replica.name;
     let ends = [&resync.source, &resync.target];
@@ -209,7 +209,7 @@ fn standstill(
         return ("exchange of bitmaps hangs".to_owned(), again);
     }
     // A request waits for the disk of the peer, or for the network.
-    let reports = volume.pairs.iter().flat_map(Pair::reports);
+    let reports = volume.pairs.iter().flat_map(CopyPair::reports);
     let waits =
         reports.filter(|(node, peer, report)| resync.is_of(node) && resync.is_of(peer) && report.pending > Some(0));
     let owing: Vec<&NodeName> = waits.map(|(_, peer, _)| peer).collect();
@@ -226,18 +226,18 @@ fn is_lost(report: Option<&ConnectionState>) -> bool {
 }
 
 /// The result of the last verify: differences between UpToDate copies. They can also have another cause.
-pub(super) fn verified(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Option<Judgement> {
+pub(super) fn verified(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Option<RuleResult> {
     let (id, name, number) = (format!("{}/{}", replica.name, volume.number), &replica.name, volume.number);
     let is_good = |node: &NodeName| volume.copy(node).is_some_and(VolumeCopy::is_good);
     let established = |report: &PeerVolume| report.replication == Some(Replication::Established);
     let good = volume.pairs.iter().filter(|pair| is_good(&pair.a) && is_good(&pair.b));
-    let reports = good.flat_map(Pair::reports).filter(|(.., report)| established(report));
+    let reports = good.flat_map(CopyPair::reports).filter(|(.., report)| established(report));
     let differing: Vec<_> = reports.filter(|(.., report)| report.out_of_sync_kib > Some(0)).collect();
     let last = volume.pairs.iter().filter_map(|pair| pair.verified).max_by_key(|verified| verified.at);
     if let Some(kib) = differing.iter().filter_map(|(.., report)| report.out_of_sync_kib).max() {
         let title = format!("DRBD {name}: {} differ between UpToDate copies (volume {number})", size(kib));
         let found = match last {
-            Some(Verified { at, .. }) => {
+            Some(VerifyResult { at, .. }) => {
                 format!("Found by the verify that ended {} ago", span(context.now.since(at).as_secs()))
             }
             None => "Usually found by drbdadm verify".to_owned(),

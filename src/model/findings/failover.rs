@@ -1,7 +1,7 @@
 //! DRBD fencing under Pacemaker: mistakes that show only at the next failover.
 
 use super::context::RuleContext;
-use super::{Judgement, critical, fires, unknown, warning};
+use super::{RuleResult, critical, fires, unknown, warning};
 use crate::model::{DrbdPolicies, Feed, NodeName, ReplicaSet, Text};
 
 /// The first version of Pacemaker that writes node states into the CIB as timestamps.
@@ -36,7 +36,7 @@ pub(crate) fn handler_hangs(handler: &str, pacemaker: Option<&Text>, utils: Opti
 }
 
 /// DRBD fencing, where Pacemaker manages DRBD and fences nodes.
-pub(super) fn drbd_fencing(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn drbd_fencing(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let fences = context.status_options().is_some_and(|options| options.fencing_enabled == Some(true));
     if !fences || !context.manages_drbd() {
         return Vec::new();
@@ -44,7 +44,7 @@ pub(super) fn drbd_fencing(context: &RuleContext<'_>) -> Vec<Judgement> {
     context.picture.replicas.iter().filter_map(|replica| of_replica(context, replica)).collect()
 }
 
-fn of_replica(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Judgement> {
+fn of_replica(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResult> {
     let unknown = |missing| Some(unknown("failover-hangs", &replica.name, missing));
     if replica.policies.is_empty() {
         return unknown("DRBD configuration unknown");
@@ -73,7 +73,7 @@ fn fence_handler(policies: &DrbdPolicies) -> Option<&str> {
     policies.fence_peer.as_deref()
 }
 
-fn hangs(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, handler: &str) -> Judgement {
+fn hangs(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, handler: &str) -> RuleResult {
     let name = &replica.name;
     let title = format!("DRBD {name}: next failover will hang: drbd-utils too old for this Pacemaker");
     let finding = critical("failover-hangs", name, title)
@@ -89,7 +89,7 @@ fn hangs(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, handl
     fires(context.by(Feed::Drbd, finding, [(node, format!("fence-peer: {handler}"))]))
 }
 
-fn unfenced(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, policies: &DrbdPolicies) -> Judgement {
+fn unfenced(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, policies: &DrbdPolicies) -> RuleResult {
     let name = &replica.name;
     let title = format!("DRBD {name}: fencing not configured: a failover can lose the last writes");
     let finding = warning("drbd-unfenced", name, title)

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list, span};
-use super::{Judgement, brews, critical, fires, info, warning};
+use super::{RuleResult, brews, critical, fires, info, warning};
 use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeConnection, NodeKind, PERMIT, View,
 };
@@ -13,7 +13,7 @@ use crate::wire::NodeKey;
 const PATIENCE: u64 = 10;
 
 /// No node sends a current Pacemaker status.
-pub(super) fn blind(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn blind(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if context.cluster.views().is_empty() || context.status_is_fresh() {
         return Vec::new();
     }
@@ -52,7 +52,7 @@ pub(super) fn blind(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// The cluster is down: Pacemaker is stopped on every monitored node, or starting on one and without a DC.
-fn cluster_down(context: &RuleContext<'_>) -> Option<Judgement> {
+fn cluster_down(context: &RuleContext<'_>) -> Option<RuleResult> {
     if context.status_is_fresh() {
         return None;
     }
@@ -94,14 +94,14 @@ fn why_no_status(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Optio
 }
 
 /// Nodes and feeds without current data.
-pub(super) fn missing_data(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn missing_data(context: &RuleContext<'_>) -> Vec<RuleResult> {
     // One finding if no node sends data.
     let all_silent = context.cluster.views().values().all(|view| view.freshness(context.now) > Freshness::Late);
     let blind = all_silent && context.picture.source.is_some();
     context.cluster.views().iter().filter_map(|(key, view)| node(context, key, view, blind)).collect()
 }
 
-fn node(context: &RuleContext<'_>, key: &NodeKey, view: &View, blind: bool) -> Option<Judgement> {
+fn node(context: &RuleContext<'_>, key: &NodeKey, view: &View, blind: bool) -> Option<RuleResult> {
     let name = context.called(key);
     match &view.contact.value {
         Contact::NotMonitored => return None,
@@ -158,7 +158,7 @@ fn node(context: &RuleContext<'_>, key: &NodeKey, view: &View, blind: bool) -> O
 }
 
 /// Feeds without data on a node that sends other data: one finding for each node.
-fn feed(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<Judgement> {
+fn feed(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<RuleResult> {
     // If no node sends a status, that is one finding, unless the watcher of this node ended with a reason.
     let covered = |feed: Feed| {
         feed == Feed::Pacemaker
@@ -188,10 +188,10 @@ fn feed(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<Judgeme
 }
 
 /// A failing tool: feed, name, reason.
-type Failing<'a> = (Feed, &'a str, &'a ConnectionError);
+type FeedFailure<'a> = (Feed, &'a str, &'a ConnectionError);
 
 /// Failing tools: one finding for each node and kind of error.
-pub(super) fn tools(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut judgements = Vec::new();
     if cluster_down(context).is_some() {
         return judgements;
@@ -200,7 +200,7 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<Judgement> {
         if view.freshness(context.now) > Freshness::Late || context.key_is_gone(key) {
             continue;
         }
-        let mut failing: Vec<Failing<'_>> =
+        let mut failing: Vec<FeedFailure<'_>> =
             view.failing.iter().map(|((feed, tool), failing)| (*feed, tool.as_str(), &failing.value)).collect();
         let known = failing.iter().any(|(feed, tool, _)| *feed == Feed::Pacemaker && *tool == "crm_mon");
         if let Some(Err(error)) = view.pacemaker.as_ref().map(|stamped| &stamped.value).filter(|_| !known)
@@ -211,7 +211,7 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<Judgement> {
         let no_drbd = view.drbd_mode == Some(DrbdMode::Absent);
         failing
             .retain(|(feed, _, error)| !no_drbd || *feed != Feed::Drbd || error.kind != ConnectionErrorKind::Missing);
-        let mut by_kind: BTreeMap<&str, Vec<Failing<'_>>> = BTreeMap::new();
+        let mut by_kind: BTreeMap<&str, Vec<FeedFailure<'_>>> = BTreeMap::new();
         for one in failing {
             by_kind.entry(one.2.kind.word()).or_default().push(one);
         }
@@ -223,7 +223,7 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<Judgement> {
     judgements
 }
 
-fn tool(context: &RuleContext<'_>, key: &NodeKey, failing: &[Failing<'_>]) -> Option<Judgement> {
+fn tool(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure<'_>]) -> Option<RuleResult> {
     let ConnectionError { kind, hint, .. } = failing.first()?.2;
     let name = context.called(key);
     let names: Vec<&str> = failing.iter().map(|(_, tool, _)| *tool).collect();
@@ -268,7 +268,7 @@ fn tool(context: &RuleContext<'_>, key: &NodeKey, failing: &[Failing<'_>]) -> Op
 }
 
 /// Output that cannot be read: its facts are unknown.
-pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut judgements = Vec::new();
     for (key, view) in context.cluster.views() {
         for (feed, stamped) in &view.unreadable {
@@ -286,7 +286,7 @@ pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// Cluster nodes without a connection, and connections without a cluster node name.
-pub(super) fn unknown_nodes(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn unknown_nodes(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut judgements = Vec::new();
     for row in context.picture.nodes.iter().filter(|row| row.sight == NodeConnection::NotMonitored) {
         let remote =

@@ -1,11 +1,11 @@
 //! Fencing: configuration, devices and history.
 
 use super::context::{RuleContext, in_maintenance};
-use super::{Finding, Judgement, Severity, brews, critical, fires, info, unknown, warning};
+use super::{Finding, RuleResult, Severity, brews, critical, fires, info, unknown, warning};
 use crate::model::{FenceStatus, Member, NodeName, PacemakerStatus, Primitive, Role, Score, is_nonzero};
 
 /// Whether a lost node can be fenced.
-pub(super) fn available(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn available(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some(options) = context.status_options() else { return Vec::new() };
     let Some(enabled) = options.fencing_enabled else {
         return vec![unknown("fencing-disabled", "cluster", "stonith-enabled missing in the cluster status")];
@@ -46,7 +46,7 @@ pub(super) fn available(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// Watchdog fencing without a watchdog.
-pub(super) fn watchdog(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn watchdog(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some((key, _)) = context.options() else { return Vec::new() };
     let Some(timeout) = context.option("stonith-watchdog-timeout").filter(|value| is_nonzero(value)) else {
         return Vec::new();
@@ -64,7 +64,7 @@ pub(super) fn watchdog(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// Fence devices that failed, are stopped or unmanaged.
-pub(super) fn devices(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleResult> {
     // Disabled fencing, stop-all-resources and lost quorum have findings of their own.
     let Some(options) = context.status_options() else { return Vec::new() };
     let quiet = options.fencing_enabled == Some(false) || options.stop_all_resources == Some(true);
@@ -140,7 +140,7 @@ pub(crate) fn by_hand(node: &NodeName) -> [String; 3] {
 }
 
 /// Pending and failed fencing, by node.
-pub(super) fn history(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn history(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some(status) = context.status() else { return Vec::new() };
     let Some(events) = &status.fencing else {
         return vec![unknown("fencing-failed", "cluster", "fence history missing in the cluster status")];
@@ -151,7 +151,7 @@ pub(super) fn history(context: &RuleContext<'_>) -> Vec<Judgement> {
     targets.into_iter().filter_map(|target| of_target(context, status, target)).collect()
 }
 
-fn of_target(context: &RuleContext<'_>, status: &PacemakerStatus, target: &NodeName) -> Option<Judgement> {
+fn of_target(context: &RuleContext<'_>, status: &PacemakerStatus, target: &NodeName) -> Option<RuleResult> {
     let failed = status.failed_fencing(target);
     let mut events = status.fencing.iter().flatten();
     if let Some(event) = events.find(|event| event.target == *target && event.status == FenceStatus::Pending) {

@@ -1,7 +1,7 @@
 //! Hosts: clocks that differ, and `drbd.service` enabled beside Pacemaker.
 
 use super::context::{RuleContext, span};
-use super::{Finding, Judgement, fires, info, unknown, warning};
+use super::{Finding, RuleResult, fires, info, unknown, warning};
 use crate::model::{DrbdMode, Feed};
 use crate::wire::NodeKey;
 
@@ -18,7 +18,7 @@ fn ahead_of(ms: i64, whom: &str) -> String {
 }
 
 /// Clocks that differ between the nodes, or between the nodes and this machine.
-pub(super) fn clocks(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn clocks(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut offsets: Vec<(i64, &NodeKey)> =
         context.fresh(Feed::Corosync).filter_map(|(key, view)| Some((view.clock_ahead_ms?, key))).collect();
     offsets.sort_by_key(|(ahead, _)| *ahead);
@@ -59,7 +59,7 @@ pub(super) fn clocks(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// `drbd.service` enabled where Pacemaker manages DRBD.
-pub(super) fn drbd_service(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn drbd_service(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if !context.manages_drbd() {
         return Vec::new();
     }

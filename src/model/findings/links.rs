@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, count, list};
-use super::{Finding, Judgement, brews, critical, fires, unknown, warning};
+use super::{Finding, RuleResult, brews, critical, fires, unknown, warning};
 use crate::model::{Feed, LinkRow, LinkState, NodeConnection, NodeName, View};
 use crate::wire::NodeKey;
 
@@ -50,7 +50,7 @@ fn with_link_evidence<'r>(
 }
 
 /// Links that are down, one finding for each link number; and pairs of nodes without any link.
-pub(super) fn down(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn down(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut pairs: BTreeMap<(&NodeName, &NodeName), Vec<&LinkRow>> = BTreeMap::new();
     for row in between_present(context) {
         pairs.entry((&row.a, &row.b)).or_default().push(row);
@@ -89,7 +89,7 @@ pub(super) fn down(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// Faulty links of Corosync 2, which reports no state per peer.
-fn faulty(context: &RuleContext<'_>) -> Vec<Judgement> {
+fn faulty(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut by_number: BTreeMap<u32, Vec<(&NodeKey, &LinkState)>> = BTreeMap::new();
     for (key, view) in context.fresh(Feed::Corosync) {
         for link in view.links.iter().flat_map(|stamped| &stamped.value) {
@@ -111,7 +111,7 @@ fn faulty(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// Links whose ends report different states for longer than an update takes.
-pub(super) fn disputed(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn disputed(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let judged = between_present(context).filter(|row| row.disputed()).map(|row| {
         let word = |report: &Option<LinkState>| report.as_ref().map_or("unknown", LinkState::word).to_owned();
         let (number, a, b) = (row.number, &row.a, &row.b);
@@ -131,7 +131,7 @@ pub(super) fn disputed(context: &RuleContext<'_>) -> Vec<Judgement> {
 const SLOW_PART: u64 = 4;
 
 /// Links with a latency near the token timeout.
-pub(super) fn slow(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let measured: Vec<(&LinkRow, u64)> =
         between_present(context).filter_map(|row| Some((row, u64::from(row.latency.as_ref()?.average_us?)))).collect();
     if measured.is_empty() {

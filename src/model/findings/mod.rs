@@ -1,6 +1,6 @@
 //! The findings: problems of the cluster, each with its evidence and a fix.
 //!
-//! A rule has three results: found, not found, or unknown ([`Judgement::Unknown`]). Unknown never counts as healthy.
+//! A rule has three results: found, not found, or unknown ([`RuleResult::Unknown`]). Unknown never counts as healthy.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -27,6 +27,8 @@ mod rules;
 use context::RuleContext;
 pub(crate) use fencing::by_hand;
 pub use rules::names as rule_names;
+
+pub use crate::compat::model_findings::*;
 pub(super) use rules::{judge, rank};
 
 states! {
@@ -83,7 +85,7 @@ pub struct Evidence {
 
 /// The result of a rule for one subject.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Judgement {
+pub enum RuleResult {
     /// Found. Shown once it has lasted this long: many states are normal for a moment.
     Found(Finding, Duration),
     /// Not enough data: which data is missing.
@@ -150,26 +152,26 @@ fn info(rule: &'static str, subject: &str, title: impl AsRef<str>) -> Finding {
 }
 
 /// Found, and shown at once.
-fn fires(finding: Finding) -> Judgement {
+fn fires(finding: Finding) -> RuleResult {
     brews(finding, 0)
 }
 
 /// Found, and shown once it has lasted for some seconds.
-fn brews(finding: Finding, seconds: u64) -> Judgement {
-    Judgement::Found(finding, Duration::from_secs(seconds))
+fn brews(finding: Finding, seconds: u64) -> RuleResult {
+    RuleResult::Found(finding, Duration::from_secs(seconds))
 }
 
 /// Not enough data: which data is missing.
-fn unknown(rule: &'static str, subject: &str, missing: &str) -> Judgement {
-    Judgement::Unknown(FindingKey { rule, subject: Text::new(subject) }, Text::new(missing))
+fn unknown(rule: &'static str, subject: &str, missing: &str) -> RuleResult {
+    RuleResult::Unknown(FindingKey { rule, subject: Text::new(subject) }, Text::new(missing))
 }
 
 /// A rule. A subject without a result has no problem.
-pub(super) type Rule = fn(&RuleContext<'_>) -> Vec<Judgement>;
+pub(super) type Rule = fn(&RuleContext<'_>) -> Vec<RuleResult>;
 
 /// The results of all rules at one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(super) struct Settled {
+pub(super) struct RuleResults {
     /// The findings, worst first, causes before their consequences.
     pub(super) findings: Vec<Finding>,
     /// The findings that could not be checked, with the missing data.
@@ -181,17 +183,17 @@ pub(super) struct Settled {
 /// `since` keeps the first moment of each finding, also of those not shown yet. Evidence that is also in `old`, the
 /// findings of the previous refresh, keeps its age.
 pub(super) fn settle(
-    judgements: Vec<Judgement>,
+    judgements: Vec<RuleResult>,
     since: &mut BTreeMap<FindingKey, Stamp>,
     old: &[Finding],
     now: Stamp,
-) -> Settled {
+) -> RuleResults {
     let mut found: BTreeMap<FindingKey, (Finding, Duration)> = BTreeMap::new();
     let mut unknown = Vec::new();
     for judgement in judgements {
         let (finding, after) = match judgement {
-            Judgement::Found(finding, after) => (finding, after),
-            Judgement::Unknown(key, missing) => {
+            RuleResult::Found(finding, after) => (finding, after),
+            RuleResult::Unknown(key, missing) => {
                 unknown.push((key, missing));
                 continue;
             }
@@ -220,7 +222,7 @@ pub(super) fn settle(
         findings.push(finding);
     }
     findings.sort_by(|a, b| (b.severity, rank(a.key.rule), &a.key).cmp(&(a.severity, rank(b.key.rule), &b.key)));
-    Settled { findings, unknown }
+    RuleResults { findings, unknown }
 }
 
 states! {

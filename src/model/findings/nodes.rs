@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list};
 use super::fencing::by_hand;
-use super::{Finding, Judgement, brews, critical, fires, info, unknown, warning};
+use super::{Finding, RuleResult, brews, critical, fires, info, unknown, warning};
 use crate::model::{
     ConnectionErrorKind, Feed, FenceStatus, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName,
     NodeState, ResourceId,
@@ -12,11 +12,11 @@ use crate::model::{
 use crate::wire::NodeKey;
 
 /// Nodes that are not online, or that run no resources.
-pub(super) fn states(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn states(context: &RuleContext<'_>) -> Vec<RuleResult> {
     context.members().iter().filter_map(|member| state(context, member)).collect()
 }
 
-fn state(context: &RuleContext<'_>, member: &Member) -> Option<Judgement> {
+fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleResult> {
     let name = &member.name;
     if context.is_unreachable(name) {
         return Some(unreachable(context, name));
@@ -128,7 +128,7 @@ fn unclean(context: &RuleContext<'_>, member: &Member) -> Finding {
 }
 
 /// A node that is down or cut off, before the cluster status shows it.
-fn unreachable(context: &RuleContext<'_>, name: &NodeName) -> Judgement {
+fn unreachable(context: &RuleContext<'_>, name: &NodeName) -> RuleResult {
     let row = context.picture.node(name);
     let last = row.and_then(|row| context.cluster.views().get(row.key.as_ref()?)?.last_update());
     // In the first seconds, its next data may only be late.
@@ -204,7 +204,7 @@ fn runs_corosync_only(context: &RuleContext<'_>, member: &Member) -> bool {
 }
 
 /// Nodes that have a vote but cannot run resources.
-pub(super) fn corosync_only(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn corosync_only(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let there = |member: &&Member| member.online != Some(false) && !member.state().is_unclean();
     let voting = context.members().iter().filter(there).filter(|member| runs_corosync_only(context, member));
     let judged = voting.map(|member| {
@@ -219,7 +219,7 @@ pub(super) fn corosync_only(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// Nodes with yellow or red health.
-pub(super) fn health(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn health(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let judged = context.members().iter().filter_map(|member| {
         let name = &member.name;
         let (finding, evidence) = match member.health? {
@@ -238,7 +238,7 @@ pub(super) fn health(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// Nodes that are shutting down.
-pub(super) fn shutdown(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn shutdown(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let leaving = |member: &&Member| member.shutdown == Some(true) && member.online == Some(true);
     let judged = context.members().iter().filter(leaving).map(|member| {
         let finding = info("node-shutdown", &member.name, format!("{} shutting down", member.name));
@@ -248,7 +248,7 @@ pub(super) fn shutdown(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// Components with different versions on the nodes.
-pub(super) fn versions(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn versions(context: &RuleContext<'_>) -> Vec<RuleResult> {
     const FINISH: &str = "finish the upgrade on all nodes";
     let mut judgements = Vec::new();
     if context.status().and_then(|status| status.mixed_version) == Some(true) {

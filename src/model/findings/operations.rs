@@ -2,11 +2,11 @@
 
 use super::context::{RuleContext, on};
 use super::resources::instances;
-use super::{Finding, Judgement, Severity, brews, fires, warning};
+use super::{Finding, RuleResult, Severity, brews, fires, warning};
 use crate::model::{Count, Primitive};
 
 /// Fail counts that reach the migration threshold, are one below it, or were not cleaned up.
-pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some(status) = context.status() else { return Vec::new() };
     let mut judgements = Vec::new();
     for entry in status.fail_counts.iter().filter(|entry| entry.count > Count::Of(0)) {
@@ -43,7 +43,7 @@ pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<Judgement> {
 const LONG: u64 = 60;
 
 /// Operations that take too long.
-pub(super) fn slow(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut judgements = Vec::new();
     for (id, instances) in instances(context) {
         let moving = |instance: &&&Primitive| {

@@ -4,14 +4,14 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::context::{RuleContext, count, list};
-use super::{Judgement, brews, critical, fires, warning};
+use super::{RuleResult, brews, critical, fires, warning};
 use crate::model::{Dc, Feed, Freshness, NodeName, Partition, QuorumStatus, RingId, Stamped};
 use crate::wire::NodeKey;
 
 const START_MISSING: &str = "start the missing nodes; votes: corosync-quorumtool -s";
 
 /// A cluster split: nodes in different memberships.
-pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let rings: Vec<&Partition> =
         context.picture.partitions.iter().filter(|partition| partition.ring.is_some()).collect();
     if rings.len() < 2 {
@@ -71,7 +71,7 @@ fn side(context: &RuleContext<'_>, partition: &Partition) -> String {
 }
 
 /// Nodes of one membership that report different facts for longer than an update takes.
-pub(super) fn views_differ(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn views_differ(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if context.picture.is_partitioned() {
         return Vec::new();
     }
@@ -97,7 +97,7 @@ pub(super) fn views_differ(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// A cluster without quorum.
-pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
     // If only one side of a split has quorum, the finding of the split contains it.
     let quorate_side = context.picture.partitions.iter().any(|partition| partition.quorate == Some(true));
     if (context.picture.is_partitioned() && quorate_side) || context.has_quorum() != Some(false) {
@@ -149,7 +149,7 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// Quorum that the loss of one more node ends.
-pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some((key, stamped)) = context.fresh(Feed::Corosync).find_map(|(key, view)| {
         let shown = context.picture.partitions.first().is_none_or(|partition| partition.sources.contains(key));
         Some((key, view.quorum.as_ref().filter(|_| shown)?))
@@ -189,7 +189,7 @@ pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// A cluster without a DC.
-pub(super) fn no_dc(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn no_dc(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some(status) = context.status().filter(|_| context.status_is_fresh()) else { return Vec::new() };
     if status.dc != Dc::None {
         return Vec::new();
@@ -205,7 +205,7 @@ const DC_SPAN: Duration = Duration::from_mins(10);
 const DC_OFTEN: usize = 3;
 
 /// A DC that changes too often.
-pub(super) fn dc_restless(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn dc_restless(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let recent: Vec<_> = context.cluster.dc_changes().filter(|(at, _)| context.now.since(*at) <= DC_SPAN).collect();
     let Some((first, _)) = recent.first().filter(|_| recent.len() >= DC_OFTEN) else { return Vec::new() };
     let mut names: Vec<&str> = recent.iter().map(|(_, name)| name.as_str()).collect();

@@ -1,11 +1,11 @@
 //! DRBD connections, roles and quorum. Split brain is inferred: DRBD reports it only once, while it happens.
 
 use super::context::{RuleContext, count, list};
-use super::{Finding, Judgement, Severity, brews, copies, critical, fires, warning};
+use super::{Finding, RuleResult, Severity, brews, copies, critical, fires, warning};
 use crate::model::{ConnectionState, DrbdConnection, DrbdRole, Feed, NodeName, ReplicaSet, Text};
 
 /// All findings about DRBD.
-pub(super) fn replication(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn replication(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut judgements = Vec::new();
     for replica in &context.picture.replicas {
         judgements.extend(replica.ties.iter().filter_map(|tie| connection(context, replica, tie)));
@@ -42,7 +42,7 @@ fn unnoticed(context: &RuleContext<'_>) -> &'static str {
 }
 
 /// A lost DRBD connection.
-fn connection(context: &RuleContext<'_>, replica: &ReplicaSet, tie: &DrbdConnection) -> Option<Judgement> {
+fn connection(context: &RuleContext<'_>, replica: &ReplicaSet, tie: &DrbdConnection) -> Option<RuleResult> {
     let name = &replica.name;
     let subject = if replica.ties.len() > 1 { format!("{name} {}-{}", tie.a, tie.b) } else { name.to_string() };
     let state = tie.state()?;
@@ -117,7 +117,7 @@ fn alone(connection: &DrbdConnection) -> &NodeName {
 }
 
 /// Primary on more than one node.
-fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Judgement> {
+fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResult> {
     let primary: Vec<&NodeName> = replica.primaries().collect();
     if primary.len() < 2 {
         return None;
@@ -136,7 +136,7 @@ fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Judgemen
 }
 
 /// Suspended I/O.
-fn suspended(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Judgement> {
+fn suspended(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResult> {
     let (first, why) = replica.suspended.iter().next()?;
     let name = &replica.name;
     let nodes: Vec<&str> = replica.suspended.keys().map(NodeName::as_str).collect();
@@ -155,7 +155,7 @@ fn suspended(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Judgemen
 }
 
 /// DRBD quorum: each node reports it for itself only.
-fn drbd_quorum(context: &RuleContext<'_>) -> Vec<Judgement> {
+fn drbd_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut judgements = Vec::new();
     for (_, view) in context.fresh(Feed::Drbd) {
         let (Some(me), Some(drbd)) = (view.name(), &view.drbd) else { continue };

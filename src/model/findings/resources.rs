@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::context::{RuleContext, count, in_maintenance, list, on};
-use super::{Finding, Judgement, Severity, brews, critical, fires, info, warning};
+use super::{Finding, RuleResult, Severity, brews, critical, fires, info, warning};
 use crate::model::{CloneSet, Failure, Item, NodeName, NodeState, Primitive, ResourceId, Role};
 
 /// All instances of each resource, without fence devices.
@@ -43,7 +43,7 @@ fn has_failure(context: &RuleContext<'_>, part: &Primitive) -> bool {
 }
 
 /// Failed and blocked resources.
-pub(super) fn failed(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let failures = context.failures();
     let mut judgements = Vec::new();
     let instances = instances(context);
@@ -113,14 +113,14 @@ fn pause(context: &RuleContext<'_>) -> u64 {
 }
 
 /// Resources that should run but are stopped.
-pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some(options) = context.status_options() else { return Vec::new() };
     // The findings about these causes are enough.
     if options.stop_all_resources == Some(true) || context.has_quorum() == Some(false) {
         return Vec::new();
     }
     let items = context.status().into_iter().flat_map(|status| &status.resources);
-    let stopped: Vec<Judgement> = items.filter_map(|item| item_stopped(context, item)).collect();
+    let stopped: Vec<RuleResult> = items.filter_map(|item| item_stopped(context, item)).collect();
     // One finding if no node can run resources.
     let nowhere = !context.picture.nodes.iter().any(|row| matches!(row.state, NodeState::Online | NodeState::Unknown));
     if nowhere && stopped.len() > 1 {
@@ -136,7 +136,7 @@ pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<Judgement> {
     stopped
 }
 
-fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<Judgement> {
+fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<RuleResult> {
     let finding = match item {
         Item::Primitive(primitive) if primitive.is_fence_device() => return None,
         Item::Primitive(primitive) => {
@@ -221,7 +221,7 @@ fn is_down(context: &RuleContext<'_>, primitive: &Primitive) -> bool {
     !has_started(primitive) && primitive.locked_to.is_none() && !has_failure(context, primitive)
 }
 
-fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<Judgement> {
+fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<RuleResult> {
     if is(clone.disabled) || clone.target == Some(Role::Stopped) {
         return None;
     }
@@ -255,7 +255,7 @@ fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<Judgemen
 }
 
 /// Disabled resources.
-pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let stopped = |part: &Primitive| part.target == Some(Role::Stopped);
     let items = context.status().into_iter().flat_map(|status| &status.resources);
     let disabled_items = items.filter(|item| match item {
@@ -273,7 +273,7 @@ pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<Judgement> {
 }
 
 /// Resources that are orphaned, unmanaged, or active on several nodes.
-pub(super) fn strange(context: &RuleContext<'_>) -> Vec<Judgement> {
+pub(super) fn strange(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut judgements = Vec::new();
     // Until an UNCLEAN node is fenced, a device can be shown there and on another node.
     for device in context.fence_devices().into_iter().filter(|device| device.on.len() > 1 && !context.any_unclean()) {
@@ -325,7 +325,7 @@ fn unmanaged_group<'a>(context: &RuleContext<'a>, id: &ResourceId) -> Option<&'a
 }
 
 /// A resource that is active on several nodes, but must run once.
-fn twice(context: &RuleContext<'_>, instance: &Primitive) -> Option<Judgement> {
+fn twice(context: &RuleContext<'_>, instance: &Primitive) -> Option<RuleResult> {
     let (id, on) = (&instance.id, context.picture.active_twice(instance));
     let [keep, others @ ..] = on.as_slice() else { return None };
     let risk = if instance.agent.ends_with(":Filesystem") { ", data corruption possible" } else { "" };

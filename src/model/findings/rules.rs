@@ -2,38 +2,38 @@
 
 use super::context::RuleContext;
 use super::{
-    Judgement, Rule, config, failover, feeds, fencing, hosts, links, nodes, operations, quorum, replication, resources,
-    unknown,
+    Rule, RuleResult, config, failover, feeds, fencing, hosts, links, nodes, operations, quorum, replication,
+    resources, unknown,
 };
 use crate::model::{Cluster, DrbdMode, Feed};
 use crate::wire::Stamp;
 
 /// The data that a rule needs: whether it is current, and what is missing otherwise. Without it the rule can only
 /// repeat the last known state.
-type Need = (fn(&RuleContext<'_>) -> bool, &'static str);
+type RuleRequirement = (fn(&RuleContext<'_>) -> bool, &'static str);
 
-const STATUS: Need = (status, "no current cluster status");
-const QUORUM: Need = (
+const STATUS: RuleRequirement = (status, "no current cluster status");
+const QUORUM: RuleRequirement = (
     |context| status(context) || context.fresh(Feed::Corosync).any(|(_, view)| view.quorum.is_some()),
     "no current quorum data",
 );
-const LINKS: Need =
+const LINKS: RuleRequirement =
     (|context| context.fresh(Feed::Corosync).any(|(_, view)| view.links.is_some()), "no current link data");
-const DRBD: Need = (
+const DRBD: RuleRequirement = (
     |context| context.fresh(Feed::Drbd).any(|(_, it)| it.drbd.is_some() || it.drbd_mode == Some(DrbdMode::Absent)),
     "no current DRBD data",
 );
-const OPTIONS: Need =
+const OPTIONS: RuleRequirement =
     (|context| context.fresh(Feed::Pacemaker).any(|(_, view)| view.options.is_some()), "no current cluster options");
 /// For rules on hatui's own connections.
-const NOTHING: Need = (|_| true, "nothing");
+const NOTHING: RuleRequirement = (|_| true, "nothing");
 
 fn status(context: &RuleContext<'_>) -> bool {
     context.status_is_fresh()
 }
 
 /// The rules: the names of their findings, the data they need, and the check.
-const RULES: &[(&[&str], Need, Rule)] = &[
+const RULES: &[(&[&str], RuleRequirement, Rule)] = &[
     (&["cluster-down", "blind"], NOTHING, feeds::blind),
     (&["split-cluster"], QUORUM, quorum::partitioned),
     (&["waits-for-all", "no-quorum"], QUORUM, quorum::no_quorum),
@@ -119,7 +119,7 @@ pub(in crate::model) fn rank(rule: &str) -> usize {
 }
 
 /// Runs all rules.
-pub(in crate::model) fn judge(cluster: &Cluster, now: Stamp) -> Vec<Judgement> {
+pub(in crate::model) fn judge(cluster: &Cluster, now: Stamp) -> Vec<RuleResult> {
     let context = RuleContext { cluster, picture: cluster.state(), now };
     let mut judgements = Vec::new();
     for (names, (is_met, missing), rule) in RULES {

@@ -8,8 +8,8 @@ use hatui_parsers::cib::{Entry, configuration};
 use crate::model::{FenceSetup, NodeName};
 use crate::observe::read_fence_setup;
 use crate::provision::draft::is_secret;
-use crate::provision::plan::corosync_conf::Conf;
-use crate::provision::plan::resource_file::Resource;
+use crate::provision::plan::corosync_conf::CorosyncConf;
+use crate::provision::plan::resource_file::ConfiguredResource;
 use crate::provision::{
     CorosyncDraft, Draft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, Probe, SbdDraft, ServiceDraft, Spec,
     VolumeDraft,
@@ -18,12 +18,12 @@ use crate::provision::{
 /// The cluster file of a running cluster. What the cluster lacks is missing there too; secrets are left out.
 pub fn adopt(facts: &Facts) -> Draft {
     let machines: Vec<&Machine> = facts.nodes.iter().filter_map(Probe::read).collect();
-    let corosync = machines.iter().find_map(|machine| Conf::on(machine)).unwrap_or_default();
+    let corosync = machines.iter().find_map(|machine| CorosyncConf::on(machine)).unwrap_or_default();
     let name = Some(corosync.option("cluster_name")).filter(|name| name.starts_with(|c: char| c.is_ascii_alphabetic()));
     let name =
         format!("{:.32}", name.unwrap_or("cluster")).replace(|c: char| !c.is_ascii_alphanumeric() && c != '-', "_");
     let nodes = machines.iter().map(|machine| node(machine, &corosync)).collect();
-    let mut found = Found(Draft { name, adopted: true, nodes, ..Draft::default() }, Vec::new());
+    let mut found = PartialDraft(Draft { name, adopted: true, nodes, ..Draft::default() }, Vec::new());
     let option = |key: &str| corosync.options.get(key).cloned();
     // Corosync's default is not that of the file.
     let token =
@@ -94,9 +94,9 @@ fn operations(primitive: &Entry<'_>) -> String {
 }
 
 /// The file so far, and the ids that it describes.
-struct Found(Draft, Vec<String>);
+struct PartialDraft(Draft, Vec<String>);
 
-impl Found {
+impl PartialDraft {
     /// Adds a part, unless a cluster file cannot express it.
     fn add(&mut self, entries: Vec<&Entry<'_>>, part: impl FnOnce(&mut Draft)) {
         let mut draft = self.0.clone();
@@ -116,7 +116,7 @@ pub(super) fn is(node: &BTreeMap<String, String>, machine: &Machine) -> bool {
     ["name", "ring0_addr"].iter().any(|key| node.get(*key).is_some_and(is_own))
 }
 
-fn node(machine: &Machine, corosync: &Conf) -> NodeDraft {
+fn node(machine: &Machine, corosync: &CorosyncConf) -> NodeDraft {
     let node = corosync.nodes.iter().find(|node| is(node, machine));
     let address = |key: &str| node?.get(key).filter(|text| text.parse::<IpAddr>().is_ok()).cloned();
     let first = machine.addresses.first().map(|own| own.net.address.to_string());
@@ -144,7 +144,7 @@ pub(super) fn with_agent<'c, 'a>(entry: &'c Entry<'a>, agent: &str) -> Vec<&'c E
 }
 
 /// The resource that mounts a DRBD resource.
-pub(super) fn mount_of<'c, 'a>(cib: &'c Entry<'a>, file: &Resource) -> Option<&'c Entry<'a>> {
+pub(super) fn mount_of<'c, 'a>(cib: &'c Entry<'a>, file: &ConfiguredResource) -> Option<&'c Entry<'a>> {
     let minor = file.hosts().find_map(|host| file.number(host, "device"))?;
     let names = [
         format!("/dev/drbd{minor}"),
@@ -173,9 +173,10 @@ pub(super) fn between<'c, 'a>(cib: &'c Entry<'a>, kind: &str, resources: &[&Entr
 }
 
 /// Adds a volume with the service on it: the group of its file system, and what is colocated with that.
-fn volume(found: &mut Found, machines: &[&Machine], cib: &Entry<'_>, drbd: &Entry<'_>) -> Option<()> {
+fn volume(found: &mut PartialDraft, machines: &[&Machine], cib: &Entry<'_>, drbd: &Entry<'_>) -> Option<()> {
     let name = drbd.value("drbd_resource")?;
-    let file = machines.iter().find_map(|machine| Resource::on(machine, name)).filter(|file| !file.has_volumes())?;
+    let file =
+        machines.iter().find_map(|machine| ConfiguredResource::on(machine, name)).filter(|file| !file.has_volumes())?;
     let mount = mount_of(cib, &file)?;
     let (clone, group) = (root(cib, drbd), root(cib, mount));
     let constraints = ["rsc_colocation", "rsc_order"].into_iter().flat_map(|kind| between(cib, kind, &[clone, group]));
@@ -236,7 +237,7 @@ pub(super) fn devices_of<'c, 'a>(cib: &'c Entry<'a>, setup: &FenceSetup, node: &
 }
 
 /// Adds the fence devices, as far as all nodes have one with the same agent at the same place in their order.
-fn fencing(found: &mut Found, cib: &Entry<'_>, text: &str) {
+fn fencing(found: &mut PartialDraft, cib: &Entry<'_>, text: &str) {
     let setup = read_fence_setup(text.as_bytes()).unwrap_or_default();
     let names: Vec<_> = found.0.nodes.iter().map(|node| node.name.clone()).collect();
     let lists: Vec<_> = names.iter().map(|name| devices_of(cib, &setup, name)).collect();

@@ -11,8 +11,8 @@ use crate::model::{FenceSetup, NodeName, Text};
 use crate::provision::Machine;
 use crate::provision::plan::Level::{Critical, Warning};
 use crate::provision::plan::Planner;
-use crate::provision::plan::corosync_conf::{Conf, PATH};
-use crate::provision::plan::resource_file::Resource;
+use crate::provision::plan::corosync_conf::{CorosyncConf, PATH};
+use crate::provision::plan::resource_file::ConfiguredResource;
 
 /// Adds the risks.
 pub(super) fn find(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetup) {
@@ -20,7 +20,8 @@ pub(super) fn find(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetu
     fencing(planner, setup);
     for drbd in with_agent(cib, "drbd") {
         let name = drbd.value("drbd_resource").unwrap_or_default();
-        let Some((machine, file)) = machines.iter().find_map(|machine| Some((machine, Resource::on(machine, name)?)))
+        let Some((machine, file)) =
+            machines.iter().find_map(|machine| Some((machine, ConfiguredResource::on(machine, name)?)))
         else {
             planner.check(
                 Warning,
@@ -38,7 +39,7 @@ pub(super) fn find(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetu
         placement(planner, cib, drbd, &file, &members);
     }
     let own = with_agent(cib, "drbd");
-    let unmanaged = machines.iter().flat_map(Resource::all).map(|file| file.name);
+    let unmanaged = machines.iter().flat_map(ConfiguredResource::all).map(|file| file.name);
     for name in unmanaged.collect::<BTreeSet<_>>() {
         if own.iter().all(|drbd| drbd.value("drbd_resource") != Some(&name)) {
             let what = format!("DRBD {name} is not a resource of Pacemaker: nothing promotes its other copy");
@@ -64,7 +65,7 @@ pub(super) fn failed(planner: &mut Planner<'_>, matters: &dyn Fn(&str) -> bool) 
 
 /// Reports nodes that were removed from Corosync only.
 pub(super) fn stray_nodes(planner: &mut Planner<'_>, cib: &Entry<'_>) {
-    let (spec, file) = (planner.spec, planner.machines.iter().find_map(Conf::on));
+    let (spec, file) = (planner.spec, planner.machines.iter().find_map(CorosyncConf::on));
     let Some(file) = file.filter(|file| !file.is_default()) else { return };
     for name in cib.all("node").iter().filter(|node| node.get("type") != "remote").map(|node| node.get("uname")) {
         let is_named = spec.nodes.iter().chain(&spec.leaving).any(|node| node.name == name);
@@ -162,7 +163,7 @@ fn fencing(planner: &mut Planner<'_>, setup: &FenceSetup) {
 }
 
 /// Checks what DRBD does when a node is lost.
-fn policies(planner: &mut Planner<'_>, machine: &Machine, file: &Resource) {
+fn policies(planner: &mut Planner<'_>, machine: &Machine, file: &ConfiguredResource) {
     let (name, is_nine) = (&file.name, machine.drbd.module.starts_with('9'));
     let mut add = |level, what: &str, lines: &str| {
         planner.check(
@@ -216,9 +217,9 @@ fn policies(planner: &mut Planner<'_>, machine: &Machine, file: &Resource) {
 }
 
 /// Checks that a node can take over a volume. `file`: the resource on the node `source`.
-fn copy(planner: &mut Planner<'_>, machine: &Machine, file: &Resource, source: &str) {
+fn copy(planner: &mut Planner<'_>, machine: &Machine, file: &ConfiguredResource, source: &str) {
     let (name, node, replica) = (&file.name, Some(machine.name.as_str()), machine.replica(&file.name));
-    if Resource::on(machine, name).as_ref() != Some(file) {
+    if ConfiguredResource::on(machine, name).as_ref() != Some(file) {
         let what = format!("the configuration of {name} differs from that on {source}");
         planner.check(Warning, node, what, format!("compare: drbdadm dump {name}"));
     }
@@ -240,7 +241,13 @@ fn copy(planner: &mut Planner<'_>, machine: &Machine, file: &Resource, source: &
 }
 
 /// Checks that the file system follows the promoted copy, and may run on each node with a copy.
-fn placement(planner: &mut Planner<'_>, cib: &Entry<'_>, drbd: &Entry<'_>, file: &Resource, members: &[&Machine]) {
+fn placement(
+    planner: &mut Planner<'_>,
+    cib: &Entry<'_>,
+    drbd: &Entry<'_>,
+    file: &ConfiguredResource,
+    members: &[&Machine],
+) {
     let (clone, mount) = (root(cib, drbd), mount_of(cib, file));
     let (id, group) = (clone.get("id"), mount.map(|mount| root(cib, mount)));
     for ban in [Some(clone), group].into_iter().flatten().flat_map(|one| between(cib, "rsc_location", &[one])) {
@@ -305,7 +312,7 @@ fn placement(planner: &mut Planner<'_>, cib: &Entry<'_>, drbd: &Entry<'_>, file:
 }
 
 fn quorum(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetup) {
-    let file = planner.machines.iter().find_map(Conf::on).unwrap_or_default();
+    let file = planner.machines.iter().find_map(CorosyncConf::on).unwrap_or_default();
     let is_ignored = cib.option("no-quorum-policy") == Some("ignore");
     match names(planner).as_slice() {
         [one, other] if file.option("model").is_empty() => {
@@ -347,7 +354,7 @@ fn node(planner: &mut Planner<'_>, at: usize, machine: &Machine, first: &Machine
         add(Critical, "not online in Pacemaker: it takes over nothing", "systemctl start corosync pacemaker");
     }
     let key = |machine: &Machine| machine.files.get("/etc/corosync/authkey").map(|file| file.sum.clone());
-    if Conf::on(machine) != Conf::on(first) || key(machine) != key(first) {
+    if CorosyncConf::on(machine) != CorosyncConf::on(first) || key(machine) != key(first) {
         let what = format!("corosync.conf or authkey differs from that of {}: the node may not join again", first.name);
         add(Warning, &what, "copy the right file to all nodes");
     }
@@ -360,7 +367,7 @@ fn node(planner: &mut Planner<'_>, at: usize, machine: &Machine, first: &Machine
     if machine.units.is_empty() {
         return;
     }
-    if Conf::on(machine).is_some_and(|file| file.option("model") == "net") && !machine.has_vote {
+    if CorosyncConf::on(machine).is_some_and(|file| file.option("model") == "net") && !machine.has_vote {
         add(
             Critical,
             "no vote from the qdevice: the loss of a node can cost the quorum",

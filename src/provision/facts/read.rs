@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
-use super::{Address, Disk, Domain, File, Host, Machine, Parameter, Replica, Unit};
+use super::{Address, Disk, Domain, DrbdCopy, File, Host, Machine, Parameter, Unit};
 use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::observe::node_program;
 use crate::provision::plan::{machines, module};
@@ -222,7 +222,7 @@ impl Machine {
             "module" => drop(self.drbd.kernels.insert(text("kernel"), text("version"))),
             "watchdog" => self.watchdog = Some(line(frame)),
             "replica" => {
-                let replica = Replica {
+                let replica = DrbdCopy {
                     peers: text("peers").parse().unwrap_or_default(),
                     format: text("format").parse().unwrap_or_default(),
                     is_new: is("new"),

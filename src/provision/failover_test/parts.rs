@@ -6,7 +6,7 @@ use crate::provision::{Spec, Volume};
 
 states! {
     /// A part of the failover test, in this order.
-    Part {
+    TestPart {
         /// The service is moved to the other node.
         Move = "move",
         /// Each node without the service is fenced.
@@ -20,17 +20,17 @@ states! {
     }
 }
 
-impl Part {
+impl TestPart {
     /// Its tests with the volume that has this index. Those that are about the nodes run only with the first.
-    pub(super) fn tests(self, spec: &Spec, volume: usize) -> Vec<Test> {
-        let others = (0..spec.nodes.len() - 1).map(Role::Other);
+    pub(super) fn tests(self, spec: &Spec, volume: usize) -> Vec<TestCase> {
+        let others = (0..spec.nodes.len() - 1).map(TargetRole::Other);
         match self {
-            Self::Move => vec![Test::Move],
-            Self::FencePrimary => vec![Test::Fence(Role::Primary)],
+            Self::Move => vec![TestCase::Move],
+            Self::FencePrimary => vec![TestCase::Fence(TargetRole::Primary)],
             _ if volume > 0 => Vec::new(),
-            Self::FenceSecondary => others.map(Test::Fence).collect(),
-            Self::Power => others.chain([Role::Primary]).map(Test::Power).collect(),
-            Self::Links => vec![Test::Links],
+            Self::FenceSecondary => others.map(TestCase::Fence).collect(),
+            Self::Power => others.chain([TargetRole::Primary]).map(TestCase::Power).collect(),
+            Self::Links => vec![TestCase::Links],
         }
     }
 
@@ -50,31 +50,31 @@ impl Part {
 
 /// The role of the volume on the node that is tested.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Role {
+pub(super) enum TargetRole {
     /// One of the other nodes; those with a copy come first.
     Other(usize),
     Primary,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Test {
+pub(super) enum TestCase {
     Move,
-    Fence(Role),
-    Power(Role),
+    Fence(TargetRole),
+    Power(TargetRole),
     Links,
 }
 
-impl Test {
+impl TestCase {
     /// Whether the service must run on the other node afterwards.
     pub(super) fn moves(self) -> bool {
-        matches!(self, Self::Move | Self::Fence(Role::Primary) | Self::Power(Role::Primary))
+        matches!(self, Self::Move | Self::Fence(TargetRole::Primary) | Self::Power(TargetRole::Primary))
     }
 
     /// The target node of the test, if the service runs on `active`.
     pub(super) fn target(self, spec: &Spec, volume: &Volume, active: usize) -> usize {
         let nth = match self {
-            Self::Fence(Role::Primary) | Self::Power(Role::Primary) => return active,
-            Self::Fence(Role::Other(nth)) | Self::Power(Role::Other(nth)) => nth,
+            Self::Fence(TargetRole::Primary) | Self::Power(TargetRole::Primary) => return active,
+            Self::Fence(TargetRole::Other(nth)) | Self::Power(TargetRole::Other(nth)) => nth,
             _ => 0,
         };
         let nodes = volume.nodes.iter().copied().chain(spec.each().filter(|at| !volume.nodes.contains(at)));

@@ -4,9 +4,9 @@ use core::fmt::Write as _;
 use core::net::IpAddr;
 
 use crate::observe::node_program;
-use crate::provision::plan::resource_file::Resource;
+use crate::provision::plan::resource_file::ConfiguredResource;
 use crate::provision::plan::{fencing, machines};
-use crate::provision::{Facts, Input, Job, Place, Spec, Step, Volume};
+use crate::provision::{Facts, Input, Job, MachineId, Spec, Step, Volume};
 use crate::wire::Argv;
 
 /// How long the links are cut, in seconds. It is longer than both nodes need to notice it and to fence each other.
@@ -18,22 +18,22 @@ pub(super) fn power_off(spec: &Spec, facts: &Facts, at: usize) -> Option<Step> {
     let description = format!("cut the power of {name}");
     if spec.machines.is_some() {
         let argv = machines::virsh(&["destroy", name]);
-        return Some(Step::alone(Place::Host(spec.nodes[at].host), description, Job::Run(argv, Input::Empty)));
+        return Some(Step::alone(MachineId::Host(spec.nodes[at].host), description, Job::Run(argv, Input::Empty)));
     }
-    Some(Step::alone(Place::Node(usize::from(at == 0)), description, fencing::power(spec, facts, at, "off")?))
+    Some(Step::alone(MachineId::Node(usize::from(at == 0)), description, fencing::power(spec, facts, at, "off")?))
 }
 
 /// Turns a node on by its fence device. That changes nothing if the cluster did it already.
 pub(super) fn power_on(spec: &Spec, facts: &Facts, at: usize) -> Option<Step> {
     let description = format!("turn {} on", spec.nodes[at].name);
-    Some(Step::alone(Place::Node(usize::from(at == 0)), description, fencing::power(spec, facts, at, "on")?))
+    Some(Step::alone(MachineId::Node(usize::from(at == 0)), description, fencing::power(spec, facts, at, "on")?))
 }
 
 /// Drops the traffic of Corosync and DRBD between the nodes, in both directions, on one of them. The kernel removes each rule
 /// after [`CUT`] seconds, even if nobody can reach the node.
 pub(super) fn cut_links(spec: &Spec, facts: &Facts, at: usize) -> Step {
     let own = &spec.nodes[at];
-    let files = facts.nodes[at].read().map(Resource::all).unwrap_or_default();
+    let files = facts.nodes[at].read().map(ConfiguredResource::all).unwrap_or_default();
     let ports: Vec<_> = files.iter().filter_map(|file| file.number(&own.name, "address")).collect();
     let mut rules = String::new();
     let mut drop_all = |own: IpAddr, peer: IpAddr, traffic: &str| {
@@ -53,13 +53,13 @@ pub(super) fn cut_links(spec: &Spec, facts: &Facts, at: usize) -> Step {
         }
     }
     let job = Job::Run(Argv::new("ip").args(["-batch", "-"]), Input::Text(rules));
-    Step::alone(Place::Node(at), format!("cut the links of {}", own.name), job)
+    Step::alone(MachineId::Node(at), format!("cut the links of {}", own.name), job)
 }
 
 /// Removes the file of the records, on the node where the volume is mounted.
 pub(super) fn clean(volume: &Volume, at: usize) -> Step {
     let argv = Argv::new("rm").args(["-f", &format!("{}/.hatui-proof", volume.mount)]);
-    Step::alone(Place::Node(at), "remove the records of the proof".to_owned(), Job::Run(argv, Input::Empty))
+    Step::alone(MachineId::Node(at), "remove the records of the proof".to_owned(), Job::Run(argv, Input::Empty))
 }
 
 /// The program that writes numbered records to the volume mounted at `mount`: it prints the last number found there, then each

@@ -4,10 +4,10 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::corosync_conf::{Conf, PATH};
-use super::record::Record;
+use super::corosync_conf::{CorosyncConf, PATH};
+use super::record::NodeRecord;
 use super::system::major;
-use super::{Level, Planner, Section, State, fencing};
+use super::{Level, PlanState, Planner, Section, fencing};
 use crate::provision::{Machine, Node, Probe, adopt};
 
 /// The greatest difference between the clocks of a node and of hatui that is not reported.
@@ -26,7 +26,7 @@ pub(super) fn are_read(planner: &mut Planner<'_>) -> bool {
             Probe::Absent => Some("no data"),
             Probe::Unread(why) => Some(why.as_str()),
         };
-        let mut files = planner.machines.iter().filter_map(Conf::on);
+        let mut files = planner.machines.iter().filter_map(CorosyncConf::on);
         let old = files.find_map(|file| file.of_node(&node.name, "ring0_addr")?.parse::<IpAddr>().ok());
         if let Some(old) = old.filter(|old| *old != node.address) {
             let what = format!("no answer at {}; its address in the cluster is {old}", node.address);
@@ -41,7 +41,7 @@ pub(super) fn are_read(planner: &mut Planner<'_>) -> bool {
             planner.check(Level::Unread, Some(&node.name), format!("cannot be read: {why}"), fix);
         }
     }
-    planner.plan.state() != State::Unknown
+    planner.plan.state() != PlanState::Unknown
 }
 
 fn check_unread(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
@@ -131,12 +131,13 @@ fn check_owner(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
         let what = format!("{tool} is installed: LINSTOR manages DRBD here");
         planner.check(Level::Refused, name, what, format!("use another machine, or: apt-get purge {tool}"));
     }
-    let is_own = Record::of(machine).is_some() || machine.files.get(PATH).is_some_and(|file| file.written.is_some());
+    let is_own =
+        NodeRecord::of(machine).is_some() || machine.files.get(PATH).is_some_and(|file| file.written.is_some());
     if !is_own && machine.cib.as_ref().is_some_and(|cib| cib.contains("<primitive")) {
         let fix = "if nobody needs them: systemctl stop pacemaker; rm /var/lib/pacemaker/cib/*";
         planner.check(Level::Refused, name, "its CIB has resources that hatui did not configure", fix);
     }
-    if let Some(record) = Record::of(machine).filter(|record| record.cluster != spec.name) {
+    if let Some(record) = NodeRecord::of(machine).filter(|record| record.cluster != spec.name) {
         let what = format!("it belongs to the cluster {}", record.cluster);
         planner.check(Level::Refused, name, what, "use another machine, or: hatui provision destroy");
     }

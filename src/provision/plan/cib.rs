@@ -6,14 +6,14 @@ use std::collections::BTreeSet;
 use hatui_parsers::cib::{Entry, configuration};
 
 use super::{Level, Planner};
-use crate::provision::{Input, Job, Place, Service};
+use crate::provision::{Input, Job, MachineId, Service};
 use crate::wire::Argv;
 
 /// The difference between a part of the configuration and what it shall be.
 ///
 /// The part that hatui configured last is in a file on each node. Only what is in that file is ever deleted: all that operators
 /// added stays.
-pub(super) struct Change {
+pub(super) struct CibDiff {
     /// The path of that file.
     path: String,
     wanted: String,
@@ -29,7 +29,7 @@ pub(super) struct Change {
     pub(super) stops: Vec<String>,
 }
 
-impl Change {
+impl CibDiff {
     /// Compares the part with this name.
     pub(super) fn of(planner: &Planner<'_>, name: &str, wanted: String) -> Self {
         let path = format!("/etc/hatui/cib-{name}.xml");
@@ -106,7 +106,8 @@ impl Change {
         let written = old.contains(&lead).then(|| planner.write(lead, path, &self.wanted));
         for at in old.into_iter().filter(|at| *at != lead) {
             let description = format!("copy {path} from {}", spec.nodes[lead].name);
-            let copied = planner.step(Place::Node(at), description, Job::copy(Place::Node(lead), path, path, 0o644), 1);
+            let copied =
+                planner.step(MachineId::Node(at), description, Job::copy(MachineId::Node(lead), path, path, 0o644), 1);
             planner.after(copied, written.as_slice());
         }
     }

@@ -2,9 +2,9 @@
 
 use core::time::Duration;
 
-use super::corosync_conf::{self, Conf, PATH};
+use super::corosync_conf::{self, CorosyncConf, PATH};
 use super::{Planner, cib, fencing, qdevice, restart, sbd};
-use crate::provision::{Job, Machine, Node, Place};
+use crate::provision::{Job, Machine, MachineId, Node};
 use crate::wire::Argv;
 
 const AUTHKEY: &str = "/etc/corosync/authkey";
@@ -12,7 +12,7 @@ const AUTHKEY: &str = "/etc/corosync/authkey";
 /// The longest wait for all nodes. Pacemaker alone waits 20 s for others before its first election.
 pub(super) const PATIENCE: Duration = Duration::from_mins(3);
 
-pub(super) fn steps(planner: &mut Planner<'_>, change: &cib::Change) {
+pub(super) fn steps(planner: &mut Planner<'_>, change: &cib::CibDiff) {
     // A node joins only a cluster that can fence it.
     let is_running =
         planner.leader().is_some_and(|at| planner.machines[at].quorate) && planner.cib().contains("<primitive");
@@ -57,14 +57,14 @@ fn corosync(planner: &mut Planner<'_>) -> Vec<usize> {
         let must_start = machine.members.is_empty() || (with_other_key.contains(&at) && !machine.quorate);
         if !(machine.unit("corosync").enabled && machine.unit("pacemaker").enabled) {
             planner.step(
-                Place::Node(at),
+                MachineId::Node(at),
                 "start Corosync and Pacemaker at boot",
                 enable(&["corosync", "pacemaker"]),
                 1,
             );
         }
         if must_start {
-            planner.step(Place::Node(at), "start Corosync", Job::run("systemctl", &["restart", "corosync"]), 3);
+            planner.step(MachineId::Node(at), "start Corosync", Job::run("systemctl", &["restart", "corosync"]), 3);
             started.push(at);
         }
     }
@@ -72,7 +72,7 @@ fn corosync(planner: &mut Planner<'_>) -> Vec<usize> {
     if !planner.machines.iter().all(|machine| machine.members.len() >= spec.nodes.len() && machine.quorate) {
         for at in spec.each() {
             planner.step(
-                Place::Node(at),
+                MachineId::Node(at),
                 "wait for quorum",
                 Job::Await(PATIENCE, Argv::new("corosync-quorumtool").arg("-s")),
                 5,
@@ -86,7 +86,7 @@ fn corosync(planner: &mut Planner<'_>) -> Vec<usize> {
 pub(super) fn remove_default(planner: &mut Planner<'_>, at: usize) {
     let machine = &mut planner.machines[at];
     let is_used = machine.cib.as_ref().is_some_and(|cib| cib.contains("<primitive"));
-    if is_used || !Conf::on(machine).is_some_and(|file| file.is_default()) {
+    if is_used || !CorosyncConf::on(machine).is_some_and(|file| file.is_default()) {
         return;
     }
     machine.files.remove(PATH);
@@ -95,10 +95,10 @@ pub(super) fn remove_default(planner: &mut Planner<'_>, at: usize) {
     set_stopped(machine);
     if runs {
         let description = "stop the cluster that came with the packages";
-        planner.step(Place::Node(at), description, Job::run("systemctl", &["stop", "pacemaker", "corosync"]), 2);
+        planner.step(MachineId::Node(at), description, Job::run("systemctl", &["stop", "pacemaker", "corosync"]), 2);
     }
     if runs || has_configuration {
-        planner.step(Place::Node(at), "delete its configuration", delete_cib(), 1);
+        planner.step(MachineId::Node(at), "delete its configuration", delete_cib(), 1);
     }
 }
 
@@ -123,7 +123,7 @@ fn configure(planner: &mut Planner<'_>, text: &str) {
     let largest = spec.each().rev().max_by_key(|at| planner.machines[*at].members.len());
     if let Some(at) = largest.filter(|at| !marked.is_empty() && !planner.machines[*at].members.is_empty()) {
         planner.step(
-            Place::Node(at),
+            MachineId::Node(at),
             "let Corosync read its configuration again",
             Job::run("corosync-cfgtool", &["-R"]),
             1,
@@ -142,7 +142,7 @@ fn pacemaker(planner: &mut Planner<'_>, started: &[usize]) -> bool {
     let off: Vec<_> = spec.each().filter(is_off).collect();
     planner.barrier();
     for at in &off {
-        planner.step(Place::Node(*at), "start Pacemaker", Job::run("systemctl", &["start", "pacemaker"]), 3);
+        planner.step(MachineId::Node(*at), "start Pacemaker", Job::run("systemctl", &["start", "pacemaker"]), 3);
     }
     planner.barrier();
     let sees_all = |machine: &Machine| spec.nodes.iter().all(|node| machine.online.contains(&node.name));

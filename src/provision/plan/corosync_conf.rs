@@ -10,14 +10,14 @@ pub(in crate::provision) const PATH: &str = "/etc/corosync/corosync.conf";
 
 /// The values in the file.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(in crate::provision) struct Conf {
+pub(in crate::provision) struct CorosyncConf {
     /// The values outside the node list, of all sections.
     pub(in crate::provision) options: BTreeMap<String, String>,
     /// The values of each node.
     pub(in crate::provision) nodes: Vec<BTreeMap<String, String>>,
 }
 
-impl Conf {
+impl CorosyncConf {
     /// Reads the file.
     pub(super) fn read(text: &str) -> Self {
         let mut found = Self::default();
@@ -101,10 +101,11 @@ pub(super) fn text(spec: &Spec, machines: &[Machine]) -> String {
         "# Written by hatui.\ntotem {{\n\tversion: 2\n\tcluster_name: {}\n\t{transport}\n\ttoken: {token}\n}}\n\nnodelist {{\n",
         spec.name
     );
-    let files: Vec<Conf> = machines.iter().filter_map(Conf::on).filter(|file| !file.is_default()).collect();
+    let files: Vec<CorosyncConf> =
+        machines.iter().filter_map(CorosyncConf::on).filter(|file| !file.is_default()).collect();
     let number = |name: &str| files.iter().find_map(|file| file.of_node(name, "nodeid")?.parse().ok());
     let known: Vec<_> = spec.nodes.iter().map(|node| number(&node.name)).collect();
-    let taken: Vec<_> = files.iter().flat_map(Conf::names).filter_map(number).collect();
+    let taken: Vec<_> = files.iter().flat_map(CorosyncConf::names).filter_map(number).collect();
     for (node, number) in spec.nodes.iter().zip(numbers(&known, 1, &taken)) {
         let _ = write!(
             text,

@@ -1,10 +1,10 @@
 //! Removes what hatui made. Data stays, unless its volume is named.
 
 use super::disks::with_copy;
-use super::record::{RECORD, Record, RecordedDisk};
+use super::record::{NodeRecord, RECORD, RecordedDisk};
 use super::{Level, Phase, Plan, Planner, cluster, machines, qdevice, restart, sbd};
 use crate::provision::adopt::is_foreign;
-use crate::provision::{Disk, ExpectedDisk, Facts, Input, Job, Machine, Module, Place, Probe, Source, Spec};
+use crate::provision::{Disk, ExpectedDisk, Facts, Input, Job, Machine, MachineId, Module, ModuleSource, Probe, Spec};
 use crate::wire::Argv;
 
 /// The prefixes of the packages that only a cluster needs. Purging others would purge the programs that need them.
@@ -30,9 +30,9 @@ pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
     if let Some(name) = delete.iter().find(|name| !volumes.contains(&name.as_str())) {
         planner.check(Level::Refused, None, format!("no volume {name}"), format!("use {}", volumes.join(" or ")));
     }
-    let mut own: Vec<_> = spec.each().filter_map(|at| Some((Place::Node(at), record(&mut planner, at)?))).collect();
+    let mut own: Vec<_> = spec.each().filter_map(|at| Some((MachineId::Node(at), record(&mut planner, at)?))).collect();
     own.extend(
-        (0..spec.leaving.len()).filter_map(|at| Some((Place::Leaving(at), super::remove::own(&planner, at)?.1))),
+        (0..spec.leaving.len()).filter_map(|at| Some((MachineId::Leaving(at), super::remove::own(&planner, at)?.1))),
     );
     if planner.plan.is_refused() {
         return planner.done();
@@ -64,7 +64,7 @@ pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
 }
 
 /// What hatui made on a node; `None`: nothing. A cluster of someone else is refused.
-fn record(planner: &mut Planner<'_>, at: usize) -> Option<Record> {
+fn record(planner: &mut Planner<'_>, at: usize) -> Option<NodeRecord> {
     let (spec, facts) = (planner.spec, planner.facts);
     let node = Some(spec.nodes[at].name.as_str());
     let machine = match &facts.nodes[at] {
@@ -82,7 +82,7 @@ fn record(planner: &mut Planner<'_>, at: usize) -> Option<Record> {
             return None;
         }
     };
-    let record = Record::of(machine);
+    let record = NodeRecord::of(machine);
     match &record {
         Some(record) if record.cluster != spec.name => {
             let what = format!("belongs to the cluster {}, not to {}", record.cluster, spec.name);
@@ -116,7 +116,7 @@ fn keep_in_sync(planner: &mut Planner<'_>, delete: &[String]) {
 }
 
 /// Stops Pacemaker on these machines, and with it their resources, then Corosync. Neither starts at boot any more.
-pub(super) fn stop(planner: &mut Planner<'_>, machine_ids: &[Place]) {
+pub(super) fn stop(planner: &mut Planner<'_>, machine_ids: &[MachineId]) {
     // The qdevice would start Corosync at boot. SBD stops only with Corosync.
     for (unit, seconds) in [("pacemaker", 30), ("corosync-qdevice", 1), ("corosync", 2), ("sbd", 1)] {
         planner.barrier();
@@ -134,7 +134,7 @@ pub(super) fn stop(planner: &mut Planner<'_>, machine_ids: &[Place]) {
 /// Stops a volume on a node, and deletes its data if that is wanted.
 fn clean_volume(
     planner: &mut Planner<'_>,
-    place: Place,
+    place: MachineId,
     machine: &Machine,
     recorded: &RecordedDisk,
     is_deleting: bool,
@@ -160,14 +160,23 @@ fn clean_volume(
         let job = Job::Erase(ExpectedDisk::of(disk), Argv::new("wipefs").args(["--all", disk.lasting_name()]));
         planner.step(place, format!("delete the data on {} ({found})", disk.path), job, 1);
     } else {
-        let fix =
-            if let Place::Node(_) = place { format!("to delete it: --delete-data {volume}") } else { String::new() };
+        let fix = if let MachineId::Node(_) = place {
+            format!("to delete it: --delete-data {volume}")
+        } else {
+            String::new()
+        };
         planner.check(Level::Note, node, format!("the data of {volume} stays on {} ({found})", disk.path), fix);
     }
 }
 
 /// Removes DRBD, files and packages from a node; the record is the last. `delete`: the volumes whose data is deleted too.
-pub(super) fn clean(planner: &mut Planner<'_>, place: Place, machine: &Machine, record: &Record, delete: &[String]) {
+pub(super) fn clean(
+    planner: &mut Planner<'_>,
+    place: MachineId,
+    machine: &Machine,
+    record: &NodeRecord,
+    delete: &[String],
+) {
     let (spec, run) = (planner.spec, |argv| Job::Run(argv, Input::Empty));
     let node = Some(place.name(spec));
     for disk in &record.disks {
@@ -176,7 +185,7 @@ pub(super) fn clean(planner: &mut Planner<'_>, place: Place, machine: &Machine, 
     if record.packages.iter().any(|name| name == "corosync-qdevice") {
         planner.step(place, "delete the certificates for the qdevice", qdevice::forget(), 1);
     }
-    if let Some(Module { version, source: Source::Git(..) | Source::Tarball(..) }) = &spec.module {
+    if let Some(Module { version, source: ModuleSource::Git(..) | ModuleSource::Tarball(..) }) = &spec.module {
         let fix = format!("to remove it: dkms remove drbd/{version} --all; rm -r /usr/src/drbd-{version}");
         planner.check(Level::Note, node, format!("DRBD {version} stays installed"), fix);
     }

@@ -1,7 +1,7 @@
 //! The disk for a node's copy of the volume.
 
-use super::record::Record;
-use super::resource_file::Resource;
+use super::record::NodeRecord;
+use super::resource_file::ConfiguredResource;
 use super::{machines, service};
 use crate::provision::{Disk, Machine, Spec, Volume};
 
@@ -91,10 +91,11 @@ fn obstacle(disk: &Disk, least: u64, is_chosen: bool) -> Option<String> {
 /// The disk that has the copy of a volume already, by the resource file. If that is lost, hatui's record counts, but only for a
 /// finished volume: until then the disk can still have the metadata of someone else.
 pub(super) fn with_copy<'a>(volume: &str, machine: &'a Machine) -> Option<&'a Disk> {
-    let configured = Resource::on(machine, volume).and_then(|file| file.disk(&machine.name).map(str::to_owned));
+    let configured =
+        ConfiguredResource::on(machine, volume).and_then(|file| file.disk(&machine.name).map(str::to_owned));
     let recorded = || {
         let record =
-            Record::of(machine).filter(|_| service::manages(machine.cib.as_deref().unwrap_or_default(), volume));
+            NodeRecord::of(machine).filter(|_| service::manages(machine.cib.as_deref().unwrap_or_default(), volume));
         Some(record?.disks.into_iter().find(|disk| disk.volume == volume)?.path)
     };
     let with_metadata = |name: String| machine.disk(&name).filter(|disk| disk.has_metadata());
@@ -103,7 +104,7 @@ pub(super) fn with_copy<'a>(volume: &str, machine: &'a Machine) -> Option<&'a Di
 
 /// The disks that the resource files name for volumes under Pacemaker.
 pub(in crate::provision) fn in_service(machine: &Machine) -> Vec<&Disk> {
-    let files = Resource::all(machine)
+    let files = ConfiguredResource::all(machine)
         .into_iter()
         .filter(|file| file.is_own && service::manages(machine.cib.as_deref().unwrap_or_default(), &file.name));
     files.filter_map(|file| machine.disk(file.disk(&machine.name)?)).collect()

@@ -9,7 +9,7 @@ pub(super) use checks::check;
 
 use super::{Level, Planner, cib};
 use crate::model::FenceLevel;
-use crate::provision::{Agent, Facts, Input, Job, Machine, Place, Sbd, Secret, Spec, Value};
+use crate::provision::{Agent, Facts, Input, Job, Machine, MachineId, Sbd, Secret, Spec, Value};
 use crate::wire::Argv;
 
 /// The key for the libvirt hosts.
@@ -48,7 +48,7 @@ fn timeout(spec: &Spec) -> u32 {
 
 /// A fence device.
 #[derive(Default)]
-struct Device<'a> {
+struct PlannedDevice<'a> {
     id: String,
     /// The name of the node that it fences.
     target: &'a str,
@@ -63,11 +63,15 @@ struct Device<'a> {
 }
 
 /// The devices that target a node, by level. `None`: the address of its libvirt host is unknown.
-fn devices<'a>(planner: &Planner<'a>, at: usize) -> Option<Vec<Device<'a>>> {
+fn devices<'a>(planner: &Planner<'a>, at: usize) -> Option<Vec<PlannedDevice<'a>>> {
     let spec = planner.spec;
     let target = spec.nodes[at].name.as_str();
-    let device =
-        |suffix: &str, level| Device { id: format!("fence-{target}{suffix}"), target, level, ..Device::default() };
+    let device = |suffix: &str, level| PlannedDevice {
+        id: format!("fence-{target}{suffix}"),
+        target,
+        level,
+        ..PlannedDevice::default()
+    };
     let mut all: Vec<_> = spec.fencing.iter().map(|agent| device("", 1).with(agent)).collect();
     if spec.fences_by_host() {
         let (ip, port) = host_of(planner, at)?;
@@ -76,13 +80,13 @@ fn devices<'a>(planner: &Planner<'a>, at: usize) -> Option<Vec<Device<'a>>> {
         let timeouts = [("disable_timeout", "0"), ("login_timeout", "60"), ("shell_timeout", "60")];
         let parameters = own.into_iter().chain(timeouts).chain(port.map(|port| ("ipport", port)));
         let parameters = parameters.map(|(name, value)| (name, value.to_owned())).collect();
-        all.push(Device { agent: "fence_virsh", parameters, ..device("", 1) });
+        all.push(PlannedDevice { agent: "fence_virsh", parameters, ..device("", 1) });
     }
     // No host name contains `_`.
     all.extend(spec.fences.iter().map(|fence| device(&format!("_{}", fence.name), fence.level).with(&fence.agent)));
     if let Some(sbd) = spec.sbd.as_ref().filter(|sbd| !sbd.is_diskless()) {
         let parameters = [("devices", sbd.devices.join(",")), ("power_timeout", (sbd.waits() + 20).to_string())].into();
-        all.push(Device { agent: "fence_sbd", parameters, ..device("-sbd", SBD_LEVEL) });
+        all.push(PlannedDevice { agent: "fence_sbd", parameters, ..device("-sbd", SBD_LEVEL) });
     }
     all.sort_by_key(|device| device.level);
     Some(all)
@@ -101,7 +105,7 @@ fn port(address: &str) -> Option<&str> {
     (!port.ends_with(']') && (host.ends_with(']') || !host.contains(':'))).then_some(port)
 }
 
-impl<'a> Device<'a> {
+impl<'a> PlannedDevice<'a> {
     fn with(mut self, agent: &'a Agent) -> Self {
         (self.agent, self.is_fabric) = (&agent.name, agent.is_fabric());
         for (name, value) in agent.parameters_of(self.target) {
@@ -172,7 +176,7 @@ impl<'a> Device<'a> {
 }
 
 /// The options of the cluster and the fence devices, as a part of the CIB.
-fn configuration(spec: &Spec, devices: &[Device<'_>]) -> String {
+fn configuration(spec: &Spec, devices: &[PlannedDevice<'_>]) -> String {
     let mut times = Vec::from_iter(spec.is_pair().then_some(("priority-fencing-delay", PRIORITY_DELAY)));
     if let Some(sbd) = &spec.sbd {
         times.push(("stonith-timeout", timeout(spec)));
@@ -186,11 +190,11 @@ fn configuration(spec: &Spec, devices: &[Device<'_>]) -> String {
     let defaults = cib::pairs("rsc-options", [("priority", "1"), ("resource-stickiness", "100")]);
     let (mut resources, mut constraints, mut levels) = (String::new(), String::new(), String::new());
     for level in devices.chunk_by(|one, other| (one.target, one.level) == (other.target, other.level)) {
-        for (at, device @ Device { id, target, .. }) in level.iter().enumerate() {
+        for (at, device @ PlannedDevice { id, target, .. }) in level.iter().enumerate() {
             resources += &device.xml(spec.is_pair() && at == 0);
             constraints.extend((!device.is_fabric).then(|| cib::ban(&format!("{id}-elsewhere"), id, target, "")));
         }
-        let Device { target, level: index, .. } = level[0];
+        let PlannedDevice { target, level: index, .. } = level[0];
         let ids = level.iter().map(|device| device.id.as_str()).collect::<Vec<_>>().join(",");
         levels += &level_xml(target, index, &ids);
     }
@@ -229,11 +233,11 @@ fn level_xml(target: &str, index: u8, ids: &str) -> String {
 
 /// Gives the nodes what the devices need, and tests them before Pacemaker relies on them. Returns what must change in the CIB;
 /// `None`: the address of a libvirt host is unknown.
-pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::Change> {
+pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::CibDiff> {
     let spec = planner.spec;
     let all: Vec<_> =
         spec.each().map(|at| devices(planner, at)).collect::<Option<Vec<_>>>()?.into_iter().flatten().collect();
-    let change = cib::Change::of(planner, "fencing", configuration(spec, &all));
+    let change = cib::CibDiff::of(planner, "fencing", configuration(spec, &all));
     if spec.fences_by_host() {
         trust_hosts(planner);
     }
@@ -249,7 +253,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::Change> {
         );
     }
     // A device that still has its old password has been failing since the password changed: it needs a cleanup.
-    let mark = |device: &Device<'_>| format!("cleanup-{}", device.id);
+    let mark = |device: &PlannedDevice<'_>| format!("cleanup-{}", device.id);
     let mut renewed = Vec::new();
     for device in &all {
         let is_old = |machine: &Machine| {
@@ -267,7 +271,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::Change> {
             equip(planner, user, device, &change);
         }
     }
-    for device @ Device { id, .. } in renewed {
+    for device @ PlannedDevice { id, .. } in renewed {
         planner.barrier();
         planner.step(
             planner.lead(),
@@ -288,10 +292,10 @@ fn differs(facts: &Facts, machine: &Machine, path: &str, secret: &Secret) -> Opt
 }
 
 /// Gives a node the secrets of a device, and tests it from there. A secret is replaced only after the new one has worked.
-fn equip(planner: &mut Planner<'_>, user: usize, device: &Device<'_>, change: &cib::Change) {
+fn equip(planner: &mut Planner<'_>, user: usize, device: &PlannedDevice<'_>, change: &cib::CibDiff) {
     let write = |planner: &mut Planner<'_>, path: &str, secret: &Secret| {
         let job = Job::Write { path: path.to_owned(), mode: 0o600, content: Input::Secret(secret.clone()) };
-        planner.step(Place::Node(user), format!("write {path}"), job, 1);
+        planner.step(MachineId::Node(user), format!("write {path}"), job, 1);
     };
     let mut test = device.job(if device.is_fabric { "monitor" } else { "status" });
     let mut changed = Vec::new();
@@ -310,16 +314,16 @@ fn equip(planner: &mut Planner<'_>, user: usize, device: &Device<'_>, change: &c
     let is_new = change.is_due() || !planner.machines[user].files.contains_key(change.path());
     // All nodes have reported the disks of SBD. A node is not registered at a shared disk yet.
     if (is_new || !changed.is_empty()) && device.level != SBD_LEVEL {
-        planner.step(Place::Node(user), format!("test the fence device {}", device.id), test, 5);
+        planner.step(MachineId::Node(user), format!("test the fence device {}", device.id), test, 5);
     }
     for (path, secret, new) in &changed {
         write(planner, path, secret);
-        planner.step(Place::Node(user), format!("remove {new}"), Job::Remove(vec![new.clone()]), 1);
+        planner.step(MachineId::Node(user), format!("remove {new}"), Job::Remove(vec![new.clone()]), 1);
     }
 }
 
 /// Changes the CIB. An old device is deleted only after the new ones are there.
-pub(super) fn configure(planner: &mut Planner<'_>, change: &cib::Change) {
+pub(super) fn configure(planner: &mut Planner<'_>, change: &cib::CibDiff) {
     planner.barrier();
     change.add(planner, "the fence devices");
     change.delete(planner, false);
@@ -344,8 +348,8 @@ fn trust_hosts(planner: &mut Planner<'_>) {
             let _ = write!(config, "Host {ip}\n  StrictHostKeyChecking yes\n  UserKnownHostsFile {path}\n");
             if !planner.machines[at].files.contains_key(&path) {
                 let argv = Argv::new("ssh-keyscan").args(["-p", port.unwrap_or("22"), ip]);
-                let job = Job::Fetch { from: Place::Host(*host), argv, path, mode: 0o644 };
-                planner.step(Place::Node(at), format!("copy the ssh host keys of the libvirt host {ip}"), job, 2);
+                let job = Job::Fetch { from: MachineId::Host(*host), argv, path, mode: 0o644 };
+                planner.step(MachineId::Node(at), format!("copy the ssh host keys of the libvirt host {ip}"), job, 2);
             }
         }
         planner.file(at, SSH_CONFIG, &config);
@@ -355,7 +359,7 @@ fn trust_hosts(planner: &mut Planner<'_>) {
 /// The job with which another node turns a node `on` or `off`. `None`: no single device can.
 pub(in crate::provision) fn power(spec: &Spec, facts: &Facts, at: usize, action: &str) -> Option<Job> {
     let mut all = devices(&Planner::new(spec, facts), at)?;
-    all.retain(Device::is_switch);
+    all.retain(PlannedDevice::is_switch);
     // One of two PDUs leaves the node on.
     let single = all.chunk_by(|one, other| one.level == other.level).find(|level| level.len() == 1)?;
     Some(single[0].job(action))
@@ -367,7 +371,11 @@ mod tests {
 
     #[test]
     fn the_action_of_a_device_does_not_replace_that_of_a_test() {
-        let device = Device { target: "a", parameters: [("action", "off".to_owned())].into(), ..Device::default() };
+        let device = PlannedDevice {
+            target: "a",
+            parameters: [("action", "off".to_owned())].into(),
+            ..PlannedDevice::default()
+        };
         assert_eq!(device.job("status").input(), &Input::Text("action=status\nplug=a\n".to_owned()));
     }
 

@@ -1,7 +1,7 @@
 //! Files that hatui writes on the nodes.
 
 use super::{Level, Planner};
-use crate::provision::{File, Input, Job, Place};
+use crate::provision::{File, Input, Job, MachineId};
 
 impl Planner<'_> {
     /// Writes a text file that everybody may read, unless the node has it. A file that somebody changed is reported, and one that
@@ -29,7 +29,7 @@ impl Planner<'_> {
     pub(super) fn write(&mut self, at: usize, path: &str, text: &str) -> usize {
         let file = File { text: Some(text.to_owned()), written: Some(String::new()), sum: String::new() };
         self.machines[at].files.insert(path.to_owned(), file);
-        self.step(Place::Node(at), format!("write {path}"), Job::text(path, text), 1)
+        self.step(MachineId::Node(at), format!("write {path}"), Job::text(path, text), 1)
     }
 
     /// Removes those of these files that hatui wrote.
@@ -38,7 +38,7 @@ impl Planner<'_> {
         let is_own = |path: &&&str| files.get(**path).is_some_and(|file| file.written.is_some());
         let paths: Vec<String> = paths.iter().filter(is_own).map(ToString::to_string).collect();
         if !paths.is_empty() {
-            self.step(Place::Node(at), format!("remove {}", paths.join(", ")), Job::Remove(paths), 1);
+            self.step(MachineId::Node(at), format!("remove {}", paths.join(", ")), Job::Remove(paths), 1);
         }
     }
 
@@ -66,7 +66,7 @@ impl Planner<'_> {
         let from = known.unwrap_or_default();
         let written = known.is_none().then(|| {
             let job = Job::Write { path: path.to_owned(), mode, content: new.clone() };
-            self.step(Place::Node(from), format!("write {path}"), job, 1)
+            self.step(MachineId::Node(from), format!("write {path}"), job, 1)
         });
         let source = &spec.nodes[from].name;
         let changed: Vec<_> = spec.each().filter(|at| known.is_none() || sums[*at] != sums[from]).collect();
@@ -75,8 +75,8 @@ impl Planner<'_> {
                 let what = format!("{path} differs from that of {source}, and will be replaced");
                 self.check(Level::Warning, Some(&spec.nodes[to].name), what, "");
             }
-            let job = Job::copy(Place::Node(from), path, path, mode);
-            let copied = self.step(Place::Node(to), format!("copy {path} from {source}"), job, 1);
+            let job = Job::copy(MachineId::Node(from), path, path, mode);
+            let copied = self.step(MachineId::Node(to), format!("copy {path} from {source}"), job, 1);
             self.after(copied, written.as_slice());
         }
         changed

@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::Planner;
 use super::disks::{choose, gib};
 use super::resource_file::device;
-use crate::provision::{Filesystem, Job, Place, Volume};
+use crate::provision::{Filesystem, Job, MachineId, Volume};
 use crate::wire::Argv;
 
 /// Succeeds if a device has at least this size. `drbdadm resize` ends before the other nodes have answered.
@@ -48,7 +48,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, volume: &Volume) {
         planner.barrier();
         if !planner.machines[active].replica(name).is_connected() {
             let job = Job::Await(Duration::from_mins(2), Argv::new("drbdadm").args(["wait-connect", name]));
-            planner.step(Place::Node(active), format!("wait until {name} is connected"), job, 5);
+            planner.step(MachineId::Node(active), format!("wait until {name} is connected"), job, 5);
         }
     }
     // The service may have moved since an interrupted run.
@@ -56,7 +56,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, volume: &Volume) {
     if marked.is_empty() {
         return;
     }
-    let (place, device) = (Place::Node(active), device(planner, volume));
+    let (place, device) = (MachineId::Node(active), device(planner, volume));
     if is_small {
         planner.step(place, format!("grow {name} to {}", gib(wanted)), Job::run("drbdadm", &["resize", name]), 2);
         let argv = Argv::new("sh").args(["-c", HAS_GROWN, "grown", &device, &least.to_string()]);

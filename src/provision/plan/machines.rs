@@ -24,7 +24,7 @@ pub(super) use removal::{discard, remove_all, remove_node, without};
 use super::files::mark;
 use super::{Level, Planner};
 use crate::provision::{
-    Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, Machines, Net, Node, Place, Spec, Unit, Volume,
+    Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Net, Node, Spec, Unit, Volume,
 };
 use crate::wire::Argv;
 
@@ -112,7 +112,12 @@ impl<'a> Guest<'a> {
     /// Removes the record that a disk is still to be attached.
     fn settle(&self, planner: &mut Planner<'_>, file: &str) {
         let path = mark(file);
-        planner.step(Place::Host(self.node.host), format!("{}: remove {path}", self.name), Job::Remove(vec![path]), 1);
+        planner.step(
+            MachineId::Host(self.node.host),
+            format!("{}: remove {path}", self.name),
+            Job::Remove(vec![path]),
+            1,
+        );
     }
 
     /// Adds a step with `virsh` on its host.
@@ -121,7 +126,7 @@ impl<'a> Guest<'a> {
     }
 
     fn step_with(&self, planner: &mut Planner<'_>, description: &str, argv: Argv, input: Input) -> usize {
-        planner.step(Place::Host(self.node.host), format!("{}: {description}", self.name), Job::Run(argv, input), 1)
+        planner.step(MachineId::Host(self.node.host), format!("{}: {description}", self.name), Job::Run(argv, input), 1)
     }
 }
 
@@ -225,7 +230,7 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
     for (at, guest) in guests.iter().enumerate() {
         if facts.nodes[at].read().is_none() {
             let seconds = if guest.host.kvm { 20 } else { 120 };
-            let connect = planner.step(Place::Node(at), "wait until ssh works", Job::Connect, seconds);
+            let connect = planner.step(MachineId::Node(at), "wait until ssh works", Job::Connect, seconds);
             planner.after(connect, started[at].as_slice());
         }
         if guest.is_new {
@@ -293,7 +298,7 @@ fn data_disk(
         if !is_attached && !core::mem::replace(&mut is_marked, true) {
             let (path, text) = (mark(&file), "hatui provision apply attaches this disk.\n");
             planner.step(
-                Place::Host(guest.node.host),
+                MachineId::Host(guest.node.host),
                 format!("{}: write {path}", guest.name),
                 Job::text(&path, text),
                 1,
@@ -319,7 +324,7 @@ fn data_disk(
         let attached = guest.step(planner, &format!("attach the disk for {name}"), &attach);
         if is_read {
             let job = Job::Await(Duration::from_mins(1), Argv::new("test").args(["-e", &wanted.link]));
-            let found = planner.step(Place::Node(at), format!("wait for the disk for {name}"), job, 2);
+            let found = planner.step(MachineId::Node(at), format!("wait for the disk for {name}"), job, 2);
             planner.after(found, &[attached]);
             planner.machines[at].disks.push(wanted);
         }
@@ -369,7 +374,7 @@ fn system_disk(machines: &Machines, volume: &str) -> (Argv, Input) {
 fn end_first_boot(planner: &mut Planner<'_>, at: usize, guest: &Guest<'_>) -> usize {
     let done = Job::Await(Duration::from_mins(10), Argv::new("test").args(["-e", seed::DONE]));
     let seconds = if guest.host.kvm { 10 } else { 60 };
-    let booted = planner.step(Place::Node(at), "wait for the end of its first boot", done, seconds);
+    let booted = planner.step(MachineId::Node(at), "wait for the end of its first boot", done, seconds);
     let description = "define the machine without the disk for its first boot";
     let defined =
         guest.step_with(planner, description, virsh(&["define", "/dev/stdin"]), Input::Text(domain::xml(guest, false)));

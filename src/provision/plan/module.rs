@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{Level, Planner};
-use crate::provision::{Input, Job, Machine, Module, Place, Source, Spec};
+use crate::provision::{Input, Job, Machine, MachineId, Module, ModuleSource, Spec};
 use crate::wire::Argv;
 
 const PROGRAM: &str = "/etc/hatui/drbd-module";
@@ -14,13 +14,13 @@ const LIBC: &str = "libc6-dev";
 /// The packages that bring or build a module, without the headers of the kernel.
 pub(in crate::provision) fn packages(module: &Module) -> Vec<String> {
     let own: &[&str] = match &module.source {
-        Source::Packages(names) => {
+        ModuleSource::Packages(names) => {
             let is_built = names.iter().any(|name| name.ends_with("dkms"));
             return names.iter().cloned().chain(is_built.then(|| LIBC.to_owned())).collect();
         }
         // A tarball contains the patches that these make.
-        Source::Git(..) => &["git", "coccinelle", "python3"],
-        Source::Tarball(..) => &["curl"],
+        ModuleSource::Git(..) => &["git", "coccinelle", "python3"],
+        ModuleSource::Tarball(..) => &["curl"],
     };
     ["dkms", "gcc", LIBC, "make", "patch", "ca-certificates"].iter().chain(own).map(ToString::to_string).collect()
 }
@@ -28,7 +28,7 @@ pub(in crate::provision) fn packages(module: &Module) -> Vec<String> {
 /// The packages that bring the module itself. [`load`] installs them: a node that boots before must still understand its metadata.
 pub(super) fn from_vendor(spec: &Spec) -> &[String] {
     match &spec.module {
-        Some(Module { source: Source::Packages(names), .. }) => names,
+        Some(Module { source: ModuleSource::Packages(names), .. }) => names,
         _ => &[],
     }
 }
@@ -74,7 +74,7 @@ pub(super) fn command(planner: &mut Planner<'_>, at: usize, args: &[&str]) -> Ar
 
 fn run(planner: &mut Planner<'_>, at: usize, description: String, arguments: &[&str], seconds: u64) {
     let argv = command(planner, at, arguments);
-    planner.step(Place::Node(at), description, Job::Run(argv, Input::Empty), seconds);
+    planner.step(MachineId::Node(at), description, Job::Run(argv, Input::Empty), seconds);
 }
 
 /// Builds the module for each kernel that would load another one. It is not installed yet: a node that boots now must still
@@ -87,9 +87,9 @@ pub(super) fn build(planner: &mut Planner<'_>) {
         let lacking: Vec<_> = kernels(&machine).into_iter().filter(|(_, own)| !is(module, own)).collect();
         let Some((kernel, found)) = lacking.first() else { continue };
         let (verb, from, which) = match source {
-            Source::Git(repository, tag) => ("git", repository, tag),
-            Source::Tarball(file, sum) => ("tarball", file, sum),
-            Source::Packages(names) => {
+            ModuleSource::Git(repository, tag) => ("git", repository, tag),
+            ModuleSource::Tarball(file, sum) => ("tarball", file, sum),
+            ModuleSource::Packages(names) => {
                 let missing = missing(spec, &machine);
                 if !missing.is_empty() {
                     let arguments = [&["download", version.as_str()], &missing[..]].concat();
@@ -126,9 +126,9 @@ pub(super) fn load(planner: &mut Planner<'_>) {
         let machine = planner.machines[at].clone();
         let missing: Vec<_> = missing(spec, &machine).into_iter().map(str::to_owned).collect();
         if !missing.is_empty() {
-            planner.step(Place::Node(at), format!("install DRBD {version}"), Job::Install(missing), 180);
+            planner.step(MachineId::Node(at), format!("install DRBD {version}"), Job::Install(missing), 180);
         }
-        let is_built = !matches!(source, Source::Packages(_));
+        let is_built = !matches!(source, ModuleSource::Packages(_));
         for (kernel, _) in kernels(&machine).into_iter().filter(|(_, own)| is_built && !is(module, own)) {
             run(
                 planner,

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::{Level, Planner, cluster};
-use crate::provision::{Job, Place, Probe};
+use crate::provision::{Job, MachineId, Probe};
 use crate::wire::Argv;
 
 const SERVER: &str = "/etc/corosync/qnetd/nssdb";
@@ -22,17 +22,17 @@ const VOTES: &str = r#"corosync-quorumtool -s | grep -q " A,V,.*(local)""#;
 pub(super) fn prepare(planner: &mut Planner<'_>) {
     let (spec, facts) = (planner.spec, planner.facts);
     let Some(address) = spec.corosync.qdevice else { return };
-    let Some(server) = facts.machine(Place::Qnetd) else {
-        let why = if let Some(Probe::Unread(why)) = facts.others.get(&Place::Qnetd) { why } else { "no data" };
+    let Some(server) = facts.machine(MachineId::Qnetd) else {
+        let why = if let Some(Probe::Unread(why)) = facts.others.get(&MachineId::Qnetd) { why } else { "no data" };
         let fix = format!("this must work: ssh root@{address} true");
         return planner.check(Level::Unread, Some("qnetd"), format!("cannot be read: {why}"), fix);
     };
     if !server.packages.contains_key("corosync-qnetd") || server.packages_broken {
-        planner.step(Place::Qnetd, "install packages", Job::Install(vec!["corosync-qnetd".to_owned()]), 20);
+        planner.step(MachineId::Qnetd, "install packages", Job::Install(vec!["corosync-qnetd".to_owned()]), 20);
     }
     let unit = server.unit("corosync-qnetd");
     if !(unit.active && unit.enabled) {
-        planner.step(Place::Qnetd, "start corosync-qnetd", cluster::enable(&["--now", "corosync-qnetd"]), 2);
+        planner.step(MachineId::Qnetd, "start corosync-qnetd", cluster::enable(&["--now", "corosync-qnetd"]), 2);
     }
     let (authority, name) = (format!("{SERVER}/qnetd-cacert.crt"), spec.name.as_str());
     for at in spec.each() {
@@ -40,32 +40,32 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
         if signer.zip(server.files.get(&authority)).is_some_and(|(own, wanted)| own.sum == wanted.sum) {
             continue;
         }
-        let (node_place, node) = (Place::Node(at), &spec.nodes[at].name);
+        let (node_place, node) = (MachineId::Node(at), &spec.nodes[at].name);
         let tool = |args: &[&str]| Job::run("corosync-qdevice-net-certutil", args);
         let pass = |from, source: String| Job::copy(from, &source, PASSED, 0o644);
         let remove = || Job::Remove(vec![PASSED.to_owned()]);
         let probe = Argv::new("bash").args(["-c", r#"exec 3<>"/dev/tcp/$1/5403""#, "port", &address.to_string()]);
         for (place, args, job) in [
             (node_place, "connect to TCP 5403 of qnetd", Job::Await(Duration::from_secs(20), probe)),
-            (node_place, "copy the certificate of qnetd", pass(Place::Qnetd, authority.clone())),
+            (node_place, "copy the certificate of qnetd", pass(MachineId::Qnetd, authority.clone())),
             (node_place, "delete earlier certificates for the qdevice", forget()),
             (node_place, "trust the certificate of qnetd", tool(&["-i", "-c", PASSED])),
             (node_place, "request a certificate", tool(&["-r", "-n", name])),
             (
-                Place::Qnetd,
+                MachineId::Qnetd,
                 &format!("copy the request of {node}"),
                 pass(node_place, format!("{CLIENT}/qdevice-net-node.crq")),
             ),
             (
-                Place::Qnetd,
+                MachineId::Qnetd,
                 &format!("sign the request of {node}"),
                 Job::run("corosync-qnetd-certutil", &["-s", "-c", PASSED, "-n", name]),
             ),
-            (Place::Qnetd, &format!("remove the request of {node}"), remove()),
-            (node_place, "copy its certificate", pass(Place::Qnetd, format!("{SERVER}/cluster-{name}.crt"))),
+            (MachineId::Qnetd, &format!("remove the request of {node}"), remove()),
+            (node_place, "copy its certificate", pass(MachineId::Qnetd, format!("{SERVER}/cluster-{name}.crt"))),
             (node_place, "install its certificate", tool(&["-M", "-c", PASSED])),
             (node_place, "remove the copy of its certificate", remove()),
-            (node_place, "record which qnetd signed it", Job::copy(Place::Qnetd, &authority, SIGNER, 0o644)),
+            (node_place, "record which qnetd signed it", Job::copy(MachineId::Qnetd, &authority, SIGNER, 0o644)),
         ] {
             planner.barrier();
             planner.step(place, args, job, 1);
@@ -85,7 +85,7 @@ pub(super) fn forget() -> Job {
 pub(super) fn start(planner: &mut Planner<'_>, started: &[usize]) {
     let spec = planner.spec;
     for at in spec.each() {
-        let (place, unit) = (Place::Node(at), planner.machines[at].unit(UNIT));
+        let (place, unit) = (MachineId::Node(at), planner.machines[at].unit(UNIT));
         if spec.corosync.qdevice.is_none() {
             if unit.enabled && planner.machines[at].files.contains_key(SIGNER) {
                 planner.step(place, "disable the qdevice", Job::run("systemctl", &["disable", "--now", UNIT]), 2);
@@ -101,7 +101,7 @@ pub(super) fn wait(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     let lacking: Vec<_> =
         spec.each().filter(|at| spec.corosync.qdevice.is_some() && !planner.machines[*at].has_vote).collect();
-    for place in lacking.into_iter().map(Place::Node) {
+    for place in lacking.into_iter().map(MachineId::Node) {
         let job = Job::Await(cluster::PATIENCE, Argv::new("sh").args(["-c", VOTES, "votes"]));
         planner.step(place, "wait for the vote of the qdevice", job, 3);
     }

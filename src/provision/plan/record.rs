@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Level, Plan, Planner, Step};
 use crate::format::{NODE_RECORD, NewerFormat};
-use crate::provision::{Facts, Job, Machine, Place, Spec};
+use crate::provision::{Facts, Job, Machine, MachineId, Spec};
 
 /// The path of the record.
 pub(super) const RECORD: &str = "/etc/hatui/cluster.json";
@@ -12,7 +12,7 @@ pub(super) const RECORD: &str = "/etc/hatui/cluster.json";
 /// The record.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(super) struct Record {
+pub(super) struct NodeRecord {
     /// The version of the format.
     pub(super) version: u64,
     /// The name of the cluster.
@@ -41,7 +41,7 @@ pub(super) struct RecordedDisk {
     pub(super) serial: String,
 }
 
-impl Record {
+impl NodeRecord {
     /// The record on a machine; `None`: there is none that this release can read.
     pub(super) fn of(machine: &Machine) -> Option<Self> {
         serde_json::from_str(machine.text(RECORD)?)
@@ -74,8 +74,8 @@ pub(super) fn refuse_newer(spec: &Spec, facts: &Facts) -> Option<Plan> {
 }
 
 /// The records of the nodes.
-fn records(facts: &Facts) -> Vec<Option<Record>> {
-    facts.nodes.iter().map(|node| node.read().and_then(Record::of)).collect()
+fn records(facts: &Facts) -> Vec<Option<NodeRecord>> {
+    facts.nodes.iter().map(|node| node.read().and_then(NodeRecord::of)).collect()
 }
 
 /// Whether hatui made the cluster on all nodes.
@@ -93,9 +93,9 @@ pub fn record_failover_test(spec: &Spec, facts: &Facts, tested_at: &str) -> Vec<
     let mut steps = Vec::new();
     for (at, record) in records(facts).into_iter().enumerate() {
         let Some(record) = record else { continue };
-        let text = Record { proof: tested_at.to_owned(), ..record }.text();
+        let text = NodeRecord { proof: tested_at.to_owned(), ..record }.text();
         let job = Job::text(RECORD, text);
-        steps.push(Step::alone(Place::Node(at), format!("{}: record the proof", spec.nodes[at].name), job));
+        steps.push(Step::alone(MachineId::Node(at), format!("{}: record the proof", spec.nodes[at].name), job));
     }
     steps
 }

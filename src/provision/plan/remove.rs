@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use hatui_parsers::cib::configuration;
 
-use super::corosync_conf::Conf;
-use super::record::Record;
-use super::resource_file::{self, Resource};
+use super::corosync_conf::CorosyncConf;
+use super::record::NodeRecord;
+use super::resource_file::{self, ConfiguredResource};
 use super::{Level, Planner, cib, destroy, machines, restart, service};
-use crate::provision::{Job, Machine, Place};
+use crate::provision::{Job, Machine, MachineId};
 
 /// Removes a node until the controller no longer lists it. `crm_node` of Pacemaker 2.0.5 to 2.1.6 can exit before its request is
 /// read, on a busy machine four times in five; the node then returns to the CIB at the next election.
@@ -20,8 +20,8 @@ done; echo "crm_node --list still shows $1" >&2; exit 1"#;
 /// Refuses changes of the node list that nobody asked for, or that would cost the quorum.
 fn check_nodes(planner: &mut Planner<'_>) {
     let spec = planner.spec;
-    let files: Vec<_> = planner.machines.iter().filter_map(Conf::on).collect();
-    let old: BTreeSet<&str> = files.iter().flat_map(Conf::names).collect();
+    let files: Vec<_> = planner.machines.iter().filter_map(CorosyncConf::on).collect();
+    let old: BTreeSet<&str> = files.iter().flat_map(CorosyncConf::names).collect();
     for name in old.iter().filter(|name| spec.nodes.iter().chain(&spec.leaving).all(|node| node.name != **name)) {
         let fix = "add it again; to remove it from the cluster, with: remove = true";
         planner.check(Level::Refused, Some(name), "in the cluster, but not in the file", fix);
@@ -36,10 +36,10 @@ fn check_nodes(planner: &mut Planner<'_>) {
 }
 
 /// The report of a removed node, if it is still the machine that hatui set up for this cluster.
-pub(super) fn own<'a>(planner: &Planner<'a>, at: usize) -> Option<(&'a Machine, Record)> {
-    let (spec, machine) = (planner.spec, planner.facts.machine(Place::Leaving(at))?);
+pub(super) fn own<'a>(planner: &Planner<'a>, at: usize) -> Option<(&'a Machine, NodeRecord)> {
+    let (spec, machine) = (planner.spec, planner.facts.machine(MachineId::Leaving(at))?);
     let record =
-        Record::of(machine).filter(|record| record.cluster == spec.name && record.node == spec.leaving[at].name);
+        NodeRecord::of(machine).filter(|record| record.cluster == spec.name && record.node == spec.leaving[at].name);
     Some((machine, record?))
 }
 
@@ -52,7 +52,8 @@ pub(super) fn stop_nodes(planner: &mut Planner<'_>) {
         let is_member = |machine: &Machine| machine.online.contains(name) || machine.unclean.contains(name);
         let is_member = planner.machines.iter().any(is_member);
         for volume in &spec.volumes {
-            let lists = |machine| Resource::on(machine, &volume.name).is_some_and(|file| file.disk(name).is_some());
+            let lists =
+                |machine| ConfiguredResource::on(machine, &volume.name).is_some_and(|file| file.disk(name).is_some());
             if !planner.machines.iter().any(lists) {
                 continue;
             }
@@ -65,7 +66,7 @@ pub(super) fn stop_nodes(planner: &mut Planner<'_>) {
             }
         }
         if own(planner, at).is_some() {
-            destroy::stop(planner, &[Place::Leaving(at)]);
+            destroy::stop(planner, &[MachineId::Leaving(at)]);
             if is_member {
                 restart::need_managed(planner);
                 cib::wait(planner, &format!("the resources of {name} run elsewhere"), 15);
@@ -91,8 +92,8 @@ pub(super) fn forget_nodes(planner: &mut Planner<'_>) {
         if spec.machines.is_some() {
             machines::remove_node(planner, node, &[]);
         } else if let Some((machine, record)) = own(planner, at) {
-            destroy::clean(planner, Place::Leaving(at), machine, &record, &[]);
-        } else if planner.facts.machine(Place::Leaving(at)).is_none() {
+            destroy::clean(planner, MachineId::Leaving(at), machine, &record, &[]);
+        } else if planner.facts.machine(MachineId::Leaving(at)).is_none() {
             let what = "cannot be read: its keys for Corosync and fencing may still be there";
             planner.check(Level::Warning, Some(name), what, "apply again when it is back, or erase its system disk");
         }
@@ -105,7 +106,7 @@ pub(super) fn forget_nodes(planner: &mut Planner<'_>) {
 /// Stops and removes volumes with their services. Their data stays.
 pub(super) fn volumes(planner: &mut Planner<'_>) {
     let spec = planner.spec;
-    let own = planner.machines.iter().flat_map(Resource::all).filter(|file| file.is_own);
+    let own = planner.machines.iter().flat_map(ConfiguredResource::all).filter(|file| file.is_own);
     for name in own.map(|file| file.name).collect::<BTreeSet<_>>() {
         if !spec.removed.contains(&name) && spec.volumes.iter().all(|volume| volume.name != name) {
             let fix = "add it again; to remove it from the cluster, with: remove = true";
@@ -114,7 +115,7 @@ pub(super) fn volumes(planner: &mut Planner<'_>) {
     }
     for name in &spec.removed {
         let steps = planner.plan.steps.len();
-        let change = cib::Change::of(planner, &service::part(name), "<configuration/>".to_owned());
+        let change = cib::CibDiff::of(planner, &service::part(name), "<configuration/>".to_owned());
         if planner.manages(name) {
             restart::need_managed(planner);
             if !change.is_recorded(planner) {
@@ -137,8 +138,8 @@ pub(super) fn volumes(planner: &mut Planner<'_>) {
         change.delete(planner, false);
         planner.barrier();
         for at in spec.each() {
-            if Resource::on(&planner.machines[at], name).is_some_and(|file| file.is_own) {
-                planner.step(Place::Node(at), format!("stop {name}"), Job::run("drbdadm", &["down", name]), 1);
+            if ConfiguredResource::on(&planner.machines[at], name).is_some_and(|file| file.is_own) {
+                planner.step(MachineId::Node(at), format!("stop {name}"), Job::run("drbdadm", &["down", name]), 1);
             }
             planner.remove(at, &[&resource_file::path(name), change.path()]);
         }

@@ -56,7 +56,7 @@ pub(super) fn path(volume: &str) -> String {
 
 /// A resource as the files of one machine configure it.
 #[derive(Debug, PartialEq, Eq)]
-pub(in crate::provision) struct Resource {
+pub(in crate::provision) struct ConfiguredResource {
     pub(in crate::provision) name: String,
     /// Whether hatui wrote its file.
     pub(in crate::provision) is_own: bool,
@@ -73,7 +73,7 @@ fn value<'a>(block: &'a Block, key: &str) -> Option<&'a str> {
     block.options.iter().find(|option| option[0] == key)?.last().map(String::as_str)
 }
 
-impl Resource {
+impl ConfiguredResource {
     /// All resources on a machine.
     pub(in crate::provision) fn all(machine: &Machine) -> Vec<Self> {
         let files = machine.files.iter().filter(|(path, _)| path.starts_with("/etc/drbd."));
@@ -134,7 +134,7 @@ fn minor(planner: &Planner<'_>, volume: &Volume) -> u32 {
     let volumes = &planner.spec.volumes;
     let (mut known, mut taken) = (vec![None; volumes.len()], Vec::new());
     for machine in &planner.machines {
-        for resource in Resource::all(machine) {
+        for resource in ConfiguredResource::all(machine) {
             let minor = resource.number(&machine.name, "device").filter(|minor| *minor < 50_000);
             let port = resource.number(&machine.name, "address").and_then(|port| port.checked_sub(PORT));
             match volumes.iter().position(|volume| volume.name == resource.name) {
@@ -166,7 +166,8 @@ pub(super) fn text(planner: &Planner<'_>, volume: &Volume, disks: &[&str], is_ni
          wfc-timeout          10;\n        degr-wfc-timeout     10;\n        outdated-wfc-timeout 10;\n    }}\n{options}",
         volume.name,
     );
-    let files: Vec<_> = planner.machines.iter().filter_map(|machine| Resource::on(machine, &volume.name)).collect();
+    let files: Vec<_> =
+        planner.machines.iter().filter_map(|machine| ConfiguredResource::on(machine, &volume.name)).collect();
     let ids: Vec<_> =
         nodes.iter().map(|node| files.iter().find_map(|file| file.number(&node.name, "node-id"))).collect();
     for ((node, id), disk) in nodes.iter().zip(numbers(&ids, 0, &[])).zip(disks.iter().chain(&["none"])) {

@@ -3,9 +3,9 @@
 use hatui_parsers::cib::configuration;
 use hatui_parsers::skeleton::truth;
 
-use super::corosync_conf::{self, Conf};
+use super::corosync_conf::{self, CorosyncConf};
 use super::{Level, Planner, cib, cluster, grow, module, sbd};
-use crate::provision::{Job, Place, Replica};
+use crate::provision::{DrbdCopy, Job, MachineId};
 
 /// From the stop of the services to their start, in seconds: the usual times of the steps.
 const DOWN: u32 = 100;
@@ -18,12 +18,12 @@ const MODULE: &str = "the DRBD module";
 /// The change that requires the stop: `the address of a node`.
 fn reason(planner: &Planner<'_>) -> Option<&'static str> {
     let spec = planner.spec;
-    let wanted = Conf::read(&corosync_conf::text(spec, &planner.machines));
+    let wanted = CorosyncConf::read(&corosync_conf::text(spec, &planner.machines));
     planner.machines.iter().filter(|machine| !machine.members.is_empty()).find_map(|machine| {
-        let is_used = machine.drbd.replicas.values().any(Replica::is_up);
+        let is_used = machine.drbd.replicas.values().any(DrbdCopy::is_up);
         let module = (is_used && module::is_other(spec, machine)).then_some(MODULE);
         let sbd = sbd::is_other(spec, machine).then_some("SBD");
-        Conf::on(machine).and_then(|file| file.fixed_against(&wanted)).or(module).or(sbd)
+        CorosyncConf::on(machine).and_then(|file| file.fixed_against(&wanted)).or(module).or(sbd)
     })
 }
 
@@ -47,7 +47,7 @@ pub(super) fn need_managed(planner: &mut Planner<'_>) {
 /// Why the cluster would not start again.
 fn obstacle(planner: &Planner<'_>) -> Option<String> {
     let spec = planner.spec;
-    let file = planner.leader().and_then(|at| Conf::on(&planner.machines[at]))?;
+    let file = planner.leader().and_then(|at| CorosyncConf::on(&planner.machines[at]))?;
     if let Some(node) = spec.nodes.iter().find(|node| file.of_node(&node.name, "name").is_none()) {
         return Some(format!("{} is not a member yet", node.name));
     }
@@ -142,7 +142,12 @@ pub(super) fn stop(planner: &mut Planner<'_>) {
         planner.barrier();
         for at in spec.each() {
             if planner.machines[at].unit(unit).active {
-                planner.step(Place::Node(at), format!("stop {name}"), Job::run("systemctl", &["stop", unit]), seconds);
+                planner.step(
+                    MachineId::Node(at),
+                    format!("stop {name}"),
+                    Job::run("systemctl", &["stop", unit]),
+                    seconds,
+                );
             }
         }
     }

@@ -1,7 +1,7 @@
 //! SBD: a watchdog resets a node that has lost its quorum, or that finds a fence message on a shared disk.
 
 use super::{Level, Planner, Section, cluster, fencing};
-use crate::provision::{ExpectedDisk, Job, Machine, Place, Sbd, Spec};
+use crate::provision::{ExpectedDisk, Job, Machine, MachineId, Sbd, Spec};
 use crate::wire::Argv;
 
 /// The package brings this file.
@@ -48,7 +48,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
         planner.check(Level::Warning, None, what, "use a hardware watchdog");
     }
     for at in spec.each() {
-        let (machine, place) = (planner.machines[at].clone(), Place::Node(at));
+        let (machine, place) = (planner.machines[at].clone(), MachineId::Node(at));
         // The sbd package enables its unit. With the configuration of the package, Corosync may not start after a reboot.
         if !machine.files.contains_key(TIMEOUT)
             && (!machine.packages.contains_key("sbd") || machine.unit("sbd").enabled)
@@ -132,7 +132,7 @@ fn create(planner: &mut Planner<'_>, sbd: &Sbd, name: &str) {
                 &sbd.waits().to_string(),
                 "create",
             ]);
-            planner.step(Place::Node(at), format!("create the SBD header on {name}"), Job::Erase(blank, argv), 2);
+            planner.step(MachineId::Node(at), format!("create the SBD header on {name}"), Job::Erase(blank, argv), 2);
         }
         Some((at, _)) => {
             planner.refuse(at, format!("{name} is not shared: only here it is blank"), "attach one disk to all nodes");
@@ -155,7 +155,7 @@ pub(super) fn enable(planner: &mut Planner<'_>) {
             || planner.machines[at].text(CONFIG) != Some(&text)
             || !planner.machines[at].unit("sbd").enabled
         {
-            planner.step(Place::Node(at), "start SBD with Corosync", cluster::enable(&["sbd"]), 1);
+            planner.step(MachineId::Node(at), "start SBD with Corosync", cluster::enable(&["sbd"]), 1);
             planner.write(at, CONFIG, &text);
         }
     }
@@ -168,7 +168,7 @@ pub(super) fn retire(planner: &mut Planner<'_>) {
         if planner.machines[at].files.contains_key(TIMEOUT) {
             let what = "SBD runs until Corosync stops: keep its disks attached until then";
             planner.check(Level::Warning, Some(&spec.nodes[at].name), what, "reboot one node at a time");
-            planner.step(Place::Node(at), "disable SBD", Job::run("systemctl", &["disable", "sbd"]), 1);
+            planner.step(MachineId::Node(at), "disable SBD", Job::run("systemctl", &["disable", "sbd"]), 1);
             planner.remove(at, &[CONFIG, TIMEOUT]);
         }
     }

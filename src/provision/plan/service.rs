@@ -5,11 +5,11 @@ use core::fmt::Write as _;
 use hatui_parsers::cib::{Value, parameters};
 
 use super::{Level, Planner, cib, resource_file, restart, storage};
-use crate::provision::{Input, Job, Place, Probe, Volume, adopt};
+use crate::provision::{Input, Job, MachineId, Probe, Volume, adopt};
 use crate::wire::Argv;
 
 /// An operation: its name, interval and timeout in seconds, and its role if it has one.
-type Operation<'a> = (&'a str, u32, u32, &'a str);
+type OperationSpec<'a> = (&'a str, u32, u32, &'a str);
 
 /// The name of the part of the CIB for a volume.
 pub(super) fn part(volume: &str) -> String {
@@ -19,7 +19,7 @@ pub(super) fn part(volume: &str) -> String {
 pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
     for volume in volumes {
         let name = &volume.name;
-        let change = cib::Change::of(planner, &part(name), configuration(planner, volume));
+        let change = cib::CibDiff::of(planner, &part(name), configuration(planner, volume));
         for &at in &volume.nodes {
             prepare(planner, volume, at, &change);
         }
@@ -52,8 +52,8 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
 }
 
 /// Leaves the mount point and the units on a node to Pacemaker.
-fn prepare(planner: &mut Planner<'_>, volume: &Volume, at: usize, change: &cib::Change) {
-    let (place, mount) = (Place::Node(at), &volume.mount);
+fn prepare(planner: &mut Planner<'_>, volume: &Volume, at: usize, change: &cib::CibDiff) {
+    let (place, mount) = (MachineId::Node(at), &volume.mount);
     if adopt::fstab(&planner.machines[at], mount).is_some() {
         planner.refuse(
             at,
@@ -211,7 +211,7 @@ fn members(volume: &Volume, device: &str) -> String {
     members
 }
 
-fn primitive(id: &str, agent: &str, parameters: &[(&str, &str)], operations: &[Operation<'_>]) -> String {
+fn primitive(id: &str, agent: &str, parameters: &[(&str, &str)], operations: &[OperationSpec<'_>]) -> String {
     let mut xml = format!("<primitive id=\"{id}\" {agent}>\n");
     if !parameters.is_empty() {
         let set = format!("{id}-instance_attributes");

@@ -9,7 +9,7 @@ use core::time::Duration;
 
 use super::disks::{choose, gib};
 use super::{Level, Planner, module, resource_file};
-use crate::provision::{Disk, ExpectedDisk, Filesystem, Job, Place, Replica, Volume};
+use crate::provision::{Disk, DrbdCopy, ExpectedDisk, Filesystem, Job, MachineId, Volume};
 use crate::wire::Argv;
 
 /// The fence-peer handler: it calls that of drbd-utils, which does not understand Pacemaker 2.1.7 and later.
@@ -26,7 +26,7 @@ struct NodeCopy {
     at: usize,
     disk: Disk,
     /// As DRBD reports it; the default if the resource is not configured there.
-    replica: Replica,
+    replica: DrbdCopy,
 }
 
 impl NodeCopy {
@@ -120,7 +120,7 @@ pub(super) fn wait_for_resync(planner: &mut Planner<'_>, volume: &Volume) {
             let seconds = 10 + copy.disk.size / RESYNC_RATE;
             let argv = Argv::new("sh").args(["-c", IS_SYNCED, "synced", &volume.name]);
             let job = Job::Await(Duration::from_secs(seconds * 30), argv);
-            planner.step(Place::Node(at), format!("wait for the resync of {}", volume.name), job, seconds);
+            planner.step(MachineId::Node(at), format!("wait for the resync of {}", volume.name), job, seconds);
         }
     }
 }
@@ -145,7 +145,7 @@ fn note_choices(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
 
 /// Configures a volume on a node, creates its metadata and starts it. The tiebreaker has no `copy`.
 fn prepare(planner: &mut Planner<'_>, volume: &Volume, at: usize, copy: Option<&NodeCopy>, text: &str) {
-    let (spec, place, name) = (planner.spec, Place::Node(at), volume.name.as_str());
+    let (spec, place, name) = (planner.spec, MachineId::Node(at), volume.name.as_str());
     let (is_nine, replica) = (is_nine(planner, volume), planner.machines[at].replica(name));
     let (path, mark) = (resource_file::path(name), format!("adjust-{name}"));
     if volume.members().len() == 2 {
@@ -197,13 +197,13 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, at: usize, copy: Option<&
 
 /// Lets DRBD 9 forget the removed nodes, while the file still has their numbers. They would count in its quorum for ever.
 fn forget_peers(planner: &mut Planner<'_>, name: &str, at: usize) {
-    let Some(file) = resource_file::Resource::on(&planner.machines[at], name) else { return };
+    let Some(file) = resource_file::ConfiguredResource::on(&planner.machines[at], name) else { return };
     for (node, id) in
         planner.spec.leaving.iter().filter_map(|node| Some((&node.name, file.number(&node.name, "node-id")?)))
     {
         for (verb, label) in [("del-peer", "disconnect"), ("forget-peer", "forget")] {
             planner.step(
-                Place::Node(at),
+                MachineId::Node(at),
                 format!("let {name} {label} {node}"),
                 Job::run("drbdsetup", &[verb, name, &id.to_string()]),
                 1,
@@ -220,7 +220,7 @@ fn fill(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
     let has_filesystem = copies.iter().any(|copy| copy.filesystem().is_some());
     let rank = |copy: &&NodeCopy| (copy.disk.is_imported, copy.replica.is_primary(), copy.replica.disk == "UpToDate");
     let at = copies.iter().rev().max_by_key(rank).map_or(0, |copy| copy.at);
-    let (place, is_promoted) = (Place::Node(at), is_new || !has_filesystem);
+    let (place, is_promoted) = (MachineId::Node(at), is_new || !has_filesystem);
     if is_promoted || !copies.iter().all(|copy| copy.replica.is_connected()) {
         planner.barrier();
         planner.step(
@@ -252,6 +252,6 @@ fn fill(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
     for copy in copies.iter().filter(|copy| copy.replica.is_primary() || (copy.at == at && is_promoted)) {
         // For a moment udev reads the new file system.
         let job = Job::Await(Duration::from_secs(20), drbdadm("secondary"));
-        planner.step(Place::Node(copy.at), format!("make {name} Secondary"), job, 1);
+        planner.step(MachineId::Node(copy.at), format!("make {name} Secondary"), job, 1);
     }
 }

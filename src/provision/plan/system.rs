@@ -3,10 +3,10 @@
 use core::fmt::Write as _;
 
 use super::disks::choose;
-use super::record::{RECORD, Record, RecordedDisk};
+use super::record::{NodeRecord, RECORD, RecordedDisk};
 use super::{Level, Planner, cluster, module};
 use crate::format::NODE_RECORD;
-use crate::provision::{Agent, File, Filesystem, Job, Machine, Place, Spec};
+use crate::provision::{Agent, File, Filesystem, Job, Machine, MachineId, Spec};
 
 const HOSTS: &str = "/etc/hosts";
 
@@ -43,12 +43,12 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
         if !missing.is_empty() || machine.packages_broken {
             let description =
                 if missing.is_empty() { "complete an interrupted installation" } else { "install packages" };
-            planner.step(Place::Node(at), description, Job::Install(missing), 90);
+            planner.step(MachineId::Node(at), description, Job::Install(missing), 90);
         }
         // drbd.service would start DRBD outside Pacemaker, and wait for the other node at boot.
         if is_drbd_new || machine.unit("drbd").enabled {
             let job = Job::run("systemctl", &["disable", "drbd.service"]);
-            planner.step(Place::Node(at), "leave DRBD to Pacemaker", job, 1);
+            planner.step(MachineId::Node(at), "leave DRBD to Pacemaker", job, 1);
         }
         cluster::remove_default(planner, at);
         hosts(planner, at, &machine);
@@ -121,12 +121,12 @@ pub(super) fn major(version: &str) -> u32 {
 /// Writes what hatui makes on a node: any host with hatui can then repair or remove it.
 fn record(planner: &mut Planner<'_>, at: usize, machine: &Machine, missing: &[String]) {
     let spec = planner.spec;
-    let now = Record::of(machine);
-    let mut record = now.clone().unwrap_or_else(|| Record {
+    let now = NodeRecord::of(machine);
+    let mut record = now.clone().unwrap_or_else(|| NodeRecord {
         version: NODE_RECORD.version,
         created: "hatui".to_owned(),
         proof: "due".to_owned(),
-        ..Record::default()
+        ..NodeRecord::default()
     });
     (record.cluster, record.node) = (spec.name.clone(), spec.nodes[at].name.clone());
     let new: Vec<String> = missing.iter().filter(|name| !record.packages.contains(name)).cloned().collect();
@@ -165,7 +165,7 @@ fn hosts(planner: &mut Planner<'_>, at: usize, machine: &Machine) {
         }
     };
     let job = Job::text(HOSTS, with_nodes(spec, now));
-    planner.step(Place::Node(at), format!("write the addresses of the nodes to {HOSTS}"), job, 1);
+    planner.step(MachineId::Node(at), format!("write the addresses of the nodes to {HOSTS}"), job, 1);
 }
 
 /// The text of `/etc/hosts` with the nodes. Debian writes `127.0.1.1 NAME`, with which Pacemaker and DRBD do not work.

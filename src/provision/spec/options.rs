@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::check::{Checker, WORD, path, staying, word};
-use super::{Agent, Corosync, Fence, Machines, Module, Sbd, Secret, Source, Value};
+use super::{Agent, Corosync, Fence, Machines, Module, ModuleSource, Sbd, Secret, Value};
 use crate::provision::{Draft, DrbdDraft, MachinesDraft, NodeDraft, SbdDraft};
 
 /// The parameters of fence agents that name a file with a key.
@@ -205,7 +205,7 @@ impl Module {
         let source = match (&draft.git, &draft.tarball, draft.packages.as_slice()) {
             (Some(git), None, []) => {
                 let tag = draft.tag.clone().unwrap_or_else(|| format!("drbd-{version}"));
-                Source::Git(
+                ModuleSource::Git(
                     checker.read("drbd.git", git, why, place)?,
                     checker.read("drbd.tag", &tag, "a tag", plain("/"))?,
                 )
@@ -220,9 +220,9 @@ impl Module {
                     "the SHA-256 sum of the tarball",
                     sum,
                 );
-                Source::Tarball(checker.read("drbd.tarball", tarball, why, place)?, sum?)
+                ModuleSource::Tarball(checker.read("drbd.tarball", tarball, why, place)?, sum?)
             }
-            (None, None, names @ [_, ..]) => Source::Packages(checker.packages("drbd.packages", names)),
+            (None, None, names @ [_, ..]) => ModuleSource::Packages(checker.packages("drbd.packages", names)),
             _ => {
                 checker.report("drbd", "exactly one of `git`, `tarball` and `packages`");
                 return None;

@@ -3,7 +3,9 @@
 use serde_json::{Value, json};
 
 use crate::app::clock::rfc3339;
-use crate::model::{Cluster, ConnectionState, DiskState, DrbdConnection, ReplicaSet, ReplicaVolume, Sync, VolumeCopy};
+use crate::model::{
+    Cluster, ConnectionState, DiskState, DrbdConnection, ReplicaSet, ReplicaVolume, Resync, VolumeCopy,
+};
 
 pub(super) fn replication(cluster: &Cluster) -> Value {
     cluster.state().replicas.iter().map(replica).collect()
@@ -47,7 +49,7 @@ fn volume(volume: &ReplicaVolume) -> Value {
     })
 }
 
-fn resync(resync: &Sync) -> Value {
+fn resync(resync: &Resync) -> Value {
     json!({
         "from": resync.source,
         "to": resync.target,

@@ -19,11 +19,11 @@ use crate::error::UserError;
 use crate::model::{ConnectionError, ConnectionErrorKind, Text};
 use crate::observe::{FeedOptions, connection_error, tool_path};
 use crate::provision::{
-    Facts, Machine, NewKeys, Place, Probe, Spec, facts_argv, host_argv, host_key, is_image, is_new_machine, read_host,
-    read_machine,
+    Facts, Machine, MachineId, NewKeys, Probe, Spec, facts_argv, host_argv, host_key, is_image, is_new_machine,
+    read_host, read_machine,
 };
 use crate::runtime::Clock;
-use crate::runtime::node_task::{Watched, nonce};
+use crate::runtime::node_task::{MonitoredNode, nonce};
 use crate::runtime::select::{HostPaths, prepare_ssh};
 use crate::sim::machines::HOST;
 use crate::transport::{
@@ -43,14 +43,14 @@ const PAUSE: Duration = Duration::from_secs(5);
 
 /// How to reach a machine.
 #[derive(Debug, Clone)]
-pub(crate) struct Target {
+pub(crate) struct Endpoint {
     /// The transport.
     pub(crate) transport: Transport,
     /// Whether its commands run with `sudo -n`.
     pub(crate) sudo: bool,
 }
 
-impl Target {
+impl Endpoint {
     /// A machine that is reached by ssh. Users other than root need sudo there; `sudo`: so does the user of an address that
     /// names none.
     pub(crate) fn ssh(address: NodeAddress, options: &Arc<SshOptions>, sudo: bool) -> Self {
@@ -65,7 +65,7 @@ impl Target {
 pub(crate) struct Connections {
     /// `None`: a running cluster that no file describes yet.
     spec: Option<Arc<Spec>>,
-    targets: BTreeMap<Place, Target>,
+    targets: BTreeMap<MachineId, Endpoint>,
     /// Whether steps may run.
     purpose: Purpose,
     /// The names of the nodes.
@@ -74,7 +74,7 @@ pub(crate) struct Connections {
     known_hosts: PathBuf,
     paths: HostPaths,
     clock: Clock,
-    connections: Mutex<BTreeMap<Place, Arc<Connection>>>,
+    connections: Mutex<BTreeMap<MachineId, Arc<Connection>>>,
     new_keys: OnceCell<NewKeys>,
 }
 
@@ -97,11 +97,11 @@ impl Connections {
         let mut targets = BTreeMap::new();
         for (place, address) in addresses(spec)? {
             let target = match (address, place.node(spec)) {
-                (None, _) => Target { transport: Transport::Local, sudo: false },
-                (Some(address), None) => Target { sudo: false, ..Target::ssh(address, &users, false) },
+                (None, _) => Endpoint { transport: Transport::Local, sudo: false },
+                (Some(address), None) => Endpoint { sudo: false, ..Endpoint::ssh(address, &users, false) },
                 (Some(address), Some(node)) => {
-                    let target = Target::ssh(address, &ssh, access.sudo);
-                    Target { sudo: target.sudo || node.user != "root", ..target }
+                    let target = Endpoint::ssh(address, &ssh, access.sudo);
+                    Endpoint { sudo: target.sudo || node.user != "root", ..target }
                 }
             };
             targets.insert(place, target);
@@ -116,10 +116,10 @@ impl Connections {
     }
 
     /// Machines that exist, without a specification. They are only read.
-    pub(crate) fn running(nodes: Vec<Target>, names: Vec<String>, paths: &HostPaths, clock: Clock) -> Self {
+    pub(crate) fn running(nodes: Vec<Endpoint>, names: Vec<String>, paths: &HostPaths, clock: Clock) -> Self {
         Self {
             spec: None,
-            targets: (0..).map(Place::Node).zip(nodes).collect(),
+            targets: (0..).map(MachineId::Node).zip(nodes).collect(),
             purpose: Purpose::Read,
             names,
             known_hosts: PathBuf::new(),
@@ -133,8 +133,8 @@ impl Connections {
     /// Simulated machines, for the demo. Nothing is written on this host.
     pub(crate) fn simulated(spec: &Arc<Spec>, machines: &SharedMachines, clock: Clock) -> Self {
         let target =
-            |name: &str| Target { transport: Transport::Machine(machines.clone(), name.to_owned()), sudo: false };
-        let name = |place: Place| place.node(spec).map_or(HOST, |node| &node.name);
+            |name: &str| Endpoint { transport: Transport::Machine(machines.clone(), name.to_owned()), sudo: false };
+        let name = |place: MachineId| place.node(spec).map_or(HOST, |node| &node.name);
         let targets = spec.machine_ids().into_iter().map(|place| (place, target(name(place)))).collect();
         let new_keys = OnceCell::from(new_keys::simulated(&spec.names()));
         Self {
@@ -149,7 +149,7 @@ impl Connections {
     /// The nodes of a simulated cluster, for the failover test of the demo.
     pub(crate) fn simulated_cluster(cluster: &SimulatedCluster, names: Vec<String>, clock: Clock) -> Self {
         let transport = |name: &String| Transport::Simulated(cluster.clone(), NodeKey::new(name));
-        let nodes = names.iter().map(|name| Target { transport: transport(name), sudo: false }).collect();
+        let nodes = names.iter().map(|name| Endpoint { transport: transport(name), sudo: false }).collect();
         Self { purpose: Purpose::Change, ..Self::running(nodes, names, &HostPaths::default(), clock) }
     }
 
@@ -188,20 +188,20 @@ impl Connections {
     pub(crate) async fn images(&self) -> Vec<String> {
         let Some(machines) = self.spec.as_ref().and_then(|spec| spec.machines.as_ref()) else { return Vec::new() };
         let argv = tool_path("virsh").args(["-c", "qemu:///system", "vol-list", "--pool", &machines.pool]);
-        let output = self.ask(Place::Host(0), &argv, READ).await.unwrap_or_default();
+        let output = self.ask(MachineId::Host(0), &argv, READ).await.unwrap_or_default();
         let output = String::from_utf8_lossy(&output);
         let names = output.lines().filter_map(|line| line.split_whitespace().next());
         names.filter(|name| is_image(name)).map(|name| Text::new(name).to_string()).collect()
     }
 
     /// The nodes for the monitor.
-    pub(crate) fn watched(&self) -> Vec<Watched> {
-        let watched = |(name, target): (&String, &Target)| Watched {
+    pub(crate) fn watched(&self) -> Vec<MonitoredNode> {
+        let watched = |(name, target): (&String, &Endpoint)| MonitoredNode {
             key: NodeKey::new(name),
             transport: target.transport.clone(),
             options: FeedOptions { sudo: target.sudo, ..FeedOptions::default() },
         };
-        self.names.iter().zip(self.targets.range(Place::Node(0)..).map(|(_, target)| target)).map(watched).collect()
+        self.names.iter().zip(self.targets.range(MachineId::Node(0)..).map(|(_, target)| target)).map(watched).collect()
     }
 
     /// Reads all machines at the same time; the libvirt host first, for their states and host keys.
@@ -215,8 +215,8 @@ impl Connections {
     }
 
     async fn read_all(&self, waits: bool) -> Facts {
-        let (hosts, others): (Vec<Place>, Vec<Place>) =
-            self.targets.keys().partition(|place| matches!(place, Place::Host(_)));
+        let (hosts, others): (Vec<MachineId>, Vec<MachineId>) =
+            self.targets.keys().partition(|place| matches!(place, MachineId::Host(_)));
         let hosts = match &self.spec {
             Some(spec) => {
                 join_all(hosts.into_iter().map(|place| self.report(place, |nonce| host_argv(nonce, spec), read_host)))
@@ -254,7 +254,7 @@ impl Connections {
         }
     }
 
-    async fn read_machine(&self, place: Place, facts: &Facts, waits: bool) -> Probe<Machine> {
+    async fn read_machine(&self, place: MachineId, facts: &Facts, waits: bool) -> Probe<Machine> {
         let spec = self.spec.as_deref();
         if let Some(spec) = spec
             && let Some(node) = place.node(spec)
@@ -269,7 +269,7 @@ impl Connections {
     }
 
     /// Whether a machine runs, but does not answer yet. The plan waits for it.
-    async fn is_starting(&self, place: Place) -> bool {
+    async fn is_starting(&self, place: MachineId) -> bool {
         let connection = self.connection(place).await;
         let is_away = |kind| {
             matches!(kind, ConnectionErrorKind::Unreachable | ConnectionErrorKind::Broken | ConnectionErrorKind::Jump)
@@ -280,7 +280,7 @@ impl Connections {
     /// Runs a program that prints facts, and reads its output.
     async fn report<T>(
         &self,
-        place: Place,
+        place: MachineId,
         argv: impl Fn(&str) -> Argv,
         read: impl Fn(&str, &[u8], Stamp, Stamp) -> Result<T, String>,
     ) -> Probe<T> {
@@ -293,7 +293,7 @@ impl Connections {
     }
 
     /// Runs a command that changes nothing, and returns its output.
-    pub(super) async fn ask(&self, place: Place, argv: &Argv, limit: Duration) -> Result<Vec<u8>, String> {
+    pub(super) async fn ask(&self, place: MachineId, argv: &Argv, limit: Duration) -> Result<Vec<u8>, String> {
         let mut is_again = false;
         loop {
             let connection = self.connection(place).await.map_err(|error| describe_error(&error))?;
@@ -314,7 +314,7 @@ impl Connections {
     }
 
     /// The connection to a machine.
-    pub(super) async fn connection(&self, place: Place) -> Result<Arc<Connection>, ConnectionError> {
+    pub(super) async fn connection(&self, place: MachineId) -> Result<Arc<Connection>, ConnectionError> {
         let known = self.connections.lock().unwrap_or_else(PoisonError::into_inner).get(&place).cloned();
         if let Some(connection) = known.filter(|connection| connection.is_open()) {
             return Ok(connection);
@@ -331,12 +331,12 @@ impl Connections {
     }
 
     /// Drops a lost connection: the next command opens a new one.
-    pub(super) fn forget(&self, place: Place) {
+    pub(super) fn forget(&self, place: MachineId) {
         self.connections.lock().unwrap_or_else(PoisonError::into_inner).remove(&place);
     }
 
     /// A command with the privileges that the machine needs.
-    pub(super) fn as_root(&self, place: Place, argv: &Argv) -> Argv {
+    pub(super) fn as_root(&self, place: MachineId, argv: &Argv) -> Argv {
         match self.targets.get(&place) {
             Some(target) if target.sudo => {
                 Argv::new("sudo").arg("-n").args(argv.as_slice().iter().cloned()).with_input(argv.input())
@@ -387,21 +387,21 @@ impl Connections {
 }
 
 /// How each machine is reached by ssh; `None`: it is this host.
-fn addresses(spec: &Spec) -> Result<Vec<(Place, Option<NodeAddress>)>, UserError> {
+fn addresses(spec: &Spec) -> Result<Vec<(MachineId, Option<NodeAddress>)>, UserError> {
     let at = |user: &str, address: IpAddr| NodeAddress {
         user: Some(user.to_owned()),
         host: address.to_string(),
         port: None,
     };
-    let address = |place: Place| match (place, place.node(spec)) {
+    let address = |place: MachineId| match (place, place.node(spec)) {
         (_, Some(node)) => {
             node.ssh.as_deref().map_or_else(|| Ok(at(&node.user, node.address)), NodeAddress::parse).map(Some)
         }
-        (Place::Host(at), _) => spec.hosts()[at].as_deref().map(NodeAddress::parse).transpose(),
+        (MachineId::Host(at), _) => spec.hosts()[at].as_deref().map(NodeAddress::parse).transpose(),
         _ => Ok(spec.corosync.qdevice.map(|address| at("root", address))),
     };
     // Nothing is compared on the qnetd of an adopted cluster, which may belong to others.
-    let reached = spec.machine_ids().into_iter().filter(|place| !spec.is_adopted || *place != Place::Qnetd);
+    let reached = spec.machine_ids().into_iter().filter(|place| !spec.is_adopted || *place != MachineId::Qnetd);
     reached.map(|place| Ok((place, address(place)?))).collect()
 }
 

@@ -4,7 +4,7 @@ use crate::app::FaultOffer;
 use crate::model::Text;
 use crate::provision::{Node, Spec, Value};
 use crate::runtime::Clock;
-use crate::sim::machines::{Before, HOST, Mishap, Past, SimulatedMachines};
+use crate::sim::machines::{HOST, InitialMachine, PriorCluster, SimulatedMachines, StepFault};
 use crate::transport::SharedMachines;
 
 /// The cloud image on the simulated libvirt host.
@@ -54,8 +54,8 @@ impl Demo {
         self.machines.at_now(|machines| match key {
             'k' => machines.cut_power(first),
             'r' => machines.repair(first),
-            'c' => machines.prepare(second, Mishap::ConnectionLost),
-            'f' => machines.prepare(second, Mishap::Fails),
+            'c' => machines.prepare(second, StepFault::ConnectionLost),
+            'f' => machines.prepare(second, StepFault::Fails),
             _ => {}
         });
         match key {
@@ -67,7 +67,7 @@ impl Demo {
 }
 
 /// An existing machine.
-fn before(spec: &Spec, node: &Node) -> Before {
+fn before(spec: &Spec, node: &Node) -> InitialMachine {
     let bmc = if let Some(Value::Plain(address)) =
         spec.fencing.as_ref().and_then(|agent| agent.nodes.get(&node.name)?.get("ip"))
     {
@@ -75,13 +75,13 @@ fn before(spec: &Spec, node: &Node) -> Before {
     } else {
         String::new()
     };
-    Before {
+    InitialMachine {
         name: node.name.clone(),
         address: node.address,
         bmc,
         disk: 4 << 30,
         signatures: Vec::new(),
         packages: Vec::new(),
-        past: Past::None,
+        past: PriorCluster::None,
     }
 }

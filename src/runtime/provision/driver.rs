@@ -8,7 +8,7 @@ use tokio::time::{MissedTickBehavior, interval};
 
 use super::connections::Connections;
 use super::log::Log;
-use super::progress::Lines;
+use super::progress::ProgressLines;
 use super::step;
 use crate::app::units::whole;
 use crate::model::Text;
@@ -20,7 +20,7 @@ use crate::steps::RunTag;
 use crate::wire::{Argv, Exit};
 
 /// A report from the machines: facts, output of a step, or its end.
-pub(super) enum Event {
+pub(super) enum DriverEvent {
     Read(Box<Facts>),
     Said(RunTag, Vec<u8>),
     Ended { tag: RunTag, description: String, took: Duration, exit: Exit, output: Vec<u8> },
@@ -33,7 +33,7 @@ pub(crate) async fn carry_out(
     (spec, connections): (&Spec, &Arc<Connections>),
     clock: Clock,
     log: &Log,
-    lines: &mut Lines,
+    lines: &mut ProgressLines,
 ) -> std::io::Result<()> {
     let mut interrupts = Interrupts::listen()?;
     let (events, mut receiver) = unbounded_channel();
@@ -50,12 +50,12 @@ pub(crate) async fn carry_out(
         }
         orders = tokio::select! {
             Some(event) = receiver.recv() => match event {
-                Event::Read(facts) => apply.read(&facts, clock.now()),
-                Event::Said(tag, bytes) => {
+                DriverEvent::Read(facts) => apply.read(&facts, clock.now()),
+                DriverEvent::Said(tag, bytes) => {
                     apply.push_output(tag, &bytes);
                     Vec::new()
                 }
-                Event::Ended { tag, description, took, exit, output } => {
+                DriverEvent::Ended { tag, description, took, exit, output } => {
                     let result = result(&description, took, &exit);
                     let last = log_output(&output, &result, Some(log));
                     if lines.width().is_none() {
@@ -97,7 +97,7 @@ pub(super) fn log_output(output: &[u8], result: &str, log: Option<&Log>) -> Text
     Text::new(output.lines().map(str::trim).rfind(|line| !line.is_empty()).unwrap_or_default())
 }
 
-fn begins(step: &Step, log: &Log, lines: &mut Lines) {
+fn begins(step: &Step, log: &Log, lines: &mut ProgressLines) {
     log_start(step, log);
     if lines.width().is_none() {
         lines.print(&format!("{} …", step.words));
@@ -114,7 +114,7 @@ pub(super) fn log_start(step: &Step, log: &Log) {
 }
 
 /// Performs an order in a task of its own, which reports the result.
-pub(super) fn perform<E: From<Event> + Send + 'static>(
+pub(super) fn perform<E: From<DriverEvent> + Send + 'static>(
     order: ApplyOrder,
     connections: &Arc<Connections>,
     clock: Clock,
@@ -123,12 +123,12 @@ pub(super) fn perform<E: From<Event> + Send + 'static>(
     let connections = Arc::clone(connections);
     tokio::spawn(async move {
         let event = match order {
-            ApplyOrder::Read => Event::Read(Box::new(connections.read().await)),
+            ApplyOrder::Read => DriverEvent::Read(Box::new(connections.read().await)),
             ApplyOrder::Run { tag, step, deadline } => {
                 let began = clock.now();
-                let on_output = |bytes: &[u8]| drop(events.send(Event::Said(tag, bytes.to_vec()).into()));
+                let on_output = |bytes: &[u8]| drop(events.send(DriverEvent::Said(tag, bytes.to_vec()).into()));
                 let (exit, output) = step::run(&connections, &step, deadline, &on_output).await;
-                Event::Ended { tag, description: step.words, took: clock.now().since(began), exit, output }
+                DriverEvent::Ended { tag, description: step.words, took: clock.now().since(began), exit, output }
             }
         };
         // The receiver is closed after the user left.

@@ -9,14 +9,14 @@ use tokio::task::JoinHandle;
 
 use super::connections::{Connections, describe_error};
 use super::log::Log;
-use super::progress::Lines;
+use super::progress::ProgressLines;
 use super::step;
-use crate::action::{Level, Outcome};
+use crate::action::{Outcome, RemarkLevel};
 use crate::app::units::whole;
 use crate::app::{Stage, cut};
 use crate::model::Text;
 use crate::observe::tool_path;
-use crate::provision::{FailoverTest, Place, Step, TestEvent, TestOrder, writer_argv};
+use crate::provision::{FailoverTest, MachineId, Step, TestEvent, TestOrder, writer_argv};
 use crate::report::passed_lines;
 use crate::runtime::Clock;
 use crate::runtime::headless::{self, HeadlessSession};
@@ -33,7 +33,7 @@ const IDLE: Duration = Duration::from_secs(40);
 /// The timeout of a step.
 const STEP: Duration = Duration::from_mins(2);
 
-type News = (TestEvent, Stamp);
+type StampedEvent = (TestEvent, Stamp);
 
 /// Runs a failover test to its end. Without an outcome afterwards, the user left during a test.
 pub(crate) async fn test_failover(
@@ -42,7 +42,7 @@ pub(crate) async fn test_failover(
     connections: &Arc<Connections>,
     clock: Clock,
     log: Option<&Log>,
-    lines: &mut Lines,
+    lines: &mut ProgressLines,
 ) {
     let (events, mut heard) = unbounded_channel();
     let mut writer: Option<JoinHandle<()>> = None;
@@ -50,9 +50,9 @@ pub(crate) async fn test_failover(
     let mut shown = [String::new(), String::new()];
     while failover_test.outcome().is_none() {
         match session.step().await {
-            headless::Step::Told => {}
-            headless::Step::Ended => break,
-            headless::Step::Interrupted(interrupt) => {
+            headless::StepResult::Told => {}
+            headless::StepResult::Ended => break,
+            headless::StepResult::Interrupted(interrupt) => {
                 if is_cancelled && interrupt == Interrupt::Key {
                     break;
                 }
@@ -101,7 +101,7 @@ fn show(
     [last_test, awaited]: &mut [String; 2],
     now: Stamp,
     log: Option<&Log>,
-    lines: &mut Lines,
+    lines: &mut ProgressLines,
 ) {
     let (test, since, missing) = failover_test.progress();
     let test = if test.is_empty() { "wait for a healthy cluster" } else { test };
@@ -126,7 +126,7 @@ fn show(
 }
 
 /// Performs an order in a task of its own, which reports the result.
-fn perform(order: TestOrder, connections: &Arc<Connections>, clock: Clock, events: UnboundedSender<News>) {
+fn perform(order: TestOrder, connections: &Arc<Connections>, clock: Clock, events: UnboundedSender<StampedEvent>) {
     let connections = Arc::clone(connections);
     tokio::spawn(async move {
         let news = match order {
@@ -160,7 +160,7 @@ async fn run(connections: &Connections, step: &Step) -> Result<(), String> {
 fn advance(session: &mut HeadlessSession) -> Option<Result<String, String>> {
     let name = match &session.app.actions().current()?.stage {
         Stage::Ready { plan, .. } if plan.refused() => {
-            let refused = plan.remarks.iter().find(|remark| remark.level == Level::Refuse);
+            let refused = plan.remarks.iter().find(|remark| remark.level == RemarkLevel::Refuse);
             return Some(Err(refused.map_or_else(String::new, |remark| remark.words.clone())));
         }
         Stage::Ready { plan, .. } => plan.confirmation.name.clone(),
@@ -184,31 +184,40 @@ fn advance(session: &mut HeadlessSession) -> Option<Result<String, String>> {
 async fn check(connections: &Connections) -> Result<Vec<String>, String> {
     let boot = |at| async move {
         let argv = tool_path("cat").arg("/proc/sys/kernel/random/boot_id");
-        let output = connections.ask(Place::Node(at), &argv, ASK).await;
+        let output = connections.ask(MachineId::Node(at), &argv, ASK).await;
         if output.is_err() {
             // A connection from before a power cut is dead, but looks open.
-            connections.forget(Place::Node(at));
+            connections.forget(MachineId::Node(at));
         }
         output.map(|id| Text::from_bytes(id.trim_ascii()).to_string())
     };
     let boots = join_all((0..connections.nodes()).map(boot)).await.into_iter().collect::<Result<_, _>>()?;
     let argv = tool_path("crm_resource").args(["--wait", "--timeout=20s"]);
-    connections.ask(Place::Node(0), &argv, IDLE).await.map_err(|why| format!("the cluster is still working: {why}"))?;
+    connections
+        .ask(MachineId::Node(0), &argv, IDLE)
+        .await
+        .map_err(|why| format!("the cluster is still working: {why}"))?;
     Ok(boots)
 }
 
 /// Runs the writer on a node, and reports each record. The writer ends when this task is aborted.
-async fn write(connections: Arc<Connections>, at: usize, mount: String, events: UnboundedSender<News>, clock: Clock) {
-    let why = written(&connections, Place::Node(at), &mount, &events, clock).await;
+async fn write(
+    connections: Arc<Connections>,
+    at: usize,
+    mount: String,
+    events: UnboundedSender<StampedEvent>,
+    clock: Clock,
+) {
+    let why = written(&connections, MachineId::Node(at), &mount, &events, clock).await;
     let _ = events.send((TestEvent::Silent(why), clock.now()));
 }
 
 /// Runs the writer, and returns why it ended.
 async fn written(
     connections: &Connections,
-    place: Place,
+    place: MachineId,
     mount: &str,
-    events: &UnboundedSender<News>,
+    events: &UnboundedSender<StampedEvent>,
     clock: Clock,
 ) -> String {
     // This opens a new connection, if the node was restarted.

@@ -13,10 +13,10 @@ mod step;
 mod wizard;
 
 pub(crate) use access::{Access, Purpose, refuse_read_only, shares_a_node};
-pub(crate) use connections::{Connections, Target, way};
+pub(crate) use connections::{Connections, Endpoint, way};
 pub(crate) use driver::carry_out;
 pub(crate) use failover_test::{run_all, test_failover};
 pub(crate) use local_host::LocalHost;
 pub(crate) use log::Log;
-pub(crate) use progress::Lines;
-pub(crate) use wizard::{FailoverTestFn, Performer, WizardFiles, run as run_wizard};
+pub(crate) use progress::ProgressLines;
+pub(crate) use wizard::{EffectRunner, FailoverTestFn, WizardFiles, run as run_wizard};

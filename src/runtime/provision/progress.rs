@@ -11,7 +11,7 @@ use crate::app::ascii::to_ascii;
 
 /// The lines at the end of the output.
 #[derive(Debug)]
-pub(crate) struct Lines {
+pub(crate) struct ProgressLines {
     /// Whether standard error is a terminal that can move its cursor.
     is_terminal: bool,
     is_ascii: bool,
@@ -21,7 +21,7 @@ pub(crate) struct Lines {
     page: Option<(UnboundedSender<Vec<String>>, Vec<String>)>,
 }
 
-impl Lines {
+impl ProgressLines {
     /// Lines on standard error. `term`: the type of the terminal.
     pub(crate) fn new(term: &str, is_ascii: bool) -> Self {
         Self { is_terminal: stderr().is_terminal() && !matches!(term, "" | "dumb"), is_ascii, shown: 0, page: None }

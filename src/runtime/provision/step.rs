@@ -7,7 +7,7 @@ use tokio::time::{sleep, timeout};
 use super::connections::{Connections, describe_error};
 use super::local_host::read_secret;
 use crate::observe::{tool_path, without_secrets};
-use crate::provision::{Input, Job, Place, Step, step_argv};
+use crate::provision::{Input, Job, MachineId, Step, step_argv};
 use crate::transport::Lane;
 use crate::wire::{Argv, Exit, Output};
 
@@ -100,7 +100,7 @@ async fn input(connections: &Connections, job: &Job) -> Result<Vec<u8>, String> 
 /// Waits until a machine can be reached. It never gives up: the caller has a timeout. The output is the last error.
 async fn connect(
     connections: &Connections,
-    place: Place,
+    place: MachineId,
     output: &mut Vec<u8>,
     on_output: &(dyn Fn(&[u8]) + Send + Sync),
 ) -> Exit {

@@ -15,18 +15,18 @@ use tokio::time::{MissedTickBehavior, interval};
 
 use super::demo::Demo;
 use super::driver::{self, log_output, log_start, perform};
-use super::{Access, Connections, Lines, Log, Purpose};
+use super::{Access, Connections, Log, ProgressLines, Purpose};
 use crate::app::{FaultOffer, Key};
 use crate::cli::Options;
 use crate::error::UserError;
 use crate::provision::{ApplyOrder, Spec};
 use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::runtime::select::HostPaths;
-use crate::runtime::terminal::Guard;
+use crate::runtime::terminal::TerminalGuard;
 use crate::runtime::{Clock, input};
 use crate::ui::{Appearance, draw_wizard};
 use crate::wire::Exit;
-use crate::wizard::{Effect, Event, Found, Wizard};
+use crate::wizard::{Discovery, Wizard, WizardEffect, WizardEvent};
 
 /// The time between two frames without an event.
 const TICK: Duration = Duration::from_millis(250);
@@ -58,18 +58,18 @@ enum Backend {
 
 /// An event that the event loop waits for.
 enum LoopEvent {
-    Wizard(Event),
-    Machines(driver::Event),
+    Wizard(WizardEvent),
+    Machines(driver::DriverEvent),
 }
 
-impl From<driver::Event> for LoopEvent {
-    fn from(event: driver::Event) -> Self {
+impl From<driver::DriverEvent> for LoopEvent {
+    fn from(event: driver::DriverEvent) -> Self {
         Self::Machines(event)
     }
 }
 
 /// Performs the effects of the wizard.
-pub(crate) struct Performer {
+pub(crate) struct EffectRunner {
     backend: Backend,
     clock: Clock,
     connections: Option<Arc<Connections>>,
@@ -79,7 +79,7 @@ pub(crate) struct Performer {
     receiver: UnboundedReceiver<LoopEvent>,
 }
 
-impl Performer {
+impl EffectRunner {
     /// A performer for real machines.
     pub(crate) fn real(own: WizardFiles, clock: Clock) -> Self {
         Self::on(Backend::Real(Box::new(own)), clock)
@@ -95,14 +95,14 @@ impl Performer {
         Self { backend, clock, connections: None, log: None, faults: Vec::new(), events, receiver }
     }
 
-    fn send(&self, event: Event) {
+    fn send(&self, event: WizardEvent) {
         // Sending cannot fail: the performer owns the receiver too.
         let _ = self.events.send(LoopEvent::Wizard(event));
     }
 
-    fn perform(&mut self, effect: Effect) {
+    fn perform(&mut self, effect: WizardEffect) {
         match effect {
-            Effect::Read { spec, is_final } => {
+            WizardEffect::Read { spec, is_final } => {
                 // No run is under way, and another hatui may begin one.
                 self.log = None;
                 match self.describe(&Arc::new(*spec), is_final) {
@@ -110,21 +110,21 @@ impl Performer {
                     Err(error) => self.send(failed(&error)),
                 }
             }
-            Effect::Run(order) => self.run(order),
-            Effect::Save { text, overwrite } => {
+            WizardEffect::Run(order) => self.run(order),
+            WizardEffect::Save { text, overwrite } => {
                 if let Backend::Real(own) = &mut self.backend
                     && let Some(event) = save(own, text, overwrite)
                 {
                     self.send(event);
                 }
             }
-            Effect::Inject(key) => {
+            WizardEffect::Inject(key) => {
                 if let Backend::Simulated(Some(demo)) = &mut self.backend {
                     demo.inject(key);
                 }
             }
             // The event loop handles these effects.
-            Effect::Prove | Effect::Monitor | Effect::Quit => {}
+            WizardEffect::Prove | WizardEffect::Monitor | WizardEffect::Quit => {}
         }
     }
 
@@ -167,7 +167,7 @@ impl Performer {
             let Some(spec) = connections.spec() else { return };
             let (mut facts, images) = (connections.read().await, connections.images().await);
             let event = match connections.add_new_keys(&mut facts).await {
-                Ok(()) => Event::Found(Box::new(Found { spec: Spec::clone(spec), facts, images })),
+                Ok(()) => WizardEvent::Found(Box::new(Discovery { spec: Spec::clone(spec), facts, images })),
                 Err(error) => failed(&error),
             };
             let _ = events.send(LoopEvent::Wizard(event));
@@ -190,7 +190,7 @@ impl Performer {
                             let output = format!("{}; {}", error.what, error.hint).into_bytes();
                             let (tag, description) = (*tag, step.words.clone());
                             let (took, exit) = (Duration::ZERO, Exit::Code(1));
-                            let ended = driver::Event::Ended { tag, description, took, exit, output };
+                            let ended = driver::DriverEvent::Ended { tag, description, took, exit, output };
                             let _ = self.events.send(ended.into());
                             return;
                         }
@@ -205,28 +205,28 @@ impl Performer {
     }
 
     /// The event for the wizard. The output of steps is logged.
-    fn event(&self, loop_event: LoopEvent) -> Event {
+    fn event(&self, loop_event: LoopEvent) -> WizardEvent {
         match loop_event {
             LoopEvent::Wizard(event) => event,
-            LoopEvent::Machines(driver::Event::Read(facts)) => Event::Read(facts),
-            LoopEvent::Machines(driver::Event::Said(tag, bytes)) => Event::Said(tag, bytes),
-            LoopEvent::Machines(driver::Event::Ended { tag, description, took, exit, output }) => {
+            LoopEvent::Machines(driver::DriverEvent::Read(facts)) => WizardEvent::Read(facts),
+            LoopEvent::Machines(driver::DriverEvent::Said(tag, bytes)) => WizardEvent::Said(tag, bytes),
+            LoopEvent::Machines(driver::DriverEvent::Ended { tag, description, took, exit, output }) => {
                 let result = driver::result(&description, took, &exit);
                 let last = log_output(&output, &result, self.log.as_ref()).to_string();
-                Event::Ended { tag, exit, result, last }
+                WizardEvent::Ended { tag, exit, result, last }
             }
         }
     }
 
     /// The faults of the demo as an event, if they changed.
-    fn new_faults(&mut self) -> Option<Event> {
+    fn new_faults(&mut self) -> Option<WizardEvent> {
         let Backend::Simulated(Some(demo)) = &self.backend else { return None };
         let faults = demo.faults();
         if faults == self.faults {
             return None;
         }
         self.faults.clone_from(&faults);
-        Some(Event::Faults(faults))
+        Some(WizardEvent::Faults(faults))
     }
 
     async fn close(self) {
@@ -237,17 +237,17 @@ impl Performer {
 }
 
 /// An error in one line.
-fn failed(error: &UserError) -> Event {
+fn failed(error: &UserError) -> WizardEvent {
     let parts = [&error.what, &error.cause, &error.hint].map(|parts| parts.trim().replace('\n', "; "));
-    Event::Failed(parts.into_iter().filter(|parts| !parts.is_empty()).collect::<Vec<_>>().join("; "))
+    WizardEvent::Failed(parts.into_iter().filter(|parts| !parts.is_empty()).collect::<Vec<_>>().join("; "))
 }
 
 /// Writes the cluster file, unless someone else changed it.
 #[expect(clippy::disallowed_methods, reason = "this writes the cluster file")]
-fn save(own: &mut WizardFiles, text: String, overwrite: bool) -> Option<Event> {
-    let failed = |error: &io::Error| Event::Failed(format!("cannot save {}: {error}", own.file.display()));
+fn save(own: &mut WizardFiles, text: String, overwrite: bool) -> Option<WizardEvent> {
+    let failed = |error: &io::Error| WizardEvent::Failed(format!("cannot save {}: {error}", own.file.display()));
     match std::fs::read_to_string(&own.file) {
-        Ok(now) if !overwrite && own.known.as_ref() != Some(&now) => return Some(Event::Differs),
+        Ok(now) if !overwrite && own.known.as_ref() != Some(&now) => return Some(WizardEvent::Differs),
         Err(error) if error.kind() != io::ErrorKind::NotFound => return Some(failed(&error)),
         _ => {}
     }
@@ -263,11 +263,11 @@ fn save(own: &mut WizardFiles, text: String, overwrite: bool) -> Option<Event> {
 /// Runs the wizard until the user leaves it. Returns whether the monitor is next. `test_failover` tests the failover of a new cluster.
 pub(crate) async fn run<'a>(
     wizard: &mut Wizard,
-    mut performer: Performer,
+    mut performer: EffectRunner,
     appearance: Appearance,
-    test_failover: &dyn Fn(Arc<Connections>, Lines) -> FailoverTestFn<'a>,
+    test_failover: &dyn Fn(Arc<Connections>, ProgressLines) -> FailoverTestFn<'a>,
 ) -> io::Result<bool> {
-    let mut guard = Guard::take(false)?;
+    let mut guard = TerminalGuard::take(false)?;
     let outcome = event_loop(wizard, &mut performer, appearance, test_failover, &mut guard).await;
     drop(guard);
     performer.close().await;
@@ -276,17 +276,17 @@ pub(crate) async fn run<'a>(
 
 async fn event_loop<'a>(
     wizard: &mut Wizard,
-    performer: &mut Performer,
+    performer: &mut EffectRunner,
     appearance: Appearance,
-    test_failover: &dyn Fn(Arc<Connections>, Lines) -> FailoverTestFn<'a>,
-    guard: &mut Guard,
+    test_failover: &dyn Fn(Arc<Connections>, ProgressLines) -> FailoverTestFn<'a>,
+    guard: &mut TerminalGuard,
 ) -> io::Result<bool> {
     let mut keys = EventStream::new();
     let mut interrupts = Interrupts::listen()?;
     let mut tick = interval(TICK);
     tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
     let size = guard.terminal.size()?;
-    let mut event = Some(Event::Resize { columns: size.width, rows: size.height });
+    let mut event = Some(WizardEvent::Resize { columns: size.width, rows: size.height });
     let (page, mut progress) = unbounded_channel();
     let mut running_test: Option<FailoverTestFn<'a>> = None;
     // Whether hatui has to end. A failover test leaves a healthy cluster first.
@@ -296,14 +296,14 @@ async fn event_loop<'a>(
         while let Some(now) = event.take() {
             for effect in wizard.update(now, performer.clock.now()) {
                 match effect {
-                    Effect::Quit => return Ok(false),
-                    Effect::Monitor => return Ok(true),
-                    Effect::Prove => {
+                    WizardEffect::Quit => return Ok(false),
+                    WizardEffect::Monitor => return Ok(true),
+                    WizardEffect::Prove => {
                         // The failover test opens and locks the log itself.
                         performer.log = None;
                         let connections = performer.connections.clone();
-                        running_test =
-                            connections.map(|connections| test_failover(connections, Lines::on_page(page.clone())));
+                        running_test = connections
+                            .map(|connections| test_failover(connections, ProgressLines::on_page(page.clone())));
                     }
                     effect => performer.perform(effect),
                 }
@@ -318,16 +318,16 @@ async fn event_loop<'a>(
             interrupt = interrupts.next() => {
                 // Steps run to their end on their machines. A failover test handles signals itself.
                 is_gone |= interrupt != Interrupt::Key;
-                (interrupt == Interrupt::Key && running_test.is_none()).then_some(Event::Key(Key::Ctrl('c')))
+                (interrupt == Interrupt::Key && running_test.is_none()).then_some(WizardEvent::Key(Key::Ctrl('c')))
             }
             raw = poll_fn(|context| Pin::new(&mut keys).poll_next(context)), if !is_gone => match raw {
-                Some(Ok(Raw::Resize(columns, rows))) => Some(Event::Resize { columns, rows }),
+                Some(Ok(Raw::Resize(columns, rows))) => Some(WizardEvent::Resize { columns, rows }),
                 Some(Ok(raw)) => match input::key(&raw) {
                     Some(Key::Ctrl('c')) if running_test.is_some() => {
                         let _ = kill_process(getpid(), Signal::INT);
                         None
                     }
-                    key => key.map(Event::Key),
+                    key => key.map(WizardEvent::Key),
                 },
                 Some(Err(_)) | None => {
                     is_gone = true;
@@ -336,11 +336,11 @@ async fn event_loop<'a>(
             },
             report = report(&mut running_test) => {
                 running_test = None;
-                Some(Event::Proof { lines: report.lines().map(str::to_owned).collect(), is_over: true })
+                Some(WizardEvent::Proof { lines: report.lines().map(str::to_owned).collect(), is_over: true })
             }
-            lines = progress.recv() => lines.map(|lines| Event::Proof { lines, is_over: false }),
+            lines = progress.recv() => lines.map(|lines| WizardEvent::Proof { lines, is_over: false }),
             loop_event = performer.receiver.recv() => loop_event.map(|loop_event| performer.event(loop_event)),
-            _ = tick.tick() => Some(performer.new_faults().unwrap_or(Event::Tick)),
+            _ = tick.tick() => Some(performer.new_faults().unwrap_or(WizardEvent::Tick)),
         };
     }
     Ok(false)
@@ -361,29 +361,29 @@ mod tests {
     use super::*;
     use crate::provision::plan_erasing;
     use crate::wire::Stamp;
-    use crate::wizard::{DEMO_SPEED, Page};
+    use crate::wizard::{DEMO_SPEED, WizardPage};
 
     /// The demo without a terminal, in paused time.
-    struct Session {
+    struct DemoSession {
         wizard: Wizard,
-        performer: Performer,
+        performer: EffectRunner,
         is_monitor: bool,
     }
 
-    impl Session {
+    impl DemoSession {
         fn start() -> Self {
             let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000)).faster(DEMO_SPEED);
             let wizard = Wizard::new(true, None, Arc::new(plan_erasing));
-            let mut session = Self { wizard, performer: Performer::simulated(clock), is_monitor: false };
-            session.take(Event::Resize { columns: 120, rows: 60 });
+            let mut session = Self { wizard, performer: EffectRunner::simulated(clock), is_monitor: false };
+            session.take(WizardEvent::Resize { columns: 120, rows: 60 });
             session
         }
 
-        fn take(&mut self, event: Event) {
+        fn take(&mut self, event: WizardEvent) {
             for effect in self.wizard.update(event, self.performer.clock.now()) {
-                self.is_monitor |= effect == Effect::Monitor;
-                if effect == Effect::Prove {
-                    self.performer.send(Event::Proof { lines: Vec::new(), is_over: true });
+                self.is_monitor |= effect == WizardEffect::Monitor;
+                if effect == WizardEffect::Prove {
+                    self.performer.send(WizardEvent::Proof { lines: Vec::new(), is_over: true });
                 }
                 self.performer.perform(effect);
             }
@@ -406,7 +406,7 @@ mod tests {
                 };
                 let event = match loop_event {
                     Some(loop_event) => self.performer.event(loop_event),
-                    None => self.performer.new_faults().unwrap_or(Event::Tick),
+                    None => self.performer.new_faults().unwrap_or(WizardEvent::Tick),
                 };
                 self.take(event);
             }
@@ -415,33 +415,36 @@ mod tests {
 
         /// Answers all questions with Enter, and starts the run.
         async fn begin(&mut self) {
-            for page in [Page::Network, Page::Storage, Page::Service, Page::Fencing, Page::Review] {
-                self.take(Event::Key(Key::Enter));
+            for page in
+                [WizardPage::Network, WizardPage::Storage, WizardPage::Service, WizardPage::Fencing, WizardPage::Review]
+            {
+                self.take(WizardEvent::Key(Key::Enter));
                 self.wait(|wizard, _| wizard.page() == page).await;
             }
             self.wait(|_, screen| screen.contains("Type yes to start")).await;
             for key in ['y', 'e', 's'].map(Key::Char).into_iter().chain([Key::Enter]) {
-                self.take(Event::Key(key));
+                self.take(WizardEvent::Key(key));
             }
-            self.wait(|wizard, _| wizard.page() == Page::Run).await;
+            self.wait(|wizard, _| wizard.page() == WizardPage::Run).await;
         }
 
         /// Waits for the end of the run: the service runs, and nothing was lost.
         async fn finish(mut self) {
-            self.wait(|wizard, screen| wizard.page() == Page::Proof && screen.contains("Next is the monitor")).await;
+            self.wait(|wizard, screen| wizard.page() == WizardPage::Proof && screen.contains("Next is the monitor"))
+                .await;
             let Backend::Simulated(Some(demo)) = &self.performer.backend else { panic!("no machines") };
             demo.machines.at_now(|machines| {
                 assert!(machines.service().is_ok(), "{:?}", machines.service());
                 assert!(machines.breaches().is_empty(), "{:?}", machines.breaches());
             });
-            self.take(Event::Key(Key::Enter));
+            self.take(WizardEvent::Key(Key::Enter));
             assert!(self.is_monitor);
         }
     }
 
     #[tokio::test(start_paused = true)]
     async fn the_whole_demo_ends_with_a_running_service() {
-        let mut session = Session::start();
+        let mut session = DemoSession::start();
         session.begin().await;
         session.finish().await;
     }
@@ -449,11 +452,11 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn the_demo_survives_a_power_cut_and_a_lost_connection() {
         for fault in ['k', 'c'] {
-            let mut session = Session::start();
+            let mut session = DemoSession::start();
             session.begin().await;
             session.wait(|_, screen| screen.contains("install packages")).await;
-            session.take(Event::Key(Key::Char('!')));
-            session.take(Event::Key(Key::Char(fault)));
+            session.take(WizardEvent::Key(Key::Char('!')));
+            session.take(WizardEvent::Key(Key::Char(fault)));
             session.finish().await;
         }
     }

@@ -8,7 +8,7 @@ use tokio::sync::oneshot;
 use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
-use super::State;
+use super::StateDir;
 use crate::app::Event;
 
 /// The timeout for writing a line.
@@ -19,13 +19,13 @@ const LAST: Duration = Duration::from_secs(2);
 
 /// A pending write.
 #[derive(Debug)]
-pub struct Written {
+pub struct PendingWrite {
     outcome: oneshot::Receiver<io::Result<()>>,
     /// The file and its directory, for error messages.
     into: String,
 }
 
-impl Written {
+impl PendingWrite {
     /// Waits until the line is written, for at most ten seconds. The error is a message for the user.
     pub async fn wait(self) -> Result<(), String> {
         let why = match timeout(PATIENCE, self.outcome).await {
@@ -37,13 +37,13 @@ impl Written {
     }
 }
 
-impl State {
+impl StateDir {
     /// Starts a write after all earlier ones, and returns immediately. `file` is its name in error messages.
-    pub fn write(&self, file: &str, write: impl FnOnce(&Self) -> io::Result<()> + Send + 'static) -> Written {
-        Written { outcome: self.beside(write), into: format!("{file} in {}", self.place()) }
+    pub fn write(&self, file: &str, write: impl FnOnce(&Self) -> io::Result<()> + Send + 'static) -> PendingWrite {
+        PendingWrite { outcome: self.beside(write), into: format!("{file} in {}", self.place()) }
     }
 
-    /// [`State::read`] outside the event loop, without a timeout.
+    /// [`StateDir::read`] outside the event loop, without a timeout.
     pub async fn past(&self) -> Option<Event> {
         self.beside(Self::read).await.ok().flatten()
     }

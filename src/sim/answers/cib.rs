@@ -3,19 +3,19 @@
 use core::fmt::Write as _;
 
 use super::super::edit::value;
-use super::super::status::{Done, INFINITY, Ix, Join, NodeStatus, Task};
-use super::super::world::{Side, World};
+use super::super::status::{AgentTask, FinishedOperation, INFINITY, Ix, Join, NodeStatus};
+use super::super::world::{SimPartition, World};
 use super::super::xml::Element;
 use super::time::ctime;
-use super::{Answer, pacemaker, quoted};
+use super::{ToolOutput, pacemaker, quoted};
 use crate::wire::Stamp;
 
 /// The output of `cibadmin -Q …`.
-pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> Answer {
+pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> ToolOutput {
     let Some(side) = pacemaker(world, node) else {
         let err = "Could not connect to the CIB: Transport endpoint is not connected\n\
                    Init failed, could not perform requested operations\n";
-        return Answer::error(err, 102, 14);
+        return ToolOutput::error(err, 102, 14);
     };
     if let Some(path) = value(args, &["--xpath"]) {
         return primitives(side, path);
@@ -25,30 +25,30 @@ pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> Answer {
         None => document(world, side),
         Some(scope) => match side.configuration.child(scope) {
             Some(section) => section.clone(),
-            None => return Answer::error(format!("cibadmin: Invalid value {scope} for -o\n"), 64, 12),
+            None => return ToolOutput::error(format!("cibadmin: Invalid value {scope} for -o\n"), 64, 12),
         },
     };
-    Answer::text(found.to_string(), 14)
+    ToolOutput::text(found.to_string(), 14)
 }
 
 /// `--xpath "//primitive[@type='…']"`: one element, or several in a common parent.
-fn primitives(side: &Side, path: &str) -> Answer {
+fn primitives(side: &SimPartition, path: &str) -> ToolOutput {
     let kind = path.strip_prefix("//primitive[@type='").and_then(|rest| rest.strip_suffix("']"));
     let found = side.configuration.primitives().filter(|(_, one)| one.get("type") == kind);
     let found: Vec<Element> = found.map(|(_, one)| one.clone()).collect();
     match found.as_slice() {
-        [] => Answer::error("Call cib_query failed: No such device or address\n", 105, 14),
-        [one] => Answer::text(one.to_string(), 14),
-        _ => Answer::text(Element { children: found, ..Element::new("xpath-query", &[]) }.to_string(), 14),
+        [] => ToolOutput::error("Call cib_query failed: No such device or address\n", 105, 14),
+        [one] => ToolOutput::text(one.to_string(), 14),
+        _ => ToolOutput::text(Element { children: found, ..Element::new("xpath-query", &[]) }.to_string(), 14),
     }
 }
 
 /// The whole CIB of a partition.
-pub(in super::super) fn document(world: &World, side: &Side) -> Element {
+pub(in super::super) fn document(world: &World, side: &SimPartition) -> Element {
     header(world, side).with(side.configuration.clone()).with(status(world, side))
 }
 
-fn header(world: &World, side: &Side) -> Element {
+fn header(world: &World, side: &SimPartition) -> Element {
     let (epoch, updates, quorum) = (side.epoch, side.updates, u8::from(side.quorate));
     let (at, client, origin) = (ctime(side.change.at), &side.change.client, world.name(side.change.origin));
     let dc = side.dc.map(|dc| format!(" dc-uuid='{}'", dc + 1)).unwrap_or_default();
@@ -60,7 +60,7 @@ fn header(world: &World, side: &Side) -> Element {
     Element::parse(&text).unwrap_or_default()
 }
 
-fn status(world: &World, side: &Side) -> Element {
+fn status(world: &World, side: &SimPartition) -> Element {
     let mut xml = String::from("<status>");
     for (place, state) in &side.status.nodes {
         // A node that never joined has no state.
@@ -124,13 +124,13 @@ fn transient(state: &NodeStatus) -> Vec<(String, String)> {
     pairs
 }
 
-fn operation(xml: &mut String, rsc: &str, node: &str, done: &Done, kind: &str) {
-    let Done { call, rc, interval_ms, exec_ms, queue_ms, .. } = done;
+fn operation(xml: &mut String, rsc: &str, node: &str, done: &FinishedOperation, kind: &str) {
+    let FinishedOperation { call, rc, interval_ms, exec_ms, queue_ms, .. } = done;
     let (task, at, reason) = (done.task.word(), done.at.secs(), quoted(&done.reason));
     // Pacemaker stores a failure without its interval.
     let suffix = if kind == "monitor" { *interval_ms } else { 0 };
     // The expected exit code: 8 for the monitor of a promoted instance.
-    let expected = if done.task == Task::Monitor && *rc == 8 { 8 } else { 0 };
+    let expected = if done.task == AgentTask::Monitor && *rc == 8 { 8 } else { 0 };
     let transition = format!("1:1:{expected}:1b33b4ed-77a7-4618-aba1-893113ed2973");
     let _ = write!(
         xml,

@@ -2,10 +2,10 @@
 
 use core::fmt::Write as _;
 
-use super::super::replication::{Disk, SimCopy};
-use super::super::status::{Ix, Role};
+use super::super::replication::{SimCopy, SimDrbd};
+use super::super::status::{Ix, SimRole};
 use super::super::world::World;
-use super::{Answer, drbd};
+use super::{ToolOutput, drbd};
 
 /// The free space of every volume group, in KiB.
 const FREE_KIB: u64 = 10_485_760;
@@ -21,9 +21,9 @@ fn identifiers(copy: &SimCopy, connected: bool) -> String {
 }
 
 /// What uses a volume on the node: mount points and programs.
-fn uses(world: &World, node: Ix, disk: &Disk) -> Vec<(&'static str, String)> {
+fn uses(world: &World, node: Ix, disk: &SimDrbd) -> Vec<(&'static str, String)> {
     let device = format!("/dev/drbd{}", disk.spec.minor);
-    let runs = |id: &str| world.machines[node].lrm.get(id).is_some_and(|instance| instance.role != Role::Stopped);
+    let runs = |id: &str| world.machines[node].lrm.get(id).is_some_and(|instance| instance.role != SimRole::Stopped);
     let mut uses = Vec::new();
     for top in world.scenario.configuration.resources() {
         let mount = top.members().find(|member| member.pair("device") == Some(device.as_str()) && runs(member.id()));
@@ -37,7 +37,7 @@ fn uses(world: &World, node: Ix, disk: &Disk) -> Vec<(&'static str, String)> {
 }
 
 /// The copies of a resource on a node.
-pub(super) fn copies(world: &World, node: Ix, nonce: &str, name: &str) -> Answer {
+pub(super) fn copies(world: &World, node: Ix, nonce: &str, name: &str) -> ToolOutput {
     let mut out = format!("@hatui {nonce} hello v=1\n");
     let mut print = |line: &str| {
         let _ = writeln!(out, "@hatui {nonce} {line}");
@@ -60,18 +60,18 @@ pub(super) fn copies(world: &World, node: Ix, nonce: &str, name: &str) -> Answer
         print(&format!("writes volume=0 sectors={}", if copy.primary { spec.writes_kib * 2 } else { 0 }));
     }
     print("bye");
-    Answer::text(out, 1100)
+    ToolOutput::text(out, 1100)
 }
 
 /// The newest files on a logical volume: one that both copies have, and a log with what this one changed.
-pub(super) fn files(world: &World, node: Ix, nonce: &str, volume: &str) -> Answer {
+pub(super) fn files(world: &World, node: Ix, nonce: &str, volume: &str) -> ToolOutput {
     let disk = world.disks.iter().find(|disk| disk.spec.backing.strip_prefix("/dev/") == Some(volume));
     let Some((disk, copy)) = disk.and_then(|disk| Some((disk, &disk.copies[disk.end(node)?]))) else {
-        return Answer::error(format!("  Snapshot origin LV {volume} not found.\n"), 5, 100);
+        return ToolOutput::error(format!("  Snapshot origin LV {volume} not found.\n"), 5, 100);
     };
     let lost = disk.lost.filter(|_| !disk.connected()).unwrap_or(world.now).secs();
     let written = if copy.primary { world.now.secs() } else { lost };
     let files =
         format!("{written} {} orders.log\n{} 5120 index.html", (1024 + copy.ahead) * 1024, lost - lost % 86_400);
-    Answer::text(format!("@hatui {nonce} files bytes={}\n{files}\n", files.len()), 1500)
+    ToolOutput::text(format!("@hatui {nonce} files bytes={}\n{files}\n", files.len()), 1500)
 }

@@ -6,15 +6,15 @@ use std::collections::BTreeSet;
 use super::super::rng::Rng;
 use super::super::status::Ix;
 use super::super::world::World;
-use super::Answer;
+use super::ToolOutput;
 use super::time::ctime;
 
 const NO_CONFIGURATION: &str = "Could not initialize corosync configuration API error 2\n";
 
 /// `corosync-cfgtool -s`.
-pub(super) fn status(world: &World, node: Ix) -> Answer {
+pub(super) fn status(world: &World, node: Ix) -> ToolOutput {
     if !world.machines[node].corosync {
-        return Answer::error(NO_CONFIGURATION, 1, 13);
+        return ToolOutput::error(NO_CONFIGURATION, 1, 13);
     }
     let mut out = format!("Local node ID {}, transport knet\n", node + 1);
     for (link, address) in world.scenario.node[node].addresses.iter().enumerate() {
@@ -28,13 +28,13 @@ pub(super) fn status(world: &World, node: Ix) -> Answer {
             let _ = writeln!(out, "\t\tnodeid: {:>10}:\t{state}", peer + 1);
         }
     }
-    Answer::text(out, 13)
+    ToolOutput::text(out, 13)
 }
 
 /// `corosync-cfgtool -n`.
-pub(super) fn reach(world: &World, node: Ix) -> Answer {
+pub(super) fn reach(world: &World, node: Ix) -> ToolOutput {
     if !world.machines[node].corosync {
-        return Answer::error(NO_CONFIGURATION, 1, 12);
+        return ToolOutput::error(NO_CONFIGURATION, 1, 12);
     }
     let mut out = format!("Local node ID {}, transport knet\n", node + 1);
     for peer in (0..world.machines.len()).filter(|peer| *peer != node) {
@@ -49,13 +49,13 @@ pub(super) fn reach(world: &World, node: Ix) -> Answer {
         }
         out.push('\n');
     }
-    Answer::text(out, 12)
+    ToolOutput::text(out, 12)
 }
 
 /// `corosync-quorumtool -s`: exits 2 without quorum.
-pub(super) fn quorum(world: &World, node: Ix) -> Answer {
+pub(super) fn quorum(world: &World, node: Ix) -> ToolOutput {
     if !world.machines[node].corosync {
-        return Answer::error("Cannot initialize CMAP service\n", 1, 20);
+        return ToolOutput::error("Cannot initialize CMAP service\n", 1, 20);
     }
     let alone = BTreeSet::from([node]);
     let side = world.side_of(node);
@@ -77,7 +77,7 @@ pub(super) fn quorum(world: &World, node: Ix) -> Answer {
         let local = if *member == node { " (local)" } else { "" };
         let _ = writeln!(out, "{:>10} {:>10} {}{local}", member + 1, 1, world.name(*member));
     }
-    Answer { code: if quorate { 0 } else { 2 }, ..Answer::text(out, 20) }
+    ToolOutput { code: if quorate { 0 } else { 2 }, ..ToolOutput::text(out, 20) }
 }
 
 /// A pseudo-random number that changes slowly, and depends only on the link and the time.
@@ -87,9 +87,9 @@ fn wander(seed: u64, node: Ix, peer: Ix, link: usize, moment: u64) -> u64 {
 }
 
 /// `corosync-cmapctl -m stats stats.knet.`: the keys that the watcher sends.
-pub(super) fn stats(world: &World, node: Ix) -> Answer {
+pub(super) fn stats(world: &World, node: Ix) -> ToolOutput {
     if !world.machines[node].corosync {
-        return Answer::error("Failed to initialize the cmap API. Error CS_ERR_LIBRARY\n", 1, 14);
+        return ToolOutput::error("Failed to initialize the cmap API. Error CS_ERR_LIBRARY\n", 1, 14);
     }
     let mut out = String::new();
     for peer in 0..world.machines.len() {
@@ -113,5 +113,5 @@ pub(super) fn stats(world: &World, node: Ix) -> Answer {
             );
         }
     }
-    Answer::text(out, 14)
+    ToolOutput::text(out, 14)
 }

@@ -3,14 +3,14 @@
 use core::cmp::Reverse;
 use core::fmt::Write as _;
 
-use super::super::status::{Done, FenceState, Instance, Ix, Join, NodeStatus};
-use super::super::world::{Side, World};
+use super::super::status::{FenceState, FinishedOperation, Instance, Ix, Join, NodeStatus};
+use super::super::world::{SimPartition, World};
 use super::super::xml::{Element, escaped};
 use super::time::ctime;
-use super::{Answer, document, failed, quoted, shown_on};
+use super::{ToolOutput, document, failed, quoted, shown_on};
 
 /// The document, or the error if the cluster is not running.
-pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> Answer {
+pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> ToolOutput {
     let request = format!("crm_mon {}", args.join(" "));
     let Some(side) = shown_on(world, node) else {
         let errors = [
@@ -19,7 +19,7 @@ pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> Answer {
         ];
         return failed(&request, 102, "Not connected", &errors);
     };
-    let shown = Shown { world, side: &side };
+    let shown = StatusDocument { world, side: &side };
     let updated = world.now.utc();
     let mut body = format!("<pacemakerd sys_from='pacemakerd' state='running' last_updated='{updated}'/>");
     let sections = [
@@ -35,7 +35,7 @@ pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> Answer {
     for (name, section) in sections.iter().filter(|(_, section)| !section.is_empty()) {
         let _ = write!(body, "<{name}>{section}</{name}>");
     }
-    Answer::text(document(&request, &body), 20)
+    ToolOutput::text(document(&request, &body), 20)
 }
 
 pub(super) fn rc_text(rc: u8) -> &'static str {
@@ -56,12 +56,12 @@ fn target_role(top: &Element, member: &Element) -> String {
 }
 
 /// The sections of the document for a partition.
-struct Shown<'a> {
+struct StatusDocument<'a> {
     world: &'a World,
-    side: &'a Side,
+    side: &'a SimPartition,
 }
 
-impl Shown<'_> {
+impl StatusDocument<'_> {
     /// How many instances a top-level resource can have: all members, or the instances of a clone.
     fn max_instances(&self, top: &Element) -> usize {
         let most = top.pair("clone-max").and_then(|max| max.parse().ok()).unwrap_or(self.world.machines.len());
@@ -213,7 +213,7 @@ impl Shown<'_> {
             let _ = write!(xml, "<node name='{}'>", self.world.name(*node));
             for (_, member) in self.side.configuration.primitives() {
                 let Some(instance) = status.instances.get(member.id()) else { continue };
-                let mut done: Vec<&Done> =
+                let mut done: Vec<&FinishedOperation> =
                     [&instance.failure, &instance.last, &instance.monitor].into_iter().flatten().collect();
                 done.sort_by_key(|done| done.call);
                 done.dedup_by_key(|done| done.call);
@@ -241,7 +241,7 @@ impl Shown<'_> {
         for (node, status) in &self.side.status.nodes {
             for (id, instance) in &status.instances {
                 let Some(done) = &instance.failure else { continue };
-                let Done { call, rc, interval_ms, exec_ms, queue_ms, .. } = done;
+                let FinishedOperation { call, rc, interval_ms, exec_ms, queue_ms, .. } = done;
                 let (node, text, task) = (self.world.name(*node), rc_text(*rc), done.task.word());
                 // Pacemaker and libxml2 both escape the reason.
                 let (reason, at) = (quoted(&escaped(&done.reason)), done.at.utc());
@@ -302,8 +302,8 @@ impl Shown<'_> {
     }
 }
 
-fn operation(xml: &mut String, done: &Done) {
-    let Done { call, rc, interval_ms, exec_ms, queue_ms, .. } = done;
+fn operation(xml: &mut String, done: &FinishedOperation) {
+    let FinishedOperation { call, rc, interval_ms, exec_ms, queue_ms, .. } = done;
     let (task, text, at) = (done.task.word(), rc_text(*rc), ctime(done.at));
     let interval = if *interval_ms > 0 { format!(" interval='{interval_ms}ms'") } else { String::new() };
     let _ = write!(

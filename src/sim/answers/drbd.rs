@@ -2,7 +2,7 @@
 
 use core::fmt::Write as _;
 
-use super::super::replication::{Connection, Data, Disk, Resync, SimCopy};
+use super::super::replication::{SimConnectionState, SimCopy, SimDiskState, SimDrbd, SimResync};
 use super::super::status::Ix;
 use super::super::world::World;
 
@@ -67,7 +67,7 @@ fn of_84(part: &str) -> String {
 }
 
 /// The key fields of the connection of an end.
-fn connection_key(world: &World, disk: &Disk, end: usize) -> String {
+fn connection_key(world: &World, disk: &SimDrbd, end: usize) -> String {
     let name = &disk.spec.name;
     if world.scenario.drbd_84 {
         return format!("name:{name} peer-node-id:0 conn-name:peer");
@@ -76,7 +76,7 @@ fn connection_key(world: &World, disk: &Disk, end: usize) -> String {
 }
 
 /// The replication state on one end.
-fn replication(disk: &Disk, end: usize) -> &'static str {
+fn replication(disk: &SimDrbd, end: usize) -> &'static str {
     let [source, target] = match &disk.resync {
         _ if !disk.connected() => return "Off",
         None => return "Established",
@@ -89,7 +89,7 @@ fn replication(disk: &Disk, end: usize) -> &'static str {
 }
 
 /// Which end paused the resync, as one end reports it.
-fn suspended(disk: &Disk, end: usize) -> &'static str {
+fn suspended(disk: &SimDrbd, end: usize) -> &'static str {
     match (disk.paused[end], disk.paused[1 - end]) {
         (false, false) => "no",
         (true, false) => "user",
@@ -99,11 +99,11 @@ fn suspended(disk: &Disk, end: usize) -> &'static str {
 }
 
 /// Whether an end may be promoted, and its promotion score. The flag is set while DRBD counts the peer as connected.
-fn promotion(disk: &Disk, end: usize, known: bool) -> (bool, u32) {
+fn promotion(disk: &SimDrbd, end: usize, known: bool) -> (bool, u32) {
     let [own, peer] = [&disk.copies[end], &disk.copies[1 - end]];
-    let own_good = own.data == Data::UpToDate;
-    let good = u32::from(own_good) + u32::from(known && peer.data == Data::UpToDate);
-    let score = match (own_good || own.data == Data::Inconsistent, good) {
+    let own_good = own.data == SimDiskState::UpToDate;
+    let good = u32::from(own_good) + u32::from(known && peer.data == SimDiskState::UpToDate);
+    let score = match (own_good || own.data == SimDiskState::Inconsistent, good) {
         (_, 0) => 0,
         (true, good) => 10_000 + 100 * u32::from(own_good) + good,
         (false, good) => good,
@@ -113,11 +113,11 @@ fn promotion(disk: &Disk, end: usize, known: bool) -> (bool, u32) {
 }
 
 /// The data out of sync in KiB, as one end reports it.
-fn out_of_sync(disk: &Disk, end: usize) -> u64 {
+fn out_of_sync(disk: &SimDrbd, end: usize) -> u64 {
     match &disk.resync {
         Some(resync) if disk.connected() && resync.verify => 0,
         Some(resync) if disk.connected() => resync.left,
-        _ if disk.copies[end].connection == Connection::Connected => 0,
+        _ if disk.copies[end].connection == SimConnectionState::Connected => 0,
         _ => disk.copies[end].ahead,
     }
 }
@@ -132,8 +132,8 @@ pub(in super::super) fn proc_drbd(world: &World, node: Ix) -> String {
     for (disk, end) in world.disks.iter().filter_map(|disk| Some((disk, disk.end_up(node)?))) {
         let (own, peer) = (&disk.copies[end], &disk.copies[1 - end]);
         let (state, peer_role, peer_data) = match (own.connection, replication(disk, end)) {
-            (Connection::StandAlone, _) => ("StandAlone", "Unknown", "DUnknown"),
-            (Connection::Connecting, _) => ("WFConnection", "Unknown", "DUnknown"),
+            (SimConnectionState::StandAlone, _) => ("StandAlone", "Unknown", "DUnknown"),
+            (SimConnectionState::Connecting, _) => ("WFConnection", "Unknown", "DUnknown"),
             (_, "Established" | "Off") => ("Connected", role(peer.primary), peer.data.word()),
             (_, state) => (state, role(peer.primary), peer.data.word()),
         };
@@ -146,7 +146,7 @@ pub(in super::super) fn proc_drbd(world: &World, node: Ix) -> String {
              dw:{written} dr:{read} al:8 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:f oos:{missing}"
         );
         let running = disk.resync.as_ref().filter(|resync| !resync.exchanging && disk.connected() && !disk.is_paused());
-        let Some(&Resync { verify, total, left, rate, .. }) = running else { continue };
+        let Some(&SimResync { verify, total, left, rate, .. }) = running else { continue };
         // The kernel counts in steps of 4 MiB: a small resync is shown as further than it is.
         let done = 1000 - (left >> 12) * 1000 / ((total >> 12) + 1);
         let (bar, what) = ("=".repeat(done as usize / 50) + ">", if verify { "verified" } else { "sync'ed" });
@@ -164,10 +164,10 @@ pub(in super::super) fn objects(world: &World, node: Ix) -> Vec<Object> {
     local_disks.flat_map(|(disk, end)| of_disk(world, disk, end)).collect()
 }
 
-fn of_disk(world: &World, disk: &Disk, end: usize) -> Vec<Object> {
+fn of_disk(world: &World, disk: &SimDrbd, end: usize) -> Vec<Object> {
     let (own, peer, spec) = (&disk.copies[end], &disk.copies[1 - end], &disk.spec);
     // A frozen peer counts as connected until the next check of the connection.
-    let known = own.connection == Connection::Connected;
+    let known = own.connection == SimConnectionState::Connected;
     let yes = |flag| if flag { "yes" } else { "no" };
     let (may, score) = promotion(disk, end, known);
     let name = format!("name:{}", spec.name);
@@ -326,7 +326,7 @@ pub(in super::super) fn file(world: &World, node: Ix) -> String {
 }
 
 /// Replaces the placeholders of a text for one end of a disk, the longest first: some begin with another one.
-fn filled(text: &str, world: &World, disk: &Disk, end: usize) -> String {
+fn filled(text: &str, world: &World, disk: &SimDrbd, end: usize) -> String {
     let [own, peer] = [end, 1 - end].map(|end| disk.copies[end].node);
     let address = |node: Ix| world.scenario.node[node].replication.as_str();
     text.replace("OWN_ADDRESS", address(own))
@@ -342,7 +342,7 @@ fn filled(text: &str, world: &World, disk: &Disk, end: usize) -> String {
 }
 
 /// The events2 lines when the kernel calls a helper on this end.
-pub(in super::super) fn helper_lines(world: &World, disk: &Disk, node: Ix, what: &str) -> String {
+pub(in super::super) fn helper_lines(world: &World, disk: &SimDrbd, node: Ix, what: &str) -> String {
     let Some(end) = disk.end_up(node) else { return String::new() };
     let source = disk.resync.as_ref().is_some_and(|resync| resync.source == end);
     let helper = match what {

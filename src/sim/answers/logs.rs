@@ -4,12 +4,12 @@ use core::fmt::Write as _;
 
 use super::super::status::{FenceState, Ix};
 use super::super::world::World;
-use super::Answer;
+use super::ToolOutput;
 use super::crm_mon::rc_text;
 use crate::wire::Stamp;
 
 /// All log lines of the node, oldest first.
-pub(super) fn logs(world: &World, node: Ix, nonce: &str) -> Answer {
+pub(super) fn logs(world: &World, node: Ix, nonce: &str) -> ToolOutput {
     let mut entries: Vec<(Stamp, &str, u8, String)> = Vec::new();
     let node_name = world.name(node);
     for (rsc, instance) in &world.machines[node].lrm {
@@ -51,5 +51,5 @@ pub(super) fn logs(world: &World, node: Ix, nonce: &str) -> Answer {
         );
     }
     let _ = writeln!(out, "@hatui {nonce} bye");
-    Answer::text(out, 60)
+    ToolOutput::text(out, 60)
 }

@@ -11,21 +11,21 @@ mod why;
 
 use std::borrow::Cow;
 
-use super::status::{Ix, Status};
-use super::world::{Side, World};
+use super::status::{CibStatus, Ix};
+use super::world::{SimPartition, World};
 use super::xml::{Element, escaped};
 use crate::wire::Argv;
 
 /// The output of a command, its exit code, and its duration in milliseconds.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Answer {
+pub(super) struct ToolOutput {
     pub(super) out: Vec<u8>,
     pub(super) err: Vec<u8>,
     pub(super) code: u8,
     pub(super) ms: u64,
 }
 
-impl Answer {
+impl ToolOutput {
     pub(super) fn text(out: impl Into<Vec<u8>>, ms: u64) -> Self {
         Self { out: out.into(), ms, ..Self::default() }
     }
@@ -43,13 +43,13 @@ pub(super) const UNITS: &str = "corosync Corosync Cluster Engine, version '3.1.7
      token 1000\n";
 
 /// The partition of a node, if its cluster stack runs.
-pub(super) fn pacemaker(world: &World, node: Ix) -> Option<&Side> {
+pub(super) fn pacemaker(world: &World, node: Ix) -> Option<&SimPartition> {
     world.side_of(node).filter(|_| world.machines[node].pacemaker)
 }
 
 /// The partition that `crm_mon` shows on a node. Until the node has joined a DC, its CIB contains only the
 /// configuration and no node states. While the DC collects the history again, all resources look stopped.
-fn shown_on(world: &World, node: Ix) -> Option<Cow<'_, Side>> {
+fn shown_on(world: &World, node: Ix) -> Option<Cow<'_, SimPartition>> {
     let side = pacemaker(world, node)?;
     if world.machines[node].taken_in {
         let mut shown = Cow::Borrowed(side);
@@ -58,7 +58,7 @@ fn shown_on(world: &World, node: Ix) -> Option<Cow<'_, Side>> {
         }
         return Some(shown);
     }
-    let mut started = Side { dc: None, status: Status::default(), fences: Vec::new(), ..side.clone() };
+    let mut started = SimPartition { dc: None, status: CibStatus::default(), fences: Vec::new(), ..side.clone() };
     for unseen in 0..world.machines.len() {
         started.status.node(unseen).unclean = side.configuration.has_fencing();
     }
@@ -82,7 +82,7 @@ pub(super) fn bare(argv: &Argv) -> (&str, Vec<&str>) {
 }
 
 /// The output of a command on a node at this moment.
-pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> Answer {
+pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> ToolOutput {
     match (program, args) {
         ("crm_mon", _) => crm_mon::answer(world, node, args),
         ("cibadmin", _) => cib::answer(world, node, args),
@@ -90,23 +90,25 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> A
         ("corosync-cfgtool", ["-n", ..]) => corosync::reach(world, node),
         ("corosync-quorumtool", _) => corosync::quorum(world, node),
         ("corosync-cmapctl", _) => corosync::stats(world, node),
-        ("drbdsetup", ["events2", ..]) => Answer::text(drbd::dump(&drbd::objects(world, node)), 4),
-        ("drbdsetup", ["show", ..]) => Answer::text(drbd::in_force(world, node), 4),
-        ("drbdadm", ["dump"]) => Answer::text(drbd::file(world, node), 12),
+        ("drbdsetup", ["events2", ..]) => ToolOutput::text(drbd::dump(&drbd::objects(world, node)), 4),
+        ("drbdsetup", ["show", ..]) => ToolOutput::text(drbd::in_force(world, node), 4),
+        ("drbdadm", ["dump"]) => ToolOutput::text(drbd::file(world, node), 12),
         ("crm_resource", _) if args.contains(&"--why") => why::answer(world, node, args),
         ("timeout", [.., "hatui-logs", nonce]) => logs::logs(world, node, nonce),
         ("timeout", [.., "hatui-copies", nonce, _, name]) => copies::copies(world, node, nonce, name),
         ("sh", [.., "hatui-files", nonce, volume]) => copies::files(world, node, nonce, volume),
         ("lvcreate", [.., "--name", name, "--size", _, _]) => {
-            Answer::text(format!("  Logical volume \"{name}\" created.\n"), 300)
+            ToolOutput::text(format!("  Logical volume \"{name}\" created.\n"), 300)
         }
-        ("crm_node", ["-n"]) if pacemaker(world, node).is_some() => Answer::text(format!("{}\n", world.name(node)), 20),
-        ("crm_node", _) => Answer::error("crm_node: Connection to cluster failed: Connection refused\n", 102, 20),
+        ("crm_node", ["-n"]) if pacemaker(world, node).is_some() => {
+            ToolOutput::text(format!("{}\n", world.name(node)), 20)
+        }
+        ("crm_node", _) => ToolOutput::error("crm_node: Connection to cluster failed: Connection refused\n", 102, 20),
         ("cat", ["/proc/sys/kernel/random/boot_id"]) => {
-            Answer::text(format!("{:032x}\n", world.machines[node].boot), 1)
+            ToolOutput::text(format!("{:032x}\n", world.machines[node].boot), 1)
         }
-        ("true", _) => Answer::text("", 1),
-        _ => Answer::error(format!("env: '{program}': No such file or directory\n"), 127, 1),
+        ("true", _) => ToolOutput::text("", 1),
+        _ => ToolOutput::error(format!("env: '{program}': No such file or directory\n"), 127, 1),
     }
 }
 
@@ -123,7 +125,7 @@ fn document(request: &str, body: &str) -> String {
 }
 
 /// The result document of a Pacemaker tool that failed.
-fn failed(request: &str, code: u8, message: &str, errors: &[&str]) -> Answer {
+fn failed(request: &str, code: u8, message: &str, errors: &[&str]) -> ToolOutput {
     let error = |error: &&str| format!("      <error>{}</error>\n", escaped(error));
     let errors: String = errors.iter().map(error).collect();
     let out = format!(
@@ -131,5 +133,5 @@ fn failed(request: &str, code: u8, message: &str, errors: &[&str]) -> Answer {
          <errors>\n{errors}    </errors>\n  </status>\n</pacemaker-result>\n",
         escaped(request)
     );
-    Answer { out: out.into_bytes(), code, ms: 30, ..Answer::default() }
+    ToolOutput { out: out.into_bytes(), code, ms: 30, ..ToolOutput::default() }
 }

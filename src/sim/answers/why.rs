@@ -1,12 +1,12 @@
 //! `crm_resource --why -r R [-N NODE] --output-as=xml` of Pacemaker 2.1.5.
 
 use super::super::edit::value;
-use super::super::status::{Ix, Role};
+use super::super::status::{Ix, SimRole};
 use super::super::world::World;
-use super::{Answer, document, failed, pacemaker};
+use super::{ToolOutput, document, failed, pacemaker};
 
 /// The reasons that this tool reports for a running or stopped resource.
-pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> Answer {
+pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> ToolOutput {
     let request = format!("crm_resource {}", args.join(" "));
     let Some(side) = pacemaker(world, node) else {
         let error = "crm_resource: Could not connect to the CIB: Transport endpoint is not connected\n\
@@ -19,7 +19,7 @@ pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> Answer {
         let error = format!("crm_resource: Resource '{rsc}' not found\nError performing operation: No such object");
         return failed(&request, 105, "No such object", &[&error]);
     };
-    let runs = |place: &&Ix| top.members().any(|member| side.status.role(member.id(), **place) != Role::Stopped);
+    let runs = |place: &&Ix| top.members().any(|member| side.status.role(member.id(), **place) != SimRole::Stopped);
     let mut active_nodes = side.status.nodes.keys().filter(runs);
     let reason = match value(args, &["-N", "--node"]) {
         Some(name) if active_nodes.any(|place| world.name(*place) == name) => format!(" running_on='{name}'"),
@@ -29,5 +29,5 @@ pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> Answer {
     let stopped = if top.is_disabled() { " remain_stopped='true'" } else { "" };
     let unmanaged = if top.pair("is-managed") == Some("false") { " unmanaged='true'" } else { "" };
     let body = format!("<reason{reason}><check id='{}'{stopped}{unmanaged}/></reason>", top.id());
-    Answer::text(document(&request, &body), 24)
+    ToolOutput::text(document(&request, &body), 24)
 }

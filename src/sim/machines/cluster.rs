@@ -4,8 +4,8 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::config::Section;
-use super::machine::{COROSYNC, Machine};
+use super::config::ConfigSection;
+use super::machine::{COROSYNC, SimMachine};
 use super::{CommandOutput, SimulatedMachines};
 use crate::sim::xml::Element;
 use crate::wire::Stamp;
@@ -34,15 +34,15 @@ pub(super) struct Ring {
     has_seen_all: bool,
 }
 
-impl Machine {
+impl SimMachine {
     /// Starts Corosync, unless its configuration is wrong.
     fn start_corosync(&mut self, now: Stamp) -> Result<(), String> {
         let text = self.text(COROSYNC).to_owned();
-        let file = Section::parse(&text, '\n').ok_or("parse error in config: missing closing brace")?;
+        let file = ConfigSection::parse(&text, '\n').ok_or("parse error in config: missing closing brace")?;
         let is_own = |address: IpAddr| {
             address == self.address || address.is_loopback() || self.more_addresses.contains(&address)
         };
-        let nodes: Vec<&Section> = file.all("nodelist").flat_map(|list| list.all("node")).collect();
+        let nodes: Vec<&ConfigSection> = file.all("nodelist").flat_map(|list| list.all("node")).collect();
         let node = nodes.iter().find(|node| node.get("ring0_addr").parse().is_ok_and(is_own));
         let node = node.ok_or("No valid name found for local host")?;
         let totem = file.all("totem").next().ok_or("No totem section")?;

@@ -2,13 +2,13 @@
 
 /// A section: its values, and the sections in it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct Section {
+pub(super) struct ConfigSection {
     pub(super) name: String,
     values: Vec<(String, String)>,
     sections: Vec<Self>,
 }
 
-impl Section {
+impl ConfigSection {
     /// Reads a file in which `end` ends a value: a line feed for Corosync, `;` for DRBD. `None`: a brace is missing.
     pub(super) fn parse(text: &str, end: char) -> Option<Self> {
         let mut open = vec![Self::default()];
@@ -73,15 +73,15 @@ mod tests {
     #[test]
     fn both_formats_are_read() {
         let corosync = "totem {\n\tversion: 2 # the only one\n}\nnodelist {\n\tnode {\n\t\tname: n1\n\t}\n\tnode {\n\t\tname: n2\n\t}\n}\n";
-        let file = Section::parse(corosync, '\n').unwrap();
+        let file = ConfigSection::parse(corosync, '\n').unwrap();
         assert_eq!(file.all("totem").next().unwrap().get("version"), "2");
         let nodes: Vec<_> =
             file.all("nodelist").flat_map(|list| list.all("node")).map(|node| node.get("name")).collect();
         assert_eq!(nodes, ["n1", "n2"]);
         let drbd = "resource store { net { protocol C; }\n on n1 { volume 0 { device \"/dev/drbd0\"; }\n address 10.0.0.1:7788;\n } }";
-        let file = Section::parse(drbd, ';').unwrap();
+        let file = ConfigSection::parse(drbd, ';').unwrap();
         let host = file.all("resource store").next().unwrap().all("on n1").next().unwrap();
         assert_eq!((host.find("device"), host.get("address")), (Some("/dev/drbd0"), "10.0.0.1:7788"));
-        assert_eq!(Section::parse("a { b 1;", ';'), None);
+        assert_eq!(ConfigSection::parse("a { b 1;", ';'), None);
     }
 }

@@ -1,11 +1,11 @@
 //! Optional parts of a cluster: a qdevice, SBD, a DRBD module from source.
 
-use super::machine::Machine;
+use super::machine::SimMachine;
 use super::{CommandOutput, SimulatedMachines};
 
 const CLIENT: &str = "/etc/corosync/qdevice/net/nssdb";
 
-impl Machine {
+impl SimMachine {
     /// `corosync-qdevice-net-certutil` and `corosync-qnetd-certutil`. A certificate fits only the request that it was made for.
     pub(super) fn certutil(&mut self, args: &[&str]) -> CommandOutput {
         let (database, request) = (format!("{CLIENT}/cert9.db"), format!("{CLIENT}/qdevice-net-node.crq"));

@@ -5,21 +5,21 @@ use std::collections::BTreeMap;
 
 use roxmltree::{Document, Node};
 
-use super::machine::{Disk, Machine, Power};
+use super::machine::{Power, SimDisk, SimMachine};
 use super::{CommandOutput, SimulatedMachines};
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct Host {
+pub(super) struct SimHost {
     /// The addresses that machines get at their first boot.
     pub(super) addresses: BTreeMap<String, IpAddr>,
-    pub(super) volumes: BTreeMap<String, Volume>,
-    pub(super) domains: BTreeMap<String, Domain>,
+    pub(super) volumes: BTreeMap<String, PoolVolume>,
+    pub(super) domains: BTreeMap<String, SimDomain>,
     /// The keys that may fence, by node.
     pub(super) keys: BTreeMap<String, String>,
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Volume {
+pub(super) struct PoolVolume {
     pub(super) size: u64,
     /// Whether its content was uploaded.
     is_written: bool,
@@ -27,7 +27,7 @@ pub(super) struct Volume {
     is_new: bool,
 }
 
-impl Volume {
+impl PoolVolume {
     pub(super) fn new(size: u64) -> Self {
         Self { size, is_written: false, is_new: true }
     }
@@ -35,7 +35,7 @@ impl Volume {
 
 /// The description of a machine.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Domain {
+pub(super) struct SimDomain {
     uuid: String,
     /// The cluster that the machine was created for; empty: hatui did not create it.
     pub(super) cluster: String,
@@ -50,7 +50,7 @@ fn text(document: &Document<'_>, name: &str) -> String {
     found.and_then(|node| node.text()).unwrap_or_default().trim().to_owned()
 }
 
-impl Domain {
+impl SimDomain {
     fn of(document: &Document<'_>) -> Self {
         let own = document.descendants().find(|node| node.has_attribute("host-key"));
         let own = |name: &str| own.and_then(|node| node.attribute(name)).unwrap_or_default().to_owned();
@@ -66,7 +66,7 @@ impl Domain {
     }
 }
 
-impl Host {
+impl SimHost {
     /// Attaches or enlarges a disk. Returns its serial number and size.
     fn change_disk(&mut self, verb: &str, args: &[&str]) -> Option<(String, u64)> {
         let disks = &mut self.domains.get_mut(*args.first()?)?.disks;
@@ -166,7 +166,7 @@ impl SimulatedMachines {
             },
             ("define", [_]) => {
                 let Ok(document) = Document::parse(input) else { return failed("(domain_definition)".to_owned()) };
-                let (name, domain) = (text(&document, "name"), Domain::of(&document));
+                let (name, domain) = (text(&document, "name"), SimDomain::of(&document));
                 let old = host.domains.get(&name);
                 if old.is_some_and(|old| old.uuid != domain.uuid) {
                     return failed(format!("operation failed: domain '{name}' already exists with another uuid"));
@@ -192,7 +192,7 @@ impl SimulatedMachines {
     }
 
     /// Starts, destroys or undefines a virtual machine of a host.
-    fn control(&mut self, host: usize, verb: &str, name: &str, domain: &Domain) -> CommandOutput {
+    fn control(&mut self, host: usize, verb: &str, name: &str, domain: &SimDomain) -> CommandOutput {
         if domain.cluster.is_empty() {
             self.breach(4, format!("`virsh {verb} {name}`: a machine of someone else"));
         }
@@ -219,7 +219,7 @@ impl SimulatedMachines {
         }
     }
 
-    fn start_domain(&mut self, host: usize, name: &str, domain: &Domain, known: Option<usize>) -> CommandOutput {
+    fn start_domain(&mut self, host: usize, name: &str, domain: &SimDomain, known: Option<usize>) -> CommandOutput {
         let Some(host) = self.hosts.get_mut(&host) else { return CommandOutput::failed(1, "") };
         if let Some([_, gone, _]) = domain.disks.iter().find(|[_, volume, _]| !host.volumes.contains_key(volume)) {
             let why = format!("no storage vol with matching name '{gone}'");
@@ -235,12 +235,12 @@ impl SimulatedMachines {
         let is_new = known.is_none() || volume("vda").is_some_and(|(volume, _)| volume.is_new);
         if is_new {
             let address = host.addresses.get(name).copied().unwrap_or(IpAddr::from([0, 0, 0, 0]));
-            let mut machine = Machine::new(name, address, self.now);
+            let mut machine = SimMachine::new(name, address, self.now);
             machine.power = Power::Off;
             for (data, [device, _, serial]) in
                 domain.disks.iter().filter(|[.., serial]| !serial.is_empty()).filter_map(|[device, ..]| volume(device))
             {
-                machine.disks.push(Disk::new(&format!("/dev/{device}"), serial, data.size));
+                machine.disks.push(SimDisk::new(&format!("/dev/{device}"), serial, data.size));
             }
             // Without its cloud-init seed, the machine has no address and no key.
             if volume("vdz").is_some_and(|(seed, _)| seed.is_written) {
@@ -265,13 +265,13 @@ impl SimulatedMachines {
     }
 }
 
-fn create(host: &mut Host, name: &str, size: &str) -> CommandOutput {
+fn create(host: &mut SimHost, name: &str, size: &str) -> CommandOutput {
     if host.volumes.contains_key(name) {
         return CommandOutput::failed(
             1,
             format!("error: Failed to create vol {name}\nerror: storage volume '{name}' exists already\n"),
         );
     }
-    host.volumes.insert(name.to_owned(), Volume::new(size.parse().unwrap_or_default()));
+    host.volumes.insert(name.to_owned(), PoolVolume::new(size.parse().unwrap_or_default()));
     CommandOutput::fine(format!("Vol {name} created\n"), 1)
 }

@@ -6,11 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use sha2::{Digest as _, Sha256};
 
 use super::cluster::Ring;
-use super::config::Section;
+use super::config::ConfigSection;
 use super::packages;
-use super::replica::{Data, Up};
-use super::step::Late;
-use super::{Before, Mishap, Past};
+use super::replica::{ActiveResource, CopyData};
+use super::step::DetachedStep;
+use super::{InitialMachine, PriorCluster, StepFault};
 use crate::sim::xml::Element;
 use crate::wire::Stamp;
 
@@ -34,7 +34,7 @@ pub(super) enum Power {
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct Machine {
+pub(super) struct SimMachine {
     pub(super) name: String,
     pub(super) address: IpAddr,
     pub(super) more_addresses: BTreeSet<IpAddr>,
@@ -52,39 +52,39 @@ pub(super) struct Machine {
     pub(super) is_broken: bool,
     /// Whether its system disk is full.
     pub(super) is_full: bool,
-    pub(super) units: BTreeMap<String, Unit>,
-    pub(super) files: BTreeMap<String, File>,
+    pub(super) units: BTreeMap<String, SimUnit>,
+    pub(super) files: BTreeMap<String, SimFile>,
     /// `/etc/hatui/files`: the sums of the files that hatui wrote.
     pub(super) record: BTreeMap<String, String>,
     pub(super) folders: BTreeSet<String>,
-    pub(super) disks: Vec<Disk>,
+    pub(super) disks: Vec<SimDisk>,
     pub(super) ring: Option<Ring>,
     /// Pacemaker's configuration on its system disk.
     pub(super) cib: Option<Element>,
-    pub(super) replicas: BTreeMap<String, Up>,
+    pub(super) replicas: BTreeMap<String, ActiveResource>,
     /// A step that keeps running after its connection was lost.
-    pub(super) late: Option<Late>,
+    pub(super) late: Option<DetachedStep>,
     /// The fault to inject during the next step.
-    pub(super) mishap: Option<Mishap>,
+    pub(super) mishap: Option<StepFault>,
     /// Whether the machine had a cluster that hatui did not create.
     pub(super) is_foreign: bool,
 }
 
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Unit {
+pub(super) struct SimUnit {
     pub(super) is_enabled: bool,
     /// When it was started.
     pub(super) since: Option<Stamp>,
 }
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct File {
+pub(super) struct SimFile {
     pub(super) content: Vec<u8>,
     pub(super) mode: u32,
 }
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct Disk {
+pub(super) struct SimDisk {
     pub(super) path: String,
     pub(super) link: String,
     pub(super) serial: String,
@@ -97,10 +97,10 @@ pub(super) struct Disk {
     /// The mount points of the disk, or the devices on it.
     pub(super) used: Vec<String>,
     /// The copy of a replicated volume, with DRBD's metadata.
-    pub(super) data: Option<Data>,
+    pub(super) data: Option<CopyData>,
 }
 
-impl Disk {
+impl SimDisk {
     /// A disk as virtio shows it.
     pub(super) fn new(path: &str, serial: &str, size: u64) -> Self {
         let link = format!("/dev/disk/by-id/virtio-{serial}");
@@ -143,7 +143,7 @@ impl Disk {
     }
 }
 
-impl Machine {
+impl SimMachine {
     /// A machine with a fresh system, switched on long ago.
     pub(super) fn new(name: &str, address: IpAddr, on: Stamp) -> Self {
         let hosts = format!("127.0.0.1 localhost\n127.0.1.1 {name}\n");
@@ -164,7 +164,7 @@ impl Machine {
             files: BTreeMap::new(),
             record: BTreeMap::new(),
             folders: BTreeSet::new(),
-            disks: Disk::system(20 << 30).into(),
+            disks: SimDisk::system(20 << 30).into(),
             ring: None,
             cib: None,
             replicas: BTreeMap::new(),
@@ -173,24 +173,24 @@ impl Machine {
             is_foreign: false,
         };
         machine.put("/etc/hosts", 0o644, hosts.as_bytes());
-        machine.units.insert("ssh.service".to_owned(), Unit { is_enabled: true, since: Some(on) });
+        machine.units.insert("ssh.service".to_owned(), SimUnit { is_enabled: true, since: Some(on) });
         machine
     }
 
     /// Creates a machine from its initial description.
-    pub(super) fn of(before: &Before, on: Stamp) -> Self {
+    pub(super) fn of(before: &InitialMachine, on: Stamp) -> Self {
         let mut machine = Self::new(&before.name, before.address, on);
         machine.bmc.clone_from(&before.bmc);
-        let mut disk = Disk::new("/dev/vdb", &format!("data-{}", before.name), before.disk);
+        let mut disk = SimDisk::new("/dev/vdb", &format!("data-{}", before.name), before.disk);
         disk.signatures.clone_from(&before.signatures);
         machine.disks.push(disk);
         for package in &before.packages {
             machine.install(package);
         }
-        if before.past != Past::None {
+        if before.past != PriorCluster::None {
             machine.install("pacemaker");
         }
-        if before.past == Past::Foreign {
+        if before.past == PriorCluster::Foreign {
             machine.is_foreign = true;
             let own = DEFAULT_COROSYNC.replace("127.0.0.1", &before.address.to_string());
             machine.put(COROSYNC, 0o644, own.replace("debian", "payroll").replace("node1", &before.name).as_bytes());
@@ -200,7 +200,7 @@ impl Machine {
 
     /// Writes a file.
     pub(super) fn put(&mut self, path: &str, mode: u32, content: &[u8]) {
-        self.files.insert(path.to_owned(), File { content: content.to_vec(), mode });
+        self.files.insert(path.to_owned(), SimFile { content: content.to_vec(), mode });
     }
 
     /// The text of a file; empty if it is missing.
@@ -216,8 +216,10 @@ impl Machine {
         }
         if self.packages.insert(package.to_owned()) {
             for unit in known.units {
-                self.units
-                    .insert(format!("{unit}.service"), Unit { is_enabled: *unit != "corosync-qdevice", since: None });
+                self.units.insert(
+                    format!("{unit}.service"),
+                    SimUnit { is_enabled: *unit != "corosync-qdevice", since: None },
+                );
             }
             if package == "drbd-dkms" {
                 "9.2.12".clone_into(&mut self.built);
@@ -242,9 +244,9 @@ impl Machine {
     }
 
     /// The configuration of a DRBD resource, and its section for this machine.
-    pub(super) fn resource(&self, name: &str) -> Option<(Section, Section)> {
+    pub(super) fn resource(&self, name: &str) -> Option<(ConfigSection, ConfigSection)> {
         let files = self.files.keys().filter(|path| is_resource(path));
-        let mut parsed = files.filter_map(|path| Section::parse(self.text(path), ';'));
+        let mut parsed = files.filter_map(|path| ConfigSection::parse(self.text(path), ';'));
         let resource = parsed.find_map(|file| file.all(&format!("resource {name}")).next().cloned())?;
         let host = resource.all(&format!("on {}", self.name)).next().cloned()?;
         Some((resource, host))
@@ -272,7 +274,7 @@ impl Machine {
     }
 
     /// The copy of a DRBD resource on this machine.
-    pub(super) fn data(&self, name: &str) -> Option<&Data> {
+    pub(super) fn data(&self, name: &str) -> Option<&CopyData> {
         self.disks.get(self.backing(name)?.0)?.data.as_ref()
     }
 

@@ -25,8 +25,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::xml::Element;
 use crate::wire::{Argv, Exit, Stamp};
-use host::{Host, Volume};
-use machine::{Disk, Machine, Power};
+use host::{PoolVolume, SimHost};
+use machine::{Power, SimDisk, SimMachine};
+
+pub use crate::compat::sim_machines::*;
 
 /// The name of the local libvirt host.
 pub const HOST: &str = "libvirt";
@@ -39,7 +41,7 @@ const BOOT: Duration = Duration::from_secs(30);
 
 /// A machine before provisioning: Debian 12 with an empty system and one data disk.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Before {
+pub struct InitialMachine {
     /// The host name. Commands are sent to this name.
     pub name: String,
     /// Its address.
@@ -53,12 +55,12 @@ pub struct Before {
     /// The packages that are installed; their daemons do not run.
     pub packages: Vec<String>,
     /// The cluster that runs there.
-    pub past: Past,
+    pub past: PriorCluster,
 }
 
 /// The cluster on a machine before provisioning.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Past {
+pub enum PriorCluster {
     /// None.
     None,
     /// The cluster of one node that Debian's packages start. It counts as none.
@@ -69,9 +71,9 @@ pub enum Past {
 
 /// A fault during a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Mishap {
+pub enum StepFault {
     /// The machine loses power, and stays off.
-    PowerCut(Done),
+    PowerCut(StepCompletion),
     /// The connection is lost, and the step keeps running.
     ConnectionLost,
     /// The command fails without effect.
@@ -84,7 +86,7 @@ pub enum Mishap {
 
 /// How much of a step was done.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Done {
+pub enum StepCompletion {
     /// Nothing.
     No,
     /// The first part, where a command has parts.
@@ -95,7 +97,7 @@ pub enum Done {
 
 /// A broken law of provisioning.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Breach {
+pub struct Violation {
     /// The law: 4 or 5.
     pub law: u8,
     /// What was done, and where.
@@ -130,8 +132,8 @@ pub struct SimulatedMachines {
     now: Stamp,
     last_duration: Duration,
     /// The machines that are libvirt hosts, by their index.
-    hosts: BTreeMap<usize, Host>,
-    machines: Vec<Machine>,
+    hosts: BTreeMap<usize, SimHost>,
+    machines: Vec<SimMachine>,
     /// The machine that runs the service of each volume, and the reason if a service does not run.
     active: BTreeMap<String, usize>,
     idle: String,
@@ -143,7 +145,7 @@ pub struct SimulatedMachines {
     is_erasing: bool,
     /// The disks that may be erased, as machine and path.
     confirmed: BTreeSet<(String, String)>,
-    breaches: Vec<Breach>,
+    breaches: Vec<Violation>,
 }
 
 impl SimulatedMachines {
@@ -164,14 +166,14 @@ impl SimulatedMachines {
     }
 
     /// Creates existing machines with an uptime of one day.
-    pub fn new(machines: &[Before], now: Stamp) -> Self {
+    pub fn new(machines: &[InitialMachine], now: Stamp) -> Self {
         let since = now.before(Duration::from_hours(24));
         let mut world =
-            Self { machines: machines.iter().map(|one| Machine::of(one, since)).collect(), ..Self::empty(since) };
-        for (at, _) in machines.iter().enumerate().filter(|(_, one)| one.past != Past::None) {
+            Self { machines: machines.iter().map(|one| SimMachine::of(one, since)).collect(), ..Self::empty(since) };
+        for (at, _) in machines.iter().enumerate().filter(|(_, one)| one.past != PriorCluster::None) {
             // A default configuration always starts.
             let _ = world.start_unit(at, "pacemaker.service");
-            if machines[at].past == Past::Foreign
+            if machines[at].past == PriorCluster::Foreign
                 && let Some(cib) = &mut world.machines[at].cib
             {
                 let resource =
@@ -188,11 +190,11 @@ impl SimulatedMachines {
     /// are made.
     pub fn with_hosts(names: &[&str], image: &str, addresses: BTreeMap<String, IpAddr>, now: Stamp) -> Self {
         let since = now.before(Duration::from_hours(24));
-        let volumes = BTreeMap::from([(image.to_owned(), Volume::new(3 << 30))]);
-        let host = Host { addresses, volumes, ..Host::default() };
+        let volumes = BTreeMap::from([(image.to_owned(), PoolVolume::new(3 << 30))]);
+        let host = SimHost { addresses, volumes, ..SimHost::default() };
         let mut world = Self::empty(now);
         for (name, number) in names.iter().zip(1..=u8::MAX) {
-            let mut machine = Machine::new(name, IpAddr::from([192, 168, 122, number]), since);
+            let mut machine = SimMachine::new(name, IpAddr::from([192, 168, 122, number]), since);
             machine.packages.extend(["virtinst", "cpio"].map(str::to_owned));
             world.hosts.insert(world.machines.len(), host.clone());
             world.machines.push(machine);
@@ -246,7 +248,7 @@ impl SimulatedMachines {
     }
 
     /// Injects a fault into the next step on a machine.
-    pub fn prepare(&mut self, place: &str, mishap: Mishap) {
+    pub fn prepare(&mut self, place: &str, mishap: StepFault) {
         if let Some(machine) = self.machines.iter_mut().find(|machine| machine.name == place) {
             machine.mishap = Some(mishap);
         }
@@ -275,7 +277,7 @@ impl SimulatedMachines {
         let Some(disk) = self.machines[at].disk("/dev/vdb").filter(|_| is_spare) else { return false };
         self.power_off(at);
         let disk = &mut self.machines[at].disks[disk];
-        *disk = Disk::new("/dev/vdb", &format!("{}-new", disk.serial), disk.size);
+        *disk = SimDisk::new("/dev/vdb", &format!("{}-new", disk.serial), disk.size);
         self.power_on(at);
         true
     }
@@ -289,7 +291,7 @@ impl SimulatedMachines {
             } else {
                 let path =
                     ('b'..='z').map(|letter| format!("/dev/vd{letter}")).find(|path| machine.disk(path).is_none());
-                machine.disks.push(Disk::new(&path.unwrap_or_default(), serial, size));
+                machine.disks.push(SimDisk::new(&path.unwrap_or_default(), serial, size));
             }
         }
     }
@@ -353,13 +355,13 @@ impl SimulatedMachines {
     }
 
     /// The broken laws.
-    pub fn breaches(&self) -> &[Breach] {
+    pub fn breaches(&self) -> &[Violation] {
         &self.breaches
     }
 
     /// Notes a broken law, once.
     fn breach(&mut self, law: u8, what: String) {
-        let breach = Breach { law, what };
+        let breach = Violation { law, what };
         if !self.breaches.contains(&breach) {
             self.breaches.push(breach);
         }
@@ -379,8 +381,8 @@ impl SimulatedMachines {
         self.acknowledged.values().all(|writes| {
             // Files from before the cluster are the write 0.
             let is_untouched =
-                |disk: &Disk| disk.filled > 0 && !disk.signatures.is_empty() && writes.last() == Some(&0);
-            let has = |data: &replica::Data| (data.is_complete || data.is_new) && data.writes.is_superset(writes);
+                |disk: &SimDisk| disk.filled > 0 && !disk.signatures.is_empty() && writes.last() == Some(&0);
+            let has = |data: &replica::CopyData| (data.is_complete || data.is_new) && data.writes.is_superset(writes);
             disks.iter().any(|disk| is_untouched(disk) || disk.data.as_ref().is_some_and(has))
         })
     }

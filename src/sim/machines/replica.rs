@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::machine::{Machine, NO_DISK};
+use super::machine::{NO_DISK, SimMachine};
 use super::{CommandOutput, SimulatedMachines};
 use crate::wire::Stamp;
 
@@ -13,7 +13,7 @@ const RESYNC: Duration = Duration::from_secs(20);
 
 /// One copy of a volume: DRBD's metadata, and what was written.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct Data {
+pub(super) struct CopyData {
     /// Whether its metadata was just created, and it never had data.
     pub(super) is_new: bool,
     /// Whether DRBD takes it for a complete copy. Otherwise it is Inconsistent.
@@ -31,7 +31,7 @@ pub(super) struct Data {
     pub(super) filled: u64,
 }
 
-impl Data {
+impl CopyData {
     /// Whether it has everything that another copy has.
     fn covers(&self, other: &Self) -> bool {
         self.writes.is_superset(&other.writes) && (self.filesystem.is_some() || other.filesystem.is_none())
@@ -40,7 +40,7 @@ impl Data {
 
 /// A resource that is up, with the configuration that it read then.
 #[derive(Debug, Clone)]
-pub(super) struct Up {
+pub(super) struct ActiveResource {
     since: Stamp,
     /// The addresses of its nodes, by name.
     hosts: BTreeMap<String, String>,
@@ -51,13 +51,13 @@ pub(super) struct Up {
     is_alone: bool,
 }
 
-impl Machine {
+impl SimMachine {
     /// The copy of a resource that is up.
-    pub(super) fn copy(&self, name: &str) -> Option<&Data> {
+    pub(super) fn copy(&self, name: &str) -> Option<&CopyData> {
         self.disks.get(self.replicas.get(name)?.disk)?.data.as_ref()
     }
 
-    pub(super) fn copy_mut(&mut self, name: &str) -> Option<&mut Data> {
+    pub(super) fn copy_mut(&mut self, name: &str) -> Option<&mut CopyData> {
         self.disks.get_mut(self.replicas.get(name)?.disk)?.data.as_mut()
     }
 
@@ -76,7 +76,7 @@ impl SimulatedMachines {
     /// The other machines that a resource is connected to.
     pub(super) fn peers(&self, at: usize, name: &str) -> Vec<usize> {
         let Some(own) = self.machines[at].replicas.get(name) else { return Vec::new() };
-        let is_ready = |up: &Up| !up.is_alone && self.now >= up.since + CONNECT;
+        let is_ready = |up: &ActiveResource| !up.is_alone && self.now >= up.since + CONNECT;
         (0..self.machines.len())
             .filter(|other| {
                 let names = [at, *other].map(|at| &self.machines[at].name);
@@ -93,7 +93,7 @@ impl SimulatedMachines {
     }
 
     /// Changes a copy, and those that are connected to it.
-    pub(super) fn replicate(&mut self, at: usize, name: &str, change: impl Fn(&mut Data)) {
+    pub(super) fn replicate(&mut self, at: usize, name: &str, change: impl Fn(&mut CopyData)) {
         for at in self.peers(at, name).into_iter().chain([at]) {
             self.machines[at].copy_mut(name).into_iter().for_each(&change);
         }
@@ -167,7 +167,7 @@ impl SimulatedMachines {
                     let since = |at: usize| self.machines[at].replicas.get(&name).map(|up| up.since);
                     let is_done = since(at).max(since(peer)).is_some_and(|began| self.now >= began + RESYNC);
                     if is_done && let Some(data) = self.machines[peer].copy_mut(&name) {
-                        *data = Data { end: data.end, is_nine: data.is_nine, ..own };
+                        *data = CopyData { end: data.end, is_nine: data.is_nine, ..own };
                     }
                 } else if !other.covers(own) {
                     for at in [at, peer] {
@@ -264,7 +264,7 @@ impl SimulatedMachines {
         let uuid = disk.data.as_ref().map_or(0, |data| data.uuid);
         let filesystem = disk.data.take().and_then(|data| data.filesystem).or(imported);
         disk.data =
-            Some(Data { is_new: true, is_complete: false, filesystem, uuid, writes, is_nine, end, size, filled });
+            Some(CopyData { is_new: true, is_complete: false, filesystem, uuid, writes, is_nine, end, size, filled });
         CommandOutput::fine(
             "initializing activity log\nWriting meta data...\nNew drbd meta data block successfully created.\n",
             2,
@@ -301,7 +301,7 @@ impl SimulatedMachines {
             // drbdadm moves the metadata on a disk that has grown.
             data.end = disk.size;
         }
-        let up = Up { since: self.now, hosts, disk, device, is_primary: false, is_alone: false };
+        let up = ActiveResource { since: self.now, hosts, disk, device, is_primary: false, is_alone: false };
         self.machines[at].replicas.insert(name.to_owned(), up);
         CommandOutput::fine("", 1)
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::replica::Data;
+use super::replica::CopyData;
 use super::{CommandOutput, SimulatedMachines};
 use crate::sim::xml::Element;
 
@@ -221,7 +221,7 @@ impl SimulatedMachines {
     }
 
     /// Whether DRBD accepts a promotion. With the fencing handlers, an older copy is outdated and cannot be promoted.
-    fn may_promote(&self, at: usize, name: &str, data: &Data) -> bool {
+    fn may_promote(&self, at: usize, name: &str, data: &CopyData) -> bool {
         let text = self.machines[at].text(&format!("/etc/drbd.d/{name}.res"));
         let is_fenced = text.contains("resource-and-stonith") && text.contains("crm-fence-peer");
         let has_votes = text.contains("majority");

@@ -5,7 +5,7 @@ use core::time::Duration;
 
 use super::machine::{Power, sum};
 use super::tools::plain;
-use super::{CommandOutput, Done, Mishap, SimulatedMachines, packages};
+use super::{CommandOutput, SimulatedMachines, StepCompletion, StepFault, packages};
 use crate::wire::{Exit, Stamp};
 
 /// How long a step keeps running after its connection was lost.
@@ -13,7 +13,7 @@ const LATE: Duration = Duration::from_secs(30);
 
 /// A step that keeps running without a connection.
 #[derive(Debug, Clone)]
-pub(super) struct Late {
+pub(super) struct DetachedStep {
     pub(super) args: Vec<String>,
     input: Vec<u8>,
     until: Stamp,
@@ -32,26 +32,26 @@ impl SimulatedMachines {
         let command = args.get(1..).unwrap_or_default();
         let lost = (Exit::Lost, CommandOutput::default());
         match self.machines[at].mishap.take() {
-            Some(Mishap::PowerCut(done)) => {
+            Some(StepFault::PowerCut(done)) => {
                 match done {
-                    Done::No => {}
-                    Done::Half => self.half(at, command),
-                    Done::Yes => drop(self.verb(at, command, input)),
+                    StepCompletion::No => {}
+                    StepCompletion::Half => self.half(at, command),
+                    StepCompletion::Yes => drop(self.verb(at, command, input)),
                 }
                 self.power_off(at);
                 return lost;
             }
-            Some(Mishap::ConnectionLost) => {
-                let late = Late { args: args.to_vec(), input: input.to_vec(), until: self.now + LATE };
+            Some(StepFault::ConnectionLost) => {
+                let late = DetachedStep { args: args.to_vec(), input: input.to_vec(), until: self.now + LATE };
                 self.machines[at].late = Some(late);
                 return lost;
             }
-            Some(Mishap::Fails) => return (Exit::Code(1), CommandOutput::failed(1, "Killed\n")),
-            Some(Mishap::Hangs) => {
+            Some(StepFault::Fails) => return (Exit::Code(1), CommandOutput::failed(1, "Killed\n")),
+            Some(StepFault::Hangs) => {
                 self.machines[at].power = Power::Hung;
                 return (Exit::TimedOut, CommandOutput::default());
             }
-            Some(Mishap::FullDisk) => self.machines[at].is_full = true,
+            Some(StepFault::FullDisk) => self.machines[at].is_full = true,
             None => {}
         }
         let output = self.verb(at, command, input);

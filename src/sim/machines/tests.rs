@@ -26,19 +26,19 @@ const SERVICE: &str = r#"<configuration><resources>
     <rsc_colocation id="x" rsc="g" with-rsc="c" with-rsc-role="Promoted"/>
     <rsc_order id="y" first="c" first-action="promote" then="g"/></constraints></configuration>"#;
 
-fn bare(at: u8) -> Before {
-    Before {
+fn bare(at: u8) -> InitialMachine {
+    InitialMachine {
         name: NAMES[usize::from(at)].to_owned(),
         address: IpAddr::from([10, 0, 0, at + 1]),
         bmc: format!("10.0.1.{}", at + 1),
         disk: 4 << 30,
         signatures: Vec::new(),
         packages: Vec::new(),
-        past: Past::None,
+        past: PriorCluster::None,
     }
 }
 
-fn two(change: impl FnOnce(&mut [Before; 2])) -> SimulatedMachines {
+fn two(change: impl FnOnce(&mut [InitialMachine; 2])) -> SimulatedMachines {
     let mut machines = [bare(0), bare(1)];
     change(&mut machines);
     SimulatedMachines::new(&machines, Stamp::from_secs(1_800_000_000))
@@ -195,7 +195,7 @@ fn what_is_missing_is_refused() {
 
 #[test]
 fn a_default_cluster_leaves_its_node_behind() {
-    let mut world = two(|machines| machines[0].past = Past::Default);
+    let mut world = two(|machines| machines[0].past = PriorCluster::Default);
     start_with_old_node(&mut world);
     assert_eq!(world.idle, "node1 is UNCLEAN and cannot be fenced");
     done(&mut world, 0, "run crm_node --remove node1 --force", "");
@@ -220,7 +220,7 @@ fn start_with_old_node(world: &mut SimulatedMachines) {
 #[test]
 fn a_step_goes_on_without_its_connection() {
     let mut world = two(|_| {});
-    world.prepare("n1", Mishap::ConnectionLost);
+    world.prepare("n1", StepFault::ConnectionLost);
     assert_eq!(step(&mut world, 0, "install corosync", "").0, Exit::Lost);
     assert_eq!(step(&mut world, 0, "run true", "").0, Exit::Code(75));
     world.pass(Duration::from_mins(1));
@@ -230,7 +230,7 @@ fn a_step_goes_on_without_its_connection() {
 #[test]
 fn a_power_cut_can_leave_half_an_installation() {
     let mut world = two(|_| {});
-    world.prepare("n1", Mishap::PowerCut(Done::Half));
+    world.prepare("n1", StepFault::PowerCut(StepCompletion::Half));
     assert_eq!(step(&mut world, 0, "install corosync drbd-utils", "").0, Exit::Lost);
     assert!(matches!(step(&mut world, 0, "run true", "").0, Exit::NotStarted(_)));
     world.repair("n1");

@@ -2,10 +2,10 @@
 
 use core::cmp::Ordering;
 
-use super::cluster::{Cluster, INFINITY, NoQuorum, NodeIx, Role, RscIx, add, score};
+use super::cluster::{INFINITY, NoQuorum, NodeIx, RscIx, SimRole, WorkingSet, add, score};
 use super::place::Merge;
 
-impl Cluster {
+impl WorkingSet {
     pub(super) fn assign_clone(&mut self, clone: RscIx) {
         let one = &mut self.rscs[clone];
         if one.settled || one.busy {
@@ -175,8 +175,8 @@ impl Cluster {
         let copies = self.rscs[clone].children.clone();
         self.rscs[clone].counts.fill(0);
         for copy in copies.iter().copied() {
-            if self.rscs[copy].role == Role::Started {
-                self.rscs[copy].role = Role::Unpromoted;
+            if self.rscs[copy].role == SimRole::Started {
+                self.rscs[copy].role = SimRole::Unpromoted;
             }
             self.promotion_priority(clone, copy);
         }
@@ -188,18 +188,18 @@ impl Cluster {
                 && (promoted < self.rscs[clone].meta.promoted_max || !self.rscs[clone].managed)
                 && self.may_be_promoted(clone, copy);
             let frozen =
-                one.role < Role::Promoted && !self.options.quorum && self.options.no_quorum == NoQuorum::Freeze;
+                one.role < SimRole::Promoted && !self.options.quorum && self.options.no_quorum == NoQuorum::Freeze;
             let one = &mut self.rscs[copy];
             if able && !frozen {
-                if one.next == Role::Unknown {
-                    one.next = Role::Promoted;
+                if one.next == SimRole::Unknown {
+                    one.next = SimRole::Promoted;
                 }
                 promoted += 1;
                 if let Some(node) = one.place {
                     self.rscs[clone].counts[node] += 1;
                 }
             } else {
-                one.next = if one.place.is_none() { Role::Stopped } else { Role::Unpromoted };
+                one.next = if one.place.is_none() { SimRole::Stopped } else { SimRole::Unpromoted };
             }
         }
     }
@@ -208,7 +208,7 @@ impl Cluster {
         let one = &self.rscs[copy];
         let Some(node) = one.place else { return false };
         if !one.managed {
-            return one.role == Role::Promoted;
+            return one.role == SimRole::Promoted;
         }
         one.priority >= 0 && self.nodes[node].available() && self.rscs[clone].counts[node] < 1
     }
@@ -217,9 +217,9 @@ impl Cluster {
         let Some(node) = self.rscs[copy].place else { return };
         let next = self.rscs[copy].next;
         let mut priority = match next {
-            Role::Unknown | Role::Started => self.offered(copy, node).unwrap_or(-1),
-            Role::Stopped | Role::Unpromoted => -INFINITY,
-            Role::Promoted => self.rscs[copy].priority,
+            SimRole::Unknown | SimRole::Started => self.offered(copy, node).unwrap_or(-1),
+            SimRole::Stopped | SimRole::Unpromoted => -INFINITY,
+            SimRole::Promoted => self.rscs[copy].priority,
         };
         for location in self.locations.iter().filter(|location| location.rsc == clone && location.role.is_some()) {
             let scores = location.scores.iter().filter(|(at, _)| *at == node);
@@ -229,7 +229,7 @@ impl Cluster {
         }
         let one = &mut self.rscs[copy];
         one.priority = priority;
-        one.sort_index = if next == Role::Promoted { INFINITY } else { priority };
+        one.sort_index = if next == SimRole::Promoted { INFINITY } else { priority };
     }
 
     fn sort_promotable(&mut self, clone: RscIx) {
@@ -250,7 +250,7 @@ impl Cluster {
         for copy in copies.iter().copied() {
             let one = &self.rscs[copy];
             let index = match one.place {
-                _ if !one.managed && one.next == Role::Promoted => INFINITY,
+                _ if !one.managed && one.next == SimRole::Promoted => INFINITY,
                 Some(node) if one.sort_index >= 0 => self.rscs[clone].scores[node],
                 _ => one.sort_index,
             };

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) use super::super::status::Role;
+pub(super) use super::super::status::SimRole;
 
 /// `INFINITY`: always; negative: never.
 pub(super) const INFINITY: i32 = 1_000_000;
 
-/// A node by its index in [`Cluster::nodes`].
+/// A node by its index in [`WorkingSet::nodes`].
 pub(super) type NodeIx = usize;
-/// A resource by its index in [`Cluster::rscs`].
+/// A resource by its index in [`WorkingSet::rscs`].
 pub(super) type RscIx = usize;
 
 /// Adds scores like Pacemaker: infinity wins, and minus infinity wins over infinity.
@@ -45,7 +45,7 @@ pub(super) enum NoQuorum {
 
 #[derive(Debug, Clone, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "options of the cluster are independent of each other")]
-pub(super) struct Options {
+pub(super) struct PolicyOptions {
     pub(super) stonith: bool,
     pub(super) maintenance: bool,
     pub(super) stop_all: bool,
@@ -57,7 +57,7 @@ pub(super) struct Options {
 
 #[derive(Debug, Clone, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "what is true of a node is independent of each other")]
-pub(super) struct Node {
+pub(super) struct PolicyNode {
     pub(super) id: String,
     pub(super) name: String,
     pub(super) has_state: bool,
@@ -78,7 +78,7 @@ pub(super) struct Node {
     pub(super) load: usize,
 }
 
-impl Node {
+impl PolicyNode {
     /// Whether resources may be started here.
     pub(super) const fn available(&self) -> bool {
         self.online && !self.shutdown && !self.unclean && !self.standby && !self.maintenance
@@ -86,7 +86,7 @@ impl Node {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(super) enum Kind {
+pub(super) enum RscKind {
     #[default]
     Primitive,
     Group,
@@ -97,7 +97,7 @@ pub(super) enum Kind {
 #[derive(Debug, Clone)]
 pub(super) struct Monitor {
     pub(super) interval_ms: u64,
-    pub(super) role: Option<Role>,
+    pub(super) role: Option<SimRole>,
 }
 
 /// The meta attributes that are supported, with their defaults.
@@ -108,7 +108,7 @@ pub(super) struct Meta {
     pub(super) priority: i32,
     pub(super) managed: bool,
     pub(super) maintenance: bool,
-    pub(super) target_role: Option<Role>,
+    pub(super) target_role: Option<SimRole>,
     pub(super) target_word: Option<String>,
     pub(super) promotable: bool,
     pub(super) clone_max: usize,
@@ -124,7 +124,7 @@ pub(super) struct Rsc {
     pub(super) name: String,
     /// `ocf:heartbeat:IPaddr2`.
     pub(super) agent: String,
-    pub(super) kind: Kind,
+    pub(super) kind: RscKind,
     pub(super) parent: Option<RscIx>,
     pub(super) children: Vec<RscIx>,
     pub(super) meta: Meta,
@@ -133,8 +133,8 @@ pub(super) struct Rsc {
     pub(super) blocked: bool,
     pub(super) failed: bool,
     pub(super) priority: i32,
-    pub(super) role: Role,
-    pub(super) next: Role,
+    pub(super) role: SimRole,
+    pub(super) next: SimRole,
     pub(super) running: Vec<NodeIx>,
     /// The nodes with a probe or an operation of it.
     pub(super) known: BTreeSet<NodeIx>,
@@ -167,23 +167,23 @@ impl Rsc {
 
 /// A location preference: scores for nodes, for one role only where it is given.
 #[derive(Debug, Clone)]
-pub(super) struct Location {
+pub(super) struct RscLocation {
     pub(super) rsc: RscIx,
-    pub(super) role: Option<Role>,
+    pub(super) role: Option<SimRole>,
     pub(super) scores: Vec<(NodeIx, i32)>,
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct Colocation {
+pub(super) struct RscColocation {
     pub(super) id: String,
     pub(super) rsc: RscIx,
     pub(super) with: RscIx,
-    pub(super) with_role: Option<Role>,
+    pub(super) with_role: Option<SimRole>,
     pub(super) score: i32,
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct Order {
+pub(super) struct RscOrder {
     pub(super) first: RscIx,
     pub(super) first_task: &'static str,
     pub(super) then: RscIx,
@@ -194,18 +194,18 @@ pub(super) struct Order {
 
 /// The whole cluster at the start of a transition.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Cluster {
-    pub(super) options: Options,
+pub(super) struct WorkingSet {
+    pub(super) options: PolicyOptions,
     /// By name, as Pacemaker sorts them.
-    pub(super) nodes: Vec<Node>,
+    pub(super) nodes: Vec<PolicyNode>,
     pub(super) rscs: Vec<Rsc>,
     pub(super) tops: Vec<RscIx>,
-    pub(super) locations: Vec<Location>,
-    pub(super) colocations: Vec<Colocation>,
-    pub(super) orders: Vec<Order>,
+    pub(super) locations: Vec<RscLocation>,
+    pub(super) colocations: Vec<RscColocation>,
+    pub(super) orders: Vec<RscOrder>,
 }
 
-impl Cluster {
+impl WorkingSet {
     pub(super) fn node(&self, name: &str) -> Option<NodeIx> {
         self.nodes.iter().position(|node| node.name == name)
     }
@@ -221,7 +221,7 @@ impl Cluster {
 
     /// The primitives at and below a resource, in order.
     pub(super) fn primitives(&self, rsc: RscIx) -> Vec<RscIx> {
-        if self.rscs[rsc].kind == Kind::Primitive {
+        if self.rscs[rsc].kind == RscKind::Primitive {
             return vec![rsc];
         }
         self.rscs[rsc].children.iter().flat_map(|child| self.primitives(*child)).collect()
@@ -230,11 +230,11 @@ impl Cluster {
     /// The clone that this is an instance of.
     pub(super) fn clone_of(&self, rsc: RscIx) -> Option<RscIx> {
         let top = self.top_of(rsc);
-        (self.rscs[top].kind == Kind::Clone && top != rsc).then_some(top)
+        (self.rscs[top].kind == RscKind::Clone && top != rsc).then_some(top)
     }
 
     pub(super) fn promotable(&self, rsc: RscIx) -> bool {
-        self.rscs[rsc].kind == Kind::Clone && self.rscs[rsc].meta.promotable
+        self.rscs[rsc].kind == RscKind::Clone && self.rscs[rsc].meta.promotable
     }
 
     /// The resource with this id; in a clone, the first instance.

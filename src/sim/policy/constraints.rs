@@ -1,11 +1,13 @@
 //! The constraints of a CIB: location with rules, colocation, order.
 
 use super::super::xml::Element;
-use super::cluster::{Cluster, Colocation, INFINITY, Kind, Location, NodeIx, Order, Role, RscIx, score};
+use super::cluster::{
+    INFINITY, NodeIx, RscColocation, RscIx, RscKind, RscLocation, RscOrder, SimRole, WorkingSet, score,
+};
 use super::read::truth;
 use crate::wire::Stamp;
 
-pub(super) fn read(cluster: &mut Cluster, constraints: &Element, now: u64) -> Result<(), String> {
+pub(super) fn read(cluster: &mut WorkingSet, constraints: &Element, now: u64) -> Result<(), String> {
     for element in &constraints.children {
         if element.child("resource_set").is_some() || element.get("rsc-pattern").is_some() {
             return Err(format!("{}: a set or a pattern of resources", element.id()));
@@ -28,23 +30,23 @@ pub(super) fn read(cluster: &mut Cluster, constraints: &Element, now: u64) -> Re
 }
 
 /// The resource that a constraint names; for a member of a clone, the clone.
-fn named(cluster: &Cluster, id: Option<&str>) -> Option<RscIx> {
+fn named(cluster: &WorkingSet, id: Option<&str>) -> Option<RscIx> {
     let found = cluster.find(id?)?;
     Some(cluster.clone_of(found).unwrap_or(found))
 }
 
 /// A role that limits a constraint; started and unpromoted do not.
-fn limit(text: Option<&str>) -> Option<Role> {
-    text.and_then(Role::read).filter(|role| *role == Role::Promoted)
+fn limit(text: Option<&str>) -> Option<SimRole> {
+    text.and_then(SimRole::read).filter(|role| *role == SimRole::Promoted)
 }
 
-fn location(cluster: &mut Cluster, element: &Element, now: u64) -> Result<(), String> {
+fn location(cluster: &mut WorkingSet, element: &Element, now: u64) -> Result<(), String> {
     // A constraint without a known resource has no effect.
     let Some(rsc) = named(cluster, element.get("rsc")) else { return Ok(()) };
     if let Some(node) = element.get("node") {
         let role = limit(element.get("role"));
         if let (Some(node), Some(value)) = (cluster.node(node), element.get("score")) {
-            cluster.locations.push(Location { rsc, role, scores: vec![(node, score(value))] });
+            cluster.locations.push(RscLocation { rsc, role, scores: vec![(node, score(value))] });
         }
         return Ok(());
     }
@@ -58,12 +60,12 @@ fn location(cluster: &mut Cluster, element: &Element, now: u64) -> Result<(), St
                 scores.push((node, score(value)));
             }
         }
-        cluster.locations.push(Location { rsc, role, scores });
+        cluster.locations.push(RscLocation { rsc, role, scores });
     }
     Ok(())
 }
 
-fn holds(cluster: &Cluster, rule: &Element, node: NodeIx, now: u64) -> Result<bool, String> {
+fn holds(cluster: &WorkingSet, rule: &Element, node: NodeIx, now: u64) -> Result<bool, String> {
     let any = rule.get("boolean-op") == Some("or");
     let mut result = !any;
     for part in &rule.children {
@@ -78,7 +80,7 @@ fn holds(cluster: &Cluster, rule: &Element, node: NodeIx, now: u64) -> Result<bo
     Ok(result)
 }
 
-fn expression(cluster: &Cluster, part: &Element, node: NodeIx) -> Result<bool, String> {
+fn expression(cluster: &WorkingSet, part: &Element, node: NodeIx) -> Result<bool, String> {
     if part.get("value-source").is_some_and(|source| source != "literal") {
         return Err(format!("{}: value-source", part.id()));
     }
@@ -133,7 +135,7 @@ fn date(part: &Element, now: u64) -> Result<bool, String> {
     }
 }
 
-fn colocation(cluster: &mut Cluster, element: &Element) -> Result<(), String> {
+fn colocation(cluster: &mut WorkingSet, element: &Element) -> Result<(), String> {
     let id = element.id().to_owned();
     let (rsc, with) = (named(cluster, element.get("rsc")), named(cluster, element.get("with-rsc")));
     let (Some(rsc), Some(with)) = (rsc, with) else { return Ok(()) };
@@ -141,14 +143,14 @@ fn colocation(cluster: &mut Cluster, element: &Element) -> Result<(), String> {
     if limit(element.get("rsc-role")).is_some() {
         return Err(format!("{id}: the promoted role of a resource with another"));
     }
-    if cluster.rscs[rsc].kind == Kind::Clone {
+    if cluster.rscs[rsc].kind == RscKind::Clone {
         return Err(format!("{id}: a clone with another resource"));
     }
     if score == 0 {
         return Ok(());
     }
     let with_role = limit(element.get("with-rsc-role"));
-    cluster.colocations.push(Colocation { id, rsc, with, with_role, score });
+    cluster.colocations.push(RscColocation { id, rsc, with, with_role, score });
     Ok(())
 }
 
@@ -162,7 +164,7 @@ fn task(text: Option<&str>, element: &Element) -> Result<&'static str, String> {
     }
 }
 
-fn order(cluster: &mut Cluster, element: &Element) -> Result<(), String> {
+fn order(cluster: &mut WorkingSet, element: &Element) -> Result<(), String> {
     let (first, then) = (named(cluster, element.get("first")), named(cluster, element.get("then")));
     let (Some(first), Some(then)) = (first, then) else { return Ok(()) };
     let mandatory = match (element.get("kind"), element.get("score").map(score)) {
@@ -177,12 +179,12 @@ fn order(cluster: &mut Cluster, element: &Element) -> Result<(), String> {
     if !symmetrical && mandatory {
         return Err(format!("{}: an order that is not symmetrical", element.id()));
     }
-    if cluster.rscs[then].kind == Kind::Clone && cluster.rscs[first].kind == Kind::Clone {
+    if cluster.rscs[then].kind == RscKind::Clone && cluster.rscs[first].kind == RscKind::Clone {
         return Err(format!("{}: an order of two clones", element.id()));
     }
     if matches!(first_task, "stop" | "demote") || matches!(then_task, "stop" | "demote") {
         return Err(format!("{}: an order of stops", element.id()));
     }
-    cluster.orders.push(Order { first, first_task, then, then_task, mandatory, symmetrical });
+    cluster.orders.push(RscOrder { first, first_task, then, then_task, mandatory, symmetrical });
     Ok(())
 }

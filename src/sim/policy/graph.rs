@@ -1,10 +1,10 @@
 //! Actions and their dependencies: which are required, which are possible, and in which order.
 
-use super::cluster::{Cluster, Kind, NoQuorum, NodeIx, Role, RscIx};
+use super::cluster::{NoQuorum, NodeIx, RscIx, RscKind, SimRole, WorkingSet};
 
 /// The task of an action. For groups and clones, a task that ends in `ed` marks the end of the one before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Task {
+pub(super) enum ActionTask {
     Probe,
     Start,
     Started,
@@ -20,7 +20,7 @@ pub(super) enum Task {
     Shutdown,
 }
 
-impl Task {
+impl ActionTask {
     pub(super) const fn word(self) -> &'static str {
         match self {
             Self::Probe | Self::Monitor => "monitor",
@@ -75,7 +75,7 @@ impl Task {
 pub(super) struct Action {
     pub(super) rsc: Option<RscIx>,
     pub(super) node: Option<NodeIx>,
-    pub(super) task: Task,
+    pub(super) task: ActionTask,
     pub(super) interval_ms: u64,
     /// Whether the transition does not require this action.
     pub(super) optional: bool,
@@ -88,7 +88,7 @@ pub(super) struct Action {
 /// The effect of an action on a later one.
 #[derive(Debug, Clone, Copy, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "the ways in which two actions depend are independent of each other")]
-pub(super) struct Bond {
+pub(super) struct OrderFlags {
     /// If the first is required, so is the second.
     pub(super) implies_then: bool,
     /// If the second is required, so is the first.
@@ -105,7 +105,7 @@ pub(super) struct Bond {
 pub(super) struct Edge {
     pub(super) first: usize,
     pub(super) then: usize,
-    pub(super) bond: Bond,
+    pub(super) bond: OrderFlags,
 }
 
 #[derive(Default)]
@@ -116,18 +116,18 @@ pub(super) struct Graph {
 
 impl Graph {
     /// The actions of a resource of this kind, on one node or on any.
-    pub(super) fn of(&self, rsc: RscIx, task: Task, node: Option<NodeIx>) -> Vec<usize> {
+    pub(super) fn of(&self, rsc: RscIx, task: ActionTask, node: Option<NodeIx>) -> Vec<usize> {
         let fits = |(_, action): &(usize, &Action)| {
             action.rsc == Some(rsc) && action.task == task && (node.is_none() || action.node == node)
         };
         self.actions.iter().enumerate().filter(fits).map(|(at, _)| at).collect()
     }
 
-    pub(super) fn first_of(&self, rsc: RscIx, task: Task, node: Option<NodeIx>) -> Option<usize> {
+    pub(super) fn first_of(&self, rsc: RscIx, task: ActionTask, node: Option<NodeIx>) -> Option<usize> {
         self.of(rsc, task, node).first().copied()
     }
 
-    pub(super) fn order(&mut self, first: usize, then: usize, bond: Bond) {
+    pub(super) fn order(&mut self, first: usize, then: usize, bond: OrderFlags) {
         if first != then {
             self.edges.push(Edge { first, then, bond });
         }
@@ -136,9 +136,9 @@ impl Graph {
     /// The action, created if it is missing. Once it is required, it stays required.
     pub(super) fn action(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut WorkingSet,
         rsc: RscIx,
-        task: Task,
+        task: ActionTask,
         node: Option<NodeIx>,
         optional: bool,
     ) -> usize {
@@ -167,7 +167,7 @@ impl Graph {
     }
 
     /// Marks an action as unrunnable if its node, its resource or the quorum prevents it.
-    fn judge(&mut self, cluster: &mut Cluster, at: usize) {
+    fn judge(&mut self, cluster: &mut WorkingSet, at: usize) {
         let action = &mut self.actions[at];
         let Some(rsc) = action.rsc else { return };
         let one = &cluster.rscs[rsc];
@@ -175,14 +175,14 @@ impl Graph {
             action.runnable = false;
             return;
         };
-        if !one.managed && action.interval_ms == 0 && action.task != Task::Probe {
+        if !one.managed && action.interval_ms == 0 && action.task != ActionTask::Probe {
             return;
         }
         let place = &cluster.nodes[node];
         if !place.online && !place.maintenance {
             action.runnable = false;
             action.reason = Some("node availability".to_owned());
-            if one.managed && action.task == Task::Stop && !place.unclean {
+            if one.managed && action.task == ActionTask::Stop && !place.unclean {
                 let why = format!("{} is thought to be active there", one.id);
                 cluster.nodes[node].unclean = true;
                 cluster.nodes[node].fence = Some(why);
@@ -195,7 +195,7 @@ impl Graph {
             return;
         }
         let options = &cluster.options;
-        if matches!(action.task, Task::Start | Task::Promote) && !options.quorum {
+        if matches!(action.task, ActionTask::Start | ActionTask::Promote) && !options.quorum {
             let blocked = match options.no_quorum {
                 NoQuorum::Stop => Some("no quorum"),
                 NoQuorum::Freeze if one.running.is_empty() || one.next > one.role => Some("quorum freeze"),
@@ -209,7 +209,7 @@ impl Graph {
     }
 
     /// Adds a mark of a group or clone, or the fencing of a node.
-    pub(super) fn mark(&mut self, rsc: Option<RscIx>, task: Task, node: Option<NodeIx>) -> usize {
+    pub(super) fn mark(&mut self, rsc: Option<RscIx>, task: ActionTask, node: Option<NodeIx>) -> usize {
         self.actions.push(Action {
             rsc,
             node,
@@ -224,29 +224,30 @@ impl Graph {
     }
 
     /// Whether an action is optional, and whether it is possible; for the mark of a group or clone, from its members.
-    pub(super) fn flags(&self, cluster: &Cluster, at: usize) -> (bool, bool) {
+    pub(super) fn flags(&self, cluster: &WorkingSet, at: usize) -> (bool, bool) {
         let action = &self.actions[at];
         let (mut optional, mut runnable) = (action.optional, action.runnable);
         let Some(rsc) = action.rsc else { return (optional, runnable) };
         let task = action.task.single();
         match cluster.rscs[rsc].kind {
-            Kind::Primitive => {}
-            Kind::Group => {
+            RscKind::Primitive => {}
+            RscKind::Group => {
                 for member in &cluster.rscs[rsc].children {
                     match self.first_of(*member, task, None) {
                         Some(part) => {
                             optional &= self.actions[part].optional;
                             runnable &= self.actions[part].runnable;
                         }
-                        None => runnable &= matches!(task, Task::Stop | Task::Demote),
+                        None => runnable &= matches!(task, ActionTask::Stop | ActionTask::Demote),
                     }
                 }
             }
-            Kind::Clone => {
+            RscKind::Clone => {
                 let mut any = false;
                 for copy in &cluster.rscs[rsc].children {
                     let one = &cluster.rscs[*copy];
-                    let node = one.running.first().copied().filter(|_| matches!(task, Task::Stop | Task::Demote));
+                    let node =
+                        one.running.first().copied().filter(|_| matches!(task, ActionTask::Stop | ActionTask::Demote));
                     let node = node.or(one.place);
                     if let Some(part) = self.first_of(*copy, task, node) {
                         optional &= self.actions[part].optional;
@@ -260,7 +261,7 @@ impl Graph {
     }
 
     /// Applies all dependencies until nothing changes any more.
-    pub(super) fn propagate(&mut self, cluster: &Cluster) {
+    pub(super) fn propagate(&mut self, cluster: &WorkingSet) {
         // Each round only removes flags.
         for _ in 0..=2 * self.actions.len() {
             let mut changed = false;
@@ -273,7 +274,7 @@ impl Graph {
         }
     }
 
-    fn describe(&self, cluster: &Cluster, at: usize) -> String {
+    fn describe(&self, cluster: &WorkingSet, at: usize) -> String {
         let action = &self.actions[at];
         let id = action.rsc.map_or("", |rsc| cluster.rscs[rsc].id.as_str());
         format!("{id} {}", action.task.word())
@@ -299,7 +300,7 @@ impl Graph {
         changed
     }
 
-    fn apply(&mut self, cluster: &Cluster, edge: usize) -> bool {
+    fn apply(&mut self, cluster: &WorkingSet, edge: usize) -> bool {
         let Edge { first, then, bond } = self.edges[edge];
         let (first_optional, first_runnable) = self.flags(cluster, first);
         let (then_optional, then_runnable) = self.flags(cluster, then);
@@ -308,7 +309,7 @@ impl Graph {
             changed |= self.require(first, format!("required {}", self.describe(cluster, then)));
         }
         if bond.promoted_implies_first && !then_optional && first_optional {
-            let promoted = self.actions[then].rsc.is_some_and(|rsc| cluster.rscs[rsc].role == Role::Promoted);
+            let promoted = self.actions[then].rsc.is_some_and(|rsc| cluster.rscs[rsc].role == SimRole::Promoted);
             if promoted {
                 changed |= self.require(first, format!("required {}", self.describe(cluster, then)));
             }
@@ -330,7 +331,7 @@ impl Graph {
 
     /// A resource whose start is required must be stopped first, also if it cannot be started. One that cannot be
     /// stopped is not started elsewhere.
-    fn apply_restart(&mut self, cluster: &Cluster, first: usize, then: usize) -> bool {
+    fn apply_restart(&mut self, cluster: &WorkingSet, first: usize, then: usize) -> bool {
         let (first_optional, first_runnable) = self.flags(cluster, first);
         let (then_optional, then_runnable) = self.flags(cluster, then);
         let managed = self.actions[then].rsc.is_some_and(|rsc| cluster.rscs[rsc].managed);

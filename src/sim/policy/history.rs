@@ -1,11 +1,11 @@
 //! The status half of a CIB: the states of the nodes, and the states of the resources from their operations.
 
 use super::super::xml::Element;
-use super::cluster::{Cluster, Kind, NodeIx, Role, RscIx, add, score};
+use super::cluster::{NodeIx, RscIx, RscKind, SimRole, WorkingSet, add, score};
 use super::read::{pairs, truth};
 
 /// Reads the states of the nodes.
-pub(super) fn nodes(cluster: &mut Cluster, status: &Element) -> Result<(), String> {
+pub(super) fn nodes(cluster: &mut WorkingSet, status: &Element) -> Result<(), String> {
     let stonith = cluster.options.stonith;
     for state in status.all("node_state") {
         let Some(at) = cluster.node(state.get("uname").unwrap_or_default()) else {
@@ -67,9 +67,9 @@ pub(super) fn nodes(cluster: &mut Cluster, status: &Element) -> Result<(), Strin
 }
 
 /// Reads the states of resources.
-pub(super) fn resources(cluster: &mut Cluster, status: &Element) -> Result<(), String> {
+pub(super) fn resources(cluster: &mut WorkingSet, status: &Element) -> Result<(), String> {
     for rsc in 0..cluster.rscs.len() {
-        cluster.rscs[rsc].next = target_role(cluster, rsc).unwrap_or(Role::Unknown);
+        cluster.rscs[rsc].next = target_role(cluster, rsc).unwrap_or(SimRole::Unknown);
     }
     for state in status.all("node_state") {
         let Some(node) = cluster.node(state.get("uname").unwrap_or_default()) else { continue };
@@ -85,15 +85,15 @@ pub(super) fn resources(cluster: &mut Cluster, status: &Element) -> Result<(), S
     Ok(())
 }
 
-fn target_role(cluster: &Cluster, rsc: RscIx) -> Option<Role> {
+fn target_role(cluster: &WorkingSet, rsc: RscIx) -> Option<SimRole> {
     match cluster.rscs[rsc].meta.target_role? {
-        Role::Stopped => Some(Role::Stopped),
-        Role::Unpromoted if cluster.promotable(cluster.top_of(rsc)) => Some(Role::Unpromoted),
+        SimRole::Stopped => Some(SimRole::Stopped),
+        SimRole::Unpromoted if cluster.promotable(cluster.top_of(rsc)) => Some(SimRole::Unpromoted),
         _ => None,
     }
 }
 
-fn fail_counts(cluster: &mut Cluster, node: NodeIx) {
+fn fail_counts(cluster: &mut WorkingSet, node: NodeIx) {
     let counts: Vec<(String, i32)> = cluster.nodes[node]
         .attributes
         .iter()
@@ -103,7 +103,7 @@ fn fail_counts(cluster: &mut Cluster, node: NodeIx) {
         })
         .collect();
     for (name, count) in counts {
-        for rsc in cluster.rscs.iter_mut().filter(|rsc| rsc.kind == Kind::Primitive && rsc.name == name) {
+        for rsc in cluster.rscs.iter_mut().filter(|rsc| rsc.kind == RscKind::Primitive && rsc.name == name) {
             let sum = rsc.fail_counts.entry(node).or_insert(0);
             *sum = add(*sum, count);
         }
@@ -111,8 +111,8 @@ fn fail_counts(cluster: &mut Cluster, node: NodeIx) {
 }
 
 /// The resource, or the instance of a clone, whose history a node keeps under this name.
-fn instance(cluster: &Cluster, node: NodeIx, name: &str) -> Option<RscIx> {
-    let of_name = |rsc: &RscIx| cluster.rscs[*rsc].kind == Kind::Primitive && cluster.rscs[*rsc].name == name;
+fn instance(cluster: &WorkingSet, node: NodeIx, name: &str) -> Option<RscIx> {
+    let of_name = |rsc: &RscIx| cluster.rscs[*rsc].kind == RscKind::Primitive && cluster.rscs[*rsc].name == name;
     let all: Vec<RscIx> = (0..cluster.rscs.len()).filter(of_name).collect();
     let here = all.iter().find(|rsc| cluster.rscs[**rsc].running.first() == Some(&node));
     let idle = || all.iter().find(|rsc| cluster.rscs[**rsc].running.is_empty());
@@ -131,9 +131,9 @@ enum OnFail {
     Fence,
 }
 
-fn resource(cluster: &mut Cluster, node: NodeIx, history: &Element) -> Result<(), String> {
+fn resource(cluster: &mut WorkingSet, node: NodeIx, history: &Element) -> Result<(), String> {
     let name = history.id();
-    let configured = cluster.rscs.iter().any(|rsc| rsc.name == name && rsc.kind == Kind::Primitive);
+    let configured = cluster.rscs.iter().any(|rsc| rsc.name == name && rsc.kind == RscKind::Primitive);
     let mut operations: Vec<&Element> = history.all("lrm_rsc_op").collect();
     let call = |op: &Element| op.get("call-id").and_then(|call| call.parse::<i64>().ok()).unwrap_or(0);
     operations.sort_by_key(|op| call(op));
@@ -147,10 +147,10 @@ fn resource(cluster: &mut Cluster, node: NodeIx, history: &Element) -> Result<()
     for copy in cluster.rscs.iter_mut().filter(|copy| copy.name == name) {
         copy.has_history = true;
     }
-    let active = if cluster.promotable(cluster.top_of(rsc)) { Role::Unpromoted } else { Role::Started };
+    let active = if cluster.promotable(cluster.top_of(rsc)) { SimRole::Unpromoted } else { SimRole::Started };
     let managed = cluster.rscs[rsc].managed;
     let before = cluster.rscs[rsc].role;
-    let mut state = State { role: Role::Unknown, active, on_fail: OnFail::Ignore, banned: false };
+    let mut state = RscState { role: SimRole::Unknown, active, on_fail: OnFail::Ignore, banned: false };
     for op in operations {
         let interval = op.get("interval").and_then(|text| text.parse::<u64>().ok()).unwrap_or(0);
         let task = op.get("operation").unwrap_or_default();
@@ -162,8 +162,8 @@ fn resource(cluster: &mut Cluster, node: NodeIx, history: &Element) -> Result<()
     if state.banned {
         cluster.rscs[rsc].scores[node] = -super::cluster::INFINITY;
     }
-    let running = !matches!(state.role, Role::Unknown | Role::Stopped);
-    if state.role != Role::Unknown {
+    let running = !matches!(state.role, SimRole::Unknown | SimRole::Stopped);
+    if state.role != SimRole::Unknown {
         cluster.rscs[rsc].known.insert(node);
     }
     let place = &mut cluster.nodes[node];
@@ -173,7 +173,7 @@ fn resource(cluster: &mut Cluster, node: NodeIx, history: &Element) -> Result<()
     }
     let on_fail = if place.unclean { OnFail::Ignore } else { state.on_fail };
     let target = &mut cluster.rscs[rsc];
-    target.role = state.role.max(before).max(Role::Stopped);
+    target.role = state.role.max(before).max(SimRole::Stopped);
     match on_fail {
         OnFail::Ignore => {}
         OnFail::Recover => target.failed |= running,
@@ -198,7 +198,7 @@ fn resource(cluster: &mut Cluster, node: NodeIx, history: &Element) -> Result<()
 }
 
 /// Handles a history for which the clone has no instance left: nothing is active there, or `clone-max` was lowered.
-fn surplus(cluster: &mut Cluster, node: NodeIx, name: &str, operations: &[&Element]) -> Result<(), String> {
+fn surplus(cluster: &mut WorkingSet, node: NodeIx, name: &str, operations: &[&Element]) -> Result<(), String> {
     let idle = |op: &&&Element| op.get("operation") == Some("stop") || op.get("rc-code") == Some("7");
     if !operations.last().is_some_and(|op| idle(&op)) {
         return Err(format!("more copies of {name} than configured"));
@@ -212,14 +212,14 @@ fn surplus(cluster: &mut Cluster, node: NodeIx, name: &str, operations: &[&Eleme
 }
 
 /// The state of a resource on a node, updated by each of its operations.
-struct State {
-    role: Role,
-    active: Role,
+struct RscState {
+    role: SimRole,
+    active: SimRole,
     on_fail: OnFail,
     banned: bool,
 }
 
-impl State {
+impl RscState {
     fn take_in(&mut self, op: &Element, task: &str, interval: u64, managed: bool, stonith: bool) -> Result<(), String> {
         let rc: i32 = op.get("rc-code").and_then(|rc| rc.parse().ok()).unwrap_or(0);
         let done = op.get("op-status").unwrap_or("0");
@@ -249,12 +249,12 @@ impl State {
     fn succeeded(&mut self, task: &str, rc: i32) {
         let mut forgotten = true;
         match (task, rc) {
-            ("monitor", 7) | ("stop", _) => self.role = Role::Stopped,
-            ("monitor", 8) | ("promote", _) => self.role = Role::Promoted,
+            ("monitor", 7) | ("stop", _) => self.role = SimRole::Stopped,
+            ("monitor", 8) | ("promote", _) => self.role = SimRole::Promoted,
             ("monitor", _) => self.role = self.role.max(self.active),
             ("start", _) => self.role = self.active,
             ("demote", _) => {
-                self.role = Role::Unpromoted;
+                self.role = SimRole::Unpromoted;
                 forgotten = false;
             }
             _ => forgotten = false,
@@ -273,8 +273,8 @@ impl State {
             _ => OnFail::Recover,
         };
         match task {
-            "promote" => self.role = Role::Promoted,
-            "demote" => self.role = Role::Unpromoted,
+            "promote" => self.role = SimRole::Promoted,
+            "demote" => self.role = SimRole::Unpromoted,
             _ => {}
         }
         self.role = self.role.max(self.active);

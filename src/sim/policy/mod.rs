@@ -1,7 +1,7 @@
 //! The policy engine: CIB in, transition of Pacemaker's scheduler out, in the format of `crm_simulate` 2.1.5.
 //!
 //! It supports a subset of Pacemaker. `tests/it/scheduler.rs` compares it with the real tool for hundreds of CIBs.
-//! Anything outside of the subset is refused with the reason ([`Outside`]).
+//! Anything outside of the subset is refused with the reason ([`Unsupported`]).
 //!
 //! | within | outside |
 //! |---|---|
@@ -32,11 +32,11 @@ mod summary;
 mod whatif;
 
 use super::xml::Element;
-use graph::Task;
+use graph::ActionTask;
 
 /// The result of `crm_simulate`.
 #[derive(Debug, Clone)]
-pub struct Simulated {
+pub struct SimulateOutput {
     /// Its document.
     pub out: String,
     /// Its exit code.
@@ -47,16 +47,16 @@ pub struct Simulated {
 
 /// Why a transition cannot be computed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Outside(
+pub struct Unsupported(
     /// The part outside of the subset.
     pub String,
 );
 
 /// Computes the transition for a CIB at `now`, seconds since 1970, with the assumptions in the arguments of
 /// `crm_simulate`. `simulate`: also simulates its execution.
-pub fn simulate(cib: &str, args: &[&str], simulate: bool, now: u64) -> Result<Simulated, Outside> {
-    let outside = |why: String| Outside(why);
-    let mut cib = Element::parse(cib).map_err(|error| Outside(error.to_string()))?;
+pub fn simulate(cib: &str, args: &[&str], simulate: bool, now: u64) -> Result<SimulateOutput, Unsupported> {
+    let outside = |why: String| Unsupported(why);
+    let mut cib = Element::parse(cib).map_err(|error| Unsupported(error.to_string()))?;
     let mut root = Element::new("pacemaker-result", &[("api-version", "2.25")]);
     let request = format!("crm_simulate {}", args.join(" "));
     root.set("request", &request);
@@ -68,10 +68,10 @@ pub fn simulate(cib: &str, args: &[&str], simulate: bool, now: u64) -> Result<Si
         match whatif::assume(&mut cib, &args, now) {
             Ok(modifications) if modifications.children.is_empty() => {}
             Ok(modifications) => root.children.push(modifications),
-            Err(whatif::Refused::NoSuchNode) => {
-                return Ok(Simulated { out: String::new(), code: 134, next: None });
+            Err(whatif::AssumptionError::NoSuchNode) => {
+                return Ok(SimulateOutput { out: String::new(), code: 134, next: None });
             }
-            Err(whatif::Refused::Word(word)) => return Err(Outside(format!("crm_simulate {word}"))),
+            Err(whatif::AssumptionError::Word(word)) => return Err(Unsupported(format!("crm_simulate {word}"))),
         }
     }
     let mut cluster = read::cluster(&cib, now).map_err(outside)?;
@@ -91,12 +91,12 @@ pub fn simulate(cib: &str, args: &[&str], simulate: bool, now: u64) -> Result<Si
         root.children.push(render::status(&after, "revised_cluster_status"));
     }
     root.children.push(Element::new("status", &[("code", "0"), ("message", "OK")]));
-    Ok(Simulated { out: root.to_string(), code: 0, next: simulate.then(|| cib.to_string()) })
+    Ok(SimulateOutput { out: root.to_string(), code: 0, next: simulate.then(|| cib.to_string()) })
 }
 
 /// An operation of an agent on a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Step {
+pub(super) struct TransitionStep {
     pub(super) node: String,
     pub(super) rsc: String,
     pub(super) task: &'static str,
@@ -107,8 +107,8 @@ pub(super) struct Step {
 }
 
 /// The operations of the transition for a CIB.
-pub(super) fn steps(cib: &Element, now: u64) -> Result<Vec<Step>, Outside> {
-    let mut cluster = read::cluster(cib, now).map_err(Outside)?;
+pub(super) fn steps(cib: &Element, now: u64) -> Result<Vec<TransitionStep>, Unsupported> {
+    let mut cluster = read::cluster(cib, now).map_err(Unsupported)?;
     cluster.weigh();
     cluster.place_all();
     let mut graph = actions::plan(&mut cluster);
@@ -116,7 +116,8 @@ pub(super) fn steps(cib: &Element, now: u64) -> Result<Vec<Step>, Outside> {
     let order = run::order(&graph);
     let operation = |at: &usize| {
         let action = &graph.actions[*at];
-        let task = matches!(action.task, Task::Start | Task::Stop | Task::Promote | Task::Demote);
+        let task =
+            matches!(action.task, ActionTask::Start | ActionTask::Stop | ActionTask::Promote | ActionTask::Demote);
         task && !action.pseudo
     };
     let operations: Vec<usize> = order.iter().copied().filter(operation).collect();
@@ -133,12 +134,12 @@ pub(super) fn steps(cib: &Element, now: u64) -> Result<Vec<Step>, Outside> {
             }
         }
         let place = |first: &usize| operations.iter().position(|operation| operation == first);
-        Some(Step {
+        Some(TransitionStep {
             node: cluster.nodes[action.node?].name.clone(),
             rsc: cluster.rscs[action.rsc?].name.clone(),
             task: action.task.word(),
             after: before.iter().filter_map(place).collect(),
-            fenced: before.iter().any(|first| graph.actions[*first].task == Task::Fence),
+            fenced: before.iter().any(|first| graph.actions[*first].task == ActionTask::Fence),
         })
     };
     Ok(operations.iter().filter_map(step).collect())

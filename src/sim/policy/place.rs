@@ -1,8 +1,8 @@
 //! The placement of each primitive: the best of the nodes that its colocations allow.
 
-use super::cluster::{Cluster, INFINITY, Kind, NodeIx, Role, RscIx, add, by_name};
+use super::cluster::{INFINITY, NodeIx, RscIx, RscKind, SimRole, WorkingSet, add, by_name};
 
-impl Cluster {
+impl WorkingSet {
     /// Places all resources in the order of the configuration. The target of a colocation comes first.
     pub(super) fn place_all(&mut self) {
         for top in self.tops.clone() {
@@ -13,12 +13,12 @@ impl Cluster {
     /// Places a resource if it is not placed yet.
     pub(super) fn assign(&mut self, rsc: RscIx, prefer: Option<NodeIx>) -> Option<NodeIx> {
         match self.rscs[rsc].kind {
-            Kind::Group => self.assign_group(rsc, prefer),
-            Kind::Clone => {
+            RscKind::Group => self.assign_group(rsc, prefer),
+            RscKind::Clone => {
                 self.assign_clone(rsc);
                 None
             }
-            Kind::Primitive => self.assign_primitive(rsc, prefer),
+            RscKind::Primitive => self.assign_primitive(rsc, prefer),
         }
     }
 
@@ -68,7 +68,7 @@ impl Cluster {
             self.rscs[rsc].scores = scores;
         }
         let one = &mut self.rscs[rsc];
-        if one.next == Role::Stopped {
+        if one.next == SimRole::Stopped {
             one.scores.fill(-INFINITY);
         }
         one.busy = false;
@@ -95,13 +95,13 @@ impl Cluster {
         match good {
             Some(node) => self.nodes[node].load += 1,
             None if force && !one.managed => {}
-            None => one.next = Role::Stopped,
+            None => one.next = SimRole::Stopped,
         }
         good
     }
 
     /// Undoes a choice.
-    pub(super) fn unsettle(&mut self, rsc: RscIx, next: Role) {
+    pub(super) fn unsettle(&mut self, rsc: RscIx, next: SimRole) {
         let one = &mut self.rscs[rsc];
         one.settled = false;
         one.next = next;
@@ -137,24 +137,24 @@ impl Cluster {
         let rule = self.colocations[at].clone();
         let primary = &self.rscs[rule.with];
         match primary.kind {
-            Kind::Group => {
+            RscKind::Group => {
                 let member = if rule.score >= INFINITY { primary.children.last() } else { primary.children.first() };
                 if let Some(member) = member.copied() {
                     self.draw_to_primitive(rsc, member, rule.score);
                 }
             }
-            Kind::Primitive => {
+            RscKind::Primitive => {
                 if rule.with_role.is_none_or(|role| (role == primary.next) == (rule.score > 0)) {
                     self.draw_to_primitive(rsc, rule.with, rule.score);
                 }
             }
-            Kind::Clone if !primary.settled => {}
-            Kind::Clone => {
+            RscKind::Clone if !primary.settled => {}
+            RscKind::Clone => {
                 let copies = primary.children.clone();
                 let promoted = self.promotable(rule.with) && rule.with_role.is_some();
                 let counts = |copy: &RscIx| {
                     let copy = &self.rscs[*copy];
-                    if promoted { copy.next == Role::Promoted } else { !copy.blocked }
+                    if promoted { copy.next == SimRole::Promoted } else { !copy.blocked }
                 };
                 if rule.score >= INFINITY {
                     let assignments = copies.iter().filter(|copy| counts(copy)).filter_map(|copy| {
@@ -203,7 +203,7 @@ impl Cluster {
 
     /// Adds the scores of a colocated resource, and of the resources that are colocated with that.
     pub(super) fn merge(&mut self, rsc: RscIx, scores: &mut Vec<i32>, factor: f32, options: Merge) {
-        if self.rscs[rsc].kind == Kind::Group {
+        if self.rscs[rsc].kind == RscKind::Group {
             if let Some(first) = self.rscs[rsc].children.first().copied() {
                 self.merge(first, scores, factor, options);
             }

@@ -4,16 +4,17 @@ use std::collections::BTreeMap;
 
 use super::super::xml::Element;
 use super::cluster::{
-    Cluster, INFINITY, Kind, Meta, Monitor, NoQuorum, Node, Options, Role, Rsc, RscIx, by_name, score,
+    INFINITY, Meta, Monitor, NoQuorum, PolicyNode, PolicyOptions, Rsc, RscIx, RscKind, SimRole, WorkingSet, by_name,
+    score,
 };
 use super::{constraints, history};
 
 /// Reads a CIB at a time in seconds since 1970. The error is the part outside of the supported subset.
-pub(super) fn cluster(cib: &Element, now: u64) -> Result<Cluster, String> {
+pub(super) fn cluster(cib: &Element, now: u64) -> Result<WorkingSet, String> {
     let empty = Element::default();
     let configuration = cib.child("configuration").unwrap_or(&empty);
     let status = cib.child("status").unwrap_or(&empty);
-    let mut cluster = Cluster { options: options(configuration, cib)?, ..Cluster::default() };
+    let mut cluster = WorkingSet { options: options(configuration, cib)?, ..WorkingSet::default() };
     nodes(&mut cluster, configuration, cib)?;
     let defaults = meta_of(configuration.child("rsc_defaults").unwrap_or(&empty))?;
     for element in configuration.child("resources").map_or(&[][..], |resources| &resources.children) {
@@ -57,7 +58,7 @@ fn meta_of(element: &Element) -> Result<BTreeMap<String, String>, String> {
     pairs(element, "meta_attributes")
 }
 
-fn options(configuration: &Element, cib: &Element) -> Result<Options, String> {
+fn options(configuration: &Element, cib: &Element) -> Result<PolicyOptions, String> {
     let given = configuration.child("crm_config").map(|config| pairs(config, "cluster_property_set")).transpose()?;
     let given = given.unwrap_or_default();
     let flag = |name: &str, otherwise: bool| given.get(name).map_or(otherwise, |value| truth(value));
@@ -78,7 +79,7 @@ fn options(configuration: &Element, cib: &Element) -> Result<Options, String> {
             return Err(format!("the option {name}"));
         }
     }
-    Ok(Options {
+    Ok(PolicyOptions {
         stonith: flag("stonith-enabled", true),
         maintenance: flag("maintenance-mode", false),
         stop_all: flag("stop-all-resources", false),
@@ -89,7 +90,7 @@ fn options(configuration: &Element, cib: &Element) -> Result<Options, String> {
     })
 }
 
-fn nodes(cluster: &mut Cluster, configuration: &Element, cib: &Element) -> Result<(), String> {
+fn nodes(cluster: &mut WorkingSet, configuration: &Element, cib: &Element) -> Result<(), String> {
     let list = configuration.child("nodes").map_or(&[][..], |nodes| &nodes.children);
     for element in list {
         if element.get("type").is_some_and(|kind| kind != "member") {
@@ -97,7 +98,7 @@ fn nodes(cluster: &mut Cluster, configuration: &Element, cib: &Element) -> Resul
         }
         let attributes = pairs(element, "instance_attributes")?;
         let flag = |name: &str| attributes.get(name).is_some_and(|value| truth(value));
-        cluster.nodes.push(Node {
+        cluster.nodes.push(PolicyNode {
             id: element.id().to_owned(),
             name: element.get("uname").unwrap_or_default().to_owned(),
             standby: flag("standby"),
@@ -105,7 +106,7 @@ fn nodes(cluster: &mut Cluster, configuration: &Element, cib: &Element) -> Resul
             dc: cib.get("dc-uuid") == Some(element.id()),
             unclean: cluster.options.startup_fencing && cluster.options.stonith,
             attributes,
-            ..Node::default()
+            ..PolicyNode::default()
         });
     }
     cluster.nodes.sort_by(|a, b| by_name(&a.name, &b.name));
@@ -113,7 +114,7 @@ fn nodes(cluster: &mut Cluster, configuration: &Element, cib: &Element) -> Resul
 }
 
 fn resource(
-    cluster: &mut Cluster,
+    cluster: &mut WorkingSet,
     element: &Element,
     parent: Option<RscIx>,
     inherited: &BTreeMap<String, String>,
@@ -121,9 +122,9 @@ fn resource(
 ) -> Result<RscIx, String> {
     let id = element.id();
     let kind = match element.name.as_str() {
-        "primitive" => Kind::Primitive,
-        "group" => Kind::Group,
-        "clone" | "master" => Kind::Clone,
+        "primitive" => RscKind::Primitive,
+        "group" => RscKind::Group,
+        "clone" | "master" => RscKind::Clone,
         other => return Err(format!("{id}: a {other}")),
     };
     let mut attributes = meta_of(element)?;
@@ -133,7 +134,7 @@ fn resource(
     let mut handed_down = attributes.clone();
     // Copies of a clone stay where they are by default.
     let sticky = |attributes: &BTreeMap<String, String>| attributes.contains_key("resource-stickiness");
-    if kind == Kind::Clone && !sticky(&attributes) && !sticky(defaults) {
+    if kind == RscKind::Clone && !sticky(&attributes) && !sticky(defaults) {
         handed_down.insert("resource-stickiness".to_owned(), "1".to_owned());
     }
     for (name, value) in defaults {
@@ -152,7 +153,7 @@ fn resource(
         parent,
         managed: meta.managed && !meta.maintenance && !cluster.options.maintenance,
         priority: meta.priority,
-        role: Role::Stopped,
+        role: SimRole::Stopped,
         monitors: monitors(id, element)?,
         scores: vec![0; nodes],
         counts: vec![0; nodes],
@@ -163,7 +164,7 @@ fn resource(
     let at = cluster.rscs.len() - 1;
     let members = element.children.iter().filter(|child| matches!(child.name.as_str(), "primitive" | "group"));
     let members: Vec<&Element> = members.collect();
-    if kind == Kind::Clone {
+    if kind == RscKind::Clone {
         let Some(member) = members.first().filter(|member| member.name == "primitive") else {
             return Err(format!("{id}: a clone of a group"));
         };
@@ -181,7 +182,7 @@ fn resource(
     Ok(at)
 }
 
-fn meta(cluster: &Cluster, id: &str, kind: Kind, attributes: &BTreeMap<String, String>) -> Result<Meta, String> {
+fn meta(cluster: &WorkingSet, id: &str, kind: RscKind, attributes: &BTreeMap<String, String>) -> Result<Meta, String> {
     let word = |name: &str| attributes.get(name).map(String::as_str);
     for name in ["allow-migrate", "globally-unique", "ordered", "critical"] {
         let wanted = name == "critical";
@@ -201,12 +202,12 @@ fn meta(cluster: &Cluster, id: &str, kind: Kind, attributes: &BTreeMap<String, S
     let promoted_max = number("promoted-max").or_else(|| number("master-max")).unwrap_or(1);
     let own_stickiness = word("resource-stickiness").or_else(|| word("stickiness")).map(score);
     Ok(Meta {
-        stickiness: own_stickiness.unwrap_or_else(|| i32::from(kind == Kind::Clone)),
+        stickiness: own_stickiness.unwrap_or_else(|| i32::from(kind == RscKind::Clone)),
         threshold: word("migration-threshold").map_or(INFINITY, score),
         priority: word("priority").map_or(0, score),
         managed: word("is-managed").is_none_or(truth),
         maintenance: word("maintenance").is_some_and(truth),
-        target_role: word("target-role").and_then(Role::read),
+        target_role: word("target-role").and_then(SimRole::read),
         target_word: word("target-role").map(ToOwned::to_owned),
         promotable: word("promotable").is_some_and(truth),
         clone_max: number("clone-max").unwrap_or(cluster.nodes.len()),
@@ -236,7 +237,7 @@ fn monitors(id: &str, element: &Element) -> Result<Vec<Monitor>, String> {
         }
         let interval_ms = op.get("interval").map_or(0, milliseconds);
         if op.get("name") == Some("monitor") && interval_ms > 0 && op.get("enabled").is_none_or(truth) {
-            let role = op.get("role").and_then(Role::read);
+            let role = op.get("role").and_then(SimRole::read);
             found.push(Monitor { interval_ms, role });
         }
     }

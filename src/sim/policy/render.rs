@@ -1,15 +1,15 @@
 //! The output of `crm_simulate --output-as=xml` of Pacemaker 2.1.5.
 
 use super::super::xml::Element;
-use super::cluster::{Cluster, INFINITY, Kind, NodeIx, Role, RscIx};
-use super::graph::{Graph, Task};
-use super::summary::{Change, changes};
+use super::cluster::{INFINITY, NodeIx, RscIx, RscKind, SimRole, WorkingSet};
+use super::graph::{ActionTask, Graph};
+use super::summary::{SummaryLine, changes};
 
 /// The current nodes and resources.
-pub(super) fn status(cluster: &Cluster, name: &str) -> Element {
+pub(super) fn status(cluster: &WorkingSet, name: &str) -> Element {
     let mut nodes = Element::new("nodes", &[]);
     for (at, node) in cluster.nodes.iter().enumerate() {
-        let primitives = cluster.rscs.iter().filter(|rsc| rsc.kind == Kind::Primitive);
+        let primitives = cluster.rscs.iter().filter(|rsc| rsc.kind == RscKind::Primitive);
         let running = primitives.filter(|rsc| rsc.running.contains(&at)).count();
         let word = |flag: bool| if flag { "true" } else { "false" };
         let mut element = Element::new(
@@ -47,14 +47,14 @@ pub(super) fn status(cluster: &Cluster, name: &str) -> Element {
 }
 
 /// The scores for placement and promotion (`--show-scores`).
-pub(super) fn scores(cluster: &Cluster) -> Element {
+pub(super) fn scores(cluster: &WorkingSet) -> Element {
     let word = |score: i32| match score.abs() {
         INFINITY.. if score < 0 => "-INFINITY".to_owned(),
         INFINITY.. => "INFINITY".to_owned(),
         _ => score.to_string(),
     };
     let mut all = Element::new("allocations", &[]);
-    for one in cluster.rscs.iter().filter(|one| one.kind == Kind::Primitive) {
+    for one in cluster.rscs.iter().filter(|one| one.kind == RscKind::Primitive) {
         for (node, score) in cluster.nodes.iter().zip(&one.scores) {
             let score = word(*score);
             all.children.push(Element::new(
@@ -71,21 +71,21 @@ pub(super) fn scores(cluster: &Cluster) -> Element {
 }
 
 /// Groups and clones are hidden if only unmanaged members are active, on offline nodes.
-fn hidden(cluster: &Cluster, top: RscIx) -> bool {
+fn hidden(cluster: &WorkingSet, top: RscIx) -> bool {
     let members = cluster.rscs[top].children.iter().map(|member| &cluster.rscs[*member]);
     let mut active = members.filter(|member| !member.running.is_empty()).peekable();
     let gone = |node: &NodeIx| !cluster.nodes[*node].online;
-    cluster.rscs[top].kind != Kind::Primitive
+    cluster.rscs[top].kind != RscKind::Primitive
         && active.peek().is_some()
         && active.all(|member| !member.managed && member.running.iter().all(gone))
 }
 
-fn resource(cluster: &Cluster, rsc: RscIx) -> Element {
+fn resource(cluster: &WorkingSet, rsc: RscIx) -> Element {
     let one = &cluster.rscs[rsc];
     let word = |flag: bool| if flag { "true" } else { "false" };
     let disabled = match one.meta.target_role {
-        Some(Role::Stopped) => true,
-        Some(Role::Unpromoted) => cluster.promotable(cluster.top_of(rsc)),
+        Some(SimRole::Stopped) => true,
+        Some(SimRole::Unpromoted) => cluster.promotable(cluster.top_of(rsc)),
         _ => false,
     };
     let disabled = word(disabled);
@@ -93,12 +93,12 @@ fn resource(cluster: &Cluster, rsc: RscIx) -> Element {
     let mut children = one.children.clone();
     children.sort_unstable();
     let mut element = match one.kind {
-        Kind::Primitive => return primitive(cluster, rsc),
-        Kind::Group => Element::new(
+        RscKind::Primitive => return primitive(cluster, rsc),
+        RscKind::Group => Element::new(
             "group",
             &[("id", &one.id), ("number_resources", &count), ("managed", word(one.managed)), ("disabled", disabled)],
         ),
-        Kind::Clone => Element::new(
+        RscKind::Clone => Element::new(
             "clone",
             &[
                 ("id", &one.id),
@@ -111,7 +111,7 @@ fn resource(cluster: &Cluster, rsc: RscIx) -> Element {
             ],
         ),
     };
-    if let (Kind::Clone, Some(role)) = (one.kind, &one.meta.target_word) {
+    if let (RscKind::Clone, Some(role)) = (one.kind, &one.meta.target_word) {
         element.set("target_role", role);
     }
     element.children = children.iter().map(|child| resource(cluster, *child)).collect();
@@ -129,7 +129,7 @@ fn resource(cluster: &Cluster, rsc: RscIx) -> Element {
     element
 }
 
-fn primitive(cluster: &Cluster, rsc: RscIx) -> Element {
+fn primitive(cluster: &WorkingSet, rsc: RscIx) -> Element {
     let one = &cluster.rscs[rsc];
     let word = |flag: bool| if flag { "true" } else { "false" };
     let mut element =
@@ -158,12 +158,12 @@ fn primitive(cluster: &Cluster, rsc: RscIx) -> Element {
 }
 
 /// The summary of a transition.
-pub(super) fn actions(graph: &Graph, cluster: &Cluster) -> Element {
+pub(super) fn actions(graph: &Graph, cluster: &WorkingSet) -> Element {
     let mut list = Element::new("actions", &[]);
     for action in graph.actions.iter().filter(|action| !action.optional) {
         let fence = if cluster.options.fence_off { "Fence (off)" } else { "Fence (reboot)" };
         let task = match action.task {
-            Task::Fence => fence,
+            ActionTask::Fence => fence,
             _ => continue,
         };
         let name = action.node.map_or("", |node| cluster.nodes[node].name.as_str());
@@ -177,11 +177,11 @@ pub(super) fn actions(graph: &Graph, cluster: &Cluster) -> Element {
     list
 }
 
-fn line(cluster: &Cluster, change: &Change) -> Element {
+fn line(cluster: &WorkingSet, change: &SummaryLine) -> Element {
     let one = &cluster.rscs[change.rsc];
     let name = |node: NodeIx| cluster.nodes[node].name.as_str();
     let (role, next) = (one.role.word(), one.next.word());
-    let roles = one.role > Role::Started || one.next > Role::Unpromoted;
+    let roles = one.role > SimRole::Started || one.next > SimRole::Unpromoted;
     let same = one.role == one.next;
     let mut element = Element::new("rsc_action", &[("action", change.action), ("resource", &one.id)]);
     let attributes: Vec<(&str, &str)> = match (change.from, change.to) {
@@ -216,25 +216,25 @@ fn line(cluster: &Cluster, change: &Change) -> Element {
 }
 
 /// The actions of a transition in a possible order.
-pub(super) fn transition(graph: &Graph, cluster: &Cluster, order: &[usize]) -> Element {
+pub(super) fn transition(graph: &Graph, cluster: &WorkingSet, order: &[usize]) -> Element {
     let mut list = Element::new("transition", &[]);
     list.children = order.iter().map(|at| element(graph, cluster, *at)).collect();
     list
 }
 
-fn element(graph: &Graph, cluster: &Cluster, at: usize) -> Element {
+fn element(graph: &Graph, cluster: &WorkingSet, at: usize) -> Element {
     let action = &graph.actions[at];
     let node = action.node.map_or("", |node| cluster.nodes[node].name.as_str());
     let name = action.rsc.map_or("", |rsc| {
         let one = &cluster.rscs[rsc];
-        if one.has_history || one.kind != Kind::Primitive { one.name.as_str() } else { one.id.as_str() }
+        if one.has_history || one.kind != RscKind::Primitive { one.name.as_str() } else { one.id.as_str() }
     });
     match action.task {
-        Task::Fence => {
+        ActionTask::Fence => {
             let op = if cluster.options.fence_off { "off" } else { "reboot" };
             Element::new("fencing_action", &[("target", node), ("op", op)])
         }
-        Task::Shutdown => Element::new("cluster_action", &[("task", "do_shutdown"), ("node", node)]),
+        ActionTask::Shutdown => Element::new("cluster_action", &[("task", "do_shutdown"), ("node", node)]),
         task if action.pseudo => Element::new("pseudo_action", &[("task", &format!("{name}_{}_0", task.word()))]),
         task => {
             let mut element = Element::new("rsc_action", &[("resource", name), ("op", task.word()), ("node", node)]);

@@ -1,19 +1,19 @@
 //! The execution of a transition: its actions, their order, and the resulting status.
 
 use super::super::xml::Element;
-use super::cluster::{Cluster, Kind, Role, RscIx};
-use super::graph::{Action, Bond, Graph, Task};
+use super::cluster::{RscIx, RscKind, SimRole, WorkingSet};
+use super::graph::{Action, ActionTask, Graph, OrderFlags};
 
 /// Adds the actions that the summary omits: probes, recurring monitors, and marks of groups and clones.
-pub(super) fn complete(graph: &mut Graph, cluster: &Cluster) {
+pub(super) fn complete(graph: &mut Graph, cluster: &WorkingSet) {
     for rsc in 0..cluster.rscs.len() {
-        if cluster.rscs[rsc].kind == Kind::Primitive {
+        if cluster.rscs[rsc].kind == RscKind::Primitive {
             probes(graph, cluster, rsc);
             monitors(graph, cluster, rsc);
         }
     }
     for at in 0..graph.actions.len() {
-        let Some(rsc) = graph.actions[at].rsc.filter(|rsc| cluster.rscs[*rsc].kind != Kind::Primitive) else {
+        let Some(rsc) = graph.actions[at].rsc.filter(|rsc| cluster.rscs[*rsc].kind != RscKind::Primitive) else {
             continue;
         };
         let task = graph.actions[at].task.single();
@@ -29,7 +29,7 @@ fn add(graph: &mut Graph, action: Action) -> usize {
     graph.actions.len() - 1
 }
 
-fn probes(graph: &mut Graph, cluster: &Cluster, rsc: RscIx) {
+fn probes(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
     // One instance of a clone probes for all.
     let family: Vec<RscIx> = match cluster.clone_of(rsc) {
         Some(clone) => {
@@ -54,7 +54,7 @@ fn probes(graph: &mut Graph, cluster: &Cluster, rsc: RscIx) {
             Action {
                 rsc: Some(prober),
                 node: Some(node),
-                task: Task::Probe,
+                task: ActionTask::Probe,
                 interval_ms: 0,
                 optional: false,
                 runnable: true,
@@ -63,34 +63,34 @@ fn probes(graph: &mut Graph, cluster: &Cluster, rsc: RscIx) {
             },
         );
         for copy in &family {
-            for start in graph.of(*copy, Task::Start, None) {
-                graph.order(probe, start, Bond::default());
+            for start in graph.of(*copy, ActionTask::Start, None) {
+                graph.order(probe, start, OrderFlags::default());
             }
         }
     }
 }
 
-fn monitors(graph: &mut Graph, cluster: &Cluster, rsc: RscIx) {
+fn monitors(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
     let one = &cluster.rscs[rsc];
-    let Some(node) = one.place.filter(|_| one.managed && one.next > Role::Stopped) else { return };
-    let before: Vec<usize> = [Task::Start, Task::Promote, Task::Demote]
+    let Some(node) = one.place.filter(|_| one.managed && one.next > SimRole::Stopped) else { return };
+    let before: Vec<usize> = [ActionTask::Start, ActionTask::Promote, ActionTask::Demote]
         .into_iter()
         .filter_map(|task| graph.first_of(rsc, task, Some(node)))
         .filter(|at| happens(&graph.actions[*at]))
         .collect();
-    let restarted = before.iter().any(|at| graph.actions[*at].task == Task::Start);
-    let started = graph.first_of(rsc, Task::Start, Some(node)).is_none_or(|start| graph.actions[start].runnable);
+    let restarted = before.iter().any(|at| graph.actions[*at].task == ActionTask::Start);
+    let started = graph.first_of(rsc, ActionTask::Start, Some(node)).is_none_or(|start| graph.actions[start].runnable);
     for monitor in &one.monitors {
         let fits = match monitor.role {
             None => true,
-            Some(Role::Started) => one.next != Role::Promoted,
+            Some(SimRole::Started) => one.next != SimRole::Promoted,
             Some(role) => role == one.next,
         };
         let runs = one.recurring.contains(&(node, monitor.interval_ms)) && one.running.contains(&node) && !restarted;
         if fits == runs || !started {
             continue;
         }
-        let task = if fits { Task::Monitor } else { Task::Cancel };
+        let task = if fits { ActionTask::Monitor } else { ActionTask::Cancel };
         let at = add(
             graph,
             Action {
@@ -106,7 +106,7 @@ fn monitors(graph: &mut Graph, cluster: &Cluster, rsc: RscIx) {
         );
         for other in &before {
             let (first, then) = if fits { (*other, at) } else { (at, *other) };
-            graph.order(first, then, Bond::default());
+            graph.order(first, then, OrderFlags::default());
         }
     }
 }
@@ -132,26 +132,26 @@ pub(super) fn order(graph: &Graph) -> Vec<usize> {
 }
 
 /// Applies the results of a transition to the status of a CIB.
-pub(super) fn apply(cib: &mut Element, graph: &Graph, cluster: &Cluster, order: &[usize], now: u64) {
+pub(super) fn apply(cib: &mut Element, graph: &Graph, cluster: &WorkingSet, order: &[usize], now: u64) {
     let status = cib.child_mut("status");
     for at in order {
         let action = &graph.actions[*at];
         let Some(node) = action.node else { continue };
         let name = &cluster.nodes[node].name;
         let Some(state) = status.children.iter_mut().find(|state| state.get("uname") == Some(name)) else { continue };
-        if action.task == Task::Fence {
+        if action.task == ActionTask::Fence {
             gone(state);
             continue;
         }
         let Some(rsc) = action.rsc else { continue };
         let one = &cluster.rscs[rsc];
         let (rc, expected) = match action.task {
-            Task::Probe => (7, 7),
-            Task::Monitor if one.next == Role::Promoted => (8, 8),
+            ActionTask::Probe => (7, 7),
+            ActionTask::Monitor if one.next == SimRole::Promoted => (8, 8),
             _ => (0, 0),
         };
         let key = (action.task.word(), action.interval_ms);
-        if action.task == Task::Cancel {
+        if action.task == ActionTask::Cancel {
             forget_monitor(state, &one.name, action.interval_ms);
         } else {
             record(state, (&one.name, &one.agent), key, (rc, expected), now);

@@ -1,8 +1,8 @@
 //! Scores of resources for nodes before any is placed: preferences, stickiness, failures.
 
-use super::cluster::{Cluster, INFINITY, Kind, NodeIx, RscIx, add};
+use super::cluster::{INFINITY, NodeIx, RscIx, RscKind, WorkingSet, add};
 
-impl Cluster {
+impl WorkingSet {
     /// Adds all scores that do not depend on the places of other resources.
     pub(super) fn weigh(&mut self) {
         for at in 0..self.locations.len() {
@@ -12,17 +12,17 @@ impl Cluster {
             }
         }
         for rsc in 0..self.rscs.len() {
-            if self.rscs[rsc].kind == Kind::Primitive {
+            if self.rscs[rsc].kind == RscKind::Primitive {
                 self.stick(rsc);
                 self.wear(rsc);
             }
         }
         for rsc in 0..self.rscs.len() {
             // A member of a group is colocated with the one before it.
-            if self.rscs[rsc].kind == Kind::Group {
+            if self.rscs[rsc].kind == RscKind::Group {
                 let members = self.rscs[rsc].children.clone();
                 for pair in members.windows(2) {
-                    self.colocations.push(super::cluster::Colocation {
+                    self.colocations.push(super::cluster::RscColocation {
                         id: "#group-members".to_owned(),
                         rsc: pair[1],
                         with: pair[0],
@@ -42,7 +42,7 @@ impl Cluster {
             *own = add(*own, *value);
         }
         let children = self.rscs[rsc].children.clone();
-        let group = self.rscs[rsc].kind == Kind::Group;
+        let group = self.rscs[rsc].kind == RscKind::Group;
         for child in children.into_iter().take(if group { 1 } else { usize::MAX }) {
             self.prefer(child, scores);
         }
@@ -79,7 +79,8 @@ impl Cluster {
         for at in 0..self.colocations.len() {
             let rule = &self.colocations[at];
             let (rsc, with) = (rule.rsc, rule.with);
-            let first = if self.rscs[rsc].kind == Kind::Group { self.rscs[rsc].children.first() } else { Some(&rsc) };
+            let first =
+                if self.rscs[rsc].kind == RscKind::Group { self.rscs[rsc].children.first() } else { Some(&rsc) };
             let first = first.copied();
             if let Some(rsc) = first {
                 self.rscs[rsc].with.push(at);
@@ -98,9 +99,9 @@ impl Cluster {
     fn rank(&self, colocation: usize, other: RscIx) -> (i32, u8, bool, String) {
         let other = &self.rscs[other];
         let kind = match other.kind {
-            Kind::Clone => 0,
-            Kind::Group => 1,
-            Kind::Primitive => 2,
+            RscKind::Clone => 0,
+            RscKind::Group => 1,
+            RscKind::Primitive => 2,
         };
         (-other.priority, kind, !other.meta.promotable, self.colocations[colocation].id.clone())
     }

@@ -1,11 +1,11 @@
 //! The changes of a transition for each resource, in the terms of `crm_simulate`.
 
-use super::cluster::{Cluster, NodeIx, Role, RscIx};
-use super::graph::{Graph, Task};
+use super::cluster::{NodeIx, RscIx, SimRole, WorkingSet};
+use super::graph::{ActionTask, Graph};
 
 /// One line of the summary: a `move` of a resource from a node to a node.
 #[derive(Debug, Clone)]
-pub(super) struct Change {
+pub(super) struct SummaryLine {
     pub(super) action: &'static str,
     pub(super) rsc: RscIx,
     pub(super) from: Option<NodeIx>,
@@ -15,28 +15,28 @@ pub(super) struct Change {
 }
 
 /// The changes of each primitive, in the order of placement.
-pub(super) fn changes(graph: &Graph, cluster: &Cluster) -> Vec<Change> {
+pub(super) fn changes(graph: &Graph, cluster: &WorkingSet) -> Vec<SummaryLine> {
     let all = cluster.tops.iter().flat_map(|top| cluster.primitives(*top));
     all.flat_map(|rsc| of(graph, cluster, rsc)).collect()
 }
 
 /// The parts of a change that are found in the graph.
-struct Found<'a> {
+struct RscActions<'a> {
     graph: &'a Graph,
     rsc: RscIx,
 }
 
-impl Found<'_> {
+impl RscActions<'_> {
     fn change(
         &self,
         action: &'static str,
         (from, to): (Option<NodeIx>, Option<NodeIx>),
         cause: Option<usize>,
         source: Option<usize>,
-    ) -> Change {
+    ) -> SummaryLine {
         let reason = source.or(cause).and_then(|at| self.graph.actions[at].reason.clone());
         let blocked = cause.is_some_and(|at| !self.graph.actions[at].runnable);
-        Change { action, rsc: self.rsc, from, to, reason, blocked }
+        SummaryLine { action, rsc: self.rsc, from, to, reason, blocked }
     }
 
     fn must(&self, at: Option<usize>) -> bool {
@@ -49,18 +49,19 @@ impl Found<'_> {
     }
 }
 
-fn of(graph: &Graph, cluster: &Cluster, rsc: RscIx) -> Vec<Change> {
+fn of(graph: &Graph, cluster: &WorkingSet, rsc: RscIx) -> Vec<SummaryLine> {
     let one = &cluster.rscs[rsc];
     let (current, next) = (one.running.first().copied(), one.place);
     if !one.managed || (current.is_none() && next.is_none()) {
         return Vec::new();
     }
-    let found = Found { graph, rsc };
+    let found = RscActions { graph, rsc };
     let moving = current.is_some() && next.is_some() && current != next;
-    let start = graph.first_of(rsc, Task::Start, next);
+    let start = graph.first_of(rsc, ActionTask::Start, next);
     let can_start = start.is_some_and(|start| graph.actions[start].runnable);
-    let stop = graph.first_of(rsc, Task::Stop, if can_start { current } else { None });
-    let (promote, demote) = (graph.first_of(rsc, Task::Promote, next), graph.first_of(rsc, Task::Demote, next));
+    let stop = graph.first_of(rsc, ActionTask::Stop, if can_start { current } else { None });
+    let (promote, demote) =
+        (graph.first_of(rsc, ActionTask::Promote, next), graph.first_of(rsc, ActionTask::Demote, next));
     if one.role == one.next {
         let begin = start.filter(|start| !graph.actions[*start].optional);
         let dead = start.is_some_and(|start| !graph.actions[start].runnable) && found.must(stop);
@@ -80,9 +81,9 @@ fn of(graph: &Graph, cluster: &Cluster, rsc: RscIx) -> Vec<Change> {
         };
         return vec![change];
     }
-    if stop.is_some() && (one.next == Role::Stopped || (start.is_some() && !can_start)) {
+    if stop.is_some() && (one.next == SimRole::Stopped || (start.is_some() && !can_start)) {
         let stops = one.running.iter().map(|node| {
-            let stop = graph.first_of(rsc, Task::Stop, Some(*node));
+            let stop = graph.first_of(rsc, ActionTask::Stop, Some(*node));
             found.change("stop", (Some(*node), None), stop, found.with_reason(stop, start))
         });
         return stops.collect();
@@ -93,11 +94,11 @@ fn of(graph: &Graph, cluster: &Cluster, rsc: RscIx) -> Vec<Change> {
         found.change("move", (current, next), stop, None)
     } else if found.must(stop) {
         found.change("restart", (current, next), start, None)
-    } else if one.role == Role::Promoted {
+    } else if one.role == SimRole::Promoted {
         found.change("demote", (current, next), demote, None)
-    } else if one.next == Role::Promoted {
+    } else if one.next == SimRole::Promoted {
         found.change("promote", (current, next), promote, None)
-    } else if one.role == Role::Stopped && one.next > Role::Stopped {
+    } else if one.role == SimRole::Stopped && one.next > SimRole::Stopped {
         found.change("start", (current, next), start, None)
     } else {
         return Vec::new();

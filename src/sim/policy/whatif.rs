@@ -6,7 +6,7 @@ use super::run::{gone, record};
 
 /// Why an assumption cannot be made.
 #[derive(Debug)]
-pub(super) enum Refused {
+pub(super) enum AssumptionError {
     /// The real tool ends with a failed assertion.
     NoSuchNode,
     /// An unknown argument.
@@ -14,7 +14,7 @@ pub(super) enum Refused {
 }
 
 /// Applies the assumptions in the arguments, and returns the element that lists them.
-pub(super) fn assume(cib: &mut Element, args: &[&str], now: u64) -> Result<Element, Refused> {
+pub(super) fn assume(cib: &mut Element, args: &[&str], now: u64) -> Result<Element, AssumptionError> {
     let mut modifications = Element::new("modifications", &[]);
     let mut args = args.iter().copied();
     let (mut operations, mut quorum) = (Vec::new(), None);
@@ -22,12 +22,12 @@ pub(super) fn assume(cib: &mut Element, args: &[&str], now: u64) -> Result<Eleme
         match word {
             "--node-down" | "-d" => {
                 let name = args.next().unwrap_or_default();
-                gone(state(cib, name).ok_or(Refused::NoSuchNode)?);
+                gone(state(cib, name).ok_or(AssumptionError::NoSuchNode)?);
                 modifications.children.push(Element::new("modify_node", &[("action", "Offline"), ("node", name)]));
             }
             "--node-fail" | "-f" => {
                 let name = args.next().unwrap_or_default();
-                let state = state(cib, name).ok_or(Refused::NoSuchNode)?;
+                let state = state(cib, name).ok_or(AssumptionError::NoSuchNode)?;
                 for (key, value) in [("in_ccm", "false"), ("crmd", "offline"), ("join", "down"), ("expected", "member")]
                 {
                     state.set(key, value);
@@ -38,7 +38,7 @@ pub(super) fn assume(cib: &mut Element, args: &[&str], now: u64) -> Result<Eleme
             "--quorum" | "-q" => {
                 quorum = args.next();
             }
-            other => return Err(Refused::Word(other.to_owned())),
+            other => return Err(AssumptionError::Word(other.to_owned())),
         }
     }
     // The real tool ignores `--quorum` without another assumption.
@@ -58,8 +58,8 @@ fn state<'a>(cib: &'a mut Element, name: &str) -> Option<&'a mut Element> {
 }
 
 /// Puts a failed operation into the history: `RESOURCE_TASK_INTERVAL@NODE=RC`.
-fn inject(cib: &mut Element, spec: &str, now: u64, modifications: &mut Element) -> Result<(), Refused> {
-    let bad = || Refused::Word(spec.to_owned());
+fn inject(cib: &mut Element, spec: &str, now: u64, modifications: &mut Element) -> Result<(), AssumptionError> {
+    let bad = || AssumptionError::Word(spec.to_owned());
     let (key, rest) = spec.split_once('@').ok_or_else(bad)?;
     let (node, rc) = rest.split_once('=').ok_or_else(bad)?;
     let mut parts = key.rsplitn(3, '_');
@@ -68,7 +68,7 @@ fn inject(cib: &mut Element, spec: &str, now: u64, modifications: &mut Element) 
     let rc: i32 = rc.parse().map_err(|_| bad())?;
     modifications.children.push(Element::new("inject_spec", &[("spec", spec)]));
     let agent = cib.find_id(rsc).map(Element::agent).unwrap_or_default();
-    let state = state(cib, node).ok_or(Refused::NoSuchNode)?;
+    let state = state(cib, node).ok_or(AssumptionError::NoSuchNode)?;
     let id = state.id().to_owned();
     let attributes = [
         (format!("fail-count-{rsc}#{task}_{interval}"), "value++".to_owned()),

@@ -7,7 +7,7 @@ use ratatui::widgets::{Clear, Widget};
 use crate::app::{Line, Offer, Overlay, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
-use crate::ui::theme::Part;
+use crate::ui::theme::ScreenPart;
 use crate::ui::widgets::frame::frame;
 use crate::ui::widgets::line::{width, wrap};
 
@@ -22,7 +22,7 @@ pub(super) fn inside(area: Rect) -> Rect {
 /// Draws an empty box; returns the area inside.
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, titles: (&Line, &Line), scene: &Scene<'_>) -> Rect {
     Clear.render(area, buffer);
-    frame(buffer, (area, true), (symbols::FOCUS, scene.part(Part::Focus)), titles, scene);
+    frame(buffer, (area, true), (symbols::FOCUS, scene.part(ScreenPart::Focus)), titles, scene);
     inside(area)
 }
 

@@ -72,10 +72,10 @@ pub(super) fn area(overlay: &Overlay, regions: &Regions, scene: &Scene<'_>) -> R
 }
 
 /// Keys, with their labels.
-type Keys = Vec<(&'static str, &'static str)>;
+type KeyLabels = Vec<(&'static str, &'static str)>;
 
 /// The keys of an overlay; `None`: it uses the footer itself, or returns its keys when drawn.
-fn keys_of(overlay: &Overlay) -> Option<Keys> {
+fn keys_of(overlay: &Overlay) -> Option<KeyLabels> {
     match overlay {
         Overlay::Palette { .. } => {
             Some(vec![("Enter", "run"), ("Tab", "complete"), ("Up Down", "choose"), ("Esc", "back")])

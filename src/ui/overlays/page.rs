@@ -3,13 +3,13 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use super::{Keys, boxes};
+use super::{KeyLabels, boxes};
 use crate::app::{Line, Overlay, Tone, page};
 use crate::ui::scene::Scene;
 use crate::ui::widgets::line::put_lines;
 
 /// Draws a page; returns its keys.
-pub(super) fn draw(buffer: &mut Buffer, area: Rect, overlay: &Overlay, scene: &Scene<'_>) -> Keys {
+pub(super) fn draw(buffer: &mut Buffer, area: Rect, overlay: &Overlay, scene: &Scene<'_>) -> KeyLabels {
     let inside = boxes::inside(area);
     let page = page(scene.app, overlay, usize::from(inside.width)).unwrap_or_default();
     let height = usize::from(inside.height);

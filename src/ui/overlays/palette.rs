@@ -8,7 +8,7 @@ use crate::app::{Line, LineEdit, OFFERED, Tone, completions};
 use crate::ui::layout::Regions;
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
-use crate::ui::theme::Part;
+use crate::ui::theme::ScreenPart;
 use crate::ui::widgets::input::typed;
 use crate::ui::widgets::line::{put, put_line, width};
 
@@ -56,7 +56,7 @@ pub(super) fn draw(
             .and(Tone::Dim, offer.doc.as_str());
         put_line(buffer, place, &line, scene);
         if chosen == Some(index) {
-            buffer.set_style(place, scene.part(Part::Selected));
+            buffer.set_style(place, scene.part(ScreenPart::Selected));
         }
     }
     if offered.is_empty() && room > 0 {

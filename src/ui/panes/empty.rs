@@ -18,15 +18,15 @@ const MOST: usize = 6;
 const STATUS: &str = "crm_mon";
 
 /// A text with its tone.
-type Toned = (Tone, String);
+type TonedText = (Tone, String);
 
 /// The lines of an empty pane with `room` columns: the reason, and a fix.
 pub(super) fn lines(pane: Pane, room: usize, scene: &Scene<'_>) -> Vec<Line> {
-    let wrapped = |(tone, text): Toned| wrap(&text, room, MOST).into_iter().map(move |line| Line::of(tone, line));
+    let wrapped = |(tone, text): TonedText| wrap(&text, room, MOST).into_iter().map(move |line| Line::of(tone, line));
     why(pane, scene).into_iter().flat_map(wrapped).collect()
 }
 
-fn why(pane: Pane, scene: &Scene<'_>) -> Vec<Toned> {
+fn why(pane: Pane, scene: &Scene<'_>) -> Vec<TonedText> {
     let filter = &scene.app.screen().filter;
     if !filter.is_empty() && has_any(pane, scene) {
         return vec![(Tone::Dim, format!("no match for \"{filter}\""))];
@@ -63,7 +63,7 @@ fn has_any(pane: Pane, scene: &Scene<'_>) -> bool {
 }
 
 /// The text without findings: OK only if there is enough data for the checks.
-fn findings(scene: &Scene<'_>) -> Toned {
+fn findings(scene: &Scene<'_>) -> TonedText {
     if scene.cluster.verdict() == Verdict::Healthy {
         let unknown = scene.cluster.unknown().len();
         if unknown == 0 {
@@ -89,7 +89,7 @@ fn missing(scene: &Scene<'_>) -> String {
     if missing.is_empty() { "some nodes have not sent all data yet".to_owned() } else { missing.join("; ") }
 }
 
-fn replication(scene: &Scene<'_>) -> Toned {
+fn replication(scene: &Scene<'_>) -> TonedText {
     let views = scene.cluster.views();
     let modes: Vec<DrbdMode> = views.values().filter_map(|view| view.drbd_mode).collect();
     if !modes.is_empty() && modes.iter().all(|mode| *mode == DrbdMode::Absent) {
@@ -103,7 +103,7 @@ fn replication(scene: &Scene<'_>) -> Toned {
 }
 
 /// Why there is no current data of a feed; `None`: there is.
-fn no_data(feed: Feed, scene: &Scene<'_>) -> Option<Vec<Toned>> {
+fn no_data(feed: Feed, scene: &Scene<'_>) -> Option<Vec<TonedText>> {
     let views = scene.cluster.views();
     if let Some(why) = refusal(feed, scene) {
         return Some(why);
@@ -126,13 +126,13 @@ fn no_data(feed: Feed, scene: &Scene<'_>) -> Option<Vec<Toned>> {
     Some(vec![(Tone::Dim, "no data yet".to_owned())])
 }
 
-fn fix(hint: &str) -> Option<Toned> {
+fn fix(hint: &str) -> Option<TonedText> {
     (!hint.is_empty()).then(|| (Tone::Accent, format!("fix: {hint}")))
 }
 
 /// Failing tools of a feed, if no other node has the data: missing rights of the login user first, else the error of the most
 /// useful tool.
-fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<Toned>> {
+fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<TonedText>> {
     let mut failing: Vec<(&str, &str, &ConnectionError)> = Vec::new();
     for (key, view) in scene.cluster.views() {
         if view.feed_freshness(feed, scene.now) > Freshness::Late {

@@ -8,12 +8,12 @@ use crate::ui::scene::Scene;
 use crate::ui::symbols;
 
 /// The widths of the columns.
-pub(super) struct Columns {
+pub(super) struct EventColumns {
     when: usize,
     subject: usize,
 }
 
-impl Columns {
+impl EventColumns {
     pub(super) fn of(pane: &PaneArea, scene: &Scene<'_>, room: usize) -> Self {
         let log = scene.cluster.log();
         // From the visible rows only: an old long name must not narrow the other column.
@@ -32,7 +32,7 @@ impl Columns {
 }
 
 /// The line of an event.
-pub(super) fn line(at: usize, columns: &Columns, scene: &Scene<'_>) -> Line {
+pub(super) fn line(at: usize, columns: &EventColumns, scene: &Scene<'_>) -> Line {
     let Some(event) = scene.cluster.log().get(at) else { return Line::default() };
     let (tone, sign) = symbols::severity(event.severity);
     let text_tone = if tone == Tone::Dim { Tone::Plain } else { tone };

@@ -15,7 +15,7 @@ use ratatui::layout::Rect;
 use super::Appearance;
 use super::layout::PaneArea;
 use super::scene::Scene;
-use super::theme::Part;
+use super::theme::ScreenPart;
 use super::widgets::frame::frame;
 use super::widgets::line::{after, put, put_lines, width};
 use crate::app::{App, Line, Pane, Row, Subject, Tone};
@@ -71,7 +71,7 @@ pub(super) fn draw(buffer: &mut Buffer, pane: &PaneArea, scene: &Scene<'_>) {
         put_lines(buffer, room, &lines, scene);
         put(buffer, Rect { width: 1, ..place }, sign, scene.tone(Tone::Key));
         if chosen {
-            buffer.set_style(place, scene.part(Part::Selected));
+            buffer.set_style(place, scene.part(ScreenPart::Selected));
         }
     }
 }
@@ -108,11 +108,11 @@ fn age(pane: Pane, scene: &Scene<'_>) -> Line {
 
 /// The widths of the columns of a pane: from all its rows, so that they do not change while scrolling.
 enum Columns {
-    Nodes(nodes::Columns),
-    Resources(resources::Columns),
-    Replication(replication::Columns),
+    Nodes(nodes::NodeColumns),
+    Resources(resources::ResourceColumns),
+    Replication(replication::ReplicationColumns),
     Quorum,
-    Events(events::Columns),
+    Events(events::EventColumns),
     Findings,
 }
 
@@ -120,11 +120,11 @@ impl Columns {
     fn of(pane: &PaneArea, scene: &Scene<'_>) -> Self {
         let room = usize::from(pane.inner.width.saturating_sub(1));
         match pane.pane {
-            Pane::Nodes => Self::Nodes(nodes::Columns::of(scene, room)),
-            Pane::Resources => Self::Resources(resources::Columns::of(&pane.rows, scene, room)),
-            Pane::Replication => Self::Replication(replication::Columns::of(scene, room)),
+            Pane::Nodes => Self::Nodes(nodes::NodeColumns::of(scene, room)),
+            Pane::Resources => Self::Resources(resources::ResourceColumns::of(&pane.rows, scene, room)),
+            Pane::Replication => Self::Replication(replication::ReplicationColumns::of(scene, room)),
             Pane::Quorum => Self::Quorum,
-            Pane::Events => Self::Events(events::Columns::of(pane, scene, room)),
+            Pane::Events => Self::Events(events::EventColumns::of(pane, scene, room)),
             Pane::Findings => Self::Findings,
         }
     }

@@ -8,7 +8,7 @@ use crate::ui::symbols;
 use crate::ui::widgets::line::width;
 
 /// The widths of the columns.
-pub(super) struct Columns {
+pub(super) struct NodeColumns {
     name: usize,
     state: usize,
     gap: usize,
@@ -17,7 +17,7 @@ pub(super) struct Columns {
     brief: u8,
 }
 
-impl Columns {
+impl NodeColumns {
     pub(super) fn of(scene: &Scene<'_>, room: usize) -> Self {
         let rows = &scene.picture.nodes;
         let name = widest(rows.iter().map(|row| row.name.as_str()), room / 3);
@@ -42,7 +42,7 @@ impl Columns {
 }
 
 /// The line of a node.
-pub(super) fn line(name: &NodeName, columns: &Columns, scene: &Scene<'_>) -> Line {
+pub(super) fn line(name: &NodeName, columns: &NodeColumns, scene: &Scene<'_>) -> Line {
     let Some(row) = scene.picture.node(name) else { return Line::of(Tone::Dim, name.as_str()) };
     let (tone, word, sign) = state(row, scene);
     let name_tone = if tone == Tone::Good || tone == Tone::Dim { Tone::Plain } else { tone };
@@ -94,7 +94,7 @@ fn running(row: &NodeRow, scene: &Scene<'_>) -> (Tone, String) {
     }
 }
 
-/// The connection of hatui to the node; `brief`: see [`Columns`].
+/// The connection of hatui to the node; `brief`: see [`NodeColumns`].
 fn connection(row: &NodeRow, brief: u8, scene: &Scene<'_>) -> (Tone, String) {
     match &row.sight {
         NodeConnection::NotMonitored => (Tone::Dim, format!("{} not monitored", symbols::INFO)),

@@ -4,7 +4,7 @@ use super::{folded, widest};
 use crate::app::{Line, Subject, Tone, units};
 use crate::model::{
     ConnectionState, DiskState, DrbdConnection, DrbdName, DrbdRole, Freshness, NodeConnection, NodeName, ReplicaSet,
-    ReplicaVolume, Sync, VolumeCopy,
+    ReplicaVolume, Resync, VolumeCopy,
 };
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -15,13 +15,13 @@ use crate::ui::widgets::line::width;
 pub(super) const ONE_LINE: usize = 110;
 
 /// The widths of the columns.
-pub(super) struct Columns {
+pub(super) struct ReplicationColumns {
     node: usize,
     role: usize,
     bar: usize,
 }
 
-impl Columns {
+impl ReplicationColumns {
     pub(super) fn of(scene: &Scene<'_>, room: usize) -> Self {
         let copies = scene.picture.replicas.iter().flat_map(|replica| &replica.volumes).flat_map(|row| &row.copies);
         let node = widest(copies.map(|copy| copy.node.as_str()), room / 3);
@@ -30,7 +30,7 @@ impl Columns {
 }
 
 /// The lines of a row.
-pub(super) fn lines(subject: &Subject, columns: &Columns, room: usize, scene: &Scene<'_>) -> Vec<Line> {
+pub(super) fn lines(subject: &Subject, columns: &ReplicationColumns, room: usize, scene: &Scene<'_>) -> Vec<Line> {
     let replica = |name: &DrbdName| scene.picture.replicas.iter().find(|replica| replica.name == *name);
     let volume = |name: &DrbdName, number: u32| {
         let replica = replica(name)?;
@@ -101,7 +101,13 @@ fn head(replica: &ReplicaSet) -> Line {
 }
 
 /// `is_silent`: its node is UNCLEAN, and no longer reports.
-fn copy(replica: &ReplicaSet, volume: &ReplicaVolume, copy: &VolumeCopy, is_silent: bool, columns: &Columns) -> Line {
+fn copy(
+    replica: &ReplicaSet,
+    volume: &ReplicaVolume,
+    copy: &VolumeCopy,
+    is_silent: bool,
+    columns: &ReplicationColumns,
+) -> Line {
     let (tone, sign, word) = match &copy.disk {
         None => (Tone::Warn, symbols::UNKNOWN, "unknown"),
         Some(disk) if is_silent => (Tone::Warn, symbols::UNKNOWN, disk.word()),
@@ -144,7 +150,7 @@ fn copy(replica: &ReplicaSet, volume: &ReplicaVolume, copy: &VolumeCopy, is_sile
     cells
 }
 
-fn resync_lines(resync: &Sync, columns: &Columns, room: usize, scene: &Scene<'_>) -> Vec<Line> {
+fn resync_lines(resync: &Resync, columns: &ReplicationColumns, room: usize, scene: &Scene<'_>) -> Vec<Line> {
     let (still, held) = (resync.stalled(scene.now), resync.is_held());
     let tone = if still.is_some() || held { Tone::Warn } else { Tone::Accent };
     let cells = Line::default()

@@ -11,7 +11,7 @@ use crate::ui::symbols;
 use crate::ui::widgets::line::width;
 
 /// The widths of the columns.
-pub(super) struct Columns {
+pub(super) struct ResourceColumns {
     name: usize,
     role: usize,
     node: usize,
@@ -21,7 +21,7 @@ pub(super) struct Columns {
 /// The width of the longest usual role.
 const ROLE: usize = 10;
 
-impl Columns {
+impl ResourceColumns {
     pub(super) fn of(rows: &[Row], scene: &Scene<'_>, room: usize) -> Self {
         let names = rows.iter().filter_map(|row| match &row.subject {
             Subject::Resource(path) => Some(usize::from(row.depth) * 2 + width(path.id.as_str())),
@@ -44,13 +44,13 @@ impl Columns {
 const ALSO: &str = "also on ";
 
 /// The line of a resource.
-pub(super) fn line(path: &ResourcePath, row: &Row, columns: &Columns, room: usize, scene: &Scene<'_>) -> Line {
+pub(super) fn line(path: &ResourcePath, row: &Row, columns: &ResourceColumns, room: usize, scene: &Scene<'_>) -> Line {
     let resources = scene.picture.status.as_ref().map_or(&[][..], |status| &status.resources);
     let Some(branch) = Branch::at(resources, &path.place) else { return Line::of(Tone::Dim, path.id.as_str()) };
     let indent = usize::from(row.depth) * 2;
     let name_room = columns.name.saturating_sub(indent);
     if let Some(primitive) = branch.primitive() {
-        let state = State::of(primitive, scene);
+        let state = StateLabel::of(primitive, scene);
         let name = if state.tone == Tone::Good { Tone::Plain } else { state.tone };
         let on: Vec<&str> = primitive.on.iter().map(NodeName::as_str).collect();
         let mut cells = Line::default()
@@ -101,7 +101,7 @@ pub(super) fn line(path: &ResourcePath, row: &Row, columns: &Columns, room: usiz
 }
 
 /// The state of a resource as shown.
-struct State {
+struct StateLabel {
     tone: Tone,
     sign: &'static str,
     word: String,
@@ -112,7 +112,7 @@ fn yes(flag: Option<bool>) -> bool {
     flag == Some(true)
 }
 
-impl State {
+impl StateLabel {
     fn of(primitive: &Primitive, scene: &Scene<'_>) -> Self {
         let role = &primitive.role;
         let disabled = primitive.target == Some(Role::Stopped);
@@ -196,7 +196,7 @@ fn short(state: NodeState) -> &'static str {
 fn summary(branch: Branch<'_>, closed: bool, scene: &Scene<'_>) -> Vec<(Tone, String)> {
     let primitives = branch.primitives();
     let mut notes = flags(branch);
-    let states: Vec<State> = primitives.iter().map(|primitive| State::of(primitive, scene)).collect();
+    let states: Vec<StateLabel> = primitives.iter().map(|primitive| StateLabel::of(primitive, scene)).collect();
     let bad = states.iter().filter(|state| state.tone == Tone::Bad).count();
     let warn = states.iter().filter(|state| state.tone == Tone::Warn).count();
     let runs = |primitive: &&&Primitive| !matches!(primitive.role, Role::Stopped | Role::Unknown);

@@ -19,7 +19,7 @@ thread_local! {
 }
 
 /// A hatui for all nodes, with its own state directory.
-pub struct Hand {
+pub struct Operator {
     pub terminal: Terminal,
     pub state: PathBuf,
 }
@@ -44,7 +44,7 @@ impl Verdict {
     }
 }
 
-impl Hand {
+impl Operator {
     pub fn on(lab: &Lab) -> Self {
         Self::with(lab, &folder(lab), &[])
     }

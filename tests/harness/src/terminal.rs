@@ -13,10 +13,10 @@ pub struct Terminal {
     master: Box<dyn MasterPty + Send>,
     writer: Box<dyn Write + Send>,
     pub child: Box<dyn Child + Send + Sync>,
-    shared: Arc<(Mutex<Shown>, Condvar)>,
+    shared: Arc<(Mutex<TerminalOutput>, Condvar)>,
 }
 
-struct Shown {
+struct TerminalOutput {
     parser: vt100::Parser,
     bytes: Vec<u8>,
     /// The time of each read, and the total number of bytes after it.
@@ -48,7 +48,7 @@ impl Terminal {
         let child = pair.slave.spawn_command(command).unwrap();
         drop(pair.slave);
         let parser = vt100::Parser::new(cells(rows), cells(columns), 0);
-        let shown = Shown { parser, bytes: Vec::new(), arrivals: Vec::new(), ended: false };
+        let shown = TerminalOutput { parser, bytes: Vec::new(), arrivals: Vec::new(), ended: false };
         let shared = Arc::new((Mutex::new(shown), Condvar::new()));
         let mut reader = pair.master.try_clone_reader().unwrap();
         let writer = pair.master.take_writer().unwrap();

@@ -11,7 +11,7 @@ pub(crate) struct Effect {
 
 /// An action in a situation.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Deed {
+pub(crate) struct ActionCase {
     /// The name of the snapshot.
     pub(crate) name: &'static str,
     pub(crate) situation: &'static str,
@@ -26,26 +26,26 @@ const fn effect(immediate: &'static str, then: &'static str) -> Effect {
 const LEASE: &str = "locations = [\"hatui-move-web web ha-node-2 INFINITY until={until}\"]";
 const WEB_ON_2: &str = "resources = { \"web/web-fs\" = \"Started ha-node-2\", \"web/web-ip\" = \"Started ha-node-2\" }";
 
-pub(crate) const DEEDS: &[Deed] = &[
-    Deed {
+pub(crate) const DEEDS: &[ActionCase] = &[
+    ActionCase {
         name: "move",
         situation: "three nodes, healthy",
         command: "resource move web ha-node-2",
         steps: &[effect(LEASE, WEB_ON_2), effect("locations = []", "")],
     },
-    Deed {
+    ActionCase {
         name: "move-after-one-that-is-over",
         situation: "plans: an earlier move left an expired constraint",
         command: "resource move web ha-node-2",
         steps: &[effect("locations = []", ""), effect(LEASE, WEB_ON_2), effect("locations = []", "")],
     },
-    Deed {
+    ActionCase {
         name: "move-for-good",
         situation: "three nodes, healthy",
         command: "resource move-with-constraint web ha-node-2",
         steps: &[effect("locations = [\"hatui-move-web web ha-node-2 INFINITY\"]", WEB_ON_2)],
     },
-    Deed {
+    ActionCase {
         name: "promote",
         situation: "two nodes with DRBD 9, healthy",
         command: "resource promote store-clone ha-node-2",
@@ -57,13 +57,13 @@ pub(crate) const DEEDS: &[Deed] = &[
             effect("locations = []", ""),
         ],
     },
-    Deed {
+    ActionCase {
         name: "ban",
         situation: "three nodes, healthy",
         command: "resource ban web ha-node-1",
         steps: &[effect("locations = [\"cli-ban-web-on-ha-node-1 web ha-node-1 -INFINITY\"]", WEB_ON_2)],
     },
-    Deed {
+    ActionCase {
         name: "clear",
         situation: "plans: constraints of all kinds",
         command: "constraint remove cli-ban-web-on-ha-node-2 cli-prefer-db",
@@ -75,7 +75,7 @@ pub(crate) const DEEDS: &[Deed] = &[
             effect("locations = [\"web-likes-1 web ha-node-1 100\"]", ""),
         ],
     },
-    Deed {
+    ActionCase {
         name: "standby",
         situation: "three nodes, healthy",
         command: "node standby ha-node-1",
@@ -86,7 +86,7 @@ pub(crate) const DEEDS: &[Deed] = &[
              fence-ha-node-3 = \"Started ha-node-2\" }",
         )],
     },
-    Deed {
+    ActionCase {
         name: "standby-of-two",
         situation: "three nodes, healthy",
         command: "node standby ha-node-2 ha-node-3",
@@ -99,7 +99,7 @@ pub(crate) const DEEDS: &[Deed] = &[
             ),
         ],
     },
-    Deed {
+    ActionCase {
         name: "online",
         situation: "plans: standby of the second node",
         command: "node online ha-node-2",
@@ -108,7 +108,7 @@ pub(crate) const DEEDS: &[Deed] = &[
             "resources = { \"store-clone+/store\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\"] }",
         )],
     },
-    Deed {
+    ActionCase {
         name: "fence",
         situation: "three nodes, healthy",
         command: "fence ha-node-3",
@@ -118,7 +118,7 @@ pub(crate) const DEEDS: &[Deed] = &[
              fence-ha-node-2 = \"Started ha-node-1\" }",
         )],
     },
-    Deed {
+    ActionCase {
         name: "confirm",
         situation: "plans: one node of two is lost",
         command: "stonith confirm ha-node-1",
@@ -128,19 +128,19 @@ pub(crate) const DEEDS: &[Deed] = &[
              \"store-clone+/store\" = [\"Stopped\", \"Promoted ha-node-2\"] }",
         )],
     },
-    Deed {
+    ActionCase {
         name: "node-maintenance",
         situation: "three nodes, healthy",
         command: "node maintenance ha-node-2",
         steps: &[effect("nodes = { ha-node-2 = \"maintenance\" }", "")],
     },
-    Deed {
+    ActionCase {
         name: "cluster-maintenance",
         situation: "three nodes, healthy",
         command: "cluster maintenance on",
         steps: &[effect("cluster = { maintenance-mode = \"true\" }", "")],
     },
-    Deed {
+    ActionCase {
         name: "unmanage",
         situation: "three nodes, healthy",
         command: "resource unmanage web",
@@ -149,7 +149,7 @@ pub(crate) const DEEDS: &[Deed] = &[
             "",
         )],
     },
-    Deed {
+    ActionCase {
         name: "stop",
         situation: "three nodes, healthy",
         command: "resource stop web",
@@ -158,7 +158,7 @@ pub(crate) const DEEDS: &[Deed] = &[
             "resources = { \"web/web-fs\" = \"Stopped target=Stopped\", \"web/web-ip\" = \"Stopped target=Stopped\" }",
         )],
     },
-    Deed {
+    ActionCase {
         name: "start",
         situation: "plans: disabled resources",
         command: "resource start web-ip",
@@ -167,7 +167,7 @@ pub(crate) const DEEDS: &[Deed] = &[
             "resources = { \"web/web-ip\" = \"Started ha-node-1\" }",
         )],
     },
-    Deed {
+    ActionCase {
         name: "restart",
         situation: "three nodes, healthy",
         command: "resource restart web",
@@ -182,7 +182,7 @@ pub(crate) const DEEDS: &[Deed] = &[
             ),
         ],
     },
-    Deed {
+    ActionCase {
         name: "demote",
         situation: "two nodes with DRBD 9, healthy",
         command: "resource demote store-clone",
@@ -191,7 +191,7 @@ pub(crate) const DEEDS: &[Deed] = &[
             "resources = { \"store-clone+/store\" = [\"Unpromoted ha-node-1 target=Unpromoted\", \"Unpromoted ha-node-2 target=Unpromoted\"], \"web/web-fs\" = \"Stopped\", \"web/web-ip\" = \"Stopped\" }",
         )],
     },
-    Deed {
+    ActionCase {
         name: "put-back",
         situation: "plans: a clone with disabled promotion",
         command: "promote db-clone",
@@ -200,25 +200,25 @@ pub(crate) const DEEDS: &[Deed] = &[
             "resources = { \"db-clone+/db\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\", \"Unpromoted ha-node-3\"] }",
         )],
     },
-    Deed {
+    ActionCase {
         name: "cleanup",
         situation: "plans: a resource failed at its threshold",
         command: "resource cleanup web-ip",
         steps: &[effect("failures = []\nfail_counts = []", "resources = { \"web/web-ip\" = \"Started ha-node-1\" }")],
     },
-    Deed {
+    ActionCase {
         name: "refresh",
         situation: "three nodes, healthy",
         command: "resource refresh web",
         steps: &[effect("", "")],
     },
-    Deed {
+    ActionCase {
         name: "drbd-connect",
         situation: "one end is StandAlone while the other tries",
         command: "drbd connect store ha-node-2",
         steps: &[effect("", "")],
     },
-    Deed {
+    ActionCase {
         name: "drbd-resolve",
         situation: "plans: a split brain after which only the first node",
         command: "drbd resolve store --keep ha-node-1 --no-snapshot",
@@ -230,7 +230,7 @@ pub(crate) const DEEDS: &[Deed] = &[
             ),
         ],
     },
-    Deed {
+    ActionCase {
         name: "drbd-disconnect",
         situation: "two nodes with DRBD 9, healthy",
         command: "drbd disconnect store ha-node-2",

@@ -1,21 +1,23 @@
 //! Runs a plan in a simulated situation.
 
-use hatui::action::{Execution, Left, Order, Plan, Preview, RunTag, Verdict, parse, plan};
-use hatui::model::{Afterwards, Change, ChangeKind, CibVersion, Placement, Simulation, placements_of};
+use hatui::action::{
+    ActionPlan, ActionVerdict, Execution, ExecutionOrder, Preview, RunTag, TemporaryChange, parse, plan,
+};
+use hatui::model::{Change, ChangeKind, CibVersion, Placement, SimulatedStatus, Simulation, placements_of};
 use hatui::wire::{Argv, Exit, NodeKey};
 
-use super::actions::Deed;
+use super::actions::ActionCase;
 use super::faults::Fault;
 use crate::support::world::World;
 
 /// The result of running a plan.
 #[derive(Debug)]
 pub(crate) struct Report {
-    pub(crate) verdict: Verdict,
+    pub(crate) verdict: ActionVerdict,
     /// The commands that were run: the number of the step, and the exit.
     pub(crate) ran: Vec<(usize, String)>,
     /// The temporary changes that stayed in the journal.
-    pub(crate) left: Vec<Left>,
+    pub(crate) left: Vec<TemporaryChange>,
     /// Whether the constraint of the move still exists.
     pub(crate) lease_there: bool,
     pub(crate) asked_the_victim: bool,
@@ -41,13 +43,13 @@ fn simulation(before: &Placement, world: &World) -> Simulation {
     };
     Simulation {
         changes: Some(moved.map(|(id, _)| change(id)).collect()),
-        after: Some(Afterwards { members: Vec::new(), resources }),
+        after: Some(SimulatedStatus { members: Vec::new(), resources }),
         ..Simulation::default()
     }
 }
 
 /// The preview from the cluster: the final effect of the action.
-fn preview(deed: &Deed, world: &World) -> Preview {
+fn preview(deed: &ActionCase, world: &World) -> Preview {
     let mut world = world.clone();
     let several = matches!(deed.name, "move" | "move-after-one-that-is-over" | "promote" | "restart");
     let mut before = placed(&world);
@@ -71,21 +73,21 @@ pub(crate) fn version(world: &World) -> CibVersion {
 }
 
 /// The expiry time of the temporary constraint, as written in the plan.
-fn until(plan: &Plan) -> String {
+fn until(plan: &ActionPlan) -> String {
     let commands: Vec<String> = plan.steps.iter().map(|step| step.argv.to_string()).collect();
     let end = commands.iter().find_map(|commands| commands.split("end=\"").nth(1)?.split('"').next());
     end.unwrap_or("never").replace(' ', "_")
 }
 
 struct Run<'a> {
-    deed: &'a Deed,
+    deed: &'a ActionCase,
     fault: Fault,
     at: usize,
     world: World,
     execution: Execution,
     until: String,
     ran: Vec<(usize, String)>,
-    left: Vec<Left>,
+    left: Vec<TemporaryChange>,
     /// The reactions of the services, with their times.
     coming: Vec<(u64, String)>,
     cancel_at: Option<u64>,
@@ -95,7 +97,7 @@ struct Run<'a> {
 }
 
 /// Runs an action with a fault at a step (counted from 0).
-pub(crate) fn drive(deed: &Deed, fault: Fault, at: usize) -> Report {
+pub(crate) fn drive(deed: &ActionCase, fault: Fault, at: usize) -> Report {
     let mut world = World::named(deed.situation);
     let intent = parse(deed.command, world.situation()).unwrap_or_else(|error| panic!("{}: {error}", deed.command));
     let plan = plan(&intent, world.situation()).unwrap_or_else(|refusal| panic!("{refusal}"));
@@ -166,13 +168,13 @@ impl Run<'_> {
         self.obey(orders);
     }
 
-    fn obey(&mut self, orders: Vec<Order>) {
+    fn obey(&mut self, orders: Vec<ExecutionOrder>) {
         for order in orders {
             match order {
-                Order::Remember(left) => self.left.push(left),
-                Order::Forget(left) => self.left.retain(|it| *it != left),
-                Order::Run { tag, argv, changes: false, .. } => self.answer(tag, &argv),
-                Order::Run { tag, node, argv, .. } => self.change(tag, &node, &argv),
+                ExecutionOrder::Remember(left) => self.left.push(left),
+                ExecutionOrder::Forget(left) => self.left.retain(|it| *it != left),
+                ExecutionOrder::Run { tag, argv, changes: false, .. } => self.answer(tag, &argv),
+                ExecutionOrder::Run { tag, node, argv, .. } => self.change(tag, &node, &argv),
             }
         }
     }

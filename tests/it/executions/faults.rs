@@ -55,21 +55,21 @@ pub(crate) enum Fault {
 
 /// A fault with its description. With `once`, it does not depend on the step, and is tested at the first one only.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Named {
+pub(crate) struct NamedFault {
     pub(crate) fault: Fault,
     pub(crate) once: bool,
     pub(crate) description: &'static str,
 }
 
-const fn each(fault: Fault, description: &'static str) -> Named {
-    Named { fault, once: false, description }
+const fn each(fault: Fault, description: &'static str) -> NamedFault {
+    NamedFault { fault, once: false, description }
 }
 
-const fn once(fault: Fault, description: &'static str) -> Named {
-    Named { fault, once: true, description }
+const fn once(fault: Fault, description: &'static str) -> NamedFault {
+    NamedFault { fault, once: true, description }
 }
 
-pub(crate) const FAULTS: &[Named] = &[
+pub(crate) const FAULTS: &[NamedFault] = &[
     once(Fault::None, "no fault"),
     each(Fault::Fails, "the command fails"),
     each(Fault::FailsButWorks, "the command fails, but took effect"),

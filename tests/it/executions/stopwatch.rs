@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use hatui::action::{Downtime, OutageTimeline, Phase, Stopwatch};
-use hatui::model::{Item, NodeName, Operation, PacemakerStatus, ResourceId, Role, Task};
+use hatui::action::{Downtime, OutagePhase, OutageTimeline, Stopwatch};
+use hatui::model::{CompletedOperation, Item, NodeName, PacemakerStatus, ResourceId, Role, Task};
 
 use crate::support::world::World;
 
@@ -169,7 +169,7 @@ fn a_start_that_ends_during_a_slow_query_is_not_dated_before_it() {
     let (began_epoch, took) = (world.situation().now.secs() - 1, Duration::from_millis(1600));
     world.status(|status| {
         let (resource, node) = (ResourceId::new("web-ip"), NodeName::new("ha-node-2"));
-        status.operations.push(Operation { resource, node, task: Task::Start, began_epoch, took });
+        status.operations.push(CompletedOperation { resource, node, task: Task::Start, began_epoch, took });
     });
     watch(&mut it, &mut world, 1);
     let down = |id: &str| seconds(it.running().unwrap().down[&ResourceId::new(id)].span(world.situation().now));
@@ -256,7 +256,7 @@ fn the_cluster_history_gives_the_times_of_a_gap_without_data() {
     world.happens(WEB_ON_2);
     world.status(|status| {
         for id in ["web-fs", "web-ip"] {
-            let done = |task: Task, node: &str, second: u64, took: u64| Operation {
+            let done = |task: Task, node: &str, second: u64, took: u64| CompletedOperation {
                 resource: ResourceId::new(id),
                 node: NodeName::new(node),
                 task,
@@ -284,7 +284,13 @@ fn the_cluster_history_gives_the_times_of_a_gap_without_data() {
 fn did(status: &mut PacemakerStatus, task: Task) {
     for id in ["web-fs", "web-ip"] {
         let (resource, node) = (ResourceId::new(id), NodeName::new("ha-node-1"));
-        status.operations.push(Operation { resource, node, task, began_epoch: 1_700_000_000, took: Duration::ZERO });
+        status.operations.push(CompletedOperation {
+            resource,
+            node,
+            task,
+            began_epoch: 1_700_000_000,
+            took: Duration::ZERO,
+        });
     }
 }
 
@@ -345,7 +351,7 @@ fn a_node_that_was_lost_before_the_status_is_collected_counts_from_its_last_repo
     let store = |status: &mut PacemakerStatus| {
         let (resource, node) = (ResourceId::new("store"), NodeName::new("ha-node-2"));
         let (began_epoch, took) = (1_700_000_000, Duration::ZERO);
-        status.operations = vec![Operation { resource, node, task: Task::Start, began_epoch, took }];
+        status.operations = vec![CompletedOperation { resource, node, task: Task::Start, began_epoch, took }];
     };
     world.happens("dc = \"ha-node-2\"");
     world.status(store);
@@ -511,7 +517,7 @@ fn standby_stops_and_starts_and_loses_nothing() {
     world.status(|status| monitored(status, &["web-fs", "web-ip", "db"], "ha-node-2"));
     assert!(watch(&mut it, &mut world, 1));
     let outage = &it.over()[0];
-    assert_eq!(outage.phase(Phase::Lost), None, "a node in standby is not lost");
+    assert_eq!(outage.phase(OutagePhase::Lost), None, "a node in standby is not lost");
     assert_eq!(
         timeline(outage),
         "standby ha-node-1: 0 command standby ha-node-1, 0 stopped db, 0 stopped web-fs, 0 stopped web-ip, 0 promoted db, \

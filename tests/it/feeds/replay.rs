@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use hatui::model::units::size;
-use hatui::model::{Cluster, ConnectionState, Equality, Feed, NodeName, ReplicaVolume, Sync};
+use hatui::model::{Cluster, ConnectionState, Equality, Feed, NodeName, ReplicaVolume, Resync};
 use hatui::observe::{Decoded, FeedDecoder};
 use hatui::wire::{NodeKey, Stamp};
 
@@ -18,13 +18,13 @@ const TICK: Duration = Duration::from_millis(100);
 type Node = (FeedDecoder, VecDeque<(Stamp, Vec<u8>)>);
 
 /// A recording that is played.
-struct Play {
+struct Replay {
     log: String,
     nodes: Vec<Node>,
     cluster: Cluster,
     now: Stamp,
     /// The last state of the resync.
-    resync: Option<Sync>,
+    resync: Option<Resync>,
 }
 
 /// `1795416374.691901 …`, in the log of the recorder.
@@ -39,7 +39,7 @@ fn streamed(line: &str) -> Stamp {
     whole + Duration::from_micros(line[20..26].parse().unwrap())
 }
 
-impl Play {
+impl Replay {
     fn new(version: &str, scenario: &str) -> Self {
         let text = |path: &str| String::from_utf8(fixture(&format!("{version}/{path}"))).unwrap();
         let log = text(&format!("{scenario}/driver.log"));
@@ -148,8 +148,8 @@ impl Play {
 }
 
 /// Plays a recording, and compares the state at moments of its log.
-fn check(version: &str, scenario: &str, moments: &[(&str, &str)]) -> Play {
-    let mut play = Play::new(version, scenario);
+fn check(version: &str, scenario: &str, moments: &[(&str, &str)]) -> Replay {
+    let mut play = Replay::new(version, scenario);
     for (moment, state) in moments {
         assert_eq!(play.until(moment, 0), *state, "{version}/{scenario}: {moment}");
     }
@@ -283,24 +283,24 @@ fn the_life_of_a_resource_is_seen_in_both_versions() {
         assert_eq!(down.until("s51-both-down", 0), "down");
     }
     check("drbd-9.2.18", "sc40-skip-initial-sync", &[("s60-uptodate", unused)]);
-    let mut apart = Play::new("drbd-9.2.18", "sc23-disconnect");
+    let mut apart = Replay::new("drbd-9.2.18", "sc23-disconnect");
     // At the moment when the command returns.
     assert!(apart.until("node-2 rc=0", 0).contains("StandAlone"), "{}", apart.state());
     assert!(apart.until("s30-both", 0).contains(", StandAlone, "), "{}", apart.state());
     assert_eq!(apart.until("streams off", 0), WELL);
-    let mut resync = Play::new("drbd-8.4.11", "sc11-initial-sync");
+    let mut resync = Replay::new("drbd-8.4.11", "sc11-initial-sync");
     for (moment, expected) in [("s12-", "resync to node-2 4 %"), ("s14-", "paused"), ("s15-", "paused"), ("s17-", WELL)]
     {
         assert!(resync.until(moment, 0).contains(expected), "{moment}: {}", resync.state());
     }
     // The Primary was invalidated.
-    let mut again = Play::new("drbd-8.4.11", "sc25-invalidate");
+    let mut again = Replay::new("drbd-8.4.11", "sc25-invalidate");
     assert!(again.until("s37-", 0).contains("resync to node-1"), "{}", again.state());
 }
 
 #[test]
 fn connected_does_not_count_before_drbd_has_compared_the_copies() {
-    let mut play = Play::new("drbd-8.4.11", "sc26-split-brain");
+    let mut play = Replay::new("drbd-8.4.11", "sc26-split-brain");
     play.until("s39-both-primary-standalone", 0);
     let (node, mut was_connected) = (NodeName::new("node-1"), false);
     while !play.state().contains("split brain,") {
@@ -327,7 +327,7 @@ fn a_verify_is_followed_to_its_result() {
 
 #[test]
 fn the_time_left_is_right_in_the_middle_of_a_resync() {
-    let mut play = Play::new("drbd-9.2.18", "sc25-invalidate");
+    let mut play = Replay::new("drbd-9.2.18", "sc25-invalidate");
     play.until("snapshot s37", 9300);
     let resync = play.resync.clone().unwrap();
     // It ended 11.2 s later. Its rate was between 16 and 47 MiB/s.

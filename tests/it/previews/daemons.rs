@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use hatui::action::preview::{Item, PROGRAM};
-use hatui::action::{Request, Situation, parse, plan};
+use hatui::action::preview::{PROGRAM, PreviewStep};
+use hatui::action::{PreviewRequest, Situation, parse, plan};
 use hatui_test_harness::require_command;
 
 use super::real::{app, executable, real};
@@ -46,8 +46,8 @@ fn folder(name: &str) -> PathBuf {
 fn asked(line: &str, situation: Situation<'_>) -> (Vec<String>, Vec<String>) {
     let intent = parse(line, situation).unwrap_or_else(|error| panic!("{line}: {error}"));
     let plan = plan(&intent, situation).unwrap_or_else(|refusal| panic!("{line}: {refusal}"));
-    let Request::Copy(items) = &plan.request else { panic!("{line}: no preview on a copy") };
-    (items.iter().flat_map(Item::args).collect(), plan.steps[0].argv.as_slice().to_vec())
+    let PreviewRequest::Copy(items) = &plan.request else { panic!("{line}: no preview on a copy") };
+    (items.iter().flat_map(PreviewStep::args).collect(), plan.steps[0].argv.as_slice().to_vec())
 }
 
 fn run(folder: &Path, items: &[String]) -> Output {

@@ -1,11 +1,11 @@
 //! A move whose resource would move back after the constraint is removed: it is refused, and keeping the constraint is offered.
 
-use hatui::action::{Intent, Plan, parse};
+use hatui::action::{ActionPlan, Intent, parse};
 use hatui::app::{App, Event, Key, Stage};
 
 use super::real::{answered, app};
 
-fn ready(app: &App) -> &Plan {
+fn ready(app: &App) -> &ActionPlan {
     let Some(Stage::Ready { plan, .. }) = app.actions().current().map(|current| &current.stage) else {
         panic!("no plan")
     };

@@ -7,7 +7,7 @@ use std::process::Command;
 
 use hatui::action::preview::PROGRAM;
 use hatui::action::{Preview, parse};
-use hatui::app::{App, Effect, Event, Job, Source, Stage};
+use hatui::app::{App, ClusterKind, Effect, Event, NodeJob, Stage};
 use hatui::model::Feed;
 use hatui::observe::read_preview;
 use hatui::report::plan_text;
@@ -68,7 +68,7 @@ pub(crate) fn app(cluster: &str) -> App {
 fn app_at(cluster: &str, now: Stamp) -> App {
     let name = cluster.rsplit('/').next().unwrap();
     let node = NodeKey::new(name);
-    let mut app = App::new(Source::Real, None, core::slice::from_ref(&node), now);
+    let mut app = App::new(ClusterKind::Real, None, core::slice::from_ref(&node), now);
     let quorum = "Quorum information\n------------------\nQuorum provider:  corosync_votequorum\nNodes:            3\nNode ID:          1\n\
                   Ring ID:          1.9\nQuorate:          Yes\n\nVotequorum information\n----------------------\nExpected votes:   3\n\
                   Highest expected: 3\nTotal votes:      3\nQuorum:           2  \nFlags:            Quorate \n\n\
@@ -93,7 +93,7 @@ fn app_at(cluster: &str, now: Stamp) -> App {
 
 fn asked(effects: &[Effect]) -> (RunId, Vec<String>) {
     let asked = effects.iter().find_map(|effect| match effect {
-        Effect::Run { run, job: Job::Preview(args), .. } => Some((*run, args.clone())),
+        Effect::Run { run, job: NodeJob::Preview(args), .. } => Some((*run, args.clone())),
         _ => None,
     });
     asked.unwrap_or_else(|| panic!("the cluster is not asked: {effects:?}"))

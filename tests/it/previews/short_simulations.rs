@@ -7,7 +7,7 @@
 //! stage.
 
 use hatui::model::{
-    Afterwards, Change, ChangeKind, Item, NodeName, Previewed, Primitive, ResourceId, Role, Simulation, Text,
+    Change, ChangeKind, Item, NodeName, PreviewOutput, Primitive, ResourceId, Role, SimulatedStatus, Simulation, Text,
 };
 
 use crate::support::world::World;
@@ -80,10 +80,10 @@ fn may_run(resources: &mut [Item], id: &str) {
 }
 
 /// The output of the preview program for these stages, from the current state of the resources.
-pub(crate) fn preview_output(stages: &str, world: &World) -> Previewed {
+pub(crate) fn preview_output(stages: &str, world: &World) -> PreviewOutput {
     let revision = world.voices.values().map(|voice| voice.cib).max();
     let mut resources = world.situation().cluster.state().status.as_ref().expect("a status").resources.clone();
-    let mut output = Previewed { revision, ..Previewed::default() };
+    let mut output = PreviewOutput { revision, ..PreviewOutput::default() };
     if let Some(why) = stages.strip_prefix("failed: ") {
         output.failed = Some(Text::new(why));
         return output;
@@ -110,7 +110,7 @@ pub(crate) fn preview_output(stages: &str, world: &World) -> Previewed {
                 for change in &changes {
                     comes_true(&mut resources, change);
                 }
-                simulation.after = Some(Afterwards { members: Vec::new(), resources: resources.clone() });
+                simulation.after = Some(SimulatedStatus { members: Vec::new(), resources: resources.clone() });
             }
             simulation.changes = Some(changes);
         }

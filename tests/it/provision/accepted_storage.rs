@@ -4,7 +4,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
 use std::process::Command;
 
-use hatui::provision::{Input, Job, Place, Plan, Spec, plan};
+use hatui::provision::{Input, Job, MachineId, Plan, Spec, plan};
 use hatui_test_harness::require_file;
 
 use super::service::configuration;
@@ -49,7 +49,7 @@ fn planned(module: &str) -> Plan {
 /// The text that a plan writes to a file of the first node.
 fn file<'a>(plan: &'a Plan, path: &str) -> &'a str {
     let text = plan.steps.iter().find_map(|step| match &step.job {
-        Job::Write { path: own, content: Input::Text(text), .. } if own == path && step.place == Place::Node(0) => {
+        Job::Write { path: own, content: Input::Text(text), .. } if own == path && step.place == MachineId::Node(0) => {
             Some(text.as_str())
         }
         _ => None,

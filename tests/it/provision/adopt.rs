@@ -1,6 +1,6 @@
 //! Clusters that hatui did not make: described, and never changed.
 
-use hatui::provision::{Facts, File, Level, Machine, Probe, Spec, State, Unit, adopt, destroy, plan};
+use hatui::provision::{Facts, File, Level, Machine, PlanState, Probe, Spec, Unit, adopt, destroy, plan};
 
 use super::storage::copy;
 use crate::support::provision_fixtures::{blank, existing, facts, golden};
@@ -219,7 +219,7 @@ fn a_cluster_of_someone_else_is_not_changed() {
         assert!(plan.is_refused() && plan.steps.is_empty(), "{plan:?}");
     }
     facts.nodes[1] = Probe::Unread("no route".to_owned());
-    assert_eq!(plan(&adopted(), &facts).state(), State::Unknown);
+    assert_eq!(plan(&adopted(), &facts).state(), PlanState::Unknown);
 }
 
 #[test]

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use hatui::provision::{
-    Apply, ApplyOrder, Check, Erasure, ExpectedDisk, Facts, Input, Job, Level, Machine, Outcome, Phase, Place, Plan,
-    PlanFn, Probe, Section, Step, plan_erasing,
+    Apply, ApplyOrder, ApplyOutcome, Check, Erasure, ExpectedDisk, Facts, Input, Job, Level, Machine, MachineId, Phase,
+    Plan, PlanFn, Probe, Section, Step, plan_erasing,
 };
 use hatui::report::{applied_text, progress_lines, provision_json, provision_text};
 use hatui::steps::RunTag;
@@ -84,7 +84,7 @@ fn planner() -> PlanFn {
             let after = after.iter().filter_map(|before| missing.iter().position(|at| at == before));
             Step {
                 phase,
-                place: Place::Node(node),
+                place: MachineId::Node(node),
                 words: format!("node-{node}: write {file}"),
                 job: Job::Write { path: file.to_owned(), mode: 0o644, content: Input::Text("text\n".to_owned()) },
                 after: after.collect(),
@@ -96,7 +96,7 @@ fn planner() -> PlanFn {
 }
 
 /// A running step, or the end of one.
-struct Out {
+struct PendingStep {
     until: Stamp,
     step: usize,
     works: bool,
@@ -109,7 +109,7 @@ struct World {
     there: BTreeSet<usize>,
     /// How often each step took effect.
     times: [u32; STEPS.len()],
-    out: Vec<Out>,
+    out: Vec<PendingStep>,
     /// The times at which pending reads of the facts finish.
     reads: Vec<Stamp>,
     boots: [u32; 2],
@@ -192,7 +192,7 @@ impl World {
         };
         for (after, works, exit) in ends {
             let until = self.now + Duration::from_secs(after);
-            self.out.push(Out { until, step: at, works, report: exit.map(|exit| (tag, exit)) });
+            self.out.push(PendingStep { until, step: at, works, report: exit.map(|exit| (tag, exit)) });
         }
         if fault == Some(Fault::PowerCut) {
             self.boots[node] += 1;
@@ -212,10 +212,10 @@ impl World {
     fn pass(&mut self, apply: &mut Apply) {
         self.now = self.now + Duration::from_secs(1);
         let now = self.now;
-        let (over, out): (Vec<Out>, Vec<Out>) =
+        let (over, out): (Vec<PendingStep>, Vec<PendingStep>) =
             core::mem::take(&mut self.out).into_iter().partition(|out| out.until <= now);
         self.out = out;
-        for Out { step, works, report, .. } in over {
+        for PendingStep { step, works, report, .. } in over {
             if works {
                 self.times[step] += 1;
                 self.there.insert(step);
@@ -236,7 +236,7 @@ impl World {
     }
 
     /// Runs the command once, and again after it was killed.
-    fn carry_out(&mut self) -> Outcome {
+    fn carry_out(&mut self) -> ApplyOutcome {
         let mut apply = self.begin();
         while apply.outcome().is_none() {
             assert!(self.now.since(START) < Duration::from_hours(2), "no end");
@@ -262,9 +262,9 @@ fn comes_to_its_end(faults: &[(Fault, usize)]) {
     let stops = faults.iter().filter(|(fault, _)| matches!(fault, Fault::Fails | Fault::Cancelled)).count();
     for stopped in 0.. {
         match world.carry_out() {
-            Outcome::Done => break,
-            Outcome::Cancelled => {}
-            Outcome::Failed(why) if why.ends_with("exit 1") => {}
+            ApplyOutcome::Done => break,
+            ApplyOutcome::Cancelled => {}
+            ApplyOutcome::Failed(why) if why.ends_with("exit 1") => {}
             other => panic!("{faults:?}: {other:?}"),
         }
         assert!(stopped < stops, "{faults:?}: stopped without a reason");
@@ -296,14 +296,14 @@ fn so_does_every_pair_of_faults() {
 fn a_step_that_succeeds_without_effect_is_named_with_the_missing_fact() {
     let outcome = World::new(&[(Fault::Lies, 3)]).carry_out();
     let why = "node-1: write /key: succeeded, but /key does not have the new content";
-    assert_eq!(outcome, Outcome::Failed(why.to_owned()));
+    assert_eq!(outcome, ApplyOutcome::Failed(why.to_owned()));
 }
 
 #[test]
 fn a_machine_that_stays_away_is_named() {
     let mut world = World::new(&[]);
     world.off[1] = START + Duration::from_hours(1);
-    assert_eq!(world.carry_out(), Outcome::Unknown("node-1: cannot be read: timed out".to_owned()));
+    assert_eq!(world.carry_out(), ApplyOutcome::Unknown("node-1: cannot be read: timed out".to_owned()));
     assert!(world.now.since(START) < Duration::from_mins(6), "{:?}", world.now);
 }
 
@@ -338,48 +338,53 @@ fn every_job() -> Plan {
     };
     let write = |path: &str, content| Job::Write { path: path.to_owned(), mode: 0o600, content };
     let jobs = [
-        (Phase::Machines, Place::Host(0), "start ha-node-1", Job::Run(argv("start ha-node-1"), Input::Empty)),
-        (Phase::Machines, Place::Node(0), "wait for ssh", Job::Connect),
+        (Phase::Machines, MachineId::Host(0), "start ha-node-1", Job::Run(argv("start ha-node-1"), Input::Empty)),
+        (Phase::Machines, MachineId::Node(0), "wait for ssh", Job::Connect),
         (
             Phase::System,
-            Place::Node(0),
+            MachineId::Node(0),
             "install packages",
             Job::Install(vec!["corosync".to_owned(), "pacemaker".to_owned()]),
         ),
         (
             Phase::System,
-            Place::Node(0),
+            MachineId::Node(0),
             "write names",
             write("/etc/hosts", Input::Text("127.0.0.1 localhost\n10.0.0.1 a\n".to_owned())),
         ),
-        (Phase::System, Place::Node(1), "remove a file", Job::Remove(vec!["/etc/old".to_owned()])),
-        (Phase::Cluster, Place::Node(0), "write the key", write("/etc/corosync/authkey", Input::Hidden(vec![7; 256]))),
+        (Phase::System, MachineId::Node(1), "remove a file", Job::Remove(vec!["/etc/old".to_owned()])),
         (
             Phase::Cluster,
-            Place::Node(1),
+            MachineId::Node(0),
+            "write the key",
+            write("/etc/corosync/authkey", Input::Hidden(vec![7; 256])),
+        ),
+        (
+            Phase::Cluster,
+            MachineId::Node(1),
             "copy the key",
             Job::Fetch {
-                from: Place::Node(0),
+                from: MachineId::Node(0),
                 argv: argv("key"),
                 path: "/etc/corosync/authkey".to_owned(),
                 mode: 0o400,
             },
         ),
-        (Phase::Cluster, Place::Node(0), "wait for quorum", Job::Await(Duration::from_mins(1), argv("-s"))),
+        (Phase::Cluster, MachineId::Node(0), "wait for quorum", Job::Await(Duration::from_mins(1), argv("-s"))),
         (
             Phase::Cluster,
-            Place::Node(0),
+            MachineId::Node(0),
             "change the CIB",
             Job::Run(argv("--xml-pipe"), Input::Text("<a/>\n<b/>\n".to_owned())),
         ),
-        (Phase::Storage, Place::Node(0), "erase the disk", Job::Erase(disk(&["ext4"]), argv("--all"))),
-        (Phase::Storage, Place::Node(0), "create metadata", Job::Erase(disk(&[]), argv("create-md"))),
+        (Phase::Storage, MachineId::Node(0), "erase the disk", Job::Erase(disk(&["ext4"]), argv("--all"))),
+        (Phase::Storage, MachineId::Node(0), "create metadata", Job::Erase(disk(&[]), argv("create-md"))),
     ];
     let names = ["ha-node-1", "ha-node-2"];
-    let step = |(at, (phase, place, args, job)): (usize, (Phase, Place, &str, Job))| Step {
+    let step = |(at, (phase, place, args, job)): (usize, (Phase, MachineId, &str, Job))| Step {
         phase,
         place,
-        words: if let Place::Node(node) = place { format!("{}: {args}", names[node]) } else { args.to_owned() },
+        words: if let MachineId::Node(node) = place { format!("{}: {args}", names[node]) } else { args.to_owned() },
         job,
         after: if matches!(at, 3 | 10) { vec![at - 1] } else { Vec::new() },
         lasts: Duration::from_secs(10),
@@ -463,7 +468,7 @@ fn a_downtime_that_was_not_confirmed_stops_the_run() {
         let check = Check { level, section, node: None, what: "store down".to_owned(), fix: String::new() };
         let step = Step {
             phase: Phase::Machines,
-            place: Place::Node(0),
+            place: MachineId::Node(0),
             words: facts.nodes.len().to_string(),
             job: Job::Connect,
             after: Vec::new(),
@@ -479,7 +484,7 @@ fn a_downtime_that_was_not_confirmed_stops_the_run() {
         };
         apply.ended(tag, &Exit::Code(0), "", now);
         apply.read(&with(2), now);
-        assert_eq!(matches!(apply.outcome(), Some(Outcome::Refused(_))), !is_confirmed);
+        assert_eq!(matches!(apply.outcome(), Some(ApplyOutcome::Refused(_))), !is_confirmed);
     }
 }
 

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use hatui::app::{Key, Stage};
 use hatui::model::{NodeConnection, NodeName};
-use hatui::provision::{FailoverTest, Input, Job, Part, Step, TestEvent, TestOrder, TestOutcome, writer_argv};
+use hatui::provision::{FailoverTest, Input, Job, Step, TestEvent, TestOrder, TestOutcome, TestPart, writer_argv};
 use hatui::report::{failover_test_json, failover_test_text};
 use hatui::wire::{Argv, Stamp};
 use hatui_test_harness::require_command;
@@ -17,7 +17,7 @@ use super::sandbox::Sandbox;
 use crate::support::key_session::{Session, stage};
 use crate::support::provision_fixtures::{blank, existing, facts, golden};
 
-fn failover_test(parts: &[Part], now: Stamp) -> FailoverTest {
+fn failover_test(parts: &[TestPart], now: Stamp) -> FailoverTest {
     let spec = existing();
     let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     FailoverTest::new(Arc::new(spec), facts, parts, now)
@@ -101,8 +101,10 @@ async fn run_test_with(session: &mut Session, test: &mut FailoverTest, id: fn(u3
 #[tokio::test(start_paused = true)]
 async fn the_failover_of_a_simulated_cluster_is_proved() {
     let mut session = Session::start("two-nodes").await;
-    let mut test =
-        failover_test(&[Part::Move, Part::FenceSecondary, Part::FencePrimary, Part::Power], session.clock.now());
+    let mut test = failover_test(
+        &[TestPart::Move, TestPart::FenceSecondary, TestPart::FencePrimary, TestPart::Power],
+        session.clock.now(),
+    );
     run_test(&mut session, &mut test).await;
     let spec = existing();
     let now = session.clock.now();
@@ -119,7 +121,7 @@ async fn the_failover_of_a_simulated_cluster_is_proved() {
 #[tokio::test(start_paused = true)]
 async fn a_fencing_after_which_the_boot_id_is_the_same_proves_nothing() {
     let mut session = Session::start("two-nodes").await;
-    let mut test = failover_test(&[Part::FenceSecondary], session.clock.now());
+    let mut test = failover_test(&[TestPart::FenceSecondary], session.clock.now());
     run_test_with(&mut session, &mut test, |_| "same".to_owned()).await;
     let Some(TestOutcome::Failed(why)) = test.outcome() else { panic!("{:?}", test.outcome()) };
     assert!(why.contains("did not restart") && test.passed().is_empty(), "{why}");
@@ -130,13 +132,13 @@ fn sbd_alone_has_no_tested_device() {
     let mut spec = existing();
     let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     spec.fencing = None;
-    assert!(!FailoverTest::new(Arc::new(spec), facts, &Part::ALL, Stamp::from_secs(0)).has_tested_devices());
+    assert!(!FailoverTest::new(Arc::new(spec), facts, &TestPart::ALL, Stamp::from_secs(0)).has_tested_devices());
 }
 
 #[tokio::test(start_paused = true)]
 async fn cut_links_are_restored_and_the_fenced_node_returns() {
     let mut session = Session::start("two-nodes").await;
-    let mut test = failover_test(&[Part::Links], session.clock.now());
+    let mut test = failover_test(&[TestPart::Links], session.clock.now());
     let steps = run_test(&mut session, &mut test).await;
     let text = failover_test_text(&existing(), &test, session.clock.now(), false);
     assert_eq!(test.outcome(), Some(&TestOutcome::Proved), "{text}");
@@ -167,7 +169,7 @@ fn assert_rules(step: &Step) {
 async fn nothing_is_tested_on_a_cluster_that_is_not_healthy() {
     let mut session = Session::start("two-nodes").await;
     session.demo.inject('d').unwrap();
-    let mut test = failover_test(&[Part::Move], session.clock.now());
+    let mut test = failover_test(&[TestPart::Move], session.clock.now());
     assert!(run_test(&mut session, &mut test).await.is_empty());
     let Some(TestOutcome::Failed(why)) = test.outcome() else { panic!("{:?}", test.outcome()) };
     assert!(why.contains("store: not all copies connected and UpToDate"), "{why}");
@@ -181,7 +183,7 @@ async fn a_failed_operation_ends_the_proof_at_once() {
     let has_failed = |app: &hatui::app::App| !app.live().state().status.as_ref().unwrap().failures.is_empty();
     session.until("the failure", Duration::from_mins(1), has_failed).await;
     let began = session.clock.now();
-    let mut test = failover_test(&[Part::Move], began);
+    let mut test = failover_test(&[TestPart::Move], began);
     run_test(&mut session, &mut test).await;
     assert!(matches!(test.outcome(), Some(TestOutcome::Failed(why)) if why.contains("crm_resource --cleanup")));
     assert!(session.clock.now().since(began) < Duration::from_secs(10));
@@ -190,18 +192,18 @@ async fn a_failed_operation_ends_the_proof_at_once() {
 #[tokio::test(start_paused = true)]
 async fn a_cancelled_proof_begins_no_test() {
     let mut session = Session::start("two-nodes").await;
-    let mut test = failover_test(&Part::ALL, session.clock.now());
+    let mut test = failover_test(&TestPart::ALL, session.clock.now());
     test.cancel();
     run_test(&mut session, &mut test).await;
     assert_eq!((test.outcome(), test.exit_code()), (Some(&TestOutcome::Cancelled), 2));
-    assert!(test.passed().is_empty() && test.untested() == Part::ALL);
+    assert!(test.passed().is_empty() && test.untested() == TestPart::ALL);
 }
 
 #[test]
 fn a_record_that_is_missing_after_a_failover_is_lost_data() {
     let now = Stamp::from_secs(1_800_000_000);
     for (found, is_lost) in [(6, false), (7, false), (5, true), (0, true)] {
-        let mut test = failover_test(&Part::ALL, now);
+        let mut test = failover_test(&TestPart::ALL, now);
         test.hear(TestEvent::Wrote(6), now);
         test.hear(TestEvent::Found(found), now);
         assert_eq!(matches!(test.outcome(), Some(TestOutcome::Failed(_))), is_lost, "{found}");

@@ -2,7 +2,9 @@
 
 use std::process::Command;
 
-use hatui::provision::{Domain, Facts, Host, Input, Job, Level, Net, Phase, Place, Plan, Probe, Spec, plan, removal};
+use hatui::provision::{
+    Domain, Facts, Host, Input, Job, Level, MachineId, Net, Phase, Plan, Probe, Spec, plan, removal,
+};
 use hatui_test_harness::require;
 
 use super::shown;
@@ -44,7 +46,7 @@ fn finished(host: &mut Host) {
 /// The steps of the phase, without those on the nodes if `on_host`.
 fn descriptions(plan: &Plan, on_host: bool) -> Vec<&str> {
     let steps = plan.steps.iter().filter(|step| step.phase == Phase::Machines);
-    steps.filter(|step| !on_host || step.place == Place::Host(0)).map(|step| step.words.as_str()).collect()
+    steps.filter(|step| !on_host || step.place == MachineId::Host(0)).map(|step| step.words.as_str()).collect()
 }
 
 fn refusals(spec: &Spec, facts: &Facts) -> String {

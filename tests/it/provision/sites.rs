@@ -1,7 +1,9 @@
 //! What only some sites have: other kinds of fencing, a host for each node, DRBD 9, a file system to import. The real tools read
 //! what is written for them.
 
-use hatui::provision::{Erasure, Facts, Input, Job, Level, Machine, Net, Place, Plan, Probe, Spec, plan, plan_erasing};
+use hatui::provision::{
+    Erasure, Facts, Input, Job, Level, Machine, MachineId, Net, Plan, Probe, Spec, plan, plan_erasing,
+};
 use hatui::report::checks_text;
 use hatui::wire::Argv;
 use hatui_test_harness::require_command;
@@ -21,7 +23,7 @@ fn file(volume: &str, more: &str) -> Spec {
 
 fn bare(spec: &Spec) -> Facts {
     let mut facts = facts(spec.each().map(|at| Machine { watchdog: Some("iTCO_wdt".to_owned()), ..blank(spec, at) }));
-    facts.add(Place::Qnetd, Probe::Read(Box::default()));
+    facts.add(MachineId::Qnetd, Probe::Read(Box::default()));
     facts
 }
 

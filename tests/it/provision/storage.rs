@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::{Disk, File, Input, Job, Machine, Phase, Place, Plan, Replica, Spec};
+use hatui::provision::{Disk, DrbdCopy, File, Input, Job, Machine, MachineId, Phase, Plan, Spec};
 
 use crate::support::provision_fixtures::{blank, existing, facts, golden};
 
@@ -37,7 +37,7 @@ pub(crate) fn describe_phase(spec: &Spec, plan: &Plan, phase: Phase) -> String {
 /// The machines with all files that the plan writes.
 pub(crate) fn with_files(spec: &Spec, mut machines: [Machine; 2]) -> [Machine; 2] {
     for step in plan(spec, machines.clone()).steps.into_iter().filter(|step| !step.words.contains("/cib-")) {
-        if let (Place::Node(at), Job::Write { path, content: Input::Text(text), .. }) = (step.place, step.job) {
+        if let (MachineId::Node(at), Job::Write { path, content: Input::Text(text), .. }) = (step.place, step.job) {
             let file = File { sum: "1".to_owned(), written: Some("1".to_owned()), text: Some(text) };
             machines[at].files.insert(path, file);
         }
@@ -49,7 +49,7 @@ pub(crate) fn with_files(spec: &Spec, mut machines: [Machine; 2]) -> [Machine; 2
 pub(crate) fn copy(machine: &mut Machine, state: &str) {
     let pick =
         |known: &[&str]| state.split(' ').find(|word| known.contains(word)).map(str::to_owned).unwrap_or_default();
-    let replica = Replica {
+    let replica = DrbdCopy {
         format: 8,
         peers: 1,
         is_new: pick(&["new"]) == "new",
@@ -89,7 +89,7 @@ const COPIES: &[(&str, &str, &str)] = &[
 /// Asserts that a plan writes to a disk only if it is blank.
 fn assert_only_blank_disks(plan: &Plan, machines: &[Machine; 2], name: &str) {
     for step in &plan.steps {
-        let (Place::Node(at), Job::Erase(blank, _)) = (step.place, &step.job) else { continue };
+        let (MachineId::Node(at), Job::Erase(blank, _)) = (step.place, &step.job) else { continue };
         let disk = machines[at].disks.iter().find(|disk| disk.path == blank.path || disk.link == blank.path);
         assert!(disk.is_none_or(Disk::is_free), "{name}: {}", step.words);
         assert!(disk.is_some() || blank.path == "/dev/drbd0", "{name}: {}", step.words);

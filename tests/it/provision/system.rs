@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use hatui::provision::{
-    Domain, Facts, File, Input, Job, Machine, Net, Phase, Place, Plan, Probe, Secret, Spec, Step, Value, plan,
+    Domain, Facts, File, Input, Job, Machine, MachineId, Net, Phase, Plan, Probe, Secret, Spec, Step, Value, plan,
 };
 use hatui::wire::Argv;
 
@@ -51,7 +51,7 @@ fn file(content: &Input) -> File {
 
 /// Changes the facts as a step does, as far as the phases System and Cluster depend on them.
 fn carry_out(facts: &mut Facts, step: &Step) {
-    let Place::Node(at) = step.place else { return };
+    let MachineId::Node(at) = step.place else { return };
     match &step.job {
         Job::Install(names) => install(machine(facts, at), names),
         Job::Write { path, content, .. } => {
@@ -67,7 +67,7 @@ fn carry_out(facts: &mut Facts, step: &Step) {
         }
         Job::Fetch { from, path, .. } => {
             let found = match from {
-                Place::Node(from) => machine(facts, *from).files[path].clone(),
+                MachineId::Node(from) => machine(facts, *from).files[path].clone(),
                 _ => file(&Input::Text("192.168.122.1 ssh-ed25519 AAAAhost\n".to_owned())),
             };
             machine(facts, at).files.insert(path.clone(), found);
@@ -314,7 +314,7 @@ fn a_replaced_node_joins_without_a_restart_of_the_other() {
     let planned = plan(&spec, &facts);
     golden("system-replaced-node", shown(&planned));
     let restarts = |step: &Step| {
-        step.place == Place::Node(1) && matches!(&step.job, Job::Run(argv, _) if argv.program() == "systemctl")
+        step.place == MachineId::Node(1) && matches!(&step.job, Job::Run(argv, _) if argv.program() == "systemctl")
     };
     assert!(!own(&planned).any(restarts));
     finish(&spec, &mut facts);

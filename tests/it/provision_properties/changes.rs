@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use hatui::provision::{
-    Apply, ApplyOrder, Draft, Erasure, Facts, File, Job, Level, Machine, Outcome, Plan, Probe, Secret, Spec, State,
-    Step, adopt, destroy, plan, plan_erasing, replace,
+    Apply, ApplyOrder, ApplyOutcome, Draft, Erasure, Facts, File, Job, Level, Machine, Plan, PlanState, Probe, Secret,
+    Spec, Step, adopt, destroy, plan, plan_erasing, replace,
 };
 use hatui::report::{provision_summary, provision_text};
-use hatui::sim::machines::{Before, Past, SimulatedMachines};
+use hatui::sim::machines::{InitialMachine, PriorCluster, SimulatedMachines};
 use hatui::wire::Exit;
 use proptest::prelude::*;
 
@@ -186,14 +186,14 @@ fn edit(deployment: &mut Deployment, features: &str) {
 
 /// The machines with the cluster of one file, and another file.
 fn simulate(before: &str, after: &str, order: u64) -> Deployment {
-    let machine = |(name, n): (&str, u8)| Before {
+    let machine = |(name, n): (&str, u8)| InitialMachine {
         name: name.to_owned(),
         address: [192, 168, 122, 218 + 2 * n].into(),
         bmc: format!("10.0.0.1{n}"),
         disk: 4 << 30,
         signatures: Vec::new(),
         packages: Vec::new(),
-        past: Past::None,
+        past: PriorCluster::None,
     };
     let machines: Vec<_> =
         ["ha-node-1", "ha-node-2", "ha-node-3", "ha-node-4", "qnetd"].into_iter().zip(1..).map(machine).collect();
@@ -225,7 +225,7 @@ fn complete(deployment: &mut Deployment) {
     for spec in [&deployment.spec, &Spec::parse(&adopt(&facts).text()).unwrap()] {
         let plan = plan(spec, &facts);
         assert!(
-            plan.state() == State::Done && spec.volumes.len() == deployment.spec.volumes.len(),
+            plan.state() == PlanState::Done && spec.volumes.len() == deployment.spec.volumes.len(),
             "{}",
             provision_text(spec, &facts, &plan)
         );
@@ -368,7 +368,7 @@ fn a_changed_password_is_tested_before_it_replaces_the_old_one() {
             facts.secrets.insert(Secret::File("/root/ipmi".to_owned()), if is_same { old } else { "new".to_owned() });
         })
     };
-    assert_eq!(with(true).state(), State::Done);
+    assert_eq!(with(true).state(), PlanState::Done);
     let plan = with(false);
     let steps: Vec<_> = plan.steps.iter().filter_map(|step| step.words.strip_prefix("ha-node-1: ")).collect();
     let (path, test) = ("/etc/hatui/fence-ha-node-2.password", "test the fence device fence-ha-node-2");
@@ -390,7 +390,7 @@ fn a_service_that_cannot_start_is_no_success() {
     assert!(matches!(critical[..], [check] if check.what.starts_with("store-nginx Stopped")), "{plan:?}");
     let mut apply = Apply::new(Vec::new(), std::sync::Arc::new(move |_| plan.clone()));
     apply.read(&Facts::default(), START);
-    assert!(matches!(apply.outcome(), Some(Outcome::Refused(_))));
+    assert!(matches!(apply.outcome(), Some(ApplyOutcome::Refused(_))));
 }
 
 #[test]
@@ -403,7 +403,11 @@ fn nodes_that_do_not_find_each_other_are_told_their_ports() {
         let mut apply = Apply::new(Vec::new(), std::sync::Arc::new(move |_| plan.clone()));
         let [ApplyOrder::Run { tag, .. }] = apply.read(&Facts::default(), START)[..] else { panic!("{description}") };
         apply.ended(tag, &Exit::Code(1), "", START);
-        assert!(matches!(apply.outcome(), Some(Outcome::Failed(why)) if why.contains(port)), "{:?}", apply.outcome());
+        assert!(
+            matches!(apply.outcome(), Some(ApplyOutcome::Failed(why)) if why.contains(port)),
+            "{:?}",
+            apply.outcome()
+        );
     }
 }
 
@@ -425,9 +429,9 @@ fn an_old_machine_stays_if_the_new_one_would_be_refused() {
     deployment.world.cut_power("ha-node-2");
     deployment.renew_keys();
     let mut facts = deployment.read();
-    assert_eq!(replace(&deployment.spec, &facts, "ha-node-2").unwrap().state(), State::Due);
+    assert_eq!(replace(&deployment.spec, &facts, "ha-node-2").unwrap().state(), PlanState::Due);
     "StandAlone".clone_into(&mut node(&mut facts, 0).drbd.replicas.get_mut("store").unwrap().connection);
-    assert_eq!(replace(&deployment.spec, &facts, "ha-node-2").unwrap().state(), State::Refused);
+    assert_eq!(replace(&deployment.spec, &facts, "ha-node-2").unwrap().state(), PlanState::Refused);
 }
 
 #[test]

@@ -4,11 +4,11 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use hatui::provision::{
-    Check, Erasure, Facts, Input, Job, Level, Machine, NewKeys, Phase, Place, Plan, Probe, Spec, Step, destroy,
+    Check, Erasure, Facts, Input, Job, Level, Machine, MachineId, NewKeys, Phase, Plan, Probe, Spec, Step, destroy,
     facts_argv, host_argv, plan_erasing, read_host, read_machine, replace, step_argv,
 };
 use hatui::report::provision_text;
-use hatui::sim::machines::{HOST, Mishap, SimulatedMachines};
+use hatui::sim::machines::{HOST, SimulatedMachines, StepFault};
 use hatui::wire::{Argv, Exit};
 use sha2::{Digest as _, Sha256};
 
@@ -35,7 +35,7 @@ pub(crate) enum Interruption {
     /// hatui is killed before a step.
     Killed,
     /// A fault occurs on the machine during a step.
-    Mishap(Mishap),
+    Mishap(StepFault),
 }
 
 /// The command.
@@ -207,14 +207,14 @@ impl Deployment {
         Exit::TimedOut
     }
 
-    fn place(&self, place: Place) -> String {
+    fn place(&self, place: MachineId) -> String {
         place.name(&self.spec).to_owned()
     }
 
     /// The names of all machines.
     pub(crate) fn machine_names(&self) -> Vec<String> {
         // A removed virtual machine may be gone.
-        let exists = |place: &Place| self.spec.machines.is_none() || !matches!(place, Place::Leaving(_));
+        let exists = |place: &MachineId| self.spec.machines.is_none() || !matches!(place, MachineId::Leaving(_));
         self.spec.machine_ids().into_iter().filter(exists).map(|place| self.place(place)).collect()
     }
 
@@ -245,7 +245,7 @@ impl Deployment {
         let secrets = self.spec.secrets().map(|secret| (secret.clone(), sum.clone())).collect();
         let mut facts = Facts { fresh: self.new_keys.clone(), secrets, ..Facts::default() };
         for at in 0..self.spec.hosts().len() {
-            let (name, argv, now) = (self.place(Place::Host(at)), host_argv(NONCE, &self.spec), self.world.now());
+            let (name, argv, now) = (self.place(MachineId::Host(at)), host_argv(NONCE, &self.spec), self.world.now());
             facts.hosts.push(self.report(&name, &argv, |output| read_host(NONCE, output, now, now)));
         }
         let argv = facts_argv(NONCE, Some(&self.spec));

@@ -59,10 +59,10 @@ const OVERLAYS: [(&str, &str, &str); 11] = [
 ];
 
 /// Whether a row is the wanted one.
-type Wanted = fn(&Subject) -> bool;
+type RowPredicate = fn(&Subject) -> bool;
 
 /// Details of each kind of subject, opened by keys: the pane, down to the row, Enter.
-const DETAILS: [(&str, &str, Pane, Wanted); 15] = [
+const DETAILS: [(&str, &str, Pane, RowPredicate); 15] = [
     ("lost-node", LOST, Pane::Nodes, |_| true),
     ("silent-node", "a node that the cluster holds for well", Pane::Nodes, is_third),
     (
@@ -106,7 +106,7 @@ fn typed(app: &mut App, keys: &str) {
 }
 
 /// The details of the first wanted row of a pane.
-fn details(start: &str, pane: Pane, wanted: Wanted) -> App {
+fn details(start: &str, pane: Pane, wanted: RowPredicate) -> App {
     let mut app = scene(start);
     press(&mut app, &[Key::Char(pane.number())]);
     for _ in 0..app.rows(pane).len() {

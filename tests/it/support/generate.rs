@@ -5,9 +5,9 @@ use std::fmt::Write as _;
 use crate::support::histories::status;
 
 /// `SplitMix64`.
-pub(crate) struct Dice(u64);
+pub(crate) struct Rng(u64);
 
-impl Dice {
+impl Rng {
     pub(crate) fn new(seed: u64) -> Self {
         Self(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ 0x5bf0_3635)
     }
@@ -82,7 +82,7 @@ pub(crate) fn pairs(kind: &str, id: &str, pairs: &[(&str, String)]) -> String {
     text + &format!("</{kind}>")
 }
 
-fn primitive(dice: &mut Dice, id: &str, kind: Kind, plain: bool) -> String {
+fn primitive(dice: &mut Rng, id: &str, kind: Kind, plain: bool) -> String {
     let mut meta = Vec::new();
     if plain && dice.once_in(9) {
         meta.push(("target-role", dice.pick(&["Stopped", "Stopped", "Started"]).to_owned()));
@@ -116,7 +116,7 @@ fn primitive(dice: &mut Dice, id: &str, kind: Kind, plain: bool) -> String {
     )
 }
 
-fn resources(dice: &mut Dice, cluster: &mut Cluster) {
+fn resources(dice: &mut Rng, cluster: &mut Cluster) {
     if cluster.stonith || dice.once_in(4) {
         for node in 1..=cluster.nodes {
             let id = format!("fence-{node}");
@@ -197,7 +197,7 @@ fn resources(dice: &mut Dice, cluster: &mut Cluster) {
     }
 }
 
-fn constraints(dice: &mut Dice, cluster: &mut Cluster) {
+fn constraints(dice: &mut Rng, cluster: &mut Cluster) {
     let services: Vec<usize> =
         (0..cluster.resources.len()).filter(|at| !cluster.resources[*at].id.starts_with("fence")).collect();
     let mut text = String::new();
@@ -253,7 +253,7 @@ fn constraints(dice: &mut Dice, cluster: &mut Cluster) {
     cluster.constraints.push_str(&text);
 }
 
-fn states(dice: &mut Dice, cluster: &mut Cluster) {
+fn states(dice: &mut Rng, cluster: &mut Cluster) {
     let fresh = dice.once_in(8);
     for rsc in &cluster.resources {
         let home = dice.below(cluster.nodes);
@@ -301,7 +301,7 @@ fn states(dice: &mut Dice, cluster: &mut Cluster) {
 
 /// The CIB of this number.
 pub(crate) fn cib(seed: u64) -> String {
-    let mut dice = Dice::new(seed);
+    let mut dice = Rng::new(seed);
     let nodes = 2 + dice.below(3);
     let stonith = !dice.once_in(4);
     let mut cluster = Cluster {

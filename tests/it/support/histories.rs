@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use crate::support::generate::{Cluster, Dice, State, pairs};
+use crate::support::generate::{Cluster, Rng, State, pairs};
 
 fn operation(node: usize, rsc: &str, call: usize, task: &str, interval: u32, rc: i32, expected: i32) -> String {
     let id = match (task, interval) {
@@ -41,7 +41,7 @@ fn history(node: usize, rsc: &str, promotable: bool, state: State, call: usize) 
     }
 }
 
-pub(crate) fn status(dice: &mut Dice, cluster: &Cluster, fault_odds: usize) -> (String, String) {
+pub(crate) fn status(dice: &mut Rng, cluster: &Cluster, fault_odds: usize) -> (String, String) {
     let (mut nodes, mut text) = (String::new(), String::new());
     for node in 1..=cluster.nodes {
         let online = ("true", "online", "member", "member");

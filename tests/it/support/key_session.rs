@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use hatui::action::Danger;
-use hatui::app::{App, Effect, Event, Key, KeyTarget, Source, Stage};
+use hatui::app::{App, ClusterKind, Effect, Event, Key, KeyTarget, Stage};
 use hatui::model::{Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
 use hatui::runtime::effects::perform;
-use hatui::runtime::node_task::Watched;
-use hatui::runtime::state::State;
+use hatui::runtime::node_task::MonitoredNode;
+use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, NodePool};
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::{SimulatedCluster, Transport};
@@ -23,7 +23,7 @@ pub(crate) struct Session {
     pool: NodePool,
     events: Receiver<Event>,
     pub(crate) clock: Clock,
-    pub(crate) state: State,
+    pub(crate) state: StateDir,
     /// Whether hatui has quit.
     pub(crate) quit: bool,
 }
@@ -34,19 +34,19 @@ impl Session {
         let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
         let sim = Sim::new(&Scenario::named(scenario).unwrap(), 7, clock.now());
         let demo = SimulatedCluster::new(sim, move || clock.now());
-        let mut session = Self::on(demo, clock, State::nowhere());
+        let mut session = Self::on(demo, clock, StateDir::nowhere());
         session.until_heard().await;
         session
     }
 
     /// Starts a session on an existing cluster, with the state of earlier sessions. No node has sent data yet.
-    pub(crate) fn on(demo: SimulatedCluster, clock: Clock, state: State) -> Self {
-        let watched = demo.nodes().into_iter().map(|key| Watched {
+    pub(crate) fn on(demo: SimulatedCluster, clock: Clock, state: StateDir) -> Self {
+        let watched = demo.nodes().into_iter().map(|key| MonitoredNode {
             transport: Transport::Simulated(demo.clone(), key.clone()),
             key,
             options: FeedOptions::default(),
         });
-        let source = Source::Simulated("a test's".to_owned());
+        let source = ClusterKind::Simulated("a test's".to_owned());
         let app = App::new(source, Some("test"), &demo.nodes(), clock.now());
         let (pool, _, events) = NodePool::start(watched.collect(), clock);
         let past = state.read();
@@ -58,7 +58,7 @@ impl Session {
     }
 
     /// A new session on the same cluster; this one ends as by SIGKILL.
-    pub(crate) fn killed_and_started(self, state: State) -> Self {
+    pub(crate) fn killed_and_started(self, state: StateDir) -> Self {
         let Self { demo, clock, pool, state: own, .. } = self;
         drop((pool, own));
         Self::on(demo, clock, state)

@@ -19,7 +19,7 @@ fn healthy(own: u32, nodes: u32, volumes: u32) -> DrbdResource {
     let volume = |number: u32| {
         let disk = Some(DiskState::UpToDate);
         let size_kib = Some(4 << 20);
-        (number, Volume { minor: Some(number), disk, client: Some(false), size_kib, ..Volume::default() })
+        (number, DrbdVolume { minor: Some(number), disk, client: Some(false), size_kib, ..DrbdVolume::default() })
     };
     let replicated = |number: u32| {
         let replication = Some(Replication::Established);

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use std::time::Duration;
 
-use hatui::app::{App, CommandLine, Event, FaultOffer, Key, Source};
+use hatui::app::{App, ClusterKind, CommandLine, Event, FaultOffer, Key};
 use hatui::model::{
     ConnectionError, ConnectionErrorKind, Feed, Item, NodeName, Observed, PacemakerStatus, Primitive, Role, Text,
 };
@@ -33,7 +33,7 @@ pub(crate) fn scene(start: &str) -> App {
 /// An app with a situation, as in the demo.
 pub(crate) fn demo(start: &str) -> App {
     let situation = named(start);
-    let app = App::new(Source::Simulated("two-nodes".to_owned()), Some("my_cluster"), &[], situation.now);
+    let app = App::new(ClusterKind::Simulated("two-nodes".to_owned()), Some("my_cluster"), &[], situation.now);
     let mut app = app.with_cluster(situation.cluster);
     let offer = |key, label: &str, repairs| FaultOffer { key, words: Text::new(label), repairs };
     let offers = vec![

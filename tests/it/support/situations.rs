@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use crate::support::cases::situation::Case;
 use crate::support::cases::{Cache, FINDINGS};
-use hatui::app::{App, Pane, Source, Subject};
+use hatui::app::{App, ClusterKind, Pane, Subject};
 use hatui::model::{Cluster, Observation, Observed};
 use hatui::wire::{NodeKey, Stamp};
 
@@ -47,7 +47,7 @@ impl Situation {
 
     /// An app that shows this situation.
     pub(crate) fn app(&self) -> App {
-        App::new(Source::Real, Some("my_cluster"), &[], self.now).with_cluster(self.cluster.clone())
+        App::new(ClusterKind::Real, Some("my_cluster"), &[], self.now).with_cluster(self.cluster.clone())
     }
 
     /// All subjects that can be selected.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-pub(crate) use crate::support::cases::cluster::Voice;
+pub(crate) use crate::support::cases::cluster::NodeData;
 use crate::support::cases::cluster::{numbers, voices};
 use crate::support::cases::situation::{Base, Case, Step};
 use crate::support::cases::{Cache, FINDINGS, parse};
@@ -19,7 +19,7 @@ const START: u64 = 1_800_000_000;
 #[derive(Debug, Clone)]
 pub(crate) struct World {
     pub(crate) name: String,
-    pub(crate) voices: BTreeMap<String, Voice>,
+    pub(crate) voices: BTreeMap<String, NodeData>,
     pub(crate) cluster: Cluster,
     pub(crate) now: Stamp,
     base: Base,
@@ -32,7 +32,7 @@ static WORLDS: LazyLock<Cache<World>> = LazyLock::new(|| {
 });
 
 /// Gives the resource `store` the agent of DRBD: the situations use dummy agents.
-fn by_drbd(voice: &mut Voice) {
+fn by_drbd(voice: &mut NodeData) {
     for item in &mut voice.status.resources {
         let Item::Clone(set) = item else { continue };
         for instance in &mut set.instances {

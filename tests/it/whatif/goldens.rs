@@ -1,6 +1,6 @@
 //! Golden screens and texts.
 
-use hatui::app::{App, Asked, Effect, Event, Key, Overlay, PastTime, page};
+use hatui::app::{App, DurationRecord, Effect, Event, Key, Overlay, QueryKind, page};
 use hatui::model::{Item, NodeName, Observed, Primitive, Role};
 use hatui::report::{what_if_json, what_if_text};
 use hatui::ui::{Appearance, Symbols, Theme};
@@ -136,13 +136,13 @@ fn safe_to_reboot() {
 fn a_reboot_that_moves_a_service_tells_its_downtime() {
     let mut app = asked(THREE, 'b', (80, 24));
     let assert_contains = |app: &App, expected: &str| {
-        let text = what_if_text(app, Asked::Reboots, 100, true);
+        let text = what_if_text(app, QueryKind::Reboots, 100, true);
         assert!(text.contains(expected), "{expected} is not in\n{text}");
     };
     assert_contains(&app, "ha-node-1: yes; web down during the move; db-clone down during the move");
     assert_contains(&app, "ha-node-2: yes\n");
     let past = |title: &str, kind: &str, ms: u64| {
-        serde_json::from_value::<PastTime>(serde_json::json!({
+        serde_json::from_value::<DurationRecord>(serde_json::json!({
             "cluster": "my_cluster", "at": ms, "title": title, "kind": kind, "took_ms": 90_000,
             "down": { "least_ms": ms, "most_ms": ms }, "service": "web-ip",
         }))
@@ -153,7 +153,7 @@ fn a_reboot_that_moves_a_service_tells_its_downtime() {
     let now = app.now();
     app.update(Event::Past { left: Vec::new(), times }, now);
     assert_contains(&app, "ha-node-1: yes; web down about 7 s");
-    let json = what_if_json(&app, Ok(Asked::Reboots));
+    let json = what_if_json(&app, Ok(QueryKind::Reboots));
     let value: serde_json::Value = serde_json::from_str(&json).unwrap();
     let interrupted = &value["answers"][0]["interrupted"];
     assert_eq!(
@@ -188,22 +188,22 @@ fn a_mouse_and_keys_of_other_pages_do_no_harm() {
 #[test]
 fn for_machines_and_scripts() {
     let app = asked(THREE, 'W', (80, 24));
-    golden_text!("what-if-matrix.text", what_if_text(&app, Asked::Matrix, 100, false));
-    let json = what_if_json(&app, Ok(Asked::Matrix));
+    golden_text!("what-if-matrix.text", what_if_text(&app, QueryKind::Matrix, 100, false));
+    let json = what_if_json(&app, Ok(QueryKind::Matrix));
     let value: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!(value["hatui-what-if"], 1);
     assert_eq!((value["exit_code"].as_u64(), value["outlook"].as_str()), (Some(2), Some("down")));
     assert_eq!(value["answers"].as_array().map(Vec::len), Some(14));
     let app = asked(TWO, 'b', (80, 24));
-    golden_text!("what-if-reboot.text", what_if_text(&app, Asked::Reboots, 100, true));
-    golden_text!("what-if-reboot.json", what_if_json(&app, Ok(Asked::Reboots)));
+    golden_text!("what-if-reboot.text", what_if_text(&app, QueryKind::Reboots, 100, true));
+    golden_text!("what-if-reboot.json", what_if_json(&app, Ok(QueryKind::Reboots)));
 }
 
 /// The document lists every key of the JSON, as `key` or `path.key`.
 #[test]
 fn the_document_tells_every_key() {
     let app = asked(THREE, 'W', (80, 24));
-    let json = what_if_json(&app, Ok(Asked::Matrix));
+    let json = what_if_json(&app, Ok(QueryKind::Matrix));
     let value: serde_json::Value = serde_json::from_str(&json).unwrap();
     let document =
         std::fs::read_to_string(std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/what-if-json.md")).unwrap();

@@ -3,7 +3,7 @@
 use hatui::action::whatif::{self, Answer, Outlook, Question, ResourceOutcome};
 use std::time::Duration;
 
-use hatui::app::{App, Asked, Event};
+use hatui::app::{App, Event, QueryKind};
 use hatui::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Observed, Text};
 
 use super::stub_scheduler::{NONCE, answer_all, answer_with, frame, ran, run_of};
@@ -21,9 +21,9 @@ fn lost(nodes: &[&str]) -> Question {
 }
 
 fn one(app: &mut App, question: Question) -> Answer {
-    let effects = app.query(Asked::Matrix, vec![question]);
+    let effects = app.query(QueryKind::Matrix, vec![question]);
     answer_all(app, effects);
-    app.queries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().expect("an answer")
+    app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().expect("an answer")
 }
 
 fn outcome<'a>(answer: &'a Answer, id: &str) -> &'a ResourceOutcome {
@@ -37,12 +37,12 @@ fn has_reason(answer: &Answer, text: &str) -> bool {
 #[test]
 fn a_lost_node_is_fenced_and_its_services_are_recovered() {
     let mut app = named(THREE).app();
-    let effects = app.query(Asked::Matrix, vec![lost(&["ha-node-1"])]);
+    let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1"])]);
     let asked = answer_all(&mut app, effects);
     assert_eq!(asked[0], ["plan", "0"], "first what it does anyway");
     assert_eq!(asked[1], ["plan", "4", "--node-fail", "ha-node-1", "--quorum", "1"]);
     assert_eq!(asked.len(), 2);
-    let query = app.queries().of(Asked::Matrix).unwrap();
+    let query = app.queries().of(QueryKind::Matrix).unwrap();
     let answer = query.matrix.rows()[0].answer.as_ref().unwrap();
     assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
     assert_eq!(*outcome(answer, "web"), ResourceOutcome::Recovered([node("ha-node-2")].into()));
@@ -56,10 +56,10 @@ fn a_lost_node_is_fenced_and_its_services_are_recovered() {
 #[test]
 fn two_of_three_lost_lose_quorum_and_all_stays_down() {
     let mut app = named(THREE).app();
-    let effects = app.query(Asked::Matrix, vec![lost(&["ha-node-1", "ha-node-2"])]);
+    let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1", "ha-node-2"])]);
     let asked = answer_all(&mut app, effects);
     assert_eq!(asked[1], ["plan", "6", "--node-fail", "ha-node-1", "--node-fail", "ha-node-2", "--quorum", "0"]);
-    let answer = app.queries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Down, Some(false)));
     // Resources that still appear on an unfenced node do not count.
     assert_eq!(*outcome(&answer, "web"), ResourceOutcome::Down);
@@ -140,7 +140,7 @@ fn a_resource_that_fails_is_found_by_the_monitor_of_its_role() {
     let mut app = named(THREE).app();
     let questions = whatif::failures(app.situation(), &"db-clone".into(), None).unwrap();
     assert_eq!(questions.len(), 3, "each copy");
-    let effects = app.query(Asked::Matrix, questions);
+    let effects = app.query(QueryKind::Matrix, questions);
     let asked = answer_all(&mut app, effects);
     let specs: Vec<&str> = asked.iter().filter_map(|args| args.get(3)).map(String::as_str).collect();
     assert_eq!(
@@ -148,7 +148,7 @@ fn a_resource_that_fails_is_found_by_the_monitor_of_its_role() {
         ["db_monitor_10000@ha-node-1=7", "db_monitor_11000@ha-node-2=7", "db_monitor_11000@ha-node-3=7"],
         "the promoted copy by the monitor of that role"
     );
-    let matrix = &app.queries().of(Asked::Matrix).unwrap().matrix;
+    let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
     assert_eq!(matrix.outlook(), Outlook::Fine, "{matrix:?}");
     let answer = matrix.rows()[1].answer.as_ref().unwrap();
     assert_eq!(
@@ -162,10 +162,10 @@ fn a_resource_that_fails_is_found_by_the_monitor_of_its_role() {
 fn a_failure_without_a_monitor_is_not_detected() {
     let mut app = named(THREE).app();
     let questions = whatif::failures(app.situation(), &"web-ip".into(), None).unwrap();
-    let effects = app.query(Asked::Matrix, questions);
+    let effects = app.query(QueryKind::Matrix, questions);
     let asked = answer_all(&mut app, effects);
     assert_eq!(asked.len(), 1, "only what is configured was asked for");
-    let answer = app.queries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(answer.outlook, Outlook::Down);
     assert!(has_reason(&answer, "failure not detected"), "{:?}", answer.reasons);
 }
@@ -174,19 +174,19 @@ fn a_failure_without_a_monitor_is_not_detected() {
 fn a_failure_that_the_scheduler_ignores_is_unknown() {
     let mut app = named(THREE).app();
     let questions = whatif::failures(app.situation(), &"web-fs".into(), None).unwrap();
-    let effects = app.query(Asked::Matrix, questions);
+    let effects = app.query(QueryKind::Matrix, questions);
     // The scheduler's output ignores the failure.
     answer_with(&mut app, effects, |app, _| super::stub_scheduler::reply(app, &["plan".into(), "0".into()]));
-    let answer = app.queries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(answer.outlook, Outlook::Unknown, "{:?}", answer.reasons);
 }
 
 #[test]
 fn a_link_question_needs_no_node() {
     let mut app = named(THREE).app();
-    let effects = app.query(Asked::Matrix, vec![Question::LinkDown(0)]);
+    let effects = app.query(QueryKind::Matrix, vec![Question::LinkDown(0)]);
     assert!(effects.is_empty());
-    let answer = app.queries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Fine, Some(true)));
     assert!(has_reason(&answer, "ha-node-1 and ha-node-2: only link 1 left"), "{:?}", answer.reasons);
     assert!(whatif::link_down(app.situation(), 7).is_err());
@@ -199,8 +199,8 @@ fn a_link_question_needs_no_node() {
     };
     let out = *links(&app).first().expect("a link that is down");
     let other = 1 - out;
-    app.query(Asked::Matrix, vec![Question::LinkDown(other)]);
-    let answer = app.queries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    app.query(QueryKind::Matrix, vec![Question::LinkDown(other)]);
+    let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Degraded, Some(true)), "{:?}", answer.reasons);
     assert!(
         has_reason(&answer, "would be a partition without quorum")
@@ -243,21 +243,21 @@ fn one_question_is_pending_at_a_time_and_a_cancel_ends_the_list() {
     let mut app = named(THREE).app();
     let questions = whatif::everything(app.situation());
     let of = questions.len();
-    let first = app.query(Asked::Matrix, questions);
+    let first = app.query(QueryKind::Matrix, questions);
     let (run, args) = run_of(&first).unwrap();
     assert_eq!(args, ["plan", "0"]);
     // Another query waits for the pending one.
     let reboots = whatif::reboots(app.situation(), None).unwrap();
-    assert_eq!(app.query(Asked::Reboots, reboots), [], "one at a time");
+    assert_eq!(app.query(QueryKind::Reboots, reboots), [], "one at a time");
     let stdout = super::stub_scheduler::reply(&app, &args);
     let next = ran(&mut app, run, stdout);
     let (run, args) = run_of(&next).unwrap();
-    app.cancel_query(Asked::Matrix);
-    app.cancel_query(Asked::Reboots);
-    assert!(!app.queries().is_over(Asked::Matrix) || args == ["plan", "0"]);
+    app.cancel_query(QueryKind::Matrix);
+    app.cancel_query(QueryKind::Reboots);
+    assert!(!app.queries().is_over(QueryKind::Matrix) || args == ["plan", "0"]);
     let stdout = super::stub_scheduler::reply(&app, &args);
     assert_eq!(ran(&mut app, run, stdout), [], "nothing more");
-    let matrix = &app.queries().of(Asked::Matrix).unwrap().matrix;
+    let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.is_cancelled());
     assert!(matrix.progress().0 < of && matrix.outlook() == Outlook::Unknown);
 }
@@ -265,9 +265,9 @@ fn one_question_is_pending_at_a_time_and_a_cancel_ends_the_list() {
 #[test]
 fn an_answer_to_an_earlier_question_is_ignored() {
     let mut app = named(THREE).app();
-    let old = app.query(Asked::Matrix, vec![lost(&["ha-node-1"])]);
+    let old = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1"])]);
     let (run, args) = run_of(&old).unwrap();
-    assert_eq!(app.query(Asked::Matrix, vec![lost(&["ha-node-2"])]), []);
+    assert_eq!(app.query(QueryKind::Matrix, vec![lost(&["ha-node-2"])]), []);
     let stdout = super::stub_scheduler::reply(&app, &args);
     let next = ran(&mut app, run, stdout);
     assert_eq!(run_of(&next).unwrap().1, ["plan", "0"], "asked from the start");
@@ -276,7 +276,7 @@ fn an_answer_to_an_earlier_question_is_ignored() {
 #[test]
 fn without_a_simulation_the_answer_is_unknown_but_has_the_votes() {
     let mut app = named(THREE).app();
-    let effects = app.query(Asked::Matrix, vec![lost(&["ha-node-1"]), lost(&["ha-node-2"]), Question::LinkDown(0)]);
+    let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1"]), lost(&["ha-node-2"]), Question::LinkDown(0)]);
     let asked = answer_with(&mut app, effects, |_, _| {
         let mut out = format!("@hatui {NONCE} hello v=1 node=ha-node-1\n");
         out += &frame("cib rc=77", "cibadmin: permission denied");
@@ -284,7 +284,7 @@ fn without_a_simulation_the_answer_is_unknown_but_has_the_votes() {
         out.into_bytes()
     });
     assert_eq!(asked.len(), 1, "not asked again and again");
-    let matrix = &app.queries().of(Asked::Matrix).unwrap().matrix;
+    let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
     let answer = matrix.rows()[0].answer.as_ref().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Unknown, Some(true)));
     assert!(has_reason(answer, "permission denied") && has_reason(answer, "quorum kept"), "{:?}", answer.reasons);
@@ -294,16 +294,16 @@ fn without_a_simulation_the_answer_is_unknown_but_has_the_votes() {
 #[test]
 fn without_current_data_no_question_is_asked() {
     let mut app = named("all nodes fall silent").app();
-    let effects = app.query(Asked::Matrix, vec![lost(&["ha-node-1"])]);
+    let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1"])]);
     assert_eq!(effects, []);
-    let is_over = |app: &App| app.queries().of(Asked::Matrix).unwrap().matrix.is_over();
+    let is_over = |app: &App| app.queries().of(QueryKind::Matrix).unwrap().matrix.is_over();
     assert!(!is_over(&app), "one may be about to connect");
     let later = |seconds: u64| app.now() + Duration::from_secs(seconds);
     let (soon, late) = (later(4), later(5));
     assert_eq!(app.update(Event::Tick, soon), []);
     assert!(!is_over(&app));
     assert_eq!(app.update(Event::Tick, late), []);
-    let matrix = &app.queries().of(Asked::Matrix).unwrap().matrix;
+    let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.outlook() == Outlook::Unknown);
 }
 
@@ -334,10 +334,10 @@ fn without_data_from_corosync_quorum_is_unknown() {
         );
     }
     let mut app = situation.app();
-    let effects = app.query(Asked::Matrix, vec![lost(&["ha-node-1"])]);
+    let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1"])]);
     let asked = answer_all(&mut app, effects);
     assert_eq!(asked[1], ["plan", "2", "--node-fail", "ha-node-1"], "no claim about unknown quorum");
-    let answer = app.queries().of(Asked::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.quorum, answer.outlook >= Outlook::Unknown), (None, true), "{:?}", answer.reasons);
     let answer = rebooted(&mut app, "ha-node-1");
     assert_eq!((answer.quorum, answer.outlook), (None, Outlook::Unknown), "{:?}", answer.reasons);
@@ -350,9 +350,9 @@ fn reboot(start: &str, name: &str) -> Answer {
 
 fn rebooted(app: &mut App, name: &str) -> Answer {
     let questions = whatif::reboots(app.situation(), Some(&node(name))).unwrap();
-    let effects = app.query(Asked::Reboots, questions);
+    let effects = app.query(QueryKind::Reboots, questions);
     answer_all(app, effects);
-    app.queries().of(Asked::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap()
+    app.queries().of(QueryKind::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap()
 }
 
 #[test]

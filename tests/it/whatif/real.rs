@@ -6,7 +6,7 @@ use std::process::Command;
 
 use hatui::action::preview::PROGRAM;
 use hatui::action::whatif::{self, Outlook, Question, ResourceOutcome};
-use hatui::app::{App, Asked, Event, Source};
+use hatui::app::{App, ClusterKind, Event, QueryKind};
 use hatui::model::{Feed, NodeName};
 use hatui::wire::{NodeKey, Stamp};
 use hatui_test_harness::require_command;
@@ -51,7 +51,7 @@ fn run(folder: &Path, args: &[String]) -> Vec<u8> {
 fn app() -> App {
     let node = NodeKey::new("node-2");
     let now = Stamp::from_secs(1_767_621_600);
-    let mut app = App::new(Source::Real, None, core::slice::from_ref(&node), now);
+    let mut app = App::new(ClusterKind::Real, None, core::slice::from_ref(&node), now);
     let quorum = "Quorum information\n------------------\nDate:             Wed Nov 25 17:09:03 2026\nQuorum provider:  \
                   corosync_votequorum\nNodes:            3\nNode ID:          2\nRing ID:          1.9\nQuorate:          Yes\n\n\
                   Votequorum information\n----------------------\nExpected votes:   3\nHighest expected: 3\nTotal votes:      3\n\
@@ -83,10 +83,10 @@ fn the_real_scheduler_answers_every_question() {
     assert_eq!(whatif::members(app.situation()).len(), 3, "{:?}", app.live().state());
     let questions = whatif::everything(app.situation());
     let of = questions.len();
-    let effects = app.query(Asked::Matrix, questions);
+    let effects = app.query(QueryKind::Matrix, questions);
     let asked = answer_with(&mut app, effects, |_, args| run(&folder, args));
     assert_eq!(asked.len(), of + 1, "each once, after what it does anyway");
-    let matrix = &app.queries().of(Asked::Matrix).unwrap().matrix;
+    let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.busy().is_empty(), "{:?}", matrix.busy());
     let answer = |question: &Question| {
         let row = matrix.rows().iter().find(|row| row.question == *question).unwrap_or_else(|| panic!("{question:?}"));
@@ -127,10 +127,10 @@ fn the_real_scheduler_answers_every_question() {
     assert_eq!(outcome(&failed("web-app", "node-1"), "g-web"), ResourceOutcome::Recovered([node("node-1")].into()));
     // A reboot.
     let questions = whatif::reboots(app.situation(), Some(&node("node-1"))).unwrap();
-    let effects = app.query(Asked::Reboots, questions);
+    let effects = app.query(QueryKind::Reboots, questions);
     let asked = answer_with(&mut app, effects, |_, args| run(&folder, args));
     assert_eq!(asked[1][..5], ["set", "node", "node-1", "standby", "on"]);
-    let reboot = app.queries().of(Asked::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let reboot = app.queries().of(QueryKind::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(reboot.outlook, Outlook::Fine, "{:?}", reboot.reasons);
     assert!(reboot.reasons.iter().any(|reason| reason.words.contains("move web-app from node-1")), "{reboot:?}");
     std::fs::remove_dir_all(&folder).unwrap();

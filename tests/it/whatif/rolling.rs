@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use hatui::action::rolling::{Phase, Rolling, StopState};
-use hatui::app::{App, Effect, Event, Key, Overlay, Source};
+use hatui::action::rolling::{Rolling, RollingNodeState, RollingPhase};
+use hatui::app::{App, ClusterKind, Effect, Event, Key, Overlay};
 use hatui::model::{Item, Observed, PacemakerStatus};
 use hatui::wire::Stamp;
 
@@ -25,17 +25,17 @@ fn type_command(app: &mut App, command: &str) -> Vec<Effect> {
     press(app, Key::Enter)
 }
 
-fn phase(app: &App) -> &Phase {
+fn phase(app: &App) -> &RollingPhase {
     app.rolling().expect("a maintenance").phase()
 }
 
 /// A cluster that can be changed, and the app.
-struct Stage {
+struct Fixture {
     situation: Situation,
     app: App,
 }
 
-impl Stage {
+impl Fixture {
     fn new(start: &str) -> Self {
         let situation = named(start);
         let app = situation.app();
@@ -60,7 +60,7 @@ impl Stage {
             }
         }
         // The app gets the new state as well.
-        let app = std::mem::replace(&mut self.app, App::new(Source::Real, None, &[], Stamp::default()));
+        let app = std::mem::replace(&mut self.app, App::new(ClusterKind::Real, None, &[], Stamp::default()));
         self.app = app.with_cluster(self.situation.cluster.clone());
         self.tick();
     }
@@ -100,33 +100,33 @@ fn leave(status: &mut PacemakerStatus, node: &str) {
 
 #[test]
 fn one_node_after_the_other_the_dc_last() {
-    let mut stage = Stage::new(THREE);
+    let mut stage = Fixture::new(THREE);
     let before = (**stage.situation.cluster.state().status.as_ref().unwrap()).clone();
     let effects = type_command(&mut stage.app, "rolling");
-    assert_eq!(*phase(&stage.app), Phase::Checking);
+    assert_eq!(*phase(&stage.app), RollingPhase::Checking);
     let asked = answer_all(&mut stage.app, effects);
     assert!(asked[1].contains(&"standby".to_owned()), "{asked:?}");
     let order: Vec<&str> = stage.app.rolling().unwrap().stops().iter().map(|stop| stop.node.as_str()).collect();
     assert_eq!(order, ["ha-node-2", "ha-node-3", "ha-node-1"], "ha-node-1 is the DC");
-    assert!(matches!(phase(&stage.app), Phase::Ready(_)));
+    assert!(matches!(phase(&stage.app), RollingPhase::Ready(_)));
     for node in ["ha-node-2", "ha-node-3", "ha-node-1"] {
-        assert!(matches!(phase(&stage.app), Phase::Ready(_)), "{node}: {:?}", phase(&stage.app));
+        assert!(matches!(phase(&stage.app), RollingPhase::Ready(_)), "{node}: {:?}", phase(&stage.app));
         // Enter starts a normal action: plan, preview, confirmation.
         let effects = press(&mut stage.app, Key::Enter);
         assert!(matches!(stage.app.screen().overlays.last(), Some(Overlay::Action { .. })));
         let (_, args) = run_of(&effects).expect("a preview");
         assert!(args.contains(&node.to_owned()), "{args:?}");
-        assert_eq!(*phase(&stage.app), Phase::Leaving);
+        assert_eq!(*phase(&stage.app), RollingPhase::Leaving);
         // A standby by someone else counts too: the state of the cluster decides.
         stage.change_status(|status| standby(status, node, true));
-        assert_eq!(*phase(&stage.app), Phase::Leaving, "not idle yet");
+        assert_eq!(*phase(&stage.app), RollingPhase::Leaving, "not idle yet");
         stage.change_status(|status| leave(status, node));
-        assert_eq!(*phase(&stage.app), Phase::Work);
+        assert_eq!(*phase(&stage.app), RollingPhase::Work);
         press(&mut stage.app, Key::Esc);
         // The page was closed and opened again.
         press(&mut stage.app, Key::Esc);
         type_command(&mut stage.app, "rolling");
-        assert_eq!(*phase(&stage.app), Phase::Work);
+        assert_eq!(*phase(&stage.app), RollingPhase::Work);
         // The standby can end only after the node is a member again.
         stage.change_status(|status| {
             status.members.iter_mut().filter(|member| member.name.as_str() == node).for_each(|member| {
@@ -134,7 +134,7 @@ fn one_node_after_the_other_the_dc_last() {
             });
         });
         press(&mut stage.app, Key::Enter);
-        assert_eq!(*phase(&stage.app), Phase::Work);
+        assert_eq!(*phase(&stage.app), RollingPhase::Work);
         assert!(stage.app.screen().notice.as_ref().is_some_and(|args| args.contains("back in the cluster")));
         stage.change_status(|status| {
             status.members.iter_mut().filter(|member| member.name.as_str() == node).for_each(|member| {
@@ -142,18 +142,18 @@ fn one_node_after_the_other_the_dc_last() {
             });
         });
         press(&mut stage.app, Key::Enter);
-        assert_eq!(*phase(&stage.app), Phase::Returning);
+        assert_eq!(*phase(&stage.app), RollingPhase::Returning);
         stage.change_status(|status| *status = before.clone());
         press(&mut stage.app, Key::Esc);
         stage.tick();
     }
-    assert_eq!(*phase(&stage.app), Phase::Done);
-    assert!(stage.app.rolling().unwrap().stops().iter().all(|stop| stop.state == StopState::Done));
+    assert_eq!(*phase(&stage.app), RollingPhase::Done);
+    assert!(stage.app.rolling().unwrap().stops().iter().all(|stop| stop.state == RollingNodeState::Done));
 }
 
 #[test]
 fn resources_that_stay_on_a_node_are_shown_with_the_reason() {
-    let mut stage = Stage::new(THREE);
+    let mut stage = Fixture::new(THREE);
     let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     press(&mut stage.app, Key::Enter);
@@ -169,7 +169,7 @@ fn resources_that_stay_on_a_node_are_shown_with_the_reason() {
         standby(status, "ha-node-2", true);
         first(status, &|one| one.blocked = Some(true));
     });
-    assert_eq!(*phase(&stage.app), Phase::Leaving);
+    assert_eq!(*phase(&stage.app), RollingPhase::Leaving);
     let text = shown(&stage.app);
     assert!(text.contains("still running: blocked"), "{text}");
     // Unmanaged resources are no reason to wait, and are shown while the operator works there.
@@ -186,7 +186,7 @@ fn resources_that_stay_on_a_node_are_shown_with_the_reason() {
             one.managed = Some(false);
         });
     });
-    assert_eq!(*phase(&stage.app), Phase::Work);
+    assert_eq!(*phase(&stage.app), RollingPhase::Work);
     let text = shown(&stage.app);
     assert!(text.contains("still running: unmanaged"), "{text}");
 }
@@ -200,24 +200,24 @@ fn shown(app: &App) -> String {
 
 #[test]
 fn an_action_that_is_not_confirmed_leads_back_to_the_check() {
-    let mut stage = Stage::new(THREE);
+    let mut stage = Fixture::new(THREE);
     let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     press(&mut stage.app, Key::Enter);
     press(&mut stage.app, Key::Esc);
     assert!(matches!(stage.app.screen().overlays.last(), Some(Overlay::Rolling { .. })));
     stage.tick();
-    assert!(matches!(phase(&stage.app), Phase::Ready(_)), "asked anew: {:?}", phase(&stage.app));
+    assert!(matches!(phase(&stage.app), RollingPhase::Ready(_)), "asked anew: {:?}", phase(&stage.app));
 }
 
 #[test]
 fn the_sequence_continues_after_a_standby_by_someone_else() {
-    let mut stage = Stage::new(THREE);
+    let mut stage = Fixture::new(THREE);
     let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
-    assert!(matches!(phase(&stage.app), Phase::Ready(_)), "{:?}", phase(&stage.app));
+    assert!(matches!(phase(&stage.app), RollingPhase::Ready(_)), "{:?}", phase(&stage.app));
     stage.change_status(|status| standby(status, "ha-node-2", true));
-    assert_eq!(*phase(&stage.app), Phase::Leaving);
+    assert_eq!(*phase(&stage.app), RollingPhase::Leaving);
     press(&mut stage.app, Key::Char('n'));
     let notice = stage.app.screen().notice.clone().unwrap_or_default();
     assert!(notice.contains("already in standby"), "a node in standby cannot be skipped: {notice}");
@@ -225,47 +225,47 @@ fn the_sequence_continues_after_a_standby_by_someone_else() {
 
 #[test]
 fn an_unsafe_node_can_be_skipped_or_checked_again() {
-    let mut stage = Stage::new("a resync with the time");
+    let mut stage = Fixture::new("a resync with the time");
     let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     // ha-node-2 is the target: allowed with a warning. ha-node-1 is the source: not allowed.
     let first = stage.app.rolling().unwrap().node().unwrap().clone();
-    if matches!(phase(&stage.app), Phase::Ready(_)) {
+    if matches!(phase(&stage.app), RollingPhase::Ready(_)) {
         let effects = press(&mut stage.app, Key::Char('n'));
         answer_all(&mut stage.app, effects);
     }
     assert_ne!(stage.app.rolling().unwrap().node(), Some(&first));
-    assert!(matches!(phase(&stage.app), Phase::Held(_)), "{:?}", phase(&stage.app));
+    assert!(matches!(phase(&stage.app), RollingPhase::Held(_)), "{:?}", phase(&stage.app));
     let effects = press(&mut stage.app, Key::Enter);
     assert!(run_of(&effects).is_some(), "asked again, nothing planned");
     answer_all(&mut stage.app, effects);
-    assert!(matches!(phase(&stage.app), Phase::Held(_)));
+    assert!(matches!(phase(&stage.app), RollingPhase::Held(_)));
     press(&mut stage.app, Key::Char('n'));
-    assert_eq!(*phase(&stage.app), Phase::Done);
+    assert_eq!(*phase(&stage.app), RollingPhase::Done);
 }
 
 #[test]
 fn after_a_cancel_a_node_in_standby_is_shown_and_can_be_brought_online() {
-    let mut stage = Stage::new(THREE);
+    let mut stage = Fixture::new(THREE);
     let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     press(&mut stage.app, Key::Enter);
     stage.change_status(|status| standby(status, "ha-node-2", true));
     stage.change_status(|status| leave(status, "ha-node-2"));
     press(&mut stage.app, Key::Esc);
-    assert_eq!(*phase(&stage.app), Phase::Work);
+    assert_eq!(*phase(&stage.app), RollingPhase::Work);
     press(&mut stage.app, Key::Char('x'));
-    assert_eq!(*phase(&stage.app), Phase::Aborted(Some("ha-node-2".into())));
+    assert_eq!(*phase(&stage.app), RollingPhase::Aborted(Some("ha-node-2".into())));
     let effects = press(&mut stage.app, Key::Enter);
     assert!(run_of(&effects).is_some(), "the end of the standby is planned");
     stage.change_status(|status| standby(status, "ha-node-2", false));
-    assert_eq!(*phase(&stage.app), Phase::Aborted(None));
+    assert_eq!(*phase(&stage.app), RollingPhase::Aborted(None));
     assert!(stage.app.rolling().is_some_and(Rolling::is_over));
 }
 
 #[test]
 fn quitting_asks_again_while_a_node_is_in_standby() {
-    let mut stage = Stage::new(THREE);
+    let mut stage = Fixture::new(THREE);
     let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     stage.change_status(|status| standby(status, "ha-node-2", true));
@@ -278,7 +278,7 @@ fn quitting_asks_again_while_a_node_is_in_standby() {
 
 #[test]
 fn the_matrix_is_asked_again_after_a_change_of_the_cluster() {
-    let mut stage = Stage::new(THREE);
+    let mut stage = Fixture::new(THREE);
     let effects = press(&mut stage.app, Key::Char('W'));
     answer_all(&mut stage.app, effects);
     press(&mut stage.app, Key::Esc);
@@ -289,19 +289,19 @@ fn the_matrix_is_asked_again_after_a_change_of_the_cluster() {
 
 #[test]
 fn a_node_counts_as_healthy_only_with_up_to_date_copies() {
-    let mut stage = Stage::new("two nodes with DRBD 9, healthy");
+    let mut stage = Fixture::new("two nodes with DRBD 9, healthy");
     let effects = type_command(&mut stage.app, "rolling");
     answer_all(&mut stage.app, effects);
     press(&mut stage.app, Key::Enter);
     stage.change_status(|status| standby(status, "ha-node-2", true));
     stage.change_status(|status| leave(status, "ha-node-2"));
-    assert_eq!(*phase(&stage.app), Phase::Work);
+    assert_eq!(*phase(&stage.app), RollingPhase::Work);
     // The node is back, but the resync is still running.
     let resync = named("a resync with the time");
     let status = resync.cluster.state().status.clone().unwrap();
     stage.situation = resync;
     stage.hear([Observed::Pacemaker(status)]);
-    let Phase::Settling(missing) = phase(&stage.app) else { panic!("{:?}", phase(&stage.app)) };
+    let RollingPhase::Settling(missing) = phase(&stage.app) else { panic!("{:?}", phase(&stage.app)) };
     assert!(missing.iter().any(|reason| reason.contains("store: disk Inconsistent")), "{missing:?}");
     stage.situation = named("two nodes with DRBD 9, healthy");
     let status = stage.situation.cluster.state().status.clone().unwrap();

@@ -3,12 +3,12 @@
 use std::process::Command;
 use std::time::Duration;
 
-use hatui::action::rolling::{Phase, StopState};
+use hatui::action::rolling::{RollingNodeState, RollingPhase};
 use hatui::app::{App, Key};
 
 use crate::support::key_session::Session;
 
-fn phase(app: &App) -> &Phase {
+fn phase(app: &App) -> &RollingPhase {
     app.rolling().expect("a maintenance").phase()
 }
 
@@ -18,11 +18,11 @@ async fn rolling_maintenance_of_a_simulated_cluster_waits_for_its_resyncs() {
     let minute = Duration::from_mins(1);
     session.press(&[Key::Char('R')]);
     for _ in 0..2 {
-        session.until("safe to take away", minute, |app| matches!(phase(app), Phase::Ready(_))).await;
+        session.until("safe to take away", minute, |app| matches!(phase(app), RollingPhase::Ready(_))).await;
         let node = session.app.rolling().unwrap().node().unwrap().clone();
         session.press(&[Key::Enter]);
         session.carry_out("the standby").await;
-        session.until("the node idle", minute, |app| *phase(app) == Phase::Work).await;
+        session.until("the node idle", minute, |app| *phase(app) == RollingPhase::Work).await;
         let runs = |app: &App| {
             let mut runs = false;
             for item in &app.live().state().status.as_ref().unwrap().resources {
@@ -35,14 +35,14 @@ async fn rolling_maintenance_of_a_simulated_cluster_waits_for_its_resyncs() {
         session.carry_out("the end of the standby").await;
         let is_done = |app: &App| {
             let stops = app.rolling().unwrap().stops();
-            stops.iter().any(|stop| stop.node == node && stop.state == StopState::Done)
+            stops.iter().any(|stop| stop.node == node && stop.state == RollingNodeState::Done)
         };
         session.until("the node whole again", 10 * minute, is_done).await;
         let replicas = &session.app.live().state().replicas;
         let volumes = replicas.iter().flat_map(|replica| &replica.volumes);
         assert!(volumes.into_iter().all(|volume| volume.up_to_date() == 2), "{replicas:?}");
     }
-    assert_eq!(*phase(&session.app), Phase::Done);
+    assert_eq!(*phase(&session.app), RollingPhase::Done);
 }
 
 #[tokio::test(start_paused = true)]

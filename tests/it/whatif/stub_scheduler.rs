@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use hatui::app::{App, Effect, Event, Job};
+use hatui::app::{App, Effect, Event, NodeJob};
 use hatui::model::{Item, NodeName, PacemakerStatus, Primitive, Role};
 use hatui::wire::{Exit, RunId};
 
@@ -13,7 +13,7 @@ pub(crate) const NONCE: &str = "0123456789abcdef";
 /// The preview query among the effects: its run id, and the arguments of the program.
 pub(crate) fn run_of(effects: &[Effect]) -> Option<(RunId, Vec<String>)> {
     let mut runs = effects.iter().filter_map(|effect| match effect {
-        Effect::Run { run, job: Job::Preview(args), .. } => Some((*run, args.clone())),
+        Effect::Run { run, job: NodeJob::Preview(args), .. } => Some((*run, args.clone())),
         _ => None,
     });
     let run = runs.next();
@@ -56,7 +56,7 @@ pub(crate) fn reply(app: &App, args: &[String]) -> Vec<u8> {
     let mut out = format!("@hatui {NONCE} hello v=1 node=ha-node-1\n");
     out += &frame("cib rc=0", "<cib admin_epoch=\"0\" epoch=\"12\" num_updates=\"30\"/>");
     out += &frame("skeleton", &skeleton(&status));
-    let mut wanted = Wanted::default();
+    let mut wanted = Assumptions::default();
     let mut rest = args.iter().map(String::as_str).peekable();
     while let Some(word) = rest.next() {
         match word {
@@ -110,14 +110,14 @@ fn skeleton(status: &PacemakerStatus) -> String {
 }
 
 #[derive(Default)]
-struct Wanted {
+struct Assumptions {
     lost: Vec<String>,
     quorum: bool,
     fails: Option<String>,
     standby: Option<String>,
 }
 
-impl Wanted {
+impl Assumptions {
     fn simulate(&self, status: &PacemakerStatus) -> String {
         let gone: Vec<&str> = self.lost.iter().chain(&self.standby).map(String::as_str).collect();
         let left: Vec<&str> =

@@ -1,6 +1,6 @@
 //! The page and its keys, with prepared answers.
 
-use hatui::app::{App, Effect, Event, Job, Key, Overlay, Subject, page};
+use hatui::app::{App, Effect, Event, Key, NodeJob, Overlay, Subject, page};
 use hatui::wire::{Exit, RunId};
 
 use crate::support::situations::named;
@@ -21,8 +21,10 @@ fn frame(head: &str, payload: &str) -> String {
 
 /// The two queries on the node: the preview program and `crm_resource --why`.
 fn runs(effects: &[Effect]) -> (RunId, RunId) {
-    let [Effect::Run { run: preview, job: Job::Preview(args), .. }, Effect::Run { run: tool, job: Job::Ask(argv), .. }] =
-        effects
+    let [
+        Effect::Run { run: preview, job: NodeJob::Preview(args), .. },
+        Effect::Run { run: tool, job: NodeJob::Ask(argv), .. },
+    ] = effects
     else {
         panic!("{effects:?}");
     };

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::{Command, Output};
 
-use hatui::action::why::{Place, Why, explain};
-use hatui::app::{App, Event, Source};
+use hatui::action::why::{NodeAnswer, WhyAnswer, explain};
+use hatui::app::{App, ClusterKind, Event};
 use hatui::model::{Feed, ResourceId};
 use hatui::observe::read_preview;
 use hatui::wire::{NodeKey, Stamp};
@@ -42,7 +42,7 @@ fn element<'a>(cib: &'a str, name: &str) -> &'a str {
 fn heard(cib: &str, header: &str, status: &str) -> App {
     let node = NodeKey::new("node-1");
     let now = Stamp::from_secs(1_800_000_000);
-    let mut app = App::new(Source::Real, None, core::slice::from_ref(&node), now);
+    let mut app = App::new(ClusterKind::Real, None, core::slice::from_ref(&node), now);
     let hello = format!("@hatui {NONCE} hello v=1 feed=pacemaker uid=0 host=node-1 node=node-1 pid=7\n");
     let frames = [
         hello,
@@ -93,7 +93,7 @@ impl Oracle {
 }
 
 /// Whether the reasons for one node contradict the scheduler, or are missing.
-fn is_incorrect(place: &Place, is_placed: bool, is_never: bool) -> bool {
+fn is_incorrect(place: &NodeAnswer, is_placed: bool, is_never: bool) -> bool {
     let kept_away = place.reasons.iter().any(|reason| !reason.cause.is_preference());
     let explained = !place.reasons.is_empty() && place.reasons.iter().all(|reason| reason.kind() != "unexplained");
     (is_placed && kept_away) || (!is_placed && is_never && !explained)
@@ -124,7 +124,7 @@ fn check(seed: u64, folder: &Path) -> (Vec<String>, usize) {
     let (app, oracle) = (heard(&cib, &header, &status), Oracle::read(&simulated));
     let (mut bad, mut checked) = (Vec::new(), 0);
     for id in &oracle.primitives {
-        let why: Why = explain(app.situation(), &ResourceId::new(id), &previewed).unwrap();
+        let why: WhyAnswer = explain(app.situation(), &ResourceId::new(id), &previewed).unwrap();
         assert_eq!(why.missing, None, "seed {seed}");
         for place in &why.nodes {
             let key = (id.clone(), place.node.to_string());

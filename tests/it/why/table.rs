@@ -8,8 +8,9 @@ use std::sync::Arc;
 use hatui::action::Situation;
 use hatui::action::why::{Reason, explain};
 use hatui::model::{
-    Afterwards, Ban, CloneSet, Colocation, Configured, Count, FailCount, Group, Item, Location, NodeName, NodeScore,
-    Observed, PacemakerStatus, Previewed, Primitive, Relations, ResourceId, Role, Score, Simulation, StartOrder, Text,
+    Ban, CloneSet, Colocation, Count, FailCount, Group, Item, Location, NodeName, NodeScore, Observed, PacemakerStatus,
+    PreviewOutput, Primitive, Relations, ResourceConfig, ResourceId, Role, Score, SimulatedStatus, Simulation,
+    StartOrder, Text,
 };
 
 use crate::support::situations::named;
@@ -26,7 +27,7 @@ struct World {
     quorate: bool,
     locations: Vec<Location>,
     relations: Relations,
-    previewed: Previewed,
+    previewed: PreviewOutput,
 }
 
 impl World {
@@ -60,7 +61,7 @@ impl World {
             quorate: true,
             locations: Vec::new(),
             relations: Relations::default(),
-            previewed: Previewed::default(),
+            previewed: PreviewOutput::default(),
         };
         world.previewed.simulations = vec![Simulation { scores: Some(Vec::new()), ..Simulation::default() }];
         for node in NODES {
@@ -117,7 +118,7 @@ impl World {
     /// The answer for a resource on a node: its state and the reasons, with those against a promotion after `unpromoted`.
     fn explanation(mut self, resource: &str, node: &str) -> Vec<String> {
         let mut situation = named("three nodes, healthy");
-        let after = Afterwards { members: Vec::new(), resources: self.status.resources.clone() };
+        let after = SimulatedStatus { members: Vec::new(), resources: self.status.resources.clone() };
         let simulation = &mut self.previewed.simulations[0];
         simulation.after = simulation.after.take().or(Some(after));
         let status = Arc::new(self.status);
@@ -154,7 +155,7 @@ fn lose(world: &mut World) {
     (lost.online, lost.unclean) = (Some(false), Some(true));
     let mut resources = world.status.resources.clone();
     resources[0] = Item::Primitive(running("web", Role::Started, "ha-node-2"));
-    world.previewed.simulations[0].after = Some(Afterwards { members: Vec::new(), resources });
+    world.previewed.simulations[0].after = Some(SimulatedStatus { members: Vec::new(), resources });
 }
 
 /// A name, the change, the resource and node, and the expected answer.
@@ -294,7 +295,7 @@ const ROWS: &[Row] = &[
                 ends: None,
             });
             let meta = [(Text::new("resource-stickiness"), Text::new("50"))].into();
-            let configured = Configured { meta, ..Configured::default() };
+            let configured = ResourceConfig { meta, ..ResourceConfig::default() };
             world.previewed.skeleton.resources.insert(ResourceId::new("web"), configured);
         },
         "web",

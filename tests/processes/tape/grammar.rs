@@ -5,23 +5,23 @@ use core::time::Duration;
 
 use regex::Regex;
 
-use super::lexer::{Kind, Place, Token, tokens};
+use super::lexer::{Kind, Position, Token, tokens};
 use super::settings::{self, Setting};
 
 /// A syntax error, with its place.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Fault {
-    place: Place,
+pub(crate) struct SyntaxError {
+    place: Position,
     message: String,
 }
 
-impl Fault {
-    pub(crate) fn at(place: Place, message: String) -> Self {
+impl SyntaxError {
+    pub(crate) fn at(place: Position, message: String) -> Self {
         Self { place, message }
     }
 }
 
-impl fmt::Display for Fault {
+impl fmt::Display for SyntaxError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}: {}", self.place.line, self.place.column, self.message)
     }
@@ -39,7 +39,7 @@ pub(crate) struct Tape {
 /// A command with its place.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Step {
-    pub(crate) place: Place,
+    pub(crate) place: Position,
     pub(crate) command: Command,
 }
 
@@ -51,11 +51,11 @@ pub(crate) enum Command {
     /// Press a key, once or several times.
     Press { key: Key, pause: Option<Duration>, count: u16 },
     /// Press a key with Ctrl, and perhaps Alt or Shift, held down.
-    Ctrl { alt: bool, shift: bool, key: Held },
+    Ctrl { alt: bool, shift: bool, key: ModifiedKey },
     /// Press a key, or type a text, with Alt held down.
-    Alt(Held),
+    Alt(ModifiedKey),
     /// Press a key, or type a text, with Shift held down.
-    Shift(Held),
+    Shift(ModifiedKey),
     /// Do nothing for a while.
     Sleep(Duration),
     /// Wait until the screen, or the line of the cursor, matches.
@@ -122,7 +122,7 @@ const KEYS: &[(&str, Key)] = &[
 
 /// A key or text that is combined with a modifier.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Held {
+pub(crate) enum ModifiedKey {
     Key(Key),
     Text(String),
 }
@@ -152,7 +152,7 @@ const LONGEST: f64 = 3600.0;
 /// The remaining tokens.
 pub(super) struct Parser {
     rest: std::collections::VecDeque<Token>,
-    place: Place,
+    place: Position,
 }
 
 impl Parser {
@@ -167,10 +167,10 @@ impl Parser {
     }
 
     /// An error at the next token, or at the last one.
-    pub(super) fn fault(&self, wanted: &str) -> Fault {
+    pub(super) fn fault(&self, wanted: &str) -> SyntaxError {
         match self.peek() {
-            Some(token) => Fault::at(token.place, format!("{wanted}, not {:?}", token.text)),
-            None => Fault::at(self.place, format!("{wanted}, not the end of the tape")),
+            Some(token) => SyntaxError::at(token.place, format!("{wanted}, not {:?}", token.text)),
+            None => SyntaxError::at(self.place, format!("{wanted}, not the end of the tape")),
         }
     }
 
@@ -189,7 +189,7 @@ impl Parser {
         Some(found)
     }
 
-    pub(super) fn kind(&mut self, kind: &Kind, wanted: &str) -> Result<Token, Fault> {
+    pub(super) fn kind(&mut self, kind: &Kind, wanted: &str) -> Result<Token, SyntaxError> {
         if self.peek().is_some_and(|token| token.kind == *kind) {
             return self.next().ok_or_else(|| self.fault(wanted));
         }
@@ -197,17 +197,21 @@ impl Parser {
         Err(self.fault(&format!("{wanted}{}", if unit { " (quote keywords)" } else { "" })))
     }
 
-    pub(super) fn number(&mut self, wanted: &str) -> Result<f64, Fault> {
+    pub(super) fn number(&mut self, wanted: &str) -> Result<f64, SyntaxError> {
         let token = self.kind(&Kind::Number, wanted)?;
         let number =
-            token.text.parse().map_err(|_| Fault::at(token.place, format!("{:?} is not a number", token.text)));
+            token.text.parse().map_err(|_| SyntaxError::at(token.place, format!("{:?} is not a number", token.text)));
         number.and_then(|number: f64| {
-            if number < 1e6 { Ok(number) } else { Err(Fault::at(token.place, format!("{} is too large", token.text))) }
+            if number < 1e6 {
+                Ok(number)
+            } else {
+                Err(SyntaxError::at(token.place, format!("{} is too large", token.text)))
+            }
         })
     }
 
     /// A number with a unit; the default is seconds.
-    pub(super) fn time(&mut self) -> Result<Duration, Fault> {
+    pub(super) fn time(&mut self) -> Result<Duration, SyntaxError> {
         let place = self.peek().map_or(self.place, |token| token.place);
         let number = self.number("expected a time")?;
         let unit = match self.word(&["ms", "s", "m"]).as_deref() {
@@ -216,23 +220,23 @@ impl Parser {
             _ => 1.0,
         };
         if number * unit > LONGEST {
-            return Err(Fault::at(place, "longer than an hour".to_owned()));
+            return Err(SyntaxError::at(place, "longer than an hour".to_owned()));
         }
         Ok(Duration::from_secs_f64(number * unit))
     }
 
-    pub(super) fn pattern(&mut self) -> Result<Pattern, Fault> {
+    pub(super) fn pattern(&mut self) -> Result<Pattern, SyntaxError> {
         let token = self.kind(&Kind::Pattern, "expected a /pattern/")?;
-        let to_fault = |error: regex::Error| Fault::at(token.place, format!("/{}/: {error}", token.text));
+        let to_fault = |error: regex::Error| SyntaxError::at(token.place, format!("/{}/: {error}", token.text));
         Regex::new(&token.text).map(Pattern).map_err(to_fault)
     }
 
-    fn pause(&mut self) -> Result<Option<Duration>, Fault> {
+    fn pause(&mut self) -> Result<Option<Duration>, SyntaxError> {
         if self.sign('@') { self.time().map(Some) } else { Ok(None) }
     }
 
     /// One or more strings, joined by spaces.
-    fn texts(&mut self, command: &str) -> Result<String, Fault> {
+    fn texts(&mut self, command: &str) -> Result<String, SyntaxError> {
         let mut texts = vec![self.kind(&Kind::Text, &format!("{command}: expected a string"))?.text];
         while self.peek().is_some_and(|token| token.kind == Kind::Text) {
             texts.extend(self.next().map(|token| token.text));
@@ -240,36 +244,36 @@ impl Parser {
         Ok(texts.join(" "))
     }
 
-    fn path(&mut self, command: &str, endings: &[&str]) -> Result<String, Fault> {
+    fn path(&mut self, command: &str, endings: &[&str]) -> Result<String, SyntaxError> {
         let token = self.kind(&Kind::Text, &format!("{command}: expected a path"))?;
         if endings.iter().any(|ending| token.text.ends_with(ending)) {
             return Ok(token.text);
         }
         let message = format!("{command}: expected a path that ends in {}, not {:?}", endings.join(" or "), token.text);
-        Err(Fault::at(token.place, message))
+        Err(SyntaxError::at(token.place, message))
     }
 
-    fn press(&mut self, key: Key) -> Result<Command, Fault> {
+    fn press(&mut self, key: Key) -> Result<Command, SyntaxError> {
         let pause = self.pause()?;
         let mut count = 1;
         if let Some(token) = self.peek().filter(|token| token.kind == Kind::Number).cloned() {
             let whole = token.text.parse().ok().filter(|count| (1..=1000).contains(count));
-            count =
-                whole.ok_or_else(|| Fault::at(token.place, format!("{} is not a count from 1 to 1000", token.text)))?;
+            count = whole
+                .ok_or_else(|| SyntaxError::at(token.place, format!("{} is not a count from 1 to 1000", token.text)))?;
             self.next();
         }
         Ok(Command::Press { key, pause, count })
     }
 
     /// The key or text after `Ctrl+`, `Alt+` or `Shift+`.
-    fn held(&mut self, keys: &[Key], signs: &str, characters: usize, wanted: &str) -> Result<Held, Fault> {
+    fn held(&mut self, keys: &[Key], signs: &str, characters: usize, wanted: &str) -> Result<ModifiedKey, SyntaxError> {
         let Some(token) = self.peek().cloned() else { return Err(self.fault(wanted)) };
         let held = match token.kind {
-            Kind::Text if (1..=characters).contains(&token.text.chars().count()) => Some(Held::Text(token.text)),
-            Kind::Sign(sign) if signs.contains(sign) => Some(Held::Text(token.text)),
+            Kind::Text if (1..=characters).contains(&token.text.chars().count()) => Some(ModifiedKey::Text(token.text)),
+            Kind::Sign(sign) if signs.contains(sign) => Some(ModifiedKey::Text(token.text)),
             Kind::Keyword => {
                 let key = KEYS.iter().find(|(word, key)| *word == token.text && keys.contains(key));
-                key.map(|(_, key)| Held::Key(*key))
+                key.map(|(_, key)| ModifiedKey::Key(*key))
             }
             _ => None,
         };
@@ -278,7 +282,7 @@ impl Parser {
         Ok(held)
     }
 
-    fn ctrl(&mut self) -> Result<Command, Fault> {
+    fn ctrl(&mut self) -> Result<Command, SyntaxError> {
         const KEYS: &[Key] = &[Key::Enter, Key::Space, Key::Backspace, Key::Left, Key::Right, Key::Up, Key::Down];
         const WANTED: &str = "Ctrl: expected + and one character or key (quote a letter that is a unit)";
         let (mut alt, mut shift) = (false, false);
@@ -294,7 +298,7 @@ impl Parser {
         }
     }
 
-    fn with(&mut self, modifier: &str) -> Result<Held, Fault> {
+    fn with(&mut self, modifier: &str) -> Result<ModifiedKey, SyntaxError> {
         let wanted = format!("{modifier}: expected + and a character, Enter, Tab, [ or ]");
         if !self.sign('+') {
             return Err(self.fault(&wanted));
@@ -302,7 +306,7 @@ impl Parser {
         self.held(&[Key::Enter, Key::Tab], "[]", usize::MAX, &wanted)
     }
 
-    fn wait(&mut self) -> Result<Command, Fault> {
+    fn wait(&mut self) -> Result<Command, SyntaxError> {
         let mut scope = Scope::Line;
         if self.sign('+') {
             scope = match self.word(&["Screen", "Line"]).as_deref() {
@@ -313,26 +317,26 @@ impl Parser {
         }
         let limit = self.pause()?;
         if limit == Some(Duration::ZERO) {
-            return Err(Fault::at(self.place, "Wait: the timeout must not be 0".to_owned()));
+            return Err(SyntaxError::at(self.place, "Wait: the timeout must not be 0".to_owned()));
         }
         let given = self.peek().is_some_and(|token| token.kind == Kind::Pattern);
         let pattern = if given { Some(self.pattern()?) } else { None };
         Ok(Command::Wait { scope, limit, pattern })
     }
 
-    fn env(&mut self) -> Result<Command, Fault> {
+    fn env(&mut self) -> Result<Command, SyntaxError> {
         let name = self.kind(&Kind::Text, "Env: expected a name")?;
         let plain = |character: char| character.is_ascii_alphanumeric() || character == '_';
         if name.text.is_empty() || !name.text.chars().all(plain) {
-            return Err(Fault::at(name.place, format!("{:?} is not a variable name", name.text)));
+            return Err(SyntaxError::at(name.place, format!("{:?} is not a variable name", name.text)));
         }
         let value = self.kind(&Kind::Text, "Env: expected a name and a string")?;
         Ok(Command::Env { name: name.text, value: value.text })
     }
 
-    fn command(&mut self, first: &Token) -> Result<Command, Fault> {
+    fn command(&mut self, first: &Token) -> Result<Command, SyntaxError> {
         if first.kind != Kind::Keyword {
-            return Err(Fault::at(first.place, format!("unknown command {:?}", first.text)));
+            return Err(SyntaxError::at(first.place, format!("unknown command {:?}", first.text)));
         }
         if let Some((_, key)) = KEYS.iter().find(|(word, _)| *word == first.text) {
             return self.press(*key);
@@ -357,15 +361,16 @@ impl Parser {
             "Paste" => Command::Paste,
             "Env" => self.env()?,
             "Source" => Command::Source(self.path("Source", &[".tape"])?),
-            word => return Err(Fault::at(first.place, format!("unknown command {word:?}"))),
+            word => return Err(SyntaxError::at(first.place, format!("unknown command {word:?}"))),
         })
     }
 }
 
 /// Columns and rows from a comment for the player; `None`: an ordinary comment.
-fn size(comment: &Token) -> Result<Option<(u16, u16)>, Fault> {
+fn size(comment: &Token) -> Result<Option<(u16, u16)>, SyntaxError> {
     let Some(value) = comment.text.trim().strip_prefix("hatui-player:") else { return Ok(None) };
-    let fault = || Fault::at(comment.place, format!("expected cols=… rows=… (20 to 500, 5 to 200), not {value:?}"));
+    let fault =
+        || SyntaxError::at(comment.place, format!("expected cols=… rows=… (20 to 500, 5 to 200), not {value:?}"));
     let fields: Vec<&str> = value.split_whitespace().collect();
     let [columns, rows] = fields[..] else { return Err(fault()) };
     let columns = columns.strip_prefix("cols=").and_then(|number| number.parse().ok());
@@ -388,20 +393,20 @@ fn misplaced(command: &Command) -> Option<&'static str> {
 }
 
 /// Parses a tape.
-pub(crate) fn read(tape: &str) -> Result<Tape, Fault> {
+pub(crate) fn read(tape: &str) -> Result<Tape, SyntaxError> {
     let (mut steps, mut at, mut playing) = (Vec::new(), None, false);
     let (comments, rest): (Vec<_>, Vec<_>) = tokens(tape)?.into_iter().partition(|token| token.kind == Kind::Comment);
     for comment in &comments {
         let Some(found) = size(comment)? else { continue };
         if at.replace(found).is_some() {
-            return Err(Fault::at(comment.place, "duplicate size".to_owned()));
+            return Err(SyntaxError::at(comment.place, "duplicate size".to_owned()));
         }
     }
-    let mut parser = Parser { rest: rest.into(), place: Place { line: 1, column: 1 } };
+    let mut parser = Parser { rest: rest.into(), place: Position { line: 1, column: 1 } };
     while let Some(first) = parser.next() {
         let command = parser.command(&first)?;
         if let Some(message) = misplaced(&command).filter(|_| playing) {
-            return Err(Fault::at(first.place, message.to_owned()));
+            return Err(SyntaxError::at(first.place, message.to_owned()));
         }
         playing |= !matches!(command, Command::Set(_) | Command::Output(_) | Command::Require(_));
         steps.push(Step { place: first.place, command });

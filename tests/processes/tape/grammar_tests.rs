@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use proptest::prelude::*;
 
-use super::grammar::{Command, Held, Key, Pattern, Scope, read};
+use super::grammar::{Command, Key, ModifiedKey, Pattern, Scope, read};
 use super::settings::Setting;
 
 fn commands(tape: &str) -> Vec<Command> {
@@ -61,12 +61,12 @@ fn keys_take_a_pause_and_a_count() {
 #[test]
 fn keys_take_modifiers() {
     let ctrl = |alt, shift, key| Command::Ctrl { alt, shift, key };
-    let held = |string: &str| Held::Text(text(string));
+    let held = |string: &str| ModifiedKey::Text(text(string));
     assert_eq!(commands("Ctrl+C"), [ctrl(false, false, held("C"))]);
     assert_eq!(commands("Ctrl+\"s\" Ctrl+["), [ctrl(false, false, held("s")), ctrl(false, false, held("["))]);
-    assert_eq!(commands("Ctrl+Alt+Shift+Left"), [ctrl(true, true, Held::Key(Key::Left))]);
+    assert_eq!(commands("Ctrl+Alt+Shift+Left"), [ctrl(true, true, ModifiedKey::Key(Key::Left))]);
     assert_eq!(commands("Alt+word Alt+]"), [Command::Alt(held("word")), Command::Alt(held("]"))]);
-    assert_eq!(commands("Shift+Tab Shift+a"), [Command::Shift(Held::Key(Key::Tab)), Command::Shift(held("a"))]);
+    assert_eq!(commands("Shift+Tab Shift+a"), [Command::Shift(ModifiedKey::Key(Key::Tab)), Command::Shift(held("a"))]);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The bytes that a terminal sends for the keys of a tape.
 
-use super::grammar::{Held, Key};
+use super::grammar::{Key, ModifiedKey};
 
 /// The modifiers in xterm's key sequences.
 #[derive(Debug, Clone, Copy, Default)]
@@ -42,13 +42,13 @@ fn control(character: char) -> Option<char> {
 }
 
 /// The bytes of a key with modifiers; `None`: the terminal has none.
-pub(crate) fn held(key: &Held, modifiers: Modifiers) -> Option<String> {
+pub(crate) fn held(key: &ModifiedKey, modifiers: Modifiers) -> Option<String> {
     let Modifiers { ctrl, alt, shift } = modifiers;
     let letter = match key {
-        Held::Key(Key::Up) => Some('A'),
-        Held::Key(Key::Down) => Some('B'),
-        Held::Key(Key::Right) => Some('C'),
-        Held::Key(Key::Left) => Some('D'),
+        ModifiedKey::Key(Key::Up) => Some('A'),
+        ModifiedKey::Key(Key::Down) => Some('B'),
+        ModifiedKey::Key(Key::Right) => Some('C'),
+        ModifiedKey::Key(Key::Left) => Some('D'),
         _ => None,
     };
     if let Some(letter) = letter {
@@ -56,13 +56,13 @@ pub(crate) fn held(key: &Held, modifiers: Modifiers) -> Option<String> {
         return Some(format!("\x1b[1;{number}{letter}"));
     }
     let bytes = match key {
-        Held::Key(Key::Tab) if shift => "\x1b[Z".to_owned(),
-        Held::Key(Key::Space) if ctrl => "\0".to_owned(),
-        Held::Key(Key::Backspace) if ctrl => "\x08".to_owned(),
-        Held::Key(key) => plain(*key, false)?,
-        Held::Text(text) if ctrl => text.chars().map(control).collect::<Option<String>>()?,
-        Held::Text(text) if shift => text.to_uppercase().replace('[', "{").replace(']', "}"),
-        Held::Text(text) => text.clone(),
+        ModifiedKey::Key(Key::Tab) if shift => "\x1b[Z".to_owned(),
+        ModifiedKey::Key(Key::Space) if ctrl => "\0".to_owned(),
+        ModifiedKey::Key(Key::Backspace) if ctrl => "\x08".to_owned(),
+        ModifiedKey::Key(key) => plain(*key, false)?,
+        ModifiedKey::Text(text) if ctrl => text.chars().map(control).collect::<Option<String>>()?,
+        ModifiedKey::Text(text) if shift => text.to_uppercase().replace('[', "{").replace(']', "}"),
+        ModifiedKey::Text(text) => text.clone(),
     };
     Some(if alt { format!("\x1b{bytes}") } else { bytes })
 }
@@ -91,17 +91,17 @@ mod tests {
         let ctrl = Modifiers { ctrl: true, ..Modifiers::default() };
         let alt = Modifiers { alt: true, ..Modifiers::default() };
         let shift = Modifiers { shift: true, ..Modifiers::default() };
-        let text = |text: &str| Held::Text(text.to_owned());
+        let text = |text: &str| ModifiedKey::Text(text.to_owned());
         for (key, modifiers, bytes) in [
             (text("c"), ctrl, "\x03"),
             (text("["), ctrl, "\x1b"),
             (text("-"), ctrl, "\x1f"),
-            (Held::Key(Key::Space), ctrl, "\0"),
-            (Held::Key(Key::Left), ctrl, "\x1b[1;5D"),
+            (ModifiedKey::Key(Key::Space), ctrl, "\0"),
+            (ModifiedKey::Key(Key::Left), ctrl, "\x1b[1;5D"),
             (text("c"), Modifiers { alt: true, ..ctrl }, "\x1b\x03"),
             (text("x"), alt, "\x1bx"),
-            (Held::Key(Key::Enter), alt, "\x1b\r"),
-            (Held::Key(Key::Tab), shift, "\x1b[Z"),
+            (ModifiedKey::Key(Key::Enter), alt, "\x1b\r"),
+            (ModifiedKey::Key(Key::Tab), shift, "\x1b[Z"),
             (text("a"), shift, "A"),
             (text("["), shift, "{"),
         ] {

@@ -1,10 +1,10 @@
 //! The tokens of a VHS tape, each with its place. Spaces and line ends only separate.
 
-use super::grammar::Fault;
+use super::grammar::SyntaxError;
 
 /// A line and a column, from 1; columns are counted in characters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Place {
+pub(crate) struct Position {
     pub(crate) line: usize,
     pub(crate) column: usize,
 }
@@ -33,7 +33,7 @@ pub(crate) enum Kind {
 pub(crate) struct Token {
     pub(crate) kind: Kind,
     pub(crate) text: String,
-    pub(crate) place: Place,
+    pub(crate) place: Position,
 }
 
 /// The keywords.
@@ -46,7 +46,7 @@ const KEYWORDS: &str = "em px ms s m true false Set Sleep Type Enter Space Backs
 /// The remaining text, with its place.
 struct Reader<'a> {
     rest: core::str::Chars<'a>,
-    place: Place,
+    place: Position,
 }
 
 impl Reader<'_> {
@@ -57,7 +57,7 @@ impl Reader<'_> {
     fn next(&mut self) -> Option<char> {
         let next = self.rest.next()?;
         if next == '\n' {
-            self.place = Place { line: self.place.line + 1, column: 1 };
+            self.place = Position { line: self.place.line + 1, column: 1 };
         } else {
             self.place.column += 1;
         }
@@ -102,8 +102,8 @@ impl Reader<'_> {
 }
 
 /// The tokens of a tape, in order.
-pub(crate) fn tokens(tape: &str) -> Result<Vec<Token>, Fault> {
-    let mut reader = Reader { rest: tape.chars(), place: Place { line: 1, column: 1 } };
+pub(crate) fn tokens(tape: &str) -> Result<Vec<Token>, SyntaxError> {
+    let mut reader = Reader { rest: tape.chars(), place: Position { line: 1, column: 1 } };
     let mut tokens = Vec::new();
     while let Some(first) = reader.peek() {
         let place = reader.place;
@@ -119,13 +119,13 @@ pub(crate) fn tokens(tape: &str) -> Result<Vec<Token>, Fault> {
             '"' | '\'' | '`' | '/' => {
                 reader.next();
                 let text = reader.until(first, false);
-                let text = text.ok_or_else(|| Fault::at(place, format!("missing {first} on this line")))?;
+                let text = text.ok_or_else(|| SyntaxError::at(place, format!("missing {first} on this line")))?;
                 (if first == '/' { Kind::Pattern } else { Kind::Text }, text)
             }
             '{' => {
                 reader.next();
                 let text = reader.until('}', true);
-                let text = text.ok_or_else(|| Fault::at(place, "missing }".to_owned()))?;
+                let text = text.ok_or_else(|| SyntaxError::at(place, "missing }".to_owned()))?;
                 (Kind::Json, format!("{{{text}}}"))
             }
             '+' | '@' | '=' | '%' | '-' | '^' | '\\' | '[' | ']' => {
@@ -145,7 +145,7 @@ pub(crate) fn tokens(tape: &str) -> Result<Vec<Token>, Fault> {
                 };
                 (kind, text)
             }
-            _ => return Err(Fault::at(place, format!("unexpected {first:?}"))),
+            _ => return Err(SyntaxError::at(place, format!("unexpected {first:?}"))),
         };
         tokens.push(Token { kind, text, place });
     }

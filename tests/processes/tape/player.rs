@@ -9,13 +9,13 @@ use std::time::Instant;
 use regex::Regex;
 
 use super::cast::{self, Cut};
-use super::grammar::{self, Command, Held, Scope, Step, Tape};
+use super::grammar::{self, Command, ModifiedKey, Scope, Step, Tape};
 use super::keys::{self, Modifiers};
 use super::settings::Setting;
 use hatui_test_harness::terminal::Terminal;
 
 /// The options for playing a tape.
-pub(crate) struct Stage {
+pub(crate) struct PlayOptions {
     /// The factor for the pauses of the tape: 1 for a recording, 0 for tests.
     pub(crate) pace: u32,
     /// The first directory of the search path for programs.
@@ -25,7 +25,7 @@ pub(crate) struct Stage {
 }
 
 /// A screenshot.
-pub(crate) struct Still {
+pub(crate) struct Screenshot {
     pub(crate) path: String,
     /// The rows, without trailing spaces.
     pub(crate) rows: Vec<String>,
@@ -34,9 +34,9 @@ pub(crate) struct Still {
 }
 
 /// A played tape; its shell is still running.
-pub(crate) struct Played {
+pub(crate) struct Playback {
     pub(crate) terminal: Terminal,
-    pub(crate) stills: Vec<Still>,
+    pub(crate) stills: Vec<Screenshot>,
     size: (u16, u16),
     start: Instant,
     cuts: Vec<Cut>,
@@ -44,7 +44,7 @@ pub(crate) struct Played {
     end: usize,
 }
 
-impl Played {
+impl Playback {
     /// Writes the recording to a file, and each screenshot to a file beside it.
     pub(crate) fn write(&self, film: &Path) {
         let (mut arrivals, bytes) = (self.terminal.arrivals(), self.terminal.bytes());
@@ -106,11 +106,11 @@ struct Player<'a> {
     clipboard: String,
     hidden: Option<Instant>,
     cuts: Vec<Cut>,
-    stills: Vec<Still>,
+    stills: Vec<Screenshot>,
 }
 
 /// Plays a tape; `name` is used in error messages.
-pub(crate) fn play(tape: &Tape, name: &str, stage: &Stage) -> Played {
+pub(crate) fn play(tape: &Tape, name: &str, stage: &PlayOptions) -> Playback {
     let path = format!("{}:{}", stage.programs.display(), std::env::var("PATH").unwrap());
     for step in &tape.steps {
         match &step.command {
@@ -145,7 +145,7 @@ pub(crate) fn play(tape: &Tape, name: &str, stage: &Stage) -> Played {
     player.show();
     let Player { terminal, cuts, stills, .. } = player;
     let end = terminal.bytes().len();
-    Played { terminal, stills, size, start, cuts, end }
+    Playback { terminal, stills, size, start, cuts, end }
 }
 
 #[expect(clippy::disallowed_methods, reason = "a recording has times")]
@@ -175,7 +175,7 @@ impl Player<'_> {
         self.rest(pause.unwrap_or(self.settings.pause));
     }
 
-    fn press(&mut self, key: &Held, modifiers: Modifiers, what: &str) {
+    fn press(&mut self, key: &ModifiedKey, modifiers: Modifiers, what: &str) {
         let bytes = keys::held(key, modifiers);
         self.send(&bytes.unwrap_or_else(|| panic!("{what}: a terminal has no bytes for this")), None);
     }
@@ -218,7 +218,7 @@ impl Player<'_> {
             Command::Show => self.show(),
             Command::Screenshot(path) => {
                 let path = path.clone();
-                let still = self.terminal.read(|screen| Still {
+                let still = self.terminal.read(|screen| Screenshot {
                     path,
                     rows: rows(screen),
                     formatted: screen.contents_formatted(),

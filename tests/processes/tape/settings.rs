@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::grammar::{Fault, Parser, Pattern};
+use super::grammar::{Parser, Pattern, SyntaxError};
 use super::lexer::Kind;
 
 /// A setting and its value; the player uses the first four, the others are for VHS.
@@ -40,7 +40,7 @@ const NUMBERS: &[&str] = &[
 
 const BARS: &[&str] = &["", "Colorful", "ColorfulRight", "Rings", "RingsRight"];
 
-fn text(parser: &mut Parser, name: &'static str) -> Result<String, Fault> {
+fn text(parser: &mut Parser, name: &'static str) -> Result<String, SyntaxError> {
     Ok(parser.kind(&Kind::Text, &format!("{name}: expected a string"))?.text)
 }
 
@@ -51,9 +51,9 @@ fn is_fill(fill: &str) -> bool {
 }
 
 /// Parses the arguments of `Set`.
-pub(super) fn read(parser: &mut Parser) -> Result<Setting, Fault> {
+pub(super) fn read(parser: &mut Parser) -> Result<Setting, SyntaxError> {
     let Some(name) = parser.peek().cloned() else { return Err(parser.fault("Set: expected a setting")) };
-    let unknown = || Fault::at(name.place, format!("unknown setting {:?}", name.text));
+    let unknown = || SyntaxError::at(name.place, format!("unknown setting {:?}", name.text));
     if name.kind != Kind::Keyword {
         return Err(unknown());
     }
@@ -76,21 +76,21 @@ pub(super) fn read(parser: &mut Parser) -> Result<Setting, Fault> {
         "Theme" if parser.peek().is_some_and(|token| token.kind == Kind::Json) => {
             let json = parser.kind(&Kind::Json, "Theme: expected a name or JSON")?.text;
             let valid = serde_json::from_str::<serde_json::Value>(&json);
-            valid.map_err(|error| Fault::at(value, format!("Theme: {error}")))?;
+            valid.map_err(|error| SyntaxError::at(value, format!("Theme: {error}")))?;
             Setting::Text("Theme", json)
         }
         "Theme" => Setting::Text("Theme", text(parser, "Theme")?),
         "MarginFill" => {
             let fill = text(parser, "MarginFill")?;
             if !is_fill(&fill) {
-                return Err(Fault::at(value, format!("{fill:?} is not a colour or file")));
+                return Err(SyntaxError::at(value, format!("{fill:?} is not a colour or file")));
             }
             Setting::Text("MarginFill", fill)
         }
         "WindowBar" => {
             let bar = text(parser, "WindowBar")?;
             if !BARS.contains(&bar.as_str()) {
-                return Err(Fault::at(value, format!("unknown window bar {bar:?}")));
+                return Err(SyntaxError::at(value, format!("unknown window bar {bar:?}")));
             }
             Setting::Text("WindowBar", bar)
         }

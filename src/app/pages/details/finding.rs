@@ -1,12 +1,12 @@
 //! Details of a finding: meaning, fix, sources.
 
-use super::{Context, Line, PageBuilder, Tone};
+use super::{Line, PageBuilder, PageContext, Tone};
 use crate::app::clock::span;
 use crate::app::labels::severity_tone;
 use crate::model::{FindingKey, View};
 
 /// Writes the details of a finding.
-pub(super) fn write(context: &Context<'_>, key: &FindingKey, page: &mut PageBuilder) {
+pub(super) fn write(context: &PageContext<'_>, key: &FindingKey, page: &mut PageBuilder) {
     let Some(finding) = context.cluster.findings().iter().find(|finding| finding.key == *key) else {
         page.put(Line::of(Tone::Good, format!("{} {}: no longer a problem", key.rule, key.subject)));
         return;

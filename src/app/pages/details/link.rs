@@ -1,12 +1,12 @@
 //! Details of a link between two nodes: the state reported by each, addresses, latency.
 
-use super::{Context, Line, PageBuilder, Tone, findings_about, names};
+use super::{Line, PageBuilder, PageContext, Tone, findings_about, names};
 use crate::app::labels::{self, known};
 use crate::app::units::{count, latency};
-use crate::model::{LinkState, NodeId, NodeName, ReachedLink, View};
+use crate::model::{LinkState, NodeId, NodeName, ReachableLink, View};
 
 /// Writes the details of a link.
-pub(super) fn write(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeName, page: &mut PageBuilder) {
+pub(super) fn write(context: &PageContext<'_>, number: u32, a: &NodeName, b: &NodeName, page: &mut PageBuilder) {
     let rows = &context.cluster.state().links;
     let Some(row) = rows.iter().find(|row| row.number == number && row.a == *a && row.b == *b) else {
         super::gone(&format!("link {number} between {a} and {b}"), page);
@@ -43,7 +43,7 @@ fn is_about(subject: &str, number: u32, a: &NodeName, b: &NodeName) -> bool {
 }
 
 /// The data of node `local`, and the Corosync ID of node `there`.
-fn end<'a>(context: &Context<'a>, local: &NodeName, there: &NodeName) -> Option<(&'a View, NodeId)> {
+fn end<'a>(context: &PageContext<'a>, local: &NodeName, there: &NodeName) -> Option<(&'a View, NodeId)> {
     let view = context.cluster.views().values().find(|view| view.name() == Some(local))?;
     let by_quorum = || {
         let quorum = &view.quorum.as_ref()?.value;
@@ -53,7 +53,7 @@ fn end<'a>(context: &Context<'a>, local: &NodeName, there: &NodeName) -> Option<
     Some((view, id))
 }
 
-fn measured(context: &Context<'_>, number: u32, local: &NodeName, there: &NodeName, page: &mut PageBuilder) {
+fn measured(context: &PageContext<'_>, number: u32, local: &NodeName, there: &NodeName, page: &mut PageBuilder) {
     let stats = end(context, local, there).and_then(|(view, id)| view.latency.as_ref()?.value.get(&(id, number)));
     let start = Line::of(Tone::Accent, local.to_string()).then(": ");
     let Some(stats) = stats else {
@@ -84,8 +84,8 @@ fn trail(trail: &[u32], page: &mut PageBuilder) {
 }
 
 /// Addresses and MTU, from `corosync-cfgtool -n`.
-fn others(context: &Context<'_>, number: u32, a: &NodeName, b: &NodeName, page: &mut PageBuilder) {
-    let reached = |local: &NodeName, there: &NodeName| -> Option<ReachedLink> {
+fn others(context: &PageContext<'_>, number: u32, a: &NodeName, b: &NodeName, page: &mut PageBuilder) {
+    let reached = |local: &NodeName, there: &NodeName| -> Option<ReachableLink> {
         let (view, id) = end(context, local, there)?;
         let links = view.reach.as_ref()?.value.links.get(&id)?;
         links.iter().find(|link| link.number == number).cloned()

@@ -1,6 +1,6 @@
 //! Details of an event: time, source, and the events around it.
 
-use super::{Context, Line, PageBuilder, Tone};
+use super::{Line, PageBuilder, PageContext, Tone};
 use crate::app::clock::{self, date, span, zone};
 use crate::app::labels::severity_tone;
 
@@ -8,7 +8,7 @@ use crate::app::labels::severity_tone;
 const AROUND: usize = 5;
 
 /// Writes the details of an event.
-pub(super) fn write(context: &Context<'_>, at: usize, page: &mut PageBuilder) {
+pub(super) fn write(context: &PageContext<'_>, at: usize, page: &mut PageBuilder) {
     let log = context.cluster.log();
     let Some(event) = log.get(at) else {
         super::gone("the event", page);

@@ -1,6 +1,6 @@
 //! Details pages: all data on one subject, with source and age.
 
-use super::{Context, Line, Page, PageBuilder, Tone};
+use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::labels::severity_tone;
 use crate::app::{Subject, labels};
 use crate::model::{DrbdSettings, FactKey, Finding, Freshness, Parameters, Text};
@@ -15,7 +15,7 @@ mod resource;
 
 /// The page of a subject: for a resource with its parameters, for replication with its configuration, once they are read.
 pub(super) fn page(
-    context: &Context<'_>,
+    context: &PageContext<'_>,
     subject: &Subject,
     parameters: Option<&Result<Parameters, Text>>,
     drbd: Option<&DrbdSettings>,
@@ -54,7 +54,7 @@ fn title(subject: &Subject) -> String {
 }
 
 /// Facts as each node reports them: one line per node; nothing if no node reports any.
-fn reported_by_nodes(context: &Context<'_>, keys: &[FactKey], page: &mut PageBuilder) {
+fn reported_by_nodes(context: &PageContext<'_>, keys: &[FactKey], page: &mut PageBuilder) {
     let per_node = context.cluster.per_node(context.now);
     let rows: Vec<_> = per_node.rows.iter().filter(|row| keys.contains(&row.key)).collect();
     if rows.is_empty() {
@@ -96,7 +96,7 @@ fn names(subject: &str, name: &str) -> bool {
 }
 
 /// The findings on a subject, if any.
-fn findings_about(context: &Context<'_>, about: impl Fn(&str) -> bool, page: &mut PageBuilder) {
+fn findings_about(context: &PageContext<'_>, about: impl Fn(&str) -> bool, page: &mut PageBuilder) {
     let findings: Vec<_> =
         context.cluster.findings().iter().filter(|finding| about(finding.key.subject.as_str())).collect();
     if findings.is_empty() {
@@ -110,7 +110,7 @@ fn findings_about(context: &Context<'_>, about: impl Fn(&str) -> bool, page: &mu
 }
 
 /// A finding with its severity and since when it is there.
-fn finding_line(context: &Context<'_>, finding: &Finding) -> Line {
+fn finding_line(context: &PageContext<'_>, finding: &Finding) -> Line {
     Line::of(severity_tone(finding.severity), format!("{}: ", finding.severity.word()))
         .then(format!("{},", finding.words))
         .and(Tone::Dim, format!(" {}", context.since(finding.since)))

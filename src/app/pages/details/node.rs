@@ -1,6 +1,6 @@
 //! Details of a node: state, connection, resources, fencing, links, DRBD, attributes.
 
-use super::{Context, Line, PageBuilder, Tone, findings_about, flags, names, reported_by_nodes};
+use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, names, reported_by_nodes};
 use crate::app::clock::span;
 use crate::app::labels::{self, known, yes_no};
 use crate::app::units;
@@ -10,7 +10,7 @@ use crate::model::{
 };
 
 /// Writes the details of a node.
-pub(super) fn write(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
+pub(super) fn write(context: &PageContext<'_>, name: &NodeName, page: &mut PageBuilder) {
     let cluster_state = context.cluster.state();
     let Some(row) = cluster_state.node(name) else {
         super::gone(&format!("node {name}"), page);
@@ -35,7 +35,7 @@ pub(super) fn write(context: &Context<'_>, name: &NodeName, page: &mut PageBuild
     attributes(context, view, name, page);
 }
 
-fn state(context: &Context<'_>, row: &NodeRow, page: &mut PageBuilder) {
+fn state(context: &PageContext<'_>, row: &NodeRow, page: &mut PageBuilder) {
     let old = !context.status_is_fresh() && row.state != NodeState::Unknown;
     let mut line = if old {
         Line::of(Tone::Warn, format!("was {}", row.state.word()))
@@ -97,7 +97,7 @@ fn identity(row: &NodeRow, view: Option<&View>, page: &mut PageBuilder) {
     page.field("versions", Line::plain(if text.is_empty() { "unknown".to_owned() } else { text }));
 }
 
-fn feeds(context: &Context<'_>, view: &View, page: &mut PageBuilder) {
+fn feeds(context: &PageContext<'_>, view: &View, page: &mut PageBuilder) {
     page.heading("Data from this node:");
     let rows = Feed::ALL.map(|feed| {
         let (tone, age) = labels::feed_age(view, feed, context.now);
@@ -134,7 +134,7 @@ fn feeds(context: &Context<'_>, view: &View, page: &mut PageBuilder) {
     }
 }
 
-fn resources(context: &Context<'_>, status: &PacemakerStatus, name: &NodeName, page: &mut PageBuilder) {
+fn resources(context: &PageContext<'_>, status: &PacemakerStatus, name: &NodeName, page: &mut PageBuilder) {
     let mut rows = Vec::new();
     let mut doubt = None;
     for item in &status.resources {
@@ -197,7 +197,7 @@ fn fence(event: &FenceEvent) -> (Tone, String) {
     (tone, parts.join(", "))
 }
 
-fn links(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
+fn links(context: &PageContext<'_>, name: &NodeName, page: &mut PageBuilder) {
     let links = &context.cluster.state().links;
     let mut rows = Vec::new();
     for row in links.iter().filter(|row| row.a == *name || row.b == *name) {
@@ -222,7 +222,7 @@ fn links(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
     }
 }
 
-fn copies(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
+fn copies(context: &PageContext<'_>, name: &NodeName, page: &mut PageBuilder) {
     let mut rows = Vec::new();
     for replica in &context.cluster.state().replicas {
         let role = replica.roles.get(name);
@@ -244,7 +244,7 @@ fn copies(context: &Context<'_>, name: &NodeName, page: &mut PageBuilder) {
     }
 }
 
-fn attributes(context: &Context<'_>, view: Option<&View>, name: &NodeName, page: &mut PageBuilder) {
+fn attributes(context: &PageContext<'_>, view: Option<&View>, name: &NodeName, page: &mut PageBuilder) {
     let status = context.cluster.state().status.as_deref();
     let transient = status.into_iter().flat_map(|status| &status.attributes).map(|transient| (transient, "status"));
     let kept = view.and_then(|view| view.node_attributes.as_ref()).map(|report| report.value.as_slice());

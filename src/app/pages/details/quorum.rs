@@ -1,12 +1,12 @@
 //! Details of quorum: votes, members, partitions.
 
-use super::{Context, Line, PageBuilder, Tone, findings_about, reported_by_nodes};
+use super::{Line, PageBuilder, PageContext, Tone, findings_about, reported_by_nodes};
 use crate::app::labels::{self, known, yes_no};
 use crate::app::units::{count, joined};
 use crate::model::{FactKey, Feed, Freshness, Partition, QuorumStatus, View};
 
 /// Writes the page of the votes.
-pub(super) fn write(context: &Context<'_>, page: &mut PageBuilder) {
+pub(super) fn write(context: &PageContext<'_>, page: &mut PageBuilder) {
     let state = context.cluster.state();
     match &state.quorum {
         Some(quorum) => {
@@ -25,7 +25,7 @@ pub(super) fn write(context: &Context<'_>, page: &mut PageBuilder) {
 }
 
 /// Writes the page of a partition.
-pub(super) fn partition(context: &Context<'_>, at: usize, page: &mut PageBuilder) {
+pub(super) fn partition(context: &PageContext<'_>, at: usize, page: &mut PageBuilder) {
     let Some(partition) = context.cluster.state().partitions.get(at) else {
         super::gone("the partition", page);
         return;
@@ -40,7 +40,7 @@ pub(super) fn partition(context: &Context<'_>, at: usize, page: &mut PageBuilder
     reported_by_nodes(context, &[FactKey::Ring, FactKey::Members, FactKey::Quorate, FactKey::Dc], page);
 }
 
-fn findings(context: &Context<'_>, page: &mut PageBuilder) {
+fn findings(context: &PageContext<'_>, page: &mut PageBuilder) {
     findings_about(context, |subject| matches!(subject, "cluster" | "quorum" | "partition"), page);
 }
 
@@ -89,7 +89,7 @@ fn meaning(flag: &str) -> String {
     labels::quorum_flag(flag).map_or_else(|| ": unknown to hatui".to_owned(), |means| format!(": {means}"))
 }
 
-fn partitions(context: &Context<'_>, page: &mut PageBuilder) {
+fn partitions(context: &PageContext<'_>, page: &mut PageBuilder) {
     let state = context.cluster.state();
     if state.is_partitioned() {
         page.heading("Partitions:");
@@ -99,7 +99,7 @@ fn partitions(context: &Context<'_>, page: &mut PageBuilder) {
     }
 }
 
-fn one(context: &Context<'_>, partition: &Partition, shown: bool, page: &mut PageBuilder) {
+fn one(context: &PageContext<'_>, partition: &Partition, shown: bool, page: &mut PageBuilder) {
     let tone = if partition.quorate == Some(true) { Tone::Good } else { Tone::Bad };
     let members = Line::of(Tone::Accent, joined(&partition.members, ", "));
     let mut line = members.then(": quorum ").and(tone, yes_no(partition.quorate));

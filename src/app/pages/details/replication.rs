@@ -3,7 +3,7 @@
 
 use core::time::Duration;
 
-use super::{Context, Line, PageBuilder, Tone, finding_line, reported_by_nodes};
+use super::{Line, PageBuilder, PageContext, Tone, finding_line, reported_by_nodes};
 use crate::app::pages::builder::{columns, padded};
 use crate::app::{Subject, labels, units};
 use crate::model::{ConnectionState, DiskState, DrbdName, DrbdSettings, FactKey, Finding, ReplicaSet, ReplicaVolume};
@@ -21,7 +21,7 @@ const EVENTS: usize = 12;
 
 /// Writes the page; the selected part comes first. `settings`: the configuration, once it is read.
 pub(super) fn write(
-    context: &Context<'_>,
+    context: &PageContext<'_>,
     name: &DrbdName,
     part: &Subject,
     settings: Option<&DrbdSettings>,
@@ -61,7 +61,7 @@ pub(super) fn write(
 }
 
 /// The selected part, with an explanation of its state.
-fn focus(context: &Context<'_>, replica: &ReplicaSet, part: &Subject, page: &mut PageBuilder) {
+fn focus(context: &PageContext<'_>, replica: &ReplicaSet, part: &Subject, page: &mut PageBuilder) {
     let volume = |number: &u32| replica.volumes.iter().find(|volume| volume.number == *number);
     match part {
         Subject::Copy(_, number, node) => match volume(number).and_then(|row| row.copy(node)) {
@@ -131,7 +131,7 @@ fn fixes(findings: &[&Finding], page: &mut PageBuilder) {
 }
 
 /// The events of the last hour: which node was Primary, and when a connection was lost.
-fn history(context: &Context<'_>, name: &DrbdName, page: &mut PageBuilder) {
+fn history(context: &PageContext<'_>, name: &DrbdName, page: &mut PageBuilder) {
     page.heading("Last hour:");
     let log = context.cluster.log().newest_first();
     let mut events = log.filter(|event| event.subject == name.as_str() && context.now.since(event.at) < HISTORY);
@@ -149,7 +149,7 @@ fn history(context: &Context<'_>, name: &DrbdName, page: &mut PageBuilder) {
 }
 
 /// The facts on which nodes disagree.
-fn contradictions(context: &Context<'_>, replica: &ReplicaSet, page: &mut PageBuilder) {
+fn contradictions(context: &PageContext<'_>, replica: &ReplicaSet, page: &mut PageBuilder) {
     let per_node = context.cluster.per_node(context.now);
     let about = |key: &FactKey| match key {
         FactKey::DrbdRole(name, _) | FactKey::Disk(name, _, _) => *name == replica.name,

@@ -2,18 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use super::{Context, Line, PageBuilder, Tone, findings_about, flags, names, reported_by_nodes};
+use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, names, reported_by_nodes};
 use crate::app::labels::{self, yes_no};
 use crate::app::units::joined;
 use crate::app::{Branch, ResourcePath};
 use crate::model::{
-    Count, FactKey, FailCount, Failure, Item, LeftOver, Location, NodeName, PacemakerStatus, Parameters, Primitive,
+    Count, FactKey, FailCount, Failure, Item, LeftoverKind, Location, NodeName, PacemakerStatus, Parameters, Primitive,
     ResourceId, Text,
 };
 
 /// Writes the details of a resource.
 pub(super) fn write(
-    context: &Context<'_>,
+    context: &PageContext<'_>,
     path: &ResourcePath,
     all_parameters: Option<&Result<Parameters, Text>>,
     page: &mut PageBuilder,
@@ -66,7 +66,7 @@ fn kind(branch: Branch<'_>, page: &mut PageBuilder) {
     flags(set, page);
 }
 
-fn single(context: &Context<'_>, primitive: &Primitive, page: &mut PageBuilder) {
+fn single(context: &PageContext<'_>, primitive: &Primitive, page: &mut PageBuilder) {
     let (tone, role) = context.role(primitive);
     let mut line = Line::of(tone, role);
     if primitive.failed == Some(true) {
@@ -116,7 +116,7 @@ fn above<'a>(status: &'a PacemakerStatus, place: &[usize]) -> Vec<&'a ResourceId
 }
 
 /// The members of a group, clone or bundle, with their nodes.
-fn members(context: &Context<'_>, branch: Branch<'_>, primitives: &[&Primitive], page: &mut PageBuilder) {
+fn members(context: &PageContext<'_>, branch: Branch<'_>, primitives: &[&Primitive], page: &mut PageBuilder) {
     if branch.primitive().is_some() {
         return;
     }
@@ -226,7 +226,7 @@ fn fail_count(count: &FailCount, of: &str, page: &mut PageBuilder) {
 
 /// The constraints on the resource, on its parents and on its members.
 fn constraints(
-    context: &Context<'_>,
+    context: &PageContext<'_>,
     status: &PacemakerStatus,
     bearing: &BTreeSet<&ResourceId>,
     page: &mut PageBuilder,
@@ -258,7 +258,7 @@ fn constraints(
 }
 
 /// Colocation, order and other constraints with other resources; returns whether there are any.
-fn relations(context: &Context<'_>, bearing: &BTreeSet<&ResourceId>, page: &mut PageBuilder) -> bool {
+fn relations(context: &PageContext<'_>, bearing: &BTreeSet<&ResourceId>, page: &mut PageBuilder) -> bool {
     let mut views = context.cluster.source().into_iter().chain(context.cluster.views().values());
     let Some(relations) = views.find_map(|view| view.relations.as_ref()).map(|report| &report.value) else {
         return false;
@@ -298,7 +298,7 @@ fn one_location(location: &Location, page: &mut PageBuilder) {
         Some(left) => {
             page.item(2, Line::of(Tone::Warn, text));
             page.item(4, Line::of(Tone::Dim, labels::left_over(left)));
-            if left != LeftOver::DrbdHandler {
+            if left != LeftoverKind::DrbdHandler {
                 let text = format!("u, or :constraint remove {}", location.id);
                 page.item(4, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, text));
             }

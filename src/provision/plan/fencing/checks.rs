@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Device, SCRIPTS, delay, devices, noticed, timeout};
+use super::{PlannedDevice, SCRIPTS, delay, devices, noticed, timeout};
 use crate::provision::plan::{Level, Planner, Section};
 use crate::provision::{Agent, Sbd, Secret, Value};
 
@@ -34,8 +34,9 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
     }
     let noticed = noticed(spec);
     let latest = noticed + delay(spec) + spec.sbd.as_ref().map_or(POWER_OFF, Sbd::waits);
-    let own =
-        |device: &Device<'_>| device.parameters.get("pcmk_reboot_timeout")?.trim_end_matches('s').parse::<u16>().ok();
+    let own = |device: &PlannedDevice<'_>| {
+        device.parameters.get("pcmk_reboot_timeout")?.trim_end_matches('s').parse::<u16>().ok()
+    };
     let first = devices(planner, 0).unwrap_or_default();
     // Diskless SBD is the last level, without a device.
     let last = usize::from(spec.sbd.as_ref().is_none_or(|sbd| !sbd.is_diskless()));
@@ -109,7 +110,7 @@ fn check_levels(planner: &mut Planner<'_>) {
 }
 
 /// Compares a device with the metadata of its agent. Agents ignore unknown parameters.
-fn check_parameters(planner: &mut Planner<'_>, Device { agent, parameters, target, .. }: &Device<'_>) {
+fn check_parameters(planner: &mut Planner<'_>, PlannedDevice { agent, parameters, target, .. }: &PlannedDevice<'_>) {
     let Some(known) = planner.machines.iter().find_map(|machine| machine.agents.get(*agent)).cloned() else { return };
     let node = Some(*target);
     for name in parameters.keys().filter(|name| !name.starts_with("pcmk_")) {

@@ -2,14 +2,14 @@
 
 use super::{Guest, IMAGES, INSTALLER, domain, first_new, volumes_of};
 use crate::provision::plan::{Level, Planner, Section};
-use crate::provision::{Machines, Net, Place, Probe, Spec};
+use crate::provision::{MachineId, Machines, Net, Probe, Spec};
 
 /// The fix if a libvirt host cannot be read.
 const LIBVIRT_WORKS: &str = "`virsh -c qemu:///system list --all` must work on the libvirt host";
 
 /// The name of a host for a check; `None`: it is the only one.
 fn label(spec: &Spec, at: usize) -> Option<&str> {
-    (spec.hosts().len() > 1).then(|| Place::Host(at).name(spec))
+    (spec.hosts().len() > 1).then(|| MachineId::Host(at).name(spec))
 }
 
 /// Reports the libvirt hosts that cannot be read. Without them nothing is known about their machines.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::Planner;
 use crate::provision::plan::fencing::{KEY, PUBLIC_KEY};
-use crate::provision::{File, Host, Input, Job, Place, Probe};
+use crate::provision::{File, Host, Input, Job, MachineId, Probe};
 use crate::wire::Argv;
 
 /// The program on the host that answers `fence_virsh`, and that adds and removes keys.
@@ -22,10 +22,10 @@ pub(super) fn allow(planner: &mut Planner<'_>, booted: &[usize]) {
     if known.is_none() {
         let write = |path: &str, mode, content| Job::Write { path: path.to_owned(), mode, content };
         let private = write(KEY, 0o600, facts.fresh.fence_key.private.clone());
-        let first = planner.step(Place::Node(0), "write the key for fencing", private, 1);
+        let first = planner.step(MachineId::Node(0), "write the key for fencing", private, 1);
         planner.after(first, booted);
         let content = Input::Text(format!("{public}\n"));
-        planner.step(Place::Node(0), "write its public key", write(PUBLIC_KEY, 0o644, content), 1);
+        planner.step(MachineId::Node(0), "write its public key", write(PUBLIC_KEY, 0o644, content), 1);
         // The later phases copy them to the other nodes.
         for path in [KEY, PUBLIC_KEY] {
             planner.machines[0].files.insert(path.to_owned(), File { written: Some(String::new()), ..File::default() });
@@ -44,7 +44,7 @@ pub(super) fn allow(planner: &mut Planner<'_>, booted: &[usize]) {
             install(planner, at, host);
             let argv = Argv::new(PATH).args(["allow", &spec.name]).args(wanted.into_iter().cloned());
             let job = Job::Run(argv, Input::Text(format!("{public}\n")));
-            planner.step(Place::Host(at), "allow the nodes to fence each other, and nothing else", job, 1);
+            planner.step(MachineId::Host(at), "allow the nodes to fence each other, and nothing else", job, 1);
         }
     }
 }
@@ -56,19 +56,19 @@ pub(super) fn forbid(planner: &mut Planner<'_>, at: usize, host: &Host) {
     if names.iter().any(|name| host.keys.contains_key(name)) {
         install(planner, at, host);
         let argv = Argv::new(PATH).args(["forbid", &spec.name]).args(names.clone());
-        planner.step(Place::Host(at), "remove the key for fencing", Job::Run(argv, Input::Empty), 1);
+        planner.step(MachineId::Host(at), "remove the key for fencing", Job::Run(argv, Input::Empty), 1);
     } else if !host.machine.files.contains_key(PATH) {
         return;
     }
     // Other clusters on this host need the program too.
     if host.keys.keys().all(|name| names.contains(name)) {
-        planner.step(Place::Host(at), "remove the program for fencing", Job::Remove(vec![PATH.to_owned()]), 1);
+        planner.step(MachineId::Host(at), "remove the program for fencing", Job::Remove(vec![PATH.to_owned()]), 1);
     }
 }
 
 fn install(planner: &mut Planner<'_>, at: usize, host: &Host) {
     if host.machine.text(PATH).is_none_or(|there| there.trim_end() != PROGRAM.trim_end()) {
         let job = Job::Write { path: PATH.to_owned(), mode: 0o755, content: Input::Text(PROGRAM.to_owned()) };
-        planner.step(Place::Host(at), "write the program for fencing", job, 1);
+        planner.step(MachineId::Host(at), "write the program for fencing", job, 1);
     }
 }

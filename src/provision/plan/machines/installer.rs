@@ -1,7 +1,7 @@
 //! An image from an installer. It runs once on each host; the machines are copies, each with an identity of its own.
 
 use super::{Guest, Planner, checks, virsh};
-use crate::provision::{Host, Input, Job, Machines, Place};
+use crate::provision::{Host, Input, Job, MachineId, Machines};
 use crate::wire::Argv;
 
 const PATH: &str = "/etc/hatui/install-image";
@@ -10,7 +10,7 @@ const PATH: &str = "/etc/hatui/install-image";
 pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     let Guest { machines, host, node, .. } = guest;
     let (Some(iso), Some(net)) = (&machines.installer, checks::network_of(guest)) else { return };
-    let place = Place::Host(node.host);
+    let place = MachineId::Host(node.host);
     let is_missing = !host.volumes.contains_key(&machines.image);
     if is_missing {
         let (gateway, address) = (machines.gateway.unwrap_or(net.address), node.address);
@@ -41,10 +41,15 @@ pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
 /// Deletes the image after its machines.
 pub(super) fn remove(planner: &mut Planner<'_>, machines: &Machines, at: usize, host: &Host) {
     if host.machine.files.contains_key(PATH) {
-        planner.step(Place::Host(at), "remove the program for the installer", Job::Remove(vec![PATH.to_owned()]), 1);
+        planner.step(
+            MachineId::Host(at),
+            "remove the program for the installer",
+            Job::Remove(vec![PATH.to_owned()]),
+            1,
+        );
     }
     if machines.installer.is_some() && host.volumes.contains_key(&machines.image) {
         let argv = virsh(&["vol-delete", "--pool", &machines.pool, &machines.image]);
-        planner.step(Place::Host(at), "delete the installed image", Job::Run(argv, Input::Empty), 1);
+        planner.step(MachineId::Host(at), "delete the installed image", Job::Run(argv, Input::Empty), 1);
     }
 }

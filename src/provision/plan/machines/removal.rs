@@ -2,7 +2,7 @@
 
 use super::{Guest, checks, domain, fencing, installer};
 use crate::provision::plan::{Level, Plan, Planner};
-use crate::provision::{Facts, Job, Node, Place, Probe, Spec};
+use crate::provision::{Facts, Job, MachineId, Node, Probe, Spec};
 
 /// Removes the machines of a cluster, with their disks. The data disks stay, except those of the volumes in `data`.
 pub fn removal(spec: &Spec, facts: &Facts, data: &[String]) -> Plan {
@@ -72,7 +72,7 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
         }
     }
     let log = Job::Remove(vec![domain::console(name)]);
-    planner.step(Place::Host(guest.node.host), format!("{name}: delete the log of its console"), log, 1);
+    planner.step(MachineId::Host(guest.node.host), format!("{name}: delete the log of its console"), log, 1);
     // The machine is deleted last: until then, its metadata shows who owns the disks.
     guest.step(planner, "delete the machine", &["undefine", name]);
 }

@@ -1,7 +1,7 @@
 //! Why nothing may be written to the disks of a volume.
 
 use super::{NodeCopy, is_nine};
-use crate::provision::plan::resource_file::Resource;
+use crate::provision::plan::resource_file::ConfiguredResource;
 use crate::provision::plan::{Planner, grow, replace};
 use crate::provision::spec::reserved;
 use crate::provision::{Erasure, Volume};
@@ -24,7 +24,7 @@ pub(super) fn obstacle(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCop
 
 fn of_machine(planner: &Planner<'_>, volume: &Volume, at: usize) -> Option<(String, String)> {
     let (name, machine, members) = (&volume.name, &planner.machines[at], volume.members());
-    let file = Resource::on(machine, name);
+    let file = ConfiguredResource::on(machine, name);
     if let Some(file) = file.filter(|file| {
         if file.disk(&machine.name).is_some() { !volume.nodes.contains(&at) } else { !members.contains(&at) }
     }) {
@@ -68,7 +68,7 @@ fn of_machine(planner: &Planner<'_>, volume: &Volume, at: usize) -> Option<(Stri
 fn of_lost_copy(planner: &Planner<'_>, name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
     copies.iter().filter(|copy| copy.has_data()).find_map(|source| {
         let machine = &planner.machines[source.at];
-        let file = Resource::on(machine, name)?;
+        let file = ConfiguredResource::on(machine, name)?;
         let blank = copies.iter().filter(|copy| !copy.disk.has_metadata());
         let mut lost = blank.map(|copy| &planner.spec.nodes[copy.at].name).filter(|node| file.disk(node).is_some());
         let (what, fix) = lost.find_map(|node| replace::still_counts(machine, name, node))?;
@@ -80,7 +80,7 @@ fn of_lost_copy(planner: &Planner<'_>, name: &str, copies: &[NodeCopy]) -> Optio
 fn of_quorum(planner: &Planner<'_>, volume: &Volume) -> Option<Obstacle> {
     let (name, members) = (&volume.name, volume.members());
     let primary = &planner.machines[planner.active(name)?];
-    let file = Resource::on(primary, name)?;
+    let file = ConfiguredResource::on(primary, name)?;
     let old = members.iter().filter(|at| file.hosts().any(|host| host == planner.spec.nodes[**at].name)).count();
     let is_safe = members.len() == 2
         || old == members.len()

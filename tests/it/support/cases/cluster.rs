@@ -12,7 +12,7 @@ use super::{observations, replication};
 
 /// The data of a node.
 #[derive(Debug, Clone)]
-pub(crate) struct Voice {
+pub(crate) struct NodeData {
     pub(crate) name: String,
     pub(crate) status: PacemakerStatus,
     pub(crate) cib: CibVersion,
@@ -46,13 +46,13 @@ fn text(value: &str) -> Text {
 }
 
 /// The data of the nodes of a healthy cluster.
-pub(crate) fn voices(case: &Case) -> BTreeMap<String, Voice> {
+pub(crate) fn voices(case: &Case) -> BTreeMap<String, NodeData> {
     let nodes = numbers(case.base);
     let watched = nodes.iter().filter(|(_, name)| !case.unwatched.iter().any(|node| node == name));
     watched.map(|(id, name)| ((*name).to_owned(), voice(case, *id, name, &nodes))).collect()
 }
 
-fn voice(case: &Case, id: u32, name: &str, nodes: &[(u32, &str)]) -> Voice {
+fn voice(case: &Case, id: u32, name: &str, nodes: &[(u32, &str)]) -> NodeData {
     let member = |(id, name): &(u32, &str)| Member {
         id: Some(NodeId(*id)),
         online: Some(true),
@@ -115,7 +115,7 @@ fn voice(case: &Case, id: u32, name: &str, nodes: &[(u32, &str)]) -> Voice {
         whole: None,
     };
     let old_drbd = case.base == Base::Two84;
-    Voice {
+    NodeData {
         name: name.to_owned(),
         status,
         cib: CibVersion { admin_epoch: 0, epoch: 12, num_updates: 30 },
@@ -166,7 +166,7 @@ fn healthy_drbd(id: u32, old: bool) -> DrbdStatus {
     status
 }
 
-impl Voice {
+impl NodeData {
     pub(crate) fn key(&self) -> NodeKey {
         NodeKey::new(&self.name)
     }

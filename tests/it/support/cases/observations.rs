@@ -5,7 +5,7 @@ use std::time::Duration;
 use hatui::model::*;
 use hatui::wire::Stamp;
 
-use super::cluster::Voice;
+use super::cluster::NodeData;
 use super::situation::Step;
 
 fn text(value: &str) -> Text {
@@ -274,7 +274,7 @@ pub(crate) fn order(line: &str) -> StartOrder {
 }
 
 /// Applies a step to quorum and links.
-pub(crate) fn corosync(voice: &mut Voice, step: &Step, numbers: &[(u32, &str)]) {
+pub(crate) fn corosync(voice: &mut NodeData, step: &Step, numbers: &[(u32, &str)]) {
     let number = |name: &str| NodeId(numbers.iter().find(|(_, known)| *known == name).expect("a node").0);
     if let Some(change) = &step.quorum {
         let quorum = &mut voice.quorum;

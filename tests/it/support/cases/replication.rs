@@ -64,12 +64,12 @@ pub(crate) fn change(status: &mut DrbdStatus, name: &str, change: &Drbd, id: u32
     let peer = change.peer.unwrap_or(if id == 1 { 2 } else { 1 });
     let peer_id = if old { 0 } else { peer - 1 };
     let peer_name = (!old).then(|| NodeName::new(&format!("ha-node-{peer}")));
-    let volume = Volume {
+    let volume = DrbdVolume {
         minor: Some(change.volume),
         disk: change.disk.as_deref().map(Into::into),
         client: change.client.filter(|_| !old),
         quorum: change.quorum.filter(|_| !old),
-        ..Volume::default()
+        ..DrbdVolume::default()
     };
     let mut resource = DrbdResource {
         role: change.role.as_deref().map(Into::into),

@@ -12,14 +12,14 @@ use crate::model::{DrbdOption, DrbdSetting, DrbdSettings, NodeName, ReplicaSet, 
 const WIDEST: usize = 24;
 
 /// An option with its values: whether they are the same, its name, the value in the file, the value in force.
-type Row<'a> = (bool, &'a str, String, String);
+type OptionRow<'a> = (bool, &'a str, String, String);
 
 /// Where an option applies: the node, and the option with its volume and peer.
-type Place<'a> = (&'a NodeName, &'a DrbdOption);
+type NodeOption<'a> = (&'a NodeName, &'a DrbdOption);
 
 /// Writes a table of the options that the file sets or that are no defaults, the differences first.
 pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, page: &mut PageBuilder) {
-    let mut rows: BTreeMap<Row<'_>, Vec<Place<'_>>> = BTreeMap::new();
+    let mut rows: BTreeMap<OptionRow<'_>, Vec<NodeOption<'_>>> = BTreeMap::new();
     for (node, all) in settings {
         for setting in all.iter().flatten() {
             let file = setting.file.as_ref().map_or_else(|| "not set".to_owned(), |value| shown(value));
@@ -65,7 +65,7 @@ fn shown(value: &str) -> String {
 }
 
 /// The node, volume or peer that all rows have in common: `on ha-node-1`, `volume 1`.
-fn place(replica: &ReplicaSet, settings: &DrbdSettings, scopes: &[Place<'_>]) -> String {
+fn place(replica: &ReplicaSet, settings: &DrbdSettings, scopes: &[NodeOption<'_>]) -> String {
     let mut parts = Vec::new();
     if let Some(Some(volume)) = common(scopes.iter().map(|(_, option)| option.volume)) {
         parts.push(format!("volume {volume}"));

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use crate::app::clock::span;
 use crate::app::pages::builder::{columns, cut_middle, padded};
-use crate::app::pages::{Context, Line, PageBuilder, Tone};
+use crate::app::pages::{Line, PageBuilder, PageContext, Tone};
 use crate::app::{labels, units};
-use crate::model::{ConnectionState, DrbdConnection, NodeName, Pair, PeerVolume, ReplicaSet, Replication, Sync};
+use crate::model::{ConnectionState, CopyPair, DrbdConnection, NodeName, PeerVolume, ReplicaSet, Replication, Resync};
 
 /// If more connections than this are healthy, they are counted, not drawn.
 const MANY: usize = 6;
@@ -16,15 +16,15 @@ const MANY: usize = 6;
 const WIDEST: usize = 24;
 
 /// A line between two nodes.
-struct Drawn {
+struct ConnectionLine {
     left: String,
     right: String,
     tone: Tone,
-    between: Between,
+    between: LineMiddle,
 }
 
 /// What is between two nodes.
-enum Between {
+enum LineMiddle {
     /// A line with a word; `true`: an arrow to the right.
     Whole(String, bool),
     /// A broken line, with the state at each end.
@@ -32,7 +32,7 @@ enum Between {
 }
 
 /// Draws the connections, the worst first, each with what the drawing does not show.
-pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, page: &mut PageBuilder) {
+pub(super) fn write(context: &PageContext<'_>, replica: &ReplicaSet, page: &mut PageBuilder) {
     if replica.ties.is_empty() {
         return;
     }
@@ -45,7 +45,7 @@ pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, page: &mut Page
     if quiet > MANY {
         connections.truncate(connections.len() - quiet);
     }
-    let drawn: Vec<(&DrbdConnection, Vec<Drawn>)> =
+    let drawn: Vec<(&DrbdConnection, Vec<ConnectionLine>)> =
         connections.into_iter().map(|connection| (connection, draw(replica, connection))).collect();
     let lines = || drawn.iter().flat_map(|(_, lines)| lines);
     let name = lines().map(|line| columns(&line.left)).max().unwrap_or(0);
@@ -63,7 +63,7 @@ pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, page: &mut Page
 }
 
 /// The replication of each volume over a connection, with the number of the volume.
-fn pairs<'a>(replica: &'a ReplicaSet, connection: &DrbdConnection) -> impl Iterator<Item = (u32, &'a Pair)> {
+fn pairs<'a>(replica: &'a ReplicaSet, connection: &DrbdConnection) -> impl Iterator<Item = (u32, &'a CopyPair)> {
     let all = replica.volumes.iter().flat_map(|volume| volume.pairs.iter().map(move |pair| (volume.number, pair)));
     all.filter(move |(_, pair)| pair.a == connection.a && pair.b == connection.b)
 }
@@ -77,15 +77,15 @@ fn is_quiet(replica: &ReplicaSet, connection: &DrbdConnection) -> bool {
 }
 
 /// The resyncs and verifies over a connection, with the numbers of their volumes.
-fn syncs<'a>(replica: &'a ReplicaSet, connection: &DrbdConnection) -> Vec<(u32, &'a Sync)> {
+fn syncs<'a>(replica: &'a ReplicaSet, connection: &DrbdConnection) -> Vec<(u32, &'a Resync)> {
     let all = replica.volumes.iter().flat_map(|volume| volume.syncs.iter().map(move |resync| (volume.number, resync)));
     all.filter(|(_, resync)| connection.is_connected() && resync.is_of(&connection.a) && resync.is_of(&connection.b))
         .collect()
 }
 
 /// The lines of a connection: one for each direction of its resyncs, or one with its state.
-fn draw(replica: &ReplicaSet, connection: &DrbdConnection) -> Vec<Drawn> {
-    let line = |(left, right): (&NodeName, &NodeName), tone, between| Drawn {
+fn draw(replica: &ReplicaSet, connection: &DrbdConnection) -> Vec<ConnectionLine> {
+    let line = |(left, right): (&NodeName, &NodeName), tone, between| ConnectionLine {
         left: cut_middle(left, WIDEST),
         right: cut_middle(right, WIDEST),
         tone,
@@ -94,7 +94,7 @@ fn draw(replica: &ReplicaSet, connection: &DrbdConnection) -> Vec<Drawn> {
     let resyncs = syncs(replica, connection);
     let mut lines = Vec::new();
     for ends in [(&connection.a, &connection.b), (&connection.b, &connection.a)] {
-        let from_left: Vec<&Sync> =
+        let from_left: Vec<&Resync> =
             resyncs.iter().map(|(_, resync)| *resync).filter(|resync| resync.source == *ends.0).collect();
         let Some(first) = from_left.first() else { continue };
         let verify = from_left.iter().all(|resync| resync.verify);
@@ -104,22 +104,22 @@ fn draw(replica: &ReplicaSet, connection: &DrbdConnection) -> Vec<Drawn> {
             (1, None) => what.to_owned(),
             (many, _) => format!("{what} of {many} volumes"),
         };
-        lines.push(line(ends, Tone::Accent, Between::Whole(word, !verify)));
+        lines.push(line(ends, Tone::Accent, LineMiddle::Whole(word, !verify)));
     }
     if lines.is_empty() {
         let word = |report: Option<&ConnectionState>| report.map_or("unknown", ConnectionState::word).to_owned();
         let (tone, between) = if connection.is_connected() {
-            (Tone::Good, Between::Whole("Connected".to_owned(), false))
+            (Tone::Good, LineMiddle::Whole("Connected".to_owned(), false))
         } else {
             let tone = if connection.given_up() { Tone::Bad } else { Tone::Warn };
-            (tone, Between::Broken(word(connection.a_report.as_ref()), word(connection.b_report.as_ref())))
+            (tone, LineMiddle::Broken(word(connection.a_report.as_ref()), word(connection.b_report.as_ref())))
         };
         lines.push(line((&connection.a, &connection.b), tone, between));
     }
     lines
 }
 
-impl Between {
+impl LineMiddle {
     /// The smallest width of the drawing, in columns.
     fn least(&self) -> usize {
         match self {
@@ -146,7 +146,7 @@ impl Between {
     }
 }
 
-impl Drawn {
+impl ConnectionLine {
     /// Puts the line, with the names of the nodes in columns of `name` and the drawing in `width`, if there is room.
     fn write(&self, name: usize, width: usize, page: &mut PageBuilder) {
         let line = |left: String, width: usize| {
@@ -167,7 +167,7 @@ impl Drawn {
 }
 
 /// What the drawing does not show: progress, the meaning of a state, data out of sync, ends that disagree.
-fn notes(context: &Context<'_>, replica: &ReplicaSet, connection: &DrbdConnection, page: &mut PageBuilder) {
+fn notes(context: &PageContext<'_>, replica: &ReplicaSet, connection: &DrbdConnection, page: &mut PageBuilder) {
     for (volume, resync) in syncs(replica, connection) {
         page.item(4, progress(context, volume, resync));
     }
@@ -231,7 +231,7 @@ fn agree(a: &Replication, b: &Replication) -> bool {
 }
 
 /// The progress of a resync or verify, in one line.
-pub(super) fn progress(context: &Context<'_>, volume: u32, resync: &Sync) -> Line {
+pub(super) fn progress(context: &PageContext<'_>, volume: u32, resync: &Resync) -> Line {
     let done =
         resync.done.map_or_else(|| "progress unknown".to_owned(), |done| format!("{} done", units::percent(done)));
     let mut parts = vec![(Tone::Plain, done)];

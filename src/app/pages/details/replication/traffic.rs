@@ -4,9 +4,9 @@ use core::cmp::Reverse;
 
 use super::grid;
 use crate::app::pages::builder::{columns, cut_middle};
-use crate::app::pages::{Context, PageBuilder, Tone};
+use crate::app::pages::{PageBuilder, PageContext, Tone};
 use crate::app::units;
-use crate::model::{DrbdConnection, Pair, PeerVolume, ReplicaSet, Traffic};
+use crate::model::{CopyPair, DrbdConnection, PeerVolume, ReplicaSet, Traffic};
 
 /// The number of rows, the busiest first.
 const ROWS: usize = 6;
@@ -31,7 +31,7 @@ const RATES: [(&str, Rate); 3] = [
 ];
 
 /// Writes the rates of the busiest copies with their history, and the lag of the connections; nothing without traffic.
-pub(super) fn write(context: &Context<'_>, replica: &ReplicaSet, page: &mut PageBuilder) {
+pub(super) fn write(context: &PageContext<'_>, replica: &ReplicaSet, page: &mut PageBuilder) {
     let mut rows: Vec<(String, &[Traffic])> = Vec::new();
     for volume in &replica.volumes {
         let number = if replica.volumes.len() > 1 { format!("/{}", volume.number) } else { String::new() };
@@ -82,7 +82,7 @@ fn rate_chart(rates: &[u64], chart: usize) -> String {
 fn lag(replica: &ReplicaSet, connection: &DrbdConnection) -> Option<String> {
     let sum = |of: fn(&PeerVolume) -> Option<u64>| {
         let pairs = replica.volumes.iter().flat_map(|volume| &volume.pairs);
-        let reports = pairs.filter(|pair| pair.a == connection.a && pair.b == connection.b).flat_map(Pair::reports);
+        let reports = pairs.filter(|pair| pair.a == connection.a && pair.b == connection.b).flat_map(CopyPair::reports);
         reports.filter_map(|(.., report)| of(report)).fold(0, u64::saturating_add)
     };
     let requests = |number: u64, state: &str| (number > 0).then(|| format!("{number} {state}"));

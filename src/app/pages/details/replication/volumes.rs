@@ -21,7 +21,7 @@ const FIRST: usize = 3;
 type Cells = Vec<(Tone, String)>;
 
 /// Volumes in the same state.
-struct Alike {
+struct VolumeGroup {
     numbers: Vec<u32>,
     size_kib: Option<u64>,
     out_of_sync_kib: u64,
@@ -70,21 +70,26 @@ pub(super) fn write(replica: &ReplicaSet, page: &mut PageBuilder) {
     }
 }
 
-fn rows(replica: &ReplicaSet, nodes: &BTreeSet<&NodeName>) -> Vec<Alike> {
+fn rows(replica: &ReplicaSet, nodes: &BTreeSet<&NodeName>) -> Vec<VolumeGroup> {
     let mut volumes: Vec<&ReplicaVolume> = replica.volumes.iter().collect();
     volumes.sort_by_key(|volume| (volume.up_to_date() >= volume.wanted(), volume.number));
-    let mut rows: Vec<Alike> = Vec::new();
+    let mut rows: Vec<VolumeGroup> = Vec::new();
     for volume in volumes {
         let copies: Cells = nodes.iter().map(|node| cell(replica, volume.copy(node))).collect();
         let out_of_sync_kib = volume.out_of_sync_kib.unwrap_or(0);
-        let is_alike = |row: &&mut Alike| row.copies == copies && row.out_of_sync_kib.max(out_of_sync_kib) == 0;
+        let is_alike = |row: &&mut VolumeGroup| row.copies == copies && row.out_of_sync_kib.max(out_of_sync_kib) == 0;
         match rows.iter_mut().find(is_alike).filter(|_| replica.volumes.len() >= MANY) {
             Some(row) => {
                 row.numbers.push(volume.number);
                 row.size_kib = row.size_kib.zip(volume.size_kib).map(|(sum, size)| sum.saturating_add(size));
             }
             None => {
-                rows.push(Alike { numbers: vec![volume.number], size_kib: volume.size_kib, out_of_sync_kib, copies });
+                rows.push(VolumeGroup {
+                    numbers: vec![volume.number],
+                    size_kib: volume.size_kib,
+                    out_of_sync_kib,
+                    copies,
+                });
             }
         }
     }
