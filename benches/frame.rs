@@ -30,9 +30,9 @@ fn start() -> Stamp {
     Stamp::from_secs(1_795_416_400)
 }
 
-fn print_times(what: &str, times: &[f64]) {
+fn print_times(label: &str, times: &[f64]) {
     println!(
-        "{what}: median {:.3} ms, p95 {:.3} ms of CPU ({} times, load {})",
+        "{label}: median {:.3} ms, p95 {:.3} ms of CPU ({} times, load {})",
         quantile(times, 0.5) * 1e3,
         quantile(times, 0.95) * 1e3,
         times.len(),
@@ -72,14 +72,14 @@ fn frames(criterion: &mut Criterion) {
 }
 
 fn updates(criterion: &mut Criterion) {
-    let well = large::document();
-    let ill = well.replacen("role=\"Started\" active=\"true\"", "role=\"Stopped\" active=\"false\"", 1);
-    println!("a document of 1,000 resources has {} bytes", well.len());
+    let healthy = large::document();
+    let degraded = healthy.replacen("role=\"Started\" active=\"true\"", "role=\"Stopped\" active=\"false\"", 1);
+    println!("a document of 1,000 resources has {} bytes", healthy.len());
     let mut app = large::app(200, 60, start());
     let mut round = 0_u64;
     let mut next = |app: &mut App| {
         round += 1;
-        let document = if round.is_multiple_of(2) { &well } else { &ill };
+        let document = if round.is_multiple_of(2) { &healthy } else { &degraded };
         let event = large::framed("db-north-1", "document rc=0 ms=250", document);
         let now = start() + Duration::from_millis(200 * round);
         time(|| app.update(event, now))

@@ -40,6 +40,7 @@ pub(crate) mod action_whatif {
     pub use crate::action::whatif::MatrixRow as Row;
     pub use crate::action::whatif::ResourceOutcome as Fate;
     pub use crate::action::whatif::ServiceOutcome as Service;
+    pub use crate::action::whatif::command_node as asked;
 }
 
 pub(crate) mod action_why {
@@ -58,6 +59,8 @@ pub(crate) mod app {
     pub use crate::app::HelpGroup as Group;
     pub use crate::app::KeyTarget as Aim;
     pub use crate::app::LogSubject as LogsOf;
+    pub use crate::app::MAX_COMPLETIONS as OFFERED;
+    pub use crate::app::MIN_SIZE as NEEDED;
     pub use crate::app::NodeJob as Job;
     pub use crate::app::Queries as Inquiries;
     pub use crate::app::Query as Inquiry;
@@ -104,6 +107,7 @@ pub(crate) mod model {
     pub use crate::model::ToolFailure as Failing;
     pub use crate::model::VerifyResult as Verified;
     pub use crate::model::VolumeCopy as Copy;
+    pub use crate::model::cluster_mismatch as strangers;
     pub use crate::model::placements_of as places_of;
 }
 
@@ -111,8 +115,13 @@ pub(crate) mod model_findings {
     pub use crate::model::findings::RuleResult as Judgement;
 }
 
+pub(crate) mod model_units {
+    pub use crate::model::units::format_seconds as whole;
+}
+
 pub(crate) mod observe {
     pub use crate::observe::connection_error as connection_trouble;
+    pub use crate::observe::read_permission_hint as permit_reading;
     pub use crate::observe::tool_error as tool_trouble;
 }
 
@@ -150,10 +159,15 @@ pub(crate) mod runtime {
     pub use crate::runtime::node_task as keeper;
 }
 
+pub(crate) mod runtime_backoff {
+    pub use crate::runtime::backoff::REFUSED_PAUSE as REFUSED;
+}
+
 pub(crate) mod runtime_node_task {
     pub use crate::runtime::node_task::EventSender as Events;
     pub use crate::runtime::node_task::MonitoredNode as Watched;
     pub use crate::runtime::node_task::NodeOrder as Order;
+    pub use crate::runtime::node_task::node_task as keep;
 }
 
 pub(crate) mod runtime_runs {
@@ -171,6 +185,7 @@ pub(crate) mod runtime_state {
 
 pub(crate) mod runtime_terminal {
     pub use crate::runtime::terminal::TerminalGuard as Guard;
+    pub use crate::runtime::terminal::restore as give_back;
 }
 
 pub(crate) mod sim {
@@ -216,6 +231,17 @@ pub(crate) mod wizard {
     pub use crate::wizard::WizardView as View;
 }
 
+impl crate::action::Basis {
+    #[deprecated(since = "0.2.0", note = "use `changed_facts`")]
+    pub fn moved(
+        &self,
+        relies_on: &[crate::model::FactKey],
+        situation: crate::action::Situation<'_>,
+    ) -> Vec<crate::action::BasisChange> {
+        self.changed_facts(relies_on, situation)
+    }
+}
+
 impl crate::action::Execution {
     #[deprecated(since = "0.2.0", note = "use `poll`")]
     pub fn look(&mut self, situation: crate::action::Situation<'_>) -> Vec<crate::action::ExecutionOrder> {
@@ -234,6 +260,14 @@ impl crate::action::TemporaryChange {
     #[deprecated(since = "0.2.0", note = "use `description`")]
     pub fn words(&self) -> String {
         self.description()
+    }
+}
+
+impl crate::action::ActionPlan {
+    #[deprecated(since = "0.2.0", note = "use `with_configuration`")]
+    #[must_use]
+    pub fn informed(self, skeleton: &crate::model::Skeleton) -> Self {
+        self.with_configuration(skeleton)
     }
 }
 
@@ -265,6 +299,11 @@ impl crate::action::rolling::Rolling {
     ) -> crate::action::rolling::RollingRequest {
         self.poll(situation, acting)
     }
+
+    #[deprecated(since = "0.2.0", note = "use `proceed`")]
+    pub fn go_on(&mut self, situation: crate::action::Situation<'_>) -> crate::action::rolling::RollingRequest {
+        self.proceed(situation)
+    }
 }
 
 impl crate::action::why::Reason {
@@ -275,9 +314,49 @@ impl crate::action::why::Reason {
 }
 
 impl crate::app::App {
+    #[deprecated(since = "0.2.0", note = "use `action_status`")]
+    pub fn aside(&self) -> Option<crate::app::StatusLine> {
+        self.action_status()
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `exit_messages`")]
+    pub fn parting(&self) -> Vec<String> {
+        self.exit_messages()
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `last_similar`")]
+    pub fn last_like(&self, intent: &crate::action::Intent) -> Option<&crate::app::DurationRecord> {
+        self.last_similar(intent)
+    }
+
     #[deprecated(since = "0.2.0", note = "use `actions`")]
     pub fn acts(&self) -> &crate::app::Actions {
         self.actions()
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `plan_action`")]
+    pub fn intend(&mut self, intent: &crate::action::Intent) -> Vec<crate::app::Effect> {
+        self.plan_action(intent)
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `leftovers`")]
+    pub fn left_behind(&self) -> Vec<&crate::action::JournalEntry> {
+        self.leftovers()
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `clear_preview`")]
+    pub fn if_cleared(&self, id: &crate::model::Text) -> Option<&Result<crate::model::Simulation, crate::model::Text>> {
+        self.clear_preview(id)
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `query_logs`")]
+    pub fn ask_logs(&mut self, of: crate::app::LogSubject) -> Vec<crate::app::Effect> {
+        self.query_logs(of)
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `query_why`")]
+    pub fn ask_why(&mut self, resource: &crate::model::ResourceId) -> Vec<crate::app::Effect> {
+        self.query_why(resource)
     }
 
     #[deprecated(since = "0.2.0", note = "use `queries`")]
@@ -326,12 +405,120 @@ impl crate::model::Cluster {
     pub fn picture(&self) -> &crate::model::ClusterState {
         self.state()
     }
+
+    #[deprecated(since = "0.2.0", note = "use `current_facts`")]
+    pub fn held(&self) -> &std::collections::BTreeMap<crate::model::FactKey, crate::model::Reported> {
+        self.current_facts()
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `clear_node`")]
+    pub fn leave(&mut self, key: &crate::wire::NodeKey, contact: crate::model::Contact, at: crate::wire::Stamp) {
+        self.clear_node(key, contact, at);
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `set_headers_only`")]
+    pub fn pace(&mut self, key: &crate::wire::NodeKey, headers_only: bool) {
+        self.set_headers_only(key, headers_only);
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `can_reconnect`")]
+    pub fn is_only_apart(&self, replica: &crate::model::ReplicaSet, tie: &crate::model::DrbdConnection) -> bool {
+        self.can_reconnect(replica, tie)
+    }
+}
+
+impl crate::model::Fact {
+    #[deprecated(since = "0.2.0", note = "use `is_unknown`")]
+    pub fn is_ignorance(&self) -> bool {
+        self.is_unknown()
+    }
+}
+
+impl crate::model::Failure {
+    #[deprecated(since = "0.2.0", note = "use `summary`")]
+    pub fn place(&self) -> String {
+        self.summary()
+    }
+}
+
+impl crate::model::FenceSetup {
+    #[deprecated(since = "0.2.0", note = "use `fence_methods`")]
+    pub fn ways(&self, target: &crate::model::NodeName) -> Vec<(Option<u8>, Vec<&crate::model::FenceDevice>)> {
+        self.fence_methods(target)
+    }
+}
+
+impl crate::model::ClusterState {
+    #[deprecated(since = "0.2.0", note = "use `longest_unequal`")]
+    pub fn apart(&self) -> Option<(&crate::model::DrbdName, crate::model::Equality)> {
+        self.longest_unequal()
+    }
 }
 
 impl crate::model::Primitive {
     #[deprecated(since = "0.2.0", note = "use `problems`")]
     pub fn troubles(&self) -> impl Iterator<Item = &'static str> {
         self.problems()
+    }
+}
+
+impl crate::model::ReplicaSet {
+    #[deprecated(since = "0.2.0", note = "use `standalone_peers`")]
+    pub fn given_up_on(&self, node: &crate::model::NodeName) -> impl Iterator<Item = &crate::model::NodeName> {
+        self.standalone_peers(node)
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `is_in_sync`")]
+    pub fn is_whole(&self) -> bool {
+        self.is_in_sync()
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `promotion_risk`")]
+    pub fn doubt(&self, node: &crate::model::NodeName) -> Option<crate::model::PromotionRisk<'_>> {
+        self.promotion_risk(node)
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `connect_commands`")]
+    pub fn connects(&self, tie: &crate::model::DrbdConnection) -> Vec<String> {
+        self.connect_commands(tie)
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `split_brain_steps`")]
+    pub fn ways_out(&self, tie: &crate::model::DrbdConnection) -> Vec<String> {
+        self.split_brain_steps(tie)
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `split_brain_fix`")]
+    pub fn way_out(&self, tie: &crate::model::DrbdConnection) -> String {
+        self.split_brain_fix(tie)
+    }
+}
+
+impl crate::model::Simulation {
+    #[deprecated(since = "0.2.0", note = "use `is_noop`")]
+    pub fn is_nothing(&self) -> bool {
+        self.is_noop()
+    }
+}
+
+impl crate::model::Resync {
+    #[deprecated(since = "0.2.0", note = "use `is_paused`")]
+    pub fn is_held(&self) -> bool {
+        self.is_paused()
+    }
+}
+
+impl crate::model::DrbdConnection {
+    #[deprecated(since = "0.2.0", note = "use `is_standalone`")]
+    pub fn given_up(&self) -> bool {
+        self.is_standalone()
+    }
+}
+
+impl crate::model::View {
+    #[deprecated(since = "0.2.0", note = "use `set_headers_only`")]
+    pub fn pace(&mut self, headers_only: bool) {
+        self.set_headers_only(headers_only);
     }
 }
 
@@ -350,6 +537,11 @@ impl crate::provision::Plan {
 }
 
 impl crate::provision::FailoverTest {
+    #[deprecated(since = "0.2.0", note = "use `handle`")]
+    pub fn hear(&mut self, news: crate::provision::TestEvent, at: crate::wire::Stamp) {
+        self.handle(news, at);
+    }
+
     #[deprecated(since = "0.2.0", note = "use `poll`")]
     pub fn look(
         &mut self,
@@ -361,16 +553,59 @@ impl crate::provision::FailoverTest {
 }
 
 impl crate::provision::Spec {
+    #[deprecated(since = "0.2.0", note = "use `node_indexes`")]
+    pub fn each(&self) -> core::ops::Range<usize> {
+        self.node_indexes()
+    }
+
     #[deprecated(since = "0.2.0", note = "use `machine_ids`")]
     pub fn places(&self) -> Vec<crate::provision::MachineId> {
         self.machine_ids()
     }
 }
 
+impl crate::runtime::NodePool {
+    #[deprecated(since = "0.2.0", note = "use `with_defaults`")]
+    #[must_use]
+    pub fn reaching(self, host: Option<String>, ssh: Option<std::sync::Arc<crate::transport::SshOptions>>) -> Self {
+        self.with_defaults(host, ssh)
+    }
+}
+
 impl crate::sim::machines::SimulatedMachines {
+    #[deprecated(since = "0.2.0", note = "use `advance`")]
+    pub fn pass(&mut self, time: core::time::Duration) {
+        self.advance(time);
+    }
+
     #[deprecated(since = "0.2.0", note = "use `last_duration`")]
     pub fn lasted(&self) -> core::time::Duration {
         self.last_duration()
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `inject_fault`")]
+    pub fn prepare(&mut self, place: &str, mishap: crate::sim::machines::StepFault) {
+        self.inject_fault(place, mishap);
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `add_signature`")]
+    pub fn sign(&mut self, place: &str, path: &str, signature: &str) -> bool {
+        self.add_signature(place, path, signature)
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `filesystem_size`")]
+    pub fn room(&self, volume: &str) -> Option<u64> {
+        self.filesystem_size(volume)
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `is_reachable`")]
+    pub fn answers(&self, place: &str) -> bool {
+        self.is_reachable(place)
+    }
+
+    #[deprecated(since = "0.2.0", note = "use `violations`")]
+    pub fn breaches(&self) -> &[crate::sim::machines::Violation] {
+        self.violations()
     }
 }
 

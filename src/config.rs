@@ -112,13 +112,13 @@ impl NodeAddress {
             Some(Ok(port)) if port > 0 => Some(port),
             Some(_) => return bad("the port must be a number from 1 to 65535"),
         };
-        let odd = |word: &str| {
+        let is_invalid = |word: &str| {
             word.is_empty() || word.starts_with('-') || word.chars().any(|c| c.is_whitespace() || c.is_control())
         };
-        if odd(host) {
+        if is_invalid(host) {
             return bad("the host name is missing or invalid");
         }
-        if user.as_deref().is_some_and(odd) {
+        if user.as_deref().is_some_and(is_invalid) {
             return bad("the user name is empty or invalid");
         }
         Ok(Self { user, host: host.to_owned(), port })
@@ -142,9 +142,9 @@ impl fmt::Display for NodeAddress {
 impl ClusterConfig {
     /// Checks the values. An error is a cause and its fix.
     fn check(&self) -> Result<(), (String, &'static str)> {
-        let word = |name: &String| !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric());
+        let is_option_name = |name: &String| !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric());
         for (name, value) in &self.ssh_options {
-            if !word(name) || value.is_empty() || value.chars().any(char::is_control) {
+            if !is_option_name(name) || value.is_empty() || value.chars().any(char::is_control) {
                 return Err((format!("invalid ssh option `{name}` in ssh-options"), "see ssh_config(5)"));
             }
         }
@@ -223,8 +223,8 @@ mod tests {
         assert!(error.contains("no nodes"), "{error}");
         let error = parse("[cluster.shop]\nnodes = [\"a\"]\nslow-interval = 0\n").unwrap_err().to_string();
         assert!(error.contains("slow-interval"), "{error}");
-        let odd = "[cluster.shop]\nnodes = [\"a\"]\nssh-options = { \"Proxy Jump\" = \"b\" }\n";
-        assert!(parse(odd).unwrap_err().to_string().contains("ssh-options"));
+        let invalid = "[cluster.shop]\nnodes = [\"a\"]\nssh-options = { \"Proxy Jump\" = \"b\" }\n";
+        assert!(parse(invalid).unwrap_err().to_string().contains("ssh-options"));
         let error = parse("[cluster.shop]\nnodes = [\"a:0\"]\n").unwrap_err().to_string();
         assert!(error.contains("port"), "{error}");
     }

@@ -80,7 +80,7 @@ pub fn status(input: &[u8]) -> Result<Status, ParseError> {
         if let Ok((_, id)) = link_header(line) {
             links.push(Link { id, addr: None, whole: None, nodes: Vec::new() });
         } else if let Some(link) = links.last_mut() {
-            link.take(line);
+            link.parse_line(line);
         }
     }
     Ok(Status { local_node, links })
@@ -117,7 +117,7 @@ fn link_header(line: &str) -> IResult<&str, u32> {
 
 impl Link {
     /// Parses a line below the header of the link.
-    fn take(&mut self, line: &str) {
+    fn parse_line(&mut self, line: &str) {
         let value = |key: &str| line.trim_start().strip_prefix(key)?.trim_start().strip_prefix('=').map(str::trim);
         if let Some(addr) = value("addr").or_else(|| value("id")) {
             self.addr = Some(addr.to_owned());

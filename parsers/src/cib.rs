@@ -67,5 +67,5 @@ fn cib<'a>(root: Element<'_, 'a>) -> Result<Cib<'a>, Fault> {
 fn header(e: Element<'_, '_>) -> Result<Header, Fault> {
     let (admin, epoch, updates) = (e.number("admin_epoch")?, e.number("epoch")?, e.number("num_updates")?);
     let version = admin.zip(epoch).zip(updates).map(|((admin, epoch), updates)| [admin, epoch, updates]);
-    Ok(Header { version, have_quorum: e.truth("have-quorum")? })
+    Ok(Header { version, have_quorum: e.boolean("have-quorum")? })
 }

@@ -35,9 +35,9 @@ pub fn parse(input: &[u8]) -> Result<Vec<LinkStats>, ParseError> {
     }
     let mut links = BTreeMap::new();
     for line in text.lines() {
-        let Ok((_, (node, link, what, value))) = entry(line) else { continue };
+        let Ok((_, (node, link, key, value))) = entry(line) else { continue };
         let stats = links.entry((node, link)).or_insert_with(|| LinkStats { node, link, ..LinkStats::default() });
-        match what {
+        match key {
             "latency_ave" => stats.latency_ave = Some(value),
             "latency_max" => stats.latency_max = Some(value),
             "latency_samples" => stats.latency_samples = Some(value),
@@ -55,6 +55,6 @@ pub fn parse(input: &[u8]) -> Result<Vec<LinkStats>, ParseError> {
 fn entry(line: &str) -> IResult<&str, (u32, u32, &str, u32)> {
     let node = preceded(tag("stats.knet.node"), number);
     let link = delimited(tag(".link"), number, char('.'));
-    let what = terminated(take_until(" ("), (take_until(") = "), tag(") = ")));
-    (node, link, what, number).parse(line)
+    let key = terminated(take_until(" ("), (take_until(") = "), tag(") = ")));
+    (node, link, key, number).parse(line)
 }

@@ -158,11 +158,11 @@ pub(crate) fn tool_status<'a>(root: Element<'_, 'a>) -> Result<Option<ToolStatus
 
 fn current_dc<'a>(e: Element<'_, 'a>) -> Result<Dc<'a>, Fault> {
     Ok(Dc {
-        present: e.truth("present")?,
+        present: e.boolean("present")?,
         version: e.text("version"),
         name: e.text("name"),
-        with_quorum: e.truth("with_quorum")?,
-        mixed_version: e.truth("mixed_version")?,
+        with_quorum: e.boolean("with_quorum")?,
+        mixed_version: e.boolean("mixed_version")?,
     })
 }
 
@@ -172,10 +172,10 @@ fn last_change<'a>(e: Element<'_, 'a>) -> LastChange<'a> {
 
 fn cluster_options<'a>(e: Element<'_, 'a>) -> Result<ClusterOptions<'a>, Fault> {
     Ok(ClusterOptions {
-        fencing_enabled: e.truth("fencing-enabled")?.or(e.truth("stonith-enabled")?),
-        symmetric_cluster: e.truth("symmetric-cluster")?,
+        fencing_enabled: e.boolean("fencing-enabled")?.or(e.boolean("stonith-enabled")?),
+        symmetric_cluster: e.boolean("symmetric-cluster")?,
         no_quorum_policy: e.text("no-quorum-policy"),
-        maintenance_mode: e.truth("maintenance-mode")?,
-        stop_all_resources: e.truth("stop-all-resources")?,
+        maintenance_mode: e.boolean("maintenance-mode")?,
+        stop_all_resources: e.boolean("stop-all-resources")?,
     })
 }

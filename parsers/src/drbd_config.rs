@@ -17,7 +17,7 @@ use crate::ParseError;
 use crate::cib::is_secret;
 
 /// The deepest nesting of blocks. The tools print 5.
-const DEEPEST: usize = 16;
+const MAX_DEPTH: usize = 16;
 
 /// A block in braces.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -40,7 +40,7 @@ pub fn parse(input: &[u8]) -> Result<Block, ParseError> {
     let mut rest = without_comments(&text);
     while let Some(first) = rest.chars().next() {
         match first {
-            '{' if open.len() > DEEPEST => return Err(error(rest, "fewer nested blocks")),
+            '{' if open.len() > MAX_DEPTH => return Err(error(rest, "fewer nested blocks")),
             '{' => open.push(Block { head: core::mem::take(&mut tokens), ..Block::default() }),
             '}' => {
                 let inner = open.pop().unwrap_or_default();
@@ -86,11 +86,11 @@ fn next_word(text: &str) -> Option<(String, &str)> {
         return Some((word.to_owned(), after));
     };
     let mut word = String::new();
-    let mut letters = quoted.char_indices();
-    while let Some((at, letter)) = letters.next() {
+    let mut chars = quoted.char_indices();
+    while let Some((at, letter)) = chars.next() {
         match letter {
             '"' => return Some((word, quoted.get(at + 1..).unwrap_or(""))),
-            '\\' => word.extend(letters.next().map(|(_, escaped)| escaped)),
+            '\\' => word.extend(chars.next().map(|(_, escaped)| escaped)),
             letter => word.push(letter),
         }
     }

@@ -199,8 +199,8 @@ pub fn parse_line(line: &[u8]) -> Result<Line<'_>, ParseError> {
             volume,
             minor: pairs.number("minor"),
             disk: pairs.get("disk"),
-            client: pairs.truth("client"),
-            quorum: pairs.truth("quorum"),
+            client: pairs.boolean("client"),
+            quorum: pairs.boolean("quorum"),
             size: pairs.statistic("size"),
             read: pairs.statistic("read"),
             written: pairs.statistic("written"),
@@ -220,7 +220,7 @@ pub fn parse_line(line: &[u8]) -> Result<Line<'_>, ParseError> {
             volume,
             replication: pairs.get("replication"),
             peer_disk: pairs.get("peer-disk"),
-            peer_client: pairs.truth("peer-client"),
+            peer_client: pairs.boolean("peer-client"),
             resync_suspended: pairs.get("resync-suspended"),
             // `out-of-sync` can exceed the total for a moment: then the tool prints less than 0 or more than 100 %.
             done: pairs.hundredths("done").map(|done| done.min(10_000) as u16),
@@ -250,8 +250,8 @@ struct Pairs<'a>([(&'a str, &'a str); 32]);
 impl<'a> Pairs<'a> {
     fn new(text: &'a str) -> Self {
         let mut pairs = [("", ""); 32];
-        for (place, pair) in pairs.iter_mut().zip(text.split(' ').filter_map(|word| word.split_once(':'))) {
-            *place = pair;
+        for (slot, pair) in pairs.iter_mut().zip(text.split(' ').filter_map(|word| word.split_once(':'))) {
+            *slot = pair;
         }
         Self(pairs)
     }
@@ -264,7 +264,7 @@ impl<'a> Pairs<'a> {
         self.get(key)?.parse().ok()
     }
 
-    fn truth(&self, key: &str) -> Option<bool> {
+    fn boolean(&self, key: &str) -> Option<bool> {
         match self.get(key)? {
             "yes" => Some(true),
             "no" => Some(false),

@@ -30,8 +30,8 @@ pub struct Nonce(String);
 impl Nonce {
     /// Accepts 8 to 32 characters of `0-9a-f`.
     pub fn new(text: &str) -> Result<Self, ParseError> {
-        let fits = (8..=32).contains(&text.len()) && text.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'));
-        if fits {
+        let is_valid = (8..=32).contains(&text.len()) && text.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'));
+        if is_valid {
             Ok(Self(text.to_owned()))
         } else {
             Err(ParseError::at(FORMAT, text.as_bytes(), 0, "a nonce of 8 to 32 hexadecimal digits"))
@@ -136,10 +136,10 @@ impl WatchFrames {
     /// Adds the next bytes of the stream. [`next`](Self::next) returns the complete items.
     pub fn push(&mut self, mut bytes: &[u8]) {
         while !bytes.is_empty() {
-            let came = bytes.len();
+            let available = bytes.len();
             self.state = match std::mem::replace(&mut self.state, State::Line) {
                 State::Line => match self.line(&mut bytes) {
-                    Some(Ok(line)) if line.starts_with(&self.prefix) => self.begin(&line),
+                    Some(Ok(line)) if line.starts_with(&self.prefix) => self.begin_frame(&line),
                     Some(Ok(line)) if self.greeted => self.emit(Item::Raw(line)),
                     Some(Err(length)) => self.emit(Item::Error(format!("line too long: {length} bytes"))),
                     Some(Ok(_)) | None => State::Line,
@@ -148,9 +148,9 @@ impl WatchFrames {
                     self.payload(&mut bytes, frame, announced, received, last)
                 }
                 State::Resync { skipped, at_start } => match self.line(&mut bytes) {
-                    Some(Ok(line)) if at_start && line.starts_with(&self.prefix) => self.begin(&line),
+                    Some(Ok(line)) if at_start && line.starts_with(&self.prefix) => self.begin_frame(&line),
                     line => State::Resync {
-                        skipped: skipped + (came - bytes.len()) as u64,
+                        skipped: skipped + (available - bytes.len()) as u64,
                         at_start: at_start || line.is_some(),
                     },
                 },
@@ -203,7 +203,7 @@ impl WatchFrames {
     }
 
     /// Handles a line with the nonce.
-    fn begin(&mut self, line: &[u8]) -> State {
+    fn begin_frame(&mut self, line: &[u8]) -> State {
         match read(line, self.prefix.len()) {
             Ok((frame, None)) => self.deliver(frame),
             Ok((frame, Some(announced))) => {
@@ -266,8 +266,8 @@ fn read(line: &[u8], prefix: usize) -> Result<(Frame, Option<u64>), ParseError> 
 }
 
 fn name(input: &str) -> IResult<&str, &str> {
-    let further = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || matches!(c, '_' | '-');
-    recognize((satisfy(|c| c.is_ascii_lowercase()), take_while(further))).parse(input)
+    let is_name_char = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || matches!(c, '_' | '-');
+    recognize((satisfy(|c| c.is_ascii_lowercase()), take_while(is_name_char))).parse(input)
 }
 
 fn field(input: &str) -> IResult<&str, (&str, &str)> {

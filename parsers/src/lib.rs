@@ -29,6 +29,7 @@
 pub mod cfgtool;
 pub mod cib;
 pub mod cmap;
+mod compat;
 pub mod crm_mon;
 pub mod drbd_config;
 mod error;

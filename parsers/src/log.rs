@@ -50,7 +50,7 @@ pub fn journal(log: &str) -> Vec<Entry<'_>> {
             "SYSLOG_IDENTIFIER" => entry.program = value,
             "PRIORITY" => entry.level = entry.level.or(value.parse().ok()),
             "MESSAGE" => {
-                let (level, text) = leveled(value);
+                let (level, text) = split_level(value);
                 (entry.level, entry.text) = (level.or(entry.level), text);
             }
             _ => {}
@@ -71,14 +71,14 @@ pub fn dmesg(log: &str) -> Vec<Entry<'_>> {
 
 fn dmesg_entry(line: &str) -> Option<Entry<'_>> {
     let (number, rest) = line.strip_prefix('<')?.split_once('>')?;
-    let (micros, text) = stamped(rest)?;
+    let (micros, text) = split_boot_time(rest)?;
     // The higher bits are the facility.
     let level = number.parse::<u8>().ok().map(|number| number % 8);
     Some(Entry { when: When::Boot(micros), program: "kernel", level, text })
 }
 
 fn file_entry(line: &str) -> Option<Entry<'_>> {
-    let (when, rest) = wall(line)?;
+    let (when, rest) = split_wall_time(line)?;
     if let Some(rest) = rest.strip_prefix('[') {
         // Corosync: `[301] node-1 corosync notice  [QUORUM] text`. Pacemaker 1.1: `[301] node-1       crmd:   notice: text`.
         let (_, rest) = rest.split_once("] ")?;
@@ -86,11 +86,11 @@ fn file_entry(line: &str) -> Option<Entry<'_>> {
         let (program, rest) = rest.trim_start().split_once(' ')?;
         let rest = rest.trim_start();
         if let Some(program) = program.strip_suffix(':') {
-            let (level, text) = leveled(rest);
+            let (level, text) = split_level(rest);
             return Some(Entry { when, program, level, text });
         }
         let (level, text) = rest.split_once(' ')?;
-        return Some(Entry { when, program, level: number_of(level), text: text.trim_start() });
+        return Some(Entry { when, program, level: level_number(level), text: text.trim_start() });
     }
     // Two spaces: an agent that writes to the file itself omits the host.
     let rest = if rest.starts_with(' ') { rest } else { rest.split_once(' ')?.1 };
@@ -100,14 +100,14 @@ fn file_entry(line: &str) -> Option<Entry<'_>> {
     let rest = if rest.starts_with(':') { rest } else { rest.split_once(']')?.1 };
     let rest = rest.trim_start_matches([':', ' ']);
     // After ` | ` follow details that Pacemaker does not send to syslog.
-    let own = rest.strip_prefix('(').and_then(|own| own.split_once(')')?.1.split(" | ").next());
-    let rest = own.unwrap_or(rest);
-    let (level, text) = leveled(stamped(rest).map_or(rest, |(_, text)| text));
+    let message = rest.strip_prefix('(').and_then(|message| message.split_once(')')?.1.split(" | ").next());
+    let rest = message.unwrap_or(rest);
+    let (level, text) = split_level(split_boot_time(rest).map_or(rest, |(_, text)| text));
     Some(Entry { when, program, level, text })
 }
 
 /// Parses the time at the start of a line, `Dec 17 09:03:32.264 ` or `2026-12-17T09:03:32.264322+00:00 `, and returns the rest.
-fn wall(line: &str) -> Option<(When, &str)> {
+fn split_wall_time(line: &str) -> Option<(When, &str)> {
     let (month, day, rest) = if let Some(at) = MONTHS.iter().position(|month| line.starts_with(month)) {
         let (day, rest) = line.get(3..)?.trim_start().split_once(' ')?;
         (u8::try_from(at + 1).ok()?, day, rest)
@@ -126,7 +126,7 @@ fn wall(line: &str) -> Option<(When, &str)> {
 }
 
 /// Parses the timestamp of a kernel message, `[  171.429301] text`, in microseconds since the boot, and returns the rest.
-fn stamped(text: &str) -> Option<(u64, &str)> {
+fn split_boot_time(text: &str) -> Option<(u64, &str)> {
     let (stamp, text) = text.strip_prefix('[')?.split_once("] ")?;
     let (seconds, part) = stamp.trim_start().split_once('.')?;
     Some((u64::from(seconds.parse::<u32>().ok()?) * 1_000_000 + fraction(part)?, text))
@@ -138,14 +138,14 @@ fn fraction(digits: &str) -> Option<u64> {
 }
 
 /// Parses the level at the start of a text, `notice: text`, if there is one, and returns the rest.
-fn leveled(text: &str) -> (Option<u8>, &str) {
+fn split_level(text: &str) -> (Option<u8>, &str) {
     let text = text.trim_start();
-    let prefix = text.split_once(':').and_then(|(word, rest)| Some((number_of(word)?, rest.trim_start())));
+    let prefix = text.split_once(':').and_then(|(word, rest)| Some((level_number(word)?, rest.trim_start())));
     prefix.map_or((None, text), |(level, rest)| (Some(level), rest))
 }
 
 /// The syslog number of a level, as spelled by Pacemaker, Corosync and resource agents.
-fn number_of(word: &str) -> Option<u8> {
+fn level_number(word: &str) -> Option<u8> {
     const LEVELS: [&str; 9] = ["emerg", "alert", "crit", "error", "warning", "notice", "info", "debug", "trace"];
     let at = LEVELS.iter().position(|known| word.eq_ignore_ascii_case(known))?;
     u8::try_from(at.min(7)).ok()

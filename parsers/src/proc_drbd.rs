@@ -67,7 +67,7 @@ pub fn parse(input: &[u8]) -> Result<Vec<Device>, ParseError> {
         let Some(device) = devices.last_mut() else { continue };
         if let Ok((_, done)) = done(line) {
             device.progress = Some(Progress { done, finish_seconds: None, speed: None });
-        } else if let (Some(progress), Ok((_, (seconds, speed)))) = (&mut device.progress, pace(line)) {
+        } else if let (Some(progress), Ok((_, (seconds, speed)))) = (&mut device.progress, eta_and_speed(line)) {
             (progress.finish_seconds, progress.speed) = (Some(seconds), Some(speed));
         } else if line.trim_start().starts_with("ns:") {
             let word = |key: &str| line.split(' ').find_map(|word| word.strip_prefix(key));
@@ -94,7 +94,7 @@ fn done(line: &str) -> IResult<&str, u16> {
 }
 
 /// `finish: 0:00:25 speed: 18,248 (18,248) want: 16,384 K/sec`: seconds left, and rate in KiB/s.
-fn pace(line: &str) -> IResult<&str, (u64, u64)> {
+fn eta_and_speed(line: &str) -> IResult<&str, (u64, u64)> {
     let clock = preceded((space0, tag("finish:"), space1), (number, char(':'), number, char(':'), number));
     let digits = take_while1(|c: char| c.is_ascii_digit() || c == ',');
     let speed = map_opt(digits, |digits: &str| digits.replace(',', "").parse::<u64>().ok());

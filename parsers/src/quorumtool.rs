@@ -63,7 +63,7 @@ pub fn status(input: &[u8]) -> Result<Status, ParseError> {
     let text = String::from_utf8_lossy(input);
     let value = |key: &str| text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(':')).map(str::trim);
     let digits = |key: &str| value(key)?.split(' ').next()?.parse::<u32>().ok();
-    let lacks = |expected| ParseError::at("corosync-quorumtool", input, input.len(), expected);
+    let missing = |expected| ParseError::at("corosync-quorumtool", input, input.len(), expected);
 
     let votes = match (digits("Expected votes"), digits("Total votes"), digits("Quorum")) {
         (None, None, None) => None,
@@ -75,9 +75,9 @@ pub fn status(input: &[u8]) -> Result<Status, ParseError> {
             blocked: value("Quorum").is_some_and(|line_value| line_value.contains("blocked")),
             flags: value("Flags").unwrap_or_default().split_whitespace().map(str::to_owned).collect(),
         }),
-        (None, ..) => return Err(lacks("`Expected votes:` and a number")),
-        (_, None, _) => return Err(lacks("`Total votes:` and a number")),
-        (.., None) => return Err(lacks("`Quorum:` and a number")),
+        (None, ..) => return Err(missing("`Expected votes:` and a number")),
+        (_, None, _) => return Err(missing("`Total votes:` and a number")),
+        (.., None) => return Err(missing("`Quorum:` and a number")),
     };
     let mut table = text.lines().skip_while(|line| !line.trim_start().starts_with("Nodeid"));
     let header = table.next().unwrap_or_default();
@@ -85,12 +85,12 @@ pub fn status(input: &[u8]) -> Result<Status, ParseError> {
     // The id 0 is the quorum device.
     let (device, members): (Vec<_>, Vec<_>) = rows.partition(|row| row.node == 0);
     Ok(Status {
-        node: digits("Node ID").ok_or_else(|| lacks("`Node ID:` and a number"))?,
-        ring: value("Ring ID").ok_or_else(|| lacks("`Ring ID:`"))?.to_owned(),
+        node: digits("Node ID").ok_or_else(|| missing("`Node ID:` and a number"))?,
+        ring: value("Ring ID").ok_or_else(|| missing("`Ring ID:`"))?.to_owned(),
         quorate: match value("Quorate") {
             Some("Yes") => true,
             Some("No") => false,
-            _ => return Err(lacks("`Quorate:` and Yes or No")),
+            _ => return Err(missing("`Quorate:` and Yes or No")),
         },
         votes,
         members,

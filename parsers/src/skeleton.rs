@@ -16,6 +16,8 @@ use crate::crm_mon::score;
 use crate::xml::{self, Element, Text};
 use duration::milliseconds;
 
+pub use crate::compat::skeleton::*;
+
 /// The name of the format in errors.
 const FORMAT: &str = "skeleton of the CIB";
 
@@ -125,7 +127,7 @@ fn operation(e: Element<'_, '_>) -> Operation {
         interval: e.text("interval").and_then(|text| milliseconds(&text)),
         timeout: e.text("timeout").and_then(|text| milliseconds(&text)),
         role: owned(e, "role"),
-        enabled: e.text("enabled").and_then(|text| truth(&text)),
+        enabled: e.text("enabled").and_then(|text| parse_bool(&text)),
         meta: sets(e),
     }
 }
@@ -135,9 +137,9 @@ fn owned(e: Element<'_, '_>, name: &str) -> Option<String> {
 }
 
 /// A boolean in any notation of Pacemaker.
-pub fn truth(word: &str) -> Option<bool> {
-    let is = |spellings: [&str; 5]| spellings.iter().any(|known| known.eq_ignore_ascii_case(word));
-    match (is(["true", "yes", "on", "y", "1"]), is(["false", "no", "off", "n", "0"])) {
+pub fn parse_bool(word: &str) -> Option<bool> {
+    let is_any_of = |spellings: [&str; 5]| spellings.iter().any(|known| known.eq_ignore_ascii_case(word));
+    match (is_any_of(["true", "yes", "on", "y", "1"]), is_any_of(["false", "no", "off", "n", "0"])) {
         (true, _) => Some(true),
         (_, true) => Some(false),
         _ => None,
@@ -180,7 +182,7 @@ impl Skeleton {
         let mut templates = BTreeMap::new();
         for template in &self.templates {
             if let Some(id) = &template.id {
-                templates.entry(id.as_str()).or_insert_with(|| known(&template.operations, default));
+                templates.entry(id.as_str()).or_insert_with(|| timeouts_of(&template.operations, default));
             }
         }
         Timeouts { templates, default }
@@ -191,7 +193,7 @@ impl Timeouts<'_> {
     /// The timeouts of a primitive in ms, by the name of the operation and its interval in ms: 0 if it is not recurring.
     pub fn of(&self, primitive: &Resource) -> impl Fn(&str, u64) -> u64 {
         let default = self.default;
-        let own = known(&primitive.operations, default);
+        let own = timeouts_of(&primitive.operations, default);
         let template = primitive.template.as_deref().and_then(|id| self.templates.get(id));
         // An operation of the primitive replaces that of the template, also if it is disabled.
         let find = move |name: &str, interval: u64| {
@@ -208,21 +210,23 @@ impl Timeouts<'_> {
 }
 
 /// The timeouts of these operations; of several with the same name and interval the first counts.
-fn known(operations: &[Operation], default: u64) -> Known<'_> {
-    let mut known = BTreeMap::new();
+fn timeouts_of(operations: &[Operation], default: u64) -> Known<'_> {
+    let mut timeouts = BTreeMap::new();
     for operation in operations {
         let Some(name) = operation.name.as_deref() else { continue };
         let timeout = || operation.timeout.or_else(|| timeout_in(&operation.meta)).unwrap_or(default);
         let enabled = operation.enabled != Some(false);
-        known.entry((name, operation.interval.unwrap_or(0))).or_insert_with(|| enabled.then(timeout));
+        timeouts.entry((name, operation.interval.unwrap_or(0))).or_insert_with(|| enabled.then(timeout));
     }
-    known
+    timeouts
 }
 
 /// The timeout in the sets without a rule: from the set with the highest score, then the first.
 fn timeout_in(sets: &[Set]) -> Option<u64> {
-    let is = |pair: &&Pair| pair.name.as_deref() == Some("timeout") && pair.value.is_some();
-    let candidates = sets.iter().filter(|set| !set.conditional && set.pairs.iter().any(|pair| is(&pair)));
+    let is_timeout = |pair: &&Pair| pair.name.as_deref() == Some("timeout") && pair.value.is_some();
+    let candidates = sets.iter().filter(|set| !set.conditional && set.pairs.iter().any(|pair| is_timeout(&pair)));
     // `max_by_key` returns the last maximum, which is the first set because of `rev`.
-    milliseconds(candidates.rev().max_by_key(|set| set.score.unwrap_or(0))?.pairs.iter().find(is)?.value.as_deref()?)
+    milliseconds(
+        candidates.rev().max_by_key(|set| set.score.unwrap_or(0))?.pairs.iter().find(is_timeout)?.value.as_deref()?,
+    )
 }

@@ -56,10 +56,10 @@ fn check<'a>(within: Element<'_, 'a>) -> Result<Option<Check<'a>>, Fault> {
     let Some(e) = within.child("check") else { return Ok(None) };
     Ok(Some(Check {
         id: e.text("id"),
-        remain_stopped: e.truth("remain_stopped")?,
-        promotable: e.truth("promotable")?,
-        unmanaged: e.truth("unmanaged")?,
-        unhealthy: e.truth("unhealthy")?,
+        remain_stopped: e.boolean("remain_stopped")?,
+        promotable: e.boolean("promotable")?,
+        unmanaged: e.boolean("unmanaged")?,
+        unhealthy: e.boolean("unhealthy")?,
         locked_to: e.text("locked-to"),
     }))
 }

@@ -32,7 +32,7 @@ pub(crate) fn read<'a, T>(
     format: &'static str,
     roots: &[&str],
     document: &'a [u8],
-    facts: impl for<'d> FnOnce(Element<'d, 'a>) -> Result<T, Fault>,
+    read_root: impl for<'d> FnOnce(Element<'d, 'a>) -> Result<T, Fault>,
 ) -> Result<T, ParseError> {
     // An XML declaration must be at the start.
     let document = document.trim_ascii_start();
@@ -40,9 +40,9 @@ pub(crate) fn read<'a, T>(
     let text = std::str::from_utf8(document).map_err(|error| fail(Fault(error.valid_up_to(), "UTF-8")))?;
     // Limits for input whose parsing time grows faster than its size.
     let suspect = text.split('<').any(|tag| memchr_iter(b'=', tag.as_bytes()).count() > MAX_ATTRIBUTES);
-    let crowded =
-        (suspect && has_crowded_tag(document)) || memmem::find_iter(document, b"xmlns").count() > MAX_NAMESPACES;
-    if crowded || document.len() > MAX_DOCUMENT_BYTES {
+    let exceeds_limits = (suspect && has_too_many_attributes(document))
+        || memmem::find_iter(document, b"xmlns").count() > MAX_NAMESPACES;
+    if exceeds_limits || document.len() > MAX_DOCUMENT_BYTES {
         return Err(fail(Fault(0, "at most 16 MiB, and 256 attributes per element")));
     }
     let options = ParsingOptions { nodes_limit: MAX_NODES, ..ParsingOptions::default() };
@@ -54,11 +54,11 @@ pub(crate) fn read<'a, T>(
     if !roots.contains(&root.name()) {
         return Err(fail(Fault(0, "a root element of this tool")));
     }
-    facts(root).map_err(fail)
+    read_root(root).map_err(fail)
 }
 
 /// Whether an element has too many attributes. Texts, comments and values may contain any number of `=`.
-fn has_crowded_tag(document: &[u8]) -> bool {
+fn has_too_many_attributes(document: &[u8]) -> bool {
     const SECTIONS: [(&[u8], &[u8]); 3] = [(b"<!--", b"-->"), (b"<![CDATA[", b"]]>"), (b"<?", b"?>")];
     let mut rest = document;
     while let Some(start) = memchr(b'<', rest) {
@@ -176,7 +176,7 @@ impl<'d, 'a> Element<'d, 'a> {
     }
 
     /// A boolean: `true` or `false`, in a CIB also `1` or `0`.
-    pub(crate) fn truth(self, name: &str) -> Result<Option<bool>, Fault> {
+    pub(crate) fn boolean(self, name: &str) -> Result<Option<bool>, Fault> {
         self.value(name, "true or false", |value| match value {
             "true" | "1" => Some(true),
             "false" | "0" => Some(false),

@@ -35,17 +35,17 @@ impl core::fmt::Display for BasisChange {
 
 impl Basis {
     /// The facts that changed, among those that a step relies on.
-    pub fn moved(&self, relies_on: &[FactKey], situation: Situation<'_>) -> Vec<BasisChange> {
+    pub fn changed_facts(&self, relies_on: &[FactKey], situation: Situation<'_>) -> Vec<BasisChange> {
         let now = situation.facts(relies_on);
-        let word = |fact: Option<&Fact>| Text::from(fact.map_or_else(|| "unknown".to_owned(), ToString::to_string));
+        let describe = |fact: Option<&Fact>| Text::from(fact.map_or_else(|| "unknown".to_owned(), ToString::to_string));
         relies_on
             .iter()
             .filter_map(|key| {
                 let (before, after) = (self.facts.get(key)?.as_ref(), now.get(key).and_then(Option::as_ref));
                 (before != after).then(|| BasisChange {
                     what: Text::from(key.to_string()),
-                    before: word(before),
-                    after: word(after),
+                    before: describe(before),
+                    after: describe(after),
                 })
             })
             .collect()
@@ -53,7 +53,7 @@ impl Basis {
 
     /// The change of the configuration by others, if there was one. The plan itself made at most `own` changes: some of its
     /// commands change only the status, such as the end of a standby until reboot.
-    pub(super) fn outdated(&self, found: CibVersion, own: u64) -> Option<BasisChange> {
+    pub(super) fn foreign_change(&self, found: CibVersion, own: u64) -> Option<BasisChange> {
         let (admin_epoch, epoch) = self.revision?;
         let expected = epoch..=epoch + own;
         (found.admin_epoch != admin_epoch || !expected.contains(&found.epoch)).then(|| BasisChange {
@@ -72,12 +72,12 @@ mod tests {
     fn own_changes_are_expected_and_others_are_not() {
         let basis = Basis { revision: Some((0, 7)), facts: BTreeMap::new() };
         let version = |epoch| CibVersion { admin_epoch: 0, epoch, num_updates: 3 };
-        assert_eq!(basis.outdated(version(7), 0), None);
-        assert_eq!(basis.outdated(version(8), 1), None);
-        assert_eq!(basis.outdated(version(7), 1), None, "a write that changed nothing");
-        assert!(basis.outdated(version(8), 0).is_some() && basis.outdated(version(9), 1).is_some());
-        assert!(basis.outdated(version(6), 1).is_some());
+        assert_eq!(basis.foreign_change(version(7), 0), None);
+        assert_eq!(basis.foreign_change(version(8), 1), None);
+        assert_eq!(basis.foreign_change(version(7), 1), None, "a write that changed nothing");
+        assert!(basis.foreign_change(version(8), 0).is_some() && basis.foreign_change(version(9), 1).is_some());
+        assert!(basis.foreign_change(version(6), 1).is_some());
         let reloaded = CibVersion { admin_epoch: 1, epoch: 7, num_updates: 0 };
-        assert!(basis.outdated(reloaded, 0).is_some());
+        assert!(basis.foreign_change(reloaded, 0).is_some());
     }
 }

@@ -48,9 +48,9 @@ pub mod native {
         }
     }
 
-    fn forgetting(flag: &str, of: &ActionTarget) -> Argv {
+    fn history_command(flag: &str, target: &ActionTarget) -> Argv {
         let argv = Argv::new("crm_resource").arg(flag);
-        match of {
+        match target {
             ActionTarget::Cluster => argv,
             ActionTarget::Node(node) => argv.args(["-N", node.as_str()]),
             ActionTarget::Resource(resource) => argv.args(["-r", resource.as_str()]),
@@ -59,13 +59,13 @@ pub mod native {
     }
 
     /// Cleans up failures.
-    pub fn cleanup(of: &ActionTarget) -> Argv {
-        forgetting("--cleanup", of)
+    pub fn cleanup(target: &ActionTarget) -> Argv {
+        history_command("--cleanup", target)
     }
 
     /// Deletes all history; the cluster then probes the current state.
-    pub fn refresh(of: &ActionTarget) -> Argv {
-        forgetting("--refresh", of)
+    pub fn refresh(target: &ActionTarget) -> Argv {
+        history_command("--refresh", target)
     }
 
     /// Bans a resource, or its promoted role, from a node; `role` as the cluster's version spells it.
@@ -131,8 +131,8 @@ pub mod native {
     }
 
     /// Allows the promotion of a clone on one node only, by the constraint of DRBD's fence-peer handler, which accepts it as
-    /// its own and removes it after the resync. `is_there`: it exists, and is replaced.
-    pub fn promote_only_on(node: &NodeName, clone: &ResourceId, id: &str, role: &str, is_there: bool) -> Argv {
+    /// its own and removes it after the resync. `exists`: it exists, and is replaced.
+    pub fn promote_only_on(node: &NodeName, clone: &ResourceId, id: &str, role: &str, exists: bool) -> Argv {
         let (clone, id, node) = (escaped(clone.as_str()), escaped(id), escaped(node.as_str()));
         let role = escaped(role);
         let prefix = id.strip_suffix(&format!("-{clone}")).unwrap_or(&id);
@@ -140,7 +140,7 @@ pub mod native {
             "<rsc_location rsc=\"{clone}\" id=\"{id}\"><rule role=\"{role}\" score=\"-INFINITY\" id=\"{prefix}-rule-{clone}\">\
              <expression attribute=\"#uname\" operation=\"ne\" value=\"{node}\" id=\"{prefix}-expr-{clone}\"/></rule></rsc_location>"
         );
-        let flag = if is_there { "--replace" } else { "--create" };
+        let flag = if exists { "--replace" } else { "--create" };
         tool("cibadmin", &[flag, "--scope", "constraints", "--xml-text", &xml])
     }
 

@@ -101,11 +101,15 @@ mod tests {
     #[test]
     fn a_wrong_name_confirms_nothing() {
         let statement = || Statement::SeenPoweredOff(NodeName::new("ha-node-1"));
-        let of = |danger| Confirmation { danger, name: "ha-node-1".to_owned(), statement: statement() };
-        assert!(of(Danger::Confirm).is_given("", false));
-        assert!(!of(Danger::Name).is_given("ha-node-2", true) && of(Danger::Name).is_given("ha-node-1", false));
+        let confirmation = |danger| Confirmation { danger, name: "ha-node-1".to_owned(), statement: statement() };
+        assert!(confirmation(Danger::Confirm).is_given("", false));
         assert!(
-            !of(Danger::Statement).is_given("ha-node-1", false) && of(Danger::Statement).is_given("ha-node-1", true)
+            !confirmation(Danger::Name).is_given("ha-node-2", true)
+                && confirmation(Danger::Name).is_given("ha-node-1", false)
+        );
+        assert!(
+            !confirmation(Danger::Statement).is_given("ha-node-1", false)
+                && confirmation(Danger::Statement).is_given("ha-node-1", true)
         );
     }
 }

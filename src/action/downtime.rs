@@ -96,13 +96,13 @@ impl fmt::Display for Downtime {
         if let Some(ms @ 0..120_000) = exact {
             return write!(f, "{}.{} s", ms / 1000, ms % 1000 / 100);
         }
-        let (unit, word) = match self.most_ms {
+        let (unit, unit_name) = match self.most_ms {
             0..600_000 => (1000, "s"),
             600_000..7_200_000 => (60_000, "min"),
             _ => (3_600_000, "h"),
         };
         let (from, to) = exact.map_or((self.least_ms / unit, self.most_ms.div_ceil(unit)), |ms| (ms / unit, ms / unit));
-        if from == to { write!(f, "{from} {word}") } else { write!(f, "{from}–{to} {word}") }
+        if from == to { write!(f, "{from} {unit_name}") } else { write!(f, "{from}–{to} {unit_name}") }
     }
 }
 

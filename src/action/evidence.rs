@@ -9,13 +9,13 @@ use crate::model::{FenceStatus, NodeName, ResourceId, Task};
 use crate::wire::Stamp;
 
 /// The longest interval between two reports of a node: that of the heartbeats.
-const REPORT: Duration = Duration::from_secs(2);
+const REPORT_INTERVAL: Duration = Duration::from_secs(2);
 
 /// The longest delay between Corosync's notice and a status that shows the node as lost: a new DC may have to be elected first.
-const ELECTION: Duration = Duration::from_secs(10);
+const ELECTION_DELAY: Duration = Duration::from_secs(10);
 
 /// The longest total delay, if the token timeout is unknown.
-const NOTICED: Duration = Duration::from_secs(30);
+const DETECTION_DELAY: Duration = Duration::from_secs(30);
 
 /// The resolution of the cluster's history.
 const SECOND: Duration = Duration::from_secs(1);
@@ -26,14 +26,14 @@ pub(super) fn last_report(situation: Situation<'_>, node: &NodeName) -> Option<S
 }
 
 /// When the resources on lost nodes went down: after the last report. The status at `at` was the first to show the loss.
-pub(super) fn lost(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, at: Stamp) -> TimeRange {
+pub(super) fn loss_time(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, at: Stamp) -> TimeRange {
     let token = situation.cluster.views().values().filter_map(|view| Some(view.token.as_ref()?.value)).max();
     // Corosync waits for the token, then 1.2 times as long for consensus.
-    let noticed = at.before(token.map_or(NOTICED, |token| token * 11 / 5 + ELECTION));
+    let earliest = at.before(token.map_or(DETECTION_DELAY, |token| token * 11 / 5 + ELECTION_DELAY));
     match nodes.iter().filter_map(|node| last_report(situation, node)).max() {
-        Some(report) if report >= noticed => TimeRange::between(report.min(at), at.min(report + REPORT)),
+        Some(report) if report >= earliest => TimeRange::between(report.min(at), at.min(report + REPORT_INTERVAL)),
         // hatui was not connected at that time.
-        _ => TimeRange::between(noticed, at),
+        _ => TimeRange::between(earliest, at),
     }
 }
 
@@ -41,48 +41,53 @@ pub(super) fn lost(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, at: Sta
 /// shows a start that ended while it ran.
 pub(super) fn started_by(situation: Situation<'_>, id: &ResourceId, at: Stamp) -> Stamp {
     let operations = situation.status().into_iter().flat_map(|status| &status.operations);
-    let starts = operations.filter(|one| one.resource == *id && matches!(one.task, Task::Start | Task::Promote));
-    let ends = starts.map(|one| situation.cluster.by_clock_of(&one.node, one.began_epoch) + one.took + SECOND);
+    let starts = operations
+        .filter(|operation| operation.resource == *id && matches!(operation.task, Task::Start | Task::Promote));
+    let ends = starts.map(|operation| {
+        situation.cluster.by_clock_of(&operation.node, operation.began_epoch) + operation.took + SECOND
+    });
     ends.max().map_or(at, |end| end.min(situation.now).max(at))
 }
 
 /// Whether nodes were lost before a gap in the data of all nodes: they were silent already.
 pub(super) fn is_lost_before(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, gap: Stamp) -> bool {
     let report = nodes.iter().filter_map(|node| last_report(situation, node)).max();
-    report.is_some_and(|report| report + REPORT < gap)
+    report.is_some_and(|report| report + REPORT_INTERVAL < gap)
 }
 
-/// When a service stopped and started while hatui had no data, from `known` to `at`; `None`: the history shows no
+/// When a service stopped and started while hatui had no data, from `gap_start` to `at`; `None`: the history shows no
 /// interruption. `before` and `after` are the nodes that it ran on.
-pub(super) fn missed(
+pub(super) fn outage_in_gap(
     situation: Situation<'_>,
     id: &ResourceId,
     (before, after): (&BTreeSet<NodeName>, &BTreeSet<NodeName>),
-    (known, at): (Stamp, Stamp),
+    (gap_start, at): (Stamp, Stamp),
 ) -> Option<(TimeRange, TimeRange)> {
     let status = situation.status()?;
     let last = |tasks: &[Task], nodes: &BTreeSet<NodeName>| {
-        let of = status.operations.iter().filter(|one| one.resource == *id && nodes.contains(&one.node));
-        let of = of.filter(|one| tasks.contains(&one.task));
-        let dated = of.map(|one| (situation.cluster.by_clock_of(&one.node, one.began_epoch), one));
-        dated.filter(|(began, _)| *began >= known).max_by_key(|(began, _)| *began)
+        let matching =
+            status.operations.iter().filter(|operation| operation.resource == *id && nodes.contains(&operation.node));
+        let matching = matching.filter(|operation| tasks.contains(&operation.task));
+        let dated = matching
+            .map(|operation| (situation.cluster.by_clock_of(&operation.node, operation.began_epoch), operation));
+        dated.filter(|(began, _)| *began >= gap_start).max_by_key(|(began, _)| *began)
     };
     let started = last(&[Task::Start, Task::Promote, Task::MigrateFrom], after);
-    let back = match started {
-        Some((_, one)) if one.task == Task::MigrateFrom => return None,
-        Some((began, one)) => TimeRange::between(began + one.took, began + one.took + SECOND),
-        None if before.is_disjoint(after) => TimeRange::between(known, at),
+    let recovery = match started {
+        Some((_, operation)) if operation.task == Task::MigrateFrom => return None,
+        Some((began, operation)) => TimeRange::between(began + operation.took, began + operation.took + SECOND),
+        None if before.is_disjoint(after) => TimeRange::between(gap_start, at),
         None => return None,
     };
     let stopped = last(&[Task::Stop, Task::Demote], before).map(|(began, _)| TimeRange::between(began, began + SECOND));
     let fenced = || {
-        let of = status.fencing.iter().flatten().filter(|event| before.contains(&event.target));
-        let done = of.filter(|event| event.status == FenceStatus::Success).filter_map(|event| {
+        let matching = status.fencing.iter().flatten().filter(|event| before.contains(&event.target));
+        let done = matching.filter(|event| event.status == FenceStatus::Success).filter_map(|event| {
             let by = event.delegate.as_ref().unwrap_or(&event.target);
             Some(situation.cluster.by_clock_of(by, event.completed_epoch?))
         });
-        done.filter(|done| *done >= known).min().map(|done| TimeRange::between(known, done + SECOND))
+        done.filter(|done| *done >= gap_start).min().map(|done| TimeRange::between(gap_start, done + SECOND))
     };
-    let from = stopped.or_else(fenced).unwrap_or_else(|| TimeRange::between(known, back.latest));
-    Some((from, back))
+    let from = stopped.or_else(fenced).unwrap_or_else(|| TimeRange::between(gap_start, recovery.latest));
+    Some((from, recovery))
 }

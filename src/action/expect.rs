@@ -87,8 +87,8 @@ pub enum ExpectResult {
 }
 
 impl ExpectResult {
-    fn of(yes: bool, instead: impl FnOnce() -> String) -> Self {
-        if yes { Self::Yes } else { Self::No(instead()) }
+    fn of(yes: bool, actual: impl FnOnce() -> String) -> Self {
+        if yes { Self::Yes } else { Self::No(actual()) }
     }
 }
 
@@ -118,7 +118,7 @@ impl Expect {
             Self::Managed(id, on) => format!("{id} {}", not(*on, "managed")),
             Self::ToldToStop(id, on) => format!("target-role of {id} {}", not(*on, "Stopped")),
             Self::ToldToDemote(id, on) => format!("target-role of {id} {}", not(*on, "Unpromoted")),
-            Self::NoFailures(of) => format!("{of} has no failures"),
+            Self::NoFailures(target) => format!("{target} has no failures"),
             Self::Fenced(node, _) => format!("fencing of {node} is complete"),
             Self::NotUnclean(node) => format!("{node} is not UNCLEAN"),
             Self::Idle(node) => format!("{node} is idle"),
@@ -173,14 +173,14 @@ impl Expect {
             }
             Self::ClusterMaintenance(on) => match situation.status().and_then(|status| status.options.maintenance_mode)
             {
-                Some(is) => ExpectResult::of(is == *on, || format!("maintenance-mode is {is}")),
+                Some(exists) => ExpectResult::of(exists == *on, || format!("maintenance-mode is {exists}")),
                 None => ExpectResult::Unknown("maintenance-mode unknown".to_owned()),
             },
             Self::ResourceMaintenance(id, on) => in_maintenance(situation, id, *on),
             Self::Managed(id, on) => managed(situation, id, *on),
             Self::ToldToStop(id, on) => target_role(situation, id, *on, &Role::Stopped, is_disabled),
             Self::ToldToDemote(id, on) => target_role(situation, id, *on, &Role::Unpromoted, is_promotion_disabled),
-            Self::NoFailures(of) => no_failures(situation, of),
+            Self::NoFailures(target) => no_failures(situation, target),
             Self::Fenced(node, before) => fenced(situation, node, before.as_ref()),
             Self::Idle(node) => {
                 let still = situation.still_on(node);
@@ -189,11 +189,11 @@ impl Expect {
                 let names = left.iter().map(|id| id.as_str()).collect::<Vec<_>>().join(", ");
                 ExpectResult::of(left.is_empty(), || format!("still running on {node}: {names}"))
             }
-            Self::Constraint(id, there) => match situation.locations() {
+            Self::Constraint(id, wanted) => match situation.locations() {
                 Some(locations) => {
-                    let is = locations.iter().any(|location| location.id == *id);
-                    ExpectResult::of(is == *there, || {
-                        format!("constraint {id} {}", if is { "exists" } else { "does not exist" })
+                    let exists = locations.iter().any(|location| location.id == *id);
+                    ExpectResult::of(exists == *wanted, || {
+                        format!("constraint {id} {}", if exists { "exists" } else { "does not exist" })
                     })
                 }
                 None => ExpectResult::Unknown("constraints unknown".to_owned()),
@@ -227,12 +227,12 @@ impl Expect {
         };
         match self {
             Self::Serves(_, node) => {
-                let there = |primitive: &&crate::model::Primitive| {
+                let is_started_there = |primitive: &&crate::model::Primitive| {
                     primitive.on.as_slice() == core::slice::from_ref(node) && primitive.role == Role::Started
                 };
-                let wanted = found.wanted();
+                let wanted = found.enabled_parts();
                 let bundle = matches!(found.root, Item::Bundle(_));
-                let all = !wanted.is_empty() && wanted.iter().all(there);
+                let all = !wanted.is_empty() && wanted.iter().all(is_started_there);
                 ExpectResult::of(if bundle { serves.contains(node) } else { all }, now)
             }
             Self::Promoted(_, node, on) => ExpectResult::of(serves.contains(node) == *on, now),
@@ -243,12 +243,12 @@ impl Expect {
                 ExpectResult::of(found.parts().iter().all(stopped), now)
             }
             _ => {
-                let well =
+                let is_running =
                     |primitive: &&crate::model::Primitive| !primitive.on.is_empty() && !primitive.role.is_moving();
-                let wanted = found.wanted();
+                let wanted = found.enabled_parts();
                 let whole = match found.root {
-                    Item::Group(_) => !wanted.is_empty() && wanted.iter().all(well),
-                    _ => wanted.iter().any(well),
+                    Item::Group(_) => !wanted.is_empty() && wanted.iter().all(is_running),
+                    _ => wanted.iter().any(is_running),
                 };
                 let promoted = !found.is_promotable() || !serves.is_empty() || is_promotion_disabled(&found);
                 ExpectResult::of(whole && promoted, now)
@@ -263,7 +263,7 @@ impl Expect {
         };
         let state = member.state();
         let flag = |flag: Option<bool>, wanted: bool, what: &str| match flag {
-            Some(is) => ExpectResult::of(is == wanted, || format!("{node} is {}", state.word())),
+            Some(actual) => ExpectResult::of(actual == wanted, || format!("{node} is {}", state.word())),
             None => ExpectResult::Unknown(format!("{what} of {node} unknown")),
         };
         match self {
@@ -300,21 +300,21 @@ impl Expect {
             syncs.any(|resync| resync.verify && resync.is_of(node))
         };
         let mut copies = replica.copies_on(node).peekable();
-        let is_there = copies.peek().is_some();
+        let has_copies = copies.peek().is_some();
         match self {
             Self::DrbdConnected(_, _, true) => ExpectResult::of(replica.replicates(node), now),
             Self::DrbdConnected(_, _, false) => ExpectResult::of(replica.is_alone(node), now),
             Self::DrbdRole(_, _, role) => {
-                let is = replica.roles.get(node);
-                let word = is.map_or("unknown", DrbdRole::word);
-                ExpectResult::of(is == Some(role), || format!("{name}: role {word} on {node}"))
+                let actual = replica.roles.get(node);
+                let word = actual.map_or("unknown", DrbdRole::word);
+                ExpectResult::of(actual == Some(role), || format!("{name}: role {word} on {node}"))
             }
             Self::DrbdPaused(_, _, on) => {
-                let mut of = replica.resyncs().filter(|resync| resync.is_of(node)).peekable();
-                if of.peek().is_none() {
+                let mut resyncs = replica.resyncs().filter(|resync| resync.is_of(node)).peekable();
+                if resyncs.peek().is_none() {
                     return ExpectResult::of(!*on, || format!("no resync of {name} on {node}"));
                 }
-                ExpectResult::of(of.all(|resync| resync.state.is_paused() == *on), || {
+                ExpectResult::of(resyncs.all(|resync| resync.state.is_paused() == *on), || {
                     format!("resync of {name} still {}", if *on { "running" } else { "paused" })
                 })
             }
@@ -323,7 +323,7 @@ impl Expect {
             Self::DrbdConnects(..) => {
                 ExpectResult::of(connection.is_some_and(|state| *state != ConnectionState::StandAlone), now)
             }
-            Self::DrbdUpToDate(..) => ExpectResult::of(is_there && copies.all(VolumeCopy::is_good), || {
+            Self::DrbdUpToDate(..) => ExpectResult::of(has_copies && copies.all(VolumeCopy::is_good), || {
                 format!("{name} is not UpToDate on {node}")
             }),
             Self::DrbdSynced(..) => {
@@ -338,15 +338,15 @@ impl Expect {
                     let lost = [DiskState::Diskless, DiskState::Attaching, DiskState::Detaching, DiskState::Failed];
                     copy.disk.as_ref().is_some_and(|disk| !lost.contains(disk))
                 };
-                ExpectResult::of(is_there && copies.all(has_disk), || format!("{name} has no disk on {node}"))
+                ExpectResult::of(has_copies && copies.all(has_disk), || format!("{name} has no disk on {node}"))
             }
             Self::DrbdGrown(_, _, before) => {
                 let grown = replica.size_kib() > *before;
                 ExpectResult::of(grown, || format!("size of {name} unchanged: its disks have not grown on all nodes"))
             }
             _ => {
-                let fetches = replica.resyncs().any(|resync| resync.target == *node);
-                ExpectResult::of(fetches, || format!("no resync of {name} to {node}"))
+                let is_target = replica.resyncs().any(|resync| resync.target == *node);
+                ExpectResult::of(is_target, || format!("no resync of {name} to {node}"))
             }
         }
     }
@@ -383,14 +383,14 @@ fn in_maintenance(situation: Situation<'_>, id: &ResourceId, wanted: bool) -> Ex
         Item::Primitive(_) => None,
     };
     let reported: Vec<bool> = found.parts().iter().filter_map(|primitive| primitive.maintenance).collect();
-    let is = if own == Some(true) || reported.contains(&true) {
+    let actual = if own == Some(true) || reported.contains(&true) {
         true
     } else if own.is_some() || !reported.is_empty() {
         false
     } else {
         return managed(situation, id, !wanted);
     };
-    ExpectResult::of(is == wanted, || format!("{id} is {}in maintenance", if is { "" } else { "not " }))
+    ExpectResult::of(actual == wanted, || format!("{id} is {}in maintenance", if actual { "" } else { "not " }))
 }
 
 fn managed(situation: Situation<'_>, id: &ResourceId, wanted: bool) -> ExpectResult {
@@ -401,7 +401,7 @@ fn managed(situation: Situation<'_>, id: &ResourceId, wanted: bool) -> ExpectRes
         return ExpectResult::Unknown(format!("is-managed of {id} unknown"));
     }
     let word = if wanted { "unmanaged" } else { "managed" };
-    ExpectResult::of(reported.iter().all(|is| *is == wanted), || format!("{id} is {word}"))
+    ExpectResult::of(reported.iter().all(|actual| *actual == wanted), || format!("{id} is {word}"))
 }
 
 /// Whether a resource has this target role.
@@ -432,13 +432,13 @@ pub(super) fn is_disabled(found: &FoundResource<'_>) -> bool {
     root || (!parts.is_empty() && parts.iter().all(|primitive| primitive.target == Some(Role::Stopped)))
 }
 
-fn no_failures(situation: Situation<'_>, of: &ActionTarget) -> ExpectResult {
+fn no_failures(situation: Situation<'_>, target: &ActionTarget) -> ExpectResult {
     let Some(status) = situation.status() else { return ExpectResult::Unknown("no Pacemaker status".to_owned()) };
-    let failure = status.failures.iter().find(|failure| is_of(of, &failure.resource, &failure.node, situation));
-    let count = status
-        .fail_counts
-        .iter()
-        .find(|count| is_of(of, &count.resource, &count.node, situation) && count.count != crate::model::Count::Of(0));
+    let failure =
+        status.failures.iter().find(|failure| is_failure_of(target, &failure.resource, &failure.node, situation));
+    let count = status.fail_counts.iter().find(|count| {
+        is_failure_of(target, &count.resource, &count.node, situation) && count.count != crate::model::Count::Of(0)
+    });
     match (failure, count) {
         (Some(failure), _) => ExpectResult::No(format!("{} failed on {}", failure.resource, failure.node)),
         (None, Some(count)) => {
@@ -448,9 +448,14 @@ fn no_failures(situation: Situation<'_>, of: &ActionTarget) -> ExpectResult {
     }
 }
 
-/// Whether a failure on a node belongs to `of`.
-pub(super) fn is_of(of: &ActionTarget, failed: &ResourceId, on: &NodeName, situation: Situation<'_>) -> bool {
-    match of {
+/// Whether a failure on a node belongs to `target`.
+pub(super) fn is_failure_of(
+    target: &ActionTarget,
+    failed: &ResourceId,
+    on: &NodeName,
+    situation: Situation<'_>,
+) -> bool {
+    match target {
         ActionTarget::Cluster => true,
         ActionTarget::Node(node) => on == node,
         ActionTarget::Resource(id) => concerns(situation, id, failed),

@@ -155,7 +155,7 @@ pub(super) fn list<T: ToString>(names: &[T]) -> String {
 impl Intent {
     /// Whether the target is the whole cluster.
     pub fn is_about_the_whole_cluster(&self) -> bool {
-        matches!(self, Self::Maintenance(of, _) | Self::Cleanup(of) if of.contains(&ActionTarget::Cluster))
+        matches!(self, Self::Maintenance(targets, _) | Self::Cleanup(targets) if targets.contains(&ActionTarget::Cluster))
     }
 
     /// The action as an imperative phrase: `move web to ha-node-2`.
@@ -168,10 +168,10 @@ impl Intent {
             Self::Standby(nodes, Switch::Off) => format!("end standby of {}", list(nodes)),
             Self::Fence(node, FenceAction::Confirm) => format!("confirm that {node} is powered off"),
             Self::Fence(node, action) => format!("fence {node} ({})", action.word()),
-            Self::Maintenance(of, Switch::On) => format!("start maintenance of {}", list(of)),
-            Self::Maintenance(of, Switch::Off) => format!("end maintenance of {}", list(of)),
-            Self::Cleanup(of) => format!("clean up failures of {}", list(of)),
-            Self::Refresh(of) => format!("refresh {of}"),
+            Self::Maintenance(targets, Switch::On) => format!("start maintenance of {}", list(targets)),
+            Self::Maintenance(targets, Switch::Off) => format!("end maintenance of {}", list(targets)),
+            Self::Cleanup(targets) => format!("clean up failures of {}", list(targets)),
+            Self::Refresh(targets) => format!("refresh {targets}"),
             Self::Start(resource) => format!("start {resource}"),
             Self::Stop(resource) => format!("stop {resource}"),
             Self::Restart(resource) => format!("restart {resource}"),

@@ -78,7 +78,7 @@ pub struct JournalEntry {
 
 impl JournalEntry {
     /// The line for a temporary change.
-    pub fn new(cluster: (&str, Vec<String>), title: &str, at: u64, left: &TemporaryChange) -> Self {
+    pub fn new(cluster: (&str, Vec<String>), title: &str, at: u64, leftover: &TemporaryChange) -> Self {
         let mut entry = Self {
             cluster: cluster.0.to_owned(),
             nodes: cluster.1,
@@ -88,7 +88,7 @@ impl JournalEntry {
             resource: None,
             before: None,
         };
-        match left {
+        match leftover {
             TemporaryChange::Constraint { id } => entry.constraint = Some(id.to_string()),
             TemporaryChange::TargetRole { resource, before } => {
                 entry.resource = Some(resource.to_string());
@@ -122,39 +122,44 @@ mod tests {
 
     #[test]
     fn what_is_written_down_is_read_back() {
-        let lefts = [
+        let leftovers = [
             TemporaryChange::Constraint { id: Text::new("hatui-move-web") },
             TemporaryChange::TargetRole { resource: ResourceId::new("web"), before: Some(Text::new("Started")) },
             TemporaryChange::TargetRole { resource: ResourceId::new("web"), before: None },
         ];
-        for left in lefts {
-            let line =
-                serde_json::to_string(&JournalEntry::new(("shop", vec!["ha-node-1".to_owned()]), "move web", 5, &left))
-                    .unwrap();
+        for leftover in leftovers {
+            let line = serde_json::to_string(&JournalEntry::new(
+                ("shop", vec!["ha-node-1".to_owned()]),
+                "move web",
+                5,
+                &leftover,
+            ))
+            .unwrap();
             let read: JournalEntry = serde_json::from_str(&line).unwrap();
-            assert_eq!(read.left(), Some(left));
+            assert_eq!(read.left(), Some(leftover));
         }
     }
 
     #[test]
     fn a_cluster_is_known_by_its_name_and_a_node() {
-        let left = TemporaryChange::Constraint { id: Text::new("hatui-move-web") };
+        let leftover = TemporaryChange::Constraint { id: Text::new("hatui-move-web") };
         let with_nodes = JournalEntry::new(
             ("hacluster", vec!["ha-node-1".to_owned(), "ha-node-2".to_owned()]),
             "move web",
             5,
-            &left,
+            &leftover,
         );
-        let untold = JournalEntry::new(("hacluster", Vec::new()), "move web", 5, &left);
+        let without_nodes = JournalEntry::new(("hacluster", Vec::new()), "move web", 5, &leftover);
         let (ours, others) = ([NodeName::new("ha-node-2"), NodeName::new("ha-node-3")], [NodeName::new("db-1")]);
-        assert!(with_nodes.is_of("hacluster", &ours) && untold.is_of("hacluster", &others));
+        assert!(with_nodes.is_of("hacluster", &ours) && without_nodes.is_of("hacluster", &others));
         assert!(
             !with_nodes.is_of("hacluster", &others)
                 && !with_nodes.is_of("shop", &ours)
                 && !with_nodes.is_of("hacluster", [])
         );
-        let early = JournalEntry::new(("", vec!["ha-node-1".to_owned(), "ha-node-2".to_owned()]), "move web", 5, &left);
+        let early =
+            JournalEntry::new(("", vec!["ha-node-1".to_owned(), "ha-node-2".to_owned()]), "move web", 5, &leftover);
         assert!(early.is_of("hacluster", &ours) && !early.is_of("hacluster", &others));
-        assert!(with_nodes.is_of("", &ours) && !untold.is_of("", &ours));
+        assert!(with_nodes.is_of("", &ours) && !without_nodes.is_of("", &ours));
     }
 }

@@ -14,18 +14,18 @@ impl<'a> Situation<'a> {
 
     /// The timeout for fencing: the cluster's own, at least a minute.
     pub(super) fn fencing_limit(&self) -> Duration {
-        let configured = self.option(&["stonith-timeout", "fencing-timeout"]).and_then(span);
-        configured.unwrap_or(LEAST).clamp(LEAST, LONGEST)
+        let configured = self.option(&["stonith-timeout", "fencing-timeout"]).and_then(parse_duration);
+        configured.unwrap_or(MIN_FENCING_TIMEOUT).clamp(MIN_FENCING_TIMEOUT, MAX_FENCING_TIMEOUT)
     }
 }
 
 /// Pacemaker's default for `stonith-timeout`.
-const LEAST: Duration = Duration::from_mins(1);
+const MIN_FENCING_TIMEOUT: Duration = Duration::from_mins(1);
 
-const LONGEST: Duration = Duration::from_mins(20);
+const MAX_FENCING_TIMEOUT: Duration = Duration::from_mins(20);
 
 /// A time in an option of Pacemaker: a number with a unit, seconds by default.
-fn span(value: &str) -> Option<Duration> {
+fn parse_duration(value: &str) -> Option<Duration> {
     let value = value.trim();
     let (number, unit) = value.split_at(value.find(|c: char| !c.is_ascii_digit()).unwrap_or(value.len()));
     let number: u64 = number.parse().ok()?;
@@ -47,10 +47,10 @@ mod tests {
     fn times_of_options_are_read_with_their_units() {
         let cases = [("90", 90), ("90s", 90), ("2min", 120), ("3 m", 180), ("1h", 3600), ("120000ms", 120)];
         for (value, seconds) in cases {
-            assert_eq!(span(value), Some(Duration::from_secs(seconds)), "{value}");
+            assert_eq!(parse_duration(value), Some(Duration::from_secs(seconds)), "{value}");
         }
         for value in ["", "P1D", "fast", "99999999999999999999"] {
-            assert_eq!(span(value), None, "{value}");
+            assert_eq!(parse_duration(value), None, "{value}");
         }
     }
 }

@@ -2,7 +2,7 @@
 //! is a normal action with plan, preview and confirmation.
 
 use super::intent::{Intent, Switch};
-use super::situation::{Situation, done};
+use super::situation::{Situation, progress_suffix};
 use super::whatif::{Answer, Outlook};
 use crate::model::{ConnectionState, DiskState, NodeName, NodeState};
 
@@ -74,7 +74,7 @@ pub struct Rolling {
     stops: Vec<RollingNode>,
     phase: RollingPhase,
     /// Whether the check of the current node was requested.
-    asked: bool,
+    check_requested: bool,
 }
 
 impl Rolling {
@@ -89,7 +89,7 @@ impl Rolling {
             .into_iter()
             .map(|node| RollingNode { node: node.clone(), state: RollingNodeState::Waiting, why: String::new() })
             .collect();
-        let mut rolling = Self { stops, phase: RollingPhase::Checking, asked: false };
+        let mut rolling = Self { stops, phase: RollingPhase::Checking, check_requested: false };
         rolling.next_stop();
         rolling
     }
@@ -134,7 +134,7 @@ impl Rolling {
     }
 
     fn next_stop(&mut self) {
-        self.asked = false;
+        self.check_requested = false;
         self.phase = match self.stops.iter_mut().find(|stop| stop.state == RollingNodeState::Waiting) {
             Some(stop) => {
                 stop.state = RollingNodeState::Now;
@@ -146,7 +146,7 @@ impl Rolling {
 
     fn check_again(&mut self) {
         self.phase = RollingPhase::Checking;
-        self.asked = false;
+        self.check_requested = false;
     }
 
     /// Continues after an update of the model. `acting`: an action is running, or waits for its confirmation.
@@ -167,8 +167,8 @@ impl Rolling {
                 self.phase = RollingPhase::Leaving;
                 return self.poll(situation, acting);
             }
-            RollingPhase::Checking if !self.asked => {
-                self.asked = true;
+            RollingPhase::Checking if !self.check_requested => {
+                self.check_requested = true;
                 return RollingRequest::Check(node);
             }
             RollingPhase::Leaving if standby == Some(true) && situation.is_idle(&node) => {
@@ -201,7 +201,7 @@ impl Rolling {
     /// Takes the answer whether the current node is safe to reboot.
     pub fn answered(&mut self, answer: Answer) {
         if self.phase != RollingPhase::Checking
-            || !self.asked
+            || !self.check_requested
             || self.node().is_none_or(|node| !answer.question.lost().contains(node))
         {
             return;
@@ -212,7 +212,7 @@ impl Rolling {
     }
 
     /// Continues, on request of the operator.
-    pub fn go_on(&mut self, situation: Situation<'_>) -> RollingRequest {
+    pub fn proceed(&mut self, situation: Situation<'_>) -> RollingRequest {
         let node = self.node().cloned();
         match (&self.phase, node) {
             (RollingPhase::Held(_), Some(_)) => {
@@ -311,9 +311,10 @@ fn missing(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
         }
         for volume in &replica.volumes {
             if let Some(copy) = volume.copy(node).filter(|copy| !copy.client && !copy.is_good()) {
-                let far = volume.resyncs().find(|resync| resync.target == *node).map_or_else(String::new, done);
+                let progress =
+                    volume.resyncs().find(|resync| resync.target == *node).map_or_else(String::new, progress_suffix);
                 let word = copy.disk.as_ref().map_or("unknown", DiskState::word);
-                missing.push(format!("{}: disk {word}{far}", replica.name));
+                missing.push(format!("{}: disk {word}{progress}", replica.name));
             }
         }
     }

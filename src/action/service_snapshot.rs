@@ -77,7 +77,7 @@ impl ServiceSnapshot {
                 marks.push((OutagePhase::Fenced, name(node)));
             }
         }
-        marks.extend(self.back_since(before).map(|resource| {
+        marks.extend(self.started_since(before).map(|resource| {
             let phase = if self.promotable.contains(resource) { OutagePhase::Promoted } else { OutagePhase::Started };
             (phase, id(resource))
         }));
@@ -85,26 +85,26 @@ impl ServiceSnapshot {
     }
 
     /// The services that now run on a new node.
-    pub(super) fn back_since<'a>(&'a self, before: &'a Self) -> impl Iterator<Item = &'a ResourceId> {
-        let came = move |(resource, on): &(&ResourceId, &BTreeSet<NodeName>)| {
+    pub(super) fn started_since<'a>(&'a self, before: &'a Self) -> impl Iterator<Item = &'a ResourceId> {
+        let has_new_node = move |(resource, on): &(&ResourceId, &BTreeSet<NodeName>)| {
             let was = before.serving.get(*resource);
             on.iter().any(|node| was.is_none_or(|was| !was.contains(node)))
         };
-        self.serving.iter().filter(came).map(|(resource, _)| resource)
+        self.serving.iter().filter(has_new_node).map(|(resource, _)| resource)
     }
 
     /// The downtime of a service that ran on these nodes at an earlier observation; `None`: it did not go down.
-    pub(super) fn gone<'a>(
+    pub(super) fn downtime_since<'a>(
         &self,
         (id, on): (&'a ResourceId, &BTreeSet<NodeName>),
         before: &Self,
-        (known, at): (Option<Stamp>, Stamp),
+        (gap_start, at): (Option<Stamp>, Stamp),
         situation: Situation<'_>,
     ) -> Option<DownService<'a>> {
         let now = self.serving.get(id)?;
         let lost: BTreeSet<NodeName> = on.intersection(&self.lost).cloned().collect();
-        if let (Some(known), false) = (known, now.is_empty()) {
-            let (from, back) = evidence::missed(situation, id, (on, now), (known, at))?;
+        if let (Some(gap_start), false) = (gap_start, now.is_empty()) {
+            let (from, back) = evidence::outage_in_gap(situation, id, (on, now), (gap_start, at))?;
             return Some(DownService { id, from, back: Some(back), lost });
         }
         let all_lost = lost.len() == on.len();
@@ -112,14 +112,15 @@ impl ServiceSnapshot {
         if !(now.is_empty() || all_lost && on.is_disjoint(now)) {
             return None;
         }
-        let unwatched = self.failed.difference(&before.failed).filter(|(failed, ..)| failed == id).map(|one| one.3);
-        let from = match (known, unwatched.max()) {
-            (Some(known), _) if all_lost && evidence::is_lost_before(situation, &lost, known) => {
-                evidence::lost(situation, &lost, known)
+        let window =
+            self.failed.difference(&before.failed).filter(|(failed, ..)| failed == id).map(|failure| failure.3);
+        let from = match (gap_start, window.max()) {
+            (Some(gap_start), _) if all_lost && evidence::is_lost_before(situation, &lost, gap_start) => {
+                evidence::loss_time(situation, &lost, gap_start)
             }
-            (Some(known), _) => TimeRange::between(known, at),
-            _ if all_lost => evidence::lost(situation, &lost, at),
-            (_, Some(unwatched)) => TimeRange::between(at.before(unwatched), at),
+            (Some(gap_start), _) => TimeRange::between(gap_start, at),
+            _ if all_lost => evidence::loss_time(situation, &lost, at),
+            (_, Some(window)) => TimeRange::between(at.before(window), at),
             _ => TimeRange::at(at),
         };
         Some(DownService { id, from, back: None, lost })
@@ -142,7 +143,7 @@ impl Situation<'_> {
 }
 
 /// The time between the last successful monitor and the failed one: its interval, and its own duration.
-fn unwatched(failure: &Failure) -> Duration {
+fn detection_window(failure: &Failure) -> Duration {
     match failure.interval_ms {
         None | Some(0) => Duration::ZERO,
         Some(interval) => Duration::from_millis(interval.saturating_add(failure.exec_ms.unwrap_or_default())),
@@ -190,7 +191,7 @@ pub(super) fn observe(situation: Situation<'_>) -> Option<ServiceSnapshot> {
     }
     let failure = |failure: &Failure| {
         let (id, node) = (failure.resource.clone(), failure.node.clone());
-        (id, node, failure.last_change.clone(), unwatched(failure))
+        (id, node, failure.last_change.clone(), detection_window(failure))
     };
     snapshot.failed = status.failures.iter().map(failure).collect();
     snapshot.monitored.clone_from(&status.monitored);

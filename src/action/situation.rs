@@ -64,7 +64,7 @@ impl<'a> FoundResource<'a> {
     }
 
     /// The parts that should run. In a group, members after a disabled one should not.
-    pub(super) fn wanted(&self) -> Vec<&'a Primitive> {
+    pub(super) fn enabled_parts(&self) -> Vec<&'a Primitive> {
         let is_enabled = |primitive: &&&Primitive| primitive.target != Some(Role::Stopped);
         match self.root {
             Item::Group(_) => self.parts.iter().take_while(is_enabled).copied().collect(),
@@ -116,7 +116,7 @@ impl<'a> Situation<'a> {
     }
 
     /// The nodes that can run resources now.
-    pub(super) fn able(&self) -> Vec<&'a NodeName> {
+    pub(super) fn available_nodes(&self) -> Vec<&'a NodeName> {
         let members = self.status().into_iter().flat_map(|status| &status.members);
         let able = members.filter(|member| member.state() == NodeState::Online && member.shutdown != Some(true));
         able.map(|member| &member.name).collect()
@@ -170,8 +170,8 @@ impl<'a> Situation<'a> {
         })
     }
 
-    /// The best node for commands: with current data, as far as known in the partition with quorum, and not in `not`.
-    pub(crate) fn asked(&self, not: &[&NodeName]) -> Option<(NodeKey, NodeName)> {
+    /// The best node for commands: with current data, as far as known in the partition with quorum, and not in `excluded`.
+    pub(crate) fn command_node(&self, excluded: &[&NodeName]) -> Option<(NodeKey, NodeName)> {
         // Only nodes of the shown partition: others would change another partition. If the ring of a node is unknown, its
         // own quorum state decides.
         let partitions = &self.cluster.state().partitions;
@@ -181,7 +181,7 @@ impl<'a> Situation<'a> {
             let status = view.status()?;
             let name = view.name()?;
             let live = view.feed_freshness(Feed::Pacemaker, self.now) == Freshness::Live;
-            if !live || not.contains(&name) {
+            if !live || excluded.contains(&name) {
                 return None;
             }
             let quorate = matches!(status.dc, Dc::Node { with_quorum: Some(true), .. });
@@ -194,8 +194,8 @@ impl<'a> Situation<'a> {
             if quorum && !within && (ring.is_some() || !quorate) {
                 return None;
             }
-            let well = status.members.iter().any(|member| member.name == *name && member.state().is_up());
-            Some((within, quorate, well, status.dc.name() == Some(name)))
+            let is_up = status.members.iter().any(|member| member.name == *name && member.state().is_up());
+            Some((within, quorate, is_up, status.dc.name() == Some(name)))
         };
         let views = self.cluster.views().iter();
         let ranked = views.filter_map(|(key, view)| Some((rank(view)?, key, view.name()?)));
@@ -248,32 +248,36 @@ impl<'a> Situation<'a> {
     /// role. If the constraints are unknown, the bans in the status.
     pub(super) fn bans(&self, found: &FoundResource<'_>, node: &NodeName) -> Vec<(&'a Text, bool)> {
         let ids: Vec<&ResourceId> = found.primitives().into_iter().map(|primitive| &primitive.id).collect();
-        let is_of = |id: &ResourceId| id == found.root.id() || ids.contains(&id);
+        let applies_to = |id: &ResourceId| id == found.root.id() || ids.contains(&id);
         let promoted = |role: &Text| matches!(role.as_str(), "Promoted" | "Master");
         let Some(locations) = self.locations() else {
             let bans = self.status().into_iter().flat_map(|status| &status.bans);
-            let here = bans.filter(|ban| ban.node == *node && is_of(&ban.resource));
+            let here = bans.filter(|ban| ban.node == *node && applies_to(&ban.resource));
             return here.map(|ban| (&ban.id, ban.promoted_only)).collect();
         };
-        let keeps_off = |rule: &&Location| {
+        let is_ban = |rule: &&Location| {
             rule.score == Some(Score::MinusInfinity)
                 && rule.node.as_ref() == Some(node)
-                && rule.resource.as_ref().is_some_and(is_of)
+                && rule.resource.as_ref().is_some_and(applies_to)
         };
-        locations.iter().filter(keeps_off).map(|rule| (&rule.id, rule.role.as_ref().is_some_and(promoted))).collect()
+        locations.iter().filter(is_ban).map(|rule| (&rule.id, rule.role.as_ref().is_some_and(promoted))).collect()
     }
 
     /// The fail count of a part of a resource on a node, if it reached the threshold.
-    pub(super) fn failed_out(&self, found: &FoundResource<'_>, node: &NodeName) -> Option<(&'a ResourceId, Count)> {
+    pub(super) fn exhausted_fail_count(
+        &self,
+        found: &FoundResource<'_>,
+        node: &NodeName,
+    ) -> Option<(&'a ResourceId, Count)> {
         let ids: Vec<&ResourceId> = found.parts().iter().map(|primitive| &primitive.id).collect();
         let counts = self.status().into_iter().flat_map(|status| &status.fail_counts);
-        let mut out =
+        let mut reached =
             counts.filter(|count| count.node == *node && ids.contains(&&count.resource) && count.is_reached());
-        out.next().map(|count| (&count.resource, count.count))
+        reached.next().map(|count| (&count.resource, count.count))
     }
 
     /// The promoted role as the cluster's version spells it: `Promoted` since 2.1, before that `Master`.
-    pub(super) fn promoted_word(&self) -> &'static str {
+    pub(super) fn promoted_name(&self) -> &'static str {
         let version = self.status().and_then(|status| status.version.as_ref());
         let old = version.is_some_and(|version| {
             let mut parts = version.split(['.', '-']).map(|part| part.parse::<u32>().unwrap_or(u32::MAX));
@@ -302,7 +306,7 @@ impl<'a> Situation<'a> {
 
     /// The current facts with these keys.
     pub(super) fn facts(&self, keys: &[FactKey]) -> BTreeMap<FactKey, Option<Fact>> {
-        let held = self.cluster.held();
+        let held = self.cluster.current_facts();
         keys.iter().map(|key| (key.clone(), held.get(key).map(|reported| reported.fact.clone()))).collect()
     }
 
@@ -324,14 +328,15 @@ impl<'a> Situation<'a> {
     pub(super) fn disk_keys(&self) -> Vec<FactKey> {
         let of_drbd =
             |key: &&FactKey| matches!(key, FactKey::Disk(..) | FactKey::DrbdRole(..) | FactKey::Connection(..));
-        self.cluster.held().keys().filter(of_drbd).cloned().collect()
+        self.cluster.current_facts().keys().filter(of_drbd).cloned().collect()
     }
 
     /// The primitive that manages a DRBD resource. If the assignment is unknown, any DRBD primitive.
     pub(super) fn manager_of(&self, name: &DrbdName) -> Option<&'a ResourceId> {
         let managers = self.primitives().filter(|primitive| is_drbd(primitive));
-        let whose = |primitive: &&Primitive| self.replica_of(primitive).is_none_or(|replica| replica.name == *name);
-        managers.filter(whose).map(|primitive| &primitive.id).next()
+        let manages_it =
+            |primitive: &&Primitive| self.replica_of(primitive).is_none_or(|replica| replica.name == *name);
+        managers.filter(manages_it).map(|primitive| &primitive.id).next()
     }
 
     /// All primitives, each instance once.
@@ -371,41 +376,41 @@ impl<'a> Situation<'a> {
 
     /// The DRBD resources that depend on a node, why, and the next step: it has the last UpToDate copy, the source of a resync,
     /// or in a split brain the copy in use.
-    pub(super) fn hangs_on(&self, node: &NodeName) -> Vec<(&'a DrbdName, String, &'static str)> {
-        let mut hanging = Vec::new();
+    pub(super) fn dependent_replicas(&self, node: &NodeName) -> Vec<(&'a DrbdName, String, &'static str)> {
+        let mut dependent = Vec::new();
         for replica in &self.cluster.state().replicas {
             if replica.is_primary(node) && replica.split().is_some() {
                 let why = "split brain, and this copy is in use".to_owned();
-                hanging.push((&replica.name, why, "resolve the split brain first"));
+                dependent.push((&replica.name, why, "resolve the split brain first"));
             }
             for volume in &replica.volumes {
                 let here = volume.copy(node).is_some_and(VolumeCopy::is_good);
                 let others = replica.without(volume, core::slice::from_ref(node));
                 if let Some(resync) = volume.resyncs().find(|resync| resync.source == *node) {
-                    let why = format!("source of a resync{}", done(resync));
-                    hanging.push((&replica.name, why, "wait for the resync"));
+                    let why = format!("source of a resync{}", progress_suffix(resync));
+                    dependent.push((&replica.name, why, "wait for the resync"));
                 } else if here && others.current.is_empty() {
                     let (why, fix) = if others.maybe_old.is_empty() {
                         ("only UpToDate copy", "wait until another copy is UpToDate")
                     } else {
                         ("the other copies are not connected and may be outdated", "connect them first")
                     };
-                    if hanging.last().is_none_or(|(name, ..)| *name != &replica.name) {
-                        hanging.push((&replica.name, why.to_owned(), fix));
+                    if dependent.last().is_none_or(|(name, ..)| *name != &replica.name) {
+                        dependent.push((&replica.name, why.to_owned(), fix));
                     }
                 }
             }
         }
-        hanging
+        dependent
     }
 
     /// The DRBD resources with a resync to a node, with the progress.
-    pub(super) fn fetches(&self, node: &NodeName) -> Vec<(&'a DrbdName, String)> {
-        let of = |replica: &'a ReplicaSet| {
+    pub(super) fn incoming_resyncs(&self, node: &NodeName) -> Vec<(&'a DrbdName, String)> {
+        let incoming = |replica: &'a ReplicaSet| {
             let resync = replica.resyncs().find(|sync| sync.target == *node)?;
-            Some((&replica.name, done(resync)))
+            Some((&replica.name, progress_suffix(resync)))
         };
-        self.cluster.state().replicas.iter().filter_map(of).collect()
+        self.cluster.state().replicas.iter().filter_map(incoming).collect()
     }
 
     /// The placements of all primitives.
@@ -446,6 +451,6 @@ pub(super) fn is_drbd(primitive: &Primitive) -> bool {
 }
 
 /// The progress of a resync: ` (38 %)`; empty if unknown.
-pub(super) fn done(resync: &Resync) -> String {
+pub(super) fn progress_suffix(resync: &Resync) -> String {
     resync.done.map_or_else(String::new, |done| format!(" ({} %)", done / 100))
 }

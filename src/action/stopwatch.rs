@@ -45,9 +45,9 @@ impl ServiceOutage {
     }
 
     /// Notes another stop. If it follows at once, the service had not really started.
-    fn again(&mut self, from: TimeRange, lost: BTreeSet<NodeName>) {
+    fn stop_again(&mut self, from: TimeRange, lost: BTreeSet<NodeName>) {
         let Some(back) = self.back else { return };
-        if from.latest.since(back.latest) <= FLICKER {
+        if from.latest.since(back.latest) <= FLAP_TIME {
             self.back = None;
         } else {
             let from = TimeRange { earliest: from.earliest.max(back.latest), ..from };
@@ -102,11 +102,11 @@ impl OutageTimeline {
         self.down.values().any(|service| service.back.is_none())
     }
 
-    fn mark(&mut self, phase: OutagePhase, of: &str, at: Stamp) {
+    fn mark(&mut self, phase: OutagePhase, subject: &str, at: Stamp) {
         self.last = at;
         // The first successful monitor is always noted.
-        if self.marks.len() < MARKS || phase == OutagePhase::Healthy {
-            self.marks.push(PhaseMark { phase, of: Text::new(of), at });
+        if self.marks.len() < MAX_MARKS || phase == OutagePhase::Healthy {
+            self.marks.push(PhaseMark { phase, of: Text::new(subject), at });
         } else {
             self.more += 1;
         }
@@ -117,7 +117,7 @@ impl OutageTimeline {
     }
 
     /// The time of the last recovery.
-    fn last_back(&self) -> Option<Stamp> {
+    fn last_recovery(&self) -> Option<Stamp> {
         self.down.values().filter_map(|service| Some(service.back?.latest)).max()
     }
 
@@ -141,18 +141,19 @@ impl OutageTimeline {
     }
 
     /// Corrects the possible runtime on a lost node: while it reports, it may run the service, but not after it is fenced.
-    fn follow(&mut self, situation: Situation<'_>) {
+    fn track_lost_nodes(&mut self, situation: Situation<'_>) {
         for service in self.down.values_mut().filter(|service| service.back.is_none()) {
             let report = service.lost.iter().filter_map(|node| evidence::last_report(situation, node)).max();
             // A report after a longer gap comes from a rebooted node.
-            let goes_on = |report: &Stamp| report.since(service.from.latest) < Freshness::LATE;
-            service.from.latest = report.filter(goes_on).map_or(service.from.latest, |at| at.max(service.from.latest));
+            let is_continuous = |report: &Stamp| report.since(service.from.latest) < Freshness::LATE;
+            service.from.latest =
+                report.filter(is_continuous).map_or(service.from.latest, |at| at.max(service.from.latest));
             let since = service.from.earliest;
             let fenced = |node: &NodeName| {
-                let is_it = |mark: &&PhaseMark| {
+                let is_fencing = |mark: &&PhaseMark| {
                     mark.phase == OutagePhase::Fenced && mark.of == node.as_str() && mark.at >= since
                 };
-                self.marks.iter().find(is_it).map(|mark| mark.at)
+                self.marks.iter().find(is_fencing).map(|mark| mark.at)
             };
             let all: Option<Vec<Stamp>> = service.lost.iter().map(fenced).collect();
             if let Some(last) = all.and_then(|all| all.into_iter().max()) {
@@ -170,8 +171,8 @@ impl OutageTimeline {
         let back = !self.down.is_empty() && !self.is_down();
         let first = back && !self.has(OutagePhase::Healthy) && self.down.keys().all(monitored);
         if first {
-            let of = self.down.keys().next_back().map_or("all", ResourceId::as_str).to_owned();
-            self.mark(OutagePhase::Healthy, &of, at);
+            let subject = self.down.keys().next_back().map_or("all", ResourceId::as_str).to_owned();
+            self.mark(OutagePhase::Healthy, &subject, at);
         }
         first
     }
@@ -183,27 +184,27 @@ impl OutageTimeline {
 }
 
 /// The number of outages to keep.
-const KEPT: usize = 50;
+const MAX_OUTAGES: usize = 50;
 
 /// The number of events to keep per outage.
-const MARKS: usize = 200;
+const MAX_MARKS: usize = 200;
 
 /// The time without events after which an outage ends although a service is still down. It is longer than any wait of an
 /// action. Later events belong to another outage.
-const LONG: Duration = Duration::from_mins(31);
+const MAX_QUIET_TIME: Duration = Duration::from_mins(31);
 
 /// The maximum runtime between two stops that count as one: nodes report one after the other, and a report may be older
 /// than the previous one of another node.
-const FLICKER: Duration = Duration::from_secs(1);
+const FLAP_TIME: Duration = Duration::from_secs(1);
 
 /// How long an outage stays open for the first successful monitor after the last recovery.
-const PATIENCE: Duration = Duration::from_mins(2);
+const MONITOR_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// The maximum delay of the status from a node that has just taken over from a lost one.
-const BUSY: Duration = Duration::from_millis(900);
+const TAKEOVER_DELAY: Duration = Duration::from_millis(900);
 
 /// The maximum delay between the first report after a gap and a changed status.
-const CATCHING_UP: Duration = Duration::from_secs(10);
+const CATCH_UP_DELAY: Duration = Duration::from_secs(10);
 
 /// The stopwatch.
 #[derive(Debug, Clone, Default)]
@@ -216,9 +217,9 @@ pub struct Stopwatch {
     /// A gap without reports: the last report before it, and the first after it. Kept until the next status.
     gap: Option<(Stamp, Stamp)>,
     running: Option<OutageTimeline>,
-    over: Vec<OutageTimeline>,
+    finished: Vec<OutageTimeline>,
     /// Outages that ended or changed, for the next call of [`Self::take_news`].
-    news: Vec<OutageTimeline>,
+    updates: Vec<OutageTimeline>,
 }
 
 impl Stopwatch {
@@ -229,26 +230,26 @@ impl Stopwatch {
 
     /// The finished outages, oldest first.
     pub fn over(&self) -> &[OutageTimeline] {
-        &self.over
+        &self.finished
     }
 
     /// The current outage, else the last one.
     pub fn latest(&self) -> Option<&OutageTimeline> {
-        self.running.as_ref().or_else(|| self.over.last())
+        self.running.as_ref().or_else(|| self.finished.last())
     }
 
     /// The outage of the action that started at this time.
     pub fn of_action(&self, began: Stamp) -> Option<&OutageTimeline> {
-        let mut all = self.running.iter().chain(self.over.iter().rev());
+        let mut all = self.running.iter().chain(self.finished.iter().rev());
         all.find(|outage| outage.by_action && outage.began >= began)
     }
 
     /// The longest downtime of a service since a time at which all ran; `None`: none was down.
     pub fn down_since(&self, since: Stamp, now: Stamp) -> Option<Downtime> {
         // An outage can be older: that of a lost node without services stays open for a while.
-        let all = self.over.iter().chain(&self.running);
-        let outages = all.flat_map(|outage| outage.down.values().map(|service| (outage.began, service)));
-        let spans = outages.filter_map(|(began, service)| {
+        let all = self.finished.iter().chain(&self.running);
+        let services = all.flat_map(|outage| outage.down.values().map(|service| (outage.began, service)));
+        let spans = services.filter_map(|(began, service)| {
             let back = service.back.unwrap_or(TimeRange::at(now));
             let span = if began >= since { service.span(now) } else { Downtime::of(service.from, back) };
             (back.latest > since).then_some(span)
@@ -297,16 +298,16 @@ impl Stopwatch {
 
     /// The outages that ended since the last call. One is repeated if its first successful monitor came later.
     pub fn take_news(&mut self) -> Vec<OutageTimeline> {
-        core::mem::take(&mut self.news)
+        core::mem::take(&mut self.updates)
     }
 
     fn end(&mut self, mut outage: OutageTimeline, at: Stamp) {
         outage.ended.get_or_insert(at);
-        self.news.push(outage.clone());
-        if self.over.len() >= KEPT {
-            self.over.remove(0);
+        self.updates.push(outage.clone());
+        if self.finished.len() >= MAX_OUTAGES {
+            self.finished.remove(0);
         }
-        self.over.push(outage);
+        self.finished.push(outage);
     }
 
     /// Observes the cluster.
@@ -322,29 +323,29 @@ impl Stopwatch {
         self.observed_at = at;
         let Some(before) = self.before.replace(snapshot.clone()) else { return };
         // The first status after a gap shows what happened during the gap.
-        let known = self.gap.take_if(|(known, _)| at > *known).map(|(known, _)| known);
-        self.note(&before, &snapshot, at, known, situation);
-        for outage in self.over.iter_mut().filter(|outage| outage.is_down()) {
+        let gap_start = self.gap.take_if(|(gap_start, _)| at > *gap_start).map(|(gap_start, _)| gap_start);
+        self.note(&before, &snapshot, at, gap_start, situation);
+        for outage in self.finished.iter_mut().filter(|outage| outage.is_down()) {
             if outage.close(&snapshot, at) {
-                self.news.push(outage.clone());
+                self.updates.push(outage.clone());
             }
         }
-        if let Some(last) = self.over.last_mut().filter(|_| self.running.is_none())
-            && last.ended.is_some_and(|ended| now.since(ended) < PATIENCE)
+        if let Some(last) = self.finished.last_mut().filter(|_| self.running.is_none())
+            && last.ended.is_some_and(|ended| now.since(ended) < MONITOR_TIMEOUT)
             && last.note_health(&snapshot, at)
         {
-            self.news.push(last.clone());
+            self.updates.push(last.clone());
         }
         let Some(outage) = &mut self.running else { return };
-        outage.follow(situation);
-        let quiet = now.since(outage.last) >= PATIENCE;
-        let given_up = outage.is_down() && now.since(outage.last) >= LONG;
+        outage.track_lost_nodes(situation);
+        let quiet = now.since(outage.last) >= MONITOR_TIMEOUT;
+        let given_up = outage.is_down() && now.since(outage.last) >= MAX_QUIET_TIME;
         if quiet && !outage.by_action {
             outage.drop_unwanted(&snapshot);
         }
         let healthy = outage.has(OutagePhase::Healthy);
-        let back = outage.last_back();
-        let waited = back.is_some_and(|back| now.since(back) >= PATIENCE);
+        let back = outage.last_recovery();
+        let waited = back.is_some_and(|back| now.since(back) >= MONITOR_TIMEOUT);
         let over = !outage.is_down() && !outage.down.is_empty() && (healthy || waited);
         let nothing = quiet && !outage.by_action && outage.down.is_empty();
         // A node was lost without any service: no outage.
@@ -371,17 +372,17 @@ impl Stopwatch {
         if let (None, Some(since)) = (self.gap, collected) {
             self.gap = Some((since.before(Duration::from_micros(1)), report));
         }
-        self.gap = self.gap.filter(|(_, again)| report.since(*again) <= CATCHING_UP);
+        self.gap = self.gap.filter(|(_, again)| report.since(*again) <= CATCH_UP_DELAY);
     }
 
     /// Reopens an outage that ended too early.
-    fn reopen(&mut self, gone: &[DownService<'_>], at: Stamp) {
-        let flickers = |outage: &mut OutageTimeline| {
-            let just = outage.ended.is_some_and(|ended| at.since(ended) <= FLICKER);
-            just && gone.iter().any(|gone| outage.down.contains_key(gone.id))
+    fn reopen(&mut self, stopped: &[DownService<'_>], at: Stamp) {
+        let is_flap = |outage: &mut OutageTimeline| {
+            let just = outage.ended.is_some_and(|ended| at.since(ended) <= FLAP_TIME);
+            just && stopped.iter().any(|stopped| outage.down.contains_key(stopped.id))
         };
         if self.running.is_none()
-            && let Some(mut outage) = self.over.pop_if(flickers)
+            && let Some(mut outage) = self.finished.pop_if(is_flap)
         {
             outage.ended = None;
             outage.marks.retain(|mark| mark.phase != OutagePhase::Healthy);
@@ -389,51 +390,55 @@ impl Stopwatch {
         }
     }
 
-    /// Notes the events between two observations. `known`: the start of a gap without data; `None`: no gap.
+    /// Notes the events between two observations. `gap_start`: the start of a gap without data; `None`: no gap.
     fn note(
         &mut self,
         before: &ServiceSnapshot,
         snapshot: &ServiceSnapshot,
         at: Stamp,
-        known: Option<Stamp>,
+        gap_start: Option<Stamp>,
         situation: Situation<'_>,
     ) {
         let marks = snapshot.marks_since(before);
-        let gone: Vec<DownService<'_>> = before
+        let stopped: Vec<DownService<'_>> = before
             .serving
             .iter()
             .filter(|(_, on)| !on.is_empty())
-            .filter_map(|(id, on)| snapshot.gone((id, on), before, (known, at), situation))
+            .filter_map(|(id, on)| snapshot.downtime_since((id, on), before, (gap_start, at), situation))
             .collect();
         let is_lost = marks.iter().any(|(phase, _)| matches!(phase, OutagePhase::Lost));
-        let begins = !gone.is_empty() || is_lost;
+        let begins = !stopped.is_empty() || is_lost;
         // The earlier loss of a node without services must not give this one its title and its start.
         self.running.take_if(|outage| is_lost && !outage.by_action && outage.down.is_empty());
-        self.reopen(&gone, at);
+        self.reopen(&stopped, at);
         if self.running.is_none() && begins {
-            let first = marks.first().map(|(phase, of)| format!("{of} {}", phase.word()));
-            let title = first.or_else(|| gone.first().map(|gone| format!("{} down", gone.id))).unwrap_or_default();
+            let first = marks.first().map(|(phase, subject)| format!("{subject} {}", phase.word()));
+            let title =
+                first.or_else(|| stopped.first().map(|stopped| format!("{} down", stopped.id))).unwrap_or_default();
             // The service was down before the status showed it.
-            let began = gone.iter().map(|gone| gone.from.latest).min().map_or(at, |from| from.min(at));
+            let began = stopped.iter().map(|stopped| stopped.from.latest).min().map_or(at, |from| from.min(at));
             self.running = Some(OutageTimeline::new(Text::from(title), false, began));
         }
         let Some(outage) = &mut self.running else { return };
-        let back: Vec<ResourceId> = snapshot.back_since(before).cloned().collect();
-        for (phase, of) in marks {
-            outage.mark(phase, &of, at);
+        let back: Vec<ResourceId> = snapshot.started_since(before).cloned().collect();
+        for (phase, subject) in marks {
+            outage.mark(phase, &subject, at);
         }
-        for DownService { id, from, back, lost } in gone {
+        for DownService { id, from, back, lost } in stopped {
             let service = outage.down.entry(id.clone()).or_insert_with(|| ServiceOutage::since(from, lost.clone()));
-            service.again(from, lost);
+            service.stop_again(from, lost);
             service.back = service.back.or(back);
         }
         let is_busy = outage.has(OutagePhase::Lost);
         // A move between two observations: the downtime is below the resolution.
         for id in back {
             if let Some(service) = outage.down.get_mut(&id) {
-                let (by, late) =
-                    if is_busy { (evidence::started_by(situation, &id, at), BUSY) } else { (at, Duration::ZERO) };
-                service.back.get_or_insert(TimeRange::between(known.unwrap_or_else(|| by.before(late)), by));
+                let (by, late) = if is_busy {
+                    (evidence::started_by(situation, &id, at), TAKEOVER_DELAY)
+                } else {
+                    (at, Duration::ZERO)
+                };
+                service.back.get_or_insert(TimeRange::between(gap_start.unwrap_or_else(|| by.before(late)), by));
             }
         }
         outage.note_health(snapshot, at);

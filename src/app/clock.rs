@@ -5,30 +5,30 @@ use core::time::Duration;
 use crate::wire::{Stamp, civil};
 
 /// The largest offset from UTC, in seconds; larger ones are cut to it.
-const FARTHEST: i32 = 24 * 3600;
+const MAX_OFFSET_S: i32 = 24 * 3600;
 
 /// Seconds since 1970 in local time.
-fn wall(at: Stamp, utc_offset_s: i32) -> u64 {
-    at.secs().saturating_add_signed(i64::from(utc_offset_s.clamp(-FARTHEST, FARTHEST)))
+fn local_secs(at: Stamp, utc_offset_s: i32) -> u64 {
+    at.secs().saturating_add_signed(i64::from(utc_offset_s.clamp(-MAX_OFFSET_S, MAX_OFFSET_S)))
 }
 
 /// The time of day, `hh:mm:ss`, where local time is `utc_offset_s` seconds ahead of UTC.
 pub fn time(at: Stamp, utc_offset_s: i32) -> String {
-    let second = wall(at, utc_offset_s) % 86_400;
+    let second = local_secs(at, utc_offset_s) % 86_400;
     format!("{:02}:{:02}:{:02}", second / 3600, second / 60 % 60, second % 60)
 }
 
 /// The day, `yyyy-mm-dd`, where local time is `utc_offset_s` seconds ahead of UTC.
 pub fn date(at: Stamp, utc_offset_s: i32) -> String {
-    let (year, month, day) = civil(wall(at, utc_offset_s) / 86_400);
+    let (year, month, day) = civil(local_secs(at, utc_offset_s) / 86_400);
     format!("{year:04}-{month:02}-{day:02}")
 }
 
 /// The time of an event, as shown at `now`: `hh:mm:ss`, of another day `mm-dd hh:mm`, after 300 days `yyyy-mm-dd`.
 pub fn moment(at: Stamp, now: Stamp, utc_offset_s: i32) -> String {
     const OLD: Duration = Duration::from_hours(300 * 24);
-    let second = wall(at, utc_offset_s);
-    if second / 86_400 == wall(now, utc_offset_s) / 86_400 {
+    let second = local_secs(at, utc_offset_s);
+    if second / 86_400 == local_secs(now, utc_offset_s) / 86_400 {
         return time(at, utc_offset_s);
     }
     if now.since(at) >= OLD {
@@ -40,7 +40,7 @@ pub fn moment(at: Stamp, now: Stamp, utc_offset_s: i32) -> String {
 
 /// The time zone: `UTC`, or the offset from it (`+02:00`).
 pub fn zone(utc_offset_s: i32) -> String {
-    let offset = utc_offset_s.clamp(-FARTHEST, FARTHEST);
+    let offset = utc_offset_s.clamp(-MAX_OFFSET_S, MAX_OFFSET_S);
     if offset == 0 {
         return "UTC".to_owned();
     }

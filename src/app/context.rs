@@ -16,7 +16,7 @@ pub(super) struct AppContext {
     /// The time of the last event.
     pub(super) now: Stamp,
     /// When the session began.
-    pub(super) began: Stamp,
+    pub(super) started_at: Stamp,
     pub(super) screen: Screen,
     pub(super) runs: Runs,
     /// What the runtime has to do, in order.
@@ -62,14 +62,14 @@ impl AppContext {
     /// Whether a key comes too soon after a change of the screen: it may be aimed at the previous content. Shows a notice
     /// then.
     pub(super) fn is_too_soon(&mut self, target: KeyTarget) -> bool {
-        let soon = !self.screen.is_stable(target, self.now);
-        if soon {
+        let too_soon = !self.screen.is_stable(target, self.now);
+        if too_soon {
             self.notify(match target {
                 KeyTarget::Row => "the selected row just changed: check it, then press again",
                 KeyTarget::Box => "this box just appeared: read it, then press again",
                 KeyTarget::Action => "this page just changed, nothing was run: check it, then press again",
             });
         }
-        soon
+        too_soon
     }
 }

@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Effect;
 use super::context::AppContext;
 use crate::model::{
-    ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, Observation, Observed, Text, View, strangers,
+    ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, Observation, Observed, Text, View, cluster_mismatch,
 };
 use crate::observe::{Decoded, FeedDecoder, RawOutput};
 use crate::wire::{Exit, NodeKey};
 
 /// From this many resource instances on, one node per partition sends documents and the others send headers.
-const LARGE: usize = 100;
+const LARGE_CLUSTER: usize = 100;
 
 /// The feeds of all nodes.
 #[derive(Debug, Default)]
@@ -20,7 +20,7 @@ pub(super) struct Feeds {
     /// The last output of each tool, by node and tool.
     pub(super) raw: BTreeMap<(NodeKey, &'static str), RawOutput>,
     /// The nodes that send headers only (`true`) or documents.
-    paces: BTreeMap<NodeKey, bool>,
+    headers_only: BTreeMap<NodeKey, bool>,
     /// The nodes in the order given by the user: the first one selects the cluster.
     pub(super) named: Vec<NodeKey>,
     /// Nodes of other clusters: their data is ignored.
@@ -31,7 +31,7 @@ pub(super) struct Feeds {
 
 impl Feeds {
     /// The feeds of these nodes, in the order given by the user.
-    pub(super) fn of(nodes: &[NodeKey]) -> Self {
+    pub(super) fn new(nodes: &[NodeKey]) -> Self {
         Self { named: nodes.to_vec(), ..Self::default() }
     }
 
@@ -39,7 +39,7 @@ impl Feeds {
     pub(super) fn tick(&mut self, context: &mut AppContext) {
         let keys: Vec<NodeKey> = context.cluster.views().keys().cloned().collect();
         for key in keys {
-            self.check_belonging(&key, context);
+            self.dismiss_foreign_nodes(&key, context);
         }
         self.stale = true;
     }
@@ -55,8 +55,8 @@ impl Feeds {
         let Some(decoder) = FeedDecoder::new(node.clone(), feed, nonce) else { return };
         if feed == Feed::Pacemaker {
             // A new feed always begins with documents.
-            self.paces.remove(&node);
-            context.cluster.pace(&node, false);
+            self.headers_only.remove(&node);
+            context.cluster.set_headers_only(&node, false);
         }
         self.decoders.insert((node, feed), decoder);
     }
@@ -65,30 +65,30 @@ impl Feeds {
     pub(super) fn bytes(&mut self, feed: &(NodeKey, Feed), bytes: &[u8], context: &mut AppContext) {
         let mut decoded = Vec::new();
         if let Some(decoder) = self.decoders.get_mut(feed) {
-            decoder.push(bytes, context.now, |one| decoded.push(one));
+            decoder.push(bytes, context.now, |item| decoded.push(item));
         }
-        self.hear(decoded, context);
+        self.apply(decoded, context);
     }
 
     /// Handles the end of a feed.
     pub(super) fn end(&mut self, node: NodeKey, feed: Feed, exit: &Exit, context: &mut AppContext) {
         let mut decoded = Vec::new();
         if let Some(mut decoder) = self.decoders.remove(&(node.clone(), feed)) {
-            decoder.finish(context.now, |one| decoded.push(one));
+            decoder.finish(context.now, |item| decoded.push(item));
         }
-        self.hear(decoded, context);
+        self.apply(decoded, context);
         self.observe(node, Observed::Ended(feed, Text::from(exit.to_string())), context);
     }
 
-    fn hear(&mut self, decoded: Vec<Decoded>, context: &mut AppContext) {
-        for one in decoded {
-            match one {
+    fn apply(&mut self, decoded: Vec<Decoded>, context: &mut AppContext) {
+        for item in decoded {
+            match item {
                 Decoded::Observed(observation) => {
                     context.cluster.apply(&observation);
                     // A heartbeat changes ages only: the next tick shows them.
                     self.stale |= !matches!(observation.seen, Observed::Beat(_));
                     if let Observed::Pacemaker(_) | Observed::Options(_) | Observed::Quorum(_) = observation.seen {
-                        self.check_belonging(&observation.node, context);
+                        self.dismiss_foreign_nodes(&observation.node, context);
                         if self.dismissed.contains(&observation.node) {
                             return;
                         }
@@ -102,22 +102,22 @@ impl Feeds {
     }
 
     /// Dismisses nodes of other clusters: of two nodes that do not belong together, the one named first stays.
-    fn check_belonging(&mut self, node: &NodeKey, context: &mut AppContext) {
+    fn dismiss_foreign_nodes(&mut self, node: &NodeKey, context: &mut AppContext) {
         let rank = |key: &NodeKey| self.named.iter().position(|named| named == key).unwrap_or(usize::MAX);
-        let listened = |(key, _): &(&NodeKey, &View)| !self.dismissed.contains(*key);
+        let is_monitored = |(key, _): &(&NodeKey, &View)| !self.dismissed.contains(*key);
         let views = context.cluster.views();
-        let Some(own) = views.get_key_value(node).filter(listened) else { return };
-        let mut left = Vec::new();
-        for other in views.iter().filter(listened).filter(|(key, _)| *key != node) {
+        let Some(own) = views.get_key_value(node).filter(is_monitored) else { return };
+        let mut foreign = Vec::new();
+        for other in views.iter().filter(is_monitored).filter(|(key, _)| *key != node) {
             let first = (rank(other.0), other.0) < (rank(node), node);
-            let ((first, before), (late, after)) = if first { (other, own) } else { (own, other) };
-            if let (Some(why), Some(name)) = (strangers(after, before, context.now), before.name()) {
-                left.push((rank(first), late.clone(), why, name.clone()));
+            let ((first, before), (later_key, after)) = if first { (other, own) } else { (own, other) };
+            if let (Some(why), Some(name)) = (cluster_mismatch(after, before, context.now), before.name()) {
+                foreign.push((rank(first), later_key.clone(), why, name.clone()));
             }
         }
         // Each node can be dismissed only once.
-        left.sort_by_key(|(rank, ..)| *rank);
-        for (_, key, cause, stranger) in left {
+        foreign.sort_by_key(|(rank, ..)| *rank);
+        for (_, key, cause, kept_node) in foreign {
             if self.dismissed.contains(node) || !self.dismissed.insert(key.clone()) {
                 break;
             }
@@ -126,24 +126,24 @@ impl Feeds {
                 cause,
                 hint: Text::new("name the nodes of one cluster only, or define each cluster in the clusters file"),
             };
-            context.cluster.leave(&key, Contact::Refused(error), context.now);
-            self.decoders.retain(|(of, _), _| *of != key);
-            self.raw.retain(|(of, _), _| *of != key);
+            context.cluster.clear_node(&key, Contact::Refused(error), context.now);
+            self.decoders.retain(|(owner, _), _| *owner != key);
+            self.raw.retain(|(owner, _), _| *owner != key);
             self.stale = true;
-            context.effects.push(Effect::Dismiss(key, stranger));
+            context.effects.push(Effect::Dismiss(key, kept_node));
         }
     }
 
     /// In a large cluster, one node per partition sends documents, the others send headers. Without any status, all send
     /// documents.
-    pub(super) fn pace(&mut self, context: &mut AppContext) {
+    pub(super) fn throttle(&mut self, context: &mut AppContext) {
         let state = context.cluster.state();
         let mut instances = 0_usize;
         for item in state.status.iter().flat_map(|status| &status.resources) {
             item.each_primitive(&mut |_| instances += 1);
         }
-        let large = instances >= LARGE;
-        if !large && self.paces.values().all(|headers| !headers) {
+        let large = instances >= LARGE_CLUSTER;
+        if !large && self.headers_only.values().all(|headers| !headers) {
             return;
         }
         let has_status = |key: &&NodeKey| {
@@ -153,17 +153,17 @@ impl Feeds {
         };
         let mut wanted: BTreeMap<NodeKey, bool> = BTreeMap::new();
         for partition in &state.partitions {
-            let mut able = partition.sources.iter().filter(has_status).peekable();
-            let first = able.peek().copied();
+            let mut candidates = partition.sources.iter().filter(has_status).peekable();
+            let first = candidates.peek().copied();
             // The current sender stays, so that the role does not switch between nodes.
-            let sender = able.find(|key| self.paces.get(*key) == Some(&false)).or(first);
+            let sender = candidates.find(|key| self.headers_only.get(*key) == Some(&false)).or(first);
             for key in &partition.sources {
                 wanted.insert(key.clone(), large && sender.is_some_and(|sender| sender != key));
             }
         }
         for (node, headers_only) in wanted {
-            if self.paces.insert(node.clone(), headers_only) != Some(headers_only) {
-                context.cluster.pace(&node, headers_only);
+            if self.headers_only.insert(node.clone(), headers_only) != Some(headers_only) {
+                context.cluster.set_headers_only(&node, headers_only);
                 self.stale = true;
                 context.effects.push(Effect::Pace { node, headers_only });
             }

@@ -26,11 +26,12 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
             format!("{name} {} {} {contact}", row.state.word(), if row.is_dc { "DC" } else { "" })
         }
         Subject::Resource(path) => match path.find(&state.status.as_deref()?.resources)?.1 {
-            Branch::Member(one) | Branch::Item(Item::Primitive(one)) => {
-                let mut text = format!("{} {} {} {}", one.id, one.agent, one.role, names(&one.on));
-                let disabled = (one.target == Some(Role::Stopped)).then_some("disabled");
-                let maintenance = (one.maintenance == Some(true)).then_some("maintenance");
-                text.extend(one.problems().chain(disabled).chain(maintenance).flat_map(|word| [" ", word]));
+            Branch::Member(primitive) | Branch::Item(Item::Primitive(primitive)) => {
+                let mut text =
+                    format!("{} {} {} {}", primitive.id, primitive.agent, primitive.role, names(&primitive.on));
+                let disabled = (primitive.target == Some(Role::Stopped)).then_some("disabled");
+                let maintenance = (primitive.maintenance == Some(true)).then_some("maintenance");
+                text.extend(primitive.problems().chain(disabled).chain(maintenance).flat_map(|word| [" ", word]));
                 text
             }
             Branch::Item(Item::Group(_)) => format!("{} group", path.id),
@@ -59,8 +60,8 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
             format!("link {number} {a} {b} {}", row.state().map_or("", LinkState::word))
         }
         Subject::Happening(at) => {
-            let one = cluster.log().get(*at)?;
-            format!("{} {} {}", one.source, one.subject, one.words)
+            let primitive = cluster.log().get(*at)?;
+            format!("{} {} {}", primitive.source, primitive.subject, primitive.words)
         }
         Subject::Finding(key) => {
             let finding = cluster.findings().iter().find(|finding| finding.key == *key)?;
@@ -84,9 +85,11 @@ impl<'a> Branch<'a> {
     /// Whether the resource is managed, disabled, in maintenance; `None`: unknown.
     pub(crate) fn flags(self) -> [Option<bool>; 3] {
         match self {
-            Self::Member(one) | Self::Item(Item::Primitive(one)) => {
-                [one.managed, one.target.as_ref().map(|target| *target == Role::Stopped), one.maintenance]
-            }
+            Self::Member(primitive) | Self::Item(Item::Primitive(primitive)) => [
+                primitive.managed,
+                primitive.target.as_ref().map(|target| *target == Role::Stopped),
+                primitive.maintenance,
+            ],
             Self::Item(Item::Group(set)) => [set.managed, set.disabled, set.maintenance],
             Self::Item(Item::Clone(set)) => [set.managed, set.disabled, set.maintenance],
             Self::Item(Item::Bundle(set)) => [set.managed, None, set.maintenance],
@@ -97,8 +100,8 @@ impl<'a> Branch<'a> {
     pub(crate) fn primitives(self) -> Vec<&'a Primitive> {
         let mut found = Vec::new();
         match self {
-            Self::Member(one) => found.push(one),
-            Self::Item(item) => item.each_primitive(&mut |one| found.push(one)),
+            Self::Member(primitive) => found.push(primitive),
+            Self::Item(item) => item.each_primitive(&mut |primitive| found.push(primitive)),
         }
         found
     }

@@ -8,17 +8,17 @@ impl App {
     pub(super) fn press(&mut self, key: Key) {
         self.context.screen.notice = None;
         // A terminal that is too small does not show what a key does: only quitting works there.
-        let blind = self.context.screen.is_too_small();
+        let too_small = self.context.screen.is_too_small();
         match key {
-            Key::Ctrl('c') => return self.leave(),
-            Key::Char('q') if blind => return self.leave(),
+            Key::Ctrl('c') => return self.request_quit(),
+            Key::Char('q') if too_small => return self.request_quit(),
             Key::Char('q') => {}
-            _ => self.actions.stay(),
+            _ => self.actions.cancel_quit(),
         }
-        if blind {
+        if too_small {
             return;
         }
-        let taken = match self.context.screen.overlays.last_mut() {
+        let handled = match self.context.screen.overlays.last_mut() {
             Some(Overlay::Palette { .. }) => return self.press_palette(key),
             Some(Overlay::FilterInput { .. }) => return self.press_filter(key),
             Some(Overlay::Faults) => return self.press_faults(key),
@@ -42,7 +42,7 @@ impl App {
         // Hidden rows are not changed.
         let hidden = !self.context.screen.overlays.is_empty();
         let command = Command::of_key(key).filter(|command| !hidden || !affects_rows(*command));
-        if let (false, Some(command)) = (taken, command) {
+        if let (false, Some(command)) = (handled, command) {
             self.run(command);
         }
     }
@@ -69,7 +69,7 @@ impl App {
             Command::Right => self.fold(true),
             Command::Open => {
                 if let (true, Some(subject)) = (self.context.screen.overlays.is_empty(), self.selected()) {
-                    self.context.screen.lay(Overlay::Details { subject, scroll: 0 });
+                    self.context.screen.open(Overlay::Details { subject, scroll: 0 });
                 }
                 self.queries.poll_clear_preview(true, &mut self.context);
             }
@@ -80,12 +80,12 @@ impl App {
                     screen.overlays.clear();
                 }
                 let line = LineEdit::new(screen.filter_mut());
-                screen.lay(Overlay::FilterInput { line });
+                screen.open(Overlay::FilterInput { line });
             }
             Command::NextMatch => self.match_step(true),
             Command::PreviousMatch => self.match_step(false),
-            Command::Palette => self.type_command(LineEdit::default()),
-            Command::Help => screen.lay(Overlay::Help { scroll: 0 }),
+            Command::Palette => self.open_palette(LineEdit::default()),
+            Command::Help => screen.open(Overlay::Help { scroll: 0 }),
             Command::Mark => self.mark(),
             Command::Pause => {
                 self.context.paused = match self.context.paused.take() {
@@ -94,14 +94,14 @@ impl App {
                 };
             }
             Command::Raw => self.open_raw(),
-            Command::CommandLog => screen.lay(Overlay::CommandLog { scroll: 0 }),
+            Command::CommandLog => screen.open(Overlay::CommandLog { scroll: 0 }),
             Command::Copy => self.copy(),
-            Command::PerNode => screen.lay(Overlay::PerNode { scroll: 0, only_different: false }),
+            Command::PerNode => screen.open(Overlay::PerNode { scroll: 0, only_different: false }),
             Command::Compare => self.compare_copies(),
             Command::Why => self.open_why(),
             Command::Logs => self.open_logs(),
-            Command::Events => screen.lay(Overlay::Events { scroll: 0 }),
-            Command::Faults if matches!(self.source, ClusterKind::Simulated(_)) => screen.lay(Overlay::Faults),
+            Command::Events => screen.open(Overlay::Events { scroll: 0 }),
+            Command::Faults if matches!(self.source, ClusterKind::Simulated(_)) => screen.open(Overlay::Faults),
             Command::Faults => self.context.notify("only `hatui demo` can break things"),
             Command::Failover
             | Command::Promote
@@ -111,10 +111,10 @@ impl App {
             | Command::Cleanup
             | Command::StartStop
             | Command::Unmove
-            | Command::Drbd => self.act(command),
-            Command::Action if self.actions.current().is_some() => screen.lay(Overlay::Action { scroll: 0 }),
+            | Command::Drbd => self.start_action(command),
+            Command::Action if self.actions.current().is_some() => screen.open(Overlay::Action { scroll: 0 }),
             Command::Action => self.context.notify("no action running"),
-            Command::Times => screen.lay(Overlay::Times { scroll: 0 }),
+            Command::Times => screen.open(Overlay::Times { scroll: 0 }),
             Command::Matrix => self.open_matrix(),
             Command::Fencing => self.open_fencing(),
             Command::Reboots => self.open_reboots(),
@@ -128,33 +128,33 @@ impl App {
             Command::Suspend => self.context.effects.push(Effect::Suspend),
             Command::Quit => {
                 if screen.overlays.pop().is_none() {
-                    self.leave();
+                    self.request_quit();
                 }
             }
         }
     }
 
     /// Handles an action key: opens the preview of the only possible action, or a menu.
-    fn act(&mut self, command: Command) {
+    fn start_action(&mut self, command: Command) {
         if self.live().state().status.is_none() {
             return self.context.notify("no cluster status yet");
         }
-        if self.hides_what_is_meant() {
+        if self.hides_target() {
             return self.context.notify("close this page first (Esc)");
         }
         if self.context.paused.take().is_some() {
             return self.context.notify("display resumed: check the current state, then press again");
         }
-        if let Some(what) = self.is_over() {
-            return self.context.notify(format!("{what} no longer exists"));
+        if let Some(missing) = self.missing_subject() {
+            return self.context.notify(format!("{missing} no longer exists"));
         }
         let on_rows = self.context.screen.overlays.is_empty();
         if on_rows && self.context.is_too_soon(KeyTarget::Row) {
             return;
         }
         if command == Command::Drbd
-            && let [one] = self.meant().as_slice()
-            && let Some(replica) = self.replica_of(one).filter(|replica| replica.split().is_some())
+            && let [subject] = self.targets().as_slice()
+            && let Some(replica) = self.replica_of(subject).filter(|replica| replica.split().is_some())
         {
             let name = replica.name.clone();
             return self.open_copies(&name);
@@ -162,18 +162,18 @@ impl App {
         let offers = self.offers(command);
         match offers.as_slice() {
             [] => {
-                let what = command.entry().map_or("", |entry| entry.doc);
-                self.context.notify(format!("not possible here: {what}"));
+                let missing = command.entry().map_or("", |entry| entry.doc);
+                self.context.notify(format!("not possible here: {missing}"));
             }
             // An action on the whole cluster always needs a choice, even if it is the only one.
-            [only] if !only.intent.is_about_the_whole_cluster() => self.begin(&only.intent),
+            [only] if !only.intent.is_about_the_whole_cluster() => self.begin_action(&only.intent),
             _ => {
                 let mut title = command.entry().map_or("", |entry| entry.footer).to_owned();
                 let marks = if on_rows { self.marked().len() } else { 0 };
                 if marks > 0 {
                     title = format!("{title}, {marks} marked");
                 }
-                self.context.screen.lay(Overlay::Choose { title, offers, chosen: 0 });
+                self.context.screen.open(Overlay::Choose { title, offers, chosen: 0 });
             }
         }
     }
@@ -197,7 +197,7 @@ impl App {
                 };
                 if let Some(offer) = at.and_then(|at| offers.get(at)).cloned() {
                     self.context.screen.overlays.pop();
-                    self.begin(&offer.intent);
+                    self.begin_action(&offer.intent);
                 }
             }
         }
@@ -205,7 +205,7 @@ impl App {
 
     /// Handles a key on the page of the action.
     fn press_action(&mut self, key: Key) {
-        if self.asks_for_commands(key) {
+        if self.is_copy_key(key) {
             self.copy();
         } else if !self.actions.press(key, &mut self.context)
             && let Some(command) = Command::of_key(key)
@@ -255,7 +255,7 @@ impl App {
         let has_any = |key: &&NodeKey| self.raw_of(key).next().is_some();
         let shown = selected.into_iter().chain(source).find(has_any).or_else(|| self.raw_nodes().first().copied());
         match shown.cloned() {
-            Some(node) => self.context.screen.lay(Overlay::Raw { node, which: 0, scroll: 0 }),
+            Some(node) => self.context.screen.open(Overlay::Raw { node, which: 0, scroll: 0 }),
             None => self.context.notify("no output yet"),
         }
     }
@@ -274,7 +274,7 @@ impl App {
             Key::BackTab => (next(nodes.len().saturating_sub(1)), *which),
             _ => return false,
         };
-        self.context.screen.lay(Overlay::Raw { node, which, scroll: 0 });
+        self.context.screen.open(Overlay::Raw { node, which, scroll: 0 });
         true
     }
 
@@ -293,8 +293,8 @@ impl App {
     fn press_faults(&mut self, key: Key) {
         match key {
             Key::Char(letter) if self.faults.iter().any(|offer| offer.key == letter) => {
-                let soon = self.context.is_too_soon(KeyTarget::Box);
-                if !soon {
+                let too_soon = self.context.is_too_soon(KeyTarget::Box);
+                if !too_soon {
                     self.context.screen.overlays.pop();
                     self.context.effects.push(Effect::Inject(letter));
                 }
@@ -325,15 +325,15 @@ impl App {
                 if let Some(completion) = offered.get(chosen.unwrap_or(0)) {
                     // The next key begins the next word.
                     let line = LineEdit::new(&format!("{} ", completion.words.trim_end()));
-                    self.type_command(line);
+                    self.open_palette(line);
                 }
             }
             Key::Enter => {
                 let picked = chosen.and_then(|at| offered.get(at)).map(|completion| completion.words.clone());
                 let input = picked.as_deref().unwrap_or(line.text()).trim().to_owned();
                 // An action without its arguments is completed, not run.
-                if picked.is_some() && self.wants_more(&input) {
-                    return self.type_command(LineEdit::new(&format!("{input} ")));
+                if picked.is_some() && self.needs_arguments(&input) {
+                    return self.open_palette(LineEdit::new(&format!("{input} ")));
                 }
                 self.context.screen.overlays.pop();
                 self.run_input(&input);
@@ -341,7 +341,7 @@ impl App {
             key => {
                 line.press(key);
                 let line = line.clone();
-                self.type_command(line);
+                self.open_palette(line);
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use super::clock::{span, time};
 use super::pages::Tone;
-use crate::model::units::whole;
+use crate::model::units::format_seconds;
 use crate::model::{
     ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftoverKind, LinkState, NodeConnection,
     NodeState, ReplicaSet, Replication, Role, Score, Severity, View, VolumeCopy,
@@ -19,7 +19,7 @@ pub(crate) fn yes_no(flag: Option<bool>) -> &'static str {
 }
 
 /// A value, or `unknown`.
-pub(crate) fn known(value: Option<impl ToString>) -> String {
+pub(crate) fn or_unknown(value: Option<impl ToString>) -> String {
     value.map_or_else(|| "unknown".to_owned(), |value| value.to_string())
 }
 
@@ -50,7 +50,7 @@ pub(crate) fn node_tone(state: NodeState) -> Tone {
 }
 
 /// Explains the state of a node.
-pub(crate) fn node_means(state: NodeState) -> &'static str {
+pub(crate) fn explain_node(state: NodeState) -> &'static str {
     match state {
         NodeState::UncleanOnline => "online, but must be fenced before its resources are recovered",
         NodeState::UncleanPending => "joining, but must be fenced before its resources are recovered",
@@ -97,7 +97,7 @@ pub(crate) fn disk_tone(disk: &DiskState) -> Tone {
 }
 
 /// Explains a DRBD disk state.
-pub(crate) fn disk_means(disk: &DiskState) -> &'static str {
+pub(crate) fn explain_disk(disk: &DiskState) -> &'static str {
     match disk {
         DiskState::Diskless => "no local disk: reads and writes go to the peer, if connected",
         DiskState::Attaching => "attaching the local disk",
@@ -109,12 +109,12 @@ pub(crate) fn disk_means(disk: &DiskState) -> &'static str {
         DiskState::DUnknown => "unknown: no connection to this node",
         DiskState::Consistent => "complete; UpToDate or Outdated is decided once connected",
         DiskState::UpToDate => "current data",
-        DiskState::Other(_) => UNKNOWN_WORD,
+        DiskState::Other(_) => UNKNOWN_STATE,
     }
 }
 
 /// The explanation of a DRBD state that hatui does not recognize; the state itself is shown as DRBD writes it.
-const UNKNOWN_WORD: &str = "a DRBD state unknown to hatui";
+const UNKNOWN_STATE: &str = "a DRBD state unknown to hatui";
 
 /// The tone of a DRBD connection state.
 pub(crate) fn connection_tone(state: &ConnectionState) -> Tone {
@@ -126,7 +126,7 @@ pub(crate) fn connection_tone(state: &ConnectionState) -> Tone {
 }
 
 /// Explains a DRBD connection state.
-pub(crate) fn connection_means(state: &ConnectionState) -> &'static str {
+pub(crate) fn explain_connection(state: &ConnectionState) -> &'static str {
     match state {
         ConnectionState::StandAlone => {
             "no automatic reconnect: after a split brain, or disconnected by an administrator"
@@ -140,12 +140,12 @@ pub(crate) fn connection_means(state: &ConnectionState) -> &'static str {
         ConnectionState::TearDown => "the peer is closing the connection",
         ConnectionState::Connecting => "trying to reach the peer",
         ConnectionState::Connected => "writes go to both nodes",
-        ConnectionState::Other(_) => UNKNOWN_WORD,
+        ConnectionState::Other(_) => UNKNOWN_STATE,
     }
 }
 
 /// Explains a DRBD replication state.
-pub(crate) fn replication_means(state: &Replication) -> &'static str {
+pub(crate) fn explain_replication(state: &Replication) -> &'static str {
     match state {
         Replication::Off => "not connected, not replicating",
         Replication::Established => "writes go to both nodes",
@@ -158,15 +158,15 @@ pub(crate) fn replication_means(state: &Replication) -> &'static str {
         Replication::PausedSyncS | Replication::PausedSyncT => "resync paused",
         Replication::Ahead => "network too slow: the peer falls behind, a resync follows",
         Replication::Behind => "behind the peer; a resync follows",
-        Replication::Other(_) => UNKNOWN_WORD,
+        Replication::Other(_) => UNKNOWN_STATE,
     }
 }
 
 /// Describes unequal copies of a DRBD resource, with the duration: `copies differ for 12 min`; `None`: they are equal.
-pub(crate) fn apart(replica: &ReplicaSet, now: Stamp) -> Option<String> {
+pub(crate) fn divergence(replica: &ReplicaSet, now: Stamp) -> Option<String> {
     let since = match replica.equality() {
         Equality::Equal => return None,
-        Equality::Until(at) => format!(" for {}", whole(now.since(at).as_secs())),
+        Equality::Until(at) => format!(" for {}", format_seconds(now.since(at).as_secs())),
         Equality::NotSeen => String::new(),
     };
     let old = |copy: &VolumeCopy| matches!(copy.disk, Some(DiskState::Inconsistent | DiskState::Outdated));
@@ -218,14 +218,14 @@ pub(crate) fn node_connection(
 ) -> (Tone, String, Option<String>) {
     match connection {
         NodeConnection::NotMonitored => {
-            let help = "add it with --node, or in the clusters file";
-            (Tone::Dim, "not monitored".to_owned(), Some(help.to_owned()))
+            let fix = "add it with --node, or in the clusters file";
+            (Tone::Dim, "not monitored".to_owned(), Some(fix.to_owned()))
         }
         NodeConnection::ModelOnly => (Tone::Dim, "remote or guest node: status from the other nodes".to_owned(), None),
         NodeConnection::Connecting(since) => (Tone::Dim, format!("connecting for {}", span(now.since(*since))), None),
         NodeConnection::Connected(fresh, last_update) => {
-            let help = (*fresh == Freshness::Silent).then(|| "check if the node is down or overloaded".to_owned());
-            (freshness_tone(*fresh), age(*fresh, *last_update, now), help)
+            let fix = (*fresh == Freshness::Silent).then(|| "check if the node is down or overloaded".to_owned());
+            (freshness_tone(*fresh), age(*fresh, *last_update, now), fix)
         }
         NodeConnection::Refused(error) => {
             let text = format!("{}: {}", error.kind.word(), error.cause);
@@ -262,7 +262,7 @@ pub(crate) fn left_over(left: LeftoverKind) -> &'static str {
 }
 
 /// Explains a flag of votequorum; `None`: unknown to hatui.
-pub(crate) fn quorum_flag(flag: &str) -> Option<&'static str> {
+pub(crate) fn explain_quorum_flag(flag: &str) -> Option<&'static str> {
     Some(match flag {
         "2Node" => "one of two votes is enough; fencing decides which node survives",
         "Quorate" => "this partition has quorum",

@@ -11,7 +11,7 @@ pub struct LineEdit {
 }
 
 /// The longest text, in characters.
-const LONGEST: usize = 200;
+const MAX_CHARS: usize = 200;
 
 impl LineEdit {
     /// A field with `text`, the cursor at its end.
@@ -35,25 +35,25 @@ impl LineEdit {
         Self { text: "*".repeat(self.text.chars().count()), cursor: self.cursor }
     }
 
-    fn byte(&self, place: usize) -> usize {
-        self.text.char_indices().nth(place).map_or(self.text.len(), |(at, _)| at)
+    fn byte_offset(&self, char_index: usize) -> usize {
+        self.text.char_indices().nth(char_index).map_or(self.text.len(), |(at, _)| at)
     }
 
     /// Handles a key; `false` if the field does not use it.
     pub fn press(&mut self, key: Key) -> bool {
         match key {
-            Key::Char(c) if !c.is_control() && self.text.chars().count() < LONGEST => {
-                let at = self.byte(self.cursor);
+            Key::Char(c) if !c.is_control() && self.text.chars().count() < MAX_CHARS => {
+                let at = self.byte_offset(self.cursor);
                 self.text.insert(at, c);
                 self.cursor += 1;
             }
             Key::Backspace if self.cursor > 0 => {
                 self.cursor -= 1;
-                let at = self.byte(self.cursor);
+                let at = self.byte_offset(self.cursor);
                 self.text.remove(at);
             }
             Key::Delete if self.cursor < self.text.chars().count() => {
-                let at = self.byte(self.cursor);
+                let at = self.byte_offset(self.cursor);
                 self.text.remove(at);
             }
             Key::Left => self.cursor = self.cursor.saturating_sub(1),

@@ -29,10 +29,10 @@ pub use command::{COMMANDS, Command, CommandEntry, HelpGroup};
 pub use event::{CommandLine, Effect, Event, FaultOffer, Hit, Key, Mouse, NodeJob};
 pub use line::LineEdit;
 pub use pages::{Line, Page, Tone, action_to_copy, page};
-pub(crate) use pages::{PageBuilder, PageContext, cut, padded, reporter};
-pub use palette::{Completion, OFFERED, completions};
+pub(crate) use pages::{PageBuilder, PageContext, cut, padded, source_note};
+pub use palette::{Completion, MAX_COMPLETIONS, completions};
 pub use queries::{CopiesQuery, Explanation, LogSubject, Logs, Queries, Query, QueryKind};
-pub use screen::{KeyTarget, NEEDED, Overlay, Screen};
+pub use screen::{KeyTarget, MIN_SIZE, Overlay, Screen};
 pub use subject::{Branch, Pane, ResourcePath, Row, Subject};
 
 pub use crate::model::units;
@@ -78,7 +78,7 @@ impl App {
             cluster,
             paused: None,
             now,
-            began: now,
+            started_at: now,
             screen: Screen { size: (80, 24), ..Screen::default() },
             runs: runs::Runs::default(),
             effects: Vec::new(),
@@ -87,7 +87,7 @@ impl App {
         };
         Self {
             context,
-            feeds: feeds::Feeds::of(nodes),
+            feeds: feeds::Feeds::new(nodes),
             actions: Actions::default(),
             queries: Queries::default(),
             rolling: None,
@@ -186,7 +186,7 @@ impl App {
 
     /// The stored tool outputs of a node, in order.
     pub fn raw_of<'a>(&'a self, node: &'a NodeKey) -> impl Iterator<Item = &'a RawOutput> {
-        self.feeds.raw.iter().filter(move |((of, _), _)| of == node).map(|(_, raw)| raw)
+        self.feeds.raw.iter().filter(move |((owner, _), _)| owner == node).map(|(_, raw)| raw)
     }
 
     /// The nodes with stored tool output, in order.
@@ -230,9 +230,9 @@ impl App {
             Event::FeedBytes { node, feed, bytes } => feeds.bytes(&(node, feed), &bytes, context),
             Event::FeedEnded { node, feed, exit } => feeds.end(node, feed, &exit, context),
             Event::Ran { run, exit, stdout, stderr, nonce } => {
-                self.ran(run, &CommandResult { exit, stdout, stderr, nonce });
+                self.on_run_ended(run, &CommandResult { exit, stdout, stderr, nonce });
             }
-            Event::Past { left, times } => self.actions.remember(left, times),
+            Event::Past { left, times } => self.actions.load_history(left, times),
             Event::Logged(line) => context.log(line),
             Event::Faults(faults) => {
                 // A key may now mean another fault.
@@ -261,11 +261,11 @@ impl App {
     }
 
     /// Handles the end of a command that hatui ran.
-    fn ran(&mut self, run: RunId, ended: &CommandResult) {
-        if self.context.ended(run, ended) {
-            self.actions.ran(run, ended, &mut self.context);
-            self.feeds.stale |= self.queries.copies_ended(run, ended, &mut self.context);
-            if self.queries.ran(run, ended, &mut self.context) {
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult) {
+        if self.context.finish_run(run, ended) {
+            self.actions.on_run_ended(run, ended, &mut self.context);
+            self.feeds.stale |= self.queries.on_copies_ended(run, ended, &mut self.context);
+            if self.queries.on_run_ended(run, ended, &mut self.context) {
                 self.poll_rolling();
             }
         }
@@ -273,19 +273,19 @@ impl App {
 
     /// Rebuilds the cluster state and lets every part react to it.
     fn refresh(&mut self) {
-        let before = self.pointed();
+        let before = self.marked_or_selected();
         self.context.cluster.refresh(self.context.now);
-        let now = self.pointed();
+        let now = self.marked_or_selected();
         // A resource is the same at any place in the tree.
         let same = |(before, now): (&Subject, &Subject)| match (before, now) {
             (Subject::Resource(before), Subject::Resource(now)) => before.id == now.id,
             _ => before == now,
         };
-        let stands = before.len() == now.len() && before.iter().zip(&now).all(same);
-        if !stands && !before.is_empty() {
+        let unchanged = before.len() == now.len() && before.iter().zip(&now).all(same);
+        if !unchanged && !before.is_empty() {
             self.context.screen.turned.insert(KeyTarget::Row, self.context.now);
         }
-        self.feeds.pace(&mut self.context);
+        self.feeds.throttle(&mut self.context);
         self.queries.poll(&mut self.context);
         self.actions.poll(&mut self.context);
         self.poll_rolling();

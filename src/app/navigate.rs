@@ -52,7 +52,7 @@ impl App {
     /// The index of the selected row of a pane; `None`: the pane is empty.
     pub fn selected_row(&self, pane: Pane, rows: &[Row]) -> Option<usize> {
         let wanted = self.screen().selected.get(&pane);
-        (!rows.is_empty()).then(|| wanted.and_then(|wanted| place(rows, wanted)).unwrap_or(0))
+        (!rows.is_empty()).then(|| wanted.and_then(|wanted| index_of(rows, wanted)).unwrap_or(0))
     }
 
     /// The selection of the focused pane.
@@ -75,15 +75,16 @@ impl App {
 
     /// The commands that the footer does not show for the current target; their keys still work.
     pub fn not_advertised(&self) -> Vec<Command> {
-        let meant = self.meant();
+        let targets = self.targets();
         let state = self.cluster().state();
         let critical = |name: &NodeName| {
-            let mut findings = self.cluster().findings().iter().filter(|it| it.severity == Severity::Critical);
+            let mut findings =
+                self.cluster().findings().iter().filter(|candidate| candidate.severity == Severity::Critical);
             findings.any(|finding| finding.key.subject == name.as_str())
         };
         let is_disconnected = |name: &DrbdName| {
             let mut replicas = state.replicas.iter().filter(|replica| replica.name == *name);
-            replicas.any(|replica| replica.ties.iter().any(DrbdConnection::given_up))
+            replicas.any(|replica| replica.ties.iter().any(DrbdConnection::is_standalone))
         };
         // An UNCLEAN node is fenced first, an offline one started, and a StandAlone connection repaired.
         let is_unsafe = |subject: &Subject| match subject {
@@ -97,13 +98,13 @@ impl App {
         let is_split = state.replicas.iter().any(|replica| replica.split().is_some());
         let mut hidden =
             if is_split { vec![Command::Failover, Command::Promote, Command::Standby] } else { vec![Command::Compare] };
-        if !meant.iter().any(|subject| matches!(subject, Subject::Node(name) if critical(name))) {
+        if !targets.iter().any(|subject| matches!(subject, Subject::Node(name) if critical(name))) {
             hidden.push(Command::Fence);
         }
-        if meant.iter().any(is_unsafe) {
+        if targets.iter().any(is_unsafe) {
             hidden.extend([Command::Failover, Command::Promote]);
         }
-        if !matches!(meant.first(), Some(Subject::Resource(_))) {
+        if !matches!(targets.first(), Some(Subject::Resource(_))) {
             hidden.push(Command::Why);
         }
         hidden
@@ -128,7 +129,7 @@ impl App {
 
     /// Scrolls the page on top; `false`: there is none.
     pub(super) fn scroll_overlay(&mut self, delta: isize) -> bool {
-        let last = self.furthest_scroll();
+        let last = self.max_scroll();
         let Some(scroll) = self.context.screen.overlays.last_mut().and_then(Overlay::scroll_mut) else { return false };
         *scroll = (*scroll).min(last).saturating_add_signed(delta).min(last);
         true
@@ -155,8 +156,8 @@ impl App {
         let rows = self.rows(pane);
         let Some(at) = self.selected_row(pane, &rows) else { return };
         let (before, after) = rows.split_at(at + usize::from(forward));
-        let mut round = after.iter().chain(before);
-        let hit = if forward { round.find(|row| self.matches(row)) } else { round.rfind(|row| self.matches(row)) };
+        let mut wrapped = after.iter().chain(before);
+        let hit = if forward { wrapped.find(|row| self.matches(row)) } else { wrapped.rfind(|row| self.matches(row)) };
         self.select(pane, hit);
     }
 
@@ -180,7 +181,7 @@ impl App {
 }
 
 /// The index of a subject; a resource that moved in the tree is found by its id.
-fn place(rows: &[Row], wanted: &Subject) -> Option<usize> {
+fn index_of(rows: &[Row], wanted: &Subject) -> Option<usize> {
     rows.iter().position(|row| row.subject == *wanted).or_else(|| {
         let Subject::Resource(wanted) = wanted else { return None };
         rows.iter().position(|row| matches!(&row.subject, Subject::Resource(path) if path.id == wanted.id))

@@ -10,7 +10,7 @@ use crate::model::{NodeConnection, NodeName, ResourceId};
 use crate::wire::NodeKey;
 
 /// The largest number of completions.
-pub const OFFERED: usize = 50;
+pub const MAX_COMPLETIONS: usize = 50;
 
 /// A completion.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -22,10 +22,10 @@ pub struct Completion {
 }
 
 /// The largest number of suggestions for an unknown command.
-const NAMED: usize = 3;
+const MAX_SUGGESTIONS: usize = 3;
 
 /// Commands of crmsh and pcs that only show something, and `q` of vi.
-const FOREIGN: &[(&str, Command)] = &[
+const ALIASES: &[(&str, Command)] = &[
     ("status", Command::Focus(Pane::Nodes)),
     ("crm status", Command::Focus(Pane::Nodes)),
     ("pcs status", Command::Focus(Pane::Nodes)),
@@ -50,8 +50,8 @@ const FOREIGN: &[(&str, Command)] = &[
 /// The command with this name; `None`: an action, or unknown.
 fn command_of(input: &str) -> Option<Command> {
     let input = input.to_lowercase();
-    let foreign = || FOREIGN.iter().find(|(known, _)| *known == input).map(|(_, command)| *command);
-    Command::of_word(&input).or_else(foreign)
+    let alias = || ALIASES.iter().find(|(known, _)| *known == input).map(|(_, command)| *command);
+    Command::of_word(&input).or_else(alias)
 }
 
 /// The completions on the screen, best first.
@@ -61,19 +61,19 @@ pub fn completions(app: &App) -> Vec<Completion> {
 }
 
 /// All possible completions, before the match with the typed text.
-fn offers(app: &App, typed: &str) -> Vec<Completion> {
+fn candidates(app: &App, typed: &str) -> Vec<Completion> {
     let offer = |text: String, doc: &str| Completion { words: text, doc: doc.to_owned() };
-    let own = COMMANDS.iter().filter(|entry| {
+    let builtin = COMMANDS.iter().filter(|entry| {
         let allowed = entry.group != HelpGroup::Act || !app.is_read_only();
-        (entry.command != Command::Faults || app.is_simulated()) && allowed && !is_step(entry.command)
+        (entry.command != Command::Faults || app.is_simulated()) && allowed && !is_key_only(entry.command)
     });
-    let mut offers: Vec<Completion> = own.map(|entry| offer(entry.word.to_owned(), entry.doc)).collect();
-    let foreign = FOREIGN.iter().filter_map(|(text, command)| Some(offer((*text).to_owned(), command.entry()?.doc)));
-    offers.extend(foreign);
+    let mut offers: Vec<Completion> = builtin.map(|entry| offer(entry.word.to_owned(), entry.doc)).collect();
+    let aliases = ALIASES.iter().filter_map(|(text, command)| Some(offer((*text).to_owned(), command.entry()?.doc)));
+    offers.extend(aliases);
     if !app.is_read_only() {
         offers.extend(action::completions(typed, app.situation()).into_iter().map(|(text, doc)| offer(text, doc)));
     }
-    offers.extend(app.not_watched().map(|name| offer(format!("watch {name}"), &format!("monitor node {name}"))));
+    offers.extend(app.unmonitored().map(|name| offer(format!("watch {name}"), &format!("monitor node {name}"))));
     let (mut shown, mut questions) = (BTreeSet::new(), Vec::new());
     for row in NAMED_PANES.into_iter().flat_map(|pane| app.rows(pane)) {
         let Some((kind, name)) = name_of(&row.subject) else { continue };
@@ -104,7 +104,7 @@ fn name_of(subject: &Subject) -> Option<(&'static str, &str)> {
 }
 
 /// Whether a command is only useful as a key.
-fn is_step(command: Command) -> bool {
+fn is_key_only(command: Command) -> bool {
     use Command::{Back, Left, NextPane, Open, Palette, PreviousPane, Right};
     delta(command, 1).is_some() || matches!(command, Left | Right | Back | NextPane | PreviousPane | Palette | Open)
 }
@@ -129,14 +129,14 @@ fn distance(command: &str, typed: &str) -> Option<usize> {
     let tokens: Vec<&str> = typed.split_whitespace().collect();
     let (verb, rest) = tokens.split_at(command.split(' ').count().min(tokens.len()));
     let verb = verb.join(" ");
-    let differ = strsim::levenshtein(&verb, command);
-    (differ * 2 <= verb.chars().count()).then_some(differ + rest.len())
+    let edits = strsim::levenshtein(&verb, command);
+    (edits * 2 <= verb.chars().count()).then_some(edits + rest.len())
 }
 
 /// The completions that a measure accepts, best first.
 fn ranked(app: &App, typed: &str, measure: fn(&str, &str) -> Option<usize>) -> Vec<(usize, Completion)> {
     let typed = typed.trim_start().to_lowercase();
-    let all = offers(app, &typed).into_iter();
+    let all = candidates(app, &typed).into_iter();
     let mut ranked: Vec<_> =
         all.filter_map(|offer| Some((measure(&offer.words.to_lowercase(), &typed)?, offer))).collect();
     ranked.sort_by_key(|(rank, _)| *rank);
@@ -145,9 +145,10 @@ fn ranked(app: &App, typed: &str, measure: fn(&str, &str) -> Option<usize>) -> V
 
 impl App {
     /// Opens the palette with this text. The completions stay as shown until the text changes.
-    pub(super) fn type_command(&mut self, line: LineEdit) {
-        let offered = ranked(self, line.text(), rank).into_iter().map(|(_, offer)| offer).take(OFFERED).collect();
-        self.context.screen.lay(Overlay::Palette { line, offered, chosen: None });
+    pub(super) fn open_palette(&mut self, line: LineEdit) {
+        let offered =
+            ranked(self, line.text(), rank).into_iter().map(|(_, offer)| offer).take(MAX_COMPLETIONS).collect();
+        self.context.screen.open(Overlay::Palette { line, offered, chosen: None });
     }
 
     /// Runs a typed or chosen command.
@@ -155,12 +156,12 @@ impl App {
         match command_of(input) {
             _ if input.is_empty() => return,
             // As a typed command, quit ends hatui, not only the page below.
-            Some(Command::Quit) => return self.leave(),
+            Some(Command::Quit) => return self.request_quit(),
             Some(command) => return self.run(command),
             None => {}
         }
         match action::parse(input, self.situation()) {
-            Ok(intent) => return self.begin(&intent),
+            Ok(intent) => return self.begin_action(&intent),
             Err(action::SyntaxError::NoAction) => {}
             Err(error) => return self.context.notify(error.to_string()),
         }
@@ -168,7 +169,7 @@ impl App {
             Some(("watch", name)) => return self.watch(name),
             Some(("why", name)) => return self.show_why(&ResourceId::new(name)),
             Some(("logs", name)) => match self.logs_of(name) {
-                Some(of) => return self.show_logs(of),
+                Some(subject) => return self.show_logs(subject),
                 None => return self.context.notify(format!("no such node or resource: {name}")),
             },
             Some(("show", name)) if self.show(name) => return,
@@ -177,26 +178,26 @@ impl App {
         let near = ranked(self, input, distance);
         let best = near.first().map_or(0, |(distance, _)| *distance);
         let near = near.into_iter().filter(|(distance, _)| *distance <= best + 1).map(|(_, offer)| offer.words);
-        let near = near.take(NAMED).collect::<Vec<_>>().join(", ");
+        let near = near.take(MAX_SUGGESTIONS).collect::<Vec<_>>().join(", ");
         let near = if near.is_empty() { near } else { format!("; nearest: {near}") };
         self.context.notify(format!("unknown command `{input}`{near}"));
     }
 
     /// Whether the input is an action without all its arguments.
-    pub(super) fn wants_more(&self, input: &str) -> bool {
+    pub(super) fn needs_arguments(&self, input: &str) -> bool {
         command_of(input).is_none()
             && matches!(action::parse(input, self.situation()), Err(action::SyntaxError::Wrong { .. }))
     }
 
     /// The members that are not monitored.
-    fn not_watched(&self) -> impl Iterator<Item = &NodeName> {
+    fn unmonitored(&self) -> impl Iterator<Item = &NodeName> {
         let rows = self.cluster().state().nodes.iter();
         rows.filter(|row| row.sight == NodeConnection::NotMonitored).map(|row| &row.name)
     }
 
     /// Monitors a member that was not named by the user. The name must work as an ssh destination.
     fn watch(&mut self, name: &str) {
-        if !self.not_watched().any(|known| known.as_str() == name) {
+        if !self.unmonitored().any(|known| known.as_str() == name) {
             return self.context.notify(format!("already monitored, or no such node: {name}"));
         }
         self.context.effects.push(Effect::Watch(NodeKey::new(name)));
@@ -204,12 +205,12 @@ impl App {
 
     /// Shows the details of a node or resource by name.
     fn show(&mut self, name: &str) -> bool {
-        let is = |row: &Row| name_of(&row.subject).is_some_and(|(_, known)| known == name);
-        let found = NAMED_PANES.into_iter().find_map(|pane| Some((pane, self.rows(pane).into_iter().find(is)?)));
+        let has_name = |row: &Row| name_of(&row.subject).is_some_and(|(_, known)| known == name);
+        let found = NAMED_PANES.into_iter().find_map(|pane| Some((pane, self.rows(pane).into_iter().find(has_name)?)));
         let Some((pane, row)) = found else { return false };
         self.context.screen.focus = pane;
         self.select(pane, Some(&row));
-        self.context.screen.lay(Overlay::Details { subject: row.subject, scroll: 0 });
+        self.context.screen.open(Overlay::Details { subject: row.subject, scroll: 0 });
         true
     }
 }

@@ -28,7 +28,7 @@ impl App {
             }
             self.rolling = Some(rolling);
         }
-        self.context.screen.lay(Overlay::Rolling { scroll: 0 });
+        self.context.screen.open(Overlay::Rolling { scroll: 0 });
         self.poll_rolling();
     }
 
@@ -42,30 +42,30 @@ impl App {
         {
             rolling.answered(answer.clone());
         }
-        self.roll(Rolling::poll);
+        self.advance_rolling(Rolling::poll);
     }
 
     /// Handles a key on the page; `false`: it has its usual meaning. A key only controls the sequence: each action still needs
     /// its own confirmation.
     pub(super) fn press_rolling(&mut self, key: Key) -> bool {
         match key {
-            Key::Enter => self.roll(|rolling, situation, _| rolling.go_on(situation)),
-            Key::Char('n') => self.roll(|rolling, situation, _| rolling.skip(situation)),
-            Key::Char('x') => self.roll(Rolling::abort),
+            Key::Enter => self.advance_rolling(|rolling, situation, _| rolling.proceed(situation)),
+            Key::Char('n') => self.advance_rolling(|rolling, situation, _| rolling.skip(situation)),
+            Key::Char('x') => self.advance_rolling(Rolling::abort),
             _ => return false,
         }
         true
     }
 
     /// Advances the sequence and performs its next step.
-    fn roll(&mut self, go: impl FnOnce(&mut Rolling, Situation<'_>, bool) -> RollingRequest) {
+    fn advance_rolling(&mut self, step: impl FnOnce(&mut Rolling, Situation<'_>, bool) -> RollingRequest) {
         let Some(rolling) = &mut self.rolling else { return };
-        match go(rolling, self.context.situation(), self.actions.is_acting()) {
+        match step(rolling, self.context.situation(), self.actions.is_active()) {
             RollingRequest::Nothing => {}
             RollingRequest::Check(node) => {
-                self.queries.ask(QueryKind::Check, vec![Question::Reboot(node)], &mut self.context)
+                self.queries.start(QueryKind::Check, vec![Question::Reboot(node)], &mut self.context)
             }
-            RollingRequest::Do(intent) => self.actions.intend(&intent, &mut self.context),
+            RollingRequest::Do(intent) => self.actions.start(&intent, &mut self.context),
             RollingRequest::Refuse(why) => self.context.notify(why),
         }
     }

@@ -11,20 +11,20 @@ use crate::observe::{PREVIEW_LIMIT, read_preview};
 use crate::wire::{Argv, Exit, NodeKey, RunId, Stamp};
 
 /// The length of the log, in commands.
-const KEPT: usize = 1000;
+const MAX_LOG_ENTRIES: usize = 1000;
 
 /// How much standard error goes into the audit, in bytes.
-const STDERR: usize = 400;
+const MAX_AUDIT_STDERR: usize = 400;
 
 /// Commands on nodes.
 #[derive(Debug, Default)]
 pub(super) struct Runs {
     /// The log, oldest first.
     pub(super) log: VecDeque<(Stamp, CommandLine)>,
-    out: BTreeMap<RunId, RunningCommand>,
-    last: u64,
+    running: BTreeMap<RunId, RunningCommand>,
+    last_id: u64,
     /// The journal entry to write before the next change.
-    pub(super) unwritten: Option<JournalEntry>,
+    pub(super) pending_entry: Option<JournalEntry>,
 }
 
 /// A running command.
@@ -35,7 +35,7 @@ struct RunningCommand {
     /// The entry in the audit, if the command changes something.
     audit: Option<Audit>,
     /// The journal entry that was written before the command.
-    first: Option<JournalEntry>,
+    journal_entry: Option<JournalEntry>,
 }
 
 /// The end of a command: its exit and its output.
@@ -49,13 +49,13 @@ pub(super) struct CommandResult {
 
 impl CommandResult {
     /// The result of the preview program.
-    pub(super) fn previewed(&self) -> PreviewOutput {
-        let ended = match &self.exit {
+    pub(super) fn preview_output(&self) -> PreviewOutput {
+        let error = match &self.exit {
             Exit::Code(0) => None,
             Exit::Code(124) => Some("timed out".to_owned()),
             _ => Some(self.error_message()),
         };
-        read_preview(self.nonce.as_deref().unwrap_or_default(), &self.stdout, ended.as_deref())
+        read_preview(self.nonce.as_deref().unwrap_or_default(), &self.stdout, error.as_deref())
     }
 
     /// The exit status and error output of a failed command.
@@ -67,22 +67,22 @@ impl CommandResult {
 
 impl AppContext {
     /// Runs the preview program with these arguments, for a query.
-    pub(super) fn preview(&mut self, node: NodeKey, args: Vec<String>) -> RunId {
-        self.ask(node, NodeJob::Preview(args), PREVIEW_LIMIT)
+    pub(super) fn run_preview(&mut self, node: NodeKey, args: Vec<String>) -> RunId {
+        self.run_query(node, NodeJob::Preview(args), PREVIEW_LIMIT)
     }
 
     /// Runs a command that changes nothing, for a query.
-    pub(super) fn ask(&mut self, node: NodeKey, job: NodeJob, deadline: Duration) -> RunId {
+    pub(super) fn run_query(&mut self, node: NodeKey, job: NodeJob, deadline: Duration) -> RunId {
         self.start(node, job, deadline, false, None)
     }
 
     /// Runs a command that changes nothing, and that an action waits for.
-    pub(super) fn check(&mut self, node: NodeKey, job: NodeJob, deadline: Duration) -> RunId {
+    pub(super) fn run_check(&mut self, node: NodeKey, job: NodeJob, deadline: Duration) -> RunId {
         self.start(node, job, deadline, true, None)
     }
 
     /// Runs a command that changes something, for the action with this number and title.
-    pub(super) fn change(
+    pub(super) fn run_change(
         &mut self,
         node: NodeKey,
         argv: Argv,
@@ -97,7 +97,7 @@ impl AppContext {
             exit: None,
             stderr: Text::new(""),
             took: Duration::ZERO,
-            plan: format!("{:x}-{plan}", self.began.micros()),
+            plan: format!("{:x}-{plan}", self.started_at.micros()),
             title: title.to_owned(),
         };
         self.start(node, NodeJob::Change(argv), deadline, true, Some(audit))
@@ -111,19 +111,19 @@ impl AppContext {
         for_action: bool,
         audit: Option<Audit>,
     ) -> RunId {
-        self.runs.last += 1;
-        let run = RunId(self.runs.last);
+        self.runs.last_id += 1;
+        let run = RunId(self.runs.last_id);
         let line = CommandLine { node: node.clone(), words: Text::from(job.to_string()), ended: None };
         self.log(line.clone());
-        let first = if audit.is_some() { self.runs.unwritten.take() } else { None };
-        self.runs.out.insert(run, RunningCommand { at: self.now, line, audit, first: first.clone() });
+        let first = if audit.is_some() { self.runs.pending_entry.take() } else { None };
+        self.runs.running.insert(run, RunningCommand { at: self.now, line, audit, journal_entry: first.clone() });
         self.effects.push(Effect::Run { run, node, job, deadline, for_action, first });
         run
     }
 
     /// Adds a command to the log.
     pub(super) fn log(&mut self, line: CommandLine) {
-        if self.runs.log.len() >= KEPT {
+        if self.runs.log.len() >= MAX_LOG_ENTRIES {
             self.runs.log.pop_front();
         }
         self.runs.log.push_back((self.now, line));
@@ -131,32 +131,34 @@ impl AppContext {
 
     /// Handles the end of a command: updates the log, and the audit if it changed something. `false`: no such command was
     /// running.
-    pub(super) fn ended(&mut self, run: RunId, ended: &CommandResult) -> bool {
-        let Some(RunningCommand { at, line, audit, first }) = self.runs.out.remove(&run) else { return false };
+    pub(super) fn finish_run(&mut self, run: RunId, output: &CommandResult) -> bool {
+        let Some(RunningCommand { at, line, audit, journal_entry: first }) = self.runs.running.remove(&run) else {
+            return false;
+        };
         let took = self.now.since(at);
         if let Some((_, running)) = self.runs.log.iter_mut().rev().find(|(_, other)| *other == line) {
-            running.ended = Some((ended.exit.clone(), took));
+            running.ended = Some((output.exit.clone(), took));
         }
         if let Some(audit) = audit {
-            let stderr = ended.stderr.trim_ascii();
-            let stderr = Text::from_bytes(stderr.get(..stderr.len().min(STDERR)).unwrap_or_default());
-            self.effects.push(Effect::Audit(Audit { exit: Some(ended.exit.clone()), stderr, took, ..audit }));
+            let stderr = output.stderr.trim_ascii();
+            let stderr = Text::from_bytes(stderr.get(..stderr.len().min(MAX_AUDIT_STDERR)).unwrap_or_default());
+            self.effects.push(Effect::Audit(Audit { exit: Some(output.exit.clone()), stderr, took, ..audit }));
         }
-        if let (Exit::NotStarted(_), Some(first)) = (&ended.exit, first) {
+        if let (Exit::NotStarted(_), Some(first)) = (&output.exit, first) {
             // The journal entry may be missing too: the next change writes it first.
-            self.runs.unwritten = Some(first);
+            self.runs.pending_entry = Some(first);
         }
         true
     }
 
     /// Whether a command that changes something is running.
     pub(super) fn is_changing(&self) -> bool {
-        self.runs.out.values().any(|run| run.audit.is_some())
+        self.runs.running.values().any(|run| run.audit.is_some())
     }
 
     /// Ends hatui now. Running commands go into the audit without an exit.
     pub(super) fn quit(&mut self) {
-        for RunningCommand { at, audit, .. } in core::mem::take(&mut self.runs.out).into_values() {
+        for RunningCommand { at, audit, .. } in core::mem::take(&mut self.runs.running).into_values() {
             let took = self.now.since(at);
             self.effects.extend(audit.map(|audit| Effect::Audit(Audit { took, ..audit })));
         }

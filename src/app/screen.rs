@@ -12,7 +12,7 @@ use crate::model::{DrbdName, NodeName};
 use crate::wire::{NodeKey, Stamp};
 
 /// The smallest size of the terminal, in columns and rows.
-pub const NEEDED: (u16, u16) = (60, 16);
+pub const MIN_SIZE: (u16, u16) = (60, 16);
 
 /// The state of the screen.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -55,9 +55,9 @@ pub enum KeyTarget {
 }
 
 impl Screen {
-    /// Whether the terminal is smaller than [`NEEDED`].
+    /// Whether the terminal is smaller than [`MIN_SIZE`].
     pub fn is_too_small(&self) -> bool {
-        self.size.0 < NEEDED.0 || self.size.1 < NEEDED.1
+        self.size.0 < MIN_SIZE.0 || self.size.1 < MIN_SIZE.1
     }
 
     /// Whether the target has not changed for a second, the time to see it. Before that, a key may be aimed at the old one.
@@ -81,9 +81,9 @@ impl Screen {
     }
 
     /// Opens a page or box on top; there is only one of each kind.
-    pub(super) fn lay(&mut self, overlay: Overlay) {
+    pub(super) fn open(&mut self, overlay: Overlay) {
         let kind = core::mem::discriminant(&overlay);
-        self.overlays.retain(|laid| core::mem::discriminant(laid) != kind);
+        self.overlays.retain(|other| core::mem::discriminant(other) != kind);
         self.overlays.push(overlay);
         self.turned.remove(&KeyTarget::Box);
     }

@@ -239,23 +239,23 @@ fn resource_rows(state: &ClusterState, closed: &dyn Fn(&ResourcePath) -> bool) -
 fn replication_rows(state: &ClusterState) -> Vec<Row> {
     let mut rows = Vec::new();
     let mut replicas: Vec<&ReplicaSet> = state.replicas.iter().collect();
-    replicas.sort_by_key(|replica| replica.is_whole());
+    replicas.sort_by_key(|replica| replica.is_in_sync());
     for replica in replicas {
         let name = || replica.name.clone();
         rows.push(Row { open: Some(true), ..Row::flat(Subject::Replica(name())) });
-        let mut below = |subject: Subject| rows.push(Row { depth: 1, ..Row::flat(subject) });
+        let mut push_child = |subject: Subject| rows.push(Row { depth: 1, ..Row::flat(subject) });
         let mut volumes: Vec<&ReplicaVolume> = replica.volumes.iter().collect();
         volumes.sort_by_key(|volume| volume.up_to_date() >= volume.wanted());
         for volume in volumes {
             for copy in &volume.copies {
-                below(Subject::Copy(name(), volume.number, copy.node.clone()));
+                push_child(Subject::Copy(name(), volume.number, copy.node.clone()));
             }
             for resync in &volume.syncs {
-                below(Subject::Sync(name(), volume.number, resync.source.clone(), resync.target.clone()));
+                push_child(Subject::Sync(name(), volume.number, resync.source.clone(), resync.target.clone()));
             }
         }
         for connection in &replica.ties {
-            below(Subject::Tie(name(), connection.a.clone(), connection.b.clone()));
+            push_child(Subject::Tie(name(), connection.a.clone(), connection.b.clone()));
         }
     }
     rows

@@ -6,22 +6,26 @@ use std::process::ExitCode;
 
 use super::Context;
 use crate::error::UserError;
-use crate::runtime::select::{SelectedNode, alone, meant};
+use crate::runtime::select::{SelectedNode, requested_nodes, single_node};
 
 /// Connects once to each of `nodes`, by default to those that the monitor would connect to, and prints the results. Each gets
 /// the settings of its cluster in the clusters file.
 pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, UserError> {
     let (options, config, paths) = (&context.options, context.config()?, &context.paths);
     let selected = if nodes.is_empty() {
-        let (_, named, settings) = meant(options, &config, paths).await?;
+        let (_, named, settings) = requested_nodes(options, &config, paths).await?;
         vec![(named, settings)]
     } else {
-        nodes.iter().chain(&options.node).map(|node| alone(node, options, &config, paths)).collect::<Result<_, _>>()?
+        nodes
+            .iter()
+            .chain(&options.node)
+            .map(|node| single_node(node, options, &config, paths))
+            .collect::<Result<_, _>>()?
     };
     let mut out = std::io::stderr();
     let mut failed = 0_u8;
     for (SelectedNode { address, local }, settings) in
-        selected.iter().flat_map(|(named, settings)| named.iter().map(move |it| (it, settings)))
+        selected.iter().flat_map(|(named, settings)| named.iter().map(move |target| (target, settings)))
     {
         if *local {
             let _ = writeln!(out, "{}: this host, no ssh needed", address.host);

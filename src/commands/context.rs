@@ -42,15 +42,15 @@ pub(super) struct SelectedCluster {
 }
 
 /// An environment variable, if set and not empty.
-fn variable(name: &str) -> Option<String> {
+fn env_var(name: &str) -> Option<String> {
     std::env::var(name).ok().filter(|value| !value.is_empty())
 }
 
 /// Whether standard error is a terminal that shows colours.
 pub(super) fn is_stderr_coloured() -> bool {
     std::io::stderr().is_terminal()
-        && variable("NO_COLOR").is_none()
-        && variable("TERM").is_some_and(|term| term != "dumb")
+        && env_var("NO_COLOR").is_none()
+        && env_var("TERM").is_some_and(|term| term != "dumb")
 }
 
 /// An XDG base directory: from its variable, else below the home directory.
@@ -74,11 +74,11 @@ impl Context {
             host: std::fs::read_to_string("/proc/sys/kernel/hostname").map(|name| name.trim().to_owned()).ok(),
         };
         let environment = Environment {
-            no_color: variable("NO_COLOR").is_some(),
-            term: variable("TERM").unwrap_or_default(),
-            colorterm: variable("COLORTERM").unwrap_or_default(),
-            locale: ["LC_ALL", "LC_CTYPE", "LANG"].into_iter().find_map(variable).unwrap_or_default(),
-            background: variable("COLORFGBG").unwrap_or_default(),
+            no_color: env_var("NO_COLOR").is_some(),
+            term: env_var("TERM").unwrap_or_default(),
+            colorterm: env_var("COLORTERM").unwrap_or_default(),
+            locale: ["LC_ALL", "LC_CTYPE", "LANG"].into_iter().find_map(env_var).unwrap_or_default(),
+            background: env_var("COLORFGBG").unwrap_or_default(),
         };
         Self { options, paths, environment }
     }
@@ -100,7 +100,7 @@ impl Context {
     }
 
     /// The same context with a cluster of the clusters file.
-    pub(super) fn on(&self, cluster: &str) -> Self {
+    pub(super) fn with_cluster(&self, cluster: &str) -> Self {
         let options = Options { cluster: Some(cluster.to_owned()), node: Vec::new(), ..self.options.clone() };
         Self { options, paths: self.paths.clone(), environment: self.environment.clone() }
     }
@@ -166,12 +166,12 @@ impl Context {
     pub(super) fn state(&self, simulated: bool) -> Result<StateDir, UserError> {
         let Some(folder) = state_folder().filter(|_| !simulated) else { return Ok(StateDir::nowhere()) };
         // With sudo, USER is root: name the person too.
-        let before = variable("SUDO_USER").map(|name| format!("{name} as ")).unwrap_or_default();
-        let user = ["USER", "LOGNAME"].into_iter().find_map(variable).unwrap_or_else(|| {
-            std::fs::metadata("/proc/self").map_or_else(|_| String::new(), |own| format!("uid {}", own.uid()))
+        let sudo_prefix = env_var("SUDO_USER").map(|name| format!("{name} as ")).unwrap_or_default();
+        let user = ["USER", "LOGNAME"].into_iter().find_map(env_var).unwrap_or_else(|| {
+            std::fs::metadata("/proc/self").map_or_else(|_| String::new(), |process| format!("uid {}", process.uid()))
         });
         let host = self.paths.host.as_deref().unwrap_or_default();
-        StateDir::within(&folder, &(before + &user), host).map_err(|error| {
+        StateDir::within(&folder, &(sudo_prefix + &user), host).map_err(|error| {
             UserError::outside(
                 format!("cannot create {}", folder.display()),
                 error.to_string(),

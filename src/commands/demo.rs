@@ -23,7 +23,7 @@ pub async fn demo(context: &Context, scenario: &str, seed: u64) -> Result<ExitCo
 pub(super) async fn run_demo(context: &Context, scenario: &str, seed: u64) -> eyre::Result<ExitCode> {
     let target = if scenario == PROVISION {
         let Some(spec) = Box::pin(provision::demo(context)).await? else { return Ok(ExitCode::SUCCESS) };
-        context.simulated("two-nodes", &built(&spec)?, seed, Clock::start().now())
+        context.simulated("two-nodes", &scenario_from_spec(&spec)?, seed, Clock::start().now())
     } else {
         context.scenario(scenario, seed, Clock::start().now())?
     };
@@ -32,8 +32,8 @@ pub(super) async fn run_demo(context: &Context, scenario: &str, seed: u64) -> ey
 }
 
 /// The cluster that the wizard built.
-pub(super) fn built(spec: &Spec) -> Result<Scenario, UserError> {
-    let nodes = [0, 1].map(|at| spec.nodes[at].name.as_str());
+pub(super) fn scenario_from_spec(spec: &Spec) -> Result<Scenario, UserError> {
+    let nodes = [0, 1].map(|index| spec.nodes[index].name.as_str());
     let address = spec.volumes[0].service.address.map(|net| net.address.to_string());
     Scenario::two_nodes(&spec.name, nodes, address.as_deref(), &spec.volumes[0].mount)
         .map_err(|error| UserError::outside("cannot simulate this cluster", error.to_string(), "hatui demo two-nodes"))

@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use super::{Context, need_status, print};
+use super::{Context, print, require_status};
 use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::report;
@@ -26,16 +26,16 @@ async fn print_log(
         // A reader may interrupt as soon as it has the first line.
         session.listen();
     } else {
-        need_status(session)?;
+        require_status(session)?;
     }
     let mut next = 0;
     loop {
         let cluster = session.app.live();
         // The history comes with the first status and must be printed first.
         if next > 0 || cluster.state().status.is_some() {
-            let is_read = print(&report::events(&session.app, next, json, context.is_ascii()))?;
+            let is_pipe_open = print(&report::events(&session.app, next, json, context.is_ascii()))?;
             next = cluster.log().numbers().end;
-            if !is_read {
+            if !is_pipe_open {
                 break;
             }
         }

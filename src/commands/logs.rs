@@ -3,7 +3,7 @@
 use std::io::Write as _;
 use std::process::ExitCode;
 
-use super::{Context, need_status, print};
+use super::{Context, print, require_status};
 use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::report;
@@ -23,16 +23,16 @@ async fn print_logs(
     name: &str,
     json: bool,
 ) -> Result<ExitCode, UserError> {
-    let Some(of) = session.app.logs_of(name) else {
+    let Some(subject) = session.app.logs_of(name) else {
         // Without Pacemaker a node still has logs, but its resources are unknown.
-        need_status(session)?;
+        require_status(session)?;
         let what = format!("no such node or resource: {name}");
         return Err(UserError::usage(what, "`hatui status` lists the nodes and resources"));
     };
-    let effects = session.app.ask_logs(of);
+    let effects = session.app.query_logs(subject);
     session.perform(effects);
-    let waits = |session: &HeadlessSession| session.app.logs().is_some_and(|logs| logs.waiting().next().is_some());
-    while waits(session) && session.step().await == StepResult::Told {}
+    let is_waiting = |session: &HeadlessSession| session.app.logs().is_some_and(|logs| logs.waiting().next().is_some());
+    while is_waiting(session) && session.step().await == StepResult::Told {}
     let Some(logs) = session.app.logs() else { return Ok(ExitCode::from(3)) };
     print(&report::logs(&session.app, logs, json, context.is_ascii()))?;
     for (node, why) in &logs.missing {

@@ -49,7 +49,7 @@ pub fn print(text: &str) -> Result<bool, UserError> {
 }
 
 /// Fails if no node has reported the cluster status yet.
-fn need_status(session: &HeadlessSession) -> Result<(), UserError> {
+fn require_status(session: &HeadlessSession) -> Result<(), UserError> {
     if session.app.live().state().status.is_some() {
         return Ok(());
     }

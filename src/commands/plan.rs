@@ -3,8 +3,8 @@
 use std::io::Write as _;
 use std::process::ExitCode;
 
-use super::confirmation::{is_stated, missing};
-use super::{Context, need_status, print, print_json_error};
+use super::confirmation::{confirmation_error, is_stated};
+use super::{Context, print, print_json_error, require_status};
 use crate::action::{Outcome, Refusal, SyntaxError, nearest, parse};
 use crate::app::{CopiesQuery, Event, Key, Stage};
 use crate::cli::{ConfirmArgs, QueryArgs};
@@ -23,40 +23,40 @@ pub async fn run(
     context: &Context,
     action: &[String],
     args: &QueryArgs,
-    given: &ConfirmArgs,
+    confirming: &ConfirmArgs,
 ) -> Result<ExitCode, UserError> {
-    act(context, action, args, Some(given)).await
+    act(context, action, args, Some(confirming)).await
 }
 
 async fn act(
     context: &Context,
     action: &[String],
     args: &QueryArgs,
-    given: Option<&ConfirmArgs>,
+    confirming: Option<&ConfirmArgs>,
 ) -> Result<ExitCode, UserError> {
     let mut session = context.session(args, true).await?;
-    let outcome = acted(&mut session, context, &action.join(" "), args, given).await;
+    let outcome = act_in_session(&mut session, context, &action.join(" "), args, confirming).await;
     session.stop().await;
     outcome
 }
 
-async fn acted(
+async fn act_in_session(
     session: &mut HeadlessSession,
     context: &Context,
     action: &str,
     args: &QueryArgs,
-    given: Option<&ConfirmArgs>,
+    confirming: Option<&ConfirmArgs>,
 ) -> Result<ExitCode, UserError> {
-    if let Err(error) = need_status(session) {
+    if let Err(error) = require_status(session) {
         print_json_error(args, &error, |failed| report::plan_json(&session.app, Some(failed)));
         return Err(error);
     }
-    let intent = parse(action, session.app.situation()).map_err(|error| no_action(error, action))?;
-    let effects = session.app.intend(&intent);
+    let intent = parse(action, session.app.situation()).map_err(|error| invalid_action_error(error, action))?;
+    let effects = session.app.plan_action(&intent);
     session.perform(effects);
     // The end of a split brain is planned after the copies are read.
     while session.app.copies().is_some_and(CopiesQuery::is_running) && session.step().await == StepResult::Told {}
-    until(session, |stage| !matches!(stage, Some(Stage::Previewing { .. })), |_| ()).await;
+    wait_for_stage(session, |stage| !matches!(stage, Some(Stage::Previewing { .. })), |_| ()).await;
     if matches!(stage(session), Some(Stage::Previewing { .. })) {
         let cause = "interrupted or timed out; nothing was changed";
         return Err(UserError::outside("no preview", cause, "run the command again"));
@@ -82,27 +82,27 @@ async fn acted(
             return Ok(ExitCode::from(if is_needless { 0 } else { 2 }));
         }
     };
-    let Some(given) = given else {
+    let Some(confirming) = confirming else {
         show(session)?;
         return Ok(ExitCode::SUCCESS);
     };
     let unconfirmed = || UserError::usage("not started: not confirmed", "add --yes");
-    let refused = if given.yes { missing(given, &plan.confirmation) } else { Some(unconfirmed()) };
+    let refused = if confirming.yes { confirmation_error(confirming, &plan.confirmation) } else { Some(unconfirmed()) };
     if let Some(error) = refused {
         show(session)?;
         return Err(error);
     }
-    let stated = is_stated(given, &plan.confirmation);
-    let effects = session.app.confirm_with(given.confirm.as_deref().unwrap_or_default(), stated);
+    let stated = is_stated(confirming, &plan.confirmation);
+    let effects = session.app.confirm_with(confirming.confirm.as_deref().unwrap_or_default(), stated);
     session.perform(effects);
     let on_progress = |action: &str| {
         if !args.json {
             let _ = writeln!(std::io::stderr(), "{action} {}", context.ellipsis());
         }
     };
-    until(session, |stage| !stage.is_some_and(Stage::is_running), on_progress).await;
+    wait_for_stage(session, |stage| !stage.is_some_and(Stage::is_running), on_progress).await;
     if stage(session).is_some_and(Stage::is_running) {
-        for action in session.app.parting() {
+        for action in session.app.exit_messages() {
             let _ = writeln!(std::io::stderr(), "hatui: {action}");
         }
     }
@@ -117,7 +117,7 @@ async fn acted(
 }
 
 /// The error for arguments that are not an action, with the usage of the command or of the closest one.
-fn no_action(error: SyntaxError, action: &str) -> UserError {
+fn invalid_action_error(error: SyntaxError, action: &str) -> UserError {
     let (what, usage) = match error {
         SyntaxError::Wrong { what, usage } => (what, Some(usage)),
         SyntaxError::NoAction => (SyntaxError::NoAction.to_string(), nearest(action)),
@@ -134,14 +134,18 @@ fn stage(session: &HeadlessSession) -> Option<&Stage> {
     session.app.actions().current().map(|current| &current.stage)
 }
 
-/// Waits until `wanted` accepts the stage, and passes each new step to `on_progress`.
+/// Waits until `is_done` accepts the stage, and passes each new step to `on_progress`.
 ///
 /// The first signal stops the action and waits until its temporary changes are undone, or the app gives up. A second Ctrl-C
 /// does not wait. Other signals change nothing more: a terminal that is closed sends several.
-async fn until(session: &mut HeadlessSession, wanted: impl Fn(Option<&Stage>) -> bool, on_progress: impl Fn(&str)) {
+async fn wait_for_stage(
+    session: &mut HeadlessSession,
+    is_done: impl Fn(Option<&Stage>) -> bool,
+    on_progress: impl Fn(&str),
+) {
     let mut last_message = String::new();
     let mut interrupted = false;
-    while !wanted(stage(session)) {
+    while !is_done(stage(session)) {
         if let Some(Stage::Running { execution, .. }) = stage(session) {
             let message = execution.progress(session.app.now()).words;
             if message != last_message {

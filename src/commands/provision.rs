@@ -54,12 +54,12 @@ pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -
             Ok(outcome?)
         }
         Some(Provision::Apply { file, yes, no_proof: skip_test, disks, replace }) => {
-            let allowed = ApplyOptions { disks, replace: replace.as_deref(), yes: *yes, skip_test: *skip_test };
-            Box::pin(apply::apply(context, file, &allowed)).await
+            let apply_options = ApplyOptions { disks, replace: replace.as_deref(), yes: *yes, skip_test: *skip_test };
+            Box::pin(apply::apply(context, file, &apply_options)).await
         }
         Some(Provision::Test { file, confirm, only, report, json }) => {
-            let wanted = TestOptions { only, report: report.as_deref(), json: *json };
-            failover_test::test(context, file, confirm.as_deref(), &wanted).await
+            let test_options = TestOptions { only, report: report.as_deref(), json: *json };
+            failover_test::test(context, file, confirm.as_deref(), &test_options).await
         }
         Some(Provision::Destroy { file, confirm, delete_data }) => {
             apply::destroy(context, file, delete_data, confirm.as_deref()).await
@@ -75,7 +75,7 @@ async fn plan(context: &Context, file: &ClusterFile, json: bool, disks: &UsedDis
     provisioning.connections.close().await;
     let (facts, mut plan) = planned?;
     if provisioning.spec.is_adopted && !plan.is_refused() {
-        Box::pin(node_loss::add(&provisioning, &mut plan, context.ellipsis())).await;
+        Box::pin(node_loss::add_checks(&provisioning, &mut plan, context.ellipsis())).await;
     }
     print(&if json {
         provision_json(&provisioning.spec, &facts, &plan)
@@ -100,7 +100,7 @@ impl ProvisionContext {
         let spec = Arc::new(read_spec(file)?);
         let access = Access::request(purpose, &spec, &context.options, &context.paths)?;
         let clock = Clock::start();
-        let folder = own_folder()?;
+        let folder = provision_folder()?;
         let known_hosts = known_hosts(&folder, &spec);
         let connections = Connections::of(&spec, &access, known_hosts, &context.paths, clock)?;
         let local_host = LocalHost::read(context.paths.host.clone());
@@ -111,23 +111,25 @@ impl ProvisionContext {
     /// replaced.
     fn planner(&self, disks: &UsedDisks, replaced: Option<&str>) -> Result<PlanFn, UserError> {
         let allowed = disks.erase.iter().chain(&disks.import).map(|text| {
-            Erasure::parse(text).map(|one| Erasure { keeps: disks.import.contains(text), ..one }).ok_or_else(|| {
-                UserError::usage(
-                    format!("invalid value for --erase or --import: {text}"),
-                    "copy it from the output of `hatui provision plan`",
-                )
-            })
+            Erasure::parse(text).map(|erasure| Erasure { keeps: disks.import.contains(text), ..erasure }).ok_or_else(
+                || {
+                    UserError::usage(
+                        format!("invalid value for --erase or --import: {text}"),
+                        "copy it from the output of `hatui provision plan`",
+                    )
+                },
+            )
         });
         let allowed = allowed.collect::<Result<Vec<_>, _>>()?;
         let replaced = replaced.map(str::to_owned);
-        Ok(self.checked(move |spec, facts| {
+        Ok(self.with_host_checks(move |spec, facts| {
             let first = replaced.as_deref().and_then(|node| replace(spec, facts, node));
             first.unwrap_or_else(|| plan_erasing(spec, facts, &allowed))
         }))
     }
 
     /// A planner that also checks this host.
-    fn checked(&self, plan: impl Fn(&Spec, &Facts) -> Plan + Send + Sync + 'static) -> PlanFn {
+    fn with_host_checks(&self, plan: impl Fn(&Spec, &Facts) -> Plan + Send + Sync + 'static) -> PlanFn {
         let (spec, local_host) = (Arc::clone(&self.spec), self.local_host.clone());
         Arc::new(move |facts: &Facts| {
             let mut plan = plan(&spec, facts);
@@ -175,7 +177,7 @@ impl ProvisionContext {
 }
 
 /// The directory for the state of `hatui provision` on this host.
-fn own_folder() -> Result<PathBuf, UserError> {
+fn provision_folder() -> Result<PathBuf, UserError> {
     let folder = state_folder().ok_or_else(|| UserError::outside("no home directory", "", "set XDG_STATE_HOME"))?;
     let folder = folder.join("provision");
     std::fs::DirBuilder::new().recursive(true).mode(0o700).create(&folder).map_err(|error| {

@@ -33,7 +33,7 @@ pub fn text(user: &str, allow: Allow) -> String {
          # Check this file with `visudo -cf FILE`, then install it as /etc/sudoers.d/hatui on every node.\n\
          # Members of the group haclient need only the rules for Corosync and DRBD.\n"
     );
-    text.push_str(if allow == Allow::Act { POWER } else { "" });
+    text.push_str(if allow == Allow::Act { ACTION_WARNING } else { "" });
     text.push('\n');
     let levels = [(Allow::Watch, WATCHING), (Allow::Preview, PREVIEWING), (Allow::Act, ACTING)];
     for (title, rules) in levels.iter().filter(|(level, _)| *level <= allow).flat_map(|(_, rules)| *rules) {
@@ -101,7 +101,7 @@ const PREVIEWING: Rules = &[
 ];
 
 /// The warning above the rules for actions.
-const POWER: &str = "\
+const ACTION_WARNING: &str = "\
 # WARNING: with the rules for actions this user can stop and move every resource, fence every node, and discard the data
 # of a DRBD copy. No other command or option is allowed.
 # The rules for actions require sudo 1.9.10 or later (`sudo -V`); an older sudo refuses these commands. There, run
@@ -202,8 +202,8 @@ mod tests {
     #[test]
     fn a_user_cannot_add_rules() {
         assert!(is_plain_user("night-ops"));
-        for odd in ["", "a b", "x\nroot ALL=(ALL) ALL", "-u", "%wheel"] {
-            assert!(!is_plain_user(odd), "{odd:?}");
+        for invalid in ["", "a b", "x\nroot ALL=(ALL) ALL", "-u", "%wheel"] {
+            assert!(!is_plain_user(invalid), "{invalid:?}");
         }
     }
 }

@@ -33,10 +33,10 @@ pub(super) fn session(context: &Context, target: SelectedCluster) -> Result<Sess
     }
     let config = context.config()?;
     let SelectedCluster { app, selection, clock, demo } = target;
-    let (pool, events, receiver) = NodePool::start(selection.nodes, clock);
-    let pool = pool.reaching(selection.host, selection.ssh);
+    let (pool, sender, receiver) = NodePool::start(selection.nodes, clock);
+    let pool = pool.with_defaults(selection.host, selection.ssh);
     terminal::install_panic_hook(move |message| {
-        let _ = events.try_send(Event::Failed(Text::from(message)));
+        let _ = sender.try_send(Event::Failed(Text::from(message)));
     });
     let state = match context.state(demo.is_some()) {
         // On a broken node whose disk is read-only, hatui must still show the cluster.

@@ -3,7 +3,7 @@
 use std::io::{IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
-use super::{Context, need_status, print, print_json_error};
+use super::{Context, print, print_json_error, require_status};
 use crate::action::whatif::{self, Outlook, Question};
 use crate::app::{App, QueryKind};
 use crate::cli::{QueryArgs, WhatIf};
@@ -20,28 +20,28 @@ pub async fn what_if(
     args: &QueryArgs,
 ) -> Result<ExitCode, UserError> {
     let mut session = context.session(args, false).await?;
-    let outcome = answered(&mut session, context, question, names, args).await;
+    let outcome = print_answers(&mut session, context, question, names, args).await;
     session.stop().await;
     outcome
 }
 
-async fn answered(
+async fn print_answers(
     session: &mut HeadlessSession,
     context: &Context,
     question: WhatIf,
     names: &[String],
     args: &QueryArgs,
 ) -> Result<ExitCode, UserError> {
-    if let Err(error) = need_status(session) {
+    if let Err(error) = require_status(session) {
         print_json_error(args, &error, |failed| report::what_if_json(&session.app, Err(failed)));
         return Err(error);
     }
-    let (asked, questions) = questions(&session.app, question, names)?;
-    let outlook = query(session, asked, questions, context.ellipsis()).await;
+    let (kind, questions) = questions(&session.app, question, names)?;
+    let outlook = query(session, kind, questions, context.ellipsis()).await;
     let text = if args.json {
-        report::what_if_json(&session.app, Ok(asked))
+        report::what_if_json(&session.app, Ok(kind))
     } else {
-        report::what_if_text(&session.app, asked, 100, context.is_ascii())
+        report::what_if_text(&session.app, kind, 100, context.is_ascii())
     };
     print(&text)?;
     Ok(ExitCode::from(outlook.exit_code()))
@@ -72,8 +72,8 @@ fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(QueryKind, Ve
         (WhatIf::Reboot, [_]) => whatif::reboots(situation, nodes.first()).map_err(name_error)?,
         (WhatIf::Reboot, _) => return Err(usage("reboot [NODE]")),
     };
-    let asked = if what == WhatIf::Reboot { QueryKind::Reboots } else { QueryKind::Matrix };
-    Ok((asked, questions))
+    let kind = if what == WhatIf::Reboot { QueryKind::Reboots } else { QueryKind::Matrix };
+    Ok((kind, questions))
 }
 
 /// Asks the questions and waits for the answers. Shows the progress on standard error if that is a terminal.
@@ -81,21 +81,21 @@ fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(QueryKind, Ve
 /// The first interrupt skips the remaining questions and waits for the running one; the second one does not wait.
 pub(super) async fn query(
     session: &mut HeadlessSession,
-    asked: QueryKind,
+    kind: QueryKind,
     questions: Vec<Question>,
     ellipsis: &str,
 ) -> Outlook {
-    let effects = session.app.query(asked, questions);
+    let effects = session.app.query(kind, questions);
     session.perform(effects);
-    let mut progress = ProgressLine { shown: std::io::stderr().is_terminal(), last_message: String::new() };
+    let mut progress = ProgressLine { is_enabled: std::io::stderr().is_terminal(), last_message: String::new() };
     let mut stopped = false;
-    while !session.app.queries().is_over(asked) {
-        progress.update(&session.app, asked, ellipsis);
+    while !session.app.queries().is_over(kind) {
+        progress.update(&session.app, kind, ellipsis);
         match session.step().await {
             StepResult::Told => {}
             StepResult::Interrupted(_) if !stopped => {
                 stopped = true;
-                session.app.cancel_query(asked);
+                session.app.cancel_query(kind);
                 progress.clear();
                 let message = "hatui: interrupted: waiting for the running simulation (interrupt again to quit now)";
                 let _ = writeln!(std::io::stderr(), "{message}");
@@ -104,22 +104,22 @@ pub(super) async fn query(
         }
     }
     progress.clear();
-    let outlook = session.app.queries().of(asked).map(|query| query.matrix.outlook());
+    let outlook = session.app.queries().of(kind).map(|query| query.matrix.outlook());
     outlook.unwrap_or(Outlook::Unknown)
 }
 
 /// A progress line that is overwritten in place.
 struct ProgressLine {
-    shown: bool,
+    is_enabled: bool,
     last_message: String,
 }
 
 impl ProgressLine {
-    fn update(&mut self, app: &App, asked: QueryKind, ellipsis: &str) {
-        let Some(query) = app.queries().of(asked).filter(|_| self.shown) else { return };
-        let (done, of) = query.matrix.progress();
-        let asking = query.matrix.asking().map_or_else(|| "pending actions".to_owned(), Question::title);
-        let message = format!("{done} of {of} done: {asking} {ellipsis}");
+    fn update(&mut self, app: &App, kind: QueryKind, ellipsis: &str) {
+        let Some(query) = app.queries().of(kind).filter(|_| self.is_enabled) else { return };
+        let (done, total) = query.matrix.progress();
+        let current = query.matrix.asking().map_or_else(|| "pending actions".to_owned(), Question::title);
+        let message = format!("{done} of {total} done: {current} {ellipsis}");
         if message != self.last_message {
             let short: String = message.chars().take(78).collect();
             let _ = write!(std::io::stderr(), "\r\x1b[K{short}");

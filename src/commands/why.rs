@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use super::{Context, need_status, print, print_json_error};
+use super::{Context, print, print_json_error, require_status};
 use crate::cli::QueryArgs;
 use crate::error::UserError;
 use crate::model::ResourceId;
@@ -12,18 +12,18 @@ use crate::runtime::headless::{HeadlessSession, StepResult};
 /// Prints why a resource runs on its node, and why not on the others.
 pub async fn why(context: &Context, resource: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
     let mut session = context.session(args, false).await?;
-    let outcome = answered(&mut session, context, &ResourceId::new(resource), args).await;
+    let outcome = print_explanation(&mut session, context, &ResourceId::new(resource), args).await;
     session.stop().await;
     outcome
 }
 
-async fn answered(
+async fn print_explanation(
     session: &mut HeadlessSession,
     context: &Context,
     resource: &ResourceId,
     args: &QueryArgs,
 ) -> Result<ExitCode, UserError> {
-    let known = need_status(session).and_then(|()| {
+    let known = require_status(session).and_then(|()| {
         if session.app.situation().has_resource(resource) {
             return Ok(());
         }
@@ -33,16 +33,18 @@ async fn answered(
         print_json_error(args, &error, |failed| report::why_json(&session.app, resource, Some(failed)));
         return Err(error);
     }
-    let effects = session.app.ask_why(resource);
+    let effects = session.app.query_why(resource);
     session.perform(effects);
-    while session.app.explanation().is_some_and(|asked| !asked.is_over()) && session.step().await == StepResult::Told {}
+    while session.app.explanation().is_some_and(|explanation| !explanation.is_over())
+        && session.step().await == StepResult::Told
+    {}
     let text = if args.json {
         report::why_json(&session.app, resource, None)
     } else {
         report::why_text(&session.app, 100, context.is_ascii())
     };
     print(&text)?;
-    let why = session.app.explanation().and_then(|asked| asked.why.as_ref());
+    let why = session.app.explanation().and_then(|explanation| explanation.why.as_ref());
     let is_explained = why.is_some_and(|why| why.missing.is_none());
     Ok(ExitCode::from(if is_explained { 0 } else { 3 }))
 }

@@ -23,25 +23,25 @@ mod tests {
 
     #[test]
     fn a_node_cannot_fill_the_memory() {
-        let of = |names: core::ops::Range<usize>, resource: &DrbdResource| DrbdStatus {
+        let status_with = |names: core::ops::Range<usize>, resource: &DrbdResource| DrbdStatus {
             resources: names.map(|number| (DrbdName::new(&format!("r{number}")), resource.clone())).collect(),
         };
         let (mut status, empty) = (DrbdStatus::default(), DrbdResource::default());
-        assert!(!status.update(of(0..RESOURCES + 10, &empty)));
+        assert!(!status.update(status_with(0..RESOURCES + 10, &empty)));
         assert_eq!(status.resources.len(), RESOURCES);
-        assert!(status.update(of(7..8, &empty)) && !status.update(of(9000..9001, &empty)));
+        assert!(status.update(status_with(7..8, &empty)) && !status.update(status_with(9000..9001, &empty)));
         let full = DrbdResource {
             volumes: (0..10_000).map(|number| (number, DrbdVolume::default())).collect(),
             peers: (0..10_000).map(|id| (id, Peer::default())).collect(),
             ..DrbdResource::default()
         };
-        assert!(!status.update(of(7..8, &full)));
+        assert!(!status.update(status_with(7..8, &full)));
         let known = DrbdName::new("r7");
         let resource = &status.resources[&known];
         assert_eq!((resource.volumes.len(), resource.peers.len()), (VOLUMES, PEERS));
         // A removed resource makes room for another.
         status.resources.remove(&known);
-        assert!(status.update(of(9000..9001, &empty)));
+        assert!(status.update(status_with(9000..9001, &empty)));
     }
 
     #[test]

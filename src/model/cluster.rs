@@ -23,7 +23,7 @@ use crate::wire::{NodeKey, Stamp};
 const PROPAGATION: Duration = Freshness::LATE;
 
 /// How many DC changes are kept.
-const DC_CHANGES: usize = 16;
+const MAX_DC_CHANGES: usize = 16;
 
 type NodeFacts = Arc<BTreeMap<FactKey, Fact>>;
 
@@ -32,7 +32,7 @@ type NodeFacts = Arc<BTreeMap<FactKey, Fact>>;
 pub struct Cluster {
     views: BTreeMap<NodeKey, View>,
     facts: BTreeMap<NodeKey, NodeFacts>,
-    held: BTreeMap<FactKey, Reported>,
+    current_facts: BTreeMap<FactKey, Reported>,
     differing: BTreeMap<FactKey, Stamp>,
     since: BTreeMap<FindingKey, Stamp>,
     state: ClusterState,
@@ -51,7 +51,7 @@ pub struct Cluster {
     dc_returned: Option<Stamp>,
     log: EventLog,
     /// Whether the log already contains the history.
-    recalled: bool,
+    history_loaded: bool,
 }
 
 impl Cluster {
@@ -112,8 +112,8 @@ impl Cluster {
     }
 
     /// The current facts, each from its best source.
-    pub fn held(&self) -> &BTreeMap<FactKey, Reported> {
-        &self.held
+    pub fn current_facts(&self) -> &BTreeMap<FactKey, Reported> {
+        &self.current_facts
     }
 
     /// The event log.
@@ -145,15 +145,15 @@ impl Cluster {
     }
 
     /// Drops the data of a node; `contact` is the reason.
-    pub fn leave(&mut self, key: &NodeKey, contact: Contact, at: Stamp) {
+    pub fn clear_node(&mut self, key: &NodeKey, contact: Contact, at: Stamp) {
         self.views.insert(key.clone(), View::new(contact, at));
         self.facts.remove(key);
     }
 
     /// Sets whether a node sends only the CIB header from now on.
-    pub fn pace(&mut self, key: &NodeKey, headers_only: bool) {
+    pub fn set_headers_only(&mut self, key: &NodeKey, headers_only: bool) {
         if let Some(view) = self.views.get_mut(key) {
-            view.pace(headers_only);
+            view.set_headers_only(headers_only);
             self.facts.remove(key);
         }
     }
@@ -193,13 +193,13 @@ impl Cluster {
         }
         self.facts.retain(|key, _| self.views.contains_key(key));
         self.state = ClusterState::of(&self.views, self.state.source.as_ref().map(|(key, _)| key), now);
-        self.progress.follow(&mut self.state.replicas, now);
+        self.progress.update(&mut self.state.replicas, now);
         self.meters.read(&self.views, now);
         self.first_status = self.first_status.or(self.state.status.as_ref().map(|_| now));
-        self.note_changes(now);
-        self.note_differences(now);
-        let judgements = findings::judge(self, now);
-        let settled = findings::settle(judgements, &mut self.since, &self.findings, now);
+        self.log_changes(now);
+        self.track_differences(now);
+        let results = findings::run_rules(self, now);
+        let settled = findings::settle(results, &mut self.since, &self.findings, now);
         (self.findings, self.unknown) = (settled.findings, settled.unknown);
     }
 
@@ -217,32 +217,32 @@ impl Cluster {
     }
 
     /// Adds the history of the cluster to the log, once, with the first status.
-    fn recall(&mut self, now: Stamp) {
-        let Some((source, _)) = self.state.source.as_ref().filter(|_| !self.recalled) else { return };
+    fn load_history(&mut self, now: Stamp) {
+        let Some((source, _)) = self.state.source.as_ref().filter(|_| !self.history_loaded) else { return };
         let Some(status) = &self.state.status else { return };
-        let when = |node: &NodeName, second: u64| self.by_clock_of(node, second).min(now);
-        let history = history::read(status, source, when);
-        self.log.recall(history);
-        self.recalled = true;
+        let to_local_time = |node: &NodeName, second: u64| self.by_clock_of(node, second).min(now);
+        let history = history::read(status, source, to_local_time);
+        self.log.prepend(history);
+        self.history_loaded = true;
     }
 
     /// Adds the changes of the current facts to the log.
-    fn note_changes(&mut self, now: Stamp) {
-        self.recall(now);
-        let held = self.holding(now);
-        if held != self.held {
+    fn log_changes(&mut self, now: Stamp) {
+        self.load_history(now);
+        let current = self.best_facts(now);
+        if current != self.current_facts {
             let parts = self.state.status.iter().flat_map(|status| status.primitives());
             let twice = parts.filter(|part| !self.state.active_twice(part).is_empty());
             let twice: BTreeSet<ResourceId> = twice.map(|part| part.id.clone()).collect();
-            self.log.note(&self.held, &held, &twice, now);
-            self.note_dc(&held, now);
-            self.held = held;
+            self.log.add_changes(&self.current_facts, &current, &twice, now);
+            self.record_dc_change(&current, now);
+            self.current_facts = current;
         }
     }
 
     /// Adds a DC change. An election that returns the same DC is no change.
-    fn note_dc(&mut self, held: &BTreeMap<FactKey, Reported>, now: Stamp) {
-        let Some(Fact::Word(word)) = held.get(&FactKey::Dc).map(|held| &held.fact) else { return };
+    fn record_dc_change(&mut self, facts: &BTreeMap<FactKey, Reported>, now: Stamp) {
+        let Some(Fact::Word(word)) = facts.get(&FactKey::Dc).map(|facts| &facts.fact) else { return };
         let name = NodeName::new(word);
         if word == "none" {
             return;
@@ -256,7 +256,7 @@ impl Cluster {
             self.dc_changes.pop_back();
         } else {
             self.dc_before = Some(before);
-            if self.dc_changes.len() >= DC_CHANGES {
+            if self.dc_changes.len() >= MAX_DC_CHANGES {
                 self.dc_changes.pop_front();
             }
             self.dc_changes.push_back((now, name));
@@ -266,13 +266,13 @@ impl Cluster {
     /// The current facts, each from its best source.
     ///
     /// Facts without current data keep their last value, so that missing data alone causes no events.
-    fn holding(&self, now: Stamp) -> BTreeMap<FactKey, Reported> {
+    fn best_facts(&self, now: Stamp) -> BTreeMap<FactKey, Reported> {
         let shown = self.state.partitions.first();
         let source = self.state.source.as_ref().map(|(key, _)| key);
         let in_shown = |key: &NodeKey| shown.is_none_or(|partition| partition.sources.contains(key));
         let mut ranked: Vec<&NodeKey> = self.views.keys().collect();
         ranked.sort_by_key(|key| Reverse((source == Some(*key), in_shown(key))));
-        let mut held = BTreeMap::new();
+        let mut best = BTreeMap::new();
         for &key in &ranked {
             let (Some(facts), Some(view)) = (self.facts.get(key), self.views.get(key)) else { continue };
             let own_name = view.name();
@@ -281,19 +281,19 @@ impl Cluster {
                     continue;
                 }
                 let own = matches!(fact_key, FactKey::Disk(_, _, node) | FactKey::DrbdRole(_, node) if Some(node) == own_name);
-                if own || !held.contains_key(fact_key) {
+                if own || !best.contains_key(fact_key) {
                     let reported = Reported { fact: fact.clone(), source: key.clone() };
-                    held.insert(fact_key.clone(), reported);
+                    best.insert(fact_key.clone(), reported);
                 }
             }
         }
-        for (key, old) in &self.held {
+        for (key, old) in &self.current_facts {
             let covered = ranked.iter().any(|reporter| self.covers(reporter, key, now));
-            if !held.contains_key(key) && !covered {
-                held.insert(key.clone(), old.clone());
+            if !best.contains_key(key) && !covered {
+                best.insert(key.clone(), old.clone());
             }
         }
-        held
+        best
     }
 
     /// Whether a fact is gone if this node does not report it.
@@ -313,7 +313,7 @@ impl Cluster {
     }
 
     /// Records since when facts differ between the nodes.
-    fn note_differences(&mut self, now: Stamp) {
+    fn track_differences(&mut self, now: Stamp) {
         let mut differing = differing(&self.facts, &self.views, now);
         differing.retain(|key| !key.is_own());
         self.differing.retain(|key, _| differing.contains(key));

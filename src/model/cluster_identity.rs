@@ -9,15 +9,15 @@ use super::{Feed, NodeId, NodeKind, NodeName, RingId, Text, View};
 use crate::wire::Stamp;
 
 /// How long a difference must last to count: longer than an update takes.
-const STANDS: Duration = Duration::from_mins(1);
+const MIN_MISMATCH_AGE: Duration = Duration::from_mins(1);
 
 /// Why `node` does not belong to the cluster of `other`; `None`: it may belong to it.
-pub fn strangers(node: &View, other: &View, now: Stamp) -> Option<Text> {
+pub fn cluster_mismatch(node: &View, other: &View, now: Stamp) -> Option<Text> {
     if !node.is_fresh(Feed::Pacemaker, now) || !other.is_fresh(Feed::Pacemaker, now) {
         return None;
     }
     let (me, peer) = (node.name()?, other.name()?);
-    if node.status().is_some() && other.status().is_some() && !knows(node, peer) && !knows(other, me) {
+    if node.status().is_some() && other.status().is_some() && !lists_node(node, peer) && !lists_node(other, me) {
         let reason = format!("not in the node list of {peer}, and {peer} not in its node list");
         return Some(Text::from(reason));
     }
@@ -26,20 +26,20 @@ pub fn strangers(node: &View, other: &View, now: Stamp) -> Option<Text> {
         (Some((mine, since)), Some((theirs, others_since))) => Some((mine == theirs, since.max(others_since))),
         _ => None,
     };
-    let apart = rings.is_some_and(|(same, _)| !same);
+    let rings_differ = rings.is_some_and(|(same, _)| !same);
     if let (Some((mine, since)), Some((theirs, others_since))) = (cluster_name(node), cluster_name(other))
         && mine != theirs
         // Within a membership a new name needs a moment to reach all nodes.
-        && (apart || now.since(since.max(others_since)) >= STANDS)
+        && (rings_differ || now.since(since.max(others_since)) >= MIN_MISMATCH_AGE)
     {
         return Some(Text::from(format!("cluster name {mine}, but {theirs} on {peer}")));
     }
-    if apart && let Some((name, mine, theirs)) = other_number(node, other) {
+    if rings_differ && let Some((name, mine, theirs)) = node_id_mismatch(node, other) {
         let reason = format!("{name} has node id {mine}, but {theirs} on {peer}");
         return Some(Text::from(reason));
     }
     // One node with two addresses is in one membership.
-    if apart && me == peer && rings.is_some_and(|(_, since)| now.since(since) >= STANDS) {
+    if rings_differ && me == peer && rings.is_some_and(|(_, since)| now.since(since) >= MIN_MISMATCH_AGE) {
         let reason = format!("node name {me} also used by a node in another membership");
         return Some(Text::from(reason));
     }
@@ -47,7 +47,7 @@ pub fn strangers(node: &View, other: &View, now: Stamp) -> Option<Text> {
 }
 
 /// Whether a node name is known to the Pacemaker or Corosync of a node.
-fn knows(view: &View, name: &NodeName) -> bool {
+fn lists_node(view: &View, name: &NodeName) -> bool {
     let pacemaker = view.status().is_some_and(|status| status.members.iter().any(|member| member.name == *name));
     let members = view.quorum.as_ref().map(|stamped| stamped.value.members.as_slice()).unwrap_or_default();
     pacemaker || members.iter().any(|voter| voter.name == *name)
@@ -67,7 +67,7 @@ pub(super) fn cluster_name(view: &View) -> Option<(&Text, Stamp)> {
 }
 
 /// A node whose id differs between the two status reports.
-fn other_number<'a>(node: &'a View, other: &View) -> Option<(&'a NodeName, NodeId, NodeId)> {
+fn node_id_mismatch<'a>(node: &'a View, other: &View) -> Option<(&'a NodeName, NodeId, NodeId)> {
     let theirs = &other.status()?.members;
     node.status()?.members.iter().filter(|member| member.kind == NodeKind::Member).find_map(|member| {
         let same = theirs.iter().find(|their| their.name == member.name && their.kind == NodeKind::Member)?;
@@ -120,76 +120,76 @@ mod tests {
             observed.push(Observed::Quorum(quorum));
         }
         observed.extend(data.cluster.map(|name| Observed::Options(vec![(Text::new("cluster-name"), Text::new(name))])));
-        let mut hear =
+        let mut apply =
             |observed: Observed, at: Stamp| view.apply(&Observation { node: NodeKey::new("x"), at, seen: observed });
         for observed in observed {
-            hear(observed, since);
+            apply(observed, since);
         }
         for feed in [Feed::Pacemaker, Feed::Corosync] {
-            hear(Observed::Beat(feed), now);
+            apply(Observed::Beat(feed), now);
         }
         view
     }
 
     /// The result for two nodes whose data has not changed for `age_s` seconds.
-    fn judged(a: &NodeData<'_>, b: &NodeData<'_>, age_s: u64) -> Option<String> {
+    fn mismatch(a: &NodeData<'_>, b: &NodeData<'_>, age_s: u64) -> Option<String> {
         let now = second(age_s);
-        strangers(&view(a, second(0), now), &view(b, second(0), now), now).map(|why| why.to_string())
+        cluster_mismatch(&view(a, second(0), now), &view(b, second(0), now), now).map(|why| why.to_string())
     }
 
     #[test]
     fn both_sides_of_a_split_are_one_cluster() {
         let split = |ring| node_data("ha-node-2", TWO, ring, "shop");
-        assert_eq!(judged(&node_data("ha-node-1", TWO, "1.4", "shop"), &split("2.8"), 600), None);
-        assert_eq!(judged(&node_data("ha-node-1", TWO, "1.4", "shop"), &split("1.4"), 600), None);
+        assert_eq!(mismatch(&node_data("ha-node-1", TWO, "1.4", "shop"), &split("2.8"), 600), None);
+        assert_eq!(mismatch(&node_data("ha-node-1", TWO, "1.4", "shop"), &split("1.4"), 600), None);
         // A node that was removed on one side is still known on the other.
         let removed = node_data("ha-node-1", &TWO[..1], "1.c", "shop");
-        assert_eq!(judged(&removed, &split("2.8"), 600), None);
+        assert_eq!(mismatch(&removed, &split("2.8"), 600), None);
         // A new node lists only itself, but Corosync already lists it as a member.
         let new = node_data("ha-node-3", &[("ha-node-3", 3)], "1.10", "shop");
         let three: &[(&str, u32)] = &[("ha-node-1", 1), ("ha-node-2", 2), ("ha-node-3", 3)];
-        assert_eq!(judged(&new, &node_data("ha-node-1", three, "1.10", "shop"), 0), None);
+        assert_eq!(mismatch(&new, &node_data("ha-node-1", three, "1.10", "shop"), 0), None);
     }
 
     #[test]
     fn nodes_with_separate_node_lists_are_two_clusters() {
         let other = node_data("db-1", &[("db-1", 1), ("db-2", 2)], "1.4", "base");
-        let why = judged(&other, &node_data("ha-node-1", TWO, "1.4", "shop"), 0).unwrap();
+        let why = mismatch(&other, &node_data("ha-node-1", TWO, "1.4", "shop"), 0).unwrap();
         assert_eq!(why, "not in the node list of ha-node-1, and ha-node-1 not in its node list");
     }
 
     #[test]
     fn clusters_with_equal_node_names_differ_by_cluster_name() {
         let (shop, base) = (node_data("ha-node-1", TWO, "1.4", "shop"), node_data("ha-node-2", TWO, "1.8", "base"));
-        let why = judged(&base, &shop, 0).unwrap();
+        let why = mismatch(&base, &shop, 0).unwrap();
         assert_eq!(why, "cluster name base, but shop on ha-node-1");
         // Within a membership, or without a known ring, a new name may be in transit.
         for ring in ["1.4", ""] {
             let base = node_data("ha-node-2", TWO, ring, "base");
-            assert_eq!(judged(&base, &shop, 59), None, "{ring:?}");
-            assert!(judged(&base, &shop, 60).is_some(), "{ring:?}");
+            assert_eq!(mismatch(&base, &shop, 59), None, "{ring:?}");
+            assert!(mismatch(&base, &shop, 60).is_some(), "{ring:?}");
         }
         // A cluster without a name proves nothing.
         let nameless = NodeData { name: "ha-node-2", list: TWO, ring: "1.8", cluster: None };
-        assert_eq!(judged(&nameless, &shop, 600), None);
+        assert_eq!(mismatch(&nameless, &shop, 600), None);
     }
 
     #[test]
     fn one_name_with_two_ids_is_two_nodes() {
         let swapped: &[(&str, u32)] = &[("ha-node-1", 2), ("ha-node-2", 1)];
         let (a, b) = (node_data("ha-node-1", TWO, "1.4", "shop"), node_data("ha-node-2", swapped, "1.8", "shop"));
-        let why = judged(&b, &a, 0).unwrap();
+        let why = mismatch(&b, &a, 0).unwrap();
         assert_eq!(why, "ha-node-1 has node id 2, but 1 on ha-node-1");
-        assert_eq!(judged(&node_data("ha-node-2", swapped, "1.4", "shop"), &a, 600), None, "one membership");
+        assert_eq!(mismatch(&node_data("ha-node-2", swapped, "1.4", "shop"), &a, 600), None, "one membership");
     }
 
     #[test]
     fn one_name_in_two_memberships_is_two_nodes() {
         let (a, b) = (node_data("ha-node-1", TWO, "1.4", "shop"), node_data("ha-node-1", TWO, "1.8", "shop"));
-        assert_eq!(judged(&b, &a, 59), None, "one node with two addresses, between two updates");
-        let why = judged(&b, &a, 60).unwrap();
+        assert_eq!(mismatch(&b, &a, 59), None, "one node with two addresses, between two updates");
+        let why = mismatch(&b, &a, 60).unwrap();
         assert_eq!(why, "node name ha-node-1 also used by a node in another membership");
-        assert_eq!(judged(&a, &a, 600), None);
+        assert_eq!(mismatch(&a, &a, 600), None);
     }
 
     #[test]
@@ -197,7 +197,7 @@ mod tests {
         let other = node_data("db-1", &[("db-1", 1)], "1.4", "base");
         let (now, then) = (second(100), second(0));
         let (old, fresh) = (view(&other, then, then), view(&node_data("ha-node-1", TWO, "1.4", "shop"), now, now));
-        assert_eq!(strangers(&old, &fresh, now), None);
-        assert_eq!(strangers(&fresh, &old, now), None);
+        assert_eq!(cluster_mismatch(&old, &fresh, now), None);
+        assert_eq!(cluster_mismatch(&fresh, &old, now), None);
     }
 }

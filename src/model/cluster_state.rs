@@ -221,23 +221,24 @@ fn partitions(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<Partition> {
     }
     // A booting node is alone in its ring until it finds the others. That is no split: its Pacemaker has not joined the
     // cluster yet.
-    let boots = |partition: &Partition| {
+    let is_booting = |partition: &Partition| {
         let mut sources = partition.sources.iter().filter_map(|key| views.get(key));
         partition.members.len() == 1 && sources.all(View::is_starting)
     };
-    partitions
-        .sort_by_key(|partition| (boots(partition), partition.quorate != Some(true), Reverse(partition.members.len())));
+    partitions.sort_by_key(|partition| {
+        (is_booting(partition), partition.quorate != Some(true), Reverse(partition.members.len()))
+    });
     let mut first = true;
-    partitions.retain(|partition| core::mem::take(&mut first) || !boots(partition));
+    partitions.retain(|partition| core::mem::take(&mut first) || !is_booting(partition));
     partitions
 }
 
 /// How long a newer status from another node is preferred to that of the DC.
-const NEWS: Duration = Duration::from_secs(2);
+const PREFER_NEWER_MIN: Duration = Duration::from_secs(2);
 /// The longest time that a newer status from another node is preferred, if the DC is slow.
-const SLOWEST: Duration = Duration::from_secs(15);
+const PREFER_NEWER_MAX: Duration = Duration::from_secs(15);
 /// How much later than the query of the DC the query of another node must begin to count as newer.
-const ECHO: Duration = Duration::from_millis(100);
+const NEWER_MARGIN: Duration = Duration::from_millis(100);
 
 /// The criteria for the source of the status, most important first.
 type SourceRank = (bool, bool, Option<Stamp>, Option<Stamp>, bool, Option<CibVersion>, Reverse<NodeKey>);
@@ -262,33 +263,44 @@ fn source(views: &BTreeMap<NodeKey, View>, shown: Option<&NodeKey>, now: Stamp) 
         Some(Dc::Unknown) | None => false,
     };
     let dc = views.values().filter(|view| view.is_fresh(Feed::Pacemaker, now) && is_dc(view)).max_by_key(|v| cib(v));
-    let news = |key: &NodeKey, view: &View| {
-        let (dc, came) = (dc.filter(|_| !is_dc(view))?, since(view)?);
+    let newer_status = |key: &NodeKey, view: &View| {
+        let (dc, received) = (dc.filter(|_| !is_dc(view))?, since(view)?);
         let (began, dc_began) = (view.looked?, dc.looked?);
         // The CIB header of the status that is shown may still be in transit.
-        let later =
-            if shown == Some(key) { began >= dc_began } else { began >= dc_began + ECHO && cib(view) >= cib(dc) };
+        let later = if shown == Some(key) {
+            began >= dc_began
+        } else {
+            began >= dc_began + NEWER_MARGIN && cib(view) >= cib(dc)
+        };
         // The watcher of a slow DC pauses for a multiple of its last query: until then it has only the older status.
         let pause = if shown == Some(key) { since(dc)?.since(dc_began) * 16 } else { Duration::ZERO };
-        (later && now.since(came) < pause.clamp(NEWS, SLOWEST)).then_some(began)
+        (later && now.since(received) < pause.clamp(PREFER_NEWER_MIN, PREFER_NEWER_MAX)).then_some(began)
     };
     let weight = |key: &NodeKey, view: &View| -> SourceRank {
         let fresh = view.is_fresh(Feed::Pacemaker, now);
         let stale_rank = if fresh { None } else { view.updated.get(&Feed::Pacemaker).copied() };
         let quorate = has_quorum(view);
-        (fresh, quorate, stale_rank, news(key, view).filter(|_| fresh), is_dc(view), cib(view), Reverse(key.clone()))
+        (
+            fresh,
+            quorate,
+            stale_rank,
+            newer_status(key, view).filter(|_| fresh),
+            is_dc(view),
+            cib(view),
+            Reverse(key.clone()),
+        )
     };
     let candidates = views.iter().filter(|(_, view)| view.status().is_some());
     candidates.max_by_key(|(key, view)| weight(key, view)).map(|(key, _)| key.clone())
 }
 
 fn quorum(views: &BTreeMap<NodeKey, View>, partition: Option<&Partition>, now: Stamp) -> Option<QuorumStatus> {
-    let speaker = partition.and_then(|partition| partition.sources.first());
+    let reporter = partition.and_then(|partition| partition.sources.first());
     let newest = || {
         let stale = views.values().filter(|view| view.quorum.is_some());
         stale.max_by_key(|view| (view.is_fresh(Feed::Corosync, now), view.updated.get(&Feed::Corosync).copied()))
     };
-    let view = speaker.and_then(|key| views.get(key)).or_else(newest)?;
+    let view = reporter.and_then(|key| views.get(key)).or_else(newest)?;
     view.quorum.as_ref().map(|stamped| stamped.value.clone())
 }
 
@@ -319,7 +331,7 @@ fn nodes(
     let row = |name: &NodeName, key: Option<&NodeKey>, member: Option<&Member>| {
         let view = key.and_then(|key| views.get(key));
         let has_feeds = member.is_none_or(|member| matches!(member.kind, NodeKind::Member | NodeKind::Other(_)));
-        let unwatched = if has_feeds { NodeConnection::NotMonitored } else { NodeConnection::ModelOnly };
+        let unmonitored = if has_feeds { NodeConnection::NotMonitored } else { NodeConnection::ModelOnly };
         let by_itself = || view?.quorum.as_ref()?.value.local;
         NodeRow {
             name: name.clone(),
@@ -329,7 +341,7 @@ fn nodes(
             is_dc: member.is_some() && dc == Some(name),
             running: member.and_then(|member| member.resources_running),
             member: member.cloned(),
-            sight: view.map_or(unwatched, |view| node_connection(view, now)),
+            sight: view.map_or(unmonitored, |view| node_connection(view, now)),
             partition: key.and_then(|key| partitions.iter().position(|partition| partition.sources.contains(key))),
         }
     };

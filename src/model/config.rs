@@ -15,7 +15,7 @@ pub const LEASE_PREFIX: &str = "hatui-move-";
 pub const LEASE_LIFETIME: Duration = Duration::from_hours(1);
 
 /// How long the move of a temporary constraint counts as running.
-const UNDER_WAY: Duration = Duration::from_mins(10);
+const MOVE_WINDOW: Duration = Duration::from_mins(10);
 
 /// A location constraint.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -53,7 +53,7 @@ impl Location {
 
     /// Whether it is a temporary constraint whose move may still be running.
     pub fn is_under_way(&self, now: Stamp) -> bool {
-        self.lease_began().is_some_and(|began| now.since(began) < UNDER_WAY)
+        self.lease_began().is_some_and(|began| now.since(began) < MOVE_WINDOW)
     }
 
     /// Whether it is left over from a move, a ban or a DRBD handler.
@@ -197,13 +197,13 @@ mod tests {
         };
         let began = Stamp::from_secs(1_800_000_000);
         let ends = (began + LEASE_LIFETIME).utc();
-        let one = lease(Some(&ends));
-        assert_eq!(one.lease_began(), Some(began));
+        let constraint = lease(Some(&ends));
+        assert_eq!(constraint.lease_began(), Some(began));
         let at = |minutes: u64| began + Duration::from_mins(minutes);
         for (minutes, under_way, over) in [(0, true, false), (9, true, false), (10, false, false), (60, false, true)] {
             let now = at(minutes);
-            assert_eq!((one.is_under_way(now), one.is_over(now)), (under_way, over), "{minutes} min");
-            assert_eq!(one.is_left_over(now), !under_way, "{minutes} min");
+            assert_eq!((constraint.is_under_way(now), constraint.is_over(now)), (under_way, over), "{minutes} min");
+            assert_eq!(constraint.is_left_over(now), !under_way, "{minutes} min");
         }
         for kept in [lease(None), lease(Some("some day"))] {
             assert!(kept.is_left_over(began) && !kept.is_over(at(600)));

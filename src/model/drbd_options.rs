@@ -72,15 +72,16 @@ impl DrbdSetting {
 
 /// Whether two values are the same. In force, a number has the unit that it also has without one in the file: `16384k`.
 fn is_same(file: &str, in_force: &str) -> bool {
-    let usual = in_force.trim_start_matches(|c: char| c.is_ascii_digit());
+    let default_unit = in_force.trim_start_matches(|c: char| c.is_ascii_digit());
     file.eq_ignore_ascii_case(in_force)
-        || amount(file, usual).is_some_and(|amount_in_file| Some(amount_in_file) == amount(in_force, usual))
+        || amount(file, default_unit)
+            .is_some_and(|amount_in_file| Some(amount_in_file) == amount(in_force, default_unit))
 }
 
-/// A number with its unit, `usual` if it has none; `None`: no number.
-fn amount(value: &str, usual: &str) -> Option<u64> {
+/// A number with its unit, `default_unit` if it has none; `None`: no number.
+fn amount(value: &str, default_unit: &str) -> Option<u64> {
     let (number, unit) = value.split_at(value.find(|c: char| !c.is_ascii_digit()).unwrap_or(value.len()));
-    let unit = if unit.is_empty() { usual } else { unit };
+    let unit = if unit.is_empty() { default_unit } else { unit };
     let factor = match unit {
         "" => 1,
         "s" | "S" => 512,
@@ -138,7 +139,8 @@ mod tests {
             [option("max-buffers", None, Some("b"), "8000"), option("resync-rate", Some(0), Some("b"), "300M")];
         let default = [option("max-buffers", None, Some("c"), "2048"), option("ping-int", None, Some("b"), "10")];
         let settings = DrbdSetting::all(&file, &[changed.clone(), default].concat(), &changed);
-        let shown: Vec<_> = settings.iter().map(|it| (it.file.as_deref(), it.value(), it.differs())).collect();
+        let shown: Vec<_> =
+            settings.iter().map(|setting| (setting.file.as_deref(), setting.value(), setting.differs())).collect();
         assert_eq!(
             shown,
             [

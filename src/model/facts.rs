@@ -112,7 +112,7 @@ pub enum Fact {
 
 impl Fact {
     /// Whether the node reports the state as unknown: that contradicts no other node.
-    pub fn is_ignorance(&self) -> bool {
+    pub fn is_unknown(&self) -> bool {
         matches!(self, Self::Word(word) if matches!(word.as_str(), "DUnknown" | "Unknown" | "unknown" | "Consistent"))
     }
 }
@@ -158,14 +158,14 @@ pub fn facts_of(view: &View, names: &BTreeMap<Text, NodeName>) -> BTreeMap<FactK
 }
 
 /// Adds a fact of one word, if it is known.
-fn note(facts: &mut BTreeMap<FactKey, Fact>, key: FactKey, word: Option<&str>) {
+fn insert_word(facts: &mut BTreeMap<FactKey, Fact>, key: FactKey, word: Option<&str>) {
     facts.extend(word.map(|word| (key, Fact::Word(Text::new(word)))));
 }
 
 fn membership_facts(view: &View, facts: &mut BTreeMap<FactKey, Fact>) {
     if let Some(quorum) = view.quorum.as_ref().map(|stamped| &stamped.value) {
-        note(facts, FactKey::Ring, quorum.ring.as_ref().map(RingId::as_str));
-        note(facts, FactKey::Quorate, quorum.quorate.map(|quorate| if quorate { "yes" } else { "no" }));
+        insert_word(facts, FactKey::Ring, quorum.ring.as_ref().map(RingId::as_str));
+        insert_word(facts, FactKey::Quorate, quorum.quorate.map(|quorate| if quorate { "yes" } else { "no" }));
         facts.insert(FactKey::Members, Fact::Names(quorum.members.iter().map(|voter| voter.name.clone()).collect()));
     }
     if let Some(cib) = &view.cib {
@@ -176,10 +176,10 @@ fn membership_facts(view: &View, facts: &mut BTreeMap<FactKey, Fact>) {
 fn pacemaker_facts(view: &View, facts: &mut BTreeMap<FactKey, Fact>) {
     let Some(status) = view.status() else { return };
     let no_dc = (status.dc == Dc::None).then_some("none");
-    note(facts, FactKey::Dc, status.dc.name().map(NodeName::as_str).or(no_dc));
-    note(facts, FactKey::Maintenance, status.options.maintenance_mode.map(|on| if on { "on" } else { "off" }));
+    insert_word(facts, FactKey::Dc, status.dc.name().map(NodeName::as_str).or(no_dc));
+    insert_word(facts, FactKey::Maintenance, status.options.maintenance_mode.map(|on| if on { "on" } else { "off" }));
     for member in &status.members {
-        note(facts, FactKey::Node(member.name.clone()), Some(member.state().word()));
+        insert_word(facts, FactKey::Node(member.name.clone()), Some(member.state().word()));
     }
     facts
         .extend(placements_of(&status.resources).into_iter().map(|(id, on)| (FactKey::Resource(id), Fact::Places(on))));
@@ -211,7 +211,7 @@ fn link_facts(view: &View, me: &NodeName, facts: &mut BTreeMap<FactKey, Fact>) {
         for (id, state) in &link.peers {
             // A lost node has no name until the cluster status arrives. With a placeholder the log would list its links twice.
             let Some(peer) = known_name(view, *id) else { continue };
-            note(facts, FactKey::Link(link.number, me.clone(), peer), Some(state.word()));
+            insert_word(facts, FactKey::Link(link.number, me.clone(), peer), Some(state.word()));
         }
     }
 }
@@ -228,11 +228,11 @@ fn drbd_facts(view: &View, me: &NodeName, names: &BTreeMap<Text, NodeName>, fact
     for (name, resource) in &drbd.value.resources {
         let role = |node: &NodeName| FactKey::DrbdRole(name.clone(), node.clone());
         let disk = |volume: u32, node: &NodeName| FactKey::Disk(name.clone(), volume, node.clone());
-        note(facts, role(me), resource.role.as_ref().map(DrbdRole::word));
+        insert_word(facts, role(me), resource.role.as_ref().map(DrbdRole::word));
         for (&number, volume) in &resource.volumes {
             // A node that is diskless on purpose has no copy.
             let reported = volume.disk.as_ref().filter(|_| volume.client != Some(true));
-            note(facts, disk(number, me), reported.map(DiskState::word));
+            insert_word(facts, disk(number, me), reported.map(DiskState::word));
         }
         for peer in resource.peers.values() {
             let named = peer.name.as_ref().map(|host| names.get(host.as_str()).unwrap_or(host));
@@ -240,15 +240,15 @@ fn drbd_facts(view: &View, me: &NodeName, names: &BTreeMap<Text, NodeName>, fact
             // DRBD 8.4 is polled with sudo: what it reports about the copy of the peer can be old.
             let linked = named.is_some() && peer.connection == Some(ConnectionState::Connected);
             let key = FactKey::Connection(name.clone(), me.clone(), other.clone());
-            note(facts, key, peer.connection.as_ref().map(ConnectionState::word));
+            insert_word(facts, key, peer.connection.as_ref().map(ConnectionState::word));
             let reported = peer.role.as_ref().filter(|role| linked && **role != DrbdRole::Unknown);
-            note(facts, role(other), reported.map(DrbdRole::word));
+            insert_word(facts, role(other), reported.map(DrbdRole::word));
             for (&number, volume) in &peer.volumes {
                 let has_copy = linked && volume.client != Some(true);
                 let reported = volume.disk.as_ref().filter(|disk| has_copy && **disk != DiskState::DUnknown);
-                note(facts, disk(number, other), reported.map(DiskState::word));
+                insert_word(facts, disk(number, other), reported.map(DiskState::word));
                 let key = FactKey::Replication(name.clone(), number, me.clone(), other.clone());
-                note(facts, key, volume.replication.as_ref().map(Replication::word));
+                insert_word(facts, key, volume.replication.as_ref().map(Replication::word));
             }
         }
     }
@@ -319,7 +319,7 @@ fn differs(key: &FactKey, facts: &FactsByNode, views: &BTreeMap<NodeKey, View>, 
         .iter()
         .filter(|(node, _)| is_fresh(node))
         .filter_map(|(_, facts)| facts.get(key))
-        .filter(|fact| !fact.is_ignorance());
+        .filter(|fact| !fact.is_unknown());
     let first = fresh.next();
     key.is_state() && first.is_some_and(|first| fresh.any(|fact| fact != first))
 }

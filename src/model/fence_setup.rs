@@ -66,23 +66,24 @@ impl FenceDevice {
 
 impl FenceSetup {
     /// The ways to fence a node: its levels, or each device alone without a number. A level with a missing device is none.
-    pub fn ways(&self, target: &NodeName) -> Vec<(Option<u8>, Vec<&FenceDevice>)> {
-        let able =
+    pub fn fence_methods(&self, target: &NodeName) -> Vec<(Option<u8>, Vec<&FenceDevice>)> {
+        let capable =
             || self.devices.iter().filter(|device| device.targets.as_ref().is_none_or(|all| all.contains(target)));
         let levels: Vec<_> = self.levels_of(target).collect();
         if levels.is_empty() {
-            return able().map(|device| (None, vec![device])).collect();
+            return capable().map(|device| (None, vec![device])).collect();
         }
         let devices = |level: &FenceLevel| {
-            level.devices.iter().map(|id| able().find(|device| device.id == *id)).collect::<Option<_>>()
+            level.devices.iter().map(|id| capable().find(|device| device.id == *id)).collect::<Option<_>>()
         };
         levels.into_iter().filter_map(|level| Some((Some(level.index), devices(level)?))).collect()
     }
 
     /// The levels of a node that name a device that is missing, or that cannot fence it.
     pub fn broken_levels(&self, target: &NodeName) -> Vec<u8> {
-        let (ways, levels) = (self.ways(target), self.levels_of(target).filter(|level| !self.is_watchdog(level)));
-        levels.map(|level| level.index).filter(|index| ways.iter().all(|(own, _)| *own != Some(*index))).collect()
+        let (methods, levels) =
+            (self.fence_methods(target), self.levels_of(target).filter(|level| !self.is_watchdog(level)));
+        levels.map(|level| level.index).filter(|index| methods.iter().all(|(own, _)| *own != Some(*index))).collect()
     }
 
     fn levels_of<'s>(&'s self, target: &'s NodeName) -> impl Iterator<Item = &'s FenceLevel> {
@@ -101,19 +102,21 @@ impl FenceSetup {
 
     /// The command that gives two nodes a [`Self::race_guard`]; `None`: they have one, or `one` has no device.
     pub fn race_fix(&self, [one, other]: [&NodeName; 2]) -> Option<String> {
-        let ways = self.ways(one);
-        let device = ways.first()?.1.first().filter(|_| self.race_guard([one, other]).is_none())?;
+        let methods = self.fence_methods(one);
+        let device = methods.first()?.1.first().filter(|_| self.race_guard([one, other]).is_none())?;
         Some(format!("crm_resource -r {} -p pcmk_delay_max -v 15s", device.id))
     }
 
     /// Whether `user` is configured to fence `target` with devices.
     pub fn can_fence(&self, user: &NodeName, target: &NodeName) -> bool {
-        user != target && self.ways(target).iter().any(|(_, devices)| devices.iter().all(|device| device.serves(user)))
+        user != target
+            && self.fence_methods(target).iter().any(|(_, devices)| devices.iter().all(|device| device.serves(user)))
     }
 
     /// What keeps two nodes that both have quorum from fencing each other at the same time; `None`: nothing.
     pub fn race_guard(&self, pair: [&NodeName; 2]) -> Option<&'static str> {
-        let first = pair.map(|node| self.ways(node).into_iter().next().map(|(_, devices)| devices).unwrap_or_default());
+        let first = pair
+            .map(|node| self.fence_methods(node).into_iter().next().map(|(_, devices)| devices).unwrap_or_default());
         let [one, other] =
             first.each_ref().map(|devices| devices.iter().find_map(|device| device.fixed_delay.as_ref()));
         let guards = [
@@ -122,6 +125,6 @@ impl FenceSetup {
             (one != other || one.is_some_and(|delay| delay.contains(':')), "a fixed delay selects the winner"),
             (first.iter().flatten().any(|device| device.has_random_delay), "a random delay selects the winner"),
         ];
-        guards.into_iter().find(|(is_there, _)| *is_there).map(|(_, description)| description)
+        guards.into_iter().find(|(applies, _)| *applies).map(|(_, description)| description)
     }
 }

@@ -9,9 +9,13 @@ use crate::wire::Stamp;
 /// The verdict in one word for people. If only some data is missing, the cluster is not degraded, but partly monitored.
 pub fn verdict_word(cluster: &Cluster) -> &'static str {
     let verdict = cluster.verdict();
-    let acting = acting(cluster);
-    let replicated = cluster.state().replicas.iter().all(ReplicaSet::is_whole);
-    if verdict == Verdict::Degraded && !acting.is_empty() && acting.into_iter().all(is_missing_data) && replicated {
+    let actionable = actionable_findings(cluster);
+    let replicated = cluster.state().replicas.iter().all(ReplicaSet::is_in_sync);
+    if verdict == Verdict::Degraded
+        && !actionable.is_empty()
+        && actionable.into_iter().all(is_missing_data)
+        && replicated
+    {
         return "PARTLY MONITORED";
     }
     verdict.word()
@@ -25,15 +29,15 @@ fn is_missing_data(finding: &Finding) -> bool {
 }
 
 /// The findings that need an action, worst first.
-fn acting(cluster: &Cluster) -> Vec<&Finding> {
+fn actionable_findings(cluster: &Cluster) -> Vec<&Finding> {
     cluster.findings().iter().filter(|finding| finding.severity > Severity::Info).collect()
 }
 
 /// The line beside the verdict at `now`. `(+2 more)`: there are two more warnings or critical findings.
 pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
-    let acting = acting(cluster);
-    let [worst, others @ ..] = acting.as_slice() else { return without_findings(cluster, now) };
-    let line = if is_lost(worst) { lost_line(cluster, &acting, worst) } else { worst.words.to_string() };
+    let actionable = actionable_findings(cluster);
+    let [worst, others @ ..] = actionable.as_slice() else { return without_findings(cluster, now) };
+    let line = if is_lost(worst) { lost_line(cluster, &actionable, worst) } else { worst.words.to_string() };
     Text::from(if others.is_empty() { line } else { format!("{line} (+{} more)", others.len()) })
 }
 
@@ -43,17 +47,18 @@ fn is_lost(finding: &Finding) -> bool {
 
 /// One line for a lost node: its services, and the state of its fencing. Narrow screens cut the end, which the panes show too.
 /// Of several nodes, one with services is shown.
-fn lost_line(cluster: &Cluster, acting: &[&Finding], worst: &Finding) -> String {
+fn lost_line(cluster: &Cluster, actionable: &[&Finding], worst: &Finding) -> String {
     let has_services = |finding: &&&Finding| is_lost(finding) && !services_on(cluster, finding).is_empty();
-    let lost = acting.iter().find(has_services).copied().unwrap_or(worst);
-    let of =
-        |rule: &str| acting.iter().any(|finding| finding.key.rule == rule && finding.key.subject == lost.key.subject);
+    let lost = actionable.iter().find(has_services).copied().unwrap_or(worst);
+    let has_finding = |rule: &str| {
+        actionable.iter().any(|finding| finding.key.rule == rule && finding.key.subject == lost.key.subject)
+    };
     let disabled = cluster.state().status.as_ref().and_then(|status| status.options.fencing_enabled) == Some(false);
     let fencing = if disabled {
         "fencing disabled"
-    } else if of("fencing-pending") {
+    } else if has_finding("fencing-pending") {
         "fencing pending"
-    } else if of("fencing-failed") {
+    } else if has_finding("fencing-failed") {
         "fencing failed"
     } else {
         "must be fenced"
@@ -83,20 +88,20 @@ fn services_on<'a>(cluster: &'a Cluster, lost: &Finding) -> Vec<&'a ResourceId> 
 /// The line of a cluster without warnings.
 fn without_findings(cluster: &Cluster, now: Stamp) -> Text {
     if cluster.verdict() == Verdict::Unknown {
-        let unheard: Vec<&str> = cluster
+        let without_data: Vec<&str> = cluster
             .views()
             .iter()
             .filter(|(_, view)| view.last_update().is_none())
             .map(|(key, view)| view.name().map_or(key.as_str(), NodeName::as_str))
             .collect();
-        return match unheard.as_slice() {
+        return match without_data.as_slice() {
             [] if !cluster.is_fresh(Feed::Pacemaker, now) => Text::from("waiting for the cluster status"),
             [] => Text::from("cluster status unknown"),
             [one] => Text::from(format!("waiting for {one}")),
             many => Text::from(format!("waiting for {} nodes", many.len())),
         };
     }
-    if let Some(replica) = cluster.state().replicas.iter().find(|replica| !replica.is_whole()) {
+    if let Some(replica) = cluster.state().replicas.iter().find(|replica| !replica.is_in_sync()) {
         return Text::from(format!("DRBD {}: not all copies connected and UpToDate", replica.name));
     }
     let Some(status) = &cluster.state().status else { return Text::from("cluster status unknown") };

@@ -4,13 +4,13 @@ use super::{FenceStatus, LogEvent, NodeName, PacemakerStatus, Severity, Text};
 use crate::wire::{NodeKey, Stamp};
 
 /// How many events are read from the history at most.
-const READ: usize = 200;
+const MAX_EVENTS: usize = 200;
 
-/// The events in a status, oldest first. `when` converts a time by the clock of a node to hatui's clock.
+/// The events in a status, oldest first. `to_local_time` converts a time by the clock of a node to hatui's clock.
 pub(super) fn read(
     status: &PacemakerStatus,
     source: &NodeKey,
-    when: impl Fn(&NodeName, u64) -> Stamp,
+    to_local_time: impl Fn(&NodeName, u64) -> Stamp,
 ) -> Vec<LogEvent> {
     let event = |at: Stamp, subject: &str, description: String, severity: Severity| LogEvent {
         at,
@@ -27,15 +27,15 @@ pub(super) fn read(
         let by = fencing.delegate.as_ref().or(fencing.origin.as_ref()).unwrap_or(&fencing.target);
         let severity = if fencing.status == FenceStatus::Failed { Severity::Critical } else { Severity::Warning };
         let description = format!("fencing: {}", fencing.description());
-        events.push(event(when(by, completed), fencing.target.as_str(), description, severity));
+        events.push(event(to_local_time(by, completed), fencing.target.as_str(), description, severity));
     }
-    for one in &status.operations {
-        let description = format!("{} {}", one.task.done(), one.node);
-        let ended = when(&one.node, one.began_epoch) + one.took;
-        events.push(event(ended, one.resource.as_str(), description, Severity::Info));
+    for operation in &status.operations {
+        let description = format!("{} {}", operation.task.result_label(), operation.node);
+        let ended = to_local_time(&operation.node, operation.began_epoch) + operation.took;
+        events.push(event(ended, operation.resource.as_str(), description, Severity::Info));
     }
     events.sort_by_key(|event| event.at);
-    events.split_off(events.len().saturating_sub(READ))
+    events.split_off(events.len().saturating_sub(MAX_EVENTS))
 }
 
 #[cfg(test)]

@@ -47,9 +47,9 @@ impl EventLog {
     }
 
     /// Adds older events before all others, oldest first.
-    pub(super) fn recall(&mut self, history: Vec<LogEvent>) {
-        let noted = core::mem::take(&mut self.entries);
-        for event in history.into_iter().chain(noted) {
+    pub(super) fn prepend(&mut self, history: Vec<LogEvent>) {
+        let existing = core::mem::take(&mut self.entries);
+        for event in history.into_iter().chain(existing) {
             self.push(event);
         }
     }
@@ -81,7 +81,7 @@ impl EventLog {
 
     /// Adds the events of all changes between two states of the facts. `twice`: the resources that are active on several
     /// nodes, but must run once.
-    pub(super) fn note(
+    pub(super) fn add_changes(
         &mut self,
         old: &BTreeMap<FactKey, Reported>,
         new: &BTreeMap<FactKey, Reported>,
@@ -93,7 +93,7 @@ impl EventLog {
             new.iter().filter(|(key, reported)| before(key) != Some(&reported.fact)).collect();
         changes.sort_by_key(|(key, reported)| order(key, &reported.fact));
         for (key, reported) in changes {
-            if let Some((pair, word)) = of_pair(key, &reported.fact) {
+            if let Some((pair, word)) = pair_state(key, &reported.fact) {
                 let known = self.pair_states.insert(pair, word.clone());
                 // Each end that becomes StandAlone is an event.
                 if word != "StandAlone" && known == Some(word) {
@@ -109,7 +109,7 @@ impl EventLog {
             self.push_lines(lines, &reported.source, at);
         }
         for (key, reported) in old.iter().filter(|(key, _)| !new.contains_key(key)) {
-            if let Some((pair, _)) = of_pair(key, &reported.fact) {
+            if let Some((pair, _)) = pair_state(key, &reported.fact) {
                 self.pair_states.remove(&pair);
             }
             self.push_lines(changed(key, Some(&reported.fact), None), &reported.source, at);
@@ -147,7 +147,7 @@ pub(super) fn severity(key: &FactKey, fact: &Fact) -> Severity {
 }
 
 /// The key and state of a fact between two nodes, equal for both ends: the ends of a resync use different words.
-fn of_pair(key: &FactKey, fact: &Fact) -> Option<(FactKey, Text)> {
+fn pair_state(key: &FactKey, fact: &Fact) -> Option<(FactKey, Text)> {
     let sorted = |from: &NodeName, to: &NodeName| {
         let (from, to) = (from.clone(), to.clone());
         if from <= to { (from, to) } else { (to, from) }
@@ -167,8 +167,8 @@ fn of_pair(key: &FactKey, fact: &Fact) -> Option<(FactKey, Text)> {
             let same = [("SyncTarget", "SyncSource"), ("PausedSyncT", "PausedSyncS"), ("VerifyT", "VerifyS")];
             let source = same.iter().find(|(target, _)| *target == word.as_str()).map(|(_, source)| *source);
             let (source, node) = source.map_or((word.as_str(), from), |source| (source, to));
-            let flows = same.iter().any(|(_, known)| *known == source);
-            let word = if flows { Text::from(format!("{source} {node}")) } else { word.clone() };
+            let is_directed = same.iter().any(|(_, known)| *known == source);
+            let word = if is_directed { Text::from(format!("{source} {node}")) } else { word.clone() };
             (FactKey::Replication(resource.clone(), *volume, a, b), word)
         }
         _ => return None,
@@ -193,9 +193,9 @@ fn changed(key: &FactKey, before: Option<&Fact>, after: Option<&Fact>) -> Vec<Ev
         (FactKey::Resource(id), Some(before), _) => {
             let (before, after) = (roles(Some(before)), roles(after));
             let left = before.keys().filter(|node| !after.contains_key(*node));
-            let came = after.iter().filter(|(node, role)| before.get(*node) != Some(*role));
+            let entered = after.iter().filter(|(node, role)| before.get(*node) != Some(*role));
             let stopped = left.map(|node| line(id, format!("Stopped on {node}"), Info));
-            stopped.chain(came.map(|(node, role)| line(id, format!("{role} on {node}"), Info))).collect()
+            stopped.chain(entered.map(|(node, role)| line(id, format!("{role} on {node}"), Info))).collect()
         }
         _ => word_changed(key, before.is_some(), after.map(ToString::to_string).as_deref()).into_iter().collect(),
     }
@@ -232,11 +232,11 @@ fn word_changed(key: &FactKey, known: bool, word: Option<&str>) -> Option<EventL
         }
         (FactKey::Failure(id, node), None) => line(id, format!("failure on {node} cleaned up"), Info),
         (FactKey::DrbdRole(resource, node), Some(word)) if known => line(resource, format!("{word} on {node}"), Info),
-        (FactKey::Disk(resource, volume, node), Some(word)) if known || badness(word) > Info => {
-            line(resource, format!("volume {volume} {word} on {node}"), badness(word))
+        (FactKey::Disk(resource, volume, node), Some(word)) if known || drbd_severity(word) > Info => {
+            line(resource, format!("volume {volume} {word} on {node}"), drbd_severity(word))
         }
-        (FactKey::Connection(resource, from, to), Some(word)) if known || badness(word) > Info => {
-            line(resource, format!("{from} to {to} {word}"), badness(word))
+        (FactKey::Connection(resource, from, to), Some(word)) if known || drbd_severity(word) > Info => {
+            line(resource, format!("{from} to {to} {word}"), drbd_severity(word))
         }
         // The event of the connection covers this state.
         (FactKey::Replication(resource, volume, from, to), Some(word)) if known && word != "Off" => {
@@ -251,7 +251,7 @@ fn word_changed(key: &FactKey, known: bool, word: Option<&str>) -> Option<EventL
 }
 
 /// The severity of the state of a DRBD copy or connection.
-fn badness(word: &str) -> Severity {
+fn drbd_severity(word: &str) -> Severity {
     match word {
         "UpToDate" | "Attaching" | "Negotiating" | "Connected" => Info,
         "Diskless" | "Failed" | "StandAlone" => Critical,

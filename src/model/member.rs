@@ -131,10 +131,10 @@ impl Member {
 
     /// Its state in one word.
     pub fn state(&self) -> NodeState {
-        let yes = |flag: Option<bool>| flag == Some(true);
+        let is_set = |flag: Option<bool>| flag == Some(true);
         let Some(online) = self.online else { return NodeState::Unknown };
         let either = |up: NodeState, gone: NodeState| if online { up } else { gone };
-        let gone = if yes(self.pending) { NodeState::UncleanPending } else { NodeState::UncleanOffline };
+        let gone = if is_set(self.pending) { NodeState::UncleanPending } else { NodeState::UncleanOffline };
         let precedence = [
             (self.unclean, either(NodeState::UncleanOnline, gone)),
             (self.pending, NodeState::Pending),
@@ -142,7 +142,7 @@ impl Member {
             (self.standby, either(NodeState::Standby, NodeState::OfflineStandby)),
             (self.maintenance, either(NodeState::Maintenance, NodeState::OfflineMaintenance)),
         ];
-        let first = precedence.into_iter().find(|(flag, _)| yes(*flag));
+        let first = precedence.into_iter().find(|(flag, _)| is_set(*flag));
         first.map_or(either(NodeState::Online, NodeState::Offline), |(_, state)| state)
     }
 }

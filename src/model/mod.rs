@@ -36,7 +36,7 @@ pub mod units;
 mod view;
 
 pub use cluster::Cluster;
-pub use cluster_identity::strangers;
+pub use cluster_identity::cluster_mismatch;
 pub use cluster_state::*;
 pub use config::*;
 pub use connection::*;

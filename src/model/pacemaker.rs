@@ -63,10 +63,10 @@ impl PacemakerStatus {
 
     /// The last failed fencing of a node, if none succeeded after it: by time where known, else by order.
     pub fn failed_fencing(&self, node: &NodeName) -> Option<&FenceEvent> {
-        let of_it = || self.fencing.iter().flatten().filter(|event| event.target == *node);
-        let failed = of_it().find(|event| event.status == FenceStatus::Failed)?;
+        let events = || self.fencing.iter().flatten().filter(|event| event.target == *node);
+        let failed = events().find(|event| event.status == FenceStatus::Failed)?;
         let mut newer = true;
-        let succeeded = of_it().any(|event| {
+        let succeeded = events().any(|event| {
             newer &= !core::ptr::eq(event, failed);
             let later = match (event.completed_epoch, failed.completed_epoch) {
                 (Some(done), Some(failed)) if done != failed => done > failed,
@@ -160,7 +160,7 @@ pub struct Failure {
 
 impl Failure {
     /// The operation, its node and its exit code: `start on ha-node-2, rc 1`.
-    pub fn place(&self) -> String {
+    pub fn summary(&self) -> String {
         let task = self.task.as_deref().unwrap_or("operation");
         let code = self.code.map_or_else(String::new, |code| format!(", rc {code}"));
         format!("{task} on {}{code}", self.node)
@@ -212,7 +212,7 @@ states! {
 
 impl Task {
     /// The result, followed by the name of the node: the words of the event log.
-    pub(super) fn done(self) -> &'static str {
+    pub(super) fn result_label(self) -> &'static str {
         match self {
             Self::Start => "Started on",
             Self::Stop => "Stopped on",

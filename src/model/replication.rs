@@ -254,12 +254,12 @@ fn set_if_known<T>(old: &mut Option<T>, new: Option<T>) {
 fn merge<K: Ord, V: Default>(
     all: &mut BTreeMap<K, V>,
     new: BTreeMap<K, V>,
-    most: usize,
+    limit: usize,
     update: impl Fn(&mut V, V) -> bool,
 ) -> bool {
     let mut fits = true;
     for (key, new) in new {
-        let has_room = all.len() < most || all.contains_key(&key);
+        let has_room = all.len() < limit || all.contains_key(&key);
         fits &= has_room && update(all.entry(key).or_default(), new);
     }
     fits

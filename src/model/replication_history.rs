@@ -8,20 +8,20 @@ use super::{CopyPair, DrbdName, Equality, NodeName, ReplicaSet, Replication, Res
 use crate::wire::Stamp;
 
 /// The time span of the average rate.
-const SPAN: Duration = Duration::from_secs(30);
+const AVERAGE_WINDOW: Duration = Duration::from_secs(30);
 
 /// The shortest time for an average rate.
-const SHORTEST_MS: u64 = 2000;
+const MIN_AVERAGE_MS: u64 = 2000;
 
 /// DRBD started again if the progress is smaller by this much, in hundredths of a percent. Between the two ends it differs by
 /// less: DRBD 8.4 counts small resyncs in large steps.
-const AGAIN: u16 = 1000;
+const RESTART_DROP: u16 = 1000;
 
 /// The history of replication. It is kept while a resource is not reported.
 #[derive(Debug, Clone, Default)]
 pub(super) struct ReplicationHistory {
     /// Each volume between each two nodes, by resource.
-    pasts: BTreeMap<DrbdName, Vec<PairHistory>>,
+    histories: BTreeMap<DrbdName, Vec<PairHistory>>,
     /// The connections with a split brain that DRBD reported. A new dump of its state does not contain it.
     splits: Vec<(DrbdName, NodeName, NodeName)>,
 }
@@ -43,29 +43,29 @@ struct ResyncRun {
     verify: bool,
     source: NodeName,
     /// Whether its start was observed.
-    is_whole: bool,
+    start_observed: bool,
     /// The data left at its start, in KiB.
     total_kib: u64,
     done: Option<u16>,
     /// The data left in KiB, oldest first: the last 30 s, but at least two values.
-    points: Vec<(Stamp, u64)>,
-    still_since: Stamp,
+    samples: Vec<(Stamp, u64)>,
+    progressed_at: Stamp,
 }
 
 impl ReplicationHistory {
     /// Completes the DRBD resources with values from the history, and updates the history.
-    pub(super) fn follow(&mut self, replicas: &mut [ReplicaSet], now: Stamp) {
-        if self.pasts.len() > RESOURCES {
+    pub(super) fn update(&mut self, replicas: &mut [ReplicaSet], now: Stamp) {
+        if self.histories.len() > RESOURCES {
             let known: BTreeSet<&DrbdName> = replicas.iter().map(|replica| &replica.name).collect();
-            self.pasts.retain(|name, _| known.contains(name));
+            self.histories.retain(|name, _| known.contains(name));
             self.splits.retain(|(name, ..)| known.contains(name));
         }
         for replica in replicas {
             for connection in &mut replica.ties {
-                let is_it = |(name, a, b): &(DrbdName, NodeName, NodeName)| {
+                let is_same = |(name, a, b): &(DrbdName, NodeName, NodeName)| {
                     *name == replica.name && *a == connection.a && *b == connection.b
                 };
-                match self.splits.iter().position(is_it) {
+                match self.splits.iter().position(is_same) {
                     None if connection.split_reported => {
                         self.splits.push((replica.name.clone(), connection.a.clone(), connection.b.clone()));
                     }
@@ -75,21 +75,22 @@ impl ReplicationHistory {
                     known => connection.split_reported = known.is_some(),
                 }
             }
-            let pasts = self.pasts.entry(replica.name.clone()).or_default();
+            let histories = self.histories.entry(replica.name.clone()).or_default();
             for volume in &mut replica.volumes {
                 for pair in &mut volume.pairs {
                     let mut between = volume.syncs.iter_mut();
                     let resync = between.find(|resync| resync.is_of(&pair.a) && resync.is_of(&pair.b));
-                    let is_it =
-                        |past: &&mut PairHistory| past.volume == volume.number && past.a == pair.a && past.b == pair.b;
-                    if let Some(past) = pasts.iter_mut().find(is_it) {
-                        past.follow(pair, &volume.copies, resync, true, now);
+                    let is_same = |history: &&mut PairHistory| {
+                        history.volume == volume.number && history.a == pair.a && history.b == pair.b
+                    };
+                    if let Some(history) = histories.iter_mut().find(is_same) {
+                        history.update(pair, &volume.copies, resync, true, now);
                     } else {
                         let (a, b) = (pair.a.clone(), pair.b.clone());
-                        let mut past =
+                        let mut history =
                             PairHistory { volume: volume.number, a, b, equal_at: None, verified: None, run: None };
-                        past.follow(pair, &volume.copies, resync, false, now);
-                        pasts.push(past);
+                        history.update(pair, &volume.copies, resync, false, now);
+                        histories.push(history);
                     }
                 }
             }
@@ -99,7 +100,7 @@ impl ReplicationHistory {
 
 impl PairHistory {
     /// Updates the pair and its history. `known`: whether the pair was observed before.
-    fn follow(
+    fn update(
         &mut self,
         pair: &mut CopyPair,
         copies: &[VolumeCopy],
@@ -116,13 +117,14 @@ impl PairHistory {
         if let Some(resync) = resync {
             let mut run =
                 self.run.take().filter(|run| run.is_same(resync)).unwrap_or_else(|| ResyncRun::new(resync, known, now));
-            run.follow(resync, now);
+            run.update(resync, now);
             self.run = Some(run);
         } else if self.run.take().is_some_and(|run| run.verify) {
             // A verify ends early if the connection is lost.
             let ended = |state: &Replication| *state == Replication::Established;
-            let whole = pair.reports().any(|(.., report)| report.replication.as_ref().is_some_and(ended));
-            let found_kib = pair.reports().filter_map(|(.., report)| report.out_of_sync_kib).max().filter(|_| whole);
+            let completed = pair.reports().any(|(.., report)| report.replication.as_ref().is_some_and(ended));
+            let found_kib =
+                pair.reports().filter_map(|(.., report)| report.out_of_sync_kib).max().filter(|_| completed);
             self.verified = Some(VerifyResult { at: now, found_kib });
         }
         pair.verified = self.verified;
@@ -130,34 +132,34 @@ impl PairHistory {
 }
 
 impl ResyncRun {
-    fn new(resync: &Resync, is_whole: bool, now: Stamp) -> Self {
+    fn new(resync: &Resync, start_observed: bool, now: Stamp) -> Self {
         Self {
             verify: resync.verify,
             source: resync.source.clone(),
-            is_whole,
+            start_observed,
             total_kib: 0,
             done: None,
-            points: Vec::new(),
-            still_since: now,
+            samples: Vec::new(),
+            progressed_at: now,
         }
     }
 
     /// Whether this is still the same run.
     fn is_same(&self, resync: &Resync) -> bool {
-        let fell = self.done.zip(resync.done).is_some_and(|(before, done)| done.saturating_add(AGAIN) <= before);
+        let fell = self.done.zip(resync.done).is_some_and(|(before, done)| done.saturating_add(RESTART_DROP) <= before);
         // Each resync begins with an exchange of the bitmaps, without progress.
         let begins = resync.done.is_none() && !resync.state.is_moving() && self.done.is_some_and(|done| done > 0);
         self.verify == resync.verify && self.source == resync.source && !fell && !begins
     }
 
     /// Completes a resync or verify: progress, average rate, time left, and since when it has made no progress.
-    fn follow(&mut self, resync: &mut Resync, now: Stamp) {
+    fn update(&mut self, resync: &mut Resync, now: Stamp) {
         if let Some(left) = resync.left_kib {
-            self.note(left, resync, now);
+            self.add_sample(left, resync, now);
         }
         // DRBD 8.4 reports the progress a moment later than the start.
         let by_amount = || {
-            let left = resync.left_kib.filter(|_| self.is_whole && resync.state.is_moving())?.min(self.total_kib);
+            let left = resync.left_kib.filter(|_| self.start_observed && resync.state.is_moving())?.min(self.total_kib);
             let part = left.saturating_mul(10_000).checked_div(self.total_kib)?;
             u16::try_from(10_000_u64.saturating_sub(part)).ok()
         };
@@ -166,14 +168,14 @@ impl ResyncRun {
         resync.done = self.done;
         resync.smooth_kib_s = average;
         resync.rate_kib_s = resync.rate_kib_s.or(average);
-        resync.still_since = Some(self.still_since);
+        resync.still_since = Some(self.progressed_at);
         if !resync.state.is_paused() {
-            let at = |rate: Option<u64>| resync.left_kib?.checked_div(rate?);
-            resync.eta_s = at(average).or(resync.eta_s).or_else(|| at(resync.rate_kib_s));
+            let eta_at = |rate: Option<u64>| resync.left_kib?.checked_div(rate?);
+            resync.eta_s = eta_at(average).or(resync.eta_s).or_else(|| eta_at(resync.rate_kib_s));
         }
     }
 
-    fn note(&mut self, left: u64, resync: &Resync, now: Stamp) {
+    fn add_sample(&mut self, left: u64, resync: &Resync, now: Stamp) {
         // Before the bitmaps are exchanged, the amount is unknown.
         if !resync.state.is_moving() {
             return;
@@ -181,23 +183,24 @@ impl ResyncRun {
         self.total_kib = self.total_kib.max(left);
         // A pause does not count, neither for the average nor as standstill.
         if resync.state.is_paused() {
-            self.points.clear();
+            self.samples.clear();
         }
-        if self.points.last().is_some_and(|&(_, before)| before == left) {
+        if self.samples.last().is_some_and(|&(_, before)| before == left) {
             return;
         }
-        self.still_since = now;
-        self.points.push((now, left));
-        while self.points.len() > 2 && self.points.first().is_some_and(|&(from, _)| now.since(from) > SPAN) {
-            self.points.remove(0);
+        self.progressed_at = now;
+        self.samples.push((now, left));
+        while self.samples.len() > 2 && self.samples.first().is_some_and(|&(from, _)| now.since(from) > AVERAGE_WINDOW)
+        {
+            self.samples.remove(0);
         }
     }
 
     /// The average rate in KiB/s; `None`: unknown, or no progress.
     fn average_kib_s(&self) -> Option<u64> {
-        let (&(from, before), &(to, now)) = (self.points.first()?, self.points.last()?);
+        let (&(from, before), &(to, now)) = (self.samples.first()?, self.samples.last()?);
         let millis = u64::try_from(to.since(from).as_millis()).ok()?;
         let synced = before.checked_sub(now)?;
-        (millis >= SHORTEST_MS && synced > 0).then(|| synced.saturating_mul(1000) / millis)
+        (millis >= MIN_AVERAGE_MS && synced > 0).then(|| synced.saturating_mul(1000) / millis)
     }
 }

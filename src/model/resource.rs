@@ -70,7 +70,7 @@ impl Item {
     }
 
     /// Its direct primitives, without those in instances or replicas.
-    fn own(&self) -> &[Primitive] {
+    fn direct_primitives(&self) -> &[Primitive] {
         match self {
             Self::Primitive(primitive) => core::slice::from_ref(primitive),
             Self::Group(group) => &group.members,
@@ -83,7 +83,7 @@ impl Item {
         let instances = if let Self::Clone(set) = self { set.instances.as_slice() } else { &[] };
         let replicas = if let Self::Bundle(bundle) = self { bundle.replicas.as_slice() } else { &[] };
         let inside = replicas.iter().flat_map(|replica| &replica.members);
-        self.own().iter().chain(instances.iter().flat_map(Self::own)).chain(inside)
+        self.direct_primitives().iter().chain(instances.iter().flat_map(Self::direct_primitives)).chain(inside)
     }
 
     /// Calls `visit` for every primitive in it, in order.

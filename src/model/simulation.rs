@@ -53,7 +53,7 @@ pub struct NodeScore {
 
 impl Simulation {
     /// Whether the simulation shows no change.
-    pub fn is_nothing(&self) -> bool {
+    pub fn is_noop(&self) -> bool {
         self.nodes.is_empty() && self.changes.as_ref().is_some_and(Vec::is_empty)
     }
 }

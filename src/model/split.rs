@@ -196,7 +196,7 @@ impl Cluster {
         let equality = replica.map(ReplicaSet::equality);
         let is_old = |report: &CopyReport| match equality {
             Some(Equality::Until(equal)) => report.at < equal,
-            Some(Equality::Equal) if replica.is_some_and(ReplicaSet::is_whole) => {
+            Some(Equality::Equal) if replica.is_some_and(ReplicaSet::is_in_sync) => {
                 let mut volumes = report.status.peers.values().flat_map(|peer| peer.volumes.values());
                 volumes.any(|volume| volume.out_of_sync_kib > Some(0) || volume.replication == Some(Replication::Off))
             }
@@ -210,7 +210,8 @@ impl Cluster {
         let Some(report) = self.copy_report(node, &replica.name) else { return SplitSide::default() };
         let read = report.side(peer, volume.number);
         let mut reports = volume.pairs.iter().flat_map(CopyPair::reports);
-        let now = reports.find(|(by, of, _)| *by == node && *of == peer).and_then(|(.., now)| now.out_of_sync_kib);
+        let now =
+            reports.find(|(by, other, _)| *by == node && *other == peer).and_then(|(.., now)| now.out_of_sync_kib);
         // The first write of the node without the peer began a new generation.
         let was_writing = report.status.role == Some(DrbdRole::Primary) && read.changed_kib > Some(0);
         let generations = read.generations.filter(|_| was_writing || now <= read.changed_kib);
@@ -233,15 +234,15 @@ impl Cluster {
     }
 
     /// Whether the generation identifiers show that DRBD can connect two ends by itself.
-    pub fn is_only_apart(&self, replica: &ReplicaSet, connection: &DrbdConnection) -> bool {
+    pub fn can_reconnect(&self, replica: &ReplicaSet, connection: &DrbdConnection) -> bool {
         let relations = self.relations(replica, &connection.a, &connection.b);
-        let follows = |(_, relation): &(u32, Relation)| match relation {
+        let can_resync = |(_, relation): &(u32, Relation)| match relation {
             Relation::Equal => true,
             Relation::AheadOf => !replica.is_primary(&connection.b),
             Relation::Behind => !replica.is_primary(&connection.a),
             _ => false,
         };
-        !connection.split_reported && relations.len() == replica.volumes.len() && relations.iter().all(follows)
+        !connection.split_reported && relations.len() == replica.volumes.len() && relations.iter().all(can_resync)
     }
 
     /// The ways to resolve a split brain, by the node that is kept. With more than two copies, only those that discard one.
@@ -254,7 +255,7 @@ impl Cluster {
             if let [discard] = replica.apart_from(keep).as_slice()
                 && choices.iter().all(|choice| choice.discard != **discard)
             {
-                let loss = self.lost(replica, keep, discard);
+                let loss = self.total_loss(replica, keep, discard);
                 choices.push(Choice { keep: keep.clone(), discard: (*discard).clone(), loss });
             }
         }
@@ -262,8 +263,8 @@ impl Cluster {
         choices
     }
 
-    fn lost(&self, replica: &ReplicaSet, keep: &NodeName, discard: &NodeName) -> Loss {
-        let of = |volume: &ReplicaVolume| {
+    fn total_loss(&self, replica: &ReplicaSet, keep: &NodeName, discard: &NodeName) -> Loss {
+        let volume_loss = |volume: &ReplicaVolume| {
             let disk = |node: &NodeName| volume.copy(node).and_then(|copy| copy.disk.as_ref());
             // With fencing, a Primary that crashed returns as Consistent.
             if !matches!(disk(keep), Some(DiskState::UpToDate | DiskState::Consistent)) {
@@ -280,6 +281,6 @@ impl Cluster {
                 _ => Loss::Unknown,
             }
         };
-        replica.volumes.iter().map(of).fold(Loss::Nothing, Loss::and)
+        replica.volumes.iter().map(volume_loss).fold(Loss::Nothing, Loss::and)
     }
 }

@@ -9,20 +9,22 @@ use std::collections::BTreeSet;
 use super::{NodeName, PacemakerStatus, ResourceId, Role, placements_of};
 
 /// How long an incomplete status is held back, and so the longest time that it can hide an outage.
-pub(super) const HELD: Duration = Duration::from_secs(5);
+pub(super) const MAX_HOLD: Duration = Duration::from_secs(5);
 
 impl PacemakerStatus {
     /// Whether `next` was printed while the cluster collects its status again: a resource ran on a node that is still there,
     /// and is gone from it together with its history. `reporter` is the node that reports `next`: it is there for certain.
     pub(super) fn is_collected_again(&self, next: &Self, reporter: Option<&NodeName>) -> bool {
         let up = next.members.iter().filter(|member| !member.state().is_gone()).map(|member| &member.name);
-        let there: BTreeSet<&NodeName> = up.chain(reporter).collect();
+        let present: BTreeSet<&NodeName> = up.chain(reporter).collect();
         let after = placements_of(&next.resources);
         placements_of(&self.resources).iter().any(|(id, before)| {
             // A resource that was removed from the configuration has no history either.
             let Some(now) = after.get(id) else { return false };
             let (before, now) = (nodes_of(before), nodes_of(now));
-            let lacks = |node: &NodeName| there.contains(node) && self.has_done(id, node) && !next.has_done(id, node);
+            let lacks = |node: &NodeName| {
+                present.contains(node) && self.has_operation(id, node) && !next.has_operation(id, node)
+            };
             // A resource that already runs elsewhere was really moved.
             now.is_subset(&before) && before.difference(&now).any(|node| lacks(node))
         })
@@ -37,8 +39,8 @@ impl PacemakerStatus {
     }
 
     /// Whether the history has an operation of a resource on a node.
-    fn has_done(&self, resource: &ResourceId, node: &NodeName) -> bool {
-        self.operations.iter().any(|done| done.resource == *resource && done.node == *node)
+    fn has_operation(&self, resource: &ResourceId, node: &NodeName) -> bool {
+        self.operations.iter().any(|operation| operation.resource == *resource && operation.node == *node)
     }
 }
 
@@ -55,12 +57,12 @@ mod tests {
     fn a_first_status_without_any_history_may_be_incomplete() {
         let web = Primitive::named("web", "ocf:heartbeat:IPaddr2");
         let stopped = Primitive { target: Some(Role::Stopped), ..web.clone() };
-        let of = |part: &Primitive| PacemakerStatus {
+        let status_with = |part: &Primitive| PacemakerStatus {
             resources: vec![Item::Primitive(part.clone())],
             ..PacemakerStatus::default()
         };
-        assert!(of(&web).is_blank());
-        assert!(!of(&stopped).is_blank() && !PacemakerStatus::default().is_blank());
+        assert!(status_with(&web).is_blank());
+        assert!(!status_with(&stopped).is_blank() && !PacemakerStatus::default().is_blank());
         let node = NodeName::new("ha-node-1");
         let done = CompletedOperation {
             resource: web.id.clone(),
@@ -69,6 +71,6 @@ mod tests {
             began_epoch: 0,
             took: Duration::ZERO,
         };
-        assert!(!PacemakerStatus { operations: vec![done], ..of(&web) }.is_blank());
+        assert!(!PacemakerStatus { operations: vec![done], ..status_with(&web) }.is_blank());
     }
 }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use serde::{Serialize, Serializer};
 
 /// The longest text, in bytes. A longer one is cut and ends in `…`.
-const LONGEST: usize = 4096;
+const MAX_BYTES: usize = 4096;
 
 /// Text from outside, without characters that can control a terminal.
 ///
@@ -21,23 +21,23 @@ pub struct Text(Arc<str>);
 impl Text {
     /// Cleans `raw`.
     pub fn new(raw: &str) -> Self {
-        if raw.len() <= LONGEST && !raw.chars().any(steers) {
+        if raw.len() <= MAX_BYTES && !raw.chars().any(is_unsafe_char) {
             return Self(Arc::from(raw));
         }
-        let mut clean = String::with_capacity(raw.len().min(LONGEST) + 3);
+        let mut clean = String::with_capacity(raw.len().min(MAX_BYTES) + 3);
         for c in raw.chars() {
-            if clean.len() >= LONGEST {
+            if clean.len() >= MAX_BYTES {
                 clean.push('…');
                 break;
             }
-            clean.push(if steers(c) { '·' } else { c });
+            clean.push(if is_unsafe_char(c) { '·' } else { c });
         }
         Self(Arc::from(clean))
     }
 
     /// Cleans bytes. Invalid UTF-8 becomes `�`.
     pub fn from_bytes(raw: &[u8]) -> Self {
-        let cut = raw.get(..4 * LONGEST).unwrap_or(raw);
+        let cut = raw.get(..4 * MAX_BYTES).unwrap_or(raw);
         Self::new(&String::from_utf8_lossy(cut))
     }
 
@@ -48,7 +48,7 @@ impl Text {
 }
 
 /// Whether `c` can move the cursor, hide text or change its direction.
-fn steers(c: char) -> bool {
+fn is_unsafe_char(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{061C}' | '\u{200B}'..='\u{200F}' | '\u{2028}'..='\u{202E}' | '\u{2060}'..='\u{206F}' | '\u{FEFF}' | '\u{FFF9}'..='\u{FFFB}' | '\u{E0000}'..='\u{E007F}')
 }
@@ -126,7 +126,7 @@ mod tests {
 
     #[test]
     fn length_is_limited() {
-        assert!(Text::new(&"x".repeat(100_000)).len() <= LONGEST + 3);
-        assert!(Text::from_bytes(&vec![0xff; 100_000]).len() <= LONGEST + 6);
+        assert!(Text::new(&"x".repeat(100_000)).len() <= MAX_BYTES + 3);
+        assert!(Text::from_bytes(&vec![0xff; 100_000]).len() <= MAX_BYTES + 6);
     }
 }

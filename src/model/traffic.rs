@@ -10,13 +10,13 @@ use crate::wire::{NodeKey, Stamp};
 const STEP: Duration = Duration::from_secs(2);
 
 /// The number of points.
-const TRAIL: usize = 60;
+const TRAIL_LENGTH: usize = 60;
 
 /// A counter that is unchanged for this long is idle: DRBD reports changed counters only, every 2 to 5 s.
 const IDLE: Duration = Duration::from_secs(6);
 
 /// The shortest time for a rate. DRBD reports the counters of one moment on several lines.
-const SHORTEST: Duration = Duration::from_millis(500);
+const MIN_RATE_SPAN: Duration = Duration::from_millis(500);
 
 /// The traffic of a volume on one node, in KiB/s.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -40,9 +40,9 @@ struct NodeMeters {
     /// The last moment with current data.
     updated_at: Stamp,
     /// The last change of its DRBD status.
-    since: Stamp,
+    changed_at: Stamp,
     /// The last point of the trails.
-    drawn: Stamp,
+    sampled_at: Stamp,
     volumes: BTreeMap<DrbdName, BTreeMap<u32, VolumeMeters>>,
 }
 
@@ -62,12 +62,12 @@ struct Meter {
 }
 
 impl Meter {
-    fn note(&mut self, counter: Option<u64>, at: Stamp) {
+    fn update(&mut self, counter: Option<u64>, at: Stamp) {
         let (Some(counter), known) = (counter, self.value) else { return };
         if let Some((before, since)) = known {
             // After a pause, the traffic is from the last few seconds.
             let took = at.since(since).min(IDLE);
-            if counter == before || took < SHORTEST {
+            if counter == before || took < MIN_RATE_SPAN {
                 return;
             }
             let millis = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
@@ -93,16 +93,16 @@ impl Meters {
                 *node = NodeMeters::default();
             }
             node.updated_at = now;
-            if drbd.since > node.since {
-                node.since = drbd.since;
+            if drbd.since > node.changed_at {
+                node.changed_at = drbd.since;
                 node.volumes.retain(|name, _| drbd.value.resources.contains_key(name));
                 for (name, resource) in &drbd.value.resources {
                     node.read(name, resource);
                 }
             }
-            if now.since(node.drawn) >= STEP {
-                node.drawn = now;
-                node.volumes.values_mut().flat_map(BTreeMap::values_mut).for_each(|volume| volume.draw(now));
+            if now.since(node.sampled_at) >= STEP {
+                node.sampled_at = now;
+                node.volumes.values_mut().flat_map(BTreeMap::values_mut).for_each(|volume| volume.add_sample(now));
             }
         }
     }
@@ -124,15 +124,15 @@ impl NodeMeters {
             let received = peers().filter_map(|peer| peer.received_kib).reduce(u64::saturating_add);
             let meters = &mut volumes.entry(*number).or_default().meters;
             for (meter, counter) in meters.iter_mut().zip([own.read_kib, own.written_kib, sent, received]) {
-                meter.note(counter, self.since);
+                meter.update(counter, self.changed_at);
             }
         }
     }
 }
 
 impl VolumeMeters {
-    fn draw(&mut self, now: Stamp) {
-        if self.trail.len() >= TRAIL {
+    fn add_sample(&mut self, now: Stamp) {
+        if self.trail.len() >= TRAIL_LENGTH {
             self.trail.remove(0);
         }
         let [read, written, sent, received] = self.meters.each_ref().map(|meter| meter.kib_s(now));
@@ -160,14 +160,14 @@ mod tests {
             cluster.refresh(at);
         };
         apply(&mut cluster, 100, Observed::Hello(Feed::Drbd, identity));
-        let counted = |written: u64| {
+        let with_written = |written: u64| {
             let volume = model::DrbdVolume { written_kib: Some(written), ..model::DrbdVolume::default() };
             let resource = DrbdResource { volumes: BTreeMap::from([(0, volume)]), ..DrbdResource::default() };
             Observed::Drbd(Arc::new(DrbdStatus { resources: BTreeMap::from([(store.clone(), resource)]) }))
         };
         // 3000 KiB/s for 10 s, then nothing.
         for second in (100..=110).step_by(2) {
-            apply(&mut cluster, second, counted(70_000 + 3000 * (second - 100)));
+            apply(&mut cluster, second, with_written(70_000 + 3000 * (second - 100)));
         }
         for second in 111..=124 {
             apply(&mut cluster, second, Observed::Beat(Feed::Drbd));

@@ -2,6 +2,8 @@
 
 use core::time::Duration;
 
+pub use crate::compat::model_units::*;
+
 /// A size, from KiB: `12 KiB`, `3.5 MiB`, `120 GiB`.
 pub fn size(kib: u64) -> String {
     let (unit, name) = match kib {
@@ -34,7 +36,7 @@ pub fn percent(hundredths: u16) -> String {
 }
 
 /// A duration in its largest useful unit: `37 s`, `4 min`, `3 h`, `2 d`.
-pub fn whole(seconds: u64) -> String {
+pub fn format_seconds(seconds: u64) -> String {
     match seconds {
         0..=119 => format!("{seconds} s"),
         120..=7199 => format!("{} min", seconds / 60),
@@ -46,7 +48,7 @@ pub fn whole(seconds: u64) -> String {
 /// A duration, with tenths of a second if it is shorter than `exact` seconds: `0.4 s`.
 pub fn span(length: Duration, exact: u64) -> String {
     let seconds = length.as_secs();
-    if seconds < exact { format!("{seconds}.{} s", length.subsec_millis() / 100) } else { whole(seconds) }
+    if seconds < exact { format!("{seconds}.{} s", length.subsec_millis() / 100) } else { format_seconds(seconds) }
 }
 
 /// The steps of a small chart, lowest first.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::bounds::TOOLS;
-use super::status_refresh::HELD;
+use super::status_refresh::MAX_HOLD;
 use super::{
     ConnectionError, ConnectionErrorKind, Contact, CopyReport, DrbdMode, DrbdName, Feed, Freshness, Identity,
     Latencies, Latest, NodeName, Observation, Observed, PacemakerStatus, Text,
@@ -28,7 +28,7 @@ pub struct ToolFailure {
     /// Since when it fails for this reason, by hatui's clock.
     pub since: Stamp,
     /// The kinds of frames that are missing. Other frames may still arrive.
-    lacks: BTreeSet<Text>,
+    missing_frames: BTreeSet<Text>,
 }
 
 /// All data of one node. The latest values ([`Latest`]) are accessible as fields.
@@ -53,16 +53,16 @@ pub struct View {
     /// When the query for the current Pacemaker status began, by hatui's clock.
     pub looked: Option<Stamp>,
     /// The duration of the query for the next Pacemaker status.
-    took: Option<core::time::Duration>,
+    query_duration: Option<core::time::Duration>,
     /// The Pacemaker status that is held back while the cluster collects it again, and since when.
-    collected: Option<Stamped<Arc<PacemakerStatus>>>,
+    held_status: Option<Stamped<Arc<PacemakerStatus>>>,
     latest: Latest,
     /// The latest latency averages, oldest first, by peer and link, for a chart.
     pub latency_trail: BTreeMap<(super::NodeId, u32), Vec<u32>>,
     /// How far its clock is ahead of hatui's, in milliseconds: of the last two reports the one with the smaller delay.
     pub clock_ahead_ms: Option<i64>,
     /// The last report of its clock, and when it arrived.
-    last_ahead: Option<(Stamp, i64)>,
+    last_clock_report: Option<(Stamp, i64)>,
     /// How the node is queried for DRBD.
     pub drbd_mode: Option<DrbdMode>,
     /// The copies of DRBD resources, read on request.
@@ -72,10 +72,10 @@ pub struct View {
 }
 
 /// How long unreadable output is shown on a feed with several tools.
-const PAST: core::time::Duration = core::time::Duration::from_secs(10);
+const UNREADABLE_SHOWN: core::time::Duration = core::time::Duration::from_secs(10);
 
 /// How many latency averages are kept.
-const TRAIL: usize = 60;
+const TRAIL_LENGTH: usize = 60;
 
 impl core::ops::Deref for View {
     type Target = Latest;
@@ -135,30 +135,30 @@ impl View {
     }
 
     /// Sets whether it sends only the CIB header from now on. Then its status is dropped, since it gets old.
-    pub fn pace(&mut self, headers_only: bool) {
+    pub fn set_headers_only(&mut self, headers_only: bool) {
         self.headers_only = headers_only;
         if headers_only {
-            (self.pacemaker, self.collected) = (None, None);
+            (self.pacemaker, self.held_status) = (None, None);
         }
     }
 
     /// Since when the cluster collects its status again, for example because a node joins; `None`: it does not. Meanwhile the
     /// status from before stays.
     pub fn collected_since(&self) -> Option<Stamp> {
-        self.collected.as_ref().map(|held| held.since)
+        self.held_status.as_ref().map(|held| held.since)
     }
 
     /// Holds back a status. The last one stays.
     pub(super) fn hold_back(&mut self, status: &Arc<PacemakerStatus>, at: Stamp) {
         self.updated.insert(Feed::Pacemaker, at);
-        self.took = None;
+        self.query_duration = None;
         let since = self.collected_since().unwrap_or(at);
-        self.collected = Some(Stamped { value: Arc::clone(status), since });
+        self.held_status = Some(Stamped { value: Arc::clone(status), since });
     }
 
     /// Accepts a status that was held back for too long: it is real. Returns whether there was one.
     pub(super) fn accept_held(&mut self, now: Stamp) -> bool {
-        let Some(held) = self.collected.take_if(|held| now.since(held.since) >= HELD) else { return false };
+        let Some(held) = self.held_status.take_if(|held| now.since(held.since) >= MAX_HOLD) else { return false };
         store(&mut self.pacemaker, Ok(held.value), held.since);
         self.looked = Some(held.since);
         true
@@ -180,7 +180,7 @@ impl View {
             Observed::Hello(feed, identity) => {
                 self.ended.remove(feed);
                 self.unreadable.remove(feed);
-                self.works(*feed, |_, _| true);
+                self.clear_failures(*feed, |_, _| true);
                 self.identity = Some(self.identity.take().map_or_else(
                     || identity.clone(),
                     |old| Identity { name: identity.name.clone().or(old.name), ..identity.clone() },
@@ -194,32 +194,33 @@ impl View {
             // This status was sent before the node switched to headers.
             Observed::Pacemaker(_) | Observed::NoPacemaker(_) if self.headers_only => {}
             Observed::Pacemaker(status) => {
-                let was_collected = self.collected.take().is_some();
-                self.works(Feed::Pacemaker, |tool, _| tool == "crm_mon");
-                let took = self.took.take().unwrap_or_default();
+                let was_collected = self.held_status.take().is_some();
+                self.clear_failures(Feed::Pacemaker, |tool, _| tool == "crm_mon");
+                let took = self.query_duration.take().unwrap_or_default();
                 store(&mut self.pacemaker, Ok(Arc::clone(status)), at);
                 if was_collected || self.pacemaker.as_ref().is_some_and(|stamped| stamped.since == at) {
                     self.looked = Some(at.before(took));
                 }
             }
-            Observed::Took(took) => self.took = Some(*took),
+            Observed::Took(took) => self.query_duration = Some(*took),
             Observed::NoPacemaker(error) => {
-                self.collected = None;
+                self.held_status = None;
                 store(&mut self.pacemaker, Err(error.clone()), at);
             }
             Observed::Clock(ahead) => {
-                let before = self.last_ahead.filter(|(reported_at, _)| *reported_at != at).map(|(_, before)| before);
+                let before =
+                    self.last_clock_report.filter(|(reported_at, _)| *reported_at != at).map(|(_, before)| before);
                 self.clock_ahead_ms = match before {
                     None => Some(self.clock_ahead_ms.map_or(*ahead, |known| known.max(*ahead))),
                     Some(before) => Some(before.max(*ahead)),
                 };
-                self.last_ahead = Some((at, *ahead));
+                self.last_clock_report = Some((at, *ahead));
             }
             Observed::DrbdLost => self.latest.drbd = None,
             Observed::DrbdMode(mode) => {
                 self.drbd_mode = Some(*mode);
                 // Another query is used now.
-                self.works(Feed::Drbd, |tool, _| tool == "drbdsetup");
+                self.clear_failures(Feed::Drbd, |tool, _| tool == "drbdsetup");
                 if *mode == DrbdMode::Absent {
                     self.latest.drbd = None;
                 }
@@ -232,26 +233,28 @@ impl View {
                 self.unreadable.insert(*feed, Stamped { value: Text::from(message), since: at });
             }
             Observed::ToolFailed(feed, tool, kind, error) => {
-                let new = || ToolFailure { value: error.clone(), since: at, lacks: BTreeSet::new() };
+                let new = || ToolFailure { value: error.clone(), since: at, missing_frames: BTreeSet::new() };
                 let failing = self.failing.entry((*feed, tool.clone())).or_insert_with(new);
                 if failing.value != *error {
                     (failing.value, failing.since) = (error.clone(), at);
                 }
-                if failing.lacks.len() < TOOLS {
-                    failing.lacks.insert(kind.clone());
+                if failing.missing_frames.len() < TOOLS {
+                    failing.missing_frames.insert(kind.clone());
                 }
                 self.forget(kind);
-                self.believe_refusals();
+                self.propagate_denied();
             }
-            Observed::ToolWorks(feed, tool, kind) => self.works(*feed, |of, what| of == &**tool && what == &**kind),
-            Observed::Unreadable(feed, what) => {
-                self.unreadable.insert(*feed, Stamped { value: what.clone(), since: at });
+            Observed::ToolWorks(feed, tool, kind) => {
+                self.clear_failures(*feed, |failed_tool, detail| failed_tool == &**tool && detail == &**kind)
+            }
+            Observed::Unreadable(feed, detail) => {
+                self.unreadable.insert(*feed, Stamped { value: detail.clone(), since: at });
             }
             Observed::Copies(name, report) => {
                 self.copies.insert(name.clone(), Arc::clone(report));
             }
             Observed::Latency(latencies) => {
-                self.draw_trail(latencies);
+                self.extend_trails(latencies);
                 self.latest.take(&observation.seen, at);
             }
             fact => self.latest.take(fact, at),
@@ -260,7 +263,7 @@ impl View {
 
     /// Marks other Pacemaker tools as denied too. Without permission for `crm_mon` there is none for `cibadmin`, which then
     /// reports no connection (102), as if Pacemaker was stopped.
-    fn believe_refusals(&mut self) {
+    fn propagate_denied(&mut self) {
         let refused = |failing: &ToolFailure| failing.value.kind == ConnectionErrorKind::Denied;
         let denied = self.failing.iter().find(|((feed, _), failure)| *feed == Feed::Pacemaker && refused(failure));
         let Some(hint) = denied.map(|(_, failure)| failure.value.hint.clone()) else { return };
@@ -279,7 +282,10 @@ impl View {
             Observed::ToolWorks(Feed::Drbd, ..) => self.unreadable.remove(&Feed::Drbd),
             // Several tools share this feed: by then the tool has sent new output.
             Observed::Quorum(_) | Observed::Links(_)
-                if self.unreadable.get(&Feed::Corosync).is_some_and(|stamped| at.since(stamped.since) >= PAST) =>
+                if self
+                    .unreadable
+                    .get(&Feed::Corosync)
+                    .is_some_and(|stamped| at.since(stamped.since) >= UNREADABLE_SHOWN) =>
             {
                 self.unreadable.remove(&Feed::Corosync)
             }
@@ -287,11 +293,11 @@ impl View {
         };
     }
 
-    /// Marks tools as working again: `again` selects them by tool and kind of frame.
-    fn works(&mut self, feed: Feed, again: impl Fn(&str, &str) -> bool) {
-        self.failing.retain(|(of, tool), failing| {
-            failing.lacks.retain(|kind| *of != feed || !again(tool, kind));
-            !failing.lacks.is_empty()
+    /// Marks tools as working again: `is_recovered` selects them by tool and kind of frame.
+    fn clear_failures(&mut self, feed: Feed, is_recovered: impl Fn(&str, &str) -> bool) {
+        self.failing.retain(|(tool_feed, tool), failing| {
+            failing.missing_frames.retain(|kind| *tool_feed != feed || !is_recovered(tool, kind));
+            !failing.missing_frames.is_empty()
         });
     }
 
@@ -325,11 +331,11 @@ impl View {
     }
 
     /// Adds the latency averages to the charts.
-    fn draw_trail(&mut self, latencies: &Latencies) {
+    fn extend_trails(&mut self, latencies: &Latencies) {
         for (key, latency) in latencies {
             let Some(average) = latency.average_us else { continue };
             let trail = self.latency_trail.entry(*key).or_default();
-            if trail.len() >= TRAIL {
+            if trail.len() >= TRAIL_LENGTH {
                 trail.remove(0);
             }
             trail.push(average);
@@ -354,7 +360,7 @@ mod tests {
         view.apply(&Observation { node: crate::wire::NodeKey::new("a"), at: Stamp::from_secs(second), seen: observed });
     }
 
-    fn fails(feed: Feed, tool: &str, kind: &str, error_kind: ConnectionErrorKind) -> Observed {
+    fn tool_failed(feed: Feed, tool: &str, kind: &str, error_kind: ConnectionErrorKind) -> Observed {
         let error_kind = ConnectionError { kind: error_kind, cause: Text::new(tool), hint: Text::new("haclient") };
         Observed::ToolFailed(feed, Text::new(tool), Text::new(kind), error_kind)
     }
@@ -365,11 +371,11 @@ mod tests {
         let status = Observed::Pacemaker(Arc::new(PacemakerStatus::default()));
         apply(&mut view, 1, status.clone());
         assert!(view.status().is_some());
-        view.pace(true);
+        view.set_headers_only(true);
         assert!(view.status().is_none(), "it would get old and contradict");
         apply(&mut view, 1, status.clone());
         assert!(view.status().is_none(), "it was in transit");
-        view.pace(false);
+        view.set_headers_only(false);
         apply(&mut view, 1, status);
         assert!(view.status().is_some());
     }
@@ -398,7 +404,7 @@ mod tests {
 
     #[test]
     fn without_permission_for_crm_mon_there_is_none_for_cibadmin() {
-        let failed = |tool: &str, kind: ConnectionErrorKind| fails(Feed::Pacemaker, tool, "cib", kind);
+        let failed = |tool: &str, kind: ConnectionErrorKind| tool_failed(Feed::Pacemaker, tool, "cib", kind);
         let mut failures =
             [failed("cibadmin", ConnectionErrorKind::NotRunning), failed("crm_mon", ConnectionErrorKind::Denied)];
         for _ in 0..2 {
@@ -422,7 +428,7 @@ mod tests {
     #[test]
     fn a_tool_can_fail_for_one_kind_of_frame_only() {
         let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
-        let failed = |feed: Feed, tool: &str, kind: &str| fails(feed, tool, kind, ConnectionErrorKind::Failed);
+        let failed = |feed: Feed, tool: &str, kind: &str| tool_failed(feed, tool, kind, ConnectionErrorKind::Failed);
         let works = |feed: Feed, tool: &str, kind: &str| Observed::ToolWorks(feed, Text::new(tool), Text::new(kind));
         apply(&mut view, 1, Observed::Links(Vec::new()));
         apply(&mut view, 1, Observed::Reach(ReachablePeers::default()));
@@ -434,10 +440,10 @@ mod tests {
         apply(&mut view, 1, works(Feed::Corosync, "corosync-cfgtool", "reach"));
         assert!(view.failing.is_empty(), "{:?}", view.failing);
         // Another query for DRBD, or new data.
-        for again in [Observed::DrbdMode(DrbdMode::Polled), works(Feed::Drbd, "drbdsetup", "poll")] {
+        for recovery in [Observed::DrbdMode(DrbdMode::Polled), works(Feed::Drbd, "drbdsetup", "poll")] {
             apply(&mut view, 1, failed(Feed::Drbd, "drbdsetup", "poll"));
             assert_eq!(view.failing.len(), 1);
-            apply(&mut view, 1, again);
+            apply(&mut view, 1, recovery);
             assert!(view.failing.is_empty(), "{:?}", view.failing);
         }
     }

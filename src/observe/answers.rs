@@ -21,30 +21,33 @@ pub fn read_parameters(output: &[u8]) -> Result<Parameters, Text> {
     let pair = |property: &cib::Property<'_>| {
         Some((Text::new(property.name.as_deref()?), property.value.as_ref()?.plain().map(Text::new)))
     };
-    let of = |it: &cib::Parameters<'_>| {
-        Some((ResourceId::new(it.id.as_deref()?), it.properties.iter().filter_map(pair).collect::<Vec<_>>()))
+    let entry = |primitive: &cib::Parameters<'_>| {
+        Some((
+            ResourceId::new(primitive.id.as_deref()?),
+            primitive.properties.iter().filter_map(pair).collect::<Vec<_>>(),
+        ))
     };
-    Ok(found.iter().filter_map(of).collect())
+    Ok(found.iter().filter_map(entry).collect())
 }
 
 /// The reasons in the output of `crm_resource --why --output-as=xml`, each without a full stop.
 pub fn read_why(output: &[u8]) -> Vec<Text> {
     let Ok(Some(reason)) = why::parse(output) else { return Vec::new() };
     let mut reasons = Vec::new();
-    let mut check = |check: Option<&why::Check<'_>>, of: Option<&str>| {
+    let mut check = |check: Option<&why::Check<'_>>, id: Option<&str>| {
         let Some(check) = check else { return };
-        let of = check.id.as_deref().or(of).unwrap_or("the resource");
-        let mut add_if = |yes: bool, sentence: String| {
-            if yes {
+        let id = check.id.as_deref().or(id).unwrap_or("the resource");
+        let mut add_if = |applies: bool, sentence: String| {
+            if applies {
                 reasons.push(Text::from(sentence));
             }
         };
-        add_if(check.remain_stopped == Some(true), format!("{of} is configured to remain stopped"));
-        add_if(check.promotable == Some(false), format!("{of} may run, but not be promoted"));
-        add_if(check.unmanaged == Some(true), format!("{of} is unmanaged"));
-        add_if(check.unhealthy == Some(true), format!("{of} avoids the node because of its health"));
+        add_if(check.remain_stopped == Some(true), format!("{id} is configured to remain stopped"));
+        add_if(check.promotable == Some(false), format!("{id} may run, but not be promoted"));
+        add_if(check.unmanaged == Some(true), format!("{id} is unmanaged"));
+        add_if(check.unhealthy == Some(true), format!("{id} avoids the node because of its health"));
         if let Some(node) = &check.locked_to {
-            reasons.push(Text::from(format!("{of} is locked to {node}, which was shut down")));
+            reasons.push(Text::from(format!("{id} is locked to {node}, which was shut down")));
         }
     };
     check(reason.check.as_ref(), None);

@@ -18,7 +18,7 @@ pub const COPIES_LIMIT: Duration = Duration::from_secs(20);
 const PROGRAM: &str = include_str!("copies.sh");
 
 /// The most volumes, and the most names in a list.
-const MOST: usize = 64;
+const MAX_ENTRIES: usize = 64;
 
 /// The command that reads the copies of a DRBD resource on a node.
 pub fn copies_argv(nonce: &str, sudo: bool, name: &str) -> Argv {
@@ -47,14 +47,14 @@ pub fn read_copies(nonce: &str, output: &[u8], name: &DrbdName, at: Stamp) -> Re
             ("policies", _) => {
                 report.after_split = Some(policies(payload).remove(name).unwrap_or_default().after_split);
             }
-            ("gi", Some(volume)) if report.generations.len() < MOST => {
+            ("gi", Some(volume)) if report.generations.len() < MAX_ENTRIES => {
                 let set = frame.text("set").and_then(generations);
                 report.generations.extend(number("peer").zip(set).map(|(peer, set)| ((peer, volume), set)));
             }
             ("mount" | "holder" | "program" | "writes" | "lvm", Some(volume))
-                if report.uses.len() < MOST || report.uses.contains_key(&volume) =>
+                if report.uses.len() < MAX_ENTRIES || report.uses.contains_key(&volume) =>
             {
-                note(report.uses.entry(volume).or_default(), &frame);
+                add_use(report.uses.entry(volume).or_default(), &frame);
             }
             _ => {}
         }
@@ -85,7 +85,7 @@ fn generations(set: &str) -> Option<Generations> {
 }
 
 /// Adds the use of a volume from a frame.
-fn note(used: &mut VolumeUse, frame: &Frame) {
+fn add_use(used: &mut VolumeUse, frame: &Frame) {
     let list = match frame.kind.as_str() {
         "mount" => &mut used.mounts,
         "holder" => &mut used.holders,
@@ -100,7 +100,7 @@ fn note(used: &mut VolumeUse, frame: &Frame) {
             return;
         }
     };
-    if list.len() < MOST {
+    if list.len() < MAX_ENTRIES {
         list.extend(frame.text("of").map(|name| Text::from(name.replace("\\040", " "))));
     }
 }

@@ -35,7 +35,7 @@ pub(super) fn links(status: &cfgtool::Status, ids: &[NodeId]) -> Vec<Link> {
     let peer = |(node, state): &(cfgtool::NodeRef, String)| {
         let id = match *node {
             cfgtool::NodeRef::Id(id) => NodeId(id),
-            cfgtool::NodeRef::Place(place) => *ids.get(usize::try_from(place).ok()?)?,
+            cfgtool::NodeRef::Place(position) => *ids.get(usize::try_from(position).ok()?)?,
         };
         (id != local && state != "localhost").then(|| (id, LinkState::from(state.as_str())))
     };
@@ -50,14 +50,16 @@ pub(super) fn links(status: &cfgtool::Status, ids: &[NodeId]) -> Vec<Link> {
 
 /// The reachable nodes of `corosync-cfgtool -n`.
 pub(super) fn reach(neighbours: &[cfgtool::Neighbour]) -> ReachablePeers {
-    let of = |link: &cfgtool::NeighbourLink| ReachableLink {
+    let reached_link = |link: &cfgtool::NeighbourLink| ReachableLink {
         number: link.id,
         from: Some(Text::new(&link.from)),
         to: link.to.as_deref().map(Text::new),
         mtu: link.mtu,
     };
     let reachable = neighbours.iter().filter(|node| node.reachable);
-    ReachablePeers { links: reachable.map(|node| (NodeId(node.node), node.links.iter().map(of).collect())).collect() }
+    ReachablePeers {
+        links: reachable.map(|node| (NodeId(node.node), node.links.iter().map(reached_link).collect())).collect(),
+    }
 }
 
 /// The latencies in the statistics of knet, without the node's own entry.

@@ -48,7 +48,7 @@ pub struct FeedDecoder {
     /// Whether the DRBD state is incomplete: a dump is missing or in progress.
     dumping: bool,
     /// Whether the limits for DRBD resources were exceeded.
-    crowded: bool,
+    over_limit: bool,
     /// The node ids, for versions that print only positions.
     ids: Vec<NodeId>,
     local: Option<NodeId>,
@@ -57,17 +57,17 @@ pub struct FeedDecoder {
     /// The number of `events2` lines received so far.
     line_count: u64,
     /// The command that prints these lines.
-    streamed: &'static str,
+    stream_command: &'static str,
 }
 
 /// The amount of a tool's output to keep for the raw view, in bytes.
-const RAW: usize = 256 * 1024;
+const MAX_RAW_BYTES: usize = 256 * 1024;
 
 /// The maximum accepted duration of a query, in milliseconds.
-const LONGEST_MS: u64 = 60_000;
+const MAX_QUERY_MS: u64 = 60_000;
 
 /// The frames for the raw view, and the commands behind them.
-const SHOWN: [(&str, &str); 6] = [
+const RAW_FRAMES: [(&str, &str); 6] = [
     ("constraints", "cibadmin -Q -o constraints"),
     ("options", "cibadmin -Q -o crm_config"),
     ("quorum", "corosync-quorumtool -s"),
@@ -77,7 +77,7 @@ const SHOWN: [(&str, &str); 6] = [
 ];
 
 /// The amount of an event stream to keep for the raw view, in bytes.
-const RAW_LINES: usize = 64 * 1024;
+const MAX_RAW_STREAM_BYTES: usize = 64 * 1024;
 
 impl FeedDecoder {
     /// A decoder for the stream with this `nonce`; `None`: the nonce is invalid.
@@ -89,32 +89,32 @@ impl FeedDecoder {
             frames: WatchFrames::new(&nonce, Bounds::default()),
             drbd: Arc::default(),
             dumping: true,
-            crowded: false,
+            over_limit: false,
             ids: Vec::new(),
             local: None,
             lines: Vec::new(),
             line_count: 0,
-            streamed: "drbdsetup events2 --full --poll",
+            stream_command: "drbdsetup events2 --full --poll",
         })
     }
 
-    /// Decodes bytes, and passes the items to `each` in order.
-    pub fn push(&mut self, bytes: &[u8], at: Stamp, mut each: impl FnMut(Decoded)) {
+    /// Decodes bytes, and passes the items to `emit` in order.
+    pub fn push(&mut self, bytes: &[u8], at: Stamp, mut emit: impl FnMut(Decoded)) {
         self.frames.push(bytes);
         let before = self.line_count;
         while let Some(item) = self.frames.next() {
-            self.item(item, at, &mut each);
+            self.item(item, at, &mut emit);
         }
         // Once per piece of the stream, not per line: it copies the whole text.
         if self.line_count != before {
-            each(self.raw(self.streamed, &self.lines, at));
+            emit(self.raw(self.stream_command, &self.lines, at));
         }
     }
 
     /// Ends the stream, and reports an incomplete frame.
-    pub fn finish(&mut self, at: Stamp, mut each: impl FnMut(Decoded)) {
-        if let Some(what) = self.frames.finish() {
-            each(self.observation(Observed::Unreadable(self.feed, Text::from(what)), at));
+    pub fn finish(&mut self, at: Stamp, mut emit: impl FnMut(Decoded)) {
+        if let Some(message) = self.frames.finish() {
+            emit(self.observation(Observed::Unreadable(self.feed, Text::from(message)), at));
         }
     }
 
@@ -126,17 +126,17 @@ impl FeedDecoder {
         self.observation(Observed::Unreadable(self.feed, Text::from(error.to_string())), at)
     }
 
-    fn item(&mut self, item: Item, at: Stamp, each: &mut impl FnMut(Decoded)) {
+    fn item(&mut self, item: Item, at: Stamp, emit: &mut impl FnMut(Decoded)) {
         match item {
-            Item::Frame(frame) => self.frame(&frame, at, each),
-            Item::Raw(line) => self.line(&line, at, each),
-            Item::Error(message) => each(self.observation(Observed::Unreadable(self.feed, Text::from(message)), at)),
+            Item::Frame(frame) => self.frame(&frame, at, emit),
+            Item::Raw(line) => self.line(&line, at, emit),
+            Item::Error(message) => emit(self.observation(Observed::Unreadable(self.feed, Text::from(message)), at)),
         }
     }
 
     fn raw(&self, tool: &'static str, bytes: &[u8], at: Stamp) -> Decoded {
         let printed = bytes.len();
-        let bytes = bytes.get(..RAW).unwrap_or(bytes);
+        let bytes = bytes.get(..MAX_RAW_BYTES).unwrap_or(bytes);
         // Secrets are removed before anything is kept. Only XML has names that identify them.
         let bytes = if bytes.trim_ascii_start().starts_with(b"<") {
             redact(&String::from_utf8_lossy(bytes)).into_bytes()
@@ -146,7 +146,7 @@ impl FeedDecoder {
         Decoded::Raw(RawOutput { node: self.node.clone(), tool, at, bytes, printed })
     }
 
-    fn frame(&mut self, frame: &Frame, at: Stamp, each: &mut impl FnMut(Decoded)) {
+    fn frame(&mut self, frame: &Frame, at: Stamp, emit: &mut impl FnMut(Decoded)) {
         let payload = frame.payload.as_deref().unwrap_or_default();
         let code = frame.number("rc");
         let text = |key: &str, otherwise: &str| Text::new(frame.text(key).unwrap_or(otherwise));
@@ -157,27 +157,27 @@ impl FeedDecoder {
                     name: frame.text("node").filter(|name| !name.is_empty()).map(NodeName::new),
                     uid: frame.number("uid").and_then(|uid| u32::try_from(uid).ok()),
                 };
-                each(self.observation(Observed::Hello(self.feed, identity), at));
+                emit(self.observation(Observed::Hello(self.feed, identity), at));
             }
-            "beat" => each(self.observation(Observed::Beat(self.feed), at)),
+            "beat" => emit(self.observation(Observed::Beat(self.feed), at)),
             "fail" => {
                 let tool = text("tool", "a tool");
                 let failure = tool_error(&tool, code, payload);
                 if tool == "crm_mon" {
-                    each(self.observation(Observed::NoPacemaker(failure.clone()), at));
+                    emit(self.observation(Observed::NoPacemaker(failure.clone()), at));
                 }
-                each(self.observation(Observed::ToolFailed(self.feed, tool, text("kind", ""), failure), at));
+                emit(self.observation(Observed::ToolFailed(self.feed, tool, text("kind", ""), failure), at));
             }
             "ok" => {
-                each(self.observation(Observed::ToolWorks(self.feed, text("tool", "a tool"), text("kind", "")), at))
+                emit(self.observation(Observed::ToolWorks(self.feed, text("tool", "a tool"), text("kind", "")), at))
             }
-            "bye" => each(self.observation(Observed::Ended(self.feed, text("why", "ended")), at)),
+            "bye" => emit(self.observation(Observed::Ended(self.feed, text("why", "ended")), at)),
             "document" => {
                 if let Some(ms) = frame.number("ms").and_then(|ms| u64::try_from(ms).ok()) {
-                    each(self.observation(Observed::Took(core::time::Duration::from_millis(ms.min(LONGEST_MS))), at));
+                    emit(self.observation(Observed::Took(core::time::Duration::from_millis(ms.min(MAX_QUERY_MS))), at));
                 }
-                each(self.raw("crm_mon -1 --output-as=xml", payload, at));
-                each(self.document(payload, code, at));
+                emit(self.raw("crm_mon -1 --output-as=xml", payload, at));
+                emit(self.document(payload, code, at));
             }
             // A failed tool without output: the frame `fail` has the reason.
             "cib" | "constraints" | "options" | "attributes" if payload.trim_ascii().is_empty() => {}
@@ -186,21 +186,21 @@ impl FeedDecoder {
                 // The time is cut to whole seconds: on average, half a second is missing.
                 let ahead =
                     frame.number("s").and_then(|s| s.checked_mul(1000)?.checked_add(500)?.checked_sub(millis(at)));
-                each(match ahead {
+                emit(match ahead {
                     Some(ahead) => self.observation(Observed::Clock(ahead), at),
                     None => {
                         self.observation(Observed::Unreadable(self.feed, Text::new("clock frame without a time")), at)
                     }
                 });
             }
-            "mode" | "now" | "status" | "proc" => self.drbd_frame(frame, payload, at, each),
+            "mode" | "now" | "status" | "proc" => self.drbd_frame(frame, payload, at, emit),
             kind => {
-                if let Some((_, tool)) = SHOWN.iter().find(|(shown, _)| *shown == kind) {
-                    each(self.raw(tool, payload, at));
+                if let Some((_, tool)) = RAW_FRAMES.iter().find(|(shown, _)| *shown == kind) {
+                    emit(self.raw(tool, payload, at));
                 }
                 match self.facts(kind, payload) {
-                    Ok(facts) => facts.into_iter().for_each(|fact| each(self.observation(fact, at))),
-                    Err(error) => each(self.unreadable(&error, at)),
+                    Ok(facts) => facts.into_iter().for_each(|fact| emit(self.observation(fact, at))),
+                    Err(error) => emit(self.unreadable(&error, at)),
                 }
             }
         }
@@ -244,55 +244,55 @@ impl FeedDecoder {
         })
     }
 
-    fn drbd_frame(&mut self, frame: &Frame, payload: &[u8], at: Stamp, each: &mut impl FnMut(Decoded)) {
+    fn drbd_frame(&mut self, frame: &Frame, payload: &[u8], at: Stamp, emit: &mut impl FnMut(Decoded)) {
         match frame.kind.as_str() {
             "mode" => {
                 if frame.text("mode") == Some("events") {
-                    self.streamed = "drbdsetup events2 --statistics";
+                    self.stream_command = "drbdsetup events2 --statistics";
                 }
                 let mode = match frame.text("mode") {
                     Some("poll" | "events") => DrbdMode::Events,
                     Some("now" | "status") => DrbdMode::Polled,
                     _ => DrbdMode::Absent,
                 };
-                each(self.observation(Observed::DrbdMode(mode), at));
+                emit(self.observation(Observed::DrbdMode(mode), at));
                 if mode == DrbdMode::Events {
                     self.begin_dump();
                 }
             }
             "now" => {
-                each(self.raw("drbdsetup events2 --now --statistics", payload, at));
+                emit(self.raw("drbdsetup events2 --now --statistics", payload, at));
                 self.begin_dump();
                 for line in payload.split(|&byte| byte == b'\n').filter(|line| !line.is_empty()) {
-                    self.event(line, at, each);
+                    self.event(line, at, emit);
                 }
                 if self.dumping {
-                    self.end_dump(at, each);
+                    self.end_dump(at, emit);
                 }
             }
             "status" => {
-                each(self.raw("drbdsetup status --json", payload, at));
+                emit(self.raw("drbdsetup status --json", payload, at));
                 match drbd_json::status(payload) {
                     Ok(status) => {
                         self.begin_dump();
-                        self.crowded = !Arc::make_mut(&mut self.drbd).update(status);
-                        self.end_dump(at, each);
+                        self.over_limit = !Arc::make_mut(&mut self.drbd).update(status);
+                        self.end_dump(at, emit);
                     }
                     Err(error) => {
                         let message = format!("drbdsetup status --json: {error}");
-                        each(self.observation(Observed::Unreadable(self.feed, Text::from(message)), at));
+                        emit(self.observation(Observed::Unreadable(self.feed, Text::from(message)), at));
                     }
                 }
             }
             _ => {
-                each(self.raw("cat /proc/drbd", payload, at));
+                emit(self.raw("cat /proc/drbd", payload, at));
                 match proc_drbd::parse(payload) {
                     Ok(devices) => {
                         let update = drbd::progress(&devices, &self.drbd);
                         let fits = Arc::make_mut(&mut self.drbd).update(update);
-                        self.drbd_changed(fits, at, each);
+                        self.drbd_changed(fits, at, emit);
                     }
-                    Err(error) => each(self.unreadable(&error, at)),
+                    Err(error) => emit(self.unreadable(&error, at)),
                 }
             }
         }
@@ -334,34 +334,34 @@ impl FeedDecoder {
 
     /// A dump replaces everything, so that old facts do not survive a lost stream.
     fn begin_dump(&mut self) {
-        (self.dumping, self.crowded) = (true, false);
+        (self.dumping, self.over_limit) = (true, false);
         self.drbd = Arc::default();
     }
 
-    fn end_dump(&mut self, at: Stamp, each: &mut impl FnMut(Decoded)) {
+    fn end_dump(&mut self, at: Stamp, emit: &mut impl FnMut(Decoded)) {
         self.dumping = false;
-        each(self.observation(Observed::ToolWorks(Feed::Drbd, Text::new("drbdsetup"), Text::new("poll")), at));
-        each(self.observation(Observed::Drbd(Arc::clone(&self.drbd)), at));
-        if self.crowded {
-            each(self.crowd(at));
+        emit(self.observation(Observed::ToolWorks(Feed::Drbd, Text::new("drbdsetup"), Text::new("poll")), at));
+        emit(self.observation(Observed::Drbd(Arc::clone(&self.drbd)), at));
+        if self.over_limit {
+            emit(self.limit_exceeded(at));
         }
     }
 
     /// Passes on the changed status, unless it is incomplete. `fits`: no limit was reached.
-    fn drbd_changed(&mut self, fits: bool, at: Stamp, each: &mut impl FnMut(Decoded)) {
-        let is_new = !fits && !self.crowded;
-        self.crowded |= !fits;
+    fn drbd_changed(&mut self, fits: bool, at: Stamp, emit: &mut impl FnMut(Decoded)) {
+        let is_new = !fits && !self.over_limit;
+        self.over_limit |= !fits;
         if self.dumping {
             return;
         }
-        each(self.observation(Observed::Drbd(Arc::clone(&self.drbd)), at));
+        emit(self.observation(Observed::Drbd(Arc::clone(&self.drbd)), at));
         if is_new {
-            each(self.crowd(at));
+            emit(self.limit_exceeded(at));
         }
     }
 
     /// The observation that the limits for DRBD resources were exceeded.
-    fn crowd(&self, at: Stamp) -> Decoded {
+    fn limit_exceeded(&self, at: Stamp) -> Decoded {
         let message = format!(
             "more than {RESOURCES} DRBD resources, or {VOLUMES} volumes or {PEERS} peers per resource: the rest is ignored"
         );
@@ -369,33 +369,33 @@ impl FeedDecoder {
     }
 
     /// A line outside frames: an event, if it comes from the DRBD watcher.
-    fn line(&mut self, line: &[u8], at: Stamp, each: &mut impl FnMut(Decoded)) {
+    fn line(&mut self, line: &[u8], at: Stamp, emit: &mut impl FnMut(Decoded)) {
         if self.feed != Feed::Drbd || line.trim_ascii().is_empty() {
             return;
         }
         self.lines.extend_from_slice(line);
         self.lines.push(b'\n');
-        if self.lines.len() > RAW_LINES {
-            let cut = self.lines.len() - RAW_LINES / 2;
+        if self.lines.len() > MAX_RAW_STREAM_BYTES {
+            let cut = self.lines.len() - MAX_RAW_STREAM_BYTES / 2;
             self.lines.drain(..cut);
         }
         self.line_count += 1;
-        self.event(line, at, each);
+        self.event(line, at, emit);
     }
 
-    fn event(&mut self, line: &[u8], at: Stamp, each: &mut impl FnMut(Decoded)) {
+    fn event(&mut self, line: &[u8], at: Stamp, emit: &mut impl FnMut(Decoded)) {
         match events2::parse_line(line) {
-            Err(error) => each(self.unreadable(&error, at)),
+            Err(error) => emit(self.unreadable(&error, at)),
             Ok(events2::Line::DumpEnd) => {
                 // Without resources, a dump consists of this line only.
                 if !self.dumping {
                     self.begin_dump();
                 }
-                self.end_dump(at, each);
+                self.end_dump(at, emit);
             }
             Ok(events2::Line::Skipped) => {
                 self.begin_dump();
-                each(self.observation(Observed::DrbdLost, at));
+                emit(self.observation(Observed::DrbdLost, at));
             }
             Ok(events2::Line::Event(events2::Event { object: events2::Object::Other(_), .. })) => {}
             Ok(events2::Line::Event(event)) => {
@@ -404,7 +404,7 @@ impl FeedDecoder {
                     self.begin_dump();
                 }
                 let fits = drbd::apply(Arc::make_mut(&mut self.drbd), &event);
-                self.drbd_changed(fits, at, each);
+                self.drbd_changed(fits, at, emit);
             }
         }
     }

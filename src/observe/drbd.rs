@@ -146,8 +146,8 @@ pub(super) fn progress(devices: &[proc_drbd::Device], status: &DrbdStatus) -> Dr
         ..PeerVolume::default()
     };
     let resource = |(name, known): (&DrbdName, &DrbdResource)| {
-        let matched = |(&number, of): (&u32, &DrbdVolume)| {
-            Some((number, devices.iter().find(|device| Some(device.minor) == of.minor)?))
+        let matched = |(&number, known_volume): (&u32, &DrbdVolume)| {
+            Some((number, devices.iter().find(|device| Some(device.minor) == known_volume.minor)?))
         };
         let matched: Vec<(u32, &proc_drbd::Device)> = known.volumes.iter().filter_map(matched).collect();
         let volumes = matched.iter().map(|(number, device)| (*number, volume(device))).collect();
@@ -168,17 +168,20 @@ mod tests {
     #[test]
     fn destroyed_parts_are_removed_and_a_renamed_resource_keeps_its_parts() {
         let mut status = DrbdStatus::default();
-        let mut hear = |line: &str| {
+        let mut apply_line = |line: &str| {
             let Ok(Line::Event(event)) = parse_line(line.as_bytes()) else { panic!("{line}") };
             assert!(apply(&mut status, &event), "{line}");
-            let parts = status.resources.iter().map(|(name, it)| (name.to_string(), it.volumes.len(), it.peers.len()));
+            let parts = status
+                .resources
+                .iter()
+                .map(|(name, resource)| (name.to_string(), resource.volumes.len(), resource.peers.len()));
             parts.collect::<Vec<_>>()
         };
-        hear("exists device name:a volume:0 minor:1 disk:UpToDate");
-        hear("exists peer-device name:a peer-node-id:1 conn-name:b volume:0 peer-disk:UpToDate");
-        assert_eq!(hear("rename resource name:a new_name:c"), [("c".to_owned(), 1, 1)]);
-        assert_eq!(hear("destroy connection name:c peer-node-id:1 conn-name:b"), [("c".to_owned(), 1, 0)]);
-        assert_eq!(hear("destroy device name:c volume:0 minor:1"), [("c".to_owned(), 0, 0)]);
-        assert!(hear("destroy resource name:c").is_empty());
+        apply_line("exists device name:a volume:0 minor:1 disk:UpToDate");
+        apply_line("exists peer-device name:a peer-node-id:1 conn-name:b volume:0 peer-disk:UpToDate");
+        assert_eq!(apply_line("rename resource name:a new_name:c"), [("c".to_owned(), 1, 1)]);
+        assert_eq!(apply_line("destroy connection name:c peer-node-id:1 conn-name:b"), [("c".to_owned(), 1, 0)]);
+        assert_eq!(apply_line("destroy device name:c volume:0 minor:1"), [("c".to_owned(), 0, 0)]);
+        assert!(apply_line("destroy resource name:c").is_empty());
     }
 }

@@ -93,14 +93,14 @@ struct JsonPeerDevice {
 /// Invalid JSON, with line and column.
 pub(super) fn status(text: &[u8]) -> Result<DrbdStatus, serde_json::Error> {
     let resources: Vec<JsonResource> = serde_json::from_slice(text)?;
-    let resource = |it: &JsonResource| {
+    let resource = |parsed: &JsonResource| {
         let converted = DrbdResource {
-            role: it.role.as_deref().map(Into::into),
-            suspended: suspended(it),
-            volumes: it.devices.iter().map(|device| (device.volume, volume(device))).collect(),
-            peers: it.connections.iter().map(|connection| (connection.peer_node_id, peer(connection))).collect(),
+            role: parsed.role.as_deref().map(Into::into),
+            suspended: suspended(parsed),
+            volumes: parsed.devices.iter().map(|device| (device.volume, volume(device))).collect(),
+            peers: parsed.connections.iter().map(|connection| (connection.peer_node_id, peer(connection))).collect(),
         };
-        (DrbdName::new(&it.name), converted)
+        (DrbdName::new(&parsed.name), converted)
     };
     Ok(DrbdStatus { resources: resources.iter().map(resource).collect() })
 }
@@ -112,7 +112,7 @@ fn suspended(resource: &JsonResource) -> Option<Vec<Text>> {
         (resource.suspended_fencing, "fencing"),
         (resource.suspended_quorum, "quorum"),
     ];
-    let mut active: Vec<_> = reasons.iter().filter(|(is, _)| *is).map(|(_, word)| Text::new(word)).collect();
+    let mut active: Vec<_> = reasons.iter().filter(|(is_set, _)| *is_set).map(|(_, word)| Text::new(word)).collect();
     if resource.suspended? && active.is_empty() {
         active.push(Text::new("another reason"));
     }

@@ -5,7 +5,7 @@ use hatui_parsers::drbd_config::{self, Block};
 use crate::model::{DrbdName, DrbdOption, Text};
 
 /// How many options of a resource are read: enough for 16 volumes on 16 nodes.
-const MOST: usize = 4000;
+const MAX_OPTIONS: usize = 4000;
 
 /// The place of a block in the configuration.
 #[derive(Debug, Clone, Copy)]
@@ -34,7 +34,7 @@ pub fn read_drbd_options(output: &[u8], resource: &DrbdName, host: &str) -> Resu
             read(block, BlockScope { host, volume: None, peer: None }, &mut found);
         }
     }
-    found.truncate(MOST);
+    found.truncate(MAX_OPTIONS);
     Ok(found)
 }
 
@@ -126,11 +126,11 @@ resource other { net { protocol A; } }
 "#;
 
     fn describe(options: &[DrbdOption]) -> Vec<String> {
-        let place = |it: &DrbdOption| match (&it.volume, &it.peer) {
+        let place = |option: &DrbdOption| match (&option.volume, &option.peer) {
             (None, None) => String::new(),
             (volume, peer) => format!(" {volume:?} {peer:?}"),
         };
-        options.iter().map(|it| format!("{}={}{}", it.name, it.value, place(it))).collect()
+        options.iter().map(|option| format!("{}={}{}", option.name, option.value, place(option))).collect()
     }
 
     #[test]
@@ -161,7 +161,7 @@ resource other { net { protocol A; } }
         let settings = DrbdSetting::all(&read(file), &in_force, &in_force);
         let shown: Vec<_> = settings
             .iter()
-            .map(|it| (it.in_force.name.as_str(), it.value(), it.file.is_some(), it.differs()))
+            .map(|setting| (setting.in_force.name.as_str(), setting.value(), setting.file.is_some(), setting.differs()))
             .collect();
         assert_eq!(
             shown,

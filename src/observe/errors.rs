@@ -63,7 +63,7 @@ fn tool_hint(tool: &str, kind: ConnectionErrorKind) -> &'static str {
 }
 
 /// The fix to append to an error of `cibadmin` that read the whole configuration; empty if no permission is missing.
-pub fn permit_reading(output: &[u8]) -> &'static str {
+pub fn read_permission_hint(output: &[u8]) -> &'static str {
     let denied = tool_error("cibadmin", None, output).kind == ConnectionErrorKind::Denied;
     if denied { "; fix: install the rules of `hatui sudoers --preview` on each node" } else { "" }
 }
@@ -120,8 +120,8 @@ mod tests {
 
     #[test]
     fn who_may_not_read_the_configuration_is_told_which_rules_are_missing() {
-        assert!(permit_reading(b"sudo: a password is required\n").contains("`hatui sudoers --preview`"));
-        assert_eq!(permit_reading(b"Could not connect: Connection refused"), "");
+        assert!(read_permission_hint(b"sudo: a password is required\n").contains("`hatui sudoers --preview`"));
+        assert_eq!(read_permission_hint(b"Could not connect: Connection refused"), "");
     }
 
     #[test]

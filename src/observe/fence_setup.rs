@@ -1,7 +1,7 @@
 //! The fencing part of the CIB.
 
 use hatui_parsers::cib::{Entry, configuration};
-use hatui_parsers::skeleton::truth;
+use hatui_parsers::skeleton::parse_bool;
 
 use crate::model::{FenceDevice, FenceLevel, FenceSetup, NodeName, ResourceId, Text, is_nonzero};
 
@@ -21,7 +21,7 @@ pub fn read_fence_setup(output: &[u8]) -> Result<FenceSetup, Text> {
         cib.all("nvpair").iter().any(|pair| pair.get("name") == "priority" && is_nonzero(pair.get("value")));
     let devices = cib.all("primitive").into_iter().filter(|primitive| primitive.get("class") == "stonith");
     Ok(FenceSetup {
-        is_enabled: option("enabled").and_then(truth) != Some(false),
+        is_enabled: option("enabled").and_then(parse_bool) != Some(false),
         has_watchdog: option("watchdog-timeout").is_some_and(is_nonzero),
         has_priority: is_ranked && cib.option("priority-fencing-delay").is_some_and(is_nonzero),
         devices: devices.map(|primitive| device(&cib, primitive)).collect(),
@@ -35,9 +35,9 @@ fn device(cib: &Entry<'_>, primitive: &Entry<'_>) -> FenceDevice {
     let mapped = primitive.value("pcmk_host_map").into_iter().flat_map(|map| map.split([' ', ';']));
     let names = listed.chain(mapped.filter_map(|pair| pair.split([':', '=']).next())).filter(|name| !name.is_empty());
     let is_static = primitive.value("pcmk_host_check").is_none_or(|check| check == "static-list");
-    let is_ban = |one: &&Entry<'_>| {
-        one.get("score").starts_with('-')
-            && around.iter().any(|outer| outer.attributes.get("id").is_some_and(|id| **id == *one.get("rsc")))
+    let is_ban = |location: &&Entry<'_>| {
+        location.get("score").starts_with('-')
+            && around.iter().any(|outer| outer.attributes.get("id").is_some_and(|id| **id == *location.get("rsc")))
     };
     let fixed = ["pcmk_delay_base", "delay"]
         .into_iter()

@@ -16,7 +16,7 @@ pub const FILES_LIMIT: Duration = Duration::from_mins(3);
 const PROGRAM: &str = include_str!("files.sh");
 
 /// The most files of a copy.
-const MOST: usize = 10;
+const MAX_FILES: usize = 10;
 
 /// The command that prints the newest files of logical volumes, each named `GROUP/VOLUME`.
 pub fn files_argv(nonce: &str, volumes: &[String]) -> Argv {
@@ -31,14 +31,14 @@ pub fn read_files(nonce: &str, output: &[u8]) -> Option<Vec<NewFile>> {
     while let Some(item) = frames.next() {
         let Item::Frame(frame) = item else { continue };
         let files = files.get_or_insert_default();
-        for line in String::from_utf8_lossy(frame.payload.as_deref()?).lines().take(MOST) {
+        for line in String::from_utf8_lossy(frame.payload.as_deref()?).lines().take(MAX_FILES) {
             let (changed, rest) = line.split_once(' ')?;
             let (bytes, path) = rest.split_once(' ')?;
             let changed = changed.parse::<i64>().ok()?.clamp(0, u32::MAX.into()).unsigned_abs();
             files.push(NewFile { changed, bytes: bytes.parse().ok()?, path: Text::new(path) });
         }
         files.sort_by_key(|file| Reverse(file.changed));
-        files.truncate(MOST);
+        files.truncate(MAX_FILES);
     }
     files
 }

@@ -32,7 +32,7 @@ pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
     while let Some(item) = frames.next() {
         match item {
             Item::Frame(frame) => match frame.kind.as_str() {
-                "hello" => clock = NodeClock::of(&frame),
+                "hello" => clock = NodeClock::from_hello(&frame),
                 "part" => parts.push((frame.text("how").unwrap_or_default().to_owned(), String::new())),
                 "denied" => node_log.denied.extend(frame.text("of").map(Text::new)),
                 _ => {}
@@ -53,7 +53,7 @@ pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
             "dmesg" => log::dmesg(lines),
             _ => log::file(lines),
         };
-        node_log.lines.extend(entries.iter().filter(|entry| matters(entry)).filter_map(|entry| clock.line(entry)));
+        node_log.lines.extend(entries.iter().filter(|entry| is_relevant(entry)).filter_map(|entry| clock.line(entry)));
     }
     node_log.lines.sort_by_key(|line| line.at);
     node_log
@@ -61,7 +61,7 @@ pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
 
 /// Whether to show a message: from level notice on, all messages of DRBD's kernel module, and link changes of Corosync, which
 /// have the level info.
-fn matters(entry: &Entry<'_>) -> bool {
+fn is_relevant(entry: &Entry<'_>) -> bool {
     match (entry.level.unwrap_or(6), entry.program) {
         (0..=5, _) | (6, "kernel") => true,
         (6, "corosync") => entry.text.ends_with("is up") || entry.text.ends_with("is down"),
@@ -74,25 +74,25 @@ fn matters(entry: &Entry<'_>) -> bool {
 struct NodeClock {
     now: Stamp,
     /// The offset of its time zone from UTC, in seconds.
-    ahead: i64,
-    started: Stamp,
+    utc_offset_s: i64,
+    booted_at: Stamp,
 }
 
 impl NodeClock {
-    fn of(hello: &Frame) -> Self {
+    fn from_hello(hello: &Frame) -> Self {
         let seconds = hello.number("now").and_then(|now| u64::try_from(now).ok()).unwrap_or_default();
         let now = Stamp::from_secs(seconds);
         // `+0100`, `-0330`.
         let zone = hello.number("zone").unwrap_or_default().clamp(-1400, 1400);
         let up = hello.text("up").and_then(|up| up.parse::<f64>().ok());
         let up = up.and_then(|up| Duration::try_from_secs_f64(up).ok()).unwrap_or_default();
-        Self { now, ahead: (zone / 100 * 60 + zone % 100) * 60, started: now.before(up) }
+        Self { now, utc_offset_s: (zone / 100 * 60 + zone % 100) * 60, booted_at: now.before(up) }
     }
 
     fn line(&self, entry: &Entry<'_>) -> Option<LogLine> {
         let at = match entry.when {
             When::Epoch(micros) => Stamp::from_micros(micros),
-            When::Boot(micros) => self.started + Duration::from_micros(micros),
+            When::Boot(micros) => self.booted_at + Duration::from_micros(micros),
             When::Wall { month, day, micros } => self.wall(month, day, micros)?,
         };
         let text = if entry.text.is_empty() { "(several lines: see journalctl)" } else { entry.text };
@@ -102,15 +102,15 @@ impl NodeClock {
 
     /// A time within the last year.
     fn wall(&self, month: u8, day: u8, micros: u64) -> Option<Stamp> {
-        let of = |year: u64| {
+        let in_year = |year: u64| {
             let midnight = Stamp::from_utc(&format!("{year:04}-{month:02}-{day:02} 00:00:00Z"))?;
             let local = midnight + Duration::from_micros(micros);
-            Some(Stamp::from_micros(local.micros().saturating_add_signed(-self.ahead * 1_000_000)))
+            Some(Stamp::from_micros(local.micros().saturating_add_signed(-self.utc_offset_s * 1_000_000)))
         };
-        let (year, ..) = civil(self.now.secs().saturating_add_signed(self.ahead) / 86_400);
+        let (year, ..) = civil(self.now.secs().saturating_add_signed(self.utc_offset_s) / 86_400);
         // A date in the future belongs to the previous year.
-        let this = of(year).filter(|at| at.since(self.now) < Duration::from_hours(24));
-        this.or_else(|| of(year.saturating_sub(1)))
+        let this = in_year(year).filter(|at| at.since(self.now) < Duration::from_hours(24));
+        this.or_else(|| in_year(year.saturating_sub(1)))
     }
 }
 

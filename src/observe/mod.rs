@@ -23,7 +23,7 @@ pub use answers::{read_parameters, read_revision, read_why};
 pub use copies::{COPIES_LIMIT, copies_argv, read_copies};
 pub use decode::{Decoded, FeedDecoder, RawOutput};
 pub use drbd_options::read_drbd_options;
-pub use errors::{connection_error, permit_reading, sudo_refused, tool_error};
+pub use errors::{connection_error, read_permission_hint, sudo_refused, tool_error};
 pub use fence_setup::read_fence_setup;
 pub use files::{FILES_LIMIT, files_argv, read_files};
 pub use logs::{LOGS_LIMIT, logs_argv, read_logs};

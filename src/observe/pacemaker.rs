@@ -77,27 +77,27 @@ pub(super) fn starting(status: &PacemakerStatus) -> Option<ConnectionError> {
 }
 
 /// The successful operations of a resource on a node, with their times.
-fn operations(of: &crm_mon::ResourceHistory<'_>) -> impl Iterator<Item = CompletedOperation> {
-    of.operations.iter().filter(|one| one.rc == Some(0)).filter_map(move |one| {
+fn operations(history: &crm_mon::ResourceHistory<'_>) -> impl Iterator<Item = CompletedOperation> {
+    history.operations.iter().filter(|operation| operation.rc == Some(0)).filter_map(move |operation| {
         Some(CompletedOperation {
-            task: Task::named(one.task.as_deref()?)?,
-            resource: ResourceId::new(of.id.as_ref()?),
-            node: name(of.node.as_ref())?,
-            began_epoch: epoch(one.last_rc_change.as_ref()?)?,
-            took: Duration::from_millis(one.exec_ms.unwrap_or_default()),
+            task: Task::named(operation.task.as_deref()?)?,
+            resource: ResourceId::new(history.id.as_ref()?),
+            node: name(history.node.as_ref())?,
+            began_epoch: epoch(operation.last_rc_change.as_ref()?)?,
+            took: Duration::from_millis(operation.exec_ms.unwrap_or_default()),
         })
     })
 }
 
 /// The resource and node, if the last recurring monitor was successful: exit code 0, or 8 for a promoted instance.
-fn monitored(of: &crm_mon::ResourceHistory<'_>) -> Option<(ResourceId, NodeName)> {
-    let well = |operation: &crm_mon::Operation<'_>| {
+fn monitored(history: &crm_mon::ResourceHistory<'_>) -> Option<(ResourceId, NodeName)> {
+    let is_successful_monitor = |operation: &crm_mon::Operation<'_>| {
         operation.task.as_deref() == Some("monitor")
             && operation.interval_ms.is_some_and(|interval| interval > 0)
             && matches!(operation.rc, Some(0 | 8))
     };
-    of.operations.iter().any(well).then_some(())?;
-    Some((ResourceId::new(of.id.as_ref()?), name(of.node.as_ref())?))
+    history.operations.iter().any(is_successful_monitor).then_some(())?;
+    Some((ResourceId::new(history.id.as_ref()?), name(history.node.as_ref())?))
 }
 
 fn options(options: &crm_mon::ClusterOptions<'_>) -> ClusterOptions {
@@ -169,8 +169,8 @@ pub(super) fn item(resource: &crm_mon::Resource<'_>) -> Option<Item> {
 }
 
 /// Converts a replica of a bundle. Its position is its number if it has no numeric id.
-fn replica((replica, place): (&crm_mon::Resource<'_>, u32)) -> BundleReplica {
-    let number = replica.id.as_ref().and_then(|id| id.parse().ok()).unwrap_or(place);
+fn replica((replica, position): (&crm_mon::Resource<'_>, u32)) -> BundleReplica {
+    let number = replica.id.as_ref().and_then(|id| id.parse().ok()).unwrap_or(position);
     BundleReplica { number, members: primitives(replica) }
 }
 
@@ -243,13 +243,13 @@ fn count(number: i64) -> Count {
     Count::new(u64::try_from(number).unwrap_or_default())
 }
 
-fn fail_count(of: &crm_mon::ResourceHistory<'_>) -> Option<FailCount> {
+fn fail_count(history: &crm_mon::ResourceHistory<'_>) -> Option<FailCount> {
     Some(FailCount {
-        resource: ResourceId::new(of.id.as_ref()?),
-        node: name(of.node.as_ref())?,
-        count: count(of.fail_count?),
-        threshold: of.migration_threshold.map(count),
-        last_failure: of.last_failure.as_ref().and_then(|time| text(Some(&time.text))),
+        resource: ResourceId::new(history.id.as_ref()?),
+        node: name(history.node.as_ref())?,
+        count: count(history.fail_count?),
+        threshold: history.migration_threshold.map(count),
+        last_failure: history.last_failure.as_ref().and_then(|time| text(Some(&time.text))),
     })
 }
 
@@ -309,7 +309,7 @@ pub(super) fn locations(constraints: &cib::Constraints<'_>) -> Vec<Location> {
 }
 
 /// The resources of a constraint, including its sets.
-fn named(single: &[Option<&RawText<'_>>], sets: &[RawText<'_>]) -> Vec<ResourceId> {
+fn resource_ids(single: &[Option<&RawText<'_>>], sets: &[RawText<'_>]) -> Vec<ResourceId> {
     single.iter().flatten().copied().chain(sets).map(|id| ResourceId::new(id)).collect()
 }
 
@@ -329,13 +329,15 @@ pub(super) fn relations(constraints: &cib::Constraints<'_>) -> Relations {
                 with_role: rule.with_rsc_role.as_deref().map(Role::from),
                 score,
             }),
-            (first, second, _) => result.others.push((id, named(&[first.as_ref(), second.as_ref()], &rule.sets))),
+            (first, second, _) => {
+                result.others.push((id, resource_ids(&[first.as_ref(), second.as_ref()], &rule.sets)))
+            }
         }
     }
     for rule in &constraints.orders {
         let Some(id) = text(rule.id.as_ref()) else { continue };
         let (Some(first), Some(then)) = (&rule.first, &rule.then) else {
-            result.others.push((id, named(&[], &rule.sets)));
+            result.others.push((id, resource_ids(&[], &rule.sets)));
             continue;
         };
         let mandatory = match rule.kind.as_deref() {
@@ -353,7 +355,7 @@ pub(super) fn relations(constraints: &cib::Constraints<'_>) -> Relations {
     }
     for rule in &constraints.tickets {
         if let Some(id) = text(rule.id.as_ref()) {
-            result.others.push((id, named(&[rule.rsc.as_ref()], &rule.sets)));
+            result.others.push((id, resource_ids(&[rule.rsc.as_ref()], &rule.sets)));
         }
     }
     result

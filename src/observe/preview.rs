@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use hatui_parsers::frame::{Bounds, Item as Told, Nonce, WatchFrames};
 use hatui_parsers::{cib, simulate, skeleton};
 
-use super::errors::permit_reading;
+use super::errors::read_permission_hint;
 use super::pacemaker;
 use super::sources::{program, tool_path};
 use crate::model::{
@@ -60,7 +60,7 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> PreviewO
                 Err(error) => fail(&mut preview, format!("unreadable CIB header: {error}")),
             },
             ("cib", _) => {
-                let (stderr, fix) = (message(), permit_reading(payload));
+                let (stderr, fix) = (message(), read_permission_hint(payload));
                 fail(&mut preview, format!("cibadmin could not read the CIB (exit {rc}): {stderr}{fix}"));
             }
             ("skeleton", _) => match skeleton::parse(payload) {
@@ -136,9 +136,11 @@ fn simulation(found: &simulate::Simulation<'_>, mode: Option<&str>) -> Simulatio
 /// The last printed score of each instance; of several instances, the highest.
 fn scores(found: &[simulate::NodeScore<'_>]) -> Vec<NodeScore> {
     let mut last: BTreeMap<(&str, &str, bool), Score> = BTreeMap::new();
-    for one in found {
-        if let (Some(resource), Some(node), Some(score)) = (one.resource.as_deref(), one.node.as_deref(), one.score) {
-            last.insert((resource, node, one.promotion), Score::new(score));
+    for entry in found {
+        if let (Some(resource), Some(node), Some(score)) =
+            (entry.resource.as_deref(), entry.node.as_deref(), entry.score)
+        {
+            last.insert((resource, node, entry.promotion), Score::new(score));
         }
     }
     let mut highest: BTreeMap<(ResourceId, NodeName, bool), Score> = BTreeMap::new();

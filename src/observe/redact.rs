@@ -126,7 +126,7 @@ fn secrets(text: &str) -> Vec<Range<usize>> {
 }
 
 /// One character per byte, so that positions stay the same. Bytes above ASCII are replaced: no searched name has them.
-fn one_for_each(bytes: &[u8]) -> String {
+fn to_ascii(bytes: &[u8]) -> String {
     bytes.iter().map(|&byte| if byte.is_ascii() { char::from(byte) } else { '?' }).collect()
 }
 
@@ -136,7 +136,7 @@ fn masked(bytes: Vec<u8>) -> Vec<u8> {
 }
 
 fn hide(mut bytes: Vec<u8>, secrets: impl FnOnce(&str) -> Vec<Range<usize>>) -> Vec<u8> {
-    for secret in secrets(&one_for_each(&bytes)) {
+    for secret in secrets(&to_ascii(&bytes)) {
         if let Some(secret) = bytes.get_mut(secret) {
             secret.fill(b'*');
         }

@@ -47,10 +47,10 @@ pub fn watch_argv(feed: Feed, nonce: &Nonce, options: FeedOptions) -> Argv {
         Feed::Corosync => watcher!("watch/corosync.sh"),
     };
     let sudo = if options.sudo { "sudo" } else { "-" };
-    let pace = if options.headers_only { "header" } else { "document" };
+    let mode = if options.headers_only { "header" } else { "document" };
     let intervals = format!("20,{},{}", options.limit_s.unwrap_or(15), options.slow_s.unwrap_or(10));
     let rest = (script.len() - START.len()).to_string();
-    let args = [nonce.as_str(), feed.word(), sudo, pace, &intervals, &rest];
+    let args = [nonce.as_str(), feed.word(), sudo, mode, &intervals, &rest];
     program(tool_path("sh"), "hatui-watch", START.len(), script).args(args)
 }
 

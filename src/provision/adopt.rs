@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 pub use describe::adopt;
 use hatui_parsers::cib::{Entry, configuration};
-use hatui_parsers::skeleton::truth;
+use hatui_parsers::skeleton::parse_bool;
 
 use super::plan::corosync_conf::{CorosyncConf, PATH};
 use super::plan::resource_file::ConfiguredResource;
@@ -55,13 +55,16 @@ pub fn adoption_obstacle(facts: &Facts) -> Option<(String, String)> {
                 format!("on {name}: cibadmin -Q; ls -l {PATH}"),
             ));
         };
-        if let Some(other) = machines.iter().find(|other| !file.nodes.iter().any(|node| describe::is(node, other))) {
+        if let Some(other) =
+            machines.iter().find(|other| !file.nodes.iter().any(|node| describe::is_same_node(node, other)))
+        {
             return Some((
                 format!("{} is not in the node list of {name}", other.name),
                 "name only nodes of one cluster".to_owned(),
             ));
         }
-        let missing = file.nodes.iter().find(|node| !machines.iter().any(|other| describe::is(node, other)))?;
+        let missing =
+            file.nodes.iter().find(|node| !machines.iter().any(|other| describe::is_same_node(node, other)))?;
         let missing = missing.get("name").or(missing.get("ring0_addr"))?;
         Some((
             format!("the node {missing} was not read"),
@@ -81,55 +84,57 @@ pub(super) fn compare(planner: &mut Planner<'_>) {
         Err(error) => return planner.check(Level::Unread, None, error.to_string(), "crm_verify --live-check"),
     };
     let setup = read_fence_setup(text.as_bytes()).unwrap_or_default();
-    risks::find(planner, &cib, &setup);
+    risks::check(planner, &cib, &setup);
     match Spec::of(&adopt(planner.facts)) {
-        Ok(found) => drift::find(planner, &found, &cib, &setup),
+        Ok(found) => drift::check(planner, &found, &cib, &setup),
         Err(errors) => {
-            for one in errors {
-                planner.check(Level::Drift, None, format!("no file can describe the cluster now: {one}"), "");
+            for spec_error in errors {
+                planner.check(Level::Drift, None, format!("no file can describe the cluster now: {spec_error}"), "");
             }
         }
     }
     let spec = planner.spec;
-    let is_known = |agent: &str| agent == "fence_sbd" || spec.agents().any(|own| own.name == agent);
-    show(planner, &cib, &|id| setup.devices.iter().all(|device| device.id.as_str() != id || is_known(&device.agent)));
+    let is_known = |agent: &str| agent == "fence_sbd" || spec.agents().any(|named| named.name == agent);
+    report_overrides(planner, &cib, &|id| {
+        setup.devices.iter().all(|device| device.id.as_str() != id || is_known(&device.agent))
+    });
     planner.check(Level::Note, None, "adopted: hatui compares this cluster with its file, and never changes it", "");
 }
 
 /// The resources and constraints, without temporary constraints.
 fn configured<'c, 'a>(cib: &'c Entry<'a>) -> impl Iterator<Item = &'c Entry<'a>> {
     let constraints = cib.all("constraints").into_iter().flat_map(|all| &all.children);
-    let is_permanent = |one: &&Entry<'_>| {
-        !["cli-", "hatui-", "drbd-fence-by-handler-"].iter().any(|start| one.get("id").starts_with(start))
+    let is_permanent = |constraint: &&Entry<'_>| {
+        !["cli-", "hatui-", "drbd-fence-by-handler-"].iter().any(|start| constraint.get("id").starts_with(start))
     };
     cib.all("primitive").into_iter().chain(constraints.filter(is_permanent))
 }
 
 /// Reports the manual changes in a cluster that hatui made.
-pub(super) fn show_own(planner: &mut Planner<'_>) {
+pub(super) fn report_manual_changes(planner: &mut Planner<'_>) {
     let files = planner
         .machines
         .iter()
         .flat_map(|machine| &machine.files)
         .filter(|(path, _)| path.starts_with("/etc/hatui/cib-"));
-    let own: String = files.filter_map(|(_, file)| file.text.as_deref()).collect();
+    let recorded: String = files.filter_map(|(_, file)| file.text.as_deref()).collect();
     let text = planner.cib().to_owned();
     if let Ok(cib) = configuration(text.as_bytes()) {
-        risks::stray_nodes(planner, &cib);
-        risks::failed(planner, &|id| own.contains(&format!("id=\"{id}\"")));
-        show(planner, &cib, &|id| own.is_empty() || own.contains(&format!("id=\"{id}\"")));
+        risks::check_stray_nodes(planner, &cib);
+        risks::check_failed_starts(planner, &|id| recorded.contains(&format!("id=\"{id}\"")));
+        report_overrides(planner, &cib, &|id| recorded.is_empty() || recorded.contains(&format!("id=\"{id}\"")));
     }
 }
 
 /// Shows what was set by hand, and what the file does not contain. Neither is ever changed back.
-fn show(planner: &mut Planner<'_>, cib: &Entry<'_>, is_in_file: &dyn Fn(&str) -> bool) {
+fn report_overrides(planner: &mut Planner<'_>, cib: &Entry<'_>, is_in_file: &dyn Fn(&str) -> bool) {
     let spec = planner.spec;
     let standby: Vec<_> = planner.machines.iter().flat_map(|machine| machine.standby.clone()).collect();
     let mut warn = |what: String, fix: String| {
         planner.check(Level::Warning, None, format!("set by hand, and left so: {what}"), fix);
     };
-    let is_on = |entry: &Entry<'_>, name: &str| entry.value(name).and_then(truth);
-    if cib.option("maintenance-mode").and_then(truth) == Some(true) {
+    let is_on = |entry: &Entry<'_>, name: &str| entry.value(name).and_then(parse_bool);
+    if cib.option("maintenance-mode").and_then(parse_bool) == Some(true) {
         warn("maintenance-mode; nothing fails over".to_owned(), "crm_attribute -n maintenance-mode -D".to_owned());
     }
     for node in cib.all("node") {
@@ -145,12 +150,12 @@ fn show(planner: &mut Planner<'_>, cib: &Entry<'_>, is_in_file: &dyn Fn(&str) ->
         }
     }
     for resource in ["primitive", "group", "clone", "master"].into_iter().flat_map(|kind| cib.all(kind)) {
-        let is_held = |(name, value): &(&str, &str)| match *name {
+        let is_override = |(name, value): &(&str, &str)| match *name {
             "target-role" => ["stopped", "slave", "unpromoted"].contains(&value.to_lowercase().as_str()),
-            "maintenance" => truth(value) == Some(true),
-            name => name == "is-managed" && truth(value) == Some(false),
+            "maintenance" => parse_bool(value) == Some(true),
+            name => name == "is-managed" && parse_bool(value) == Some(false),
         };
-        for (name, value) in resource.pairs().filter(is_held) {
+        for (name, value) in resource.pairs().filter(is_override) {
             let id = resource.get("id");
             warn(format!("{id} has {name}={value}"), format!("crm_resource -r {id} --meta -d {name}"));
         }

@@ -18,11 +18,11 @@ const PAUSE: Duration = Duration::from_secs(5);
 const LONGEST_PAUSE: Duration = Duration::from_mins(1);
 
 /// How often a step is tried in one run.
-const TRIES: usize = 3;
+const MAX_TRIES: usize = 3;
 
 /// The exit codes of `step.sh` if another step runs on that machine, and if the disk is not as it was planned. Both call for a
 /// new plan, which refuses what must not be done.
-const CHANGED: [u8; 2] = [75, 76];
+const REPLAN_CODES: [u8; 2] = [75, 76];
 
 /// Makes a plan from facts.
 pub type PlanFn = Arc<dyn Fn(&Facts) -> Plan + Send + Sync>;
@@ -76,7 +76,7 @@ pub struct Apply {
     plan: PlanFn,
     state: ApplyState,
     /// Why nothing runs now, and since when.
-    held: Option<(String, Stamp, WaitReason)>,
+    waiting: Option<(String, Stamp, WaitReason)>,
     tries: Vec<Attempt>,
     /// The phases that ran, with their starts.
     phases: Vec<(Phase, Stamp)>,
@@ -122,7 +122,7 @@ struct RunningPhase {
     run: Run<usize>,
     /// The steps of the phase; the jobs of `run` are their indexes.
     steps: Vec<Step>,
-    boots: Vec<String>,
+    boot_ids: Vec<String>,
     failed: Option<String>,
 }
 
@@ -130,7 +130,7 @@ struct RunningPhase {
 struct Attempt {
     step: Step,
     /// The boot ids of the nodes before it.
-    boots: Vec<String>,
+    boot_ids: Vec<String>,
     /// Its result.
     result: String,
     succeeded: bool,
@@ -143,7 +143,7 @@ impl Apply {
             names,
             plan,
             state: ApplyState::Reading,
-            held: None,
+            waiting: None,
             tries: Vec::new(),
             phases: Vec::new(),
             ended: None,
@@ -159,8 +159,8 @@ impl Apply {
             return Vec::new();
         }
         // The long wait for a step does not use up the time that a machine has for an answer.
-        let held = self.held.take();
-        let since = |wait| held.as_ref().filter(|(.., own)| *own == wait).map_or(now, |(_, since, _)| *since);
+        let held = self.waiting.take();
+        let since = |wait| held.as_ref().filter(|(.., kind)| *kind == wait).map_or(now, |(_, since, _)| *since);
         if let Some((why, wait)) = self.obstacle(facts) {
             if now.since(since(wait)) >= wait.limit() {
                 return self.end(ApplyOutcome::Unknown(why), now);
@@ -192,7 +192,7 @@ impl Apply {
 
     /// Reads the machines again after a pause.
     fn wait(&mut self, why: String, since: Stamp, wait: WaitReason, now: Stamp) -> Vec<ApplyOrder> {
-        self.held = Some((why, since, wait));
+        self.waiting = Some((why, since, wait));
         // Reading a slow machine takes processor time from the step that is waited for.
         self.state = ApplyState::Waiting(now + (now.since(since) / 10).clamp(PAUSE, LONGEST_PAUSE));
         Vec::new()
@@ -215,21 +215,21 @@ impl Apply {
     }
 
     fn start(&mut self, phase: Phase, all: &[Step], facts: &Facts, now: Stamp) -> Vec<ApplyOrder> {
-        let indexes: Vec<usize> = (0..all.len()).filter(|at| all[*at].phase == phase).collect();
+        let indexes: Vec<usize> = (0..all.len()).filter(|index| all[*index].phase == phase).collect();
         let steps: Vec<Step> = indexes
             .iter()
-            .map(|at| {
-                let before = all[*at].after.iter();
-                let after = before.filter_map(|before| indexes.iter().position(|at| at == before)).collect();
-                Step { after, ..all[*at].clone() }
+            .map(|index| {
+                let before = all[*index].after.iter();
+                let after = before.filter_map(|before| indexes.iter().position(|index| index == before)).collect();
+                Step { after, ..all[*index].clone() }
             })
             .collect();
-        let boots: Vec<_> = facts
+        let boot_ids: Vec<_> = facts
             .nodes
             .iter()
             .map(|node| node.read().map_or_else(String::new, |machine| machine.boot.clone()))
             .collect();
-        if let Some(why) = steps.iter().find_map(|step| self.stuck(step, &boots)) {
+        if let Some(why) = steps.iter().find_map(|step| self.retry_obstacle(step, &boot_ids)) {
             return self.end(ApplyOutcome::Failed(why), now);
         }
         if self.phases.last().is_none_or(|(last, _)| *last != phase) {
@@ -245,19 +245,20 @@ impl Apply {
         });
         let mut run = Run::new(parts.collect());
         let orders = run.poll(&mut ApplyChecks(now));
-        self.state = ApplyState::Running(Box::new(RunningPhase { run, steps, boots, failed: None }));
-        self.go_on(orders, now)
+        self.state = ApplyState::Running(Box::new(RunningPhase { run, steps, boot_ids, failed: None }));
+        self.dispatch(orders, now)
     }
 
     /// Why a step must not run again. The facts show no effect of a step that succeeded, unless a node was restarted since.
-    fn stuck(&self, step: &Step, boots: &[String]) -> Option<String> {
+    fn retry_obstacle(&self, step: &Step, boot_ids: &[String]) -> Option<String> {
         let description = &step.words;
         let mut before = self.tries.iter().filter(|before| before.step.words == *description);
-        if before.clone().any(|before| before.succeeded && before.step.job == step.job && before.boots == *boots) {
-            return Some(format!("{description}: succeeded, but {}", not_shown(&step.job)));
+        if before.clone().any(|before| before.succeeded && before.step.job == step.job && before.boot_ids == *boot_ids)
+        {
+            return Some(format!("{description}: succeeded, but {}", missing_effect(&step.job)));
         }
-        let last = before.nth(TRIES - 1)?;
-        Some(format!("{description}: tried {TRIES} times; last result: {}", last.result))
+        let last = before.nth(MAX_TRIES - 1)?;
+        Some(format!("{description}: tried {MAX_TRIES} times; last result: {}", last.result))
     }
 
     /// Adds output of a running step, split at any place.
@@ -270,20 +271,20 @@ impl Apply {
     /// Handles the end of a step. `output`: the end of its output, without secrets.
     pub fn ended(&mut self, tag: RunTag, exit: &Exit, output: &str, now: Stamp) -> Vec<ApplyOrder> {
         let ApplyState::Running(running) = &mut self.state else { return Vec::new() };
-        let is_it = |stage: &StepStage| matches!(stage, StepStage::Running { tag: out, .. } if *out == tag);
-        let Some(at) = running.run.stages().position(is_it) else { return Vec::new() };
-        let step = running.steps[at].clone();
+        let has_tag = |stage: &StepStage| matches!(stage, StepStage::Running { tag: out, .. } if *out == tag);
+        let Some(index) = running.run.stages().position(has_tag) else { return Vec::new() };
+        let step = running.steps[index].clone();
         let result = JobResult { exit, stdout: b"", message: output }.summary();
         let is_known = match exit {
-            Exit::Code(code) => !CHANGED.contains(code),
+            Exit::Code(code) => !REPLAN_CODES.contains(code),
             // Waiting for ssh changes nothing, so its timeout is a known result.
             Exit::TimedOut => step.job == Job::Connect,
             _ => false,
         };
         if is_known && !exit.success() {
-            running.failed.get_or_insert_with(|| format!("{}: {result}{}", step.words, ports(&step.job)));
+            running.failed.get_or_insert_with(|| format!("{}: {result}{}", step.words, firewall_hint(&step.job)));
         }
-        self.tries.push(Attempt { step, boots: running.boots.clone(), result, succeeded: exit.success() });
+        self.tries.push(Attempt { step, boot_ids: running.boot_ids.clone(), result, succeeded: exit.success() });
         let exit = match (is_known, exit.success()) {
             (true, true) => Exit::Code(0),
             (true, false) => Exit::Code(1),
@@ -292,7 +293,7 @@ impl Apply {
         };
         let orders =
             running.run.ended(tag, &JobResult { exit: &exit, stdout: b"", message: output }, &mut ApplyChecks(now));
-        self.go_on(orders, now)
+        self.dispatch(orders, now)
     }
 
     /// Advances the time. Call it about once a second.
@@ -312,7 +313,7 @@ impl Apply {
         match &mut self.state {
             ApplyState::Running(running) => {
                 let orders = running.run.cancel(String::new(), &mut ApplyChecks(now));
-                self.go_on(orders, now)
+                self.dispatch(orders, now)
             }
             ApplyState::Reading | ApplyState::Waiting(_) => self.end(ApplyOutcome::Cancelled, now),
             ApplyState::Over(_) => Vec::new(),
@@ -320,7 +321,7 @@ impl Apply {
     }
 
     /// Passes on the orders of the run. When no step runs any more, the machines are read again.
-    fn go_on(&mut self, orders: Vec<steps::RunOrder<usize>>, now: Stamp) -> Vec<ApplyOrder> {
+    fn dispatch(&mut self, orders: Vec<steps::RunOrder<usize>>, now: Stamp) -> Vec<ApplyOrder> {
         let ApplyState::Running(running) = &self.state else { return Vec::new() };
         if running.run.stages().any(|stage| matches!(stage, StepStage::Running { .. })) {
             let orders = orders.into_iter().filter_map(|order| match order {
@@ -343,7 +344,7 @@ impl Apply {
         if is_unsure {
             // Steps that leave no facts, such as tests of fence devices, are planned again with the others.
             let round = running.steps.len();
-            self.tries.iter_mut().rev().take(round).for_each(|one| one.succeeded = false);
+            self.tries.iter_mut().rev().take(round).for_each(|attempt| attempt.succeeded = false);
         }
         self.state = ApplyState::Reading;
         vec![ApplyOrder::Read]
@@ -379,7 +380,7 @@ impl Apply {
 
     /// What is waited for while no step runs, and since when.
     pub fn held(&self) -> Option<(&str, Stamp)> {
-        self.held.as_ref().map(|(why, since, _)| (why.as_str(), *since))
+        self.waiting.as_ref().map(|(why, since, _)| (why.as_str(), *since))
     }
 
     /// How long each phase took until `now` or the end, in the order in which they ran.
@@ -404,7 +405,7 @@ impl Plan {
         let mut ends: Vec<Duration> = Vec::new();
         let mut phases: BTreeMap<Phase, Duration> = BTreeMap::new();
         for step in &self.steps {
-            let before = step.after.iter().filter_map(|at| ends.get(*at)).max().copied().unwrap_or_default();
+            let before = step.after.iter().filter_map(|index| ends.get(*index)).max().copied().unwrap_or_default();
             let end = before + step.lasts;
             let longest = phases.entry(step.phase).or_default();
             *longest = end.max(*longest);
@@ -421,7 +422,7 @@ fn deadline(step: &Step) -> Duration {
 }
 
 /// The firewall hint for the error of a wait for other nodes. A firewall between them is noticed only at this point.
-fn ports(job: &Job) -> &'static str {
+fn firewall_hint(job: &Job) -> &'static str {
     let Job::Await(_, argv) = job else { return "" };
     match argv.program() {
         "corosync-quorumtool" => "; a firewall between the nodes must allow UDP 5405 and 5406",
@@ -433,7 +434,7 @@ fn ports(job: &Job) -> &'static str {
 }
 
 /// The fact that is missing after a step.
-fn not_shown(job: &Job) -> String {
+fn missing_effect(job: &Job) -> String {
     match job {
         Job::Run(argv, _) | Job::Erase(_, argv) | Job::Await(_, argv) => {
             format!("the machine does not report the effect of `{argv}`")

@@ -26,7 +26,7 @@ impl Erasure {
     /// The permission that `disk` needs on `node`.
     pub fn of(node: &str, disk: &Disk) -> Self {
         let name = if disk.serial.is_empty() { &disk.path } else { &disk.serial };
-        Self { node: node.to_owned(), disk: name.clone(), signatures: disk.content(), keeps: false }
+        Self { node: node.to_owned(), disk: name.clone(), signatures: disk.signatures_with_uuids(), keeps: false }
     }
 
     fn is_for_disk_of(&self, other: &Self) -> bool {
@@ -35,16 +35,16 @@ impl Erasure {
 
     /// Whether it allows importing a disk as it is now. The import itself adds DRBD's metadata. It destroys nothing, so the
     /// UUID may be left out.
-    fn imports(&self, now: &Self) -> bool {
-        let [named, found] = [self, now].map(|one| {
-            one.signatures.iter().filter(|signature| signature::kind(signature) != "drbd").collect::<Vec<_>>()
+    fn imports(&self, current: &Self) -> bool {
+        let [named, found] = [self, current].map(|erasure| {
+            erasure.signatures.iter().filter(|signature| signature::kind(signature) != "drbd").collect::<Vec<_>>()
         });
-        self.keeps && self.is_for_disk_of(now) && describes(&named, &found)
+        self.keeps && self.is_for_disk_of(current) && signatures_match(&named, &found)
     }
 
     /// Whether it asks to erase a disk as it is now, perhaps without the UUIDs that identify its content.
-    fn asks_for(&self, now: &Self) -> bool {
-        !self.keeps && self.is_for_disk_of(now) && describes(&self.signatures, &now.signatures)
+    fn asks_for(&self, current: &Self) -> bool {
+        !self.keeps && self.is_for_disk_of(current) && signatures_match(&self.signatures, &current.signatures)
     }
 
     /// Parses `NODE:DISK:SIGNATURES`.
@@ -52,13 +52,13 @@ impl Erasure {
         let (node, rest) = text.split_once(':')?;
         let (disk, signatures) = rest.rsplit_once(':')?;
         let signatures: Vec<String> = signatures.split(',').map(str::to_owned).collect();
-        let is_whole = !node.is_empty() && !disk.is_empty() && signatures.iter().all(|word| !word.is_empty());
-        is_whole.then(|| Self { node: node.to_owned(), disk: disk.to_owned(), signatures, keeps: false })
+        let is_complete = !node.is_empty() && !disk.is_empty() && signatures.iter().all(|word| !word.is_empty());
+        is_complete.then(|| Self { node: node.to_owned(), disk: disk.to_owned(), signatures, keeps: false })
     }
 }
 
 /// Whether each named signature is the one that was found, with its UUID or without any.
-fn describes(named: &[impl AsRef<str>], found: &[impl AsRef<str>]) -> bool {
+fn signatures_match(named: &[impl AsRef<str>], found: &[impl AsRef<str>]) -> bool {
     let is_same = |named: &str, found: &str| named == found || named == signature::kind(found);
     named.len() == found.len() && named.iter().zip(found).all(|(named, found)| is_same(named.as_ref(), found.as_ref()))
 }
@@ -72,24 +72,24 @@ impl fmt::Display for Erasure {
 /// The plan if these disks may be erased. A disk is erased only if the plan writes to it, and never while it is in use, has a
 /// copy of a volume under Pacemaker, or cannot be read.
 pub fn plan_erasing(spec: &Spec, facts: &Facts, allowed: &[Erasure]) -> Plan {
-    let mut shown = facts.clone();
+    let mut adjusted = facts.clone();
     let mut erased = Vec::new();
     let mut offers = Vec::new();
     let mut refusals = Vec::new();
-    for (at, (node, probe)) in spec.nodes.iter().zip(&mut shown.nodes).enumerate() {
+    for (index, (node, probe)) in spec.nodes.iter().zip(&mut adjusted.nodes).enumerate() {
         let Probe::Read(machine) = probe else { continue };
         let copies: Vec<_> = in_service(machine).into_iter().cloned().collect();
         for disk in machine.disks.iter_mut().filter(|disk| !disk.signatures.is_empty()) {
             let erasure = Erasure::of(&node.name, disk);
-            disk.is_imported = allowed.iter().any(|one| one.imports(&erasure));
-            let is_asked_for = allowed.iter().any(|one| one.asks_for(&erasure));
+            disk.is_imported = allowed.iter().any(|permission| permission.imports(&erasure));
+            let is_asked_for = allowed.iter().any(|permission| permission.asks_for(&erasure));
             let is_readable = !disk.signatures.iter().any(|found| found == "unreadable");
             if copies.iter().any(|copy| copy.path == disk.path) {
                 refusals.extend(is_asked_for.then(|| refuse_copy(&erasure, disk)));
             } else if disk.is_imported || !disk.used.is_empty() || !is_readable {
                 // The planner reports the obstacle.
             } else if allowed.contains(&erasure) {
-                erased.push((at, disk.clone()));
+                erased.push((index, disk.clone()));
                 disk.signatures.clear();
             } else if is_asked_for {
                 refusals.push(refuse_without_uuid(&erasure, disk));
@@ -98,17 +98,17 @@ pub fn plan_erasing(spec: &Spec, facts: &Facts, allowed: &[Erasure]) -> Plan {
             }
         }
     }
-    let mut plan = plan(spec, &shown);
-    for (at, disk) in erased {
+    let mut plan = plan(spec, &adjusted);
+    for (index, disk) in erased {
         let writes = |step: &Step| {
             let Job::Erase(expected, _) = &step.job else { return false };
-            step.place == MachineId::Node(at) && disk.is_named(&expected.path)
+            step.place == MachineId::Node(index) && disk.is_named(&expected.path)
         };
         if let Some(first) = plan.steps.iter().position(writes) {
             // Before all other steps there: with a resource file, old metadata would look like a copy of this cluster.
             let (phase, place) = (plan.steps[first].phase, plan.steps[first].place);
             let first = plan.steps.iter().position(|step| step.phase == phase && step.place == place).unwrap_or(first);
-            wipe(&mut plan, first, &spec.nodes[at].name, disk);
+            wipe(&mut plan, first, &spec.nodes[index].name, disk);
         }
     }
     plan.checks.splice(..0, refusals);
@@ -155,7 +155,7 @@ fn wipe(plan: &mut Plan, first: usize, node: &str, disk: Disk) {
     let next = &mut plan.steps[first];
     let description = format!("{node}: erase {} ({})", disk.path, disk.signatures.join(", "));
     let argv = Argv::new("wipefs").args(["--all", &disk.path]);
-    let signatures = disk.content();
+    let signatures = disk.signatures_with_uuids();
     let Disk { path, size, serial, .. } = disk;
     let job = Job::Erase(ExpectedDisk { path, size, serial, signatures, is_kept: false }, argv);
     let step = Step { words: description, job, lasts: Duration::from_secs(1), ..next.clone() };

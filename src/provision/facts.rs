@@ -27,15 +27,15 @@ pub struct Facts {
 
 impl Facts {
     /// The report of a libvirt host.
-    pub fn host(&self, at: usize) -> Option<&Host> {
-        self.hosts.get(at)?.read()
+    pub fn host(&self, index: usize) -> Option<&Host> {
+        self.hosts.get(index)?.read()
     }
 
     /// The report of any machine.
     pub fn machine(&self, place: MachineId) -> Option<&Machine> {
         match place {
-            MachineId::Host(at) => self.host(at).map(|host| &host.machine),
-            MachineId::Node(at) => self.nodes.get(at)?.read(),
+            MachineId::Host(index) => self.host(index).map(|host| &host.machine),
+            MachineId::Node(index) => self.nodes.get(index)?.read(),
             MachineId::Leaving(_) | MachineId::Qnetd => self.others.get(&place)?.read(),
         }
     }

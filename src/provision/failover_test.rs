@@ -23,24 +23,24 @@ pub use parts::TestPart;
 pub use steps::writer_argv;
 
 /// The longest wait for a healthy cluster. An emulated machine needs minutes to start.
-const LIMIT: Duration = Duration::from_mins(15);
+const HEALTH_TIMEOUT: Duration = Duration::from_mins(15);
 
 /// The pause between two direct checks of the machines.
 const PAUSE: Duration = Duration::from_secs(5);
 
 /// After this time, a machine without power is turned on, if the cluster did not do it.
-const POWER_ON: Duration = Duration::from_mins(3);
+const POWER_ON_DELAY: Duration = Duration::from_mins(3);
 
 /// The longest time between two records on a healthy cluster.
-const SILENT: Duration = Duration::from_secs(5);
+const MAX_WRITE_GAP: Duration = Duration::from_secs(5);
 
 /// How long the writer may take to start.
-const STARTS: Duration = Duration::from_secs(15);
+const WRITER_START_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// An order of [`FailoverTest`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum TestOrder {
-    /// Run an action, with its preview, and pass its end to [`FailoverTest::hear`].
+    /// Run an action, with its preview, and pass its end to [`FailoverTest::handle`].
     Act(Intent),
     /// Run a step, and pass its end.
     Run(Box<Step>),
@@ -50,7 +50,7 @@ pub enum TestOrder {
     Write(usize),
 }
 
-/// An event for [`FailoverTest::hear`].
+/// An event for [`FailoverTest::handle`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum TestEvent {
     /// An action or step ended: what was not as expected (empty: nothing), or why it failed.
@@ -117,7 +117,7 @@ struct Records {
 }
 
 impl Records {
-    fn wrote(&mut self, number: u64, at: Stamp) {
+    fn add(&mut self, number: u64, at: Stamp) {
         if let Some((_, before)) = self.last {
             self.pause = self.pause.max(at.since(before));
         }
@@ -142,14 +142,14 @@ pub struct FailoverTest {
     facts: Facts,
     /// The index of the volume that is tested, and the tests that are left, each with that of its volume.
     volume: usize,
-    left: VecDeque<(usize, TestCase)>,
+    remaining: VecDeque<(usize, TestCase)>,
     /// The parts that were not asked for.
     omitted: Vec<TestPart>,
     /// The number of records on the volumes that were tested before.
-    earlier: u64,
+    earlier_records: u64,
     current: Option<RunningTest>,
     /// Turns the target of the last power cut on again, if the cluster does not.
-    on: Option<Box<Step>>,
+    power_on: Option<Box<Step>>,
     stage: TestStage,
     /// The start of the wait for a healthy cluster.
     since: Stamp,
@@ -158,7 +158,7 @@ pub struct FailoverTest {
     /// When to check the machines again.
     next_check: Stamp,
     /// The boot ids before the running test.
-    boots: Vec<String>,
+    boot_ids: Vec<String>,
     records: Records,
     passed: Vec<PassedTest>,
     checks: Vec<Check>,
@@ -169,28 +169,28 @@ pub struct FailoverTest {
 impl FailoverTest {
     /// A failover test with these parts. `facts`: the machines of the finished cluster.
     pub fn new(spec: Arc<Spec>, facts: Facts, parts: &[TestPart], now: Stamp) -> Self {
-        let mut left = VecDeque::new();
-        for at in 0..spec.volumes.len() {
+        let mut remaining = VecDeque::new();
+        for index in 0..spec.volumes.len() {
             let tests =
-                TestPart::ALL.into_iter().filter(|part| parts.contains(part)).flat_map(|part| part.tests(&spec, at));
-            left.extend(tests.map(|test| (at, test)));
+                TestPart::ALL.into_iter().filter(|part| parts.contains(part)).flat_map(|part| part.tests(&spec, index));
+            remaining.extend(tests.map(|test| (index, test)));
         }
         let outcome = spec.volumes.is_empty().then(|| TestOutcome::Failed("no volume in the cluster file".to_owned()));
         Self {
             volume: 0,
-            left,
+            remaining,
             omitted: TestPart::ALL.into_iter().filter(|part| !parts.contains(part)).collect(),
-            earlier: 0,
+            earlier_records: 0,
             checks: improvements(&spec),
             spec,
             facts,
             current: None,
-            on: None,
+            power_on: None,
             stage: TestStage::Settling,
             since: now,
             missing: String::new(),
             next_check: now,
-            boots: Vec::new(),
+            boot_ids: Vec::new(),
             records: Records::default(),
             passed: Vec::new(),
             is_cancelled: false,
@@ -204,13 +204,13 @@ impl FailoverTest {
     }
 
     /// Handles an event that results from an order.
-    pub fn hear(&mut self, news: TestEvent, at: Stamp) {
-        match news {
-            TestEvent::Ended(ended) => self.acted(ended, at),
+    pub fn handle(&mut self, event: TestEvent, at: Stamp) {
+        match event {
+            TestEvent::Ended(ended) => self.on_ended(ended, at),
             TestEvent::Checked(checked) => self.stage = TestStage::Checked(checked),
             // The writer on the previous volume may still report.
             TestEvent::Wrote(_) if self.volume > 0 && self.records.last.is_none() => {}
-            TestEvent::Wrote(number) => self.records.wrote(number, at),
+            TestEvent::Wrote(number) => self.records.add(number, at),
             TestEvent::Silent(why) => self.records.writer_error = why,
             TestEvent::Found(found) => {
                 let last = self.records.last.map_or(0, |(last, _)| last);
@@ -224,7 +224,7 @@ impl FailoverTest {
         }
     }
 
-    fn acted(&mut self, ended: Result<String, String>, at: Stamp) {
+    fn on_ended(&mut self, ended: Result<String, String>, at: Stamp) {
         self.stage = TestStage::Settling;
         let Some(current) = &mut self.current else { return };
         // The second step of a test only turns its node on.
@@ -277,8 +277,8 @@ impl FailoverTest {
                 let after = self.current.as_ref().map_or(idle, |current| current.description.as_str());
                 if health::failure(situation).as_ref() == Some(&missing) {
                     self.fail(format!("{after}: {missing}"));
-                } else if situation.now.since(self.since) >= LIMIT {
-                    let why = format!("{after}: not healthy after {} min: {missing}", LIMIT.as_secs() / 60);
+                } else if situation.now.since(self.since) >= HEALTH_TIMEOUT {
+                    let why = format!("{after}: not healthy after {} min: {missing}", HEALTH_TIMEOUT.as_secs() / 60);
                     let is_known = health::is_known(situation);
                     self.outcome = Some(if is_known { TestOutcome::Failed(why) } else { TestOutcome::Unknown(why) });
                 }
@@ -293,17 +293,17 @@ impl FailoverTest {
         let now = situation.now;
         let stage = core::mem::replace(&mut self.stage, TestStage::Settling);
         if let Some(missing) = health::missing(&self.spec, situation) {
-            let is_late = now.since(self.since) >= POWER_ON;
-            let Some(on) = self.on.take_if(|_| is_late) else {
+            let is_late = now.since(self.since) >= POWER_ON_DELAY;
+            let Some(power_on) = self.power_on.take_if(|_| is_late) else {
                 return Err(missing);
             };
             self.stage = TestStage::Busy;
-            return Ok(Some(TestOrder::Run(on)));
+            return Ok(Some(TestOrder::Run(power_on)));
         }
         let volume = &self.volume().name;
-        let active =
-            health::active(&self.spec, volume, situation).ok_or_else(|| format!("{volume} is Primary on no node"))?;
-        if let Some(order) = self.write(active, now)? {
+        let active = health::active_node(&self.spec, volume, situation)
+            .ok_or_else(|| format!("{volume} is Primary on no node"))?;
+        if let Some(order) = self.ensure_writer(active, now)? {
             return Ok(Some(order));
         }
         if let TestStage::Checked(checked) = stage {
@@ -319,13 +319,13 @@ impl FailoverTest {
     }
 
     /// Starts the writer on the node with the service, if needed. `Ok(None)`: it is writing.
-    fn write(&mut self, active: usize, now: Stamp) -> Result<Option<TestOrder>, String> {
+    fn ensure_writer(&mut self, active: usize, now: Stamp) -> Result<Option<TestOrder>, String> {
         let records = &mut self.records;
-        let started = records.writer.filter(|(at, _)| *at == active).map(|(_, started)| started);
+        let started = records.writer.filter(|(node_index, _)| *node_index == active).map(|(_, started)| started);
         let last = records.last.map(|(_, last)| last);
         match (started, last) {
-            (Some(started), Some(last)) if last >= started && now.since(last) < SILENT => Ok(None),
-            (Some(started), _) if now.since(started) < STARTS => {
+            (Some(started), Some(last)) if last >= started && now.since(last) < MAX_WRITE_GAP => Ok(None),
+            (Some(started), _) if now.since(started) < WRITER_START_TIMEOUT => {
                 let (mount, why) = (&self.spec.volumes[self.volume].mount, &records.writer_error);
                 Err(if why.is_empty() {
                     "the first test record".to_owned()
@@ -342,9 +342,16 @@ impl FailoverTest {
     }
 
     /// Adds the result of the running test. `Err`: what is missing.
-    fn conclude(&mut self, boots: Vec<String>, active: usize, now: Stamp, stopwatch: &Stopwatch) -> Result<(), String> {
-        let restarted: Vec<_> = self.spec.each().map(|at| boots.get(at) != self.boots.get(at)).collect();
-        let restarts = restarted.iter().filter(|is| **is).count();
+    fn conclude(
+        &mut self,
+        boot_ids: Vec<String>,
+        active: usize,
+        now: Stamp,
+        stopwatch: &Stopwatch,
+    ) -> Result<(), String> {
+        let restarted: Vec<_> =
+            self.spec.node_indexes().map(|index| boot_ids.get(index) != self.boot_ids.get(index)).collect();
+        let restarts = restarted.iter().filter(|has_restarted| **has_restarted).count();
         let spec = Arc::clone(&self.spec);
         if let Some(RunningTest { test, target, .. }) = &self.current {
             match test {
@@ -355,7 +362,7 @@ impl FailoverTest {
                 _ => {}
             }
         }
-        self.boots = boots;
+        self.boot_ids = boot_ids;
         let Some(RunningTest { test, description, active: before, began, .. }) = self.current.take() else {
             return Ok(());
         };
@@ -385,11 +392,11 @@ impl FailoverTest {
         if self.outcome.is_some() || self.is_cancelled {
             return None;
         }
-        while let Some((volume, test)) = self.left.pop_front() {
+        while let Some((volume, test)) = self.remaining.pop_front() {
             if volume != self.volume {
                 // The writer on the next volume starts first.
-                self.left.push_front((volume, test));
-                (self.volume, self.earlier, self.records) = (volume, self.records(), Records::default());
+                self.remaining.push_front((volume, test));
+                (self.volume, self.earlier_records, self.records) = (volume, self.records(), Records::default());
                 return None;
             }
             let target = test.target(&self.spec, self.volume(), active);
@@ -397,7 +404,8 @@ impl FailoverTest {
             // The downtime of other services on the target is part of the result.
             let others =
                 self.spec.volumes.iter().filter(|other| test != TestCase::Move && other.name != self.volume().name);
-            for other in others.filter(|other| health::active(&self.spec, &other.name, situation) == Some(target)) {
+            for other in others.filter(|other| health::active_node(&self.spec, &other.name, situation) == Some(target))
+            {
                 description = format!("{description}, with the service of {}", other.name);
             }
             let order = match self.order(test, target, situation, active) {
@@ -407,8 +415,8 @@ impl FailoverTest {
                     continue;
                 }
             };
-            let on = matches!(test, TestCase::Power(_)).then(|| steps::power_on(&self.spec, &self.facts, target));
-            self.on = on.flatten().map(Box::new);
+            let power_on = matches!(test, TestCase::Power(_)).then(|| steps::power_on(&self.spec, &self.facts, target));
+            self.power_on = power_on.flatten().map(Box::new);
             let began = situation.now;
             self.current = Some(RunningTest { test, description, target, active, began, has_acted: false });
             self.records.pause = Duration::ZERO;
@@ -470,7 +478,8 @@ impl FailoverTest {
 
     /// The parts that were not requested, or not completed.
     pub fn untested(&self) -> Vec<TestPart> {
-        let open = || self.left.iter().map(|(_, test)| *test).chain(self.current.iter().map(|current| current.test));
+        let open =
+            || self.remaining.iter().map(|(_, test)| *test).chain(self.current.iter().map(|current| current.test));
         let is_open = |part: &TestPart| open().any(|test| part.tests(&self.spec, 0).contains(&test));
         TestPart::ALL.into_iter().filter(|part| self.omitted.contains(part) || is_open(part)).collect()
     }
@@ -484,7 +493,7 @@ impl FailoverTest {
 
     /// The number of records that were on the disk, and found after each test.
     pub fn records(&self) -> u64 {
-        self.earlier + self.records.last.map_or(0, |(number, _)| number)
+        self.earlier_records + self.records.last.map_or(0, |(number, _)| number)
     }
 
     /// Whether hatui configured fence devices, each after a test. SBD has no such test.
@@ -496,7 +505,7 @@ impl FailoverTest {
     /// the other node.
     pub fn cleaning(&self) -> Vec<Step> {
         let written = self.spec.volumes.iter().take(self.volume + usize::from(self.records.writer.is_some()));
-        written.flat_map(|volume| volume.nodes.iter().map(|at| steps::clean(volume, *at))).collect()
+        written.flat_map(|volume| volume.nodes.iter().map(|index| steps::clean(volume, *index))).collect()
     }
 
     /// The exit code: 0 passed, 1 passed with warnings, 2 failed or cancelled, 3 unknown.

@@ -27,7 +27,7 @@ impl MachineId {
     /// The name of the machine, for the screen.
     pub fn name(self, spec: &Spec) -> &str {
         match self {
-            Self::Host(at) => spec.hosts().get(at).and_then(Option::as_deref).unwrap_or("libvirt"),
+            Self::Host(index) => spec.hosts().get(index).and_then(Option::as_deref).unwrap_or("libvirt"),
             _ => self.node(spec).map_or("qnetd", |node| &node.name),
         }
     }
@@ -35,8 +35,8 @@ impl MachineId {
     /// Its node, if it is one.
     pub fn node(self, spec: &Spec) -> Option<&Node> {
         match self {
-            Self::Node(at) => spec.nodes.get(at),
-            Self::Leaving(at) => spec.leaving.get(at),
+            Self::Node(index) => spec.nodes.get(index),
+            Self::Leaving(index) => spec.leaving.get(index),
             Self::Host(_) | Self::Qnetd => None,
         }
     }
@@ -123,7 +123,8 @@ pub struct ExpectedDisk {
 impl ExpectedDisk {
     /// A disk as it is now.
     pub(super) fn of(disk: &Disk) -> Self {
-        let (path, serial, signatures) = (disk.lasting_name().to_owned(), disk.serial.clone(), disk.content());
+        let (path, serial, signatures) =
+            (disk.lasting_name().to_owned(), disk.serial.clone(), disk.signatures_with_uuids());
         Self { path, size: disk.size, serial, signatures, is_kept: false }
     }
 }

@@ -188,7 +188,7 @@ pub struct Step {
 
 impl Step {
     /// A step outside a plan.
-    pub(super) fn alone(place: MachineId, description: String, job: Job) -> Self {
+    pub(super) fn standalone(place: MachineId, description: String, job: Job) -> Self {
         Self { phase: Phase::Service, place, words: description, job, after: Vec::new(), lasts: Duration::from_secs(5) }
     }
 }
@@ -212,25 +212,27 @@ pub(super) struct Planner<'a> {
 
 impl<'a> Planner<'a> {
     fn new(spec: &'a Spec, facts: &'a Facts) -> Self {
-        let machine = |at| facts.machine(MachineId::Node(at)).cloned().unwrap_or_else(|| machines::expected(spec, at));
-        let (machines, phase, section) = (spec.each().map(machine).collect(), Phase::Machines, Section::Machines);
+        let machine =
+            |index| facts.machine(MachineId::Node(index)).cloned().unwrap_or_else(|| machines::expected(spec, index));
+        let (machines, phase, section) =
+            (spec.node_indexes().map(machine).collect(), Phase::Machines, Section::Machines);
         Self { spec, facts, machines, barrier: 0, is_stopping: false, plan: Plan::default(), phase, section }
     }
 
     /// The node whose Pacemaker status is used for the cluster; `None`: Pacemaker runs nowhere.
     fn leader(&self) -> Option<usize> {
-        let online = self.spec.each().rev().filter(|at| !self.machines[*at].online.is_empty());
-        online.max_by_key(|at| (self.machines[*at].quorate, self.machines[*at].online.len()))
+        let online = self.spec.node_indexes().rev().filter(|index| !self.machines[*index].online.is_empty());
+        online.max_by_key(|index| (self.machines[*index].quorate, self.machines[*index].online.len()))
     }
 
     /// Where commands for the whole cluster run.
-    fn lead(&self) -> MachineId {
+    fn leader_place(&self) -> MachineId {
         MachineId::Node(self.leader().unwrap_or_default())
     }
 
     /// The configuration of Pacemaker as XML; empty: there is none.
     pub(super) fn cib(&self) -> &str {
-        let leader = self.leader().and_then(|at| self.machines[at].cib.as_deref());
+        let leader = self.leader().and_then(|index| self.machines[index].cib.as_deref());
         // The CIB of a node that never joined is almost empty.
         let longest = || self.machines.iter().filter_map(|machine| machine.cib.as_deref()).max_by_key(|cib| cib.len());
         leader.filter(|cib| cib.contains("<primitive")).or_else(longest).unwrap_or_default()
@@ -242,18 +244,23 @@ impl<'a> Planner<'a> {
     }
 
     /// The node on which the service of a volume runs.
-    fn active(&self, volume: &str) -> Option<usize> {
+    fn active_node(&self, volume: &str) -> Option<usize> {
         self.machines.iter().position(|machine| machine.replica(volume).is_primary()).filter(|_| self.manages(volume))
     }
 
     /// The names of the volumes whose services run.
-    fn running(&self) -> Vec<&'a str> {
-        self.spec.volumes.iter().map(|volume| volume.name.as_str()).filter(|name| self.active(name).is_some()).collect()
+    fn running_volumes(&self) -> Vec<&'a str> {
+        self.spec
+            .volumes
+            .iter()
+            .map(|volume| volume.name.as_str())
+            .filter(|name| self.active_node(name).is_some())
+            .collect()
     }
 
     /// Adds a refusal about a node.
-    fn refuse(&mut self, at: usize, what: impl Into<String>, fix: impl Into<String>) {
-        self.check(Level::Refused, Some(&self.spec.nodes[at].name), what, fix);
+    fn refuse(&mut self, node_index: usize, what: impl Into<String>, fix: impl Into<String>) {
+        self.check(Level::Refused, Some(&self.spec.nodes[node_index].name), what, fix);
     }
 
     /// Lets the next steps start only after all earlier ones, on whichever machine.
@@ -266,7 +273,7 @@ impl<'a> Planner<'a> {
     }
 
     /// The plan, refusals first.
-    fn done(mut self) -> Plan {
+    fn finish(mut self) -> Plan {
         self.plan.checks.sort_by_key(|check| check.level);
         self.plan
     }
@@ -319,25 +326,25 @@ pub fn plan(spec: &Spec, facts: &Facts) -> Plan {
     }
     let mut planner = Planner::new(spec, facts);
     if spec.is_adopted {
-        if checks::are_read(&mut planner) {
+        if checks::check_readable(&mut planner) {
             adopt::compare(&mut planner);
         }
     } else if facts.nodes.iter().filter_map(Probe::read).any(adopt::is_foreign) {
         let fix = "use other machines, or describe it: hatui provision adopt --node NAME --node NAME";
         planner.check(Level::Refused, None, "a cluster that hatui did not make is configured here", fix);
-    } else if machines::are_hosts_known(&mut planner) {
+    } else if machines::check_hosts_readable(&mut planner) {
         checks::check(&mut planner);
-        adopt::show_own(&mut planner);
-        let is_in_use = !planner.running().is_empty();
+        adopt::report_manual_changes(&mut planner);
+        let is_in_use = !planner.running_volumes().is_empty();
         if planner.plan.state() != PlanState::Unknown {
             steps(&mut planner);
         }
-        let is_quiet = planner.plan.checks.iter().all(|check| check.level != Level::Downtime);
-        if is_in_use && is_quiet && planner.plan.state() == PlanState::Due && !machines::are_off(spec, facts) {
+        let has_no_downtime = planner.plan.checks.iter().all(|check| check.level != Level::Downtime);
+        if is_in_use && has_no_downtime && planner.plan.state() == PlanState::Due && !machines::are_off(spec, facts) {
             planner.check(Level::Note, None, "no downtime: the services keep running", "");
         }
     }
-    planner.done()
+    planner.finish()
 }
 
 /// The steps of all phases.

@@ -23,7 +23,7 @@ pub(super) fn split(signature: &str) -> Option<(String, String)> {
 
 impl Disk {
     /// Its signatures with their UUIDs. They differ after each `mkfs`; serial number, size and kinds do not.
-    pub(crate) fn content(&self) -> Vec<String> {
+    pub(crate) fn signatures_with_uuids(&self) -> Vec<String> {
         let with_uuid = |kind: &String| match self.uuids.get(kind) {
             Some(uuid) => format!("{kind}{SEPARATOR}{uuid}"),
             None => kind.clone(),

@@ -54,7 +54,7 @@ impl Spec {
     }
 
     /// The indexes of the nodes.
-    pub fn each(&self) -> core::ops::Range<usize> {
+    pub fn node_indexes(&self) -> core::ops::Range<usize> {
         0..self.nodes.len()
     }
 
@@ -68,7 +68,7 @@ impl Spec {
         let (hosts, leaving) =
             ((0..self.hosts().len()).map(MachineId::Host), (0..self.leaving.len()).map(MachineId::Leaving));
         hosts
-            .chain(self.each().map(MachineId::Node))
+            .chain(self.node_indexes().map(MachineId::Node))
             .chain(leaving)
             .chain(self.corosync.qdevice.map(|_| MachineId::Qnetd))
             .collect()
@@ -80,8 +80,8 @@ impl Spec {
     }
 
     /// The volumes of which a node has a copy.
-    pub fn volumes_on(&self, at: usize) -> impl Iterator<Item = &Volume> {
-        self.volumes.iter().filter(move |volume| volume.nodes.contains(&at))
+    pub fn volumes_on(&self, node_index: usize) -> impl Iterator<Item = &Volume> {
+        self.volumes.iter().filter(move |volume| volume.nodes.contains(&node_index))
     }
 
     /// Whether each of two nodes keeps the quorum alone. Then they can fence each other at the same time.
@@ -111,7 +111,8 @@ impl Spec {
 
     /// The secrets among the fence parameters.
     pub fn secrets(&self) -> impl Iterator<Item = &Secret> {
-        self.fence_parameters().filter_map(|(_, value)| if let Value::Secret(one) = value { Some(one) } else { None })
+        self.fence_parameters()
+            .filter_map(|(_, value)| if let Value::Secret(secret) = value { Some(secret) } else { None })
     }
 }
 
@@ -366,8 +367,8 @@ impl Net {
             (IpAddr::V6(own), IpAddr::V6(other)) => (own.to_bits(), other.to_bits(), 128),
             _ => return false,
         };
-        let hosts = bits - u32::from(self.prefix);
-        own.checked_shr(hosts).unwrap_or(0) == other.checked_shr(hosts).unwrap_or(0)
+        let host_bits = bits - u32::from(self.prefix);
+        own.checked_shr(host_bits).unwrap_or(0) == other.checked_shr(host_bits).unwrap_or(0)
     }
 }
 

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 use super::provision::short_description;
 use crate::app::cut;
-use crate::app::units::whole;
+use crate::app::units::format_seconds;
 use crate::model::Text;
 use crate::provision::{Apply, Spec};
 use crate::wire::Stamp;
@@ -21,8 +21,13 @@ pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> V
         let mut line = format!("{:column$}  ", place.name(spec));
         if let Some(current) = running.iter().find(|current| current.step.place == place) {
             let (took, usual) = (now.since(current.since).as_secs(), current.step.lasts.as_secs().max(1));
-            let _ =
-                write!(line, "{}: {} of about {}", short_description(spec, current.step), whole(took), whole(usual));
+            let _ = write!(
+                line,
+                "{}: {} of about {}",
+                short_description(spec, current.step),
+                format_seconds(took),
+                format_seconds(usual)
+            );
             if !current.line.is_empty() {
                 let _ = write!(line, "  {}", Text::from_bytes(current.line));
             }
@@ -32,7 +37,7 @@ pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> V
         lines.push(line);
     }
     if let Some((why, since)) = apply.held() {
-        lines.push(format!("waiting for {}: {}", whole(now.since(since).as_secs()), Text::new(why)));
+        lines.push(format!("waiting for {}: {}", format_seconds(now.since(since).as_secs()), Text::new(why)));
     }
     lines.into_iter().map(|line| cut(&line, width)).collect()
 }
@@ -42,6 +47,6 @@ pub fn applied_text(apply: &Apply, now: Stamp) -> String {
     let times = apply.times(now);
     let all: Duration = times.iter().map(|(_, took)| *took).sum();
     let phases: Vec<String> =
-        times.iter().map(|(phase, took)| format!("{} {}", phase.word(), whole(took.as_secs()))).collect();
-    format!("{} ({})", whole(all.as_secs()), phases.join(", "))
+        times.iter().map(|(phase, took)| format!("{} {}", phase.word(), format_seconds(took.as_secs()))).collect();
+    format!("{} ({})", format_seconds(all.as_secs()), phases.join(", "))
 }

@@ -3,21 +3,21 @@
 use crate::model::{Cluster, DrbdMode, Feed, Freshness, View};
 use crate::wire::Stamp;
 
-fn any(cluster: &Cluster, feed: Feed, now: Stamp, has_data: impl Fn(&View) -> bool) -> bool {
+fn any_current_view(cluster: &Cluster, feed: Feed, now: Stamp, has_data: impl Fn(&View) -> bool) -> bool {
     cluster.views().values().any(|view| view.feed_freshness(feed, now) <= Freshness::Late && has_data(view))
 }
 
 /// Whether any node reports its votes.
 pub(super) fn quorum(cluster: &Cluster, now: Stamp) -> bool {
-    any(cluster, Feed::Corosync, now, |view| view.quorum.is_some())
+    any_current_view(cluster, Feed::Corosync, now, |view| view.quorum.is_some())
 }
 
 /// Whether any node reports its links.
 pub(super) fn links(cluster: &Cluster, now: Stamp) -> bool {
-    any(cluster, Feed::Corosync, now, |view| view.links.is_some())
+    any_current_view(cluster, Feed::Corosync, now, |view| view.links.is_some())
 }
 
 /// Whether any node reports its replication, or that it has none.
 pub(super) fn replication(cluster: &Cluster, now: Stamp) -> bool {
-    any(cluster, Feed::Drbd, now, |view| view.drbd.is_some() || view.drbd_mode == Some(DrbdMode::Absent))
+    any_current_view(cluster, Feed::Drbd, now, |view| view.drbd.is_some() || view.drbd_mode == Some(DrbdMode::Absent))
 }

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::lines::plain;
 use crate::app::clock::{date, rfc3339, time, zone};
-use crate::app::{App, Line, PageContext, Tone, reporter};
+use crate::app::{App, Line, PageContext, Tone, source_note};
 use crate::model::{LogEvent, Severity, Text};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -31,7 +31,7 @@ pub fn events(app: &App, from: usize, json: bool, ascii: bool) -> String {
     let entry = |event: &LogEvent| {
         let LogEvent { at, subject, words: description, severity, from_history, .. } = event;
         if json {
-            let node = context.called(&event.source);
+            let node = context.node_name(&event.source);
             let entry = JsonEvent {
                 version: VERSION,
                 at: rfc3339(*at),
@@ -44,7 +44,7 @@ pub fn events(app: &App, from: usize, json: bool, ascii: bool) -> String {
             return serde_json::to_string(&entry).unwrap_or_default();
         }
         let when = format!("{} {} {}", date(*at, offset), time(*at, offset), zone(offset));
-        format!("{when}  {:8}  {subject} {description}{}", severity.word(), reporter(&context, event))
+        format!("{when}  {:8}  {subject} {description}{}", severity.word(), source_note(&context, event))
     };
     let numbers = log.numbers();
     let new = (from.max(numbers.start)..numbers.end).filter_map(|number| log.get(number));

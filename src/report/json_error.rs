@@ -13,7 +13,7 @@ pub struct JsonError<'a> {
 impl<'a> JsonError<'a> {
     /// What failed, the cause and the fix; empty texts become `null`.
     pub fn of(what: &'a str, why: &'a str, fix: &'a str) -> Self {
-        let some = |text: &'a str| (!text.is_empty()).then_some(text);
-        Self { what, why: some(why), helps: some(fix) }
+        let non_empty = |text: &'a str| (!text.is_empty()).then_some(text);
+        Self { what, why: non_empty(why), helps: non_empty(fix) }
     }
 }

@@ -13,12 +13,12 @@ const LONGEST: usize = 200;
 /// The longest cluster name and the longest list of services, in characters.
 const NAME: usize = 30;
 
-/// `text`, shortened with `…` to at most `most` characters.
-fn cut(text: &str, most: usize) -> String {
-    if text.chars().count() <= most {
+/// `text`, shortened with `…` to at most `max_chars` characters.
+fn cut(text: &str, max_chars: usize) -> String {
+    if text.chars().count() <= max_chars {
         return text.to_owned();
     }
-    text.chars().take(most.saturating_sub(1)).chain(['…']).collect()
+    text.chars().take(max_chars.saturating_sub(1)).chain(['…']).collect()
 }
 
 /// The line about the cluster, called `title`: verdict, worst finding, nodes, quorum, services and time.

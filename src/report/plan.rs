@@ -16,8 +16,8 @@ use crate::model::{Change, Simulation};
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const VERSION: u32 = 2;
 
-pub(super) fn moves(changes: &[Change]) -> Value {
-    let one = |change: &Change| {
+pub(super) fn changes_to_json(changes: &[Change]) -> Value {
+    let to_json = |change: &Change| {
         json!({
             "action": change.kind.word(),
             "resource": change.resource,
@@ -27,19 +27,19 @@ pub(super) fn moves(changes: &[Change]) -> Value {
             "words": phrase(change),
         })
     };
-    changes.iter().map(one).collect()
+    changes.iter().map(to_json).collect()
 }
 
-fn foreseen(app: &App, plan: Option<&ActionPlan>, preview: &Preview) -> Value {
-    let of = |simulation: &Simulation| moves(simulation.changes.as_deref().unwrap_or_default());
+fn preview_json(app: &App, plan: Option<&ActionPlan>, preview: &Preview) -> Value {
+    let changes_json = |simulation: &Simulation| changes_to_json(simulation.changes.as_deref().unwrap_or_default());
     let nodes = preview.simulation.iter().flat_map(|simulation| &simulation.nodes);
-    let last = plan.and_then(|plan| app.last_like(&plan.intent));
+    let last = plan.and_then(|plan| app.last_similar(&plan.intent));
     json!({
         "cib": preview.revision.map(|version| version.to_string()),
         "missing": preview.missing,
         "nodes": nodes.map(|(node, task, _)| (node, task)).collect::<Vec<_>>(),
-        "changes": moves(preview.changes()),
-        "then": preview.cleared.as_ref().map(of),
+        "changes": changes_to_json(preview.changes()),
+        "then": preview.cleared.as_ref().map(changes_json),
         "then_unknown": preview.then_unknown,
         "stays_down": preview.stays_down(app.situation()),
         "order": preview.order(),
@@ -49,7 +49,7 @@ fn foreseen(app: &App, plan: Option<&ActionPlan>, preview: &Preview) -> Value {
     })
 }
 
-fn ended(verdict: &ActionVerdict, outage: Option<&OutageTimeline>) -> Value {
+fn verdict_json(verdict: &ActionVerdict, outage: Option<&OutageTimeline>) -> Value {
     let now = outage.and_then(|outage| outage.ended).unwrap_or_default();
     let down = outage.into_iter().flat_map(|outage| &outage.down).map(|(id, downtime)| {
         let down = downtime.span(now.max(downtime.from.latest));
@@ -87,7 +87,7 @@ pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
     };
     let confirmation = plan.map(|plan| &plan.confirmation);
     let preview = match stage {
-        Some(Stage::Ready { preview, .. } | Stage::Running { preview, .. }) => Some(foreseen(app, plan, preview)),
+        Some(Stage::Ready { preview, .. } | Stage::Running { preview, .. }) => Some(preview_json(app, plan, preview)),
         _ => None,
     };
     let json = json!({
@@ -98,7 +98,7 @@ pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
         "state": state,
         "refused": refused,
         "danger": confirmation.map(|confirmation| confirmation.danger.word()),
-        "confirm": confirmation.filter(|it| it.danger > Danger::Confirm).map(|it| &it.name),
+        "confirm": confirmation.filter(|required| required.danger > Danger::Confirm).map(|required| &required.name),
         "remarks": remarks().map(remark).collect::<Value>(),
         "commands": plan
             .into_iter()
@@ -111,7 +111,7 @@ pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
             Undo::No(_) => None,
         }),
         "verdict": match stage {
-            Some(Stage::Over { verdict, course: outage, .. }) => Some(ended(verdict, outage.as_ref())),
+            Some(Stage::Over { verdict, course: outage, .. }) => Some(verdict_json(verdict, outage.as_ref())),
             _ => None,
         },
         "error": error,

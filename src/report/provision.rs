@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use similar::TextDiff;
 
 use super::JsonError;
-use crate::app::units::{count, millis, size, whole};
+use crate::app::units::{count, format_seconds, millis, size};
 use crate::app::{Line, Tone};
 use crate::model::Text;
 use crate::provision::{
@@ -16,7 +16,7 @@ use crate::provision::{
 const VERSION: u32 = 1;
 
 /// The longest part of a file or of an input that is shown, in lines.
-const LONGEST: usize = 40;
+const MAX_LINES: usize = 40;
 
 /// The checks, refusals first, then the steps of each phase by machine, with their commands and files.
 pub fn provision_text(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
@@ -31,18 +31,19 @@ pub fn provision_summary(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
 /// The plan as lines. Without `details`, commands and files are left out, but not what is written to disks.
 pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Vec<Line> {
     let steps = count(plan.steps.len(), "step");
-    let of = |level| plan.checks.iter().filter(|check| check.level == level).count();
+    let count_at = |level| plan.checks.iter().filter(|check| check.level == level).count();
     let mut headline = match plan.state() {
         PlanState::Unknown => "unknown: a machine cannot be read".to_owned(),
         PlanState::Refused => "refused".to_owned(),
         PlanState::Done if spec.is_adopted => "as in its file".to_owned(),
         PlanState::Done => "nothing to do".to_owned(),
-        PlanState::Drifted => format!("{} from its file", count(of(Level::Drift), "difference")),
-        PlanState::Due => format!("{steps}, about {}", whole(plan.estimate().as_secs())),
+        PlanState::Drifted => format!("{} from its file", count(count_at(Level::Drift), "difference")),
+        PlanState::Due => format!("{steps}, about {}", format_seconds(plan.estimate().as_secs())),
     };
-    if of(Level::Critical) > 0 {
-        headline = format!("{headline}; {} for the next failover", count(of(Level::Critical), "critical finding"));
-    } else if of(Level::Downtime) > 0 && !plan.is_refused() {
+    if count_at(Level::Critical) > 0 {
+        headline =
+            format!("{headline}; {} for the next failover", count(count_at(Level::Critical), "critical finding"));
+    } else if count_at(Level::Downtime) > 0 && !plan.is_refused() {
         headline += ", with downtime";
     }
     let mut lines = Vec::new();
@@ -66,7 +67,7 @@ pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -
                 put(&mut lines, Tone::Accent, &format!("  {}", place.name(spec)));
             }
             for step in steps {
-                let tone = if let Job::Erase(expected, _) = &step.job { erased(expected).0 } else { Tone::Plain };
+                let tone = if let Job::Erase(expected, _) = &step.job { disk_effect(expected).0 } else { Tone::Plain };
                 put(&mut lines, tone, &format!("    {}", short_description(spec, step)));
                 for (tone, text) in job_lines(spec, facts, step) {
                     if details || tone != Tone::Dim {
@@ -82,15 +83,15 @@ pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -
 /// What a new cluster will be, in short: first the disks whose content is lost.
 pub fn answer_lines(spec: &Spec, plan: &Plan) -> Vec<Line> {
     let mut lines = Vec::new();
-    for (at, node) in spec.nodes.iter().enumerate() {
+    for (index, node) in spec.nodes.iter().enumerate() {
         let written = plan.steps.iter().find_map(|step| match &step.job {
             // The replicated device has no size of its own.
-            Job::Erase(expected, _) if step.place == MachineId::Node(at) && expected.size > 0 => Some(expected),
+            Job::Erase(expected, _) if step.place == MachineId::Node(index) && expected.size > 0 => Some(expected),
             _ => None,
         });
         if let Some(expected) = written {
             let text = format!("Will be formatted: {} on {} ({})", expected.path, node.name, disk_text(expected));
-            put(&mut lines, erased(expected).0, &text);
+            put(&mut lines, disk_effect(expected).0, &text);
         }
     }
     for node in &spec.nodes {
@@ -155,8 +156,8 @@ pub fn check_lines(checks: &[Check]) -> Vec<Line> {
 
 /// The description of a step without the name of its machine.
 pub(super) fn short_description<'a>(spec: &Spec, step: &'a Step) -> &'a str {
-    let own = step.words.strip_prefix(step.place.name(spec)).and_then(|rest| rest.strip_prefix(": "));
-    own.unwrap_or(&step.words)
+    let stripped = step.words.strip_prefix(step.place.name(spec)).and_then(|rest| rest.strip_prefix(": "));
+    stripped.unwrap_or(&step.words)
 }
 
 pub(super) fn level(level: Level) -> &'static str {
@@ -181,7 +182,9 @@ fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<(Tone, String)> {
         Job::Fetch { from, argv, path, mode } => {
             vec![format!("{path}, mode {mode:04o}: output of `{argv}` on {}", from.name(spec))]
         }
-        Job::Await(limit, argv) => vec![format!("until `{argv}` succeeds, at most {}", whole(limit.as_secs()))],
+        Job::Await(limit, argv) => {
+            vec![format!("until `{argv}` succeeds, at most {}", format_seconds(limit.as_secs()))]
+        }
         Job::Connect => Vec::new(),
     };
     match (&step.job, step.job.input()) {
@@ -194,7 +197,7 @@ fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<(Tone, String)> {
     }
     let mut lines: Vec<_> = lines.into_iter().map(|line| (Tone::Dim, line)).collect();
     if let Job::Erase(expected, _) = &step.job {
-        lines.push(erased(expected));
+        lines.push(disk_effect(expected));
     }
     lines
 }
@@ -202,10 +205,10 @@ fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<(Tone, String)> {
 /// The first lines, and how many are left out.
 fn shortened(lines: impl Iterator<Item = String>) -> Vec<String> {
     let mut lines: Vec<_> = lines.collect();
-    let more = lines.len().saturating_sub(LONGEST);
+    let more = lines.len().saturating_sub(MAX_LINES);
     // One line more is no longer than the remark.
     if more > 1 {
-        lines.truncate(LONGEST);
+        lines.truncate(MAX_LINES);
         lines.push(format!("({more} more lines: see --json)"));
     }
     lines
@@ -242,7 +245,7 @@ fn disk_text(expected: &ExpectedDisk) -> String {
 }
 
 /// What a step does to a disk, and how serious that is.
-fn erased(expected: &ExpectedDisk) -> (Tone, String) {
+fn disk_effect(expected: &ExpectedDisk) -> (Tone, String) {
     let (tone, effect) = match (expected.signatures.is_empty(), expected.is_kept) {
         (true, _) => (Tone::Warn, "writes to"),
         (false, true) => (Tone::Warn, "keeps the files, and writes to the end of"),

@@ -62,7 +62,7 @@ fn head(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, p
         zone(options.utc_offset_s)
     );
     let source = match &cluster.state().source {
-        Some((key, freshness)) => format!("{} ({})", context.called(key), freshness.word()),
+        Some((key, freshness)) => format!("{} ({})", context.node_name(key), freshness.word()),
         None => "none".to_owned(),
     };
     page.put(Line::plain(format!("{moment}, source: {source}")));
@@ -72,8 +72,8 @@ fn head(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, p
             || "at an unknown time".to_owned(),
             |last_update| format!("{} ago", span(context.now.since(*last_update))),
         );
-        let who = context.called(key);
-        page.put(Line::plain(format!("NO CURRENT STATUS: last update from {who} {ago}")));
+        let node_name = context.node_name(key);
+        page.put(Line::plain(format!("NO CURRENT STATUS: last update from {node_name} {ago}")));
     }
     if let Some(status) = &cluster.state().status {
         let dc = status.dc.name().map_or("none or unknown", NodeName::as_str);
@@ -108,8 +108,8 @@ fn one_finding(context: &PageContext<'_>, finding: &Finding, page: &mut PageBuil
         page.item(6, Line::plain(meaning.to_string()));
     }
     for evidence in &finding.evidence {
-        let who = context.called(&evidence.node);
-        page.item(6, Line::plain(format!("{who} reports {}, {}", evidence.words, context.since(evidence.at))));
+        let node_name = context.node_name(&evidence.node);
+        page.item(6, Line::plain(format!("{node_name} reports {}, {}", evidence.words, context.since(evidence.at))));
     }
     page.fix(6, &finding.help);
 }
@@ -196,7 +196,7 @@ fn replication(context: &PageContext<'_>, page: &mut PageBuilder) {
         }
         for connection in &replica.ties {
             let state_label =
-                |state: &Option<ConnectionState>| labels::known(state.as_ref().map(ConnectionState::word));
+                |state: &Option<ConnectionState>| labels::or_unknown(state.as_ref().map(ConnectionState::word));
             let split = if replica.is_split(connection) { "; split brain likely" } else { "" };
             let line = format!(
                 "connection: {} {}, {} {}{split}",
@@ -214,8 +214,8 @@ fn copies(replica: &ReplicaSet, volume: &ReplicaVolume, page: &mut PageBuilder) 
     let rows = volume.copies.iter().map(|copy| {
         let role = replica.roles.get(&copy.node).map_or("role unknown", |role| role.word());
         let disk = copy.disk.as_ref().map_or("disk unknown", |disk| disk.word());
-        let word = if copy.self_reported || copy.disk.is_none() { "" } else { "(reported by a peer)" };
-        row([copy.node.as_str(), role, disk, word])
+        let note = if copy.self_reported || copy.disk.is_none() { "" } else { "(reported by a peer)" };
+        row([copy.node.as_str(), role, disk, note])
     });
     page.table(4, rows.collect());
 }
@@ -248,10 +248,10 @@ fn quorum(context: &PageContext<'_>, page: &mut PageBuilder) {
             let line = format!(
                 "{old}quorum {}: votes {}, needed {}, expected {}; ring {}; flags {}",
                 labels::yes_no(quorum.quorate),
-                labels::known(quorum.total_votes),
-                labels::known(quorum.quorum),
-                labels::known(quorum.expected_votes),
-                labels::known(quorum.ring.as_ref()),
+                labels::or_unknown(quorum.total_votes),
+                labels::or_unknown(quorum.quorum),
+                labels::or_unknown(quorum.expected_votes),
+                labels::or_unknown(quorum.ring.as_ref()),
                 if flags.is_empty() { "none" } else { &flags },
             );
             page.item(2, Line::plain(line));
@@ -263,9 +263,9 @@ fn quorum(context: &PageContext<'_>, page: &mut PageBuilder) {
             let line = format!(
                 "partition {}: ring {}, quorum {}, DC {}",
                 units::joined(&partition.members, " "),
-                labels::known(partition.ring.as_ref()),
+                labels::or_unknown(partition.ring.as_ref()),
                 labels::yes_no(partition.quorate),
-                labels::known(partition.dc.as_ref())
+                labels::or_unknown(partition.dc.as_ref())
             );
             page.item(2, Line::plain(line));
         }
@@ -297,15 +297,15 @@ fn missing_data(context: &PageContext<'_>, page: &mut PageBuilder) {
     for (key, view) in context.cluster.views() {
         for ((_, tool), observed) in &view.failing {
             let error = &observed.value;
-            let line = format!("{}: {tool} {}: {}", context.called(key), error.kind.word(), error.cause);
+            let line = format!("{}: {tool} {}: {}", context.node_name(key), error.kind.word(), error.cause);
             let help = if error.hint.is_empty() { String::new() } else { format!("; fix: {}", error.hint) };
             lines.push(format!("{line}{help}"));
         }
         for (feed, observed) in &view.ended {
-            lines.push(format!("{}: {feed} watcher not running: {}", context.called(key), observed.value));
+            lines.push(format!("{}: {feed} watcher not running: {}", context.node_name(key), observed.value));
         }
         for (feed, observed) in &view.unreadable {
-            lines.push(format!("{}: unreadable {feed} output: {}", context.called(key), observed.value));
+            lines.push(format!("{}: unreadable {feed} output: {}", context.node_name(key), observed.value));
         }
     }
     let mut missing: BTreeMap<&str, Vec<&str>> = BTreeMap::new();

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::lines::plain;
-use super::plan::moves;
+use super::plan::changes_to_json;
 use crate::action::interrupted;
 use crate::action::whatif::{Answer, Matrix, MatrixRow, Outlook, Question, ResourceOutcome, ServiceOutcome};
 use crate::app::units::millis;
@@ -19,7 +19,7 @@ pub const WHAT_IF_VERSION: u32 = 1;
 /// Up to this number, the answers are printed in full.
 const FEW: usize = 3;
 
-fn asks(question: &Question) -> Value {
+fn question_json(question: &Question) -> Value {
     let (kind, nodes, link, resource) = match question {
         Question::NodesDown(nodes) => ("node-down", nodes.as_slice(), None, None),
         Question::LinkDown(number) => ("link-down", &[][..], Some(number), None),
@@ -47,14 +47,14 @@ fn service(service: &ServiceOutcome) -> Value {
     })
 }
 
-fn one(app: &App, row: &MatrixRow) -> Value {
+fn answer_json(app: &App, row: &MatrixRow) -> Value {
     let answer = row.answer.as_ref();
     let all = || answer.into_iter();
     let fences = all().flat_map(|answer| &answer.fences);
     let interrupted = all().flat_map(|answer| interrupted(answer, app.situation()));
     let reasons = all().flat_map(|answer| &answer.reasons);
     json!({
-        "question": asks(&row.question),
+        "question": question_json(&row.question),
         "words": row.question.title(),
         "outlook": answer.map_or(Outlook::Unknown, |answer| answer.outlook).word(),
         "quorum_kept": answer.and_then(|answer| answer.quorum),
@@ -69,15 +69,15 @@ fn one(app: &App, row: &MatrixRow) -> Value {
         "reasons": reasons
             .map(|reason| json!({ "weight": reason.level.word(), "words": reason.words, "helps": reason.helps }))
             .collect::<Value>(),
-        "changes": moves(answer.map(|answer| answer.changes.as_slice()).unwrap_or_default()),
+        "changes": changes_to_json(answer.map(|answer| answer.changes.as_slice()).unwrap_or_default()),
         "budget_ms": answer.and_then(|answer| answer.budget).map(millis),
         "cib": answer.and_then(|answer| answer.revision).map(|version| version.to_string()),
     })
 }
 
 /// The answers as JSON, or the error before the first question.
-pub fn what_if_json(app: &App, asked: Result<QueryKind, JsonError<'_>>) -> String {
-    let query = asked.ok().and_then(|asked| app.queries().of(asked));
+pub fn what_if_json(app: &App, kind: Result<QueryKind, JsonError<'_>>) -> String {
+    let query = kind.ok().and_then(|kind| app.queries().of(kind));
     let matrix = query.map(|query| &query.matrix);
     let outlook = matrix.map_or(Outlook::Unknown, Matrix::outlook);
     let json = json!({
@@ -86,13 +86,13 @@ pub fn what_if_json(app: &App, asked: Result<QueryKind, JsonError<'_>>) -> Strin
         "simulated": app.is_simulated(),
         "outlook": outlook.word(),
         "exit_code": outlook.exit_code(),
-        "complete": matrix.map(Matrix::progress).is_some_and(|(done, of)| done == of),
+        "complete": matrix.map(Matrix::progress).is_some_and(|(done, total)| done == total),
         "asked": query.and_then(|query| query.node.as_ref()),
         "cib": matrix.and_then(Matrix::revision).map(|version| version.to_string()),
         "configuration_changed": matrix.is_some_and(Matrix::has_moved),
         "busy": matrix.map(Matrix::busy).unwrap_or_default(),
-        "answers": matrix.into_iter().flat_map(Matrix::rows).map(|row| one(app, row)).collect::<Value>(),
-        "error": asked.err(),
+        "answers": matrix.into_iter().flat_map(Matrix::rows).map(|row| answer_json(app, row)).collect::<Value>(),
+        "error": kind.err(),
     });
     format!("{json:#}\n")
 }
@@ -100,19 +100,19 @@ pub fn what_if_json(app: &App, asked: Result<QueryKind, JsonError<'_>>) -> Strin
 /// The answers as text of at most `width` columns; empty if no such question was asked.
 ///
 /// A few answers are printed in full. Many are printed as a table, with the reasons of those that are not fine.
-pub fn what_if_text(app: &App, asked: QueryKind, width: usize, ascii: bool) -> String {
-    let Some(query) = app.queries().of(asked) else { return String::new() };
+pub fn what_if_text(app: &App, kind: QueryKind, width: usize, ascii: bool) -> String {
+    let Some(query) = app.queries().of(kind) else { return String::new() };
     let rows = query.matrix.rows();
-    let is_grid = asked == QueryKind::Matrix && rows.len() > FEW;
-    let pages = match asked {
+    let is_grid = kind == QueryKind::Matrix && rows.len() > FEW;
+    let pages = match kind {
         QueryKind::Reboots => vec![Overlay::Reboots { scroll: 0 }],
         // No row has this number: none is selected.
         _ if rows.len() > FEW => vec![Overlay::Matrix { chosen: usize::MAX, scroll: 0 }],
         _ => (0..rows.len()).map(|row| Overlay::Answer { row, scroll: 0 }).collect(),
     };
     let mut lines: Vec<Line> = Vec::new();
-    for (at, overlay) in pages.iter().enumerate() {
-        lines.extend((at > 0).then(Line::default));
+    for (index, overlay) in pages.iter().enumerate() {
+        lines.extend((index > 0).then(Line::default));
         lines.extend(page(app, overlay, width).into_iter().flat_map(|page| page.lines));
     }
     let answers = rows.iter().filter_map(|row| row.answer.as_ref()).filter(|_| is_grid);

@@ -12,7 +12,7 @@ use crate::model::ResourceId;
 pub const WHY_VERSION: u32 = 1;
 
 fn on_node(place: &NodeAnswer) -> Value {
-    let because = |reason: &Reason| {
+    let reason_json = |reason: &Reason| {
         json!({
             "kind": reason.kind(),
             "resource": reason.resource,
@@ -30,26 +30,26 @@ fn on_node(place: &NodeAnswer) -> Value {
         "role": if let PlacementStatus::Runs(role) = &place.standing { Some(role.word()) } else { None },
         "about": place.about,
         "score": place.score.map(|score| score.to_string()),
-        "reasons": place.reasons.iter().map(because).collect::<Value>(),
-        "unpromoted": place.unpromoted.iter().map(because).collect::<Value>(),
+        "reasons": place.reasons.iter().map(reason_json).collect::<Value>(),
+        "unpromoted": place.unpromoted.iter().map(reason_json).collect::<Value>(),
     })
 }
 
 /// The explanation for `resource` as JSON, or the error before it.
 pub fn why_json(app: &App, resource: &ResourceId, error: Option<JsonError<'_>>) -> String {
-    let asked = app.explanation().filter(|_| error.is_none());
-    let why = asked.and_then(|asked| asked.why.as_ref());
+    let explanation = app.explanation().filter(|_| error.is_none());
+    let why = explanation.and_then(|explanation| explanation.why.as_ref());
     let json = json!({
         "hatui-why": WHY_VERSION,
         "title": app.title(),
         "simulated": app.is_simulated(),
         "resource": resource,
-        "asked": asked.and_then(|asked| asked.node.as_ref()),
+        "asked": explanation.and_then(|explanation| explanation.node.as_ref()),
         "cib": why.and_then(|why| why.revision).map(|version| version.to_string()),
         "no_scores": why.and_then(|why| why.missing.as_ref()),
         "fencing": why.and_then(|why| why.fencing.as_ref()),
         "nodes": why.into_iter().flat_map(|why| &why.nodes).map(on_node).collect::<Value>(),
-        "settings": asked.map(|asked| asked.settings.as_slice()).unwrap_or_default(),
+        "settings": explanation.map(|explanation| explanation.settings.as_slice()).unwrap_or_default(),
         "error": error,
     });
     format!("{json:#}\n")

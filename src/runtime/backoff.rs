@@ -2,6 +2,8 @@
 
 use core::time::Duration;
 
+pub use crate::compat::runtime_backoff::*;
+
 /// The pause after `failures` failed attempts: 1 s, 2 s, 4 s, 8 s, then 15 s. `jitter` from 0 to 1 varies it by ±25 %, so
 /// that not all nodes are retried at the same time.
 pub fn pause(failures: u32, jitter: f64) -> Duration {
@@ -10,7 +12,7 @@ pub fn pause(failures: u32, jitter: f64) -> Duration {
 }
 
 /// The pause after a refused login: more attempts would only fill the node's logs.
-pub const REFUSED: Duration = Duration::from_mins(5);
+pub const REFUSED_PAUSE: Duration = Duration::from_mins(5);
 
 #[cfg(test)]
 mod tests {

@@ -35,7 +35,7 @@ pub(crate) fn install(is_coloured: bool) {
     let main = std::thread::current().id();
     std::panic::set_hook(Box::new(move |panic| {
         if std::thread::current().id() == main {
-            terminal::give_back();
+            terminal::restore();
         }
         report_panic(panic);
     }));
@@ -51,7 +51,7 @@ pub(super) fn report_panic(panic: &PanicHookInfo<'_>) {
 
 /// Restores the terminal, prints the error that ended a command, and returns its exit code.
 pub(crate) fn report_error(error: Report) -> u8 {
-    terminal::give_back();
+    terminal::restore();
     let is_expected = error.is::<UserError>();
     let summary = UserError::from_report(&error);
     let text = if is_expected {

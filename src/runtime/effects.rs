@@ -29,9 +29,11 @@ pub fn perform(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Result<
             pool.run(run, &node, job, deadline, for_action, first);
             None
         }
-        Effect::Forget(entry) => keep(pool, state.write("the journal", move |state| state.forget(&entry))),
-        Effect::Audit(audit) => keep(pool, state.write("the audit log", move |state| state.audit(&audit))),
-        Effect::KeepTime(time) => keep(pool, state.write("the list of times", move |state| state.keep_time(&time))),
+        Effect::Forget(entry) => report_failure(pool, state.write("the journal", move |state| state.forget(&entry))),
+        Effect::Audit(audit) => report_failure(pool, state.write("the audit log", move |state| state.audit(&audit))),
+        Effect::KeepTime(time) => {
+            report_failure(pool, state.write("the list of times", move |state| state.keep_time(&time)))
+        }
         effect @ (Effect::Quit | Effect::Suspend | Effect::Redraw | Effect::Copy(_) | Effect::Inject(_)) => {
             return Err(Box::new(effect));
         }
@@ -39,7 +41,7 @@ pub fn perform(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Result<
 }
 
 /// Writes a line without waiting for it. A failure is sent to the app.
-fn keep(pool: &NodePool, line: PendingWrite) -> Option<Event> {
+fn report_failure(pool: &NodePool, line: PendingWrite) -> Option<Event> {
     pool.send_when_ready(async move {
         let message = line.wait().await.err()?;
         log::error!("{message}");

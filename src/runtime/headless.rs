@@ -16,10 +16,10 @@ use super::state::StateDir;
 use crate::app::{App, Effect, Event};
 
 /// The timeout for reading the journal and the times from disk.
-const PAST: Duration = Duration::from_secs(2);
+const STATE_READ_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The longest wait for findings. Most need 3 s or less.
-const SETTLES: Duration = Duration::from_millis(3500);
+const SETTLE_TIMEOUT: Duration = Duration::from_millis(3500);
 
 /// A session without a screen.
 #[derive(Debug)]
@@ -59,9 +59,9 @@ impl HeadlessSession {
 
     /// Processes events until the data is complete or `wait` is over.
     pub(crate) async fn gather(&mut self, wait: Duration) {
-        if let Ok(Some(past)) = timeout(PAST, self.state.past()).await {
+        if let Ok(Some(past)) = timeout(STATE_READ_TIMEOUT, self.state.past()).await {
             self.send(past);
-            for warning in timeout(PAST, self.state.warnings()).await.unwrap_or_default() {
+            for warning in timeout(STATE_READ_TIMEOUT, self.state.warnings()).await.unwrap_or_default() {
                 let _ = writeln!(std::io::stderr(), "hatui: {warning}");
             }
         }
@@ -70,9 +70,9 @@ impl HeadlessSession {
         self.send(Event::Tick);
     }
 
-    /// Waits until each problem is a finding or has passed, at most [`SETTLES`]: the state may be read only once.
+    /// Waits until each problem is a finding or has passed, at most [`SETTLE_TIMEOUT`]: the state may be read only once.
     pub(crate) async fn settle(&mut self) {
-        let end = instant() + SETTLES;
+        let end = instant() + SETTLE_TIMEOUT;
         while self.app.live().is_settling() && instant() < end {
             let event = tokio::select! {
                 event = self.events.recv() => event,
@@ -95,7 +95,7 @@ impl HeadlessSession {
         }
         self.listen();
         let event = tokio::select! {
-            interrupt = asked_to_end(&mut self.interrupts) => return StepResult::Interrupted(interrupt),
+            interrupt = next_interrupt(&mut self.interrupts) => return StepResult::Interrupted(interrupt),
             event = self.events.recv() => event,
             _ = self.tick.tick() => Some(Event::Tick),
         };
@@ -128,7 +128,7 @@ impl HeadlessSession {
     }
 }
 
-async fn asked_to_end(interrupts: &mut Option<Interrupts>) -> Interrupt {
+async fn next_interrupt(interrupts: &mut Option<Interrupts>) -> Interrupt {
     match interrupts {
         Some(interrupts) => interrupts.next().await,
         None => core::future::pending().await,

@@ -10,7 +10,7 @@ use tokio::task::JoinHandle;
 use tokio::time::timeout;
 
 use super::clock::{Clock, instant};
-use super::node_task::{CONNECTING, MonitoredNode, NodeOrder, keep, nonce};
+use super::node_task::{CONNECTING, MonitoredNode, NodeOrder, node_task, nonce};
 use super::runs::RunRequest;
 use super::select::is_local_host;
 use super::state::PendingWrite;
@@ -21,19 +21,19 @@ use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
 
 /// The queue length for events from nodes. A node that sends too much has to wait; keys use another channel.
-const WAITING: usize = 64;
+const EVENT_QUEUE: usize = 64;
 
 /// The tasks of all nodes.
 #[derive(Debug)]
 pub struct NodePool {
-    keepers: BTreeMap<NodeKey, NodeTask>,
+    tasks: BTreeMap<NodeKey, NodeTask>,
     events: mpsc::Sender<Event>,
     connecting: Arc<Semaphore>,
     clock: Clock,
     /// The name of this host.
     host: Option<String>,
     /// The connection settings for members found later: those of the first remote node.
-    pattern: Option<Transport>,
+    template: Option<Transport>,
 }
 
 #[derive(Debug)]
@@ -47,16 +47,16 @@ struct NodeTask {
 impl NodePool {
     /// Starts a task for each node. Their events arrive on the returned channel.
     pub fn start(nodes: Vec<MonitoredNode>, clock: Clock) -> (Self, mpsc::Sender<Event>, mpsc::Receiver<Event>) {
-        let (events, receiver) = mpsc::channel(WAITING);
-        let mut ways = nodes.iter().map(|node| &node.transport);
-        let pattern = ways.find(|way| !matches!(way, Transport::Local)).cloned();
+        let (events, receiver) = mpsc::channel(EVENT_QUEUE);
+        let mut transports = nodes.iter().map(|node| &node.transport);
+        let template = transports.find(|transport| !matches!(transport, Transport::Local)).cloned();
         let mut pool = Self {
-            keepers: BTreeMap::new(),
+            tasks: BTreeMap::new(),
             events: events.clone(),
             connecting: Arc::new(Semaphore::new(CONNECTING)),
             clock,
             host: None,
-            pattern,
+            template,
         };
         for node in nodes {
             pool.add(node);
@@ -66,27 +66,27 @@ impl NodePool {
 
     /// Sets how to connect to members found later: `host` is this host, and `ssh` is used if there is no remote node yet.
     #[must_use]
-    pub fn reaching(mut self, host: Option<String>, ssh: Option<Arc<SshOptions>>) -> Self {
+    pub fn with_defaults(mut self, host: Option<String>, ssh: Option<Arc<SshOptions>>) -> Self {
         let plain = |options| Transport::Ssh(SshTarget { host: String::new(), user: None, port: None, options });
-        self.pattern = self.pattern.or_else(|| ssh.map(plain));
+        self.template = self.template.or_else(|| ssh.map(plain));
         self.host = host;
         self
     }
 
     fn add(&mut self, node: MonitoredNode) {
-        let (orders, waiting) = mpsc::channel(16);
+        let (orders, receiver) = mpsc::channel(16);
         let (stop, stopped) = watch::channel(false);
         let (key, options) = (node.key.clone(), node.options);
-        let task = keep(node, self.events.clone(), waiting, stopped, Arc::clone(&self.connecting), self.clock);
-        self.keepers.insert(key, NodeTask { orders, options, stop, task: tokio::spawn(task) });
+        let task = node_task(node, self.events.clone(), receiver, stopped, Arc::clone(&self.connecting), self.clock);
+        self.tasks.insert(key, NodeTask { orders, options, stop, task: tokio::spawn(task) });
     }
 
     /// Connects to a member by its name, with the settings of the other nodes; `false`: there are no such settings.
     pub fn watch(&mut self, key: &NodeKey) -> bool {
-        if self.keepers.contains_key(key) {
+        if self.tasks.contains_key(key) {
             return true;
         }
-        let transport = match &self.pattern {
+        let transport = match &self.template {
             // ssh would parse this name as an option.
             _ if key.as_str().starts_with('-') => return false,
             _ if is_local_host(self.host.as_deref(), key.as_str()) => Transport::Local,
@@ -94,14 +94,14 @@ impl NodePool {
             Some(Transport::Simulated(cluster, _)) => Transport::Simulated(cluster.clone(), key.clone()),
             Some(Transport::Local | Transport::Machine(..)) | None => return false,
         };
-        let options = self.keepers.values().next().map(|node_task| node_task.options).unwrap_or_default();
+        let options = self.tasks.values().next().map(|node_task| node_task.options).unwrap_or_default();
         self.add(MonitoredNode { key: key.clone(), transport, options });
         true
     }
 
     /// Sends an order to the task of a node. If that is not possible, a command ends as not started.
     pub fn order(&self, node: &NodeKey, order: NodeOrder) {
-        hand(self.keepers.get(node).map(|node_task| &node_task.orders), order);
+        send_order(self.tasks.get(node).map(|node_task| &node_task.orders), order);
     }
 
     /// Sends the event to the app when the future completes with one.
@@ -126,22 +126,22 @@ impl NodePool {
         for_action: bool,
         first: Option<PendingWrite>,
     ) {
-        let node_task = self.keepers.get(node);
+        let node_task = self.tasks.get(node);
         let sudo = node_task.is_some_and(|node_task| node_task.options.sudo);
         // Without a result, a change may have run. A read-only command can simply be repeated.
-        let untold = match &job {
+        let fallback = match &job {
             NodeJob::Change(_) => Exit::Lost,
             _ => Exit::NotStarted("not connected".to_owned()),
         };
-        let asks = if for_action { Lane::Check } else { Lane::Command };
-        let own = nonce();
+        let query_lane = if for_action { Lane::Check } else { Lane::Command };
+        let new_nonce = nonce();
         let (argv, lane, nonce) = match job {
-            NodeJob::Ask(argv) => (tool_argv(&argv, sudo), asks, None),
+            NodeJob::Ask(argv) => (tool_argv(&argv, sudo), query_lane, None),
             NodeJob::Change(argv) => (tool_argv(&argv, sudo), Lane::Action, None),
-            NodeJob::Preview(args) => (preview_argv(PROGRAM, &own, sudo, &args), asks, Some(own)),
-            NodeJob::Logs => (logs_argv(&own), asks, Some(own)),
-            NodeJob::Copies(name) => (copies_argv(&own, sudo, &name), asks, Some(own)),
-            NodeJob::Files(volumes) => (files_argv(&own, &volumes), asks, Some(own)),
+            NodeJob::Preview(args) => (preview_argv(PROGRAM, &new_nonce, sudo, &args), query_lane, Some(new_nonce)),
+            NodeJob::Logs => (logs_argv(&new_nonce), query_lane, Some(new_nonce)),
+            NodeJob::Copies(name) => (copies_argv(&new_nonce, sudo, &name), query_lane, Some(new_nonce)),
+            NodeJob::Files(volumes) => (files_argv(&new_nonce, &volumes), query_lane, Some(new_nonce)),
         };
         let (answer, result) = oneshot::channel();
         let order = NodeOrder::Run(RunRequest { argv, lane, limit, asked: instant(), answer });
@@ -149,14 +149,14 @@ impl NodePool {
         tokio::spawn(async move {
             let written = if let Some(first) = first { first.wait().await } else { Ok(()) };
             match written {
-                Ok(()) => hand(orders.as_ref(), order),
+                Ok(()) => send_order(orders.as_ref(), order),
                 Err(why) => {
                     log::error!("{why}");
                     order.refuse(&why);
                 }
             }
-            let untold = Finished { exit: untold, stdout: Vec::new(), stderr: Vec::new() };
-            let Finished { exit, stdout, stderr } = result.await.unwrap_or(untold);
+            let fallback = Finished { exit: fallback, stdout: Vec::new(), stderr: Vec::new() };
+            let Finished { exit, stdout, stderr } = result.await.unwrap_or(fallback);
             // All output of commands enters the app here, so secrets are removed here.
             let (stdout, stderr) = (without_secrets(stdout), without_secrets(stderr));
             let _ = events.send(Event::Ran { run, exit, stdout, stderr, nonce }).await;
@@ -173,7 +173,7 @@ impl NodePool {
 
     /// Disconnects from a node.
     pub fn dismiss(&self, node: &NodeKey) {
-        if let Some(node_task) = self.keepers.get(node) {
+        if let Some(node_task) = self.tasks.get(node) {
             let _ = node_task.stop.send(true);
         }
     }
@@ -182,12 +182,12 @@ impl NodePool {
     ///
     /// This closes the standard input of the watchers on the nodes, which ends them, and stops the ssh masters.
     pub async fn stop(self, mut receiver: mpsc::Receiver<Event>) {
-        for node_task in self.keepers.values() {
+        for node_task in self.tasks.values() {
             let _ = node_task.stop.send(true);
         }
         receiver.close();
         let all = async {
-            for node_task in self.keepers.into_values() {
+            for node_task in self.tasks.into_values() {
                 let _ = node_task.task.await;
             }
         };
@@ -196,7 +196,7 @@ impl NodePool {
 }
 
 /// Sends an order to a node task, or refuses it.
-fn hand(orders: Option<&mpsc::Sender<NodeOrder>>, order: NodeOrder) {
+fn send_order(orders: Option<&mpsc::Sender<NodeOrder>>, order: NodeOrder) {
     let Some(orders) = orders else {
         order.refuse("node not monitored");
         return;

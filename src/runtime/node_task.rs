@@ -12,7 +12,7 @@ use std::sync::Arc;
 use tokio::sync::{Semaphore, mpsc, watch};
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
-use super::backoff::{REFUSED, pause};
+use super::backoff::{REFUSED_PAUSE, pause};
 use super::clock::{Clock, instant};
 use super::runs::RunRequest;
 use crate::app::{CommandLine, Event};
@@ -24,7 +24,7 @@ use crate::wire::{Exit, NodeKey, Output};
 pub use crate::compat::runtime_node_task::*;
 
 /// The timeout of a connection attempt.
-const CONNECT: Duration = Duration::from_secs(20);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The most connections that are opened at the same time: sshd and jump hosts refuse more.
 pub const CONNECTING: usize = 5;
@@ -74,7 +74,7 @@ impl MonitoredNode {
 pub type EventSender = mpsc::Sender<Event>;
 
 /// Monitors a node until `stop` is set.
-pub async fn keep(
+pub async fn node_task(
     watched: MonitoredNode,
     events: EventSender,
     mut orders: mpsc::Receiver<NodeOrder>,
@@ -92,11 +92,11 @@ pub async fn keep(
         let (contact, wait) = match outcome {
             Disconnect::Closed => return,
             Disconnect::Failed(error) => {
-                let no = matches!(error.kind, ConnectionErrorKind::HostKey | ConnectionErrorKind::Login);
+                let is_refused = matches!(error.kind, ConnectionErrorKind::HostKey | ConnectionErrorKind::Login);
                 failures += 1;
-                let wait = if no { REFUSED } else { pause(failures, watched.jitter(failures)) };
+                let wait = if is_refused { REFUSED_PAUSE } else { pause(failures, watched.jitter(failures)) };
                 let retry_at = clock.now() + wait;
-                (if no { Contact::Refused(error) } else { Contact::Lost { trouble: error, retry_at } }, wait)
+                (if is_refused { Contact::Refused(error) } else { Contact::Lost { trouble: error, retry_at } }, wait)
             }
         };
         log::info!("{}: {contact:?}", watched.key);
@@ -140,7 +140,7 @@ async fn attempt(
     let key = &watched.key;
     let connect = async {
         let _turn = connecting.acquire().await;
-        watched.transport.connect(CONNECT).await
+        watched.transport.connect(CONNECT_TIMEOUT).await
     };
     let connected = tokio::select! {
         biased;

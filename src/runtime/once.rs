@@ -11,7 +11,7 @@ use crate::app::{App, Effect, Event};
 use crate::model::{Contact, DrbdMode, Feed, View};
 
 /// The longest wait for other data after every node has sent its status.
-const REST: Duration = Duration::from_millis(1500);
+const EXTRA_WAIT: Duration = Duration::from_millis(1500);
 
 /// Processes events until the data is complete or `wait` is over. `perform` runs the effects.
 pub async fn gather(
@@ -29,11 +29,11 @@ pub async fn gather(
         }
         if app.live().views().values().all(has_status) {
             let since = *status_since.get_or_insert_with(instant);
-            if since.elapsed() > REST {
+            if since.elapsed() > EXTRA_WAIT {
                 break;
             }
         }
-        let next = status_since.map_or(deadline, |since| deadline.min(since + REST + Duration::from_millis(1)));
+        let next = status_since.map_or(deadline, |since| deadline.min(since + EXTRA_WAIT + Duration::from_millis(1)));
         match timeout_at(next, events.recv()).await {
             Ok(Some(event)) => {
                 let mut effects = VecDeque::from(app.update(event, clock.now()));
@@ -51,21 +51,21 @@ pub async fn gather(
 }
 
 /// Whether there is no connection to the node, and none is being opened.
-fn is_out(view: &View) -> bool {
+fn is_disconnected(view: &View) -> bool {
     matches!(view.contact.value, Contact::Refused(_) | Contact::Lost { .. } | Contact::NotMonitored)
 }
 
 fn has_status(view: &View) -> bool {
-    is_out(view) || view.pacemaker.is_some() || leaves_status(view)
+    is_disconnected(view) || view.pacemaker.is_some() || delegates_status(view)
 }
 
 /// Whether another node of its partition sends the status instead (large clusters).
-fn leaves_status(view: &View) -> bool {
+fn delegates_status(view: &View) -> bool {
     view.headers_only && view.cib.is_some()
 }
 
 fn is_complete(view: &View) -> bool {
-    let fails = |feed: Feed| view.failing.keys().any(|(of, _)| *of == feed) || view.ended.contains_key(&feed);
+    let fails = |feed: Feed| view.failing.keys().any(|(failing, _)| *failing == feed) || view.ended.contains_key(&feed);
     let corosync = (view.quorum.is_some() && view.links.is_some()) || fails(Feed::Corosync);
     let drbd = match view.drbd_mode {
         None => fails(Feed::Drbd),
@@ -73,5 +73,6 @@ fn is_complete(view: &View) -> bool {
         Some(DrbdMode::Events | DrbdMode::Polled) => view.drbd.is_some() || fails(Feed::Drbd),
     };
     let configuration = view.locations.is_some() || view.pacemaker.as_ref().is_some_and(|report| report.value.is_err());
-    is_out(view) || (corosync && drbd && (leaves_status(view) || (view.pacemaker.is_some() && configuration)))
+    is_disconnected(view)
+        || (corosync && drbd && (delegates_status(view) || (view.pacemaker.is_some() && configuration)))
 }

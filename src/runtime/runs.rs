@@ -13,7 +13,7 @@ use crate::wire::{Argv, Exit};
 pub use crate::compat::runtime_runs::*;
 
 /// How long a command may wait for its node task. A later start could be after the verdict of its action.
-const LATEST: Duration = Duration::from_secs(20);
+const MAX_QUEUE_TIME: Duration = Duration::from_secs(20);
 
 /// A command to run on a node.
 #[derive(Debug)]
@@ -33,7 +33,7 @@ pub struct RunRequest {
 impl RunRequest {
     /// Starts the command and returns immediately.
     pub(super) fn start(self, connection: Arc<Connection>) {
-        if instant() - self.asked >= LATEST {
+        if instant() - self.asked >= MAX_QUEUE_TIME {
             return self.refuse("the node responds too slowly");
         }
         tokio::spawn(async move {
@@ -60,10 +60,11 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_command_that_waited_too_long_is_not_started() {
-        let connection = Arc::new(Transport::Local.connect(LATEST).await.unwrap());
+        let connection = Arc::new(Transport::Local.connect(MAX_QUEUE_TIME).await.unwrap());
         let (answer, result) = oneshot::channel();
-        let ask = RunRequest { argv: Argv::new("true"), lane: Lane::Action, limit: LATEST, asked: instant(), answer };
-        tokio::time::advance(LATEST).await;
+        let ask =
+            RunRequest { argv: Argv::new("true"), lane: Lane::Action, limit: MAX_QUEUE_TIME, asked: instant(), answer };
+        tokio::time::advance(MAX_QUEUE_TIME).await;
         ask.start(connection);
         assert!(matches!(result.await.unwrap().exit, Exit::NotStarted(_)));
     }

@@ -52,7 +52,7 @@ pub async fn run(mut session: Session) -> io::Result<()> {
     let mut guard = TerminalGuard::take(session.mouse)?;
     let outcome = event_loop(&mut session, &mut guard).await;
     drop(guard);
-    for message in session.app.parting() {
+    for message in session.app.exit_messages() {
         let _ = writeln!(io::stderr(), "hatui: {message}");
     }
     session.crew.stop(session.seen).await;
@@ -64,12 +64,12 @@ async fn event_loop(session: &mut Session, guard: &mut TerminalGuard) -> io::Res
     let mut keys = EventStream::new();
     let mut interrupts = Interrupts::listen()?;
     // Without a terminal nothing is drawn, but running actions are still finished or undone.
-    let mut gone = false;
-    let mut continued = signal(SignalKind::from_raw(CONTINUED))?;
+    let mut no_terminal = false;
+    let mut continued = signal(SignalKind::from_raw(SIGCONT))?;
     let mut tick = interval(Duration::from_secs(1));
     tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
     let size = guard.terminal.size()?;
-    let mut changed = session.take(Event::Resize { columns: size.width, rows: size.height }, guard);
+    let mut changed = session.handle(Event::Resize { columns: size.width, rows: size.height }, guard);
     let state = session.state.clone();
     session.crew.send_when_ready(async move { state.past().await });
     let state = session.state.clone();
@@ -81,46 +81,46 @@ async fn event_loop(session: &mut Session, guard: &mut TerminalGuard) -> io::Res
     let mut outcome = Ok(());
     while !changed.quit {
         let due = last_frame.map_or_else(instant, |last| last + FRAME);
-        if changed.draw && !gone && instant() >= due {
+        if changed.draw && !no_terminal && instant() >= due {
             let failed = guard.terminal.draw(|frame| ui::draw(frame, &session.app, &session.look)).err();
             last_frame = Some(instant());
             changed.draw = false;
             if let Some(error) = failed {
                 // A closed terminal fails before its signal arrives.
-                (gone, outcome) = (true, Err(error));
-                changed = session.take(Event::Terminate, guard);
+                (no_terminal, outcome) = (true, Err(error));
+                changed = session.handle(Event::Terminate, guard);
                 continue;
             }
         }
         let more = tokio::select! {
             biased;
             interrupt = interrupts.next() => {
-                gone |= interrupt == Interrupt::Gone;
-                session.take(Event::Terminate, guard)
+                no_terminal |= interrupt == Interrupt::Gone;
+                session.handle(Event::Terminate, guard)
             }
-            _ = continued.recv() => session.take(Event::Key(crate::app::Key::Ctrl('l')), guard),
-            raw = poll_fn(|context| Pin::new(&mut keys).poll_next(context)), if !gone => if let Some(Ok(raw)) = raw {
+            _ = continued.recv() => session.handle(Event::Key(crate::app::Key::Ctrl('l')), guard),
+            raw = poll_fn(|context| Pin::new(&mut keys).poll_next(context)), if !no_terminal => if let Some(Ok(raw)) = raw {
                 match input::event(&raw, &session.app, &session.look) {
-                    Some(event) => session.take(event, guard),
+                    Some(event) => session.handle(event, guard),
                     None => LoopAction::default(),
                 }
             } else {
-                gone = true;
-                session.take(Event::Terminate, guard)
+                no_terminal = true;
+                session.handle(Event::Terminate, guard)
             },
-            () = sleep_until(due), if changed.draw && !gone => LoopAction::default(),
+            () = sleep_until(due), if changed.draw && !no_terminal => LoopAction::default(),
             event = session.seen.recv() => match event {
-                Some(event) => session.take(event, guard),
+                Some(event) => session.handle(event, guard),
                 None => LoopAction { quit: true, draw: false },
             },
             _ = tick.tick() => {
                 if let Some(demo) = &session.demo {
                     let offers = fault_offers(&demo.faults());
                     if offers != session.app.faults() {
-                        session.take(Event::Faults(offers), guard);
+                        session.handle(Event::Faults(offers), guard);
                     }
                 }
-                session.take(Event::Tick, guard)
+                session.handle(Event::Tick, guard)
             }
         };
         changed = LoopAction { quit: more.quit, draw: changed.draw || more.draw };
@@ -129,7 +129,7 @@ async fn event_loop(session: &mut Session, guard: &mut TerminalGuard) -> io::Res
 }
 
 /// SIGCONT on Linux: hatui was stopped and is continued.
-const CONTINUED: i32 = 18;
+const SIGCONT: i32 = 18;
 
 /// The result of an event for the loop.
 #[derive(Debug, Clone, Copy, Default)]
@@ -144,7 +144,7 @@ impl Session {
     }
 
     /// Passes an event to the app and performs the effects. Errors of the terminal are ignored: the next frame fails too.
-    fn take(&mut self, event: Event, guard: &mut TerminalGuard) -> LoopAction {
+    fn handle(&mut self, event: Event, guard: &mut TerminalGuard) -> LoopAction {
         let mut changed = LoopAction { quit: false, draw: false };
         let mut effects = VecDeque::from(self.update(event));
         while let Some(effect) = effects.pop_front() {

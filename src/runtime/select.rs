@@ -83,7 +83,7 @@ pub(crate) struct SelectedNode {
 
 /// Selects the nodes to monitor, and prepares ssh.
 pub async fn select(options: &Options, config: &Config, paths: &HostPaths) -> Result<Selection, UserError> {
-    let (title, named, settings) = meant(options, config, paths).await?;
+    let (title, named, settings) = requested_nodes(options, config, paths).await?;
     let ssh = match prepare_ssh(settings.ssh_config.as_deref(), &settings.ssh_options, paths) {
         Ok(ssh) => Some(Arc::new(ssh)),
         // ssh is needed only if a remote node is added later.
@@ -96,7 +96,7 @@ pub async fn select(options: &Options, config: &Config, paths: &HostPaths) -> Re
 
 /// The nodes from `--cluster` or `--node`, else of the cluster this host belongs to, else of the only cluster in the file;
 /// with the name of their cluster and the connection settings.
-pub(crate) async fn meant(
+pub(crate) async fn requested_nodes(
     options: &Options,
     config: &Config,
     paths: &HostPaths,
@@ -115,7 +115,7 @@ pub(crate) async fn meant(
                 title = Some((*name).clone());
                 from_cluster(cluster, &mut settings, paths)?
             }
-            (Err(nothing), []) => return Err(nothing),
+            (Err(error), []) => return Err(error),
             (Err(_), several) => {
                 let names: Vec<_> = several.iter().map(|(name, _)| name.as_str()).collect();
                 return Err(UserError::usage(
@@ -152,11 +152,11 @@ fn from_cluster(
     paths: &HostPaths,
 ) -> Result<Vec<SelectedNode>, UserError> {
     settings.add(cluster);
-    Ok(mark_local(listed(cluster)?, paths))
+    Ok(mark_local(configured_nodes(cluster)?, paths))
 }
 
 /// The nodes of a cluster in the clusters file, with its default user and port.
-fn listed(cluster: &ClusterConfig) -> Result<Vec<SelectedNode>, UserError> {
+fn configured_nodes(cluster: &ClusterConfig) -> Result<Vec<SelectedNode>, UserError> {
     let mut named = parse_all(&cluster.nodes)?;
     for node in &mut named {
         node.address.user = node.address.user.take().or_else(|| cluster.user.clone());
@@ -167,7 +167,7 @@ fn listed(cluster: &ClusterConfig) -> Result<Vec<SelectedNode>, UserError> {
 
 /// One node with the settings that it gets when its cluster is opened: the cluster of `--cluster`, else the first in the
 /// clusters file that has this node. A user or port in `node` wins.
-pub(crate) fn alone(
+pub(crate) fn single_node(
     node: &str,
     options: &Options,
     config: &Config,
@@ -183,7 +183,7 @@ pub(crate) fn alone(
             let port = known.address.port.unwrap_or(22);
             known.address.host == address.host && address.port.is_none_or(|given| given == port)
         };
-        let known = listed(cluster)?.into_iter().find(same).map(|known| known.address);
+        let known = configured_nodes(cluster)?.into_iter().find(same).map(|known| known.address);
         if known.is_some() || options.cluster.is_some() {
             settings.add(cluster);
             // A member that the file does not name is reached like the others.
@@ -255,7 +255,7 @@ fn unique(named: Vec<SelectedNode>) -> Vec<(NodeKey, SelectedNode)> {
 }
 
 /// The error if no node is selected. `cause`: this host has Pacemaker, but listing its nodes failed.
-fn nothing(cause: Option<String>) -> UserError {
+fn no_cluster_error(cause: Option<String>) -> UserError {
     let hint = "name the nodes: `hatui --node root@ha-node-1 --node root@ha-node-2`, or try `hatui demo`";
     let Some(cause) = cause else {
         return UserError::usage("no cluster selected: this host is not a cluster node", hint);
@@ -267,37 +267,37 @@ fn nothing(cause: Option<String>) -> UserError {
 
 /// Lists the nodes of the cluster that this host belongs to.
 async fn detect() -> Result<Vec<SelectedNode>, UserError> {
-    let local = Transport::Local.connect(Duration::from_secs(1)).await.map_err(|_| nothing(None))?;
+    let local = Transport::Local.connect(Duration::from_secs(1)).await.map_err(|_| no_cluster_error(None))?;
     let limit = Duration::from_secs(5);
     let name = local.run(&tool_path("crm_node").arg("-n"), Lane::Command, limit).await;
     if name.exit == Exit::Code(127) {
-        return Err(nothing(None));
+        return Err(no_cluster_error(None));
     }
     let list = local.run(&tool_path("crm_node").arg("-l"), Lane::Command, limit).await;
-    detected(&name, &list)
+    parse_detected(&name, &list)
 }
 
 /// The nodes from the output of `crm_node -n` and `crm_node -l`.
-fn detected(name: &Finished, list: &Finished) -> Result<Vec<SelectedNode>, UserError> {
+fn parse_detected(name: &Finished, list: &Finished) -> Result<Vec<SelectedNode>, UserError> {
     for (flag, output) in [("-n", name), ("-l", list)] {
         match &output.exit {
             Exit::Code(0) => {}
             // Pacemaker is not installed.
-            Exit::Code(127) => return Err(nothing(None)),
+            Exit::Code(127) => return Err(no_cluster_error(None)),
             exit => {
                 let cause = Text::from_bytes(output.stderr.trim_ascii());
                 let cause = if cause.is_empty() { exit.to_string() } else { cause.to_string() };
-                return Err(nothing(Some(format!("crm_node {flag}: {cause}"))));
+                return Err(no_cluster_error(Some(format!("crm_node {flag}: {cause}"))));
             }
         }
     }
     let name = String::from_utf8_lossy(&name.stdout);
-    let unlisted = || nothing(Some(format!("crm_node -l does not list {}", Text::new(name.trim()))));
-    found(name.trim(), &String::from_utf8_lossy(&list.stdout)).ok_or_else(unlisted)
+    let unlisted = || no_cluster_error(Some(format!("crm_node -l does not list {}", Text::new(name.trim()))));
+    parse_node_list(name.trim(), &String::from_utf8_lossy(&list.stdout)).ok_or_else(unlisted)
 }
 
 /// The nodes in `list`, the output of `crm_node -l`; `None` if `name`, this host, is not among them.
-fn found(name: &str, list: &str) -> Option<Vec<SelectedNode>> {
+fn parse_node_list(name: &str, list: &str) -> Option<Vec<SelectedNode>> {
     let named: Vec<SelectedNode> = members(list)
         .into_iter()
         .filter_map(|member| {
@@ -321,11 +321,11 @@ fn members(list: &str) -> Vec<String> {
 
 /// Reads the clusters file. A missing file counts as empty, unless the user named it.
 #[expect(clippy::disallowed_methods, reason = "this reads the clusters file")]
-pub fn read_config(asked: Option<&Path>, paths: &HostPaths) -> Result<Config, UserError> {
-    let Some(path) = asked.or(paths.clusters_file.as_deref()) else { return Ok(Config::default()) };
+pub fn read_config(given: Option<&Path>, paths: &HostPaths) -> Result<Config, UserError> {
+    let Some(path) = given.or(paths.clusters_file.as_deref()) else { return Ok(Config::default()) };
     match std::fs::read_to_string(path) {
         Ok(text) => Config::parse(&text, path),
-        Err(error) if asked.is_none() && error.kind() == std::io::ErrorKind::NotFound => Ok(Config::default()),
+        Err(error) if given.is_none() && error.kind() == std::io::ErrorKind::NotFound => Ok(Config::default()),
         Err(error) => Err(UserError::config(
             format!("cannot read the clusters file {}", path.display()),
             error.to_string(),
@@ -346,12 +346,12 @@ mod tests {
 
     #[test]
     fn of_the_nodes_that_are_found_this_host_alone_is_reached_without_ssh() {
-        let named = found("ha-node-2", "1 ha-node-1 member\n2 ha-node-2 member\n3 ha-node-3 lost\n").unwrap();
+        let named = parse_node_list("ha-node-2", "1 ha-node-1 member\n2 ha-node-2 member\n3 ha-node-3 lost\n").unwrap();
         let hosts: Vec<_> = named.iter().map(|node| (node.address.host.as_str(), node.local)).collect();
         assert_eq!(hosts, [("ha-node-1", false), ("ha-node-2", true), ("ha-node-3", false)]);
         let directory = std::env::temp_dir().join(format!("hatui-select-{}", std::process::id()));
         let ssh = Arc::new(SshOptions::prepare(&directory, None, &[]).unwrap());
-        let ways: Vec<_> = watched(named, Some(&ssh), FeedOptions::default())
+        let transports: Vec<_> = watched(named, Some(&ssh), FeedOptions::default())
             .into_iter()
             .map(|node| match node.transport {
                 Transport::Ssh(target) => format!("{} by ssh to {}", node.key, target.host),
@@ -359,10 +359,10 @@ mod tests {
                 Transport::Simulated(..) | Transport::Machine(..) => unreachable!(),
             })
             .collect();
-        assert_eq!(ways, ["ha-node-1 by ssh to ha-node-1", "ha-node-2 here", "ha-node-3 by ssh to ha-node-3"]);
+        assert_eq!(transports, ["ha-node-1 by ssh to ha-node-1", "ha-node-2 here", "ha-node-3 by ssh to ha-node-3"]);
         std::fs::remove_dir_all(directory).unwrap();
         // This host is not in the list.
-        assert!(found("ha-node-9", "1 ha-node-1 member\n").is_none());
+        assert!(parse_node_list("ha-node-9", "1 ha-node-1 member\n").is_none());
     }
 
     #[test]
@@ -403,20 +403,24 @@ mod tests {
         let config = Config::parse(file, Path::new("clusters.toml")).unwrap();
         let resolve = |node: &str, cluster: Option<&str>| {
             let options = Options { cluster: cluster.map(str::to_owned), ..Options::default() };
-            let (mut named, settings) = alone(node, &options, &config, &HostPaths::default()).unwrap();
+            let (mut named, settings) = single_node(node, &options, &config, &HostPaths::default()).unwrap();
             let NodeAddress { user, port, .. } = named.remove(0).address;
             let jumps = settings.ssh_options == [("ProxyJump".to_owned(), "bastion".to_owned())];
             assert_eq!(jumps, settings.ssh_config == Some(PathBuf::from("/far")), "{node}");
             (user.unwrap_or_default(), port, jumps)
         };
-        let is = |user: &str, port: Option<u16>, jumps: bool| (user.to_owned(), port, jumps);
-        assert_eq!(resolve("a", None), is("night", Some(23), true));
-        assert_eq!(resolve("b", None), is("me", Some(2222), true));
-        assert_eq!(resolve("root@b", None), is("root", Some(2222), true), "what is typed wins");
-        assert_eq!(resolve("b:24", None), is("", Some(24), false), "another node");
-        assert_eq!(resolve("c", None), is("", None, false));
-        assert_eq!(resolve("d", None), is("", None, false), "in no cluster");
-        assert_eq!(resolve("d", Some("far")), is("night", Some(23), true), "a member that the file does not name");
+        let expected = |user: &str, port: Option<u16>, jumps: bool| (user.to_owned(), port, jumps);
+        assert_eq!(resolve("a", None), expected("night", Some(23), true));
+        assert_eq!(resolve("b", None), expected("me", Some(2222), true));
+        assert_eq!(resolve("root@b", None), expected("root", Some(2222), true), "what is typed wins");
+        assert_eq!(resolve("b:24", None), expected("", Some(24), false), "another node");
+        assert_eq!(resolve("c", None), expected("", None, false));
+        assert_eq!(resolve("d", None), expected("", None, false), "in no cluster");
+        assert_eq!(
+            resolve("d", Some("far")),
+            expected("night", Some(23), true),
+            "a member that the file does not name"
+        );
     }
 
     #[test]
@@ -426,10 +430,10 @@ mod tests {
             stdout: out.as_bytes().to_vec(),
             stderr: err.as_bytes().to_vec(),
         };
-        let well = output(0, "ha-node-1\n", "");
+        let own_name = output(0, "ha-node-1\n", "");
         let list = output(0, "1 ha-node-1 member\n2 ha-node-2 lost\n", "");
-        assert_eq!(detected(&well, &list).unwrap().len(), 2);
-        let error = detected(&output(127, "", "not found"), &list).err().unwrap();
+        assert_eq!(parse_detected(&own_name, &list).unwrap().len(), 2);
+        let error = parse_detected(&output(127, "", "not found"), &list).err().unwrap();
         assert!(error.what.contains("not a cluster node"), "{error}");
         for (name, list, cause) in [
             (
@@ -437,10 +441,10 @@ mod tests {
                 &list,
                 "crm_node -n: error: Could not connect: Permission denied",
             ),
-            (&well, &output(102, "", ""), "crm_node -l: exit 102"),
-            (&well, &output(0, "1 ha-node-9 member\n", ""), "crm_node -l does not list ha-node-1"),
+            (&own_name, &output(102, "", ""), "crm_node -l: exit 102"),
+            (&own_name, &output(0, "1 ha-node-9 member\n", ""), "crm_node -l does not list ha-node-1"),
         ] {
-            let error = detected(name, list).err().unwrap();
+            let error = parse_detected(name, list).err().unwrap();
             assert!(error.what.contains("cannot list the nodes"), "{error}");
             assert_eq!(error.cause, cause);
             assert_eq!(error.exit_code(), 3);

@@ -39,7 +39,7 @@ pub struct StateDir {
     /// The lock that shows other sessions that this one runs.
     session: Arc<Mutex<Option<OwnFolder>>>,
     /// The last task that was started outside the event loop.
-    last: Arc<Mutex<Option<JoinHandle<()>>>>,
+    last_task: Arc<Mutex<Option<JoinHandle<()>>>>,
 }
 
 /// A line of the journal.
@@ -101,9 +101,10 @@ impl StateDir {
         }
         times.drain(..times.len().saturating_sub(KEPT_TIMES));
         let sessions = directory.join(SESSIONS);
-        let lives = |name: &str| !name.is_empty() && !name.contains('/') && OwnFolder::is_held(&sessions.join(name));
+        let is_running =
+            |name: &str| !name.is_empty() && !name.contains('/') && OwnFolder::is_held(&sessions.join(name));
         let journal: Vec<JournalLine> = JOURNAL.read(directory);
-        let left = journal.into_iter().filter(|line| !lives(&line.session)).map(|line| line.entry);
+        let left = journal.into_iter().filter(|line| !is_running(&line.session)).map(|line| line.entry);
         Some(Event::Past { left: left.collect(), times })
     }
 
@@ -124,12 +125,12 @@ impl StateDir {
     /// Records a change that may have to be undone. It is on disk when this returns.
     pub fn remember(&self, entry: &JournalEntry) -> io::Result<()> {
         let Some(directory) = &self.directory else { return Ok(()) };
-        let session = self.own(directory)?;
+        let session = self.session_name(directory)?;
         self.append(JOURNAL, &JournalLine { entry: entry.clone(), session })
     }
 
     /// Removes the entry of a change that was undone.
-    pub fn forget(&self, gone: &JournalEntry) -> io::Result<()> {
+    pub fn forget(&self, undone: &JournalEntry) -> io::Result<()> {
         let Some(directory) = &self.directory else { return Ok(()) };
         let path = directory.join(JOURNAL.name);
         let lock = private_file(&directory.join("lock"))?;
@@ -144,7 +145,7 @@ impl StateDir {
         file.set_len(0)?;
         for line in bytes.split(|byte| *byte == b'\n').filter(|line| !line.is_empty()) {
             // Damaged lines and those of a later release are kept.
-            if JOURNAL.parse::<JournalLine>(line).is_some_and(|line| line.entry == *gone) {
+            if JOURNAL.parse::<JournalLine>(line).is_some_and(|line| line.entry == *undone) {
                 continue;
             }
             file.write_all(line)?;
@@ -155,7 +156,7 @@ impl StateDir {
     }
 
     /// The name of this session. The first call creates its lock.
-    fn own(&self, directory: &Path) -> io::Result<String> {
+    fn session_name(&self, directory: &Path) -> io::Result<String> {
         let mut own = self.session.lock().unwrap_or_else(PoisonError::into_inner);
         if own.is_none() {
             *own = Some(OwnFolder::create(&directory.join(SESSIONS))?);

@@ -34,13 +34,13 @@ impl TerminalGuard {
     /// Sets up the terminal.
     pub fn take(mouse: bool) -> io::Result<Self> {
         enter(mouse)?;
-        let terminal = Terminal::new(CrosstermBackend::new(io::stdout())).inspect_err(|_| give_back())?;
+        let terminal = Terminal::new(CrosstermBackend::new(io::stdout())).inspect_err(|_| restore())?;
         Ok(Self { terminal: ManuallyDrop::new(terminal), mouse })
     }
 
     /// Restores the terminal and stops the process like Ctrl-Z in a shell. Sets the terminal up again when continued.
     pub fn suspend(&mut self) -> io::Result<()> {
-        give_back();
+        restore();
         rustix::process::kill_process(rustix::process::getpid(), rustix::process::Signal::TSTP)?;
         enter(self.mouse)?;
         self.clear()
@@ -63,7 +63,7 @@ impl TerminalGuard {
 
 impl Drop for TerminalGuard {
     fn drop(&mut self) {
-        give_back();
+        restore();
     }
 }
 
@@ -71,15 +71,15 @@ fn enter(mouse: bool) -> io::Result<()> {
     enable_raw_mode()?;
     TAKEN.store(true, Ordering::SeqCst);
     let mut out = io::stdout();
-    execute!(out, EnterAlternateScreen, Hide).inspect_err(|_| give_back())?;
+    execute!(out, EnterAlternateScreen, Hide).inspect_err(|_| restore())?;
     if mouse {
-        execute!(out, EnableMouseCapture).inspect_err(|_| give_back())?;
+        execute!(out, EnableMouseCapture).inspect_err(|_| restore())?;
     }
     Ok(())
 }
 
 /// Restores the terminal, if it was set up. Errors are ignored: nothing could show them.
-pub fn give_back() {
+pub fn restore() {
     if TAKEN.swap(false, Ordering::SeqCst) {
         let mut out = io::stdout();
         let _ = execute!(out, DisableMouseCapture, LeaveAlternateScreen, Show);
@@ -111,7 +111,7 @@ pub fn install_panic_hook(on_panic: impl Fn(String) + Send + Sync + 'static) {
     let drawing = std::thread::current().id();
     std::panic::set_hook(Box::new(move |info| {
         if std::thread::current().id() == drawing {
-            give_back();
+            restore();
             report(info);
         } else {
             super::crash::report_panic(info);

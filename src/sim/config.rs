@@ -30,7 +30,7 @@ impl Element {
     }
 
     /// Whether a resource may never run on a node.
-    pub(super) fn keeps_off(&self, rsc: &str, node: &str) -> bool {
+    pub(super) fn is_banned(&self, rsc: &str, node: &str) -> bool {
         let never = [("rsc", rsc), ("node", node), ("score", "-INFINITY")];
         let rules = self.child("constraints").map_or(&[][..], |constraints| &constraints.children);
         rules.iter().any(|rule| never.iter().all(|(key, value)| rule.get(key) == Some(*value)))
@@ -65,7 +65,7 @@ impl Element {
     /// Milliseconds between the monitors of a primitive in a role.
     pub(super) fn monitor_ms(&self, role: SimRole) -> u32 {
         let mut monitors = self.all("operations").flat_map(|operations| &operations.children);
-        let monitor = monitors.find(|op| op.get("role").is_none_or(|wanted| wanted == role.word()));
+        let monitor = monitors.find(|op| op.get("role").is_none_or(|wanted| wanted == role.name()));
         let interval = monitor.and_then(|op| op.get("interval")).unwrap_or_default();
         interval.trim_end_matches('s').parse().map_or(0, |seconds: u32| 1000 * seconds)
     }

@@ -61,7 +61,7 @@ impl World {
             "resize" => None,
             _ => self.invalidate(index, end),
         };
-        self.drbd_moved(index);
+        self.drbd_changed(index);
         let Some((why, code)) = refusal else { return Some(ToolOutput::text("", 45)) };
         let failed = format!("Command 'drbdsetup {verb} {name}' terminated with exit code {code}\n");
         Some(ToolOutput::error(format!("{name}: State change failed: {why}\n{failed}"), code, 30))
@@ -109,7 +109,7 @@ impl World {
         let copy = &mut self.disks[index].copies[end];
         let running = &self.machines[copy.node].lrm;
         let mut mounts =
-            self.scenario.configuration.primitives().filter(|(_, one)| one.pair("device") == Some(&device));
+            self.scenario.configuration.primitives().filter(|(_, primitive)| primitive.pair("device") == Some(&device));
         if mounts.any(|(_, mount)| running.get(mount.id()).is_some_and(|instance| instance.role != SimRole::Stopped)) {
             return Some(("(-12) Device is held open by someone", 11));
         }
@@ -155,7 +155,7 @@ mod tests {
 
     /// The states on a node, without the counters.
     fn status(bench: &mut Bench) -> String {
-        let text = bench.ask("ha-node-1", &["drbdsetup", "events2", "--now"]).0;
+        let text = bench.run("ha-node-1", &["drbdsetup", "events2", "--now"]).0;
         text.split(' ').filter(|word| !word.contains(|c: char| c.is_ascii_digit())).collect::<Vec<_>>().join(" ")
     }
 
@@ -163,18 +163,18 @@ mod tests {
     fn a_split_brain_ends_when_one_end_discards_its_data() {
         let mut bench = Bench::new("two-nodes", 1);
         bench.wait(20_000);
-        bench.breaks(FaultTarget::Data(0));
+        bench.inject_fault(FaultTarget::Data(0));
         bench.wait(2000);
         // Without `--discard-my-data`, the connection becomes StandAlone again.
         for node in ["ha-node-2", "ha-node-1"] {
-            bench.ask(node, &["drbdadm", "connect", "store"]);
+            bench.run(node, &["drbdadm", "connect", "store"]);
         }
         bench.wait(3000);
         let text = status(&mut bench);
         assert!(text.contains("StandAlone"), "{text}");
-        bench.ask("ha-node-2", &["drbdadm", "secondary", "store"]);
-        bench.ask("ha-node-2", &["drbdadm", "connect", "--discard-my-data", "store"]);
-        bench.ask("ha-node-1", &["drbdadm", "connect", "store"]);
+        bench.run("ha-node-2", &["drbdadm", "secondary", "store"]);
+        bench.run("ha-node-2", &["drbdadm", "connect", "--discard-my-data", "store"]);
+        bench.run("ha-node-1", &["drbdadm", "connect", "store"]);
         bench.wait(3000);
         let text = status(&mut bench);
         assert!(!text.contains("StandAlone") && !text.contains("Connecting"), "{text}");
@@ -193,7 +193,7 @@ mod tests {
             ("pause-sync", "drbdsetup pause-sync store 1 0\n"),
             ("secondary", "drbdsetup secondary store\n"),
         ] {
-            let (output, _) = bench.ask("ha-node-1", &["drbdadm", "-d", verb, "store"]);
+            let (output, _) = bench.run("ha-node-1", &["drbdadm", "-d", verb, "store"]);
             assert!(output.starts_with(expected), "{verb}: {output}");
             assert_eq!(status(&mut bench), before, "{verb}");
         }

@@ -27,8 +27,8 @@ impl EditResult {
 
 /// The argument after one of these options.
 pub(super) fn value<'a>(args: &[&'a str], options: &[&str]) -> Option<&'a str> {
-    let place = args.iter().position(|word| options.contains(word))?;
-    args.get(place + 1).copied()
+    let index = args.iter().position(|word| options.contains(word))?;
+    args.get(index + 1).copied()
 }
 
 pub(super) fn has(args: &[&str], options: &[&str]) -> bool {
@@ -86,11 +86,11 @@ fn create(cib: &mut Element, text: &str) -> EditResult {
     let Ok(element) = Element::parse(text) else {
         return EditResult::refused("Call failed: Update does not conform to the configured schema\n", 78);
     };
-    let known = cib.child("configuration").is_some_and(|all| all.find_id(element.id()).is_some());
+    let id_exists = cib.child("configuration").is_some_and(|all| all.find_id(element.id()).is_some());
     let rsc = element.get("rsc").unwrap_or_default();
     let resources = cib.child("configuration").and_then(|all| all.child("resources"));
-    let there = resources.is_some_and(|all| all.find_id(rsc).is_some());
-    if known {
+    let rsc_exists = resources.is_some_and(|all| all.find_id(rsc).is_some());
+    if id_exists {
         let failed = Element::new(
             "failed_update",
             &[
@@ -103,7 +103,7 @@ fn create(cib: &mut Element, text: &str) -> EditResult {
         let out = Element::new("failed", &[]).with(failed.with(element)).to_string();
         return EditResult { out, err: "Call failed: File exists\n".to_owned(), code: 108, changed: false };
     }
-    if element.name != "rsc_location" || !there {
+    if element.name != "rsc_location" || !rsc_exists {
         return EditResult::refused("Call failed: Update does not conform to the configured schema\n", 78);
     }
     configuration(cib, "constraints").children.push(element);
@@ -145,8 +145,8 @@ fn put(set: &mut Element, name: &str, value: &str) -> String {
 
 /// Removes a pair from a set, and returns its id if it existed.
 fn take(set: &mut Element, name: &str) -> Option<String> {
-    let place = set.children.iter().position(|pair| pair.get("name") == Some(name))?;
-    Some(set.children.remove(place).id().to_owned())
+    let index = set.children.iter().position(|pair| pair.get("name") == Some(name))?;
+    Some(set.children.remove(index).id().to_owned())
 }
 
 fn node_attribute(cib: &mut Element, node: &str, name: &str, value: Option<&str>) -> EditResult {
@@ -166,8 +166,8 @@ fn node_attribute(cib: &mut Element, node: &str, name: &str, value: Option<&str>
         put(set, name, value);
         return EditResult::changed(String::new());
     }
-    let gone = take(set, name);
-    let message = gone.map(|id| format!("Deleted nodes attribute: id={id} name={name}\n"));
+    let removed = take(set, name);
+    let message = removed.map(|id| format!("Deleted nodes attribute: id={id} name={name}\n"));
     EditResult::changed(message.unwrap_or_default())
 }
 
@@ -209,8 +209,8 @@ fn set_meta(cib: &mut Element, rsc: &str, name: &str, value: &str) -> EditResult
     // operations.
     if element.child("meta_attributes").is_none() {
         let set = Element::new("meta_attributes", &[("id", &format!("{id}-meta_attributes"))]);
-        let place = if element.name == "primitive" { element.children.len() } else { 0 };
-        element.children.insert(place, set);
+        let index = if element.name == "primitive" { element.children.len() } else { 0 };
+        element.children.insert(index, set);
     }
     let set = element.child_mut("meta_attributes");
     let set_id = set.id().to_owned();

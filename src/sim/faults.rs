@@ -64,19 +64,19 @@ impl World {
                 } else {
                     self.cut.insert((node, link));
                 }
-                self.wires_changed(!repairs);
+                self.network_changed(!repairs);
             }
             FaultTarget::Split => {
                 if repairs {
-                    self.far.clear();
+                    self.isolated.clear();
                     self.cut.clear();
                 } else {
-                    self.far.insert(self.machines.len() - 1);
+                    self.isolated.insert(self.machines.len() - 1);
                 }
-                self.wires_changed(!repairs);
+                self.network_changed(!repairs);
             }
             FaultTarget::Resource(ref resource) => self.break_resource(resource),
-            FaultTarget::Fencing(node) if repairs => self.mend_device(node),
+            FaultTarget::Fencing(node) if repairs => self.repair_device(node),
             FaultTarget::Fencing(node) => {
                 self.fence_broken.insert(node);
                 // Its monitor fails too.
@@ -106,10 +106,10 @@ impl World {
         let machine = &mut self.machines[node];
         if machine.powered && machine.frozen != frozen {
             machine.frozen = frozen;
-            let side = machine.side.filter(|_| !frozen);
-            self.wires_changed(frozen);
-            if let Some(side) = side {
-                self.soon(200, SimEvent::Think(side));
+            let partition = machine.partition.filter(|_| !frozen);
+            self.network_changed(frozen);
+            if let Some(partition) = partition {
+                self.soon(200, SimEvent::Think(partition));
             }
         }
     }
@@ -132,14 +132,14 @@ impl World {
             offers.push(FaultMenuEntry { key, words: label, fault: Fault { what, repairs } });
         };
         let first = |wanted: fn(&SimNode) -> bool| {
-            let place = self.machines.iter().position(wanted);
-            place.map(|node| (node, self.name(node)))
+            let index = self.machines.iter().position(wanted);
+            index.map(|node| (node, self.name(node)))
         };
         let load = |node: &Ix| {
             let roles = self.machines[*node].lrm.values().map(|instance| instance.role);
             roles.map(|role| if role == SimRole::Promoted { 11 } else { 1 }).sum::<u32>()
         };
-        let busiest = (0..self.machines.len()).filter(|node| self.machines[*node].talks()).max_by_key(load);
+        let busiest = (0..self.machines.len()).filter(|node| self.machines[*node].runs_corosync()).max_by_key(load);
         if let Some((node, name)) = busiest.map(|node| (node, self.name(node))) {
             offer('k', false, format!("power off {name}"), FaultTarget::Power(node));
             offer('z', false, format!("freeze {name}"), FaultTarget::Hang(node));
@@ -161,7 +161,7 @@ impl World {
             let verb = if cut { "repair" } else { "cut" };
             offer(key, cut, format!("{verb} link {link} of {name}"), FaultTarget::Link(last, link));
         }
-        if self.far.is_empty() {
+        if self.isolated.is_empty() {
             offer('s', false, format!("split the cluster: isolate {name}"), FaultTarget::Split);
         } else {
             offer('h', true, "end the split".to_owned(), FaultTarget::Split);

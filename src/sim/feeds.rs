@@ -2,12 +2,12 @@
 
 use super::answers::{self, drbd};
 use super::status::Ix;
-use super::watcher::{FeedKind, GREETED, Watch};
+use super::watcher::{FeedKind, STARTUP_DELAY, Watch};
 use super::world::World;
 use crate::wire::{Argv, Stamp};
 
 impl FeedKind {
-    pub(super) const fn word(self) -> &'static str {
+    pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Pacemaker => "pacemaker",
             Self::Corosync => "corosync",
@@ -17,12 +17,12 @@ impl FeedKind {
 }
 
 /// A document without the lines that always differ.
-fn lasting(payload: &[u8]) -> Vec<u8> {
-    let passing = |line: &&[u8]| {
+fn without_volatile_lines(payload: &[u8]) -> Vec<u8> {
+    let is_stable = |line: &&[u8]| {
         let rest = line.trim_ascii_start();
         !rest.starts_with(b"<last_update") && !rest.starts_with(b"<pacemakerd") && !rest.starts_with(b"Date:")
     };
-    payload.split_inclusive(|byte| *byte == b'\n').filter(passing).flatten().copied().collect()
+    payload.split_inclusive(|byte| *byte == b'\n').filter(is_stable).flatten().copied().collect()
 }
 
 impl Watch {
@@ -31,9 +31,9 @@ impl Watch {
         let mut args = argv.as_slice().iter().skip_while(|word| *word != "hatui-watch").skip(1);
         let (nonce, feed) = (args.next()?.clone(), args.next()?);
         let feeds = [FeedKind::Pacemaker, FeedKind::Corosync, FeedKind::Drbd];
-        let feed = feeds.into_iter().find(|known| known.word() == feed)?;
+        let feed = feeds.into_iter().find(|known| known.name() == feed)?;
         let headers_only = args.nth(1).is_some_and(|pace| pace == "header");
-        Some(Self { nonce, feed, headers_only, heard: now, ready: now + GREETED, ..Self::default() })
+        Some(Self { nonce, feed, headers_only, last_input_at: now, ready: now + STARTUP_DELAY, ..Self::default() })
     }
 
     pub(super) fn frame(&self, kind: &str, keys: &str, payload: Option<&[u8]>) -> Vec<u8> {
@@ -60,10 +60,10 @@ impl Watch {
         if self.failing.remove(kind).is_some() {
             text = self.frame("ok", &format!("tool={tool} kind={kind}"), None);
         }
-        let mut lasting = lasting(&answer.out);
-        lasting.push(answer.code);
-        if self.sent.get(kind) != Some(&lasting) {
-            self.sent.insert(kind, lasting);
+        let mut stable = without_volatile_lines(&answer.out);
+        stable.push(answer.code);
+        if self.sent.get(kind) != Some(&stable) {
+            self.sent.insert(kind, stable);
             let spent = if kind == "document" { format!(" ms={}", answer.ms) } else { String::new() };
             text.extend(self.frame(kind, &format!("rc={}{spent}", answer.code), Some(&answer.out)));
         }
@@ -72,8 +72,9 @@ impl Watch {
 
     pub(super) fn poll_pacemaker(&mut self, world: &World, node: Ix) -> Vec<u8> {
         let (source, machine) = ((world, node), &world.machines[node]);
-        let (epoch, updates) = world.side_of(node).map_or((0, 0), |side| (side.epoch, side.updates));
-        let state = Some((machine.side, epoch, updates, machine.pacemaker));
+        let (epoch, updates) =
+            world.partition_of(node).map_or((0, 0), |partition| (partition.epoch, partition.updates));
+        let state = Some((machine.partition, epoch, updates, machine.pacemaker));
         if core::mem::replace(&mut self.last_state, state) == state {
             return Vec::new();
         }
@@ -82,7 +83,7 @@ impl Watch {
             let args = ["-1", "--output-as=xml", "-r", "-R", "--fence-history=3"];
             text.extend(self.report(source, "document", "crm_mon", &args));
         }
-        let epoch = Some((machine.side, epoch));
+        let epoch = Some((machine.partition, epoch));
         if core::mem::replace(&mut self.epoch, epoch) != epoch {
             for (kind, scope) in [("constraints", "constraints"), ("options", "crm_config"), ("attributes", "nodes")] {
                 text.extend(self.report(source, kind, "cibadmin", &["-Q", "-o", scope]));
@@ -94,7 +95,7 @@ impl Watch {
     pub(super) fn poll_corosync(&mut self, world: &World, node: Ix) -> Vec<u8> {
         let (source, machine) = ((world, node), &world.machines[node]);
         let mut text = Vec::new();
-        let state = Some((machine.side, world.corosync_moves, 0, machine.corosync));
+        let state = Some((machine.partition, world.corosync_changes, 0, machine.corosync));
         if core::mem::replace(&mut self.last_state, state) != state {
             text.extend(self.report(source, "quorum", "corosync-quorumtool", &["-s"]));
             text.extend(self.report(source, "links", "corosync-cfgtool", &["-s"]));
@@ -116,14 +117,14 @@ impl Watch {
         (0..world.disks.len()).for_each(|index| world.disks[index].account(world.now));
         let objects = drbd::objects(world, node);
         let has_disk = world.disks.iter().any(|disk| disk.end(node).is_some());
-        let is_due = core::mem::take(&mut self.asked);
-        let asked = is_due && !world.scenario.drbd_84;
+        let is_due = core::mem::take(&mut self.wants_statistics);
+        let with_statistics = is_due && !world.scenario.drbd_84;
         let text = match &self.objects {
             _ if !has_disk => String::new(),
             None => drbd::dump(&objects),
-            Some(before) => drbd::changes(before, &objects, asked),
+            Some(before) => drbd::changes(before, &objects, with_statistics),
         };
-        if asked || !text.is_empty() || self.objects.is_none() {
+        if with_statistics || !text.is_empty() || self.objects.is_none() {
             self.objects = Some(objects);
         }
         let mut text = text.into_bytes();

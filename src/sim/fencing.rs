@@ -10,22 +10,25 @@ const HISTORY: usize = 100;
 
 impl World {
     /// The DC requests fencing of all UNCLEAN nodes.
-    pub(super) fn fence_the_unclean(&mut self, id: u64) {
+    pub(super) fn fence_unclean_nodes(&mut self, id: u64) {
         let now = self.now;
-        let Some(side) = self.sides.get_mut(&id) else { return };
-        let Some(dc) = side.dc.filter(|_| side.quorate && side.configuration.has_fencing()) else { return };
-        for event in &mut side.fences {
+        let Some(partition) = self.partitions.get_mut(&id) else { return };
+        let Some(dc) = partition.dc.filter(|_| partition.quorate && partition.configuration.has_fencing()) else {
+            return;
+        };
+        for event in &mut partition.fences {
             // The node that requested it is lost, and its request with it.
-            if event.state == FenceState::Pending && !side.members.contains(&event.origin) {
+            if event.state == FenceState::Pending && !partition.members.contains(&event.origin) {
                 event.state = FenceState::Failed;
                 event.at = now;
             }
         }
-        let waiting = |target: &Ix| side.fence_after.get(target).is_some_and(|until| *until > now);
-        let asked =
-            |target: &Ix| side.fences.iter().any(|event| event.state == FenceState::Pending && event.target == *target);
-        let unclean = side.status.nodes.iter().filter(|(_, status)| status.unclean).map(|(node, _)| *node);
-        let targets: Vec<Ix> = unclean.filter(|target| !waiting(target) && !asked(target)).collect();
+        let waiting = |target: &Ix| partition.fence_after.get(target).is_some_and(|until| *until > now);
+        let is_pending = |target: &Ix| {
+            partition.fences.iter().any(|event| event.state == FenceState::Pending && event.target == *target)
+        };
+        let unclean = partition.status.nodes.iter().filter(|(_, status)| status.unclean).map(|(node, _)| *node);
+        let targets: Vec<Ix> = unclean.filter(|target| !waiting(target) && !is_pending(target)).collect();
         for target in targets {
             let pid = 1099 + 13 * dc as u64 + 211 * self.machines[dc].boot;
             self.begin_fencing(id, dc, target, ("reboot", format!("pacemaker-controld.{pid}")));
@@ -42,23 +45,24 @@ impl World {
     ) -> u64 {
         let event = self.next_id();
         let device = self.scenario.fence.iter().find(|device| device.target == self.name(target));
-        let Some(side) = self.sides.get(&id) else { return event };
+        let Some(partition) = self.partitions.get(&id) else { return event };
         let delegate = device.and_then(|device| {
-            let runs = side.members.iter().find(|node| side.status.role(&device.device, **node) != SimRole::Stopped);
-            let able = |node: &&Ix| !side.configuration.keeps_off(&device.device, self.name(**node));
-            runs.or_else(|| side.members.iter().find(able)).copied()
+            let runs =
+                partition.members.iter().find(|node| partition.status.role(&device.device, **node) != SimRole::Stopped);
+            let able = |node: &&Ix| !partition.configuration.is_banned(&device.device, self.name(**node));
+            runs.or_else(|| partition.members.iter().find(able)).copied()
         });
         let delay = match device {
             Some(device) if self.fence_broken.contains(&target) => device.takes_ms / 2 + 600,
             Some(device) => device.takes_ms + device.delay_ms,
             None => 1500,
         };
-        if let Some(side) = self.sides.get_mut(&id) {
-            if side.fences.len() >= HISTORY {
-                side.fences.remove(0);
+        if let Some(partition) = self.partitions.get_mut(&id) {
+            if partition.fences.len() >= HISTORY {
+                partition.fences.remove(0);
             }
             let (state, at) = (FenceState::Pending, self.now);
-            side.fences.push(FenceAttempt { id: event, target, origin, delegate, action, client, state, at });
+            partition.fences.push(FenceAttempt { id: event, target, origin, delegate, action, client, state, at });
         }
         let extra = self.rng.below(400);
         self.after(Duration::from_millis(delay + extra), SimEvent::Fenced(event, origin));
@@ -67,7 +71,7 @@ impl World {
     }
 
     /// Why a fence device cannot be started.
-    pub(super) fn device_refuses(&self, rsc: &str, task: AgentTask) -> Option<String> {
+    pub(super) fn device_start_error(&self, rsc: &str, task: AgentTask) -> Option<String> {
         let device = self.scenario.fence.iter().find(|device| device.device == rsc && task == AgentTask::Start)?;
         let broken = self.fence_broken.contains(&self.find(&device.target)?);
         broken.then(|| self.scenario.fails_with.get(rsc).cloned().unwrap_or_default())
@@ -80,57 +84,59 @@ impl World {
     }
 
     /// The fence device for a node works again, and its failures are cleaned up.
-    pub(super) fn mend_device(&mut self, target: Ix) {
+    pub(super) fn repair_device(&mut self, target: Ix) {
         self.fence_broken.remove(&target);
         let Some(device) = self.device_of(target) else { return };
         for node in 0..self.machines.len() {
             let machine = &mut self.machines[node];
             machine.broken.remove(&device);
-            let side = machine.side;
+            let partition = machine.partition;
             let Some(instance) = machine.lrm.get_mut(&device).filter(|instance| instance.fail_count > 0) else {
                 continue;
             };
             instance.forget_failures();
             self.publish(node, &device);
-            if let Some(side) = side {
-                self.soon(50, SimEvent::Think(side));
+            if let Some(partition) = partition {
+                self.soon(50, SimEvent::Think(partition));
             }
         }
     }
 
     /// Handles the end of an attempt to fence, on the node that requested it.
-    pub(super) fn fenced(&mut self, id: u64, origin: Ix) {
+    pub(super) fn finish_fencing(&mut self, id: u64, origin: Ix) {
         let now = self.now;
         if self.machines[origin].frozen {
             self.after(Duration::from_secs(1), SimEvent::Fenced(id, origin));
             return;
         }
-        let Some(side_id) = self.machines[origin].side else { return };
+        let Some(partition_id) = self.machines[origin].partition else { return };
         let retry = Duration::from_secs(self.scenario.fence_retry_seconds);
-        let Some(side) = self.sides.get_mut(&side_id) else { return };
-        let Some(event) = side.fences.iter_mut().find(|e| e.id == id && e.state == FenceState::Pending) else { return };
-        let able = event.delegate.is_some_and(|d| side.members.contains(&d) && self.machines[d].runs());
-        let (target, action, asked) = (event.target, event.action, event.client.starts_with("stonith_admin"));
+        let Some(partition) = self.partitions.get_mut(&partition_id) else { return };
+        let Some(event) = partition.fences.iter_mut().find(|e| e.id == id && e.state == FenceState::Pending) else {
+            return;
+        };
+        let able = event.delegate.is_some_and(|d| partition.members.contains(&d) && self.machines[d].runs());
+        let (target, action, is_manual) = (event.target, event.action, event.client.starts_with("stonith_admin"));
         let success = able && !self.fence_broken.contains(&target);
         event.state = if success { FenceState::Success } else { FenceState::Failed };
         event.at = now;
         if success {
-            side.fence_after.remove(&target);
-            if !side.members.contains(&target) {
-                side.status.nodes.insert(target, NodeStatus::default());
+            partition.fence_after.remove(&target);
+            if !partition.members.contains(&target) {
+                partition.status.nodes.insert(target, NodeStatus::default());
             } else if action != "on" {
                 // From now on the loss of this node is expected.
-                side.status.node(target).expected_up = false;
+                partition.status.node(target).expected_up = false;
             }
-            self.switch(target, action);
-            self.soon(250, SimEvent::Think(side_id));
+            self.switch_power(target, action);
+            self.soon(250, SimEvent::Think(partition_id));
         } else {
-            if !asked {
-                side.fence_after.insert(target, now + retry);
+            if !is_manual {
+                partition.fence_after.insert(target, now + retry);
             }
-            self.after(retry, SimEvent::Think(side_id));
+            self.after(retry, SimEvent::Think(partition_id));
         }
-        self.touch(side_id);
+        self.touch(partition_id);
         self.answer_fencing(id, target, success);
     }
 
@@ -142,7 +148,7 @@ impl World {
         if was_on {
             self.drbd_power_lost(node);
             self.lose_streams(node);
-            self.wires_changed(true);
+            self.network_changed(true);
         }
     }
 
@@ -157,54 +163,54 @@ impl World {
     }
 
     /// The machine, if it has not been powered on again since the event was planned.
-    fn alive(&mut self, node: Ix, boot: u64) -> Option<&mut SimNode> {
+    fn machine_at_boot(&mut self, node: Ix, boot: u64) -> Option<&mut SimNode> {
         Some(&mut self.machines[node]).filter(|machine| machine.boot == boot)
     }
 
     pub(super) fn ssh_up(&mut self, node: Ix, boot: u64) {
-        let Some(machine) = self.alive(node, boot) else { return };
+        let Some(machine) = self.machine_at_boot(node, boot) else { return };
         machine.ssh = true;
         self.soon(self.scenario.boot_seconds * 200, SimEvent::CorosyncUp(node, boot));
     }
 
     pub(super) fn corosync_up(&mut self, node: Ix, boot: u64) {
-        let Some(machine) = self.alive(node, boot) else { return };
+        let Some(machine) = self.machine_at_boot(node, boot) else { return };
         machine.corosync = true;
-        machine.taken_in = false;
-        self.corosync_moves += 1;
-        self.wires_changed(false);
+        machine.has_joined = false;
+        self.corosync_changes += 1;
+        self.network_changed(false);
         self.soon(2300, SimEvent::PacemakerUp(node, boot));
     }
 
     pub(super) fn pacemaker_up(&mut self, node: Ix, boot: u64) {
-        let Some(machine) = self.alive(node, boot) else { return };
+        let Some(machine) = self.machine_at_boot(node, boot) else { return };
         machine.pacemaker = true;
-        let side = machine.side;
+        let partition = machine.partition;
         self.soon(1600, SimEvent::Joined(node));
-        if let Some(id) = side {
-            self.wake_side(id);
-            let wait = self.sides.get(&id).map_or(0, |side| self.election_ms(&side.members));
+        if let Some(id) = partition {
+            self.wake_partition(id);
+            let wait = self.partitions.get(&id).map_or(0, |partition| self.election_ms(&partition.members));
             self.soon(wait, SimEvent::Elect(id));
         }
     }
 
     /// Nodes that shut down and run no resource any more leave the ring.
-    pub(super) fn let_leavers_go(&mut self, id: u64) {
-        let Some(side) = self.sides.get(&id) else { return };
-        let gone = |status: &NodeStatus| status.shutdown && status.active() == 0 && !status.busy();
-        let leaving = side.members.iter().filter(|node| side.status.nodes.get(*node).is_some_and(gone));
+    pub(super) fn remove_shut_down_nodes(&mut self, id: u64) {
+        let Some(partition) = self.partitions.get(&id) else { return };
+        let is_drained = |status: &NodeStatus| status.shutdown && status.active() == 0 && !status.busy();
+        let leaving = partition.members.iter().filter(|node| partition.status.nodes.get(*node).is_some_and(is_drained));
         let leaving: Vec<Ix> = leaving.copied().collect();
         if leaving.is_empty() {
             return;
         }
         for node in leaving {
-            if let Some(side) = self.sides.get_mut(&id) {
-                side.status.nodes.insert(node, NodeStatus::default());
+            if let Some(partition) = self.partitions.get_mut(&id) {
+                partition.status.nodes.insert(node, NodeStatus::default());
             }
             let machine = &mut self.machines[node];
             let SimNode { powered, boot, ssh, frozen, calls, .. } = *machine;
             *machine = SimNode { powered, boot, ssh, frozen, calls, leaving: true, ..SimNode::default() };
-            self.corosync_moves += 1;
+            self.corosync_changes += 1;
             self.soon(60, SimEvent::Membership);
             self.soon(900, SimEvent::Knet);
         }
@@ -214,11 +220,11 @@ impl World {
     /// The cluster stack of a node is stopped cleanly.
     pub(super) fn stop_stack(&mut self, node: Ix) {
         let machine = &mut self.machines[node];
-        if machine.talks() && machine.pacemaker {
+        if machine.runs_corosync() && machine.pacemaker {
             machine.leaving = true;
-            let Some(id) = machine.side else { return };
-            if let Some(side) = self.sides.get_mut(&id) {
-                side.status.node(node).shutdown = true;
+            let Some(id) = machine.partition else { return };
+            if let Some(partition) = self.partitions.get_mut(&id) {
+                partition.status.node(node).shutdown = true;
             }
             self.touch(id);
             self.soon(150, SimEvent::Think(id));

@@ -71,8 +71,8 @@ fn check(parent: &str, element: &Element) {
     let mut given = element.attributes.iter().map(|(key, _)| key.as_str()).peekable();
     for key in known.map_or("", |(_, known)| *known).split_whitespace() {
         let (key, optional) = key.strip_suffix('?').map_or((key, false), |key| (key, true));
-        let there = given.next_if_eq(&key).is_some();
-        assert!(there || optional, "{long}: {key} missing or out of place in {element}");
+        let present = given.next_if_eq(&key).is_some();
+        assert!(present || optional, "{long}: {key} missing or out of place in {element}");
     }
     assert_eq!(given.next(), None, "{long}: {element}");
     element.children.iter().for_each(|child| check(&element.name, child));
@@ -81,8 +81,8 @@ fn check(parent: &str, element: &Element) {
 fn check_crm_mon(text: &str) {
     let document = Element::parse(text).unwrap();
     check("", &document);
-    let place = |section: &Element| SECTIONS.iter().position(|name| *name == section.name).unwrap();
-    assert!(document.children.iter().map(place).is_sorted(), "{text}");
+    let position = |section: &Element| SECTIONS.iter().position(|name| *name == section.name).unwrap();
+    assert!(document.children.iter().map(position).is_sorted(), "{text}");
 }
 
 #[test]
@@ -98,11 +98,11 @@ fn documents_have_the_elements_and_attributes_of_the_real_ones_in_every_trouble(
             }
             for _ in 0..12 {
                 for node in bench.sim.nodes() {
-                    let asked = bench
+                    let mon = bench
                         .start(node.as_str(), &["crm_mon", "-1", "--output-as=xml", "-r", "-R", "--fence-history=3"]);
                     let cib = bench.start(node.as_str(), &["cibadmin", "-Q"]);
                     bench.wait(150);
-                    let (shown, cib) = (bench.printed(asked), bench.printed(cib));
+                    let (shown, cib) = (bench.printed(mon), bench.printed(cib));
                     if !shown.is_empty() {
                         check_crm_mon(&shown);
                     }
@@ -117,9 +117,9 @@ fn documents_have_the_elements_and_attributes_of_the_real_ones_in_every_trouble(
 #[test]
 fn the_document_where_the_cluster_is_not_running_is_that_of_pacemaker() {
     let mut bench = Bench::new("two-nodes", 1);
-    bench.breaks(FaultTarget::Stack(NODE_2));
+    bench.inject_fault(FaultTarget::Stack(NODE_2));
     bench.wait(10_000);
-    let (text, exit) = bench.ask("ha-node-2", &["crm_mon", "-1", "--output-as=xml"]);
+    let (text, exit) = bench.run("ha-node-2", &["crm_mon", "-1", "--output-as=xml"]);
     assert_eq!(exit, Exit::Code(102));
     let expected = "<pacemaker-result api-version=\"2.25\" request=\"crm_mon -1 --output-as=xml\">\n  \
         <status code=\"102\" message=\"Not connected\">\n    <errors>\n      \
@@ -127,8 +127,8 @@ fn the_document_where_the_cluster_is_not_running_is_that_of_pacemaker() {
         <error>crm_mon: Connection to cluster failed: Connection refused</error>\n    \
         </errors>\n  </status>\n</pacemaker-result>\n";
     assert_eq!(text, expected);
-    assert_eq!(bench.ask("ha-node-2", &["corosync-cfgtool", "-s"]).1, Exit::Code(1));
-    assert_eq!(bench.ask("ha-node-2", &["cibadmin", "-Q", "-n"]).1, Exit::Code(102));
+    assert_eq!(bench.run("ha-node-2", &["corosync-cfgtool", "-s"]).1, Exit::Code(1));
+    assert_eq!(bench.run("ha-node-2", &["cibadmin", "-Q", "-n"]).1, Exit::Code(102));
 }
 
 #[test]
@@ -141,16 +141,16 @@ fn corosync_tools_print_as_the_real_ones() {
         Highest expected: 2\nTotal votes:      2\nQuorum:           1  \nFlags:            2Node Quorate WaitForAll \n\n\
         Membership information\n----------------------\n    Nodeid      Votes Name\n         1          1 ha-node-1 (local)\n         \
         2          1 ha-node-2\n";
-    assert_eq!(bench.ask("ha-node-1", &["corosync-quorumtool", "-s"]).0, quorum);
+    assert_eq!(bench.run("ha-node-1", &["corosync-quorumtool", "-s"]).0, quorum);
     let links = "Local node ID 1, transport knet\nLINK ID 0 udp\n\taddr\t= 10.10.1.11\n\tstatus:\n\t\tnodeid:          1:\tlocalhost\n\
         \t\tnodeid:          2:\tconnected\nLINK ID 1 udp\n\taddr\t= 10.10.2.11\n\tstatus:\n\t\tnodeid:          1:\tlocalhost\n\
         \t\tnodeid:          2:\tconnected\n";
-    assert_eq!(bench.ask("ha-node-1", &["corosync-cfgtool", "-s"]).0, links);
+    assert_eq!(bench.run("ha-node-1", &["corosync-cfgtool", "-s"]).0, links);
     let reach = "Local node ID 1, transport knet\nnodeid: 2 reachable\n   \
         LINK: 0 udp (10.10.1.11->10.10.1.12) enabled connected mtu: 1397\n   \
         LINK: 1 udp (10.10.2.11->10.10.2.12) enabled connected mtu: 1397\n\n";
-    assert_eq!(bench.ask("ha-node-1", &["corosync-cfgtool", "-n"]).0, reach);
-    let stats = bench.ask("ha-node-1", &["corosync-cmapctl", "-m", "stats", "stats.knet."]).0;
+    assert_eq!(bench.run("ha-node-1", &["corosync-cfgtool", "-n"]).0, reach);
+    let stats = bench.run("ha-node-1", &["corosync-cmapctl", "-m", "stats", "stats.knet."]).0;
     let values = stats.lines().filter_map(|line| line.strip_prefix("stats.knet.node2.link0."));
     let keys: Vec<&str> = values.map(|line| line.split(" = ").next().unwrap()).collect();
     let known =
@@ -161,7 +161,7 @@ fn corosync_tools_print_as_the_real_ones() {
 #[test]
 fn events2_has_the_keys_of_drbd_9() {
     let mut bench = Bench::new("two-nodes", 1);
-    let text = bench.ask("ha-node-1", &["sudo", "-n", "/usr/sbin/drbdsetup", "events2", "--now", "--statistics"]).0;
+    let text = bench.run("ha-node-1", &["sudo", "-n", "/usr/sbin/drbdsetup", "events2", "--now", "--statistics"]).0;
     let keys = |line: &str| {
         line.split(' ').skip(2).map(|field| field.split(':').next().unwrap().to_owned()).collect::<Vec<_>>()
     };
@@ -212,10 +212,10 @@ fn counts(text: &str) -> BTreeMap<String, usize> {
     counts
 }
 
-fn keep(bench: &mut Bench, run: RunId, word: &str, seconds: u64) {
+fn send_each_second(bench: &mut Bench, run: RunId, line: &str, seconds: u64) {
     for _ in 0..seconds {
         bench.wait(1000);
-        bench.sim.stdin(run, format!("{word}\n").as_bytes());
+        bench.sim.stdin(run, format!("{line}\n").as_bytes());
     }
 }
 
@@ -223,7 +223,7 @@ fn keep(bench: &mut Bench, run: RunId, word: &str, seconds: u64) {
 fn a_quiet_cluster_sends_one_document_and_then_only_beats() {
     let mut bench = Bench::new("three-nodes", 1);
     let run = bench.watch("ha-node-2", "pacemaker");
-    keep(&mut bench, run, "k", 60);
+    send_each_second(&mut bench, run, "k", 60);
     let counts = counts(&bench.printed(run));
     for kind in ["hello", "cib", "document", "constraints", "options", "attributes"] {
         assert_eq!(counts.get(kind), Some(&1), "{kind}: {counts:?}");
@@ -236,17 +236,17 @@ fn a_quiet_cluster_sends_one_document_and_then_only_beats() {
 fn each_document_that_is_sent_differs_from_the_one_before() {
     let mut bench = Bench::new("two-nodes", 1);
     let run = bench.watch("ha-node-2", "pacemaker");
-    keep(&mut bench, run, "k", 3);
+    send_each_second(&mut bench, run, "k", 3);
     bench.fault('k');
-    keep(&mut bench, run, "k", 60);
+    send_each_second(&mut bench, run, "k", 60);
     let documents: Vec<String> =
         frames(&bench.printed(run)).into_iter().filter(|(kind, _)| kind == "document").map(|(_, text)| text).collect();
     assert!(documents.len() > 10, "{}", documents.len());
-    let lasting = |text: &str| {
+    let stable = |text: &str| {
         let lines = text.lines().filter(|line| !line.contains("<last_update") && !line.contains("<pacemakerd"));
         lines.collect::<String>()
     };
-    assert!(documents.windows(2).all(|pair| lasting(&pair[0]) != lasting(&pair[1])));
+    assert!(documents.windows(2).all(|pair| stable(&pair[0]) != stable(&pair[1])));
 }
 
 #[test]
@@ -254,9 +254,9 @@ fn a_feed_of_headers_sends_documents_when_asked_to() {
     let mut bench = Bench::new("two-nodes", 1);
     let args = ["env", "sh", "-c", "…", "hatui-watch", "0123456789abcdef", "pacemaker", "-", "header"];
     let run = bench.start("ha-node-1", &args);
-    keep(&mut bench, run, "k", 3);
+    send_each_second(&mut bench, run, "k", 3);
     assert_eq!(counts(&bench.printed(run)).get("document"), None);
-    keep(&mut bench, run, "d", 1);
+    send_each_second(&mut bench, run, "d", 1);
     bench.wait(500);
     assert_eq!(counts(&bench.printed(run)).get("document"), Some(&1));
 }
@@ -280,9 +280,9 @@ fn a_watcher_without_keepalive_says_bye_after_twenty_seconds() {
 fn the_corosync_feed_tells_a_cut_link_once() {
     let mut bench = Bench::new("two-nodes", 1);
     let run = bench.watch("ha-node-1", "corosync");
-    keep(&mut bench, run, "k", 3);
+    send_each_second(&mut bench, run, "k", 3);
     bench.fault('l');
-    keep(&mut bench, run, "k", 10);
+    send_each_second(&mut bench, run, "k", 10);
     let counts = counts(&bench.printed(run));
     assert_eq!((counts["links"], counts["reach"], counts["quorum"]), (2, 2, 1), "{counts:?}");
 }
@@ -291,12 +291,12 @@ fn the_corosync_feed_tells_a_cut_link_once() {
 fn the_drbd_feed_tells_statistics_only_when_asked() {
     let mut bench = Bench::new("two-nodes", 1);
     let run = bench.watch("ha-node-1", "drbd");
-    keep(&mut bench, run, "k", 5);
-    keep(&mut bench, run, "w", 2);
+    send_each_second(&mut bench, run, "k", 5);
+    send_each_second(&mut bench, run, "w", 2);
     let text = bench.printed(run);
     assert!(!text.contains("change "), "{text}");
     assert_eq!(counts(&text)["mode"], 1);
-    keep(&mut bench, run, "n", 1);
+    send_each_second(&mut bench, run, "n", 1);
     bench.wait(100);
     let text = bench.printed(run);
     assert!(text.contains("change device name:store volume:0 minor:0 size:4194304 read:"), "{text}");
@@ -306,13 +306,13 @@ fn the_drbd_feed_tells_statistics_only_when_asked() {
 fn a_node_without_drbd_says_so() {
     let mut bench = Bench::new("three-nodes", 1);
     let run = bench.watch("ha-node-3", "drbd");
-    keep(&mut bench, run, "k", 2);
+    send_each_second(&mut bench, run, "k", 2);
     assert!(bench.printed(run).contains(" mode mode=absent bytes=0\n"));
 }
 
 #[test]
 fn an_unknown_program_ends_with_127() {
     let mut bench = Bench::new("two-nodes", 1);
-    assert_eq!(bench.ask("ha-node-1", &["no-such-tool", "-x"]).1, Exit::Code(127));
-    assert_eq!(bench.ask("ha-node-1", &["env", "LC_ALL=C", "crm_node", "-n"]).0, "ha-node-1\n");
+    assert_eq!(bench.run("ha-node-1", &["no-such-tool", "-x"]).1, Exit::Code(127));
+    assert_eq!(bench.run("ha-node-1", &["env", "LC_ALL=C", "crm_node", "-n"]).0, "ha-node-1\n");
 }

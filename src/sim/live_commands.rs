@@ -3,7 +3,7 @@
 use core::fmt::Write as _;
 use core::time::Duration;
 
-use super::answers::{self, ToolOutput, bare, cib};
+use super::answers::{self, ToolOutput, cib, split_command};
 use super::edit::{edit, has, value};
 use super::status::{AgentTask, FenceAttempt, FenceState, FinishedOperation, Ix, NodeStatus, SimRole};
 use super::world::{ChangeAuthor, SimEvent, World};
@@ -12,9 +12,9 @@ use crate::wire::{Argv, Exit, Output, RunId};
 
 impl World {
     /// Runs a command on a node. `None`: the command ends later, when the event that it waits for occurs.
-    pub(super) fn act(&mut self, id: RunId, node: Ix, argv: &Argv) -> Option<ToolOutput> {
-        let (program, args) = bare(argv);
-        let acted = match program {
+    pub(super) fn execute(&mut self, id: RunId, node: Ix, argv: &Argv) -> Option<ToolOutput> {
+        let (program, args) = split_command(argv);
+        let answer = match program {
             "crm_resource" if has(&args, &["--cleanup", "-C", "--refresh", "-R"]) => Some(self.clean_up(node, &args)),
             "crm_resource" if has(&args, &["--wait"]) => Some(ToolOutput::text("", 2000)),
             "bash" if has(&args, &["hatui-proof"]) => {
@@ -27,12 +27,12 @@ impl World {
                     self.fence_broken.iter().any(|target| self.device_of(*target).as_deref() == args.last().copied());
                 return Some(ToolOutput::error("", u8::from(is_broken), 400));
             }
-            "stonith_admin" => return self.asked_to_fence(id, node, &args),
+            "stonith_admin" => return self.stonith_admin(id, node, &args),
             "drbdadm" => self.drbdadm(node, &args),
             _ => None,
         };
         // All other commands are queries.
-        Some(acted.unwrap_or_else(|| answers::answer(self, node, program, &args)))
+        Some(answer.unwrap_or_else(|| answers::answer(self, node, program, &args)))
     }
 
     /// The writer of a failover test: adds `more` records to the first volume, and prints the last one.
@@ -52,9 +52,9 @@ impl World {
 
     /// Changes the configuration; `None`: it is another command.
     fn configure(&mut self, node: Ix, program: &str, args: &[&str]) -> Option<ToolOutput> {
-        let side = answers::pacemaker(self, node);
-        let connected = side.is_some();
-        let mut copy = side.map_or_else(Element::default, |side| cib::document(self, side));
+        let partition = answers::pacemaker(self, node);
+        let connected = partition.is_some();
+        let mut copy = partition.map_or_else(Element::default, |partition| cib::document(self, partition));
         let edited = edit(&mut copy, program, args)?;
         let client = if program == "crm_standby" { "crm_attribute" } else { program };
         if !connected {
@@ -63,14 +63,14 @@ impl World {
             return Some(ToolOutput::error(err, 102, 20));
         }
         if edited.changed
-            && let Some(id) = self.machines[node].side
-            && let Some(side) = self.sides.get_mut(&id)
+            && let Some(id) = self.machines[node].partition
+            && let Some(partition) = self.partitions.get_mut(&id)
         {
-            side.configuration = core::mem::take(copy.child_mut("configuration"));
-            side.epoch += 1;
-            side.updates = 0;
-            side.change = ChangeAuthor { at: self.now, client: client.to_owned(), origin: node };
-            self.wake_side(id);
+            partition.configuration = core::mem::take(copy.child_mut("configuration"));
+            partition.epoch += 1;
+            partition.updates = 0;
+            partition.change = ChangeAuthor { at: self.now, client: client.to_owned(), origin: node };
+            self.wake_partition(id);
             self.soon(60, SimEvent::Think(id));
         }
         let ms = if program == "crm_standby" { 60 } else { 35 };
@@ -79,21 +79,26 @@ impl World {
 
     /// `crm_resource --cleanup` and `--refresh`: removes failures, and probes the resources again.
     fn clean_up(&mut self, node: Ix, args: &[&str]) -> ToolOutput {
-        let Some(side) = answers::pacemaker(self, node) else {
+        let Some(partition) = answers::pacemaker(self, node) else {
             let err = "crm_resource: Could not connect to the CIB: Transport endpoint is not connected\n\
                        Error performing operation: Not connected\n";
             return ToolOutput::error(err, 102, 20);
         };
         let all = has(args, &["--refresh", "-R"]);
-        let (rsc, at) = (value(args, &["-r", "--resource"]), value(args, &["-N", "--node"]));
+        let (rsc, node_name) = (value(args, &["-r", "--resource"]), value(args, &["-N", "--node"]));
         let named = |(top, member): &(&Element, &Element)| rsc.is_none_or(|rsc| rsc == member.id() || rsc == top.id());
-        let members = side.configuration.primitives().filter(named).map(|(_, member)| member.id().to_owned());
+        let members = partition.configuration.primitives().filter(named).map(|(_, member)| member.id().to_owned());
         let members: Vec<String> = members.collect();
         if let Some(rsc) = rsc.filter(|_| members.is_empty()) {
             let err = format!("crm_resource: Resource '{rsc}' not found\nError performing operation: No such object\n");
             return ToolOutput::error(err, 105, 20);
         }
-        let nodes: Vec<Ix> = side.members.iter().copied().filter(|n| at.is_none_or(|at| self.name(*n) == at)).collect();
+        let nodes: Vec<Ix> = partition
+            .members
+            .iter()
+            .copied()
+            .filter(|n| node_name.is_none_or(|node_name| self.name(*n) == node_name))
+            .collect();
         let (mut out, mut replies) = (String::new(), 0);
         for member in &members {
             for node in &nodes {
@@ -104,7 +109,7 @@ impl World {
             }
         }
         if rsc.is_none() {
-            out = format!("Cleaned up all resources on {}\n", at.unwrap_or("all nodes"));
+            out = format!("Cleaned up all resources on {}\n", node_name.unwrap_or("all nodes"));
             replies = nodes.len().min(1);
         }
         if replies > 0 {
@@ -113,8 +118,8 @@ impl World {
             (1..replies).for_each(|_| out.push_str("... got reply\n"));
             out.push_str("... got reply (done)\n");
         }
-        if let Some(side) = self.machines[node].side {
-            self.soon(120, SimEvent::Think(side));
+        if let Some(partition) = self.machines[node].partition {
+            self.soon(120, SimEvent::Think(partition));
         }
         ToolOutput::text(out, 420)
     }
@@ -124,9 +129,9 @@ impl World {
         let machine = &mut self.machines[node];
         machine.calls += 1;
         let Some(instance) = machine.lrm.get_mut(rsc) else { return false };
-        let known = instance.fail_count > 0 || instance.failure.is_some() || instance.failed;
+        let had_failures = instance.fail_count > 0 || instance.failure.is_some() || instance.failed;
         instance.forget_failures();
-        if known {
+        if had_failures {
             // The probe after a cleanup.
             let role = instance.role;
             let probe = FinishedOperation::monitor(machine.calls, role, 0, self.now, 30);
@@ -141,27 +146,27 @@ impl World {
             }
         }
         self.publish(node, rsc);
-        known
+        had_failures
     }
 
     /// Runs `stonith_admin`. The command ends when the fencing does.
-    fn asked_to_fence(&mut self, id: RunId, node: Ix, args: &[&str]) -> Option<ToolOutput> {
+    fn stonith_admin(&mut self, id: RunId, node: Ix, args: &[&str]) -> Option<ToolOutput> {
         let actions = [("--reboot", "reboot"), ("--fence", "off"), ("--unfence", "on"), ("--confirm", "confirm")];
-        let asked = actions.iter().find_map(|(option, action)| Some((value(args, &[*option])?, *action)));
-        let (name, action) = asked.unwrap_or_default();
+        let request = actions.iter().find_map(|(option, action)| Some((value(args, &[*option])?, *action)));
+        let (name, action) = request.unwrap_or_default();
         let refuse = |why: &str, code| {
             Some(ToolOutput::error(format!("stonith_admin: Couldn't fence {name}: {why}\n"), code, 30))
         };
-        let Some(side) = self.machines[node].side.filter(|_| self.machines[node].pacemaker) else {
+        let Some(partition) = self.machines[node].partition.filter(|_| self.machines[node].pacemaker) else {
             return refuse("Transport endpoint is not connected", 102);
         };
         let Some(target) = self.find(name) else { return refuse("No such device", 105) };
         if action == "confirm" {
-            self.confirm_fencing(side, node, target);
+            self.confirm_fencing(partition, node, target);
             return Some(ToolOutput::text("", 50));
         }
         let client = format!("stonith_admin.{}", 30_000 + self.next_id() % 900);
-        let event = self.begin_fencing(side, node, target, (action, client));
+        let event = self.begin_fencing(partition, node, target, (action, client));
         self.waiting.insert(event, id);
         None
     }
@@ -170,15 +175,24 @@ impl World {
     fn confirm_fencing(&mut self, id: u64, origin: Ix, target: Ix) {
         let (event, at) = (self.next_id(), self.now);
         let client = format!("stonith_admin.{}", 30_000 + event % 900);
-        let Some(side) = self.sides.get_mut(&id) else { return };
-        for pending in side.fences.iter_mut().filter(|e| e.target == target && e.state == FenceState::Pending) {
+        let Some(partition) = self.partitions.get_mut(&id) else { return };
+        for pending in partition.fences.iter_mut().filter(|e| e.target == target && e.state == FenceState::Pending) {
             (pending.state, pending.at) = (FenceState::Failed, at);
         }
         let state = FenceState::Success;
-        side.fences.push(FenceAttempt { id: event, target, origin, delegate: None, action: "off", client, state, at });
-        side.fence_after.remove(&target);
-        if !side.members.contains(&target) {
-            side.status.nodes.insert(target, NodeStatus::default());
+        partition.fences.push(FenceAttempt {
+            id: event,
+            target,
+            origin,
+            delegate: None,
+            action: "off",
+            client,
+            state,
+            at,
+        });
+        partition.fence_after.remove(&target);
+        if !partition.members.contains(&target) {
+            partition.status.nodes.insert(target, NodeStatus::default());
         }
         self.touch(id);
         self.soon(200, SimEvent::Think(id));
@@ -196,7 +210,7 @@ impl World {
     }
 
     /// Sets the power of a node after its fence device ran.
-    pub(super) fn switch(&mut self, target: Ix, action: &str) {
+    pub(super) fn switch_power(&mut self, target: Ix, action: &str) {
         if action != "on" {
             self.power_off(target);
         }

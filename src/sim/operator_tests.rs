@@ -15,7 +15,7 @@ fn lease(rsc: &str, node: &str, role: &str, end: &str) -> String {
 }
 
 fn create(bench: &mut Bench, node: &str, text: &str) -> (String, Exit) {
-    bench.ask(node, &["sudo", "-n", "/usr/sbin/cibadmin", "--create", "--scope", "constraints", "--xml-text", text])
+    bench.run(node, &["sudo", "-n", "/usr/sbin/cibadmin", "--create", "--scope", "constraints", "--xml-text", text])
 }
 
 #[test]
@@ -23,13 +23,14 @@ fn a_lease_moves_a_group_and_its_end_lets_nothing_move_back_by_itself() {
     let mut bench = Bench::new("three-nodes", 1);
     let text = lease("batch", "ha-node-1", "", UNTIL);
     assert_eq!(create(&mut bench, "ha-node-2", &text), (String::new(), Exit::Code(0)));
-    bench.until("ha-node-1", "batch Started ha-node-1", 20);
+    bench.wait_until("ha-node-1", "batch Started ha-node-1", 20);
     let (out, exit) = create(&mut bench, "ha-node-2", &text);
     assert!(out.contains("reason=\"File exists\"") && exit == Exit::Code(108), "{out} {exit:?}");
-    let (out, _) = bench.ask("ha-node-1", &["cibadmin", "-Q", "-o", "constraints"]);
+    let (out, _) = bench.run("ha-node-1", &["cibadmin", "-Q", "-o", "constraints"]);
     assert!(out.contains("<date_expression id=\"hatui-move-batch-until\" operation=\"lt\""), "{out}");
-    let gone = "<rsc_location id=\"hatui-move-batch\"/>";
-    let (_, exit) = bench.ask("ha-node-1", &["cibadmin", "--delete", "--scope", "constraints", "--xml-text", gone]);
+    let to_delete = "<rsc_location id=\"hatui-move-batch\"/>";
+    let (_, exit) =
+        bench.run("ha-node-1", &["cibadmin", "--delete", "--scope", "constraints", "--xml-text", to_delete]);
     assert_eq!(exit, Exit::Code(0));
     bench.wait(3000);
     assert!(bench.mon("ha-node-1").contains("batch Started ha-node-1"));
@@ -47,8 +48,8 @@ fn an_expired_lease_has_no_effect() {
 fn the_promoted_role_moves_and_what_depends_on_it_follows() {
     let mut bench = Bench::new("two-nodes", 1);
     create(&mut bench, "ha-node-1", &lease("store-clone", "ha-node-2", " role=\"Promoted\"", UNTIL));
-    bench.until("ha-node-1", "store Promoted ha-node-2", 20);
-    bench.until("ha-node-1", "web-app Started ha-node-2", 20);
+    bench.wait_until("ha-node-1", "store Promoted ha-node-2", 20);
+    bench.wait_until("ha-node-1", "web-app Started ha-node-2", 20);
 }
 
 #[test]
@@ -81,19 +82,19 @@ fn what_the_preview_tells_is_what_happens() {
         let mut argv = vec!["timeout", "20", "sh", "-c", "SCRIPT", "hatui-preview", "0123456789abcdef", "-"];
         argv.extend(on_copy);
         argv.extend(["plan", "0"]);
-        let (text, exit) = bench.ask("ha-node-2", &argv);
+        let (text, exit) = bench.run("ha-node-2", &argv);
         assert_eq!(exit, Exit::Code(0), "{text}");
         assert!(text.contains("@hatui 0123456789abcdef bye why=done\n"), "{text}");
         assert!(text.contains("tried n=1 rc=0") && text.contains("plan n=2 how=simulate rc=0"), "{text}");
-        let foretold = text.split("<revised_cluster_status>").nth(1).and_then(|rest| rest.split("<resources>").nth(1));
-        let foretold = foretold.unwrap().split("</resources>").next().unwrap().to_owned();
-        let before = bench.ask("ha-node-2", &["cibadmin", "-Q", "-n"]).0;
+        let predicted = text.split("<revised_cluster_status>").nth(1).and_then(|rest| rest.split("<resources>").nth(1));
+        let predicted = predicted.unwrap().split("</resources>").next().unwrap().to_owned();
+        let before = bench.run("ha-node-2", &["cibadmin", "-Q", "-n"]).0;
         assert!(before.contains("epoch=\"24\""), "the preview changed the cluster: {before}");
-        bench.ask("ha-node-2", &args);
+        bench.run("ha-node-2", &args);
         bench.wait(40_000);
-        let (text, _) = bench.ask("ha-node-2", &["crm_mon", "-1", "--output-as=xml", "-r"]);
+        let (text, _) = bench.run("ha-node-2", &["crm_mon", "-1", "--output-as=xml", "-r"]);
         let real = text.split("<resources>").nth(1).unwrap().split("</resources>").next().unwrap();
-        assert_eq!(placed(real), placed(&foretold), "{args:?}");
+        assert_eq!(placed(real), placed(&predicted), "{args:?}");
     }
 }
 
@@ -130,7 +131,7 @@ fn a_preview_that_fails_says_so_and_leaves_the_rest() {
         "plan",
         "0",
     ];
-    let (text, _) = bench.ask("ha-node-1", &argv);
+    let (text, _) = bench.run("ha-node-1", &argv);
     assert!(text.contains("tried n=1 rc=105") && text.contains("Could not map name=nope"), "{text}");
     assert!(text.ends_with("bye why=failed\n") && !text.contains("plan n="), "{text}");
     assert!(text.contains("<primitive id=\"web-ip\"") && !text.contains("password"), "{text}");
@@ -140,7 +141,7 @@ fn a_preview_that_fails_says_so_and_leaves_the_rest() {
 fn a_node_that_is_to_fail_is_foretold_to_be_fenced() {
     let mut bench = Bench::new("two-nodes", 1);
     let argv = ["sh", "-c", "S", "hatui-preview", "0123456789abcdef", "-", "plan", "2", "--node-fail", "ha-node-1"];
-    let (text, _) = bench.ask("ha-node-2", &argv);
+    let (text, _) = bench.run("ha-node-2", &argv);
     assert!(text.contains("<node_action task=\"Fence (reboot)\" node=\"ha-node-1\""), "{text}");
     assert!(
         text.contains("<rsc_action action=\"move\" resource=\"web-app\" source=\"ha-node-1\" dest=\"ha-node-2\"/>"),
@@ -152,15 +153,15 @@ fn a_node_that_is_to_fail_is_foretold_to_be_fenced() {
 fn failures_are_cleaned_up_and_the_resource_may_return() {
     let mut bench = Bench::new("three-nodes", 1);
     for _ in 0..3 {
-        bench.breaks(FaultTarget::Resource("batch".to_owned()));
+        bench.inject_fault(FaultTarget::Resource("batch".to_owned()));
         bench.wait(25_000);
     }
     assert!(!bench.mon("ha-node-1").contains("batch Started ha-node-3"));
-    let (out, exit) = bench.ask("ha-node-1", &["crm_resource", "--cleanup", "-r", "batch"]);
+    let (out, exit) = bench.run("ha-node-1", &["crm_resource", "--cleanup", "-r", "batch"]);
     assert!(out.starts_with("Cleaned up batch on ha-node-3\n") && exit == Exit::Code(0), "{out}");
     bench.wait(500);
     assert!(!bench.mon("ha-node-1").contains("failed"));
-    let (_, exit) = bench.ask("ha-node-1", &["crm_resource", "--cleanup", "-r", "nope"]);
+    let (_, exit) = bench.run("ha-node-1", &["crm_resource", "--cleanup", "-r", "nope"]);
     assert_eq!(exit, Exit::Code(105));
 }
 
@@ -173,40 +174,40 @@ fn fencing_that_is_asked_for_ends_when_the_node_is_off() {
     assert_eq!(bench.exit(run), None);
     bench.wait(12_000);
     assert_eq!(bench.exit(run), Some(Exit::Code(0)));
-    bench.until("ha-node-2", "ha-node-1 offline", 20);
+    bench.wait_until("ha-node-2", "ha-node-1 offline", 20);
     assert!(!bench.sim.world.machines[0].powered);
-    let (_, exit) = bench.ask("ha-node-2", &["stonith_admin", "--reboot", "nope"]);
+    let (_, exit) = bench.run("ha-node-2", &["stonith_admin", "--reboot", "nope"]);
     assert_eq!(exit, Exit::Code(105));
     let run = bench.start("ha-node-2", &["stonith_admin", "--unfence", "ha-node-1"]);
     bench.wait(60_000);
     assert_eq!(bench.exit(run), Some(Exit::Code(0)));
-    bench.until("ha-node-2", "ha-node-1 online\nha-node-2 online", 20);
+    bench.wait_until("ha-node-2", "ha-node-1 online\nha-node-2 online", 20);
 }
 
 #[test]
 fn fencing_with_a_broken_device_fails_and_can_be_confirmed_by_hand() {
     let mut bench = Bench::new("two-nodes", 1);
-    bench.breaks(FaultTarget::Fencing(NODE_1));
+    bench.inject_fault(FaultTarget::Fencing(NODE_1));
     let run = bench.start("ha-node-2", &["stonith_admin", "--reboot", "ha-node-1"]);
     bench.wait(20_000);
     assert_eq!(bench.exit(run), Some(Exit::Code(1)));
-    bench.breaks(FaultTarget::Power(NODE_1));
-    bench.until("ha-node-2", "UNCLEAN", 20);
-    let (_, exit) = bench.ask("ha-node-2", &["stonith_admin", "--confirm", "ha-node-1"]);
+    bench.inject_fault(FaultTarget::Power(NODE_1));
+    bench.wait_until("ha-node-2", "UNCLEAN", 20);
+    let (_, exit) = bench.run("ha-node-2", &["stonith_admin", "--confirm", "ha-node-1"]);
     assert_eq!(exit, Exit::Code(0));
-    bench.until("ha-node-2", "store Promoted ha-node-2", 20);
+    bench.wait_until("ha-node-2", "store Promoted ha-node-2", 20);
 }
 
 #[test]
 fn drbd_refuses_what_would_hurt_and_does_the_rest() {
     let mut bench = Bench::new("two-nodes", 1);
-    let ask = |bench: &mut Bench, node: &str, verb: &str| bench.ask(node, &["drbdadm", verb, "store"]).1;
-    assert_eq!(ask(&mut bench, "ha-node-2", "primary"), Exit::Code(11));
-    assert_eq!(ask(&mut bench, "ha-node-1", "secondary"), Exit::Code(11));
-    assert_eq!(ask(&mut bench, "ha-node-1", "invalidate"), Exit::Code(17));
-    assert_eq!(ask(&mut bench, "ha-node-2", "verify"), Exit::Code(0));
+    let drbdadm = |bench: &mut Bench, node: &str, verb: &str| bench.run(node, &["drbdadm", verb, "store"]).1;
+    assert_eq!(drbdadm(&mut bench, "ha-node-2", "primary"), Exit::Code(11));
+    assert_eq!(drbdadm(&mut bench, "ha-node-1", "secondary"), Exit::Code(11));
+    assert_eq!(drbdadm(&mut bench, "ha-node-1", "invalidate"), Exit::Code(17));
+    assert_eq!(drbdadm(&mut bench, "ha-node-2", "verify"), Exit::Code(0));
     bench.wait(4000);
-    let events = |bench: &mut Bench, node: &str| bench.ask(node, &["drbdsetup", "events2", "--now", "--statistics"]).0;
+    let events = |bench: &mut Bench, node: &str| bench.run(node, &["drbdsetup", "events2", "--now", "--statistics"]).0;
     let text = events(&mut bench, "ha-node-2");
     assert!(
         text.contains("replication:VerifyS") && text.contains(" done:") && text.contains("disk:UpToDate"),
@@ -214,24 +215,24 @@ fn drbd_refuses_what_would_hurt_and_does_the_rest() {
     );
     bench.wait(300_000);
     assert!(events(&mut bench, "ha-node-2").contains("replication:Established"));
-    assert_eq!(ask(&mut bench, "ha-node-2", "invalidate"), Exit::Code(0));
+    assert_eq!(drbdadm(&mut bench, "ha-node-2", "invalidate"), Exit::Code(0));
     bench.wait(3000);
     assert!(events(&mut bench, "ha-node-2").contains("replication:SyncTarget"));
-    assert_eq!(ask(&mut bench, "ha-node-1", "pause-sync"), Exit::Code(0));
+    assert_eq!(drbdadm(&mut bench, "ha-node-1", "pause-sync"), Exit::Code(0));
     bench.wait(1000);
     let paused = events(&mut bench, "ha-node-1");
     assert!(paused.contains("replication:PausedSyncS") && paused.contains("resync-suspended:user"), "{paused}");
     bench.wait(10_000);
     let missing = |text: &str| text.split("out-of-sync:").nth(1).map(|rest| rest.split(' ').next().unwrap().to_owned());
     assert_eq!(missing(&events(&mut bench, "ha-node-1")), missing(&paused));
-    assert_eq!(ask(&mut bench, "ha-node-1", "resume-sync"), Exit::Code(0));
+    assert_eq!(drbdadm(&mut bench, "ha-node-1", "resume-sync"), Exit::Code(0));
     bench.wait(300_000);
     assert!(events(&mut bench, "ha-node-1").contains("replication:Established peer-disk:UpToDate"));
-    assert_eq!(ask(&mut bench, "ha-node-2", "disconnect"), Exit::Code(0));
+    assert_eq!(drbdadm(&mut bench, "ha-node-2", "disconnect"), Exit::Code(0));
     bench.wait(500);
     assert!(events(&mut bench, "ha-node-2").contains("connection:StandAlone"));
-    assert_eq!(ask(&mut bench, "ha-node-2", "primary"), Exit::Code(17));
-    assert_eq!(ask(&mut bench, "ha-node-2", "connect"), Exit::Code(0));
+    assert_eq!(drbdadm(&mut bench, "ha-node-2", "primary"), Exit::Code(17));
+    assert_eq!(drbdadm(&mut bench, "ha-node-2", "connect"), Exit::Code(0));
     bench.wait(60_000);
     assert!(events(&mut bench, "ha-node-2").contains("replication:Established peer-disk:UpToDate"));
 }
@@ -240,7 +241,7 @@ fn drbd_refuses_what_would_hurt_and_does_the_rest() {
 fn a_healthy_cluster_has_nothing_to_do() {
     for scenario in ["two-nodes", "three-nodes"] {
         let mut bench = Bench::new(scenario, 1);
-        let cib = bench.ask("ha-node-1", &["cibadmin", "-Q"]).0;
+        let cib = bench.run("ha-node-1", &["cibadmin", "-Q"]).0;
         let simulated = policy::simulate(&cib, &[], true, bench.now.secs()).unwrap();
         assert!(simulated.out.contains("<actions/>"), "{}", simulated.out);
     }
@@ -250,11 +251,11 @@ fn a_healthy_cluster_has_nothing_to_do() {
 fn why_a_resource_does_not_run_is_told() {
     let mut bench = Bench::new("three-nodes", 1);
     let why = ["crm_resource", "--why", "-r", "nfs-ip", "--output-as=xml"];
-    assert!(bench.ask("ha-node-1", &why).0.contains("<reason running=\"true\">\n    <check id=\"nfs\"/>"));
-    bench.ask("ha-node-1", &["crm_resource", "-r", "nfs", "--meta", "-p", "target-role", "-v", "Stopped"]);
+    assert!(bench.run("ha-node-1", &why).0.contains("<reason running=\"true\">\n    <check id=\"nfs\"/>"));
+    bench.run("ha-node-1", &["crm_resource", "-r", "nfs", "--meta", "-p", "target-role", "-v", "Stopped"]);
     bench.wait(15_000);
-    let (text, _) = bench.ask("ha-node-1", &why);
+    let (text, _) = bench.run("ha-node-1", &why);
     assert!(text.contains("<reason running=\"false\">\n    <check id=\"nfs\" remain_stopped=\"true\"/>"), "{text}");
-    let (_, exit) = bench.ask("ha-node-1", &["crm_resource", "--why", "-r", "nope", "--output-as=xml"]);
+    let (_, exit) = bench.run("ha-node-1", &["crm_resource", "--why", "-r", "nope", "--output-as=xml"]);
     assert_eq!(exit, Exit::Code(105));
 }

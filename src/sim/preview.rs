@@ -11,7 +11,7 @@ use super::xml::Element;
 use crate::wire::{Argv, Exit, Output, RunId};
 
 /// The durations of the start, of a tool on the copy, and of a simulation.
-const BEGUN_MS: u64 = 60;
+const STARTUP_MS: u64 = 60;
 const TOOL_MS: u64 = 14;
 const SIMULATION_MS: u64 = 40;
 
@@ -36,12 +36,12 @@ impl FrameWriter {
 }
 
 /// The first 2000 bytes.
-fn cut(text: &str) -> &str {
+fn truncate(text: &str) -> &str {
     text.get(..2000).unwrap_or(text)
 }
 
 /// Removes COUNT and that many arguments from the front, and returns the arguments.
-fn counted<'a>(args: &mut &'a [String]) -> Option<&'a [String]> {
+fn take_counted<'a>(args: &mut &'a [String]) -> Option<&'a [String]> {
     let (count, rest) = args.split_first()?;
     let count: usize = count.parse().ok()?;
     let taken = rest.get(..count)?;
@@ -53,13 +53,13 @@ impl World {
     /// Starts the preview program. Returns `false` for any other command.
     pub(super) fn preview(&mut self, id: RunId, node: Ix, argv: &Argv) -> bool {
         let args = argv.as_slice();
-        let Some(place) = args.iter().position(|word| word == "hatui-preview") else { return false };
-        let rest = args.get(place + 1..).unwrap_or(&[]);
+        let Some(index) = args.iter().position(|word| word == "hatui-preview") else { return false };
+        let rest = args.get(index + 1..).unwrap_or(&[]);
         let (Some(nonce), Some(items)) = (rest.first(), rest.get(2..)) else { return false };
-        let mut talk = FrameWriter { nonce: nonce.clone(), output: Vec::new() };
-        let refused = self.talk(node, items, &mut talk).is_none();
+        let mut writer = FrameWriter { nonce: nonce.clone(), output: Vec::new() };
+        let refused = self.run_preview_items(node, items, &mut writer).is_none();
         let mut wait = Duration::ZERO;
-        for (ms, text) in talk.output {
+        for (ms, text) in writer.output {
             wait += self.rng.about(ms);
             self.after(wait, SimEvent::Say(id, Output::Stdout(text)));
         }
@@ -71,64 +71,67 @@ impl World {
         true
     }
 
-    fn talk(&self, node: Ix, items: &[String], talk: &mut FrameWriter) -> Option<()> {
-        talk.line(BEGUN_MS, &format!("hello v=1 node={}", self.name(node)));
-        let Some(side) = answers::pacemaker(self, node) else {
+    fn run_preview_items(&self, node: Ix, items: &[String], run_preview_items: &mut FrameWriter) -> Option<()> {
+        run_preview_items.line(STARTUP_MS, &format!("hello v=1 node={}", self.name(node)));
+        let Some(partition) = answers::pacemaker(self, node) else {
             let args = "Could not connect to the CIB: Transport endpoint is not connected\n\
                          Init failed, could not perform requested operations\n";
-            talk.frame(TOOL_MS, "cib rc=102", args);
-            talk.line(0, "bye why=failed");
+            run_preview_items.frame(TOOL_MS, "cib rc=102", args);
+            run_preview_items.line(0, "bye why=failed");
             return Some(());
         };
-        let mut copy = cib::document(self, side);
+        let mut copy = cib::document(self, partition);
         let header = Element { children: Vec::new(), ..copy.clone() };
-        talk.frame(TOOL_MS, "cib rc=0", &header.to_string());
-        talk.frame(2, "skeleton", &skeleton(&copy));
+        run_preview_items.frame(TOOL_MS, "cib rc=0", &header.to_string());
+        run_preview_items.frame(2, "skeleton", &skeleton(&copy));
         let (mut rest, mut number) = (items, 0);
         while let Some((item, args)) = rest.split_first() {
             number += 1;
             rest = args;
             let failed = match item.as_str() {
                 "try" => {
-                    let args = counted(&mut rest)?;
+                    let args = take_counted(&mut rest)?;
                     let (program, args) = args.split_first()?;
                     if program != "cibadmin" {
                         return None;
                     }
                     let args: Vec<&str> = args.iter().map(String::as_str).collect();
-                    tried(&mut copy, program, &args, number, talk)
+                    run_on_copy(&mut copy, program, &args, number, run_preview_items)
                 }
                 "set" | "unset" => {
                     let (args, left) = rest.split_at_checked(if item == "set" { 4 } else { 3 })?;
                     rest = left;
-                    attribute(&mut copy, args, number, talk)?
+                    attribute(&mut copy, args, number, run_preview_items)?
                 }
                 "forget" | "lose" => {
                     let ([rsc, node], left) = rest.split_first_chunk::<2>()?;
                     rest = left;
-                    let (change, tools) =
-                        if item == "forget" { (forget as HistoryEdit, 2) } else { (lose as HistoryEdit, 1) };
+                    let (change, tools) = if item == "forget" {
+                        (clear_failures as HistoryEdit, 2)
+                    } else {
+                        (clear_history as HistoryEdit, 1)
+                    };
                     change(&mut copy, rsc, node);
-                    talk.frame(tools * TOOL_MS, &format!("tried n={number} rc=0"), "");
+                    run_preview_items.frame(tools * TOOL_MS, &format!("tried n={number} rc=0"), "");
                     false
                 }
-                "plan" => self.planned(&mut copy, counted(&mut rest)?, number, talk),
+                "plan" => self.run_plan(&mut copy, take_counted(&mut rest)?, number, run_preview_items),
                 _ => return None,
             };
             if failed {
-                talk.line(0, "bye why=failed");
+                run_preview_items.line(0, "bye why=failed");
                 return Some(());
             }
         }
-        talk.line(0, "bye why=done");
+        run_preview_items.line(0, "bye why=done");
         Some(())
     }
 
-    fn planned(&self, copy: &mut Element, args: &[String], number: usize, talk: &mut FrameWriter) -> bool {
+    fn run_plan(&self, copy: &mut Element, args: &[String], number: usize, writer: &mut FrameWriter) -> bool {
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
         match policy::simulate(&copy.to_string(), &args, true, self.now.secs()) {
             Ok(simulated) if simulated.code == 0 => {
-                talk.frame(SIMULATION_MS, &format!("plan n={number} how=simulate rc=0"), &simulated.out);
+                writer.frame(SIMULATION_MS, &format!("plan n={number} how=simulate rc=0"), &simulated.out);
                 if let Some(next) = simulated.next.and_then(|next| Element::parse(&next).ok()) {
                     *copy = next;
                 }
@@ -136,12 +139,12 @@ impl World {
             }
             // With an unknown node, the real tool fails with an assertion, for every query.
             Ok(simulated) => {
-                talk.frame(3 * SIMULATION_MS, &format!("plan n={number} how=text rc={}", simulated.code), "");
+                writer.frame(3 * SIMULATION_MS, &format!("plan n={number} how=text rc={}", simulated.code), "");
                 true
             }
-            Err(outside) => {
-                let args = format!("crm_simulate: the simulator cannot tell: {}\n", outside.0);
-                talk.frame(3 * SIMULATION_MS, &format!("plan n={number} how=text rc=70"), &args);
+            Err(unsupported) => {
+                let args = format!("crm_simulate: the simulator cannot tell: {}\n", unsupported.0);
+                writer.frame(3 * SIMULATION_MS, &format!("plan n={number} how=text rc=70"), &args);
                 true
             }
         }
@@ -149,7 +152,7 @@ impl World {
 }
 
 /// Sets or removes an attribute: the same as the command on the live cluster. Returns whether it failed.
-fn attribute(copy: &mut Element, args: &[String], number: usize, talk: &mut FrameWriter) -> Option<bool> {
+fn attribute(copy: &mut Element, args: &[String], number: usize, writer: &mut FrameWriter) -> Option<bool> {
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     let &[kind, id, name, ref value @ ..] = args.as_slice() else { return None };
     let value = value.first().copied();
@@ -160,21 +163,21 @@ fn attribute(copy: &mut Element, args: &[String], number: usize, talk: &mut Fram
         _ => return None,
     };
     args.extend(value.map(|value| ["-v", value]).into_iter().flatten());
-    Some(tried(copy, program, &args, number, talk))
+    Some(run_on_copy(copy, program, &args, number, writer))
 }
 
 /// Runs a tool on the copy. Returns whether it failed.
-fn tried(copy: &mut Element, program: &str, args: &[&str], number: usize, talk: &mut FrameWriter) -> bool {
+fn run_on_copy(copy: &mut Element, program: &str, args: &[&str], number: usize, writer: &mut FrameWriter) -> bool {
     let (code, text) = match edit(copy, program, args) {
         Some(edited) => (edited.code, edited.out + &edited.err),
         None => (127, format!("{program}: not found\n")),
     };
-    talk.frame(TOOL_MS, &format!("tried n={number} rc={code}"), cut(&text));
+    writer.frame(TOOL_MS, &format!("tried n={number} rc={code}"), truncate(&text));
     code != 0
 }
 
 /// Removes failures from the status; `*`: all.
-fn forget(copy: &mut Element, rsc: &str, node: &str) {
+fn clear_failures(copy: &mut Element, rsc: &str, node: &str) {
     let states = &mut copy.child_mut("status").children;
     for state in states.iter_mut().filter(|state| node == "*" || state.get("uname") == Some(node)) {
         for child in &mut state.children {
@@ -188,8 +191,8 @@ fn forget(copy: &mut Element, rsc: &str, node: &str) {
                 "transient_attributes" => lists.for_each(|set| {
                     set.children.retain(|pair| {
                         let name = pair.get("name").unwrap_or_default();
-                        let of = name.strip_prefix("fail-count-").or_else(|| name.strip_prefix("last-failure-"));
-                        !of.is_some_and(|of| rsc == "*" || of.split('#').next() == Some(rsc))
+                        let key = name.strip_prefix("fail-count-").or_else(|| name.strip_prefix("last-failure-"));
+                        !key.is_some_and(|key| rsc == "*" || key.split('#').next() == Some(rsc))
                     });
                 }),
                 _ => {}
@@ -199,7 +202,7 @@ fn forget(copy: &mut Element, rsc: &str, node: &str) {
 }
 
 /// Removes the history of a resource on a node from the status.
-fn lose(copy: &mut Element, rsc: &str, node: &str) {
+fn clear_history(copy: &mut Element, rsc: &str, node: &str) {
     let states = &mut copy.child_mut("status").children;
     let histories =
         states.iter_mut().filter(|state| state.get("uname") == Some(node)).flat_map(|state| &mut state.children);

@@ -17,7 +17,7 @@ pub(super) enum SimDiskState {
 }
 
 impl SimDiskState {
-    pub(super) const fn word(self) -> &'static str {
+    pub(super) const fn name(self) -> &'static str {
         match self {
             Self::UpToDate => "UpToDate",
             Self::Outdated => "Outdated",
@@ -36,7 +36,7 @@ pub(super) enum SimConnectionState {
 }
 
 impl SimConnectionState {
-    pub(super) const fn word(self) -> &'static str {
+    pub(super) const fn name(self) -> &'static str {
         match self {
             Self::StandAlone => "StandAlone",
             Self::Connecting => "Connecting",
@@ -56,7 +56,7 @@ pub(super) struct SimCopy {
     pub(super) connection: SimConnectionState,
     /// The generation of the data, and the earlier ones.
     pub(super) generation: u64,
-    pub(super) past: Vec<u64>,
+    pub(super) past_generations: Vec<u64>,
     /// It lost its power while Primary: its activity log must be resynced.
     pub(super) crashed: bool,
     /// It was connected with `--discard-my-data`.
@@ -154,8 +154,8 @@ impl SimDrbd {
                 self.copies[end].ahead = (self.copies[end].ahead + wrote).min(self.spec.size_kib);
             }
         }
-        let goes = connected && !self.is_paused();
-        if let Some(resync) = self.resync.as_mut().filter(|resync| goes && !resync.exchanging) {
+        let progresses = connected && !self.is_paused();
+        if let Some(resync) = self.resync.as_mut().filter(|resync| progresses && !resync.exchanging) {
             let moved = (resync.rate.saturating_mul(millis) / 1000).min(resync.left);
             resync.left -= moved;
             if resync.verify {
@@ -176,14 +176,14 @@ impl SimDrbd {
     }
 
     /// Aborts a resync, and returns the amount that is still missing.
-    pub(super) fn break_off(&mut self) -> u64 {
+    pub(super) fn abort_resync(&mut self) -> u64 {
         self.resync.take().filter(|resync| !resync.verify).map_or(0, |resync| resync.left)
     }
 
     /// Writes without the peer start a new generation.
     pub(super) fn diverge(&mut self, end: usize, generation: u64) {
         let copy = &mut self.copies[end];
-        copy.past.push(copy.generation);
+        copy.past_generations.push(copy.generation);
         copy.generation = generation;
     }
 
@@ -214,7 +214,7 @@ impl World {
         for index in 0..self.disks.len() {
             for copy in &mut self.disks[index].copies {
                 copy.generation = 1;
-                copy.past.clear();
+                copy.past_generations.clear();
                 copy.connection = SimConnectionState::Connected;
             }
             self.disk(index);
@@ -222,7 +222,7 @@ impl World {
     }
 
     /// Runs an operation of the DRBD agent on a node. The error is the reason of a failure.
-    pub(super) fn drbd_follows(&mut self, node: Ix, rsc: &str, task: AgentTask) -> Option<String> {
+    pub(super) fn run_drbd_agent(&mut self, node: Ix, rsc: &str, task: AgentTask) -> Option<String> {
         let name = self.scenario.configuration.primitive(rsc)?.1.pair("drbd_resource")?.to_owned();
         let index = self.disk_named(&name)?;
         let generation = self.next_id();
@@ -276,7 +276,7 @@ impl World {
     }
 
     /// Reacts to a change of a disk: updates its watchers and the promotion scores.
-    pub(super) fn drbd_moved(&mut self, index: usize) {
+    pub(super) fn drbd_changed(&mut self, index: usize) {
         self.wake_drbd_watchers(index);
         let disk = &self.disks[index];
         let nodes = [disk.copies[0].node, disk.copies[1].node];
@@ -285,8 +285,8 @@ impl World {
         let ids: Vec<String> = agents.map(|(_, member)| member.id().to_owned()).collect();
         for id in ids {
             for node in nodes {
-                if self.machines[node].talks() && self.machines[node].pacemaker {
-                    self.offer_promotion(node, &id);
+                if self.machines[node].runs_corosync() && self.machines[node].pacemaker {
+                    self.update_agent_attributes(node, &id);
                 }
             }
         }
@@ -314,7 +314,7 @@ impl World {
         }
         disk.lost = Some(now);
         let peer_primary = disk.copies[1 - end].primary;
-        let left = disk.break_off();
+        let left = disk.abort_resync();
         disk.copies[1 - end].ahead = disk.copies[1 - end].ahead.max(left);
         if disk.copies[end].data == SimDiskState::UpToDate && peer_primary && disk.connected() {
             disk.copies[end].data = SimDiskState::Outdated;
@@ -326,8 +326,8 @@ impl World {
         if peer_primary {
             disk.diverge(1 - end, generation);
         }
-        self.helper(index, "disconnected");
-        self.drbd_moved(index);
+        self.report_helper(index, "disconnected");
+        self.drbd_changed(index);
     }
 
     /// `drbdadm connect`, with `--discard-my-data` on the end that is not primary where data diverged.
@@ -335,7 +335,7 @@ impl World {
         let disk = self.disk(index);
         let victim = usize::from(disk.copies[0].primary);
         let generation = disk.copies[victim].generation;
-        disk.copies[1 - victim].past.push(generation);
+        disk.copies[1 - victim].past_generations.push(generation);
         for copy in disk.copies.iter_mut().filter(|copy| copy.connection == SimConnectionState::StandAlone) {
             copy.connection = SimConnectionState::Connecting;
         }
@@ -356,7 +356,7 @@ impl World {
             copy.data = SimDiskState::UpToDate;
             copy.ahead += changed[end];
         }
-        self.helper(index, "split-brain");
-        self.drbd_moved(index);
+        self.report_helper(index, "split-brain");
+        self.drbd_changed(index);
     }
 }

@@ -7,21 +7,21 @@ use super::world::{SimEvent, World};
 
 impl World {
     /// Whether the network connection of DRBD between the ends of a disk works.
-    fn replication_wire(&self, disk: &SimDrbd) -> bool {
+    fn is_replication_link_up(&self, disk: &SimDrbd) -> bool {
         let [a, b] = &disk.copies;
         let alive = [a, b].iter().all(|copy| copy.up && self.machines[copy.node].runs());
-        alive && self.far.contains(&a.node) == self.far.contains(&b.node)
+        alive && self.isolated.contains(&a.node) == self.isolated.contains(&b.node)
     }
 
     /// Checks the connection between the ends of a disk, and compares their data.
     pub(super) fn check_drbd_connection(&mut self, index: usize) {
         let (generation, now) = (self.next_id(), self.now);
-        let works = self.replication_wire(&self.disks[index]);
+        let works = self.is_replication_link_up(&self.disks[index]);
         let awake = self.disks[index].copies.each_ref().map(|copy| !self.machines[copy.node].frozen);
         let disk = self.disk(index);
         let ends = [disk.copies[0].connection, disk.copies[1].connection];
         if works && ends == [SimConnectionState::Connecting; 2] {
-            self.shake_hands(index);
+            self.handshake(index);
             return;
         }
         let broken = !works || ends != [SimConnectionState::Connected; 2];
@@ -30,7 +30,7 @@ impl World {
             let copy = &disk.copies[end];
             if broken && copy.up && awake && copy.connection == SimConnectionState::Connected {
                 // The rest of an aborted resync is still missing.
-                let left = disk.break_off();
+                let left = disk.abort_resync();
                 disk.copies[end].ahead = disk.copies[end].ahead.max(left);
                 disk.copies[end].connection = SimConnectionState::Connecting;
                 disk.lost = Some(now);
@@ -44,13 +44,13 @@ impl World {
             if works {
                 self.soon(1000, SimEvent::Wire(index));
             }
-            self.helper(index, "disconnected");
-            self.drbd_moved(index);
+            self.report_helper(index, "disconnected");
+            self.drbd_changed(index);
         }
     }
 
     /// Connects two ends: equal data connect, older data is resynced, diverged data is a split brain.
-    fn shake_hands(&mut self, index: usize) {
+    fn handshake(&mut self, index: usize) {
         let disk = &mut self.disks[index];
         let [a, b] = &disk.copies;
         let crashed = a.crashed || b.crashed;
@@ -60,9 +60,9 @@ impl World {
             let first =
                 a.primary || (a.data == SimDiskState::UpToDate && (b.data != SimDiskState::UpToDate || a.crashed));
             Ok(unequal.then_some(usize::from(!first)))
-        } else if a.past.contains(&b.generation) && !b.primary {
+        } else if a.past_generations.contains(&b.generation) && !b.primary {
             Ok(Some(0))
-        } else if b.past.contains(&a.generation) && !a.primary {
+        } else if b.past_generations.contains(&a.generation) && !a.primary {
             Ok(Some(1))
         } else if a_yields != b_yields {
             Ok(Some(usize::from(a_yields)))
@@ -81,7 +81,7 @@ impl World {
             }
         }
         match source {
-            Err(()) => self.helper(index, "split-brain"),
+            Err(()) => self.report_helper(index, "split-brain"),
             Ok(None) => {}
             Ok(Some(source)) => {
                 disk.copies[1 - source].data = SimDiskState::Outdated;
@@ -90,7 +90,7 @@ impl World {
                 self.begin_resync(index, source, missing);
             }
         }
-        self.drbd_moved(index);
+        self.drbd_changed(index);
     }
 
     /// Starts a resync from `source` of this many KiB. The bitmaps are exchanged first.
@@ -118,22 +118,22 @@ impl World {
         (resync.exchanging, resync.rate) = (false, rate);
         if begins {
             disk.copies[1 - source].data = SimDiskState::Inconsistent;
-            self.helper(index, "before-resync");
+            self.report_helper(index, "before-resync");
         } else if ends {
             disk.resync = None;
             if !verify {
-                let (generation, past) = (disk.copies[source].generation, disk.copies[source].past.clone());
+                let (generation, past) = (disk.copies[source].generation, disk.copies[source].past_generations.clone());
                 disk.copies[1 - source].record = disk.copies[source].record;
                 let target = &mut disk.copies[1 - source];
-                (target.generation, target.past, target.data) = (generation, past, SimDiskState::UpToDate);
-                self.helper(index, "after-resync");
+                (target.generation, target.past_generations, target.data) = (generation, past, SimDiskState::UpToDate);
+                self.report_helper(index, "after-resync");
             }
         }
         if !ends {
             self.after(Duration::from_micros(rest.min(3_000_000)), SimEvent::Resync(index));
         }
         if begins || ends {
-            self.drbd_moved(index);
+            self.drbd_changed(index);
         } else {
             self.wake_drbd_watchers(index);
         }

@@ -142,8 +142,8 @@ impl Scenario {
     pub fn from_toml(text: &str) -> Result<Self, ScenarioError> {
         let scenario: Self = toml::from_str(text).map_err(|error| ScenarioError(error.to_string()))?;
         let copies = scenario.drbd.iter().flat_map(|drbd| &drbd.nodes);
-        let mut meant = scenario.fence.iter().map(|device| &device.target).chain(copies);
-        match meant.find(|name| scenario.node.iter().all(|node| node.name != **name)) {
+        let mut referenced = scenario.fence.iter().map(|device| &device.target).chain(copies);
+        match referenced.find(|name| scenario.node.iter().all(|node| node.name != **name)) {
             Some(name) => Err(ScenarioError(format!("no such node: {name}"))),
             None => Ok(scenario),
         }

@@ -23,7 +23,7 @@ pub(super) enum SimRole {
 }
 
 impl SimRole {
-    pub(super) const fn word(self) -> &'static str {
+    pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Unknown => "Unknown",
             Self::Stopped => "Stopped",
@@ -65,7 +65,7 @@ pub(super) enum AgentTask {
 }
 
 impl AgentTask {
-    pub(super) const fn word(self) -> &'static str {
+    pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Start => "start",
             Self::Stop => "stop",
@@ -212,7 +212,7 @@ pub(super) enum FenceState {
 }
 
 impl FenceState {
-    pub(super) const fn word(self) -> &'static str {
+    pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Pending => "pending",
             Self::Success => "success",

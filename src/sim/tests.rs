@@ -18,13 +18,13 @@ pub(super) struct Bench {
     pub(super) sim: Sim,
     pub(super) now: Stamp,
     runs: u64,
-    heard: Vec<(Stamp, RunId, Output)>,
+    outputs: Vec<(Stamp, RunId, Output)>,
 }
 
 impl Bench {
     pub(super) fn new(scenario: &str, seed: u64) -> Self {
         let scenario = Scenario::named(scenario).unwrap();
-        Self { sim: Sim::new(&scenario, seed, START), now: START, runs: 0, heard: Vec::new() }
+        Self { sim: Sim::new(&scenario, seed, START), now: START, runs: 0, outputs: Vec::new() }
     }
 
     pub(super) fn start(&mut self, node: &str, args: &[&str]) -> RunId {
@@ -43,11 +43,11 @@ impl Bench {
 
     pub(super) fn wait(&mut self, milliseconds: u64) {
         self.now = self.now + Duration::from_millis(milliseconds);
-        self.heard.extend(self.sim.advance(self.now));
+        self.outputs.extend(self.sim.advance(self.now));
     }
 
     /// Runs a command, and returns its output and its end.
-    pub(super) fn ask(&mut self, node: &str, args: &[&str]) -> (String, Exit) {
+    pub(super) fn run(&mut self, node: &str, args: &[&str]) -> (String, Exit) {
         let run = self.start(node, args);
         for _ in 0..40 {
             self.wait(100);
@@ -59,7 +59,7 @@ impl Bench {
     }
 
     pub(super) fn printed(&self, run: RunId) -> String {
-        let bytes = self.heard.iter().filter(|(_, id, _)| *id == run).filter_map(|(_, _, output)| match output {
+        let bytes = self.outputs.iter().filter(|(_, id, _)| *id == run).filter_map(|(_, _, output)| match output {
             Output::Stdout(bytes) => Some(bytes.clone()),
             _ => None,
         });
@@ -67,7 +67,7 @@ impl Bench {
     }
 
     pub(super) fn exit(&self, run: RunId) -> Option<Exit> {
-        self.heard.iter().find_map(|(_, id, output)| match output {
+        self.outputs.iter().find_map(|(_, id, output)| match output {
             Output::Exit(exit) if *id == run => Some(exit.clone()),
             _ => None,
         })
@@ -75,7 +75,7 @@ impl Bench {
 
     /// What `crm_mon` shows on a node.
     pub(super) fn mon(&mut self, node: &str) -> String {
-        let (text, _) = self.ask(node, &["crm_mon", "-1", "--output-as=xml"]);
+        let (text, _) = self.run(node, &["crm_mon", "-1", "--output-as=xml"]);
         let mut lines = Vec::new();
         // A node that is off prints nothing.
         summarize(&Element::parse(&text).unwrap_or_default(), &mut lines);
@@ -83,7 +83,7 @@ impl Bench {
     }
 
     /// Waits until `crm_mon` on the node shows `text`, and returns the time that took.
-    pub(super) fn until(&mut self, node: &str, text: &str, seconds: u64) -> Duration {
+    pub(super) fn wait_until(&mut self, node: &str, text: &str, seconds: u64) -> Duration {
         let began = self.now;
         let mut last = String::new();
         while self.now.since(began).as_secs() < seconds {
@@ -95,11 +95,11 @@ impl Bench {
         panic!("waited {seconds} s for {text:?} on {node}; last was\n{last}");
     }
 
-    pub(super) fn breaks(&mut self, what: FaultTarget) {
+    pub(super) fn inject_fault(&mut self, what: FaultTarget) {
         self.sim.inject(&Fault { what, repairs: false });
     }
 
-    pub(super) fn repairs(&mut self, what: FaultTarget) {
+    pub(super) fn repair(&mut self, what: FaultTarget) {
         self.sim.inject(&Fault { what, repairs: true });
     }
 
@@ -113,7 +113,7 @@ impl Bench {
 
 /// A line for each node, each place where a resource runs, each failure and each fencing.
 fn summarize(element: &Element, lines: &mut Vec<String>) {
-    let word = |key: &str| element.get(key).unwrap_or_default();
+    let attribute = |key: &str| element.get(key).unwrap_or_default();
     let is = |key: &str| element.get(key) == Some("true");
     match element.name.as_str() {
         "current_dc" if !is("present") => lines.push("no DC".to_owned()),
@@ -126,15 +126,15 @@ fn summarize(element: &Element, lines: &mut Vec<String>) {
                 _ if is("standby") => "standby",
                 _ => "online",
             };
-            lines.push(format!("{} {state}", word("name")));
+            lines.push(format!("{} {state}", attribute("name")));
         }
         "resource" => {
             let failed = if is("failed") { " FAILED" } else { "" };
             let nodes = element.children.iter().filter_map(|node| node.get("name"));
-            lines.extend(nodes.map(|node| format!("{}{failed} {} {node}", word("id"), word("role"))));
+            lines.extend(nodes.map(|node| format!("{}{failed} {} {node}", attribute("id"), attribute("role"))));
         }
-        "failure" => lines.push(format!("failed {}", word("op_key"))),
-        "fence_event" => lines.push(format!("fencing {} {}", word("target"), word("status"))),
+        "failure" => lines.push(format!("failed {}", attribute("op_key"))),
+        "fence_event" => lines.push(format!("fencing {} {}", attribute("target"), attribute("status"))),
         _ => element.children.iter().for_each(|child| summarize(child, lines)),
     }
 }
@@ -154,10 +154,10 @@ fn a_healthy_cluster_has_its_services_started_and_a_promoted_copy() {
 fn services_are_recovered_only_after_fencing_succeeded_and_promotion_comes_first() {
     let mut bench = Bench::new("two-nodes", 1);
     bench.wait(5000);
-    bench.breaks(FaultTarget::Power(NODE_1));
-    let lost = bench.until("ha-node-2", "ha-node-1 UNCLEAN", 10);
+    bench.inject_fault(FaultTarget::Power(NODE_1));
+    let lost = bench.wait_until("ha-node-2", "ha-node-1 UNCLEAN", 10);
     assert!((2..=5).contains(&lost.as_secs()), "{lost:?}");
-    bench.until("ha-node-2", "fencing ha-node-1 pending", 5);
+    bench.wait_until("ha-node-2", "fencing ha-node-1 pending", 5);
     for _ in 0..20 {
         let text = bench.mon("ha-node-2");
         if !text.contains("fencing ha-node-1 pending") {
@@ -170,15 +170,15 @@ fn services_are_recovered_only_after_fencing_succeeded_and_promotion_comes_first
             "{text}"
         );
     }
-    bench.until("ha-node-2", "store Promoted ha-node-2", 5);
+    bench.wait_until("ha-node-2", "store Promoted ha-node-2", 5);
     assert!(!bench.mon("ha-node-2").contains("Started ha-node-1"));
-    bench.until("ha-node-2", "web-app Started ha-node-2", 8);
+    bench.wait_until("ha-node-2", "web-app Started ha-node-2", 8);
 }
 
 #[test]
 fn a_group_starts_in_its_order() {
     let mut bench = Bench::new("two-nodes", 3);
-    bench.ask("ha-node-1", &["crm_standby", "-N", "ha-node-1", "-v", "on"]);
+    bench.run("ha-node-1", &["crm_standby", "-N", "ha-node-1", "-v", "on"]);
     let mut started = Vec::new();
     for _ in 0..200 {
         let text = bench.mon("ha-node-2");
@@ -195,7 +195,7 @@ fn a_group_starts_in_its_order() {
 #[test]
 fn nothing_starts_on_the_new_node_before_the_promotion_there() {
     let mut bench = Bench::new("two-nodes", 2);
-    bench.breaks(FaultTarget::Stack(NODE_1));
+    bench.inject_fault(FaultTarget::Stack(NODE_1));
     for _ in 0..60 {
         let text = bench.mon("ha-node-2");
         if text.contains("store-fs Starting ha-node-2") {
@@ -203,14 +203,14 @@ fn nothing_starts_on_the_new_node_before_the_promotion_there() {
         }
         assert!(!text.contains("UNCLEAN"), "{text}");
     }
-    bench.until("ha-node-2", "ha-node-1 offline", 5);
+    bench.wait_until("ha-node-2", "ha-node-1 offline", 5);
 }
 
 #[test]
 fn the_fenced_node_boots_rejoins_and_is_resynced() {
     let mut bench = Bench::new("two-nodes", 1);
     let feed = bench.watch("ha-node-2", "drbd");
-    bench.breaks(FaultTarget::Power(NODE_1));
+    bench.inject_fault(FaultTarget::Power(NODE_1));
     for _ in 0..80 {
         bench.wait(1000);
         bench.sim.stdin(feed, b"k\n");
@@ -234,12 +234,12 @@ fn the_fenced_node_boots_rejoins_and_is_resynced() {
 #[test]
 fn a_node_that_starts_is_alone_then_without_a_dc_then_in_the_cluster() {
     let mut bench = Bench::new("two-nodes", 1);
-    bench.breaks(FaultTarget::Stack(NODE_2));
-    bench.until("ha-node-1", "ha-node-2 offline", 20);
-    bench.repairs(FaultTarget::Stack(NODE_2));
+    bench.inject_fault(FaultTarget::Stack(NODE_2));
+    bench.wait_until("ha-node-1", "ha-node-2 offline", 20);
+    bench.repair(FaultTarget::Stack(NODE_2));
     let mut phases = Vec::new();
     for _ in 0..60 {
-        let (quorum, _) = bench.ask("ha-node-2", &["corosync-quorumtool", "-s"]);
+        let (quorum, _) = bench.run("ha-node-2", &["corosync-quorumtool", "-s"]);
         let text = quorum + &bench.mon("ha-node-2");
         for phase in ["Nodes:            1", "no DC", "ha-node-1 online\nha-node-2 online"] {
             if text.contains(phase) && !phases.contains(&phase) {
@@ -253,44 +253,44 @@ fn a_node_that_starts_is_alone_then_without_a_dc_then_in_the_cluster() {
 #[test]
 fn when_a_node_joins_the_resources_of_all_nodes_look_stopped_for_a_moment() {
     let mut bench = Bench::new("two-nodes", 1);
-    bench.breaks(FaultTarget::Stack(NODE_2));
-    bench.until("ha-node-1", "ha-node-2 offline", 20);
-    bench.repairs(FaultTarget::Stack(NODE_2));
-    bench.until("ha-node-1", "ha-node-2 online", 30);
+    bench.inject_fault(FaultTarget::Stack(NODE_2));
+    bench.wait_until("ha-node-1", "ha-node-2 offline", 20);
+    bench.repair(FaultTarget::Stack(NODE_2));
+    bench.wait_until("ha-node-1", "ha-node-2 online", 30);
     let text = bench.mon("ha-node-1");
     assert!(text.contains("ha-node-1 online") && !text.contains("web-app"), "{text}");
-    bench.until("ha-node-1", "web-app Started ha-node-1", 3);
+    bench.wait_until("ha-node-1", "web-app Started ha-node-1", 3);
 }
 
 #[test]
 fn nodes_that_start_together_wait_for_a_dc_before_they_elect_one() {
     let mut bench = Bench::new("two-nodes", 1);
     for node in [NODE_1, NODE_2] {
-        bench.breaks(FaultTarget::Power(node));
+        bench.inject_fault(FaultTarget::Power(node));
     }
     for node in [NODE_1, NODE_2] {
-        bench.repairs(FaultTarget::Power(node));
+        bench.repair(FaultTarget::Power(node));
     }
-    bench.until("ha-node-2", "no DC", 60);
+    bench.wait_until("ha-node-2", "no DC", 60);
     let text = bench.mon("ha-node-2");
     for node in ["ha-node-1", "ha-node-2"] {
         assert!(text.contains(&format!("{node} UNCLEAN")), "{text}");
     }
-    let waited = bench.until("ha-node-2", "ha-node-1 online\nha-node-2 online", 60);
+    let waited = bench.wait_until("ha-node-2", "ha-node-1 online\nha-node-2 online", 60);
     assert!(waited.as_secs() >= 10, "{waited:?}");
 }
 
 #[test]
 fn while_fencing_fails_the_node_stays_unclean_and_each_attempt_is_told() {
     let mut bench = Bench::new("two-nodes", 1);
-    bench.breaks(FaultTarget::Fencing(NODE_1));
-    bench.breaks(FaultTarget::Power(NODE_1));
+    bench.inject_fault(FaultTarget::Fencing(NODE_1));
+    bench.inject_fault(FaultTarget::Power(NODE_1));
     bench.wait(40_000);
     let text = bench.mon("ha-node-2");
     assert!(text.contains("store-fs Started ha-node-1") && text.contains("ha-node-1 UNCLEAN"), "{text}");
     assert!(text.matches("fencing ha-node-1 failed").count() >= 3, "{text}");
-    bench.repairs(FaultTarget::Fencing(NODE_1));
-    bench.until("ha-node-2", "store Promoted ha-node-2", 20);
+    bench.repair(FaultTarget::Fencing(NODE_1));
+    bench.wait_until("ha-node-2", "store Promoted ha-node-2", 20);
     assert!(bench.mon("ha-node-2").contains("fencing ha-node-1 success"));
 }
 
@@ -300,8 +300,8 @@ fn in_a_split_of_two_one_side_wins_the_fence_race() {
         let mut bench = Bench::new("two-nodes", seed);
         bench.fault('s');
         bench.wait(5000);
-        let one = bench.ask("ha-node-1", &["corosync-quorumtool", "-s"]).0;
-        let two = bench.ask("ha-node-2", &["corosync-quorumtool", "-s"]).0;
+        let one = bench.run("ha-node-1", &["corosync-quorumtool", "-s"]).0;
+        let two = bench.run("ha-node-2", &["corosync-quorumtool", "-s"]).0;
         let ring = |text: &str| text.lines().find(|line| line.starts_with("Ring ID")).unwrap().to_owned();
         assert_ne!(ring(&one), ring(&two));
         bench.wait(12_000);
@@ -313,27 +313,27 @@ fn in_a_split_of_two_one_side_wins_the_fence_race() {
 #[test]
 fn a_minority_stops_its_services_and_is_fenced_by_the_majority() {
     let mut bench = Bench::new("three-nodes", 1);
-    bench.breaks(FaultTarget::Fencing(NODE_3));
+    bench.inject_fault(FaultTarget::Fencing(NODE_3));
     bench.fault('s');
     bench.wait(20_000);
-    let (text, exit) = bench.ask("ha-node-3", &["corosync-quorumtool", "-s"]);
+    let (text, exit) = bench.run("ha-node-3", &["corosync-quorumtool", "-s"]);
     assert_eq!(exit, Exit::Code(2));
     assert!(text.contains("Quorate:          No") && text.contains("2 Activity blocked"), "{text}");
     let text = bench.mon("ha-node-3");
     assert!(text.contains("without quorum"), "{text}");
     assert!(text.contains("ha-node-1 UNCLEAN"), "{text}");
     assert!(!text.contains("Started ha-node-3") && !text.contains("romoted ha-node-3"), "{text}");
-    bench.repairs(FaultTarget::Fencing(NODE_3));
-    bench.until("ha-node-1", "batch Started ha-node-2", 20);
+    bench.repair(FaultTarget::Fencing(NODE_3));
+    bench.wait_until("ha-node-1", "batch Started ha-node-2", 20);
 }
 
 #[test]
 fn a_resource_that_dies_is_restarted_in_place_and_after_three_failures_it_moves() {
     let mut bench = Bench::new("three-nodes", 1);
     for count in 1..=3 {
-        bench.breaks(FaultTarget::Resource("batch".to_owned()));
+        bench.inject_fault(FaultTarget::Resource("batch".to_owned()));
         bench.wait(25_000);
-        let (text, _) = bench.ask("ha-node-1", &["crm_mon", "-1", "--output-as=xml"]);
+        let (text, _) = bench.run("ha-node-1", &["crm_mon", "-1", "--output-as=xml"]);
         assert!(text.contains(&format!("migration-threshold=\"3\" fail-count=\"{count}\"")), "{text}");
         assert!(text.contains("exitreason=\"batch.service: out of memory, killed\""), "{text}");
         let text = bench.mon("ha-node-1");
@@ -346,17 +346,17 @@ fn a_resource_that_dies_is_restarted_in_place_and_after_three_failures_it_moves(
 #[test]
 fn a_cut_link_is_seen_on_both_ends_and_changes_no_membership() {
     let mut bench = Bench::new("two-nodes", 1);
-    let ring = bench.ask("ha-node-1", &["corosync-quorumtool", "-s"]).0;
+    let ring = bench.run("ha-node-1", &["corosync-quorumtool", "-s"]).0;
     bench.fault('l');
     bench.wait(6000);
     for node in ["ha-node-1", "ha-node-2"] {
-        let text = bench.ask(node, &["sudo", "-n", "/usr/sbin/corosync-cfgtool", "-s"]).0;
+        let text = bench.run(node, &["sudo", "-n", "/usr/sbin/corosync-cfgtool", "-s"]).0;
         assert_eq!((text.matches("disconnected").count(), text.matches("\tconnected").count()), (1, 1), "{text}");
     }
-    let after = bench.ask("ha-node-1", &["corosync-quorumtool", "-s"]).0;
+    let after = bench.run("ha-node-1", &["corosync-quorumtool", "-s"]).0;
     assert_eq!(ring.lines().nth(5), after.lines().nth(5));
     bench.fault('L');
-    bench.until("ha-node-2", "UNCLEAN", 10);
+    bench.wait_until("ha-node-2", "UNCLEAN", 10);
 }
 
 #[test]
@@ -364,22 +364,22 @@ fn replication_can_stand_alone_while_pacemaker_is_green() {
     let mut bench = Bench::new("two-nodes", 1);
     bench.fault('d');
     bench.wait(3000);
-    let one = bench.ask("ha-node-1", &["drbdsetup", "events2", "--now", "--statistics"]).0;
-    let two = bench.ask("ha-node-2", &["drbdsetup", "events2", "--now", "--statistics"]).0;
+    let one = bench.run("ha-node-1", &["drbdsetup", "events2", "--now", "--statistics"]).0;
+    let two = bench.run("ha-node-2", &["drbdsetup", "events2", "--now", "--statistics"]).0;
     assert!(one.contains("connection:Connecting") && two.contains("connection:StandAlone"), "{one}{two}");
     let text = bench.mon("ha-node-1");
     assert!(text.contains("store Unpromoted ha-node-2") && !text.contains("failed"), "{text}");
     bench.fault('c');
     bench.wait(60_000);
-    let two = bench.ask("ha-node-2", &["drbdsetup", "events2", "--now", "--statistics"]).0;
+    let two = bench.run("ha-node-2", &["drbdsetup", "events2", "--now", "--statistics"]).0;
     assert!(two.contains("replication:Established peer-disk:UpToDate") && two.contains("out-of-sync:0 "), "{two}");
 }
 
 #[test]
 fn drbd_tells_its_configuration_as_in_the_file_and_as_in_force() {
     let mut bench = Bench::new("two-nodes", 1);
-    let file = bench.ask("ha-node-2", &["drbdadm", "dump"]).0;
-    let in_force = bench.ask("ha-node-2", &["drbdsetup", "show", "--show-defaults"]).0;
+    let file = bench.run("ha-node-2", &["drbdadm", "dump"]).0;
+    let in_force = bench.run("ha-node-2", &["drbdsetup", "show", "--show-defaults"]).0;
     for text in [&file, &in_force] {
         assert!(text.contains("10.10.3.12:") && text.contains("shared-secret") && text.ends_with("}\n\n"), "{text}");
         assert!(!text.contains(char::is_uppercase), "{text}");
@@ -393,12 +393,12 @@ fn in_a_split_brain_both_ends_stand_alone_with_data_of_their_own() {
     bench.fault('b');
     bench.wait(1000);
     for node in ["ha-node-1", "ha-node-2"] {
-        let text = bench.ask(node, &["drbdsetup", "events2", "--now"]).0;
+        let text = bench.run(node, &["drbdsetup", "events2", "--now"]).0;
         assert!(text.contains("connection:StandAlone") && text.contains("disk:UpToDate"), "{text}");
     }
     bench.fault('c');
     bench.wait(40_000);
-    let text = bench.ask("ha-node-2", &["drbdsetup", "events2", "--now"]).0;
+    let text = bench.run("ha-node-2", &["drbdsetup", "events2", "--now"]).0;
     assert!(text.contains("replication:Established peer-disk:UpToDate"), "{text}");
 }
 
@@ -407,12 +407,12 @@ fn a_frozen_node_is_silent_and_answers_again_if_it_is_thawed_in_time() {
     let mut bench = Bench::new("two-nodes", 1);
     let feed = bench.watch("ha-node-2", "pacemaker");
     bench.wait(2000);
-    bench.breaks(FaultTarget::Hang(NODE_2));
+    bench.inject_fault(FaultTarget::Hang(NODE_2));
     bench.wait(500);
     let before = bench.printed(feed).len();
     bench.wait(2000);
     assert_eq!(bench.printed(feed).len(), before);
-    bench.repairs(FaultTarget::Hang(NODE_2));
+    bench.repair(FaultTarget::Hang(NODE_2));
     bench.wait(4000);
     assert!(bench.printed(feed).len() > before);
     assert!(bench.mon("ha-node-1").contains("ha-node-1 online\nha-node-2 online"));
@@ -423,25 +423,25 @@ fn a_dead_node_refuses_commands_and_its_streams_are_lost_after_a_while() {
     let mut bench = Bench::new("two-nodes", 1);
     let feed = bench.watch("ha-node-1", "corosync");
     bench.wait(1000);
-    bench.breaks(FaultTarget::Fencing(NODE_1));
-    bench.breaks(FaultTarget::Power(NODE_1));
+    bench.inject_fault(FaultTarget::Fencing(NODE_1));
+    bench.inject_fault(FaultTarget::Power(NODE_1));
     bench.wait(8900);
     assert_eq!(bench.exit(feed), None);
     bench.wait(200);
     assert_eq!(bench.exit(feed), Some(Exit::Lost));
-    let (_, exit) = bench.ask("ha-node-1", &["true"]);
+    let (_, exit) = bench.run("ha-node-1", &["true"]);
     assert_eq!(exit, Exit::NotStarted("connect to host ha-node-1 port 22: No route to host".to_owned()));
 }
 
 #[test]
 fn cib_versions_are_equal_within_a_partition_and_part_with_it() {
     let mut bench = Bench::new("three-nodes", 1);
-    let ask = |bench: &mut Bench, node: &str| bench.ask(node, &["cibadmin", "-Q", "-n"]).0;
+    let ask = |bench: &mut Bench, node: &str| bench.run(node, &["cibadmin", "-Q", "-n"]).0;
     assert_eq!(ask(&mut bench, "ha-node-1"), ask(&mut bench, "ha-node-3"));
-    bench.breaks(FaultTarget::Fencing(NODE_3));
+    bench.inject_fault(FaultTarget::Fencing(NODE_3));
     bench.fault('s');
     bench.wait(15_000);
-    bench.ask("ha-node-1", &["crm_standby", "-N", "ha-node-1", "-v", "on"]);
+    bench.run("ha-node-1", &["crm_standby", "-N", "ha-node-1", "-v", "on"]);
     bench.wait(8000);
     assert_ne!(ask(&mut bench, "ha-node-1"), ask(&mut bench, "ha-node-3"));
     assert!(ask(&mut bench, "ha-node-1").contains("epoch=\"25\""));
@@ -458,7 +458,7 @@ fn the_same_seed_and_calls_give_the_same_bytes() {
         bench.wait(3000);
         bench.fault('k');
         bench.wait(15_000);
-        bench.heard
+        bench.outputs
     };
     assert!(play(5) == play(5));
     assert!(play(5) != play(6));
@@ -467,15 +467,15 @@ fn the_same_seed_and_calls_give_the_same_bytes() {
 #[test]
 fn nothing_is_started_anywhere_while_a_node_waits_to_be_fenced() {
     let mut bench = Bench::new("three-nodes", 1);
-    bench.breaks(FaultTarget::Fencing(NODE_1));
-    bench.breaks(FaultTarget::Power(NODE_1));
-    bench.until("ha-node-3", "UNCLEAN", 10);
-    bench.breaks(FaultTarget::Resource("batch".to_owned()));
+    bench.inject_fault(FaultTarget::Fencing(NODE_1));
+    bench.inject_fault(FaultTarget::Power(NODE_1));
+    bench.wait_until("ha-node-3", "UNCLEAN", 10);
+    bench.inject_fault(FaultTarget::Resource("batch".to_owned()));
     bench.wait(20_000);
     let text = bench.mon("ha-node-3");
     assert!(text.contains("failed batch_monitor_10000") && !text.contains("\nbatch "), "{text}");
-    bench.repairs(FaultTarget::Fencing(NODE_1));
-    bench.until("ha-node-3", "batch Started ha-node-3", 20);
+    bench.repair(FaultTarget::Fencing(NODE_1));
+    bench.wait_until("ha-node-3", "batch Started ha-node-3", 20);
 }
 
 #[test]
@@ -483,9 +483,9 @@ fn it_does_not_matter_in_how_many_steps_time_passes() {
     let play = |step: u64| {
         let mut bench = Bench::new("two-nodes", 9);
         bench.watch("ha-node-2", "pacemaker");
-        bench.breaks(FaultTarget::Power(NODE_1));
+        bench.inject_fault(FaultTarget::Power(NODE_1));
         (0..12_000 / step).for_each(|_| bench.wait(step));
-        bench.heard
+        bench.outputs
     };
     assert!(play(10) == play(12_000));
 }
@@ -493,12 +493,12 @@ fn it_does_not_matter_in_how_many_steps_time_passes() {
 #[test]
 fn a_clean_stop_hands_services_over_without_fencing() {
     let mut bench = Bench::new("three-nodes", 1);
-    bench.breaks(FaultTarget::Stack(NODE_1));
-    bench.until("ha-node-2", "ha-node-1 offline", 20);
-    bench.until("ha-node-2", "nfs-ip Started ha-node-2", 20);
+    bench.inject_fault(FaultTarget::Stack(NODE_1));
+    bench.wait_until("ha-node-2", "ha-node-1 offline", 20);
+    bench.wait_until("ha-node-2", "nfs-ip Started ha-node-2", 20);
     assert!(!bench.mon("ha-node-2").contains("fencing"));
-    bench.repairs(FaultTarget::Stack(NODE_1));
-    bench.until("ha-node-1", "ha-node-1 online\nha-node-2 online\nha-node-3 online", 20);
+    bench.repair(FaultTarget::Stack(NODE_1));
+    bench.wait_until("ha-node-1", "ha-node-1 online\nha-node-2 online\nha-node-3 online", 20);
 }
 
 #[test]

@@ -19,72 +19,75 @@ fn task(word: &str) -> AgentTask {
 
 impl World {
     /// Lets the DC of a partition compute a transition, and start its first actions.
-    pub(super) fn think(&mut self, id: u64) {
-        let Some(side) = self.sides.get(&id) else { return };
-        let Some(dc) = side.dc else { return };
-        let joining = |node: &Ix| !side.status.is_member(*node) && self.machines[*node].pacemaker;
-        if !self.machines[dc].talks() || self.machines[dc].side != Some(id) || side.members.iter().any(joining) {
+    pub(super) fn start_transition(&mut self, id: u64) {
+        let Some(partition) = self.partitions.get(&id) else { return };
+        let Some(dc) = partition.dc else { return };
+        let joining = |node: &Ix| !partition.status.is_member(*node) && self.machines[*node].pacemaker;
+        if !self.machines[dc].runs_corosync()
+            || self.machines[dc].partition != Some(id)
+            || partition.members.iter().any(joining)
+        {
             return;
         }
-        self.fence_the_unclean(id);
-        if let Some(side) = self.sides.get_mut(&id) {
-            side.plan = None;
+        self.fence_unclean_nodes(id);
+        if let Some(partition) = self.partitions.get_mut(&id) {
+            partition.plan = None;
         }
         self.proceed(id);
     }
 
     /// The transition for a partition. Outside of the simulated subset nothing changes.
     fn steps(&self, id: u64) -> Vec<policy::TransitionStep> {
-        policy::steps(&cib::document(self, &self.sides[&id]), self.now.secs()).unwrap_or_default()
+        policy::steps(&cib::document(self, &self.partitions[&id]), self.now.secs()).unwrap_or_default()
     }
 
     /// Starts the next actions of a transition. Running ones end before a new transition is computed.
     pub(super) fn proceed(&mut self, id: u64) {
-        let Some(side) = self.sides.get(&id).filter(|side| side.dc.is_some()) else { return };
-        let plan = if let Some(plan) = &side.plan {
+        let Some(partition) = self.partitions.get(&id).filter(|partition| partition.dc.is_some()) else { return };
+        let plan = if let Some(plan) = &partition.plan {
             plan.clone()
         } else {
-            let mut members = side.members.iter().filter_map(|node| side.status.nodes.get(node));
+            let mut members = partition.members.iter().filter_map(|node| partition.status.nodes.get(node));
             if members.any(|state| state.join == Join::Member && state.busy()) {
                 return;
             }
             self.steps(id).into_iter().map(|step| (step, ActionProgress::Waiting)).collect()
         };
-        let over = |at: &usize| plan.get(*at).is_some_and(|(_, progress)| *progress == ActionProgress::Over);
+        let is_done = |at: &usize| plan.get(*at).is_some_and(|(_, progress)| *progress == ActionProgress::Over);
         let ready = |(step, progress): &&(policy::TransitionStep, ActionProgress)| {
-            *progress == ActionProgress::Waiting && !step.fenced && step.after.iter().all(over)
+            *progress == ActionProgress::Waiting && !step.fenced && step.after.iter().all(is_done)
         };
         let next: Vec<policy::TransitionStep> = plan.iter().filter(ready).map(|(step, _)| step.clone()).collect();
         let idle = plan.iter().all(|(step, progress)| *progress == ActionProgress::Over || step.fenced);
         let ended = idle && plan.iter().any(|(_, progress)| *progress == ActionProgress::Over);
-        if let Some(side) = self.sides.get_mut(&id) {
-            side.plan = Some(plan);
+        if let Some(partition) = self.partitions.get_mut(&id) {
+            partition.plan = Some(plan);
         }
         for step in next {
-            self.begin(id, &step);
+            self.begin_step(id, &step);
         }
         if ended {
             self.soon(30, SimEvent::Think(id));
         } else if idle {
-            self.let_leavers_go(id);
+            self.remove_shut_down_nodes(id);
         }
     }
 
     /// The duration of one run of an operation.
-    fn takes(&mut self, rsc: &str, task: AgentTask) -> Duration {
+    fn operation_duration(&mut self, rsc: &str, task: AgentTask) -> Duration {
         let primitive = self.scenario.configuration.primitive(rsc);
         let agent = primitive.and_then(|(_, primitive)| self.scenario.takes_ms.get(&primitive.agent()));
-        let milliseconds = agent.map_or(60, |agent| agent.get(task.word()).copied().unwrap_or(0));
+        let milliseconds = agent.map_or(60, |agent| agent.get(task.name()).copied().unwrap_or(0));
         self.rng.about(milliseconds)
     }
 
-    fn begin(&mut self, id: u64, step: &policy::TransitionStep) {
-        self.mark(id, &step.rsc, &step.node, step.task, ActionProgress::Running);
+    fn begin_step(&mut self, id: u64, step: &policy::TransitionStep) {
+        self.set_progress(id, &step.rsc, &step.node, step.task, ActionProgress::Running);
         let Some(node) = self.find(&step.node) else { return };
         let (rsc, task, began) = (step.rsc.clone(), task(step.task), self.now);
-        let duration = self.takes(&rsc, task) + Duration::from_millis(6);
+        let duration = self.operation_duration(&rsc, task) + Duration::from_millis(6);
         let machine = &mut self.machines[node];
-        if !machine.talks() || !machine.pacemaker {
+        if !machine.runs_corosync() || !machine.pacemaker {
             return;
         }
         machine.lrm.entry(rsc.clone()).or_default().pending = Some(task);
@@ -93,8 +96,8 @@ impl World {
         self.after(duration, SimEvent::Finished(node, RunningOperation { rsc, task, began, boot }));
     }
 
-    fn mark(&mut self, id: u64, rsc: &str, node: &str, task: &str, progress: ActionProgress) {
-        let plan = self.sides.get_mut(&id).and_then(|side| side.plan.as_mut());
+    fn set_progress(&mut self, id: u64, rsc: &str, node: &str, task: &str, progress: ActionProgress) {
+        let plan = self.partitions.get_mut(&id).and_then(|partition| partition.plan.as_mut());
         let same = |step: &policy::TransitionStep| step.rsc == rsc && step.node == node && step.task == task;
         for (_, state) in plan.into_iter().flatten().filter(|(step, _)| same(step)) {
             *state = progress;
@@ -102,7 +105,7 @@ impl World {
     }
 
     /// An operation ended on a node.
-    pub(super) fn finished(&mut self, node: Ix, operation: RunningOperation) {
+    pub(super) fn finish_operation(&mut self, node: Ix, operation: RunningOperation) {
         if self.machines[node].boot != operation.boot {
             return;
         }
@@ -111,7 +114,7 @@ impl World {
             return;
         }
         let RunningOperation { rsc, task, began, .. } = operation;
-        let refused = self.drbd_follows(node, &rsc, task).or_else(|| self.device_refuses(&rsc, task));
+        let refused = self.run_drbd_agent(node, &rsc, task).or_else(|| self.device_start_error(&rsc, task));
         let role = match (task, refused.is_some()) {
             (AgentTask::Start, false) if self.is_promotable(&rsc) => SimRole::Unpromoted,
             (AgentTask::Start, false) | (AgentTask::Monitor, _) => SimRole::Started,
@@ -119,7 +122,7 @@ impl World {
             (AgentTask::Demote, _) | (AgentTask::Promote, true) => SimRole::Unpromoted,
             (AgentTask::Stop, _) | (AgentTask::Start, true) => SimRole::Stopped,
         };
-        let monitor_ms = self.takes(&rsc, AgentTask::Monitor).as_millis() as u32;
+        let monitor_ms = self.operation_duration(&rsc, AgentTask::Monitor).as_millis() as u32;
         let queue_ms = self.rng.below(6).saturating_sub(3) as u32;
         let (now, interval_ms) = (self.now, self.monitor_interval(&rsc, role));
         let exec_ms = now.since(began).as_millis() as u32;
@@ -145,11 +148,11 @@ impl World {
         if task == AgentTask::Stop {
             machine.broken.remove(&rsc);
         }
-        self.offer_promotion(node, &rsc);
+        self.update_agent_attributes(node, &rsc);
         self.publish(node, &rsc);
-        if let Some(id) = self.machines[node].side {
+        if let Some(id) = self.machines[node].partition {
             let name = self.name(node).to_owned();
-            self.mark(id, &rsc, &name, task.word(), ActionProgress::Over);
+            self.set_progress(id, &rsc, &name, task.name(), ActionProgress::Over);
             self.soon(35, if refused.is_some() { SimEvent::Think(id) } else { SimEvent::Proceed(id) });
         }
     }
@@ -163,7 +166,7 @@ impl World {
     }
 
     /// Sets the node attributes of an agent: the promotion score, or the attribute of a ping clone.
-    pub(super) fn offer_promotion(&mut self, node: Ix, rsc: &str) {
+    pub(super) fn update_agent_attributes(&mut self, node: Ix, rsc: &str) {
         let Some((top, member)) = self.scenario.configuration.primitive(rsc) else { return };
         let role = self.machines[node].lrm.get(rsc).map_or(SimRole::Stopped, |instance| instance.role);
         if top.is_on("promotable") {
@@ -211,7 +214,7 @@ impl World {
         instance.monitor = Some(failed.clone());
         instance.failure = Some(failed);
         self.publish(node, rsc);
-        if let Some(id) = self.machines[node].side {
+        if let Some(id) = self.machines[node].partition {
             self.soon(60, SimEvent::Think(id));
         }
     }
@@ -219,12 +222,12 @@ impl World {
     /// Places and starts everything without a transition: the cluster has been up for hours.
     pub(super) fn start_everything(&mut self) {
         let began = Stamp::from_secs(self.now.secs().saturating_sub(86_400));
-        let Some(id) = self.machines.first().and_then(|machine| machine.side) else { return };
-        if let Some(side) = self.sides.get_mut(&id) {
-            side.dc = Some(self.machines.len() - 1);
+        let Some(id) = self.machines.first().and_then(|machine| machine.partition) else { return };
+        if let Some(partition) = self.partitions.get_mut(&id) {
+            partition.dc = Some(self.machines.len() - 1);
         }
         for node in 0..self.machines.len() {
-            self.joined(node);
+            self.join_dc(node);
         }
         // Several rounds: a promotion needs the scores of running instances.
         for _ in 0..6 {
@@ -238,20 +241,20 @@ impl World {
                 self.place(node, &step.rsc, role, began);
             }
         }
-        if let Some(side) = self.sides.get_mut(&id) {
-            side.updates = 114;
+        if let Some(partition) = self.partitions.get_mut(&id) {
+            partition.updates = 114;
         }
     }
 
     fn place(&mut self, node: Ix, rsc: &str, role: SimRole, began: Stamp) {
         let task = if role == SimRole::Promoted { AgentTask::Promote } else { AgentTask::Start };
         if role == SimRole::Promoted {
-            self.drbd_follows(node, rsc, AgentTask::Start);
+            self.run_drbd_agent(node, rsc, AgentTask::Start);
         }
-        self.drbd_follows(node, rsc, task);
+        self.run_drbd_agent(node, rsc, task);
         let interval_ms = self.monitor_interval(rsc, role);
-        let exec_ms = self.takes(rsc, task).as_millis() as u32;
-        let monitor_ms = self.takes(rsc, AgentTask::Monitor).as_millis() as u32;
+        let exec_ms = self.operation_duration(rsc, task).as_millis() as u32;
+        let monitor_ms = self.operation_duration(rsc, AgentTask::Monitor).as_millis() as u32;
         let machine = &mut self.machines[node];
         let at = began + Duration::from_millis(u64::from(machine.calls) * 90);
         let last =
@@ -259,7 +262,7 @@ impl World {
         machine.calls += 5;
         let monitor = Some(FinishedOperation::monitor(machine.calls, role, interval_ms, at, monitor_ms));
         machine.lrm.insert(rsc.to_owned(), Instance { role, last, monitor, ..Instance::default() });
-        self.offer_promotion(node, rsc);
+        self.update_agent_attributes(node, rsc);
         self.publish(node, rsc);
     }
 }

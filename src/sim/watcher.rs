@@ -23,7 +23,7 @@ pub(super) struct Watch {
     pub(super) nonce: String,
     pub(super) feed: FeedKind,
     pub(super) headers_only: bool,
-    pub(super) heard: Stamp,
+    pub(super) last_input_at: Stamp,
     /// The time of its first frame.
     pub(super) ready: Stamp,
     /// The frames sent last, by kind, without what always differs.
@@ -37,12 +37,12 @@ pub(super) struct Watch {
     pub(super) clock_at: Option<Stamp>,
     pub(super) objects: Option<Vec<Object>>,
     /// Whether it requests statistics.
-    pub(super) asked: bool,
+    pub(super) wants_statistics: bool,
     pub(super) line: Vec<u8>,
 }
 
 /// The time from the start of a watcher to its first frame.
-pub(super) const GREETED: Duration = Duration::from_millis(75);
+pub(super) const STARTUP_DELAY: Duration = Duration::from_millis(75);
 
 /// A run on a node.
 #[derive(Debug)]
@@ -84,7 +84,7 @@ impl World {
     }
 
     /// The watcher of a run, if it can do something now; on a frozen machine, `event` comes again.
-    fn watching(&mut self, id: RunId, event: SimEvent) -> Option<&Watch> {
+    fn active_watch(&mut self, id: RunId, event: SimEvent) -> Option<&Watch> {
         match self.liveness(id) {
             Liveness::Firm => self.runs.get(&id)?.watch.as_ref(),
             Liveness::Frozen => {
@@ -116,13 +116,13 @@ impl World {
             return;
         }
         if watches {
-            self.greet(id, node);
+            self.send_hello(id, node);
             return;
         }
         if self.preview(id, node, argv) {
             return;
         }
-        let Some(answer) = self.act(id, node, argv) else { return };
+        let Some(answer) = self.execute(id, node, argv) else { return };
         let wait = self.rng.about(answer.ms + 4);
         if !answer.out.is_empty() {
             self.after(wait, SimEvent::Say(id, Output::Stdout(answer.out)));
@@ -133,13 +133,13 @@ impl World {
         self.after(wait + Duration::from_millis(1), SimEvent::Say(id, Output::Exit(Exit::Code(answer.code))));
     }
 
-    fn greet(&mut self, id: RunId, node: Ix) {
+    fn send_hello(&mut self, id: RunId, node: Ix) {
         let pid = 20_000 + self.next_id() % 9000;
         let name = self.name(node);
         let cluster = if self.machines[node].pacemaker { name } else { "" };
         let Some(watch) = self.runs.get(&id).and_then(|run| run.watch.as_ref()) else { return };
         let feed = watch.feed;
-        let keys = format!("v=1 feed={} uid=0 host={name} node={cluster} pid={pid}", feed.word());
+        let keys = format!("v=1 feed={} uid=0 host={name} node={cluster} pid={pid}", feed.name());
         let mut text = watch.frame("hello", &keys, None);
         match feed {
             FeedKind::Pacemaker => {}
@@ -161,7 +161,7 @@ impl World {
             }
         }
         self.after(Duration::from_millis(38), SimEvent::Say(id, Output::Stdout(text)));
-        self.after(GREETED, SimEvent::Look(id));
+        self.after(STARTUP_DELAY, SimEvent::Look(id));
         if feed != FeedKind::Drbd {
             self.after(Duration::from_millis(1040), SimEvent::Beat(id));
         }
@@ -183,16 +183,16 @@ impl World {
             }
         }
         let (mut should_poll, mut beats) = (false, 0);
-        for word in lines {
-            watch.heard = now;
-            match (word.as_slice(), watch.feed) {
+        for line in lines {
+            watch.last_input_at = now;
+            match (line.as_slice(), watch.feed) {
                 (b"d", FeedKind::Pacemaker) => (watch.headers_only, watch.last_state) = (false, None),
                 (b"h", FeedKind::Pacemaker) => watch.headers_only = true,
                 (b"w", _) => watch.last_state = None,
-                (b"n", FeedKind::Drbd) => watch.asked = true,
+                (b"n", FeedKind::Drbd) => watch.wants_statistics = true,
                 _ => {}
             }
-            should_poll |= matches!(word.as_slice(), b"w" | b"d") || watch.asked;
+            should_poll |= matches!(line.as_slice(), b"w" | b"d") || watch.wants_statistics;
             beats += usize::from(watch.feed == FeedKind::Drbd);
         }
         let beat = watch.frame("beat", "", None);
@@ -218,8 +218,8 @@ impl World {
     }
 
     pub(super) fn check_keepalive(&mut self, id: RunId) {
-        let Some(watch) = self.watching(id, SimEvent::Keepalive(id)) else { return };
-        let due = watch.heard + KEEPALIVE;
+        let Some(watch) = self.active_watch(id, SimEvent::Keepalive(id)) else { return };
+        let due = watch.last_input_at + KEEPALIVE;
         if self.now >= due {
             self.end_watch(id, "keepalive");
         } else {
@@ -258,7 +258,7 @@ impl World {
     }
 
     pub(super) fn beat(&mut self, id: RunId) {
-        let Some(watch) = self.watching(id, SimEvent::Beat(id)) else { return };
+        let Some(watch) = self.active_watch(id, SimEvent::Beat(id)) else { return };
         let beat = watch.frame("beat", "", None);
         self.emit(id, Output::Stdout(beat));
         self.after(Duration::from_secs(1), SimEvent::Beat(id));
@@ -296,9 +296,9 @@ impl World {
     }
 
     /// DRBD calls a helper program on both ends, which its watchers report.
-    pub(super) fn helper(&mut self, index: usize, what: &str) {
+    pub(super) fn report_helper(&mut self, index: usize, name: &str) {
         for (id, node) in self.drbd_watchers(index) {
-            let text = answers::drbd::helper_lines(self, &self.disks[index], node, what);
+            let text = answers::drbd::helper_lines(self, &self.disks[index], node, name);
             if !text.is_empty() {
                 self.after(Duration::from_millis(10), SimEvent::Say(id, Output::Stdout(text.into_bytes())));
             }

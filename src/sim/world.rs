@@ -68,12 +68,12 @@ pub(super) struct SimNode {
     pub(super) corosync: bool,
     pub(super) pacemaker: bool,
     /// Its Pacemaker has joined a DC since its start. Before, its CIB contains no cluster status.
-    pub(super) taken_in: bool,
+    pub(super) has_joined: bool,
     /// Its cluster stack is being stopped cleanly.
     pub(super) leaving: bool,
     /// It has seen all nodes since it started (`wait_for_all`).
     pub(super) has_seen_all: bool,
-    pub(super) side: Option<u64>,
+    pub(super) partition: Option<u64>,
     /// The real state of the resources here, with their history, as the executor records it.
     pub(super) lrm: BTreeMap<String, Instance>,
     pub(super) attributes: BTreeMap<String, String>,
@@ -88,7 +88,7 @@ impl SimNode {
     }
 
     /// Whether it currently takes part in the cluster.
-    pub(super) const fn talks(&self) -> bool {
+    pub(super) const fn runs_corosync(&self) -> bool {
         self.runs() && self.corosync
     }
 }
@@ -127,7 +127,7 @@ pub(super) struct SimPartition {
     pub(super) quorate: bool,
     pub(super) dc: Option<Ix>,
     /// A node has joined: the DC has deleted the history of all members, and collects it again.
-    pub(super) collects: bool,
+    pub(super) is_collecting: bool,
     /// The configuration half of the CIB.
     pub(super) configuration: Element,
     pub(super) status: CibStatus,
@@ -149,11 +149,11 @@ pub(super) struct World {
     pub(super) rng: Rng,
     /// In the order of the scenario; the Corosync node id of each is its position, from 1.
     pub(super) machines: Vec<SimNode>,
-    pub(super) sides: BTreeMap<u64, SimPartition>,
+    pub(super) partitions: BTreeMap<u64, SimPartition>,
     /// Ports that are unplugged: node, link.
     pub(super) cut: BTreeSet<(Ix, usize)>,
     /// The nodes on the far side of a split.
-    pub(super) far: BTreeSet<Ix>,
+    pub(super) isolated: BTreeSet<Ix>,
     /// The links that knet reports as connected: lower node, higher node, link.
     pub(super) links: BTreeSet<(Ix, Ix, usize)>,
     pub(super) flaps: BTreeMap<(Ix, Ix, usize), u32>,
@@ -164,7 +164,7 @@ pub(super) struct World {
     /// Runs that wait for a fencing to end, by its number.
     pub(super) waiting: BTreeMap<u64, RunId>,
     /// A counter that increases whenever the output of Corosync's tools changes.
-    pub(super) corosync_moves: u64,
+    pub(super) corosync_changes: u64,
     queue: BTreeMap<(Stamp, u64), SimEvent>,
     counter: u64,
 }
@@ -176,7 +176,7 @@ impl World {
             ssh: true,
             corosync: true,
             pacemaker: true,
-            taken_in: true,
+            has_joined: true,
             has_seen_all: true,
             calls: 5,
             ..SimNode::default()
@@ -186,9 +186,9 @@ impl World {
             now: start,
             rng: Rng::new(seed),
             machines: vec![machine; scenario.node.len()],
-            sides: BTreeMap::new(),
+            partitions: BTreeMap::new(),
             cut: BTreeSet::new(),
-            far: BTreeSet::new(),
+            isolated: BTreeSet::new(),
             links: BTreeSet::new(),
             flaps: BTreeMap::new(),
             fence_broken: BTreeSet::new(),
@@ -196,7 +196,7 @@ impl World {
             runs: BTreeMap::new(),
             outputs: Vec::new(),
             waiting: BTreeMap::new(),
-            corosync_moves: 0,
+            corosync_changes: 0,
             queue: BTreeMap::new(),
             counter: 0,
         };
@@ -236,23 +236,23 @@ impl World {
             }
             let ((at, _), event) = entry.remove_entry();
             self.now = self.now.max(at);
-            self.happen(event);
+            self.dispatch(event);
         }
         self.now = self.now.max(to);
     }
 
-    fn happen(&mut self, event: SimEvent) {
+    fn dispatch(&mut self, event: SimEvent) {
         match event {
-            SimEvent::Knet => self.notice_links(),
+            SimEvent::Knet => self.update_links(),
             SimEvent::Membership => self.form_membership(),
-            SimEvent::Elect(side) => self.elect(side),
-            SimEvent::Joined(node) => self.joined(node),
-            SimEvent::Collected(side) => self.collected(side),
-            SimEvent::Think(side) => self.think(side),
-            SimEvent::Proceed(side) => self.proceed(side),
-            SimEvent::Finished(node, operation) => self.finished(node, operation),
+            SimEvent::Elect(partition) => self.elect(partition),
+            SimEvent::Joined(node) => self.join_dc(node),
+            SimEvent::Collected(partition) => self.finish_collecting(partition),
+            SimEvent::Think(partition) => self.start_transition(partition),
+            SimEvent::Proceed(partition) => self.proceed(partition),
+            SimEvent::Finished(node, operation) => self.finish_operation(node, operation),
             SimEvent::Monitor(node, rsc) => self.monitor_fails(node, &rsc),
-            SimEvent::Fenced(id, origin) => self.fenced(id, origin),
+            SimEvent::Fenced(id, origin) => self.finish_fencing(id, origin),
             SimEvent::PowerOn(node) => self.power_on(node),
             SimEvent::SshUp(node, boot) => self.ssh_up(node, boot),
             SimEvent::CorosyncUp(node, boot) => self.corosync_up(node, boot),
@@ -276,14 +276,14 @@ impl World {
     }
 
     /// The partition that a node is in.
-    pub(super) fn side_of(&self, node: Ix) -> Option<&SimPartition> {
-        self.sides.get(&self.machines[node].side?)
+    pub(super) fn partition_of(&self, node: Ix) -> Option<&SimPartition> {
+        self.partitions.get(&self.machines[node].partition?)
     }
 
     /// Wakes the watchers on the nodes of a partition after a change of its CIB.
-    pub(super) fn wake_side(&mut self, side: u64) {
-        let there = |run: &SimRun| run.wants_cib() && self.machines[run.node].side == Some(side);
-        let runs: Vec<RunId> = self.runs.iter().filter(|(_, run)| there(run)).map(|(id, _)| *id).collect();
+    pub(super) fn wake_partition(&mut self, partition: u64) {
+        let is_watcher = |run: &SimRun| run.wants_cib() && self.machines[run.node].partition == Some(partition);
+        let runs: Vec<RunId> = self.runs.iter().filter(|(_, run)| is_watcher(run)).map(|(id, _)| *id).collect();
         for run in runs {
             self.soon(70, SimEvent::Look(run));
         }
@@ -291,18 +291,20 @@ impl World {
 
     /// Records a change in the status half of a partition's CIB, and wakes the watchers.
     pub(super) fn touch(&mut self, id: u64) {
-        if let Some(side) = self.sides.get_mut(&id) {
-            side.updates += 1;
+        if let Some(partition) = self.partitions.get_mut(&id) {
+            partition.updates += 1;
         }
-        self.wake_side(id);
+        self.wake_partition(id);
     }
 
     /// Copies the state of a resource from the executor to its partition's status, and wakes the watchers.
     pub(super) fn publish(&mut self, node: Ix, rsc: &str) {
         let machine = &self.machines[node];
-        let (Some(id), Some(instance)) = (machine.side, machine.lrm.get(rsc)) else { return };
-        let Some(side) = self.sides.get_mut(&id).filter(|side| side.status.is_member(node)) else { return };
-        side.status.node(node).instances.insert(rsc.to_owned(), instance.clone());
+        let (Some(id), Some(instance)) = (machine.partition, machine.lrm.get(rsc)) else { return };
+        let Some(partition) = self.partitions.get_mut(&id).filter(|partition| partition.status.is_member(node)) else {
+            return;
+        };
+        partition.status.node(node).instances.insert(rsc.to_owned(), instance.clone());
         self.touch(id);
     }
 
@@ -313,9 +315,11 @@ impl World {
             Some(value) => machine.attributes.insert(name.to_owned(), value.to_owned()),
             None => machine.attributes.remove(name),
         };
-        let Some(id) = machine.side.filter(|_| before.as_deref() != value) else { return };
-        let Some(side) = self.sides.get_mut(&id).filter(|side| side.status.is_member(node)) else { return };
-        side.status.node(node).attributes.clone_from(&machine.attributes);
+        let Some(id) = machine.partition.filter(|_| before.as_deref() != value) else { return };
+        let Some(partition) = self.partitions.get_mut(&id).filter(|partition| partition.status.is_member(node)) else {
+            return;
+        };
+        partition.status.node(node).attributes.clone_from(&machine.attributes);
         self.touch(id);
         self.soon(40, SimEvent::Think(id));
     }

@@ -46,11 +46,11 @@ impl Element {
 
     /// The first child of this name, made if it is not there.
     pub(super) fn child_mut(&mut self, name: &str) -> &mut Self {
-        let place = self.children.iter().position(|child| child.name == name).unwrap_or_else(|| {
+        let index = self.children.iter().position(|child| child.name == name).unwrap_or_else(|| {
             self.children.push(Self::new(name, &[]));
             self.children.len() - 1
         });
-        &mut self.children[place]
+        &mut self.children[index]
     }
 
     pub(super) fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a Self> + 'a {
@@ -67,15 +67,15 @@ impl Element {
 
     /// Reads a document.
     pub(super) fn parse(text: &str) -> Result<Self, roxmltree::Error> {
-        Document::parse(text).map(|document| Self::of(document.root_element()))
+        Document::parse(text).map(|document| Self::from_node(document.root_element()))
     }
 
-    fn of(node: Node<'_, '_>) -> Self {
+    fn from_node(node: Node<'_, '_>) -> Self {
         let own = |attribute: Attribute<'_, '_>| (attribute.name().to_owned(), attribute.value().to_owned());
         Self {
             name: node.tag_name().name().to_owned(),
             attributes: node.attributes().map(own).collect(),
-            children: node.children().filter(Node::is_element).map(Self::of).collect(),
+            children: node.children().filter(Node::is_element).map(Self::from_node).collect(),
         }
     }
 

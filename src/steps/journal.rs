@@ -56,13 +56,14 @@ impl<J: Clone> Run<J> {
                     part.stage =
                         StepStage::unsure(RunTag(0), now, "hatui ended".to_owned(), UnsureCause::CutOff, under_way);
                 }
-                JournalRecord::Done { .. } => part.end_well(),
-                JournalRecord::Gone { .. } if part.stage == StepStage::Over => part.left = false,
+                JournalRecord::Done { .. } => part.succeed(),
+                JournalRecord::Gone { .. } if part.stage == StepStage::Over => part.needs_undo = false,
                 JournalRecord::Gone { .. } => *part = TrackedStep::new(part.step.clone()),
             }
         }
-        let is_early =
-            |(at, part): (usize, &TrackedStep<J>)| part.step.undoes.is_some() && part.has_begun() && !run.is_free(at);
+        let is_early = |(at, part): (usize, &TrackedStep<J>)| {
+            part.step.undoes.is_some() && part.has_begun() && !run.is_unblocked(at)
+        };
         if run.parts.iter().enumerate().any(is_early) {
             run.failed = Some("hatui ended during the undo: start again".to_owned());
         }

@@ -23,7 +23,7 @@ fn pause(tries: u32) -> Duration {
 }
 
 /// How much of the output of a running job is kept, in bytes.
-const OUTPUT: usize = 400;
+const MAX_OUTPUT: usize = 400;
 
 /// A run of steps.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -48,13 +48,13 @@ pub(super) struct TrackedStep<J> {
     pub(super) stage: StepStage,
     effect: TookEffect,
     /// Whether an effect may remain that another step undoes.
-    pub(super) left: bool,
+    pub(super) needs_undo: bool,
     /// Whether its effect existed before, and therefore proves nothing.
     held_before: bool,
     /// Failed attempts.
     tries: u32,
     /// Since when an undo step has been looking for a node.
-    reaching: Option<Stamp>,
+    retrying_since: Option<Stamp>,
 }
 
 /// Whether a step took effect, as far as known.
@@ -154,12 +154,12 @@ impl StepStage {
 impl<J> TrackedStep<J> {
     pub(super) fn new(step: RunStep<J>) -> Self {
         let (stage, effect) = (StepStage::Due, TookEffect::No);
-        Self { step, stage, effect, left: false, held_before: false, tries: 0, reaching: None }
+        Self { step, stage, effect, needs_undo: false, held_before: false, tries: 0, retrying_since: None }
     }
 
     /// Marks the step as started: from now on it may have taken effect.
     pub(super) fn begin(&mut self, held_before: bool) {
-        (self.effect, self.left, self.held_before) = (TookEffect::Maybe, true, held_before);
+        (self.effect, self.needs_undo, self.held_before) = (TookEffect::Maybe, true, held_before);
     }
 
     pub(super) fn has_begun(&self) -> bool {
@@ -167,7 +167,7 @@ impl<J> TrackedStep<J> {
     }
 
     /// Ends the step successfully.
-    pub(super) fn end_well(&mut self) {
+    pub(super) fn succeed(&mut self) {
         self.stage = StepStage::Over;
         if self.has_begun() {
             self.effect = TookEffect::Yes;
@@ -222,50 +222,50 @@ impl<J: Clone> Run<J> {
 
     /// Continues the run after new data or some time. The first call starts it.
     pub fn poll(&mut self, checks: &mut impl Checks<J>) -> Vec<RunOrder<J>> {
-        let late = JobResult { exit: &Exit::TimedOut, stdout: b"", message: "" };
+        let timed_out = JobResult { exit: &Exit::TimedOut, stdout: b"", message: "" };
         let now = checks.now();
         for at in 0..self.parts.len() {
             match &self.parts[at].stage {
-                StepStage::Asking { until, .. } if now >= *until + GRACE => self.answered(at, &late, checks),
-                StepStage::Running { until, .. } if now >= *until + GRACE => self.came_back(at, &late, checks),
-                StepStage::Unsure { .. } => self.find_out(at, checks),
-                StepStage::Reaching { .. } => self.reach(at, checks),
+                StepStage::Asking { until, .. } if now >= *until + GRACE => self.answered(at, &timed_out, checks),
+                StepStage::Running { until, .. } if now >= *until + GRACE => self.job_ended(at, &timed_out, checks),
+                StepStage::Unsure { .. } => self.verify_effect(at, checks),
+                StepStage::Reaching { .. } => self.retry(at, checks),
                 StepStage::Waiting { .. } => self.wait(at, checks),
                 _ => {}
             }
         }
-        self.go_on(checks)
+        self.advance(checks)
     }
 
     /// Adds output of a running job, split at any place.
     pub fn output(&mut self, tag: RunTag, bytes: &[u8]) {
         for part in &mut self.parts {
-            if let StepStage::Running { tag: out, output, .. } = &mut part.stage
-                && *out == tag
+            if let StepStage::Running { tag: pending, output, .. } = &mut part.stage
+                && *pending == tag
             {
                 output.extend_from_slice(bytes);
-                output.drain(..output.len().saturating_sub(OUTPUT));
+                output.drain(..output.len().saturating_sub(MAX_OUTPUT));
             }
         }
     }
 
     /// Passes the result of a job. Results of abandoned jobs are ignored.
     pub fn ended(&mut self, tag: RunTag, end: &JobResult<'_>, checks: &mut impl Checks<J>) -> Vec<RunOrder<J>> {
-        let is_out = |stage: &StepStage| match stage {
-            StepStage::Asking { tag: out, .. } | StepStage::Running { tag: out, .. } => *out == tag,
+        let is_pending = |stage: &StepStage| match stage {
+            StepStage::Asking { tag: pending, .. } | StepStage::Running { tag: pending, .. } => *pending == tag,
             // The result arrived after the timeout.
-            StepStage::Unsure { tag: out, .. } => *out == tag && matches!(end.exit, Exit::Code(_)),
+            StepStage::Unsure { tag: pending, .. } => *pending == tag && matches!(end.exit, Exit::Code(_)),
             _ => false,
         };
-        let out = self.stages().position(is_out);
-        if let Some(at) = out {
+        let pending = self.stages().position(is_pending);
+        if let Some(at) = pending {
             if let StepStage::Asking { .. } = self.parts[at].stage {
                 self.answered(at, end, checks);
             } else {
-                self.came_back(at, end, checks);
+                self.job_ended(at, end, checks);
             }
         }
-        self.go_on(checks)
+        self.advance(checks)
     }
 
     /// Cancels the run: waits end, running jobs finish, and only undo steps start. `leaves` describes what remains.
@@ -277,22 +277,22 @@ impl<J: Clone> Run<J> {
                 part.stage = StepStage::Over;
             }
         }
-        self.go_on(checks)
+        self.advance(checks)
     }
 
     /// Starts every step that is due.
-    fn go_on(&mut self, checks: &mut impl Checks<J>) -> Vec<RunOrder<J>> {
+    fn advance(&mut self, checks: &mut impl Checks<J>) -> Vec<RunOrder<J>> {
         while let Some(at) =
-            (0..self.parts.len()).find(|at| self.parts[*at].stage == StepStage::Due && self.is_free(*at))
+            (0..self.parts.len()).find(|at| self.parts[*at].stage == StepStage::Due && self.is_unblocked(*at))
         {
             let needed = match self.parts[at].step.undoes {
                 None => !self.is_stopped(),
                 // There is nothing to undo if the other step was never started.
-                Some(of) => self.parts.get(of).is_some_and(|part| part.left),
+                Some(undone) => self.parts.get(undone).is_some_and(|part| part.needs_undo),
             };
             if needed {
                 let gate = checks.may_begin(at);
-                self.pass(at, gate, checks);
+                self.apply_gate(at, gate, checks);
             } else {
                 self.parts[at].stage = StepStage::Over;
             }
@@ -301,26 +301,26 @@ impl<J: Clone> Run<J> {
     }
 
     /// Whether all steps before this one have ended.
-    pub(super) fn is_free(&self, at: usize) -> bool {
+    pub(super) fn is_unblocked(&self, at: usize) -> bool {
         let step = &self.parts[at].step;
         let mut before = step.after.iter().chain(&step.undoes).filter(|before| **before < at);
         before.all(|before| self.parts[*before].stage == StepStage::Over)
     }
 
-    fn pass(&mut self, at: usize, gate: Gate<J>, checks: &mut impl Checks<J>) {
+    fn apply_gate(&mut self, at: usize, gate: Gate<J>, checks: &mut impl Checks<J>) {
         match gate {
             Gate::Open => self.run(at, checks),
             Gate::Skip(note) => {
                 self.notes.extend(note);
-                self.undone_by(at);
-                self.done_with(at);
+                self.mark_target_undone(at);
+                self.complete(at);
             }
             Gate::Ask { node, job, deadline } => {
                 let (tag, since) = (self.order(node, job, deadline, false), checks.now());
                 self.parts[at].stage = StepStage::Asking { tag, since, until: since + deadline };
             }
             Gate::Unknown(why) => self.try_again(at, why, checks),
-            Gate::Shut(why) => self.come_to_nothing(at, &why, checks),
+            Gate::Shut(why) => self.give_up(at, &why, checks),
         }
     }
 
@@ -332,7 +332,7 @@ impl<J: Clone> Run<J> {
         if tries < TRIES {
             self.parts[at].stage = StepStage::Reaching { since, next: since + pause(tries), why };
         } else {
-            self.come_to_nothing(at, &why, checks);
+            self.give_up(at, &why, checks);
         }
     }
 
@@ -342,12 +342,12 @@ impl<J: Clone> Run<J> {
             return;
         }
         let gate = checks.answered(at, end);
-        self.pass(at, gate, checks);
+        self.apply_gate(at, gate, checks);
     }
 
     fn run(&mut self, at: usize, checks: &mut impl Checks<J>) {
         let Some(node) = checks.node(at, 0) else {
-            self.come_to_nothing(at, "node not connected", checks);
+            self.give_up(at, "node not connected", checks);
             return;
         };
         let held_before = checks.holds(at) == Some(true);
@@ -369,20 +369,20 @@ impl<J: Clone> Run<J> {
         tag
     }
 
-    fn came_back(&mut self, at: usize, end: &JobResult<'_>, checks: &mut impl Checks<J>) {
+    fn job_ended(&mut self, at: usize, end: &JobResult<'_>, checks: &mut impl Checks<J>) {
         match end.exit {
             Exit::Code(0) => self.took_effect(at, checks),
             Exit::NotStarted(why) => self.not_started(at, why, checks),
             Exit::Code(code) => {
                 if let Some(message) = checks.refused(at, *code) {
-                    self.gone(at);
-                    self.come_to_nothing(at, &format!("{message}: {}", end.summary()), checks);
+                    self.mark_undone(at);
+                    self.give_up(at, &format!("{message}: {}", end.summary()), checks);
                 } else {
-                    self.doubt(at, end.summary(), UnsureCause::Failed, checks);
+                    self.mark_unsure(at, end.summary(), UnsureCause::Failed, checks);
                 }
             }
             Exit::Lost | Exit::TimedOut | Exit::Cancelled => {
-                self.doubt(at, end.exit.to_string(), UnsureCause::Lost, checks);
+                self.mark_unsure(at, end.exit.to_string(), UnsureCause::Lost, checks);
             }
         }
     }
@@ -393,19 +393,19 @@ impl<J: Clone> Run<J> {
             let now = checks.now();
             let part = &mut self.parts[at];
             part.tries += 1;
-            let since = *part.reaching.get_or_insert(now);
+            let since = *part.retrying_since.get_or_insert(now);
             part.stage = StepStage::Reaching { since, next: now + pause(part.tries), why: why.to_owned() };
-            self.reach(at, checks);
+            self.retry(at, checks);
         } else {
             self.parts[at].effect = TookEffect::No;
-            self.gone(at);
+            self.mark_undone(at);
             let message = format!("\"{}\" not started: {why}", self.parts[at].step.words);
             self.try_again(at, message, checks);
         }
     }
 
     /// Retries a step after its pause. An undo step is retried until a node is connected.
-    fn reach(&mut self, at: usize, checks: &mut impl Checks<J>) {
+    fn retry(&mut self, at: usize, checks: &mut impl Checks<J>) {
         let StepStage::Reaching { since, next, why } = &self.parts[at].stage else { return };
         let (now, next) = (checks.now(), *next);
         if self.parts[at].step.undoes.is_none() {
@@ -415,7 +415,7 @@ impl<J: Clone> Run<J> {
             }
         } else if now.since(*since) >= LOST {
             let message = format!("command not started: {why}");
-            self.come_to_nothing(at, &message, checks);
+            self.give_up(at, &message, checks);
         } else if now >= next
             && let Some(node) = checks.node(at, self.parts[at].tries)
         {
@@ -425,7 +425,7 @@ impl<J: Clone> Run<J> {
 
     fn took_effect(&mut self, at: usize, checks: &mut impl Checks<J>) {
         self.parts[at].effect = TookEffect::Yes;
-        self.undone_by(at);
+        self.mark_target_undone(at);
         let undoes = self.parts[at].step.undoes.is_some();
         if self.failed.is_none() && (self.cancelled.is_none() || undoes) {
             self.parts[at].stage = StepStage::Waiting { since: checks.now() };
@@ -441,28 +441,28 @@ impl<J: Clone> Run<J> {
             WaitState::Not => {}
             WaitState::Over(note) => {
                 self.notes.extend(note);
-                self.done_with(at);
+                self.complete(at);
             }
             WaitState::Failed(why) => self.fail(at, &why),
         }
     }
 
-    fn done_with(&mut self, at: usize) {
+    fn complete(&mut self, at: usize) {
         let step = self.parts[at].step.words.clone();
         self.orders.push(RunOrder::Write(JournalRecord::Done { step }));
-        self.parts[at].end_well();
+        self.parts[at].succeed();
     }
 
     /// Marks the step that this one undoes, if any, as without effect.
-    fn undone_by(&mut self, at: usize) {
-        if let Some(of) = self.parts[at].step.undoes {
-            self.gone(of);
+    fn mark_target_undone(&mut self, at: usize) {
+        if let Some(undone) = self.parts[at].step.undoes {
+            self.mark_undone(undone);
         }
     }
 
-    fn gone(&mut self, at: usize) {
-        if let Some(part) = self.parts.get_mut(at).filter(|part| part.left) {
-            part.left = false;
+    fn mark_undone(&mut self, at: usize) {
+        if let Some(part) = self.parts.get_mut(at).filter(|part| part.needs_undo) {
+            part.needs_undo = false;
             self.orders.push(RunOrder::Write(JournalRecord::Gone { step: part.step.words.clone() }));
         }
     }
@@ -472,7 +472,7 @@ impl<J: Clone> Run<J> {
         self.parts[at].stage = StepStage::Over;
     }
 
-    fn come_to_nothing(&mut self, at: usize, why: &str, checks: &mut impl Checks<J>) {
+    fn give_up(&mut self, at: usize, why: &str, checks: &mut impl Checks<J>) {
         if self.parts[at].step.undoes.is_some() {
             let (note, fails) = checks.stays(at, why);
             self.notes.push(note);
@@ -484,17 +484,17 @@ impl<J: Clone> Run<J> {
         self.fail(at, why);
     }
 
-    fn doubt(&mut self, at: usize, why: String, missed: UnsureCause, checks: &mut impl Checks<J>) {
+    fn mark_unsure(&mut self, at: usize, why: String, missed: UnsureCause, checks: &mut impl Checks<J>) {
         let (StepStage::Running { tag, .. } | StepStage::Unsure { tag, .. }) = self.parts[at].stage else { return };
         let step = &self.parts[at].step;
         let lingers = missed == UnsureCause::Lost && step.lingers;
         let under_way = if lingers { LOST.max(step.deadline) } else { Duration::ZERO };
         self.parts[at].stage = StepStage::unsure(tag, checks.now(), why, missed, under_way);
-        self.find_out(at, checks);
+        self.verify_effect(at, checks);
     }
 
     /// Checks whether a job with a failed or lost result took effect.
-    fn find_out(&mut self, at: usize, checks: &mut impl Checks<J>) {
+    fn verify_effect(&mut self, at: usize, checks: &mut impl Checks<J>) {
         let part = &self.parts[at];
         let StepStage::Unsure { since, absent, why, missed, settled, patience, .. } = part.stage.clone() else {
             return;
@@ -522,7 +522,7 @@ impl<J: Clone> Run<J> {
                 format!("{why} during \"{step}\": it did not take effect, and was not repeated")
             }
             UnsureCause::CutOff if is_settled => {
-                self.gone(at);
+                self.mark_undone(at);
                 self.parts[at] = TrackedStep::new(self.parts[at].step.clone());
                 return;
             }
@@ -537,6 +537,6 @@ impl<J: Clone> Run<J> {
                 return;
             }
         };
-        self.come_to_nothing(at, &message, checks);
+        self.give_up(at, &message, checks);
     }
 }

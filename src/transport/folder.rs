@@ -52,8 +52,8 @@ impl OwnFolder {
     pub(crate) fn create(directory: &Path) -> Result<Self> {
         DirBuilder::new().recursive(true).mode(0o700).create(directory)?;
         // One session at a time: no other may see the new folder before it is locked.
-        let turn = private_file(&directory.join(LOCK))?;
-        turn.lock()?;
+        let directory_lock = private_file(&directory.join(LOCK))?;
+        directory_lock.lock()?;
         sweep(directory)?;
         let mut number = 1;
         loop {

@@ -49,20 +49,25 @@ pub(super) struct LanePermit(#[expect(dead_code, reason = "held for its drop")] 
 
 impl Lanes {
     /// Waits for a free permit, for at most `limit`.
-    pub(super) async fn enter(&self, lane: Lane, limit: Duration, mut gone: ClosedSignal) -> Result<LanePermit, Exit> {
+    pub(super) async fn enter(
+        &self,
+        lane: Lane,
+        limit: Duration,
+        mut closed: ClosedSignal,
+    ) -> Result<LanePermit, Exit> {
         let (semaphore, full) = match lane {
             Lane::Stream => (&self.streams, "three watchers already running there"),
             Lane::Command => (&self.commands, "three commands already running there"),
             Lane::Check => (&self.checks, "two checks already running there"),
             Lane::Action => (&self.actions, "another change already running there"),
         };
-        let place = tokio::select! {
+        let permit = tokio::select! {
             biased;
-            () = gone.wait() => return Err(Exit::NotStarted("connection lost".to_owned())),
-            place = timeout(limit, Arc::clone(semaphore).acquire_owned()) => place,
+            () = closed.wait() => return Err(Exit::NotStarted("connection lost".to_owned())),
+            permit = timeout(limit, Arc::clone(semaphore).acquire_owned()) => permit,
         };
-        match place {
-            Ok(Ok(place)) => Ok(LanePermit(place)),
+        match permit {
+            Ok(Ok(permit)) => Ok(LanePermit(permit)),
             // A lane is never closed.
             Ok(Err(_)) | Err(_) => {
                 Err(Exit::NotStarted(format!("{full}, none ended within {} s", limit.as_secs_f32())))

@@ -8,7 +8,7 @@ use tokio::time::sleep;
 
 use super::Lane;
 use super::lanes::LanePermit;
-use super::streams::{ClosedSignal, Streams, carry, exit_of, streams};
+use super::streams::{ClosedSignal, Streams, exit_of, relay, streams};
 use crate::wire::{Argv, Exit};
 
 /// How long an abandoned program may take to end by itself. A watcher ends when its standard input is closed.
@@ -25,8 +25,8 @@ impl LocalConnection {
         &self,
         argv: &Argv,
         lane: Lane,
-        place: LanePermit,
-        gone: ClosedSignal,
+        permit: LanePermit,
+        closed: ClosedSignal,
     ) -> Result<Streams, Exit> {
         let Self = self;
         let mut command = tokio::process::Command::new(argv.program());
@@ -44,7 +44,7 @@ impl LocalConnection {
         let (streams, ends) = streams();
         let sender = ends.0.clone();
         let end = async move {
-            let given_up = async {
+            let abandoned = async {
                 sender.closed().await;
                 if lane == Lane::Action {
                     core::future::pending::<()>().await;
@@ -53,14 +53,14 @@ impl LocalConnection {
             };
             let status = tokio::select! {
                 status = child.wait() => status,
-                () = given_up => {
+                () = abandoned => {
                     let _ = child.start_kill();
                     child.wait().await
                 }
             };
             status.map_or(Exit::Lost, exit_of)
         };
-        tokio::spawn(carry(pipes, ends, end, place, gone));
+        tokio::spawn(relay(pipes, ends, end, permit, closed));
         Ok(streams)
     }
 }

@@ -15,7 +15,7 @@ use crate::wire::{Argv, Exit, Output, Stamp};
 const PAUSE: Duration = Duration::from_millis(100);
 
 /// The time between two queries of a step that waits.
-const QUERY: Duration = Duration::from_secs(1);
+const QUERY_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Simulated machines, shared by several connections. They run by the given clock.
 #[derive(Clone)]
@@ -44,7 +44,7 @@ impl SharedMachines {
     pub fn at_now<T>(&self, act: impl FnOnce(&mut SimulatedMachines) -> T) -> T {
         let mut machines = self.shared.machines.lock().unwrap_or_else(PoisonError::into_inner);
         let passed = self.now().since(machines.now());
-        machines.pass(passed);
+        machines.advance(passed);
         act(&mut machines)
     }
 
@@ -53,7 +53,7 @@ impl SharedMachines {
     }
 
     /// Waits until this time has passed for the machines.
-    async fn pass(&self, time: Duration) {
+    async fn wait(&self, time: Duration) {
         let end = self.now() + time;
         loop {
             let left = end.since(self.now());
@@ -65,38 +65,38 @@ impl SharedMachines {
     }
 
     /// Runs a command, and passes on its output while its time passes.
-    async fn run(&self, place: &str, argv: &Argv, input: &[u8], output: &Sender<Output>) -> Exit {
-        let (argv, limit) = one_query(argv).unwrap_or_else(|| (argv.clone(), Duration::ZERO));
+    async fn run(&self, hostname: &str, argv: &Argv, input: &[u8], output: &Sender<Output>) -> Exit {
+        let (argv, limit) = as_single_query(argv).unwrap_or_else(|| (argv.clone(), Duration::ZERO));
         let end = self.now() + limit;
         let (exit, stdout, duration) = loop {
             let (exit, stdout, duration) = self.at_now(|machines| {
-                let (exit, stdout) = machines.run(place, &argv, input);
+                let (exit, stdout) = machines.run(hostname, &argv, input);
                 (exit, stdout, machines.last_duration())
             });
             if !matches!(exit, Exit::Code(1..=126)) || self.now() >= end {
                 break (exit, stdout, duration);
             }
-            self.pass(QUERY).await;
+            self.wait(QUERY_INTERVAL).await;
         };
         let lines: Vec<&[u8]> = stdout.split_inclusive(|byte| *byte == b'\n').collect();
         let pause = duration / u32::try_from(lines.len().max(1)).unwrap_or(u32::MAX);
         for line in &lines {
-            self.pass(pause).await;
+            self.wait(pause).await;
             if output.send(Output::Stdout(line.to_vec())).await.is_err() {
                 break;
             }
         }
         if lines.is_empty() {
-            self.pass(duration).await;
+            self.wait(duration).await;
         }
         // The machine may have lost power meanwhile.
-        if self.at_now(|machines| machines.answers(place)) { exit } else { Exit::Lost }
+        if self.at_now(|machines| machines.is_reachable(hostname)) { exit } else { Exit::Lost }
     }
 }
 
 /// Splits an `await` step into a single query and its time limit: the simulator would advance the time of all machines while
 /// it waits. `None`: another command.
-fn one_query(argv: &Argv) -> Option<(Argv, Duration)> {
+fn as_single_query(argv: &Argv) -> Option<(Argv, Duration)> {
     let mut args = argv.as_slice().to_vec();
     let step = args.iter().position(|word| word == "hatui-step")?;
     if args.get(step + 2)? != "await" {
@@ -110,34 +110,34 @@ fn one_query(argv: &Argv) -> Option<(Argv, Duration)> {
 #[derive(Debug)]
 pub(super) struct MachineConnection {
     machines: SharedMachines,
-    place: String,
+    hostname: String,
 }
 
 impl MachineConnection {
-    pub(super) fn open(machines: SharedMachines, place: String) -> Result<Self, ConnectError> {
-        if machines.at_now(|machines| machines.answers(&place)) {
-            Ok(Self { machines, place })
+    pub(super) fn open(machines: SharedMachines, hostname: String) -> Result<Self, ConnectError> {
+        if machines.at_now(|machines| machines.is_reachable(&hostname)) {
+            Ok(Self { machines, hostname })
         } else {
-            Err(ConnectError(format!("connect to host {place} port 22: No route to host")))
+            Err(ConnectError(format!("connect to host {hostname} port 22: No route to host")))
         }
     }
 
-    pub(super) fn start(&self, argv: &Argv, lane: LanePermit, mut gone: ClosedSignal) -> Streams {
+    pub(super) fn start(&self, argv: &Argv, permit: LanePermit, mut closed: ClosedSignal) -> Streams {
         let (streams, (sender, mut stdin)) = streams();
-        let (machines, place, argv) = (self.machines.clone(), self.place.clone(), argv.clone());
+        let (machines, hostname, argv) = (self.machines.clone(), self.hostname.clone(), argv.clone());
         tokio::spawn(async move {
             let work = async {
                 let mut input = Vec::new();
                 while let Some(bytes) = stdin.recv().await {
                     input.extend(bytes);
                 }
-                machines.run(&place, &argv, &input, &sender).await
+                machines.run(&hostname, &argv, &input, &sender).await
             };
             let exit = tokio::select! {
                 exit = work => exit,
-                () = gone.wait() => Exit::Lost,
+                () = closed.wait() => Exit::Lost,
             };
-            drop(lane);
+            drop(permit);
             let _ = sender.send(Output::Exit(exit)).await;
         });
         streams
@@ -151,10 +151,10 @@ mod tests {
     #[test]
     fn only_a_step_that_waits_is_repeated_from_here() {
         let step = |verb: &[&str]| Argv::new("bash").args(["hatui-step", "a step"]).args(verb.iter().copied());
-        let (query, limit) = one_query(&step(&["await", "60", "corosync-quorumtool", "-s"])).unwrap();
+        let (query, limit) = as_single_query(&step(&["await", "60", "corosync-quorumtool", "-s"])).unwrap();
         assert_eq!(query, step(&["await", "0", "corosync-quorumtool", "-s"]));
         assert_eq!(limit, Duration::from_mins(1));
-        assert_eq!(one_query(&step(&["run", "await", "60"])), None);
-        assert_eq!(one_query(&Argv::new("true")), None);
+        assert_eq!(as_single_query(&step(&["run", "await", "60"])), None);
+        assert_eq!(as_single_query(&Argv::new("true")), None);
     }
 }

@@ -40,16 +40,16 @@ use streams::ClosedSignal;
 pub use crate::compat::transport::*;
 
 /// The number of output pieces in the queue of a program. If it is full, only this program waits.
-const WAITING: usize = 16;
+const QUEUE_CAPACITY: usize = 16;
 
 /// The maximum size of one piece of output, in bytes.
-const PIECE: usize = 32 * 1024;
+const CHUNK_SIZE: usize = 32 * 1024;
 
 /// The maximum output of a command, in bytes. The rest is dropped.
 const LONGEST_OUTPUT: usize = 16 * 1024 * 1024;
 
 /// How long a program waits for a permit for its lane. A full lane must lead to an error, not to an endless wait.
-const LANE: Duration = Duration::from_secs(8);
+const LANE_TIMEOUT: Duration = Duration::from_secs(8);
 
 /// The transport to a node.
 #[derive(Debug, Clone)]
@@ -67,10 +67,10 @@ pub enum Transport {
 /// A connection to a node.
 #[derive(Debug)]
 pub struct Connection {
-    way: ConnectionKind,
+    kind: ConnectionKind,
     lanes: Lanes,
     closed: watch::Sender<bool>,
-    gone: ClosedSignal,
+    close_signal: ClosedSignal,
 }
 
 #[derive(Debug)]
@@ -98,7 +98,7 @@ pub struct ConnectError(pub String);
 impl Transport {
     /// Connects, within `limit`.
     pub async fn connect(&self, limit: Duration) -> Result<Connection, ConnectError> {
-        let way = async {
+        let kind = async {
             match self {
                 Self::Ssh(target) => SshConnection::open(target).await.map(ConnectionKind::Ssh),
                 Self::Local => Ok(ConnectionKind::Local(LocalConnection)),
@@ -110,35 +110,36 @@ impl Transport {
                 }
             }
         };
-        let way =
-            timeout(limit, way).await.map_err(|_| ConnectError(format!("timed out after {} s", limit.as_secs())))??;
-        let (closed, gone) = ClosedSignal::sign();
-        Ok(Connection { way, lanes: Lanes::default(), closed, gone })
+        let kind = timeout(limit, kind)
+            .await
+            .map_err(|_| ConnectError(format!("timed out after {} s", limit.as_secs())))??;
+        let (closed, close_signal) = ClosedSignal::channel();
+        Ok(Connection { kind, lanes: Lanes::default(), closed, close_signal })
     }
 }
 
 impl Connection {
     /// Whether it is still open, as far as this host knows. ssh closes a connection that is unused for some seconds.
     pub fn is_open(&self) -> bool {
-        if let ConnectionKind::Ssh(connection) = &self.way { connection.is_open() } else { true }
+        if let ConnectionKind::Ssh(connection) = &self.kind { connection.is_open() } else { true }
     }
 
     /// Starts a program in a lane. If the lane is full, it waits for at most 8 s.
     pub async fn start(&self, argv: &Argv, lane: Lane) -> Result<Process, Exit> {
-        let place = self.lanes.enter(lane, LANE, self.gone.clone()).await?;
-        self.start_at(argv, lane, place).await
+        let permit = self.lanes.enter(lane, LANE_TIMEOUT, self.close_signal.clone()).await?;
+        self.start_with_permit(argv, lane, permit).await
     }
 
-    async fn start_at(&self, argv: &Argv, lane: Lane, place: LanePermit) -> Result<Process, Exit> {
-        let gone = self.gone.clone();
-        let (output, input) = match &self.way {
-            ConnectionKind::Ssh(connection) => connection.start(argv, place, gone).await?,
-            ConnectionKind::Local(connection) => connection.start(argv, lane, place, gone)?,
-            ConnectionKind::Simulated(connection) => connection.start(argv, place, gone),
-            ConnectionKind::Machine(connection) => connection.start(argv, place, gone),
+    async fn start_with_permit(&self, argv: &Argv, lane: Lane, permit: LanePermit) -> Result<Process, Exit> {
+        let close_signal = self.close_signal.clone();
+        let (output, input) = match &self.kind {
+            ConnectionKind::Ssh(connection) => connection.start(argv, permit, close_signal).await?,
+            ConnectionKind::Local(connection) => connection.start(argv, lane, permit, close_signal)?,
+            ConnectionKind::Simulated(connection) => connection.start(argv, permit, close_signal),
+            ConnectionKind::Machine(connection) => connection.start(argv, permit, close_signal),
         };
         // The queue is still empty. The simulator recognises programs by name.
-        if !argv.input().is_empty() && !matches!(self.way, ConnectionKind::Simulated(_) | ConnectionKind::Machine(_)) {
+        if !argv.input().is_empty() && !matches!(self.kind, ConnectionKind::Simulated(_) | ConnectionKind::Machine(_)) {
             let _ = input.try_send(argv.input().into());
         }
         Ok(Process { output, input: Some(input) })
@@ -148,12 +149,12 @@ impl Connection {
     /// time, or for 8 s, the command is not started.
     pub async fn run(&self, argv: &Argv, lane: Lane, limit: Duration) -> Finished {
         let mut finished = Finished { exit: Exit::TimedOut, stdout: Vec::new(), stderr: Vec::new() };
-        let place = match self.lanes.enter(lane, limit.min(LANE), self.gone.clone()).await {
-            Ok(place) => place,
+        let permit = match self.lanes.enter(lane, limit.min(LANE_TIMEOUT), self.close_signal.clone()).await {
+            Ok(permit) => permit,
             Err(exit) => return Finished { exit, ..finished },
         };
         let work = async {
-            let mut process = match self.start_at(argv, lane, place).await {
+            let mut process = match self.start_with_permit(argv, lane, permit).await {
                 Ok(process) => process,
                 Err(exit) => return exit,
             };
@@ -175,7 +176,7 @@ impl Connection {
     /// Closes the connection and stops its programs, within 2 s.
     pub async fn close(&self) {
         let _ = self.closed.send(true);
-        if let ConnectionKind::Ssh(connection) = &self.way {
+        if let ConnectionKind::Ssh(connection) = &self.kind {
             // A master that does not stop in time exits by itself soon.
             let _ = timeout(Duration::from_secs(2), connection.close()).await;
         }

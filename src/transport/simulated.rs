@@ -19,7 +19,7 @@ pub struct SimulatedCluster {
 }
 
 struct ClusterShared {
-    inside: Mutex<SimState>,
+    state: Mutex<SimState>,
     changed: Notify,
     now: Box<dyn Fn() -> Stamp + Send + std::marker::Sync>,
 }
@@ -44,8 +44,8 @@ impl SimulatedCluster {
     /// A cluster that runs by the clock `now`. A task on the current runtime drives it until the last clone of this handle is
     /// dropped.
     pub fn new(sim: Sim, now: impl Fn() -> Stamp + Send + std::marker::Sync + 'static) -> Self {
-        let inside = SimState { sim, next_run: 0, outputs: BTreeMap::new() };
-        let shared = Arc::new(ClusterShared { inside: Mutex::new(inside), changed: Notify::new(), now: Box::new(now) });
+        let state = SimState { sim, next_run: 0, outputs: BTreeMap::new() };
+        let shared = Arc::new(ClusterShared { state: Mutex::new(state), changed: Notify::new(), now: Box::new(now) });
         let weak = Arc::downgrade(&shared);
         tokio::spawn(async move {
             loop {
@@ -78,9 +78,9 @@ impl SimulatedCluster {
     pub fn inject(&self, key: char) -> Result<FaultMenuEntry, NoSuchFault> {
         self.shared.advance();
         let offer = {
-            let mut inside = self.shared.lock();
-            let offer = inside.sim.faults().into_iter().find(|offer| offer.key == key).ok_or(NoSuchFault)?;
-            inside.sim.inject(&offer.fault);
+            let mut state = self.shared.lock();
+            let offer = state.sim.faults().into_iter().find(|offer| offer.key == key).ok_or(NoSuchFault)?;
+            state.sim.inject(&offer.fault);
             offer
         };
         self.shared.changed.notify_one();
@@ -90,12 +90,12 @@ impl SimulatedCluster {
     fn start(&self, node: &NodeKey, argv: &Argv) -> (mpsc::UnboundedReceiver<Output>, RunId) {
         self.shared.advance();
         let (sender, output) = mpsc::unbounded_channel();
-        let mut inside = self.shared.lock();
-        inside.next_run += 1;
-        let run = RunId(inside.next_run);
-        inside.outputs.insert(run, sender);
-        inside.sim.start(run, node, argv);
-        drop(inside);
+        let mut state = self.shared.lock();
+        state.next_run += 1;
+        let run = RunId(state.next_run);
+        state.outputs.insert(run, sender);
+        state.sim.start(run, node, argv);
+        drop(state);
         self.shared.changed.notify_one();
         (output, run)
     }
@@ -103,23 +103,23 @@ impl SimulatedCluster {
 
 impl ClusterShared {
     fn lock(&self) -> std::sync::MutexGuard<'_, SimState> {
-        self.inside.lock().unwrap_or_else(PoisonError::into_inner)
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Advances the cluster to the current time, and returns the time of its next event.
     fn advance(&self) -> Option<Stamp> {
         let now = (self.now)();
-        let mut inside = self.lock();
-        for (_, run, output) in inside.sim.advance(now) {
-            let over = matches!(output, Output::Exit(_));
-            if let Some(sender) = inside.outputs.get(&run) {
+        let mut state = self.lock();
+        for (_, run, output) in state.sim.advance(now) {
+            let is_exit = matches!(output, Output::Exit(_));
+            if let Some(sender) = state.outputs.get(&run) {
                 let _ = sender.send(output);
             }
-            if over {
-                inside.outputs.remove(&run);
+            if is_exit {
+                state.outputs.remove(&run);
             }
         }
-        inside.sim.next_event()
+        state.sim.next_event()
     }
 }
 
@@ -147,13 +147,13 @@ impl SimulatedConnection {
         Err(ConnectError("connection lost".to_owned()))
     }
 
-    pub(super) fn start(&self, argv: &Argv, place: LanePermit, mut gone: ClosedSignal) -> Streams {
+    pub(super) fn start(&self, argv: &Argv, permit: LanePermit, mut closed: ClosedSignal) -> Streams {
         let (mut from_sim, run) = self.cluster.start(&self.node, argv);
         let (streams, (sender, mut stdin)) = streams();
         let cluster = self.cluster.clone();
         tokio::spawn(async move {
             let guard = CancelOnDrop { cluster: cluster.clone(), run };
-            let mut place = Some(place);
+            let mut permit = Some(permit);
             let mut listening = true;
             loop {
                 tokio::select! {
@@ -166,7 +166,7 @@ impl SimulatedConnection {
                             piece => piece,
                         };
                         if matches!(piece, Output::Exit(_)) {
-                            drop(place.take());
+                            drop(permit.take());
                         }
                         if sender.send(piece).await.is_err() {
                             break;
@@ -183,10 +183,10 @@ impl SimulatedConnection {
                         cluster.shared.changed.notify_one();
                     }
                     () = sender.closed() => break,
-                    () = gone.wait() => break,
+                    () = closed.wait() => break,
                 }
             }
-            drop((guard, place));
+            drop((guard, permit));
         });
         streams
     }
@@ -200,8 +200,8 @@ struct CancelOnDrop {
 
 impl Drop for CancelOnDrop {
     fn drop(&mut self) {
-        let mut inside = self.cluster.shared.lock();
-        inside.outputs.remove(&self.run);
-        inside.sim.cancel(self.run);
+        let mut state = self.cluster.shared.lock();
+        state.outputs.remove(&self.run);
+        state.sim.cancel(self.run);
     }
 }

@@ -11,7 +11,7 @@ use super::ConnectError;
 use super::folder::{OwnFolder, private_file};
 use super::lanes::LanePermit;
 use super::master::Master;
-use super::streams::{ClosedSignal, Streams, carry, exit_of, streams};
+use super::streams::{ClosedSignal, Streams, exit_of, relay, streams};
 use crate::wire::{Argv, Exit};
 
 /// The host to connect to.
@@ -75,7 +75,12 @@ impl SshConnection {
     }
 
     /// Starts a program. Its channel stays in use until the program has ended on the node, even if it is abandoned.
-    pub(super) async fn start(&self, argv: &Argv, place: LanePermit, mut gone: ClosedSignal) -> Result<Streams, Exit> {
+    pub(super) async fn start(
+        &self,
+        argv: &Argv,
+        permit: LanePermit,
+        mut closed: ClosedSignal,
+    ) -> Result<Streams, Exit> {
         let mut command = Arc::clone(&self.session).arc_command(argv.program().to_owned());
         command.args(argv.arguments()).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let (started, receiver) = oneshot::channel();
@@ -83,12 +88,12 @@ impl SshConnection {
         tokio::spawn(async move {
             let spawned = tokio::select! {
                 spawned = command.spawn() => spawned,
-                () = gone.wait() => return,
+                () = closed.wait() => return,
             };
             let mut child = match spawned {
                 Ok(child) => child,
                 Err(error) => {
-                    drop(place);
+                    drop(permit);
                     let _ = started.send(Err(not_started(&error)));
                     return;
                 }
@@ -96,8 +101,8 @@ impl SshConnection {
             let pipes = (child.stdin().take(), child.stdout().take(), child.stderr().take());
             let (streams, ends) = streams();
             let _ = started.send(Ok(streams));
-            let end = async move { child.wait().await.map_or_else(|error| ended(&error), exit_of) };
-            carry(pipes, ends, end, place, gone).await;
+            let end = async move { child.wait().await.map_or_else(|error| exit_of_error(&error), exit_of) };
+            relay(pipes, ends, end, permit, closed).await;
         });
         receiver.await.unwrap_or(Err(Exit::Lost))
     }
@@ -129,7 +134,7 @@ fn not_started(error: &openssh::Error) -> Exit {
 }
 
 /// The exit of a program without an exit code.
-fn ended(error: &openssh::Error) -> Exit {
+fn exit_of_error(error: &openssh::Error) -> Exit {
     match error {
         // 127: the shell on the node did not find the program.
         openssh::Error::Remote(cause) if cause.kind() == std::io::ErrorKind::NotFound => Exit::Code(127),

@@ -58,8 +58,8 @@ mod tests {
     #[test]
     fn an_old_ssh_knows_every_option_and_the_users_own_list_of_unknown_ones_counts() {
         let text = ssh_config(None, &[]);
-        for younger in ["RemoteCommand", "SessionType", "StdinNull", "ForkAfterAuthentication", "IgnoreUnknown"] {
-            assert!(!text.contains(younger), "{text}");
+        for newer in ["RemoteCommand", "SessionType", "StdinNull", "ForkAfterAuthentication", "IgnoreUnknown"] {
+            assert!(!text.contains(newer), "{text}");
         }
     }
 

@@ -6,7 +6,7 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::sync::{mpsc, watch};
 
 use super::lanes::LanePermit;
-use super::{PIECE, WAITING};
+use super::{CHUNK_SIZE, QUEUE_CAPACITY};
 use crate::wire::{Exit, Output};
 
 /// The caller's ends: the output of the program, with its exit as the last item, and its input.
@@ -17,8 +17,8 @@ pub(super) type ProgramStreams = (mpsc::Sender<Output>, mpsc::Receiver<Vec<u8>>)
 
 /// Both ends of a program's streams.
 pub(super) fn streams() -> (Streams, ProgramStreams) {
-    let (sender, output) = mpsc::channel(WAITING);
-    let (input, receiver) = mpsc::channel(WAITING);
+    let (sender, output) = mpsc::channel(QUEUE_CAPACITY);
+    let (input, receiver) = mpsc::channel(QUEUE_CAPACITY);
     ((output, input), (sender, receiver))
 }
 
@@ -28,9 +28,9 @@ pub(super) struct ClosedSignal(watch::Receiver<bool>);
 
 impl ClosedSignal {
     /// A new signal, and its sender. The signal fires when `true` is sent or the sender is dropped.
-    pub(super) fn sign() -> (watch::Sender<bool>, Self) {
-        let (closed, sign) = watch::channel(false);
-        (closed, Self(sign))
+    pub(super) fn channel() -> (watch::Sender<bool>, Self) {
+        let (closed, receiver) = watch::channel(false);
+        (closed, Self(receiver))
     }
 
     pub(super) async fn wait(&mut self) {
@@ -40,12 +40,12 @@ impl ClosedSignal {
 
 /// Transfers the input and output of a program until it ends or the connection is closed. Only then is its permit released:
 /// an abandoned program still uses its channel.
-pub(super) async fn carry<W, O, E>(
+pub(super) async fn relay<W, O, E>(
     (stdin, stdout, stderr): (Option<W>, Option<O>, Option<E>),
     (sender, input): ProgramStreams,
     end: impl Future<Output = Exit>,
-    place: LanePermit,
-    mut gone: ClosedSignal,
+    permit: LanePermit,
+    mut closed: ClosedSignal,
 ) where
     W: AsyncWrite + Unpin,
     O: AsyncRead + Unpin,
@@ -63,10 +63,10 @@ pub(super) async fn carry<W, O, E>(
     };
     let exit = tokio::select! {
         exit = work => exit,
-        () = gone.wait() => Exit::Lost,
+        () = closed.wait() => Exit::Lost,
         () = reading => Exit::Lost,
     };
-    drop(place);
+    drop(permit);
     let _ = sender.send(Output::Exit(exit)).await;
 }
 
@@ -88,7 +88,7 @@ async fn feed<W: AsyncWrite + Unpin>(pipe: Option<W>, mut input: mpsc::Receiver<
 /// Reads the output of a program, piece by piece, until either end is closed.
 async fn pump<R: AsyncRead + Unpin>(pipe: Option<R>, sender: mpsc::Sender<Output>, wrap: impl Fn(Vec<u8>) -> Output) {
     let Some(mut pipe) = pipe else { return };
-    let mut buffer = vec![0; PIECE];
+    let mut buffer = vec![0; CHUNK_SIZE];
     loop {
         let read = tokio::select! {
             read = pipe.read(&mut buffer) => read,

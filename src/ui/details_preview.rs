@@ -10,11 +10,11 @@ use super::widgets::line::put_lines;
 use crate::app::{Line, Overlay, Tone, page};
 
 /// Draws the details.
-pub(super) fn draw(buffer: &mut Buffer, aside: DetailsArea, scene: &Scene<'_>) {
+pub(super) fn draw(buffer: &mut Buffer, details: DetailsArea, scene: &Scene<'_>) {
     let Some(subject) = scene.app.selected() else { return };
-    let area = aside.area;
+    let area = details.area;
     let row = Rect { y: area.y + 1, height: area.height.saturating_sub(1), ..area };
-    let inner = if aside.boxed { area.inner(Margin::new(2, 1)) } else { row.inner(Margin::new(1, 0)) };
+    let inner = if details.boxed { area.inner(Margin::new(2, 1)) } else { row.inner(Margin::new(1, 0)) };
     let overlay = Overlay::Details { subject, scroll: 0 };
     let Some(page) = page(scene.app, &overlay, usize::from(inner.width)) else { return };
     let title = Line::of(Tone::Title, format!(" {} ", page.title));
@@ -24,6 +24,6 @@ pub(super) fn draw(buffer: &mut Buffer, aside: DetailsArea, scene: &Scene<'_>) {
         1 => Line::of(Tone::Dim, " Enter: 1 more line "),
         rest => Line::of(Tone::Dim, format!(" Enter: {rest} more lines ")),
     };
-    frame(buffer, (area, aside.boxed), scene.frame(false), (&title, &more), scene);
+    frame(buffer, (area, details.boxed), scene.frame(false), (&title, &more), scene);
     put_lines(buffer, inner, &page.lines, scene);
 }

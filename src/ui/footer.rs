@@ -13,25 +13,25 @@ use super::widgets::line::{after, columns, fit, put, put_line, width};
 use crate::app::{COMMANDS, Command, CommandEntry, HelpGroup, Line, Overlay, Pane, StatusLine, Tone, clock, units};
 
 /// The largest width of the target's name.
-const TARGET: usize = 24;
+const MAX_TARGET_WIDTH: usize = 24;
 
 /// A key of the footer, with its place.
 struct KeyHint {
     key: String,
-    doc: String,
+    label: String,
     command: Command,
     x: u16,
-    wide: u16,
+    width: u16,
 }
 
 /// Draws the lines at the bottom that no overlay uses.
 pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
-    if let Some(area) = regions.strip.filter(|_| !overlays::hide_overview(scene)) {
+    if let Some(area) = regions.strip.filter(|_| !overlays::hides_overview(scene)) {
         for (pane, place) in strip_areas(regions, scene) {
             put_line(buffer, place.intersection(area), &strip_line(pane, scene), scene);
         }
     }
-    if let Some(area) = regions.status.filter(|_| !overlays::hide_overview(scene)) {
+    if let Some(area) = regions.status.filter(|_| !overlays::hides_overview(scene)) {
         draw_status(buffer, area, scene);
     }
     if let Some(Overlay::FilterInput { .. }) = scene.app.screen().overlays.last() {
@@ -45,9 +45,9 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
     if !scene.app.screen().overlays.is_empty() {
         return;
     }
-    for word in key_hints(regions.footer.width, scene) {
-        let place = Rect { x: word.x, width: word.wide, ..regions.footer };
-        let line = Line::of(Tone::Key, word.key).and(Tone::Plain, format!(" {}", word.doc));
+    for hint in key_hints(regions.footer.width, scene) {
+        let place = Rect { x: hint.x, width: hint.width, ..regions.footer };
+        let line = Line::of(Tone::Key, hint.key).and(Tone::Plain, format!(" {}", hint.label));
         put_line(buffer, place, &line, scene);
     }
 }
@@ -59,7 +59,7 @@ pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> 
         return None;
     }
     let hints = key_hints(regions.footer.width, scene);
-    hints.into_iter().find(|word| (word.x..word.x + word.wide).contains(&at.x)).map(|word| word.command)
+    hints.into_iter().find(|hint| (hint.x..hint.x + hint.width).contains(&at.x)).map(|hint| hint.command)
 }
 
 /// The priority of a key; smaller is shown first.
@@ -86,16 +86,16 @@ fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<KeyHint> {
     let fits = |entry: &CommandEntry| !hidden.contains(&entry.command) && (entry.command != Command::Faults || demo);
     // The failover of a node is a standby: all its resources move away.
     let on_nodes = scene.app.screen().focus == Pane::Nodes;
-    let word = |entry: &CommandEntry| {
+    let caption = |entry: &CommandEntry| {
         if on_nodes && entry.command == Command::Failover { "move all away" } else { entry.footer }
     };
     let shown = |entry: &&CommandEntry| !entry.footer.is_empty() && fits(entry) && is_available(entry);
     let entries: Vec<&CommandEntry> = COMMANDS.iter().filter(shown).collect();
     let label = |entry: &CommandEntry| entry.keys.first().map(|key| key.label()).unwrap_or_default();
-    let wide = |entry: &CommandEntry| width(&label(entry)) + 1 + width(word(entry));
+    let wide = |entry: &CommandEntry| width(&label(entry)) + 1 + width(caption(entry));
     let gap = 2;
     let target = scene.app.target().filter(|_| entries.iter().any(|entry| has_target(entry)));
-    let target = target.map_or_else(String::new, |name| format!(" {}", fit(&name, TARGET)));
+    let target = target.map_or_else(String::new, |name| format!(" {}", fit(&name, MAX_TARGET_WIDTH)));
     let mut free = (usize::from(columns) + gap).saturating_sub(1 + width(&target));
     let mut order = entries.clone();
     order.sort_by_key(|entry| rank(entry));
@@ -114,12 +114,15 @@ fn key_hints(columns: u16, scene: &Scene<'_>) -> Vec<KeyHint> {
     let mut x = 1;
     let mut hints = Vec::new();
     for entry in kept {
-        let doc =
-            if named == Some(entry.command) { format!("{}{target}", word(entry)) } else { word(entry).to_owned() };
+        let doc = if named == Some(entry.command) {
+            format!("{}{target}", caption(entry))
+        } else {
+            caption(entry).to_owned()
+        };
         let key = label(entry);
         let Ok(wide) = u16::try_from(width(&key) + 1 + width(&doc)) else { continue };
         if x + wide <= columns {
-            hints.push(KeyHint { key, doc, command: entry.command, x, wide });
+            hints.push(KeyHint { key, label: doc, command: entry.command, x, width: wide });
             x += wide + 2;
         }
     }
@@ -133,7 +136,7 @@ pub(super) fn strip_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> Op
 }
 
 fn strip_line(pane: Pane, scene: &Scene<'_>) -> Line {
-    let (tone, text) = summary::of(pane, scene);
+    let (tone, text) = summary::summarize(pane, scene);
     Line::of(Tone::Key, format!("{} ", pane.number())).and(Tone::Title, format!("{} ", pane.title())).and(tone, text)
 }
 
@@ -156,17 +159,17 @@ fn strip_areas(regions: &Regions, scene: &Scene<'_>) -> Vec<(Pane, Rect)> {
 }
 
 /// The status line of an action whose page is closed.
-fn action_line(aside: &StatusLine, scene: &Scene<'_>) -> Line {
-    let sign = match aside.tone {
+fn action_line(status: &StatusLine, scene: &Scene<'_>) -> Line {
+    let sign = match status.tone {
         Tone::Good => symbols::GOOD,
         Tone::Warn => symbols::WARN,
         _ => symbols::MARK,
     };
-    let span = aside
-        .since
-        .map_or_else(String::new, |since| format!(", {}", units::whole(scene.app.now().since(since).as_secs())));
-    Line::of(aside.tone, format!(" {sign} {}: ", aside.title))
-        .and(Tone::Plain, format!("{}{span}", aside.words))
+    let span = status.since.map_or_else(String::new, |since| {
+        format!(", {}", units::format_seconds(scene.app.now().since(since).as_secs()))
+    });
+    Line::of(status.tone, format!(" {sign} {}: ", status.title))
+        .and(Tone::Plain, format!("{}{span}", status.words))
         .and(Tone::Dim, "  (press a)")
 }
 
@@ -174,14 +177,14 @@ fn draw_status(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let filter = &scene.app.screen().filter;
     let mut rest = area;
     if let Some(since) = scene.app.paused_since() {
-        let age = units::whole(scene.app.now().since(since).as_secs());
-        let at = clock::time(since, scene.clock);
+        let age = units::format_seconds(scene.app.now().since(since).as_secs());
+        let at = clock::time(since, scene.utc_offset_s);
         let text = format!(" PAUSED at {at}, {age} ago (P: resume) ");
         buffer.set_style(area, scene.part(ScreenPart::Paused));
         rest = put(buffer, rest, &text, scene.part(ScreenPart::Paused));
     }
-    if let Some(aside) = scene.app.aside() {
-        let line = action_line(&aside, scene);
+    if let Some(status) = scene.app.action_status() {
+        let line = action_line(&status, scene);
         put_line(buffer, rest, &line, scene);
         rest = after(rest, columns(&line).saturating_add(2).min(rest.width));
     }

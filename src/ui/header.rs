@@ -11,7 +11,7 @@ use crate::app::{Branch, ClusterKind, Line, Tone, clock, labels};
 use crate::model::{Dc, Equality, Feed, FenceStatus, Freshness, NodeConnection, Primitive, Severity, verdict_word};
 
 /// The widest name of a DRBD resource.
-const NAME: usize = 20;
+const MAX_NAME_WIDTH: usize = 20;
 
 /// Draws the header.
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
@@ -25,7 +25,7 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
 pub(super) fn banners(scene: &Scene<'_>, short: bool) -> Vec<(ScreenPart, String)> {
     let mut banners = Vec::new();
     if let Some(since) = scene.app.paused_since() {
-        let at = clock::time(since, scene.clock);
+        let at = clock::time(since, scene.utc_offset_s);
         let text = if short { format!(" PAUSED {at} ") } else { format!(" PAUSED since {at} ") };
         banners.push((ScreenPart::Paused, text));
     }
@@ -52,7 +52,7 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     // On a narrow screen, the time of the pause replaces the clock.
     let clock = match scene.app.paused_since() {
         Some(_) if short => String::new(),
-        _ => format!(" {} ", clock::time(scene.app.now(), scene.clock)),
+        _ => format!(" {} ", clock::time(scene.app.now(), scene.utc_offset_s)),
     };
     let banners = banners(scene, short);
     let right: usize = width(&clock) + banners.iter().map(|(_, text)| width(text) + 1).sum::<usize>();
@@ -88,7 +88,7 @@ fn facts(scene: &Scene<'_>, room: usize) -> Line {
     for gap in [3, 2] {
         for most in (0..=5).rev() {
             let kept: Vec<&Line> =
-                facts.iter().filter(|(fact, soon)| *soon <= most && !fact.0.is_empty()).map(|(fact, _)| fact).collect();
+                facts.iter().filter(|(fact, rank)| *rank <= most && !fact.0.is_empty()).map(|(fact, _)| fact).collect();
             let needed = 1 + kept.iter().map(|fact| fact.columns() + gap).sum::<usize>();
             if needed <= room + gap && (gap == 2 || most == 5) || (gap == 2 && most == 0) {
                 let mut line = Line::of(Tone::Plain, " ");
@@ -108,8 +108,8 @@ fn facts(scene: &Scene<'_>, room: usize) -> Line {
 fn quorum(scene: &Scene<'_>) -> Line {
     let line = Line::of(Tone::Dim, "quorum ");
     let fresh = scene.cluster.is_fresh(Feed::Corosync, scene.now);
-    let Some(quorum) = scene.picture.quorum.as_ref().filter(|_| fresh) else {
-        let dc = scene.picture.status.as_ref().filter(|_| scene.status_is_fresh()).map(|status| &status.dc);
+    let Some(quorum) = scene.state.quorum.as_ref().filter(|_| fresh) else {
+        let dc = scene.state.status.as_ref().filter(|_| scene.status_is_fresh()).map(|status| &status.dc);
         return match dc {
             Some(Dc::Node { with_quorum: Some(true), .. }) => line.and(Tone::Good, "yes"),
             Some(Dc::Node { with_quorum: Some(false), .. }) => line.and(Tone::Bad, "NO"),
@@ -125,26 +125,26 @@ fn quorum(scene: &Scene<'_>) -> Line {
         line = line.and(Tone::Plain, format!(" ({votes}/{expected})"));
     }
     if scene.cluster.is_split() {
-        line = line.and(Tone::Bad, format!(", SPLIT in {}", scene.picture.partitions.len()));
+        line = line.and(Tone::Bad, format!(", SPLIT in {}", scene.state.partitions.len()));
     }
     line
 }
 
 /// The DRBD resource whose copies have not been equal for the longest time, and the number of others.
 fn copies(scene: &Scene<'_>) -> Line {
-    let apart = scene.picture.apart().map(|(name, _)| name);
-    let Some(replica) = scene.picture.replicas.iter().find(|replica| Some(&replica.name) == apart) else {
+    let diverged = scene.state.longest_unequal().map(|(name, _)| name);
+    let Some(replica) = scene.state.replicas.iter().find(|replica| Some(&replica.name) == diverged) else {
         return Line::default();
     };
-    let others = scene.picture.replicas.iter().filter(|other| other.equality() != Equality::Equal).count() - 1;
+    let others = scene.state.replicas.iter().filter(|other| other.equality() != Equality::Equal).count() - 1;
     let others = if others > 0 { format!(" (+{others} more)") } else { String::new() };
-    let text = labels::apart(replica, scene.now).unwrap_or_default();
-    Line::of(Tone::Dim, format!("{}: ", fit(&replica.name, NAME))).and(Tone::Warn, format!("{text}{others}"))
+    let text = labels::divergence(replica, scene.now).unwrap_or_default();
+    Line::of(Tone::Dim, format!("{}: ", fit(&replica.name, MAX_NAME_WIDTH))).and(Tone::Warn, format!("{text}{others}"))
 }
 
 fn dc(scene: &Scene<'_>) -> Line {
     let line = Line::of(Tone::Dim, "DC ");
-    let Some(status) = &scene.picture.status else { return Line::default() };
+    let Some(status) = &scene.state.status else { return Line::default() };
     let fresh = scene.status_is_fresh();
     match &status.dc {
         Dc::Node { name, .. } if fresh => line.and(Tone::Plain, name.as_str()),
@@ -155,7 +155,7 @@ fn dc(scene: &Scene<'_>) -> Line {
 }
 
 fn version(scene: &Scene<'_>) -> Line {
-    let version = scene.picture.status.as_ref().and_then(|status| status.version.as_ref());
+    let version = scene.state.status.as_ref().and_then(|status| status.version.as_ref());
     version.map_or_else(Line::default, |version| {
         let short = version.split('-').next().unwrap_or_default();
         Line::of(Tone::Dim, format!("pacemaker {short}"))
@@ -164,7 +164,7 @@ fn version(scene: &Scene<'_>) -> Line {
 
 /// A pending or failed fencing, else the fence devices.
 fn fencing(scene: &Scene<'_>) -> Line {
-    let Some(status) = &scene.picture.status else { return Line::default() };
+    let Some(status) = &scene.state.status else { return Line::default() };
     let line = Line::of(Tone::Dim, "fencing ");
     if status.options.fencing_enabled == Some(false) {
         return line.and(Tone::Bad, "DISABLED");
@@ -193,8 +193,8 @@ fn fencing(scene: &Scene<'_>) -> Line {
 /// A sign for each monitored node, and the number of nodes with current data.
 fn monitoring(scene: &Scene<'_>) -> Line {
     let mut line = Line::of(Tone::Dim, "monitoring ");
-    let (mut watched, mut fresh) = (0_usize, 0_usize);
-    for row in &scene.picture.nodes {
+    let (mut monitored, mut fresh) = (0_usize, 0_usize);
+    for row in &scene.state.nodes {
         let (tone, sign) = match &row.sight {
             NodeConnection::NotMonitored | NodeConnection::ModelOnly => continue,
             NodeConnection::Connected(Freshness::Live, _) => (Tone::Good, symbols::LIVE),
@@ -203,14 +203,14 @@ fn monitoring(scene: &Scene<'_>) -> Line {
             NodeConnection::Connecting(_) => (Tone::Warn, symbols::MOVING),
             NodeConnection::Refused(_) => (Tone::Bad, symbols::BAD),
         };
-        watched += 1;
+        monitored += 1;
         fresh += usize::from(tone == Tone::Good);
-        if watched <= 8 {
+        if monitored <= 8 {
             line = line.and(tone, sign);
         }
     }
-    if watched == 0 {
+    if monitored == 0 {
         return line.and(Tone::Warn, "none");
     }
-    line.and(if fresh == watched { Tone::Plain } else { Tone::Warn }, format!(" {fresh}/{watched}"))
+    line.and(if fresh == monitored { Tone::Plain } else { Tone::Warn }, format!(" {fresh}/{monitored}"))
 }

@@ -3,16 +3,16 @@
 use ratatui::layout::{Margin, Rect};
 
 use super::panes;
-use crate::app::{App, NEEDED, Pane, Row};
+use crate::app::{App, MIN_SIZE, Pane, Row};
 
 /// From this width on, the panes are in two columns.
 const SIDE_BY_SIDE: u16 = 100;
 
 /// From this many unused rows on, they show details of the selection.
-const SPARE: u16 = 8;
+const MIN_SPARE_ROWS: u16 = 8;
 
 /// The number of panes, by rank, that are always shown if there is room.
-const ALWAYS: usize = 3;
+const ALWAYS_SHOWN: usize = 3;
 
 /// The panes in the order of priority.
 const RANKS: [Pane; 6] = [Pane::Nodes, Pane::Findings, Pane::Resources, Pane::Replication, Pane::Quorum, Pane::Events];
@@ -86,9 +86,9 @@ impl PaneArea {
 struct PaneHeight {
     pane: Pane,
     rows: Vec<Row>,
-    least: u16,
+    min: u16,
     /// A height that is useful, though not all rows are visible.
-    fair: u16,
+    useful: u16,
     wanted: u16,
     /// The assigned height, with the frame; `None`: hidden.
     height: Option<u16>,
@@ -99,7 +99,7 @@ pub fn layout(size: (u16, u16), app: &App) -> Regions {
     let (columns, rows) = size;
     let line = |y: u16| Rect { x: 0, y, width: columns, height: 1 };
     let mut regions = Regions {
-        too_small: columns < NEEDED.0 || rows < NEEDED.1,
+        too_small: columns < MIN_SIZE.0 || rows < MIN_SIZE.1,
         header: Rect { height: 2.min(rows), ..line(0) },
         body: Rect { y: 2.min(rows), height: rows.saturating_sub(3), ..line(0) },
         panes: Vec::new(),
@@ -113,7 +113,7 @@ pub fn layout(size: (u16, u16), app: &App) -> Regions {
         return regions;
     }
     let mut room = regions.body;
-    if app.paused_since().is_some() || !app.screen().filter.is_empty() || app.aside().is_some() {
+    if app.paused_since().is_some() || !app.screen().filter.is_empty() || app.action_status().is_some() {
         room.height -= 1;
         regions.status = Some(line(room.y + room.height));
     }
@@ -146,7 +146,7 @@ fn need(app: &App, pane: Pane, width: u16) -> PaneHeight {
     let rows = app.rows(pane);
     // No screen shows more than 300 rows.
     let wanted: u16 = rows.iter().take(300).map(|row| panes::height(app, pane, row, width)).sum();
-    let (least, fair) = match pane {
+    let (min, useful) = match pane {
         Pane::Resources => (4, 6),
         Pane::Nodes => (3, 5),
         Pane::Replication => (3, 7),
@@ -155,7 +155,7 @@ fn need(app: &App, pane: Pane, width: u16) -> PaneHeight {
         Pane::Events => (2, 3),
     };
     let wanted = if rows.is_empty() { panes::empty_height(app, pane, width).max(1) } else { wanted };
-    PaneHeight { pane, rows, least: wanted.min(least), fair: wanted.min(fair), wanted, height: None }
+    PaneHeight { pane, rows, min: wanted.min(min), useful: wanted.min(useful), wanted, height: None }
 }
 
 /// Places panes below each other: the focused one first, the others by rank, as many as fit.
@@ -168,21 +168,21 @@ fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<Pan
     let mut free = room.height;
     let mut kept = 0;
     for (rank, need) in needs.iter_mut().enumerate() {
-        let least = (need.least + frame).min(room.height);
+        let min = (need.min + frame).min(room.height);
         // Panes with a lower rank do not take rows from the ones before; replication data is an exception.
-        let luxury = rank >= ALWAYS && (need.pane != Pane::Replication || need.rows.is_empty());
-        let costs = !boxed && luxury && kept + least > room.height;
-        if free >= least && !costs {
-            need.height = Some(least);
-            free -= least;
-            kept += need.wanted.min(2 * need.fair) + frame;
+        let optional = rank >= ALWAYS_SHOWN && (need.pane != Pane::Replication || need.rows.is_empty());
+        let displaces = !boxed && optional && kept + min > room.height;
+        if free >= min && !displaces {
+            need.height = Some(min);
+            free -= min;
+            kept += need.wanted.min(2 * need.useful) + frame;
         }
     }
     // First up to the useful height, then up to the wanted height.
-    for fair in [true, false] {
+    for useful_only in [true, false] {
         for need in &mut needs {
             let Some(height) = &mut need.height else { continue };
-            let most = if fair { need.fair } else { need.wanted };
+            let most = if useful_only { need.useful } else { need.wanted };
             let more = (most + frame).saturating_sub(*height).min(free);
             *height += more;
             free -= more;
@@ -190,7 +190,8 @@ fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<Pan
     }
     // Unused rows show details of the selection.
     let right = needs.iter().any(|need| need.pane == Pane::Events) && boxed && needs.len() > 1;
-    let aside = if free >= SPARE && !right && app.selected().is_some() { core::mem::take(&mut free) } else { 0 };
+    let details_height =
+        if free >= MIN_SPARE_ROWS && !right && app.selected().is_some() { core::mem::take(&mut free) } else { 0 };
     needs.sort_by_key(|need| place(&order, need));
     let fills = |need: &PaneHeight| (need.height.is_some(), need.pane == Pane::Events, need.pane == Pane::Resources);
     if let Some(height) = needs.iter_mut().max_by_key(|need| fills(need)).and_then(|need| need.height.as_mut()) {
@@ -207,34 +208,34 @@ fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<Pan
         let inner = if boxed { area.inner(Margin::new(1, 1)) } else { below };
         y += height;
         let selected = app.selected_row(need.pane, &need.rows).unwrap_or(0);
-        let tall = |at: usize| need.rows.get(at).map_or(1, |row| panes::height(app, need.pane, row, inner.width));
-        let shown = window(need.rows.len(), selected, inner.height, tall);
+        let row_height = |at: usize| need.rows.get(at).map_or(1, |row| panes::height(app, need.pane, row, inner.width));
+        let shown = window(need.rows.len(), selected, inner.height, row_height);
         regions.panes.push(PaneArea { pane: need.pane, area, inner, boxed, rows: need.rows, shown });
     }
-    if aside > 0 {
-        regions.aside = Some(DetailsArea { area: Rect { y, height: aside, ..room }, boxed });
+    if details_height > 0 {
+        regions.aside = Some(DetailsArea { area: Rect { y, height: details_height, ..room }, boxed });
     }
 }
 
 /// The visible part of `count` rows in `room` lines: the selected row is in it, in the middle if possible.
-fn window(count: usize, selected: usize, room: u16, tall: impl Fn(usize) -> u16) -> (usize, usize) {
+fn window(count: usize, selected: usize, room: u16, row_height: impl Fn(usize) -> u16) -> (usize, usize) {
     if count == 0 || room == 0 {
         return (0, 0);
     }
     let selected = selected.min(count - 1);
     let (mut from, mut to) = (selected, selected + 1);
-    let mut used = tall(selected);
-    while from > 0 && used + tall(from - 1) <= room / 2 {
+    let mut used = row_height(selected);
+    while from > 0 && used + row_height(from - 1) <= room / 2 {
         from -= 1;
-        used += tall(from);
+        used += row_height(from);
     }
-    while to < count && used + tall(to) <= room {
-        used += tall(to);
+    while to < count && used + row_height(to) <= room {
+        used += row_height(to);
         to += 1;
     }
-    while from > 0 && used + tall(from - 1) <= room {
+    while from > 0 && used + row_height(from - 1) <= room {
         from -= 1;
-        used += tall(from);
+        used += row_height(from);
     }
     // A tall row that does not fit is shown in part.
     if to < count && used < room {
@@ -259,10 +260,10 @@ mod tests {
         for count in 1..30 {
             for selected in 0..count {
                 for room in 1..12 {
-                    let tall = |at: usize| if at.is_multiple_of(3) { 2 } else { 1 };
-                    let (from, to) = window(count, selected, room, tall);
+                    let row_height = |at: usize| if at.is_multiple_of(3) { 2 } else { 1 };
+                    let (from, to) = window(count, selected, room, row_height);
                     assert!(from <= selected && selected < to && to <= count, "{count} {selected} {room}");
-                    let before: u16 = (from..to - 1).map(tall).sum();
+                    let before: u16 = (from..to - 1).map(row_height).sum();
                     assert!(before < room, "{count} {selected} {room}: a row without a line");
                 }
             }

@@ -45,7 +45,7 @@ pub struct Appearance {
 pub fn draw(frame: &mut Frame<'_>, app: &App, appearance: &Appearance) {
     let cursor = paint(frame.buffer_mut(), &Scene::new(app, *appearance));
     if appearance.symbols == Symbols::Ascii {
-        symbols::in_ascii(frame.buffer_mut());
+        symbols::convert_to_ascii(frame.buffer_mut());
     }
     if let Some(cursor) = cursor {
         frame.set_cursor_position(cursor);
@@ -61,12 +61,12 @@ fn paint(buffer: &mut Buffer, scene: &Scene<'_>) -> Option<Position> {
         return None;
     }
     header::draw(buffer, regions.header, scene);
-    if !overlays::hide_overview(scene) {
+    if !overlays::hides_overview(scene) {
         for pane in &regions.panes {
             panes::draw(buffer, pane, scene);
         }
-        if let Some(aside) = regions.aside {
-            details_preview::draw(buffer, aside, scene);
+        if let Some(details) = regions.aside {
+            details_preview::draw(buffer, details, scene);
         }
     }
     footer::draw(buffer, &regions, scene);

@@ -13,12 +13,12 @@ use ratatui::symbols::border;
 pub(super) struct Scene<'a> {
     pub(super) app: &'a App,
     pub(super) cluster: &'a Cluster,
-    pub(super) picture: &'a ClusterState,
+    pub(super) state: &'a ClusterState,
     /// The time that is shown.
     pub(super) now: Stamp,
     pub(super) theme: Theme,
     /// How far local time is ahead of UTC, in seconds.
-    pub(super) clock: i32,
+    pub(super) utc_offset_s: i32,
 }
 
 impl From<&Scene<'_>> for Theme {
@@ -33,10 +33,10 @@ impl<'a> Scene<'a> {
         Self {
             app,
             cluster,
-            picture: cluster.state(),
+            state: cluster.state(),
             now: app.shown_at(),
             theme: appearance.theme,
-            clock: appearance.clock,
+            utc_offset_s: appearance.clock,
         }
     }
 
@@ -65,13 +65,13 @@ impl<'a> Scene<'a> {
     }
 
     /// The time of an event, with the day if it was not today.
-    pub(super) fn when(&self, at: Stamp) -> String {
-        moment(at, self.now, self.clock)
+    pub(super) fn event_time(&self, at: Stamp) -> String {
+        moment(at, self.now, self.utc_offset_s)
     }
 
     /// Whether the cluster status is up to date.
     pub(super) fn status_is_fresh(&self) -> bool {
-        self.picture.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
+        self.state.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
     }
 
     /// The last update of a kind of feed, if it is old; `None`: it is up to date, or there was none yet.
@@ -83,7 +83,7 @@ impl<'a> Scene<'a> {
     }
 
     /// The state of a node in the cluster status.
-    pub(super) fn state(&self, name: &NodeName) -> NodeState {
-        self.picture.node(name).map_or(NodeState::Unknown, |row| row.state)
+    pub(super) fn node_state(&self, name: &NodeName) -> NodeState {
+        self.state.node(name).map_or(NodeState::Unknown, |row| row.state)
     }
 }

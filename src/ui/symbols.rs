@@ -33,7 +33,7 @@ pub(super) const UNKNOWN: &str = "?";
 /// In progress.
 pub(super) const MOVING: &str = "↻";
 /// Stopped on purpose.
-pub(super) const REST: &str = "○";
+pub(super) const INACTIVE: &str = "○";
 /// Live data.
 pub(super) const LIVE: &str = "●";
 /// Late data.
@@ -49,7 +49,7 @@ pub(super) const CURSOR: &str = "▸";
 /// A marked row.
 pub(super) const MARK: &str = "◆";
 /// A marked and selected row.
-pub(super) const BOTH: &str = "◈";
+pub(super) const MARK_CURSOR: &str = "◈";
 /// From source to target.
 pub(super) const TO: &str = "⇒";
 /// Between two nodes.
@@ -82,19 +82,19 @@ pub(super) const PAUSED_FOCUS: border::Set<'static> = border::Set {
     ..border::THICK
 };
 
-/// The signs and the parts of frames; [`TWINS`] has the ASCII replacement of each, at the same place.
+/// The signs and the parts of frames; [`ASCII_SIGNS`] has the ASCII replacement of each, at the same place.
 const SIGNS: &str = "●▲✗·↻○◐▾▸◆◈⇒⇔…▓░▁▂▃▄▅▆▇█╭╮╰╯┌┐└┘─│┏┓┗┛━┃╌╎╍╏";
-const TWINS: &str = "*!X-%o:v>+#>=~#.__..--=^++++++++-|####=#.:::";
+const ASCII_SIGNS: &str = "*!X-%o:v>+#>=~#.__..--=^++++++++-|####=#.:::";
 
 /// The ASCII replacement of a character. Signs in texts are replaced like the signs themselves, so that the help stays correct.
-fn twin(c: char) -> char {
-    SIGNS.chars().zip(TWINS.chars()).find(|(sign, _)| *sign == c).map_or_else(|| to_ascii(c), |(_, twin)| twin)
+fn ascii_sign(c: char) -> char {
+    SIGNS.chars().zip(ASCII_SIGNS.chars()).find(|(sign, _)| *sign == c).map_or_else(|| to_ascii(c), |(_, ascii)| ascii)
 }
 
 /// Converts a finished screen to ASCII.
-pub(super) fn in_ascii(buffer: &mut Buffer) {
+pub(super) fn convert_to_ascii(buffer: &mut Buffer) {
     for cell in buffer.content.iter_mut().filter(|cell| !cell.symbol().is_ascii()) {
-        let shown = cell.symbol().chars().next().map_or(' ', twin);
+        let shown = cell.symbol().chars().next().map_or(' ', ascii_sign);
         cell.set_char(shown);
     }
 }
@@ -127,8 +127,26 @@ mod tests {
     use unicode_width::UnicodeWidthStr;
 
     const ALL: [&str; 20] = [
-        GOOD, WARN, BAD, INFO, UNKNOWN, MOVING, REST, LIVE, LATE, SILENT, OPEN, CLOSED, CURSOR, MARK, BOTH, TO, PAIR,
-        CUT, FULL, EMPTY,
+        GOOD,
+        WARN,
+        BAD,
+        INFO,
+        UNKNOWN,
+        MOVING,
+        INACTIVE,
+        LIVE,
+        LATE,
+        SILENT,
+        OPEN,
+        CLOSED,
+        CURSOR,
+        MARK,
+        MARK_CURSOR,
+        TO,
+        PAIR,
+        CUT,
+        FULL,
+        EMPTY,
     ];
 
     /// All signs and parts of frames.
@@ -143,8 +161,8 @@ mod tests {
 
     #[test]
     fn every_sign_is_one_column_wide_and_has_an_ascii_replacement() {
-        assert_eq!(SIGNS.chars().count(), TWINS.len());
-        assert!(TWINS.is_ascii());
+        assert_eq!(SIGNS.chars().count(), ASCII_SIGNS.len());
+        assert!(ASCII_SIGNS.is_ascii());
         for sign in all() {
             assert_eq!((sign.width(), sign.chars().count()), (1, 1), "{sign:?}");
             assert!(SIGNS.contains(sign) || sign == UNKNOWN, "{sign:?}");

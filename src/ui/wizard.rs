@@ -7,17 +7,17 @@ use ratatui::layout::{Margin, Position, Rect};
 use super::symbols::{self, Symbols};
 use super::theme::ScreenPart;
 use super::widgets::frame::frame as draw_frame;
-use super::widgets::input::typed;
+use super::widgets::input::draw_input;
 use super::widgets::line::{after, put, put_line, put_lines, width};
 use super::{Appearance, Theme};
-use crate::app::{Line, NEEDED, Tone};
+use crate::app::{Line, MIN_SIZE, Tone};
 use crate::wizard::Wizard;
 
 /// Draws the wizard into a frame.
 pub fn draw_wizard(frame: &mut Frame<'_>, wizard: &Wizard, appearance: &Appearance) {
     let cursor = paint(frame.buffer_mut(), wizard, appearance.theme);
     if appearance.symbols == Symbols::Ascii {
-        symbols::in_ascii(frame.buffer_mut());
+        symbols::convert_to_ascii(frame.buffer_mut());
     }
     if let Some(cursor) = cursor {
         frame.set_cursor_position(cursor);
@@ -28,8 +28,8 @@ pub fn draw_wizard(frame: &mut Frame<'_>, wizard: &Wizard, appearance: &Appearan
 fn paint(buffer: &mut Buffer, wizard: &Wizard, theme: Theme) -> Option<Position> {
     let area = buffer.area;
     let row = |y: u16| Rect { y: area.y + y, height: 1, ..area };
-    if area.width < NEEDED.0 || area.height < NEEDED.1 {
-        let message = format!("hatui needs {} x {}; Ctrl-C: quit", NEEDED.0, NEEDED.1);
+    if area.width < MIN_SIZE.0 || area.height < MIN_SIZE.1 {
+        let message = format!("hatui needs {} x {}; Ctrl-C: quit", MIN_SIZE.0, MIN_SIZE.1);
         put(buffer, row(0).intersection(area), &message, theme.tone(Tone::Title));
         return None;
     }
@@ -62,5 +62,5 @@ fn paint(buffer: &mut Buffer, wizard: &Wizard, theme: Theme) -> Option<Position>
     let (column, line) = (u16::try_from(column).ok()?, u16::try_from(line).ok()?);
     // The field begins with a space.
     let place = after(Rect { y: inside.y + line, height: 1, ..inside }, column.checked_sub(1)?);
-    if line < inside.height { typed(buffer, place, "", &text, theme) } else { None }
+    if line < inside.height { draw_input(buffer, place, "", &text, theme) } else { None }
 }

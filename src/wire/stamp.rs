@@ -42,9 +42,9 @@ impl Stamp {
         let (date, time) = text.strip_suffix('Z')?.split_once([' ', 'T'])?;
         let [year, month, day] = numbers(date, '-')?;
         let [hour, minute, second] = numbers(time, ':')?;
-        let sound = (1970..=9999).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
-        let sound = sound && hour < 24 && minute < 60 && second <= 60;
-        sound.then(|| Self::from_secs(days_to(year, month, day) * 86_400 + hour * 3600 + minute * 60 + second))
+        let is_valid = (1970..=9999).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
+        let is_valid = is_valid && hour < 24 && minute < 60 && second <= 60;
+        is_valid.then(|| Self::from_secs(days_to(year, month, day) * 86_400 + hour * 3600 + minute * 60 + second))
     }
 
     /// The time `span` earlier, not before the epoch.

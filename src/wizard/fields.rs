@@ -51,13 +51,13 @@ pub(super) struct FieldChoice {
 impl WizardPage {
     /// The fields. The first one is the question of the page; the others have a value, as far as possible.
     pub(super) fn fields(self, draft: &Draft) -> &'static [Field] {
-        let is_made = draft.machines.is_some();
+        let creates_machines = draft.machines.is_some();
         match self {
-            Self::Machines if is_made => &[Field::Machines, Field::Image],
+            Self::Machines if creates_machines => &[Field::Machines, Field::Image],
             Self::Machines => &[Field::Machines],
-            Self::Network if is_made => &[Field::Addresses, Field::Names, Field::Cluster],
+            Self::Network if creates_machines => &[Field::Addresses, Field::Names, Field::Cluster],
             Self::Network => &[Field::Links, Field::Cluster],
-            Self::Storage if is_made => &[Field::Size, Field::Mount, Field::Filesystem],
+            Self::Storage if creates_machines => &[Field::Size, Field::Mount, Field::Filesystem],
             Self::Storage => &[Field::Mount, Field::Disk(0), Field::Disk(1), Field::Filesystem],
             Self::Service => &[Field::Address, Field::Units, Field::Packages],
             Self::Fencing if draft.fencing.is_some() => {
@@ -82,7 +82,9 @@ impl Field {
             Self::Size => "Size",
             Self::Mount => "Mount point",
             Self::Filesystem => "File system",
-            Self::Disk(at) => return format!("Disk {}", draft.nodes.get(at).map_or("", |node| node.name.as_str())),
+            Self::Disk(index) => {
+                return format!("Disk {}", draft.nodes.get(index).map_or("", |node| node.name.as_str()));
+            }
             Self::Address => "Address",
             Self::Units => "systemd units",
             Self::Packages => "Packages",
@@ -95,7 +97,7 @@ impl Field {
     }
 
     /// Its explanation, in two sentences.
-    pub(super) fn about(self) -> &'static str {
+    pub(super) fn explanation(self) -> &'static str {
         match self {
             Self::Machines => {
                 "For machines that exist: their two IP addresses, with Debian or Ubuntu and ssh as root. For new virtual \
@@ -167,7 +169,7 @@ impl Field {
             Self::Size => key == "volume.0.size",
             Self::Mount => key == "volume.0.mount",
             Self::Filesystem => key == "volume.0.filesystem",
-            Self::Disk(at) => key == format!("node.{at}.disk"),
+            Self::Disk(index) => key == format!("node.{index}.disk"),
             Self::Address => key == "service.0.address",
             Self::Units => key == "service.0.units",
             Self::Packages => key == "service.0.packages",
@@ -203,28 +205,28 @@ impl Field {
 
     /// Its value as text.
     pub(super) fn get(self, draft: &Draft) -> String {
-        let volume = |of: fn(&VolumeDraft) -> Option<&String>| draft.volumes.first().and_then(of).cloned();
+        let volume = |value_of: fn(&VolumeDraft) -> Option<&String>| draft.volumes.first().and_then(value_of).cloned();
         let option = |name: &str| draft.fencing.as_ref().and_then(|fencing| fencing.parameters.get(name)).cloned();
         match self {
             Self::Machines => match &draft.machines {
                 Some(machines) => machines.libvirt.clone(),
-                None => both(draft, |node| {
+                None => of_both_nodes(draft, |node| {
                     node.user.as_ref().map_or_else(|| node.address.clone(), |user| format!("{user}@{}", node.address))
                 }),
             },
             Self::Image => draft.machines.as_ref().map(|machines| machines.image.clone()).unwrap_or_default(),
-            Self::Links => both(draft, |node| node.link.clone().unwrap_or_default()),
+            Self::Links => of_both_nodes(draft, |node| node.link.clone().unwrap_or_default()),
             Self::Cluster => draft.name.clone(),
-            Self::Addresses => both(draft, |node| node.address.clone()),
-            Self::Names => both(draft, |node| node.name.clone()),
+            Self::Addresses => of_both_nodes(draft, |node| node.address.clone()),
+            Self::Names => of_both_nodes(draft, |node| node.name.clone()),
             Self::Size => volume(|volume| volume.size.as_ref()).unwrap_or_default(),
             Self::Mount => volume(|volume| Some(&volume.mount)).unwrap_or_default(),
             Self::Filesystem => volume(|volume| volume.filesystem.as_ref()).unwrap_or_else(|| "ext4".to_owned()),
-            Self::Disk(at) => draft.nodes.get(at).and_then(|node| node.disk.clone()).unwrap_or_default(),
+            Self::Disk(index) => draft.nodes.get(index).and_then(|node| node.disk.clone()).unwrap_or_default(),
             Self::Address => draft.services.first().and_then(|service| service.address.clone()).unwrap_or_default(),
             Self::Units => draft.services.first().map(|service| service.units.join(" ")).unwrap_or_default(),
             Self::Packages => draft.services.first().map(|service| service.packages.join(" ")).unwrap_or_default(),
-            Self::Devices => both(draft, |node| node.fence.get("ip").cloned().unwrap_or_default()),
+            Self::Devices => of_both_nodes(draft, |node| node.fence.get("ip").cloned().unwrap_or_default()),
             Self::Password => option("password").unwrap_or_default(),
             Self::User => option("username").unwrap_or_default(),
             Self::Agent => draft.fencing.as_ref().map(|fencing| fencing.agent.clone()).unwrap_or_default(),
@@ -246,29 +248,29 @@ impl Field {
                     value.clone_into(&mut machines.image);
                 }
             }
-            Self::Links => set_both(draft, value, |node, value| node.link = some(value)),
+            Self::Links => set_both(draft, value, |node, value| node.link = non_empty(value)),
             Self::Cluster => value.clone_into(&mut draft.name),
             Self::Addresses => set_both(draft, value, |node, value| value.clone_into(&mut node.address)),
             Self::Names => set_both(draft, value, |node, value| value.clone_into(&mut node.name)),
             Self::Devices => set_both(draft, value, |node, value| put(&mut node.fence, "ip", value)),
-            Self::Disk(at) => {
-                if let Some(node) = draft.nodes.get_mut(at) {
-                    node.disk = some(value);
+            Self::Disk(index) => {
+                if let Some(node) = draft.nodes.get_mut(index) {
+                    node.disk = non_empty(value);
                 }
             }
             Self::Size | Self::Mount | Self::Filesystem => {
                 let Some(volume) = draft.volumes.first_mut() else { return };
                 match self {
-                    Self::Size => volume.size = some(value),
+                    Self::Size => volume.size = non_empty(value),
                     Self::Mount => value.clone_into(&mut volume.mount),
-                    _ => volume.filesystem = some(value).filter(|name| name != "ext4"),
+                    _ => volume.filesystem = non_empty(value).filter(|name| name != "ext4"),
                 }
             }
             Self::Address | Self::Units | Self::Packages => {
                 let Some(service) = draft.services.first_mut() else { return };
                 let names = || value.split_whitespace().map(str::to_owned).collect();
                 match self {
-                    Self::Address => service.address = some(value),
+                    Self::Address => service.address = non_empty(value),
                     Self::Units => service.units = names(),
                     _ => service.packages = names(),
                 }
@@ -302,12 +304,12 @@ impl Field {
                     Vec::new()
                 }
             }
-            Self::Disk(at) => {
-                let machine = found.and_then(|found| found.facts.nodes.get(at)).and_then(Probe::read);
+            Self::Disk(index) => {
+                let machine = found.and_then(|found| found.facts.nodes.get(index)).and_then(Probe::read);
                 let disks = machine.map_or(&[][..], |machine| machine.disks.as_slice());
                 // What DRBD uses is shown, but not offered.
                 let is_usable = |disk: &&Disk| disk.used.is_empty() && !disk.signatures.iter().any(|one| one == "drbd");
-                let node = draft.nodes.get(at).map_or("", |node| node.name.as_str());
+                let node = draft.nodes.get(index).map_or("", |node| node.name.as_str());
                 disks.iter().filter(is_usable).map(|disk| disk_choice(node, disk)).collect()
             }
             _ => Vec::new(),
@@ -339,8 +341,8 @@ fn disk_choice(node: &str, disk: &Disk) -> FieldChoice {
 }
 
 /// The values of both nodes, with a space between them.
-fn both(draft: &Draft, of: impl Fn(&NodeDraft) -> String) -> String {
-    let values: Vec<String> = draft.nodes.iter().take(2).map(of).filter(|value| !value.is_empty()).collect();
+fn of_both_nodes(draft: &Draft, value_of: impl Fn(&NodeDraft) -> String) -> String {
+    let values: Vec<String> = draft.nodes.iter().take(2).map(value_of).filter(|value| !value.is_empty()).collect();
     values.join(" ")
 }
 
@@ -351,7 +353,7 @@ fn set_both(draft: &mut Draft, text: &str, set: impl Fn(&mut NodeDraft, &str)) {
     }
 }
 
-fn some(value: &str) -> Option<String> {
+fn non_empty(value: &str) -> Option<String> {
     (!value.is_empty()).then(|| value.to_owned())
 }
 
@@ -377,7 +379,7 @@ fn set_machines(draft: &mut Draft, text: &str) {
         }
         set_both(draft, text, |node, value| {
             let (user, address) = value.split_once('@').unwrap_or(("", value));
-            (node.user, node.address) = (some(user), address.to_owned());
+            (node.user, node.address) = (non_empty(user), address.to_owned());
         });
     }
     complete(draft);
@@ -391,12 +393,12 @@ pub(super) fn complete(draft: &mut Draft) {
         }
     };
     fill(&mut draft.name, "my_cluster");
-    let is_made = draft.machines.is_some();
+    let creates_machines = draft.machines.is_some();
     draft.nodes.resize_with(draft.nodes.len().max(2), NodeDraft::default);
-    for (at, node) in draft.nodes.iter_mut().enumerate() {
-        fill(&mut node.name, &format!("ha-node-{}", at + 1));
-        if is_made {
-            fill(&mut node.address, &format!("192.168.122.{}", 220 + 2 * at));
+    for (index, node) in draft.nodes.iter_mut().enumerate() {
+        fill(&mut node.name, &format!("ha-node-{}", index + 1));
+        if creates_machines {
+            fill(&mut node.address, &format!("192.168.122.{}", 220 + 2 * index));
         }
     }
     if draft.volumes.is_empty() {

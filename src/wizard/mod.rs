@@ -100,16 +100,16 @@ pub struct Wizard {
     field: usize,
     line: LineEdit,
     /// Whether the selected field is explained.
-    explains: bool,
+    shows_help: bool,
     /// Whether the run was cancelled: then the same key leaves it.
     is_leaving: bool,
-    over: Option<Dialog>,
+    dialog: Option<Dialog>,
     notice: String,
     /// The first visible line of the plan, and whether it contains commands and files.
     scroll: usize,
     details: bool,
     /// The description whose machines are being read.
-    asked: Option<Spec>,
+    requested: Option<Spec>,
     goal: AfterRead,
     found: Option<Discovery>,
     /// The plan for the present answers; `None`: they changed since the machines were read.
@@ -134,15 +134,15 @@ impl Wizard {
 
     /// Continues with a cluster file, at the first page without an answer.
     pub fn resume(draft: Draft, file: String, planner: WizardPlanFn) -> Self {
-        let is_made = draft.machines.is_some();
+        let creates_machines = draft.machines.is_some();
         let answered = [
-            (WizardPage::Machines, is_made || draft.nodes.iter().any(|node| !node.address.is_empty())),
+            (WizardPage::Machines, creates_machines || draft.nodes.iter().any(|node| !node.address.is_empty())),
             (WizardPage::Network, !draft.name.is_empty()),
             (WizardPage::Storage, !draft.volumes.is_empty()),
             (WizardPage::Service, !draft.services.is_empty()),
-            (WizardPage::Fencing, draft.fencing.is_some() || (is_made && !draft.services.is_empty())),
+            (WizardPage::Fencing, draft.fencing.is_some() || (creates_machines && !draft.services.is_empty())),
         ];
-        let answered = answered.into_iter().filter(|(_, is_there)| *is_there).map(|(page, _)| page).collect();
+        let answered = answered.into_iter().filter(|(_, is_answered)| *is_answered).map(|(page, _)| page).collect();
         let mut wizard = Self::with(draft, answered, Some(file), planner);
         let open = WizardPage::ALL.into_iter().find(|page| !wizard.answered.contains(page));
         wizard.open(open.unwrap_or(WizardPage::Review));
@@ -165,13 +165,13 @@ impl Wizard {
             page: WizardPage::Machines,
             field: 0,
             line: LineEdit::default(),
-            explains: false,
+            shows_help: false,
             is_leaving: false,
-            over: None,
+            dialog: None,
             notice: String::new(),
             scroll: 0,
             details: false,
-            asked: None,
+            requested: None,
             goal: AfterRead::Stay,
             found: None,
             plan: None,
@@ -210,31 +210,31 @@ impl Wizard {
             WizardEvent::Resize { columns, rows } => self.size = (columns, rows),
             WizardEvent::Found(found) => self.found(*found),
             WizardEvent::Proof { lines, is_over } => self.failover_test = TestProgress { lines, is_over },
-            WizardEvent::Differs => self.over = Some(Dialog::Overwrite),
+            WizardEvent::Differs => self.dialog = Some(Dialog::Overwrite),
             WizardEvent::Faults(faults) => self.faults = faults,
             WizardEvent::Failed(why) => {
-                (self.asked, self.goal) = (None, AfterRead::Stay);
+                (self.requested, self.goal) = (None, AfterRead::Stay);
                 self.notice = why;
             }
-            WizardEvent::Tick => self.go_on(|run| run.apply.tick(now)),
-            WizardEvent::Read(facts) => self.go_on(|run| run.apply.read(&facts, now)),
-            WizardEvent::Said(tag, bytes) => self.go_on(|run| {
+            WizardEvent::Tick => self.drive_run(|run| run.apply.tick(now)),
+            WizardEvent::Read(facts) => self.drive_run(|run| run.apply.read(&facts, now)),
+            WizardEvent::Said(tag, bytes) => self.drive_run(|run| {
                 run.push_output(tag, &bytes);
                 Vec::new()
             }),
             WizardEvent::Ended { tag, exit, result, last } => {
-                self.go_on(|run| run.ended(tag, &exit, &result, &last, now))
+                self.drive_run(|run| run.ended(tag, &exit, &result, &last, now))
             }
         }
         core::mem::take(&mut self.effects)
     }
 
     /// Continues the run, and starts the failover test after it.
-    fn go_on(&mut self, act: impl FnOnce(&mut WizardRun) -> Vec<ApplyOrder>) {
+    fn drive_run(&mut self, act: impl FnOnce(&mut WizardRun) -> Vec<ApplyOrder>) {
         let Some(run) = &mut self.run else { return };
         let was_over = run.apply.outcome().is_some();
         let orders = act(run);
-        run.note(&orders);
+        run.track_steps(&orders);
         if !was_over && run.apply.outcome().is_some() {
             // The notice was about the running steps.
             self.notice.clear();
@@ -253,8 +253,8 @@ impl Wizard {
 
     fn press(&mut self, key: Key) {
         self.notice.clear();
-        match (self.over.take(), key) {
-            (_, Key::Ctrl('c')) => self.leave(),
+        match (self.dialog.take(), key) {
+            (_, Key::Ctrl('c')) => self.quit(),
             (Some(Dialog::Overwrite), Key::Char('y')) => self.save(true),
             (Some(Dialog::Overwrite), _) => {
                 self.saved = None;
@@ -265,18 +265,18 @@ impl Wizard {
                 self.effects.push(WizardEffect::Inject(key));
             }
             (Some(Dialog::Faults), _) => {}
-            (None, Key::Char('!')) if self.is_demo() => self.over = Some(Dialog::Faults),
+            (None, Key::Char('!')) if self.is_demo() => self.dialog = Some(Dialog::Faults),
             (None, key) => match self.page {
-                WizardPage::Review => self.review(key),
-                WizardPage::Run => self.watch(key),
-                WizardPage::Proof => self.end(key),
-                _ => self.answer(key),
+                WizardPage::Review => self.review_key(key),
+                WizardPage::Run => self.run_key(key),
+                WizardPage::Proof => self.test_key(key),
+                _ => self.question_key(key),
             },
         }
     }
 
     /// Quits. During a run, the first call cancels the run, and the second quits without waiting.
-    fn leave(&mut self) {
+    fn quit(&mut self) {
         let now = self.now;
         let is_running =
             self.page == WizardPage::Run && self.run.as_ref().is_some_and(|run| run.apply.outcome().is_none());
@@ -284,7 +284,7 @@ impl Wizard {
             return self.effects.push(WizardEffect::Quit);
         }
         "waiting for the running steps; Ctrl-C leaves now, and they run to their end".clone_into(&mut self.notice);
-        self.go_on(|run| run.apply.cancel(now));
+        self.drive_run(|run| run.apply.cancel(now));
     }
 
     fn fields(&self) -> &'static [Field] {
@@ -296,13 +296,13 @@ impl Wizard {
     }
 
     /// Handles a key on a page with questions.
-    fn answer(&mut self, key: Key) {
+    fn question_key(&mut self, key: Key) {
         // A key press cancels the pending move to the next page.
         self.goal = AfterRead::Stay;
         let fields = self.fields();
         let count = fields.len().max(1);
         match key {
-            Key::Char('?') => self.explains = !self.explains,
+            Key::Char('?') => self.shows_help = !self.shows_help,
             Key::Enter => self.advance(),
             Key::Esc => self.go_back(),
             Key::Tab | Key::Down => self.select((self.field + 1) % count),
@@ -324,7 +324,7 @@ impl Wizard {
     /// Types into a field, or chooses its next value.
     fn edit(&mut self, field: Field, key: Key) {
         let choices = field.choices(&self.draft, self.found.as_ref());
-        let was_made = self.draft.machines.is_some();
+        let created_machines = self.draft.machines.is_some();
         if choices.is_empty() {
             let before = self.line.text().to_owned();
             self.line.press(key);
@@ -333,21 +333,21 @@ impl Wizard {
             }
             field.set(&mut self.draft, self.line.text());
         } else {
-            let now = field.chosen(&self.draft, &choices);
+            let current = field.chosen(&self.draft, &choices);
             let next = match key {
-                Key::Right | Key::Char(' ') => now.map_or(0, |now| (now + 1) % choices.len()),
-                Key::Left => now.unwrap_or(choices.len()).checked_sub(1).unwrap_or(choices.len() - 1),
+                Key::Right | Key::Char(' ') => current.map_or(0, |current| (current + 1) % choices.len()),
+                Key::Left => current.unwrap_or(choices.len()).checked_sub(1).unwrap_or(choices.len() - 1),
                 _ => return,
             };
             let Some(choice) = choices.into_iter().nth(next) else { return };
             field.set(&mut self.draft, &choice.value);
-            if let Field::Disk(at) = field {
-                let node = self.draft.nodes.get(at).map_or("", |node| node.name.as_str());
+            if let Field::Disk(index) = field {
+                let node = self.draft.nodes.get(index).map_or("", |node| node.name.as_str());
                 self.erase.retain(|old| old.node != node);
                 self.erase.extend(choice.erasure);
             }
         }
-        if was_made != self.draft.machines.is_some() {
+        if created_machines != self.draft.machines.is_some() {
             // The nodes are other machines now.
             self.typed.retain(|field| *field == Field::Address);
         }
@@ -356,14 +356,14 @@ impl Wizard {
     }
 
     /// Whether a field of a page is unanswered, so that the report of the machines may fill it in.
-    fn is_open(&self, page: WizardPage, field: Field) -> bool {
+    fn is_unanswered(&self, page: WizardPage, field: Field) -> bool {
         !self.answered.contains(&page) && !self.typed.contains(&field)
     }
 
     /// Goes to the next page if the values of this one are valid, and no check of the machines refuses them.
     fn advance(&mut self) {
         let mut errors = self.errors();
-        let is_proposed = self.page < WizardPage::Service && self.is_open(WizardPage::Service, Field::Address);
+        let is_proposed = self.page < WizardPage::Service && self.is_unanswered(WizardPage::Service, Field::Address);
         if is_proposed && Field::Address.problem(&self.draft, &errors).is_some() {
             // A node got the address that was proposed for the service.
             Field::Address.set(&mut self.draft, "");
@@ -410,19 +410,19 @@ impl Wizard {
     fn request_facts(&mut self, goal: AfterRead) {
         let Some(spec) = self.spec() else { return };
         self.goal = goal;
-        if self.asked.as_ref() != Some(&spec) {
+        if self.requested.as_ref() != Some(&spec) {
             self.effects
                 .push(WizardEffect::Read { spec: Box::new(spec.clone()), is_final: self.page == WizardPage::Review });
-            self.asked = Some(spec);
+            self.requested = Some(spec);
         }
     }
 
     /// Handles the report of the machines.
     fn found(&mut self, found: Discovery) {
-        if self.asked.as_ref() != Some(&found.spec) {
+        if self.requested.as_ref() != Some(&found.spec) {
             return;
         }
-        self.asked = None;
+        self.requested = None;
         let goal = core::mem::take(&mut self.goal);
         self.fill(&found);
         let plan = self.spec().map(|spec| (self.planner)(&spec, &found.facts, &self.erase));
@@ -468,17 +468,17 @@ impl Wizard {
     fn save(&mut self, overwrite: bool) {
         let (Some(saved), Some(_)) = (&mut self.saved, &self.file) else { return };
         let mut draft = self.draft.clone();
-        let is_open = |page| !self.answered.contains(&page);
-        if is_open(WizardPage::Network) {
+        let is_unanswered = |page| !self.answered.contains(&page);
+        if is_unanswered(WizardPage::Network) {
             draft.name.clear();
         }
-        if is_open(WizardPage::Storage) {
+        if is_unanswered(WizardPage::Storage) {
             draft.volumes.clear();
         }
-        if is_open(WizardPage::Service) {
+        if is_unanswered(WizardPage::Service) {
             draft.services.clear();
         }
-        if is_open(WizardPage::Fencing) {
+        if is_unanswered(WizardPage::Fencing) {
             draft.fencing = None;
         }
         let text = draft.text();
@@ -489,7 +489,7 @@ impl Wizard {
     }
 
     /// Handles a key on the page of the run.
-    fn watch(&mut self, key: Key) {
+    fn run_key(&mut self, key: Key) {
         let is_over = self.run.as_ref().is_none_or(|run| run.apply.outcome().is_some());
         match key {
             Key::Enter | Key::Esc if is_over => {
@@ -497,13 +497,13 @@ impl Wizard {
                 self.open(WizardPage::Review);
                 self.request_facts(AfterRead::Stay);
             }
-            Key::Esc | Key::Char('q') => self.leave(),
+            Key::Esc | Key::Char('q') => self.quit(),
             _ => {}
         }
     }
 
     /// Handles a key on the page of the failover test.
-    fn end(&mut self, key: Key) {
+    fn test_key(&mut self, key: Key) {
         match key {
             Key::Enter if self.failover_test.is_over => self.effects.push(WizardEffect::Monitor),
             Key::Esc | Key::Char('q') if self.failover_test.is_over => self.effects.push(WizardEffect::Quit),

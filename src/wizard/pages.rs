@@ -41,14 +41,14 @@ fn is_reference(text: &str) -> bool {
 
 impl WizardPage {
     /// What the page is about.
-    fn about(self, is_made: bool) -> &'static str {
+    fn about(self, creates_machines: bool) -> &'static str {
         match self {
             Self::Machines => "Two machines become the nodes of the cluster.",
-            Self::Network if is_made => "The new machines get fixed addresses in the libvirt network.",
+            Self::Network if creates_machines => "The new machines get fixed addresses in the libvirt network.",
             Self::Network => "With a second network, the nodes stay connected if the first one fails.",
             Self::Storage => "DRBD keeps a copy of the data of the service on each node.",
             Self::Service => "The service runs on one node. If that node fails, it starts on the other one.",
-            Self::Fencing if is_made => {
+            Self::Fencing if creates_machines => {
                 "A failed node is turned off by libvirt before its service starts elsewhere. No settings are needed."
             }
             Self::Fencing => "A failed node is turned off by its fence device before its service starts elsewhere.",
@@ -77,7 +77,7 @@ impl Wizard {
 
     /// A message or question in place of the keys; empty: none.
     pub fn notice(&self) -> String {
-        if self.over == Some(Dialog::Overwrite) {
+        if self.dialog == Some(Dialog::Overwrite) {
             let file = self.file.as_deref().unwrap_or_default();
             return format!("{file} has other content. Overwrite it? y: yes, other keys: no");
         }
@@ -85,42 +85,42 @@ impl Wizard {
     }
 
     /// The columns and rows inside the frame.
-    fn room(&self) -> (usize, usize) {
+    fn inner_size(&self) -> (usize, usize) {
         (usize::from(self.size.0.saturating_sub(4)), usize::from(self.size.1.saturating_sub(5)))
     }
 
     /// The page, or the box over it.
     pub fn view(&self) -> WizardView {
-        if self.over == Some(Dialog::Faults) {
+        if self.dialog == Some(Dialog::Faults) {
             return self.faults_view();
         }
         let view = match self.page {
             WizardPage::Review => self.review_view(),
             WizardPage::Run => self.run_view(),
             WizardPage::Proof => self.failover_test_view(),
-            _ => self.questions(),
+            _ => self.questions_view(),
         };
         WizardView { title: self.page.word().to_owned(), ..view }
     }
 
-    fn questions(&self) -> WizardView {
-        let (width, height) = self.room();
+    fn questions_view(&self) -> WizardView {
+        let (width, height) = self.inner_size();
         let mut page = PageBuilder::new(width);
         page.put(Line::plain(self.page.about(self.draft.machines.is_some())));
         page.blank();
         let mut view = WizardView { lines: page.into_lines(), keys: vec![("Enter", "next")], ..WizardView::default() };
         let errors = self.errors();
         let fields = self.fields();
-        for (at, field) in fields.iter().enumerate() {
-            self.put_field(*field, at == self.field, &errors, &mut view);
+        for (index, field) in fields.iter().enumerate() {
+            self.put_field(*field, index == self.field, &errors, &mut view);
         }
         let mut page = PageBuilder::new(width);
-        if let Some(field) = fields.get(self.field).filter(|_| self.explains) {
+        if let Some(field) = fields.get(self.field).filter(|_| self.shows_help) {
             page.put(Line::default());
-            page.put(Line::of(Tone::Accent, field.about()));
+            page.put(Line::of(Tone::Accent, field.explanation()));
         }
         page.put(Line::default());
-        if self.asked.is_some() {
+        if self.requested.is_some() {
             page.put(Line::of(Tone::Dim, "reading the machines …"));
         } else {
             wrap(&mut page, self.reports());
@@ -132,7 +132,7 @@ impl Wizard {
             (self.page > WizardPage::Machines, ("Esc", "back")),
             (!fields.is_empty(), ("?", "explain")),
         ];
-        view.keys.extend(more.into_iter().filter(|(is_there, _)| *is_there).map(|(_, key)| key));
+        view.keys.extend(more.into_iter().filter(|(is_offered, _)| *is_offered).map(|(_, key)| key));
         view.keys.push(("Ctrl-C", "quit"));
         view
     }
@@ -145,7 +145,7 @@ impl Wizard {
         let value = field.get(&self.draft);
         let is_shown = field != Field::Password || is_reference(&value);
         let line = if !choices.is_empty() {
-            let chosen = field.chosen(&self.draft, &choices).and_then(|at| choices.get(at));
+            let chosen = field.chosen(&self.draft, &choices).and_then(|index| choices.get(index));
             let text = chosen.map_or("-", |choice| choice.label.as_str());
             let tone = if chosen.is_some_and(|choice| choice.erasure.is_some()) { Tone::Bad } else { Tone::Plain };
             let more = if is_selected && choices.len() > 1 {
@@ -166,8 +166,8 @@ impl Wizard {
             // An empty field is not wrong yet.
             let why =
                 if value.is_empty() { Line::of(Tone::Dim, why) } else { Line::of(Tone::Warn, format!("▲ {why}")) };
-            let mut page = PageBuilder::new(self.room().0);
-            page.hung(Line::plain(" ".repeat(LABEL + 2)), why);
+            let mut page = PageBuilder::new(self.inner_size().0);
+            page.hanging(Line::plain(" ".repeat(LABEL + 2)), why);
             view.lines.extend(page.into_lines());
         }
     }
@@ -201,36 +201,37 @@ impl Wizard {
             }
             _ => self.errors().iter().map(|error| Line::of(Tone::Bad, error.to_string())).collect(),
         };
-        let mut page = PageBuilder::new(self.room().0);
+        let mut page = PageBuilder::new(self.inner_size().0);
         wrap(&mut page, lines);
         page.into_lines()
     }
 
     /// The largest scroll position of the plan. Two lines below it are for the question.
     pub(super) fn last_scroll(&self) -> usize {
-        self.plan_lines().len().saturating_sub(self.room().1.saturating_sub(2))
+        self.plan_lines().len().saturating_sub(self.inner_size().1.saturating_sub(2))
     }
 
     fn review_view(&self) -> WizardView {
-        let room = self.room().1.saturating_sub(2);
+        let room = self.inner_size().1.saturating_sub(2);
         let lines = self.plan_lines();
         let all = lines.len();
         let from = self.scroll.min(all.saturating_sub(room));
         let mut lines: Vec<Line> = lines.into_iter().skip(from).take(room).collect();
-        let place =
+        let position =
             if all > room { format!(" lines {}-{} of {all} ", from + 1, from + lines.len()) } else { String::new() };
         lines.resize(room + 1, Line::default());
         let mut input = None;
         lines.push(match &self.plan {
-            _ if self.asked.is_some() => Line::of(Tone::Dim, "reading the machines …"),
+            _ if self.requested.is_some() => Line::of(Tone::Dim, "reading the machines …"),
             None => Line::of(Tone::Warn, "Correct these values first: Esc goes back."),
             Some(plan) if plan.is_refused() => {
                 Line::of(Tone::Warn, "Solve what is refused. Then press Enter: the machines are read again.")
             }
             Some(plan) if plan.steps.is_empty() => Line::plain("The cluster is as described. Press Enter."),
             Some(_) => {
-                let danger = if self.destroys() { "Data is destroyed. " } else { "" };
-                let line = Line::of(Tone::Bad, danger).and(Tone::Title, format!("Type {} to start:", self.wanted()));
+                let danger = if self.destroys_data() { "Data is destroyed. " } else { "" };
+                let line = Line::of(Tone::Bad, danger)
+                    .and(Tone::Title, format!("Type {} to start:", self.confirmation_text()));
                 input = Some((line.columns() + 1, room + 1, self.line.clone()));
                 line
             }
@@ -241,11 +242,11 @@ impl Wizard {
             ("Esc", "back"),
             ("Ctrl-C", "quit"),
         ];
-        WizardView { place, lines, input, keys, ..WizardView::default() }
+        WizardView { place: position, lines, input, keys, ..WizardView::default() }
     }
 
     fn run_view(&self) -> WizardView {
-        let (width, rows) = self.room();
+        let (width, rows) = self.inner_size();
         let Some(run) = &self.run else { return WizardView::default() };
         let mut keys = if run.apply.outcome().is_some() {
             vec![("Enter", "continue"), ("q", "quit")]
@@ -253,12 +254,12 @@ impl Wizard {
             vec![("Esc", "cancel")]
         };
         keys.extend(self.is_demo().then_some(("!", "break or repair")));
-        let place = if self.is_demo() { format!(" time runs {DEMO_SPEED} times as fast ") } else { String::new() };
-        WizardView { place, lines: run.lines(self.now, width, rows), keys, ..WizardView::default() }
+        let position = if self.is_demo() { format!(" time runs {DEMO_SPEED} times as fast ") } else { String::new() };
+        WizardView { place: position, lines: run.lines(self.now, width, rows), keys, ..WizardView::default() }
     }
 
     fn failover_test_view(&self) -> WizardView {
-        let (width, rows) = self.room();
+        let (width, rows) = self.inner_size();
         let mut page = PageBuilder::new(width);
         if let Some(run) = &self.run {
             page.put(Line::of(Tone::Good, "● ").then(format!(

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::app::units::whole;
+use crate::app::units::format_seconds;
 use crate::app::{Line, PageBuilder, Tone};
 use crate::model::Text;
 use crate::observe::without_secrets;
@@ -13,10 +13,10 @@ use crate::steps::RunTag;
 use crate::wire::{Exit, Stamp};
 
 /// The number of output lines that are kept.
-const KEPT: usize = 100;
+const MAX_LINES: usize = 100;
 
 /// The longest line of output, in bytes. The rest of a longer one counts as another line.
-const LONGEST: usize = 4096;
+const MAX_LINE_BYTES: usize = 4096;
 
 /// A run.
 pub(super) struct WizardRun {
@@ -25,20 +25,20 @@ pub(super) struct WizardRun {
     /// How long its steps normally take.
     estimate: Duration,
     /// The machine of each running step, and the unfinished line of its output.
-    open: BTreeMap<RunTag, (String, Vec<u8>)>,
+    running: BTreeMap<RunTag, (String, Vec<u8>)>,
     /// The last lines of output, and the results of steps.
     output: VecDeque<Line>,
 }
 
 impl WizardRun {
-    /// Starts with the plan that was made from `facts`. `again` makes the next ones.
-    pub(super) fn start(spec: Spec, plan: &Plan, again: PlanFn, facts: &Facts, now: Stamp) -> (Self, Vec<ApplyOrder>) {
+    /// Starts with the plan that was made from `facts`. `replan` makes the next ones.
+    pub(super) fn start(spec: Spec, plan: &Plan, replan: PlanFn, facts: &Facts, now: Stamp) -> (Self, Vec<ApplyOrder>) {
         let names = spec.names();
         let mut run = Self {
-            apply: Apply::new(names, again),
+            apply: Apply::new(names, replan),
             spec,
             estimate: plan.estimate(),
-            open: BTreeMap::new(),
+            running: BTreeMap::new(),
             output: VecDeque::new(),
         };
         let orders = run.apply.read(facts, now);
@@ -46,10 +46,10 @@ impl WizardRun {
     }
 
     /// Remembers the machines of new steps.
-    pub(super) fn note(&mut self, orders: &[ApplyOrder]) {
+    pub(super) fn track_steps(&mut self, orders: &[ApplyOrder]) {
         for order in orders {
             if let ApplyOrder::Run { tag, step, .. } = order {
-                self.open.insert(*tag, (step.place.name(&self.spec).to_owned(), Vec::new()));
+                self.running.insert(*tag, (step.place.name(&self.spec).to_owned(), Vec::new()));
             }
         }
     }
@@ -57,25 +57,25 @@ impl WizardRun {
     /// Adds output of a step.
     pub(super) fn push_output(&mut self, tag: RunTag, bytes: &[u8]) {
         self.apply.push_output(tag, bytes);
-        let Some((machine, open)) = self.open.get_mut(&tag) else { return };
-        open.extend_from_slice(bytes);
-        while let Some(end) = open.iter().position(|byte| matches!(byte, b'\n' | b'\r')) {
-            let line = without_secrets(open.drain(..=end).collect());
+        let Some((machine, partial)) = self.running.get_mut(&tag) else { return };
+        partial.extend_from_slice(bytes);
+        while let Some(end) = partial.iter().position(|byte| matches!(byte, b'\n' | b'\r')) {
+            let line = without_secrets(partial.drain(..=end).collect());
             let line = Text::from_bytes(line.trim_ascii());
             if !line.is_empty() {
                 self.output.push_back(Line::of(Tone::Dim, format!("{machine}  {line}")));
             }
         }
-        if open.len() > LONGEST {
-            open.clear();
+        if partial.len() > MAX_LINE_BYTES {
+            partial.clear();
         }
-        let more = self.output.len().saturating_sub(KEPT);
+        let more = self.output.len().saturating_sub(MAX_LINES);
         self.output.drain(..more);
     }
 
     /// Handles the end of a step. `result`: the description of the result; `last`: the last line of its output.
     pub(super) fn ended(&mut self, tag: RunTag, exit: &Exit, result: &str, last: &str, now: Stamp) -> Vec<ApplyOrder> {
-        self.open.remove(&tag);
+        self.running.remove(&tag);
         let tone = if exit.success() { Tone::Good } else { Tone::Warn };
         self.output.push_back(Line::of(tone, Text::new(result).to_string()));
         self.apply.ended(tag, exit, last, now)
@@ -88,7 +88,7 @@ impl WizardRun {
         let mut page = PageBuilder::new(width);
         page.put(Line::default());
         if !self.apply.times(now).is_empty() {
-            let usual = whole(self.estimate.as_secs());
+            let usual = format_seconds(self.estimate.as_secs());
             let usual = if self.apply.outcome().is_none() { format!(", of about {usual}") } else { String::new() };
             page.put(Line::plain(format!("{}{usual}", self.took(now))));
         }

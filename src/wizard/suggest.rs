@@ -15,7 +15,7 @@ impl Wizard {
             (WizardPage::Network, Field::Links),
             (WizardPage::Service, Field::Address),
         ];
-        let [image, addresses, links, service] = fields.map(|(page, field)| self.is_open(page, field));
+        let [image, addresses, links, service] = fields.map(|(page, field)| self.is_unanswered(page, field));
         let draft = &mut self.draft;
         let host = found.facts.host(0);
         if let (Some(machines), [first, ..]) = (&mut draft.machines, found.images.as_slice())
@@ -28,7 +28,7 @@ impl Wizard {
         if let Some(host) = host.filter(|_| addresses) {
             move_into(&host.network, &mut draft.nodes);
         }
-        let nodes = [0, 1].map(|at| found.facts.nodes.get(at).and_then(Probe::read));
+        let nodes = [0, 1].map(|index| found.facts.nodes.get(index).and_then(Probe::read));
         if draft.machines.is_none() {
             for (node, machine) in draft.nodes.iter_mut().zip(nodes) {
                 if let Some(machine) = machine.filter(|machine| !machine.name.is_empty()) {

@@ -15,30 +15,30 @@ struct CrmMonStatus {
     resources: Vec<Instance>,
 }
 
-fn is(node: roxmltree::Node<'_, '_>, flag: &str) -> bool {
+fn has_flag(node: roxmltree::Node<'_, '_>, flag: &str) -> bool {
     node.attribute(flag) == Some("true")
 }
 
 /// The state of a node, decided in the same order as in `crm_mon`.
 fn state(node: roxmltree::Node<'_, '_>) -> &'static str {
-    let up = is(node, "online");
+    let up = has_flag(node, "online");
     match () {
-        () if is(node, "unclean") && up => "UNCLEAN (online)",
-        () if is(node, "unclean") && is(node, "pending") => "UNCLEAN (pending)",
-        () if is(node, "unclean") => "UNCLEAN (offline)",
-        () if is(node, "pending") => "pending",
-        () if is(node, "standby_onfail") && up => "standby (on-fail)",
-        () if is(node, "standby") && up => "standby",
-        () if is(node, "standby") => "OFFLINE (standby)",
-        () if is(node, "maintenance") && up => "maintenance",
-        () if is(node, "maintenance") => "OFFLINE (maintenance)",
+        () if has_flag(node, "unclean") && up => "UNCLEAN (online)",
+        () if has_flag(node, "unclean") && has_flag(node, "pending") => "UNCLEAN (pending)",
+        () if has_flag(node, "unclean") => "UNCLEAN (offline)",
+        () if has_flag(node, "pending") => "pending",
+        () if has_flag(node, "standby_onfail") && up => "standby (on-fail)",
+        () if has_flag(node, "standby") && up => "standby",
+        () if has_flag(node, "standby") => "OFFLINE (standby)",
+        () if has_flag(node, "maintenance") && up => "maintenance",
+        () if has_flag(node, "maintenance") => "OFFLINE (maintenance)",
         () if up => "online",
         () => "OFFLINE",
     }
 }
 
 impl CrmMonStatus {
-    fn by(lab: &Lab, source: &str) -> Self {
+    fn read(lab: &Lab, source: &str) -> Self {
         let text = lab.run(&["exec", source, "crm_mon", "-1", "--output-as=xml", "-r"]);
         let document = roxmltree::Document::parse(&text).unwrap();
         let dc = document.descendants().find(|node| node.has_tag_name("current_dc"));
@@ -47,26 +47,26 @@ impl CrmMonStatus {
         let members: Vec<_> = list.children().filter(|node| node.has_tag_name("node")).collect();
         let nodes = members.iter().map(|node| {
             let name = node.attribute("name").unwrap();
-            let number = if is(*node, "unclean") { "?" } else { node.attribute("resources_running").unwrap() };
+            let number = if has_flag(*node, "unclean") { "?" } else { node.attribute("resources_running").unwrap() };
             let dc = if name == dc { " DC" } else { "" };
             (name.to_owned(), format!("{name} {}{dc} {number} res ", state(*node)))
         });
         let nodes: Vec<_> = nodes.collect();
-        let gone = |name: &str| {
-            members
-                .iter()
-                .any(|node| node.attribute("name") == Some(name) && (is(*node, "unclean") || !is(*node, "online")))
+        let is_lost = |name: &str| {
+            members.iter().any(|node| {
+                node.attribute("name") == Some(name) && (has_flag(*node, "unclean") || !has_flag(*node, "online"))
+            })
         };
         let list = document.descendants().filter(|node| node.has_tag_name("resource"));
         let resources = list.map(|resource| {
             // A fence device can be reported on two nodes while one of them is lost.
             let on = resource.children().filter(|node| node.has_tag_name("node"));
             let on: Vec<&str> = on.filter_map(|node| node.attribute("name")).collect();
-            let word = if is(resource, "failed") { "FAILED" } else { resource.attribute("role").unwrap() };
+            let status = if has_flag(resource, "failed") { "FAILED" } else { resource.attribute("role").unwrap() };
             Instance {
                 id: resource.attribute("id").unwrap().to_owned(),
-                word: word.to_owned(),
-                doubtful: word != "FAILED" && on.iter().any(|node| gone(node)),
+                state: status.to_owned(),
+                uncertain: status != "FAILED" && on.iter().any(|node| is_lost(node)),
                 node: on.first().map(|node| (*node).to_owned()),
             }
         });
@@ -78,13 +78,13 @@ impl CrmMonStatus {
     /// The differences between the screen and `crm_mon`.
     fn differences(&self, screen: &str) -> Vec<String> {
         let mut differences = Vec::new();
-        for (name, begins) in &self.nodes {
+        for (name, prefix) in &self.nodes {
             let shown = node_row(screen, name).unwrap_or_default();
             // A long text about the connection hides the number of resources.
-            let short = begins.trim_end_matches(" res ").rsplit_once(' ').map_or(begins.as_str(), |(start, _)| start);
-            let wanted = if shown.contains(" res ") { begins.as_str() } else { short };
+            let short = prefix.trim_end_matches(" res ").rsplit_once(' ').map_or(prefix.as_str(), |(start, _)| start);
+            let wanted = if shown.contains(" res ") { prefix.as_str() } else { short };
             if !shown.starts_with(wanted) {
-                differences.push(format!("crm_mon: {begins:?}, hatui: {shown:?}"));
+                differences.push(format!("crm_mon: {prefix:?}, hatui: {shown:?}"));
             }
         }
         let names: Vec<String> = self.nodes.iter().map(|(name, _)| name.clone()).collect();
@@ -106,16 +106,16 @@ impl CrmMonStatus {
 /// Waits until hatui shows the same as `crm_mon` on the source, and both contain `wanted`.
 ///
 /// While the cluster changes, both outputs are of different times: the comparison is repeated until they agree.
-pub(super) fn agrees(lab: &Lab, terminal: &Terminal, source: &str, wanted: &str) {
+pub(super) fn wait_for_agreement(lab: &Lab, terminal: &Terminal, source: &str, wanted: &str) {
     let start = Instant::now();
     let mut last = format!("crm_mon never told {wanted:?}");
     loop {
-        let reported = CrmMonStatus::by(lab, source);
-        let has = reported.nodes.iter().any(|(_, begins)| begins.contains(wanted))
+        let reported = CrmMonStatus::read(lab, source);
+        let has_wanted = reported.nodes.iter().any(|(_, prefix)| prefix.contains(wanted))
             || reported
                 .resources
                 .iter()
-                .any(|one| format!("{} {} {}", one.id, one.word, one.node.as_deref().unwrap_or("-")).contains(wanted));
+                .any(|one| format!("{} {} {}", one.id, one.state, one.node.as_deref().unwrap_or("-")).contains(wanted));
         let mut differences = reported.differences(&terminal.screen());
         // The screen needs a moment: it is read again before `crm_mon` runs again.
         let compared_at = Instant::now();
@@ -123,10 +123,10 @@ pub(super) fn agrees(lab: &Lab, terminal: &Terminal, source: &str, wanted: &str)
             std::thread::sleep(Duration::from_millis(50));
             differences = reported.differences(&terminal.screen());
         }
-        if has && differences.is_empty() {
+        if has_wanted && differences.is_empty() {
             return;
         }
-        if has {
+        if has_wanted {
             last = differences.join("\n");
         }
         assert!(

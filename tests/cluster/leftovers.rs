@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::action_faults::no_dawdling;
+use super::action_faults::restore_cibadmin;
 use hatui_test_harness::lab::{Lab, NODES};
 
 /// The first running node.
@@ -21,19 +21,20 @@ pub(super) fn constraints(lab: &Lab) -> Vec<String> {
 }
 
 /// Checks that nothing is left over.
-pub(super) fn nothing(lab: &Lab) {
+pub(super) fn assert_no_leftovers(lab: &Lab) {
     assert_eq!(constraints(lab), Vec::<String>::new(), "left-over constraints");
     for entry in std::fs::read_dir(lab.home()).unwrap().flatten() {
         let journal = entry.path().join("hatui/journal.jsonl");
         let text = std::fs::read_to_string(&journal).unwrap_or_default();
         assert_eq!(text, "", "{} is not empty", journal.display());
     }
-    let on: Vec<&str> = NODES.into_iter().filter(|node| lab.output(&["exec", node, "true"]).status.success()).collect();
-    if on.len() == NODES.len() {
+    let running: Vec<&str> =
+        NODES.into_iter().filter(|node| lab.output(&["exec", node, "true"]).status.success()).collect();
+    if running.len() == NODES.len() {
         lab.wait_no_strays(Duration::from_secs(30));
     }
     // No other program writes files on these nodes, except libqb for the connections of the cluster.
-    for node in on {
+    for node in running {
         let find = "find /tmp /var/tmp /dev/shm /root -mindepth 1; find /home -type f; find /run -name '*hatui-*'";
         let found = lab.run(&["exec", node, "sh", "-c", find]);
         let files: Vec<&str> =
@@ -45,7 +46,7 @@ pub(super) fn nothing(lab: &Lab) {
 /// Restores the initial state of the cluster, also after a failed scene.
 pub(super) fn heal(lab: &Lab) {
     lab.heal();
-    no_dawdling(lab);
+    restore_cibadmin(lab);
     let on = running_node(lab);
     let exec = |args: &[&str]| drop(lab.output(&[&["exec", on], args].concat()));
     exec(&["crm_attribute", "-t", "crm_config", "-n", "maintenance-mode", "-D"]);

@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::screen::row;
+use hatui_test_harness::screen::row_contains;
 
 /// The number of connections of the user `operator` that Corosync on the first node has denied.
 fn refusals(lab: &Lab) -> usize {
@@ -46,7 +46,7 @@ pub(super) fn sudoer(lab: &Lab) {
     terminal.wait("everything, by sudo", Duration::from_secs(30), |screen| {
         ["HEALTHY", "web-app", "connected", "●●●"].iter().all(|word| screen.contains(word))
             // With their cluster names, not with the names for ssh.
-            && NODES.iter().all(|node| row(screen, node, "online") && !row(screen, node, "not monitored"))
+            && NODES.iter().all(|node| row_contains(screen, node, "online") && !row_contains(screen, node, "not monitored"))
     });
 }
 
@@ -59,7 +59,7 @@ pub(super) fn plain(lab: &Lab) {
             && !screen.contains("not running")
     });
     drop(terminal);
-    let (code, text) = lab.status(&["status", "-n", "ha-node-1.plain"]);
+    let (code, text) = lab.run_hatui(&["status", "-n", "ha-node-1.plain"]);
     assert!(code == 3 && text.contains("hatui sudoers"), "exit {code}\n{text}");
 }
 
@@ -71,12 +71,13 @@ pub(super) fn unknown_host_key(lab: &Lab) {
     let other: Vec<&str> = config.lines().filter(keeps).collect();
     let path = lab.home().join("other_config");
     std::fs::write(&path, format!("UserKnownHostsFile {}\n{}\n", known.display(), other.join("\n"))).unwrap();
-    let (code, text) = lab.status_by(path.to_str().unwrap(), &["status", "-n", "ha-node-1"]);
+    let (code, text) = lab.run_hatui_with_config(path.to_str().unwrap(), &["status", "-n", "ha-node-1"]);
     assert!(code == 3 && text.contains("hatui connect ha-node-1"), "exit {code}\n{text}");
     assert_eq!(std::fs::read_to_string(&known).unwrap(), "", "a host key was accepted");
-    let mut terminal = lab.hatui_by(path.to_str().unwrap(), &["-n", "ha-node-1"], 160, 60);
+    let mut terminal = lab.hatui_with_config(path.to_str().unwrap(), &["-n", "ha-node-1"], 160, 60);
     terminal.wait("the unknown host key", Duration::from_secs(20), |screen| {
-        row(screen, "ha-node-1", "unknown ✗ host key") && screen.contains("no connection to ha-node-1: host key")
+        row_contains(screen, "ha-node-1", "unknown ✗ host key")
+            && screen.contains("no connection to ha-node-1: host key")
     });
     terminal.keys("6j\r");
     terminal.wait_for("hatui connect ha-node-1", 10);

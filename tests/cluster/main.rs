@@ -34,9 +34,9 @@ use hatui_test_harness::screen;
 use libtest_mimic::{Arguments, Completion, Trial};
 
 const WATCHING: &[Scene] = &[
-    ("all nodes and resources appear as in crm_mon", AsBefore, everything_appears),
+    ("all nodes and resources appear as in crm_mon", AsBefore, all_nodes_and_resources_appear),
     ("hatui status prints the verdict", AsBefore, status_prints_verdict),
-    ("hatui why has the scores of the scheduler", AsBefore, why::as_the_scheduler),
+    ("hatui why has the scores of the scheduler", AsBefore, why::scores_match_scheduler),
     ("hatui logs has the latest lines, without secrets", AsBefore, why::logs),
     ("standby and online", AsBefore, faults::standby),
     ("a failed resource", Changed, faults::resource_dies),
@@ -51,10 +51,10 @@ const WATCHING: &[Scene] = &[
     ("a user with sudo sees everything", AsBefore, logins::sudoer),
     ("a plain user gets a fix, and no false states", AsBefore, logins::plain),
     ("an unknown host key is never accepted", AsBefore, logins::unknown_host_key),
-    ("hatui on a node finds its cluster", AsBefore, cluster_identity::found_on_a_node),
+    ("hatui on a node finds its cluster", AsBefore, cluster_identity::discovery_on_node),
     ("nodes of two clusters", Changed, cluster_identity::two_clusters),
-    ("no processes left after q, SIGTERM and SIGKILL", AsBefore, quit::nothing_stays),
-    ("no processes left without a network", Changed, quit::nothing_stays_without_a_network),
+    ("no processes left after q, SIGTERM and SIGKILL", AsBefore, quit::no_processes_after_exit),
+    ("no processes left without a network", Changed, quit::no_processes_without_network),
 ];
 
 const ACTING: &[Scene] = &[
@@ -66,9 +66,9 @@ const ACTING: &[Scene] = &[
     ("cleanup after a failure", Changed, failures::cleanup),
     ("a move blocked by a failed stop", AsBefore, failures::stop_fails),
     ("the target of a move fails", Changed, action_faults::target_dies),
-    ("the configuration changes before the confirmation", AsBefore, action_faults::changed_meanwhile),
+    ("the configuration changes before the confirmation", AsBefore, action_faults::changed_before_confirmation),
     ("connection lost during a command", Changed, action_faults::connection_lost),
-    ("connection lost during a command without effect", Changed, action_faults::connection_lost_in_vain),
+    ("connection lost during a command without effect", Changed, action_faults::connection_lost_without_effect),
     ("hatui is killed during a move", AsBefore, action_faults::killed),
     ("a node is lost, with the result of the what-if matrix", Changed, what_if::node_lost),
     ("rolling maintenance of one node", AsBefore, what_if::rolling),
@@ -86,15 +86,16 @@ const MEASURING: &[Scene] =
 fn main() -> ExitCode {
     let tests = vec![
         test("watching_a_real_cluster", WATCHING, |_| (), Lab::heal),
-        test("acting_on_a_real_cluster", ACTING, leftovers::nothing, leftovers::heal),
-        test("measuring_a_real_cluster", MEASURING, leftovers::nothing, leftovers::heal).with_ignored_flag(true),
+        test("acting_on_a_real_cluster", ACTING, leftovers::assert_no_leftovers, leftovers::heal),
+        test("measuring_a_real_cluster", MEASURING, leftovers::assert_no_leftovers, leftovers::heal)
+            .with_ignored_flag(true),
     ];
     libtest_mimic::run(&Arguments::from_args(), tests).exit_code()
 }
 
 fn test(name: &str, scenes: &'static [Scene], check: fn(&Lab), heal: fn(&Lab)) -> Trial {
     Trial::ignorable_test(name, move || {
-        if let Some(obstacle) = lab::cannot(lab::NAMESPACES).filter(|_| may_skip()) {
+        if let Some(obstacle) = lab::missing_requirement(lab::NAMESPACES).filter(|_| may_skip()) {
             return Ok(Completion::ignored_with(obstacle));
         }
         scenes::play(env!("CARGO_BIN_EXE_hatui"), lab::NAMESPACES, scenes, check, heal);
@@ -102,11 +103,11 @@ fn test(name: &str, scenes: &'static [Scene], check: fn(&Lab), heal: fn(&Lab)) -
     })
 }
 
-fn everything_appears(lab: &Lab) {
-    let terminal = lab.watching();
-    agreement::agrees(lab, &terminal, NODES[0], "store Promoted");
+fn all_nodes_and_resources_appear(lab: &Lab) {
+    let terminal = lab.start_monitor();
+    agreement::wait_for_agreement(lab, &terminal, NODES[0], "store Promoted");
     terminal.wait("how many resources each node runs", Duration::from_secs(20), |screen| {
-        screen.contains("HEALTHY") && NODES.iter().all(|node| screen::row(screen, node, " res "))
+        screen.contains("HEALTHY") && NODES.iter().all(|node| screen::row_contains(screen, node, " res "))
     });
     // The comparison relies on crm_mon; these resources are known to exist in the lab.
     for id in ["fence-1", "fence-2", "fence-3", "web-fs", "web-ip", "web-app", "store", "ping", "batch", "slow"] {
@@ -117,12 +118,12 @@ fn everything_appears(lab: &Lab) {
 
 fn status_prints_verdict(lab: &Lab) {
     let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
-    let (code, text) = lab.status(&[&["status"], &nodes[..]].concat());
+    let (code, text) = lab.run_hatui(&[&["status"], &nodes[..]].concat());
     assert!(code == 0 && text.contains("HEALTHY"), "exit {code}\n{text}");
-    let (code, json) = lab.status(&[&["status", "--json"], &nodes[..]].concat());
+    let (code, json) = lab.run_hatui(&[&["status", "--json"], &nodes[..]].concat());
     let parsed: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!((code, parsed["verdict"].as_str()), (0, Some("healthy")));
     assert_eq!(parsed["nodes"].as_array().unwrap().len(), 3);
-    let (code, text) = lab.status(&["status", "-n", "no-such-host.invalid"]);
+    let (code, text) = lab.run_hatui(&["status", "-n", "no-such-host.invalid"]);
     assert!(code == 3, "exit {code}\n{text}");
 }

@@ -9,7 +9,7 @@ use hatui_test_harness::lab::{Lab, NODES};
 use hatui_test_harness::operator::Operator;
 
 /// A percentile.
-fn part(sorted: &[i64], per_cent: usize) -> i64 {
+fn percentile(sorted: &[i64], per_cent: usize) -> i64 {
     sorted[(sorted.len() - 1) * per_cent / 100]
 }
 
@@ -20,8 +20,9 @@ fn load() -> String {
 /// From the last key of an action to the whole preview on the screen.
 pub(super) fn previews(lab: &Lab) {
     let placement = Placement::settled(lab);
-    let (web, store, slow) = (placement.elsewhere("web-ip"), placement.elsewhere("store"), placement.elsewhere("slow"));
-    let node = placement.serves("web-ip").to_owned();
+    let (web, store, slow) =
+        (placement.other_node("web-ip"), placement.other_node("store"), placement.other_node("slow"));
+    let node = placement.active_node("web-ip").to_owned();
     let actions: [((u8, &str), &str, String, String); 7] = [
         ((2, "web"), "f", format!("move web to {web}"), format!("move web to {web}")),
         ((2, "store-clone"), "p", format!("promote store-clone on {store}"), format!("move store-clone to {store}")),
@@ -32,27 +33,27 @@ pub(super) fn previews(lab: &Lab) {
         ((2, "batch"), "t", "restart batch".to_owned(), "restart batch".to_owned()),
     ];
     let mut all = Vec::new();
-    let mut hand = Operator::on(lab);
-    for ((pane, name), key, offer, title) in &actions {
+    let mut operator = Operator::on(lab);
+    for ((pane, name), key, label, title) in &actions {
         let mut took = Vec::new();
-        hand.select(*pane, name);
+        operator.select(*pane, name);
         for _ in 0..6 {
-            let last = hand.offered(key, offer);
-            hand.terminal.keys(&last);
-            took.push(i64::try_from(hand.ready(title).as_millis()).unwrap());
-            hand.leave();
+            let last = operator.open_menu(key, label);
+            operator.terminal.keys(&last);
+            took.push(i64::try_from(operator.wait_for_preview(title).as_millis()).unwrap());
+            operator.close_page();
         }
         took.sort_unstable();
         eprintln!("       {title}: {took:?}");
         all.extend(took);
     }
     all.sort_unstable();
-    let (n, median, p90, load) = (all.len(), part(&all, 50), part(&all, 90), load());
+    let (n, median, p90, load) = (all.len(), percentile(&all, 50), percentile(&all, 90), load());
     eprintln!("key to preview: n {n}, median {median} ms, p90 {p90} ms, worst {} ms, load {load}", all[n - 1]);
 }
 
 /// The time of a line in Pacemaker's log, in milliseconds of the day, and its text.
-fn line(text: &str) -> Option<(i64, &str)> {
+fn parse_log_line(text: &str) -> Option<(i64, &str)> {
     let mut fields = text.splitn(4, ' ').filter(|word| !word.is_empty());
     let (_, _, time, rest) = (fields.next()?, fields.next()?, fields.next()?, fields.next()?);
     let mut parts = time.split([':', '.']).map(|part| part.parse::<i64>().ok());
@@ -83,13 +84,13 @@ impl Logs {
     /// The downtime of each service: from the request to stop or demote it, or the failed monitor, to the result of its start
     /// or promotion.
     fn downtimes(&self, lab: &Lab) -> BTreeMap<String, i64> {
-        let mut gone: BTreeMap<String, i64> = BTreeMap::new();
-        let mut back: BTreeMap<String, i64> = BTreeMap::new();
+        let mut down_at: BTreeMap<String, i64> = BTreeMap::new();
+        let mut up_at: BTreeMap<String, i64> = BTreeMap::new();
         for (node, text) in Self::read(lab) {
             let from = self.0.get(&node).copied().unwrap_or(0);
-            for (at, message) in text.get(from..).unwrap_or_default().lines().filter_map(line) {
-                let of = |begins: &str| {
-                    let rest = message.split_once(begins)?.1;
+            for (at, message) in text.get(from..).unwrap_or_default().lines().filter_map(parse_log_line) {
+                let resource_after = |prefix: &str| {
+                    let rest = message.split_once(prefix)?.1;
                     rest.split([' ', ':']).next().map(str::to_owned)
                 };
                 let first = |map: &mut BTreeMap<String, i64>, id: String| {
@@ -98,22 +99,24 @@ impl Logs {
                 let last = |map: &mut BTreeMap<String, i64>, id: String| {
                     map.entry(id).and_modify(|known| *known = at.max(*known)).or_insert(at);
                 };
-                if let Some(id) = of("Requesting local execution of stop operation for ").filter(|id| id != "store") {
-                    first(&mut gone, id);
-                } else if let Some(id) = of("Requesting local execution of demote operation for ") {
-                    first(&mut gone, id);
-                } else if let Some(id) =
-                    of("Result of monitor operation for ").filter(|_| message.contains(": not running"))
+                if let Some(id) =
+                    resource_after("Requesting local execution of stop operation for ").filter(|id| id != "store")
                 {
-                    first(&mut gone, id);
-                } else if let Some(id) = of("Result of start operation for ").filter(|id| id != "store") {
-                    last(&mut back, id);
-                } else if let Some(id) = of("Result of promote operation for ") {
-                    last(&mut back, id);
+                    first(&mut down_at, id);
+                } else if let Some(id) = resource_after("Requesting local execution of demote operation for ") {
+                    first(&mut down_at, id);
+                } else if let Some(id) =
+                    resource_after("Result of monitor operation for ").filter(|_| message.contains(": not running"))
+                {
+                    first(&mut down_at, id);
+                } else if let Some(id) = resource_after("Result of start operation for ").filter(|id| id != "store") {
+                    last(&mut up_at, id);
+                } else if let Some(id) = resource_after("Result of promote operation for ") {
+                    last(&mut up_at, id);
                 }
             }
         }
-        gone.into_iter().filter_map(|(id, from)| Some((id.clone(), back.get(&id)? - from))).collect()
+        down_at.into_iter().filter_map(|(id, from)| Some((id.clone(), up_at.get(&id)? - from))).collect()
     }
 }
 
@@ -138,48 +141,48 @@ pub(super) fn stopwatch(lab: &Lab) {
     for round in 0..4 {
         for id in ["web", "slow", "store-clone"] {
             let part = if id == "web" { "web-ip" } else { id.trim_end_matches("-clone") };
-            let to = Placement::settled(lab).elsewhere(part);
+            let to = Placement::settled(lab).other_node(part);
             let logs = Logs::from_now(lab);
             let args = ["run", "--yes", "--json", "resource", "move", id, to];
-            let (code, text) = lab.status(&[&args, &nodes[..]].concat());
+            let (code, text) = lab.run_hatui(&[&args, &nodes[..]].concat());
             assert_eq!(code, 0, "{text}");
             lab.run(&["settle", "60"]);
             let measured: serde_json::Value = serde_json::from_str(&text).unwrap();
-            let away = measured["verdict"]["down"].as_array().unwrap().iter();
-            let away: Vec<(String, i64)> =
-                away.map(|one| (one["service"].as_str().unwrap().to_owned(), least_ms(one))).collect();
-            if away.is_empty() {
+            let downtimes = measured["verdict"]["down"].as_array().unwrap().iter();
+            let downtimes: Vec<(String, i64)> =
+                downtimes.map(|one| (one["service"].as_str().unwrap().to_owned(), least_ms(one))).collect();
+            if downtimes.is_empty() {
                 eprintln!(
                     "       {round} move {id}: not timed (log {:?}): {}",
                     logs.downtimes(lab),
                     measured["verdict"]
                 );
             }
-            compare(&format!("{round} move {id}"), &away, &logs.downtimes(lab));
+            compare(&format!("{round} move {id}"), &downtimes, &logs.downtimes(lab));
         }
     }
-    let hand = Operator::on(lab);
+    let operator = Operator::on(lab);
     for id in ["batch", "web-app", "slow", "batch", "web-app", "slow"] {
-        let node = Placement::settled(lab).serves(id).to_owned();
-        let before = hand.lines("times.jsonl").len();
+        let node = Placement::settled(lab).active_node(id).to_owned();
+        let before = operator.state_lines("times.jsonl").len();
         let logs = Logs::from_now(lab);
         lab.run(&["kill-resource", id, &node]);
         // A duration is stored after the first successful monitor; none if the service was back too soon to be noticed.
         let start = Instant::now();
-        let news = loop {
+        let records = loop {
             lab.run(&["settle", "60"]);
-            let lines = hand.lines("times.jsonl");
+            let lines = operator.state_lines("times.jsonl");
             if lines.len() > before || start.elapsed() > Duration::from_secs(25) {
                 break lines;
             }
         };
-        if news.len() == before {
+        if records.len() == before {
             eprintln!("       {id} died: not timed (log {:?})", logs.downtimes(lab).get(id));
             continue;
         }
-        let last = news.last().unwrap();
-        let away = (last["service"].as_str().unwrap_or_default().to_owned(), least_ms(&last["down"]));
-        compare(&format!("{id} died"), &[away], &logs.downtimes(lab));
+        let last = records.last().unwrap();
+        let downtimes = (last["service"].as_str().unwrap_or_default().to_owned(), least_ms(&last["down"]));
+        compare(&format!("{id} died"), &[downtimes], &logs.downtimes(lab));
     }
     let mut sizes: Vec<i64> = differences.iter().map(|one| one.abs()).collect();
     sizes.sort_unstable();
@@ -187,11 +190,11 @@ pub(super) fn stopwatch(lab: &Lab) {
     let n = sizes.len();
     eprintln!(
         "stopwatch less log: n {n}, median {} ms, from {} to {} ms; size: median {} ms, p90 {} ms, worst {} ms, load {}",
-        part(&differences, 50),
+        percentile(&differences, 50),
         differences[0],
         differences[n - 1],
-        part(&sizes, 50),
-        part(&sizes, 90),
+        percentile(&sizes, 50),
+        percentile(&sizes, 90),
         sizes[n - 1],
         load()
     );

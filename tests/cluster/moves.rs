@@ -1,40 +1,45 @@
 //! Successful moves.
 
-use super::placement::{Placement, foretold};
+use super::placement::{Placement, predict};
 use hatui_test_harness::lab::Lab;
 use hatui_test_harness::operator::Operator;
 
 /// The group moves together with the promoted instance that it needs.
 pub(super) fn group(lab: &Lab) {
-    let to = Placement::settled(lab).elsewhere("web-ip");
-    let foretold = foretold(lab, &["resource", "move", "web", to]);
-    let mut hand = Operator::on(lab);
+    let to = Placement::settled(lab).other_node("web-ip");
+    let prediction = predict(lab, &["resource", "move", "web", to]);
+    let mut operator = Operator::on(lab);
     let title = format!("move web to {to}");
-    hand.select(2, "web");
-    hand.choose("f", &format!("move web to {to}"));
-    hand.ready(&title);
-    foretold.is_shown(&hand.terminal.screen());
-    hand.confirm();
-    let verdict = hand.verdict(&title, hatui_test_harness::operator::VERDICT);
+    operator.select(2, "web");
+    operator.choose("f", &format!("move web to {to}"));
+    operator.wait_for_preview(&title);
+    prediction.assert_shown(&operator.terminal.screen());
+    operator.confirm();
+    let verdict = operator.verdict(&title, hatui_test_harness::operator::VERDICT_TIMEOUT);
     eprintln!("       {}", verdict.first);
     assert!(verdict.first.contains(": done in") && verdict.first.contains(" down "), "{}", verdict.page);
-    foretold.came(lab);
-    assert_eq!(Placement::now(lab).serves("store"), to, "store is not promoted there");
-    let audit = hand.audit();
+    prediction.assert_result(lab);
+    assert_eq!(Placement::now(lab).active_node("store"), to, "store is not promoted there");
+    let audit = operator.audit();
     assert!(audit.len() == 2 && audit[0].contains("--create") && audit[1].contains("--delete"), "{audit:?}");
 }
 
 /// Promotion with the key `p`, from the clone and from a node.
 pub(super) fn promoted_role(lab: &Lab) {
-    let from = Placement::settled(lab).serves("store").to_owned();
-    let to = Placement::now(lab).elsewhere("store");
-    let there = foretold(lab, &["resource", "promote", "store-clone", to]);
-    let mut hand = Operator::on(lab);
-    hand.act((2, "store-clone"), "p", &format!("promote store-clone on {to}"), &format!("move store-clone to {to}"));
-    there.came(lab);
-    hand.leave();
-    let back = foretold(lab, &["resource", "promote", "store-clone", &from]);
-    hand.act((1, &from), "p", "", &format!("move store-clone to {from}"));
-    back.came(lab);
-    assert_eq!(Placement::now(lab).serves("web-ip"), from);
+    let from = Placement::settled(lab).active_node("store").to_owned();
+    let to = Placement::now(lab).other_node("store");
+    let forward = predict(lab, &["resource", "promote", "store-clone", to]);
+    let mut operator = Operator::on(lab);
+    operator.act(
+        (2, "store-clone"),
+        "p",
+        &format!("promote store-clone on {to}"),
+        &format!("move store-clone to {to}"),
+    );
+    forward.assert_result(lab);
+    operator.close_page();
+    let back = predict(lab, &["resource", "promote", "store-clone", &from]);
+    operator.act((1, &from), "p", "", &format!("move store-clone to {from}"));
+    back.assert_result(lab);
+    assert_eq!(Placement::now(lab).active_node("web-ip"), from);
 }

@@ -32,13 +32,13 @@ impl Placement {
     }
 
     /// The node where a resource runs; for a promotable one, where it is promoted.
-    pub(super) fn serves(&self, id: &str) -> &str {
+    pub(super) fn active_node(&self, id: &str) -> &str {
         let served = self.0[id].iter().find(|(_, role)| role == "Started" || role == "Promoted");
         served.map(|(node, _)| node.as_str()).unwrap_or_default()
     }
 
     /// All nodes where a resource runs; for a promotable one, where it is promoted.
-    pub(super) fn all_that_serve(&self, id: &str) -> Vec<&str> {
+    pub(super) fn active_nodes(&self, id: &str) -> Vec<&str> {
         let promotable = self.promotable(id);
         let serving = self.0[id].iter().filter(|(_, role)| !promotable || role == "Promoted");
         serving.map(|(node, _)| node.as_str()).collect()
@@ -50,20 +50,20 @@ impl Placement {
     }
 
     /// A node where the resource does not run.
-    pub(super) fn elsewhere(&self, id: &str) -> &'static str {
-        NODES.into_iter().find(|node| *node != self.serves(id)).unwrap()
+    pub(super) fn other_node(&self, id: &str) -> &'static str {
+        NODES.into_iter().find(|node| *node != self.active_node(id)).unwrap()
     }
 
     fn promotable(&self, id: &str) -> bool {
         self.0[id].iter().any(|(_, role)| role == "Promoted" || role == "Unpromoted")
     }
 
-    fn after(&mut self, change: &serde_json::Value) {
-        let word = |key: &str| change[key].as_str().unwrap_or_default().to_owned();
-        let (id, from, to) = (word("resource"), word("from"), word("to"));
+    fn apply(&mut self, change: &serde_json::Value) {
+        let field = |key: &str| change[key].as_str().unwrap_or_default().to_owned();
+        let (id, from, to) = (field("resource"), field("from"), field("to"));
         let started = if self.promotable(&id) { "Unpromoted" } else { "Started" };
         let place = self.0.get_mut(&id).unwrap();
-        let (leaves, role) = match word("action").as_str() {
+        let (leaves, role) = match field("action").as_str() {
             _ if change["blocked"].as_bool() == Some(true) => return,
             "start" => (&to, Some(started)),
             "stop" => (&from, None),
@@ -91,10 +91,10 @@ pub(super) struct Prediction {
 }
 
 /// The preview of `hatui plan` for the current state.
-pub(super) fn foretold(lab: &Lab, args: &[&str]) -> Prediction {
+pub(super) fn predict(lab: &Lab, args: &[&str]) -> Prediction {
     let mut placement = Placement::settled(lab);
     let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
-    let (code, text) = lab.status(&[&["plan", "--json"], args, &nodes].concat());
+    let (code, text) = lab.run_hatui(&[&["plan", "--json"], args, &nodes].concat());
     assert_eq!(code, 0, "{args:?}: {text}");
     let plan: serde_json::Value = serde_json::from_str(&text).unwrap();
     let preview = &plan["preview"];
@@ -104,7 +104,7 @@ pub(super) fn foretold(lab: &Lab, args: &[&str]) -> Prediction {
     let in_order = !operations.is_empty();
     for part in ["changes", "then"] {
         for change in preview[part].as_array().into_iter().flatten() {
-            placement.after(change);
+            placement.apply(change);
             operations.extend((!in_order).then(|| change["words"].as_str().unwrap().to_owned()));
         }
     }
@@ -113,14 +113,14 @@ pub(super) fn foretold(lab: &Lab, args: &[&str]) -> Prediction {
 
 impl Prediction {
     /// Checks that the screen shows the same preview.
-    pub(super) fn is_shown(&self, screen: &str) {
+    pub(super) fn assert_shown(&self, screen: &str) {
         for operation in &self.operations {
             assert!(screen.contains(operation.as_str()), "{operation:?} is not on the screen:\n{screen}");
         }
     }
 
     /// Checks that the result is as in the preview.
-    pub(super) fn came(&self, lab: &Lab) {
+    pub(super) fn assert_result(&self, lab: &Lab) {
         assert_eq!(Placement::settled(lab), self.placement, "not as in the preview: {:#?}", self.operations);
     }
 }
@@ -130,8 +130,8 @@ pub(super) fn crm_mon_attribute(lab: &Lab, kind: &str, name: &str, attribute: &s
     let text = lab.run(&["exec", running_node(lab), "crm_mon", "-1", "--output-as=xml", "-r"]);
     let document = roxmltree::Document::parse(&text).unwrap();
     let mut all = document.descendants().filter(|node| node.has_tag_name(kind));
-    let is = |node: &roxmltree::Node<'_, '_>| {
+    let has_name = |node: &roxmltree::Node<'_, '_>| {
         name.is_empty() || node.attribute("id") == Some(name) || node.attribute("name") == Some(name)
     };
-    all.find(|node| is(node) && node.attribute(attribute).is_some())?.attribute(attribute).map(str::to_owned)
+    all.find(|node| has_name(node) && node.attribute(attribute).is_some())?.attribute(attribute).map(str::to_owned)
 }

@@ -4,11 +4,11 @@ use std::fs::File;
 use std::process::Command;
 
 use super::leftovers::running_node;
-use super::placement::{Placement, crm_mon_attribute, foretold};
+use super::placement::{Placement, crm_mon_attribute, predict};
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::operator::{Operator, folder};
+use hatui_test_harness::operator::{Operator, new_state_dir};
 
-const EVERYONE: [&str; 6] = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
+const ALL_NODES: [&str; 6] = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
 
 /// The CIB's `admin_epoch.epoch`.
 fn epoch(lab: &Lab) -> String {
@@ -22,55 +22,55 @@ fn epoch(lab: &Lab) -> String {
 /// No key runs an action, and no page mentions one.
 pub(super) fn read_only(lab: &Lab) {
     let before = epoch(lab);
-    let mut hand = Operator::with(lab, &folder(lab), &["--read-only"]);
+    let mut operator = Operator::with(lab, &new_state_dir(lab), &["--read-only"]);
     for (pane, name) in [(1, NODES[0]), (2, "web"), (2, "store-clone")] {
-        hand.select(pane, name);
-        let screen = hand.terminal.screen();
+        operator.select(pane, name);
+        let screen = operator.terminal.screen();
         let footer = screen.trim_end().lines().last().unwrap_or_default();
         assert!(footer.contains("help"), "{screen}");
         for word in ["failover", "promote", "fence", "standby", "maintenance", "cleanup", "start/stop", "unmove"] {
             assert!(!footer.contains(word), "{word} is in the footer:\n{screen}");
         }
         for key in ["f", "p", "F", "s", "m", "c", "t", "u", "d", "R", "U"] {
-            hand.press(key, &format!("the refusal of {key}"), |screen| {
+            operator.press(key, &format!("the refusal of {key}"), |screen| {
                 screen.contains("read-only: nothing can be changed")
                     || (key == "U" && screen.contains("nothing left over"))
             });
             // Removes the notice, so that the next key must show its own.
-            hand.press("\x1b", "no notice", |screen| !screen.contains("read-only: nothing can be changed"));
+            operator.press("\x1b", "no notice", |screen| !screen.contains("read-only: nothing can be changed"));
         }
     }
-    hand.press("?", "the help", |screen| screen.contains("Views") && screen.contains("Navigation"));
-    let help = hand.terminal.screen();
+    operator.press("?", "the help", |screen| screen.contains("Views") && screen.contains("Navigation"));
+    let help = operator.terminal.screen();
     for phrase in ["fence the selected node", "move the selected resources", "put nodes in standby"] {
         assert!(!help.contains(phrase), "{phrase} is in the help:\n{help}");
     }
-    hand.press("\x1b", "the panes", |screen| screen.contains("1 Nodes"));
+    operator.press("\x1b", "the panes", |screen| screen.contains("1 Nodes"));
     for phrase in ["resource move slow", "node standby", "stonith fence", "fence-node"] {
-        hand.press(&format!(":{phrase}"), "the typed text", |screen| screen.contains(phrase));
-        let screen = hand.terminal.screen();
+        operator.press(&format!(":{phrase}"), "the typed text", |screen| screen.contains(phrase));
+        let screen = operator.terminal.screen();
         for doc in ["move a resource to a node", "put nodes in standby", "fence a node", "fence the selected node"] {
             assert!(!screen.contains(doc), "{doc} is offered:\n{screen}");
         }
-        hand.press("\r", "the palette gone", |screen| !screen.contains(" Command "));
-        let screen = hand.terminal.screen();
+        operator.press("\r", "the palette gone", |screen| !screen.contains(" Command "));
+        let screen = operator.terminal.screen();
         assert!(!screen.contains("Run it") && !screen.contains("to confirm"), "{screen}");
-        hand.press("\x1b", "the panes", |screen| screen.contains("1 Nodes"));
+        operator.press("\x1b", "the panes", |screen| screen.contains("1 Nodes"));
     }
-    assert!(hand.audit().is_empty() && hand.lines("journal.jsonl").is_empty());
+    assert!(operator.audit().is_empty() && operator.state_lines("journal.jsonl").is_empty());
     let (code, text) =
-        lab.status(&[&["run", "--read-only", "--yes", "node", "standby", NODES[0]], &EVERYONE[..]].concat());
+        lab.run_hatui(&[&["run", "--read-only", "--yes", "node", "standby", NODES[0]], &ALL_NODES[..]].concat());
     assert!(code != 0 && code != 1, "exit {code}: {text}");
     assert_eq!(epoch(lab), before, "something was changed");
 }
 
 /// The exit codes of `plan` and `run`; `plan` changes nothing.
 pub(super) fn exit_codes(lab: &Lab) {
-    let run = |args: &[&str]| lab.status(&[args, &EVERYONE].concat());
+    let run = |args: &[&str]| lab.run_hatui(&[args, &ALL_NODES].concat());
     let placement = Placement::settled(lab);
-    let (to, from) = (placement.elsewhere("slow"), placement.serves("slow").to_owned());
+    let (to, from) = (placement.other_node("slow"), placement.active_node("slow").to_owned());
     let before = epoch(lab);
-    let foretold = foretold(lab, &["resource", "move", "slow", to]);
+    let prediction = predict(lab, &["resource", "move", "slow", to]);
     let (code, text) = run(&["plan", "node", "standby", &from]);
     assert!(code == 0 && text.contains("crm_standby"), "exit {code}\n{text}");
     let (code, text) = run(&["plan", "resource", "move", "slow", &from]);
@@ -88,7 +88,7 @@ pub(super) fn exit_codes(lab: &Lab) {
     assert_eq!(code, 0, "{text}");
     let json: serde_json::Value = serde_json::from_str(&text).unwrap();
     assert_eq!(json["verdict"]["outcome"].as_str(), Some("done"), "{text}");
-    foretold.came(lab);
+    prediction.assert_result(lab);
     assert_eq!(crm_mon_attribute(lab, "node", &from, "online").as_deref(), Some("true"));
 }
 
@@ -98,23 +98,23 @@ pub(super) fn without_root(lab: &Lab) {
         Command::new(env!("CARGO_BIN_EXE_hatui")).args(["sudoers", "--act", "--user", "sudoer"]).output().unwrap();
     let file = lab.home().join("sudoers");
     std::fs::write(&file, &rules.stdout).unwrap();
-    let place = "install -m 440 /dev/stdin /etc/sudoers.d/hatui-act && visudo -qcf /etc/sudoers.d/hatui-act";
+    let install = "install -m 440 /dev/stdin /etc/sudoers.d/hatui-act && visudo -qcf /etc/sudoers.d/hatui-act";
     for node in NODES {
-        lab.feed(node, &["sh", "-c", place], File::open(&file).unwrap().into());
+        lab.exec_with_stdin(node, &["sh", "-c", install], File::open(&file).unwrap().into());
     }
     for (user, more) in [("operator", &[][..]), ("sudoer", &["--sudo"][..])] {
         let nodes = NODES.map(|node| format!("{node}.{user}"));
-        let named = ["-n", &nodes[0], "-n", &nodes[1], "-n", &nodes[2]];
-        let outcome = |args: &[&str]| lab.status(&[&["run", "--yes"], more, args, &named].concat());
+        let node_args = ["-n", &nodes[0], "-n", &nodes[1], "-n", &nodes[2]];
+        let outcome = |args: &[&str]| lab.run_hatui(&[&["run", "--yes"], more, args, &node_args].concat());
         let run = |args: &[&str]| {
             let (code, text) = outcome(args);
             assert_eq!(code, 0, "{user}, {args:?}: {text}");
         };
         let placement = Placement::settled(lab);
-        let (to, node) = (placement.elsewhere("slow"), placement.serves("slow").to_owned());
-        let moved = foretold(lab, &["resource", "move", "slow", to]);
+        let (to, node) = (placement.other_node("slow"), placement.active_node("slow").to_owned());
+        let moved = predict(lab, &["resource", "move", "slow", to]);
         run(&["resource", "move", "slow", to]);
-        moved.came(lab);
+        moved.assert_result(lab);
         run(&["node", "standby", &node]);
         assert_eq!(crm_mon_attribute(lab, "node", &node, "standby").as_deref(), Some("true"), "{user}");
         run(&["node", "online", &node]);
@@ -139,7 +139,7 @@ pub(super) fn without_root(lab: &Lab) {
 pub(super) fn adopt(lab: &Lab) {
     let file = lab.home().join("adopted.toml");
     let provision = |task: &str| {
-        lab.status(&[
+        lab.run_hatui(&[
             "provision",
             task,
             file.to_str().unwrap(),

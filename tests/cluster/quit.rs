@@ -7,11 +7,11 @@ use hatui_test_harness::lab::{Lab, NODES};
 
 /// The ssh master processes started by the hatui with this PID.
 fn masters(pid: u32) -> Vec<String> {
-    let mine = format!("/{pid}-");
+    let marker = format!("/{pid}-");
     let processes = std::fs::read_dir("/proc").unwrap().flatten();
     processes
         .filter_map(|process| std::fs::read_to_string(process.path().join("cmdline")).ok())
-        .filter(|line| line.starts_with("ssh") && line.contains("hatui") && line.contains(&mine))
+        .filter(|line| line.starts_with("ssh") && line.contains("hatui") && line.contains(&marker))
         .collect()
 }
 
@@ -30,30 +30,30 @@ fn kill(signal: &str, pid: u32) {
     assert!(Command::new("kill").args([signal, &pid.to_string()]).status().unwrap().success());
 }
 
-pub(super) fn nothing_stays(lab: &Lab) {
-    for way in ["q", "SIGTERM", "SIGKILL"] {
-        let mut terminal = lab.watching();
+pub(super) fn no_processes_after_exit(lab: &Lab) {
+    for method in ["q", "SIGTERM", "SIGKILL"] {
+        let mut terminal = lab.start_monitor();
         let pid = terminal.pid();
         assert!(masters(pid).len() >= NODES.len(), "no ssh masters found: the count is wrong");
-        match way {
+        match method {
             "q" => terminal.keys("q"),
             "SIGTERM" => kill("-TERM", pid),
             _ => kill("-KILL", pid),
         }
-        if way == "SIGKILL" {
+        if method == "SIGKILL" {
             let _ = terminal.child.wait();
         } else {
-            assert_eq!(terminal.wait_given_back(10), 0);
+            assert_eq!(terminal.wait_for_exit(10), 0);
         }
         let nodes = lab.wait_no_strays(Duration::from_secs(30));
         // A master that is still running ends by itself after 10 s without use.
         let here = nodes + wait_no_masters(pid, Duration::from_secs(20));
-        eprintln!("       after {way}: gone from the nodes in {nodes:.1?}, here in {here:.1?}");
+        eprintln!("       after {method}: gone from the nodes in {nodes:.1?}, here in {here:.1?}");
     }
 }
 
-pub(super) fn nothing_stays_without_a_network(lab: &Lab) {
-    let terminal = lab.watching();
+pub(super) fn no_processes_without_network(lab: &Lab) {
+    let terminal = lab.start_monitor();
     let start = Instant::now();
     lab.run(&["link", "down", "ha-node-3", "mgmt"]);
     loop {

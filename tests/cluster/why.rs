@@ -8,10 +8,10 @@ fn score<'t>(output: &'t str, primitive: &str, node: &str) -> Option<&'t str> {
     output.lines().rev().find_map(|line| Some(line.split_once(&prefix)?.1))
 }
 
-pub(super) fn as_the_scheduler(lab: &Lab) {
+pub(super) fn scores_match_scheduler(lab: &Lab) {
     let scores = lab.run(&["exec", NODES[0], "crm_simulate", "-sL"]);
     for resource in ["web", "batch"] {
-        let (code, json) = lab.status(&["why", "--json", resource, "-n", NODES[0]]);
+        let (code, json) = lab.run_hatui(&["why", "--json", resource, "-n", NODES[0]]);
         let why: serde_json::Value = serde_json::from_str(&json).unwrap_or_default();
         let nodes = why["nodes"].as_array().map_or(&[][..], Vec::as_slice);
         assert_eq!((code, nodes.len()), (0, NODES.len()), "{json}");
@@ -29,6 +29,6 @@ pub(super) fn logs(lab: &Lab) {
     let line =
         "$(date '+%b %d %T.000') ha-node-1 pacemaker-fenced    [1] (log_op) \twarning: agent failed: passwd=hunter2";
     lab.run(&["exec", NODES[0], "sh", "-c", &format!("echo \"{line}\" >>/var/log/pacemaker/pacemaker.log")]);
-    let (_, text) = lab.status(&["logs", NODES[0], "-n", NODES[0]]);
+    let (_, text) = lab.run_hatui(&["logs", NODES[0], "-n", NODES[0]]);
     assert!(text.contains("agent failed: passwd=") && !text.contains("hunter2"), "{text}");
 }

@@ -14,9 +14,9 @@ const SIZES: [(u16, u16); 2] = [(80, 24), (120, 30)];
 const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
 
 /// Compares the screen with its golden files, in both sizes.
-fn shown(name: &str, session: &mut Session) {
+fn assert_screen(name: &str, session: &mut Session) {
     for (columns, rows) in SIZES {
-        session.take(Event::Resize { columns, rows });
+        session.handle(Event::Resize { columns, rows });
         insta::with_settings!({ snapshot_path => "../../snapshots", prepend_module_to_snapshot => false, omit_expression => true }, {
             let golden = golden(&painted(&mut session.app, DARK, columns, rows));
             insta::assert_snapshot!(format!("action-{name}-{columns}x{rows}"), golden);
@@ -25,9 +25,9 @@ fn shown(name: &str, session: &mut Session) {
 }
 
 /// Waits 10 s, so that all nodes have sent their data.
-async fn pass(session: &mut Session) {
-    let then = session.app.now() + Duration::from_secs(10);
-    session.until("ten seconds", MINUTE, |app| app.now() >= then).await;
+async fn wait_for_data(session: &mut Session) {
+    let deadline = session.app.now() + Duration::from_secs(10);
+    session.until("ten seconds", MINUTE, |app| app.now() >= deadline).await;
 }
 
 fn keys(text: &str) -> Vec<Key> {
@@ -41,14 +41,14 @@ fn type_command(session: &mut Session, command: &str) {
     session.press(&[Key::Enter]);
 }
 
-async fn ready(session: &mut Session, command: &str, danger: Danger) {
+async fn expect_preview(session: &mut Session, command: &str, danger: Danger) {
     type_command(session, command);
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { panic!("no plan") };
     assert_eq!(plan.confirmation.danger, danger, "{command}");
 }
 
-async fn over(session: &mut Session, outcome: &Outcome) {
+async fn expect_verdict(session: &mut Session, outcome: &Outcome) {
     session.until("the verdict", 10 * MINUTE, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
     let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };
     assert_eq!(verdict.outcome, *outcome, "{verdict:?}");
@@ -61,51 +61,51 @@ fn action_page(app: &App) -> (String, Vec<(&'static str, &'static str)>) {
     (text.join("\n"), page.keys.to_vec())
 }
 
-fn begun(app: &App) -> bool {
+fn has_begun(app: &App) -> bool {
     matches!(stage(app), Some(Stage::Running { execution, .. }) if execution.has_begun())
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_move_from_the_menu_to_the_verdict() {
     let mut session = Session::start("two-nodes").await;
-    pass(&mut session).await;
+    wait_for_data(&mut session).await;
     session.press(&keys("m"));
     assert!(matches!(session.app.screen().overlays.last(), Some(Overlay::Choose { .. })));
-    shown("choose", &mut session);
+    assert_screen("choose", &mut session);
     session.press(&[Key::Esc]);
     type_command(&mut session, "resource move web ha-node-1");
     assert!(matches!(stage(&session.app), Some(Stage::Refused { .. })));
-    shown("refused", &mut session);
+    assert_screen("refused", &mut session);
     assert_eq!(action_page(&session.app).0, "nothing to do: web already runs on ha-node-1");
     session.press(&[Key::Esc]);
     type_command(&mut session, "resource move web ha-node-2");
     assert!(matches!(stage(&session.app), Some(Stage::Previewing { .. })));
-    shown("previewing", &mut session);
+    assert_screen("previewing", &mut session);
     session.press(&[Key::Esc]);
-    ready(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
-    shown("ready-confirm", &mut session);
+    expect_preview(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
+    assert_screen("ready-confirm", &mut session);
     let (text, keys) = action_page(&session.app);
-    let place = |needle: &str| text.find(needle).unwrap_or_else(|| panic!("{needle} is not in\n{text}"));
-    assert!(place("stop web-app on ha-node-1") < place("demote store on ha-node-1"));
-    assert!(place("demote store on ha-node-1") < place("promote store on ha-node-2"));
+    let position = |needle: &str| text.find(needle).unwrap_or_else(|| panic!("{needle} is not in\n{text}"));
+    assert!(position("stop web-app on ha-node-1") < position("demote store on ha-node-1"));
+    assert!(position("demote store on ha-node-1") < position("promote store on ha-node-2"));
     assert!(text.starts_with("  ▸[ Cancel ]") && text.contains("  web interrupted\n"), "{text}");
     assert!(keys.contains(&("Enter", "cancel")), "{keys:?}");
     session.press(&[Key::Tab]);
     assert!(action_page(&session.app).1.contains(&("Enter", "run")));
     session.press(&[Key::Enter]);
-    session.until("the first step", MINUTE, begun).await;
-    shown("running", &mut session);
-    over(&mut session, &Outcome::Done).await;
-    shown("over-done", &mut session);
+    session.until("the first step", MINUTE, has_begun).await;
+    assert_screen("running", &mut session);
+    expect_verdict(&mut session, &Outcome::Done).await;
+    assert_screen("over-done", &mut session);
     session.press(&[Key::Esc, Key::Char('T')]);
-    shown("times", &mut session);
+    assert_screen("times", &mut session);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_preview_scrolls_by_letters_and_shows_the_progress_once_it_is_confirmed() {
     let mut session = Session::start("two-nodes").await;
-    pass(&mut session).await;
-    ready(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
+    wait_for_data(&mut session).await;
+    expect_preview(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
     let scrolled = |app: &App| match app.screen().overlays.last() {
         Some(Overlay::Action { scroll }) => *scroll,
         other => panic!("not the page of the action: {other:?}"),
@@ -130,7 +130,7 @@ async fn a_preview_scrolls_by_letters_and_shows_the_progress_once_it_is_confirme
 #[tokio::test(start_paused = true)]
 async fn a_refused_action_is_planned_again_once_it_is_possible() {
     let mut session = Session::start("two-nodes").await;
-    pass(&mut session).await;
+    wait_for_data(&mut session).await;
     session.demo.inject('k').unwrap();
     let fenced = |app: &App| app.live().state().nodes.iter().any(|row| row.state == NodeState::Offline);
     session.until("the fenced node", MINUTE, fenced).await;
@@ -141,19 +141,19 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
     let other = |app: &App| !matches!(stage(app), Some(Stage::Refused { refusal, .. }) if *refusal == offline);
     session.until("another word", MINUTE, other).await;
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
-    shown("ready-at-last", &mut session);
+    assert_screen("ready-at-last", &mut session);
     let (text, keys) = action_page(&session.app);
     assert!(text.starts_with("  ✗ not possible yet: store on ha-node-1: disk "), "{text}");
     assert!(!text.contains("possible now") && !keys.iter().any(|(key, _)| *key == "Enter"), "{text}");
     // The remarks of an open preview are refreshed.
-    let fetched = |app: &App| {
+    let resync_remark = |app: &App| {
         let Some(Stage::Ready { plan, .. }) = stage(app) else { return None };
         let mut messages = plan.remarks.iter().map(|remark| remark.words.clone());
         messages.find(|messages| messages.contains("disk Inconsistent, SyncTarget"))
     };
-    session.until("a resync", MINUTE, |app| fetched(app).is_some()).await;
-    let first = fetched(&session.app);
-    let further = |app: &App| fetched(app).is_some() && fetched(app) != first;
+    session.until("a resync", MINUTE, |app| resync_remark(app).is_some()).await;
+    let first = resync_remark(&session.app);
+    let further = |app: &App| resync_remark(app).is_some() && resync_remark(app) != first;
     session.until("another percentage", MINUTE, further).await;
     session.until("a page that stands", MINUTE, is_page_stable).await;
     session.press(&[Key::Esc]);
@@ -163,63 +163,63 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
 #[tokio::test(start_paused = true)]
 async fn a_wrong_name_runs_nothing() {
     let mut session = Session::start("two-nodes").await;
-    pass(&mut session).await;
-    ready(&mut session, "stonith fence ha-node-2", Danger::Name).await;
-    shown("ready-name", &mut session);
+    wait_for_data(&mut session).await;
+    expect_preview(&mut session, "stonith fence ha-node-2", Danger::Name).await;
+    assert_screen("ready-name", &mut session);
     session.press(&keys("ha-node-1"));
     session.press(&[Key::Enter]);
     assert!(matches!(stage(&session.app), Some(Stage::Ready { .. })), "the action was started");
     assert!(session.app.screen().notice.as_deref().unwrap().contains("wrong name"));
-    shown("wrong-name", &mut session);
+    assert_screen("wrong-name", &mut session);
     session.press(&[Key::Backspace, Key::Char('2'), Key::Enter]);
-    session.until("the first step", MINUTE, begun).await;
+    session.until("the first step", MINUTE, has_begun).await;
     assert!(matches!(stage(&session.app), Some(Stage::Running { .. })), "the right name was refused");
 }
 
 #[tokio::test(start_paused = true)]
 async fn confirming_a_fenced_node_needs_a_name_and_a_statement() {
     let mut session = Session::start("two-nodes").await;
-    pass(&mut session).await;
+    wait_for_data(&mut session).await;
     // Its fence device is broken: only a person can check that it is off.
     session.demo.inject('1').unwrap();
     session.demo.inject('k').unwrap();
     let unclean = |app: &App| app.live().state().nodes.iter().any(|row| row.state.is_unclean());
     session.until("an unclean node", MINUTE, unclean).await;
-    pass(&mut session).await;
-    ready(&mut session, "stonith confirm ha-node-1", Danger::Statement).await;
-    shown("ready-statement", &mut session);
+    wait_for_data(&mut session).await;
+    expect_preview(&mut session, "stonith confirm ha-node-1", Danger::Statement).await;
+    assert_screen("ready-statement", &mut session);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_stopped_move() {
     let mut session = Session::start("two-nodes").await;
-    pass(&mut session).await;
-    ready(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
+    wait_for_data(&mut session).await;
+    expect_preview(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
     session.press(&[Key::Tab, Key::Enter]);
-    session.until("the first step", MINUTE, begun).await;
+    session.until("the first step", MINUTE, has_begun).await;
     session.press(&keys("x"));
-    over(&mut session, &Outcome::Cancelled).await;
-    shown("over-cancelled", &mut session);
+    expect_verdict(&mut session, &Outcome::Cancelled).await;
+    assert_screen("over-cancelled", &mut session);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_node_fails_during_a_move() {
     let mut session = Session::start("two-nodes").await;
-    pass(&mut session).await;
-    let moved = Danger::Confirm;
-    ready(&mut session, "resource move web ha-node-2", moved).await;
+    wait_for_data(&mut session).await;
+    let danger = Danger::Confirm;
+    expect_preview(&mut session, "resource move web ha-node-2", danger).await;
     session.press(&[Key::Tab, Key::Enter]);
-    over(&mut session, &Outcome::Done).await;
+    expect_verdict(&mut session, &Outcome::Done).await;
     session.press(&[Key::Esc]);
-    pass(&mut session).await;
-    ready(&mut session, "resource move web ha-node-1", moved).await;
+    wait_for_data(&mut session).await;
+    expect_preview(&mut session, "resource move web ha-node-1", danger).await;
     let (text, _) = action_page(&session.app);
     assert!(text.contains("  web down about "), "the first move was timed: {text}");
     session.press(&[Key::Tab, Key::Enter]);
-    session.until("the first step", MINUTE, begun).await;
+    session.until("the first step", MINUTE, has_begun).await;
     session.demo.inject('k').unwrap();
-    over(&mut session, &Outcome::NotDone).await;
-    shown("over-not-done", &mut session);
+    expect_verdict(&mut session, &Outcome::NotDone).await;
+    assert_screen("over-not-done", &mut session);
     let (text, keys) = action_page(&session.app);
     assert!(text.contains("  · ha-node-2 failed during \"add temporary constraint"), "{text}");
     assert!(!text.contains("temporary changes were undone"), "{text}");
@@ -230,40 +230,40 @@ async fn a_node_fails_during_a_move() {
 /// Whether all copies are connected and UpToDate, and no constraint of DRBD's handler is left.
 fn is_healthy_again(app: &App) -> bool {
     let left = app.situation().location_ids().unwrap_or_default();
-    app.live().state().replicas.iter().all(hatui::model::ReplicaSet::is_whole)
+    app.live().state().replicas.iter().all(hatui::model::ReplicaSet::is_in_sync)
         && !left.iter().any(|id| id.starts_with("drbd-fence-by-handler"))
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_split_brain_from_the_finding_to_the_end_of_the_resync() {
     let mut session = Session::start("split-brain").await;
-    pass(&mut session).await;
-    shown("split-brain-found", &mut session);
+    wait_for_data(&mut session).await;
+    assert_screen("split-brain-found", &mut session);
     session.press(&keys("6d"));
     let read = |app: &App| app.copies().is_some_and(|copies| !copies.is_running());
     session.until("the copies", MINUTE, read).await;
-    shown("split-brain-copies", &mut session);
+    assert_screen("split-brain-copies", &mut session);
     session.press(&keys("f"));
     session.until("the files", MINUTE, |app| app.copies().unwrap().files.values().all(Option::is_some)).await;
-    shown("split-brain-files", &mut session);
+    assert_screen("split-brain-files", &mut session);
     session.press(&[Key::Enter]);
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { panic!("no plan") };
     assert_eq!((plan.confirmation.danger, plan.confirmation.name.as_str()), (Danger::Name, "ha-node-2"));
-    shown("split-brain-plan", &mut session);
+    assert_screen("split-brain-plan", &mut session);
     // The node to keep is the wrong name.
     session.press(&keys("ha-node-1"));
     session.press(&[Key::Enter]);
     assert!(matches!(stage(&session.app), Some(Stage::Ready { .. })), "the action was started");
     assert!(session.app.screen().notice.as_deref().unwrap().contains("wrong name"));
     session.press(&[Key::Backspace, Key::Char('2'), Key::Enter]);
-    over(&mut session, &Outcome::Done).await;
-    shown("split-brain-over", &mut session);
+    expect_verdict(&mut session, &Outcome::Done).await;
+    assert_screen("split-brain-over", &mut session);
     session.until("both copies", MINUTE, is_healthy_again).await;
     assert!(session.app.live().state().replicas[0].is_primary(&"ha-node-1".into()), "the service has moved");
     session.press(&[Key::Esc]);
     session.until("the copies, read again", MINUTE, |app| read(app) && app.copies().unwrap().files.is_empty()).await;
-    shown("split-brain-copies-after", &mut session);
+    assert_screen("split-brain-copies-after", &mut session);
 }
 
 #[tokio::test(start_paused = true)]
@@ -272,7 +272,7 @@ async fn a_verify_ends_with_its_result_or_fails_with_the_connection() {
         [(false, Outcome::Done, "no differences"), (true, Outcome::NotDone, "connection lost")]
     {
         let mut session = Session::start("two-nodes").await;
-        pass(&mut session).await;
+        wait_for_data(&mut session).await;
         type_command(&mut session, "drbd verify store ha-node-1");
         session.confirm("the verify").await;
         let is_running =
@@ -291,7 +291,7 @@ async fn a_verify_ends_with_its_result_or_fails_with_the_connection() {
 #[tokio::test(start_paused = true)]
 async fn the_copy_of_a_lost_node_is_not_compared() {
     let mut session = Session::start("two-nodes").await;
-    pass(&mut session).await;
+    wait_for_data(&mut session).await;
     for fault in ['1', 'k'] {
         session.demo.inject(fault).unwrap();
     }
@@ -299,13 +299,13 @@ async fn the_copy_of_a_lost_node_is_not_compared() {
     session.until("half a minute", MINUTE, |app| app.now() >= later).await;
     session.press(&keys("D"));
     session.until("the copies", MINUTE, |app| !app.copies().unwrap().is_running()).await;
-    shown("copies-of-a-lost-node", &mut session);
+    assert_screen("copies-of-a-lost-node", &mut session);
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_service_moves_to_the_copy_that_is_kept() {
     let mut session = Session::start("two-nodes").await;
-    pass(&mut session).await;
+    wait_for_data(&mut session).await;
     session.demo.inject('b').unwrap();
     let split = |app: &App| app.live().state().replicas[0].split().is_some();
     session.until("a split brain", MINUTE, split).await;
@@ -314,7 +314,7 @@ async fn the_service_moves_to_the_copy_that_is_kept() {
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
     let (text, _) = action_page(&session.app);
     assert!(text.contains("promote store on ha-node-2") && text.contains("changed on ha-node-1"), "{text}");
-    session.carry_out_until_over("the end of the split brain").await;
+    session.run_until_verdict("the end of the split brain").await;
     let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };
     assert_eq!(verdict.outcome, Outcome::Done, "{verdict:?}");
     session.until("both copies", MINUTE, is_healthy_again).await;

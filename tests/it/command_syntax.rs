@@ -15,7 +15,7 @@ fn node(name: &str) -> NodeName {
     NodeName::new(name)
 }
 
-fn moved(resource: &str, to: &str) -> Intent {
+fn move_to(resource: &str, to: &str) -> Intent {
     Intent::Move { resource: id(resource), to: node(to), keep: false }
 }
 
@@ -32,17 +32,17 @@ fn table() -> Vec<(&'static str, Intent)> {
     let (on, off) = (Switch::On, Switch::Off);
     let one = || vec![node("ha-node-1")];
     vec![
-        ("resource move web ha-node-2", moved("web", "ha-node-2")),
-        ("resource move web", moved("web", "ha-node-2")),
-        ("resource migrate web ha-node-2", moved("web", "ha-node-2")),
-        ("crm resource move web ha-node-2 force", moved("web", "ha-node-2")),
-        ("pcs resource move web ha-node-2 --wait", moved("web", "ha-node-2")),
-        ("pcs resource move store-clone ha-node-2 --promoted", moved("store-clone", "ha-node-2")),
-        ("Resource Move web ha-node-2", moved("web", "ha-node-2")),
-        ("resource promote store-clone ha-node-2", moved("store-clone", "ha-node-2")),
-        ("promote store-clone on ha-node-2", moved("store-clone", "ha-node-2")),
-        ("failover web", moved("web", "ha-node-2")),
-        ("failover web to ha-node-2", moved("web", "ha-node-2")),
+        ("resource move web ha-node-2", move_to("web", "ha-node-2")),
+        ("resource move web", move_to("web", "ha-node-2")),
+        ("resource migrate web ha-node-2", move_to("web", "ha-node-2")),
+        ("crm resource move web ha-node-2 force", move_to("web", "ha-node-2")),
+        ("pcs resource move web ha-node-2 --wait", move_to("web", "ha-node-2")),
+        ("pcs resource move store-clone ha-node-2 --promoted", move_to("store-clone", "ha-node-2")),
+        ("Resource Move web ha-node-2", move_to("web", "ha-node-2")),
+        ("resource promote store-clone ha-node-2", move_to("store-clone", "ha-node-2")),
+        ("promote store-clone on ha-node-2", move_to("store-clone", "ha-node-2")),
+        ("failover web", move_to("web", "ha-node-2")),
+        ("failover web to ha-node-2", move_to("web", "ha-node-2")),
         (
             "pcs resource move-with-constraint web ha-node-2",
             Intent::Move { resource: id("web"), to: node("ha-node-2"), keep: true },

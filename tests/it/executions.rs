@@ -8,7 +8,7 @@ mod stopwatch;
 use std::fmt::Write as _;
 
 use crate::support::world::World;
-use actions::{ActionCase, DEEDS, Effect};
+use actions::{ACTIONS, ActionCase, Effect};
 use driver::{Report, drive, version};
 use faults::{FAULTS, Fault};
 use hatui::action::{Execution, ExecutionOrder, Preview, parse, plan};
@@ -18,8 +18,8 @@ use hatui::wire::Exit;
 fn report_text(report: &Report) -> String {
     let mut text = format!("  {} after {} s", report.verdict.outcome.word(), report.verdict.took.as_secs());
     if let hatui::action::Outcome::Moved(moved) = &report.verdict.outcome {
-        for one in moved {
-            let _ = write!(text, "; {one}");
+        for change in moved {
+            let _ = write!(text, "; {change}");
         }
     }
     text.push('\n');
@@ -40,8 +40,8 @@ fn report_text(report: &Report) -> String {
 }
 
 /// Asserts the conditions that must hold with any fault.
-fn holds(deed: &str, fault: Fault, step: usize, report: &Report) {
-    let what = format!("{deed}: {fault:?} at step {}: {:?}", step + 1, report.verdict);
+fn assert_invariants(action: &str, fault: Fault, step: usize, report: &Report) {
+    let what = format!("{action}: {fault:?} at step {}: {:?}", step + 1, report.verdict);
     // A command that may have run is never run again.
     for (at, (number, _)) in report.ran.iter().enumerate() {
         let mut before = report.ran[..at].iter().filter(|(other, _)| other == number);
@@ -53,7 +53,7 @@ fn holds(deed: &str, fault: Fault, step: usize, report: &Report) {
     let reported = report.verdict.notes.iter().any(|note| note.starts_with("not undone: "));
     assert_eq!(report.left.is_empty(), !reported, "the journal and the notes differ: {what}");
     // A constraint that still exists is in the journal.
-    assert!(!report.lease_there || reported || deed == "move-for-good", "constraint left without a note: {what}");
+    assert!(!report.lease_exists || reported || action == "move-for-good", "constraint left without a note: {what}");
     // If something had changed since the preview, nothing was run.
     if matches!(report.verdict.outcome, hatui::action::Outcome::Moved(_)) {
         assert!(report.ran.is_empty(), "command run after a change: {what}");
@@ -65,69 +65,69 @@ fn holds(deed: &str, fault: Fault, step: usize, report: &Report) {
     let moved = matches!(report.verdict.outcome, hatui::action::Outcome::Moved(_));
     let done = report.verdict.outcome == hatui::action::Outcome::Done;
     assert!(done || moved || !report.verdict.notes.is_empty(), "no cause given: {what}");
-    assert!(!report.asked_the_victim, "command run on the node to be fenced: {what}");
+    assert!(!report.ran_on_fence_target, "command run on the node to be fenced: {what}");
 }
 
 #[test]
 fn every_step_of_every_plan_survives_every_fault() {
-    for deed in DEEDS {
-        let mut text = format!("{}\n", deed.command);
+    for action in ACTIONS {
+        let mut text = format!("{}\n", action.command);
         for fault in FAULTS {
-            for step in 0..deed.steps.len() {
+            for step in 0..action.steps.len() {
                 if fault.once && step > 0 {
                     continue;
                 }
-                let report = drive(deed, fault.fault, step);
-                holds(deed.name, fault.fault, step, &report);
+                let report = drive(action, fault.fault, step);
+                assert_invariants(action.name, fault.fault, step, &report);
                 let at =
-                    if deed.steps.len() == 1 || fault.once { String::new() } else { format!(", step {}", step + 1) };
+                    if action.steps.len() == 1 || fault.once { String::new() } else { format!(", step {}", step + 1) };
                 let _ = write!(text, "\n> {}{at}\n{}", fault.description, report_text(&report));
             }
         }
         insta::with_settings!({ snapshot_path => "../../snapshots/plans", prepend_module_to_snapshot => false, omit_expression => true }, {
-            insta::assert_snapshot!(format!("executions-{}", deed.name), text);
+            insta::assert_snapshot!(format!("executions-{}", action.name), text);
         });
     }
 }
 
 #[test]
 fn every_plan_succeeds_without_a_fault() {
-    for deed in DEEDS {
-        if deed.name == "drbd-connect" {
+    for action in ACTIONS {
+        if action.name == "drbd-connect" {
             continue;
         }
-        let report = drive(deed, Fault::None, 0);
-        assert_eq!(report.verdict.outcome, hatui::action::Outcome::Done, "{}: {:?}", deed.name, report.verdict);
-        assert_eq!(report.ran.len(), deed.steps.len(), "{}", deed.name);
-        assert!(report.left.is_empty(), "{}", deed.name);
+        let report = drive(action, Fault::None, 0);
+        assert_eq!(report.verdict.outcome, hatui::action::Outcome::Done, "{}: {:?}", action.name, report.verdict);
+        assert_eq!(report.ran.len(), action.steps.len(), "{}", action.name);
+        assert!(report.left.is_empty(), "{}", action.name);
     }
 }
 
 /// The end of a temporary standby does not change the configuration.
 #[test]
 fn a_standby_of_two_nodes_ends_whether_or_not_the_epoch_moves() {
-    let deed = ActionCase {
+    let action = ActionCase {
         name: "online-of-two",
         situation: "plans: two nodes of three are in standby",
         command: "node online ha-node-2 ha-node-3",
         steps: &[
             Effect {
                 immediate: "nodes = { ha-node-2 = \"online\" }",
-                then: "resources = { \"db-clone+/db\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\", \"Stopped\"] }",
+                delayed: "resources = { \"db-clone+/db\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\", \"Stopped\"] }",
             },
             Effect {
                 immediate: "nodes = { ha-node-3 = \"online\" }",
-                then: "resources = { \"db-clone+/db\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\", \"Unpromoted ha-node-3\"] }",
+                delayed: "resources = { \"db-clone+/db\" = [\"Promoted ha-node-1\", \"Unpromoted ha-node-2\", \"Unpromoted ha-node-3\"] }",
             },
         ],
     };
     for fault in [Fault::None, Fault::EpochStays] {
-        let report = drive(&deed, fault, 0);
+        let report = drive(&action, fault, 0);
         assert_eq!(report.verdict.outcome, hatui::action::Outcome::Done, "{fault:?}: {:?}", report.verdict);
         assert_eq!(report.ran.len(), 2, "{fault:?}");
     }
     // A change by others is still detected.
-    let report = drive(&deed, Fault::ConfigurationMovesBefore, 1);
+    let report = drive(&action, Fault::ConfigurationMovesBefore, 1);
     assert_eq!(report.verdict.outcome, hatui::action::Outcome::NotDone, "{:?}", report.verdict);
     assert_eq!(report.ran.len(), 1);
 }
@@ -151,7 +151,7 @@ fn the_check_before_a_step_is_repeated_after_a_pause_not_at_once() {
             let more = execution.ran(tag, &Exit::Code(102), b"", stderr, world.situation());
             assert!(more.is_empty(), "no pause: {more:?}");
         }
-        world.pass(1);
+        world.advance(1);
         orders = execution.poll(world.situation());
     }
     assert_eq!(checks, [0, 1, 3]);
@@ -179,7 +179,7 @@ fn a_move_cancelled_at_once_removes_its_constraint_although_the_status_shows_the
         let mut cib = String::new();
         if changes {
             ran.push(argv.to_string());
-            world.bump(1);
+            world.bump_epoch(1);
         } else {
             let version = version(&world);
             cib =

@@ -66,13 +66,13 @@ impl Session {
         self.app.cluster()
     }
 
-    fn have_status(&self) -> Vec<&str> {
+    fn nodes_with_status(&self) -> Vec<&str> {
         let views = self.cluster().views().iter();
         views.filter(|(_, view)| view.status().is_some()).map(|(key, _)| key.as_str()).collect()
     }
 
     /// Passes some seconds, with heartbeats of all nodes except one.
-    fn pass(&mut self, seconds: u64, silent: &str) {
+    fn advance(&mut self, seconds: u64, silent: &str) {
         for _ in 0..seconds {
             self.at = self.at + std::time::Duration::from_secs(1);
             for node in NODES.into_iter().filter(|node| *node != silent) {
@@ -87,15 +87,15 @@ impl Session {
 #[test]
 fn one_node_sends_documents_and_what_the_others_said_does_not_grow_old() {
     let mut session = Session::new();
-    let sender = session.have_status();
+    let sender = session.nodes_with_status();
     assert_eq!(sender.len(), 1, "{sender:?}");
     let sender = sender[0].to_owned();
     // Another node's document was still in transit. Then the sender, which may not be the DC, reports a change.
     let other = NODES.into_iter().find(|node| *node != sender).expect("another");
     session.document(other, DOCUMENT);
     session.document(&sender, &DOCUMENT.replace("standby=\"false\"", "standby=\"true\""));
-    session.pass(5, "");
-    assert_eq!(session.have_status(), [sender.as_str()]);
+    session.advance(5, "");
+    assert_eq!(session.nodes_with_status(), [sender.as_str()]);
     let state = session.cluster().state();
     assert_eq!(state.source.as_ref().map(|(key, _)| key.as_str()), Some(sender.as_str()));
     assert_eq!(session.cluster().disagreements(session.at).count(), 0);
@@ -104,13 +104,13 @@ fn one_node_sends_documents_and_what_the_others_said_does_not_grow_old() {
 #[test]
 fn when_the_sender_falls_silent_another_takes_its_place() {
     let mut session = Session::new();
-    let sender = session.have_status()[0].to_owned();
+    let sender = session.nodes_with_status()[0].to_owned();
     session.pace_orders.clear();
-    session.pass(8, &sender);
+    session.advance(8, &sender);
     let next: Vec<_> = session.pace_orders.iter().filter(|(_, headers_only)| !headers_only).cloned().collect();
     assert!(!next.is_empty() && next.iter().all(|(node, _)| *node != sender), "{:?}", session.pace_orders);
     session.document(&next[0].0, DOCUMENT);
-    session.pass(1, &sender);
+    session.advance(1, &sender);
     let source = session.cluster().state().source.as_ref().map(|(key, _)| key.as_str().to_owned());
     assert_eq!(source.as_deref(), Some(next[0].0.as_str()));
 }

@@ -97,7 +97,7 @@ fn cluster(outputs: &[NodeOutput<'_>]) -> Cluster {
     cluster
 }
 
-fn both<'a>(situation: &str, node: &'a str) -> NodeOutput<'a> {
+fn node_feeds<'a>(situation: &str, node: &'a str) -> NodeOutput<'a> {
     let absent = [hello(Feed::Drbd, node), frame("mode", "mode=absent", Some(b""))].concat();
     let feeds = vec![
         (Feed::Pacemaker, pacemaker(situation, node)),
@@ -109,7 +109,7 @@ fn both<'a>(situation: &str, node: &'a str) -> NodeOutput<'a> {
 
 #[test]
 fn a_healthy_cluster_is_healthy() {
-    let cluster = cluster(&[both("healthy", "ha-node-1"), both("healthy", "ha-node-3")]);
+    let cluster = cluster(&[node_feeds("healthy", "ha-node-1"), node_feeds("healthy", "ha-node-3")]);
     let state = cluster.state();
     let names: Vec<_> = state.nodes.iter().map(|row| (row.name.as_str(), row.state)).collect();
     let online = NodeState::Online;
@@ -123,7 +123,7 @@ fn a_healthy_cluster_is_healthy() {
 
 #[test]
 fn both_sides_of_a_split_are_shown() {
-    let cluster = cluster(&[both("split-2-1", "ha-node-1"), both("split-2-1", "ha-node-3")]);
+    let cluster = cluster(&[node_feeds("split-2-1", "ha-node-1"), node_feeds("split-2-1", "ha-node-3")]);
     let state = cluster.state();
     assert!(state.is_partitioned());
     assert_eq!(state.partitions.len(), 2);
@@ -155,7 +155,7 @@ fn the_links_to_a_lost_node_are_in_the_log_once() {
 
 #[test]
 fn a_link_that_is_down_is_a_finding() {
-    let cluster = cluster(&[both("link1-down", "ha-node-1")]);
+    let cluster = cluster(&[node_feeds("link1-down", "ha-node-1")]);
     let down: Vec<_> =
         cluster.state().links.iter().filter(|link| link.state() == Some(&LinkState::Disconnected)).collect();
     assert!(!down.is_empty() && down.iter().all(|link| link.number == 1), "{down:?}");
@@ -221,7 +221,8 @@ fn unreadable_output_is_reported() {
     bytes.extend(frame("surprise", "rc=0", None));
     bytes.extend(frame("cib", "rc=0", Some(b"<cib epoch='x'/>")));
     let (observations, _) = decode(Feed::Pacemaker, "a", &bytes, 9);
-    let unreadable = observations.iter().filter(|one| matches!(one.seen, Observed::Unreadable(..))).count();
+    let unreadable =
+        observations.iter().filter(|observation| matches!(observation.seen, Observed::Unreadable(..))).count();
     assert_eq!(unreadable, 3, "{observations:?}");
 }
 
@@ -250,7 +251,7 @@ fn a_stopped_pacemaker_is_no_empty_cluster() {
 #[test]
 fn a_node_without_a_version_does_not_differ_from_the_others() {
     // crm_mon prints mixed_version="true" here, because Pacemaker is not running on ha-node-3.
-    let cluster = cluster(&[both("corosync-without-pacemaker", "ha-node-1")]);
+    let cluster = cluster(&[node_feeds("corosync-without-pacemaker", "ha-node-1")]);
     assert_eq!(cluster.state().status.as_ref().unwrap().mixed_version, Some(false));
     assert!(!cluster.findings().iter().any(|finding| finding.key.rule == "versions-mixed"));
     // The first status may be the only one.
@@ -295,7 +296,7 @@ fn while_the_dc_collects_the_history_again_no_resource_counts_as_stopped() {
     for role in ["Started", "Promoted", "Unpromoted"] {
         collected = collected.replace(&format!(" role=\"{role}\""), " role=\"Stopped\"");
     }
-    let start = || cluster(&[both("healthy", "ha-node-1")]);
+    let start = || cluster(&[node_feeds("healthy", "ha-node-1")]);
     let stops = |cluster: &Cluster| {
         cluster.log().newest_first().filter(|event| !event.from_history && event.words.starts_with("Stopped")).count()
     };
@@ -531,9 +532,11 @@ fn json_and_events_of_drbdsetup_give_the_same_status() {
                                 node.display()
                             );
                         }
-                        let done = |one: &PeerVolume| u64::from(one.done.unwrap_or_default());
+                        let done = |peer: &PeerVolume| u64::from(peer.done.unwrap_or_default());
                         assert!(done(json).abs_diff(done(events)) <= 500, "{}", node.display());
-                        let counted = |of: &PeerVolume| [of.sent_kib, of.received_kib, of.pending, of.unacked];
+                        let counted = |volume: &PeerVolume| {
+                            [volume.sent_kib, volume.received_kib, volume.pending, volume.unacked]
+                        };
                         assert!(counted(json).iter().all(Option::is_some), "{}", node.display());
                         (json.sent_kib, json.received_kib) = (events.sent_kib, events.received_kib);
                         (json.pending, json.unacked) = (events.pending, events.unacked);
@@ -569,7 +572,7 @@ fn json_with_missing_or_new_keys_is_parsed_and_invalid_json_is_reported() {
         let mut bytes = hello(Feed::Drbd, "alpha");
         bytes.extend(frame("status", "rc=0", Some(bad.as_bytes())));
         let observations = decode(Feed::Drbd, "alpha", &bytes, 1000).0;
-        let message = observations.iter().find_map(|one| match &one.seen {
+        let message = observations.iter().find_map(|observation| match &observation.seen {
             Observed::Unreadable(_, message) => Some(message.to_string()),
             _ => None,
         });
@@ -581,7 +584,7 @@ fn json_with_missing_or_new_keys_is_parsed_and_invalid_json_is_reported() {
 
 #[test]
 fn the_age_of_a_feed_is_that_of_its_last_update() {
-    let mut cluster = cluster(&[both("healthy", "ha-node-1")]);
+    let mut cluster = cluster(&[node_feeds("healthy", "ha-node-1")]);
     let fresh = |cluster: &Cluster| cluster.state().nodes[0].sight.is_fresh();
     assert!(fresh(&cluster));
     cluster.refresh(at(10) + Duration::from_secs(7));
@@ -597,7 +600,7 @@ fn benchmarks_find_their_texts_on_the_screen() {
         return;
     }
     let missing = |situation: &str, nodes: &[&str]| {
-        let cluster = cluster(&nodes.iter().map(|node| both(situation, node)).collect::<Vec<_>>());
+        let cluster = cluster(&nodes.iter().map(|node| node_feeds(situation, node)).collect::<Vec<_>>());
         let mut app = App::new(ClusterKind::Real, Some("lab"), &[], at(10)).with_cluster(cluster);
         let look = Appearance { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
         let screen = paint::screen_text(&paint::painted(&mut app, look, 200, 60));

@@ -10,7 +10,7 @@ use hatui::model::NodeName;
 use hatui::observe::read_fence_setup;
 use hatui::ui::{Appearance, Symbols, Theme};
 
-fn shown(app: &App) -> String {
+fn page_text(app: &App) -> String {
     let page = app.screen().overlays.last().and_then(|top| page(app, top, 200)).unwrap_or_default();
     page.lines.iter().map(Line::text).collect()
 }
@@ -19,7 +19,7 @@ fn shown(app: &App) -> String {
 async fn golden(session: &mut Session, key: char, text: &str, name: &str) {
     session.press(&[Key::Char(key)]);
     session
-        .until(name, Duration::from_mins(3), |app| shown(app).contains(text) && !shown(app).contains("running"))
+        .until(name, Duration::from_mins(3), |app| page_text(app).contains(text) && !page_text(app).contains("running"))
         .await;
     let appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
     let screen = paint::screen_text(&paint::painted(&mut session.app, appearance, 80, 24));
@@ -44,8 +44,8 @@ async fn a_check_finds_a_broken_device_before_the_cluster_does() {
 async fn a_drill_is_previewed_timed_and_shown_as_the_last_success() {
     let mut session = Session::start("two-nodes").await;
     session.press(&[Key::Char('B'), Key::Char('F'), Key::Enter]);
-    session.carry_out_until_over("the drill").await;
-    assert!(shown(&session.app).contains("fenced"), "{}", shown(&session.app));
+    session.run_until_verdict("the drill").await;
+    assert!(page_text(&session.app).contains("fenced"), "{}", page_text(&session.app));
     let interruption = session.app.actions().stopwatch().latest().unwrap();
     let fenced = interruption.marks.iter().find(|mark| mark.phase == OutagePhase::Fenced).unwrap().at;
     assert!(
@@ -53,7 +53,9 @@ async fn a_drill_is_previewed_timed_and_shown_as_the_last_success() {
         "{interruption:#?}"
     );
     session.press(&[Key::Esc]);
-    session.until("the board", Duration::from_mins(1), |app| shown(app).contains("reboot done by ha-node-2, ")).await;
+    session
+        .until("the board", Duration::from_mins(1), |app| page_text(app).contains("reboot done by ha-node-2, "))
+        .await;
 }
 
 #[test]

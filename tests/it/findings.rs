@@ -12,8 +12,8 @@ fn cases() -> Vec<(&'static str, Case)> {
     crate::support::cases::FINDINGS.clone()
 }
 
-fn lines(of: &[String]) -> String {
-    let quoted: Vec<String> = of.iter().map(|line| format!("    {line:?},")).collect();
+fn lines(items: &[String]) -> String {
+    let quoted: Vec<String> = items.iter().map(|line| format!("    {line:?},")).collect();
     if quoted.is_empty() { "    (nothing)".to_owned() } else { quoted.join("\n") }
 }
 

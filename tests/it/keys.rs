@@ -13,9 +13,9 @@ use hatui::wire::NodeKey;
 
 const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
 const LOST: &str = "a lost node is UNCLEAN";
-const WELL: &str = "two nodes with DRBD 9, healthy";
+const HEALTHY: &str = "two nodes with DRBD 9, healthy";
 const SPLIT: &str = "a split that both";
-const ALONE: &str = "Pacemaker is all green while both ends";
+const STANDALONE: &str = "Pacemaker is all green while both ends";
 
 /// Parses keys: `<enter>` and the like by name, any other character as itself.
 fn keys(written: &str) -> Vec<Key> {
@@ -64,109 +64,109 @@ use Expected::{Asks, Hides, Shows};
 
 const TABLE: &[(&str, &str, Expected)] = &[
     // Views.
-    (WELL, "", Shows(">1 Nodes")),
-    (WELL, "?", Shows("show details of the selection")),
-    (WELL, "?<esc>", Shows(">1 Nodes")),
-    (WELL, "?q", Shows(">1 Nodes")),
-    (WELL, "<enter>", Shows("node ha-node-1")),
-    (WELL, "j<enter>", Shows("node ha-node-2")),
-    (WELL, "<down><enter>", Shows("node ha-node-2")),
-    (WELL, "jk<enter>", Shows("node ha-node-1")),
-    (WELL, "2j<enter>", Shows("resource web-fs")),
-    (WELL, "v", Shows("no differences")),
+    (HEALTHY, "", Shows(">1 Nodes")),
+    (HEALTHY, "?", Shows("show details of the selection")),
+    (HEALTHY, "?<esc>", Shows(">1 Nodes")),
+    (HEALTHY, "?q", Shows(">1 Nodes")),
+    (HEALTHY, "<enter>", Shows("node ha-node-1")),
+    (HEALTHY, "j<enter>", Shows("node ha-node-2")),
+    (HEALTHY, "<down><enter>", Shows("node ha-node-2")),
+    (HEALTHY, "jk<enter>", Shows("node ha-node-1")),
+    (HEALTHY, "2j<enter>", Shows("resource web-fs")),
+    (HEALTHY, "v", Shows("no differences")),
     (SPLIT, "v", Shows("7 facts differ")),
     (SPLIT, "wd", Hides("CIB version")),
     (SPLIT, "vdd", Shows("CIB version")),
-    (WELL, "e", Shows("no events since hatui started")),
+    (HEALTHY, "e", Shows("no events since hatui started")),
     (LOST, "e", Shows("ha-node-1 UNCLEAN (offline)")),
-    (WELL, "@", Shows("no commands yet")),
-    (WELL, "y", Shows("no output yet")),
-    (WELL, "L", Shows("reading the logs of ha-node-1")),
-    (WELL, "jL", Shows("logs: ha-node-2")),
-    (WELL, "2L", Shows("logs: web")),
-    (WELL, "2<enter>L", Shows("logs: web")),
-    (WELL, "3L", Shows("logs: store")),
-    (WELL, "4L", Shows("select a node or a resource first")),
-    (WELL, "eL", Shows("select a node or a resource first")),
-    (WELL, ":logs web-ip<enter>", Shows("logs: web-ip")),
+    (HEALTHY, "@", Shows("no commands yet")),
+    (HEALTHY, "y", Shows("no output yet")),
+    (HEALTHY, "L", Shows("reading the logs of ha-node-1")),
+    (HEALTHY, "jL", Shows("logs: ha-node-2")),
+    (HEALTHY, "2L", Shows("logs: web")),
+    (HEALTHY, "2<enter>L", Shows("logs: web")),
+    (HEALTHY, "3L", Shows("logs: store")),
+    (HEALTHY, "4L", Shows("select a node or a resource first")),
+    (HEALTHY, "eL", Shows("select a node or a resource first")),
+    (HEALTHY, ":logs web-ip<enter>", Shows("logs: web-ip")),
     (LOST, "6L", Shows("logs: ha-node-1")),
-    (WELL, "P", Shows("PAUSED")),
-    (WELL, "PP", Hides("PAUSED")),
+    (HEALTHY, "P", Shows("PAUSED")),
+    (HEALTHY, "PP", Hides("PAUSED")),
     // Navigation.
-    (WELL, "2", Shows(">2 Resources")),
-    (WELL, "3", Shows(">3 Replication")),
-    (WELL, "4", Shows(">4 Quorum & links")),
-    (WELL, "5", Shows(">5 Events")),
-    (WELL, "6", Shows(">6 Findings")),
-    (WELL, "<tab>", Shows(">2 Resources")),
-    (WELL, "<tab><backtab>", Shows(">1 Nodes")),
-    (WELL, "<backtab><tab>", Shows(">1 Nodes")),
-    (WELL, "?2", Shows(">2 Resources")),
-    (WELL, "2z", Hides("Nodes")),
-    (WELL, "2zz", Shows("1 Nodes")),
-    (WELL, "2z<esc>", Shows("1 Nodes")),
-    (WELL, "2h", Hides("* web-ip")),
-    (WELL, "2h", Shows("web group 2/2 started ha-node-1")),
-    (WELL, "2hl", Shows("* web-ip")),
-    (WELL, "2jh<enter>", Shows("resource web =")),
-    (WELL, "2G<enter>", Shows("resource fence-ha-node-2")),
-    (WELL, "2Gg<enter>", Shows("resource web =")),
-    (WELL, "2<pgdn><pgup><enter>", Shows("resource web =")),
+    (HEALTHY, "2", Shows(">2 Resources")),
+    (HEALTHY, "3", Shows(">3 Replication")),
+    (HEALTHY, "4", Shows(">4 Quorum & links")),
+    (HEALTHY, "5", Shows(">5 Events")),
+    (HEALTHY, "6", Shows(">6 Findings")),
+    (HEALTHY, "<tab>", Shows(">2 Resources")),
+    (HEALTHY, "<tab><backtab>", Shows(">1 Nodes")),
+    (HEALTHY, "<backtab><tab>", Shows(">1 Nodes")),
+    (HEALTHY, "?2", Shows(">2 Resources")),
+    (HEALTHY, "2z", Hides("Nodes")),
+    (HEALTHY, "2zz", Shows("1 Nodes")),
+    (HEALTHY, "2z<esc>", Shows("1 Nodes")),
+    (HEALTHY, "2h", Hides("* web-ip")),
+    (HEALTHY, "2h", Shows("web group 2/2 started ha-node-1")),
+    (HEALTHY, "2hl", Shows("* web-ip")),
+    (HEALTHY, "2jh<enter>", Shows("resource web =")),
+    (HEALTHY, "2G<enter>", Shows("resource fence-ha-node-2")),
+    (HEALTHY, "2Gg<enter>", Shows("resource web =")),
+    (HEALTHY, "2<pgdn><pgup><enter>", Shows("resource web =")),
     // The filter.
-    (WELL, "/web", Hides("fence-ha-node-1 Started")),
-    (WELL, "/web<enter>", Shows("web-ip Started")),
-    (WELL, "/WEB-I<enter>", Hides("web-fs")),
-    (WELL, "/web<esc>", Shows("fence-ha-node-1 Started")),
-    (WELL, "/web<enter><esc>", Shows("fence-ha-node-1 Started")),
-    (WELL, "/webx<back><enter>", Shows("web-ip Started")),
-    (WELL, "/no-such-thing<enter>", Shows("no match for \"no-such-thing\"")),
-    (WELL, "/web<c-u><enter>", Shows("fence-ha-node-1 Started")),
+    (HEALTHY, "/web", Hides("fence-ha-node-1 Started")),
+    (HEALTHY, "/web<enter>", Shows("web-ip Started")),
+    (HEALTHY, "/WEB-I<enter>", Hides("web-fs")),
+    (HEALTHY, "/web<esc>", Shows("fence-ha-node-1 Started")),
+    (HEALTHY, "/web<enter><esc>", Shows("fence-ha-node-1 Started")),
+    (HEALTHY, "/webx<back><enter>", Shows("web-ip Started")),
+    (HEALTHY, "/no-such-thing<enter>", Shows("no match for \"no-such-thing\"")),
+    (HEALTHY, "/web<c-u><enter>", Shows("fence-ha-node-1 Started")),
     (LOST, "e/left<enter>", Shows("1 event, newest first, filter \"left\"")),
     (LOST, "e/left<enter>", Hides("disconnected")),
     // The filter of a page ends with the page.
     (LOST, "e/left<enter><esc>e", Shows("disconnected")),
-    (WELL, "e/web<enter><esc>", Shows("fence-ha-node-1 Started")),
+    (HEALTHY, "e/web<enter><esc>", Shows("fence-ha-node-1 Started")),
     (SPLIT, "e/web<enter>v", Shows("CIB version")),
     (LOST, "/left<enter>e", Shows("disconnected")),
-    (WELL, "L/x<enter>r", Shows("filter \"x\"")),
-    (WELL, "L/x<enter>:logs web-ip<enter>", Hides("filter \"x\"")),
-    (WELL, "/web<enter>e<esc>", Hides("fence-ha-node-1 Started")),
-    (WELL, "w/quorate", Hides("CIB version")),
-    (WELL, "w/no-such-thing", Shows("no match for \"no-such-thing\"")),
-    (WELL, "?/web", Hides("show details of the selection")),
-    (WELL, "1/dc<enter>", Hides("* ha-node-2 online")),
-    (WELL, "2/promotable<enter>", Shows("store-clone")),
-    (WELL, "3/connected<enter>", Shows("Connected")),
+    (HEALTHY, "L/x<enter>r", Shows("filter \"x\"")),
+    (HEALTHY, "L/x<enter>:logs web-ip<enter>", Hides("filter \"x\"")),
+    (HEALTHY, "/web<enter>e<esc>", Hides("fence-ha-node-1 Started")),
+    (HEALTHY, "w/quorate", Hides("CIB version")),
+    (HEALTHY, "w/no-such-thing", Shows("no match for \"no-such-thing\"")),
+    (HEALTHY, "?/web", Hides("show details of the selection")),
+    (HEALTHY, "1/dc<enter>", Hides("* ha-node-2 online")),
+    (HEALTHY, "2/promotable<enter>", Shows("store-clone")),
+    (HEALTHY, "3/connected<enter>", Shows("Connected")),
     (LOST, "1/connection lost<enter>", Hides("* ha-node-2 online")),
-    (WELL, "2<enter>h<esc>", Shows("* web-ip")),
-    (WELL, "ez<esc>", Shows("1 Nodes")),
-    (WELL, "e<tab>", Shows(">2 Resources")),
-    (WELL, "n", Shows("no filter set (press /)")),
-    (WELL, "2/web-<enter>n<enter>", Shows("resource web-fs")),
-    (WELL, "2/web-<enter>nn<enter>", Shows("resource web-ip")),
-    (WELL, "2/web-<enter>N<enter>", Shows("resource web-ip")),
+    (HEALTHY, "2<enter>h<esc>", Shows("* web-ip")),
+    (HEALTHY, "ez<esc>", Shows("1 Nodes")),
+    (HEALTHY, "e<tab>", Shows(">2 Resources")),
+    (HEALTHY, "n", Shows("no filter set (press /)")),
+    (HEALTHY, "2/web-<enter>n<enter>", Shows("resource web-fs")),
+    (HEALTHY, "2/web-<enter>nn<enter>", Shows("resource web-ip")),
+    (HEALTHY, "2/web-<enter>N<enter>", Shows("resource web-ip")),
     // The palette.
-    (WELL, ":fen", Shows("show fence-ha-node-1")),
-    (WELL, ":fen<down><enter>", Shows("reboot ha-node-1")),
-    (WELL, ":fen<down><up><enter>", Shows("unknown command `fen`")),
-    (WELL, ":fen<down><down><enter>", Shows("fence ha-node-1 fence a node")),
-    (WELL, ":fen<tab><enter>", Shows("reboot ha-node-1")),
-    (WELL, ":resource mo<tab>w<tab>", Shows(": resource move web")),
-    (WELL, ":fen<enter>", Shows("unknown command `fen`; nearest: fence-node, fence")),
-    (WELL, ":fen<enter>", Hides("reboot ha-node-1")),
-    (WELL, ":pcs config<enter>", Shows("unknown command `pcs config`")),
-    (WELL, ":move<enter>", Shows("unknown command `move`; nearest: resource move")),
-    (WELL, ":pcs resourc move web ha-node-2<enter>", Shows("nearest: pcs resource move")),
-    (WELL, ":replication stor", Shows("unknown command")),
-    (WELL, ":show web-ip<enter>", Shows("part of web")),
-    (WELL, ":per-node<enter>", Shows("no differences")),
-    (WELL, ":crm status<enter>", Shows(">1 Nodes")),
-    (WELL, ":pcs quorum status<enter>", Shows(">4 Quorum & links")),
-    (WELL, ":xyzzy<enter>", Shows("unknown command `xyzzy`")),
-    (WELL, ":q<esc>", Shows(">1 Nodes")),
-    (WELL, ":quit<enter>", Asks(Effect::Quit)),
-    (WELL, ":q<enter>", Asks(Effect::Quit)),
-    (WELL, "w:q<enter>", Asks(Effect::Quit)),
+    (HEALTHY, ":fen", Shows("show fence-ha-node-1")),
+    (HEALTHY, ":fen<down><enter>", Shows("reboot ha-node-1")),
+    (HEALTHY, ":fen<down><up><enter>", Shows("unknown command `fen`")),
+    (HEALTHY, ":fen<down><down><enter>", Shows("fence ha-node-1 fence a node")),
+    (HEALTHY, ":fen<tab><enter>", Shows("reboot ha-node-1")),
+    (HEALTHY, ":resource mo<tab>w<tab>", Shows(": resource move web")),
+    (HEALTHY, ":fen<enter>", Shows("unknown command `fen`; nearest: fence-node, fence")),
+    (HEALTHY, ":fen<enter>", Hides("reboot ha-node-1")),
+    (HEALTHY, ":pcs config<enter>", Shows("unknown command `pcs config`")),
+    (HEALTHY, ":move<enter>", Shows("unknown command `move`; nearest: resource move")),
+    (HEALTHY, ":pcs resourc move web ha-node-2<enter>", Shows("nearest: pcs resource move")),
+    (HEALTHY, ":replication stor", Shows("unknown command")),
+    (HEALTHY, ":show web-ip<enter>", Shows("part of web")),
+    (HEALTHY, ":per-node<enter>", Shows("no differences")),
+    (HEALTHY, ":crm status<enter>", Shows(">1 Nodes")),
+    (HEALTHY, ":pcs quorum status<enter>", Shows(">4 Quorum & links")),
+    (HEALTHY, ":xyzzy<enter>", Shows("unknown command `xyzzy`")),
+    (HEALTHY, ":q<esc>", Shows(">1 Nodes")),
+    (HEALTHY, ":quit<enter>", Asks(Effect::Quit)),
+    (HEALTHY, ":q<enter>", Asks(Effect::Quit)),
+    (HEALTHY, "w:q<enter>", Asks(Effect::Quit)),
     // The demo's faults.
     (LOST, "!", Shows("Break or repair the simulated cluster")),
     (LOST, "!k", Asks(Effect::Inject('k'))),
@@ -175,97 +175,97 @@ const TABLE: &[(&str, &str, Expected)] = &[
     (LOST, "!<esc>", Hides("Break or repair")),
     (LOST, "!q", Hides("Break or repair")),
     // Action keys.
-    (WELL, "f", Shows("standby ha-node-1")),
-    (WELL, "2f", Shows("move web to ha-node-2")),
-    (WELL, "jp", Shows("store-clone to ha-node-2")),
-    (WELL, "F", Shows("power off ha-node-1")),
-    (WELL, "s", Shows("standby ha-node-1")),
-    (WELL, "m", Shows("maintenance of the whole cluster")),
-    (WELL, "2m", Shows("maintenance of web")),
-    (WELL, "c", Shows("clean up ha-node-1")),
+    (HEALTHY, "f", Shows("standby ha-node-1")),
+    (HEALTHY, "2f", Shows("move web to ha-node-2")),
+    (HEALTHY, "jp", Shows("store-clone to ha-node-2")),
+    (HEALTHY, "F", Shows("power off ha-node-1")),
+    (HEALTHY, "s", Shows("standby ha-node-1")),
+    (HEALTHY, "m", Shows("maintenance of the whole cluster")),
+    (HEALTHY, "2m", Shows("maintenance of web")),
+    (HEALTHY, "c", Shows("clean up ha-node-1")),
     ("fail counts: reached", "6c", Shows("clean up web-fs")),
-    (WELL, "2t", Shows("restart web")),
-    (WELL, "2Gkt", Shows("stop fence-ha-node-1")),
-    (WELL, "u", Shows("not possible here")),
+    (HEALTHY, "2t", Shows("restart web")),
+    (HEALTHY, "2Gkt", Shows("stop fence-ha-node-1")),
+    (HEALTHY, "u", Shows("not possible here")),
     ("constraints that moves left behind", "u", Shows("remove constraint cli-ban-web-on-ha-node-2")),
     ("constraints that moves left behind", "u", Shows("remove all")),
     ("a move of hatui's was cut off", "u", Shows("remove constraint hatui-move-web")),
     ("a move of hatui's is under way", "u", Shows("not possible here")),
-    (WELL, "3d", Shows("disconnect store on ha-node-1")),
-    (WELL, "d", Shows("not possible here")),
-    (WELL, "3d", Shows("resize store")),
+    (HEALTHY, "3d", Shows("disconnect store on ha-node-1")),
+    (HEALTHY, "d", Shows("not possible here")),
+    (HEALTHY, "3d", Shows("resize store")),
     // A split brain: the copies first, then the commands.
-    (ALONE, "6", Shows("d drbd")),
-    (ALONE, "6d", Shows("split brain of store")),
-    (ALONE, "6d", Shows("reading the copies of store")),
-    (ALONE, "3d", Shows("split brain of store")),
-    (ALONE, "6d<enter>", Shows("select the node to keep first")),
-    (ALONE, "6d<tab><enter>", Shows("the copy on ha-node-1 has not been read yet")),
-    (ALONE, "6dd", Shows("connect store")),
-    (ALONE, "6d<esc>", Shows(">6 Findings")),
-    (ALONE, ":drbd resolve store --keep ha-node-1<enter>", Shows("refused: end the split brain of store")),
-    (WELL, "a", Shows("no action running")),
-    (WELL, "U", Shows("nothing left over")),
-    (WELL, "m<esc>", Hides("maintenance of the whole cluster")),
-    (WELL, "mq", Hides("maintenance of the whole cluster")),
-    (WELL, "s<esc>", Shows(">1 Nodes")),
+    (STANDALONE, "6", Shows("d drbd")),
+    (STANDALONE, "6d", Shows("split brain of store")),
+    (STANDALONE, "6d", Shows("reading the copies of store")),
+    (STANDALONE, "3d", Shows("split brain of store")),
+    (STANDALONE, "6d<enter>", Shows("select the node to keep first")),
+    (STANDALONE, "6d<tab><enter>", Shows("the copy on ha-node-1 has not been read yet")),
+    (STANDALONE, "6dd", Shows("connect store")),
+    (STANDALONE, "6d<esc>", Shows(">6 Findings")),
+    (STANDALONE, ":drbd resolve store --keep ha-node-1<enter>", Shows("refused: end the split brain of store")),
+    (HEALTHY, "a", Shows("no action running")),
+    (HEALTHY, "U", Shows("nothing left over")),
+    (HEALTHY, "m<esc>", Hides("maintenance of the whole cluster")),
+    (HEALTHY, "mq", Hides("maintenance of the whole cluster")),
+    (HEALTHY, "s<esc>", Shows(">1 Nodes")),
     // The target of an action: the marked rows, else the selected one; the footer shows it.
-    (WELL, "", Shows("s standby ha-node-1")),
-    (WELL, "j", Shows("s standby ha-node-2")),
-    (WELL, " ", Shows("s standby ha-node-1")),
-    (WELL, "  ", Shows("s standby 2 marked")),
+    (HEALTHY, "", Shows("s standby ha-node-1")),
+    (HEALTHY, "j", Shows("s standby ha-node-2")),
+    (HEALTHY, " ", Shows("s standby ha-node-1")),
+    (HEALTHY, "  ", Shows("s standby 2 marked")),
     // The footer offers fencing for a lost node only; the key always works.
-    (WELL, "", Hides("F fence")),
+    (HEALTHY, "", Hides("F fence")),
     (LOST, "", Shows("F fence ha-node-1")),
     (LOST, "j", Hides("F fence")),
     // The footer does not offer actions that are of no use for the selected row.
-    (WELL, "", Shows("f move all away s standby ha-node-1")),
+    (HEALTHY, "", Shows("f move all away s standby ha-node-1")),
     (LOST, "", Hides("f move all away")),
     ("a node that left cleanly", "jj", Shows("s standby ha-node-3")),
     ("a node that left cleanly", "jj", Hides("f move all away")),
     ("a node that left cleanly", "jj", Hides("p promote")),
-    (ALONE, "3", Shows("d drbd")),
-    (ALONE, "3", Hides("f failover")),
-    (ALONE, "3", Hides("p promote")),
-    (WELL, "4", Hides("w why")),
+    (STANDALONE, "3", Shows("d drbd")),
+    (STANDALONE, "3", Hides("f failover")),
+    (STANDALONE, "3", Hides("p promote")),
+    (HEALTHY, "4", Hides("w why")),
     (LOST, "6", Hides("w why")),
-    (WELL, "F", Shows("reboot ha-node-1")),
-    (WELL, " F", Shows("reboot ha-node-1")),
-    (WELL, " F", Hides("reboot ha-node-2")),
-    (WELL, " f", Shows("standby ha-node-1")),
-    (WELL, " p", Shows("not possible here")),
-    (WELL, "  F", Shows("reboot ha-node-1")),
-    (WELL, "  F", Shows("reboot ha-node-2")),
-    (WELL, " s", Shows("standby ha-node-1")),
-    (WELL, "  s", Shows("standby ha-node-1, ha-node-2")),
-    (WELL, "  f", Shows("standby ha-node-1, ha-node-2")),
-    (WELL, "  m", Shows("maintenance, 2 marked")),
-    (WELL, "m", Hides("marked")),
-    (WELL, "  <enter>F", Shows("reboot ha-node-2")),
-    (WELL, "  <enter>s", Hides("standby ha-node-1, ha-node-2")),
-    (WELL, "2 t", Shows("stop web stays stopped until started")),
-    (WELL, "j<enter>F", Shows("reboot ha-node-2")),
-    (WELL, "es", Shows("close this page first (Esc)")),
-    (WELL, "vF", Shows("close this page first (Esc)")),
-    (WELL, "?t", Shows("close this page first (Esc)")),
-    (WELL, "bF", Shows("close this page first (Esc)")),
-    (WELL, "WF", Shows("reboot ha-node-1")),
-    (WELL, "WjF", Shows("reboot ha-node-2")),
-    (WELL, "jWF", Shows("reboot ha-node-1")),
-    (WELL, "W<enter>F", Shows("reboot ha-node-1")),
-    (WELL, "WGF", Shows("close this page first (Esc)")),
-    (WELL, "?:fence-node<enter>", Shows("close this page first (Esc)")),
+    (HEALTHY, "F", Shows("reboot ha-node-1")),
+    (HEALTHY, " F", Shows("reboot ha-node-1")),
+    (HEALTHY, " F", Hides("reboot ha-node-2")),
+    (HEALTHY, " f", Shows("standby ha-node-1")),
+    (HEALTHY, " p", Shows("not possible here")),
+    (HEALTHY, "  F", Shows("reboot ha-node-1")),
+    (HEALTHY, "  F", Shows("reboot ha-node-2")),
+    (HEALTHY, " s", Shows("standby ha-node-1")),
+    (HEALTHY, "  s", Shows("standby ha-node-1, ha-node-2")),
+    (HEALTHY, "  f", Shows("standby ha-node-1, ha-node-2")),
+    (HEALTHY, "  m", Shows("maintenance, 2 marked")),
+    (HEALTHY, "m", Hides("marked")),
+    (HEALTHY, "  <enter>F", Shows("reboot ha-node-2")),
+    (HEALTHY, "  <enter>s", Hides("standby ha-node-1, ha-node-2")),
+    (HEALTHY, "2 t", Shows("stop web stays stopped until started")),
+    (HEALTHY, "j<enter>F", Shows("reboot ha-node-2")),
+    (HEALTHY, "es", Shows("close this page first (Esc)")),
+    (HEALTHY, "vF", Shows("close this page first (Esc)")),
+    (HEALTHY, "?t", Shows("close this page first (Esc)")),
+    (HEALTHY, "bF", Shows("close this page first (Esc)")),
+    (HEALTHY, "WF", Shows("reboot ha-node-1")),
+    (HEALTHY, "WjF", Shows("reboot ha-node-2")),
+    (HEALTHY, "jWF", Shows("reboot ha-node-1")),
+    (HEALTHY, "W<enter>F", Shows("reboot ha-node-1")),
+    (HEALTHY, "WGF", Shows("close this page first (Esc)")),
+    (HEALTHY, "?:fence-node<enter>", Shows("close this page first (Esc)")),
     // The program.
-    (WELL, "q", Asks(Effect::Quit)),
-    (WELL, "<c-c>", Asks(Effect::Quit)),
-    (WELL, "?<c-c>", Asks(Effect::Quit)),
-    (WELL, ":fen<c-c>", Asks(Effect::Quit)),
-    (WELL, "<c-l>", Asks(Effect::Redraw)),
-    (WELL, "<c-z>", Asks(Effect::Suspend)),
+    (HEALTHY, "q", Asks(Effect::Quit)),
+    (HEALTHY, "<c-c>", Asks(Effect::Quit)),
+    (HEALTHY, "?<c-c>", Asks(Effect::Quit)),
+    (HEALTHY, ":fen<c-c>", Asks(Effect::Quit)),
+    (HEALTHY, "<c-l>", Asks(Effect::Redraw)),
+    (HEALTHY, "<c-z>", Asks(Effect::Suspend)),
 ];
 
 /// The screen after the keys, with single spaces, and the effects of the last key.
-fn after(app: &mut App, pressed: &str) -> (String, Vec<Effect>) {
+fn press_keys(app: &mut App, pressed: &str) -> (String, Vec<Effect>) {
     let mut effects = Vec::new();
     for key in keys(pressed) {
         let now = app.now();
@@ -278,9 +278,9 @@ fn after(app: &mut App, pressed: &str) -> (String, Vec<Effect>) {
 #[test]
 fn each_key_does_what_the_table_says() {
     let mut failures = Vec::new();
-    for (start, pressed, then) in TABLE {
-        let (screen, effects) = after(&mut demo(start), pressed);
-        let (right, wanted) = match then {
+    for (start, pressed, expected) in TABLE {
+        let (screen, effects) = press_keys(&mut demo(start), pressed);
+        let (right, wanted) = match expected {
             Shows(text) => (screen.contains(text), format!("shows `{text}`")),
             Hides(text) => (!screen.contains(text), format!("does not show `{text}`")),
             Asks(effect) => (effects == [effect.clone()], format!("has the effect {effect:?}")),
@@ -297,8 +297,8 @@ fn each_key_does_what_the_table_says() {
 #[test]
 fn a_terminal_that_is_too_small_takes_only_quit() {
     for (columns, rows) in [(59, 24), (80, 15)] {
-        let mut app = scene(WELL);
-        after(&mut app, "F");
+        let mut app = scene(HEALTHY);
+        press_keys(&mut app, "F");
         let now = app.now();
         app.update(Event::Resize { columns, rows }, now);
         let before = app.screen().clone();
@@ -327,7 +327,7 @@ fn every_page_can_be_copied_without_folds_and_trailing_spaces() {
         ("bY", ""),
         ("RY", ""),
     ] {
-        let (screen, effects) = after(&mut scene(WELL), pressed);
+        let (screen, effects) = press_keys(&mut scene(HEALTHY), pressed);
         let [Effect::Copy(text)] = effects.as_slice() else { panic!("{pressed}: {effects:?}\n{screen}") };
         assert!(text.starts_with(begins) && text.lines().all(|line| line == line.trim_end()), "{pressed}: {text}");
         assert!(screen.contains("clipboard"), "{pressed}: {screen}");
@@ -339,8 +339,8 @@ fn rolling_maintenance_takes_only_the_marked_nodes() {
     for (pressed, nodes) in
         [("R", "ha-node-2 ha-node-1"), (" R", "ha-node-1"), ("  R", "ha-node-2 ha-node-1"), ("R<esc>j R", "ha-node-2")]
     {
-        let mut app = scene(WELL);
-        after(&mut app, pressed);
+        let mut app = scene(HEALTHY);
+        press_keys(&mut app, pressed);
         let stops = app.rolling().expect("a maintenance").stops();
         let names: Vec<&str> = stops.iter().map(|stop| stop.node.as_str()).collect();
         assert_eq!(names.join(" "), nodes, "{pressed}");
@@ -349,38 +349,38 @@ fn rolling_maintenance_takes_only_the_marked_nodes() {
 
 #[test]
 fn faults_are_for_the_demo_only() {
-    let (screen, effects) = after(&mut scene(WELL), "!k");
+    let (screen, effects) = press_keys(&mut scene(HEALTHY), "!k");
     assert!(effects.is_empty() && !screen.contains("Break or repair"), "{screen}");
-    let (screen, _) = after(&mut scene(WELL), "!");
+    let (screen, _) = press_keys(&mut scene(HEALTHY), "!");
     assert!(screen.contains("only `hatui demo` can break things"), "{screen}");
 }
 
 #[test]
 fn a_paused_display_does_not_change() {
-    let mut app = demo(WELL);
-    let (before, _) = after(&mut app, "P");
+    let mut app = demo(HEALTHY);
+    let (before, _) = press_keys(&mut app, "P");
     let later = app.now() + core::time::Duration::from_secs(20);
     app.update(Event::Tick, later);
-    let (screen, _) = after(&mut app, "");
+    let (screen, _) = press_keys(&mut app, "");
     assert!(before.contains("HEALTHY") && screen.contains("HEALTHY"), "{screen}");
-    let (screen, _) = after(&mut app, "P");
+    let (screen, _) = press_keys(&mut app, "P");
     assert!(!screen.contains("HEALTHY"), "{screen}");
 }
 
 /// The cluster of a situation without its first resource.
-fn without_the_first(start: &str) -> Cluster {
+fn without_first_resource(start: &str) -> Cluster {
     let mut situation = named(start);
     let mut status = situation.cluster.state().status.as_deref().expect("a status").clone();
     status.resources.remove(0);
     for node in ["ha-node-1", "ha-node-2"] {
-        situation.hear(node, [Observed::Pacemaker(Arc::new(status.clone()))]);
+        situation.observe(node, [Observed::Pacemaker(Arc::new(status.clone()))]);
     }
     situation.cluster
 }
 
 #[test]
 fn actions_on_an_open_page_keep_their_target_when_the_tree_changes() {
-    let moved = without_the_first(WELL);
+    let moved = without_first_resource(HEALTHY);
     for (opened, key, shown) in [
         ("2<enter>", "f", "move web to ha-node-2"),
         ("2<enter>", "t", "restart web"),
@@ -389,10 +389,10 @@ fn actions_on_an_open_page_keep_their_target_when_the_tree_changes() {
         ("2Gk<enter>", "t", "fence-ha-node-1 no longer exists"),
         ("2Gk<enter>", "m", "fence-ha-node-1 no longer exists"),
     ] {
-        let mut app = scene(WELL);
-        after(&mut app, opened);
+        let mut app = scene(HEALTHY);
+        press_keys(&mut app, opened);
         let mut app = app.with_cluster(moved.clone());
-        let (screen, effects) = after(&mut app, key);
+        let (screen, effects) = press_keys(&mut app, key);
         assert!(screen.contains(shown), "{opened} {key}: {shown}\n{screen}");
         assert!(!shown.contains("no longer") || effects.is_empty(), "{effects:?}");
     }
@@ -408,33 +408,34 @@ fn an_action_key_does_nothing_if_its_target_is_gone() {
     };
     assert!(locations.len() > 1, "{locations:?}");
     let mut app = scene(start);
-    let (page, _) = after(&mut app, "6<enter>");
-    let gone = locations.iter().find(|location| page.contains(location.id.as_str())).expect("one of them").id.clone();
+    let (page, _) = press_keys(&mut app, "6<enter>");
+    let removed =
+        locations.iter().find(|location| page.contains(location.id.as_str())).expect("one of them").id.clone();
     for node in [source, "ha-node-2", "ha-node-3"] {
-        let rest = locations.iter().filter(|location| location.id != gone).cloned().collect();
+        let rest = locations.iter().filter(|location| location.id != removed).cloned().collect();
         if situation.cluster.views().keys().any(|key| key.as_str() == node) {
-            situation.hear(node, [Observed::Locations(rest)]);
+            situation.observe(node, [Observed::Locations(rest)]);
         }
     }
     let mut app = app.with_cluster(situation.cluster);
-    let (screen, effects) = after(&mut app, "u");
+    let (screen, effects) = press_keys(&mut app, "u");
     assert!(screen.contains("no longer exists") && effects.is_empty(), "{screen}");
 }
 
 #[test]
 fn an_action_on_the_whole_cluster_always_needs_a_choice() {
-    let mut app = scene(WELL);
-    let (screen, effects) = after(&mut app, "4m");
+    let mut app = scene(HEALTHY);
+    let (screen, effects) = press_keys(&mut app, "4m");
     assert!(screen.contains("maintenance of the whole cluster") && effects.is_empty(), "{effects:?}\n{screen}");
     assert!(matches!(app.screen().overlays.last(), Some(Overlay::Choose { .. })), "{:?}", app.screen().overlays);
 }
 
 #[test]
 fn an_action_key_resumes_a_paused_display_first() {
-    let mut app = scene(WELL);
-    let (screen, effects) = after(&mut app, "Ps");
+    let mut app = scene(HEALTHY);
+    let (screen, effects) = press_keys(&mut app, "Ps");
     assert!(screen.contains("display resumed") && effects.is_empty(), "{screen}");
-    let (screen, _) = after(&mut app, "s");
+    let (screen, _) = press_keys(&mut app, "s");
     assert!(screen.contains("standby ha-node-1"), "{screen}");
 }
 
@@ -442,21 +443,21 @@ fn an_action_key_resumes_a_paused_display_first() {
 fn an_action_on_a_row_that_just_changed_waits_a_second() {
     let mut app = scene(LOST);
     // The row no longer matches the filter.
-    after(&mut app, "1/connection lost<enter>");
+    press_keys(&mut app, "1/connection lost<enter>");
     assert_eq!(app.selected(), Some(Subject::Node("ha-node-1".into())));
     let now = app.now();
     app.update(Event::Contact(NodeKey::new("ha-node-1"), Contact::Connected), now);
     assert_eq!(app.selected(), None);
-    let (screen, effects) = after(&mut app, "m");
+    let (screen, effects) = press_keys(&mut app, "m");
     assert!(screen.contains("the selected row just changed") && effects.is_empty(), "{screen}");
-    let (screen, _) = after(&mut app, " ");
+    let (screen, _) = press_keys(&mut app, " ");
     assert!(screen.contains("the selected row just changed"), "{screen}");
     // The keys of the footer have moved too: a click may be meant for another one.
     let click = Event::Mouse(Mouse::Click(Hit::Footer(Command::Quit)));
     assert_eq!(app.update(click.clone(), now), []);
     app.update(Event::Tick, now + Duration::from_secs(1));
     assert_eq!(app.update(click, now), [Effect::Quit]);
-    let (screen, _) = after(&mut app, "m");
+    let (screen, _) = press_keys(&mut app, "m");
     assert!(!screen.contains("the selected row just changed"), "{screen}");
 }
 
@@ -464,72 +465,72 @@ fn an_action_on_a_row_that_just_changed_waits_a_second() {
 fn an_action_waits_a_second_after_marked_rows_are_gone() {
     let mut app = scene(LOST);
     // The filter matches all nodes: one with a lost connection, two with live data. The first one is marked.
-    after(&mut app, "1/ l<enter> ");
+    press_keys(&mut app, "1/ l<enter> ");
     assert_eq!(app.selected(), Some(Subject::Node("ha-node-2".into())));
     let now = app.now();
     app.update(Event::Contact(NodeKey::new("ha-node-1"), Contact::Connected), now);
     assert_eq!(app.selected(), Some(Subject::Node("ha-node-2".into())));
-    let (screen, effects) = after(&mut app, "s");
+    let (screen, effects) = press_keys(&mut app, "s");
     assert!(screen.contains("just changed") && effects.is_empty(), "{screen}");
     app.update(Event::Tick, now + Duration::from_secs(1));
-    let (screen, _) = after(&mut app, "s");
+    let (screen, _) = press_keys(&mut app, "s");
     assert!(screen.contains("standby ha-node-2"), "{screen}");
 }
 
 #[test]
 fn the_palette_runs_what_was_chosen_even_if_the_cluster_has_changed() {
-    let mut app = scene(WELL);
-    let (screen, _) = after(&mut app, ":show fence-<down>");
+    let mut app = scene(HEALTHY);
+    let (screen, _) = press_keys(&mut app, ":show fence-<down>");
     assert!(screen.contains("show fence-ha-node-1"), "{screen}");
-    let mut app = app.with_cluster(without_the_first(WELL));
-    let (screen, _) = after(&mut app, "<enter>");
+    let mut app = app.with_cluster(without_first_resource(HEALTHY));
+    let (screen, _) = press_keys(&mut app, "<enter>");
     assert!(screen.contains("unknown command `show fence-ha-node-1`"), "{screen}");
 }
 
 #[test]
 fn a_fault_key_that_just_changed_its_meaning_waits_a_second() {
     let mut app = demo(LOST);
-    after(&mut app, "!");
+    press_keys(&mut app, "!");
     let now = app.now();
     let offer = FaultOffer { key: 'k', words: "power off ha-node-2".into(), repairs: false };
     app.update(Event::Faults(vec![offer]), now);
-    let (screen, effects) = after(&mut app, "k");
+    let (screen, effects) = press_keys(&mut app, "k");
     assert!(screen.contains("this box just appeared") && effects.is_empty(), "{effects:?}\n{screen}");
     app.update(Event::Tick, now + Duration::from_secs(1));
-    assert_eq!(after(&mut app, "k").1, [Effect::Inject('k')]);
+    assert_eq!(press_keys(&mut app, "k").1, [Effect::Inject('k')]);
 }
 
 #[test]
 fn an_error_box_can_be_closed_after_a_second() {
-    let mut app = scene(WELL);
+    let mut app = scene(HEALTHY);
     let now = app.now();
-    after(&mut app, ":sh");
+    press_keys(&mut app, ":sh");
     app.update(Event::Failed("the audit cannot be written: no space".into()), now);
     for pressed in ["o", "1", "<enter>", "q", "<esc>"] {
-        let (screen, _) = after(&mut app, pressed);
+        let (screen, _) = press_keys(&mut app, pressed);
         assert!(screen.contains("no space"), "{pressed}: {screen}");
     }
     app.update(Event::Tick, now + Duration::from_secs(1));
-    let (screen, _) = after(&mut app, "1");
+    let (screen, _) = press_keys(&mut app, "1");
     assert!(screen.contains("no space"), "other keys do not close it: {screen}");
     // Each error has its own box.
     app.update(Event::Failed("the times cannot be kept".into()), now + Duration::from_secs(1));
     app.update(Event::Tick, now + Duration::from_secs(2));
-    let (screen, _) = after(&mut app, "<enter>");
+    let (screen, _) = press_keys(&mut app, "<enter>");
     assert!(!screen.contains("cannot be kept") && screen.contains("no space"), "{screen}");
-    let (screen, _) = after(&mut app, "<enter>");
+    let (screen, _) = press_keys(&mut app, "<enter>");
     assert!(!screen.contains("no space"), "{screen}");
     assert!(screen.contains(": sh "), "the typed text is still there: {screen}");
 }
 
 #[test]
 fn a_repeated_error_has_one_box() {
-    let mut app = scene(WELL);
+    let mut app = scene(HEALTHY);
     let now = app.now();
     for second in 0..3 {
         app.update(Event::Failed("no space left".into()), now + Duration::from_secs(second));
     }
     app.update(Event::Tick, now + Duration::from_secs(4));
-    let (screen, _) = after(&mut app, "<enter>");
+    let (screen, _) = press_keys(&mut app, "<enter>");
     assert!(!screen.contains("no space left"), "{screen}");
 }

@@ -47,7 +47,7 @@ fn web() -> ResourceId {
 
 /// Previews and confirms an action, without waiting for its result.
 async fn begin(session: &mut Session, intent: &Intent) {
-    for effect in session.app.intend(intent) {
+    for effect in session.app.plan_action(intent) {
         session.perform(effect);
     }
     session.confirm(&intent.title()).await;
@@ -68,18 +68,20 @@ fn offers(app: &App) -> Vec<String> {
 }
 
 /// Waits until the offer to undo a left-over change is shown and accepts keys.
-async fn offered(session: &mut Session) {
+async fn wait_for_offer(session: &mut Session) {
     session.until("the offer", MINUTE, |app| !offers(app).is_empty()).await;
     session.press(&[Key::Char('1'), Key::Enter]);
     assert_eq!(offers(&session.app).len(), 1, "a key that was meant for something else");
-    let stands = |app: &App| app.screen().is_stable(KeyTarget::Box, app.now());
-    session.until("an offer that stands", MINUTE, stands).await;
+    let is_stable = |app: &App| app.screen().is_stable(KeyTarget::Box, app.now());
+    session.until("an offer that stands", MINUTE, is_stable).await;
 }
 
 fn runs(app: &App, id: &str, node: &str) -> bool {
     let mut runs = false;
     for item in app.live().state().status.iter().flat_map(|status| &status.resources) {
-        item.each_primitive(&mut |one| runs |= one.id.as_str() == id && one.on.contains(&NodeName::new(node)));
+        item.each_primitive(&mut |primitive| {
+            runs |= primitive.id.as_str() == id && primitive.on.contains(&NodeName::new(node))
+        });
     }
     runs
 }
@@ -105,16 +107,16 @@ async fn the_constraint_of_an_interrupted_move_is_removed() {
     // The resource has left its node, so the constraint exists.
     session.until("web under way", MINUTE, |app| !runs(app, "web-app", "ha-node-1")).await;
     assert!(folder.journal().contains("\"nodes\":[\"ha-node-1\",\"ha-node-2\"]"), "{}", folder.journal());
-    let mut next = session.killed_and_started(folder.state());
+    let mut next = session.kill_and_restart(folder.state());
     // The data arrives in several parts.
-    offered(&mut next).await;
+    wait_for_offer(&mut next).await;
     assert_eq!(offers(&next.app), ["remove hatui-move-web"]);
     next.press(&[Key::Enter]);
-    next.carry_out("its removal").await;
+    next.run_action("its removal").await;
     next.until("no constraint", MINUTE, |app| leases(app).is_empty()).await;
     assert_eq!(folder.journal(), "", "removed from the journal after the undo");
-    let mut last = next.killed_and_started(folder.state());
-    last.until_heard().await;
+    let mut last = next.kill_and_restart(folder.state());
+    last.until_live().await;
     assert!(offers(&last.app).is_empty());
 }
 
@@ -132,11 +134,11 @@ async fn an_interrupted_restart_gets_its_target_role_back() {
     let replacement = JournalEntry::new((&entry.cluster, entry.nodes.clone()), &entry.title, entry.at, &replacement);
     folder.state().forget(&entry).unwrap();
     folder.state().remember(&replacement).unwrap();
-    let mut next = session.killed_and_started(folder.state());
-    offered(&mut next).await;
+    let mut next = session.kill_and_restart(folder.state());
+    wait_for_offer(&mut next).await;
     assert!(matches!(&offers(&next.app)[..], [label] if label.contains("web") && label.ends_with("again")));
     next.press(&[Key::Enter]);
-    next.carry_out("putting it back").await;
+    next.run_action("putting it back").await;
     assert_eq!(target(&next.app, "web-ip"), Some(Role::Started));
     assert_eq!(folder.journal(), "");
 }
@@ -148,14 +150,14 @@ async fn the_journal_drops_removed_constraints_and_keeps_those_of_other_clusters
     let ours = JournalEntry::new(("test", vec!["ha-node-1".to_owned()]), "move web", 1, &left);
     let same_name = JournalEntry::new(("test", vec!["db-1".to_owned()]), "move web", 2, &left);
     let other = JournalEntry::new(("other", vec!["ha-node-1".to_owned()]), "move web", 3, &left);
-    let runs = TemporaryChange::TargetRole { resource: web(), before: None };
-    let runs = JournalEntry::new(("test", vec!["ha-node-1".to_owned()]), "restart web", 4, &runs);
-    for entry in [&ours, &same_name, &other, &runs] {
+    let running = TemporaryChange::TargetRole { resource: web(), before: None };
+    let running = JournalEntry::new(("test", vec!["ha-node-1".to_owned()]), "restart web", 4, &running);
+    for entry in [&ours, &same_name, &other, &running] {
         folder.state().remember(entry).unwrap();
     }
     let session = Session::start("two-nodes").await;
-    let mut next = session.killed_and_started(folder.state());
-    next.until_heard().await;
+    let mut next = session.kill_and_restart(folder.state());
+    next.until_live().await;
     next.until("removed constraints dropped", MINUTE, |_| folder.journal().lines().count() == 2).await;
     assert!(offers(&next.app).is_empty());
     let kept: Vec<JournalEntry> = folder.journal().lines().map(|line| serde_json::from_str(line).unwrap()).collect();
@@ -178,7 +180,12 @@ async fn quitting_during_an_action_needs_two_keys_and_undoes_temporary_changes()
         let mut session = restarting(&folder).await;
         // The page is closed; the action keeps running.
         session.press(&[Key::Esc]);
-        assert!(session.app.aside().is_some_and(|aside| aside.words.starts_with("wait until web is stopped")));
+        assert!(
+            session
+                .app
+                .action_status()
+                .is_some_and(|status_line| status_line.words.starts_with("wait until web is stopped"))
+        );
         session.press(&[key]);
         assert!(!session.quit, "asked once more");
         let notice = session.app.screen().notice.clone().unwrap_or_default();
@@ -188,10 +195,10 @@ async fn quitting_during_an_action_needs_two_keys_and_undoes_temporary_changes()
         assert!(!session.quit, "not pressed twice in a row");
         session.press(&[key]);
         session.until_quit(Duration::from_secs(9)).await;
-        let parting = session.app.parting();
+        let parting = session.app.exit_messages();
         assert!(parting.len() == 1 && parting[0].starts_with("restart web: cancelled"), "{parting:?}");
         assert_eq!(folder.journal(), "", "it was undone");
-        let mut next = session.killed_and_started(folder.state());
+        let mut next = session.kill_and_restart(folder.state());
         next.until("web running", MINUTE, |app| runs(app, "web-app", "ha-node-1")).await;
     }
 }
@@ -200,8 +207,8 @@ async fn quitting_during_an_action_needs_two_keys_and_undoes_temporary_changes()
 async fn after_a_signal_temporary_changes_are_undone_within_seconds() {
     let folder = Folder::new("signal");
     let mut session = restarting(&folder).await;
-    session.take(Event::Terminate);
-    session.take(Event::Terminate);
+    session.handle(Event::Terminate);
+    session.handle(Event::Terminate);
     assert!(!session.quit, "a second signal changes nothing: a terminal that goes away sends several");
     session.until_quit(Duration::from_secs(9)).await;
     assert_eq!(folder.journal(), "");
@@ -210,9 +217,9 @@ async fn after_a_signal_temporary_changes_are_undone_within_seconds() {
     while session.demo.faults().iter().any(|offer| offer.words.starts_with("freeze")) {
         session.demo.inject('z').unwrap();
     }
-    session.take(Event::Terminate);
+    session.handle(Event::Terminate);
     session.until_quit(Duration::from_secs(12)).await;
-    let parting = session.app.parting().join("\n");
+    let parting = session.app.exit_messages().join("\n");
     assert!(parting.contains("restart web: cancelled"), "{parting}");
     assert!(parting.contains("fix: crm_resource -r web --meta -d target-role"), "{parting}");
     assert_eq!(folder.journal().lines().count(), 1);
@@ -234,7 +241,7 @@ async fn a_running_action_is_not_suspended() {
 #[tokio::test(start_paused = true)]
 async fn quitting_before_the_first_command_changes_nothing() {
     let mut session = Session::start("two-nodes").await;
-    for effect in session.app.intend(&Intent::Restart(web())) {
+    for effect in session.app.plan_action(&Intent::Restart(web())) {
         session.perform(effect);
     }
     session.until("the preview", MINUTE, |app| matches!(stage(app), Some(hatui::app::Stage::Ready { .. }))).await;
@@ -242,8 +249,8 @@ async fn quitting_before_the_first_command_changes_nothing() {
     for effect in session.app.confirm_with(&name, true) {
         session.perform(effect);
     }
-    session.take(Event::Terminate);
-    assert_eq!(session.app.parting(), ["restart web: cancelled; nothing was changed"]);
+    session.handle(Event::Terminate);
+    assert_eq!(session.app.exit_messages(), ["restart web: cancelled; nothing was changed"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -252,10 +259,10 @@ async fn without_a_journal_entry_the_command_is_not_run() {
     let mut session = Session::start("two-nodes").await;
     session.state = folder.state();
     std::fs::create_dir(folder.0.join("journal.jsonl")).unwrap();
-    for effect in session.app.intend(&Intent::Restart(web())) {
+    for effect in session.app.plan_action(&Intent::Restart(web())) {
         session.perform(effect);
     }
-    session.carry_out_until_over("the restart").await;
+    session.run_until_verdict("the restart").await;
     let Some(hatui::app::Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("not over") };
     assert_eq!(verdict.outcome, hatui::action::Outcome::NotDone);
     let notes = verdict.notes.join("\n");
@@ -312,7 +319,7 @@ async fn temporary_changes_of_a_running_session_are_not_offered() {
     let folder = Folder::new("two");
     let session = restarting(&folder).await;
     let mut other = Session::on(session.demo.clone(), session.clock, folder.state());
-    other.until_heard().await;
+    other.until_live().await;
     assert!(offers(&other.app).is_empty());
     assert_eq!(folder.journal().lines().count(), 1, "nor forgotten");
 }
@@ -383,7 +390,7 @@ async fn a_demotion_lasts_until_the_undo() {
     session.until("a verdict that stands", MINUTE, is_page_stable).await;
     // `u` on the page undoes the action.
     session.press(&[Key::Char('a'), Key::Char('u')]);
-    session.carry_out("its undoing").await;
+    session.run_action("its undoing").await;
     session.until("a promoted copy", MINUTE, promoted).await;
 }
 

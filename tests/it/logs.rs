@@ -10,7 +10,7 @@ use hatui::model::ResourceId;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::{Exit, RunId};
 
-const WELL: &str = "two nodes with DRBD 9, healthy";
+const HEALTHY: &str = "two nodes with DRBD 9, healthy";
 const NONCE: &str = "0123456789abcdef";
 
 /// The output of the program on a real node while its peer was fenced.
@@ -30,7 +30,7 @@ fn press(app: &mut App, text: &str) -> Vec<Effect> {
 }
 
 /// The nodes whose logs are requested.
-fn asked(effects: &[Effect]) -> Vec<(String, RunId)> {
+fn log_requests(effects: &[Effect]) -> Vec<(String, RunId)> {
     let logs = effects.iter().filter_map(|effect| match effect {
         Effect::Run { run, node, job: NodeJob::Logs, for_action: false, .. } => Some((node.to_string(), *run)),
         _ => None,
@@ -45,12 +45,12 @@ fn answer(app: &mut App, run: RunId, exit: Exit, stdout: &str) {
     app.update(event, now);
 }
 
-fn on_top(app: &App) -> Page {
+fn top_page(app: &App) -> Page {
     page(app, app.screen().overlays.last().expect("a page"), 400).expect("a page")
 }
 
-fn shown(app: &App) -> String {
-    on_top(app).lines.iter().map(|line| line.text() + "\n").collect()
+fn page_text(app: &App) -> String {
+    top_page(app).lines.iter().map(|line| line.text() + "\n").collect()
 }
 
 /// The output of the program for entries of the journal: seconds, program and message.
@@ -66,12 +66,12 @@ fn journal(entries: &[(u64, &str, &str)]) -> String {
 
 #[test]
 fn the_logs_of_a_node_are_merged_by_time_and_errors_are_coloured() {
-    let mut app = named(WELL).app();
-    let runs = asked(&press(&mut app, "L"));
+    let mut app = named(HEALTHY).app();
+    let runs = log_requests(&press(&mut app, "L"));
     let [(node, run)] = runs.as_slice() else { panic!("{runs:?}") };
     assert_eq!(node, "ha-node-1");
     answer(&mut app, *run, Exit::Code(0), REAL);
-    let text = shown(&app);
+    let text = page_text(&app);
     let order = [
         "corosync: [KNET ] link: host: 2 link: 1 is down",
         "kernel: error: drbd store: PingAck did not arrive in time.",
@@ -82,23 +82,23 @@ fn the_logs_of_a_node_are_merged_by_time_and_errors_are_coloured() {
     assert!(positions.is_sorted(), "{positions:?}\n{text}");
     assert!(!text.contains("best link") && !text.contains("reading"), "{text}");
     let bad = |line: &Line| line.0.iter().any(|(tone, _)| *tone == Tone::Bad);
-    assert!(on_top(&app).lines.iter().all(|line| bad(line) == line.text().contains(": error: ")), "{text}");
+    assert!(top_page(&app).lines.iter().all(|line| bad(line) == line.text().contains(": error: ")), "{text}");
     // The page opens at its end, where the newest line is; `k` scrolls up by one line.
     press(&mut app, "k");
     let Some(Overlay::Logs { scroll }) = app.screen().overlays.last().cloned() else { panic!("{:?}", app.screen()) };
     press(&mut app, "G");
     assert_eq!(app.screen().overlays.last(), Some(&Overlay::Logs { scroll: scroll + 1 }));
     press(&mut app, "/pcmk_delay\n");
-    assert_eq!(shown(&app).lines().count(), 3, "{}", shown(&app));
+    assert_eq!(page_text(&app).lines().count(), 3, "{}", page_text(&app));
     // Read again, once for a repeated key; the earlier lines stay until the answer arrives.
-    assert_eq!([asked(&press(&mut app, "L")).len(), asked(&press(&mut app, "r")).len()], [1, 0]);
-    assert!(shown(&app).contains("pcmk_delay_base"), "{}", shown(&app));
+    assert_eq!([log_requests(&press(&mut app, "L")).len(), log_requests(&press(&mut app, "r")).len()], [1, 0]);
+    assert!(page_text(&app).contains("pcmk_delay_base"), "{}", page_text(&app));
 }
 
 #[test]
 fn the_logs_about_a_resource_come_from_all_nodes() {
-    let mut app = named(WELL).app();
-    let runs = asked(&press(&mut app, ":logs web\n"));
+    let mut app = named(HEALTHY).app();
+    let runs = log_requests(&press(&mut app, ":logs web\n"));
     let [(_, first), (second_node, second)] = runs.as_slice() else { panic!("{runs:?}") };
     let lines = [
         (10, "pacemaker-controld", " notice: Result of start operation for web-ip on ha-node-1: ok"),
@@ -107,30 +107,30 @@ fn the_logs_about_a_resource_come_from_all_nodes() {
     ];
     answer(&mut app, *first, Exit::Code(0), &journal(&lines));
     answer(&mut app, *second, Exit::NotStarted("not connected".to_owned()), "");
-    let text = shown(&app);
+    let text = page_text(&app);
     assert!(text.contains("for web-ip on") && text.contains("Filesystem(web-fs): error: Couldn't mount"), "{text}");
     assert!(!text.contains("website"), "{text}");
     assert!(text.contains(&format!("{second_node}: not started: not connected")), "{text}");
     // DRBD names its own resource or the device.
-    let runs = asked(&press(&mut app, "3L"));
+    let runs = log_requests(&press(&mut app, "3L"));
     let lines = [
         (10, "kernel", "drbd store: Connection closed"),
         (11, "kernel", "block drbd0: disk( Failed )"),
         (12, "x", "y"),
     ];
     answer(&mut app, runs[0].1, Exit::Code(0), &journal(&lines));
-    let text = shown(&app);
+    let text = page_text(&app);
     assert!(text.contains("Connection closed") && text.contains("disk( Failed )") && !text.contains("x: y"), "{text}");
 }
 
 #[test]
 fn a_missing_permission_to_read_a_log_is_shown() {
-    let mut app = named(WELL).app();
-    let runs = asked(&press(&mut app, "L"));
+    let mut app = named(HEALTHY).app();
+    let runs = log_requests(&press(&mut app, "L"));
     let denied =
         format!("@hatui {NONCE} hello v=1\n@hatui {NONCE} denied of=pacemaker\n@hatui {NONCE} denied of=kernel\n");
     answer(&mut app, runs[0].1, Exit::Code(0), &denied);
-    let text = shown(&app);
+    let text = page_text(&app);
     assert!(text.contains("no permission to read the log of pacemaker, kernel"), "{text}");
     assert!(text.contains("group systemd-journal"), "{text}");
 }
@@ -140,16 +140,16 @@ async fn details_have_the_parameters_without_secrets_and_the_simulated_nodes_hav
     let mut session = Session::start("two-nodes").await;
     let minute = Duration::from_mins(1);
     session.press(&keys(":show web\n"));
-    session.until("parameters", minute, |app| shown(app).contains("Parameters of web-ip")).await;
-    let text = shown(&session.app);
+    session.until("parameters", minute, |app| page_text(app).contains("Parameters of web-ip")).await;
+    let text = page_text(&session.app);
     assert!(text.contains("10.10.0.100") && text.contains("/srv/store"), "{text}");
     session.press(&keys(":show fence-ha-node-1\n"));
-    session.until("parameters of another", minute, |app| shown(app).contains("10.10.0.1")).await;
-    let text = shown(&session.app);
+    session.until("parameters of another", minute, |app| page_text(app).contains("10.10.0.1")).await;
+    let text = page_text(&session.app);
     let password = text.lines().find(|line| line.trim_start().starts_with("password")).expect("its name");
     assert!(password.ends_with("(hidden)"), "{password}");
     session.press(&keys(":logs web-ip\n"));
-    session.until("logs", minute, |app| shown(app).contains("operation for web-ip on ha-node-1: ok")).await;
+    session.until("logs", minute, |app| page_text(app).contains("operation for web-ip on ha-node-1: ok")).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -157,29 +157,29 @@ async fn the_list_of_resources_shows_their_addresses() {
     const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
     let mut session = Session::start("two-nodes").await;
     let (ip, minute) = (ResourceId::new("web-ip"), Duration::from_mins(1));
-    let asked = |app: &App| app.commands().filter(|(_, line)| line.words.contains("--xpath")).count();
-    session.take(Event::Tick);
-    assert_eq!(asked(&session.app), 0, "no terminal, no list");
+    let query_count = |app: &App| app.commands().filter(|(_, line)| line.words.contains("--xpath")).count();
+    session.handle(Event::Tick);
+    assert_eq!(query_count(&session.app), 0, "no terminal, no list");
     painted(&mut session.app, APPEARANCE, 200, 60);
     session.until("the address", minute, |app| app.address_of(&ip).is_some()).await;
     let screen = screen_text(&painted(&mut session.app, APPEARANCE, 200, 60));
     assert!(screen.lines().any(|line| line.contains("web-ip") && line.contains("10.10.0.100")), "{screen}");
     let later = session.app.now() + minute / 2;
     session.until("half a minute", minute, |app| app.now() >= later).await;
-    assert_eq!(asked(&session.app), 1, "the configuration did not change");
+    assert_eq!(query_count(&session.app), 1, "the configuration did not change");
 }
 
 #[test]
 fn options_in_force_are_compared_with_the_file() {
     const FILE: &str = r#"resource store { disk /dev/vdb; net { shared-secret "hunter2"; verify-alg crc32c; } }"#;
-    const IN_FORCE: &str = r#"resource "store" {
+    const ACTIVE: &str = r#"resource "store" {
         _this_host { volume 0 { disk "/dev/vdb"; } }
         connection {
             net { shared-secret "hunter2"; verify-alg "crc32c"; _name "peer"; }
             volume 0 { disk { resync-rate 307200k; } }
         }
     }"#;
-    let mut app = named(WELL).app();
+    let mut app = named(HEALTHY).app();
     press(&mut app, "3\n");
     let now = app.now();
     let effects = app.update(Event::Tick, now);
@@ -193,10 +193,10 @@ fn options_in_force_are_compared_with_the_file() {
         if node.as_str() == "ha-node-2" {
             answer(&mut app, run, Exit::Code(20), "");
         } else {
-            answer(&mut app, run, Exit::Code(0), if command.contains("drbdadm") { FILE } else { IN_FORCE });
+            answer(&mut app, run, Exit::Code(0), if command.contains("drbdadm") { FILE } else { ACTIVE });
         }
     }
-    let text = shown(&app);
+    let text = page_text(&app);
     let command: Vec<String> = text.lines().map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ")).collect();
     for row in ["▲ resync-rate not set 300M", "verify-alg crc32c crc32c", "disk /dev/vdb /dev/vdb"] {
         assert!(command.iter().any(|line| line == row), "no `{row}`: {text}");
@@ -209,8 +209,8 @@ fn options_in_force_are_compared_with_the_file() {
 async fn replication_details_have_the_configuration_without_secrets() {
     let mut session = Session::start("two-nodes").await;
     session.press(&keys("3\n"));
-    session.until("configuration", Duration::from_mins(1), |app| shown(app).contains("cram-hmac-alg")).await;
-    let text = shown(&session.app);
+    session.until("configuration", Duration::from_mins(1), |app| page_text(app).contains("cram-hmac-alg")).await;
+    let text = page_text(&session.app);
     assert!(text.contains("Configuration:") && text.contains("resource-and-stonith"), "{text}");
     assert!(!text.contains("shared-secret") && !text.contains("known to the nodes"), "{text}");
 }

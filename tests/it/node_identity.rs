@@ -54,7 +54,7 @@ impl Session {
     }
 
     /// Processes events while `more` is true, at most for `limit`. Returns whether `more` ended it.
-    async fn go_on(&mut self, limit: Duration, more: impl Fn(&App) -> bool) -> bool {
+    async fn run_while(&mut self, limit: Duration, more: impl Fn(&App) -> bool) -> bool {
         let start = Instant::now();
         let mut tick = start;
         while start.elapsed() < limit {
@@ -77,13 +77,13 @@ impl Session {
     }
 
     async fn until(&mut self, what: &str, limit: Duration, wanted: impl Fn(&App) -> bool) {
-        let came = self.go_on(limit, |app| !wanted(app)).await;
-        assert!(came, "waited {limit:?} for: {what}\n{:#?}", self.app.live().state().nodes);
+        let reached = self.run_while(limit, |app| !wanted(app)).await;
+        assert!(reached, "waited {limit:?} for: {what}\n{:#?}", self.app.live().state().nodes);
     }
 }
 
 /// The nodes that are not monitored because they belong to another cluster, and why.
-fn left_out(app: &App) -> Vec<(String, String)> {
+fn foreign_nodes(app: &App) -> Vec<(String, String)> {
     let views = app.live().views().iter();
     let others = views.filter_map(|(key, view)| match &view.contact.value {
         Contact::Refused(error) if error.kind == ConnectionErrorKind::OtherCluster => {
@@ -121,8 +121,8 @@ async fn a_node_has_its_cluster_node_name_at_any_address() {
     assert_eq!(names, ["ha-node-1", "ha-node-2"]);
 }
 
-fn keys(left_out: &[(String, String)]) -> Vec<&str> {
-    left_out.iter().map(|(key, _)| key.as_str()).collect()
+fn keys(nodes: &[(String, String)]) -> Vec<&str> {
+    nodes.iter().map(|(key, _)| key.as_str()).collect()
 }
 
 #[tokio::test(start_paused = true)]
@@ -137,11 +137,11 @@ async fn the_first_named_node_selects_the_cluster() {
         ("y-shop-2", &shop, "ha-node-2"),
     ];
     let mut session = Session::start(&nodes, clock);
-    session.until("two nodes of another cluster", Duration::from_secs(20), |app| left_out(app).len() == 2).await;
-    session.go_on(Duration::from_secs(30), |_| true).await;
-    let out = left_out(&session.app);
-    assert_eq!(keys(&out), ["a-base-1", "b-base-2"]);
-    assert!(out[0].1.contains("not in its node list"), "{out:?}");
+    session.until("two nodes of another cluster", Duration::from_secs(20), |app| foreign_nodes(app).len() == 2).await;
+    session.run_while(Duration::from_secs(30), |_| true).await;
+    let foreign = foreign_nodes(&session.app);
+    assert_eq!(keys(&foreign), ["a-base-1", "b-base-2"]);
+    assert!(foreign[0].1.contains("not in its node list"), "{foreign:?}");
     // The data of the other cluster's nodes is dropped.
     let state = session.app.live().state();
     assert_eq!(state.status.as_ref().unwrap().members.len(), 2);
@@ -159,8 +159,8 @@ async fn without_data_from_the_first_node_the_next_one_selects_the_cluster() {
     shop.inject('k').unwrap();
     let nodes = [("shop-1", &shop, "ha-node-1"), ("x-base-1", &base, "db-1"), ("a-shop-2", &shop, "ha-node-2")];
     let mut session = Session::start(&nodes, clock);
-    session.until("one node of another cluster", Duration::from_secs(20), |app| left_out(app).len() == 1).await;
-    assert_eq!(keys(&left_out(&session.app)), ["a-shop-2"]);
+    session.until("one node of another cluster", Duration::from_secs(20), |app| foreign_nodes(app).len() == 1).await;
+    assert_eq!(keys(&foreign_nodes(&session.app)), ["a-shop-2"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -170,12 +170,12 @@ async fn two_clusters_with_equal_node_names_are_recognised() {
     let base = simulated(&TWO_NODES.replace("my_cluster", "base"), clock);
     let nodes = [("shop-1", &shop, "ha-node-1"), ("base-1", &base, "ha-node-1"), ("base-2", &base, "ha-node-2")];
     let mut session = Session::start(&nodes, clock);
-    session.until("the nodes of the other cluster", Duration::from_secs(80), |app| left_out(app).len() == 2).await;
-    let out = left_out(&session.app);
-    assert_eq!(keys(&out), ["base-1", "base-2"]);
+    session.until("the nodes of the other cluster", Duration::from_secs(80), |app| foreign_nodes(app).len() == 2).await;
+    let foreign = foreign_nodes(&session.app);
+    assert_eq!(keys(&foreign), ["base-1", "base-2"]);
     assert!(
-        out.iter().all(|(_, why)| why.contains("cluster name base") || why.contains("another membership")),
-        "{out:?}"
+        foreign.iter().all(|(_, why)| why.contains("cluster name base") || why.contains("another membership")),
+        "{foreign:?}"
     );
 }
 
@@ -192,8 +192,8 @@ async fn both_sides_of_a_split_are_one_cluster() {
         session.until("all nodes", Duration::from_secs(20), |app| keys.iter().all(|key| live(app, key.as_str()))).await;
         cluster.inject('s').unwrap();
         session.until("the split", Duration::from_secs(20), |app| app.live().state().is_partitioned()).await;
-        session.go_on(Duration::from_mins(3), |app| left_out(app).is_empty()).await;
-        assert_eq!(left_out(&session.app), []);
+        session.run_while(Duration::from_mins(3), |app| foreign_nodes(app).is_empty()).await;
+        assert_eq!(foreign_nodes(&session.app), []);
         assert!(session.app.live().state().is_partitioned());
     }
 }
@@ -227,15 +227,15 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     typed(":watch");
     let offers: Vec<_> = completions(&app).into_iter().map(|offer| offer.words).collect();
     assert_eq!(offers.iter().filter(|text| text.starts_with("watch ")).collect::<Vec<_>>(), ["watch ha-node-2"]);
-    let mut asks = |text: &str| -> Vec<Effect> {
+    let mut run_command = |text: &str| -> Vec<Effect> {
         let mut effects = app.update(Event::Key(Key::Esc), now);
         effects.extend(text.chars().flat_map(|key| app.update(Event::Key(Key::Char(key)), now)));
         effects.extend(app.update(Event::Key(Key::Enter), now));
         effects
     };
-    assert_eq!(asks(":watch far"), []);
-    assert_eq!(asks(":watch box"), []);
-    assert_eq!(asks(":watch ha-node-2"), [Effect::Watch(NodeKey::new("ha-node-2"))]);
+    assert_eq!(run_command(":watch far"), []);
+    assert_eq!(run_command(":watch box"), []);
+    assert_eq!(run_command(":watch ha-node-2"), [Effect::Watch(NodeKey::new("ha-node-2"))]);
     // The node's row changes only when a connection starts: its address may be unknown.
     app.update(Event::Tick, now);
     assert_eq!(app.live().state().node(&NodeName::new("ha-node-2")).unwrap().sight, NodeConnection::NotMonitored);

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::support::hostile;
-use crate::support::replicated::{between, replicated};
+use crate::support::replicated::{change_connection, replicated};
 use crate::support::situations::{Situation, all, named};
 use hatui::app::{App, ClusterKind, CommandLine, Event, Overlay, Page, Pane, ResourcePath, Subject, Tone, page};
 use hatui::model::*;
@@ -15,7 +15,7 @@ fn show(app: &App, overlay: &Overlay, width: usize) -> Page {
     page(app, overlay, width).expect("a page")
 }
 
-fn written(page: &Page) -> String {
+fn page_text(page: &Page) -> String {
     let keys: Vec<String> = page.keys.iter().map(|(key, word)| format!("{key} {word}")).collect();
     let mut text = format!("[{}]  fixed {}  keys: {}\n", page.title, page.fixed, keys.join(", "));
     for line in &page.lines {
@@ -36,7 +36,7 @@ fn per_node(only_different: bool) -> Overlay {
 macro_rules! golden {
     ($name:expr, $page:expr) => {
         insta::with_settings!({ snapshot_path => "../../snapshots/pages", prepend_module_to_snapshot => false, omit_expression => true }, {
-            insta::assert_snapshot!($name, written(&$page));
+            insta::assert_snapshot!($name, page_text(&$page));
         });
     };
 }
@@ -59,12 +59,12 @@ fn finding(situation: &Situation, rule: &str) -> Subject {
 }
 
 /// Adds data of one node that the situations do not have.
-fn measured(situation: &mut Situation) {
+fn add_measurements(situation: &mut Situation) {
     let latency =
         |average| Latency { average_us: Some(average), max_us: Some(2140), samples: Some(1200), down_count: Some(1) };
     let path = ReachableLink { number: 0, from: Some("10.0.0.1".into()), to: Some("10.0.0.2".into()), mtu: Some(1397) };
     let reach = ReachablePeers { links: [(NodeId(2), vec![path])].into() };
-    situation.hear(
+    situation.observe(
         "ha-node-1",
         [
             Observed::Latency([((NodeId(2), 0), latency(214))].into()),
@@ -78,7 +78,7 @@ fn measured(situation: &mut Situation) {
 #[test]
 fn a_healthy_node() {
     let mut situation = named("two nodes with DRBD 9, healthy");
-    measured(&mut situation);
+    add_measurements(&mut situation);
     golden!("node-well", show(&situation.app(), &details(node("ha-node-1")), 78));
 }
 
@@ -101,20 +101,20 @@ fn a_node_that_refuses_the_login_and_a_node_whose_tools_fail() {
 fn details_mark_uncertain_states() {
     let situation = named("a lost node is UNCLEAN");
     for subject in [node("ha-node-1"), resource(&situation, "web-fs"), resource(&situation, "web")] {
-        let text = written(&show(&situation.app(), &details(subject.clone()), 78));
+        let text = page_text(&show(&situation.app(), &details(subject.clone()), 78));
         let flat = text.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(flat.contains("resource state unknown until the node is fenced"), "{subject:?}: {text}");
         assert!(text.contains("was Started"), "{subject:?}: {text}");
     }
     let situation = named("all nodes fall silent");
-    let text = written(&show(&situation.app(), &details(node("ha-node-1")), 78));
+    let text = page_text(&show(&situation.app(), &details(node("ha-node-1")), 78));
     assert!(text.contains("was online") && text.contains("was Started"), "{text}");
 }
 
 #[test]
 fn a_disconnected_copy_is_not_shown_as_current() {
     let situation = named("Pacemaker is all green while both ends are StandAlone");
-    let text = written(&show(&situation.app(), &details(Subject::Replica(DrbdName::new("store"))), 78));
+    let text = page_text(&show(&situation.app(), &details(Subject::Replica(DrbdName::new("store"))), 78));
     assert!(!text.contains("current data") && text.contains("may be older than the peer"), "{text}");
 }
 
@@ -127,7 +127,7 @@ fn a_command_ends_with_its_connection() {
     for command in ["sh hatui-watch drbd", "sh hatui-watch pacemaker", "sh hatui-watch pacemaker"] {
         app.update(line(command), app.now());
     }
-    let text = written(&show(&app, &Overlay::CommandLog { scroll: 0 }, 78));
+    let text = page_text(&show(&app, &Overlay::CommandLog { scroll: 0 }, 78));
     assert!(text.contains("pacemaker (ended: restarted)"), "{text}");
     assert!(text.contains("drbd (ended: connection lost)") && !text.contains("running for"), "{text}");
 }
@@ -163,7 +163,7 @@ fn replication(name: &str, situation: &Situation) -> String {
     for width in [78, 120] {
         golden!(format!("replication-{name}-{width}"), page(width));
     }
-    written(&page(78))
+    page_text(&page(78))
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn of_many_volumes_and_connections_the_worst_are_first() {
             let volumes = status.resources.values_mut().filter_map(|store| store.volumes.get_mut(&9));
             volumes.for_each(|volume| volume.disk = Some(DiskState::Inconsistent));
         }
-        between(own, [1, 3], status, |peer| {
+        change_connection(own, [1, 3], status, |peer| {
             let volume = peer.volumes.get_mut(&9).unwrap();
             volume.replication = Some(if source { Replication::SyncSource } else { Replication::SyncTarget });
             volume.disk = Some(if source { DiskState::Inconsistent } else { DiskState::UpToDate });
@@ -213,7 +213,7 @@ fn the_pane_lists_the_worst_resource_and_volume_first() {
 #[test]
 fn after_a_split_brain_the_changes_of_both_ends_are_shown() {
     let situation = replicated(2, 2, |own, status| {
-        between(own, [1, 2], status, |peer| {
+        change_connection(own, [1, 2], status, |peer| {
             (peer.connection, peer.role) = (Some(ConnectionState::StandAlone), Some(DrbdRole::Unknown));
             for (number, volume) in &mut peer.volumes {
                 (volume.replication, volume.disk) = (Some(Replication::Off), Some(DiskState::DUnknown));
@@ -249,7 +249,7 @@ fn a_diskless_client_is_no_missing_copy() {
 #[test]
 fn ends_that_report_different_states_are_shown_with_their_reports() {
     let situation = replicated(2, 1, |own, status| {
-        between(own, [1, 2], status, |peer| {
+        change_connection(own, [1, 2], status, |peer| {
             if own == 1 {
                 peer.volumes.get_mut(&0).unwrap().replication = Some(Replication::SyncSource);
             }
@@ -258,7 +258,7 @@ fn ends_that_report_different_states_are_shown_with_their_reports() {
     let text = replication("disagreeing", &situation);
     assert!(text.contains("volume 0: ha-node-1 reports SyncSource, ha-node-2 Established"), "{text}");
     let situation = replicated(2, 1, |own, status| {
-        between(own, [1, 2], status, |peer| {
+        change_connection(own, [1, 2], status, |peer| {
             if own == 2 {
                 peer.connection = Some(ConnectionState::Connecting);
             }
@@ -271,7 +271,7 @@ fn ends_that_report_different_states_are_shown_with_their_reports() {
 #[test]
 fn a_node_without_the_kernel_module_has_an_unknown_copy() {
     let situation = replicated(2, 1, |own, status| {
-        between(own, [1, 2], status, |peer| {
+        change_connection(own, [1, 2], status, |peer| {
             (peer.connection, peer.role) = (Some(ConnectionState::Connecting), Some(DrbdRole::Unknown));
             let off = |volume: &mut PeerVolume| {
                 (volume.replication, volume.disk) = (Some(Replication::Off), Some(DiskState::DUnknown));
@@ -289,7 +289,7 @@ fn a_node_without_the_kernel_module_has_an_unknown_copy() {
 #[test]
 fn a_healthy_link_and_one_where_the_nodes_disagree() {
     let mut situation = named("two nodes with DRBD 9, healthy");
-    measured(&mut situation);
+    add_measurements(&mut situation);
     let link = Subject::Link(0, NodeName::new("ha-node-1"), NodeName::new("ha-node-2"));
     golden!("link-well", show(&situation.app(), &details(link), 78));
     let situation = named("the two ends disagree");
@@ -313,19 +313,19 @@ fn every_flag_of_votequorum_is_explained() {
     // As Corosync 3.1.7 prints them.
     let flags = ["2Node", "Quorate", "WaitForAll", "LastManStanding", "AutoTieBreaker", "AllowDownscale", "Qdevice"];
     let quorum = QuorumStatus { flags: flags.map(Text::new).into(), ..QuorumStatus::default() };
-    situation.hear("ha-node-1", [Observed::Quorum(quorum.clone())]);
-    situation.hear("ha-node-2", [Observed::Quorum(quorum)]);
-    let text = written(&show(&situation.app(), &details(Subject::Quorum), 78));
+    situation.observe("ha-node-1", [Observed::Quorum(quorum.clone())]);
+    situation.observe("ha-node-2", [Observed::Quorum(quorum)]);
+    let text = page_text(&show(&situation.app(), &details(Subject::Quorum), 78));
     assert!(text.contains("AllowDownscale") && !text.contains("unknown to hatui"), "{text}");
 }
 
 #[test]
 fn old_votes_are_marked() {
     let situation = named("all nodes fall silent");
-    let text = written(&show(&situation.app(), &details(Subject::Quorum), 78));
+    let text = page_text(&show(&situation.app(), &details(Subject::Quorum), 78));
     assert!(text.contains("no current quorum data"), "{text}");
     let situation = named("two nodes with DRBD 9, healthy");
-    assert!(!written(&show(&situation.app(), &details(Subject::Quorum), 78)).contains("last known state"));
+    assert!(!page_text(&show(&situation.app(), &details(Subject::Quorum), 78)).contains("last known state"));
 }
 
 #[test]
@@ -345,9 +345,9 @@ fn the_per_node_view_shows_differences_first() {
     golden!("per-node-split-narrow", show(&app, &per_node(true), 40));
     let whole = show(&app, &per_node(false), 78);
     let rows = &whole.lines[whole.fixed..];
-    let lit = |line: &hatui::app::Line| line.0.first().is_some_and(|(tone, _)| *tone == Tone::Differs);
-    let number = rows.iter().filter(|line| lit(line)).count();
-    assert!(number > 0 && rows.iter().take(number).all(lit), "differences are not first");
+    let highlighted = |line: &hatui::app::Line| line.0.first().is_some_and(|(tone, _)| *tone == Tone::Differs);
+    let number = rows.iter().filter(|line| highlighted(line)).count();
+    assert!(number > 0 && rows.iter().take(number).all(highlighted), "differences are not first");
     let lost = show(&named("a lost node is UNCLEAN").app(), &per_node(false), 78);
     assert!(lost.lines[lost.fixed].text().starts_with("node ha-node-1"), "the worst state is not first: {lost:?}");
     assert_eq!(lost.title, "per-node view: ha-node-2 and ha-node-3 agree; ha-node-1: 9.0 s old");
@@ -361,7 +361,7 @@ fn the_help_lists_every_command_in_one_or_two_columns() {
     for width in [78, 120] {
         let page = show(&app, &Overlay::Help { scroll: 0 }, width);
         golden!(format!("help-{width}"), page);
-        let text = written(&page);
+        let text = page_text(&page);
         let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
         for entry in hatui::app::COMMANDS.iter().filter(|entry| entry.word != "break") {
             assert!(text.contains(entry.doc) || width >= 100, "{}", entry.word);
@@ -372,7 +372,7 @@ fn the_help_lists_every_command_in_one_or_two_columns() {
         assert!(!text.contains("break or repair"), "faults are for the demo only");
     }
     let demo = App::new(ClusterKind::Simulated("x".into()), None, &[], Stamp::from_secs(1));
-    assert!(written(&show(&demo, &Overlay::Help { scroll: 0 }, 78)).contains("break or repair"));
+    assert!(page_text(&show(&demo, &Overlay::Help { scroll: 0 }, 78)).contains("break or repair"));
 }
 
 #[test]
@@ -416,7 +416,7 @@ fn raw_output_hides_passwords_and_shows_control_characters() {
         b"<constraints>\n\t<nvpair id=\"x\" name=\"passwd\" value=\"hunter2\"/>\x1b[2J\r\n</constraints>\xff\n";
     let page = show(&app_with_constraints(payload), &raw(), 78);
     golden!("raw", page);
-    assert!(!written(&page).contains("hunter2"));
+    assert!(!page_text(&page).contains("hunter2"));
 }
 
 #[test]
@@ -426,7 +426,7 @@ fn raw_output_is_limited() {
     for payload in [many, long] {
         let page = show(&app_with_constraints(payload.as_bytes()), &raw(), 78);
         assert!(page.lines.len() < 5000, "{}", page.lines.len());
-        assert!(written(&page).contains("cut here") && !written(&page).contains("after"));
+        assert!(page_text(&page).contains("cut here") && !page_text(&page).contains("after"));
     }
 }
 
@@ -434,9 +434,9 @@ fn raw_output_is_limited() {
 fn raw_output_falls_back_to_the_first_node_that_has_any() {
     let app = app_with_constraints(b"<constraints/>");
     let other = Overlay::Raw { node: NodeKey::new("other"), which: 7, scroll: 0 };
-    assert!(written(&show(&app, &other, 78)).contains("<constraints/>"));
+    assert!(page_text(&show(&app, &other, 78)).contains("<constraints/>"));
     let silent = named("nobody has said a word yet").app();
-    assert!(written(&show(&silent, &raw(), 78)).contains("no output yet"));
+    assert!(page_text(&show(&silent, &raw(), 78)).contains("no output yet"));
 }
 
 fn overlays(subjects: Vec<Subject>) -> Vec<Overlay> {
@@ -453,16 +453,16 @@ fn overlays(subjects: Vec<Subject>) -> Vec<Overlay> {
 }
 
 /// Panics if a line is too wide or contains control characters.
-fn check(app: &App, overlay: &Overlay, width: usize, of: &str) {
+fn assert_fits(app: &App, overlay: &Overlay, width: usize, label: &str) {
     let page = show(app, overlay, width);
     assert!(page.fixed <= page.lines.len());
     for line in &page.lines {
         let text = line.text();
-        assert!(text.width() <= width && line.columns() <= width, "{of}: {overlay:?}: {width}: {text:?}");
-        let steers = |c: char| {
+        assert!(text.width() <= width && line.columns() <= width, "{label}: {overlay:?}: {width}: {text:?}");
+        let is_control = |c: char| {
             c.is_control() || ('\u{200b}'..='\u{200f}').contains(&c) || ('\u{202a}'..='\u{202e}').contains(&c)
         };
-        assert!(!text.contains(steers), "{of}: {overlay:?}: {text:?}");
+        assert!(!text.contains(is_control), "{label}: {overlay:?}: {text:?}");
     }
 }
 
@@ -472,7 +472,7 @@ fn every_page_of_every_situation_fits_and_has_text() {
         let app = situation.app();
         for overlay in overlays(situation.subjects()) {
             for width in [20, 38, 78, 120] {
-                check(&app, &overlay, width, &situation.name);
+                assert_fits(&app, &overlay, width, &situation.name);
             }
             let page = show(&app, &overlay, 78);
             assert!(!page.title.is_empty() && !page.lines.is_empty(), "{}: {overlay:?}", situation.name);
@@ -487,7 +487,7 @@ fn no_width_is_exceeded() {
         let app = situation.app();
         for overlay in overlays(situation.subjects()) {
             for width in (20..=200).chain([1, 2, 3, 7]) {
-                check(&app, &overlay, width, name);
+                assert_fits(&app, &overlay, width, name);
             }
         }
     }
@@ -505,7 +505,7 @@ fn hostile_text_fits_and_has_no_control_characters() {
     app.update(Event::Logged(line), situation.now);
     for overlay in overlays(situation.subjects()) {
         for width in [1, 2, 20, 21, 33, 78, 100, 200] {
-            check(&app, &overlay, width, "hostile");
+            assert_fits(&app, &overlay, width, "hostile");
         }
     }
 }
@@ -529,7 +529,7 @@ fn details_of_a_missing_subject_say_so() {
         Subject::Finding(FindingKey { rule: "no-quorum", subject: "cluster".into() }),
     ];
     for subject in subjects {
-        let text = written(&show(&app, &details(subject.clone()), 78));
+        let text = page_text(&show(&app, &details(subject.clone()), 78));
         assert!(text.contains("no longer exists") || text.contains("no longer a problem"), "{subject:?}: {text}");
     }
 }
@@ -559,10 +559,10 @@ fn data_that_no_node_reports_is_unknown() {
     };
     for node in ["ha-node-1", "ha-node-2", "ha-node-3"] {
         situation
-            .hear(node, [Observed::Pacemaker(Arc::new(status.clone())), Observed::Quorum(QuorumStatus::default())]);
+            .observe(node, [Observed::Pacemaker(Arc::new(status.clone())), Observed::Quorum(QuorumStatus::default())]);
     }
     let app = situation.app();
-    let page = |subject: Subject| written(&show(&app, &details(subject), 78));
+    let page = |subject: Subject| page_text(&show(&app, &details(subject), 78));
     let text = page(resource(&situation, "ip"));
     for field in ["managed", "blocked", "failed"] {
         let line = text.lines().find(|line| line.trim_start().starts_with(field)).expect("the field");

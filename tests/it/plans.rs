@@ -24,19 +24,19 @@ fn level(level: RemarkLevel) -> &'static str {
     }
 }
 
-fn remark(text: &mut String, remark: &hatui::action::Remark) {
-    let fix = remark.helps.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
-    let _ = writeln!(text, "    {}: {}{fix}", level(remark.level), remark.words);
+fn write_remark(text: &mut String, write_remark: &hatui::action::Remark) {
+    let fix = write_remark.helps.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
+    let _ = writeln!(text, "    {}: {}{fix}", level(write_remark.level), write_remark.words);
 }
 
-fn step(text: &mut String, number: usize, step: &ActionStep, plan: &ActionPlan) {
-    let _ = writeln!(text, "  {number}. {}", step.words);
-    let _ = writeln!(text, "       {}", step.argv);
-    let at = match &step.at {
+fn write_step(text: &mut String, number: usize, write_step: &ActionStep, plan: &ActionPlan) {
+    let _ = writeln!(text, "  {number}. {}", write_step.words);
+    let _ = writeln!(text, "       {}", write_step.argv);
+    let at = match &write_step.at {
         StepNode::Asked => format!("on {} (best node)", plan.asked.1),
         StepNode::Node(node) => format!("on {node}"),
     };
-    let guard = match &step.guard {
+    let guard = match &write_step.guard {
         Guard::Unchanged(facts) => format!("if {} facts are unchanged", facts.len()),
         Guard::Holds(states) => {
             let states: Vec<String> = states.iter().map(hatui::action::Expect::description).collect();
@@ -44,11 +44,11 @@ fn step(text: &mut String, number: usize, step: &ActionStep, plan: &ActionPlan) 
         }
         Guard::Always => "always".to_owned(),
     };
-    let bumps = if step.bumps == 0 { String::new() } else { format!(", epoch +{}", step.bumps) };
-    let _ = writeln!(text, "       {at}, {guard}, within {} s{bumps}", step.deadline.as_secs());
-    let effect: Vec<String> = step.effect.iter().map(hatui::action::Expect::description).collect();
+    let bumps = if write_step.bumps == 0 { String::new() } else { format!(", epoch +{}", write_step.bumps) };
+    let _ = writeln!(text, "       {at}, {guard}, within {} s{bumps}", write_step.deadline.as_secs());
+    let effect: Vec<String> = write_step.effect.iter().map(hatui::action::Expect::description).collect();
     let _ = writeln!(text, "       effect: {}", effect.join("; "));
-    if let Some(left) = &step.leaves {
+    if let Some(left) = &write_step.leaves {
         let before = match left {
             TemporaryChange::TargetRole { before, .. } => {
                 format!(" (before: {})", before.as_deref().unwrap_or("nothing"))
@@ -57,10 +57,10 @@ fn step(text: &mut String, number: usize, step: &ActionStep, plan: &ActionPlan) 
         };
         let _ = writeln!(text, "       temporary: {}{before}; undo: {}", left.description(), left.undo());
     }
-    if step.releases {
+    if write_step.releases {
         let _ = writeln!(text, "       undoes the temporary change");
     }
-    if let Some(wait) = &step.wait {
+    if let Some(wait) = &write_step.wait {
         let until: Vec<String> = wait.until.iter().map(hatui::action::Expect::description).collect();
         let _ = writeln!(text, "       waits {} ({} s): {}", wait.words, wait.at_most.as_secs(), until.join("; "));
         let _ = writeln!(text, "       after a cancel: {}", wait.cancel_leaves);
@@ -83,7 +83,7 @@ fn preview(request: &PreviewRequest) -> String {
     }
 }
 
-fn planned(plan: &ActionPlan) -> String {
+fn plan_text(plan: &ActionPlan) -> String {
     let confirmation = &plan.confirmation;
     let typed = match confirmation.danger {
         Danger::Confirm => "confirm".to_owned(),
@@ -91,11 +91,11 @@ fn planned(plan: &ActionPlan) -> String {
         Danger::Statement => format!("type {}, and confirm: {}", confirmation.name, confirmation.statement),
     };
     let mut text = format!("  {} [{typed}]\n", plan.title);
-    for one in &plan.remarks {
-        remark(&mut text, one);
+    for item in &plan.remarks {
+        write_remark(&mut text, item);
     }
-    for (at, one) in plan.steps.iter().enumerate() {
-        step(&mut text, at + 1, one, plan);
+    for (at, item) in plan.steps.iter().enumerate() {
+        write_step(&mut text, at + 1, item, plan);
     }
     let expected: Vec<String> = plan.expected.iter().map(hatui::action::Expect::description).collect();
     let _ = writeln!(text, "  expected: {}", expected.join("; "));
@@ -109,10 +109,10 @@ fn planned(plan: &ActionPlan) -> String {
     text
 }
 
-fn refused(refusal: &Refusal) -> String {
+fn refusal_text(refusal: &Refusal) -> String {
     let mut text = format!("  REFUSED: {}\n", refusal.title);
     for reason in &refusal.reasons {
-        remark(&mut text, reason);
+        write_remark(&mut text, reason);
     }
     text
 }
@@ -123,8 +123,8 @@ fn row(command: &str, world: &World) -> String {
     let outcome = match parse(command, situation) {
         Err(error) => format!("  ERROR: {error}\n"),
         Ok(intent) => match plan(&intent, situation) {
-            Ok(plan) => planned(&plan),
-            Err(refusal) => refused(&refusal),
+            Ok(plan) => plan_text(&plan),
+            Err(refusal) => refusal_text(&refusal),
         },
     };
     format!("> {command}\n{outcome}")
@@ -199,8 +199,8 @@ fn a_connect_that_may_discard_data_needs_the_name_of_the_node() {
     };
     let discards = confirmation("plans: a split brain, in which DRBD discards");
     assert_eq!((discards.danger, discards.name.as_str()), (Danger::Name, "ha-node-2"));
-    let untold = confirmation("plans: a split brain, and no node tells");
-    assert_eq!((untold.danger, untold.name.as_str()), (Danger::Name, "ha-node-1 ha-node-2"));
+    let unknown = confirmation("plans: a split brain, and no node tells");
+    assert_eq!((unknown.danger, unknown.name.as_str()), (Danger::Name, "ha-node-1 ha-node-2"));
     let disconnects = confirmation("Pacemaker is all green while both ends are StandAlone");
     assert_eq!(disconnects.danger, Danger::Confirm);
 }
@@ -212,11 +212,11 @@ fn a_node_that_is_diskless_by_configuration_can_be_promoted_while_it_reaches_a_c
         let intent = parse("drbd primary store ha-node-2", world.situation()).expect("an action");
         plan(&intent, world.situation())
     };
-    world.happens("by = [\"ha-node-2\"]\ndrbd.store = { disk = \"Diskless\", client = true }");
+    world.apply("by = [\"ha-node-2\"]\ndrbd.store = { disk = \"Diskless\", client = true }");
     let remarks = plan(&world).expect("a plan").remarks;
     let network = "store on ha-node-2: diskless, reads and writes go over the network";
     assert!(remarks.iter().any(|remark| remark.words == network), "{remarks:?}");
-    world.happens("drbd.store = { connection = \"Connecting\" }");
+    world.apply("drbd.store = { connection = \"Connecting\" }");
     let refusal = plan(&world).expect_err("no data");
     let reason = refusal.reasons.iter().find(|reason| reason.words.contains("diskless")).expect("the reason");
     assert_eq!(reason.words, "store on ha-node-2: diskless, not connected to an UpToDate copy");
@@ -235,21 +235,21 @@ fn neither_side_of_a_likely_split_brain_is_simply_promoted() {
         let intent = parse("resource move store-clone ha-node-2", world.situation()).expect("an action");
         let refusal = plan(&intent, world.situation()).expect_err(situation);
         let fix = refusal.reasons.iter().filter_map(|reason| reason.helps.as_deref());
-        let way_out = "ha-node-2# drbdadm secondary store; ha-node-2# drbdadm connect --discard-my-data store";
-        assert!(fix.into_iter().any(|fix| fix.contains(way_out)), "{situation}: {refusal:?}");
+        let commands = "ha-node-2# drbdadm secondary store; ha-node-2# drbdadm connect --discard-my-data store";
+        assert!(fix.into_iter().any(|fix| fix.contains(commands)), "{situation}: {refusal:?}");
     }
 }
 
 #[test]
 fn the_way_out_of_a_split_brain_warns_of_policies_that_overrule_it() {
-    let way_out = |situation: &str| {
+    let fix = |situation: &str| {
         let world = World::named(situation);
         let replica = &world.cluster.state().replicas[0];
-        replica.way_out(replica.split().expect("a split brain"))
+        replica.split_brain_fix(replica.split().expect("a split brain"))
     };
     // The data of the Secondary is discarded in both cases.
-    assert!(way_out("plans: a split brain, in which DRBD discards").starts_with("to keep the data of ha-node-1 ("));
-    assert!(way_out("plans: a split brain, and no node tells").starts_with("first remove any after-sb-* policy"));
+    assert!(fix("plans: a split brain, in which DRBD discards").starts_with("to keep the data of ha-node-1 ("));
+    assert!(fix("plans: a split brain, and no node tells").starts_with("first remove any after-sb-* policy"));
 }
 
 #[test]
@@ -264,7 +264,7 @@ fn a_cleanup_is_named_with_its_key_and_a_command_for_a_shell() {
 #[test]
 fn a_failed_fencing_without_a_reason_names_the_failed_device() {
     let mut world = World::named("a lost node is UNCLEAN, its services wait");
-    world.happens(
+    world.apply(
         "by = [\"ha-node-2\", \"ha-node-3\"]\nfencing = [\"reboot ha-node-1 failed by ha-node-2\"]\n\
          failures = [\"fence-ha-node-1 ha-node-2 start 1 error\"]",
     );
@@ -275,7 +275,7 @@ fn a_failed_fencing_without_a_reason_names_the_failed_device() {
 }
 
 /// The expiry time of the temporary constraint in a plan.
-fn lease_ends(world: &World) -> String {
+fn lease_expiry(world: &World) -> String {
     let intent = parse("resource move db-clone ha-node-2", world.situation()).expect("an action");
     let plan = plan(&intent, world.situation()).expect("a plan");
     let command =
@@ -286,13 +286,13 @@ fn lease_ends(world: &World) -> String {
 #[test]
 fn a_temporary_constraint_expires_by_the_clocks_of_the_nodes() {
     let mut world = World::named("three nodes, healthy");
-    let plain = lease_ends(&world);
+    let plain = lease_expiry(&world);
     // Small differences are only delay.
-    world.happens("ahead_ms = 20000");
-    assert_eq!(lease_ends(&world), plain);
+    world.apply("ahead_ms = 20000");
+    assert_eq!(lease_expiry(&world), plain);
     // With two hours, an expiry in one hour by the local clock would already be over there.
-    world.happens("by = [\"ha-node-3\"]\nahead_ms = 7200000");
-    let ahead = lease_ends(&world);
+    world.apply("by = [\"ha-node-3\"]\nahead_ms = 7200000");
+    let ahead = lease_expiry(&world);
     assert_eq!((&plain[..10], &plain[13..]), (&ahead[..10], &ahead[13..]));
     let hour = |ends: &str| ends[11..13].parse::<u32>().expect("an hour");
     assert_eq!(hour(&ahead), hour(&plain) + 2, "{plain} {ahead}");
@@ -301,7 +301,7 @@ fn a_temporary_constraint_expires_by_the_clocks_of_the_nodes() {
 #[test]
 fn fencing_a_node_removes_its_votes() {
     let mut world = World::named("three nodes, healthy");
-    world.happens(
+    world.apply(
         "quorum = { members = [\"ha-node-1\", \"ha-node-2\", \"ha-node-3\"], votes = { ha-node-3 = 3 }, expected = 5, needed = 3 }",
     );
     let lost_with = |node: &str| {
@@ -313,28 +313,28 @@ fn fencing_a_node_removes_its_votes() {
 }
 
 /// A plan with partial data: one node reports only Pacemaker, the others only Corosync. `change` modifies the data of that node.
-fn half_heard(teller: &str, change: impl Fn(&mut NodeData)) -> Result<ActionPlan, Refusal> {
+fn plan_with_partial_data(reporter: &str, change: impl Fn(&mut NodeData)) -> Result<ActionPlan, Refusal> {
     let mut world = World::named("three nodes, healthy");
-    world.cluster = Cluster::new(world.voices.keys().map(|name| NodeKey::new(name)), world.now);
-    for (name, voice) in &mut world.voices {
-        let ring = voice.quorum.ring.clone();
-        if name == teller {
-            change(voice);
+    world.cluster = Cluster::new(world.nodes.keys().map(|name| NodeKey::new(name)), world.now);
+    for (name, node) in &mut world.nodes {
+        let ring = node.quorum.ring.clone();
+        if name == reporter {
+            change(node);
         }
         // If the node was in another ring, it reported that earlier, and does not report it now.
         let before = world.now.before(Duration::from_secs(20));
-        for mut observation in voice.all(world.now) {
+        for mut observation in node.initial_observations(world.now) {
             let pacemaker = matches!(
                 observation.seen,
                 Observed::Hello(Feed::Pacemaker, _) | Observed::Contact(_) | Observed::Pacemaker(_) | Observed::Cib(_)
             );
-            if name == teller && !pacemaker {
-                if !matches!(observation.seen, Observed::Quorum(_)) || voice.quorum.ring == ring {
+            if name == reporter && !pacemaker {
+                if !matches!(observation.seen, Observed::Quorum(_)) || node.quorum.ring == ring {
                     continue;
                 }
                 observation.at = before;
             }
-            if name == teller || !matches!(observation.seen, Observed::Pacemaker(_) | Observed::Cib(_)) {
+            if name == reporter || !matches!(observation.seen, Observed::Pacemaker(_) | Observed::Cib(_)) {
                 world.cluster.apply(&observation);
             }
         }
@@ -345,18 +345,18 @@ fn half_heard(teller: &str, change: impl Fn(&mut NodeData)) -> Result<ActionPlan
 
 #[test]
 fn a_node_with_an_unknown_ring_is_used_only_with_quorum_and_without_another_ring() {
-    let planned = half_heard("ha-node-1", |_| ()).expect("a plan");
+    let planned = plan_with_partial_data("ha-node-1", |_| ()).expect("a plan");
     assert_eq!(planned.asked.1.as_str(), "ha-node-1");
-    let nobody = |change: fn(&mut NodeData)| {
-        let refusal = half_heard("ha-node-1", change).expect_err("a refusal");
+    let assert_refused = |change: fn(&mut NodeData)| {
+        let refusal = plan_with_partial_data("ha-node-1", change).expect_err("a refusal");
         assert_eq!(refusal.reasons[0].words, "no connected node has a current Pacemaker status");
     };
-    nobody(|voice| {
-        if let Dc::Node { with_quorum, .. } = &mut voice.status.dc {
+    assert_refused(|node| {
+        if let Dc::Node { with_quorum, .. } = &mut node.status.dc {
             *with_quorum = Some(false);
         }
     });
-    nobody(|voice| voice.quorum.ring = Some(RingId::new("9.99")));
+    assert_refused(|node| node.quorum.ring = Some(RingId::new("9.99")));
 }
 
 /// If a running node were confirmed as off, its resources would be started a second time.
@@ -369,9 +369,9 @@ fn only_a_node_that_is_offline_and_in_no_membership_can_be_confirmed_as_off() {
         refusal.into_iter().flat_map(|refusal| refusal.reasons).map(|reason| reason.words).collect()
     };
     assert!(refused(&world).is_empty(), "{:?}", refused(&world));
-    world.happens("by = [\"ha-node-2\"]\nquorum = { members = [\"ha-node-1\", \"ha-node-2\"] }");
+    world.apply("by = [\"ha-node-2\"]\nquorum = { members = [\"ha-node-1\", \"ha-node-2\"] }");
     assert_eq!(refused(&world), ["ha-node-1 is still in the Corosync membership of ha-node-2"]);
-    world.happens(
+    world.apply(
         "by = [\"ha-node-2\"]\nquorum = { members = [\"ha-node-2\"] }\nnodes = { ha-node-1 = \"unclean-online\" }",
     );
     assert_eq!(refused(&world), ["ha-node-1 is UNCLEAN (online): it may still run its resources"]);
@@ -380,19 +380,19 @@ fn only_a_node_that_is_offline_and_in_no_membership_can_be_confirmed_as_off() {
 #[test]
 fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() {
     let mut world = World::named("three nodes, healthy");
-    world.happens("by = [\"ha-node-1\"]\nsilent = true\ncontact = \"lost Broken\"");
-    world.happens(
+    world.apply("by = [\"ha-node-1\"]\nsilent = true\ncontact = \"lost Broken\"");
+    world.apply(
         "by = [\"ha-node-2\", \"ha-node-3\"]\ndc = \"ha-node-2\"\nnodes = { ha-node-1 = \"unclean\" }\nupdates = 99\n\
          quorum = { members = [\"ha-node-2\", \"ha-node-3\"] }",
     );
     let key = NodeKey::new("ha-node-1");
-    let keys: Vec<NodeKey> = world.voices.keys().map(|name| NodeKey::new(name)).collect();
+    let keys: Vec<NodeKey> = world.nodes.keys().map(|name| NodeKey::new(name)).collect();
     let (now, cluster) = (world.now, world.cluster.clone());
     let lost = cluster.views()[&key].contact.value.clone();
     let mut app = App::new(ClusterKind::Simulated("test".to_owned()), None, &keys, now).with_cluster(cluster);
     let intent = parse("stonith confirm ha-node-1", app.situation()).expect("words that are understood");
     // No node can run the preview.
-    let unanswered = |app: &mut App, effects: Vec<Effect>| {
+    let fail_previews = |app: &mut App, effects: Vec<Effect>| {
         for effect in effects {
             if let Effect::Run { run, for_action, .. } = effect {
                 assert!(for_action, "the preview of an action waits for questions");
@@ -401,8 +401,8 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
             }
         }
     };
-    let effects = app.intend(&intent);
-    unanswered(&mut app, effects);
+    let effects = app.plan_action(&intent);
+    fail_previews(&mut app, effects);
     for key in "ha-node-1".chars() {
         app.update(Event::Key(Key::Char(key)), now);
     }
@@ -420,7 +420,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     }
     // The node is lost again.
     let effects = app.update(Event::Contact(key, lost), now);
-    unanswered(&mut app, effects);
+    fail_previews(&mut app, effects);
     assert!(ready(&app), "{:?}", stage(&app));
     let current = app.actions().current().expect("an action");
     assert_eq!((current.typed.text(), current.stated), ("ha-node-1", false));

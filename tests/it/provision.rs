@@ -19,25 +19,25 @@ mod storage;
 mod system;
 
 use crate::support::provision_fixtures;
-use crate::support::provision_fixtures::{blank, existing, facts, golden, made};
+use crate::support::provision_fixtures::{blank, existing, facts, golden, libvirt_spec};
 use hatui::provision::{Facts, Probe, Spec, plan};
 
 /// The plan as the user sees it.
-fn shown(spec: &Spec, facts: &Facts) -> String {
+fn plan_text(spec: &Spec, facts: &Facts) -> String {
     hatui::report::provision_text(spec, facts, &plan(spec, facts))
 }
 
 #[test]
 fn two_bare_machines() {
     let spec = existing();
-    golden("bare", shown(&spec, &facts([blank(&spec, 0), blank(&spec, 1)])));
+    golden("bare", plan_text(&spec, &facts([blank(&spec, 0), blank(&spec, 1)])));
 }
 
 #[test]
 fn machines_that_libvirt_makes() {
-    let spec = made();
+    let spec = libvirt_spec();
     let mut facts = facts([blank(&spec, 0), blank(&spec, 1)]);
     facts.nodes = vec![Probe::Absent, Probe::Absent];
     facts.hosts = vec![Probe::Read(Box::new(provision_fixtures::host()))];
-    golden("libvirt", shown(&spec, &facts));
+    golden("libvirt", plan_text(&spec, &facts));
 }

@@ -62,7 +62,7 @@ fn situation() -> impl Strategy<Value = Situation> {
 
 /// The number of a step, and the interruption at that step.
 fn interruption() -> impl Strategy<Value = (usize, Interruption)> {
-    let mishaps = [
+    let faults = [
         StepFault::PowerCut(StepCompletion::No),
         StepFault::PowerCut(StepCompletion::Half),
         StepFault::PowerCut(StepCompletion::Yes),
@@ -71,7 +71,7 @@ fn interruption() -> impl Strategy<Value = (usize, Interruption)> {
         StepFault::Hangs,
         StepFault::FullDisk,
     ];
-    let all = mishaps.into_iter().map(Interruption::Mishap).chain([Interruption::Killed]);
+    let all = faults.into_iter().map(Interruption::Mishap).chain([Interruption::Killed]);
     (0..80_usize, select(all.collect::<Vec<_>>()))
 }
 
@@ -89,7 +89,7 @@ impl Situation {
         let new_keys = provision_fixtures::facts([Machine::default(), Machine::default()]).fresh;
         let spec = match (self.is_made, self.is_spread) {
             (true, true) => changes::spec("made pdus hosts"),
-            (true, false) => provision_fixtures::made(),
+            (true, false) => provision_fixtures::libvirt_spec(),
             (false, _) => provision_fixtures::existing(),
         };
         let world = if self.is_made {
@@ -121,17 +121,17 @@ impl Situation {
 }
 
 /// Whether a law was kept.
-fn keeps(deployment: &Deployment, law: u8) -> bool {
-    deployment.world.breaches().iter().all(|breach| breach.law != law)
+fn law_holds(deployment: &Deployment, law: u8) -> bool {
+    deployment.world.violations().iter().all(|breach| breach.law != law)
 }
 
 /// Turns all machines that do not answer off and on again, and those with a full disk.
 fn repair(deployment: &mut Deployment, interruption: Interruption) {
     for place in deployment.machine_names() {
         let is_full = matches!(interruption, Interruption::Mishap(StepFault::FullDisk));
-        if is_full || !deployment.world.answers(&place) {
+        if is_full || !deployment.world.is_reachable(&place) {
             deployment.world.repair(&place);
-            deployment.world.pass(Duration::from_mins(1));
+            deployment.world.advance(Duration::from_mins(1));
         }
     }
 }
@@ -165,8 +165,8 @@ fn every_package_that_a_plan_installs_is_reported() {
         steps.iter().filter_map(|step| if let Job::Install(names) = &step.job { Some(names) } else { None });
     let installed: Vec<&String> = installed.flatten().collect();
     assert!(!installed.is_empty());
-    let silent: Vec<_> = installed.into_iter().filter(|name| !is_reported.is_match(name)).collect();
-    assert!(silent.is_empty(), "facts.sh does not report {silent:?}");
+    let unreported: Vec<_> = installed.into_iter().filter(|name| !is_reported.is_match(name)).collect();
+    assert!(unreported.is_empty(), "facts.sh does not report {unreported:?}");
 }
 
 proptest! {
@@ -176,8 +176,8 @@ proptest! {
     fn law_1_after_apply_the_plan_is_empty_and_the_service_runs(situation in situation()) {
         let mut deployment = situation.simulate();
         let end = deployment.apply(None);
-        prop_assert!(end == End::Done && deployment.world.service().is_ok(), "{}", deployment.story(&end));
-        deployment.world.pass(Duration::from_hours(1));
+        prop_assert!(end == End::Done && deployment.world.service().is_ok(), "{}", deployment.history(&end));
+        deployment.world.advance(Duration::from_hours(1));
         let facts = deployment.read();
         let later = plan(&deployment.spec, &facts);
         prop_assert!(later.steps.is_empty(), "{}", provision_text(&deployment.spec, &facts, &later));
@@ -191,28 +191,28 @@ proptest! {
         let mut deployment = situation.simulate();
         for (at, interruption) in interruptions {
             deployment.apply(Some((at, interruption)));
-            let down = deployment.machine_names().into_iter().find(|place| !deployment.world.answers(place));
+            let down = deployment.machine_names().into_iter().find(|place| !deployment.world.is_reachable(place));
             if let Some(down) = down.filter(|down| !situation.is_made || HOSTS.contains(&down.as_str())) {
                 let end = deployment.apply(None);
-                prop_assert!(Deployment::names_unread(&end, &down), "{down} is down: {}", deployment.story(&end));
+                prop_assert!(Deployment::is_refused_as_unreadable(&end, &down), "{down} is down: {}", deployment.history(&end));
             }
             repair(&mut deployment, interruption);
         }
         let end = deployment.apply(None);
-        prop_assert!(end == End::Done && deployment.world.service().is_ok(), "{}", deployment.story(&end));
+        prop_assert!(end == End::Done && deployment.world.service().is_ok(), "{}", deployment.history(&end));
         let mut other = situation.simulate();
         other.apply(None);
-        let (found, expected) = (deployment.result(), other.result());
+        let (found, expected) = (deployment.final_state(), other.final_state());
         let more: Vec<_> = found.iter().filter(|line| !expected.contains(line)).collect();
         let less: Vec<_> = expected.iter().filter(|line| !found.contains(line)).collect();
-        prop_assert!(more.is_empty() && less.is_empty(), "new: {more:#?}\nmissing: {less:#?}\n{}", deployment.story(&end));
+        prop_assert!(more.is_empty() && less.is_empty(), "new: {more:#?}\nmissing: {less:#?}\n{}", deployment.history(&end));
     }
 
     #[test]
     fn law_3_a_running_cluster_can_be_described_without_changing_it(situation in situation(), is_own in any::<bool>()) {
         let mut deployment = situation.simulate();
         let end = deployment.apply(None);
-        prop_assert!(end == End::Done, "{}", deployment.story(&end));
+        prop_assert!(end == End::Done, "{}", deployment.history(&end));
         if !is_own {
             deployment.world.disown();
         }
@@ -237,11 +237,11 @@ proptest! {
         let mut deployment = situation.simulate_with(&obstacles);
         let end = deployment.apply(Some(interruption));
         if obstacles.iter().any(Option::is_some) {
-            prop_assert!(matches!(end, End::Refused(_)), "{obstacles:?}: {}", deployment.story(&end));
+            prop_assert!(matches!(end, End::Refused(_)), "{obstacles:?}: {}", deployment.history(&end));
         }
         repair(&mut deployment, interruption.1);
         let end = deployment.apply(None);
-        prop_assert!(keeps(&deployment, 4), "{}", deployment.story(&end));
+        prop_assert!(law_holds(&deployment, 4), "{}", deployment.history(&end));
     }
 
     #[test]
@@ -251,7 +251,7 @@ proptest! {
     ) {
         let mut deployment = situation.simulate();
         let mut end = deployment.apply(None);
-        prop_assert!(end == End::Done, "{}", deployment.story(&end));
+        prop_assert!(end == End::Done, "{}", deployment.history(&end));
         for (at, event, interruption) in events {
             let name = deployment.spec.nodes[at].name.clone();
             match event {
@@ -262,13 +262,13 @@ proptest! {
                 2 => repair(&mut deployment, interruption.1),
                 _ => end = deployment.apply(Some(interruption)),
             }
-            deployment.world.pass(Duration::from_mins(1));
+            deployment.world.advance(Duration::from_mins(1));
             // The service writes.
             deployment.read();
         }
         repair(&mut deployment, Interruption::Killed);
         deployment.apply(None);
-        prop_assert!(keeps(&deployment, 5), "{}", deployment.story(&end));
+        prop_assert!(law_holds(&deployment, 5), "{}", deployment.history(&end));
     }
 
     #[test]
@@ -282,7 +282,7 @@ proptest! {
         let name = deployment.spec.nodes[dead].name.clone();
         if situation.is_made {
             deployment.world.cut_power(&name);
-            deployment.world.pass(Duration::from_mins(1));
+            deployment.world.advance(Duration::from_mins(1));
             deployment.renew_keys();
             deployment.task = Task::Replace(dead);
         } else {
@@ -292,11 +292,11 @@ proptest! {
         repair(&mut deployment, first.1);
         deployment.task = Task::Apply;
         let end = deployment.apply(None);
-        deployment.world.pass(Duration::from_mins(1));
-        let is_whole = end == End::Done && deployment.world.service().is_ok() && deployment.world.breaches().is_empty();
+        deployment.world.advance(Duration::from_mins(1));
+        let is_whole = end == End::Done && deployment.world.service().is_ok() && deployment.world.violations().is_empty();
         // If the only good copy lost power before the resync, the plan is refused until that copy can be read.
-        prop_assume!(!matches!(end, End::Refused(_)) || !deployment.world.breaches().is_empty());
-        prop_assert!(is_whole, "{}", deployment.story(&end));
+        prop_assume!(!matches!(end, End::Refused(_)) || !deployment.world.violations().is_empty());
+        prop_assert!(is_whole, "{}", deployment.history(&end));
         deployment.task = Task::Destroy;
         deployment.apply(Some((second.0 / 4, second.1)));
         repair(&mut deployment, second.1);
@@ -304,6 +304,6 @@ proptest! {
         let facts = deployment.read();
         let is_left = |machine: &Machine| machine.files.keys().any(|path| path.starts_with("/etc/hatui"));
         let is_clean = deployment.spec.machine_ids().into_iter().filter_map(|place| facts.machine(place)).all(|one| !is_left(one));
-        prop_assert!(end == End::Done && is_clean && keeps(&deployment, 4), "{}", deployment.story(&end));
+        prop_assert!(end == End::Done && is_clean && law_holds(&deployment, 4), "{}", deployment.history(&end));
     }
 }

@@ -11,7 +11,7 @@ use hatui::model::Text;
 use hatui::ui::{Appearance, Symbols, Theme};
 
 const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
-const WELL: &str = "two nodes with DRBD 9, healthy";
+const HEALTHY: &str = "two nodes with DRBD 9, healthy";
 
 fn send(app: &mut App, event: Event) -> Vec<Effect> {
     let now = app.now();
@@ -20,22 +20,22 @@ fn send(app: &mut App, event: Event) -> Vec<Effect> {
 
 /// A read-only app, with a constraint left over from an earlier session.
 fn read_only() -> App {
-    let mut app = scene(WELL).read_only(true);
+    let mut app = scene(HEALTHY).read_only(true);
     let left = TemporaryChange::Constraint { id: Text::new("hatui-move-web") };
     let cluster = app.title().map(ToString::to_string).unwrap_or_default();
     let entry = JournalEntry::new((&cluster, Vec::new()), "move web to ha-node-2", 1, &left);
     send(&mut app, Event::Past { left: vec![entry], times: Vec::new() });
     send(&mut app, Event::Tick);
-    assert_eq!(app.left_behind().len(), 1);
+    assert_eq!(app.leftovers().len(), 1);
     app
 }
 
-fn shown(app: &mut App) -> String {
+fn render(app: &mut App) -> String {
     screen_text(&painted(app, APPEARANCE, 200, 60))
 }
 
 /// Asserts that nothing was requested, offered or started, and that the refusal is shown.
-fn refused(app: &mut App, effects: &[Effect], label: &str) {
+fn assert_refused(app: &mut App, effects: &[Effect], label: &str) {
     assert!(effects.is_empty(), "{label}: {effects:?}");
     assert!(app.actions().current().is_none() && app.rolling().is_none(), "{label}");
     let offers = |overlay: &Overlay| matches!(overlay, Overlay::Choose { .. } | Overlay::Action { .. });
@@ -55,21 +55,21 @@ fn no_key_word_or_click_acts() {
             let mut app = read_only();
             send(&mut app, Event::Key(Key::Char(pane)));
             let effects = send(&mut app, Event::Key(key));
-            refused(&mut app, &effects, word);
+            assert_refused(&mut app, &effects, word);
         }
         let mut app = read_only();
         let effects = send(&mut app, Event::Mouse(Mouse::Click(Hit::Footer(command))));
-        refused(&mut app, &effects, &format!("a click on {word}"));
-        let (mut app, effects) = typed(word);
-        refused(&mut app, &effects, &format!("`{word}` typed"));
+        assert_refused(&mut app, &effects, &format!("a click on {word}"));
+        let (mut app, effects) = run_in_palette(word);
+        assert_refused(&mut app, &effects, &format!("`{word}` typed"));
     }
     for line in ["node standby ha-node-1", "resource move web ha-node-2", "fence ha-node-2", "pcs resource cleanup"] {
-        let (mut app, effects) = typed(line);
-        refused(&mut app, &effects, line);
+        let (mut app, effects) = run_in_palette(line);
+        assert_refused(&mut app, &effects, line);
     }
 }
 
-fn typed(line: &str) -> (App, Vec<Effect>) {
+fn run_in_palette(line: &str) -> (App, Vec<Effect>) {
     let mut app = read_only();
     send(&mut app, Event::Key(Key::Char(':')));
     for c in line.chars() {
@@ -82,13 +82,13 @@ fn typed(line: &str) -> (App, Vec<Effect>) {
 #[test]
 fn no_page_names_an_action_and_every_screen_says_why() {
     let mut app = read_only();
-    let screen = shown(&mut app);
+    let screen = render(&mut app);
     assert!(screen.contains("READ-ONLY"), "{screen}");
     let footer = screen.lines().last().expect("a footer");
     for word in ["failover", "fence", "standby", "cleanup", "unmove"] {
         assert!(!footer.contains(word), "{footer}");
     }
-    assert!(!shown(&mut scene(WELL)).contains("READ-ONLY"));
+    assert!(!render(&mut scene(HEALTHY)).contains("READ-ONLY"));
     let help = page(&app, &Overlay::Help { scroll: 0 }, 100).expect("a page");
     let text = |line: &hatui::app::Line| line.0.iter().map(|(_, text)| text.as_str()).collect::<String>();
     let help: String = help.lines.iter().map(|line| text(line) + "\n").collect();

@@ -21,7 +21,7 @@ fn status_text(situation: &Situation, options: &TextOptions) -> String {
     text(&situation.cluster, Some("my_cluster"), situation.now, options)
 }
 
-fn read(situation: &Situation) -> Value {
+fn status_json(situation: &Situation) -> Value {
     let written = json(&situation.cluster, Some("my_cluster"), false, situation.now);
     assert!(written.ends_with("}\n"));
     serde_json::from_str(&written).expect("JSON")
@@ -158,10 +158,10 @@ fn the_documentation_lists_exactly_the_keys() {
     let status = more.cluster.state().status.clone().expect("a status");
     let change = LastChange { user: Some("root".into()), ..LastChange::default() };
     let status = PacemakerStatus { last_change: Some(change), ..(*status).clone() };
-    more.hear("ha-node-1", [Observed::Pacemaker(status.into())]);
+    more.observe("ha-node-1", [Observed::Pacemaker(status.into())]);
     situations.push(more);
     for situation in &situations {
-        keys(&read(situation), "", &mut written);
+        keys(&status_json(situation), "", &mut written);
     }
     let document = include_str!("../../docs/status-json.md");
     let documented: BTreeSet<String> = document
@@ -178,22 +178,23 @@ fn the_documentation_lists_exactly_the_keys() {
 
 #[test]
 fn every_key_is_always_there() {
-    let (well, silent) = (read(&named("two nodes with DRBD 9, healthy")), read(&named("nobody has said a word yet")));
+    let (healthy, silent) =
+        (status_json(&named("two nodes with DRBD 9, healthy")), status_json(&named("nobody has said a word yet")));
     let names = |value: &Value| value.as_object().expect("an object").keys().cloned().collect::<Vec<_>>();
-    assert_eq!(names(&well), names(&silent));
-    assert_eq!(well["hatui-status"], VERSION);
+    assert_eq!(names(&healthy), names(&silent));
+    assert_eq!(healthy["hatui-status"], VERSION);
     for key in
         ["cluster", "resources", "failures", "fencing", "constraints", "quorum", "source", "links", "replication"]
     {
         assert!(silent[key].is_null(), "{key}: unknown data is null");
-        assert!(!well[key].is_null(), "{key}");
+        assert!(!healthy[key].is_null(), "{key}");
     }
 }
 
 #[test]
 fn the_json_contains_the_exit_code() {
     for situation in all() {
-        let value = read(&situation);
+        let value = status_json(&situation);
         assert_eq!(value["exit_code"], exit_code(situation.cluster.verdict()), "{}", situation.name);
         let verdict = situation.cluster.verdict().word().to_lowercase();
         assert_eq!(value["verdict"], verdict, "{}", situation.name);
@@ -208,12 +209,12 @@ fn control_characters_reach_neither_text_nor_json() {
     let plain = text(&situation.cluster, title, situation.now, &wide);
     let written = json(&situation.cluster, title, false, situation.now);
     for output in [plain, written] {
-        let steers = |c: char| (c.is_control() && c != '\n') || ('\u{202a}'..='\u{202e}').contains(&c);
-        let line = output.lines().find(|line| line.contains(steers));
+        let is_control = |c: char| (c.is_control() && c != '\n') || ('\u{202a}'..='\u{202e}').contains(&c);
+        let line = output.lines().find(|line| line.contains(is_control));
         assert!(line.is_none(), "{line:?}");
         assert!(!output.contains("\\u00"), "no escaped control characters");
     }
-    assert!(read(&situation)["nodes"].as_array().is_some_and(|nodes| nodes.len() > 2));
+    assert!(status_json(&situation)["nodes"].as_array().is_some_and(|nodes| nodes.len() > 2));
 }
 
 #[test]
@@ -227,9 +228,9 @@ fn old_data_is_marked_before_it_is_shown() {
 
 #[test]
 fn disagreements_name_the_sources() {
-    let value = read(&named("a split that both sides tell of"));
+    let value = status_json(&named("a split that both sides tell of"));
     let list = value["disagreements"].as_array().expect("a list");
-    let ring = list.iter().find(|one| one["fact"] == "ring").expect("the ring");
+    let ring = list.iter().find(|entry| entry["fact"] == "ring").expect("the ring");
     let values: BTreeSet<_> =
         ring["reports"].as_array().expect("a list").iter().map(|report| report["value"].to_string()).collect();
     assert!(values.len() > 1, "{ring}");

@@ -30,25 +30,25 @@ fn folder(name: &str) -> PathBuf {
 #[derive(Default)]
 struct Tally {
     same: usize,
-    outside: Vec<String>,
-    unanswered: Vec<String>,
+    unsupported: Vec<String>,
+    failed: Vec<String>,
     different: Vec<String>,
 }
 
 impl Tally {
     fn merge(mut self, other: Self) -> Self {
         self.same += other.same;
-        self.outside.extend(other.outside);
-        self.unanswered.extend(other.unanswered);
+        self.unsupported.extend(other.unsupported);
+        self.failed.extend(other.failed);
         self.different.extend(other.different);
         self
     }
 
-    fn take(&mut self, name: &str, cib: &str, args: &[&str], folder: &Path) {
+    fn check(&mut self, name: &str, cib: &str, args: &[&str], folder: &Path) {
         match compare(cib, args, folder, ALL) {
             Outcome::Same => self.same += 1,
-            Outcome::Outside(why) => self.outside.push(format!("{name}: {why}")),
-            Outcome::NoAnswer(why) => self.unanswered.push(format!("{name}: {why}")),
+            Outcome::Outside(why) => self.unsupported.push(format!("{name}: {why}")),
+            Outcome::NoAnswer(why) => self.failed.push(format!("{name}: {why}")),
             Outcome::Different(text) => self.different.push(format!("{name} {args:?}\n{text}")),
         }
     }
@@ -63,11 +63,11 @@ fn made_up_clusters_are_scheduled_as_pacemaker_does() {
     let folder = folder("made-up");
     let mut tally = Tally::default();
     for seed in (1..=count).filter(|seed| !KNOWN.contains(seed)) {
-        tally.take(&format!("seed {seed}"), &generate::cib(seed), &[], &folder);
+        tally.check(&format!("seed {seed}"), &generate::cib(seed), &[], &folder);
     }
     std::fs::remove_dir_all(&folder).unwrap();
     assert!(tally.different.is_empty(), "{} differ:\n{}", tally.different.len(), tally.different.join("\n"));
-    assert!(tally.outside.is_empty() && tally.unanswered.is_empty(), "{:?}{:?}", tally.outside, tally.unanswered);
+    assert!(tally.unsupported.is_empty() && tally.failed.is_empty(), "{:?}{:?}", tally.unsupported, tally.failed);
     assert!(tally.same + KNOWN.len() >= usize::try_from(count).unwrap());
 }
 
@@ -91,31 +91,31 @@ fn with_variations(tally: &mut Tally, name: &str, cib: &str, folder: &Path) {
         let list = document.descendants().find(|node| node.has_tag_name("nodes")).unwrap();
         list.children().filter_map(|node| node.attribute("uname")).map(ToOwned::to_owned).collect()
     };
-    tally.take(name, cib, &[], folder);
+    tally.check(name, cib, &[], folder);
     for node in &nodes {
-        tally.take(name, cib, &["--node-down", node], folder);
-        tally.take(name, cib, &["--node-fail", node], folder);
-        tally.take(name, cib, &["--node-fail", node, "--quorum", "0"], folder);
+        tally.check(name, cib, &["--node-down", node], folder);
+        tally.check(name, cib, &["--node-fail", node], folder);
+        tally.check(name, cib, &["--node-fail", node, "--quorum", "0"], folder);
         let standby = edit(folder, cib, &["crm_standby", "-N", node, "-v", "on"]);
-        tally.take(&format!("{name}, {node} standby"), &standby, &[], folder);
+        tally.check(&format!("{name}, {node} standby"), &standby, &[], folder);
         let kept = edit(folder, cib, &["crm_attribute", "-N", node, "-n", "maintenance", "-v", "true"]);
-        tally.take(&format!("{name}, {node} in maintenance"), &kept, &["--node-fail", &nodes[0]], folder);
+        tally.check(&format!("{name}, {node} in maintenance"), &kept, &["--node-fail", &nodes[0]], folder);
     }
     let maintained = edit(folder, cib, &["crm_attribute", "-t", "crm_config", "-n", "maintenance-mode", "-v", "true"]);
-    tally.take(&format!("{name} in maintenance"), &maintained, &[], folder);
+    tally.check(&format!("{name} in maintenance"), &maintained, &[], folder);
     let clones = [named("clone", "id"), named("master", "id")].concat();
-    let tops: Vec<String> = {
+    let top_level: Vec<String> = {
         let list = document.descendants().find(|node| node.has_tag_name("resources")).unwrap();
         list.children().filter_map(|node| node.attribute("id")).map(ToOwned::to_owned).collect()
     };
-    for rsc in &tops {
+    for rsc in &top_level {
         for (meta, value) in [("target-role", "Stopped"), ("is-managed", "false"), ("maintenance", "true")] {
             let edited = edit(folder, cib, &["crm_resource", "-r", rsc, "--meta", "-p", meta, "-v", value]);
-            tally.take(&format!("{name}, {rsc} {meta}={value}"), &edited, &[], folder);
+            tally.check(&format!("{name}, {rsc} {meta}={value}"), &edited, &[], folder);
         }
         for node in &nodes {
             let banned = edit(folder, cib, &["crm_resource", "--ban", "-r", rsc, "-N", node]);
-            tally.take(&format!("{name}, {rsc} banned from {node}"), &banned, &[], folder);
+            tally.check(&format!("{name}, {rsc} banned from {node}"), &banned, &[], folder);
             for (role, end) in
                 [("", "2099-11-25 22:00:00Z"), (" role=\"Promoted\"", "2099-11-25 22:00:00Z"), ("", "2001-01-01")]
             {
@@ -125,7 +125,7 @@ fn with_variations(tally: &mut Tally, name: &str, cib: &str, folder: &Path) {
                 let lease = lease(rsc, node, role, end);
                 let moved =
                     edit(folder, cib, &["cibadmin", "--create", "--scope", "constraints", "--xml-text", &lease]);
-                tally.take(&format!("{name}, {rsc}{role} moved to {node} until {end}"), &moved, &[], folder);
+                tally.check(&format!("{name}, {rsc}{role} moved to {node} until {end}"), &moved, &[], folder);
             }
         }
     }
@@ -135,7 +135,7 @@ fn with_variations(tally: &mut Tally, name: &str, cib: &str, folder: &Path) {
                 let history = format!("{rsc}_monitor_{interval}\" operation_key");
                 if cib.contains(&history) {
                     let failure = format!("{rsc}_monitor_{interval}@{node}=7");
-                    tally.take(name, cib, &["--op-inject", &failure], folder);
+                    tally.check(name, cib, &["--op-inject", &failure], folder);
                 }
             }
         }
@@ -162,7 +162,7 @@ fn recorded_clusters_and_what_is_done_to_them_are_scheduled_as_pacemaker_does() 
         let name = file.strip_prefix(&fixtures).unwrap().display().to_string();
         let cib = std::fs::read_to_string(file).unwrap();
         if simulate(&cib, &[], true, 0).is_err() {
-            tally.take(&name, &cib, &[], &folder);
+            tally.check(&name, &cib, &[], &folder);
         } else {
             with_variations(&mut tally, &name, &cib, &folder);
         }
@@ -177,11 +177,11 @@ fn recorded_clusters_and_what_is_done_to_them_are_scheduled_as_pacemaker_does() 
         threads.into_iter().map(|thread| thread.join().unwrap()).fold(Tally::default(), Tally::merge)
     });
     assert!(tally.different.is_empty(), "{} differ:\n{}", tally.different.len(), tally.different.join("\n"));
-    assert!(tally.unanswered.is_empty(), "{:?}", tally.unanswered);
+    assert!(tally.failed.is_empty(), "{:?}", tally.failed);
     // Unsupported: a bundle; and a failure injected on a node without an instance of a clone, which exceeds clone-max.
-    let stated =
+    let is_known =
         |why: &String| why.ends_with(": httpd: a bundle") || why.contains("more copies of cache than configured");
-    assert!(tally.outside.iter().all(stated), "{:?}", tally.outside);
+    assert!(tally.unsupported.iter().all(is_known), "{:?}", tally.unsupported);
     assert!(tally.same > 500, "{}", tally.same);
 }
 
@@ -229,7 +229,7 @@ fn the_set_of_the_lab_and_what_is_done_to_it_are_scheduled_as_pacemaker_does() {
     let folder = folder("lab");
     let mut tally = Tally::default();
     let fresh = lab_cib();
-    tally.take("the set demo, fresh", &fresh, &[], &folder);
+    tally.check("the set demo, fresh", &fresh, &[], &folder);
     // Started by the real tool: it leaves digests of the parameters in the histories.
     let (before, after) = (folder.join("fresh.xml"), folder.join("running.xml"));
     std::fs::write(&before, &fresh).unwrap();
@@ -240,12 +240,12 @@ fn the_set_of_the_lab_and_what_is_done_to_it_are_scheduled_as_pacemaker_does() {
     with_variations(&mut tally, "the set demo", &running, &folder);
     std::fs::remove_dir_all(&folder).unwrap();
     assert!(tally.different.is_empty(), "{} differ:\n{}", tally.different.len(), tally.different.join("\n"));
-    assert!(tally.outside.is_empty() && tally.unanswered.is_empty(), "{:?}{:?}", tally.outside, tally.unanswered);
+    assert!(tally.unsupported.is_empty() && tally.failed.is_empty(), "{:?}{:?}", tally.unsupported, tally.failed);
     assert!(tally.same > 100, "{}", tally.same);
 }
 
 /// The result of a command on a simulated node: standard output, standard error, exit code.
-fn ask(sim: &mut Sim, now: &mut Stamp, args: &[&str]) -> (String, String, Exit) {
+fn run_on_sim(sim: &mut Sim, now: &mut Stamp, args: &[&str]) -> (String, String, Exit) {
     let run = RunId(now.secs());
     sim.start(run, &NodeKey::new("ha-node-1"), &Argv::new(args[0]).args(args[1..].iter().copied()));
     let (mut out, mut err) = (Vec::new(), Vec::new());
@@ -325,13 +325,13 @@ fn commands_change_the_simulated_cluster_as_they_change_a_real_cib() {
     let mut now = Stamp::from_secs(1_795_418_384);
     let mut sim = Sim::new(&Scenario::named("three-nodes").unwrap(), 3, now);
     for args in &commands {
-        let before = ask(&mut sim, &mut now, &["cibadmin", "-Q"]).0;
+        let before = run_on_sim(&mut sim, &mut now, &["cibadmin", "-Q"]).0;
         let file = folder.join("cib.xml");
         let _ = std::fs::remove_file(folder.join("cib.xml.sig"));
         std::fs::write(&file, &before).unwrap();
         let real = Command::new(args[0]).args(&args[1..]).env("CIB_file", &file).env("LC_ALL", "C").output().unwrap();
-        let (out, err, exit) = ask(&mut sim, &mut now, args);
-        let after = ask(&mut sim, &mut now, &["cibadmin", "-Q"]).0;
+        let (out, err, exit) = run_on_sim(&mut sim, &mut now, args);
+        let after = run_on_sim(&mut sim, &mut now, &["cibadmin", "-Q"]).0;
         assert_eq!(exit, Exit::Code(u8::try_from(real.status.code().unwrap()).unwrap()), "{args:?}");
         assert_eq!(out, String::from_utf8_lossy(&real.stdout), "{args:?}");
         assert_eq!(err, String::from_utf8_lossy(&real.stderr), "{args:?}");

@@ -10,7 +10,7 @@ use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::{SCENES, demo, denied, many, press, scene};
 use crate::support::situations;
 use crate::support::situations::{all, named};
-use hatui::app::{App, Hit, Key, NEEDED, Pane, Subject};
+use hatui::app::{App, Hit, Key, MIN_SIZE, Pane, Subject};
 use hatui::model::{Item, Latency, NodeId, Observed, PacemakerStatus, Primitive, Text};
 use hatui::ui::{self, Appearance, Symbols, Theme};
 use ratatui::style::{Color, Modifier};
@@ -74,9 +74,9 @@ fn panes_do_not_overlap() {
                     }
                 }
             }
-            if let Some(aside) = regions.aside {
-                assert_eq!(aside.area.intersection(regions.body), aside.area);
-                assert!(!regions.panes.iter().any(|pane| pane.area.intersects(aside.area)));
+            if let Some(details) = regions.aside {
+                assert_eq!(details.area.intersection(regions.body), details.area);
+                assert!(!regions.panes.iter().any(|pane| pane.area.intersects(details.area)));
             }
             assert!(regions.panes.iter().any(|pane| pane.pane == app.screen().focus));
             let (shown, hidden) = (regions.panes.len(), regions.hidden.len());
@@ -218,13 +218,14 @@ fn a_disconnected_link_shows_no_latency() {
     let mut situation = named("a lost node is UNCLEAN");
     let latency = Latency { average_us: Some(210), max_us: Some(400), samples: Some(100), down_count: Some(1) };
     let measured = [1, 3].map(|node| ((NodeId(node), 0), latency));
-    situation.hear("ha-node-2", [Observed::Latency(measured.into())]);
+    situation.observe("ha-node-2", [Observed::Latency(measured.into())]);
     let mut app = situation.app();
     press(&mut app, &[Key::Char('4'), Key::Char('z')]);
     let text = screen_text(&painted(&mut app, DARK, 80, 24));
-    let of = |state: &str| text.lines().find(|row| row.contains("link 0") && row.contains(state)).map(str::to_owned);
-    assert!(of(" connected").is_some_and(|row| row.contains("0.21 ms")), "{text}");
-    assert!(of("disconnected").is_some_and(|row| !row.contains(" ms")), "{text}");
+    let link_row =
+        |state: &str| text.lines().find(|row| row.contains("link 0") && row.contains(state)).map(str::to_owned);
+    assert!(link_row(" connected").is_some_and(|row| row.contains("0.21 ms")), "{text}");
+    assert!(link_row("disconnected").is_some_and(|row| !row.contains(" ms")), "{text}");
 }
 
 #[test]
@@ -290,7 +291,7 @@ fn services_come_before_fence_devices_and_node_measurements() {
     let resources = kinds.map(|(id, agent)| Item::Primitive(Primitive::named(id, agent))).into();
     let status = Arc::new(PacemakerStatus { resources, ..status });
     for node in ["ha-node-1", "ha-node-2", "ha-node-3"] {
-        situation.hear(node, [Observed::Pacemaker(Arc::clone(&status))]);
+        situation.observe(node, [Observed::Pacemaker(Arc::clone(&status))]);
     }
     let rows = situation.app().rows(Pane::Resources);
     let ids = rows.iter().filter_map(|row| match &row.subject {
@@ -317,7 +318,7 @@ fn the_focus_is_visible_without_colours() {
 #[test]
 fn a_terminal_that_is_too_small_shows_the_needed_size() {
     let mut app = demo("three nodes");
-    let text = screen_text(&painted(&mut app, DARK, NEEDED.0 - 1, NEEDED.1));
+    let text = screen_text(&painted(&mut app, DARK, MIN_SIZE.0 - 1, MIN_SIZE.1));
     assert!(text.contains("needs 60 x 16") && text.contains("has 59 x 16"), "{text}");
     assert_eq!(ui::hit(&app, &DARK, 3, 3), Hit::Nothing);
 }

@@ -35,10 +35,10 @@ fn nodes(demo: &SimulatedCluster) -> Vec<NodeKey> {
 
 impl Session {
     fn start(scenario: &str) -> Self {
-        Self::of(scenario, &Scenario::named(scenario).unwrap())
+        Self::with_scenario(scenario, &Scenario::named(scenario).unwrap())
     }
 
-    fn of(name: &str, scenario: &Scenario) -> Self {
+    fn with_scenario(name: &str, scenario: &Scenario) -> Self {
         let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
         let sim = Sim::new(scenario, 7, clock.now());
         let demo = SimulatedCluster::new(sim, move || clock.now());
@@ -55,7 +55,7 @@ impl Session {
         Self { app, pool, events, demo, clock, inputs: Vec::new() }
     }
 
-    fn take(&mut self, event: Event) {
+    fn handle(&mut self, event: Event) {
         let at = self.clock.now();
         self.inputs.push((at, event.clone()));
         for effect in self.app.update(event, at) {
@@ -67,8 +67,8 @@ impl Session {
 
     fn keys(&mut self, keys: &str) {
         for key in keys.chars() {
-            self.take(Event::Faults(fault_offers(&self.demo.faults())));
-            self.take(Event::Key(Key::Char(key)));
+            self.handle(Event::Faults(fault_offers(&self.demo.faults())));
+            self.handle(Event::Key(Key::Char(key)));
         }
     }
 
@@ -79,10 +79,10 @@ impl Session {
         while !wanted(&self.app) {
             assert!(start.elapsed() < limit, "waited {limit:?} for: {what}\n{}", screen(&self.app, 120, 40));
             if let Ok(event) = timeout_at(tick, self.events.recv()).await {
-                self.take(event.unwrap());
+                self.handle(event.unwrap());
             } else {
                 tick += Duration::from_millis(500);
-                self.take(Event::Tick);
+                self.handle(Event::Tick);
             }
         }
         start.elapsed()
@@ -119,22 +119,22 @@ async fn a_frozen_node_is_late_silent_torn_down_and_comes_back_while_the_others_
     session.all_live().await;
     session.keys("!z");
     let frozen = ["ha-node-1", "ha-node-2", "ha-node-3"];
-    let gone =
+    let any_node =
         |app: &App, wanted: fn(&NodeConnection) -> bool| frozen.iter().any(|node| wanted(connection_of(app, node)));
     let late = session
         .until("a node late", Duration::from_secs(5), |app| {
-            gone(app, |connection| matches!(connection, NodeConnection::Connected(Freshness::Late, _)))
+            any_node(app, |connection| matches!(connection, NodeConnection::Connected(Freshness::Late, _)))
         })
         .await;
     let silent = session
         .until("a node silent", Duration::from_secs(5), |app| {
-            gone(app, |connection| matches!(connection, NodeConnection::Connected(Freshness::Silent, _)))
+            any_node(app, |connection| matches!(connection, NodeConnection::Connected(Freshness::Silent, _)))
         })
         .await;
     assert!(late <= Duration::from_secs(4) && late + silent <= Duration::from_secs(7), "{late:?} {silent:?}");
     session
         .until("the connection torn down", Duration::from_secs(20), |app| {
-            gone(app, |connection| matches!(connection, NodeConnection::Lost { .. }))
+            any_node(app, |connection| matches!(connection, NodeConnection::Lost { .. }))
         })
         .await;
     let live = frozen.iter().filter(|node| connection_of(&session.app, node).is_fresh()).count();
@@ -168,46 +168,46 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
         })
         .await;
     // The node's data from before the fencing does not count. Alone in its ring, it is not a second partition.
-    let is_one = |app: &App| {
+    let assert_not_split = |app: &App| {
         let rules: Vec<_> = app.live().findings().iter().map(|finding| finding.key.rule).collect();
         let forbidden = ["split-cluster", "drbd-two-primaries", "links-down"];
         assert!(!rules.iter().any(|rule| forbidden.contains(rule)), "{rules:?}");
         assert!(!app.live().state().is_partitioned(), "{:?}", app.live().state().partitions);
     };
     let back = |app: &App| {
-        is_one(app);
+        assert_not_split(app);
         connection_of(app, "ha-node-1").is_fresh()
     };
     session.until("the node back and live", Duration::from_mins(2), back).await;
     let resync = |app: &App| {
-        is_one(app);
+        assert_not_split(app);
         app.live().findings().iter().find(|finding| finding.key.rule == "drbd-resync").map(|it| it.words.to_string())
     };
     session.until("the resync", Duration::from_mins(1), |app| resync(app).is_some()).await;
     let begins = resync(&session.app).unwrap();
     assert!(begins.contains("resync, ") || begins.contains("resync 0.0 %"), "{begins}");
-    let well = |app: &App| {
-        is_one(app);
+    let healthy = |app: &App| {
+        assert_not_split(app);
         app.live().verdict() == hatui::model::Verdict::Healthy
     };
-    session.until("healthy again", Duration::from_secs(200), well).await;
+    session.until("healthy again", Duration::from_secs(200), healthy).await;
     let log: Vec<String> =
-        session.app.live().log().newest_first().map(|one| format!("{} {}", one.subject, one.words)).collect();
-    for happened in ["ha-node-1 UNCLEAN (offline)", "store Promoted on ha-node-2", "ha-node-1 online"] {
-        assert!(log.iter().any(|line| line == happened), "{happened} is not in {log:#?}");
+        session.app.live().log().newest_first().map(|event| format!("{} {}", event.subject, event.words)).collect();
+    for expected in ["ha-node-1 UNCLEAN (offline)", "store Promoted on ha-node-2", "ha-node-1 online"] {
+        assert!(log.iter().any(|line| line == expected), "{expected} is not in {log:#?}");
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once_and_its_resync_has_progress() {
     let scenario = format!("drbd_84 = true\n{}", include_str!("../../src/sim/scenarios/two-nodes.toml"));
-    let mut session = Session::of("two-nodes", &Scenario::from_toml(&scenario).unwrap());
+    let mut session = Session::with_scenario("two-nodes", &Scenario::from_toml(&scenario).unwrap());
     session.all_live().await;
     let live = |app: &App| app.live().verdict() == hatui::model::Verdict::Healthy;
     session.until("healthy", Duration::from_secs(10), live).await;
     session.keys("!d");
     let logged =
-        |app: &App| app.live().log().newest_first().any(|one| one.words == "ha-node-2 to ha-node-1 StandAlone");
+        |app: &App| app.live().log().newest_first().any(|event| event.words == "ha-node-2 to ha-node-1 StandAlone");
     let took = session.until("the event", Duration::from_secs(10), logged).await;
     assert!(took <= Duration::from_millis(300), "{took:?}");
     // Only /proc/drbd has these numbers.
@@ -219,13 +219,13 @@ async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once_and_its_resync_has
 }
 
 /// Processes events until a command has ended.
-async fn answered(session: &mut Session, mut receiver: oneshot::Receiver<Finished>) -> (Exit, Duration) {
+async fn wait_for_exit(session: &mut Session, mut receiver: oneshot::Receiver<Finished>) -> (Exit, Duration) {
     let start = Instant::now();
     loop {
         tokio::select! {
             biased;
             finished = &mut receiver => return (finished.unwrap().exit, start.elapsed()),
-            event = session.events.recv() => session.take(event.unwrap()),
+            event = session.events.recv() => session.handle(event.unwrap()),
         }
     }
 }
@@ -234,27 +234,28 @@ async fn answered(session: &mut Session, mut receiver: oneshot::Receiver<Finishe
 async fn a_command_on_demand_is_always_answered() {
     let mut session = Session::start("two-nodes");
     let (first, other) = (NodeKey::new("ha-node-1"), NodeKey::new("ha-node-2"));
-    let ask = |session: &Session, node: &NodeKey, limit: u64| {
+    let start_query = |session: &Session, node: &NodeKey, limit: u64| {
         let name = Argv::new("crm_node").arg("-n");
         session.pool.start_run(node, name, Lane::Command, Duration::from_secs(limit))
     };
     let not_connected = Exit::NotStarted("not connected".to_owned());
     // While the first attempt to connect runs.
-    let receiver = ask(&session, &first, 5);
-    assert_eq!(answered(&mut session, receiver).await, (not_connected.clone(), Duration::ZERO));
+    let receiver = start_query(&session, &first, 5);
+    assert_eq!(wait_for_exit(&mut session, receiver).await, (not_connected.clone(), Duration::ZERO));
     session.all_live().await;
-    let receiver = ask(&session, &first, 5);
-    let (exit, took) = answered(&mut session, receiver).await;
+    let receiver = start_query(&session, &first, 5);
+    let (exit, took) = wait_for_exit(&mut session, receiver).await;
     assert!(exit == Exit::Code(0) && took < Duration::from_secs(1), "{exit} {took:?}");
     let receiver = session.pool.start_run(&NodeKey::new("x"), Argv::new("true"), Lane::Action, Duration::from_secs(1));
-    assert_eq!(answered(&mut session, receiver).await.0, Exit::NotStarted("node not monitored".to_owned()));
+    assert_eq!(wait_for_exit(&mut session, receiver).await.0, Exit::NotStarted("node not monitored".to_owned()));
     // The promoted node freezes: nothing answers there any more.
     session.keys("!z");
-    let (late, dropped, lost) = (ask(&session, &first, 2), ask(&session, &first, 60), ask(&session, &first, 60));
+    let (late, dropped, lost) =
+        (start_query(&session, &first, 2), start_query(&session, &first, 60), start_query(&session, &first, 60));
     drop(dropped);
-    assert_eq!(answered(&mut session, late).await, (Exit::TimedOut, Duration::from_secs(2)));
+    assert_eq!(wait_for_exit(&mut session, late).await, (Exit::TimedOut, Duration::from_secs(2)));
     // A connection without data for 15 s is closed: a running command is reported as lost by then.
-    let (exit, took) = answered(&mut session, lost).await;
+    let (exit, took) = wait_for_exit(&mut session, lost).await;
     assert!(exit == Exit::Lost && (1..=15).contains(&took.as_secs()), "{exit} {took:?}");
     assert!(matches!(session.app.live().views()[&other].contact.value, Contact::Connected));
     session
@@ -262,10 +263,10 @@ async fn a_command_on_demand_is_always_answered() {
             matches!(connection_of(app, "ha-node-1"), NodeConnection::Lost { .. })
         })
         .await;
-    let receiver = ask(&session, &first, 5);
-    assert_eq!(answered(&mut session, receiver).await, (not_connected, Duration::ZERO));
-    let receiver = ask(&session, &other, 5);
-    assert_eq!(answered(&mut session, receiver).await.0, Exit::Code(0));
+    let receiver = start_query(&session, &first, 5);
+    assert_eq!(wait_for_exit(&mut session, receiver).await, (not_connected, Duration::ZERO));
+    let receiver = start_query(&session, &other, 5);
+    assert_eq!(wait_for_exit(&mut session, receiver).await.0, Exit::Code(0));
 }
 
 #[tokio::test(start_paused = true)]
@@ -280,16 +281,16 @@ async fn stopping_takes_no_time_to_speak_of() {
 #[tokio::test(start_paused = true)]
 async fn the_same_inputs_give_the_same_screen() {
     let mut session = Session::start("two-nodes");
-    session.take(Event::Resize { columns: 120, rows: 40 });
+    session.handle(Event::Resize { columns: 120, rows: 40 });
     session.all_live().await;
     session.keys("2jj!k");
     session
         .until("the promotion elsewhere", Duration::from_mins(1), |app| {
-            app.live().log().newest_first().any(|one| one.words == "Promoted on ha-node-2")
+            app.live().log().newest_first().any(|entry| entry.words == "Promoted on ha-node-2")
         })
         .await;
     session.keys("v");
-    session.take(Event::Tick);
+    session.handle(Event::Tick);
     let nodes = nodes(&session.demo);
     let (end, shown) =
         (session.clock.now(), [(120, 40), (80, 24)].map(|(columns, rows)| screen(&session.app, columns, rows)));
@@ -328,9 +329,9 @@ async fn a_command_that_prints_a_secret_is_told_without_it() {
 
 #[tokio::test(start_paused = true)]
 async fn who_looks_once_tells_the_nodes_what_the_app_wants_of_them() {
-    let one = "<primitive id=\"many-N\" class=\"ocf\" provider=\"heartbeat\" type=\"IPaddr2\"><operations>\
+    let template = "<primitive id=\"many-N\" class=\"ocf\" provider=\"heartbeat\" type=\"IPaddr2\"><operations>\
         <op name=\"monitor\" interval=\"10s\" id=\"many-N-monitor-10s\"/></operations></primitive>";
-    let many: String = (0..120).map(|number| one.replace('N', &number.to_string())).collect();
+    let many: String = (0..120).map(|number| template.replace('N', &number.to_string())).collect();
     let scenario = include_str!("../../src/sim/scenarios/three-nodes.toml");
     let scenario = scenario.replace("</resources>", &(many + "</resources>"));
     let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));

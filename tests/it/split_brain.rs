@@ -31,11 +31,11 @@ struct Disk {
     /// The last write of each block.
     blocks: [u32; BLOCKS],
     /// Every write that the data contains, or contained before it was overwritten.
-    held: BTreeSet<u32>,
+    contained: BTreeSet<u32>,
     /// The blocks that are marked as changed without the peer.
     marks: BTreeSet<usize>,
     /// Whether some of the marked blocks may be unchanged.
-    blurred: bool,
+    marks_inexact: bool,
     recent: Vec<usize>,
     crashed: bool,
     generations: Generations,
@@ -76,9 +76,9 @@ impl World {
             state: "UpToDate",
             primary: false,
             blocks: [0; BLOCKS],
-            held: BTreeSet::from([0]),
+            contained: BTreeSet::from([0]),
             marks: BTreeSet::new(),
-            blurred: false,
+            marks_inexact: false,
             recent: Vec::new(),
             crashed: false,
             generations: Generations { current: 16, bitmap: 0, history: [0; 2] },
@@ -111,7 +111,7 @@ impl World {
             (source.generations.bitmap, source.generations.history) = (0, [bitmap, history[0]]);
         }
         source.marks.clear();
-        (source.blurred, source.state) = (false, "UpToDate");
+        (source.marks_inexact, source.state) = (false, "UpToDate");
         let data = source.clone();
         let target = &mut self.disks[1 - from];
         *target = Disk { primary: false, recent: Vec::new(), crashed: false, ..data };
@@ -124,8 +124,8 @@ impl World {
             return;
         }
         let [a, b] = &self.disks;
-        let knows = |one: &Disk, other: &Disk| one.origin.contains(&other.generations.current);
-        match (knows(a, b), knows(b, a)) {
+        let descends_from = |this: &Disk, other: &Disk| this.origin.contains(&other.generations.current);
+        match (descends_from(a, b), descends_from(b, a)) {
             (true, true) => {
                 assert_eq!(a.blocks, b.blocks, "the same generation, but not the same data");
                 let from = usize::from(b.primary);
@@ -137,7 +137,7 @@ impl World {
         }
     }
 
-    fn happens(&mut self, event: Event) {
+    fn apply(&mut self, event: Event) {
         match event {
             Event::Write(at, block) if self.disks[at].up && self.disks[at].primary => {
                 self.writes += 1;
@@ -145,7 +145,7 @@ impl World {
                 let alone = !self.connected;
                 for disk in if alone { &mut self.disks[at..=at] } else { &mut self.disks[..] } {
                     disk.blocks[block] = write;
-                    disk.held.insert(write);
+                    disk.contained.insert(write);
                 }
                 let disk = &mut self.disks[at];
                 disk.recent.retain(|other| *other != block);
@@ -170,7 +170,7 @@ impl World {
                 (disk.up, disk.state) = (true, "Consistent");
                 if core::mem::take(&mut disk.crashed) {
                     let active: Vec<usize> = disk.recent.iter().rev().take(ACTIVE).copied().collect();
-                    disk.blurred |= active.iter().any(|block| !disk.marks.contains(block));
+                    disk.marks_inexact |= active.iter().any(|block| !disk.marks.contains(block));
                     disk.marks.extend(active);
                 }
             }
@@ -193,7 +193,7 @@ impl World {
 
     /// Whether an acknowledged write is lost if this copy is replaced by the other one.
     fn is_lost(&self, discard: usize) -> bool {
-        self.disks[discard].blocks.iter().any(|write| !self.disks[1 - discard].held.contains(write))
+        self.disks[discard].blocks.iter().any(|write| !self.disks[1 - discard].contained.contains(write))
     }
 
     /// What the program that reads the copies prints on a node.
@@ -216,11 +216,11 @@ impl World {
 
     /// The choice that discards a copy, as hatui derives it from that output.
     fn choice(&self, discard: usize) -> Choice {
-        self.choice_by(self, discard)
+        self.choice_read_at(self, discard)
     }
 
     /// The choice that discards a copy, if the copies were read in the state `earlier`.
-    fn choice_by(&self, earlier: &Self, discard: usize) -> Choice {
+    fn choice_read_at(&self, earlier: &Self, discard: usize) -> Choice {
         let cluster = self.cluster(earlier);
         cluster.choices(&cluster.state().replicas[0]).swap_remove(1 - discard)
     }
@@ -258,11 +258,11 @@ impl World {
                 continue;
             }
             // After a crash, DRBD marks blocks that may be equal: then nothing is promised.
-            assert!(is_safe || lost[at] || self.disks[at].blurred, "{choice:?} loses nothing: {self:#?}");
+            assert!(is_safe || lost[at] || self.disks[at].marks_inexact, "{choice:?} loses nothing: {self:#?}");
             assert!(is_safe || matches!(choice.loss, Loss::Changes(1..)), "{choice:?}: the loss is not listed");
         }
         let proposed = proposal(&choices).map(|choice| &choice.discard);
-        if self.disks.iter().all(|disk| !disk.blurred && disk.state != "Outdated") {
+        if self.disks.iter().all(|disk| !disk.marks_inexact && disk.state != "Outdated") {
             let only = match lost {
                 [false, true] => Some(&choices[0].discard),
                 [true, false] => Some(&choices[1].discard),
@@ -295,7 +295,7 @@ proptest! {
     fn the_only_choice_that_loses_no_acknowledged_write_is_proposed(history in prop::collection::vec(event(), 20..80)) {
         let mut world = World::new();
         for event in history {
-            world.happens(event);
+            world.apply(event);
             if world.split {
                 world.check();
             }
@@ -306,14 +306,14 @@ proptest! {
 /// Both nodes were Primary without a connection, and wrote this many blocks.
 fn split(writes: [usize; 2]) -> World {
     let mut world = World::new();
-    world.happens(Event::Promote(0));
-    world.happens(Event::Write(0, 5));
-    world.happens(Event::Cut);
-    world.happens(Event::Promote(1));
+    world.apply(Event::Promote(0));
+    world.apply(Event::Write(0, 5));
+    world.apply(Event::Cut);
+    world.apply(Event::Promote(1));
     for (at, count) in writes.into_iter().enumerate() {
-        (0..count).for_each(|block| world.happens(Event::Write(at, block)));
+        (0..count).for_each(|block| world.apply(Event::Write(at, block)));
     }
-    world.happens(Event::Repair);
+    world.apply(Event::Repair);
     assert!(world.split, "{world:#?}");
     world.check();
     world
@@ -323,24 +323,24 @@ fn split(writes: [usize; 2]) -> World {
 fn the_finding_follows_the_generation_identifiers() {
     let is_found =
         |world: &World| world.cluster(world).findings().iter().any(|finding| finding.words.contains("split brain"));
-    let mut apart = World::new();
+    let mut disconnected = World::new();
     for event in [Event::Promote(0), Event::Cut, Event::Write(0, 1)] {
-        apart.happens(event);
+        disconnected.apply(event);
     }
-    assert!(is_found(&split([1, 1])) && !is_found(&apart));
+    assert!(is_found(&split([1, 1])) && !is_found(&disconnected));
 }
 
 #[test]
 fn a_write_after_the_copies_were_read_counts() {
     let mut world = World::new();
     for event in [Event::Promote(0), Event::Cut, Event::Write(0, 1)] {
-        world.happens(event);
+        world.apply(event);
     }
     let earlier = world.clone();
     assert_eq!(earlier.choice(1).loss, Loss::Nothing);
-    world.happens(Event::Promote(1));
-    world.happens(Event::Write(1, 2));
-    assert_eq!(world.choice_by(&earlier, 1).loss, Loss::Changes(4));
+    world.apply(Event::Promote(1));
+    world.apply(Event::Write(1, 2));
+    assert_eq!(world.choice_read_at(&earlier, 1).loss, Loss::Changes(4));
 }
 
 #[test]

@@ -106,7 +106,7 @@ struct PendingJob {
     until: Stamp,
     tag: RunTag,
     step: usize,
-    works: bool,
+    takes_effect: bool,
     exit: Option<Exit>,
 }
 
@@ -114,10 +114,10 @@ struct World {
     now: Stamp,
     steps: Vec<RunStep<Job>>,
     /// The steps in effect.
-    there: BTreeSet<usize>,
+    in_effect: BTreeSet<usize>,
     /// How often each step took effect.
     times: Vec<u32>,
-    out: Vec<PendingJob>,
+    running: Vec<PendingJob>,
     journal: Vec<String>,
     /// The faults, each at the first run of its step.
     faults: Vec<(Fault, usize)>,
@@ -136,8 +136,8 @@ impl Checks<Job> for World {
 
     fn holds(&mut self, step: usize) -> Option<bool> {
         Some(match self.steps[step].undoes {
-            Some(of) => !self.there.contains(&of),
-            None => self.there.contains(&step),
+            Some(undone) => !self.in_effect.contains(&undone),
+            None => self.in_effect.contains(&step),
         })
     }
 
@@ -146,7 +146,7 @@ impl Checks<Job> for World {
     }
 
     fn may_begin(&mut self, step: usize) -> Gate<Job> {
-        if WANTED.contains(&step) && self.there.contains(&step) { Gate::Skip(None) } else { Gate::Open }
+        if WANTED.contains(&step) && self.in_effect.contains(&step) { Gate::Skip(None) } else { Gate::Open }
     }
 }
 
@@ -155,10 +155,10 @@ impl World {
         let steps = steps();
         Self {
             now: START,
-            there: BTreeSet::new(),
+            in_effect: BTreeSet::new(),
             times: vec![0; steps.len()],
             steps,
-            out: Vec::new(),
+            running: Vec::new(),
             journal: Vec::new(),
             faults: faults.to_vec(),
             cancelled: false,
@@ -167,48 +167,48 @@ impl World {
     }
 
     /// Applies the effect of a job.
-    fn works(&mut self, step: usize) {
+    fn apply_effect(&mut self, step: usize) {
         self.times[step] += 1;
-        if let Some(of) = self.steps[step].undoes {
-            self.there.remove(&of);
+        if let Some(undone) = self.steps[step].undoes {
+            self.in_effect.remove(&undone);
             return;
         }
         let mut before = self.steps[step].after.iter().filter(|before| WANTED.contains(before));
-        assert!(before.all(|before| self.there.contains(before)), "{step} ran before its turn");
-        self.there.insert(step);
+        assert!(before.all(|before| self.in_effect.contains(before)), "{step} ran before its turn");
+        self.in_effect.insert(step);
     }
 
-    fn obey(&mut self, orders: Vec<RunOrder<Job>>) {
+    fn apply_orders(&mut self, orders: Vec<RunOrder<Job>>) {
         for order in orders {
             match order {
                 RunOrder::Write(record) => self.journal.push(serde_json::to_string(&record).unwrap()),
-                RunOrder::Run { tag, node, job, .. } => self.give(tag, &node, &job),
+                RunOrder::Run { tag, node, job, .. } => self.start_job(tag, &node, &job),
             }
         }
     }
 
-    fn give(&mut self, tag: RunTag, node: &NodeKey, job: &Job) {
+    fn start_job(&mut self, tag: RunTag, node: &NodeKey, job: &Job) {
         let mut steps = self.steps.iter();
         let step = steps.position(|step| step.job == *job && step.words.ends_with(node.as_str())).unwrap();
-        let takes = if self.steps[step].lingers { 60 } else { 2 };
+        let seconds = if self.steps[step].lingers { 60 } else { 2 };
         let fault = self.faults.iter().position(|(_, at)| *at == step).map(|at| self.faults.remove(at).0);
         let not_started = || Exit::NotStarted("no connection".to_owned());
         // The job's duration in seconds, whether it takes effect, and its reported result.
         let ends: Vec<(u64, bool, Option<Exit>)> = match fault {
-            None | Some(Fault::Cancelled) => vec![(takes, true, Some(Exit::Code(0)))],
+            None | Some(Fault::Cancelled) => vec![(seconds, true, Some(Exit::Code(0)))],
             Some(Fault::Fails) => vec![(1, false, Some(Exit::Code(1)))],
             Some(Fault::TimesOut) => vec![(1, false, Some(Exit::TimedOut))],
             Some(Fault::LostBefore) => vec![(1, false, Some(Exit::Lost))],
             Some(Fault::LostAfter) => vec![(1, true, Some(Exit::Lost))],
-            Some(Fault::GoesOn) => vec![(1, false, Some(Exit::Lost)), (takes, true, None)],
+            Some(Fault::GoesOn) => vec![(1, false, Some(Exit::Lost)), (seconds, true, None)],
             Some(Fault::NotStarted) => vec![(1, false, Some(not_started()))],
             Some(Fault::KilledBefore) => vec![],
             Some(Fault::KilledAfter) => vec![(0, true, None)],
-            Some(Fault::KilledGoesOn) => vec![(takes, true, None)],
+            Some(Fault::KilledGoesOn) => vec![(seconds, true, None)],
         };
-        for (after, works, exit) in ends {
+        for (after, takes_effect, exit) in ends {
             let until = self.now + Duration::from_secs(after);
-            self.out.push(PendingJob { until, tag, step, works, exit });
+            self.running.push(PendingJob { until, tag, step, takes_effect, exit });
         }
         self.cancelled |= fault == Some(Fault::Cancelled);
         self.killed |= matches!(fault, Some(Fault::KilledBefore | Fault::KilledAfter | Fault::KilledGoesOn));
@@ -218,32 +218,32 @@ impl World {
     fn end_jobs(&mut self, run: &mut Run<Job>) {
         let now = self.now;
         let (over, out): (Vec<PendingJob>, Vec<PendingJob>) =
-            core::mem::take(&mut self.out).into_iter().partition(|out| out.until <= now);
-        self.out = out;
-        for PendingJob { tag, step, works, exit, .. } in over {
-            if works {
-                self.works(step);
+            core::mem::take(&mut self.running).into_iter().partition(|out| out.until <= now);
+        self.running = out;
+        for PendingJob { tag, step, takes_effect, exit, .. } in over {
+            if takes_effect {
+                self.apply_effect(step);
             }
             if let Some(exit) = exit.filter(|_| !self.killed) {
                 let orders = run.ended(tag, &JobResult { exit: &exit, stdout: b"", message: "" }, self);
-                self.obey(orders);
+                self.apply_orders(orders);
             }
         }
     }
 
     /// Runs the steps to the end, across restarts of hatui.
-    fn carry_out(&mut self) -> Run<Job> {
+    fn run_to_end(&mut self) -> Run<Job> {
         self.journal.clear();
         let mut run = Run::new(self.steps.clone());
         let orders = run.poll(self);
-        self.obey(orders);
+        self.apply_orders(orders);
         while !run.is_over() {
             if core::mem::take(&mut self.cancelled) {
                 let orders = run.cancel("completed steps stay in effect".to_owned(), self);
-                self.obey(orders);
+                self.apply_orders(orders);
             }
             if core::mem::take(&mut self.killed) {
-                for out in &mut self.out {
+                for out in &mut self.running {
                     out.exit = None;
                 }
                 let journal: Vec<JournalRecord> =
@@ -255,7 +255,7 @@ impl World {
             self.end_jobs(&mut run);
             if !self.killed {
                 let orders = run.poll(self);
-                self.obey(orders);
+                self.apply_orders(orders);
             }
         }
         run
@@ -263,19 +263,19 @@ impl World {
 }
 
 /// Asserts that with these faults, starting again after each stop leads to the expected result.
-fn comes_to_its_end(faults: &[(Fault, usize)]) {
+fn assert_converges(faults: &[(Fault, usize)]) {
     let mut world = World::new(faults);
     for stops in 0.. {
         assert!(stops <= faults.len(), "{faults:?}: stopped without a reason");
-        let run = world.carry_out();
-        let held_back = world.there.contains(&0) || world.there.contains(&1);
+        let run = world.run_to_end();
+        let blocked = world.in_effect.contains(&0) || world.in_effect.contains(&1);
         let reported = run.notes.iter().any(|note| note.starts_with("not undone: "));
-        assert!(!held_back || reported, "{faults:?}: services stay blocked without a note: {run:?}");
+        assert!(!blocked || reported, "{faults:?}: services stay blocked without a note: {run:?}");
         if !run.is_stopped() {
             break;
         }
     }
-    assert!(world.there.iter().eq(&WANTED), "{faults:?}: {:?}", world.there);
+    assert!(world.in_effect.iter().eq(&WANTED), "{faults:?}: {:?}", world.in_effect);
     assert!(WANTED.iter().all(|step| world.times[*step] == 1), "{faults:?}: took effect twice: {:?}", world.times);
 }
 
@@ -290,7 +290,7 @@ fn all_faults() -> Vec<(Fault, usize)> {
 #[test]
 fn every_fault_at_every_step_leads_to_the_same_result_or_a_reason() {
     for fault in all_faults() {
-        comes_to_its_end(&[fault]);
+        assert_converges(&[fault]);
     }
 }
 
@@ -299,7 +299,7 @@ fn so_does_every_pair_of_faults() {
     let faults = all_faults();
     for one in &faults {
         for other in &faults {
-            comes_to_its_end(&[*one, *other]);
+            assert_converges(&[*one, *other]);
         }
     }
 }
@@ -307,7 +307,7 @@ fn so_does_every_pair_of_faults() {
 #[test]
 fn independent_steps_run_in_parallel() {
     let mut world = World::new(&[]);
-    let run = world.carry_out();
+    let run = world.run_to_end();
     assert!(!run.is_stopped() && run.notes.is_empty(), "{run:?}");
     let took = world.now.since(START);
     assert!(took < Duration::from_mins(2), "the packages were installed on one after the other: {took:?}");
@@ -361,7 +361,7 @@ fn a_long_job_shows_its_progress() {
 #[test]
 fn a_secret_is_in_no_message_and_no_journal() {
     let mut world = World::new(&[]);
-    let run = world.carry_out();
+    let run = world.run_to_end();
     assert!(format!("{run:?}").contains("content: 8 secret bytes"));
     let lines = world.journal.join("\n");
     assert!(lines.contains(r#"{"record":"done","step":"write the key on a"}"#) && !lines.contains("secret"), "{lines}");

@@ -27,12 +27,12 @@ impl Drop for Folder {
     }
 }
 
-fn to(node: &str) -> Intent {
+fn move_to(node: &str) -> Intent {
     Intent::Move { resource: ResourceId::new("web"), to: NodeName::new(node), keep: false }
 }
 
 async fn begin(session: &mut Session, intent: &Intent) {
-    for effect in session.app.intend(intent) {
+    for effect in session.app.plan_action(intent) {
         session.perform(effect);
     }
     session.confirm(&intent.title()).await;
@@ -51,16 +51,16 @@ async fn the_downtime_of_a_power_cut_is_a_narrow_range_that_holds_the_truth() {
     let cut = session.clock.now();
     let runs = |app: &App| {
         let mut log = app.live().log().newest_first();
-        log.any(|one| one.subject == "web-app" && one.words == "Started on ha-node-2")
+        log.any(|event| event.subject == "web-app" && event.words == "Started on ha-node-2")
     };
     session.until("the service on the other node", 2 * MINUTE, runs).await;
-    let truth = session.clock.now().since(cut);
+    let actual = session.clock.now().since(cut);
     let outage = session.app.actions().stopwatch().latest().unwrap();
     let (id, downtime) = outage.longest(session.app.now()).unwrap();
     assert_eq!(id.as_str(), "web-app");
     // The status arrives a few hundredths of a second later.
     let (least, most) = (downtime.least(), downtime.most() + Duration::from_millis(200));
-    assert!(least <= truth && truth <= most, "down {truth:?}, shown: {downtime}");
+    assert!(least <= actual && actual <= most, "down {actual:?}, shown: {downtime}");
     assert!(downtime.most().saturating_sub(least) <= Duration::from_secs(3), "{downtime}");
 }
 
@@ -79,16 +79,16 @@ async fn the_headline_begins_with_the_service_and_its_downtime() {
 async fn a_node_that_joins_again_interrupts_nothing() {
     let mut session = Session::start("two-nodes").await;
     session.demo.inject('k').unwrap();
-    let happened = |app: &App, message: &str| {
-        app.live().log().newest_first().any(|one| one.subject == "web-app" && one.words == message)
+    let is_logged = |app: &App, message: &str| {
+        app.live().log().newest_first().any(|event| event.subject == "web-app" && event.words == message)
     };
-    session.until("the failover", 2 * MINUTE, |app| happened(app, "Started on ha-node-2")).await;
+    session.until("the failover", 2 * MINUTE, |app| is_logged(app, "Started on ha-node-2")).await;
     let recovered = session.app.now();
     let state = |app: &App| app.live().state().node(&NodeName::new("ha-node-1")).map(|row| row.state);
     session.until("the node back", 3 * MINUTE, |app| state(app) == Some(NodeState::Online)).await;
     let quiet = session.app.now() + Duration::from_secs(10);
     session.until("ten quiet seconds", MINUTE, |app| app.now() >= quiet).await;
-    assert!(!happened(&session.app, "Stopped on ha-node-2"));
+    assert!(!is_logged(&session.app, "Stopped on ha-node-2"));
     let stopwatch = session.app.actions().stopwatch();
     let mut outages =
         stopwatch.over().iter().chain(stopwatch.running()).flat_map(|interruption| interruption.down.values());
@@ -98,7 +98,7 @@ async fn a_node_that_joins_again_interrupts_nothing() {
 #[tokio::test(start_paused = true)]
 async fn the_downtime_of_a_move_is_shown_as_planned_until_the_service_is_back() {
     let mut session = Session::start("two-nodes").await;
-    begin(&mut session, &to("ha-node-2")).await;
+    begin(&mut session, &move_to("ha-node-2")).await;
     let planned = |app: &App| {
         let label = app.planned_downtime();
         label.is_some_and(|label| label.starts_with("web-app down ") && label.ends_with(" s: move web to ha-node-2"))
@@ -113,7 +113,7 @@ async fn the_downtime_of_a_move_is_shown_as_planned_until_the_service_is_back() 
     assert_eq!(session.app.planned_downtime(), None);
     // Downtime that the preview did not show is unplanned, also while an action runs.
     let mut session = Session::start("two-nodes").await;
-    begin(&mut session, &to("ha-node-2")).await;
+    begin(&mut session, &move_to("ha-node-2")).await;
     session.demo.inject('k').unwrap();
     let critical = |app: &App| app.live().verdict() == Verdict::Critical && app.planned_downtime().is_none();
     session.until("the accident", MINUTE, critical).await;
@@ -138,12 +138,12 @@ async fn only_what_was_done_in_this_cluster_tells_how_long_it_takes() {
     let mut session = Session::start("two-nodes").await;
     session.state = folder.state();
     let past = session.state.read().unwrap();
-    session.take(past);
-    assert!(recorded_times(&session).is_empty() && session.app.last_like(&to("ha-node-2")).is_none());
-    begin(&mut session, &to("ha-node-2")).await;
+    session.handle(past);
+    assert!(recorded_times(&session).is_empty() && session.app.last_similar(&move_to("ha-node-2")).is_none());
+    begin(&mut session, &move_to("ha-node-2")).await;
     session.until("the verdict", 5 * MINUTE, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
     session.press(&[Key::Esc]);
-    let took = session.app.last_like(&to("ha-node-1")).unwrap().took_ms;
+    let took = session.app.last_similar(&move_to("ha-node-1")).unwrap().took_ms;
     assert!(took > 7);
     let done = ("move web to ha-node-2".to_owned(), Some("done".to_owned()));
     assert_eq!(recorded_times(&session), core::slice::from_ref(&done));
@@ -153,15 +153,15 @@ async fn only_what_was_done_in_this_cluster_tells_how_long_it_takes() {
     };
     session.until("no constraint", MINUTE, constraint_removed).await;
     // A cancelled action is shown, but does not count.
-    begin(&mut session, &to("ha-node-1")).await;
+    begin(&mut session, &move_to("ha-node-1")).await;
     session.press(&[Key::Char('x')]);
     session.until("the verdict", 5 * MINUTE, |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
     session.until("its time", 5 * MINUTE, |app| app.times().count() == 2).await;
     let cancelled = ("move web to ha-node-1".to_owned(), Some("cancelled".to_owned()));
     assert_eq!(recorded_times(&session), [cancelled.clone(), done.clone()]);
-    assert_eq!(session.app.last_like(&to("ha-node-1")).unwrap().took_ms, took);
+    assert_eq!(session.app.last_similar(&move_to("ha-node-1")).unwrap().took_ms, took);
     // The next session reads the same times.
-    let mut next = session.killed_and_started(folder.state());
-    next.until_heard().await;
+    let mut next = session.kill_and_restart(folder.state());
+    next.until_live().await;
     assert_eq!(recorded_times(&next), [cancelled, done]);
 }

@@ -75,7 +75,7 @@ const TERMS: &[(&str, &str)] = &[
 const CODE: &str = r##"(?s)r#".*?"#|//[^\n]*|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])'"##;
 
 /// The searched text of a file: lower case, without line breaks, comment signs and frames, so that a term can span two lines.
-fn searched(file: &str, code: Option<&Regex>) -> String {
+fn searchable_text(file: &str, code: Option<&Regex>) -> String {
     let parts = code.map(|code| code.find_iter(file).map(|part| part.as_str()).collect::<Vec<_>>().join(" "));
     let text = parts.as_deref().unwrap_or(file).to_lowercase();
     let tokens = text.split(|c: char| c.is_whitespace() || "/!#\\┃│".contains(c)).filter(|word| !word.is_empty());
@@ -118,7 +118,7 @@ fn no_text_uses_a_replaced_term() {
     for path in paths {
         // Deprecated keys keep their spelling.
         let file = std::fs::read_to_string(&path).unwrap().replace("`witness`", "").replace("\"witness\"", "\"\"");
-        let text = searched(&file, path.extension().is_some_and(|end| end == "rs").then_some(&code));
+        let text = searchable_text(&file, path.extension().is_some_and(|end| end == "rs").then_some(&code));
         for (term, instead) in TERMS {
             if let Some(rest) = find(&text, term) {
                 let place: String = rest.chars().take(60).collect();
@@ -135,7 +135,7 @@ fn no_text_uses_a_replaced_term() {
 #[test]
 fn strings_and_comments_are_searched_and_code_is_not() {
     let code = Regex::new(CODE).unwrap();
-    let text = searched("let anew = '\"'; // drawn\n/// Anew\nf(\"by the \\\n   word of\", mend);", Some(&code));
+    let text = searchable_text("let anew = '\"'; // drawn\n/// Anew\nf(\"by the \\\n   word of\", mend);", Some(&code));
     assert!(find(&text, "drawn anew").is_some() && find(&text, "by the word of").is_some(), "{text}");
     assert!(find(&text, "mend").is_none() && find(&text, "dr").is_none(), "{text}");
 }

@@ -33,7 +33,7 @@ struct Session {
 impl Session {
     fn with(wizard: Wizard) -> Self {
         let mut session = Self { wizard, change: |_| {}, file: String::new(), enters: 0, effects: VecDeque::new() };
-        session.take(WizardEvent::Resize { columns: 80, rows: 24 });
+        session.handle(WizardEvent::Resize { columns: 80, rows: 24 });
         session
     }
 
@@ -55,7 +55,7 @@ impl Session {
         session
     }
 
-    fn take(&mut self, event: WizardEvent) {
+    fn handle(&mut self, event: WizardEvent) {
         let mut effects = VecDeque::from(self.wizard.update(event, NOW));
         while let Some(effect) = effects.pop_front() {
             match effect {
@@ -71,7 +71,7 @@ impl Session {
 
     fn key(&mut self, key: Key) {
         self.enters += usize::from(key == Key::Enter);
-        self.take(WizardEvent::Key(key));
+        self.handle(WizardEvent::Key(key));
     }
 
     fn text(&mut self, text: &str) {
@@ -79,7 +79,7 @@ impl Session {
     }
 
     fn screen(&mut self, columns: u16, rows: u16) -> String {
-        self.take(WizardEvent::Resize { columns, rows });
+        self.handle(WizardEvent::Resize { columns, rows });
         let mut terminal = Terminal::new(TestBackend::new(columns, rows)).unwrap();
         terminal.draw(|frame| draw_wizard(frame, &self.wizard, &APPEARANCE)).unwrap();
         paint::screen_text(terminal.backend().buffer())
@@ -105,9 +105,9 @@ impl Session {
         let mut exit = first.clone();
         while let Some(effect) = self.effects.pop_front() {
             let WizardEffect::Run(ApplyOrder::Run { tag, step, .. }) = effect else { continue };
-            self.take(WizardEvent::Said(tag, b"Reading package lists...\nE: No space left\n".to_vec()));
+            self.handle(WizardEvent::Said(tag, b"Reading package lists...\nE: No space left\n".to_vec()));
             let result = format!("{}: {exit}", step.words);
-            self.take(WizardEvent::Ended { tag, exit, result, last: "E: No space left".to_owned() });
+            self.handle(WizardEvent::Ended { tag, exit, result, last: "E: No space left".to_owned() });
             exit = Exit::Code(0);
         }
     }
@@ -328,7 +328,7 @@ fn a_failed_step_is_shown_and_the_rest_can_be_done_later() {
     let effects: Vec<_> = keys.into_iter().flat_map(|key| session.wizard.update(WizardEvent::Key(key), NOW)).collect();
     assert!(session.shows("reading the machines") && !session.shows("steps"));
     let [WizardEffect::Read { spec, .. }] = effects.as_slice() else { panic!("{effects:?}") };
-    session.take(WizardEvent::Found(Box::new(report((**spec).clone(), |_| {}))));
+    session.handle(WizardEvent::Found(Box::new(report((**spec).clone(), |_| {}))));
     assert_eq!(session.wizard.page(), WizardPage::Review);
     assert!(session.shows("Type yes to start:") && !session.shows("start: yes"));
 }
@@ -371,7 +371,7 @@ fn the_file_of_someone_else_is_overwritten_only_if_the_user_allows_it() {
         let mut session = Session::new(true);
         session.key(Key::Enter);
         session.file.clear();
-        session.take(WizardEvent::Differs);
+        session.handle(WizardEvent::Differs);
         assert!(session.shows("Overwrite it?"));
         session.key(Key::Char(answer));
         session.key(Key::Enter);
@@ -391,7 +391,7 @@ fn every_size_can_be_drawn() {
 fn the_demo_has_faults_on_keys() {
     for (file, is_demo) in [(None, true), (Some("cluster.toml".to_owned()), false)] {
         let mut session = Session::with(Wizard::new(true, file, Arc::new(plan_erasing)));
-        session.take(WizardEvent::Faults(vec![FaultOffer { key: 'k', words: "power off a".into(), repairs: false }]));
+        session.handle(WizardEvent::Faults(vec![FaultOffer { key: 'k', words: "power off a".into(), repairs: false }]));
         session.text("!");
         assert_eq!(session.shows("power off a"), is_demo);
         session.text("x!k");

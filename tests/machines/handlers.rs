@@ -5,8 +5,8 @@ use std::time::Duration;
 use hatui_test_harness::lab::Lab;
 
 /// Applies the fix where hatui reports broken handlers; the power cut afterwards shows that it works.
-pub(super) fn fit(lab: &Lab) {
-    let terminal = lab.watching();
+pub(super) fn fix_fence_handlers(lab: &Lab) {
+    let terminal = lab.start_monitor();
     // The DRBD configuration is read once a minute.
     let hangs = "next failover will hang";
     let is_old = lab.run(&["exec", "ha-node-1", "cat", "/etc/debian_version"]).starts_with("12");

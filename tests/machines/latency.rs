@@ -5,11 +5,11 @@ use std::process::Stdio;
 use std::sync::mpsc::channel;
 use std::time::{Duration, Instant};
 
-use super::replication::{NewResource, is_apart, is_equal};
+use super::replication::{NewResource, copies_are_equal, copies_differ};
 use super::{shell, user};
 use hatui_test_harness::lab::Lab;
 
-const SOON: Duration = Duration::from_mins(2);
+const TIMEOUT: Duration = Duration::from_mins(2);
 
 pub(super) fn measure(lab: &Lab) {
     let terminal = user(lab).terminal;
@@ -30,7 +30,7 @@ pub(super) fn measure(lab: &Lab) {
         lines.try_iter().for_each(drop);
         let began = Instant::now();
         let mut command = lab.start(&["exec", second, "drbdadm", verb, "fresh"], Stdio::null());
-        terminal.wait(logged, SOON, shown);
+        terminal.wait(logged, TIMEOUT, shown);
         let on_screen = began.elapsed();
         command.wait().unwrap();
         let (at, _) = lines.iter().find(|(_, line)| line.contains(logged)).unwrap();
@@ -40,14 +40,14 @@ pub(super) fn measure(lab: &Lab) {
     };
     let mut all = [("lost connection", Vec::new()), ("split brain", Vec::new()), ("detached disk", Vec::new())];
     for _ in 0..10 {
-        terminal.wait("equal copies", SOON, is_equal);
-        all[0].1.push(delay("disconnect", "conn( Connected ->", &is_apart));
+        terminal.wait("equal copies", TIMEOUT, copies_are_equal);
+        all[0].1.push(delay("disconnect", "conn( Connected ->", &copies_differ));
         shell(lab, second, "drbdadm primary fresh; drbdadm secondary fresh");
         all[1].1.push(delay("connect", "Split-Brain detected", &|screen| screen.contains("split brain, do not")));
         shell(lab, first, "drbdadm disconnect fresh || :");
         shell(lab, second, "drbdadm disconnect fresh || :; drbdadm connect --discard-my-data fresh");
         shell(lab, first, "drbdadm connect fresh");
-        terminal.wait("equal copies", SOON, is_equal);
+        terminal.wait("equal copies", TIMEOUT, copies_are_equal);
         all[2].1.push(delay("detach", "-> Diskless", &|screen| screen.contains("Secondary Diskless")));
         shell(lab, second, "drbdadm attach fresh");
     }

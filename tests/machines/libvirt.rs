@@ -114,9 +114,9 @@ impl Host {
 
     /// Builds the cluster without the failover test. A second run has no steps.
     fn build(&self) {
-        let text = done(self.provision(&["apply", "--yes", "--no-proof"]));
+        let text = assert_success(self.provision(&["apply", "--yes", "--no-proof"]));
         eprintln!("       {}", text.lines().find(|line| line.starts_with("my_cluster: done")).unwrap());
-        let again = done(self.provision(&["apply", "--yes"]));
+        let again = assert_success(self.provision(&["apply", "--yes"]));
         assert!(again.contains("nothing to do"), "{again}");
     }
 
@@ -132,7 +132,7 @@ impl Host {
 
     /// Edits the cluster file.
     fn edit(&self, change: impl FnOnce(&mut Draft)) {
-        let mut file = part(&std::fs::read_to_string(self.file()).unwrap());
+        let mut file = parse_draft(&std::fs::read_to_string(self.file()).unwrap());
         change(&mut file);
         std::fs::write(self.file(), file.text()).unwrap();
     }
@@ -163,11 +163,11 @@ impl Host {
 
     /// Runs the failover test, which must report this number of passed tests.
     fn test_failover(&self, args: &[&str], tests: usize) {
-        passed(&done(self.provision(args)), tests);
+        assert_passed(&assert_success(self.provision(args)), tests);
     }
 
     /// Asserts that nothing is left of what hatui made.
-    fn is_clean(&self) {
+    fn assert_clean(&self) {
         assert_eq!(self.run(&["virsh", "list", "--all", "--name"]).trim(), "");
         assert_eq!(self.run(&["virsh", "pool-list", "--all", "--name"]).trim(), "default");
         let volumes = self.run(&["virsh", "vol-list", "default"]);
@@ -198,20 +198,20 @@ impl Drop for Host {
 type Scene = (&'static str, fn(&Host));
 
 /// A part of a cluster file.
-fn part(text: &str) -> Draft {
+fn parse_draft(text: &str) -> Draft {
     Draft::parse(text).unwrap()
 }
 
 /// The third node, for the end of a cluster file.
 const THIRD: &str = "[[node]]\nname = 'ha-node-3'\naddress = '192.168.122.224'\n";
 
-fn done((code, text): (i32, String)) -> String {
+fn assert_success((code, text): (i32, String)) -> String {
     assert_eq!(code, 0, "{text}");
     text
 }
 
 /// Checks that the report of a failover test has this number of passed tests, and prints them.
-fn passed(text: &str, tests: usize) {
+fn assert_passed(text: &str, tests: usize) {
     let report = text.split_once("failover proved\n").or(text.split_once("tests passed"));
     let report = report.unwrap_or_else(|| panic!("{text}")).1;
     let lines = report.lines().skip_while(|line| !line.starts_with("  ") || line.contains("fence devices:"));
@@ -233,8 +233,8 @@ fn a_cluster_is_built_proved_and_removed() {
         assert!(code == 64 && text.contains(expected) && text.contains("--confirm my_cluster"), "exit {code}\n{text}");
     }
     host.test_failover(&["test", "--only", "move,fence-primary", "--confirm", "my_cluster"], 2);
-    done(host.provision(&["destroy", "--confirm", "my_cluster", "--delete-data", "store"]));
-    host.is_clean();
+    assert_success(host.provision(&["destroy", "--confirm", "my_cluster", "--delete-data", "store"]));
+    host.assert_clean();
 }
 
 /// libvirt is reached over ssh here.
@@ -271,7 +271,7 @@ fn replace_the_primary(host: &Host) {
     let fix = format!("stonith_admin --confirm {name}");
     assert!(code == 2 && text.contains(&fix), "exit {code}\n{text}");
     host.on(survivor, &format!("{fix} && timeout 300 sh -c 'until test -e /srv/store/data; do sleep 3; done'"));
-    done(host.provision(&replace));
+    assert_success(host.provision(&replace));
     host.test_failover(&["test", "--only", "move", "--confirm", "my_cluster"], 1);
     assert_eq!(host.on(dead, "sha256sum /srv/store/data"), sum);
 }
@@ -293,7 +293,7 @@ fn bare_machines_that_exist() {
 }
 
 fn destroy_on_existing_machines(host: &Host) {
-    done(host.provision(&["destroy", "--confirm", "my_cluster"]));
+    assert_success(host.provision(&["destroy", "--confirm", "my_cluster"]));
     for at in [0, 1] {
         let left =
             "ls -d /etc/hatui /etc/drbd.d/*.res /usr/sbin/pacemakerd; wipefs --noheadings -O TYPE /dev/vdb | sort";

@@ -5,7 +5,7 @@ use std::process::{Child, Stdio};
 use std::thread::sleep;
 use std::time::Duration;
 
-use super::active;
+use super::active_node;
 use hatui_test_harness::lab::Lab;
 
 /// How long programs run before they are measured: their start costs more.
@@ -14,31 +14,31 @@ const START: Duration = Duration::from_secs(20);
 /// The CPU time of the whole node in a quiet minute.
 pub(super) fn quiet(lab: &Lab) {
     let node = lab.nodes[0];
-    let idle = busy(lab, node);
-    let terminal = lab.watching();
+    let idle = cpu_usage(lab, node);
+    let terminal = lab.start_monitor();
     terminal.wait_for("HEALTHY", 60);
-    let hatui = busy(lab, node);
+    let hatui = cpu_usage(lab, node);
     drop(terminal);
     let mut other = crm_mon(lab, node);
-    let crm_mon = busy(lab, node);
+    let crm_mon = cpu_usage(lab, node);
     other.wait().unwrap();
     eprintln!("       CPU in 0.1 %: idle {idle}, with hatui {hatui}, with crm_mon -1 every second {crm_mon}");
 }
 
 /// The CPU time of the own processes on the surviving node, in the 52 s after a power cut.
 pub(super) fn failover(lab: &Lab) {
-    let terminal = lab.watching();
+    let terminal = lab.start_monitor();
     terminal.wait_for("HEALTHY", 60);
-    let victim = active(lab);
-    let survivor = super::other(lab, victim);
+    let victim = active_node(lab);
+    let survivor = super::other_node(lab, victim);
     let mut other = crm_mon(lab, survivor);
     sleep(START);
     let markers = ["hatui-watch", "do crm_mon -1"];
-    let before = markers.map(|marker| used(lab, survivor, marker));
+    let before = markers.map(|marker| cpu_ticks(lab, survivor, marker));
     lab.run(&["power", "off", victim]);
     sleep(Duration::from_secs(52));
     for (marker, before) in markers.into_iter().zip(before) {
-        let after = used(lab, survivor, marker);
+        let after = cpu_ticks(lab, survivor, marker);
         eprintln!("       {marker}: {} ms of CPU, {} processes", after.0.saturating_sub(before.0) * 10, after.1);
     }
     other.wait().unwrap();
@@ -51,7 +51,7 @@ fn crm_mon(lab: &Lab, node: &str) -> Child {
 }
 
 /// The CPU time of a node in one minute, in tenths of a percent.
-fn busy(lab: &Lab, node: &str) -> u64 {
+fn cpu_usage(lab: &Lab, node: &str) -> u64 {
     sleep(START);
     let ticks = || {
         let text = lab.run(&["exec", node, "head", "-n1", "/proc/stat"]);
@@ -67,7 +67,7 @@ fn busy(lab: &Lab, node: &str) -> u64 {
 }
 
 /// The CPU time, in ticks of 10 ms, and the number of processes, in all process groups with `marker` in a command line.
-fn used(lab: &Lab, node: &str, marker: &str) -> (u64, usize) {
+fn cpu_ticks(lab: &Lab, node: &str, marker: &str) -> (u64, usize) {
     let program = "ps -ewwo pgid=,args=; echo; cat /proc/[0-9]*/stat 2>/dev/null; true";
     let text = lab.run(&["exec", node, "sh", "-c", program]);
     let (lines, stats) = text.split_once("\n\n").unwrap();

@@ -25,20 +25,20 @@ use hatui_test_harness::scenes::Scene;
 use hatui_test_harness::screen;
 
 const SCENES: &[Scene] = &[
-    ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
+    ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fix_fence_handlers),
     ("a cut link, then a split brain that is ended by keys", AsBefore, split_brain::service_moves),
 ];
 
 /// The long form of CI runs these on Debian 12.
 const MORE: &[Scene] = &[
-    ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
+    ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fix_fence_handlers),
     ("a new DRBD resource: initial sync, verify, detached disk, resize", AsBefore, replication::new_resource),
     ("the node with the service loses power", AsBefore, power::cut),
 ];
 
 /// The long form of CI runs these on Debian 13.
 const LONG: &[Scene] = &[
-    ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
+    ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fix_fence_handlers),
     ("the node with the service loses power", Changed, power::cut),
     ("a node is up without its cluster stack", Changed, nodes::without_stack),
     ("a split brain that is ended by a command", AsBefore, split_brain::service_stays),
@@ -79,7 +79,7 @@ fn power_cuts_and_split_brain_on_virtual_machines() {
 #[ignore = "measures, and takes minutes"]
 fn machines_are_measured() {
     let measures: &[Scene] = &[
-        ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fit),
+        ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fix_fence_handlers),
         ("time from the kernel's log to the screen", AsBefore, latency::measure),
         ("CPU time in a quiet minute", AsBefore, load::quiet),
         ("CPU time during a failover", Changed, load::failover),
@@ -106,22 +106,22 @@ fn heal(lab: &Lab) {
 }
 
 /// Waits for a condition outside hatui.
-fn until(what: &str, limit: Duration, is_so: impl Fn() -> bool) {
+fn until(what: &str, limit: Duration, condition: impl Fn() -> bool) {
     let start = std::time::Instant::now();
-    while !is_so() {
+    while !condition() {
         assert!(start.elapsed() < limit, "waited {limit:?} for: {what}");
         std::thread::sleep(Duration::from_millis(500));
     }
 }
 
 /// The node that runs the service.
-fn active(lab: &Lab) -> &'static str {
+fn active_node(lab: &Lab) -> &'static str {
     let place = lab.run(&["exec", "ha-node-1", "crm_resource", "-W", "-r", "web-ip", "-Q"]);
     lab.nodes.iter().find(|node| place.contains(**node)).unwrap()
 }
 
 /// The other node.
-fn other(lab: &Lab, node: &str) -> &'static str {
+fn other_node(lab: &Lab, node: &str) -> &'static str {
     lab.nodes.iter().find(|other| **other != node).unwrap()
 }
 
@@ -132,7 +132,7 @@ fn shell(lab: &Lab, node: &str, commands: &str) -> String {
 
 /// A user at the screen of a healthy cluster.
 fn user(lab: &Lab) -> operator::Operator {
-    let terminal = lab.watching();
+    let terminal = lab.start_monitor();
     terminal.wait_for("HEALTHY", 90);
     operator::Operator { terminal, state: lab.home().join("state/hatui") }
 }

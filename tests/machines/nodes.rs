@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use super::active;
+use super::active_node;
 use hatui_test_harness::lab::Lab;
-use hatui_test_harness::screen::row;
+use hatui_test_harness::screen::row_contains;
 
 pub(super) fn without_stack(lab: &Lab) {
-    let terminal = lab.watching();
+    let terminal = lab.start_monitor();
     terminal.wait_for("HEALTHY", 60);
-    let other = super::other(lab, active(lab));
+    let other = super::other_node(lab, active_node(lab));
     super::shell(lab, other, "systemctl disable corosync pacemaker; sync");
     lab.run(&["power", "off", other]);
     terminal.wait("the fenced node, up again", Duration::from_mins(10), |screen| {
@@ -20,6 +20,6 @@ pub(super) fn without_stack(lab: &Lab) {
     // The fix of the finding.
     lab.run(&["exec", other, "systemctl", "start", "corosync", "pacemaker"]);
     terminal.wait("HEALTHY again", Duration::from_mins(10), |screen| {
-        screen.contains("HEALTHY") && row(screen, other, "online")
+        screen.contains("HEALTHY") && row_contains(screen, other, "online")
     });
 }

@@ -7,23 +7,24 @@ use std::path::PathBuf;
 use std::process::Child;
 use std::time::Duration;
 
-use super::{active, other, screen, until};
+use super::{active_node, other_node, screen, until};
 use hatui_test_harness::lab::Lab;
 
 /// Texts that must not appear while a node is fenced, boots and joins again.
-const LIES: [&str; 5] = ["SPLIT", "cluster split", "about to split", "two primaries", "versions differ"];
+const FALSE_STATES: [&str; 5] = ["SPLIT", "cluster split", "about to split", "two primaries", "versions differ"];
 
 pub(super) fn cut(lab: &Lab) {
-    let terminal = lab.watching();
+    let terminal = lab.start_monitor();
     terminal.wait_for("HEALTHY", 60);
-    let victim = active(lab);
-    let survivor = other(lab, victim);
+    let victim = active_node(lab);
+    let survivor = other_node(lab, victim);
     let mut ping = Ping::start(lab);
     until("an answer of the service address", Duration::from_secs(10), || ping.replies().len() > 3);
     lab.run(&["power", "off", victim]);
 
-    let lies = RefCell::new(BTreeSet::<&str>::new());
-    let check = |screen: &str| lies.borrow_mut().extend(LIES.iter().filter(|lie| screen.contains(**lie)));
+    let false_states = RefCell::new(BTreeSet::<&str>::new());
+    let check =
+        |screen: &str| false_states.borrow_mut().extend(FALSE_STATES.iter().filter(|state| screen.contains(**state)));
     terminal.wait("the service of the lost node", Duration::from_mins(10), |screen| {
         check(screen);
         let expected = [format!("{victim} lost, "), "web unknown".to_owned()];
@@ -38,7 +39,7 @@ pub(super) fn cut(lab: &Lab) {
         let ids = ["web-ip".to_owned()];
         let running = screen::instances(screen, &ids, &[survivor.to_owned()]);
         assert!(screen.contains("CRITICAL") || !running.is_empty(), "service down, but not CRITICAL:\n{screen}");
-        running.iter().any(|one| one.word == "Started" && !one.doubtful && one.node.is_some())
+        running.iter().any(|one| one.state == "Started" && !one.uncertain && one.node.is_some())
     });
     terminal.wait("HEALTHY again", Duration::from_mins(6), |screen| {
         check(screen);
@@ -46,7 +47,7 @@ pub(super) fn cut(lab: &Lab) {
     });
     let copies = lab.run(&["exec", survivor, "drbdadm", "dstate", "store"]);
     assert_eq!(copies.trim(), "UpToDate/UpToDate", "HEALTHY too early");
-    assert!(lies.borrow().is_empty(), "wrong states on the screen: {:?}", lies.borrow());
+    assert!(false_states.borrow().is_empty(), "wrong states on the screen: {:?}", false_states.borrow());
 
     until("the time to be kept", Duration::from_secs(30), || downtime(lab).is_some());
     let (least, most) = downtime(lab).unwrap();

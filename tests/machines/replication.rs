@@ -10,7 +10,7 @@ use hatui_test_harness::operator::{Operator, Verdict};
 
 const FIRST: &str = "ha-node-1";
 const SECOND: &str = "ha-node-2";
-const SOON: Duration = Duration::from_mins(2);
+const TIMEOUT: Duration = Duration::from_mins(2);
 
 /// The resource file, with a fixed resync rate.
 const FILE: &str = "resource fresh {
@@ -46,99 +46,99 @@ impl Drop for NewResource<'_> {
 }
 
 pub(super) fn new_resource(lab: &Lab) {
-    let mut hand = user(lab);
+    let mut operator = user(lab);
     let _resource = NewResource::up(lab);
-    hand.terminal.wait_for("no initial sync yet", 60);
-    done(&mut hand, "first-sync fresh on ha-node-1", Some(SECOND));
-    done(&mut hand, "pause-sync fresh on ha-node-2", None);
-    hand.terminal.wait_for("paused by hand on ha-node-2", 30);
-    done(&mut hand, "resume-sync fresh on ha-node-2", None);
-    follow_the_resync(lab, &hand);
+    operator.terminal.wait_for("no initial sync yet", 60);
+    run_successfully(&mut operator, "first-sync fresh on ha-node-1", Some(SECOND));
+    run_successfully(&mut operator, "pause-sync fresh on ha-node-2", None);
+    operator.terminal.wait_for("paused by hand on ha-node-2", 30);
+    run_successfully(&mut operator, "resume-sync fresh on ha-node-2", None);
+    follow_the_resync(lab, &operator);
 
     for node in lab.nodes {
         shell(lab, node, "drbdadm disk-options --resync-rate=60M fresh");
     }
-    let behind_its_back = "dd if=/dev/urandom of=/dev/lab/fresh bs=4k count=1 seek=1000 oflag=direct";
-    shell(lab, SECOND, behind_its_back);
-    let verdict = run(&mut hand, "verify fresh on ha-node-1", None);
+    let corrupt_block = "dd if=/dev/urandom of=/dev/lab/fresh bs=4k count=1 seek=1000 oflag=direct";
+    shell(lab, SECOND, corrupt_block);
+    let verdict = run(&mut operator, "verify fresh on ha-node-1", None);
     assert!(verdict.contains("4 KiB differ between the copies"), "{}", verdict.page);
-    hand.terminal.wait_for("4 KiB differ between UpToDate copies", 30);
+    operator.terminal.wait_for("4 KiB differ between UpToDate copies", 30);
     // The fix of that finding.
     shell(lab, FIRST, "drbdadm primary fresh");
-    done(&mut hand, "disconnect fresh on ha-node-2", Some(SECOND));
-    done(&mut hand, "connect fresh", None);
-    hand.terminal.wait("equal copies", SOON, is_equal);
+    run_successfully(&mut operator, "disconnect fresh on ha-node-2", Some(SECOND));
+    run_successfully(&mut operator, "connect fresh", None);
+    operator.terminal.wait("equal copies", TIMEOUT, copies_are_equal);
     let block = "dd if=/dev/lab/fresh bs=4k count=1 skip=1000 iflag=direct | sha256sum";
     assert_eq!(shell(lab, FIRST, block), shell(lab, SECOND, block));
 
     shell(lab, SECOND, "drbdadm detach fresh");
-    hand.terminal.wait_for("copy on ha-node-2 Diskless", 30);
-    done(&mut hand, "attach fresh on ha-node-2", None);
-    hand.terminal.wait("equal copies", SOON, is_equal);
+    operator.terminal.wait_for("copy on ha-node-2 Diskless", 30);
+    run_successfully(&mut operator, "attach fresh on ha-node-2", None);
+    operator.terminal.wait("equal copies", TIMEOUT, copies_are_equal);
 
     for node in lab.nodes {
         shell(lab, node, "lvextend -L +8M lab/fresh");
     }
-    done(&mut hand, "resize fresh", None);
-    hand.terminal.wait_for("fresh  508 MiB", 30);
+    run_successfully(&mut operator, "resize fresh", None);
+    operator.terminal.wait_for("fresh  508 MiB", 30);
 }
 
 /// Whether the screen shows no difference between the copies.
-pub(super) fn is_equal(screen: &str) -> bool {
-    screen.matches("2 of 2 copies UpToDate").count() == 2 && !is_apart(screen)
+pub(super) fn copies_are_equal(screen: &str) -> bool {
+    screen.matches("2 of 2 copies UpToDate").count() == 2 && !copies_differ(screen)
 }
 
 /// Whether the header shows since when the copies differ.
-pub(super) fn is_apart(screen: &str) -> bool {
+pub(super) fn copies_differ(screen: &str) -> bool {
     screen.lines().nth(1).is_some_and(|line| line.contains("fresh: "))
 }
 
 /// Chooses a command of DRBD in the menu of the resource, and confirms it. `typed`: the name to confirm with.
-fn run(hand: &mut Operator, offer: &str, typed: Option<&str>) -> Verdict {
-    hand.press("3g", "the resource selected", |screen| screen.contains("▸fresh"));
-    hand.terminal.moment();
-    if offer.starts_with("connect") {
+fn run(operator: &mut Operator, label: &str, typed: Option<&str>) -> Verdict {
+    operator.press("3g", "the resource selected", |screen| screen.contains("▸fresh"));
+    operator.terminal.wait_for_stable_screen();
+    if label.starts_with("connect") {
         // Until the copies are read, it looks like a split brain.
-        hand.press("d", "the copies", |screen| screen.contains("no split brain: the copies are only disconnected"));
+        operator.press("d", "the copies", |screen| screen.contains("no split brain: the copies are only disconnected"));
     }
-    hand.choose("d", offer);
+    operator.choose("d", label);
     if let Some(name) = typed {
-        hand.type_name(name, name);
+        operator.type_name(name, name);
     } else {
-        hand.ready("fresh");
-        hand.confirm();
+        operator.wait_for_preview("fresh");
+        operator.confirm();
     }
-    let screen = hand.terminal.screen();
+    let screen = operator.terminal.screen();
     let title = screen.split_once("┏ ").and_then(|(_, rest)| rest.split_once(" ━")).unwrap().0;
-    let verdict = hand.verdict(title, SOON * 3);
-    if offer.starts_with("connect") {
-        hand.press("\x1b", "the copies", |screen| screen.contains("copies of fresh"));
+    let verdict = operator.verdict(title, TIMEOUT * 3);
+    if label.starts_with("connect") {
+        operator.press("\x1b", "the copies", |screen| screen.contains("copies of fresh"));
     }
-    hand.leave();
+    operator.close_page();
     verdict
 }
 
-fn done(hand: &mut Operator, offer: &str, typed: Option<&str>) {
-    let verdict = run(hand, offer, typed);
+fn run_successfully(operator: &mut Operator, label: &str, typed: Option<&str>) {
+    let verdict = run(operator, label, typed);
     assert!(verdict.first.contains(": done in"), "{}", verdict.page);
 }
 
 /// Compares the progress on the screen with that of the kernel, and the time left with the real one.
-fn follow_the_resync(lab: &Lab, hand: &Operator) {
+fn follow_the_resync(lab: &Lab, operator: &Operator) {
     let of_kernel = Regex::new(r"sync'ed: *([\d.]+)%").unwrap();
     let of_hatui = Regex::new(r"fresh: resync ([\d.]+) ?%, (\d+) s left").unwrap();
-    let (began, mut points, mut promised) = (Instant::now(), Vec::new(), Vec::new());
+    let (began, mut points, mut estimates) = (Instant::now(), Vec::new(), Vec::new());
     while let Some(kernel) = of_kernel.captures(&shell(lab, SECOND, "sleep 1; cat /proc/drbd")) {
-        assert!(began.elapsed() < SOON * 3, "the resync does not end");
-        let screen = hand.terminal.screen();
+        assert!(began.elapsed() < TIMEOUT * 3, "the resync does not end");
+        let screen = operator.terminal.screen();
         let Some(shown) = of_hatui.captures(&screen) else { continue };
         let [kernel, percent, left] = [&kernel[1], &shown[1], &shown[2]].map(|number| number.parse::<f64>().unwrap());
         if (33.0..67.0).contains(&kernel) {
-            promised.push((Instant::now(), left));
+            estimates.push((Instant::now(), left));
         }
         points.push((kernel - percent).abs());
     }
-    let errors = promised.iter().map(|(at, left)| (left / at.elapsed().as_secs_f64() - 1.0).abs() * 100.0);
+    let errors = estimates.iter().map(|(at, left)| (left / at.elapsed().as_secs_f64() - 1.0).abs() * 100.0);
     for (what, mut all, limit) in
         [("points from the kernel", points, 2.0), ("% off in the time left", errors.collect(), 20.0)]
     {

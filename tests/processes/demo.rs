@@ -85,12 +85,12 @@ fn the_terminal_is_restored_after_keys_and_signals() {
     for end in ["q", "\x03"] {
         let mut terminal = demo(80, 24, &[]);
         terminal.keys(end);
-        assert_eq!(terminal.wait_given_back(10), 0, "{end:?}");
+        assert_eq!(terminal.wait_for_exit(10), 0, "{end:?}");
     }
     for name in ["-TERM", "-HUP", "-INT"] {
         let mut terminal = demo(80, 24, &[]);
         signal(name, &terminal);
-        assert_eq!(terminal.wait_given_back(10), 0, "{name}");
+        assert_eq!(terminal.wait_for_exit(10), 0, "{name}");
     }
 }
 

@@ -13,7 +13,7 @@ const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
 const LIMIT: Duration = Duration::from_secs(20);
 
 /// Runs hatui, and prints the settings of the terminal before and after.
-fn between_settings(environment: &[(&str, &str)]) -> Terminal {
+fn start_between_stty(environment: &[(&str, &str)]) -> Terminal {
     let script = format!("stty -g; {HATUI} demo; echo \"exit=$?\"; stty -g");
     Terminal::start(&["sh", "-c", &script], 80, 24, environment)
 }
@@ -26,8 +26,8 @@ fn settings(terminal: &Terminal) -> Vec<String> {
 }
 
 /// Waits for the end and checks that the terminal is restored; returns the exit code, and the output after hatui.
-fn restored(mut terminal: Terminal, case: &str) -> (String, String) {
-    assert_eq!(terminal.wait_given_back(15), 0, "{case}");
+fn assert_restored(mut terminal: Terminal, case: &str) -> (String, String) {
+    assert_eq!(terminal.wait_for_exit(15), 0, "{case}");
     let settings = settings(&terminal);
     assert_eq!(settings.len(), 2, "{case}: {}", terminal.screen());
     assert_eq!(settings[0], settings[1], "{case}");
@@ -54,16 +54,16 @@ fn signal(name: &str, pid: u32) {
 #[test]
 fn the_settings_are_restored_after_keys_and_signals() {
     for keys in ["q", "\x03", "?\x03", ":fen\x03"] {
-        let mut terminal = between_settings(&[]);
+        let mut terminal = start_between_stty(&[]);
         terminal.wait_for("HEALTHY", 20);
         terminal.keys(keys);
-        assert_eq!(restored(terminal, keys).0, "0", "{keys:?}");
+        assert_eq!(assert_restored(terminal, keys).0, "0", "{keys:?}");
     }
     for name in ["-TERM", "-HUP", "-INT"] {
-        let terminal = between_settings(&[]);
+        let terminal = start_between_stty(&[]);
         terminal.wait_for("HEALTHY", 20);
         signal(name, child_of(terminal.pid()));
-        assert_eq!(restored(terminal, name).0, "0", "{name}");
+        assert_eq!(assert_restored(terminal, name).0, "0", "{name}");
     }
 }
 
@@ -113,8 +113,8 @@ fn temporary_changes_are_undone_after_the_terminal_was_closed() {
 
 #[test]
 fn a_panic_while_drawing_restores_the_terminal_and_is_reported() {
-    let terminal = between_settings(&[("HATUI_TEST_PANIC", "drawing")]);
-    let (code, after) = restored(terminal, "a panic while drawing");
+    let terminal = start_between_stty(&[("HATUI_TEST_PANIC", "drawing")]);
+    let (code, after) = assert_restored(terminal, "a panic while drawing");
     assert_eq!(code, "101", "{after}");
     assert_panic_report(&after);
     assert!(!after.contains("BACKTRACE ━"), "{after}");
@@ -130,8 +130,8 @@ fn assert_panic_report(text: &str) {
 
 #[test]
 fn panic_report_has_function_names_on_request() {
-    let terminal = between_settings(&[("HATUI_TEST_PANIC", "drawing"), ("RUST_BACKTRACE", "1")]);
-    let (_, after) = restored(terminal, "a panic with a backtrace");
+    let terminal = start_between_stty(&[("HATUI_TEST_PANIC", "drawing"), ("RUST_BACKTRACE", "1")]);
+    let (_, after) = assert_restored(terminal, "a panic with a backtrace");
     assert!(after.contains("BACKTRACE ━") && after.contains("hatui::commands::test_panic"), "{after}");
 }
 
@@ -168,10 +168,10 @@ fn user_error_keeps_its_form_with_a_backtrace_requested() {
 
 #[test]
 fn a_panic_in_a_task_is_shown_and_hatui_keeps_running() {
-    let mut terminal = between_settings(&[("HATUI_TEST_PANIC", "task")]);
+    let mut terminal = start_between_stty(&[("HATUI_TEST_PANIC", "task")]);
     terminal.wait_for("a panic on purpose", 10);
     terminal.wait_for("DEMO", 5);
-    terminal.moment();
+    terminal.wait_for_stable_screen();
     terminal.keys("\x1b");
     terminal.wait("the message closed", LIMIT, |screen| !screen.contains("a panic on purpose"));
     terminal.keys("v");
@@ -179,7 +179,7 @@ fn a_panic_in_a_task_is_shown_and_hatui_keeps_running() {
     terminal.keys("q");
     terminal.wait("the per-node view closed", LIMIT, |screen| screen.contains("HEALTHY") && screen.contains("Nodes"));
     terminal.keys("q");
-    let (code, after) = restored(terminal, "a panic in a task");
+    let (code, after) = assert_restored(terminal, "a panic in a task");
     assert_eq!(code, "0");
     assert_panic_report(&after);
 }
@@ -188,7 +188,7 @@ fn a_panic_in_a_task_is_shown_and_hatui_keeps_running() {
 fn an_error_at_the_start_does_not_change_the_terminal() {
     let script = format!("stty -g; {HATUI} demo no-such-scenario; echo \"exit=$?\"; stty -g");
     let mut terminal = Terminal::start(&["sh", "-c", &script], 80, 24, &[]);
-    assert_eq!(terminal.wait_given_back(15), 0);
+    assert_eq!(terminal.wait_for_exit(15), 0);
     let printed_settings = settings(&terminal);
     assert!(printed_settings.len() == 2 && printed_settings[0] == printed_settings[1], "{}", terminal.screen());
     assert!(terminal.screen().contains("exit=64"), "{}", terminal.screen());
@@ -205,7 +205,7 @@ fn with_read_only_no_state_directory_is_needed() {
     );
     terminal.wait_for("READ-ONLY", 20);
     terminal.keys("q");
-    assert_eq!(terminal.wait_given_back(15), 0);
+    assert_eq!(terminal.wait_for_exit(15), 0);
 }
 
 #[test]
@@ -229,7 +229,7 @@ fn ctrl_z_suspends_hatui_and_fg_resumes_it() {
     terminal.keys("q");
     terminal.wait("the shell again", LIMIT, |screen| !screen.contains("DEMO") && screen.contains("ready> "));
     terminal.keys("stty -g; exit\r");
-    assert_eq!(terminal.wait_given_back(10), 0);
+    assert_eq!(terminal.wait_for_exit(10), 0);
     let printed_settings = settings(&terminal);
     assert!(printed_settings.len() == 2 && printed_settings[0] == printed_settings[1], "{printed_settings:?}");
 }

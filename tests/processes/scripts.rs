@@ -304,8 +304,8 @@ fn connect_without_nodes_tries_those_that_would_be_watched() {
         .stdin(Stdio::null())
         .output()
         .unwrap();
-    let called = String::from_utf8(output.stdout).unwrap();
-    assert_eq!(called, "-l root -- ha-node-8 true\n-l admin -p 2222 -- ha-node-9 true\n", "{:?}", output.stderr);
+    let ssh_args = String::from_utf8(output.stdout).unwrap();
+    assert_eq!(ssh_args, "-l root -- ha-node-8 true\n-l admin -p 2222 -- ha-node-9 true\n", "{:?}", output.stderr);
 }
 
 #[test]
@@ -340,6 +340,6 @@ fn files_of_machines_that_cannot_be_read_are_an_error() {
     });
     let text = format!("name = \"shop\"\n{}[[volume]]\nname = \"store\"\nmount = \"/srv/store\"\n", nodes.concat());
     std::fs::write(&file, text).unwrap();
-    let away = hatui(&home, &format!("provision|plan|{}|--out|{}", file.display(), folder.display()));
-    assert!(away.code == 3 && away.err.contains("away-2: cannot be read"), "{} {}", away.code, away.err);
+    let output = hatui(&home, &format!("provision|plan|{}|--out|{}", file.display(), folder.display()));
+    assert!(output.code == 3 && output.err.contains("away-2: cannot be read"), "{} {}", output.code, output.err);
 }

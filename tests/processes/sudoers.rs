@@ -13,7 +13,7 @@ use hatui::wire::{Argv, Stamp};
 use regex::Regex;
 
 /// The queries that are run on demand.
-fn looking() -> Vec<Argv> {
+fn query_commands() -> Vec<Argv> {
     let web = ResourceId::new("web");
     vec![
         native::why(&web, None),
@@ -30,10 +30,10 @@ fn looking() -> Vec<Argv> {
 }
 
 /// Every form of a command that hatui runs, for actions and queries.
-fn acting() -> Vec<Argv> {
+fn all_commands() -> Vec<Argv> {
     let (node, web, r0) = (NodeName::new("ha-node-1"), ResourceId::new("web"), DrbdName::new("r0"));
     let lease = |role, keep| Lease::new(&web, &node, role, keep, Stamp::from_secs(1_800_000_000));
-    let mut all = looking();
+    let mut all = query_commands();
     all.extend([
         native::standby(&node),
         native::online(&node),
@@ -87,7 +87,7 @@ fn rules(text: &str) -> Vec<(String, String)> {
     rules.filter_map(|rule| rule.split_once(' ')).map(|(tool, rest)| (tool.to_owned(), rest.to_owned())).collect()
 }
 
-fn fits((tool, arguments): &(String, String), argv: &Argv) -> bool {
+fn rule_matches((tool, arguments): &(String, String), argv: &Argv) -> bool {
     let line = argv.arguments().join(" ");
     let same = if arguments.starts_with('^') {
         Regex::new(arguments).unwrap().is_match(&line)
@@ -100,19 +100,19 @@ fn fits((tool, arguments): &(String, String), argv: &Argv) -> bool {
 #[test]
 fn looking_needs_no_rule_for_acting() {
     let rules = rules(&sudoers("night", Allow::Preview));
-    for argv in looking() {
-        assert!(rules.iter().any(|rule| fits(rule, &argv)), "no rule for {argv}");
+    for argv in query_commands() {
+        assert!(rules.iter().any(|rule| rule_matches(rule, &argv)), "no rule for {argv}");
     }
 }
 
 #[test]
 fn every_command_of_an_action_has_a_rule_and_every_open_rule_a_command() {
-    let (rules, commands) = (rules(&sudoers("night", Allow::Act)), acting());
+    let (rules, commands) = (rules(&sudoers("night", Allow::Act)), all_commands());
     for argv in &commands {
-        assert!(rules.iter().any(|rule| fits(rule, argv)), "no rule for {argv}");
+        assert!(rules.iter().any(|rule| rule_matches(rule, argv)), "no rule for {argv}");
     }
     for rule in rules.iter().filter(|(_, arguments)| arguments.starts_with('^')) {
-        assert!(commands.iter().any(|argv| fits(rule, argv)), "nothing needs {rule:?}");
+        assert!(commands.iter().any(|argv| rule_matches(rule, argv)), "nothing needs {rule:?}");
         // An older sudo takes these for patterns of a shell, where an asterisk matches anything, and a comma or colon is an error.
         assert!(!rule.1.contains(['*', ',', ':']), "{rule:?}");
     }
@@ -158,7 +158,7 @@ fn sudo_allows_what_hatui_runs_and_no_option_more() {
     let text = sudoers("nobody", Allow::Act);
     let line = |tool: &str, arguments: &[String]| [&[tool.to_owned()][..], arguments].concat();
     let mut wanted: Vec<Vec<String>> =
-        acting().iter().map(|argv| line(&format!("/usr/sbin/{}", argv.program()), argv.arguments())).collect();
+        all_commands().iter().map(|argv| line(&format!("/usr/sbin/{}", argv.program()), argv.arguments())).collect();
     for (tool, arguments) in rules(&text).into_iter().filter(|(_, arguments)| !arguments.starts_with('^')) {
         let arguments: Vec<String> = arguments.replace('\\', "").split(' ').map(str::to_owned).collect();
         wanted.push(line(&tool, &arguments));

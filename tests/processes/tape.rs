@@ -37,7 +37,7 @@ impl Drop for Folder {
 
 fn demo() -> Tape {
     let text = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("demo.tape")).unwrap();
-    read(&text).unwrap_or_else(|fault| panic!("demo.tape:{fault}"))
+    read(&text).unwrap_or_else(|error| panic!("demo.tape:{error}"))
 }
 
 fn perform(tape: &Tape, name: &str, home: &Folder, pace: u32) -> Playback {
@@ -46,7 +46,7 @@ fn perform(tape: &Tape, name: &str, home: &Folder, pace: u32) -> Playback {
 }
 
 /// The error of a small tape that fails.
-fn fails(tape: &str) -> String {
+fn failure_message(tape: &str) -> String {
     let home = Folder::new("fails");
     let tape = read(tape).unwrap();
     let failed = catch_unwind(AssertUnwindSafe(|| perform(&tape, "a.tape", &home, 0)));
@@ -57,20 +57,20 @@ fn fails(tape: &str) -> String {
 #[test]
 fn the_demo_tape_runs_to_its_end() {
     let home = Folder::new("demo");
-    let film = std::env::var_os("HATUI_CAST").map(PathBuf::from);
-    let mut played = perform(&demo(), "demo.tape", &home, u32::from(film.is_some()));
-    for still in &played.stills {
-        assert!(still.rows.iter().any(|row| row.contains("DEMO")), "{}: {:?}", still.path, still.rows);
+    let recording = std::env::var_os("HATUI_CAST").map(PathBuf::from);
+    let mut playback = perform(&demo(), "demo.tape", &home, u32::from(recording.is_some()));
+    for screenshot in &playback.screenshots {
+        assert!(screenshot.rows.iter().any(|row| row.contains("DEMO")), "{}: {:?}", screenshot.path, screenshot.rows);
     }
-    if let Some(film) = film {
-        played.write(&film);
+    if let Some(recording) = recording {
+        playback.write(&recording);
     }
     let shown = |screen: &vt100::Screen| (screen.alternate_screen(), screen.hide_cursor());
-    assert_eq!(played.terminal.read(shown), (false, false), "the terminal is not restored");
-    played.terminal.keys("echo it ended with $?\r");
-    played.terminal.wait_for("it ended with 0", 10);
-    played.terminal.keys("exit\r");
-    assert_eq!(played.terminal.wait_given_back(10), 0);
+    assert_eq!(playback.terminal.read(shown), (false, false), "the terminal is not restored");
+    playback.terminal.keys("echo it ended with $?\r");
+    playback.terminal.wait_for("it ended with 0", 10);
+    playback.terminal.keys("exit\r");
+    assert_eq!(playback.terminal.wait_for_exit(10), 0);
 }
 
 #[test]
@@ -122,29 +122,30 @@ fn keys_reach_the_shell_and_hidden_parts_take_no_time() {
         Backspace\nType 're'\nDelete\nShow\nType \"]\" Ctrl+A Ctrl+E Enter Wait+Screen /(?m)^.it is here.$/ \
         Copy 'echo c\"\"opied' Paste Enter Wait+Screen /(?m)^copied$/ Wait Screenshot a/b.png";
     let home = Folder::new("keys");
-    let played = perform(&read(tape).unwrap(), "keys.tape", &home, 0);
-    let film = home.0.join("keys.cast");
-    played.write(&film);
-    let still = std::fs::read_to_string(home.0.join("b.cast")).unwrap();
-    assert!(still.lines().count() == 2 && still.contains("copied"), "{still}");
-    let film = std::fs::read_to_string(film).unwrap();
-    let head: serde_json::Value = serde_json::from_str(film.lines().next().unwrap()).unwrap();
+    let playback = perform(&read(tape).unwrap(), "keys.tape", &home, 0);
+    let recording = home.0.join("keys.cast");
+    playback.write(&recording);
+    let screenshot = std::fs::read_to_string(home.0.join("b.cast")).unwrap();
+    assert!(screenshot.lines().count() == 2 && screenshot.contains("copied"), "{screenshot}");
+    let recording = std::fs::read_to_string(recording).unwrap();
+    let head: serde_json::Value = serde_json::from_str(recording.lines().next().unwrap()).unwrap();
     assert_eq!((head["width"].as_u64(), head["height"].as_u64()), (Some(60), Some(10)));
     let events: Vec<(f64, String, String)> =
-        film.lines().skip(1).map(|line| serde_json::from_str(line).unwrap()).collect();
-    assert!(events.windows(2).all(|pair| pair[0].0 <= pair[1].0), "{film}");
+        recording.lines().skip(1).map(|line| serde_json::from_str(line).unwrap()).collect();
+    assert!(events.windows(2).all(|pair| pair[0].0 <= pair[1].0), "{recording}");
     // The recording ends with the same screen.
     let mut screen = vt100::Parser::new(10.try_into().unwrap(), 60.try_into().unwrap(), 0);
     for (_, _, output) in &events {
         screen.process(output.as_bytes());
     }
-    assert_eq!(player::rows(screen.screen()), played.terminal.read(player::rows));
+    assert_eq!(player::rows(screen.screen()), playback.terminal.read(player::rows));
 }
 
 #[test]
 fn a_failed_wait_reports_its_place_and_the_screen() {
-    let message =
-        fails("Type 'echo on the screen'\nEnter\nWait+Screen /(?m)^on the screen$/\nWait+Screen@200ms /never/");
+    let message = failure_message(
+        "Type 'echo on the screen'\nEnter\nWait+Screen /(?m)^on the screen$/\nWait+Screen@200ms /never/",
+    );
     for word in ["a.tape:4:1", "never", "waited 200ms", "the screen was:", "\non the screen\n"] {
         assert!(message.contains(word), "{word:?} is not in {message}");
     }
@@ -152,19 +153,19 @@ fn a_failed_wait_reports_its_place_and_the_screen() {
 
 #[test]
 fn a_wait_fails_when_the_shell_ends() {
-    let message = fails("Type exit Enter Wait+Screen@30m /never/");
+    let message = failure_message("Type exit Enter Wait+Screen@30m /never/");
     assert!(message.contains("the shell has ended") && message.contains("a.tape:1:17"), "{message}");
 }
 
 #[test]
 fn a_missing_program_is_reported_first() {
-    let message = fails("Require no-such-program\nType x");
+    let message = failure_message("Require no-such-program\nType x");
     assert!(message.contains("a.tape:1: no-such-program not found"), "{message}");
 }
 
 #[test]
 fn a_wait_without_a_timeout_uses_the_setting() {
-    let message = fails("Set WaitTimeout 2s\nType 'echo on; sleep 9'\nEnter\nWait+Screen /(?m)^on$/\nWait");
+    let message = failure_message("Set WaitTimeout 2s\nType 'echo on; sleep 9'\nEnter\nWait+Screen /(?m)^on$/\nWait");
     assert!(message.contains("waited 2s") && message.contains("a.tape:5:1"), "{message}");
 }
 
@@ -186,5 +187,5 @@ fn the_wizard_needs_only_enter_on_simulated_machines() {
     terminal.keys("\r");
     terminal.wait_for("HEALTHY", 20);
     terminal.keys("\x03");
-    assert_eq!(terminal.wait_given_back(10), 0);
+    assert_eq!(terminal.wait_for_exit(10), 0);
 }

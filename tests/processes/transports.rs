@@ -35,11 +35,11 @@ fn shell(script: &str) -> Argv {
 }
 
 /// The rules for each transport that runs real programs.
-async fn contract(connection: &Connection) {
+async fn check_contract(connection: &Connection) {
     // Arguments arrive as they are.
-    let odd = ["a b", "$HOME", "it's", "*", "!x", "é;rm", "", "\\", "\"", "-n", "a\nb", "`id`", "$(id)"];
-    let run = connection.run(&Argv::new("printf").arg("<%s>").args(odd), Lane::Command, LIMIT).await;
-    assert_eq!(String::from_utf8_lossy(&run.stdout), odd.map(|word| format!("<{word}>")).concat());
+    let special = ["a b", "$HOME", "it's", "*", "!x", "é;rm", "", "\\", "\"", "-n", "a\nb", "`id`", "$(id)"];
+    let run = connection.run(&Argv::new("printf").arg("<%s>").args(special), Lane::Command, LIMIT).await;
+    assert_eq!(String::from_utf8_lossy(&run.stdout), special.map(|word| format!("<{word}>")).concat());
     // All byte values and large outputs arrive unchanged.
     let run = connection
         .run(
@@ -87,27 +87,27 @@ async fn contract(connection: &Connection) {
     assert_eq!(connection.run(&Argv::new("true"), Lane::Command, LIMIT).await.exit, Exit::Code(0));
     let mut action = connection.start(&Argv::new("true"), Lane::Action).await.unwrap();
     assert_eq!(action.next().await, Output::Exit(Exit::Code(0)));
-    let mut questions = Vec::new();
+    let mut commands = Vec::new();
     for _ in 0..3 {
-        questions.push(connection.start(&Argv::new("cat"), Lane::Command).await.unwrap());
+        commands.push(connection.start(&Argv::new("cat"), Lane::Command).await.unwrap());
     }
     assert_eq!(connection.run(&Argv::new("true"), Lane::Check, LIMIT).await.exit, Exit::Code(0));
 }
 
 /// Cancelled programs keep their ssh channels until they end, and never use those of another kind.
-async fn given_up_programs_take_nobody_elses_place(connection: &Connection) {
+async fn check_cancelled_programs_keep_to_their_lane(connection: &Connection) {
     // More than sshd allows at once on a connection: ten.
-    let (mut given_up, mut full) = (0, 0);
+    let (mut timed_out, mut full) = (0, 0);
     for _ in 0..12 {
         let soon = Duration::from_millis(150);
         match connection.run(&shell("trap '' TERM PIPE; sleep 3"), Lane::Command, soon).await.exit {
-            Exit::TimedOut => given_up += 1,
+            Exit::TimedOut => timed_out += 1,
             Exit::NotStarted(reason) if reason.starts_with("three commands already running there") => full += 1,
             other => panic!("a command that does not end: {other}"),
         }
         assert_eq!(connection.run(&Argv::new("true"), Lane::Action, LIMIT).await.exit, Exit::Code(0));
     }
-    assert!(given_up >= 3 && full >= 3, "{given_up} given up, {full} without a place");
+    assert!(timed_out >= 3 && full >= 3, "{timed_out} given up, {full} without a place");
     for _ in 0..12 {
         drop(connection.start(&shell("sleep 0.2"), Lane::Stream).await.unwrap());
         assert_eq!(connection.run(&Argv::new("true"), Lane::Action, LIMIT).await.exit, Exit::Code(0));
@@ -119,7 +119,7 @@ async fn given_up_programs_take_nobody_elses_place(connection: &Connection) {
 }
 
 /// A cancelled watcher ends soon, with all its processes.
-async fn watcher_dies_with_its_stream(connection: &Connection, nonce: &str) {
+async fn check_watcher_ends_with_its_stream(connection: &Connection, nonce: &str) {
     let argv = watch_argv(Feed::Corosync, &Nonce::new(nonce).unwrap(), FeedOptions::default());
     let mut watcher = connection.start(&argv, Lane::Stream).await.unwrap();
     let mut text = Vec::new();
@@ -138,10 +138,10 @@ async fn watcher_dies_with_its_stream(connection: &Connection, nonce: &str) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn this_host_keeps_the_contract() {
     let connection = Transport::Local.connect(LIMIT).await.unwrap();
-    contract(&connection).await;
+    check_contract(&connection).await;
     let connection = Transport::Local.connect(LIMIT).await.unwrap();
-    watcher_dies_with_its_stream(&connection, "a0a0a0a0a0a0a0a1").await;
-    given_up_programs_take_nobody_elses_place(&connection).await;
+    check_watcher_ends_with_its_stream(&connection, "a0a0a0a0a0a0a0a1").await;
+    check_cancelled_programs_keep_to_their_lane(&connection).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -192,14 +192,14 @@ async fn a_change_on_this_host_has_a_process_group_of_its_own() {
 async fn ssh_keeps_the_contract_and_leaves_no_master() {
     let Some(sshd) = Sshd::start("contract") else { return };
     let connection = sshd.transport("user", "known").connect(LIMIT).await.unwrap();
-    contract(&connection).await;
+    check_contract(&connection).await;
     connection.close().await;
     until("no ssh master", LIMIT, || sshd.masters() == 0).await;
     let connection = sshd.transport("user", "known").connect(LIMIT).await.unwrap();
-    given_up_programs_take_nobody_elses_place(&connection).await;
+    check_cancelled_programs_keep_to_their_lane(&connection).await;
     connection.close().await;
     let connection = sshd.transport("user", "known").connect(LIMIT).await.unwrap();
-    watcher_dies_with_its_stream(&connection, "a0a0a0a0a0a0a0a2").await;
+    check_watcher_ends_with_its_stream(&connection, "a0a0a0a0a0a0a0a2").await;
     // The master also ends while a stream still runs.
     let stream = connection.start(&Argv::new("cat"), Lane::Stream).await.unwrap();
     connection.close().await;
@@ -266,7 +266,7 @@ async fn a_node_that_refuses_the_login_is_told_as_such_and_not_asked_again_and_a
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_member_that_is_this_host_is_watched_later_without_ssh() {
     let (pool, _events, mut events) = NodePool::start(Vec::new(), Clock::start());
-    let mut pool = pool.reaching(Some("ha-node-1.example.org".to_owned()), None);
+    let mut pool = pool.with_defaults(Some("ha-node-1.example.org".to_owned()), None);
     assert!(!pool.watch(&NodeKey::new("ha-node-2")), "nothing tells how to reach it");
     let key = NodeKey::new("ha-node-1");
     assert!(pool.watch(&key));
@@ -297,8 +297,8 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
         events
     });
     while timeout(LIMIT, contacts.recv()).await.unwrap() != Some(Contact::Connected) {}
-    let ask = |script: &str, lane: Lane, limit: Duration| pool.start_run(&key, shell(script), lane, limit);
-    let three = [(); 3].map(|()| ask("sleep 30", Lane::Command, LIMIT));
+    let run = |script: &str, lane: Lane, limit: Duration| pool.start_run(&key, shell(script), lane, limit);
+    let three = [(); 3].map(|()| run("sleep 30", Lane::Command, LIMIT));
     until("three commands", LIMIT, || {
         sshd.processes().iter().filter(|(_, line)| line.starts_with("sleep 30")).count() == 3
     })
@@ -306,13 +306,13 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
     // Actions and feeds are not blocked.
     let (start, before) = (Instant::now(), beats.load(Ordering::Relaxed));
     for _ in 0..10 {
-        let finished = ask("echo done", Lane::Action, LIMIT).await.unwrap();
+        let finished = run("echo done", Lane::Action, LIMIT).await.unwrap();
         assert_eq!((finished.exit, finished.stdout.as_slice()), (Exit::Code(0), &b"done\n"[..]));
     }
-    assert_eq!(ask("true", Lane::Check, LIMIT).await.unwrap().exit, Exit::Code(0), "a check of an action waits");
+    assert_eq!(run("true", Lane::Check, LIMIT).await.unwrap().exit, Exit::Code(0), "a check of an action waits");
     eprintln!("ten changes in {:.2?} while three commands hang", start.elapsed());
     assert!(start.elapsed() < Duration::from_secs(5));
-    let fourth = ask("true", Lane::Command, Duration::from_millis(300)).await.unwrap();
+    let fourth = run("true", Lane::Command, Duration::from_millis(300)).await.unwrap();
     assert_eq!(
         fourth.exit,
         Exit::NotStarted("three commands already running there, none ended within 0.3 s".to_owned())
@@ -328,11 +328,11 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
     }
     let lost = timeout(LIMIT, contacts.recv()).await.unwrap().unwrap();
     assert!(matches!(lost, Contact::Lost { .. }), "{lost:?}");
-    let finished = ask("true", Lane::Action, LIMIT).await.unwrap();
+    let finished = run("true", Lane::Action, LIMIT).await.unwrap();
     assert_eq!(finished.exit, Exit::NotStarted("not connected".to_owned()));
     // The connection is re-established.
     assert_eq!(timeout(LIMIT, contacts.recv()).await.unwrap(), Some(Contact::Connected));
-    assert_eq!(ask("true", Lane::Action, LIMIT).await.unwrap().exit, Exit::Code(0));
+    assert_eq!(run("true", Lane::Action, LIMIT).await.unwrap().exit, Exit::Code(0));
     let (_, closed) = tokio::sync::mpsc::channel(1);
     pool.stop(closed).await;
     drop(reader);

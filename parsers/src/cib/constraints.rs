@@ -104,20 +104,20 @@ fn location<'a>(e: Element<'_, 'a>) -> Location<'a> {
     let only = if let [rule] = rules.as_slice() { Some(*rule) } else { None };
     let ends: Option<Vec<_>> = rules.iter().copied().map(end_of).collect();
     // The scheduler reads the role of the constraint only if it has a node and a score, otherwise that of each rule.
-    let limits = if e.text("node").and(e.text("score")).is_some() { Some(e) } else { only };
+    let role_source = if e.text("node").and(e.text("score")).is_some() { Some(e) } else { only };
     let is_limit = |role: &Text<'a>| !["started", "unpromoted", "slave"].contains(&role.to_ascii_lowercase().as_str());
     Location {
         id: e.text("id"),
         rsc: e.text("rsc"),
         node: e.text("node").or_else(|| node_of(only?)),
         score: e.text("score").or_else(|| only?.text("score")),
-        role: limits.and_then(|e| e.text("role")).filter(is_limit),
+        role: role_source.and_then(|e| e.text("role")).filter(is_limit),
         ends: ends.and_then(|ends| ends.into_iter().next()),
     }
 }
 
 /// The conditions of a rule that must all be true; none if one of several is enough.
-fn demands<'d, 'a>(rule: Element<'d, 'a>) -> impl Iterator<Item = Element<'d, 'a>> {
+fn conditions<'d, 'a>(rule: Element<'d, 'a>) -> impl Iterator<Item = Element<'d, 'a>> {
     let either = rule.text("boolean-op").is_some_and(|op| op.eq_ignore_ascii_case("or"));
     let all = !either || rule.children().count() == 1;
     rule.children().filter(move |_| all)
@@ -125,7 +125,7 @@ fn demands<'d, 'a>(rule: Element<'d, 'a>) -> impl Iterator<Item = Element<'d, 'a
 
 /// When a rule expires: the end of its date range.
 fn end_of<'a>(rule: Element<'_, 'a>) -> Option<Time<'a>> {
-    demands(rule).find_map(|e| match (e.name(), e.text("operation").as_deref()) {
+    conditions(rule).find_map(|e| match (e.name(), e.text("operation").as_deref()) {
         ("date_expression", None | Some("lt" | "in_range")) => e.time("end"),
         ("rule", _) => end_of(e),
         _ => None,
@@ -135,7 +135,7 @@ fn end_of<'a>(rule: Element<'_, 'a>) -> Option<Time<'a>> {
 /// The node of a rule, if it has a condition on `#uname`.
 fn node_of<'a>(rule: Element<'_, 'a>) -> Option<Text<'a>> {
     let is = |e: Element<'_, 'a>, name: &str, value: &str| e.text(name).as_deref() == Some(value);
-    demands(rule).find(|e| is(*e, "attribute", "#uname") && is(*e, "operation", "eq"))?.text("value")
+    conditions(rule).find(|e| is(*e, "attribute", "#uname") && is(*e, "operation", "eq"))?.text("value")
 }
 
 fn colocation<'a>(e: Element<'_, 'a>) -> Colocation<'a> {

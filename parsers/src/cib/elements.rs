@@ -46,7 +46,7 @@ impl Entry<'_> {
 
     /// The first value with this name in the sets of this element.
     pub fn value(&self, name: &str) -> Option<&str> {
-        self.pairs().find(|(own, _)| *own == name).map(|(_, value)| value)
+        self.pairs().find(|(key, _)| *key == name).map(|(_, value)| value)
     }
 
     /// An option of the cluster, if this is the element `configuration`.

@@ -36,14 +36,19 @@ fn gather<'d, 'a>(root: Element<'d, 'a>, e: Element<'d, 'a>, found: &mut Vec<Par
     }
     let mut own = properties(e, "instance_attributes");
     let template = e.text("template");
-    let template = root.each("template").find(|it| template.is_some() && it.text("id") == template);
+    let template = root.each("template").find(|candidate| template.is_some() && candidate.text("id") == template);
     if let Some(template) = template {
         let mut inherited = properties(template, "instance_attributes");
         inherited.retain(|pair| own.iter().all(|own| own.name != pair.name));
         own.extend(inherited);
     }
-    let of_agent = |name: &str| e.text(name).or_else(|| template?.text(name));
-    found.push(Parameters { id: e.text("id"), class: of_agent("class"), agent: of_agent("type"), properties: own });
+    let agent_attribute = |name: &str| e.text(name).or_else(|| template?.text(name));
+    found.push(Parameters {
+        id: e.text("id"),
+        class: agent_attribute("class"),
+        agent: agent_attribute("type"),
+        properties: own,
+    });
 }
 
 #[cfg(test)]

@@ -84,8 +84,8 @@ pub struct FenceEvent<'a> {
 }
 
 pub(super) fn resources<'a>(e: Element<'_, 'a>) -> Result<Vec<ResourceHistory<'a>>, Fault> {
-    let of = |node: Element<'_, 'a>| node.all("resource_history", |e| resource(node, e));
-    e.each("node").map(of).collect::<Result<Vec<_>, _>>().map(|all| all.into_iter().flatten().collect())
+    let node_histories = |node: Element<'_, 'a>| node.all("resource_history", |e| resource(node, e));
+    e.each("node").map(node_histories).collect::<Result<Vec<_>, _>>().map(|all| all.into_iter().flatten().collect())
 }
 
 fn resource<'a>(node: Element<'_, 'a>, e: Element<'_, 'a>) -> Result<ResourceHistory<'a>, Fault> {
@@ -142,7 +142,10 @@ fn exit_reason(text: Text<'_>) -> Text<'_> {
         ("&#x0D;", "\r"),
         ("&amp;", "&"),
     ];
-    escaped.into_iter().fold(text.into_owned(), |text, (reference, meant)| text.replace(reference, meant)).into()
+    escaped
+        .into_iter()
+        .fold(text.into_owned(), |text, (reference, unescaped)| text.replace(reference, unescaped))
+        .into()
 }
 
 pub(super) fn fence_event<'a>(e: Element<'_, 'a>) -> FenceEvent<'a> {

@@ -103,6 +103,6 @@ fn action<'a>(e: Element<'_, 'a>) -> Result<Action<'a>, Fault> {
         role: e.text("role"),
         next_role: e.text("next-role"),
         reason: e.text("reason"),
-        blocked: e.truth("blocked")?,
+        blocked: e.boolean("blocked")?,
     }))
 }

@@ -65,10 +65,10 @@ mod tests {
             "Allocation scores:\npcmk__primitive_assign: web allocation score on n1: -INFINITY\ndb:0 promotion score on n1: 5\n",
             "Assignment Scores:\n  * pcmk__primitive_assign: web assignment score on n1: -INFINITY\n  * db:0 promotion score on n1: 5\n",
         ] {
-            let it = parse(text.as_bytes()).unwrap();
+            let simulation = parse(text.as_bytes()).unwrap();
             let expected =
                 [expected_score("web", Some("n1"), -1_000_000, false), expected_score("db:0", Some("n1"), 5, true)];
-            assert_eq!(it.scores.as_deref(), Some(&expected[..]), "{text}");
+            assert_eq!(simulation.scores.as_deref(), Some(&expected[..]), "{text}");
         }
         assert_eq!(line("db:1 promotion score on none: -1"), Some(expected_score("db:1", None, -1, true)));
         assert_eq!(line("web (ocf:heartbeat:apache): Started n1"), None);
@@ -80,9 +80,9 @@ mod tests {
                     <node_weight function=\"pcmk__primitive_assign\" node=\"n1\" score=\"-INFINITY\" id=\"web\"/>\
                     <promotion_score id=\"db:0\" score=\"5\" node=\"n1\"/></allocations><actions/>\
                     <status code=\"0\" message=\"OK\"/></pacemaker-result>";
-        let it = parse(text.as_bytes()).unwrap();
+        let simulation = parse(text.as_bytes()).unwrap();
         let expected =
             [expected_score("web", Some("n1"), -1_000_000, false), expected_score("db:0", Some("n1"), 5, true)];
-        assert_eq!(it.scores.as_deref(), Some(&expected[..]));
+        assert_eq!(simulation.scores.as_deref(), Some(&expected[..]));
     }
 }

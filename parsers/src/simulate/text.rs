@@ -25,7 +25,7 @@ const ACTIONS: [&str; 10] =
 const ROLES: [&str; 7] = ["Unknown", "Stopped", "Started", "Promoted", "Unpromoted", "Master", "Slave"];
 
 /// The headings of the other sections in all releases, in lower case and without colon.
-const OTHERS: [&str; 9] = [
+const OTHER_HEADINGS: [&str; 9] = [
     "current cluster status",
     "performing requested modifications",
     "executing cluster transition",
@@ -40,36 +40,36 @@ const OTHERS: [&str; 9] = [
 pub(super) fn read(output: &[u8]) -> Result<Simulation<'_>, ParseError> {
     let fail = |offset, expected| ParseError::at(FORMAT, output, offset, expected);
     let text = std::str::from_utf8(output).map_err(|error| fail(error.valid_up_to(), "UTF-8"))?;
-    let mut it = Simulation::default();
+    let mut simulation = Simulation::default();
     // Whether the current section contains the plan.
-    let mut planning = None;
+    let mut in_plan = None;
     for line in text.lines() {
         let begins = |heading: &str| line.get(..heading.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(heading));
         if begins("transition summary") {
-            planning = Some(true);
-            it.actions.get_or_insert_default();
+            in_plan = Some(true);
+            simulation.actions.get_or_insert_default();
             continue;
         }
-        if OTHERS.into_iter().any(begins) {
-            planning = Some(false);
+        if OTHER_HEADINGS.into_iter().any(begins) {
+            in_plan = Some(false);
             continue;
         }
         let body = line.trim().trim_start_matches(['*', '+']).trim_start();
         // With scores some releases print no headings.
         if let Some(score) = scores::line(body) {
-            it.scores.get_or_insert_default().push(score);
-        } else if planning == Some(true) && !body.is_empty() {
+            simulation.scores.get_or_insert_default().push(score);
+        } else if in_plan == Some(true) && !body.is_empty() {
             match action(body) {
-                Some(action) => it.actions.get_or_insert_default().push(action),
-                None if it.unread.len() < MAX_UNREAD => it.unread.push(printable(line.as_bytes())),
+                Some(action) => simulation.actions.get_or_insert_default().push(action),
+                None if simulation.unread.len() < MAX_UNREAD => simulation.unread.push(printable(line.as_bytes())),
                 None => {}
             }
         }
     }
-    if planning.is_none() && it.scores.is_none() {
+    if in_plan.is_none() && simulation.scores.is_none() {
         return Err(fail(0, "Current cluster status, or another section"));
     }
-    Ok(it)
+    Ok(simulation)
 }
 
 fn action(line: &str) -> Option<Action<'_>> {
@@ -114,40 +114,40 @@ fn resource_action<'a>(task: &str, rest: &'a str) -> Option<ResourceAction<'a>> 
         None => (tail, details.ends_with("- blocked")),
     };
     let reason = reason.strip_prefix("due to ").unwrap_or(reason);
-    let mut it = ResourceAction {
+    let mut parsed = ResourceAction {
         action: Some(action.into()),
         resource: Some(resource.into()),
         reason: Some(reason).filter(|reason| !reason.is_empty()).map(Text::from),
         blocked: blocked.then_some(true),
         ..ResourceAction::default()
     };
-    read_placements(details.strip_suffix("- blocked").unwrap_or(details), &mut it)?;
-    Some(it)
+    read_placements(details.strip_suffix("- blocked").unwrap_or(details), &mut parsed)?;
+    Some(parsed)
 }
 
 /// The text between the parentheses, converted to the fields of the XML:
 /// `n1`, `ROLE n1`, `n1 -> n2`, `n1 -> n2 ROLE`, `ROLE -> ROLE n1`, `ROLE n1 -> ROLE n2`, and `ROLE n1 -> n2` of
 /// 1.1.17.
-fn read_placements<'a>(details: &'a str, it: &mut ResourceAction<'a>) -> Option<()> {
+fn read_placements<'a>(details: &'a str, action: &mut ResourceAction<'a>) -> Option<()> {
     let Some((now, then)) = details.split_once("->") else {
-        let (role, node) = place(details)?;
-        it.role = role;
+        let (role, node) = role_and_node(details)?;
+        action.role = role;
         // The XML uses `node` for these actions.
-        let one = matches!(it.action.as_deref(), Some("start" | "stop" | "recover"));
-        *(if one { &mut it.node } else { &mut it.source }) = Some(node?);
+        let uses_node_field = matches!(action.action.as_deref(), Some("start" | "stop" | "recover"));
+        *(if uses_node_field { &mut action.node } else { &mut action.source }) = Some(node?);
         return Some(());
     };
-    let ((now, from), (then, to)) = (place(now)?, place(then)?);
+    let ((now, from), (then, to)) = (role_and_node(now)?, role_and_node(then)?);
     let to = Some(to?);
     // A stopped resource has no current node.
     let stopped = now.as_deref() == Some("Stopped");
-    (it.source, it.dest) = if from.is_some() || stopped { (from, to) } else { (to, None) };
-    (it.role, it.next_role) = if now.is_some() { (now, then) } else { (then, None) };
+    (action.source, action.dest) = if from.is_some() || stopped { (from, to) } else { (to, None) };
+    (action.role, action.next_role) = if now.is_some() { (now, then) } else { (then, None) };
     Some(())
 }
 
 /// A role and a node; one of them may be missing. A node is unlikely to have the name of a role.
-fn place(text: &str) -> Option<(Option<Text<'_>>, Option<Text<'_>>)> {
+fn role_and_node(text: &str) -> Option<(Option<Text<'_>>, Option<Text<'_>>)> {
     let (roles, nodes): (Vec<&str>, Vec<&str>) = text.split_whitespace().partition(|word| ROLES.contains(word));
     (nodes.len() < 2).then(|| (roles.last().copied().map(Text::from), nodes.first().copied().map(Text::from)))
 }

@@ -45,10 +45,10 @@ fn drbd_9_lists_no_devices() {
 }
 
 /// All options below a block, as `block > block > option value`.
-fn options(block: &Block, above: &str, found: &mut Vec<String>) {
-    found.extend(block.options.iter().map(|tokens| format!("{above}{}", tokens.join(" "))));
+fn options(block: &Block, prefix: &str, found: &mut Vec<String>) {
+    found.extend(block.options.iter().map(|tokens| format!("{prefix}{}", tokens.join(" "))));
     for inner in &block.blocks {
-        options(inner, &format!("{above}{} > ", inner.head.join(" ")), found);
+        options(inner, &format!("{prefix}{} > ", inner.head.join(" ")), found);
     }
 }
 

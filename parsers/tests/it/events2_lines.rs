@@ -97,11 +97,11 @@ fn words_keys_and_objects_of_other_versions_do_no_harm() {
     );
     assert_eq!((peer.replication, peer.peer_disk), (Some("?"), Some("TOO_LARGE")));
     assert_eq!(peer.resync_suspended, Some("user,moon"));
-    let it = event("change resource name:r suspended:no-data,moon role:Sun");
-    let Object::Resource(resource) = &it.object else { panic!("{it:?}") };
+    let parsed = event("change resource name:r suspended:no-data,moon role:Sun");
+    let Object::Resource(resource) = &parsed.object else { panic!("{parsed:?}") };
     assert_eq!((resource.suspended, resource.role), (Some("no-data,moon"), Some("Sun")));
-    let it = event("melt peer-group colour:a:b");
-    assert_eq!((it.kind, it.object), ("melt", Object::Other("peer-group")));
+    let parsed = event("melt peer-group colour:a:b");
+    assert_eq!((parsed.kind, parsed.object), ("melt", Object::Other("peer-group")));
     assert!(parse_line(format!("exists moon{}", " k:v".repeat(100)).as_bytes()).is_ok());
 }
 

@@ -6,32 +6,32 @@ use hatui_parsers::frame::{Bounds, Item, Nonce, WatchFrames};
 use hatui_parsers::{ParseError, cfgtool, cmap, drbd_config, events2, proc_drbd, quorumtool};
 use proptest::prelude::*;
 
-fn harmless<T>(read: Result<T, ParseError>) {
+fn assert_printable_error<T>(read: Result<T, ParseError>) {
     if let Err(error) = read {
         assert!(!error.to_string().chars().any(char::is_control), "{error:?}");
     }
 }
 
 fn events2_all(input: &[u8]) {
-    input.split(|&b| b == b'\n').for_each(|line| harmless(events2::parse_line(line)));
+    input.split(|&b| b == b'\n').for_each(|line| assert_printable_error(events2::parse_line(line)));
 }
 
 fn cfgtool_all(input: &[u8]) {
-    harmless(cfgtool::status(input));
-    harmless(cfgtool::neighbours(input));
+    assert_printable_error(cfgtool::status(input));
+    assert_printable_error(cfgtool::neighbours(input));
 }
 
 fn quorumtool_all(input: &[u8]) {
-    harmless(quorumtool::status(input));
+    assert_printable_error(quorumtool::status(input));
 }
 
 fn cmap_all(input: &[u8]) {
-    harmless(cmap::parse(input));
+    assert_printable_error(cmap::parse(input));
 }
 
 fn drbd_all(input: &[u8]) {
-    harmless(proc_drbd::parse(input));
-    harmless(drbd_config::parse(input));
+    assert_printable_error(proc_drbd::parse(input));
+    assert_printable_error(drbd_config::parse(input));
 }
 
 fn frames_all(input: &[u8]) {
@@ -56,12 +56,12 @@ fn every_grammar(input: &[u8]) {
 
 /// Damages the first fixtures of a kind, in long runs all.
 fn damage(fits: impl Fn(&str) -> bool, check: fn(&[u8])) {
-    let some = if long() { usize::MAX } else { 4 };
+    let limit = if long() { usize::MAX } else { 4 };
     let mut found = fixtures(fits);
     // The first and the last fixtures by name differ most.
     let last = found.len().min(2);
     found.rotate_right(last);
-    for (_, input) in found.iter().take(some) {
+    for (_, input) in found.iter().take(limit) {
         damaged(input, check);
     }
 }
@@ -107,7 +107,7 @@ fn damaged_drbd_files_do_no_harm() {
 }
 
 /// Bytes that look like the tools' output without being it.
-fn near() -> impl Strategy<Value = Vec<u8>> {
+fn tool_like_bytes() -> impl Strategy<Value = Vec<u8>> {
     let fragments = [
         "exists",
         "change",
@@ -184,7 +184,7 @@ proptest! {
     }
 
     #[test]
-    fn bytes_like_those_of_the_tools_do_no_harm(input in near()) {
+    fn bytes_like_those_of_the_tools_do_no_harm(input in tool_like_bytes()) {
         every_grammar(&input);
     }
 }

@@ -8,7 +8,7 @@ fn text(name: &str) -> String {
 }
 
 /// Program, level and text of the first entry that contains the given text.
-fn found<'a>(entries: &[Entry<'a>], needle: &str) -> (&'a str, Option<u8>, &'a str) {
+fn find_entry<'a>(entries: &[Entry<'a>], needle: &str) -> (&'a str, Option<u8>, &'a str) {
     let entry = entries.iter().find(|entry| entry.text.contains(needle));
     entry.map_or_else(|| panic!("no entry has {needle}"), |entry| (entry.program, entry.level, entry.text))
 }
@@ -22,9 +22,15 @@ fn the_journal_tells_time_program_and_level() {
     let text = text("hatui-logs.txt");
     let entries = journal(&text);
     assert_eq!(entries.len(), text.matches("__REALTIME_TIMESTAMP=").count());
-    assert_eq!(found(&entries, "Scheduling"), ("pacemaker-schedulerd", Some(4), "Scheduling node node-2 for fencing"));
-    assert_eq!(found(&entries, "link: 0 is down"), ("corosync", Some(6), "[KNET  ] link: host: 2 link: 0 is down"));
-    assert_eq!(found(&entries, "PingAck"), ("kernel", Some(3), "drbd store: PingAck did not arrive in time."));
+    assert_eq!(
+        find_entry(&entries, "Scheduling"),
+        ("pacemaker-schedulerd", Some(4), "Scheduling node node-2 for fencing")
+    );
+    assert_eq!(
+        find_entry(&entries, "link: 0 is down"),
+        ("corosync", Some(6), "[KNET  ] link: host: 2 link: 0 is down")
+    );
+    assert_eq!(find_entry(&entries, "PingAck"), ("kernel", Some(3), "drbd store: PingAck did not arrive in time."));
     assert!(entries.iter().all(|entry| matches!(entry.when, When::Epoch(1_797_498_000_000_000..))));
 }
 
@@ -34,15 +40,15 @@ fn files_tell_the_same_in_their_own_ways() {
     let entries = file(&text);
     assert_eq!(entries.len(), text.lines().count());
     assert_eq!(entries[0].when, wall(8, 59, 33_000));
-    assert_eq!(found(&entries, "eth0 up"), ("IPaddr2(p_ip)", Some(6), "Bringing device eth0 up"));
-    assert_eq!(found(&entries, "Couldn't").1, Some(4));
+    assert_eq!(find_entry(&entries, "eth0 up"), ("IPaddr2(p_ip)", Some(6), "Bringing device eth0 up"));
+    assert_eq!(find_entry(&entries, "Couldn't").1, Some(4));
     let fencing = "Operation 'reboot' targeting node-2 by node-1 for pacemaker-controld.332@node-1: OK (complete)";
-    assert_eq!(found(&entries, "targeting node-2 by"), ("pacemaker-fenced", Some(5), fencing));
+    assert_eq!(find_entry(&entries, "targeting node-2 by"), ("pacemaker-fenced", Some(5), fencing));
     let text = self::text("corosync.log");
     let entries = file(&text);
     assert_eq!(entries.len(), text.lines().count());
     assert_eq!((entries[0].when, entries[0].program), (wall(9, 2, 50_760), "corosync"));
-    assert_eq!(found(&entries, "no active"), ("corosync", Some(4), "[KNET  ] host: host: 2 has no active links"));
+    assert_eq!(find_entry(&entries, "no active"), ("corosync", Some(4), "[KNET  ] host: host: 2 has no active links"));
 }
 
 #[test]
@@ -51,7 +57,10 @@ fn the_kernels_own_buffer_counts_from_the_start_of_the_node() {
     let entries = dmesg(&text);
     assert_eq!(entries.len(), text.lines().count());
     assert_eq!(entries[0].when, When::Boot(355_244_562));
-    assert_eq!(found(&entries, "detected"), ("kernel", Some(6), "drbd0: detected capacity change from 0 to 1048472"));
+    assert_eq!(
+        find_entry(&entries, "detected"),
+        ("kernel", Some(6), "drbd0: detected capacity change from 0 to 1048472")
+    );
 }
 
 #[test]

@@ -47,11 +47,11 @@ pub(crate) fn golden(name: &str, facts: &str) {
         std::fs::write(&path, facts).unwrap();
         return;
     }
-    let known = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("golden {name}: {error}"));
-    for (at, (known, facts)) in known.lines().zip(facts.lines()).enumerate() {
-        assert_eq!(known, facts, "golden {name}, line {}", at + 1);
+    let expected = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("golden {name}: {error}"));
+    for (at, (expected, facts)) in expected.lines().zip(facts.lines()).enumerate() {
+        assert_eq!(expected, facts, "golden {name}, line {}", at + 1);
     }
-    assert_eq!(known.len(), facts.len(), "golden {name}: one is longer");
+    assert_eq!(expected.len(), facts.len(), "golden {name}: one is longer");
 }
 
 /// A debug text without the fields that are `None`, so that a golden shows facts only.

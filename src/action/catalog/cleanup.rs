@@ -2,7 +2,7 @@
 
 use super::super::change::PreviewStep;
 use super::super::command::native;
-use super::super::expect::{ExpectResult, is_of};
+use super::super::expect::{ExpectResult, is_failure_of};
 use super::super::intent::ActionTarget;
 use super::{
     ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
@@ -11,9 +11,9 @@ use super::{
 use crate::model::Primitive;
 
 /// Checks that the target exists, and adds its facts to those that the plan relies on.
-fn rely(draft: &mut PlanDraft<'_>, of: &ActionTarget) -> Result<(), Refusal> {
+fn add_target(draft: &mut PlanDraft<'_>, target: &ActionTarget) -> Result<(), Refusal> {
     let situation = draft.situation;
-    match of {
+    match target {
         ActionTarget::Cluster => {}
         ActionTarget::Node(node) => {
             if situation.state(node).is_none() {
@@ -22,7 +22,7 @@ fn rely(draft: &mut PlanDraft<'_>, of: &ActionTarget) -> Result<(), Refusal> {
         }
         ActionTarget::Resource(id) | ActionTarget::ResourceOn(id, _) => {
             draft.find(id)?;
-            if let ActionTarget::ResourceOn(_, node) = of
+            if let ActionTarget::ResourceOn(_, node) = target
                 && situation.state(node).is_none()
             {
                 draft.no_such_node(node);
@@ -35,8 +35,8 @@ fn rely(draft: &mut PlanDraft<'_>, of: &ActionTarget) -> Result<(), Refusal> {
 }
 
 /// The name to type for the confirmation.
-fn name(of: &ActionTarget) -> String {
-    match of {
+fn confirmation_name(target: &ActionTarget) -> String {
+    match target {
         ActionTarget::Cluster => "cluster".to_owned(),
         ActionTarget::ResourceOn(id, _) => id.to_string(),
         other => other.to_string(),
@@ -44,35 +44,35 @@ fn name(of: &ActionTarget) -> String {
 }
 
 /// Cleans up failures: the cluster then tries again.
-pub(super) fn cleanup(mut draft: PlanDraft<'_>, of: &[ActionTarget]) -> Result<ActionPlan, Refusal> {
+pub(super) fn cleanup(mut draft: PlanDraft<'_>, targets: &[ActionTarget]) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
-    if of.is_empty() {
+    if targets.is_empty() {
         draft.refuse("no target given", "give a resource or a node");
     }
-    draft.name = of.iter().map(name).collect::<Vec<_>>().join(" ");
+    draft.name = targets.iter().map(confirmation_name).collect::<Vec<_>>().join(" ");
     let mut items = Vec::new();
     let mut until = Vec::new();
-    for one in of {
-        rely(&mut draft, one)?;
-        let expect = Expect::NoFailures(one.clone());
+    for target in targets {
+        add_target(&mut draft, target)?;
+        let expect = Expect::NoFailures(target.clone());
         match expect.holds(situation) {
-            ExpectResult::Yes => draft.needless(&format!("{one} has no failures")),
+            ExpectResult::Yes => draft.refuse_needless(&format!("{target} has no failures")),
             ExpectResult::Unknown(why) => draft.refuse(why, "wait until a node reports"),
             ExpectResult::No(_) => {}
         }
         let status = situation.status();
         for failure in status.into_iter().flat_map(|status| &status.failures) {
-            if is_of(one, &failure.resource, &failure.node, situation)
+            if is_failure_of(target, &failure.resource, &failure.node, situation)
                 && let Some(reason) = failure.reason.as_ref().filter(|reason| !reason.is_empty())
             {
                 draft.note(format!("{} on {}: {reason}", failure.resource, failure.node));
             }
         }
-        items.extend(forgotten(situation, one));
-        items.extend(found_dead(situation, one));
+        items.extend(failures_to_remove(situation, target));
+        items.extend(stopped_by_monitor(situation, target));
         draft.steps.push(step(
-            format!("clean up failures of {one}"),
-            native::cleanup(one),
+            format!("clean up failures of {target}"),
+            native::cleanup(target),
             &draft,
             vec![expect.clone()],
         ));
@@ -91,14 +91,14 @@ const NOT_RUNNING: u32 = 7;
 
 /// Resources that a monitor found stopped, and that the status still shows as running there. After the cleanup the cluster
 /// probes them again, and starts them where they belong.
-fn found_dead(situation: super::Situation<'_>, of: &ActionTarget) -> Vec<PreviewStep> {
+fn stopped_by_monitor(situation: super::Situation<'_>, target: &ActionTarget) -> Vec<PreviewStep> {
     let failures = situation.status().into_iter().flat_map(|status| &status.failures);
     let dead = failures.filter(|failure| {
         let is_failed_there = |primitive: &Primitive| {
             primitive.id == failure.resource && primitive.failed == Some(true) && primitive.on.contains(&failure.node)
         };
-        let ours = is_of(of, &failure.resource, &failure.node, situation);
-        failure.code == Some(NOT_RUNNING) && ours && situation.primitives().any(is_failed_there)
+        let is_targeted = is_failure_of(target, &failure.resource, &failure.node, situation);
+        failure.code == Some(NOT_RUNNING) && is_targeted && situation.primitives().any(is_failed_there)
     });
     let mut all: Vec<(&ResourceId, &NodeName)> = dead.map(|failure| (&failure.resource, &failure.node)).collect();
     all.sort();
@@ -107,7 +107,7 @@ fn found_dead(situation: super::Situation<'_>, of: &ActionTarget) -> Vec<Preview
 }
 
 /// The failures that the preview removes from the copy: of a group or clone, those of each part.
-fn forgotten(situation: super::Situation<'_>, of: &ActionTarget) -> Vec<PreviewStep> {
+fn failures_to_remove(situation: super::Situation<'_>, target: &ActionTarget) -> Vec<PreviewStep> {
     let parts = |id: &ResourceId| -> Vec<ResourceId> {
         let found = situation.find(id);
         let parts = found.iter().flat_map(super::FoundResource::parts);
@@ -116,7 +116,7 @@ fn forgotten(situation: super::Situation<'_>, of: &ActionTarget) -> Vec<PreviewS
         ids.dedup();
         ids
     };
-    match of {
+    match target {
         ActionTarget::Cluster => vec![PreviewStep::Forget(None, None)],
         ActionTarget::Node(node) => vec![PreviewStep::Forget(None, Some(node.clone()))],
         ActionTarget::Resource(id) => parts(id).into_iter().map(|id| PreviewStep::Forget(Some(id), None)).collect(),
@@ -134,20 +134,20 @@ fn step(description: String, argv: crate::wire::Argv, draft: &PlanDraft<'_>, eff
 }
 
 /// Deletes all history: the cluster then probes the current state.
-pub(super) fn refresh(mut draft: PlanDraft<'_>, of: &ActionTarget) -> Result<ActionPlan, Refusal> {
+pub(super) fn refresh(mut draft: PlanDraft<'_>, target: &ActionTarget) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
-    rely(&mut draft, of)?;
-    draft.name = name(of);
-    let all = matches!(of, ActionTarget::Cluster);
+    add_target(&mut draft, target)?;
+    draft.name = confirmation_name(target);
+    let all = matches!(target, ActionTarget::Cluster);
     let level = if all { RemarkLevel::Raise } else { RemarkLevel::Warn };
     let message = "starts new probes: on a loaded cluster, monitors may time out";
     draft.remark(level, message, "use cleanup to delete failures only");
-    let expect = Expect::NoFailures(of.clone());
-    draft.steps.push(step(format!("refresh {of}"), native::refresh(of), &draft, vec![expect.clone()]));
+    let expect = Expect::NoFailures(target.clone());
+    draft.steps.push(step(format!("refresh {target}"), native::refresh(target), &draft, vec![expect.clone()]));
     draft.wait("until no failures are left", vec![expect.clone()], "the cluster finishes the probes");
     draft.expected.push(expect);
-    let mut items = forgotten(situation, of);
-    items.extend(found_dead(situation, of));
+    let mut items = failures_to_remove(situation, target);
+    items.extend(stopped_by_monitor(situation, target));
     items.push(PreviewStep::Plan(Vec::new()));
     draft.request = PreviewRequest::Copy(items);
     draft.finish(Undo::No("only the history changes".to_owned()))

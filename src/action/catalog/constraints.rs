@@ -15,7 +15,7 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
         draft.refuse("constraints unknown", "wait until a node reports them");
         return draft.finish(Undo::No(String::new()));
     };
-    draft.needs_a_dc();
+    draft.require_dc();
     if situation.has_quorum() == Some(false) {
         draft.remark(
             RemarkLevel::Warn,
@@ -34,7 +34,7 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
             continue;
         };
         match location.left_by_move() {
-            Some(LeftoverKind::DrbdHandler) if whole(situation) => {
+            Some(LeftoverKind::DrbdHandler) if all_copies_healthy(situation) => {
                 draft.note(format!("{id}: set by DRBD's fence-peer handler; all copies are UpToDate again"));
             }
             Some(LeftoverKind::DrbdHandler) => draft.remark(
@@ -64,33 +64,33 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
             ),
         }
         if let Some(resource) = &location.resource {
-            draft.note(format!("{id}: {}", effect(location)));
+            draft.note(format!("{id}: {}", describe_effect(location)));
             draft.about.push(resource.clone());
             draft.keys.extend(situation.keys(&[resource]));
         }
-        let gone = Expect::Constraint(id.clone(), false);
-        until.push(gone.clone());
-        draft.expected.push(gone.clone());
+        let removed = Expect::Constraint(id.clone(), false);
+        until.push(removed.clone());
+        draft.expected.push(removed.clone());
         draft.change(
             format!("remove constraint {id}"),
             ConfigChange::constraint(native::remove_constraint(id)),
-            vec![gone],
+            vec![removed],
         );
     }
     let what = if ids.len() == 1 { "the constraint is" } else { "the constraints are" };
     draft.wait(format!("until {what} removed"), until, "removed constraints stay removed");
-    draft.request = draft.simulated();
+    draft.request = draft.preview_request();
     draft.finish(Undo::Words("add the constraint again by hand: see the notes".to_owned()))
 }
 
 /// Whether all DRBD resources are connected and UpToDate: then no outdated copy can be promoted.
-fn whole(situation: super::Situation<'_>) -> bool {
+fn all_copies_healthy(situation: super::Situation<'_>) -> bool {
     let replicas = &situation.cluster.state().replicas;
-    !replicas.is_empty() && replicas.iter().all(ReplicaSet::is_whole)
+    !replicas.is_empty() && replicas.iter().all(ReplicaSet::is_in_sync)
 }
 
 /// The effect of a constraint as text.
-fn effect(location: &Location) -> String {
+fn describe_effect(location: &Location) -> String {
     let resource = location.resource.as_ref().map_or("resources", ResourceId::as_str);
     let node = location.node.as_ref().map_or("some nodes", NodeName::as_str);
     let role = location.role.as_ref().map_or_else(String::new, |role| format!(" ({role})"));

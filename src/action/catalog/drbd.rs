@@ -13,7 +13,7 @@ use crate::steps::NEWS;
 use crate::wire::Argv;
 
 /// The DRBD resource with this name, or a refusal.
-pub(super) fn known<'a>(draft: &mut PlanDraft<'a>, name: &DrbdName) -> Option<&'a ReplicaSet> {
+pub(super) fn find_replica<'a>(draft: &mut PlanDraft<'a>, name: &DrbdName) -> Option<&'a ReplicaSet> {
     if DrbdName::other_meaning(name.as_str()).is_some() {
         draft.refuse(format!("invalid DRBD resource name: {name}"), "rename it in the DRBD configuration");
         return None;
@@ -26,7 +26,7 @@ pub(super) fn known<'a>(draft: &mut PlanDraft<'a>, name: &DrbdName) -> Option<&'
 }
 
 /// Refuses an action that needs `drbdadm` on a node without a connection to it.
-pub(super) fn needs_a_connection(draft: &mut PlanDraft<'_>, node: &NodeName) {
+pub(super) fn require_connection(draft: &mut PlanDraft<'_>, node: &NodeName) {
     if draft.situation.key_of(node).is_none() {
         draft.refuse(format!("not connected to {node}: drbdadm must run there"), format!("`:watch {node}`"));
     }
@@ -50,8 +50,8 @@ pub(super) fn plan(
     task: DrbdTask,
 ) -> Result<ActionPlan, Refusal> {
     draft.name = node.to_string();
-    let Some(replica) = known(&mut draft, name) else { return draft.finish(Undo::No(String::new())) };
-    needs_a_connection(&mut draft, node);
+    let Some(replica) = find_replica(&mut draft, name) else { return draft.finish(Undo::No(String::new())) };
+    require_connection(&mut draft, node);
     draft.keys = draft.situation.disk_keys();
     draft.keys.push(FactKey::Node(node.clone()));
     let undo = match task {
@@ -90,7 +90,7 @@ pub(super) fn plan(
     let guard = Guard::Unchanged(draft.relied_on());
     draft.steps.push(step(node, argv, guard, vec![effect]));
     if task == DrbdTask::Connect {
-        connect_the_others(&mut draft, replica, node);
+        connect_peers(&mut draft, replica, node);
     }
     draft.wait(format!("until {}", expect.description()), vec![expect.clone()], "DRBD continues");
     if task == DrbdTask::Verify
@@ -111,39 +111,44 @@ pub(super) fn plan(
 }
 
 /// Connects the other ends that are StandAlone too: two ends that wait for each other are one action.
-fn connect_the_others(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) {
-    for peer in replica.given_up_on(node) {
-        let begun = Expect::DrbdConnects(replica.name.clone(), node.clone());
+fn connect_peers(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) {
+    for peer in replica.standalone_peers(node) {
+        let connecting = Expect::DrbdConnects(replica.name.clone(), node.clone());
         if draft.situation.key_of(peer).is_none() {
             let message = format!("{peer} is also StandAlone and must be connected too");
             draft.remark(RemarkLevel::Warn, message, format!("then run: drbd connect {} {peer}", replica.name));
             continue;
         }
         if let Some(first) = draft.steps.first_mut() {
-            first.effect = vec![begun.clone()];
+            first.effect = vec![connecting.clone()];
         }
-        draft.wait(format!("until {}", begun.description()), vec![begun.clone()], "DRBD continues to connect");
+        draft.wait(
+            format!("until {}", connecting.description()),
+            vec![connecting.clone()],
+            "DRBD continues to connect",
+        );
         let effect = Expect::DrbdConnects(replica.name.clone(), peer.clone());
         let argv = native::drbd(DrbdTask::Connect, &replica.name);
-        draft.steps.push(step(peer, argv, Guard::Holds(vec![begun]), vec![effect]));
+        draft.steps.push(step(peer, argv, Guard::Holds(vec![connecting]), vec![effect]));
     }
 }
 
-fn back(replica: &ReplicaSet, node: &NodeName, task: DrbdTask) -> Undo {
+fn undo_by(replica: &ReplicaSet, node: &NodeName, task: DrbdTask) -> Undo {
     Undo::By(super::Intent::Drbd { resource: replica.name.clone(), node: node.clone(), task })
 }
 
 /// Refuses a task that needs the peer, if it is not connected.
-fn needs_the_peer(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName, why: &str) {
+fn require_peer(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName, why: &str) {
     if replica.connection(node) != Some(&ConnectionState::Connected) {
-        let fix =
-            replica.split().map_or_else(|| "connect it first".to_owned(), |connection| replica.way_out(connection));
+        let fix = replica
+            .split()
+            .map_or_else(|| "connect it first".to_owned(), |connection| replica.split_brain_fix(connection));
         draft.refuse(format!("{} is not connected on {node}{why}", replica.name), fix);
     }
 }
 
 /// Whether a node is source or target of a resync.
-fn resyncs(replica: &ReplicaSet, node: &NodeName) -> bool {
+fn is_resyncing(replica: &ReplicaSet, node: &NodeName) -> bool {
     replica.resyncs().any(|resync| resync.is_of(node))
 }
 
@@ -151,39 +156,39 @@ fn connect(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> 
     match replica.connection(node) {
         None | Some(ConnectionState::StandAlone) => {}
         Some(ConnectionState::Connected) => {
-            draft.needless(&format!("{} is already connected on {node}", replica.name));
+            draft.refuse_needless(&format!("{} is already connected on {node}", replica.name));
         }
         Some(_) => draft
             .refuse(format!("{} is already connecting on {node}", replica.name), "check the network between the nodes"),
     }
-    split(draft, replica, node);
-    back(replica, node, DrbdTask::Disconnect)
+    warn_of_split_brain(draft, replica, node);
+    undo_by(replica, node, DrbdTask::Disconnect)
 }
 
 /// Warns about a connect in a possible split brain: DRBD goes StandAlone again, or discards the data of a node.
-fn split(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) {
+fn warn_of_split_brain(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) {
     let split = replica.split();
-    let way_out = split.map_or_else(String::new, |connection| replica.way_out(connection));
-    let unsure = replica.ends(node).filter(|end| end.tie.given_up() && replica.older_end(end.tie).is_none());
-    let mut lost: Vec<&NodeName> = unsure.flat_map(|end| replica.may_discard(end.tie)).collect();
-    lost.sort_unstable();
-    lost.dedup();
-    if !lost.is_empty() {
+    let fix = split.map_or_else(String::new, |connection| replica.split_brain_fix(connection));
+    let unsure = replica.ends(node).filter(|end| end.tie.is_standalone() && replica.older_end(end.tie).is_none());
+    let mut at_risk: Vec<&NodeName> = unsure.flat_map(|end| replica.may_discard(end.tie)).collect();
+    at_risk.sort_unstable();
+    at_risk.dedup();
+    if !at_risk.is_empty() {
         let policies_known = replica.ends(node).all(|end| replica.policies.contains_key(end.peer));
         let policies_known = policies_known && replica.policies.contains_key(node);
         let why = if policies_known { "after-sb-* policies" } else { "after-sb-* policies unknown" };
         draft.danger = Danger::Name;
-        draft.name = lost.iter().map(|node| node.as_str()).collect::<Vec<_>>().join(" ");
-        draft.remark(RemarkLevel::Warn, format!("DRBD may discard the data of {} ({why})", list(&lost)), way_out);
+        draft.name = at_risk.iter().map(|node| node.as_str()).collect::<Vec<_>>().join(" ");
+        draft.remark(RemarkLevel::Warn, format!("DRBD may discard the data of {} ({why})", list(&at_risk)), fix);
     } else if split.is_some() {
         let message = "possible split brain: DRBD would go StandAlone again";
-        draft.remark(RemarkLevel::Warn, message, way_out);
+        draft.remark(RemarkLevel::Warn, message, fix);
     }
 }
 
 fn disconnect(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     if replica.is_alone(node) {
-        draft.needless(&format!("{} is already disconnected on {node}", replica.name));
+        draft.refuse_needless(&format!("{} is already disconnected on {node}", replica.name));
     }
     if replica.is_primary(node) && !replica.copies_on(node).all(VolumeCopy::is_good) {
         draft.refuse(
@@ -196,13 +201,13 @@ fn disconnect(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) 
         format!("{}: redundancy reduced until reconnected and resynced", replica.name),
         "",
     );
-    if resyncs(replica, node) {
+    if is_resyncing(replica, node) {
         draft.remark(RemarkLevel::Raise, "resync running: its target stays Inconsistent", "wait for the resync");
     }
-    back(replica, node, DrbdTask::Connect)
+    undo_by(replica, node, DrbdTask::Connect)
 }
 
-fn managed(draft: &mut PlanDraft<'_>, name: &DrbdName) {
+fn refuse_if_managed(draft: &mut PlanDraft<'_>, name: &DrbdName) {
     if let Some(manager) = draft.situation.manager_of(name) {
         draft.refuse(
             format!("Pacemaker manages DRBD here ({manager}), including the role of {name}"),
@@ -212,9 +217,9 @@ fn managed(draft: &mut PlanDraft<'_>, name: &DrbdName) {
 }
 
 fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
-    managed(draft, &replica.name);
+    refuse_if_managed(draft, &replica.name);
     if replica.is_primary(node) {
-        draft.needless(&format!("{} is already Primary on {node}", replica.name));
+        draft.refuse_needless(&format!("{} is already Primary on {node}", replica.name));
     }
     if let Some(other) = replica.primaries().find(|other| *other != node) {
         draft.refuse(
@@ -222,7 +227,7 @@ fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> 
             format!("drbd secondary {} {other}", replica.name),
         );
     }
-    draft.remarks.extend(super::super::preview::chosen_copy(replica, node));
+    draft.remarks.extend(super::super::preview::chosen_copy_remark(replica, node));
     if replica.connection(node).is_some_and(|state| *state != ConnectionState::Connected) {
         draft.remark(
             RemarkLevel::Raise,
@@ -230,25 +235,25 @@ fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> 
             "connect it first",
         );
     }
-    back(replica, node, DrbdTask::Secondary)
+    undo_by(replica, node, DrbdTask::Secondary)
 }
 
 fn secondary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
-    managed(draft, &replica.name);
+    refuse_if_managed(draft, &replica.name);
     if !replica.is_primary(node) {
-        draft.needless(&format!("{} is not Primary on {node}", replica.name));
+        draft.refuse_needless(&format!("{} is not Primary on {node}", replica.name));
     }
     draft.warn("fails while the device is in use: unmount it first");
-    back(replica, node, DrbdTask::Primary)
+    undo_by(replica, node, DrbdTask::Primary)
 }
 
 fn pause(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName, pause: bool) -> Undo {
     let paused = replica.resyncs().any(|resync| resync.is_of(node) && resync.state.is_paused());
-    if !resyncs(replica, node) {
-        draft.needless(&format!("no resync of {} on {node}", replica.name));
+    if !is_resyncing(replica, node) {
+        draft.refuse_needless(&format!("no resync of {} on {node}", replica.name));
     } else if pause == paused {
         let state = if paused { "already paused" } else { "not paused" };
-        draft.needless(&format!("resync of {} is {state}", replica.name));
+        draft.refuse_needless(&format!("resync of {} is {state}", replica.name));
     } else if !pause && !replica.is_paused_on(node) {
         let name = &replica.name;
         let other = replica.holders().into_iter().find(|other| replica.is_paused_on(other));
@@ -261,12 +266,12 @@ fn pause(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName, pause
     if pause {
         draft.warn(format!("{}: redundancy reduced while the resync is paused", replica.name));
     }
-    back(replica, node, if pause { DrbdTask::ResumeSync } else { DrbdTask::PauseSync })
+    undo_by(replica, node, if pause { DrbdTask::ResumeSync } else { DrbdTask::PauseSync })
 }
 
 fn verify(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
-    needs_the_peer(draft, replica, node, "");
-    if resyncs(replica, node) {
+    require_peer(draft, replica, node, "");
+    if is_resyncing(replica, node) {
         draft.refuse("resync running", "wait for the resync");
     }
     if replica.volumes.iter().flat_map(|volume| &volume.syncs).any(|resync| resync.verify) {
@@ -286,7 +291,7 @@ fn invalidate(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) 
             "move it to another node first",
         );
     }
-    needs_the_peer(draft, replica, node, ": no peer to resync from");
+    require_peer(draft, replica, node, ": no peer to resync from");
     let absent = |copy: &VolumeCopy| matches!(copy.disk, None | Some(DiskState::Diskless));
     if replica.copies_on(node).next().is_none() || replica.copies_on(node).any(absent) {
         draft.refuse(format!("{node} has no known copy of {}", replica.name), "choose a node that has one");
@@ -302,7 +307,7 @@ fn invalidate(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) 
             );
         }
     }
-    if resyncs(replica, node) {
+    if is_resyncing(replica, node) {
         draft.refuse("resync running", "wait for the resync");
     }
     if replica.copies_on(node).all(VolumeCopy::is_good) {
@@ -317,15 +322,15 @@ fn attach(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> U
     if replica.copies_on(node).all(|copy| copy.client) {
         draft.refuse(format!("{node} has no disk for {name}"), "choose a node that has one");
     } else if Expect::DrbdAttached(name.clone(), node.clone()).holds(draft.situation) == ExpectResult::Yes {
-        draft.needless(&format!("the disk of {name} is already attached on {node}"));
+        draft.refuse_needless(&format!("the disk of {name} is already attached on {node}"));
     }
     draft.note(format!("{name}: changes since the disk was detached are resynced"));
     Undo::Words(format!("on {node}: drbdadm detach {name}"))
 }
 
 fn resize(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
-    needs_the_peer(draft, replica, node, "");
-    if !replica.is_whole() || replica.resyncs().next().is_some() {
+    require_peer(draft, replica, node, "");
+    if !replica.is_in_sync() || replica.resyncs().next().is_some() {
         draft.refuse(format!("not all copies of {} are UpToDate", replica.name), "wait for the resync");
     }
     draft.remark(
@@ -349,9 +354,9 @@ fn first_sync(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) 
     // The other copies are overwritten.
     let others: Vec<&NodeName> = replica.holders().into_iter().filter(|holder| *holder != node).collect();
     for other in &others {
-        needs_a_connection(draft, other);
+        require_connection(draft, other);
     }
-    needs_the_peer(draft, replica, node, "");
+    require_peer(draft, replica, node, "");
     draft.danger = Danger::Name;
     draft.name = others.iter().map(|node| node.as_str()).collect::<Vec<_>>().join(" ");
     draft.warn(format!("all data on the disks of {} is overwritten with that of {node}", list(&others)));

@@ -8,7 +8,8 @@ use super::super::danger::{Danger, Statement};
 use super::super::intent::FenceAction;
 use super::super::whatif::{self, Outlook};
 use super::{
-    ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo, Votes, data,
+    ActionPlan, ActionStep, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo, Votes,
+    warn_of_copies,
 };
 use crate::model::{FactKey, Feed, FenceStatus, Freshness, NodeState, Role};
 
@@ -18,7 +19,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
     draft.name = node.to_string();
     draft.danger = Danger::Name;
     draft.keys.extend(situation.disk_keys());
-    draft.not_asked = vec![node.clone()];
+    draft.excluded_nodes = vec![node.clone()];
     let state = situation.state(node);
     let Some(state) = state else {
         draft.no_such_node(node);
@@ -40,14 +41,14 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
             "power the node off by hand, or test the fence devices and set stonith-enabled=true",
         );
     }
-    devices(&mut draft, node);
+    check_devices(&mut draft, node);
     if action == FenceAction::On && state.is_up() {
-        draft.needless(&format!("{node} is {}: already powered on", state.word()));
+        draft.refuse_needless(&format!("{node} is {}: already powered on", state.word()));
     }
-    if pending(situation, node) {
+    if is_fencing_pending(situation, node) {
         draft.warn(format!("fencing of {node} already pending"));
     }
-    let others: Vec<&NodeName> = situation.able().into_iter().filter(|other| *other != node).collect();
+    let others: Vec<&NodeName> = situation.available_nodes().into_iter().filter(|other| *other != node).collect();
     if action != FenceAction::On && others.is_empty() {
         draft.remark(
             RemarkLevel::Raise,
@@ -56,15 +57,15 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
         );
     }
     if action != FenceAction::On {
-        healthy(&mut draft, node, action);
-        data(&mut draft, node);
+        warn_if_online(&mut draft, node, action);
+        warn_of_copies(&mut draft, node);
         if situation.has_quorum() == Some(false) {
             draft.remark(
                 RemarkLevel::Raise,
                 "no quorum here: the other partition may run the services",
                 "check the per-node view (v) first",
             );
-        } else if Votes::lost_with(situation, node) && state.is_up() {
+        } else if Votes::loses_quorum_without(situation, node) && state.is_up() {
             draft.remark(RemarkLevel::Raise, "quorum lost without this node", "bring more nodes online first");
         }
         if matches!(state, NodeState::Offline | NodeState::OfflineStandby) {
@@ -107,7 +108,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
 }
 
 /// Warns if the node is online: it could be emptied and rebooted without fencing.
-fn healthy(draft: &mut PlanDraft<'_>, node: &NodeName, action: FenceAction) {
+fn warn_if_online(draft: &mut PlanDraft<'_>, node: &NodeName, action: FenceAction) {
     let situation = draft.situation;
     if situation.state(node) != Some(NodeState::Online) {
         return;
@@ -120,7 +121,7 @@ fn healthy(draft: &mut PlanDraft<'_>, node: &NodeName, action: FenceAction) {
 }
 
 /// Warns if the last fencing of a node failed, with the reason.
-fn failed(draft: &mut PlanDraft<'_>, node: &NodeName) {
+fn warn_if_fencing_failed(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let mut events = draft.situation.status().and_then(|status| status.fencing.as_ref()).into_iter().flatten();
     // Newest first.
     let Some(last) = events.find(|event| event.target == *node && event.status != FenceStatus::Pending) else { return };
@@ -134,15 +135,16 @@ fn failed(draft: &mut PlanDraft<'_>, node: &NodeName) {
 
 /// The failure of the fence device for a node: the only one, or one with the name of the node in its own.
 fn failed_device(situation: super::Situation<'_>, node: &NodeName) -> Option<String> {
-    let devices: Vec<_> = situation.primitives().filter(|it| it.is_fence_device()).map(|it| &it.id).collect();
-    let is_for_it = |id: &str| devices.len() == 1 || id.contains(node.as_str());
+    let devices: Vec<_> =
+        situation.primitives().filter(|primitive| primitive.is_fence_device()).map(|primitive| &primitive.id).collect();
+    let is_for_node = |id: &str| devices.len() == 1 || id.contains(node.as_str());
     let mut failures = situation.status()?.failures.iter().filter(|failure| devices.contains(&&failure.resource));
-    let failure = failures.find(|failure| is_for_it(failure.resource.as_str()))?;
-    Some(format!("fence device {} failed: {}", failure.resource, failure.place()))
+    let failure = failures.find(|failure| is_for_node(failure.resource.as_str()))?;
+    Some(format!("fence device {} failed: {}", failure.resource, failure.summary()))
 }
 
 /// Checks the fence devices.
-fn devices(draft: &mut PlanDraft<'_>, node: &NodeName) {
+fn check_devices(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let by_watchdog = draft
         .situation
         .option(&["stonith-watchdog-timeout", "fencing-watchdog-timeout"])
@@ -165,22 +167,22 @@ fn devices(draft: &mut PlanDraft<'_>, node: &NodeName) {
 }
 
 /// Whether fencing of the node is pending.
-fn pending(situation: super::Situation<'_>, node: &NodeName) -> bool {
+fn is_fencing_pending(situation: super::Situation<'_>, node: &NodeName) -> bool {
     situation.being_fenced().contains(&node)
 }
 
 /// The nodes that report `node` as a member of their Corosync now, itself left out; `None`: no other node reports its members.
-fn members_with<'a>(situation: super::Situation<'a>, node: &NodeName) -> Option<Vec<&'a NodeName>> {
+fn nodes_reporting_member<'a>(situation: super::Situation<'a>, node: &NodeName) -> Option<Vec<&'a NodeName>> {
     let id = situation.member(node).and_then(|member| member.id);
     let views = situation.cluster.views().values();
     let fresh = views.filter(|view| view.feed_freshness(Feed::Corosync, situation.now) <= Freshness::Late);
     let others = fresh.filter_map(|view| Some((view.name()?, &view.quorum.as_ref()?.value)));
     let mut reports = others.filter(|(name, _)| *name != node).peekable();
     reports.peek()?;
-    let with = reports.filter(|(_, quorum)| {
+    let listing = reports.filter(|(_, quorum)| {
         quorum.members.iter().any(|voter| voter.name == *node || (id.is_some() && Some(voter.id) == id))
     });
-    Some(with.map(|(name, _)| name).collect())
+    Some(listing.map(|(name, _)| name).collect())
 }
 
 /// Confirms to the cluster that a node is powered off.
@@ -188,7 +190,7 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
     draft.danger = Danger::Statement;
     draft.statement = Statement::SeenPoweredOff(node.clone());
     if !state.is_unclean() {
-        draft.needless(&format!("{node} is {}: only an UNCLEAN node needs this", state.word()));
+        draft.refuse_needless(&format!("{node} is {}: only an UNCLEAN node needs this", state.word()));
     } else if state != NodeState::UncleanOffline {
         draft.refuse(
             format!("{node} is {}: it may still run its resources", state.word()),
@@ -197,16 +199,16 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
     }
     if draft.situation.is_member(node) {
         draft.keys.push(FactKey::Members);
-        match members_with(draft.situation, node) {
+        match nodes_reporting_member(draft.situation, node) {
             None => draft.refuse("Corosync membership unknown", "wait until a node reports it; see `:nodes`"),
-            Some(with) if !with.is_empty() => draft.refuse(
-                format!("{node} is still in the Corosync membership of {}", super::super::intent::list(&with)),
+            Some(reporters) if !reporters.is_empty() => draft.refuse(
+                format!("{node} is still in the Corosync membership of {}", super::super::intent::list(&reporters)),
                 format!("fence {node}, or power it off and wait until it has left"),
             ),
             Some(_) => {}
         }
     }
-    if pending(draft.situation, node) {
+    if is_fencing_pending(draft.situation, node) {
         draft.remark(RemarkLevel::Warn, format!("fencing of {node} already pending"), "wait until it is finished");
     }
     if draft.situation.cluster.state().node(node).is_some_and(|row| row.sight.is_fresh()) {
@@ -217,8 +219,8 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
         format!("if {node} still runs, services run twice and data is destroyed"),
         "check its power on site, or switch it off by hand",
     );
-    failed(&mut draft, node);
-    for copies in whatif::data::without(draft.situation, core::slice::from_ref(node)) {
+    warn_if_fencing_failed(&mut draft, node);
+    for copies in whatif::data::reasons_without(draft.situation, core::slice::from_ref(node)) {
         // The preview warns about the others.
         if copies.level == Outlook::Fine {
             draft.note(copies.words);

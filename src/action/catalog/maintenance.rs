@@ -8,39 +8,39 @@ use super::{
 use crate::model::NodeState;
 
 /// Starts or ends maintenance.
-pub(super) fn plan(mut draft: PlanDraft<'_>, of: &[ActionTarget], on: Switch) -> Result<ActionPlan, Refusal> {
+pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switch) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
-    let wanted = on == Switch::On;
-    if of.is_empty() {
+    let enable = on == Switch::On;
+    if targets.is_empty() {
         draft.refuse("no target given", "give a node, a resource or the cluster");
     }
-    draft.name = of.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
+    draft.name = targets.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
     let mut until = Vec::new();
-    for one in of {
-        let (expect, description, change) = match one {
+    for target in targets {
+        let (expect, description, change) = match target {
             ActionTarget::Cluster => {
                 "cluster".clone_into(&mut draft.name);
                 let description =
-                    if wanted { "start maintenance of the cluster" } else { "end maintenance of the cluster" };
-                (Expect::ClusterMaintenance(wanted), description.to_owned(), ConfigChange::cluster_maintenance(wanted))
+                    if enable { "start maintenance of the cluster" } else { "end maintenance of the cluster" };
+                (Expect::ClusterMaintenance(enable), description.to_owned(), ConfigChange::cluster_maintenance(enable))
             }
             ActionTarget::Node(node) => {
                 if situation.state(node).is_none() {
                     draft.no_such_node(node);
                 }
                 let description =
-                    if wanted { format!("start maintenance of {node}") } else { format!("end maintenance of {node}") };
+                    if enable { format!("start maintenance of {node}") } else { format!("end maintenance of {node}") };
                 (
-                    Expect::NodeMaintenance(node.clone(), wanted),
+                    Expect::NodeMaintenance(node.clone(), enable),
                     description,
-                    ConfigChange::node_maintenance(node, wanted),
+                    ConfigChange::node_maintenance(node, enable),
                 )
             }
             ActionTarget::Resource(id) | ActionTarget::ResourceOn(id, _) => {
                 let root = root_id(&draft.find(id)?);
                 let found = draft.find(&root)?;
-                if !wanted {
-                    above(&mut draft, &found);
+                if !enable {
+                    refuse_if_inherited(&mut draft, &found);
                 }
                 if root != *id {
                     draft.note(format!("{id} is part of {root}: applies to all of {root}"));
@@ -48,24 +48,24 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, of: &[ActionTarget], on: Switch) ->
                 draft.about.push(root.clone());
                 draft.keys.extend(situation.keys(&[&root]));
                 let description =
-                    if wanted { format!("start maintenance of {root}") } else { format!("end maintenance of {root}") };
-                let change = ConfigChange::meta(&root, "maintenance", wanted.then_some("true"));
-                (Expect::ResourceMaintenance(root, wanted), description, change)
+                    if enable { format!("start maintenance of {root}") } else { format!("end maintenance of {root}") };
+                let change = ConfigChange::meta(&root, "maintenance", enable.then_some("true"));
+                (Expect::ResourceMaintenance(root, enable), description, change)
             }
         };
         if expect.holds(situation) == super::super::expect::ExpectResult::Yes {
-            draft.needless(&format!("{one} {} in maintenance", if wanted { "is already" } else { "is not" }));
+            draft.refuse_needless(&format!("{target} {} in maintenance", if enable { "is already" } else { "is not" }));
         }
         until.push(expect.clone());
         draft.expected.push(expect.clone());
         draft.change(description, change, vec![expect]);
     }
-    draft.needs_a_dc();
+    draft.require_dc();
     if situation.has_quorum() == Some(false) {
         let description = "no quorum: the change may be refused, or lost when other nodes join";
         draft.remark(RemarkLevel::Warn, description, "bring more nodes online");
     }
-    if wanted {
+    if enable {
         draft.warn("the cluster does not recover failures during maintenance");
     } else if situation.status().is_some_and(|status| !status.failures.is_empty()) {
         draft.warn("the cluster reacts to existing failures at once");
@@ -73,16 +73,16 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, of: &[ActionTarget], on: Switch) ->
     draft.wait(
         "until the status shows it",
         until,
-        if wanted { "maintenance stays on" } else { "maintenance stays off" },
+        if enable { "maintenance stays on" } else { "maintenance stays off" },
     );
-    draft.request = draft.simulated();
-    let back = if wanted { Switch::Off } else { Switch::On };
-    let undo = Undo::By(Intent::Maintenance(of.to_vec(), back));
+    draft.request = draft.preview_request();
+    let opposite = if enable { Switch::Off } else { Switch::On };
+    let undo = Undo::By(Intent::Maintenance(targets.to_vec(), opposite));
     draft.finish(undo)
 }
 
 /// Refuses if the cluster or a node in maintenance keeps the resource unmanaged.
-fn above(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>) {
+fn refuse_if_inherited(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>) {
     let situation = draft.situation;
     let options = situation.status().map(|status| &status.options);
     if options.and_then(|options| options.maintenance_mode) == Some(true) {
@@ -104,44 +104,44 @@ pub(super) fn manage(mut draft: PlanDraft<'_>, resource: &ResourceId, on: Switch
     if root != *resource {
         draft.note(format!("{resource} is part of {root}: applies to all of {root}"));
     }
-    draft.needs_a_dc();
-    let wanted = on == Switch::On;
+    draft.require_dc();
+    let enable = on == Switch::On;
     draft.name = root.to_string();
     draft.about.push(root.clone());
     draft.keys = situation.keys(&[&root]);
-    let state = if wanted { "managed" } else { "unmanaged" };
-    let expect = Expect::Managed(root.clone(), wanted);
+    let state = if enable { "managed" } else { "unmanaged" };
+    let expect = Expect::Managed(root.clone(), enable);
     if expect.holds(situation) == super::super::expect::ExpectResult::Yes {
-        draft.needless(&format!("{root} is already {state}"));
+        draft.refuse_needless(&format!("{root} is already {state}"));
     }
-    if wanted {
-        above(&mut draft, &found);
-        let own = Expect::ResourceMaintenance(root.clone(), true);
+    if enable {
+        refuse_if_inherited(&mut draft, &found);
+        let in_maintenance = Expect::ResourceMaintenance(root.clone(), true);
         let is_reported = found.parts().iter().any(|primitive| primitive.maintenance == Some(true));
-        if is_reported && own.holds(situation) == super::super::expect::ExpectResult::Yes {
+        if is_reported && in_maintenance.holds(situation) == super::super::expect::ExpectResult::Yes {
             draft.refuse(format!("{root} is in maintenance"), format!("resource maintenance {root} off"));
         }
     }
-    if !wanted {
+    if !enable {
         draft.warn(format!("the cluster neither recovers nor moves {root} while it is unmanaged"));
     }
     let failed = found.primitives().iter().any(|primitive| primitive.failed == Some(true));
-    if wanted && failed {
+    if enable && failed {
         draft.remark(
             RemarkLevel::Warn,
             format!("{root} has failed: the cluster reacts at once"),
             format!("press c, or: crm_resource --cleanup -r {root}"),
         );
     }
-    let description = format!("{} {root}", if wanted { "manage" } else { "unmanage" });
+    let description = format!("{} {root}", if enable { "manage" } else { "unmanage" });
     draft.change(
         description,
-        ConfigChange::meta(&root, "is-managed", (!wanted).then_some("false")),
+        ConfigChange::meta(&root, "is-managed", (!enable).then_some("false")),
         vec![expect.clone()],
     );
     draft.wait("until the status shows it", vec![expect.clone()], format!("{root} stays {state}"));
     draft.expected.push(expect);
-    draft.request = draft.simulated();
-    let back = if wanted { Switch::Off } else { Switch::On };
-    draft.finish(Undo::By(Intent::Manage(root, back)))
+    draft.request = draft.preview_request();
+    let opposite = if enable { Switch::Off } else { Switch::On };
+    draft.finish(Undo::By(Intent::Manage(root, opposite)))
 }

@@ -56,7 +56,7 @@ pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Ref
         Intent::Stop(resource) => running::stop(draft, resource),
         Intent::Restart(resource) => running::restart(draft, resource),
         Intent::Demote(resource) => running::demote(draft, resource),
-        Intent::PutBack { resource, role } => running::put_back(draft, resource, role.as_ref()),
+        Intent::PutBack { resource, role } => running::restore_target_role(draft, resource, role.as_ref()),
         Intent::Clear(ids) => constraints::clear(draft, ids),
         Intent::Drbd { resource, node, task } => drbd::plan(draft, resource, node, *task),
         Intent::Resolve { resource, keep, snapshot } => resolve::plan(draft, resource, keep, *snapshot),
@@ -95,11 +95,11 @@ pub(super) struct PlanDraft<'a> {
     statement: Statement,
     keys: Vec<FactKey>,
     /// The facts that earlier steps change: later steps do not rely on them.
-    own: Vec<FactKey>,
+    changed_keys: Vec<FactKey>,
     /// The changes so far, for a copy of the CIB.
     on_copy: Vec<PreviewStep>,
     request: PreviewRequest,
-    not_asked: Vec<NodeName>,
+    excluded_nodes: Vec<NodeName>,
 }
 
 impl<'a> PlanDraft<'a> {
@@ -115,10 +115,10 @@ impl<'a> PlanDraft<'a> {
             name: String::new(),
             statement: Statement::KnowWhatThisDoes,
             keys: situation.keys(&[]),
-            own: Vec::new(),
+            changed_keys: Vec::new(),
             on_copy: Vec::new(),
             request: PreviewRequest::Copy(Vec::new()),
-            not_asked: Vec::new(),
+            excluded_nodes: Vec::new(),
         }
     }
 
@@ -136,7 +136,7 @@ impl<'a> PlanDraft<'a> {
     }
 
     /// Refuses an action without effect: its target state is already reached.
-    fn needless(&mut self, message: &str) {
+    fn refuse_needless(&mut self, message: &str) {
         self.remarks.push(Remark::needless(message));
     }
 
@@ -166,7 +166,7 @@ impl<'a> PlanDraft<'a> {
     }
 
     /// Refuses any change that moves resources without current data, without quorum or in maintenance mode.
-    fn needs_a_working_cluster(&mut self) {
+    fn require_working_cluster(&mut self) {
         let situation = self.situation;
         if !situation.is_fresh() {
             self.refuse("no current Pacemaker status", "wait until a node reports");
@@ -184,7 +184,7 @@ impl<'a> PlanDraft<'a> {
                 .refuse("no quorum: the cluster starts and moves nothing", "bring more nodes online, or see `:quorum`"),
             None => self.warn("quorum unknown"),
         }
-        self.needs_a_dc();
+        self.require_dc();
         if options.and_then(|options| options.maintenance_mode) == Some(true) {
             self.refuse(
                 "the cluster is in maintenance mode: it moves nothing",
@@ -204,13 +204,13 @@ impl<'a> PlanDraft<'a> {
         if situation.cluster.state().is_partitioned() {
             self.remark(RemarkLevel::Warn, "the cluster is partitioned", "check the per-node view (v)");
         }
-        if Votes::lost_with_any(situation) && situation.has_quorum() != Some(false) {
+        if Votes::any_node_is_critical(situation) && situation.has_quorum() != Some(false) {
             self.warn("quorum lost if one more node fails");
         }
     }
 
     /// Refuses any change of the configuration if there is no DC.
-    fn needs_a_dc(&mut self) {
+    fn require_dc(&mut self) {
         if matches!(self.situation.status().map(|status| &status.dc), Some(Dc::None)) {
             self.refuse("no DC elected: the cluster accepts no changes", "wait for the election");
         }
@@ -223,7 +223,7 @@ impl<'a> PlanDraft<'a> {
         };
         let mut keys = self.keys.clone();
         if !self.steps.is_empty() {
-            keys.retain(|key| !reacts(key) && !self.own.contains(key));
+            keys.retain(|key| !reacts(key) && !self.changed_keys.contains(key));
         }
         keys.sort();
         keys.dedup();
@@ -233,7 +233,7 @@ impl<'a> PlanDraft<'a> {
     /// Adds a step that changes the CIB. It runs only if the facts of the plan have not changed.
     fn change(&mut self, description: impl Into<String>, change: ConfigChange, effect: Vec<Expect>) {
         let keys = self.relied_on();
-        self.own.extend(effect.iter().filter_map(|expect| match expect {
+        self.changed_keys.extend(effect.iter().filter_map(|expect| match expect {
             Expect::Standby(node, _) | Expect::NodeMaintenance(node, _) => Some(FactKey::Node(node.clone())),
             Expect::ClusterMaintenance(_) => Some(FactKey::Maintenance),
             _ => None,
@@ -253,7 +253,7 @@ impl<'a> PlanDraft<'a> {
     }
 
     /// The preview of all changes so far.
-    fn simulated(&self) -> PreviewRequest {
+    fn preview_request(&self) -> PreviewRequest {
         let mut items = self.on_copy.clone();
         items.push(PreviewStep::Plan(Vec::new()));
         PreviewRequest::Copy(items)
@@ -262,23 +262,25 @@ impl<'a> PlanDraft<'a> {
     /// The finished plan, or all reasons to refuse it.
     fn finish(mut self, undo: Undo) -> Result<ActionPlan, Refusal> {
         let title = self.intent.title();
-        let not: Vec<&NodeName> = self.not_asked.iter().collect();
-        let asked = self.situation.asked(&not);
-        if asked.is_none() {
-            let message = if not.is_empty() {
+        let excluded: Vec<&NodeName> = self.excluded_nodes.iter().collect();
+        let command_node = self.situation.command_node(&excluded);
+        if command_node.is_none() {
+            let message = if excluded.is_empty() {
                 "no connected node has a current Pacemaker status".to_owned()
             } else {
-                format!("no connected node except {} has a current Pacemaker status", super::intent::list(&not))
+                format!("no connected node except {} has a current Pacemaker status", super::intent::list(&excluded))
             };
             self.refuse(message, "connect one: `:watch NODE`, or see `:nodes`");
         }
         self.remarks.sort_by_key(|remark| core::cmp::Reverse(remark.level));
         let (reasons, remarks): (Vec<_>, Vec<_>) =
             self.remarks.into_iter().partition(|remark| remark.level == RemarkLevel::Refuse);
-        let (true, Some(asked)) = (reasons.is_empty(), asked) else { return Err(Refusal { title, reasons }) };
+        let (true, Some(command_node)) = (reasons.is_empty(), command_node) else {
+            return Err(Refusal { title, reasons });
+        };
         let raised = remarks.iter().filter(|remark| remark.level == RemarkLevel::Raise).count();
         let danger = (0..raised).fold(self.danger, |danger, _| danger.raised());
-        let name = if self.name.is_empty() { asked.1.to_string() } else { self.name };
+        let name = if self.name.is_empty() { command_node.1.to_string() } else { self.name };
         let facts = self.situation.facts(&self.keys);
         Ok(ActionPlan {
             title,
@@ -290,8 +292,8 @@ impl<'a> PlanDraft<'a> {
             confirmation: Confirmation { danger, name, statement: self.statement },
             remarks,
             request: self.request,
-            asked,
-            not_asked: self.not_asked,
+            asked: command_node,
+            not_asked: self.excluded_nodes,
             intent: self.intent,
         })
     }
@@ -304,7 +306,7 @@ fn no_such_node(situation: Situation<'_>, node: &NodeName) -> (String, String) {
 }
 
 /// Why a node cannot run a resource, with the next step; `None`: it can.
-fn cannot_take(situation: Situation<'_>, node: &NodeName) -> Option<(String, String)> {
+fn node_obstacle(situation: Situation<'_>, node: &NodeName) -> Option<(String, String)> {
     if situation.member(node).is_some_and(|member| member.shutdown == Some(true) && member.state().is_up()) {
         return Some((format!("{node} is shutting down"), format!("start {node} again first")));
     }
@@ -335,20 +337,20 @@ fn root_id(found: &FoundResource<'_>) -> ResourceId {
 }
 
 /// Warns about DRBD copies that depend on a node.
-fn data(draft: &mut PlanDraft<'_>, node: &NodeName) {
+fn warn_of_copies(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let situation = draft.situation;
-    for (name, why, fix) in situation.hangs_on(node) {
+    for (name, why, fix) in situation.dependent_replicas(node) {
         draft.remark(RemarkLevel::Raise, format!("{name} on {node}: {why}"), fix);
     }
-    for (name, done) in situation.fetches(node) {
-        let message = format!("{name} on {node}: target of a resync{done}, which resumes when the node is back");
+    for (name, progress) in situation.incoming_resyncs(node) {
+        let message = format!("{name} on {node}: target of a resync{progress}, which resumes when the node is back");
         draft.remark(RemarkLevel::Warn, message, "wait for the resync");
     }
 }
 
 /// Why the cluster does not manage a resource, with the next step; `None`: it does. Maintenance of the whole cluster is
 /// checked elsewhere.
-fn left_alone(situation: Situation<'_>, found: &FoundResource<'_>, id: &ResourceId) -> Option<(String, String)> {
+fn unmanaged_reason(situation: Situation<'_>, found: &FoundResource<'_>, id: &ResourceId) -> Option<(String, String)> {
     let parts = found.parts();
     if !parts.iter().any(|part| part.managed == Some(false) || part.maintenance == Some(true)) {
         return None;
@@ -362,17 +364,17 @@ fn left_alone(situation: Situation<'_>, found: &FoundResource<'_>, id: &Resource
             format!("end it first: node ready {node}"),
         ));
     }
-    let whole = situation.status().and_then(|status| status.options.maintenance_mode) == Some(true);
-    if whole {
+    let cluster_maintenance = situation.status().and_then(|status| status.options.maintenance_mode) == Some(true);
+    if cluster_maintenance {
         return None;
     }
-    let of_root = match found.root {
+    let root_maintenance = match found.root {
         Resource::Group(group) => group.maintenance,
         Resource::Clone(set) => set.maintenance,
         Resource::Bundle(bundle) => bundle.maintenance,
         Resource::Primitive(_) => None,
     };
-    if of_root == Some(true) || parts.iter().any(|part| part.maintenance == Some(true)) {
+    if root_maintenance == Some(true) || parts.iter().any(|part| part.maintenance == Some(true)) {
         let root = found.root.id();
         return Some((format!("{root} is in maintenance"), format!("end it first: resource maintenance {root} off")));
     }
@@ -380,10 +382,10 @@ fn left_alone(situation: Situation<'_>, found: &FoundResource<'_>, id: &Resource
 }
 
 /// Whether a node could run a resource: it is online, and no known ban or failure prevents it.
-fn could_have(situation: Situation<'_>, found: &FoundResource<'_>, node: &NodeName) -> bool {
-    cannot_take(situation, node).is_none()
+fn could_run(situation: Situation<'_>, found: &FoundResource<'_>, node: &NodeName) -> bool {
+    node_obstacle(situation, node).is_none()
         && situation.bans(found, node).is_empty()
-        && situation.failed_out(found, node).is_none()
+        && situation.exhausted_fail_count(found, node).is_none()
 }
 
 /// The kind of a resource.
@@ -398,14 +400,14 @@ fn kind(found: &FoundResource<'_>) -> &'static str {
 }
 
 /// The existing constraints of a resource: the effect of each, and the node that it pins the resource to.
-fn others_constraints(
+fn existing_constraints(
     situation: Situation<'_>,
     found: &FoundResource<'_>,
 ) -> BTreeMap<Text, (String, Option<NodeName>)> {
     let parts: Vec<&ResourceId> = found.primitives().into_iter().map(|primitive| &primitive.id).collect();
-    let bears = |id: &ResourceId| id == found.root.id() || parts.contains(&id);
+    let applies_to = |id: &ResourceId| id == found.root.id() || parts.contains(&id);
     let all = situation.locations().into_iter().flatten();
-    all.filter(|location| location.resource.as_ref().is_some_and(bears))
+    all.filter(|location| location.resource.as_ref().is_some_and(applies_to))
         .map(|location| {
             let node = location.node.as_ref().map_or_else(|| "some nodes".to_owned(), ToString::to_string);
             let effect = match location.score {
@@ -415,8 +417,8 @@ fn others_constraints(
                 Some(_) => "preference for",
                 None => "rule for",
             };
-            let pulls = location.node.clone().filter(|_| location.score == Some(Score::Infinity));
-            (location.id.clone(), (format!("{effect} {node}"), pulls))
+            let pinned_node = location.node.clone().filter(|_| location.score == Some(Score::Infinity));
+            (location.id.clone(), (format!("{effect} {node}"), pinned_node))
         })
         .collect()
 }

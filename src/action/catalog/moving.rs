@@ -4,11 +4,11 @@ use super::super::command::native;
 use super::super::expect::{is_disabled, is_promotion_disabled};
 use super::super::journal::TemporaryChange;
 use super::super::lease::Lease;
-use super::super::preview::{chosen_copy, copies_in_use};
+use super::super::preview::{chosen_copy_remark, copies_in_use};
 use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, Intent, NodeName, PlanDraft, PreviewRequest,
-    PreviewStep, Refusal, RemarkLevel, ResourceId, Text, Undo, cannot_take, could_have, kind, left_alone,
-    others_constraints, root_id,
+    PreviewStep, Refusal, RemarkLevel, ResourceId, Text, Undo, could_run, existing_constraints, kind, node_obstacle,
+    root_id, unmanaged_reason,
 };
 use crate::model::{Location, NodeState, Role};
 
@@ -25,7 +25,7 @@ pub(super) fn plan(
     draft.about.push(root.clone());
     draft.keys = situation.keys(&[&root]);
     draft.name = root.to_string();
-    draft.needs_a_working_cluster();
+    draft.require_working_cluster();
     if root != *resource {
         draft.note(format!("{resource} is part of {root}: the whole {} moves", kind(&found)));
     }
@@ -38,13 +38,13 @@ pub(super) fn plan(
     if found.primitives().iter().all(|primitive| primitive.is_fence_device()) {
         draft.warn(format!("{root} is a fence device: all nodes can use it, wherever it runs"));
     }
-    if let Some((description, fix)) = cannot_take(situation, to) {
+    if let Some((description, fix)) = node_obstacle(situation, to) {
         draft.refuse(description, fix);
     }
     let from = found.serves_on();
     if from.contains(to) {
         let runs = if found.is_promotable() { "is already promoted" } else { "already runs" };
-        draft.needless(&format!("{root} {runs} on {to}"));
+        draft.refuse_needless(&format!("{root} {runs} on {to}"));
     }
     for node in from.iter().filter(|node| situation.state(node).is_some_and(NodeState::is_unclean)) {
         draft.refuse(
@@ -52,22 +52,22 @@ pub(super) fn plan(
             format!("fence {node}, or if it is powered off: stonith confirm {node}"),
         );
     }
-    obstacles(&mut draft, &found, to);
-    disks(&mut draft, &found, to);
-    let role = found.is_promotable().then(|| situation.promoted_word());
+    check_obstacles(&mut draft, &found, to);
+    check_copies(&mut draft, &found, to);
+    let role = found.is_promotable().then(|| situation.promoted_name());
     let lease = Lease::new(&root, to, role, keep, situation.now_on_nodes());
-    let over = left_before(&mut draft, &lease);
-    others(&mut draft, &found, to, over.map(|over| &over.id));
+    let expired = expired_lease(&mut draft, &lease);
+    note_other_constraints(&mut draft, &found, to, expired.map(|expired| &expired.id));
     let relies_on = draft.relied_on();
-    if over.is_some() {
-        let gone = Expect::Constraint(lease.id.clone(), false);
+    if expired.is_some() {
+        let removed = Expect::Constraint(lease.id.clone(), false);
         draft.change(
             format!("remove expired constraint {}", lease.id),
             ConfigChange::constraint(lease.remove()),
-            vec![gone],
+            vec![removed],
         );
     }
-    let there = Expect::Leased(lease.clone());
+    let added = Expect::Leased(lease.clone());
     let (serves, runs) = if found.is_promotable() {
         (Expect::Promoted(root.clone(), to.clone(), true), "is promoted")
     } else {
@@ -78,13 +78,13 @@ pub(super) fn plan(
     } else {
         format!("add temporary constraint {} (expires in 1 h)", lease.id)
     };
-    draft.change(description, ConfigChange::constraint(lease.add()), vec![there.clone()]);
+    draft.change(description, ConfigChange::constraint(lease.add()), vec![added.clone()]);
     if let Some(step) = draft.steps.last_mut() {
         // An expired constraint has no effect: its removal moves nothing.
         step.guard = Guard::Unchanged(relies_on);
     }
     // Wait for the new constraint too: the status may still show the expired one with the same id.
-    let until = if over.is_some() { vec![there, serves.clone()] } else { vec![serves.clone()] };
+    let until = if expired.is_some() { vec![added, serves.clone()] } else { vec![serves.clone()] };
     draft.wait(
         format!("until {root} {runs} on {to}"),
         until,
@@ -96,14 +96,14 @@ pub(super) fn plan(
     );
     draft.expected.push(serves);
     if keep {
-        draft.request = draft.simulated();
+        draft.request = draft.preview_request();
         let undo = Undo::By(Intent::Clear(vec![lease.id]));
         return draft.finish(undo);
     }
     if let Some(step) = draft.steps.last_mut() {
         step.leaves = Some(TemporaryChange::Constraint { id: lease.id.clone() });
     }
-    let mut items = if over.is_some() { vec![PreviewStep::Try(lease.remove())] } else { Vec::new() };
+    let mut items = if expired.is_some() { vec![PreviewStep::Try(lease.remove())] } else { Vec::new() };
     items.extend([
         PreviewStep::Try(lease.add()),
         PreviewStep::Plan(Vec::new()),
@@ -111,7 +111,7 @@ pub(super) fn plan(
         PreviewStep::Plan(Vec::new()),
     ]);
     draft.request = PreviewRequest::Copy(items);
-    draft.steps.push(release(&lease));
+    draft.steps.push(release_step(&lease));
     let undo = from.iter().next().map_or_else(
         || Undo::Words("nothing to restore: it did not run before".to_owned()),
         |from| Undo::By(Intent::Move { resource: root.clone(), to: from.clone(), keep: false }),
@@ -120,12 +120,12 @@ pub(super) fn plan(
 }
 
 /// The expired constraint of an earlier hatui move, to be removed first. If it has not expired, the new move is refused.
-fn left_before<'a>(draft: &mut PlanDraft<'a>, lease: &Lease) -> Option<&'a Location> {
+fn expired_lease<'a>(draft: &mut PlanDraft<'a>, lease: &Lease) -> Option<&'a Location> {
     let situation = draft.situation;
-    let before = situation.locations().into_iter().flatten().find(|location| location.id == lease.id)?;
-    if before.is_over(situation.now_on_nodes()) && before.resource.as_ref() == Some(&lease.resource) {
+    let existing = situation.locations().into_iter().flatten().find(|location| location.id == lease.id)?;
+    if existing.is_over(situation.now_on_nodes()) && existing.resource.as_ref() == Some(&lease.resource) {
         draft.note(format!("expired constraint {} of an earlier move is removed first", lease.id));
-        return Some(before);
+        return Some(existing);
     }
     let fix = format!("remove it first: constraint remove {}", lease.id);
     draft.refuse(format!("constraint {} of another hatui move exists", lease.id), fix);
@@ -133,37 +133,37 @@ fn left_before<'a>(draft: &mut PlanDraft<'a>, lease: &Lease) -> Option<&'a Locat
 }
 
 /// The last step of a move with a temporary constraint.
-fn release(lease: &Lease) -> ActionStep {
+fn release_step(lease: &Lease) -> ActionStep {
     let description = format!("remove temporary constraint {}", lease.id);
-    let gone = vec![Expect::Constraint(lease.id.clone(), false)];
-    ActionStep { bumps: 1, releases: true, ..ActionStep::new(description, lease.remove(), Guard::Always, gone) }
+    let removed = vec![Expect::Constraint(lease.id.clone(), false)];
+    ActionStep { bumps: 1, releases: true, ..ActionStep::new(description, lease.remove(), Guard::Always, removed) }
 }
 
 /// Notes on other constraints of the resource: they stay, and may move it back. `own` is removed by the plan.
-fn others(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeName, own: Option<&Text>) {
+fn note_other_constraints(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeName, own: Option<&Text>) {
     let situation = draft.situation;
     if situation.locations().is_none() {
         draft.warn("constraints unknown: another one may move it back");
     }
-    for (id, (what, pulls)) in &others_constraints(situation, found) {
+    for (id, (effect, pinned_node)) in &existing_constraints(situation, found) {
         if own.is_some_and(|own| own == id) {
             continue;
         }
-        if pulls.as_ref().is_some_and(|node| node != to) && native::is_id(id) {
+        if pinned_node.as_ref().is_some_and(|node| node != to) && native::is_id(id) {
             let fix = format!("remove it first: constraint remove {id}");
-            draft.remark(RemarkLevel::Warn, format!("{id}: {what}; it may move back there"), fix);
+            draft.remark(RemarkLevel::Warn, format!("{id}: {effect}; it may move back there"), fix);
         } else {
-            draft.note(format!("{id}: {what} (unchanged)"));
+            draft.note(format!("{id}: {effect} (unchanged)"));
         }
     }
 }
 
 /// Refuses and warns about everything known that prevents a resource from running on a node.
-fn obstacles(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeName) {
+fn check_obstacles(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeName) {
     let situation = draft.situation;
     let root = found.root.id();
     let parts = found.primitives();
-    if let Some((message, fix)) = left_alone(situation, found, root) {
+    if let Some((message, fix)) = unmanaged_reason(situation, found, root) {
         draft.refuse(message, fix);
     }
     if is_disabled(found) {
@@ -187,7 +187,7 @@ fn obstacles(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeName
         };
         draft.refuse(format!("banned from {to} by constraint {id}"), fix);
     }
-    if let Some((id, count)) = situation.failed_out(found, to) {
+    if let Some((id, count)) = situation.exhausted_fail_count(found, to) {
         draft.refuse(
             format!("{id} failed too often on {to}: fail count {count}"),
             format!("press c, or: crm_resource --cleanup -r {id} -N {to}"),
@@ -214,7 +214,7 @@ fn obstacles(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeName
 }
 
 /// Checks the state of the DRBD copies.
-fn disks(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeName) {
+fn check_copies(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeName) {
     let situation = draft.situation;
     if !found.is_promotable() {
         // The effect of colocations is only in the preview.
@@ -232,7 +232,7 @@ fn disks(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeName) {
         checked.push(&primitive.id);
         match situation.replica_of(primitive) {
             Some(replica) => {
-                draft.remarks.extend(chosen_copy(replica, to));
+                draft.remarks.extend(chosen_copy_remark(replica, to));
                 if !replica.volumes.iter().any(|volume| volume.copies.iter().any(|copy| copy.node == *to)) {
                     draft.refuse(format!("{to} has no copy of {}", replica.name), "choose a node that has one");
                 }
@@ -265,7 +265,7 @@ pub(super) fn ban(
     draft.about.push(root.clone());
     draft.keys = situation.keys(&[&root]);
     draft.name = root.to_string();
-    draft.needs_a_working_cluster();
+    draft.require_working_cluster();
     if root != *resource {
         draft.note(format!("{resource} is part of {root}: bans the whole {}", kind(&found)));
     }
@@ -275,44 +275,44 @@ pub(super) fn ban(
     if promoted_only && !found.is_promotable() {
         draft.refuse(format!("{root} has no promoted role"), format!("resource ban {root} {node}"));
     }
-    let role = promoted_only.then(|| situation.promoted_word());
+    let role = promoted_only.then(|| situation.promoted_name());
     let id = Text::from(format!("cli-ban-{root}-on-{node}"));
     if situation.locations().into_iter().flatten().any(|location| location.id == id) {
         draft.refuse(format!("already banned from {node} by constraint {id}"), format!("constraint remove {id}"));
     }
     let on = if promoted_only { found.serves_on() } else { found.runs_on() };
     if on.contains(node)
-        && let Some((message, fix)) = left_alone(situation, &found, &root)
+        && let Some((message, fix)) = unmanaged_reason(situation, &found, &root)
     {
         draft.refuse(message, fix);
     }
     if found.is_promotable() && found.primitives().iter().any(|primitive| super::super::situation::is_drbd(primitive)) {
-        for (name, why, fix) in situation.hangs_on(node) {
+        for (name, why, fix) in situation.dependent_replicas(node) {
             draft.remark(RemarkLevel::Raise, format!("{name} on {node}: {why}; no other copy can be promoted"), fix);
         }
     }
     let mut others = situation.nodes().into_iter().filter(|other| *other != node);
-    if on.contains(node) && on.len() == 1 && !others.any(|other| could_have(situation, &found, other)) {
+    if on.contains(node) && on.len() == 1 && !others.any(|other| could_run(situation, &found, other)) {
         draft.remark(
             RemarkLevel::Raise,
             format!("no other node can run {root}: it would stop"),
             "bring another node online first",
         );
     }
-    let there = Expect::Constraint(id.clone(), true);
-    let (off, what, is) = if promoted_only {
+    let added = Expect::Constraint(id.clone(), true);
+    let (off, what, verb) = if promoted_only {
         let off = Expect::Promoted(root.clone(), node.clone(), false);
         (off, format!("{root} (Promoted)"), "is not promoted")
     } else {
         (Expect::NotOn(root.clone(), node.clone()), root.to_string(), "is not")
     };
-    draft.change(format!("ban {what} from {node}"), ConfigChange::ban(&root, node, role), vec![there.clone()]);
+    draft.change(format!("ban {what} from {node}"), ConfigChange::ban(&root, node, role), vec![added.clone()]);
     draft.wait(
-        format!("until {root} {is} on {node}"),
-        vec![there, off.clone()],
+        format!("until {root} {verb} on {node}"),
+        vec![added, off.clone()],
         format!("constraint {id} stays; to remove it: u"),
     );
     draft.expected.push(off);
-    draft.request = draft.simulated();
+    draft.request = draft.preview_request();
     draft.finish(Undo::By(Intent::Clear(vec![id])))
 }

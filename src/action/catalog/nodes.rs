@@ -2,14 +2,15 @@
 
 use super::super::intent::Switch;
 use super::{
-    ActionPlan, ConfigChange, Expect, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId, Undo, data,
+    ActionPlan, ConfigChange, Expect, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId, Undo,
+    warn_of_copies,
 };
 use crate::model::NodeState;
 
 /// Puts nodes in standby, or ends that.
 pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) -> Result<ActionPlan, Refusal> {
     let situation = draft.situation;
-    let wanted = on == Switch::On;
+    let enable = on == Switch::On;
     draft.name = nodes.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
     draft.keys.extend(situation.disk_keys());
     if nodes.is_empty() {
@@ -22,9 +23,9 @@ pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) 
         let message = "no quorum: the cluster moves nothing, and the change may be lost when other nodes join";
         draft.refuse(message, "bring more nodes online");
     }
-    draft.needs_a_dc();
+    draft.require_dc();
     let options = situation.status().map(|status| &status.options);
-    if wanted && options.and_then(|options| options.maintenance_mode) == Some(true) {
+    if enable && options.and_then(|options| options.maintenance_mode) == Some(true) {
         draft.warn("the cluster is in maintenance mode: nothing moves until it ends");
     }
     for node in nodes {
@@ -34,35 +35,36 @@ pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) 
             continue;
         };
         let state = member.state();
-        match (wanted, member.standby == Some(true)) {
-            (true, true) => draft.needless(&format!("{node} is already in standby")),
+        match (enable, member.standby == Some(true)) {
+            (true, true) => draft.refuse_needless(&format!("{node} is already in standby")),
             (false, _) if member.standby_on_fail == Some(true) => draft.refuse(
                 format!("{node} is in standby after a failure (on-fail=standby)"),
                 format!("fix the cause, then press c, or: crm_resource --cleanup -N {node}"),
             ),
-            (false, false) => draft.needless(&format!("{node} is not in standby")),
+            (false, false) => draft.refuse_needless(&format!("{node} is not in standby")),
             (true, false) if !state.is_up() => {
                 draft.warn(format!("{node} is {}: standby applies when it is back", state.word()));
             }
             _ => {}
         }
-        if wanted && state == NodeState::Maintenance {
+        if enable && state == NodeState::Maintenance {
             draft.warn(format!("{node} is in maintenance: its resources stay until it ends"));
         }
-        if wanted {
-            data(&mut draft, node);
-            stays(&mut draft, node);
+        if enable {
+            warn_of_copies(&mut draft, node);
+            warn_of_staying_resources(&mut draft, node);
         }
     }
-    if wanted {
-        withdrawn(&mut draft, nodes);
+    if enable {
+        warn_of_last_copies(&mut draft, nodes);
         for node in situation.unclean() {
             let fix = format!("fence {node}, or check why its fencing does not finish");
             draft.remark(RemarkLevel::Warn, format!("{node} is UNCLEAN: recovery waits for its fencing"), fix);
         }
     }
-    let left: Vec<&NodeName> = situation.able().into_iter().filter(|node| !nodes.contains(node)).collect();
-    if wanted && left.is_empty() {
+    let remaining: Vec<&NodeName> =
+        situation.available_nodes().into_iter().filter(|node| !nodes.contains(node)).collect();
+    if enable && remaining.is_empty() {
         draft.remark(RemarkLevel::Raise, "no other node can run resources: all services stop", "keep one node online");
     }
     let maintained = options.and_then(|options| options.maintenance_mode) == Some(true);
@@ -70,32 +72,32 @@ pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) 
     for node in nodes {
         // Managed resources must leave the node; unmanaged ones stay.
         let up = matches!(situation.state(node), Some(NodeState::Online | NodeState::StandbyOnFail));
-        if wanted && !maintained && up {
+        if enable && !maintained && up {
             let idle = Expect::Idle(node.clone());
             until.push(idle.clone());
             draft.expected.push(idle);
         }
-        let is = Expect::Standby(node.clone(), wanted);
-        until.push(is.clone());
-        draft.expected.push(is.clone());
-        let message = if wanted { format!("put {node} in standby") } else { format!("end standby of {node}") };
-        draft.change(message, ConfigChange::standby(node, wanted), vec![is]);
+        let standby = Expect::Standby(node.clone(), enable);
+        until.push(standby.clone());
+        draft.expected.push(standby.clone());
+        let message = if enable { format!("put {node} in standby") } else { format!("end standby of {node}") };
+        draft.change(message, ConfigChange::standby(node, enable), vec![standby]);
     }
     let all = super::super::intent::list(nodes);
     let (are, stay) = if nodes.len() == 1 { ("is", "stays") } else { ("are", "stay") };
-    let leaves = if wanted { format!("{all} {stay} in standby") } else { format!("{all} {stay} online") };
+    let leaves = if enable { format!("{all} {stay} in standby") } else { format!("{all} {stay} online") };
     draft.wait(
-        if wanted { format!("until {all} {are} idle") } else { format!("until {all} {are} out of standby") },
+        if enable { format!("until {all} {are} idle") } else { format!("until {all} {are} out of standby") },
         until,
         leaves,
     );
-    draft.request = draft.simulated();
-    let back = if wanted { Switch::Off } else { Switch::On };
-    draft.finish(Undo::By(Intent::Standby(nodes.to_vec(), back)))
+    draft.request = draft.preview_request();
+    let opposite = if enable { Switch::Off } else { Switch::On };
+    draft.finish(Undo::By(Intent::Standby(nodes.to_vec(), opposite)))
 }
 
 /// Warns about DRBD resources without an UpToDate copy outside these nodes. Each node alone may be harmless.
-fn withdrawn(draft: &mut PlanDraft<'_>, nodes: &[NodeName]) {
+fn warn_of_last_copies(draft: &mut PlanDraft<'_>, nodes: &[NodeName]) {
     if nodes.len() < 2 {
         return;
     }
@@ -111,17 +113,22 @@ fn withdrawn(draft: &mut PlanDraft<'_>, nodes: &[NodeName]) {
 }
 
 /// Warns about resources that would stay on the node.
-fn stays(draft: &mut PlanDraft<'_>, node: &NodeName) {
+fn warn_of_staying_resources(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let here = |primitive: &&crate::model::Primitive| primitive.on.contains(node);
     let ids = |matches: fn(&crate::model::Primitive) -> bool| {
-        let mut ids: Vec<&ResourceId> =
-            draft.situation.primitives().filter(here).filter(|it| matches(it)).map(|primitive| &primitive.id).collect();
+        let mut ids: Vec<&ResourceId> = draft
+            .situation
+            .primitives()
+            .filter(here)
+            .filter(|part| matches(part))
+            .map(|primitive| &primitive.id)
+            .collect();
         ids.sort();
         ids.dedup();
         ids
     };
-    let (blocked, unmanaged) = (ids(|it| it.blocked == Some(true)), ids(|it| it.managed == Some(false)));
-    let whole = draft.situation.status().and_then(|status| status.options.maintenance_mode) == Some(true);
+    let (blocked, unmanaged) = (ids(|part| part.blocked == Some(true)), ids(|part| part.managed == Some(false)));
+    let cluster_maintenance = draft.situation.status().and_then(|status| status.options.maintenance_mode) == Some(true);
     if let Some(first) = blocked.first() {
         let message = format!("blocked, and would stay on {node}: {}", super::super::intent::list(&blocked));
         draft.remark(
@@ -131,7 +138,7 @@ fn stays(draft: &mut PlanDraft<'_>, node: &NodeName) {
         );
     }
     if let Some(first) = unmanaged.first()
-        && !whole
+        && !cluster_maintenance
         && draft.situation.state(node) != Some(NodeState::Maintenance)
     {
         let message = format!("unmanaged, and would stay on {node}: {}", super::super::intent::list(&unmanaged));

@@ -9,16 +9,16 @@ use std::collections::BTreeMap;
 use super::super::command::native;
 use super::super::danger::Danger;
 use super::super::intent::{DrbdTask, list};
-use super::drbd::{known, needs_a_connection, step};
+use super::drbd::{find_replica, require_connection, step};
 use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, NodeName, PlanDraft, PreviewRequest,
-    PreviewStep, Refusal, RemarkLevel, ResourceId, Situation, Text, Undo, cannot_take, left_alone, root_id,
+    PreviewStep, Refusal, RemarkLevel, ResourceId, Situation, Text, Undo, node_obstacle, root_id, unmanaged_reason,
 };
 use crate::model::generations::Relation;
 use crate::model::{DiskState, DrbdName, DrbdRole, FactKey, LeftoverKind, Location, Loss, ReplicaSet, proposal, units};
 
 /// How long a report about the copies is valid.
-const VALID: Duration = Duration::from_mins(10);
+const REPORT_VALIDITY: Duration = Duration::from_mins(10);
 
 /// The free space that a snapshot needs besides twice the changed data, in KiB.
 const SPARE_KIB: u64 = 64 * 1024;
@@ -42,27 +42,27 @@ pub(super) fn plan(
     snapshot: bool,
 ) -> Result<ActionPlan, Refusal> {
     let nothing = || Undo::No(String::new());
-    let Some(replica) = known(&mut draft, name) else { return draft.finish(nothing()) };
-    let Some(discard) = other_node(&mut draft, replica, keep) else { return draft.finish(nothing()) };
+    let Some(replica) = find_replica(&mut draft, name) else { return draft.finish(nothing()) };
+    let Some(discard) = node_to_discard(&mut draft, replica, keep) else { return draft.finish(nothing()) };
     let split = SplitBrain { replica, keep, discard };
     (draft.name, draft.danger) = (discard.to_string(), Danger::Name);
     draft.keys = draft.situation.disk_keys();
     draft.keys.extend([keep, discard].map(|node| FactKey::Node(node.clone())));
-    policies(&mut draft, split);
-    copies(&mut draft, split);
+    check_policies(&mut draft, split);
+    check_copies(&mut draft, split);
     let constraint = make_secondary(&mut draft, split);
     let kept = if snapshot { keep_snapshots(&mut draft, split) } else { Vec::new() };
     reconnect(&mut draft, split);
     if let Some(id) = &constraint {
-        let gone = Expect::Constraint(id.clone(), false);
+        let removed = Expect::Constraint(id.clone(), false);
         let synced = Guard::Holds(vec![Expect::DrbdSynced(name.clone(), discard.clone())]);
         let description = format!("remove constraint {id}");
         draft.steps.push(ActionStep {
             bumps: 1,
-            ..ActionStep::new(description, native::remove_constraint(id), synced, vec![gone.clone()])
+            ..ActionStep::new(description, native::remove_constraint(id), synced, vec![removed.clone()])
         });
-        draft.wait("until the constraint is removed", vec![gone.clone()], format!("constraint {id} stays"));
-        draft.expected.push(gone);
+        draft.wait("until the constraint is removed", vec![removed.clone()], format!("constraint {id} stays"));
+        draft.expected.push(removed);
     }
     if matches!(draft.request, PreviewRequest::Copy(ref items) if items.is_empty()) {
         draft.request = PreviewRequest::DryRun(native::dry_run(&native::drbd_discard(name)));
@@ -78,7 +78,7 @@ pub(super) fn plan(
 }
 
 /// The node whose data is discarded, or a refusal.
-fn other_node<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep: &'a NodeName) -> Option<&'a NodeName> {
+fn node_to_discard<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep: &'a NodeName) -> Option<&'a NodeName> {
     let name = &replica.name;
     let holders: Vec<&NodeName> = replica.holders().into_iter().collect();
     if !holders.contains(&keep) {
@@ -87,7 +87,7 @@ fn other_node<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep: &'a 
     }
     let discard = match replica.apart_from(keep).as_slice() {
         [] => {
-            draft.needless(&format!("all copies of {name} are connected"));
+            draft.refuse_needless(&format!("all copies of {name} are connected"));
             return None;
         }
         [one] => *one,
@@ -97,13 +97,14 @@ fn other_node<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep: &'a 
             return None;
         }
     };
-    needs_a_connection(draft, keep);
-    needs_a_connection(draft, discard);
+    require_connection(draft, keep);
+    require_connection(draft, discard);
     let mut ends = replica.ends(keep).filter(|end| end.peer == discard);
     // DRBD reports a split brain only once, but the generation identifiers stay.
     let relations = draft.situation.cluster.relations(replica, keep, discard);
     let diverged = relations.iter().any(|(_, relation)| matches!(relation, Relation::Diverged { .. }));
-    let Some(end) = ends.next().filter(|end| !(replica.is_split(end.tie) || diverged && end.tie.given_up())) else {
+    let Some(end) = ends.next().filter(|end| !(replica.is_split(end.tie) || diverged && end.tie.is_standalone()))
+    else {
         return Some(discard);
     };
     if let Some((older, disk)) = replica.older_end(end.tie) {
@@ -119,17 +120,17 @@ fn other_node<'a>(draft: &mut PlanDraft<'_>, replica: &'a ReplicaSet, keep: &'a 
 }
 
 /// Refuses unless all `after-sb-*` policies are `disconnect`: DRBD must not resolve a split brain by itself.
-fn policies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }: SplitBrain<'_>) {
+fn check_policies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }: SplitBrain<'_>) {
     let name = &replica.name;
     for node in [keep, discard] {
-        let configured = replica.policies.get(node).map(|told| &told.after_split);
+        let configured = replica.policies.get(node).map(|policies| &policies.after_split);
         let in_force = draft.situation.cluster.copy_report(node, name).and_then(|report| report.after_split.as_ref());
         let (Some(configured), Some(in_force)) = (configured, in_force) else {
             let fix = "run hatui as root, or with the rules of `hatui sudoers --act`";
             draft.refuse(format!("policies after a split brain unknown on {node}"), fix);
             continue;
         };
-        let all = [configured, in_force].into_iter().flat_map(|told| told.iter().enumerate());
+        let all = [configured, in_force].into_iter().flat_map(|policies| policies.iter().enumerate());
         let mut set = all.filter_map(|(primaries, policy)| Some((primaries, policy.as_ref()?)));
         if let Some((primaries, policy)) = set.find(|(_, policy)| **policy != "disconnect") {
             let message =
@@ -142,15 +143,15 @@ fn policies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }: Sp
 }
 
 /// Checks the reports about both copies, and notes which data would be lost.
-fn copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }: SplitBrain<'_>) {
+fn check_copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }: SplitBrain<'_>) {
     let (situation, name) = (draft.situation, &replica.name);
     for (node, peer) in [(keep, discard), (discard, keep)] {
         let Some(report) = situation.cluster.copy_report(node, name) else {
             draft.refuse(format!("the copy on {node} has not been read yet"), "wait, or press d on the finding");
             continue;
         };
-        if situation.now.since(report.at) >= VALID {
-            let ago = units::whole(situation.now.since(report.at).as_secs());
+        if situation.now.since(report.at) >= REPORT_VALIDITY {
+            let ago = units::format_seconds(situation.now.since(report.at).as_secs());
             draft.refuse(format!("the copy on {node} was read {ago} ago"), "press d on the finding");
         }
         let changed = situation.cluster.changed_kib(replica, node, peer).map_or_else(
@@ -206,8 +207,9 @@ fn make_secondary(draft: &mut PlanDraft<'_>, split: SplitBrain<'_>) -> Option<Te
     let (situation, SplitBrain { replica, discard, .. }) = (draft.situation, split);
     let name = &replica.name;
     let is_agent = |id: &&ResourceId| situation.find(id).is_some_and(|found| found.is_promotable());
-    let mut own = situation.primitives().filter(|one| situation.replica_of(one).is_some_and(|its| its.name == *name));
-    let manager = own.next().map(|one| &one.id).filter(is_agent);
+    let mut own =
+        situation.primitives().filter(|primitive| situation.replica_of(primitive).is_some_and(|its| its.name == *name));
+    let manager = own.next().map(|primitive| &primitive.id).filter(is_agent);
     if manager.is_none() && situation.manager_of(name).is_some() {
         draft.refuse(
             format!("unknown which Pacemaker resource manages {name}"),
@@ -216,9 +218,9 @@ fn make_secondary(draft: &mut PlanDraft<'_>, split: SplitBrain<'_>) -> Option<Te
         return None;
     }
     let found = manager.and_then(|id| situation.find(id));
-    let before = found.as_ref().and_then(|found| handler_constraint(situation, &root_id(found)));
+    let existing = found.as_ref().and_then(|found| handler_constraint(situation, &root_id(found)));
     if let Some(found) = found.filter(|found| found.serves_on().contains(discard)) {
-        return Some(promote_on_the_other(draft, split, &found, before));
+        return Some(promote_kept_node(draft, split, &found, existing));
     }
     if replica.is_primary(discard) {
         let report = situation.cluster.copy_report(discard, name);
@@ -233,25 +235,28 @@ fn make_secondary(draft: &mut PlanDraft<'_>, split: SplitBrain<'_>) -> Option<Te
         draft.steps.push(step(discard, argv, guard, vec![secondary.clone()]));
         draft.wait(format!("until {}", secondary.description()), vec![secondary], "nothing else was changed");
     }
-    before.map(|location| location.id.clone())
+    existing.map(|location| location.id.clone())
 }
 
 /// The constraint of DRBD's fence-peer handler for a clone, if there is one.
 fn handler_constraint<'a>(situation: Situation<'a>, clone: &ResourceId) -> Option<&'a Location> {
     let mut all = situation.locations().into_iter().flatten();
-    all.find(|one| one.left_by_move() == Some(LeftoverKind::DrbdHandler) && one.resource.as_ref() == Some(clone))
+    all.find(|location| {
+        location.left_by_move() == Some(LeftoverKind::DrbdHandler) && location.resource.as_ref() == Some(clone)
+    })
 }
 
 /// Lets only the node to keep be promoted, with the constraint that DRBD's fence-peer handler would set itself.
-fn promote_on_the_other(
+fn promote_kept_node(
     draft: &mut PlanDraft<'_>,
     SplitBrain { replica, keep, discard }: SplitBrain<'_>,
     found: &FoundResource<'_>,
-    before: Option<&Location>,
+    existing: Option<&Location>,
 ) -> Text {
     let (situation, clone, name) = (draft.situation, root_id(found), &replica.name);
-    draft.needs_a_working_cluster();
-    if let Some((message, fix)) = cannot_take(situation, keep).or_else(|| left_alone(situation, found, &clone)) {
+    draft.require_working_cluster();
+    if let Some((message, fix)) = node_obstacle(situation, keep).or_else(|| unmanaged_reason(situation, found, &clone))
+    {
         draft.refuse(message, fix);
     }
     if is_consistent(replica, keep) {
@@ -263,13 +268,14 @@ fn promote_on_the_other(
     }
     draft.about.push(clone.clone());
     draft.keys.extend(situation.keys(&[&clone]));
-    let id = before.map_or_else(|| Text::from(format!("drbd-fence-by-handler-{name}-{clone}")), |one| one.id.clone());
+    let id = existing
+        .map_or_else(|| Text::from(format!("drbd-fence-by-handler-{name}-{clone}")), |location| location.id.clone());
     // The handler compares the text: it always writes the old name of the role.
-    let role = before.and_then(|one| one.role.as_ref()).map_or("Master", Text::as_str);
-    let argv = native::promote_only_on(keep, &clone, &id, role, before.is_some());
+    let role = existing.and_then(|location| location.role.as_ref()).map_or("Master", Text::as_str);
+    let argv = native::promote_only_on(keep, &clone, &id, role, existing.is_some());
     let promoted = Expect::Promoted(clone.clone(), keep.clone(), true);
     // An existing constraint does not prove that it was replaced.
-    let effect = if before.is_some() { promoted.clone() } else { Expect::Constraint(id.clone(), true) };
+    let effect = if existing.is_some() { promoted.clone() } else { Expect::Constraint(id.clone(), true) };
     draft.change(
         format!("allow the promotion of {clone} on {keep} only"),
         ConfigChange::constraint(argv.clone()),
@@ -304,16 +310,16 @@ fn keep_snapshots(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard
             draft.note(format!("no snapshot of volume {} on {discard}: no LVM below DRBD", volume.number));
             continue;
         };
-        let left = free.entry(&lvm.group).or_insert(lvm.free_kib);
-        if !lvm.thin && *left < needed {
-            let space = format!("{} needed, {} free in {}", units::size(needed), units::size(*left), lvm.group);
+        let available = free.entry(&lvm.group).or_insert(lvm.free_kib);
+        if !lvm.thin && *available < needed {
+            let space = format!("{} needed, {} free in {}", units::size(needed), units::size(*available), lvm.group);
             draft.note(format!("no snapshot of volume {} on {discard}: {space}", volume.number));
             continue;
         }
         // The other volumes need their share. LVM rounds up to whole extents.
-        let share = (*left / (replica.volumes.len() - at) as u64).max(needed);
+        let share = (*available / (replica.volumes.len() - at) as u64).max(needed);
         let size = (!lvm.thin).then(|| lvm.size_kib.min(share - share % EXTENT_KIB));
-        *left -= size.unwrap_or(0);
+        *available -= size.unwrap_or(0);
         let snapshot = format!("{}-before-{}", lvm.name, report.at.secs());
         let argv = native::snapshot(&snapshot, size, &format!("{}/{}", lvm.group, lvm.name));
         let secondary = Expect::DrbdRole(name.clone(), discard.clone(), DrbdRole::Secondary);
@@ -329,30 +335,38 @@ fn keep_snapshots(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard
 fn reconnect(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }: SplitBrain<'_>) {
     let name = &replica.name;
     let secondary = Expect::DrbdRole(name.clone(), discard.clone(), DrbdRole::Secondary);
-    let alone = Expect::DrbdConnected(name.clone(), discard.clone(), false);
+    let disconnected = Expect::DrbdConnected(name.clone(), discard.clone(), false);
     // DRBD 8.4 refuses to disconnect what is StandAlone.
     if !replica.is_alone(discard) {
         let argv = native::drbd(DrbdTask::Disconnect, name);
-        draft.steps.push(step(discard, argv, Guard::Holds(vec![secondary.clone()]), vec![alone.clone()]));
-        draft.wait(format!("until {}", alone.description()), vec![alone.clone()], format!("{name} stays disconnected"));
+        draft.steps.push(step(discard, argv, Guard::Holds(vec![secondary.clone()]), vec![disconnected.clone()]));
+        draft.wait(
+            format!("until {}", disconnected.description()),
+            vec![disconnected.clone()],
+            format!("{name} stays disconnected"),
+        );
     }
-    for peer in replica.given_up_on(discard) {
-        let begun = Expect::DrbdConnects(name.clone(), peer.clone());
+    for peer in replica.standalone_peers(discard) {
+        let connecting = Expect::DrbdConnects(name.clone(), peer.clone());
         // With several peers, the others are connected already.
         let resource =
             if replica.ends(peer).count() > 1 { DrbdName::new(&format!("{name}:{discard}")) } else { name.clone() };
         let argv = native::drbd(DrbdTask::Connect, &resource);
-        draft.steps.push(step(peer, argv, Guard::Holds(vec![secondary.clone()]), vec![begun.clone()]));
-        draft.wait(format!("until {}", begun.description()), vec![begun], format!("{peer} waits for {discard}"));
+        draft.steps.push(step(peer, argv, Guard::Holds(vec![secondary.clone()]), vec![connecting.clone()]));
+        draft.wait(
+            format!("until {}", connecting.description()),
+            vec![connecting],
+            format!("{peer} waits for {discard}"),
+        );
     }
-    let good = if is_consistent(replica, keep) { Expect::DrbdAttached } else { Expect::DrbdUpToDate };
-    let good = good(name.clone(), keep.clone());
-    let begun = Expect::DrbdConnects(name.clone(), discard.clone());
-    let guard = Guard::Holds(vec![secondary, alone, good]);
+    let source_ready = if is_consistent(replica, keep) { Expect::DrbdAttached } else { Expect::DrbdUpToDate };
+    let source_ready = source_ready(name.clone(), keep.clone());
+    let connecting = Expect::DrbdConnects(name.clone(), discard.clone());
+    let guard = Guard::Holds(vec![secondary, disconnected, source_ready]);
     let description = format!("discard the changes on {discard}, and connect it");
     draft
         .steps
-        .push(ActionStep { words: description, ..step(discard, native::drbd_discard(name), guard, vec![begun]) });
+        .push(ActionStep { words: description, ..step(discard, native::drbd_discard(name), guard, vec![connecting]) });
     let synced = vec![
         Expect::DrbdConnected(name.clone(), discard.clone(), true),
         Expect::DrbdSynced(name.clone(), discard.clone()),

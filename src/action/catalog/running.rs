@@ -6,7 +6,7 @@ use super::super::expect::{ExpectResult, is_disabled, is_promotion_disabled};
 use super::super::journal::TemporaryChange;
 use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, Intent, PlanDraft, PreviewRequest, Refusal,
-    RemarkLevel, ResourceId, Text, Undo, left_alone, root_id,
+    RemarkLevel, ResourceId, Text, Undo, root_id, unmanaged_reason,
 };
 use crate::model::{Item as Resource, Role};
 
@@ -18,17 +18,17 @@ fn target(found: &FoundResource<'_>, resource: &ResourceId) -> ResourceId {
     }
 }
 
-fn begin(draft: &mut PlanDraft<'_>, resource: &ResourceId) -> Result<(ResourceId, bool), Refusal> {
+fn prepare(draft: &mut PlanDraft<'_>, resource: &ResourceId) -> Result<(ResourceId, bool), Refusal> {
     let found = draft.find(resource)?;
     let situation = draft.situation;
     let id = target(&found, resource);
     draft.name = id.to_string();
     draft.about.push(id.clone());
     draft.keys = situation.keys(&[&id]);
-    draft.needs_a_working_cluster();
+    draft.require_working_cluster();
     let part = id != root_id(&found);
     let found = if part { found } else { draft.find(&id)? };
-    if let Some((message, fix)) = left_alone(situation, &found, &id) {
+    if let Some((message, fix)) = unmanaged_reason(situation, &found, &id) {
         draft.refuse(message, fix);
     }
     if let Some(stuck) = found.parts().iter().find(|primitive| primitive.blocked == Some(true)) {
@@ -45,15 +45,15 @@ fn begin(draft: &mut PlanDraft<'_>, resource: &ResourceId) -> Result<(ResourceId
 /// A role as the cluster's version spells it for `target-role`.
 fn target_role(role: &Role, situation: super::Situation<'_>) -> String {
     match role {
-        Role::Promoted => situation.promoted_word().to_owned(),
-        Role::Unpromoted if situation.promoted_word() == "Master" => "Slave".to_owned(),
+        Role::Promoted => situation.promoted_name().to_owned(),
+        Role::Unpromoted if situation.promoted_name() == "Master" => "Slave".to_owned(),
         role => role.word().to_owned(),
     }
 }
 
 /// Starts a resource.
 pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<ActionPlan, Refusal> {
-    let (id, stopped) = begin(&mut draft, resource)?;
+    let (id, stopped) = prepare(&mut draft, resource)?;
     let found = draft.find(&id)?;
     let root = root_id(&found);
     let disabled: Vec<&ResourceId> =
@@ -68,26 +68,26 @@ pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<A
     } else if !stopped {
         let runs = Expect::Runs(id.clone()).holds(draft.situation) == ExpectResult::Yes;
         if runs {
-            draft.needless(&format!("{id} already runs"));
+            draft.refuse_needless(&format!("{id} already runs"));
         } else {
             let fix = format!("check its failures, then press c, or: crm_resource --cleanup -r {id}");
             draft.refuse(format!("{id} is enabled, but does not run"), fix);
         }
     }
-    let free = Expect::ToldToStop(id.clone(), false);
+    let enabled = Expect::ToldToStop(id.clone(), false);
     let runs = Expect::Runs(id.clone());
-    draft.change(format!("start {id}"), ConfigChange::meta(&id, TARGET_ROLE, None), vec![free.clone()]);
-    draft.wait(format!("until {id} runs"), vec![free, runs.clone()], format!("{id} stays enabled"));
+    draft.change(format!("start {id}"), ConfigChange::meta(&id, TARGET_ROLE, None), vec![enabled.clone()]);
+    draft.wait(format!("until {id} runs"), vec![enabled, runs.clone()], format!("{id} stays enabled"));
     draft.expected.push(runs);
-    draft.request = draft.simulated();
+    draft.request = draft.preview_request();
     draft.finish(Undo::By(Intent::Stop(id)))
 }
 
 /// Stops a resource.
 pub(super) fn stop(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<ActionPlan, Refusal> {
-    let (id, stopped) = begin(&mut draft, resource)?;
+    let (id, stopped) = prepare(&mut draft, resource)?;
     if stopped {
-        draft.needless(&format!("{id} is already disabled (target-role=Stopped)"));
+        draft.refuse_needless(&format!("{id} is already disabled (target-role=Stopped)"));
     }
     let found = draft.find(&id)?;
     if found.parts().iter().any(|primitive| primitive.is_fence_device()) {
@@ -96,16 +96,20 @@ pub(super) fn stop(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<Ac
     }
     draft.warn(format!("{id} stays stopped until it is started again"));
     let disabled = Expect::ToldToStop(id.clone(), true);
-    let gone = Expect::Stopped(id.clone());
+    let is_stopped = Expect::Stopped(id.clone());
     draft.change(format!("stop {id}"), ConfigChange::meta(&id, TARGET_ROLE, Some("Stopped")), vec![disabled]);
-    draft.wait(format!("until {id} is stopped"), vec![gone.clone()], format!("{id} still stops, and stays stopped"));
-    draft.expected.push(gone);
-    draft.request = draft.simulated();
+    draft.wait(
+        format!("until {id} is stopped"),
+        vec![is_stopped.clone()],
+        format!("{id} still stops, and stays stopped"),
+    );
+    draft.expected.push(is_stopped);
+    draft.request = draft.preview_request();
     draft.finish(Undo::By(Intent::Start(id)))
 }
 
 /// The resource's own target role, as far as the status shows it. The preview has the exact value.
-fn own_role(found: &FoundResource<'_>, situation: super::Situation<'_>) -> Option<Text> {
+fn own_target_role(found: &FoundResource<'_>, situation: super::Situation<'_>) -> Option<Text> {
     let own = match found.root {
         Resource::Clone(set) => set.target.as_ref(),
         _ => found.member.and_then(|member| member.target.as_ref()),
@@ -115,54 +119,54 @@ fn own_role(found: &FoundResource<'_>, situation: super::Situation<'_>) -> Optio
 
 /// Demotes all instances of a promotable clone. They keep running.
 pub(super) fn demote(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<ActionPlan, Refusal> {
-    let (id, stopped) = begin(&mut draft, resource)?;
+    let (id, stopped) = prepare(&mut draft, resource)?;
     let situation = draft.situation;
     let found = draft.find(&id)?;
     let promoted = found.serves_on();
     if !found.is_promotable() {
         draft.refuse(format!("{id} has no promoted role"), format!("resource stop {id}"));
     } else if stopped {
-        draft.needless(&format!("{id} is disabled (target-role=Stopped)"));
+        draft.refuse_needless(&format!("{id} is disabled (target-role=Stopped)"));
     } else if is_promotion_disabled(&found) {
-        draft.needless(&format!("promotion of {id} is already disabled (target-role)"));
+        draft.refuse_needless(&format!("promotion of {id} is already disabled (target-role)"));
     } else if promoted.is_empty() {
-        draft.needless(&format!("no instance of {id} is promoted"));
+        draft.refuse_needless(&format!("no instance of {id} is promoted"));
     }
     draft.warn(format!("{id} stays demoted; to allow promotion again: resource promote {id}"));
     let demoted = Expect::ToldToDemote(id.clone(), true);
     let word = target_role(&Role::Unpromoted, situation);
     draft.change(format!("demote {id}"), ConfigChange::meta(&id, TARGET_ROLE, Some(&word)), vec![demoted]);
-    let gone: Vec<Expect> = promoted.into_iter().map(|node| Expect::Promoted(id.clone(), node, false)).collect();
+    let unpromoted: Vec<Expect> = promoted.into_iter().map(|node| Expect::Promoted(id.clone(), node, false)).collect();
     draft.wait(
         format!("until no instance of {id} is promoted"),
-        gone.clone(),
+        unpromoted.clone(),
         format!("{id} is still demoted, and stays demoted"),
     );
-    draft.expected.extend(gone);
-    draft.request = draft.simulated();
-    let role = own_role(&found, situation);
+    draft.expected.extend(unpromoted);
+    draft.request = draft.preview_request();
+    let role = own_target_role(&found, situation);
     draft.finish(Undo::By(Intent::PutBack { resource: id, role }))
 }
 
 /// Restores the target role of a resource.
-pub(super) fn put_back(
+pub(super) fn restore_target_role(
     mut draft: PlanDraft<'_>,
     resource: &ResourceId,
     role: Option<&Text>,
 ) -> Result<ActionPlan, Refusal> {
-    let (id, stopped) = begin(&mut draft, resource)?;
+    let (id, stopped) = prepare(&mut draft, resource)?;
     let situation = draft.situation;
     let found = draft.find(&id)?;
-    let is = |word: &str, role: &Role| word.eq_ignore_ascii_case(&target_role(role, situation));
-    let to_stop = role.is_some_and(|word| is(word, &Role::Stopped));
-    let to_demote = role.is_some_and(|word| is(word, &Role::Unpromoted));
+    let spells = |word: &str, role: &Role| word.eq_ignore_ascii_case(&target_role(role, situation));
+    let to_stop = role.is_some_and(|word| spells(word, &Role::Stopped));
+    let to_demote = role.is_some_and(|word| spells(word, &Role::Unpromoted));
     if id != root_id(&found) && found.root.is_disabled() {
         draft.refuse(
             format!("{} is disabled (target-role=Stopped)", root_id(&found)),
             format!("resource start {}", root_id(&found)),
         );
     } else if stopped == to_stop && is_promotion_disabled(&found) == to_demote {
-        draft.needless(&format!("target-role of {id} is already restored"));
+        draft.refuse_needless(&format!("target-role of {id} is already restored"));
     }
     let mut states = vec![Expect::ToldToStop(id.clone(), to_stop)];
     if found.is_promotable() {
@@ -177,7 +181,7 @@ pub(super) fn put_back(
     states.push(after.clone());
     draft.wait(format!("until {}", after.description()), states, format!("the target-role of {id} stays restored"));
     draft.expected.push(after);
-    draft.request = draft.simulated();
+    draft.request = draft.preview_request();
     let undo = match (stopped, is_promotion_disabled(&found)) {
         (true, _) => Undo::By(Intent::Stop(id)),
         (false, true) => Undo::By(Intent::Demote(id)),
@@ -188,7 +192,7 @@ pub(super) fn put_back(
 
 /// Stops a resource, then restores its target role.
 pub(super) fn restart(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<ActionPlan, Refusal> {
-    let (id, stopped) = begin(&mut draft, resource)?;
+    let (id, stopped) = prepare(&mut draft, resource)?;
     let situation = draft.situation;
     if stopped {
         draft.refuse(format!("{id} is disabled (target-role=Stopped)"), format!("resource start {id}"));
@@ -198,10 +202,10 @@ pub(super) fn restart(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result
             format!("check its failures, then press c, or: crm_resource --cleanup -r {id}"),
         );
     }
-    let gone = Expect::Stopped(id.clone());
+    let is_stopped = Expect::Stopped(id.clone());
     let runs = Expect::Runs(id.clone());
     let found = draft.find(&id)?;
-    let before = own_role(&found, situation);
+    let before = own_target_role(&found, situation);
     if found.parts().iter().any(|primitive| primitive.is_fence_device()) {
         draft.warn(format!("{id} is a fence device: fencing may fail during the restart"));
     }
@@ -210,7 +214,7 @@ pub(super) fn restart(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result
         ConfigChange::meta(&id, TARGET_ROLE, Some("Stopped")),
         vec![Expect::ToldToStop(id.clone(), true)],
     );
-    draft.wait(format!("until {id} is stopped"), vec![gone], format!("{id} is started again at once"));
+    draft.wait(format!("until {id} is stopped"), vec![is_stopped], format!("{id} is started again at once"));
     if let Some(step) = draft.steps.last_mut() {
         step.leaves = Some(TemporaryChange::TargetRole { resource: id.clone(), before: before.clone() });
     }

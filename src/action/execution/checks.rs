@@ -8,44 +8,44 @@ use super::super::intent::list;
 use super::super::journal::TemporaryChange;
 use super::super::plan::{ActionStep, Guard, StepNode};
 use super::super::situation::Situation;
-use super::verifier::{Verifier, late, missing};
+use super::verifier::{Verifier, missing, unreached};
 use crate::observe::read_revision;
 use crate::steps::{Checks, Gate, JobResult, WaitState};
 use crate::wire::{Argv, NodeKey, Stamp};
 
 /// The exit codes of `cibadmin --create` if the id exists already (1.1: errno; 2.0 and later: its own codes).
-const EXISTS: [u8; 3] = [17, 76, 108];
+const ID_EXISTS_CODES: [u8; 3] = [17, 76, 108];
 
 /// The checks of the steps: the verifier of the plan, and the cluster at a moment.
 pub(super) struct StepChecks<'a> {
-    pub(super) judge: &'a mut Verifier,
+    pub(super) verifier: &'a mut Verifier,
     pub(super) situation: Situation<'a>,
 }
 
 impl StepChecks<'_> {
     fn step(&self, at: usize) -> Option<&ActionStep> {
-        self.judge.plan.steps.get(at)
+        self.verifier.plan.steps.get(at)
     }
 
     /// Queries the version of the configuration, to compare it with that of the preview.
-    fn ask(&mut self) -> Gate<Argv> {
-        if self.judge.choose_node(self.situation) {
-            Gate::Ask { node: self.judge.asked.clone(), job: native::revision(), deadline: QUICK }
+    fn query_revision(&mut self) -> Gate<Argv> {
+        if self.verifier.choose_node(self.situation) {
+            Gate::Ask { node: self.verifier.command_node.clone(), job: native::revision(), deadline: QUICK }
         } else {
             Gate::Unknown("no connected node has a current Pacemaker status".to_owned())
         }
     }
 
-    fn moved(&mut self, moved: Vec<BasisChange>) -> Gate<Argv> {
-        let message = format!("unexpected change during the action: {}", list(&moved));
-        self.judge.moved = Some(moved);
+    fn refuse_changed(&mut self, refuse_changed: Vec<BasisChange>) -> Gate<Argv> {
+        let message = format!("unexpected change during the action: {}", list(&refuse_changed));
+        self.verifier.changes = Some(refuse_changed);
         Gate::Shut(message)
     }
 
     /// The changed facts, among those that a step relies on.
-    fn facts_moved(&self, at: usize) -> Vec<BasisChange> {
+    fn changed_facts(&self, at: usize) -> Vec<BasisChange> {
         match self.step(at).map(|step| &step.guard) {
-            Some(Guard::Unchanged(keys)) => self.judge.plan.basis.moved(keys, self.situation),
+            Some(Guard::Unchanged(keys)) => self.verifier.plan.basis.changed_facts(keys, self.situation),
             Some(Guard::Holds(_) | Guard::Always) | None => Vec::new(),
         }
     }
@@ -55,7 +55,7 @@ impl StepChecks<'_> {
         for state in states {
             match state.holds(self.situation) {
                 ExpectResult::Yes => {}
-                ExpectResult::No(instead) => return Gate::Shut(format!("unexpected state: {instead}")),
+                ExpectResult::No(actual) => return Gate::Shut(format!("unexpected state: {actual}")),
                 ExpectResult::Unknown(why) => return Gate::Unknown(why),
             }
         }
@@ -73,24 +73,24 @@ impl Checks<Argv> for StepChecks<'_> {
         if let StepNode::Node(name) = &self.step(step)?.at {
             return self.situation.key_of(name).filter(|_| tries == 0);
         }
-        let found = self.judge.choose_node(self.situation);
-        (found || tries == 0).then(|| self.judge.asked.clone())
+        let found = self.verifier.choose_node(self.situation);
+        (found || tries == 0).then(|| self.verifier.command_node.clone())
     }
 
     fn may_begin(&mut self, step: usize) -> Gate<Argv> {
         let releases = self.step(step).is_some_and(|step| step.releases);
-        if releases && self.judge.is_lease_foreign(self.situation) {
+        if releases && self.verifier.is_lease_foreign(self.situation) {
             let message = "the constraint with this id is not from this action: not removed";
             return Gate::Skip(Some(message.to_owned()));
         }
         if let Some(ActionStep { guard: Guard::Holds(states), effect, .. }) = self.step(step) {
             return self.states_hold(states, effect);
         }
-        let moved = self.facts_moved(step);
-        if !moved.is_empty() {
-            self.moved(moved)
-        } else if self.judge.plan.basis.revision.is_some() && !releases {
-            self.ask()
+        let changes = self.changed_facts(step);
+        if !changes.is_empty() {
+            self.refuse_changed(changes)
+        } else if self.verifier.plan.basis.revision.is_some() && !releases {
+            self.query_revision()
         } else {
             Gate::Open
         }
@@ -101,15 +101,15 @@ impl Checks<Argv> for StepChecks<'_> {
             return Gate::Unknown(format!("CIB version unknown: {}", end.summary()));
         };
         // The facts may have changed during the query.
-        let mut moved = self.facts_moved(step);
-        let own = self.judge.plan.steps.iter().take(step).skip(self.judge.revision_step);
-        moved.extend(self.judge.plan.basis.outdated(found, own.map(|step| step.bumps).sum()));
-        if !moved.is_empty() {
-            return self.moved(moved);
+        let mut changes = self.changed_facts(step);
+        let own = self.verifier.plan.steps.iter().take(step).skip(self.verifier.revision_step);
+        changes.extend(self.verifier.plan.basis.foreign_change(found, own.map(|step| step.bumps).sum()));
+        if !changes.is_empty() {
+            return self.refuse_changed(changes);
         }
         // This version includes the changes of all steps so far.
-        self.judge.plan.basis.revision = Some((found.admin_epoch, found.epoch));
-        self.judge.revision_step = step;
+        self.verifier.plan.basis.revision = Some((found.admin_epoch, found.epoch));
+        self.verifier.revision_step = step;
         Gate::Open
     }
 
@@ -124,27 +124,30 @@ impl Checks<Argv> for StepChecks<'_> {
     }
 
     fn waited(&mut self, step: usize, since: Stamp) -> WaitState {
-        let (judge, situation) = (&*self.judge, self.situation);
-        let Some(wait) = judge.plan.steps.get(step).and_then(|step| step.wait.as_ref()) else {
+        let (verifier, situation) = (&*self.verifier, self.situation);
+        let Some(wait) = verifier.plan.steps.get(step).and_then(|step| step.wait.as_ref()) else {
             return WaitState::Over(None);
         };
         if situation.now.since(since) < wait.at_least {
             return WaitState::Not;
         }
         let missing = missing(&wait.until, situation);
-        let last = step + 1 == judge.plan.steps.len();
+        let last = step + 1 == verifier.plan.steps.len();
         // A later step removes the temporary constraint: the services must have moved by then.
-        if missing.is_empty() && (last || judge.predicted_first.iter().all(|(_, reached)| *reached)) {
-            return judge.reached(since, situation);
+        if missing.is_empty() && (last || verifier.predicted_first.iter().all(|(_, reached)| *reached)) {
+            return verifier.reached(since, situation);
         }
-        if let Some(stuck) = judge.stuck(since, &wait.until, situation) {
+        if let Some(stuck) = verifier.stuck(since, &wait.until, situation) {
             return WaitState::Failed(stuck);
         }
-        let (at_most, is_there) = (judge.at_most(step), missing.is_empty());
-        let over = situation.now.since(judge.synced.map_or(since, |synced| synced.max(since))) >= at_most;
-        if is_there && (over || judge.is_still(since, situation.now)) {
-            WaitState::Over(Some(format!("not as previewed: {}", list(&late(&judge.predicted_first, situation)))))
-        } else if over {
+        let (at_most, is_reached) = (verifier.timeout(step), missing.is_empty());
+        let timed_out = situation.now.since(verifier.last_sync.map_or(since, |synced| synced.max(since))) >= at_most;
+        if is_reached && (timed_out || verifier.is_idle(since, situation.now)) {
+            WaitState::Over(Some(format!(
+                "not as previewed: {}",
+                list(&unreached(&verifier.predicted_first, situation))
+            )))
+        } else if timed_out {
             WaitState::Failed(format!("timeout: waited {} s {}; {}", at_most.as_secs(), wait.words, list(&missing)))
         } else {
             WaitState::Not
@@ -152,12 +155,12 @@ impl Checks<Argv> for StepChecks<'_> {
     }
 
     fn refused(&mut self, step: usize, code: u8) -> Option<&'static str> {
-        let leaves = self.step(step).is_some_and(|step| step.leaves.is_some()) && self.judge.lease().is_some();
-        (leaves && EXISTS.contains(&code)).then_some("another constraint with this id exists")
+        let leaves = self.step(step).is_some_and(|step| step.leaves.is_some()) && self.verifier.lease().is_some();
+        (leaves && ID_EXISTS_CODES.contains(&code)).then_some("another constraint with this id exists")
     }
 
     fn stays(&mut self, step: usize, why: &str) -> (String, bool) {
-        let left = || self.judge.plan.steps.iter().filter_map(|step| step.leaves.as_ref());
+        let left = || self.verifier.plan.steps.iter().filter_map(|step| step.leaves.as_ref());
         let leftovers = list(&left().map(TemporaryChange::description).collect::<Vec<_>>());
         let by_hand = self.step(step).map_or_else(String::new, |step| step.argv.to_string());
         // A move is successful even if its constraint stays until it expires. A restart is not if the resource stays stopped.

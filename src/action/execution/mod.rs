@@ -21,7 +21,7 @@ use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 use checks::StepChecks;
 pub use progress::ExecutionProgress;
-use verifier::{Verifier, late, missing};
+use verifier::{Verifier, missing, unreached};
 
 /// A request of an execution.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -62,12 +62,12 @@ enum ExecutionStage {
 }
 
 /// How long previewed services may take once the required result is reached.
-const SETTLE: Duration = Duration::from_secs(30);
+const SETTLE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A running plan.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Execution {
-    judge: Verifier,
+    verifier: Verifier,
     run: Run<Argv>,
     stage: ExecutionStage,
     began: Stamp,
@@ -89,15 +89,15 @@ impl Execution {
             undoes: leaves.filter(|_| step.releases),
         });
         let run = Run::new(steps.collect());
-        let judge = Verifier::new(plan, preview, situation);
-        let mut execution = Self { judge, run, stage: ExecutionStage::Steps, began: situation.now, lost_on: None };
-        let orders = execution.go_on(situation, |run, checks| run.poll(checks));
+        let verifier = Verifier::new(plan, preview, situation);
+        let mut execution = Self { verifier, run, stage: ExecutionStage::Steps, began: situation.now, lost_on: None };
+        let orders = execution.advance(situation, |run, checks| run.poll(checks));
         (execution, orders)
     }
 
     /// The plan.
     pub fn plan(&self) -> &ActionPlan {
-        &self.judge.plan
+        &self.verifier.plan
     }
 
     /// The start time.
@@ -124,7 +124,7 @@ impl Execution {
     fn node(&self, situation: Situation<'_>) -> Option<NodeName> {
         match &self.plan().steps.get(self.step())?.at {
             StepNode::Node(name) => Some(name.clone()),
-            StepNode::Asked => situation.cluster.views().get(&self.judge.asked)?.name().cloned(),
+            StepNode::Asked => situation.cluster.views().get(&self.verifier.command_node)?.name().cloned(),
         }
     }
 
@@ -147,9 +147,9 @@ impl Execution {
                 if *exit == Exit::Lost {
                     self.lost_on = self.node(situation);
                 }
-                let message = complaint(stdout, stderr);
+                let message = error_output(stdout, stderr);
                 let end = JobResult { exit, stdout, message: &message };
-                self.go_on(situation, |run, checks| run.ended(tag, &end, checks))
+                self.advance(situation, |run, checks| run.ended(tag, &end, checks))
             }
             ExecutionStage::Diagnosing { tag: due, .. } if *due == tag => {
                 if exit.success() {
@@ -166,10 +166,10 @@ impl Execution {
     /// Continues after an update of the model, or after some time.
     pub fn poll(&mut self, situation: Situation<'_>) -> Vec<ExecutionOrder> {
         let mut orders = Vec::new();
-        self.latch(situation);
-        self.judge.before.outlived(situation);
+        self.record_reached(situation);
+        self.verifier.before.drop_resolved(situation);
         match &self.stage {
-            ExecutionStage::Steps => orders = self.go_on(situation, |run, checks| run.poll(checks)),
+            ExecutionStage::Steps => orders = self.advance(situation, |run, checks| run.poll(checks)),
             ExecutionStage::Settling { .. } => self.settle(situation, &mut orders),
             ExecutionStage::Diagnosing { since, .. } if situation.now.since(*since) >= QUICK + GRACE => {
                 self.finish(situation);
@@ -188,21 +188,22 @@ impl Execution {
             self.conclude(situation, &mut orders);
             return orders;
         }
-        self.go_on(situation, |run, checks| run.cancel(leaves, checks))
+        self.advance(situation, |run, checks| run.cancel(leaves, checks))
     }
 
     /// Continues the steps, and checks the result once all are done.
-    fn go_on(
+    fn advance(
         &mut self,
         situation: Situation<'_>,
-        go: impl FnOnce(&mut Run<Argv>, &mut StepChecks<'_>) -> Vec<steps::RunOrder<Argv>>,
+        operation: impl FnOnce(&mut Run<Argv>, &mut StepChecks<'_>) -> Vec<steps::RunOrder<Argv>>,
     ) -> Vec<ExecutionOrder> {
-        let orders = go(&mut self.run, &mut StepChecks { judge: &mut self.judge, situation });
-        let mut orders: Vec<ExecutionOrder> = orders.into_iter().filter_map(|order| self.order(order)).collect();
+        let orders = operation(&mut self.run, &mut StepChecks { verifier: &mut self.verifier, situation });
+        let mut orders: Vec<ExecutionOrder> =
+            orders.into_iter().filter_map(|order| self.translate_order(order)).collect();
         if !self.run.is_over() {
             return orders;
         }
-        match self.judge.moved.take() {
+        match self.verifier.changes.take() {
             Some(moved) if !self.has_begun() => self.end(Outcome::Moved(moved), Vec::new(), situation.now),
             _ if self.run.is_stopped() => self.conclude(situation, &mut orders),
             _ => {
@@ -214,53 +215,55 @@ impl Execution {
     }
 
     /// Translates an order of the runner. Of its journal, only temporary changes are recorded.
-    fn order(&self, order: steps::RunOrder<Argv>) -> Option<ExecutionOrder> {
-        let left = |description: &str| {
+    fn translate_order(&self, translate_order: steps::RunOrder<Argv>) -> Option<ExecutionOrder> {
+        let leftover_of = |description: &str| {
             let mut steps = self.plan().steps.iter().filter(|step| step.words == description);
             steps.find_map(|step| step.leaves.clone())
         };
-        match order {
+        match translate_order {
             steps::RunOrder::Run { tag, node, job: argv, deadline, changes } => {
                 Some(ExecutionOrder::Run { tag, node, argv, deadline, changes })
             }
-            steps::RunOrder::Write(JournalRecord::Begins { step, .. }) => left(&step).map(ExecutionOrder::Remember),
-            steps::RunOrder::Write(JournalRecord::Gone { step }) => left(&step).map(ExecutionOrder::Forget),
+            steps::RunOrder::Write(JournalRecord::Begins { step, .. }) => {
+                leftover_of(&step).map(ExecutionOrder::Remember)
+            }
+            steps::RunOrder::Write(JournalRecord::Gone { step }) => leftover_of(&step).map(ExecutionOrder::Forget),
             steps::RunOrder::Write(JournalRecord::Done { .. }) => None,
         }
     }
 
-    fn latch(&mut self, situation: Situation<'_>) {
+    fn record_reached(&mut self, situation: Situation<'_>) {
         if self.has_begun() {
             let last = self.step() + 1 >= self.plan().steps.len();
-            self.judge.latch(last, situation);
+            self.verifier.record_reached(last, situation);
         }
     }
 
     fn settle(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) {
         let ExecutionStage::Settling { since } = self.stage else { return };
-        self.latch(situation);
+        self.record_reached(situation);
         let missing = missing(&self.plan().expected, situation);
-        let late = late(&self.judge.predicted, situation);
-        let over = situation.now.since(since) >= self.judge.at_most(self.step()).max(SETTLE);
-        let rests = self.judge.is_still(since, situation.now);
-        if missing.is_empty() && late.is_empty() {
+        let not_reached = unreached(&self.verifier.predicted, situation);
+        let timed_out = situation.now.since(since) >= self.verifier.timeout(self.step()).max(SETTLE_TIMEOUT);
+        let is_idle = self.verifier.is_idle(since, situation.now);
+        if missing.is_empty() && not_reached.is_empty() {
             // An undo and the next move use a constraint with the same id: wait until the status shows that this one is
             // removed.
             let removed = self.done().any(|step| step.releases);
-            if !(removed && self.judge.is_lease_visible(situation)) || situation.now.since(since) >= NEWS {
+            if !(removed && self.verifier.is_lease_visible(situation)) || situation.now.since(since) >= NEWS {
                 self.conclude(situation, orders);
             }
-        } else if let Some(stuck) = self.judge.stuck(since, &self.plan().expected, situation) {
+        } else if let Some(stuck) = self.verifier.stuck(since, &self.plan().expected, situation) {
             if missing.is_empty() {
                 self.run.notes.push(stuck);
             } else {
                 self.run.failed.get_or_insert(stuck);
             }
             self.conclude(situation, orders);
-        } else if (over || rests) && missing.is_empty() {
-            self.run.notes.push(format!("not as previewed: {}", list(&late)));
+        } else if (timed_out || is_idle) && missing.is_empty() {
+            self.run.notes.push(format!("not as previewed: {}", list(&not_reached)));
             self.conclude(situation, orders);
-        } else if over {
+        } else if timed_out {
             self.run.failed.get_or_insert_with(|| format!("required state not reached: {}", list(&missing)));
             self.conclude(situation, orders);
         }
@@ -270,9 +273,9 @@ impl Execution {
     fn conclude(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) {
         let about = self.plan().about.first().cloned().filter(|_| self.run.failed.is_some() && self.has_begun());
         if let Some(about) = about
-            && self.judge.choose_node(situation)
+            && self.verifier.choose_node(situation)
         {
-            let (tag, node) = (self.run.tag(), self.judge.asked.clone());
+            let (tag, node) = (self.run.tag(), self.verifier.command_node.clone());
             let argv = native::why(&about, None);
             orders.push(ExecutionOrder::Run { tag, node, argv, deadline: QUICK, changes: false });
             self.stage = ExecutionStage::Diagnosing { tag, since: situation.now };
@@ -283,8 +286,8 @@ impl Execution {
 
     /// The failure. If the node of a lost command has failed, that is the cause.
     fn cause(&self, failed: &str, situation: Situation<'_>) -> String {
-        let gone = self.lost_on.as_ref().filter(|node| situation.state(node).is_some_and(NodeState::is_gone));
-        match (gone, failed.strip_prefix(Exit::Lost.to_string().as_str())) {
+        let failed_node = self.lost_on.as_ref().filter(|node| situation.state(node).is_some_and(NodeState::is_gone));
+        match (failed_node, failed.strip_prefix(Exit::Lost.to_string().as_str())) {
             (Some(node), Some(rest)) => format!("{node} failed{rest}"),
             _ => failed.to_owned(),
         }
@@ -320,7 +323,7 @@ impl Execution {
         } else if self.run.is_stopped() && !descriptions.is_empty() {
             notes.push(format!("still in effect: {}", descriptions.join("; ")));
         }
-        notes.extend(self.left_to_do());
+        notes.extend(self.remaining_commands());
         if outcome == Outcome::Done && matches!(self.plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
             notes.push("no differences".to_owned());
         }
@@ -328,7 +331,7 @@ impl Execution {
     }
 
     /// The commands that were not run, to end a split brain by hand.
-    fn left_to_do(&self) -> Option<String> {
+    fn remaining_commands(&self) -> Option<String> {
         let plan = self.plan();
         if !matches!(plan.intent, Intent::Resolve { .. }) || !self.run.is_stopped() || !self.has_begun() {
             return None;
@@ -348,7 +351,7 @@ impl Execution {
 }
 
 /// The error output of a command.
-fn complaint(stdout: &[u8], stderr: &[u8]) -> Text {
+fn error_output(stdout: &[u8], stderr: &[u8]) -> Text {
     let output = if stderr.iter().any(|byte| !byte.is_ascii_whitespace()) { stderr } else { stdout };
     let output = output.trim_ascii();
     Text::from_bytes(output.get(..output.len().min(400)).unwrap_or_default())

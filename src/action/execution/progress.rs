@@ -1,7 +1,7 @@
 //! The progress of an execution, and the result of a cancel.
 
 use super::super::catalog::QUICK;
-use super::{Execution, ExecutionStage, SETTLE, Situation};
+use super::{Execution, ExecutionStage, SETTLE_TIMEOUT, Situation};
 use crate::model::Resync;
 use crate::steps::{self, LOST};
 use crate::wire::Stamp;
@@ -24,12 +24,12 @@ pub struct ExecutionProgress {
 impl Execution {
     /// The progress at `now`.
     pub fn progress(&self, now: Stamp) -> ExecutionProgress {
-        let at_most = self.judge.at_most(self.step());
+        let timeout = self.verifier.timeout(self.step());
         let (description, since, until, cancel) = match &self.stage {
             ExecutionStage::Steps => self.progress_of_step(now),
             ExecutionStage::Settling { since } => {
                 let leaves = "completed steps stay in effect; the result is not checked";
-                ("check the result".to_owned(), *since, *since + at_most.max(SETTLE), Some(leaves.to_owned()))
+                ("check the result".to_owned(), *since, *since + timeout.max(SETTLE_TIMEOUT), Some(leaves.to_owned()))
             }
             ExecutionStage::Diagnosing { since, .. } => ("query the cause".to_owned(), *since, *since + QUICK, None),
             ExecutionStage::Ended(verdict) => (verdict.outcome.word().to_owned(), now, now, None),
@@ -40,7 +40,7 @@ impl Execution {
 
     /// The resyncs or verifies that the action waits for, unless they are stalled.
     pub fn syncs<'a>(&self, situation: Situation<'a>) -> Vec<&'a Resync> {
-        self.judge.syncs(situation)
+        self.verifier.syncs(situation)
     }
 
     /// The activity of the current step, its start, its latest end, and the result of a cancel.
@@ -74,8 +74,8 @@ impl Execution {
             Some(steps::StepStage::Waiting { since }) => {
                 let description = wait.map_or_else(String::new, |wait| format!("wait {}", wait.words));
                 let leaves = wait.map(|wait| wait.cancel_leaves.clone());
-                let last = self.judge.synced.map_or(*since, |synced| synced.max(*since));
-                (description, *since, last + self.judge.at_most(at), leaves)
+                let last = self.verifier.last_sync.map_or(*since, |synced| synced.max(*since));
+                (description, *since, last + self.verifier.timeout(at), leaves)
             }
             Some(steps::StepStage::Due | steps::StepStage::Over) | None => (String::new(), now, now, None),
         }

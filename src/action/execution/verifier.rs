@@ -4,13 +4,13 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::super::basis::BasisChange;
-use super::super::expect::{Expect, ExpectResult, is_of};
+use super::super::expect::{Expect, ExpectResult, is_failure_of};
 use super::super::intent::{DrbdTask, Intent};
 use super::super::lease::Lease;
 use super::super::plan::ActionPlan;
 use super::super::preview::Preview;
 use super::super::situation::Situation;
-use super::SETTLE;
+use super::SETTLE_TIMEOUT;
 use crate::model::{
     ConnectionState, Failure, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync, Text, units,
 };
@@ -19,7 +19,7 @@ use crate::wire::{NodeKey, Stamp};
 
 /// How long the cluster must be idle before hatui no longer waits for a previewed change. Pacemaker holds operations back on a
 /// busy node, and measures its load only every 30 s.
-const STILL: Duration = Duration::from_secs(40);
+const IDLE_TIME: Duration = Duration::from_secs(40);
 
 /// A plan and its observed effects.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,15 +30,15 @@ pub(super) struct Verifier {
     /// The previewed state before the last step.
     pub(super) predicted_first: Vec<(Expect, bool)>,
     /// The placements of all resources, and since when they are unchanged.
-    still: Option<(Placement, Stamp)>,
+    idle_since: Option<(Placement, Stamp)>,
     budget: Option<Duration>,
-    pub(super) asked: NodeKey,
+    pub(super) command_node: NodeKey,
     /// The step before which the version of the configuration was last compared.
     pub(super) revision_step: usize,
     /// The changes since the preview, or since a step.
-    pub(super) moved: Option<Vec<BasisChange>>,
+    pub(super) changes: Option<Vec<BasisChange>>,
     /// When the resync or verify that the action waits for was last seen running.
-    pub(super) synced: Option<Stamp>,
+    pub(super) last_sync: Option<Stamp>,
     pub(super) before: PriorProblems,
 }
 
@@ -64,7 +64,7 @@ impl PriorProblems {
     }
 
     /// Drops problems that are gone: if they come back, they are new.
-    pub(super) fn outlived(&mut self, situation: Situation<'_>) {
+    pub(super) fn drop_resolved(&mut self, situation: Situation<'_>) {
         if !situation.is_fresh() {
             return;
         }
@@ -77,28 +77,28 @@ impl PriorProblems {
 impl Verifier {
     pub(super) fn new(plan: ActionPlan, preview: &Preview, situation: Situation<'_>) -> Self {
         let changed: BTreeSet<&ResourceId> = preview.changes().iter().map(|change| &change.resource).collect();
-        let of = |placements: Option<Placement>| -> Vec<(Expect, bool)> {
+        let expectations = |placements: Option<Placement>| -> Vec<(Expect, bool)> {
             let placements = placements.into_iter().flatten().filter(|(id, _)| changed.contains(id));
             placements.map(|(id, placements)| (Expect::Placed(id, placements), false)).collect()
         };
         Self {
-            predicted: of(preview.placements()),
-            predicted_first: of(preview.first_placements()),
-            still: None,
+            predicted: expectations(preview.placements()),
+            predicted_first: expectations(preview.first_placements()),
+            idle_since: None,
             budget: preview.budget(situation),
-            asked: plan.asked.0.clone(),
+            command_node: plan.asked.0.clone(),
             revision_step: 0,
-            moved: None,
-            synced: None,
+            changes: None,
+            last_sync: None,
             before: PriorProblems::of(situation),
             plan,
         }
     }
 
     /// The timeout of the wait after a step: by the operation timeouts of the preview, with a reserve.
-    pub(super) fn at_most(&self, step: usize) -> Duration {
+    pub(super) fn timeout(&self, step: usize) -> Duration {
         let wait = self.plan.steps.get(step).and_then(|step| step.wait.as_ref());
-        let default = wait.map_or(SETTLE, |wait| wait.at_most);
+        let default = wait.map_or(SETTLE_TIMEOUT, |wait| wait.at_most);
         self.budget.map_or(default, |budget| {
             (budget + Duration::from_secs(15)).clamp(Duration::from_secs(45), Duration::from_mins(30))
         })
@@ -106,20 +106,20 @@ impl Verifier {
 
     /// Chooses the best connected node again; `false`: there is none.
     pub(super) fn choose_node(&mut self, situation: Situation<'_>) -> bool {
-        let not: Vec<&NodeName> = self.plan.not_asked.iter().collect();
-        let found = situation.asked(&not);
-        let is_there = found.is_some();
+        let excluded: Vec<&NodeName> = self.plan.not_asked.iter().collect();
+        let found = situation.command_node(&excluded);
+        let is_found = found.is_some();
         if let Some((key, _)) = found {
-            self.asked = key;
+            self.command_node = key;
         }
-        is_there
+        is_found
     }
 
     /// Notes which previewed states are reached. `last`: the last step has started.
-    pub(super) fn latch(&mut self, last: bool, situation: Situation<'_>) {
-        self.note_stillness(situation);
+    pub(super) fn record_reached(&mut self, last: bool, situation: Situation<'_>) {
+        self.track_idle(situation);
         if !self.syncs(situation).is_empty() {
-            self.synced = Some(situation.now);
+            self.last_sync = Some(situation.now);
         }
         // Before the last step, the end state may be reached only because nothing has happened yet.
         let in_the_end = self.predicted.iter_mut().filter(|_| last);
@@ -159,22 +159,22 @@ impl Verifier {
     }
 
     /// Notes since when the cluster is idle. An idle cluster makes no further changes by itself.
-    fn note_stillness(&mut self, situation: Situation<'_>) {
+    fn track_idle(&mut self, situation: Situation<'_>) {
         let moving = situation.primitives().any(|primitive| primitive.role.is_moving());
         let waits = moving || !situation.unclean().is_empty() || !situation.being_fenced().is_empty();
         if waits || !situation.is_fresh() {
-            self.still = None;
+            self.idle_since = None;
             return;
         }
         let placements = situation.placements();
-        if self.still.as_ref().is_none_or(|(before, _)| *before != placements) {
-            self.still = Some((placements, situation.now));
+        if self.idle_since.as_ref().is_none_or(|(before, _)| *before != placements) {
+            self.idle_since = Some((placements, situation.now));
         }
     }
 
     /// Whether the cluster has been idle long enough since the last step.
-    pub(super) fn is_still(&self, since: Stamp, now: Stamp) -> bool {
-        self.still.as_ref().is_some_and(|(_, still)| now.since(since.max(*still)) >= STILL)
+    pub(super) fn is_idle(&self, since: Stamp, now: Stamp) -> bool {
+        self.idle_since.as_ref().is_some_and(|(_, idle_since)| now.since(since.max(*idle_since)) >= IDLE_TIME)
     }
 
     /// The constraint, if the plan is a move.
@@ -203,8 +203,8 @@ impl Verifier {
         }
         self.lost_target_or_quorum(situation)
             .or_else(|| self.blocked(situation))
-            .or_else(|| self.failed_for_good(situation))
-            .or_else(|| given_up_again(since, awaited, situation))
+            .or_else(|| self.permanent_failure(situation))
+            .or_else(|| standalone_again(since, awaited, situation))
     }
 
     /// The target node or the quorum was lost.
@@ -251,28 +251,31 @@ impl Verifier {
     }
 
     /// A new failure after which the cluster does not try again on the target node.
-    fn failed_for_good(&self, situation: Situation<'_>) -> Option<String> {
+    fn permanent_failure(&self, situation: Situation<'_>) -> Option<String> {
         let status = situation.status()?;
         let mut new = status.failures.iter().filter(|failure| self.is_new(failure));
-        if let Intent::Cleanup(of) = &self.plan.intent {
-            let again =
-                new.find(|failure| of.iter().any(|of| is_of(of, &failure.resource, &failure.node, situation)))?;
+        if let Intent::Cleanup(cleaned) = &self.plan.intent {
+            let again = new.find(|failure| {
+                cleaned.iter().any(|cleaned| is_failure_of(cleaned, &failure.resource, &failure.node, situation))
+            })?;
             return Some(format!("failed again: {}", describe_failure(again)));
         }
-        let out = |failure: &&Failure, node: &NodeName| {
+        let is_exhausted = |failure: &&Failure, node: &NodeName| {
             let found = situation.find(&failure.resource);
-            found.is_some_and(|found| situation.failed_out(&found, node).is_some())
+            found.is_some_and(|found| situation.exhausted_fail_count(&found, node).is_some())
         };
         if let Some(target) = self.target() {
             let failure = new.find(|failure| {
-                failure.node == *target && self.plan.is_about(&failure.resource, situation) && out(failure, target)
+                failure.node == *target
+                    && self.plan.is_about(&failure.resource, situation)
+                    && is_exhausted(failure, target)
             })?;
             return Some(describe_failure(failure));
         }
         let runs = self.plan.expected.iter().any(|expect| matches!(expect, Expect::Runs(_)));
         let nowhere = |failure: &&Failure| {
-            let able = situation.able();
-            !able.is_empty() && able.into_iter().all(|node| out(failure, node))
+            let able = situation.available_nodes();
+            !able.is_empty() && able.into_iter().all(|node| is_exhausted(failure, node))
         };
         let failure =
             new.find(|failure| runs && self.plan.is_about(&failure.resource, situation) && nowhere(failure))?;
@@ -281,28 +284,28 @@ impl Verifier {
 }
 
 /// DRBD went StandAlone again after a connect.
-fn given_up_again(since: Stamp, awaited: &[Expect], situation: Situation<'_>) -> Option<String> {
+fn standalone_again(since: Stamp, awaited: &[Expect], situation: Situation<'_>) -> Option<String> {
     if situation.now.since(since) < NEWS {
         return None;
     }
     awaited.iter().find_map(|expect| {
         let Expect::DrbdConnected(name, node, true) = expect else { return None };
-        let alone = situation.replica(name)?.connection(node) == Some(&ConnectionState::StandAlone);
-        alone.then(|| format!("{name} is StandAlone on {node} again: split brain, or refused by the peer"))
+        let is_standalone = situation.replica(name)?.connection(node) == Some(&ConnectionState::StandAlone);
+        is_standalone.then(|| format!("{name} is StandAlone on {node} again: split brain, or refused by the peer"))
     })
 }
 
 /// The expected states that do not hold, or are unknown.
 pub(super) fn missing<'a>(expected: impl IntoIterator<Item = &'a Expect>, situation: Situation<'_>) -> Vec<String> {
-    let instead = |expect: &Expect| match expect.holds(situation) {
+    let actual = |expect: &Expect| match expect.holds(situation) {
         ExpectResult::Yes => None,
-        ExpectResult::No(instead) | ExpectResult::Unknown(instead) => Some(instead),
+        ExpectResult::No(actual) | ExpectResult::Unknown(actual) => Some(actual),
     };
-    expected.into_iter().filter_map(instead).collect()
+    expected.into_iter().filter_map(actual).collect()
 }
 
 /// The previewed states that were never reached.
-pub(super) fn late(predicted: &[(Expect, bool)], situation: Situation<'_>) -> Vec<String> {
+pub(super) fn unreached(predicted: &[(Expect, bool)], situation: Situation<'_>) -> Vec<String> {
     missing(predicted.iter().filter(|(_, reached)| !reached).map(|(expect, _)| expect), situation)
 }
 

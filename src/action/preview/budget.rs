@@ -5,7 +5,7 @@ use core::time::Duration;
 use crate::model::{Change, ChangeKind, SimulatedStep, Simulation, Skeleton};
 
 /// The sum of all operation timeouts of a stage, and of its fencing; `None`: the simulation has no plan.
-pub(super) fn of(simulation: &Simulation, skeleton: &Skeleton, fencing: Duration) -> Option<Duration> {
+pub(super) fn stage_timeout(simulation: &Simulation, skeleton: &Skeleton, fencing: Duration) -> Option<Duration> {
     let fencing = fencing * u32::try_from(simulation.nodes.len()).unwrap_or(u32::MAX);
     if let Some(steps) = &simulation.steps {
         let operations = steps.iter().filter_map(|step| match step {
@@ -18,20 +18,20 @@ pub(super) fn of(simulation: &Simulation, skeleton: &Skeleton, fencing: Duration
         });
         return Some(fencing + operations.sum::<Duration>());
     }
-    Some(fencing + changes(simulation.changes.as_ref()?, skeleton, tasks))
+    Some(fencing + changes_timeout(simulation.changes.as_ref()?, skeleton, tasks))
 }
 
 /// The sum of the operation timeouts of the stage that undoes this one, if it could not be simulated: stopped resources start,
 /// demoted ones are promoted.
-pub(super) fn back(simulation: &Simulation, skeleton: &Skeleton) -> Duration {
-    changes(simulation.changes.as_deref().unwrap_or_default(), skeleton, |kind| match kind {
+pub(super) fn undo_timeout(simulation: &Simulation, skeleton: &Skeleton) -> Duration {
+    changes_timeout(simulation.changes.as_deref().unwrap_or_default(), skeleton, |kind| match kind {
         ChangeKind::Stop => &["start", "promote"],
         ChangeKind::Demote => &["promote"],
         kind => tasks(kind),
     })
 }
 
-fn changes(
+fn changes_timeout(
     changes: &[Change],
     skeleton: &Skeleton,
     tasks: impl Fn(&ChangeKind) -> &'static [&'static str],

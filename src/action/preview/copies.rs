@@ -19,11 +19,11 @@ use std::collections::BTreeSet;
 use crate::action::intent::{DrbdTask, Intent};
 use crate::action::plan::ActionPlan;
 use crate::action::remark::{Remark, RemarkLevel};
-use crate::action::situation::{Situation, done, is_drbd};
+use crate::action::situation::{Situation, is_drbd, progress_suffix};
 use crate::model::{Change, ChangeKind, ConnectionState, DiskState, DrbdName, NodeName, PromotionRisk, ReplicaSet};
 
 /// The level of a remark against a promotion.
-fn weight(intent: &Intent) -> RemarkLevel {
+fn remark_level(intent: &Intent) -> RemarkLevel {
     match intent {
         Intent::Move { .. } | Intent::Drbd { task: DrbdTask::Primary, .. } => RemarkLevel::Refuse,
         Intent::Fence(..)
@@ -45,7 +45,7 @@ fn weight(intent: &Intent) -> RemarkLevel {
 }
 
 /// The nodes whose good copies the plan has already warned about.
-fn leaving(intent: &Intent) -> &[NodeName] {
+fn leaving_nodes(intent: &Intent) -> &[NodeName] {
     match intent {
         Intent::Ban { node, .. } => core::slice::from_ref(node),
         // Both warnings count: a move to such a copy is refused.
@@ -60,15 +60,15 @@ pub(super) fn remarks<'a>(
     changes: impl IntoIterator<Item = &'a Change>,
     situation: Situation<'_>,
 ) -> Vec<Remark> {
-    let weight = weight(&plan.intent);
+    let level = remark_level(&plan.intent);
     let was_raised = plan.remarks.iter().any(|remark| remark.level == RemarkLevel::Raise);
-    let leaving = leaving(&plan.intent).iter().filter(|_| was_raised);
+    let leaving = leaving_nodes(&plan.intent).iter().filter(|_| was_raised);
     let warned: BTreeSet<&DrbdName> =
-        leaving.flat_map(|node| situation.hangs_on(node)).map(|(name, ..)| name).collect();
+        leaving.flat_map(|node| situation.dependent_replicas(node)).map(|(name, ..)| name).collect();
     let mut raised = false;
-    let weigh = |(name, mut remark): (Option<DrbdName>, Remark)| {
+    let set_level = |(name, mut remark): (Option<DrbdName>, Remark)| {
         if remark.level == RemarkLevel::Refuse {
-            remark.level = weight;
+            remark.level = level;
         }
         if remark.level == RemarkLevel::Raise {
             let again = raised || name.is_some_and(|name| warned.contains(&name));
@@ -80,7 +80,7 @@ pub(super) fn remarks<'a>(
     // The copy to keep after a split brain was chosen.
     let chosen = |name: &DrbdName| matches!(&plan.intent, Intent::Resolve { resource, .. } if resource == name);
     let all = promotions(changes, situation).into_iter();
-    all.filter(|(name, _)| !name.as_ref().is_some_and(chosen)).map(weigh).collect()
+    all.filter(|(name, _)| !name.as_ref().is_some_and(chosen)).map(set_level).collect()
 }
 
 /// The remarks against the promotions among these changes, with the DRBD resource if it is known. Their level is the one
@@ -120,7 +120,7 @@ pub(in crate::action) fn copies_in_use(
 
 /// The remark against a copy that is StandAlone while its peer is unknown: the peer may have newer data, but this copy may be
 /// the only one left.
-fn alone(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
+fn standalone_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
     let mut ends = replica.ends(node).filter(|_| !replica.is_primary(node));
     let end = ends.find(|end| {
         let is_alone = end.report == Some(&ConnectionState::StandAlone) && end.peer_report.is_none();
@@ -134,7 +134,7 @@ fn alone(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
 }
 
 /// The remark on promoting the copy on a node that the operator chose.
-pub(in crate::action) fn chosen_copy(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
+pub(in crate::action) fn chosen_copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
     let is_diskless = || replica.copies_on(node).any(|copy| copy.client);
     let message = || format!("{} on {node}: diskless, reads and writes go over the network", replica.name);
     copy_remark(replica, node).or_else(|| is_diskless().then(|| Remark::new(RemarkLevel::Warn, message())))
@@ -143,7 +143,7 @@ pub(in crate::action) fn chosen_copy(replica: &ReplicaSet, node: &NodeName) -> O
 /// The remark against promoting the copy on `node`; `None`: nothing is known against it.
 fn copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
     let name = &replica.name;
-    let Some(doubt) = replica.doubt(node) else { return alone(replica, node) };
+    let Some(doubt) = replica.promotion_risk(node) else { return standalone_remark(replica, node) };
     let (message, fix) = match doubt {
         PromotionRisk::New => (
             format!("{name} was never synchronized: no copy has valid data"),
@@ -154,12 +154,12 @@ fn copy_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
             format!("connect it: drbd connect {name} {node}"),
         ),
         PromotionRisk::NotUpToDate(disk, resync) => {
-            let progress = resync.map_or_else(String::new, |sync| format!(", SyncTarget{}", done(sync)));
+            let progress = resync.map_or_else(String::new, |sync| format!(", SyncTarget{}", progress_suffix(sync)));
             let word = disk.map_or("unknown", DiskState::word);
             (format!("{name} on {node}: disk {word}{progress}"), "wait until it is UpToDate".to_owned())
         }
         PromotionRisk::Split(connection) => {
-            (format!("{name}: copies differ (split brain)"), replica.way_out(connection))
+            (format!("{name}: copies differ (split brain)"), replica.split_brain_fix(connection))
         }
         PromotionRisk::Apart(used) => (
             format!("{name} on {node}: not connected to the copy in use on {used}, may be outdated"),

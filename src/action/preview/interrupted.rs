@@ -21,8 +21,8 @@ pub fn interrupted(changes: &[Change], situation: Situation<'_>) -> Vec<(Resourc
         };
         if root.primitives().any(|part| serves(part) && changes.iter().any(|change| stops(part, change))) {
             let parts = root.primitives().map(|part| part.id.clone()).collect();
-            let of = if root.primitives().all(is_drbd) { &mut disks } else { &mut services };
-            of.push((root.id().clone(), parts));
+            let list = if root.primitives().all(is_drbd) { &mut disks } else { &mut services };
+            list.push((root.id().clone(), parts));
         }
     }
     if services.is_empty() { disks } else { services }

@@ -19,11 +19,11 @@ use crate::model::{
 };
 
 pub use super::change::{Owner, PreviewStep};
-pub(super) use copies::{chosen_copy, copies_in_use, promotions};
+pub(super) use copies::{chosen_copy_remark, copies_in_use, promotions};
 pub use interrupted::interrupted;
 
 pub use crate::compat::action_preview::*;
-pub(super) use placement::moved;
+pub(super) use placement::apply_changes;
 
 /// The program that runs on a node; its contract is `PROTOCOL.md` beside it.
 pub const PROGRAM: &str = include_str!("preview.sh");
@@ -103,7 +103,7 @@ impl Preview {
         match &self.cleared {
             Some(cleared) if cleared.after.is_some() => cleared.after.as_ref(),
             // Something would move, but the target is unknown.
-            Some(cleared) if !cleared.is_nothing() => None,
+            Some(cleared) if !cleared.is_noop() => None,
             _ => self.simulation.as_ref()?.after.as_ref(),
         }
     }
@@ -115,8 +115,8 @@ impl Preview {
 
     /// Primitives that run now, or should run, and would not run afterwards.
     pub fn stays_down(&self, situation: Situation<'_>) -> Vec<ResourceId> {
-        let (gone, absent) = self.down(situation);
-        let mut down = [gone, absent].concat();
+        let (stopping, absent) = self.down(situation);
+        let mut down = [stopping, absent].concat();
         down.sort();
         down
     }
@@ -124,20 +124,20 @@ impl Preview {
     /// Primitives that would not run afterwards: those that run now, and those that should run but do not run now either.
     fn down(&self, situation: Situation<'_>) -> (Vec<ResourceId>, Vec<ResourceId>) {
         let now = situation.placements();
-        let is_final = self.cleared.as_ref().is_none_or(Simulation::is_nothing) && self.then_unknown.is_none();
+        let is_final = self.cleared.as_ref().is_none_or(Simulation::is_noop) && self.then_unknown.is_none();
         let (after, kept) = match (self.afterwards(), &self.simulation) {
             (Some(after), _) => (after.placements(), Some(kept_down(after))),
             // Only the changes are known, not the resulting state: nothing is known about resources that do not run now.
             (None, Some(simulation)) if is_final => {
-                (moved(&now, simulation.changes.as_deref().unwrap_or_default()), None)
+                (apply_changes(&now, simulation.changes.as_deref().unwrap_or_default()), None)
             }
             (None, _) => return Default::default(),
         };
         let runs = |id: &ResourceId| now.get(id).is_some_and(|placements| !placements.is_empty());
         let nowhere = after.into_iter().filter(|(_, placements)| placements.is_empty()).map(|(id, _)| id);
-        let (gone, mut absent): (Vec<_>, Vec<_>) = nowhere.partition(runs);
+        let (stopping, mut absent): (Vec<_>, Vec<_>) = nowhere.partition(runs);
         absent.retain(|id| kept.as_ref().is_some_and(|kept| !kept.contains(id)));
-        (gone, absent)
+        (stopping, absent)
     }
 
     /// The operations of the first stage, in the order of the cluster.
@@ -156,27 +156,27 @@ impl Preview {
         let simulation = self.simulation.as_ref()?;
         let placements = match &simulation.after {
             Some(after) => after.placements(),
-            None => moved(&situation.placements(), simulation.changes.as_deref()?),
+            None => apply_changes(&situation.placements(), simulation.changes.as_deref()?),
         };
         let found = situation.find(resource)?;
         let serves = |role: &Role| !found.is_promotable() || *role == Role::Promoted;
-        let there = |id: &ResourceId| {
+        let is_on_target = |id: &ResourceId| {
             placements
                 .get(id)
                 .is_some_and(|placements| placements.iter().any(|(node, role)| node == to && serves(role)))
         };
-        Some(found.primitives().iter().any(|primitive| there(&primitive.id)))
+        Some(found.primitives().iter().any(|primitive| is_on_target(&primitive.id)))
     }
 
     /// The maximum duration: the sum of all operation timeouts, and of the fencing. `None`: unknown.
     pub fn budget(&self, situation: Situation<'_>) -> Option<Duration> {
         let first = self.simulation.as_ref()?;
         let fencing = situation.fencing_limit();
-        let mut sum = budget::of(first, &self.skeleton, fencing)?;
+        let mut sum = budget::stage_timeout(first, &self.skeleton, fencing)?;
         if let Some(cleared) = &self.cleared {
-            sum += budget::of(cleared, &self.skeleton, fencing)?;
+            sum += budget::stage_timeout(cleared, &self.skeleton, fencing)?;
         } else if self.then_unknown.is_some() {
-            sum += budget::back(first, &self.skeleton);
+            sum += budget::undo_timeout(first, &self.skeleton);
         }
         Some(sum)
     }
@@ -191,17 +191,19 @@ impl Preview {
         }
         let Some(simulation) = &self.simulation else { return remarks };
         for (node, task, reason) in &simulation.nodes {
-            let meant = plan.intent.victim() == Some(node);
-            if !meant {
+            let is_intended = plan.intent.victim() == Some(node);
+            if !is_intended {
                 let why = reason.as_ref().map_or_else(String::new, |reason| format!(": {reason}"));
                 remarks.push(Remark::new(RemarkLevel::Raise, format!("side effect on {node}: {task}{why}")));
             }
         }
         let (down, absent) = self.down(situation);
-        let meant = |id: &ResourceId| matches!(plan.intent, Intent::Stop(_)) && plan.is_about(id, situation);
-        let is_device = |id: &&ResourceId| situation.primitives().any(|one| one.id == **id && one.is_fence_device());
-        let (devices, unmeant): (Vec<&ResourceId>, Vec<&ResourceId>) =
-            down.iter().filter(|id| !meant(id)).partition(is_device);
+        let is_intended = |id: &ResourceId| matches!(plan.intent, Intent::Stop(_)) && plan.is_about(id, situation);
+        let is_device = |id: &&ResourceId| {
+            situation.primitives().any(|primitive| primitive.id == **id && primitive.is_fence_device())
+        };
+        let (devices, unintended): (Vec<&ResourceId>, Vec<&ResourceId>) =
+            down.iter().filter(|id| !is_intended(id)).partition(is_device);
         if !devices.is_empty() {
             // A device that may not run on the node it fences cannot run if that is the only node left.
             let names = list(&devices);
@@ -211,12 +213,12 @@ impl Preview {
             };
             remarks.push(Remark::new(RemarkLevel::Note, message));
         }
-        if !unmeant.is_empty() {
-            let names = list(&unmeant);
+        if !unintended.is_empty() {
+            let names = list(&unintended);
             remarks.push(Remark::new(RemarkLevel::Raise, format!("{names} would stay down")));
         }
         let absent: Vec<&ResourceId> = absent.iter().filter(|id| plan.is_about(id, situation)).collect();
-        if !absent.is_empty() && plan.lets_run() {
+        if !absent.is_empty() && plan.may_start() {
             let names = list(&absent);
             let message = format!("{names} would still not run");
             remarks.push(Remark::new(RemarkLevel::Warn, message).help("check its failures and bans"));
@@ -231,7 +233,7 @@ impl Preview {
         let moves = matches!(plan.intent, Intent::Move { .. });
         let others = moves && returns.is_none();
         remarks.extend(returns);
-        if let Some(cleared) = self.cleared.as_ref().filter(|cleared| others && !cleared.is_nothing()) {
+        if let Some(cleared) = self.cleared.as_ref().filter(|cleared| others && !cleared.is_noop()) {
             let back: Vec<String> = cleared.changes.iter().flatten().map(phrase).collect();
             if !back.is_empty() {
                 remarks.push(
@@ -244,14 +246,14 @@ impl Preview {
             }
         }
         if let Some(why) = &self.then_unknown {
-            remarks.push(then_unknown(plan, why));
+            remarks.push(last_step_remark(plan, why));
         }
         // A restart promotes in its second stage.
         let cleared = self.cleared.as_ref().filter(|_| !moves).and_then(|cleared| cleared.changes.as_deref());
         let changes: Vec<&Change> = self.changes().iter().chain(cleared.unwrap_or_default()).collect();
         remarks.extend(copies::remarks(plan, changes, situation));
-        if moves && (simulation.is_nothing() || self.arrives(plan, situation) == Some(false)) {
-            remarks.push(stays_away(plan, situation));
+        if moves && (simulation.is_noop() || self.arrives(plan, situation) == Some(false)) {
+            remarks.push(no_move_refusal(plan, situation));
         }
         if let Intent::Resolve { keep, .. } = &plan.intent
             && self.arrives(plan, situation) == Some(false)
@@ -265,7 +267,7 @@ impl Preview {
 }
 
 /// The refusal of a move that would not bring its resource to the target.
-fn stays_away(plan: &ActionPlan, situation: Situation<'_>) -> Remark {
+fn no_move_refusal(plan: &ActionPlan, situation: Situation<'_>) -> Remark {
     if let Intent::Move { resource, to, .. } = &plan.intent
         && let Some(found) = situation.find(resource)
         && let Some(copy) = copies_in_use(situation, &found.serves_on(), to).into_iter().next()
@@ -295,7 +297,7 @@ pub fn in_order(simulation: &Simulation) -> Vec<String> {
 }
 
 /// The remark on a last step that could not be simulated.
-fn then_unknown(plan: &ActionPlan, why: &Text) -> Remark {
+fn last_step_remark(plan: &ActionPlan, why: &Text) -> Remark {
     if matches!(plan.intent, Intent::Move { .. }) {
         let message = format!("unknown whether it moves back after the constraint is removed: {why}");
         Remark::new(RemarkLevel::Raise, message).help("keep the constraint")
@@ -308,11 +310,11 @@ fn then_unknown(plan: &ActionPlan, why: &Text) -> Remark {
 fn kept_down(after: &SimulatedStatus) -> BTreeSet<ResourceId> {
     let mut kept = BTreeSet::new();
     for root in &after.resources {
-        let whole = root.is_disabled();
-        root.each_primitive(&mut |one| {
-            let on_purpose = one.managed == Some(false) || one.target == Some(Role::Stopped);
-            if whole || on_purpose || one.is_fence_device() {
-                kept.insert(one.id.clone());
+        let root_disabled = root.is_disabled();
+        root.each_primitive(&mut |primitive| {
+            let on_purpose = primitive.managed == Some(false) || primitive.target == Some(Role::Stopped);
+            if root_disabled || on_purpose || primitive.is_fence_device() {
+                kept.insert(primitive.id.clone());
             }
         });
     }
@@ -343,7 +345,7 @@ pub fn phrase(change: &Change) -> String {
 
 impl ActionPlan {
     /// Whether the plan may start a resource.
-    fn lets_run(&self) -> bool {
+    fn may_start(&self) -> bool {
         match &self.intent {
             Intent::Move { .. } | Intent::Start(_) | Intent::Restart(_) | Intent::PutBack { .. } => true,
             Intent::Cleanup(_) | Intent::Refresh(_) | Intent::Clear(_) | Intent::Manage(_, Switch::On) => true,
@@ -355,7 +357,7 @@ impl ActionPlan {
     /// The plan with its preview: bound to the simulated CIB version, completed from the configuration, with all remarks.
     #[must_use]
     pub fn previewed(self, preview: &Preview, situation: Situation<'_>) -> Self {
-        let mut plan = self.informed(&preview.skeleton);
+        let mut plan = self.with_configuration(&preview.skeleton);
         // Without a preview, the plan is bound to the version that the nodes report.
         let reported = situation.cluster.state().partitions.first().and_then(|partition| partition.cib);
         let version = preview.revision.or(reported.filter(|_| matches!(plan.request, PreviewRequest::Copy(_))));

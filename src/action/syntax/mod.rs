@@ -48,7 +48,7 @@ impl Arg {
     }
 
     /// The possible values.
-    fn known(self, situation: Situation<'_>) -> Vec<String> {
+    fn values(self, situation: Situation<'_>) -> Vec<String> {
         match self {
             Self::Resource => {
                 let mut ids: Vec<String> = Vec::new();
@@ -74,7 +74,7 @@ impl Arg {
             Self::Drbd => situation.cluster.state().replicas.iter().map(|replica| replica.name.to_string()).collect(),
             Self::OnOff => vec!["on".to_owned(), "off".to_owned()],
             Self::How => vec!["reboot".to_owned(), "off".to_owned(), "on".to_owned()],
-            Self::Maybe(inner) => inner.known(situation),
+            Self::Maybe(inner) => inner.values(situation),
         }
     }
 }
@@ -104,10 +104,10 @@ pub fn nearest(command: &str) -> Option<String> {
     let typed: Vec<&str> = command.split_whitespace().skip_while(|word| matches!(*word, "crm" | "pcs")).collect();
     let near = VERBS.iter().filter_map(|(name, _, args, _)| {
         let own = typed.get(..name.split(' ').count())?.join(" ").to_lowercase();
-        let differ = strsim::levenshtein(&own, name);
-        (differ <= 2).then(|| (differ, usage(name, args)))
+        let distance = strsim::levenshtein(&own, name);
+        (distance <= 2).then(|| (distance, usage(name, args)))
     });
-    near.min_by_key(|(differ, _)| *differ).map(|(_, usage)| usage)
+    near.min_by_key(|(distance, _)| *distance).map(|(_, usage)| usage)
 }
 
 /// Parses a typed command.
@@ -159,14 +159,15 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
     let nodes = || operands.iter().map(|word| NodeName::new(word)).collect::<Vec<_>>();
     Ok(match *verb {
         Verb::Move | Verb::MoveAndKeep | Verb::Promote | Verb::Ban | Verb::ClearOf => {
-            placing(*verb, resource(0).ok_or_else(missing)?, node(1), promoted, situation).map_err(usage_error)?
+            placement_intent(*verb, resource(0).ok_or_else(missing)?, node(1), promoted, situation)
+                .map_err(usage_error)?
         }
         Verb::Start => Intent::Start(resource(0).ok_or_else(missing)?),
         Verb::Demote => Intent::Demote(resource(0).ok_or_else(missing)?),
         Verb::Stop => Intent::Stop(resource(0).ok_or_else(missing)?),
         Verb::Restart => Intent::Restart(resource(0).ok_or_else(missing)?),
-        Verb::Cleanup => Intent::Cleanup(vec![of(resource(0), node(1), situation)]),
-        Verb::Refresh => Intent::Refresh(of(resource(0), node(1), situation)),
+        Verb::Cleanup => Intent::Cleanup(vec![cleanup_target(resource(0), node(1), situation)]),
+        Verb::Refresh => Intent::Refresh(cleanup_target(resource(0), node(1), situation)),
         Verb::Manage(on) => Intent::Manage(resource(0).ok_or_else(missing)?, on),
         Verb::ResourceMaintenance(_) => {
             let on = on_off(1)?.unwrap_or(Switch::On);
@@ -197,13 +198,13 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
         Verb::Remove => Intent::Clear(operands.iter().map(|word| Text::new(word)).collect()),
         Verb::Drbd(_) | Verb::Resolve => {
             let resource = operands.first().map(|word| DrbdName::new(word)).ok_or_else(missing)?;
-            replicating(*verb, resource, node(1), snapshot, situation).ok_or_else(missing)?
+            drbd_intent(*verb, resource, node(1), snapshot, situation).ok_or_else(missing)?
         }
     })
 }
 
 /// The intents about a DRBD resource; `None`: the node is missing.
-fn replicating(
+fn drbd_intent(
     verb: Verb,
     resource: DrbdName,
     node: Option<NodeName>,
@@ -223,7 +224,7 @@ fn replicating(
 }
 
 /// The intents that place a resource.
-fn placing(
+fn placement_intent(
     verb: Verb,
     resource: ResourceId,
     node: Option<NodeName>,
@@ -234,24 +235,24 @@ fn placing(
         Verb::Ban => {
             let node = match node {
                 Some(node) => node,
-                None => only_one(&resource, situation)?,
+                None => only_current_node(&resource, situation)?,
             };
             Ok(Intent::Ban { resource, node, promoted_only })
         }
         Verb::ClearOf => {
-            let ids = left_of(&resource, node.as_ref(), situation);
+            let ids = leftover_constraints(&resource, node.as_ref(), situation);
             if ids.is_empty() {
                 return Err(format!("no left-over constraint of {resource}"));
             }
             Ok(Intent::Clear(ids))
         }
-        Verb::Promote if node.is_none() && is_held_back(&resource, situation) => {
+        Verb::Promote if node.is_none() && is_kept_unpromoted(&resource, situation) => {
             Ok(Intent::PutBack { resource, role: None })
         }
         _ => {
             let to = match node {
                 Some(node) => node,
-                None => only_other(&resource, situation)?,
+                None => only_target_node(&resource, situation)?,
             };
             let promotes = verb == Verb::Promote;
             if promotes && situation.find(&resource).is_some_and(|found| !found.is_promotable()) {
@@ -263,12 +264,12 @@ fn placing(
 }
 
 /// Whether the target role of a clone prevents its promotion.
-fn is_held_back(resource: &ResourceId, situation: Situation<'_>) -> bool {
+fn is_kept_unpromoted(resource: &ResourceId, situation: Situation<'_>) -> bool {
     situation.find(resource).is_some_and(|found| super::expect::is_promotion_disabled(&found))
 }
 
 /// The target of a cleanup. A single argument may also be a node.
-fn of(resource: Option<ResourceId>, node: Option<NodeName>, situation: Situation<'_>) -> ActionTarget {
+fn cleanup_target(resource: Option<ResourceId>, node: Option<NodeName>, situation: Situation<'_>) -> ActionTarget {
     match (resource, node) {
         (None, _) => ActionTarget::Cluster,
         (Some(resource), Some(node)) => ActionTarget::ResourceOn(resource, node),
@@ -284,10 +285,10 @@ fn of(resource: Option<ResourceId>, node: Option<NodeName>, situation: Situation
 }
 
 /// The only possible target node of a move.
-fn only_other(resource: &ResourceId, situation: Situation<'_>) -> Result<NodeName, String> {
+fn only_target_node(resource: &ResourceId, situation: Situation<'_>) -> Result<NodeName, String> {
     let Some(found) = situation.find(resource) else { return Err(format!("no such resource: {resource}")) };
     let on = found.serves_on();
-    let others: Vec<&NodeName> = situation.able().into_iter().filter(|node| !on.contains(*node)).collect();
+    let others: Vec<&NodeName> = situation.available_nodes().into_iter().filter(|node| !on.contains(*node)).collect();
     match others.as_slice() {
         [only] => Ok((*only).clone()),
         [] => Err("no other node is online".to_owned()),
@@ -296,7 +297,7 @@ fn only_other(resource: &ResourceId, situation: Situation<'_>) -> Result<NodeNam
 }
 
 /// The only node on which a resource runs.
-fn only_one(resource: &ResourceId, situation: Situation<'_>) -> Result<NodeName, String> {
+fn only_current_node(resource: &ResourceId, situation: Situation<'_>) -> Result<NodeName, String> {
     let Some(found) = situation.find(resource) else { return Err(format!("no such resource: {resource}")) };
     let on: Vec<NodeName> = found.serves_on().into_iter().collect();
     match on.as_slice() {
@@ -308,13 +309,13 @@ fn only_one(resource: &ResourceId, situation: Situation<'_>) -> Result<NodeName,
 
 /// The left-over constraints from moves and bans of a resource, for one node or all; of a part, those of its whole group or
 /// clone.
-fn left_of(resource: &ResourceId, node: Option<&NodeName>, situation: Situation<'_>) -> Vec<Text> {
+fn leftover_constraints(resource: &ResourceId, node: Option<&NodeName>, situation: Situation<'_>) -> Vec<Text> {
     let root = situation.find(resource).map(|found| found.root.id());
     let left = |location: &Location| location.left_by_move().is_some_and(|kind| kind != LeftoverKind::DrbdHandler);
     let all = situation.locations().into_iter().flatten().filter(|location| left(location));
     all.filter(|location| {
-        let of = location.resource.as_ref();
-        (of == Some(resource) || (of.is_some() && of == root))
+        let owner = location.resource.as_ref();
+        (owner == Some(resource) || (owner.is_some() && owner == root))
             && node.is_none_or(|node| location.node.as_ref().is_none_or(|its| its == node))
     })
     .map(|location| location.id.clone())
@@ -352,8 +353,8 @@ pub fn completions(typed: &str, situation: Situation<'_>) -> Vec<(String, &'stat
         if matches!(arg, Maybe(_)) && open == operands.len() && !before.is_empty() {
             offers.push((format!("{prefix}{name} {before}"), *doc));
         }
-        for known in arg.known(situation) {
-            offers.push((format!("{prefix}{name} {before}{space}{known}"), *doc));
+        for value in arg.values(situation) {
+            offers.push((format!("{prefix}{name} {before}{space}{value}"), *doc));
         }
     }
     offers

@@ -8,7 +8,7 @@ use super::super::preview::{Preview, promotions};
 use super::super::remark::Remark;
 use super::super::situation::Situation;
 use super::outcome::{outcome, placements_after, serving};
-use super::reasons::{blocked, failed, fencing, fewer_copies, services_down};
+use super::reasons::{blocked, fencing, fewer_instances, services_down, unhandled_failure};
 use super::{Question, Votes, data};
 use crate::model::{Change, CibVersion, Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton, Text, states};
 
@@ -155,7 +155,7 @@ impl Answer {
         // Votes and copies do not need the simulation.
         if !question.lost().is_empty() {
             reasons.push(votes.reason());
-            reasons.extend(data::without(situation, question.lost()));
+            reasons.extend(data::reasons_without(situation, question.lost()));
         }
         let mut answer = Self::of_reasons(question, situation, reasons);
         answer.quorum = votes.kept.filter(|_| !answer.question.lost().is_empty());
@@ -195,11 +195,11 @@ impl Answer {
         let mut reasons = Vec::new();
         if !question.lost().is_empty() {
             reasons.push(votes.reason());
-            reasons.extend(data::without(situation, question.lost()));
+            reasons.extend(data::reasons_without(situation, question.lost()));
         }
         reasons.extend(fencing(&question, simulation, &votes, situation));
         reasons.extend(services_down(&question, &services, situation));
-        reasons.extend(fewer_copies(&services, &now, &after, &question, situation));
+        reasons.extend(fewer_instances(&services, &now, &after, &question, situation));
         reasons.extend(blocked(&changes, lost));
         reasons.extend(promotions(&changes, situation).into_iter().map(|(_, remark)| AnswerReason {
             level: Outlook::Down,
@@ -207,7 +207,7 @@ impl Answer {
             helps: remark.helps,
         }));
         if let Question::ResourceFails(id, node) = &question {
-            reasons.extend(failed(id, node, simulation));
+            reasons.extend(unhandled_failure(id, node, simulation));
         }
         reasons.extend(simulation.troubles.iter().map(|error| AnswerReason::new(Outlook::Fine, error.to_string())));
         let answer = Self {

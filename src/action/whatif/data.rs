@@ -1,31 +1,31 @@
 //! The DRBD copies that remain when nodes are lost. The scheduler does not consider them.
 
 use super::super::intent::list;
-use super::super::situation::{Situation, done, is_drbd};
+use super::super::situation::{Situation, is_drbd, progress_suffix};
 use super::{AnswerReason, Outlook};
 use crate::model::{DiskState, NodeName, ReplicaSet, ReplicaVolume};
 
 /// The reasons from DRBD if these nodes are lost.
-pub(in crate::action) fn without(situation: Situation<'_>, lost: &[NodeName]) -> Vec<AnswerReason> {
+pub(in crate::action) fn reasons_without(situation: Situation<'_>, lost: &[NodeName]) -> Vec<AnswerReason> {
     let replicas = &situation.cluster.state().replicas;
     if replicas.is_empty() && situation.primitives().any(is_drbd) {
         let message = "state of the DRBD copies unknown";
         return vec![AnswerReason::new(Outlook::Unknown, message)];
     }
-    replicas.iter().flat_map(|replica| of_replica(replica, lost)).collect()
+    replicas.iter().flat_map(|replica| replica_reasons(replica, lost)).collect()
 }
 
-fn of_replica(replica: &ReplicaSet, lost: &[NodeName]) -> Vec<AnswerReason> {
+fn replica_reasons(replica: &ReplicaSet, lost: &[NodeName]) -> Vec<AnswerReason> {
     let mut reasons: Vec<AnswerReason> = Vec::new();
     let many = replica.volumes.len() > 1;
     for volume in &replica.volumes {
         let name = if many { format!("{}/{}", replica.name, volume.number) } else { replica.name.to_string() };
-        reasons.extend(of_volume(&name, replica, volume, lost));
+        reasons.extend(volume_reasons(&name, replica, volume, lost));
     }
     reasons
 }
 
-fn of_volume(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[NodeName]) -> Vec<AnswerReason> {
+fn volume_reasons(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[NodeName]) -> Vec<AnswerReason> {
     let copies = || volume.copies.iter().filter(|copy| !copy.client);
     if !copies().any(|copy| lost.contains(&copy.node)) {
         return Vec::new();
@@ -48,10 +48,10 @@ fn of_volume(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[N
             reasons.push(AnswerReason::new(Outlook::Down, format!("no copy of {name} would be left")));
         }
         [] => {
-            let is = |copy: &&crate::model::VolumeCopy| {
+            let describe = |copy: &&crate::model::VolumeCopy| {
                 format!("{} {}", copy.node, copy.disk.as_ref().map_or("unknown", DiskState::word))
             };
-            let states: Vec<String> = rest.iter().map(is).collect();
+            let states: Vec<String> = rest.iter().map(describe).collect();
             let message = format!("no UpToDate copy of {name} would be left: {}", list(&states));
             reasons.push(AnswerReason::new(Outlook::Down, message).help("wait until another copy is UpToDate"));
         }
@@ -66,8 +66,12 @@ fn of_volume(name: &str, replica: &ReplicaSet, volume: &ReplicaVolume, lost: &[N
     for resync in volume.resyncs() {
         let (source, target) = (lost.contains(&resync.source), lost.contains(&resync.target));
         if source || target {
-            let message =
-                format!("resync of {name} from {} to {}{} would stop", resync.source, resync.target, done(resync));
+            let message = format!(
+                "resync of {name} from {} to {}{} would stop",
+                resync.source,
+                resync.target,
+                progress_suffix(resync)
+            );
             reasons.push(AnswerReason::new(Outlook::Degraded, message).help("wait for the resync"));
         }
     }

@@ -43,7 +43,7 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Answer {
         let nodes: BTreeSet<&NodeName> = left.keys().flat_map(|(a, b)| [*a, *b]).collect();
         let joined: Vec<(&NodeName, &NodeName)> =
             left.iter().filter(|(_, connected)| !connected.is_empty()).map(|(pair, _)| *pair).collect();
-        let parts = parts(&nodes, &joined);
+        let parts = connected_groups(&nodes, &joined);
         let (reason, quorum) = partitioned(&parts, situation);
         reasons.extend(reason);
         kept = quorum;
@@ -54,7 +54,7 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Answer {
 }
 
 /// The groups of nodes that still reach each other.
-fn parts(nodes: &BTreeSet<&NodeName>, joined: &[(&NodeName, &NodeName)]) -> Vec<Vec<NodeName>> {
+fn connected_groups(nodes: &BTreeSet<&NodeName>, joined: &[(&NodeName, &NodeName)]) -> Vec<Vec<NodeName>> {
     let mut parts: Vec<BTreeSet<&NodeName>> = nodes.iter().map(|node| BTreeSet::from([*node])).collect();
     for (a, b) in joined {
         let (with, without): (Vec<_>, Vec<_>) =
@@ -82,9 +82,9 @@ fn partitioned(parts: &[Vec<NodeName>], situation: Situation<'_>) -> (Vec<Answer
         };
         reasons.push(AnswerReason::new(Outlook::Degraded, message));
     }
-    let with = sides.iter().filter(|(_, votes)| votes.kept == Some(true)).count();
+    let quorate = sides.iter().filter(|(_, votes)| votes.kept == Some(true)).count();
     let unknown = sides.iter().any(|(_, votes)| votes.kept.is_none());
-    let kept = match with {
+    let kept = match quorate {
         0 if unknown => {
             reasons.push(AnswerReason::new(Outlook::Unknown, "unknown whether any partition keeps quorum"));
             None
@@ -118,7 +118,10 @@ mod tests {
         let names: Vec<NodeName> = ["a", "b", "c", "d"].map(NodeName::new).to_vec();
         let [a, b, c, d] = &names[..] else { panic!() };
         let nodes = names.iter().collect();
-        assert_eq!(parts(&nodes, &[(a, b), (c, b)]), [vec![a.clone(), b.clone(), c.clone()], vec![d.clone()]]);
-        assert_eq!(parts(&nodes, &[]).len(), 4);
+        assert_eq!(
+            connected_groups(&nodes, &[(a, b), (c, b)]),
+            [vec![a.clone(), b.clone(), c.clone()], vec![d.clone()]]
+        );
+        assert_eq!(connected_groups(&nodes, &[]).len(), 4);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::super::preview::PreviewStep;
 use super::super::situation::Situation;
-use super::reasons::busy;
+use super::reasons::pending_changes;
 use super::{Answer, AnswerMethod, Outlook, Question};
 use crate::model::{CibVersion, PreviewOutput, Skeleton, Text};
 
@@ -28,13 +28,13 @@ enum PendingQuestion {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Matrix {
     rows: Vec<MatrixRow>,
-    out: Option<PendingQuestion>,
+    pending: Option<PendingQuestion>,
     skeleton: Option<Skeleton>,
     /// The changes that the cluster is about to make anyway.
     busy: Vec<String>,
     revision: Option<CibVersion>,
     /// Whether the configuration changed between questions.
-    moved: bool,
+    config_changed: bool,
     cancelled: bool,
 }
 
@@ -43,11 +43,11 @@ impl Matrix {
     pub fn new(questions: Vec<Question>) -> Self {
         Self {
             rows: questions.into_iter().map(|question| MatrixRow { question, answer: None }).collect(),
-            out: None,
+            pending: None,
             skeleton: None,
             busy: Vec::new(),
             revision: None,
-            moved: false,
+            config_changed: false,
             cancelled: false,
         }
     }
@@ -56,23 +56,23 @@ impl Matrix {
     ///
     /// Questions that need no simulation are answered here.
     pub fn next(&mut self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
-        if self.out.is_some() || self.cancelled {
+        if self.pending.is_some() || self.cancelled {
             return None;
         }
         let needs_baseline = self.rows.iter().any(|row| !matches!(row.question, Question::LinkDown(_)));
         let skeleton = match &self.skeleton {
             Some(skeleton) => skeleton,
             None if needs_baseline => {
-                self.out = Some(PendingQuestion::Ground);
+                self.pending = Some(PendingQuestion::Ground);
                 return Some(vec![PreviewStep::Plan(Vec::new())]);
             }
             None => &Skeleton::default(),
         };
         for (at, row) in self.rows.iter_mut().enumerate().filter(|(_, row)| row.answer.is_none()) {
-            match row.question.way(situation, skeleton) {
+            match row.question.method(situation, skeleton) {
                 AnswerMethod::Known(answer) => row.answer = Some(*answer),
                 AnswerMethod::Simulated(items) => {
-                    self.out = Some(PendingQuestion::Row(at));
+                    self.pending = Some(PendingQuestion::Row(at));
                     return Some(items);
                 }
             }
@@ -82,24 +82,24 @@ impl Matrix {
 
     /// Takes the answer of the preview program to the pending question.
     pub fn answered(&mut self, previewed: PreviewOutput, situation: Situation<'_>) {
-        let Some(out) = self.out.take() else { return };
+        let Some(pending) = self.pending.take() else { return };
         if let (Some(before), Some(now)) = (self.revision, previewed.revision) {
-            self.moved |= (before.admin_epoch, before.epoch) != (now.admin_epoch, now.epoch);
+            self.config_changed |= (before.admin_epoch, before.epoch) != (now.admin_epoch, now.epoch);
         }
         self.revision = self.revision.or(previewed.revision);
-        match out {
+        match pending {
             PendingQuestion::Ground => {
                 if let (Some(why), None) = (&previewed.failed, previewed.simulations.first()) {
                     self.give_up(&why.clone(), situation);
                     return;
                 }
-                self.busy = previewed.simulations.first().map(busy).unwrap_or_default();
+                self.busy = previewed.simulations.first().map(pending_changes).unwrap_or_default();
                 self.skeleton = Some(previewed.skeleton);
             }
             PendingQuestion::Row(at) => {
                 let skeleton = self.skeleton.clone().unwrap_or_default();
                 if let Some(row) = self.rows.get_mut(at) {
-                    row.answer = Some(super::answered(&row.question, previewed, &skeleton, situation));
+                    row.answer = Some(super::build_answer(&row.question, previewed, &skeleton, situation));
                 }
             }
         }
@@ -113,7 +113,7 @@ impl Matrix {
 
     /// Answers all open questions with unknown, for this reason.
     pub fn give_up(&mut self, why: &Text, situation: Situation<'_>) {
-        self.out = None;
+        self.pending = None;
         self.skeleton.get_or_insert_default();
         for row in self.rows.iter_mut().filter(|row| row.answer.is_none()) {
             row.answer = Some(match &row.question {
@@ -136,7 +136,7 @@ impl Matrix {
 
     /// Whether no question is pending, and none will follow.
     pub fn is_over(&self) -> bool {
-        self.out.is_none() && (self.cancelled || self.rows.iter().all(|row| row.answer.is_some()))
+        self.pending.is_none() && (self.cancelled || self.rows.iter().all(|row| row.answer.is_some()))
     }
 
     /// The number of answers, and of questions.
@@ -146,7 +146,7 @@ impl Matrix {
 
     /// The pending question; `None`: none, or the initial query.
     pub fn asking(&self) -> Option<&Question> {
-        match self.out? {
+        match self.pending? {
             PendingQuestion::Ground => None,
             PendingQuestion::Row(at) => self.rows.get(at).map(|row| &row.question),
         }
@@ -169,12 +169,13 @@ impl Matrix {
 
     /// Whether the configuration changed between questions: the answers then belong to different configurations.
     pub fn has_moved(&self) -> bool {
-        self.moved
+        self.config_changed
     }
 
     /// The worst of the answers. An open question counts as unknown.
     pub fn outlook(&self) -> Outlook {
-        let of = self.rows.iter().map(|row| row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook));
-        of.max().unwrap_or(Outlook::Unknown)
+        let outlooks =
+            self.rows.iter().map(|row| row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook));
+        outlooks.max().unwrap_or(Outlook::Unknown)
     }
 }

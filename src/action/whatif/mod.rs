@@ -70,7 +70,7 @@ impl Question {
     }
 
     /// The way to answer the question; `skeleton` is the configuration of the resources.
-    pub(super) fn way(&self, situation: Situation<'_>, skeleton: &Skeleton) -> AnswerMethod {
+    pub(super) fn method(&self, situation: Situation<'_>, skeleton: &Skeleton) -> AnswerMethod {
         match self {
             Self::NodesDown(nodes) => {
                 let mut args: Vec<String> = Vec::new();
@@ -84,7 +84,7 @@ impl Question {
                 AnswerMethod::Simulated(vec![PreviewStep::Plan(args)])
             }
             Self::LinkDown(number) => AnswerMethod::Known(Box::new(links::answer(*number, situation))),
-            Self::ResourceFails(resource, node) => match monitor(situation, skeleton, resource, node) {
+            Self::ResourceFails(resource, node) => match monitor_interval(situation, skeleton, resource, node) {
                 Ok(ms) => {
                     let spec = format!("{resource}_monitor_{ms}@{node}=7");
                     AnswerMethod::Simulated(vec![PreviewStep::Plan(vec!["--op-inject".to_owned(), spec])])
@@ -101,7 +101,7 @@ impl Question {
 }
 
 /// The interval, in milliseconds, of the monitor that would detect the failure of a primitive on a node.
-fn monitor(
+fn monitor_interval(
     situation: Situation<'_>,
     skeleton: &Skeleton,
     resource: &ResourceId,
@@ -122,9 +122,9 @@ fn monitor(
     if let Some((interval, _)) = of_role.or_else(any) {
         return Ok(interval.as_millis());
     }
-    let weight = if here.is_fence_device() { Outlook::Degraded } else { Outlook::Down };
+    let outlook = if here.is_fence_device() { Outlook::Degraded } else { Outlook::Down };
     let message = format!("failure not detected: no monitor for {resource} in role {}", here.role);
-    Err(AnswerReason::new(weight, message).help("configure a recurring monitor for this role"))
+    Err(AnswerReason::new(outlook, message).help("configure a recurring monitor for this role"))
 }
 
 /// Whether a configured role matches the one in the status. Some versions show an unpromoted instance as `Started`.
@@ -134,8 +134,8 @@ fn same_role(configured: &Role, reported: &Role) -> bool {
 }
 
 /// The node to ask: its key and its name; `None`: no connected node has a current Pacemaker status.
-pub fn asked(situation: Situation<'_>) -> Option<(NodeKey, NodeName)> {
-    situation.asked(&[])
+pub fn command_node(situation: Situation<'_>) -> Option<(NodeKey, NodeName)> {
+    situation.command_node(&[])
 }
 
 /// The active full members: the nodes that can be lost.
@@ -249,10 +249,15 @@ pub fn link_down(situation: Situation<'_>, number: u32) -> Result<Question, Stri
 }
 
 /// The answer from the output of the preview program, with additional checks for a reboot.
-fn answered(question: &Question, previewed: PreviewOutput, skeleton: &Skeleton, situation: Situation<'_>) -> Answer {
+fn build_answer(
+    question: &Question,
+    previewed: PreviewOutput,
+    skeleton: &Skeleton,
+    situation: Situation<'_>,
+) -> Answer {
     let answer = Answer::of(question.clone(), previewed, skeleton, situation);
     match question {
-        Question::Reboot(node) => reboot::judged(answer, node, situation),
+        Question::Reboot(node) => reboot::add_reasons(answer, node, situation),
         _ => answer,
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::super::preview::moved;
+use super::super::preview::apply_changes;
 use super::ResourceOutcome;
 use crate::model::{Change, Item, NodeName, Placement, ResourceId, Role, Simulation};
 
@@ -17,8 +17,8 @@ fn parts(root: &Item) -> BTreeSet<&ResourceId> {
 
 /// The nodes on which any part of a top-level resource runs.
 pub(super) fn active(root: &Item, placements: &Placement) -> BTreeSet<NodeName> {
-    let of = parts(root).into_iter().filter_map(|id| placements.get(id)).flatten();
-    of.map(|(node, _)| node.clone()).collect()
+    let placed = parts(root).into_iter().filter_map(|id| placements.get(id)).flatten();
+    placed.map(|(node, _)| node.clone()).collect()
 }
 
 /// The nodes on which a top-level resource runs; of a promotable clone, where it is promoted.
@@ -26,8 +26,8 @@ pub(super) fn serving(root: &Item, placements: &Placement) -> BTreeSet<NodeName>
     if !matches!(root, Item::Clone(set) if set.promotable) {
         return active(root, placements);
     }
-    let of = parts(root).into_iter().filter_map(|id| placements.get(id)).flatten();
-    of.filter(|(_, role)| *role == Role::Promoted).map(|(node, _)| node.clone()).collect()
+    let placed = parts(root).into_iter().filter_map(|id| placements.get(id)).flatten();
+    placed.filter(|(_, role)| *role == Role::Promoted).map(|(node, _)| node.clone()).collect()
 }
 
 /// The placements of all primitives afterwards. Lost nodes are left out: without fencing, the simulation still shows resources
@@ -35,7 +35,7 @@ pub(super) fn serving(root: &Item, placements: &Placement) -> BTreeSet<NodeName>
 pub(super) fn placements_after(simulation: &Simulation, now: &Placement, lost: &[NodeName]) -> Placement {
     let mut placements = match &simulation.after {
         Some(after) => after.placements(),
-        None => moved(now, simulation.changes.as_deref().unwrap_or_default()),
+        None => apply_changes(now, simulation.changes.as_deref().unwrap_or_default()),
     };
     for on in placements.values_mut() {
         on.retain(|(node, _)| !lost.contains(node));
@@ -46,38 +46,39 @@ pub(super) fn placements_after(simulation: &Simulation, now: &Placement, lost: &
 /// The result for a top-level resource.
 pub(super) fn outcome(root: &Item, now: &Placement, after: &Placement, changes: &[Change]) -> ResourceOutcome {
     let parts = parts(root);
-    let (was, is) = (serving(root, now), serving(root, after));
+    let (nodes_before, nodes_after) = (serving(root, now), serving(root, after));
     let elsewhere = if matches!(root, Item::Clone(set) if set.promotable) {
         ResourceOutcome::Promoted
     } else {
         ResourceOutcome::Recovered
     };
-    if was.is_empty() {
-        return if is.is_empty() { ResourceOutcome::Unchanged } else { elsewhere(is) };
+    if nodes_before.is_empty() {
+        return if nodes_after.is_empty() { ResourceOutcome::Unchanged } else { elsewhere(nodes_after) };
     }
     let empty = |placements: &Placement, id: &ResourceId| placements.get(id).is_none_or(BTreeSet::is_empty);
     let part_down = parts.iter().any(|id| !empty(now, id) && empty(after, id));
-    if is.is_empty() || (matches!(root, Item::Group(_)) && part_down) {
+    if nodes_after.is_empty() || (matches!(root, Item::Group(_)) && part_down) {
         return ResourceOutcome::Down;
     }
     let touched: Vec<&Change> =
         changes.iter().filter(|change| parts.contains(&change.resource) && change.kind.interrupts()).collect();
     if !matches!(root, Item::Clone(_) | Item::Bundle(_)) {
-        return if is == was && touched.is_empty() {
+        return if nodes_after == nodes_before && touched.is_empty() {
             ResourceOutcome::Unchanged
         } else {
-            ResourceOutcome::Recovered(is)
+            ResourceOutcome::Recovered(nodes_after)
         };
     }
-    let (all_were, all_are) = (active(root, now), active(root, after));
-    if is.difference(&was).next().is_some() {
-        return elsewhere(is);
+    let (active_before, active_after) = (active(root, now), active(root, after));
+    if nodes_after.difference(&nodes_before).next().is_some() {
+        return elsewhere(nodes_after);
     }
-    if all_are.difference(&all_were).next().is_none() && all_are != all_were {
-        return ResourceOutcome::Fewer(all_are, all_were.len());
+    if active_after.difference(&active_before).next().is_none() && active_after != active_before {
+        return ResourceOutcome::Fewer(active_after, active_before.len());
     }
     // An instance that is recovered in place, or started elsewhere.
     let here = |change: &&Change| change.to.clone().or_else(|| change.from.clone());
-    let recovered: BTreeSet<NodeName> = touched.iter().filter_map(here).filter(|node| all_are.contains(node)).collect();
+    let recovered: BTreeSet<NodeName> =
+        touched.iter().filter_map(here).filter(|node| active_after.contains(node)).collect();
     if recovered.is_empty() { ResourceOutcome::Unchanged } else { ResourceOutcome::Recovered(recovered) }
 }

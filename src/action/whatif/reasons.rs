@@ -65,9 +65,9 @@ pub(super) fn services_down(
     situation: Situation<'_>,
 ) -> Vec<AnswerReason> {
     let down = |fence: bool| -> Vec<&ResourceId> {
-        let of =
+        let matching =
             services.iter().filter(|service| service.fate == ResourceOutcome::Down && service.fence_device == fence);
-        of.map(|service| &service.id).collect()
+        matching.map(|service| &service.id).collect()
     };
     let mut reasons = Vec::new();
     let (services_down, devices) = (down(false), down(true));
@@ -77,14 +77,14 @@ pub(super) fn services_down(
     if !devices.is_empty() {
         let left = super::members(situation).into_iter().filter(|node| !question.lost().contains(node)).count();
         // With one node left, there is no node to fence.
-        let weight = if left > 1 { Outlook::Degraded } else { Outlook::Fine };
-        reasons.push(AnswerReason::new(weight, format!("fence devices stay down: {}", list(&devices))));
+        let outlook = if left > 1 { Outlook::Degraded } else { Outlook::Fine };
+        reasons.push(AnswerReason::new(outlook, format!("fence devices stay down: {}", list(&devices))));
     }
     reasons
 }
 
 /// Reasons about clones with fewer instances. Instances on lost nodes do not count.
-pub(super) fn fewer_copies(
+pub(super) fn fewer_instances(
     services: &[ServiceOutcome],
     now: &Placement,
     after: &Placement,
@@ -117,7 +117,7 @@ pub(super) fn blocked(changes: &[Change], lost: &[NodeName]) -> Vec<AnswerReason
 }
 
 /// The reason if the cluster would not react to the failure of a primitive.
-pub(super) fn failed(id: &ResourceId, node: &NodeName, simulation: &Simulation) -> Option<AnswerReason> {
+pub(super) fn unhandled_failure(id: &ResourceId, node: &NodeName, simulation: &Simulation) -> Option<AnswerReason> {
     let touched = simulation.changes.iter().flatten().any(|change| change.resource == *id);
     let fenced = simulation.nodes.iter().any(|(fenced, ..)| fenced == node);
     if touched || fenced {
@@ -144,7 +144,7 @@ pub(super) fn failed(id: &ResourceId, node: &NodeName, simulation: &Simulation) 
 }
 
 /// The changes that the cluster is about to make anyway.
-pub(super) fn busy(simulation: &Simulation) -> Vec<String> {
+pub(super) fn pending_changes(simulation: &Simulation) -> Vec<String> {
     let nodes = simulation.nodes.iter().map(|(node, task, _)| format!("{node}: {task}"));
     nodes.chain(simulation.changes.iter().flatten().map(phrase)).collect()
 }

@@ -2,7 +2,7 @@
 
 use super::super::intent::list;
 use super::super::preview::{self, phrase};
-use super::super::situation::{Situation, done};
+use super::super::situation::{Situation, progress_suffix};
 use super::{Answer, AnswerReason, Outlook, Question};
 use crate::model::{NodeName, NodeState, ResourceId};
 
@@ -18,12 +18,12 @@ pub fn interrupted(answer: &Answer, situation: Situation<'_>) -> Vec<(ResourceId
 }
 
 /// The answer with all further reasons against a reboot.
-pub(super) fn judged(answer: Answer, node: &NodeName, situation: Situation<'_>) -> Answer {
+pub(super) fn add_reasons(answer: Answer, node: &NodeName, situation: Situation<'_>) -> Answer {
     let mut reasons = Vec::new();
-    own_state(node, situation, &mut reasons);
-    others(node, situation, &mut reasons);
-    left_alone(node, situation, &mut reasons);
-    replication(node, situation, &mut reasons);
+    check_node(node, situation, &mut reasons);
+    check_other_nodes(node, situation, &mut reasons);
+    check_unmanaged(node, situation, &mut reasons);
+    check_replication(node, situation, &mut reasons);
     let answer = answer.with(reasons);
     // The scheduler ignores DRBD's state: what it would promote may fail. Its changes are shown only if the reboot is safe.
     if answer.outlook >= Outlook::Unknown {
@@ -35,7 +35,7 @@ pub(super) fn judged(answer: Answer, node: &NodeName, situation: Situation<'_>) 
     answer.with(vec![AnswerReason::new(Outlook::Fine, message)])
 }
 
-fn own_state(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
+fn check_node(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
     if !situation.is_fresh() {
         let message = "no current Pacemaker status";
         reasons.push(AnswerReason::new(Outlook::Unknown, message).help("wait until a node reports"));
@@ -58,7 +58,7 @@ fn own_state(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Answer
     }
 }
 
-fn others(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
+fn check_other_nodes(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
     for other in situation.nodes().into_iter().filter(|other| *other != node) {
         match situation.state(other) {
             Some(state) if state.is_unclean() => {
@@ -80,15 +80,15 @@ fn others(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerRea
 }
 
 /// Reasons about resources that the cluster would not move away.
-fn left_alone(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
+fn check_unmanaged(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
     let here: Vec<_> = situation.primitives().filter(|primitive| primitive.on.contains(node)).collect();
-    let whole = situation.status().and_then(|status| status.options.maintenance_mode) == Some(true);
-    let own = situation.state(node) == Some(NodeState::Maintenance);
+    let cluster_maintenance = situation.status().and_then(|status| status.options.maintenance_mode) == Some(true);
+    let node_maintenance = situation.state(node) == Some(NodeState::Maintenance);
     if here.is_empty() {
         return;
     }
-    if whole || own {
-        let what = if whole { "the cluster".to_owned() } else { node.to_string() };
+    if cluster_maintenance || node_maintenance {
+        let what = if cluster_maintenance { "the cluster".to_owned() } else { node.to_string() };
         let message = format!("{what} is in maintenance: resources on {node} go down and are not recovered");
         reasons.push(AnswerReason::new(Outlook::Down, message).help("end the maintenance first"));
         return;
@@ -103,7 +103,7 @@ fn left_alone(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Answe
 }
 
 /// Reasons about split brain and other resyncs.
-fn replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
+fn check_replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
     for replica in &situation.cluster.state().replicas {
         if replica.split().is_some() {
             let message = format!("{}: copies differ (split brain)", replica.name);
@@ -115,7 +115,7 @@ fn replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<Answ
                 replica.name,
                 resync.source,
                 resync.target,
-                done(resync)
+                progress_suffix(resync)
             );
             reasons.push(AnswerReason::new(Outlook::Degraded, message).help("wait for the resync"));
         }

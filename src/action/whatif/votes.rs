@@ -35,18 +35,18 @@ impl Votes {
         let (Some(total), Some(needed)) = (quorum.total_votes, quorum.quorum) else {
             return Self::unknown("number of votes unknown");
         };
-        let mut gone = 0_u32;
+        let mut lost_votes = 0_u32;
         for node in lost {
             let id = state.node(node).and_then(|row| row.id);
             let voter = quorum.members.iter().find(|voter| voter.name == *node || Some(voter.id) == id);
             match voter.map(|voter| voter.votes) {
-                Some(Some(own)) => gone = gone.saturating_add(own),
+                Some(Some(own)) => lost_votes = lost_votes.saturating_add(own),
                 Some(None) => return Self::unknown(format!("votes of {node} unknown")),
                 // A node outside the membership has no vote to lose.
                 None => {}
             }
         }
-        let left = total.saturating_sub(gone);
+        let left = total.saturating_sub(lost_votes);
         let present = quorum.members.iter().filter(|voter| {
             let row = state.nodes.iter().find(|row| row.id == Some(voter.id));
             !lost.contains(&voter.name) && row.is_none_or(|row| !lost.contains(&row.name))
@@ -68,14 +68,15 @@ impl Votes {
     }
 
     /// Whether the loss of this node would certainly lose quorum.
-    pub(in crate::action) fn lost_with(situation: Situation<'_>, node: &NodeName) -> bool {
+    pub(in crate::action) fn loses_quorum_without(situation: Situation<'_>, node: &NodeName) -> bool {
         Self::without(situation, core::slice::from_ref(node)).kept == Some(false)
     }
 
     /// Whether the loss of any single node would certainly lose quorum.
-    pub(in crate::action) fn lost_with_any(situation: Situation<'_>) -> bool {
+    pub(in crate::action) fn any_node_is_critical(situation: Situation<'_>) -> bool {
         let quorum = situation.cluster.state().quorum.as_ref();
-        quorum.is_some_and(|quorum| quorum.members.iter().any(|voter| Self::lost_with(situation, &voter.name)))
+        quorum
+            .is_some_and(|quorum| quorum.members.iter().any(|voter| Self::loses_quorum_without(situation, &voter.name)))
     }
 
     /// The votes as a reason.

@@ -90,7 +90,7 @@ pub fn explain(situation: Situation<'_>, id: &ResourceId, previewed: &PreviewOut
     let found = situation.find(id)?;
     let context = WhyContext::new(situation, previewed);
     let order = in_order(&found);
-    let nodes = situation.nodes().into_iter().filter_map(|node| place(&context, &found, &order, node)).collect();
+    let nodes = situation.nodes().into_iter().filter_map(|node| node_answer(&context, &found, &order, node)).collect();
     let missing = if context.has_scores() {
         None
     } else {
@@ -99,14 +99,14 @@ pub fn explain(situation: Situation<'_>, id: &ResourceId, previewed: &PreviewOut
         Some(why.unwrap_or_else(|| Text::new("crm_simulate printed no scores")))
     };
     let revision = previewed.revision.filter(|_| missing.is_none());
-    Some(WhyAnswer { resource: id.clone(), fencing: awaited(situation, &found), nodes, revision, missing })
+    Some(WhyAnswer { resource: id.clone(), fencing: awaited_fencing(situation, &found), nodes, revision, missing })
 }
 
 /// The UNCLEAN node from which the resource recovers only after fencing.
-fn awaited(situation: Situation<'_>, found: &FoundResource<'_>) -> Option<NodeName> {
-    let is_fenced = situation.status().is_some_and(|status| status.options.fencing_enabled != Some(false));
+fn awaited_fencing(situation: Situation<'_>, found: &FoundResource<'_>) -> Option<NodeName> {
+    let fencing_enabled = situation.status().is_some_and(|status| status.options.fencing_enabled != Some(false));
     let is_device = found.parts().iter().all(|part| part.is_fence_device());
-    if !is_fenced || is_device || found.is_plain_clone() {
+    if !fencing_enabled || is_device || found.is_plain_clone() {
         return None;
     }
     let on = found.serves_on();
@@ -138,7 +138,7 @@ fn members_of(item: &Item) -> &[Primitive] {
 }
 
 /// The answer for one node; `None`: the resource has no parts.
-fn place<'a>(
+fn node_answer<'a>(
     context: &WhyContext<'a>,
     found: &FoundResource<'a>,
     order: &[&ResourceId],
@@ -153,11 +153,11 @@ fn place<'a>(
     let about = missing.or_else(|| order.last().copied())?;
     let score = context.score(about, node, false);
     let reasons = missing.map_or_else(Vec::new, |missing| context.reasons(found.root, missing, node, score));
-    let kept_away = reasons.iter().any(|reason| !reason.cause.is_preference());
+    let is_excluded = reasons.iter().any(|reason| !reason.cause.is_preference());
     let standing = match (role_on(found, node), missing) {
         (Some(role), _) => PlacementStatus::Runs(role),
         (None, None) => PlacementStatus::Starts,
-        (None, Some(_)) if kept_away => {
+        (None, Some(_)) if is_excluded => {
             context.followed(&reasons, node).map_or(PlacementStatus::Away, PlacementStatus::Follows)
         }
         (None, Some(_)) if score.is_some() => PlacementStatus::Could,

@@ -180,7 +180,7 @@ fn reason(resource: &ResourceId, cause: Cause) -> Reason {
 }
 
 /// All ids in a top-level resource, to match constraints and failures.
-fn family(root: &Item) -> BTreeSet<&ResourceId> {
+fn contained_ids(root: &Item) -> BTreeSet<&ResourceId> {
     let mut ids = BTreeSet::from([root.id()]);
     if let Item::Clone(set) = root {
         ids.extend(set.instances.iter().map(Item::id));
@@ -229,8 +229,8 @@ impl<'a> WhyContext<'a> {
     /// The score of a node for a primitive, or for the promotion of its instance there.
     pub(super) fn score(&self, id: &ResourceId, node: &NodeName, promotion: bool) -> Option<Score> {
         let mut all = self.scores().into_iter().flatten();
-        let found = all.find(|one| one.promotion == promotion && one.resource == *id && one.node == *node);
-        found.map(|one| one.score)
+        let found = all.find(|entry| entry.promotion == promotion && entry.resource == *id && entry.node == *node);
+        found.map(|entry| entry.score)
     }
 
     /// The nodes and roles of a primitive after the simulation.
@@ -252,17 +252,17 @@ impl<'a> WhyContext<'a> {
         score: Option<Score>,
     ) -> Vec<Reason> {
         let mut found = self.settings(root, id);
-        found.extend(self.circumstances(root, id, node));
+        found.extend(self.unscored_reasons(root, id, node));
         // Constraints and failures are no reason if the score allows the node, or before an UNCLEAN node is fenced.
         let is_unclean = self.situation.state(node).is_some_and(NodeState::is_unclean);
         if !is_unclean && score.is_none_or(|score| score < Score::Of(0)) {
-            found.extend(self.weights(root, node, &mut BTreeSet::from([root.id()])));
+            found.extend(self.scored_reasons(root, node, &mut BTreeSet::from([root.id()])));
             if found.is_empty() && score.is_some() {
-                found.extend(self.named(root));
+                found.extend(self.other_constraints(root));
             }
         }
         if found.is_empty() {
-            found.extend(self.obstacle(id));
+            found.extend(self.blocked_change(id));
         }
         if found.is_empty() && score.is_some() {
             let allowed = score.is_some_and(|score| score >= Score::Of(0));
@@ -308,7 +308,7 @@ impl<'a> WhyContext<'a> {
     }
 
     /// The reasons that scores do not include: node state, quorum, order constraints, number of instances.
-    fn circumstances(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Vec<Reason> {
+    fn unscored_reasons(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Vec<Reason> {
         let mut found = Vec::new();
         let member = self.situation.member(node);
         match member.map(Member::state) {
@@ -321,12 +321,12 @@ impl<'a> WhyContext<'a> {
         if self.has_no_quorum() {
             found.push(reason(id, Cause::NoQuorum));
         }
-        let family = family(root);
+        let contained = contained_ids(root);
         for order in self.relations.into_iter().flat_map(|relations| &relations.orders) {
             let role = order.promoted.then_some(Role::Promoted);
-            if family.contains(&order.then)
-                && !family.contains(&order.first)
-                && self.seats(&order.first, role.as_ref(), true).is_some_and(|seats| seats.is_empty())
+            if contained.contains(&order.then)
+                && !contained.contains(&order.first)
+                && self.nodes_of(&order.first, role.as_ref(), true).is_some_and(|nodes| nodes.is_empty())
             {
                 let (constraint, first) = (order.id.clone(), order.first.clone());
                 found.push(reason(&order.then, Cause::After { constraint, first, promoted: order.promoted }));
@@ -350,37 +350,37 @@ impl<'a> WhyContext<'a> {
 
     /// The nodes of a resource after the simulation, in a role if one is given: `whole` requires all parts on the node. `None`: no
     /// such resource.
-    fn seats(&self, id: &ResourceId, role: Option<&Role>, whole: bool) -> Option<BTreeSet<NodeName>> {
+    fn nodes_of(&self, id: &ResourceId, role: Option<&Role>, whole: bool) -> Option<BTreeSet<NodeName>> {
         let found = self.situation.find(id)?;
         // The parts of a bundle run on different nodes.
         let whole = whole && !matches!(found.root, Item::Bundle(_));
-        let counts = |is: &Role| role.is_none_or(|role| is == role || *role == Role::Started);
+        let counts = |actual: &Role| role.is_none_or(|role| actual == role || *role == Role::Started);
         let ids: BTreeSet<&ResourceId> = found.parts().iter().map(|part| &part.id).collect();
         let mut parts = ids.into_iter().map(|id| -> BTreeSet<NodeName> {
-            self.placements(id).filter(|(_, is)| counts(is)).map(|(node, _)| node.clone()).collect()
+            self.placements(id).filter(|(_, actual)| counts(actual)).map(|(node, _)| node.clone()).collect()
         });
         let first = parts.next().unwrap_or_default();
         Some(parts.fold(first, |all, one| if whole { &all & &one } else { &all | &one }))
     }
 
     /// The reasons that scores include: constraints and failures of all resources that must run on the same node.
-    fn weights(&self, root: &'a Item, node: &NodeName, visited: &mut BTreeSet<&'a ResourceId>) -> Vec<Reason> {
-        let family = family(root);
+    fn scored_reasons(&self, root: &'a Item, node: &NodeName, visited: &mut BTreeSet<&'a ResourceId>) -> Vec<Reason> {
+        let contained = contained_ids(root);
         let mut found = Vec::new();
         let status = self.situation.status();
         for ban in status.into_iter().flat_map(|status| &status.bans) {
-            if ban.node == *node && !ban.promoted_only && family.contains(&ban.resource) {
+            if ban.node == *node && !ban.promoted_only && contained.contains(&ban.resource) {
                 found.push(reason(&ban.resource, self.ban(ban)));
             }
         }
         for failed in status.into_iter().flat_map(|status| &status.fail_counts) {
-            if failed.is_reached() && failed.node == *node && family.contains(&failed.resource) {
+            if failed.is_reached() && failed.node == *node && contained.contains(&failed.resource) {
                 let cause = Cause::Failures { count: failed.count, threshold: failed.threshold };
                 found.push(reason(&failed.resource, cause));
             }
         }
         for rule in self.relations.into_iter().flat_map(|relations| &relations.colocations) {
-            match (family.contains(&rule.resource), family.contains(&rule.with)) {
+            match (contained.contains(&rule.resource), contained.contains(&rule.with)) {
                 (true, false) => found.extend(self.leader(rule, node)),
                 (false, true) => found.extend(self.follower(rule, node, visited)),
                 _ => {}
@@ -407,13 +407,13 @@ impl<'a> WhyContext<'a> {
     /// The reason from a colocation of the resource with another one.
     fn leader(&self, rule: &Colocation, node: &NodeName) -> Option<Reason> {
         let together = rule.score == Score::Infinity;
-        let seats = self.seats(&rule.with, rule.with_role.as_ref(), together)?;
+        let nodes = self.nodes_of(&rule.with, rule.with_role.as_ref(), together)?;
         let (constraint, with) = (rule.id.clone(), rule.with.clone());
-        if together && !seats.contains(node) {
-            let cause = Cause::With { constraint, with, role: rule.with_role.clone(), on: seats.into_iter().collect() };
+        if together && !nodes.contains(node) {
+            let cause = Cause::With { constraint, with, role: rule.with_role.clone(), on: nodes.into_iter().collect() };
             return Some(reason(&rule.resource, cause));
         }
-        let apart = rule.score < Score::Of(0) && seats.contains(node);
+        let apart = rule.score < Score::Of(0) && nodes.contains(node);
         apart.then(|| reason(&rule.resource, Cause::Apart { constraint, with }))
     }
 
@@ -436,7 +436,7 @@ impl<'a> WhyContext<'a> {
                 let replica = self.situation.replica_of(part);
                 self.is_placed(&part.id, node)
                     && against.iter().all(|reason| matches!(reason.cause, Cause::PromotedOn { .. }))
-                    && replica.is_none_or(|replica| replica.doubt(node).is_none())
+                    && replica.is_none_or(|replica| replica.promotion_risk(node).is_none())
             })
     }
 
@@ -444,7 +444,7 @@ impl<'a> WhyContext<'a> {
     fn follower(&self, rule: &Colocation, node: &NodeName, visited: &mut BTreeSet<&'a ResourceId>) -> Option<Reason> {
         let constraint = rule.id.clone();
         if rule.score < Score::Of(0) {
-            let there = self.seats(&rule.resource, None, false)?.contains(node);
+            let there = self.nodes_of(&rule.resource, None, false)?.contains(node);
             let with = rule.resource.clone();
             return there.then(|| reason(&rule.with, Cause::Apart { constraint, with }));
         }
@@ -453,23 +453,23 @@ impl<'a> WhyContext<'a> {
         if rule.score != Score::Infinity || !self.has_scores() || !visited.insert(root.id()) {
             return None;
         }
-        let because = Box::new(self.weights(root, node, visited).into_iter().next()?);
+        let because = Box::new(self.scored_reasons(root, node, visited).into_iter().next()?);
         Some(reason(&rule.with, Cause::Follower { constraint, because }))
     }
 
     /// Constraints that may be the reason, if no other was found.
-    fn named(&self, root: &Item) -> Vec<Reason> {
-        let family = family(root);
+    fn other_constraints(&self, root: &Item) -> Vec<Reason> {
+        let contained = contained_ids(root);
         let others = self.relations.into_iter().flat_map(|relations| &relations.others);
         let naming = others.filter_map(|(constraint, ids)| {
-            let id = ids.iter().find(|id| family.contains(*id))?;
+            let id = ids.iter().find(|id| contained.contains(*id))?;
             Some(reason(id, Cause::Named { constraint: constraint.clone() }))
         });
         naming.collect()
     }
 
     /// The blocked change of a primitive.
-    fn obstacle(&self, id: &ResourceId) -> Option<Reason> {
+    fn blocked_change(&self, id: &ResourceId) -> Option<Reason> {
         let mut changes = self.simulation?.changes.iter().flatten();
         let change = changes.find(|change| change.blocked && change.resource == *id)?;
         Some(reason(id, Cause::CannotChange { kind: change.kind.clone(), reason: change.reason.clone() }))
@@ -479,10 +479,10 @@ impl<'a> WhyContext<'a> {
     fn preferences(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Vec<Reason> {
         let best = self.placements(id).max_by_key(|(on, _)| self.score(id, on, false));
         let Some((best, _)) = best else { return Vec::new() };
-        let family = family(root);
+        let contained = contained_ids(root);
         let mut found = Vec::new();
         for location in self.locations.into_iter().flat_map(|report| &report.value) {
-            let Some(resource) = location.resource.as_ref().filter(|id| family.contains(*id)) else { continue };
+            let Some(resource) = location.resource.as_ref().filter(|id| contained.contains(*id)) else { continue };
             let score = location.score.filter(|score| *score > Score::Of(0) && location.role.is_none());
             if let Some(score) = score
                 && location.node.as_ref() == Some(best)
@@ -515,9 +515,9 @@ impl<'a> WhyContext<'a> {
         if matches!(root, Item::Clone(set) if set.target == Some(Role::Unpromoted)) {
             found.push(reason(root.id(), Cause::NotToPromote));
         }
-        let family = family(root);
+        let contained = contained_ids(root);
         for ban in self.situation.status().into_iter().flat_map(|status| &status.bans) {
-            if ban.node == *node && ban.promoted_only && family.contains(&ban.resource) {
+            if ban.node == *node && ban.promoted_only && contained.contains(&ban.resource) {
                 found.push(reason(&ban.resource, self.ban(ban)));
             }
         }

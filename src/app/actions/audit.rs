@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Deserializer, Serialize};
 
-use super::{Actions, KEPT, Stage};
+use super::{Actions, MAX_TIMES, Stage};
 use crate::action::{Downtime, Intent, OutageTimeline, Outcome};
 use crate::app::context::AppContext;
 use crate::app::{App, Effect};
@@ -148,7 +148,7 @@ impl App {
     }
 
     /// The last successful action of the same kind.
-    pub fn last_like(&self, intent: &Intent) -> Option<&DurationRecord> {
+    pub fn last_similar(&self, intent: &Intent) -> Option<&DurationRecord> {
         let kind = kind(intent);
         self.times().find(|time| time.kind == kind && time.is_measure())
     }
@@ -156,39 +156,40 @@ impl App {
     /// The last downtime of one of these services during a move; `None`: unknown.
     pub fn last_downtime(&self, services: &[ResourceId]) -> Option<Downtime> {
         let moves = |time: &DurationRecord| ["move ", "standby "].iter().any(|kind| time.kind.starts_with(kind));
-        let is_of = |time: &DurationRecord| services.iter().any(|id| time.service.as_deref() == Some(id.as_str()));
+        let is_of_service =
+            |time: &DurationRecord| services.iter().any(|id| time.service.as_deref() == Some(id.as_str()));
         let mut times = self.times().filter(|time| moves(time) && time.is_measure() && !time.still_down);
-        times.find(|time| is_of(time))?.down
+        times.find(|time| is_of_service(time))?.down
     }
 }
 
 impl Actions {
     /// Stores ended outages of the stopwatch; a more complete one replaces the stored one.
-    pub(super) fn keep_times(&mut self, context: &mut AppContext) {
+    pub(super) fn store_times(&mut self, context: &mut AppContext) {
         for outage in self.stopwatch.take_news() {
-            self.keep_time(&outage, context);
+            self.store_time(&outage, context);
         }
     }
 
     /// Stores the outcome of the action with its duration, also if all services were back before the verdict.
-    pub(super) fn keep_outcome(&mut self, context: &mut AppContext) {
-        self.keep_times(context);
+    pub(super) fn store_outcome(&mut self, context: &mut AppContext) {
+        self.store_times(context);
         if let Some(Stage::Over { course: Some(outage), .. }) = self.current.as_ref().map(|current| &current.stage)
             && outage.ended.is_some()
         {
             let outage = outage.clone();
-            self.keep_time(&outage, context);
+            self.store_time(&outage, context);
         }
     }
 
-    fn keep_time(&mut self, outage: &OutageTimeline, context: &mut AppContext) {
+    fn store_time(&mut self, outage: &OutageTimeline, context: &mut AppContext) {
         let stage = self.current.as_ref().map(|current| &current.stage);
         let plan = stage.and_then(Stage::plan).filter(|plan| outage.by_action && *outage.title == *plan.title);
         let kind = plan.map(|plan| kind(&plan.intent)).unwrap_or_default();
         let mut time = DurationRecord::of(&context.name(), &kind, outage);
-        if let Some(Stage::Over { verdict, course: Some(of), .. }) = stage
+        if let Some(Stage::Over { verdict, course: Some(finished), .. }) = stage
             && outage.by_action
-            && of.began == outage.began
+            && finished.began == outage.began
         {
             time.outcome = Some(verdict.outcome.word().to_owned());
         }
@@ -200,7 +201,7 @@ impl Actions {
             }
             *earlier = time.clone();
         } else {
-            if self.times.len() >= KEPT {
+            if self.times.len() >= MAX_TIMES {
                 self.times.pop_front();
             }
             self.times.push_back(time.clone());

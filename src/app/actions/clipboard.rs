@@ -6,17 +6,17 @@ use crate::app::{App, Effect, Key, Overlay, page};
 use crate::model::Text;
 
 /// The largest copy, in bytes: the limit that all terminals with OSC 52 accept.
-const MOST: usize = 74_000;
+const MAX_BYTES: usize = 74_000;
 
 /// The columns of a copied page: no line is folded.
-const WIDE: usize = 4000;
+const PAGE_WIDTH: usize = 4000;
 
 /// The columns of the copied help: on a wider page it has two columns.
-const NARROW: usize = 80;
+const HELP_WIDTH: usize = 80;
 
 impl App {
     /// Whether a key copies the commands. While a name is typed, `Y` is text input.
-    pub(in crate::app) fn asks_for_commands(&self, key: Key) -> bool {
+    pub(in crate::app) fn is_copy_key(&self, key: Key) -> bool {
         let typing = match self.actions().current().map(|current| &current.stage) {
             Some(Stage::Ready { plan, .. }) => !plan.refused() && plan.confirmation.danger > Danger::Confirm,
             _ => false,
@@ -36,15 +36,15 @@ impl App {
         match commands.len() {
             0 => self.copy_page(),
             // No newline at the end: pasted into a shell by mistake, the last command does not run.
-            1 => self.hand_over("command", commands.concat()),
-            number => self.hand_over(&format!("{number} commands"), commands.join("\n")),
+            1 => self.send_to_clipboard("command", commands.concat()),
+            number => self.send_to_clipboard(&format!("{number} commands"), commands.join("\n")),
         }
     }
 
     fn copy_page(&mut self) {
         let details = || self.selected().map(|subject| Overlay::Details { subject, scroll: 0 });
         let shown = self.context.screen.overlays.last().cloned().or_else(details);
-        let width = if let Some(Overlay::Help { .. }) = shown { NARROW } else { WIDE };
+        let width = if let Some(Overlay::Help { .. }) = shown { HELP_WIDTH } else { PAGE_WIDTH };
         let Some(page) = shown.and_then(|shown| page(self, &shown, width)) else {
             return self.context.notify("nothing to copy");
         };
@@ -52,19 +52,19 @@ impl App {
         for line in &page.lines {
             let line_text = line.text();
             let line_text = line_text.trim_end();
-            if text.len() + 1 + line_text.len() > MOST {
+            if text.len() + 1 + line_text.len() > MAX_BYTES {
                 break;
             }
             text.push('\n');
             text.push_str(line_text);
             copied += 1;
         }
-        let all = page.lines.len();
-        let what = if copied < all { format!("{copied} of {all} lines") } else { "page".to_owned() };
-        self.hand_over(&what, text);
+        let total = page.lines.len();
+        let what = if copied < total { format!("{copied} of {total} lines") } else { "page".to_owned() };
+        self.send_to_clipboard(&what, text);
     }
 
-    fn hand_over(&mut self, what: &str, text: String) {
+    fn send_to_clipboard(&mut self, what: &str, text: String) {
         self.context.notify(format!("{what} sent to the terminal's clipboard (OSC 52)"));
         self.context.effects.push(Effect::Copy(text));
     }

@@ -17,83 +17,77 @@ use crate::observe::PREVIEW_LIMIT;
 use crate::wire::RunId;
 
 /// The time limit of a dry run.
-const DRY_RUN: Duration = Duration::from_secs(10);
+const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(10);
 
 impl Actions {
     /// Plans an action and starts its preview.
-    pub(in crate::app) fn intend(&mut self, intent: &Intent, context: &mut AppContext) {
+    pub(in crate::app) fn start(&mut self, intent: &Intent, context: &mut AppContext) {
         if context.read_only {
             return context.notify("read-only: nothing can be changed");
         }
         if self.is_running() {
-            context.screen.lay(Overlay::Action { scroll: 0 });
+            context.screen.open(Overlay::Action { scroll: 0 });
             return context.notify("one action at a time: this one is still running");
         }
         // An action needs the live state.
         context.paused = None;
-        self.plan_again(intent, None, LineEdit::default(), context);
+        self.replan(intent, None, LineEdit::default(), context);
     }
 
     /// Plans and previews an action. `reason`: why the preview is refreshed; `typed`: the confirmation typed so far.
-    pub(super) fn plan_again(
-        &mut self,
-        intent: &Intent,
-        reason: Option<Text>,
-        typed: LineEdit,
-        context: &mut AppContext,
-    ) {
-        let mut out = None;
+    pub(super) fn replan(&mut self, intent: &Intent, reason: Option<Text>, typed: LineEdit, context: &mut AppContext) {
+        let mut preview_run = None;
         let stage = match plan(intent, context.situation()) {
             Err(refusal) => Stage::Refused { intent: Box::new(intent.clone()), refusal },
             Ok(plan) => {
-                out = ask(&plan, context);
-                if out.is_some() {
+                preview_run = start_preview(&plan, context);
+                if preview_run.is_some() {
                     Stage::Previewing { plan: Box::new(plan), since: context.now }
                 } else {
-                    ready(plan, Preview::default(), context.situation())
+                    ready_stage(plan, Preview::default(), context.situation())
                 }
             }
         };
-        self.runs = out.into_iter().map(|run| (run, None)).collect();
+        self.runs = preview_run.into_iter().map(|run| (run, None)).collect();
         // A refreshed preview does not open a closed page: the user may be typing elsewhere.
         if reason.is_none() || context.screen.shows_action() {
-            context.screen.lay(Overlay::Action { scroll: 0 });
+            context.screen.open(Overlay::Action { scroll: 0 });
         }
         context.screen.turned.remove(&KeyTarget::Action);
         if reason.is_some() {
             context.screen.turned.insert(KeyTarget::Action, context.now);
         }
-        self.plans += 1;
+        self.plan_number += 1;
         self.current = Some(CurrentAction { stage, typed, stated: false, chosen: false, refreshed: reason });
     }
 
     /// Handles the end of a command of the action.
-    pub(in crate::app) fn ran(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) {
+    pub(in crate::app) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) {
         let Some(current) = &self.current else { return };
         match (self.runs.remove(&run), &current.stage) {
             (Some(None), Stage::Previewing { plan, .. }) => {
                 let preview = match plan.request {
                     PreviewRequest::DryRun(_) => dry_run(ended),
-                    _ => Preview::of(ended.previewed()),
+                    _ => Preview::of(ended.preview_output()),
                 };
-                let stage = ready((**plan).clone(), preview, context.situation());
-                self.set(stage, context);
+                let stage = ready_stage((**plan).clone(), preview, context.situation());
+                self.set_stage(stage, context);
             }
-            (Some(Some(tag)), Stage::Running { .. }) => self.carry(context, |execution, situation| {
+            (Some(Some(tag)), Stage::Running { .. }) => self.advance(context, |execution, situation| {
                 execution.ran(tag, &ended.exit, &ended.stdout, &ended.stderr, situation)
             }),
             _ => {}
         }
     }
 
-    fn set(&mut self, stage: Stage, context: &mut AppContext) {
+    fn set_stage(&mut self, stage: Stage, context: &mut AppContext) {
         let Some(current) = &mut self.current else { return };
-        let by_itself = match (&current.stage, &stage) {
+        let unprompted = match (&current.stage, &stage) {
             (Stage::Ready { .. }, Stage::Refused { .. }) | (Stage::Running { .. }, Stage::Over { .. }) => true,
             (Stage::Previewing { .. }, _) => current.refreshed.is_some(),
             _ => false,
         };
-        if by_itself {
+        if unprompted {
             context.screen.turned.insert(KeyTarget::Action, context.now);
         }
         // Progress and verdict are at the top of the page.
@@ -108,40 +102,40 @@ impl Actions {
     }
 
     /// Advances the execution and performs its orders.
-    pub(super) fn carry(
+    pub(super) fn advance(
         &mut self,
         context: &mut AppContext,
-        go: impl FnOnce(&mut Execution, Situation<'_>) -> Vec<ExecutionOrder>,
+        step: impl FnOnce(&mut Execution, Situation<'_>) -> Vec<ExecutionOrder>,
     ) {
         if let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &mut self.current {
-            let orders = go(execution, context.situation());
-            self.obey(orders, context);
+            let orders = step(execution, context.situation());
+            self.perform(orders, context);
         }
     }
 
-    fn obey(&mut self, orders: Vec<ExecutionOrder>, context: &mut AppContext) {
+    fn perform(&mut self, orders: Vec<ExecutionOrder>, context: &mut AppContext) {
         let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
         let title = execution.plan().title.clone();
         for order in orders {
             match order {
                 ExecutionOrder::Run { tag, node, argv, deadline, changes } => {
                     let run = if changes {
-                        context.change(node, argv, deadline, (self.plans, &title))
+                        context.run_change(node, argv, deadline, (self.plan_number, &title))
                     } else {
-                        context.check(node, NodeJob::Ask(argv), deadline)
+                        context.run_check(node, NodeJob::Ask(argv), deadline)
                     };
                     self.runs.insert(run, Some(tag));
                 }
-                ExecutionOrder::Remember(left) => {
+                ExecutionOrder::Remember(leftover) => {
                     let nodes = context.members().map(ToString::to_string).collect();
-                    let entry = JournalEntry::new((&context.name(), nodes), &title, context.now.micros(), &left);
-                    self.own.push(entry.clone());
+                    let entry = JournalEntry::new((&context.name(), nodes), &title, context.now.micros(), &leftover);
+                    self.own_leftovers.push(entry.clone());
                     // Written together with the next change, which is not run if that fails.
-                    context.runs.unwritten = Some(entry);
+                    context.runs.pending_entry = Some(entry);
                 }
-                ExecutionOrder::Forget(left) => {
-                    context.runs.unwritten = None;
-                    self.forget(&[left], context);
+                ExecutionOrder::Forget(leftover) => {
+                    context.runs.pending_entry = None;
+                    self.forget(&[leftover], context);
                 }
             }
         }
@@ -152,26 +146,26 @@ impl Actions {
     fn finish_if_ended(&mut self, context: &mut AppContext) {
         let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
         let Some(verdict) = execution.verdict().cloned() else { return };
-        let (plan, begun, began) = (execution.plan().clone(), execution.has_begun(), execution.began());
-        if begun && !matches!(verdict.outcome, Outcome::Moved(_)) {
+        let (plan, has_begun, started_at) = (execution.plan().clone(), execution.has_begun(), execution.began());
+        if has_begun && !matches!(verdict.outcome, Outcome::Moved(_)) {
             self.stopwatch.settle(context.now);
         } else {
             self.stopwatch.abandon();
         }
-        let leaves = matches!(self.leaving, QuitState::Since(_));
+        let quitting = matches!(self.quit_state, QuitState::Since(_));
         if let Outcome::Moved(moved) = &verdict.outcome {
-            if !leaves {
-                let what = moved.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ");
-                let reason = Text::from(format!("nothing was run; preview refreshed: {what}"));
-                self.plan_again(&plan.intent, Some(reason), LineEdit::default(), context);
+            if !quitting {
+                let changes = moved.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ");
+                let reason = Text::from(format!("nothing was run; preview refreshed: {changes}"));
+                self.replan(&plan.intent, Some(reason), LineEdit::default(), context);
             }
         } else {
             self.forget_undone(&plan, &verdict.outcome, context);
-            let outage = self.stopwatch.of_action(began).cloned();
-            self.set(Stage::Over { plan: Box::new(plan), verdict, course: outage }, context);
-            self.keep_outcome(context);
+            let outage = self.stopwatch.of_action(started_at).cloned();
+            self.set_stage(Stage::Over { plan: Box::new(plan), verdict, course: outage }, context);
+            self.store_outcome(context);
         }
-        if leaves {
+        if quitting {
             context.quit();
         }
     }
@@ -187,24 +181,24 @@ impl Actions {
         self.stopwatch.begin(&plan.title, context.now);
         let (execution, orders) = Execution::start((**plan).clone(), preview, context.situation());
         let stage = Stage::Running { execution: Box::new(execution), preview: preview.clone() };
-        self.set(stage, context);
+        self.set_stage(stage, context);
         // The marks were for this action.
         context.screen.marked.clear();
-        self.obey(orders, context);
+        self.perform(orders, context);
     }
 
     /// Reacts to an update of the cluster state: advances the execution, or refreshes an outdated preview.
     pub(in crate::app) fn poll(&mut self, context: &mut AppContext) {
         self.stopwatch.observe(context.situation());
-        self.keep_times(context);
+        self.store_times(context);
         self.offer_left_over(context);
-        if self.is_done_leaving(context) {
+        if self.can_quit(context) {
             return context.quit();
         }
         let situation = context.situation();
         let Some(current) = &mut self.current else { return };
         let (intent, why) = match &mut current.stage {
-            Stage::Running { .. } => return self.carry(context, Execution::poll),
+            Stage::Running { .. } => return self.advance(context, Execution::poll),
             Stage::Previewing { .. } | Stage::Over { .. } => return,
             Stage::Refused { intent, refusal } => {
                 if let Err(fresh) = plan(intent, situation) {
@@ -214,48 +208,48 @@ impl Actions {
                 ((**intent).clone(), "possible now".to_owned())
             }
             Stage::Ready { plan: shown, preview } => {
-                let moved = what_moved(shown, preview, context);
+                let changes = changed_facts(shown, preview, context);
                 let why = match plan(&shown.intent, situation) {
-                    _ if !moved.is_empty() => format!("preview refreshed: {}", moved.join("; ")),
+                    _ if !changes.is_empty() => format!("preview refreshed: {}", changes.join("; ")),
                     Ok(fresh) => {
                         // Remarks such as the progress of a resync change without a new preview.
                         let fresh = fresh.previewed(preview, situation);
-                        if weight(&fresh) == weight(shown) {
+                        if risk(&fresh) == risk(shown) {
                             shown.remarks = fresh.remarks;
                             return;
                         }
                         "preview refreshed: warnings changed".to_owned()
                     }
                     // A short delay of the data does not close the preview; the state is checked again on confirmation.
-                    Err(_) if whatif::asked(situation).is_none() => return,
+                    Err(_) if whatif::command_node(situation).is_none() => return,
                     Err(refusal) => {
                         let intent = Box::new(shown.intent.clone());
-                        return self.set(Stage::Refused { intent, refusal }, context);
+                        return self.set_stage(Stage::Refused { intent, refusal }, context);
                     }
                 };
                 (shown.intent.clone(), why)
             }
         };
         let typed = current.typed.clone();
-        self.plan_again(&intent, Some(why.into()), typed, context);
+        self.replan(&intent, Some(why.into()), typed, context);
     }
 }
 
 /// Starts the preview; `None`: the plan has none.
-fn ask(plan: &ActionPlan, context: &mut AppContext) -> Option<RunId> {
-    let asked = plan.asked.0.clone();
+fn start_preview(plan: &ActionPlan, context: &mut AppContext) -> Option<RunId> {
+    let source = plan.asked.0.clone();
     match &plan.request {
         PreviewRequest::Copy(items) => {
             let args = items.iter().flat_map(PreviewStep::args).collect();
-            Some(context.check(asked, NodeJob::Preview(args), PREVIEW_LIMIT))
+            Some(context.run_check(source, NodeJob::Preview(args), PREVIEW_LIMIT))
         }
         PreviewRequest::DryRun(argv) => {
-            let tried = plan.steps.iter().find(|step| native::dry_run(&step.argv) == *argv);
-            let node = match tried.or(plan.steps.first()).map(|step| &step.at) {
+            let dry_run_step = plan.steps.iter().find(|step| native::dry_run(&step.argv) == *argv);
+            let node = match dry_run_step.or(plan.steps.first()).map(|step| &step.at) {
                 Some(StepNode::Node(name)) => context.cluster.state().node(name).and_then(|row| row.key.clone()),
                 _ => None,
             };
-            Some(context.check(node.unwrap_or(asked), NodeJob::Ask(argv.clone()), DRY_RUN))
+            Some(context.run_check(node.unwrap_or(source), NodeJob::Ask(argv.clone()), DRY_RUN_TIMEOUT))
         }
         PreviewRequest::None(_) => None,
     }
@@ -271,23 +265,24 @@ fn dry_run(ended: &CommandResult) -> Preview {
     Preview { dry_run: lines.lines().take(40).map(Text::new).collect(), ..Preview::default() }
 }
 
-fn ready(plan: ActionPlan, preview: Preview, situation: Situation<'_>) -> Stage {
+fn ready_stage(plan: ActionPlan, preview: Preview, situation: Situation<'_>) -> Stage {
     let plan = plan.previewed(&preview, situation);
     Stage::Ready { plan: Box::new(plan), preview: Box::new(preview) }
 }
 
 /// The facts that the plan relies on and that have changed since its preview.
-fn what_moved(plan: &ActionPlan, preview: &Preview, context: &AppContext) -> Vec<String> {
+fn changed_facts(plan: &ActionPlan, preview: &Preview, context: &AppContext) -> Vec<String> {
     let keys: Vec<_> = plan.basis.facts.keys().cloned().collect();
-    let mut moved: Vec<String> = plan.basis.moved(&keys, context.situation()).iter().map(ToString::to_string).collect();
+    let mut changes: Vec<String> =
+        plan.basis.changed_facts(&keys, context.situation()).iter().map(ToString::to_string).collect();
     if context.is_reconfigured(preview.revision) {
-        moved.push("configuration changed".to_owned());
+        changes.push("configuration changed".to_owned());
     }
-    moved
+    changes
 }
 
 /// The danger and the warnings of a plan. Notes are left out: they change without a new preview.
-fn weight(plan: &ActionPlan) -> (Danger, Vec<RemarkLevel>) {
+fn risk(plan: &ActionPlan) -> (Danger, Vec<RemarkLevel>) {
     let levels = plan.remarks.iter().map(|remark| remark.level);
     (
         plan.confirmation.danger,

@@ -5,10 +5,10 @@ use crate::app::App;
 use crate::model::{Item, Severity, headline};
 
 /// The findings about services that do not run.
-const DOWN: [&str; 2] = ["resource-down", "resource-stopped"];
+const DOWN_RULES: [&str; 2] = ["resource-down", "resource-stopped"];
 
 /// The states at which the headline can get a time.
-const STATES: [&str; 3] = ["DOWN", "down", "unknown"];
+const DOWN_STATES: [&str; 3] = ["DOWN", "down", "unknown"];
 
 impl App {
     /// The line beside the verdict. If it begins with a service that does not run: with the time since then, such as
@@ -21,13 +21,14 @@ impl App {
     /// The headline with the downtime of its first service; `None`: there is none, or it is unknown.
     fn with_downtime(&self, headline: &str) -> Option<String> {
         let (state, cause) = headline.split_once(": ").filter(|_| self.context.paused.is_none())?;
-        let (services, _) = state.rsplit_once(' ').filter(|(_, word)| STATES.contains(word))?;
+        let (services, _) = state.rsplit_once(' ').filter(|(_, word)| DOWN_STATES.contains(word))?;
         let service = services.split([' ', ',']).next()?;
         let items = self.context.cluster.state().status.iter().flat_map(|status| &status.resources);
-        let of_it =
-            |item: &&Item| item.id().as_str() == service || item.primitives().any(|it| it.id.as_str() == service);
+        let is_service = |item: &&Item| {
+            item.id().as_str() == service || item.primitives().any(|primitive| primitive.id.as_str() == service)
+        };
         let outage = self.actions.stopwatch.latest()?;
-        let parts = items.filter(of_it).flat_map(Item::primitives);
+        let parts = items.filter(is_service).flat_map(Item::primitives);
         let outages = parts.filter_map(|part| outage.down.get(&part.id)).filter(|down| down.back.is_none());
         let downtime = outages.map(|down| down.span(self.context.now)).max_by_key(|downtime| downtime.most())?;
         Some(format!("{state} {downtime}: {cause}"))
@@ -49,7 +50,7 @@ impl App {
         };
         let services = self.situation().services_down()?;
         let mut items = cluster.state().status.iter().flat_map(|status| &status.resources);
-        let planned = findings.all(|finding| DOWN.contains(&finding.key.rule))
+        let planned = findings.all(|finding| DOWN_RULES.contains(&finding.key.rule))
             && items.all(|item| !services.contains(item.id()) || interrupts(item));
         (planned && self.context.paused.is_none()).then(|| format!("{id} down {downtime}: {}", execution.plan().title))
     }

@@ -46,12 +46,12 @@ impl Actions {
                 self.toggle_keep(context);
             }
             Stage::Running { .. } => match key {
-                Key::Char('q') if self.leaving != QuitState::No => self.leave(None, context),
+                Key::Char('q') if self.quit_state != QuitState::No => self.request_quit(None, context),
                 Key::Esc | Key::Char('q') => {
                     context.screen.overlays.pop();
                     context.notify("action still running (press a)");
                 }
-                Key::Char('x') => self.carry(context, Execution::cancel),
+                Key::Char('x') => self.advance(context, Execution::cancel),
                 _ => return false,
             },
             Stage::Previewing { .. } if key == Key::Enter => {
@@ -61,7 +61,7 @@ impl Actions {
                 (Key::Esc | Key::Char('q') | Key::Enter, _) => self.drop_current(context),
                 (Key::Char('u'), Stage::Over { plan, .. }) => {
                     if let Undo::By(intent) = plan.undo.clone() {
-                        self.intend(&intent, context);
+                        self.start(&intent, context);
                     }
                 }
                 _ => return false,
@@ -104,7 +104,7 @@ impl Actions {
         let Intent::Move { resource, to, keep } = &plan.intent else { return };
         let intent = Intent::Move { resource: resource.clone(), to: to.clone(), keep: !keep };
         let reason = refreshed.clone();
-        self.plan_again(&intent, reason, LineEdit::default(), context);
+        self.replan(&intent, reason, LineEdit::default(), context);
     }
 
     fn drop_current(&mut self, context: &mut AppContext) {

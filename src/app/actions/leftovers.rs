@@ -7,19 +7,23 @@ use crate::app::{DurationRecord, Effect, Overlay};
 
 impl Actions {
     /// The left-over changes in this cluster, of earlier sessions and of this one.
-    pub(super) fn left_behind(&self, context: &AppContext) -> Vec<&JournalEntry> {
+    pub(super) fn leftovers(&self, context: &AppContext) -> Vec<&JournalEntry> {
         let name = context.name();
-        self.left.iter().chain(&self.own).filter(|entry| entry.is_of(&name, context.members())).collect()
+        self.past_leftovers
+            .iter()
+            .chain(&self.own_leftovers)
+            .filter(|entry| entry.is_of(&name, context.members()))
+            .collect()
     }
 
     /// Removes changes from the journal that are undone or gone.
-    pub(super) fn forget(&mut self, gone: &[TemporaryChange], context: &mut AppContext) {
-        let is_gone = |entry: &&JournalEntry| entry.left().is_some_and(|left| gone.contains(&left));
-        let void: Vec<JournalEntry> = self.left_behind(context).into_iter().filter(is_gone).cloned().collect();
-        for list in [&mut self.left, &mut self.own] {
-            list.retain(|entry| !void.contains(entry));
+    pub(super) fn forget(&mut self, resolved: &[TemporaryChange], context: &mut AppContext) {
+        let is_resolved = |entry: &&JournalEntry| entry.left().is_some_and(|leftover| resolved.contains(&leftover));
+        let obsolete: Vec<JournalEntry> = self.leftovers(context).into_iter().filter(is_resolved).cloned().collect();
+        for list in [&mut self.past_leftovers, &mut self.own_leftovers] {
+            list.retain(|entry| !obsolete.contains(entry));
         }
-        context.effects.extend(void.into_iter().map(Effect::Forget));
+        context.effects.extend(obsolete.into_iter().map(Effect::Forget));
     }
 
     /// Removes changes from the journal that an action has undone.
@@ -27,7 +31,7 @@ impl Actions {
         if !matches!(outcome, Outcome::Done | Outcome::DoneWithWarnings) {
             return;
         }
-        let done = |left: &TemporaryChange| match (left, &plan.intent) {
+        let is_undone = |leftover: &TemporaryChange| match (leftover, &plan.intent) {
             (TemporaryChange::Constraint { id }, Intent::Clear(ids)) => ids.contains(id),
             (
                 TemporaryChange::TargetRole { resource, .. },
@@ -35,14 +39,14 @@ impl Actions {
             ) => resource == target,
             _ => false,
         };
-        let void: Vec<TemporaryChange> =
-            self.left_behind(context).into_iter().filter_map(JournalEntry::left).filter(done).collect();
-        self.forget(&void, context);
+        let undone: Vec<TemporaryChange> =
+            self.leftovers(context).into_iter().filter_map(JournalEntry::left).filter(is_undone).collect();
+        self.forget(&undone, context);
     }
 
     /// Loads the state files of earlier sessions, for all clusters.
-    pub(in crate::app) fn remember(&mut self, left: Vec<JournalEntry>, times: Vec<DurationRecord>) {
-        (self.left, self.times, self.offered) = (left, times.into(), false);
+    pub(in crate::app) fn load_history(&mut self, leftovers: Vec<JournalEntry>, times: Vec<DurationRecord>) {
+        (self.past_leftovers, self.times, self.leftovers_offered) = (leftovers, times.into(), false);
     }
 
     /// Offers to undo what earlier sessions left over, once the cluster is known. Changes that no longer exist are removed from
@@ -50,7 +54,7 @@ impl Actions {
     pub(super) fn offer_left_over(&mut self, context: &mut AppContext) {
         // The menu does not cover a page, nor text that is being typed.
         let busy = !context.screen.overlays.is_empty() || self.current.is_some();
-        if self.offered || self.left.is_empty() || context.read_only || busy {
+        if self.leftovers_offered || self.past_leftovers.is_empty() || context.read_only || busy {
             return;
         }
         let situation = context.situation();
@@ -59,11 +63,11 @@ impl Actions {
         if !named || context.cluster.state().status.is_none() || situation.location_ids().is_none() {
             return;
         }
-        self.offered = true;
-        let earlier = self.left_behind(context).into_iter().filter(|entry| self.left.contains(entry));
-        let gone: Vec<TemporaryChange> =
-            earlier.filter_map(JournalEntry::left).filter(|left| left.is_gone(situation)).collect();
-        self.forget(&gone, context);
+        self.leftovers_offered = true;
+        let earlier = self.leftovers(context).into_iter().filter(|entry| self.past_leftovers.contains(entry));
+        let resolved: Vec<TemporaryChange> =
+            earlier.filter_map(JournalEntry::left).filter(|leftover| leftover.is_gone(situation)).collect();
+        self.forget(&resolved, context);
         let offers = self.left_over_offers(context);
         if !offers.is_empty() {
             let title = "left over from an earlier session".to_owned();
@@ -73,7 +77,7 @@ impl Actions {
 
     fn left_over_offers(&self, context: &AppContext) -> Vec<Offer> {
         let mut offers = Vec::new();
-        for entry in self.left_behind(context) {
+        for entry in self.leftovers(context) {
             let (label, intent) = match entry.left() {
                 Some(TemporaryChange::Constraint { id }) => (format!("remove {id}"), Intent::Clear(vec![id])),
                 Some(TemporaryChange::TargetRole { resource, before }) => {
@@ -95,6 +99,6 @@ impl Actions {
             return context.notify("nothing left over");
         }
         let title = "left over".to_owned();
-        context.screen.lay(Overlay::Choose { title, offers, chosen: 0 });
+        context.screen.open(Overlay::Choose { title, offers, chosen: 0 });
     }
 }

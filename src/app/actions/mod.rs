@@ -26,7 +26,7 @@ pub use offers::Offer;
 pub use status_line::StatusLine;
 
 /// The number of stored durations.
-const KEPT: usize = 200;
+const MAX_TIMES: usize = 200;
 
 /// The state of actions.
 #[derive(Debug, Default)]
@@ -36,15 +36,15 @@ pub struct Actions {
     /// The running commands of the current action, with the tag that the execution gave them; the preview has none.
     runs: BTreeMap<RunId, Option<RunTag>>,
     /// The number of the current preview.
-    plans: u64,
+    plan_number: u64,
     /// Changes left over from earlier sessions.
-    left: Vec<JournalEntry>,
+    past_leftovers: Vec<JournalEntry>,
     /// Temporary changes of this session that are not undone yet.
-    own: Vec<JournalEntry>,
+    own_leftovers: Vec<JournalEntry>,
     /// Whether the user quits while an action runs.
-    leaving: quit::QuitState,
+    quit_state: quit::QuitState,
     /// Whether the left-over changes of earlier sessions were offered for undo.
-    offered: bool,
+    leftovers_offered: bool,
     times: VecDeque<DurationRecord>,
 }
 
@@ -133,7 +133,7 @@ impl Actions {
     }
 
     /// Whether an action has not ended: refused, in preview or running.
-    pub(super) fn is_acting(&self) -> bool {
+    pub(super) fn is_active(&self) -> bool {
         self.current.as_ref().is_some_and(|current| !matches!(current.stage, Stage::Over { .. }))
     }
 
@@ -149,8 +149,8 @@ impl App {
     }
 
     /// Plans an action and starts its preview.
-    pub fn intend(&mut self, intent: &Intent) -> Vec<Effect> {
-        self.begin(intent);
+    pub fn plan_action(&mut self, intent: &Intent) -> Vec<Effect> {
+        self.begin_action(intent);
         self.take_effects()
     }
 
@@ -164,8 +164,8 @@ impl App {
     }
 
     /// The left-over changes in this cluster, of earlier sessions and of this one.
-    pub fn left_behind(&self) -> Vec<&JournalEntry> {
-        self.actions.left_behind(&self.context)
+    pub fn leftovers(&self) -> Vec<&JournalEntry> {
+        self.actions.leftovers(&self.context)
     }
 
     /// The cluster for actions: live, also while the display is paused.

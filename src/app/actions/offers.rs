@@ -35,15 +35,15 @@ impl App {
     pub fn offers(&self, command: Command) -> Vec<Offer> {
         let status = self.cluster().state().status.as_deref().filter(|_| !self.is_read_only());
         let Some(status) = status else { return Vec::new() };
-        let meant = self.meant();
-        let nodes: Vec<NodeName> = meant
+        let targets = self.targets();
+        let nodes: Vec<NodeName> = targets
             .iter()
             .filter_map(|subject| if let Subject::Node(name) = subject { Some(name.clone()) } else { None })
             .collect();
         // Several targets have their own offers; equal ones are listed once.
-        let of_each = |offers: fn(&Self, &Subject, &PacemakerStatus) -> Vec<Offer>| {
+        let for_targets = |offers: fn(&Self, &Subject, &PacemakerStatus) -> Vec<Offer>| {
             let mut all: Vec<Offer> = Vec::new();
-            for offer in meant.iter().flat_map(|one| offers(self, one, status)) {
+            for offer in targets.iter().flat_map(|target| offers(self, target, status)) {
                 if !all.contains(&offer) {
                     all.push(offer);
                 }
@@ -55,20 +55,25 @@ impl App {
             Command::Failover if !nodes.is_empty() => {
                 vec![titled(Intent::Standby(nodes, Switch::On), "moves all its resources away")]
             }
-            Command::Failover => of_each(Self::failovers),
-            Command::Promote => of_each(Self::promotions),
-            Command::Fence => of_each(Self::fencings),
+            Command::Failover => for_targets(Self::failover_offers),
+            Command::Promote => for_targets(Self::promote_offers),
+            Command::Fence => for_targets(Self::fence_offers),
             Command::Standby => {
-                let is = |node: &NodeName| {
+                let is_standby = |node: &NodeName| {
                     status.members.iter().any(|member| member.name == *node && member.standby == Some(true))
                 };
-                switches(nodes, is, Intent::Standby, "moves all its resources away, until it is online again")
+                switch_offers(
+                    nodes,
+                    is_standby,
+                    Intent::Standby,
+                    "moves all its resources away, until it is online again",
+                )
             }
-            Command::Maintenance => self.maintenances(&meant),
-            Command::Cleanup => self.cleanups(&meant, status),
-            Command::StartStop => of_each(Self::start_stops),
-            Command::Unmove => self.clearings(&meant),
-            Command::Drbd => of_each(Self::drbd),
+            Command::Maintenance => self.maintenance_offers(&targets),
+            Command::Cleanup => self.cleanup_offers(&targets, status),
+            Command::StartStop => for_targets(Self::start_stop_offers),
+            Command::Unmove => self.clear_offers(&targets),
+            Command::Drbd => for_targets(Self::drbd_offers),
             _ => Vec::new(),
         }
     }
@@ -95,24 +100,25 @@ impl App {
     /// The promotable clone that manages a DRBD resource: the one that contains its name, else the only one.
     fn clone_of(&self, name: &DrbdName) -> Option<&Item> {
         let resources = &self.cluster().state().status.as_deref()?.resources;
-        let drbd = |item: &&Item| is_promotable(item) && has(item, |one| one.agent == "ocf:linbit:drbd");
+        let drbd =
+            |item: &&Item| is_promotable(item) && any_primitive(item, |primitive| primitive.agent == "ocf:linbit:drbd");
         let all: Vec<&Item> = resources.iter().filter(drbd).collect();
-        let named = all.iter().find(|item| has(item, |one| one.id.as_str() == name.as_str()));
+        let named = all.iter().find(|item| any_primitive(item, |primitive| primitive.id.as_str() == name.as_str()));
         named.or_else(|| all.first().filter(|_| all.len() == 1)).copied()
     }
 
-    fn failovers(&self, subject: &Subject, status: &PacemakerStatus) -> Vec<Offer> {
-        self.root_of(subject).map_or_else(Vec::new, |root| moves(root, status))
+    fn failover_offers(&self, subject: &Subject, status: &PacemakerStatus) -> Vec<Offer> {
+        self.root_of(subject).map_or_else(Vec::new, |root| move_offers(root, status))
     }
 
-    fn promotions(&self, subject: &Subject, status: &PacemakerStatus) -> Vec<Offer> {
+    fn promote_offers(&self, subject: &Subject, status: &PacemakerStatus) -> Vec<Offer> {
         let roots: Vec<&Item> = match subject {
             Subject::Node(_) => status.resources.iter().collect(),
             Subject::Sync(..) | Subject::Tie(..) => Vec::new(),
             _ => self.root_of(subject).into_iter().collect(),
         };
         let promotable = roots.into_iter().filter(|item| is_promotable(item));
-        let mut offers: Vec<Offer> = promotable.flat_map(|root| moves(root, status)).collect();
+        let mut offers: Vec<Offer> = promotable.flat_map(|root| move_offers(root, status)).collect();
         if let Subject::Node(target_node) | Subject::Copy(_, _, target_node) = subject {
             offers.retain(|offer| matches!(&offer.intent, Intent::Move { to, .. } if to == target_node));
         }
@@ -126,7 +132,7 @@ impl App {
         offers
     }
 
-    fn fencings(&self, subject: &Subject, _: &PacemakerStatus) -> Vec<Offer> {
+    fn fence_offers(&self, subject: &Subject, _: &PacemakerStatus) -> Vec<Offer> {
         let Subject::Node(node) = subject else { return Vec::new() };
         let fence = |how| Intent::Fence(node.clone(), how);
         let mut offers = vec![
@@ -142,26 +148,30 @@ impl App {
     }
 
     /// The target nodes and resources, each once; `whole`: the group instead of its member.
-    fn things(&self, meant: &[Subject], whole: bool) -> Vec<ActionTarget> {
-        let mut things = Vec::new();
-        for subject in meant {
-            let thing = match (subject, self.resource_of(subject)) {
+    fn scopes(&self, targets: &[Subject], whole: bool) -> Vec<ActionTarget> {
+        let mut scopes = Vec::new();
+        for subject in targets {
+            let scope = match (subject, self.resource_of(subject)) {
                 (Subject::Node(name), _) => ActionTarget::Node(name.clone()),
                 (_, Some((root, id))) => ActionTarget::Resource(if whole { root.id().clone() } else { id }),
                 _ => continue,
             };
-            if !things.contains(&thing) {
-                things.push(thing);
+            if !scopes.contains(&scope) {
+                scopes.push(scope);
             }
         }
-        things
+        scopes
     }
 
-    fn maintenances(&self, meant: &[Subject]) -> Vec<Offer> {
-        let is = |one: &ActionTarget| is_in_maintenance(one, self.situation());
-        let mut offers =
-            switches(self.things(meant, true), is, Intent::Maintenance, "not started, stopped or monitored");
-        offers.push(if is(&ActionTarget::Cluster) {
+    fn maintenance_offers(&self, targets: &[Subject]) -> Vec<Offer> {
+        let in_maintenance = |scope: &ActionTarget| is_in_maintenance(scope, self.situation());
+        let mut offers = switch_offers(
+            self.scopes(targets, true),
+            in_maintenance,
+            Intent::Maintenance,
+            "not started, stopped or monitored",
+        );
+        offers.push(if in_maintenance(&ActionTarget::Cluster) {
             titled(Intent::Maintenance(vec![ActionTarget::Cluster], Switch::Off), "")
         } else {
             offer(Intent::Maintenance(vec![ActionTarget::Cluster], Switch::On), "maintenance of the whole cluster", "")
@@ -169,22 +179,26 @@ impl App {
         offers
     }
 
-    fn cleanups(&self, meant: &[Subject], status: &PacemakerStatus) -> Vec<Offer> {
+    fn cleanup_offers(&self, targets: &[Subject], status: &PacemakerStatus) -> Vec<Offer> {
         let failed = |id: &ResourceId| {
             status.failures.iter().any(|failure| failure.resource == *id)
                 || status.fail_counts.iter().any(|count| count.resource == *id)
         };
-        let mut of = self.things(meant, false);
-        for subject in meant {
+        let mut scopes = self.scopes(targets, false);
+        for subject in targets {
             if let Subject::Finding(key) = subject {
                 let id = ResourceId::new(key.subject.split_whitespace().next().unwrap_or_default());
-                of.extend(failed(&id).then_some(ActionTarget::Resource(id)));
+                scopes.extend(failed(&id).then_some(ActionTarget::Resource(id)));
             }
         }
         let mut offers = Vec::new();
-        if !of.is_empty() {
-            let names = of.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
-            offers.push(offer(Intent::Cleanup(of.clone()), format!("clean up {names}"), "removes the failure history"));
+        if !scopes.is_empty() {
+            let names = scopes.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
+            offers.push(offer(
+                Intent::Cleanup(scopes.clone()),
+                format!("clean up {names}"),
+                "removes the failure history",
+            ));
         }
         if !status.failures.is_empty() {
             offers.push(offer(
@@ -193,13 +207,13 @@ impl App {
                 "removes the whole failure history",
             ));
         }
-        if let [one] = of.as_slice() {
-            offers.push(offer(Intent::Refresh(one.clone()), format!("refresh {one}"), "checks its state again"));
+        if let [scope] = scopes.as_slice() {
+            offers.push(offer(Intent::Refresh(scope.clone()), format!("refresh {scope}"), "checks its state again"));
         }
         offers
     }
 
-    fn start_stops(&self, subject: &Subject, _: &PacemakerStatus) -> Vec<Offer> {
+    fn start_stop_offers(&self, subject: &Subject, _: &PacemakerStatus) -> Vec<Offer> {
         let Some((root, id)) = self.resource_of(subject) else { return Vec::new() };
         let mut parts = Vec::new();
         root.each_primitive(&mut |primitive| parts.push(primitive));
@@ -225,35 +239,35 @@ impl App {
         offers
     }
 
-    fn clearings(&self, meant: &[Subject]) -> Vec<Offer> {
+    fn clear_offers(&self, targets: &[Subject]) -> Vec<Offer> {
         let Some(locations) = self.live().source().and_then(|view| view.locations.as_ref()) else { return Vec::new() };
-        let of: Vec<&ResourceId> =
-            meant.iter().filter_map(|subject| self.resource_of(subject)).map(|(root, _)| root.id()).collect();
+        let resources: Vec<&ResourceId> =
+            targets.iter().filter_map(|subject| self.resource_of(subject)).map(|(root, _)| root.id()).collect();
         // Only findings of these rules name a constraint.
-        let named = meant.iter().filter_map(|subject| match subject {
+        let named = targets.iter().filter_map(|subject| match subject {
             Subject::Finding(key) if ["left-over", "handler-constraint"].contains(&key.rule) => Some(&key.subject),
             _ => None,
         });
         let named: Vec<_> = named.collect();
-        let is_meant = |location: &&Location| {
+        let is_target = |location: &&Location| {
             location.is_left_over(self.now())
-                && (of.is_empty() || location.resource.as_ref().is_some_and(|id| of.contains(&id)))
+                && (resources.is_empty() || location.resource.as_ref().is_some_and(|id| resources.contains(&id)))
                 && (named.is_empty() || named.contains(&&location.id))
         };
-        let left: Vec<&Location> = locations.value.iter().filter(is_meant).collect();
-        let one = |location: &&Location| {
+        let leftovers: Vec<&Location> = locations.value.iter().filter(is_target).collect();
+        let clear_offer = |location: &&Location| {
             let resource = location.resource.as_ref().map_or("", ResourceId::as_str);
             titled(Intent::Clear(vec![location.id.clone()]), resource)
         };
-        let mut offers: Vec<Offer> = left.iter().map(one).collect();
-        if left.len() > 1 {
-            let ids = left.iter().map(|location| location.id.clone()).collect();
+        let mut offers: Vec<Offer> = leftovers.iter().map(clear_offer).collect();
+        if leftovers.len() > 1 {
+            let ids = leftovers.iter().map(|location| location.id.clone()).collect();
             offers.push(offer(Intent::Clear(ids), "remove all", ""));
         }
         offers
     }
 
-    fn drbd(&self, subject: &Subject, _: &PacemakerStatus) -> Vec<Offer> {
+    fn drbd_offers(&self, subject: &Subject, _: &PacemakerStatus) -> Vec<Offer> {
         self.drbd_commands(subject)
     }
 
@@ -268,34 +282,34 @@ impl App {
         let nodes: BTreeSet<&NodeName> =
             replica.volumes.iter().flat_map(|row| &row.copies).map(|copy| &copy.node).collect();
         let managed = self.clone_of(name).is_some();
-        let held = replica.resyncs().any(|resync| resync.state.is_paused());
-        let runs = replica.resyncs().next().is_some();
-        let alone = replica.ties.iter().any(DrbdConnection::given_up);
+        let paused = replica.resyncs().any(|resync| resync.state.is_paused());
+        let resyncing = replica.resyncs().next().is_some();
+        let standalone = replica.ties.iter().any(DrbdConnection::is_standalone);
         let new = replica.volumes.iter().all(ReplicaVolume::is_new);
         let intent = |node: &NodeName, task| Intent::Drbd { resource: name.clone(), node: node.clone(), task };
         let mut offers = Vec::new();
         // One action connects all ends.
         let is_alone = |node: &&&NodeName| replica.is_alone(node);
-        if let Some(node) = nodes.iter().find(is_alone).filter(|_| alone || replica.ties.is_empty()) {
+        if let Some(node) = nodes.iter().find(is_alone).filter(|_| standalone || replica.ties.is_empty()) {
             offers.push(offer(intent(node, DrbdTask::Connect), format!("connect {name}"), ""));
         }
         for node in nodes.iter().copied().filter(|node| only.is_none_or(|only| only == *node)) {
             let primary = replica.is_primary(node);
             let detached = replica.copies_on(node).any(|copy| copy.disk == Some(DiskState::Diskless));
             for task in DrbdTask::ALL {
-                let sense = match task {
+                let applies = match task {
                     DrbdTask::Connect | DrbdTask::Resize => false,
-                    DrbdTask::Disconnect => !alone,
+                    DrbdTask::Disconnect => !standalone,
                     DrbdTask::Primary => !managed && !primary && !new,
                     DrbdTask::Secondary => !managed && primary,
-                    DrbdTask::PauseSync => runs && !held,
-                    DrbdTask::ResumeSync => held && replica.is_paused_on(node),
-                    DrbdTask::Verify => !runs && replica.is_whole(),
+                    DrbdTask::PauseSync => resyncing && !paused,
+                    DrbdTask::ResumeSync => paused && replica.is_paused_on(node),
+                    DrbdTask::Verify => !resyncing && replica.is_in_sync(),
                     DrbdTask::Invalidate => !primary && !new,
                     DrbdTask::Attach => detached,
                     DrbdTask::FirstSync => new,
                 };
-                if sense {
+                if applies {
                     let doc = match task {
                         DrbdTask::Invalidate => "discards its data, then full resync",
                         DrbdTask::FirstSync => "overwrites the other copies",
@@ -305,7 +319,7 @@ impl App {
                 }
             }
         }
-        if let Some(node) = nodes.first().filter(|_| only.is_none() && !runs && replica.is_whole()) {
+        if let Some(node) = nodes.first().filter(|_| only.is_none() && !resyncing && replica.is_in_sync()) {
             offers.push(offer(intent(node, DrbdTask::Resize), format!("resize {name}"), "after its disks have grown"));
         }
         offers
@@ -317,14 +331,14 @@ fn is_promotable(item: &Item) -> bool {
 }
 
 /// Whether a primitive of the resource matches the predicate.
-fn has(item: &Item, such: impl Fn(&Primitive) -> bool) -> bool {
-    let mut has = false;
-    item.each_primitive(&mut |primitive| has |= such(primitive));
-    has
+fn any_primitive(item: &Item, predicate: impl Fn(&Primitive) -> bool) -> bool {
+    let mut found = false;
+    item.each_primitive(&mut |primitive| found |= predicate(primitive));
+    found
 }
 
 /// Moves to each member where the resource does not run, or is not promoted.
-fn moves(root: &Item, status: &PacemakerStatus) -> Vec<Offer> {
+fn move_offers(root: &Item, status: &PacemakerStatus) -> Vec<Offer> {
     let promotable = is_promotable(root);
     let mut on: Vec<&NodeName> = Vec::new();
     root.each_primitive(&mut |primitive| {
@@ -332,32 +346,32 @@ fn moves(root: &Item, status: &PacemakerStatus) -> Vec<Offer> {
             on.extend(&primitive.on);
         }
     });
-    let (word, place) = if promotable { ("promote", "on") } else { ("move", "to") };
+    let (verb, preposition) = if promotable { ("promote", "on") } else { ("move", "to") };
     let others = status.members.iter().filter(|member| !on.contains(&&member.name));
     let offers = others.map(|member| {
         let state = member.state();
         let doc = if state == NodeState::Online { "" } else { state.word() };
         let intent = Intent::Move { resource: root.id().clone(), to: member.name.clone(), keep: false };
-        offer(intent, format!("{word} {} {place} {}", root.id(), member.name), doc)
+        offer(intent, format!("{verb} {} {preposition} {}", root.id(), member.name), doc)
     });
     offers.collect()
 }
 
 /// Offers to switch on what is off, and to switch off what is on.
-fn switches<T>(
-    things: Vec<T>,
+fn switch_offers<T>(
+    items: Vec<T>,
     is_on: impl Fn(&T) -> bool,
     intent: fn(Vec<T>, Switch) -> Intent,
     doc: &str,
 ) -> Vec<Offer> {
-    let (on, off): (Vec<T>, Vec<T>) = things.into_iter().partition(is_on);
-    let all = [(off, Switch::On, doc), (on, Switch::Off, "")].into_iter().filter(|(things, ..)| !things.is_empty());
-    all.map(|(things, switch, doc)| titled(intent(things, switch), doc)).collect()
+    let (on, off): (Vec<T>, Vec<T>) = items.into_iter().partition(is_on);
+    let all = [(off, Switch::On, doc), (on, Switch::Off, "")].into_iter().filter(|(items, ..)| !items.is_empty());
+    all.map(|(items, switch, doc)| titled(intent(items, switch), doc)).collect()
 }
 
-fn is_in_maintenance(of: &ActionTarget, situation: Situation<'_>) -> bool {
+fn is_in_maintenance(scope: &ActionTarget, situation: Situation<'_>) -> bool {
     let Some(status) = situation.cluster.state().status.as_deref() else { return false };
-    match of {
+    match scope {
         ActionTarget::Cluster => status.options.maintenance_mode == Some(true),
         ActionTarget::Node(node) => {
             status.members.iter().any(|member| member.name == *node && member.maintenance == Some(true))

@@ -20,7 +20,7 @@ pub struct StatusLine {
 
 impl App {
     /// The action whose page is closed; `None`: no action, or its page is open.
-    pub fn aside(&self) -> Option<StatusLine> {
+    pub fn action_status(&self) -> Option<StatusLine> {
         let current = self.actions.current.as_ref().filter(|_| !self.context.screen.shows_action())?;
         let title = current.stage.plan().map_or_else(String::new, |plan| plan.title.clone());
         let (tone, message, since) = match &current.stage {

@@ -6,25 +6,25 @@ use crate::model::{Item, ResourceId};
 impl App {
     /// The target of actions: the visible marked rows of the focused pane, else its selection; with a page on top, the subject
     /// of the page. Empty if the page on top has no subject.
-    pub(in crate::app) fn meant(&self) -> Vec<Subject> {
+    pub(in crate::app) fn targets(&self) -> Vec<Subject> {
         match self.screen().overlays.last() {
-            None => self.pointed(),
+            None => self.marked_or_selected(),
             Some(Overlay::Details { subject, .. }) => vec![subject.clone()],
-            Some(_) => self.questioned(),
+            Some(_) => self.matrix_targets(),
         }
     }
 
     /// The marked or selected rows of the focused pane, also below a page.
-    pub(in crate::app) fn pointed(&self) -> Vec<Subject> {
+    pub(in crate::app) fn marked_or_selected(&self) -> Vec<Subject> {
         let marked = self.marked();
         if marked.is_empty() { self.selected().into_iter().collect() } else { marked }
     }
 
     /// The name of the target, for the footer; `None`: it has none.
     pub fn target(&self) -> Option<String> {
-        let meant = self.meant();
-        let [only] = meant.as_slice() else {
-            return (!meant.is_empty()).then(|| format!("{} marked", meant.len()));
+        let targets = self.targets();
+        let [only] = targets.as_slice() else {
+            return (!targets.is_empty()).then(|| format!("{} marked", targets.len()));
         };
         match only {
             Subject::Node(name) => Some(name.to_string()),
@@ -49,7 +49,7 @@ impl App {
     }
 
     /// The lost nodes of the selected case of the matrix.
-    fn questioned(&self) -> Vec<Subject> {
+    fn matrix_targets(&self) -> Vec<Subject> {
         let row = match self.screen().overlays.last() {
             Some(Overlay::Matrix { chosen, .. }) => *chosen,
             Some(Overlay::Answer { row, .. }) => *row,
@@ -61,8 +61,8 @@ impl App {
     }
 
     /// Whether the page on top hides the target of actions.
-    pub(in crate::app) fn hides_what_is_meant(&self) -> bool {
-        !self.screen().overlays.is_empty() && self.meant().is_empty()
+    pub(in crate::app) fn hides_target(&self) -> bool {
+        !self.screen().overlays.is_empty() && self.targets().is_empty()
     }
 
     /// The top-level resource of a row, and the ID for actions on the row: members of a group have their own, else it is the ID
@@ -76,7 +76,7 @@ impl App {
     }
 
     /// The subject of the open page, if it no longer exists.
-    pub(in crate::app) fn is_over(&self) -> Option<String> {
+    pub(in crate::app) fn missing_subject(&self) -> Option<String> {
         let state = self.cluster().state();
         let status = state.status.as_deref()?;
         let Some(Overlay::Details { subject, .. }) = self.screen().overlays.last() else { return None };
@@ -84,8 +84,8 @@ impl App {
             Subject::Resource(path) => path.find(&status.resources).is_none().then(|| path.id.to_string()),
             Subject::Node(name) => state.node(name).is_none().then(|| name.to_string()),
             Subject::Finding(key) => {
-                let stands = self.cluster().findings().iter().any(|finding| finding.key == *key);
-                (!stands).then(|| format!("finding {} {}", key.rule, key.subject))
+                let exists = self.cluster().findings().iter().any(|finding| finding.key == *key);
+                (!exists).then(|| format!("finding {} {}", key.rule, key.subject))
             }
             _ => None,
         }

@@ -7,7 +7,7 @@ use crate::action::{
     PreviewRequest, Refusal, RemarkLevel, Situation, StepNode, TemporaryChange, Undo,
 };
 use crate::app::clock::{span, time};
-use crate::app::units::{percent, whole};
+use crate::app::units::{format_seconds, percent};
 use crate::app::{App, CurrentAction, Stage, units};
 use crate::model::{Change, ChangeKind, FindingKey, NodeName, ResourceId, Simulation, Text};
 use crate::wire::Stamp;
@@ -31,7 +31,7 @@ pub(super) enum CommandLayout {
 
 /// The page of the current action.
 pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
-    let Some(current) = app.actions().current() else { return Page::without("action", "no action running", width) };
+    let Some(current) = app.actions().current() else { return Page::placeholder("action", "no action running", width) };
     let mut page = PageBuilder::new(width);
     let mut fixed = 0;
     let (title, keys): (String, ActionKeys) = match &current.stage {
@@ -62,7 +62,7 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
         }
         Stage::Over { plan, verdict, course: outage } => {
             let undo = undo_now(&plan.undo, app.situation());
-            over(plan, verdict, outage.as_ref(), app, &mut page);
+            put_verdict(plan, verdict, outage.as_ref(), app, &mut page);
             put_undo(&mut page, &undo, true);
             commands(&mut page, plan, None, layout);
             let keys: ActionKeys = if matches!(undo, Undo::By(_)) { &[("u", "undo"), ("Y", "copy")] } else { COPY };
@@ -95,17 +95,17 @@ fn running(
 ) -> ActionKeys {
     let plan = execution.plan();
     let progress = execution.progress(app.now());
-    let of = plan.steps.len();
-    let step = (progress.step + 1).min(of);
+    let total = plan.steps.len();
+    let step = (progress.step + 1).min(total);
     page.put(
-        Line::of(Tone::Accent, format!("Step {step} of {of}: {}", progress.words))
+        Line::of(Tone::Accent, format!("Step {step} of {total}: {}", progress.words))
             .and(Tone::Dim, format!("  {}", span(app.now().since(execution.began())))),
     );
     // A resync or verify has no timeout while it makes progress.
     let resyncs = execution.syncs(app.situation());
     for resync in &resyncs {
         let done = resync.done.map_or_else(|| "started".to_owned(), |done| format!("at {}", percent(done)));
-        let left = resync.eta_s.map(|left| format!(", {} left", whole(left))).unwrap_or_default();
+        let left = resync.eta_s.map(|left| format!(", {} left", format_seconds(left))).unwrap_or_default();
         page.note(&format!("{} {done}{left}", if resync.verify { "verify" } else { "resync" }));
     }
     if resyncs.is_empty() {
@@ -113,13 +113,13 @@ fn running(
     }
     page.note("Esc closes this page; the action keeps running");
     if let Some(outage) = app.actions().stopwatch().running() {
-        stopwatch(page, outage, app.now(), app.utc_offset_s());
+        timeline(page, outage, app.now(), app.utc_offset_s());
     }
     commands(page, plan, Some(progress.step), layout);
     changes(page, "The cluster would:", preview.simulation.as_ref());
-    let Some(leaves) = &progress.cancel_leaves else { return COPY };
+    let Some(leftovers) = &progress.cancel_leaves else { return COPY };
     page.heading("If you cancel now (x):");
-    page.note(leaves);
+    page.note(leftovers);
     &[("x", "cancel"), ("Y", "copy")]
 }
 
@@ -133,9 +133,9 @@ fn undo_now(undo: &Undo, situation: Situation<'_>) -> Undo {
 }
 
 fn remark(page: &mut PageBuilder, tone: Tone, sign: &str, text: &str, fix: Option<&str>) {
-    page.hung(Line::of(tone, format!("  {sign} ")), Line::plain(text));
+    page.hanging(Line::of(tone, format!("  {sign} ")), Line::plain(text));
     if let Some(fix) = fix.filter(|fix| !fix.is_empty()) {
-        page.hung(Line::plain("    "), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
+        page.hanging(Line::plain("    "), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
     }
 }
 
@@ -154,14 +154,14 @@ fn ready(
         page.put(Line::of(Tone::Warn, format!("▲ {reason}")));
     }
     // Warnings do not matter while the action is refused.
-    for one in plan.remarks.iter().filter(|one| !refused || one.level == RemarkLevel::Refuse) {
-        let (tone, sign) = match one.level {
+    for entry in plan.remarks.iter().filter(|entry| !refused || entry.level == RemarkLevel::Refuse) {
+        let (tone, sign) = match entry.level {
             RemarkLevel::Refuse => (Tone::Bad, "✗"),
             RemarkLevel::Raise => (Tone::Bad, "▲"),
             RemarkLevel::Warn => (Tone::Warn, "▲"),
             RemarkLevel::Note => (Tone::Dim, "·"),
         };
-        remark(page, tone, sign, &one.words, one.helps.as_deref());
+        remark(page, tone, sign, &entry.words, entry.helps.as_deref());
     }
     match &plan.request {
         PreviewRequest::Copy(_) => changes(page, "The cluster would:", preview.simulation.as_ref()),
@@ -179,13 +179,13 @@ fn ready(
             Some(TemporaryChange::Constraint { id }) => format!("After temporary constraint {id} is removed:"),
             _ => "The cluster would then:".to_owned(),
         });
-        lines_of(page, cleared);
+        put_simulation(page, cleared);
     }
     commands(page, plan, None, layout);
     if let Some(budget) = preview.budget(app.situation()).filter(|budget| !budget.is_zero()) {
         page.heading("Time:");
         page.item(2, Line::plain(format!("operation timeouts on this path: {}", span(budget))));
-        if let Some(last) = app.last_like(&plan.intent) {
+        if let Some(last) = app.last_similar(&plan.intent) {
             let took = span(core::time::Duration::from_millis(last.took_ms));
             let mut text = format!("last time: {took}");
             if let (Some(downtime), Some(service)) = (last.down, &last.service) {
@@ -209,8 +209,8 @@ fn interruption(app: &App, plan: &ActionPlan, preview: &Preview, page: &mut Page
         let downtime = app.last_downtime(parts).filter(|_| moves);
         downtime.map_or_else(|| format!("{id} interrupted"), |downtime| format!("{id} down {}", downtime.about()))
     };
-    let back = services.iter().filter(|(_, parts)| !parts.iter().any(|part| down.contains(part)));
-    let summary = units::joined(back.map(describe), ", ");
+    let recovering = services.iter().filter(|(_, parts)| !parts.iter().any(|part| down.contains(part)));
+    let summary = units::joined(recovering.map(describe), ", ");
     let mut nodes = app.live().state().nodes.iter();
     let empties = nodes.any(|row| row.state.is_up() && plan.intent.emptied().contains(&row.name));
     if !summary.is_empty() {
@@ -274,10 +274,10 @@ fn ready_keys(current: &CurrentAction, plan: &ActionPlan) -> ActionKeys {
 fn changes(page: &mut PageBuilder, heading: &str, simulation: Option<&Simulation>) {
     let Some(simulation) = simulation else { return };
     page.heading(heading);
-    lines_of(page, simulation);
+    put_simulation(page, simulation);
 }
 
-fn lines_of(page: &mut PageBuilder, simulation: &Simulation) {
+fn put_simulation(page: &mut PageBuilder, simulation: &Simulation) {
     let order = in_order(simulation);
     if order.is_empty() {
         moves(page, &simulation.nodes, simulation.changes.as_deref().unwrap_or_default());
@@ -287,7 +287,7 @@ fn lines_of(page: &mut PageBuilder, simulation: &Simulation) {
     }
     if simulation.changes.is_none() {
         page.item(2, Line::of(Tone::Warn, "changes unknown"));
-    } else if simulation.is_nothing() {
+    } else if simulation.is_noop() {
         page.item(2, Line::of(Tone::Good, "no changes"));
     }
     for problem in &simulation.troubles {
@@ -320,17 +320,17 @@ pub(super) fn moves(page: &mut PageBuilder, nodes: &[(NodeName, Text, Option<Tex
 }
 
 /// The preview of removing a left-over constraint, for its details page.
-pub(super) fn if_cleared(app: &App, key: &FindingKey, width: usize) -> Vec<Line> {
+pub(super) fn clear_preview(app: &App, key: &FindingKey, width: usize) -> Vec<Line> {
     if key.rule != "left-over" {
         return Vec::new();
     }
     let mut page = PageBuilder::new(width);
     // The builder drops an empty line at the top, so it is added below.
     page.put(Line::of(Tone::Title, "If removed now (u), the cluster would:"));
-    match app.if_cleared(&key.subject) {
+    match app.clear_preview(&key.subject) {
         None if app.is_read_only() => return Vec::new(),
         None => page.note("no preview yet"),
-        Some(Ok(simulation)) => lines_of(&mut page, simulation),
+        Some(Ok(simulation)) => put_simulation(&mut page, simulation),
         Some(Err(why)) => page.note(&format!("no preview: {why}")),
     }
     let mut lines = vec![Line::default()];
@@ -347,26 +347,26 @@ fn commands(page: &mut PageBuilder, plan: &ActionPlan, at: Option<usize>, layout
             Some(at) if number == at => (Tone::Accent, "↻"),
             _ => (Tone::Dim, "·"),
         };
-        let place = if let StepNode::Node(node) = &step.at { node } else { &plan.asked.1 };
+        let host = if let StepNode::Node(node) = &step.at { node } else { &plan.asked.1 };
         let sign = Line::of(tone, format!("  {sign} "));
         match layout {
             CommandLayout::Folded => {
-                page.hung(sign, Line::plain(step.words.as_str()));
-                let prompt = Line::plain("    ").and(Tone::Dim, format!("{place}# "));
-                page.hung(prompt, Line::of(Tone::Key, step.argv.to_string()));
+                page.hanging(sign, Line::plain(step.words.as_str()));
+                let prompt = Line::plain("    ").and(Tone::Dim, format!("{host}# "));
+                page.hanging(prompt, Line::of(Tone::Key, step.argv.to_string()));
             }
             CommandLayout::Whole => {
-                page.hung(sign, Line::plain(format!("{}, on {place}:", step.words)));
-                page.whole(Line::plain("    ").and(Tone::Key, step.argv.to_string()));
+                page.hanging(sign, Line::plain(format!("{}, on {host}:", step.words)));
+                page.unwrapped(Line::plain("    ").and(Tone::Key, step.argv.to_string()));
             }
         }
         if let Some(wait) = &step.wait {
-            page.hung(Line::plain("    "), Line::of(Tone::Dim, format!("wait {}", wait.words)));
+            page.hanging(Line::plain("    "), Line::of(Tone::Dim, format!("wait {}", wait.words)));
         }
     }
 }
 
-fn over(
+fn put_verdict(
     plan: &ActionPlan,
     verdict: &ActionVerdict,
     outage: Option<&OutageTimeline>,
@@ -384,9 +384,9 @@ fn over(
     // The stopwatch may have more data since the verdict.
     let outage = outage.map(|recorded| app.actions().stopwatch().of_action(recorded.began).unwrap_or(recorded));
     if let Some((id, downtime)) = outage.and_then(|outage| outage.longest(app.now())) {
-        let back = outage
+        let is_back = outage
             .is_some_and(|outage| outage.down.get(id).is_some_and(|service_outage| service_outage.back.is_some()));
-        line = if back {
+        line = if is_back {
             line.and(Tone::Accent, format!(", {id} down {downtime}"))
         } else {
             line.and(Tone::Bad, format!(", {id} still down, {downtime} so far"))
@@ -397,14 +397,14 @@ fn over(
         remark(page, tone, "·", note, None);
     }
     if let Some(outage) = outage {
-        stopwatch(page, outage, app.now(), app.utc_offset_s());
+        timeline(page, outage, app.now(), app.utc_offset_s());
     }
 }
 
 /// The duration after the word of an outcome: done `in 6 s`, failed `after 11 s`.
 pub(super) fn took(outcome: &str, length: &str) -> String {
-    let way = if outcome.starts_with("done") { "in" } else { "after" };
-    format!("{way} {length}")
+    let preposition = if outcome.starts_with("done") { "in" } else { "after" };
+    format!("{preposition} {length}")
 }
 
 /// How to undo the action; once it has ended, with the key.
@@ -421,7 +421,7 @@ fn put_undo(page: &mut PageBuilder, undo: &Undo, is_over: bool) {
 }
 
 /// A duration; up to two minutes to the tenth of a second.
-pub(super) fn exact(length: core::time::Duration) -> String {
+pub(super) fn exact_span(length: core::time::Duration) -> String {
     let tenths = length.as_millis() / 100;
     match tenths {
         0..=1199 => format!("{}.{} s", tenths / 10, tenths % 10),
@@ -430,16 +430,16 @@ pub(super) fn exact(length: core::time::Duration) -> String {
 }
 
 /// The timeline of a failover or action, and the downtimes.
-pub(super) fn stopwatch(page: &mut PageBuilder, outage: &OutageTimeline, now: Stamp, utc_offset_s: i32) {
+pub(super) fn timeline(page: &mut PageBuilder, outage: &OutageTimeline, now: Stamp, utc_offset_s: i32) {
     page.heading("Timeline:");
     for mark in &outage.marks {
-        let since = exact(mark.at.since(outage.began));
+        let since = exact_span(mark.at.since(outage.began));
         let start = Line::of(Tone::Dim, format!("  {} ", time(mark.at, utc_offset_s)))
             .and(Tone::Accent, format!("{since:>8}  "));
         if mark.phase == OutagePhase::Healthy {
-            page.hung(start, Line::plain(phase(mark.phase.word())));
+            page.hanging(start, Line::plain(phase(mark.phase.word())));
         } else {
-            page.hung(start.and(Tone::Plain, padded(mark.phase.word(), 10)), Line::plain(mark.of.as_str()));
+            page.hanging(start.and(Tone::Plain, padded(mark.phase.word(), 10)), Line::plain(mark.of.as_str()));
         }
     }
     for (id, service_outage) in &outage.down {

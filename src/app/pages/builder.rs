@@ -8,10 +8,10 @@ use super::{Line, Tone};
 use crate::model::Text;
 
 /// The width of the labels of fields.
-const LABEL: usize = 15;
+const LABEL_WIDTH: usize = 15;
 
 /// The limit of characters on a line, as a multiple of its width: some characters have no width.
-const DENSEST: usize = 4;
+const MAX_CHARS_PER_COLUMN: usize = 4;
 
 /// The width of a text on a terminal, in columns.
 pub(crate) fn columns(text: &str) -> usize {
@@ -67,7 +67,7 @@ pub(crate) fn split(text: &str, width: usize) -> (&str, &str) {
         let next = at + c.len_utf8();
         // A character without a width can change the width of the one before it: then the whole piece is measured.
         let whole = if own == 0 { text.get(..next).map_or(used, columns) } else { used + own };
-        if whole > width || count >= width.max(1) * DENSEST {
+        if whole > width || count >= width.max(1) * MAX_CHARS_PER_COLUMN {
             break;
         }
         (end, used) = (next, whole);
@@ -104,7 +104,7 @@ pub(crate) fn cut_front(text: &str, width: usize) -> String {
 
 /// The longest end of `text` that fits into `width` columns.
 fn tail(text: &str, width: usize) -> &str {
-    let starts = text.char_indices().rev().take(width.max(1) * DENSEST).map(|(at, _)| at);
+    let starts = text.char_indices().rev().take(width.max(1) * MAX_CHARS_PER_COLUMN).map(|(at, _)| at);
     let fitting = starts.take_while(|at| text.get(*at..).is_some_and(|end| columns(end) <= width));
     fitting.last().and_then(|at| text.get(at..)).unwrap_or("")
 }
@@ -164,7 +164,7 @@ impl PageBuilder {
     }
 
     /// Puts `start` with its spaces, and text beside it that wraps within its own column.
-    pub(crate) fn hung(&mut self, start: Line, body: Line) {
+    pub(crate) fn hanging(&mut self, start: Line, body: Line) {
         let hang = start.columns();
         if hang > self.width / 2 {
             self.item(0, start.joined(body));
@@ -178,7 +178,7 @@ impl PageBuilder {
         for (at, line) in lines.iter().enumerate() {
             let start = if at == 0 { "fix: " } else { "     " };
             let start = Line::plain(" ".repeat(indent)).and(Tone::Dim, start);
-            self.hung(start, Line::of(Tone::Accent, line.as_str()));
+            self.hanging(start, Line::of(Tone::Accent, line.as_str()));
         }
     }
 
@@ -189,7 +189,7 @@ impl PageBuilder {
 
     /// Puts a label with its value.
     pub(crate) fn field(&mut self, label: &str, line: Line) {
-        let room = if self.width >= 3 * LABEL { LABEL } else { 0 };
+        let room = if self.width >= 3 * LABEL_WIDTH { LABEL_WIDTH } else { 0 };
         if columns(label) + 2 > room || room == 0 {
             self.item(2, Line::of(Tone::Dim, format!("{label}:")).then(" ").joined(line));
         } else {
@@ -220,7 +220,7 @@ impl PageBuilder {
     }
 
     /// Puts a line without a limit to its width, for copying.
-    pub(crate) fn whole(&mut self, line: Line) {
+    pub(crate) fn unwrapped(&mut self, line: Line) {
         self.lines.push(line.clean());
     }
 

@@ -15,12 +15,12 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let mut newer = BTreeSet::new();
     for (at, line) in app.commands() {
         // A node runs one feed of each kind, and a feed ends with its connection.
-        let again = !newer.insert((&line.node, &line.words));
+        let restarted = !newer.insert((&line.node, &line.words));
         let contact = app.cluster().views().get(&line.node).map(|view| &view.contact.value);
-        let gone = contact.is_some_and(|contact| matches!(contact, Contact::Lost { .. } | Contact::Refused(_)));
+        let disconnected = contact.is_some_and(|contact| matches!(contact, Contact::Lost { .. } | Contact::Refused(_)));
         let (tone, ended) = match &line.ended {
-            None if again => (Tone::Dim, "ended: restarted".to_owned()),
-            None if gone => (Tone::Dim, "ended: connection lost".to_owned()),
+            None if restarted => (Tone::Dim, "ended: restarted".to_owned()),
+            None if disconnected => (Tone::Dim, "ended: connection lost".to_owned()),
             None => (Tone::Accent, format!("running for {}", span(app.now().since(*at)))),
             Some((exit, took)) if exit.success() => (Tone::Good, format!("{exit} after {}", span(*took))),
             Some((exit, took)) => (Tone::Bad, format!("{exit} after {}", span(*took))),
@@ -31,13 +31,13 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         number += 1;
         let start = Line::of(Tone::Dim, format!("{} ", time(*at, app.utc_offset_s())));
         let body = Line::of(Tone::Accent, line.node.to_string()).then(format!(" {}", line.words));
-        page.hung(start, body.then(" ").and(tone, format!("({ended})")));
+        page.hanging(start, body.then(" ").and(tone, format!("({ended})")));
     }
     if newer.is_empty() {
         page.put(Line::of(Tone::Dim, "no commands yet"));
     } else if number == 0 {
         page.put(Line::of(Tone::Dim, context.no_match()));
     }
-    let title = format!("{} run by hatui, newest first{}", count(number, "command"), context.only());
+    let title = format!("{} run by hatui, newest first{}", count(number, "command"), context.filter_suffix());
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
 }

@@ -23,14 +23,15 @@ pub(super) fn page(
 ) -> Page {
     let replicas = &context.cluster.state().replicas;
     let Some(replica) = replicas.iter().find(|replica| replica.name == *name) else {
-        return Page::without(&format!("copies of {name}"), "no data", width);
+        return Page::placeholder(&format!("copies of {name}"), "no data", width);
     };
     let mut page = PageBuilder::new(width);
     let is_split = replica.split().is_some();
-    let is_only_apart = replica.split().is_some_and(|connection| context.cluster.is_only_apart(replica, connection));
-    let title = format!("{} of {name}", if is_split && !is_only_apart { "split brain" } else { "copies" });
+    let only_disconnected =
+        replica.split().is_some_and(|connection| context.cluster.can_reconnect(replica, connection));
+    let title = format!("{} of {name}", if is_split && !only_disconnected { "split brain" } else { "copies" });
     let choices = if is_split { context.cluster.choices(replica) } else { Vec::new() };
-    let kept = app.kept(name, keep);
+    let kept = app.node_to_keep(name, keep);
     let mut line = Line::plain("  keep the data of:");
     for choice in &choices {
         let is_kept = kept.as_ref() == Some(&choice.keep);
@@ -41,7 +42,7 @@ pub(super) fn page(
         page.verbatim(line);
     }
     let read = app.copies().filter(|copies| copies.name == *name);
-    if is_only_apart {
+    if only_disconnected {
         page.put(Line::of(Tone::Good, "no split brain: the copies are only disconnected"));
         page.fix(2, &[Text::new("connect them (d): DRBD resyncs the older copy")]);
     }
@@ -84,7 +85,7 @@ fn advice(page: &mut PageBuilder, replica: &ReplicaSet, choices: &[Choice], read
             page.put(Line::of(Tone::Good, "no split brain: the copies are connected"));
         } else {
             page.put(Line::of(Tone::Warn, "the copies are not connected"));
-            let fix = if replica.ties.iter().any(DrbdConnection::given_up) {
+            let fix = if replica.ties.iter().any(DrbdConnection::is_standalone) {
                 "connect them (d)"
             } else {
                 "check the network"
@@ -123,8 +124,8 @@ fn row(label: &str, nodes: &[&NodeName], cell: &dyn Fn(&NodeName) -> Option<Stri
 }
 
 /// Names of what uses the volumes.
-fn used(report: &CopyReport, of: fn(&VolumeUse) -> Vec<&Text>) -> Option<String> {
-    let all: Vec<&Text> = report.uses.values().flat_map(of).collect();
+fn users(report: &CopyReport, names_of: fn(&VolumeUse) -> Vec<&Text>) -> Option<String> {
+    let all: Vec<&Text> = report.uses.values().flat_map(names_of).collect();
     let text = if all.is_empty() { "no".to_owned() } else { units::joined(all, ", ") };
     (!report.uses.is_empty()).then_some(text)
 }
@@ -167,9 +168,9 @@ fn columns(app: &App, context: &PageContext<'_>, replica: &ReplicaSet, nodes: &[
         row("role", nodes, &|node| replica.roles.get(node).map(|role| role.word().to_owned())),
         row("disk", nodes, &disk),
         row("cluster", nodes, &|node| services(app, replica, node)),
-        row("mounted on", nodes, &|node| used(report(node)?, |volume| volume.mounts.iter().collect())),
+        row("mounted on", nodes, &|node| users(report(node)?, |volume| volume.mounts.iter().collect())),
         row("used by", nodes, &|node| {
-            used(report(node)?, |volume| volume.programs.iter().chain(&volume.holders).collect())
+            users(report(node)?, |volume| volume.programs.iter().chain(&volume.holders).collect())
         }),
         row("changed", nodes, &changes),
         row("writes now", nodes, &writes),
@@ -182,10 +183,10 @@ fn columns(app: &App, context: &PageContext<'_>, replica: &ReplicaSet, nodes: &[
 fn services(app: &App, replica: &ReplicaSet, node: &NodeName) -> Option<String> {
     let status = app.cluster().state().status.as_deref()?;
     let situation = app.situation();
-    let is_own = |one: &&Primitive| {
-        one.on.contains(node) && situation.replica_of(one).is_some_and(|its| its.name == replica.name)
+    let is_own = |primitive: &&Primitive| {
+        primitive.on.contains(node) && situation.replica_of(primitive).is_some_and(|other| other.name == replica.name)
     };
-    let role = status.primitives().find(is_own).map(|one| one.role.clone());
+    let role = status.primitives().find(is_own).map(|primitive| primitive.role.clone());
     let Some(role) = role else { return Some("not managed here".to_owned()) };
     if let Some(row) = app.cluster().state().node(node).filter(|row| row.state.is_gone()) {
         return Some(format!("was {role}; {}", row.state.word()));

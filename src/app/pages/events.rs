@@ -7,9 +7,9 @@ use crate::app::units::count;
 use crate::model::{LogEvent, Severity};
 
 /// The source of an event, and whether it comes from the cluster's history.
-pub(crate) fn reporter(context: &PageContext<'_>, event: &LogEvent) -> String {
-    let called = context.called(&event.source);
-    if event.from_history { format!(" (history, source: {called})") } else { format!(" (source: {called})") }
+pub(crate) fn source_note(context: &PageContext<'_>, event: &LogEvent) -> String {
+    let name = context.node_name(&event.source);
+    if event.from_history { format!(" (history, source: {name})") } else { format!(" (source: {name})") }
 }
 
 /// The page of all events.
@@ -19,15 +19,15 @@ pub(super) fn page(context: &PageContext<'_>, width: usize) -> Page {
     let mut day = String::new();
     let mut shown = 0;
     for event in log.newest_first() {
-        let source = reporter(context, event);
+        let source = source_note(context, event);
         if !context.matches(&format!("{} {}{source}", event.subject, event.words)) {
             continue;
         }
         shown += 1;
-        let its = date(event.at, context.utc_offset_s);
-        if its != day {
-            page.heading(&format!("{its} {}", zone(context.utc_offset_s)));
-            day = its;
+        let event_day = date(event.at, context.utc_offset_s);
+        if event_day != day {
+            page.heading(&format!("{event_day} {}", zone(context.utc_offset_s)));
+            day = event_day;
         }
         let sign = match event.severity {
             Severity::Info => "      ",
@@ -37,13 +37,13 @@ pub(super) fn page(context: &PageContext<'_>, width: usize) -> Page {
         let tone = severity_tone(event.severity);
         let start = Line::of(Tone::Dim, format!("{} ", context.time(event.at))).and(tone, sign);
         let body = Line::of(tone, format!("{} {}", event.subject, event.words)).and(Tone::Dim, source);
-        page.hung(start, body);
+        page.hanging(start, body);
     }
     if log.is_empty() {
         page.put(Line::of(Tone::Dim, "no events since hatui started"));
     } else if shown == 0 {
         page.put(Line::of(Tone::Dim, context.no_match()));
     }
-    let title = format!("{}, newest first{}", count(shown, "event"), context.only());
+    let title = format!("{}, newest first{}", count(shown, "event"), context.filter_suffix());
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
 }

@@ -12,10 +12,10 @@ use crate::wire::Stamp;
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let title = "fencing";
     let status = context.cluster.state().status.as_deref().filter(|_| context.status_is_fresh());
-    let (setup, status) = match (app.board().setup(), status) {
-        (_, None) => return Page::without(title, "no current cluster status", width),
-        (None, _) => return Page::without(title, "reading the configuration", width),
-        (Some(Err(why)), _) => return Page::without(title, &format!("configuration unknown: {why}"), width),
+    let (setup, status) = match (app.fencing_board().setup(), status) {
+        (_, None) => return Page::placeholder(title, "no current cluster status", width),
+        (None, _) => return Page::placeholder(title, "reading the configuration", width),
+        (Some(Err(why)), _) => return Page::placeholder(title, &format!("configuration unknown: {why}"), width),
         (Some(Ok(setup)), Some(status)) => (setup, status),
     };
     let mut board = FencingBoard { app, context, setup, status, nodes: app.fencers(), page: PageBuilder::new(width) };
@@ -23,7 +23,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     board.page.note("A check only logs in. A drill shows that the right node is fenced.");
     // The nodes that need attention come first.
     let mut targets = board.nodes.clone();
-    targets.sort_by_key(|target| (!board.able(target).is_empty(), status.failed_fencing(target).is_none()));
+    targets.sort_by_key(|target| (!board.able_peers(target).is_empty(), status.failed_fencing(target).is_none()));
     for target in targets {
         board.node(target);
     }
@@ -52,12 +52,12 @@ impl<'a> FencingBoard<'a> {
         let (tone, risk, fix) = match (self.needs_majority(), self.nodes.as_slice()) {
             (None, _) => (Tone::Warn, "unknown: no votes reported".to_owned(), None),
             (Some(true), _) => (Tone::Good, "none: only a majority of the votes can fence".to_owned(), None),
-            (_, &[one, other]) if let Some(guard) = self.setup.race_guard([one, other]) => {
+            (_, &[first, other]) if let Some(guard) = self.setup.race_guard([first, other]) => {
                 (Tone::Good, format!("low: {guard}"), None)
             }
-            (_, &[one, other]) => {
+            (_, &[first, other]) => {
                 let risk = "high: no delay; after a lost link both nodes can be fenced";
-                (Tone::Warn, risk.to_owned(), self.setup.race_fix([one, other]))
+                (Tone::Warn, risk.to_owned(), self.setup.race_fix([first, other]))
             }
             _ => (Tone::Warn, "high: a partition without a majority can fence".to_owned(), None),
         };
@@ -78,34 +78,37 @@ impl<'a> FencingBoard<'a> {
     }
 
     /// The other nodes that are up.
-    fn users(&self, target: &NodeName) -> Vec<&'a NodeName> {
+    fn peers(&self, target: &NodeName) -> Vec<&'a NodeName> {
         let is_up = |node: &NodeName| self.context.cluster.state().node(node).is_some_and(|row| row.state.is_up());
         self.nodes.iter().copied().filter(|user| *user != target && is_up(user)).collect()
     }
 
     /// The other nodes that are up and can fence the target, without a failed check.
-    fn able(&self, target: &NodeName) -> Vec<&'a NodeName> {
-        let ways = self.setup.ways(target);
+    fn able_peers(&self, target: &NodeName) -> Vec<&'a NodeName> {
+        let levels = self.setup.fence_methods(target);
         let works = |user: &NodeName| {
-            ways.iter().any(|(_, devices)| {
+            levels.iter().any(|(_, devices)| {
                 devices.iter().all(|device| device.serves(user) && self.check(device, user).0 != Tone::Bad)
             })
         };
-        self.users(target).into_iter().filter(|user| works(user)).collect()
+        self.peers(target).into_iter().filter(|user| works(user)).collect()
     }
 
     fn node(&mut self, target: &NodeName) {
         self.page.heading(target.as_str());
-        let (users, able, ways) = (self.users(target), self.able(target), self.setup.ways(target));
+        let (peers, able_peers, levels) =
+            (self.peers(target), self.able_peers(target), self.setup.fence_methods(target));
         // A node resets itself only after it has lost its quorum.
         let resets = self.setup.relies_on_watchdog(target) && self.needs_majority() != Some(false);
-        let line = match (able.is_empty(), resets) {
+        let line = match (able_peers.is_empty(), resets) {
             (true, false) => Line::of(Tone::Bad, "no node: if it fails now, its resources stay down"),
             (true, true) => Line::of(Tone::Good, "its own watchdog"),
             (false, _) if self.status.failed_fencing(target).is_some() => {
-                Line::of(Tone::Warn, format!("{}, but the last attempt failed", list(&able)))
+                Line::of(Tone::Warn, format!("{}, but the last attempt failed", list(&able_peers)))
             }
-            (false, has) => Line::of(Tone::Good, list(&able)).then(if has { "; its own watchdog" } else { "" }),
+            (false, has_watchdog) => {
+                Line::of(Tone::Good, list(&able_peers)).then(if has_watchdog { "; its own watchdog" } else { "" })
+            }
         };
         self.page.field("fenceable by", line);
         self.history(target);
@@ -114,11 +117,11 @@ impl<'a> FencingBoard<'a> {
                 .field(&format!("level {index}"), Line::of(Tone::Bad, "names a device that cannot fence this node"));
         }
         for (level, device) in
-            ways.iter().flat_map(|(level, devices)| devices.iter().map(move |device| (level, device)))
+            levels.iter().flat_map(|(level, devices)| devices.iter().map(move |device| (level, device)))
         {
             let (tone, remark) = match &device.targets {
                 _ if device.is_disabled => (Tone::Bad, ", disabled"),
-                _ if !users.is_empty() && !users.iter().any(|user| device.serves(user)) => {
+                _ if !peers.is_empty() && !peers.iter().any(|user| device.serves(user)) => {
                     (Tone::Bad, ", banned from the other nodes")
                 }
                 None => (Tone::Warn, ", only if the device lists this node"),
@@ -126,7 +129,7 @@ impl<'a> FencingBoard<'a> {
             };
             let label = level.map_or_else(|| "device".to_owned(), |level| format!("level {level}"));
             self.page.field(&label, Line::plain(format!("{} ({})", device.id, device.agent)).and(tone, remark));
-            for user in users.iter().filter(|user| device.serves(user)) {
+            for user in peers.iter().filter(|user| device.serves(user)) {
                 let (tone, result) = self.check(device, user);
                 self.page.field("  last check", Line::of(tone, format!("from {user}: {result}")));
             }
@@ -156,21 +159,20 @@ impl<'a> FencingBoard<'a> {
 
     /// The last check of a device from a node: hatui's own, else Pacemaker's monitor, which has no time.
     fn check(&self, device: &FenceDevice, user: &NodeName) -> (Tone, String) {
-        let (board, which) = (self.app.board(), (device.id.clone(), user.clone()));
-        let runs = self
-            .status
-            .primitives()
-            .any(|one| one.id == device.id && one.on.contains(user) && one.failed != Some(true));
+        let (board, key) = (self.app.fencing_board(), (device.id.clone(), user.clone()));
+        let runs = self.status.primitives().any(|primitive| {
+            primitive.id == device.id && primitive.on.contains(user) && primitive.failed != Some(true)
+        });
         let has_failed =
             !runs && self.status.failures.iter().any(|failure| failure.resource == device.id && failure.node == *user);
-        match board.checked.get(&which).map(|(at, result)| (self.context.time(*at), result)) {
-            _ if board.is_checking(&which) => (Tone::Dim, "running".to_owned()),
+        match board.checked.get(&key).map(|(at, result)| (self.context.time(*at), result)) {
+            _ if board.is_checking(&key) => (Tone::Dim, "running".to_owned()),
             Some((at, Ok(()))) if has_failed => (Tone::Warn, format!("ok at {at}, but failed in Pacemaker")),
             Some((at, Ok(()))) => (Tone::Good, format!("ok at {at}")),
             Some((at, Err(CheckFailure::Denied(why)))) => (Tone::Warn, format!("not permitted at {at}: {why}")),
             Some((at, Err(CheckFailure::Device(why)))) => (Tone::Bad, format!("failed at {at}: {why}")),
             None if has_failed => (Tone::Bad, "failed in Pacemaker".to_owned()),
-            None if runs && self.status.monitored.contains(&which) => (Tone::Good, "last monitor ok".to_owned()),
+            None if runs && self.status.monitored.contains(&key) => (Tone::Good, "last monitor ok".to_owned()),
             None => (Tone::Dim, "none (press r)".to_owned()),
         }
     }

@@ -4,10 +4,10 @@ use super::{Line, Page, PageBuilder, Tone, padded};
 use crate::app::{COMMANDS, ClusterKind, Command, CommandEntry, HelpGroup, Key};
 
 /// From this width on, the help has two columns.
-const TWO: usize = 100;
+const TWO_COLUMN_WIDTH: usize = 100;
 
 /// The columns for the keys of a command.
-const KEYS: usize = 12;
+const KEYS_WIDTH: usize = 12;
 
 /// The signs, with their meaning.
 const SIGNS: &[(&str, Tone, &str)] = &[
@@ -29,7 +29,7 @@ const SIGNS: &[(&str, Tone, &str)] = &[
 ];
 
 /// Keys that work only on pages, or differently there.
-const PAGES: &[(&str, &str)] = &[
+const PAGE_KEYS: &[(&str, &str)] = &[
     ("Up Down", "scroll; all navigation keys scroll"),
     ("d", "per-node view: only differences, or all"),
     ("h l", "raw output: previous or next tool"),
@@ -67,7 +67,7 @@ pub(super) fn page(source: &ClusterKind, read_only: bool, width: usize) -> Page 
             continue;
         }
         page.heading(group.word());
-        if width >= TWO {
+        if width >= TWO_COLUMN_WIDTH {
             side_by_side(&mut page, &entries);
         } else {
             for entry in entries {
@@ -75,7 +75,7 @@ pub(super) fn page(source: &ClusterKind, read_only: bool, width: usize) -> Page 
             }
         }
     }
-    for (heading, rows) in [("On pages", PAGES), ("Mouse", MOUSE)] {
+    for (heading, rows) in [("On pages", PAGE_KEYS), ("Mouse", MOUSE)] {
         page.heading(heading);
         for (keys, doc) in rows {
             row(&mut page, Tone::Key, keys, doc);
@@ -96,7 +96,7 @@ pub(super) fn page(source: &ClusterKind, read_only: bool, width: usize) -> Page 
 fn keys(entry: &CommandEntry) -> String {
     let mut labels = String::new();
     for label in entry.keys.iter().copied().map(Key::label) {
-        if !labels.is_empty() && labels.len() + 1 + label.len() >= KEYS {
+        if !labels.is_empty() && labels.len() + 1 + label.len() >= KEYS_WIDTH {
             break;
         }
         if !labels.is_empty() {
@@ -109,7 +109,7 @@ fn keys(entry: &CommandEntry) -> String {
 
 /// A key, sign or term with its explanation.
 fn row(page: &mut PageBuilder, tone: Tone, what: &str, doc: &str) {
-    page.hung(Line::plain("  ").and(tone, padded(what, KEYS)), Line::plain(doc));
+    page.hanging(Line::plain("  ").and(tone, padded(what, KEYS_WIDTH)), Line::plain(doc));
 }
 
 /// Two columns: the first half at the left, the second at the right.

@@ -7,7 +7,7 @@ use crate::model::{LogLevel, NodeName};
 
 /// The page of log lines.
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
-    let Some(logs) = app.logs() else { return Page::without("logs", "no logs yet", width) };
+    let Some(logs) = app.logs() else { return Page::placeholder("logs", "no logs yet", width) };
     let mut page = PageBuilder::new(width);
     let today = date(app.now(), context.utc_offset_s);
     let mut shown = 0;
@@ -23,10 +23,10 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
             continue;
         }
         shown += 1;
-        let its = date(line.at, context.utc_offset_s);
-        let day = if its == today { String::new() } else { format!("{its} ") };
+        let line_day = date(line.at, context.utc_offset_s);
+        let day = if line_day == today { String::new() } else { format!("{line_day} ") };
         let start = Line::of(Tone::Dim, format!("{day}{} ", context.time(line.at)));
-        page.hung(start.and(Tone::Accent, format!("{node} ")), Line::of(tone, message));
+        page.hanging(start.and(Tone::Accent, format!("{node} ")), Line::of(tone, message));
     }
     let waiting: Vec<&str> = logs.waiting().map(NodeName::as_str).collect();
     if shown == 0 && !logs.lines.is_empty() {
@@ -40,6 +40,6 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     if !waiting.is_empty() {
         page.put(Line::of(Tone::Dim, format!("reading the logs of {}", waiting.join(", "))));
     }
-    let title = format!("logs: {}, at {}{}", logs.of.name, context.time(logs.since), context.only());
+    let title = format!("logs: {}, at {}{}", logs.of.name, context.time(logs.since), context.filter_suffix());
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[("r", "refresh")] }
 }

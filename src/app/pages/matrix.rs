@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::action::moves;
 use super::builder::{columns, cut_middle};
-use super::per_node::{common_prefix, shared};
+use super::per_node::{common_prefix, fit_widths};
 use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
 use crate::action::whatif::{Answer, AnswerReason, MatrixRow, Outlook, Question, ResourceOutcome};
 use crate::action::{Downtime, interrupted};
@@ -14,10 +14,10 @@ use crate::app::{App, Query, QueryKind, units};
 use crate::model::{NodeName, ResourceId};
 
 /// The width of the result: a sign and the longest word.
-const VERDICT: usize = 11;
+const VERDICT_WIDTH: usize = 11;
 
 /// The smallest width of a service column.
-const NARROW: usize = 4;
+const MIN_COLUMN_WIDTH: usize = 4;
 
 /// The tone and the sign of an outlook.
 fn sign(outlook: Outlook) -> (Tone, &'static str) {
@@ -42,7 +42,7 @@ fn verdict(answer: &Answer) -> &'static str {
 pub(super) fn page(app: &App, context: &PageContext<'_>, chosen: usize, width: usize) -> Page {
     let title = "what if: nodes lost, resources failed";
     let Some(query) = app.queries().of(QueryKind::Matrix) else {
-        return Page::without(title, "no simulation yet", width);
+        return Page::placeholder(title, "no simulation yet", width);
     };
     let mut page = PageBuilder::new(width);
     let title = title.to_owned();
@@ -59,8 +59,8 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, chosen: usize, width: u
     let fixed = head.len();
     let mut page = PageBuilder::new(width);
     for (at, row) in rows.iter().enumerate() {
-        let asking = query.matrix.asking() == Some(&row.question);
-        page.verbatim(grid.line(row, at == chosen, asking));
+        let running = query.matrix.asking() == Some(&row.question);
+        page.verbatim(grid.line(row, at == chosen, running));
     }
     let lines = head.into_iter().chain(page.into_lines()).collect();
     let keys: &[(&str, &str)] = if query.matrix.is_over() {
@@ -74,17 +74,17 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, chosen: usize, width: u
 /// The progress or the totals, and warnings that make the results doubtful.
 fn state(app: &App, context: &PageContext<'_>, query: &Query, page: &mut PageBuilder) {
     let matrix = &query.matrix;
-    let (done, of) = matrix.progress();
+    let (done, total) = matrix.progress();
     let node = query.node.as_ref().map_or("unknown", NodeName::as_str);
     if matrix.is_cancelled() {
-        let text = format!("▲ stopped: {done} of {of} cases simulated");
+        let text = format!("▲ stopped: {done} of {total} cases simulated");
         page.put(Line::of(Tone::Warn, text));
     } else if matrix.is_over() {
         // The list of safe reboots has nodes only.
         let reboots = matrix.rows().iter().all(|row| matches!(row.question, Question::Reboot(_)));
         let outlooks = || matrix.rows().iter().filter_map(|row| row.answer.as_ref()).map(|answer| answer.outlook);
         let number = |outlook: Outlook| outlooks().filter(|other| *other == outlook).count();
-        let mut line = Line::of(Tone::Title, format!("{}:", count(of, if reboots { "node" } else { "case" })));
+        let mut line = Line::of(Tone::Title, format!("{}:", count(total, if reboots { "node" } else { "case" })));
         let mut comma = " ";
         for outlook in [Outlook::Down, Outlook::Unknown, Outlook::Degraded, Outlook::Fine] {
             let (tone, _) = sign(outlook);
@@ -106,16 +106,16 @@ fn state(app: &App, context: &PageContext<'_>, query: &Query, page: &mut PageBui
         page.put(line.and(Tone::Dim, when));
     } else {
         let running = matrix.asking().map_or_else(|| "current state".to_owned(), Question::title);
-        let text = format!("{done} of {of} simulated; now: {running} …");
+        let text = format!("{done} of {total} simulated; now: {running} …");
         let since = span(app.now().since(query.since));
         page.put(Line::of(Tone::Accent, text).and(Tone::Dim, format!(" {since}")));
     }
     let newest = app.live().state().partitions.first().and_then(|partition| partition.cib);
-    let of_another = match (newest, matrix.revision()) {
+    let reconfigured = match (newest, matrix.revision()) {
         (Some(now), Some(then)) => (now.admin_epoch, now.epoch) > (then.admin_epoch, then.epoch),
         _ => false,
     };
-    if matrix.has_moved() || of_another {
+    if matrix.has_moved() || reconfigured {
         page.put(Line::of(Tone::Warn, "▲ configuration changed since then (r: refresh)"));
     }
     if let [first, rest @ ..] = matrix.busy() {
@@ -135,8 +135,8 @@ impl<'a> Grid<'a> {
     fn fitting(rows: &[MatrixRow], names: &[&'a str], width: usize) -> Self {
         let mut services: Vec<ResourceId> = Vec::new();
         for answer in rows.iter().filter_map(|row| row.answer.as_ref()) {
-            let of = answer.services.iter().filter(|service| !service.fence_device).map(|service| &service.id);
-            services.extend(of.filter(|id| !services.contains(id)).cloned().collect::<Vec<_>>());
+            let ids = answer.services.iter().filter(|service| !service.fence_device).map(|service| &service.id);
+            services.extend(ids.filter(|id| !services.contains(id)).cloned().collect::<Vec<_>>());
         }
         let widest =
             |prefix: &str| rows.iter().map(|row| columns(&short_title(&row.question, prefix))).max().unwrap_or(0);
@@ -144,11 +144,11 @@ impl<'a> Grid<'a> {
             let column = |id: &ResourceId| {
                 let answers = rows.iter().filter_map(|row| row.answer.as_ref());
                 let cells = answers.map(|answer| columns(&cell(answer, id, prefix).1));
-                cells.chain([columns(id.as_str()).min(14)]).max().unwrap_or(NARROW).max(NARROW)
+                cells.chain([columns(id.as_str()).min(14)]).max().unwrap_or(MIN_COLUMN_WIDTH).max(MIN_COLUMN_WIDTH)
             };
             services.iter().map(column).collect()
         };
-        let room = |title: usize| width.saturating_sub(2 + title + 2 + VERDICT);
+        let room = |title: usize| width.saturating_sub(2 + title + 2 + VERDICT_WIDTH);
         for prefix in ["", common_prefix(names)] {
             let (title, widths) = (widest(prefix), natural(prefix));
             if widths.iter().sum::<usize>() + widths.len() <= room(title) {
@@ -160,15 +160,19 @@ impl<'a> Grid<'a> {
         // Columns can be cut, but node names must stay distinct.
         let cells = |id: &ResourceId| {
             let answers = rows.iter().filter_map(|row| row.answer.as_ref());
-            answers.map(|answer| columns(&cell(answer, id, prefix).1)).max().unwrap_or(NARROW).clamp(NARROW, 14)
+            answers
+                .map(|answer| columns(&cell(answer, id, prefix).1))
+                .max()
+                .unwrap_or(MIN_COLUMN_WIDTH)
+                .clamp(MIN_COLUMN_WIDTH, 14)
         };
-        let least: Vec<usize> = services.iter().map(cells).collect();
-        if least.iter().sum::<usize>() + least.len() <= room(title) {
-            let mut widths = shared(natural(prefix), room(title));
-            if widths.iter().zip(&least).any(|(width, least)| width < least)
+        let min_widths: Vec<usize> = services.iter().map(cells).collect();
+        if min_widths.iter().sum::<usize>() + min_widths.len() <= room(title) {
+            let mut widths = fit_widths(natural(prefix), room(title));
+            if widths.iter().zip(&min_widths).any(|(width, min_widths)| width < min_widths)
                 || widths.iter().sum::<usize>() + widths.len() > room(title)
             {
-                widths = least;
+                widths = min_widths;
             }
             return Self { prefix, title, services: services.into_iter().zip(widths).collect() };
         }
@@ -177,7 +181,7 @@ impl<'a> Grid<'a> {
 
     fn head(&self) -> Line {
         let line = Line::plain("  ").and(Tone::Title, padded("what if", self.title)).then("  ");
-        let mut line = line.and(Tone::Title, padded("", VERDICT));
+        let mut line = line.and(Tone::Title, padded("", VERDICT_WIDTH));
         if self.services.is_empty() {
             return line.and(Tone::Title, " result");
         }
@@ -187,17 +191,17 @@ impl<'a> Grid<'a> {
         line
     }
 
-    fn line(&self, row: &MatrixRow, chosen: bool, asking: bool) -> Line {
+    fn line(&self, row: &MatrixRow, chosen: bool, running: bool) -> Line {
         let cursor = if chosen { "▸ " } else { "  " };
         let tone = if chosen { Tone::Title } else { Tone::Plain };
         let title = padded(&cut_middle(&short_title(&row.question, self.prefix), self.title), self.title);
         let line = Line::of(Tone::Accent, cursor).and(tone, title).then("  ");
         let Some(answer) = &row.answer else {
-            let text = if asking { "running …" } else { "" };
+            let text = if running { "running …" } else { "" };
             return line.and(Tone::Accent, text);
         };
         let (tone, sign) = sign(answer.outlook);
-        let mut line = line.and(tone, padded(&format!("{sign} {}", verdict(answer)), VERDICT));
+        let mut line = line.and(tone, padded(&format!("{sign} {}", verdict(answer)), VERDICT_WIDTH));
         if self.services.is_empty() {
             return line.then(" ").and(Tone::Plain, shortened(&answer.summary(), self.prefix));
         }
@@ -249,15 +253,15 @@ fn cell(answer: &Answer, id: &ResourceId, prefix: &str) -> (Tone, String) {
 /// One case of the matrix in detail.
 pub(super) fn answer(app: &App, row: usize, width: usize) -> Page {
     let row = app.queries().of(QueryKind::Matrix).and_then(|query| query.matrix.rows().get(row));
-    let Some(row) = row else { return Page::without("what if", "this case no longer exists", width) };
+    let Some(row) = row else { return Page::placeholder("what if", "this case no longer exists", width) };
     let title = format!("what if {}", row.question.title());
-    let Some(answer) = &row.answer else { return Page::without(&title, "no result yet", width) };
+    let Some(answer) = &row.answer else { return Page::placeholder(&title, "no result yet", width) };
     let mut page = PageBuilder::new(width);
-    in_full(answer, &mut page);
+    put_answer(answer, &mut page);
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
 }
 
-fn in_full(answer: &Answer, page: &mut PageBuilder) {
+fn put_answer(answer: &Answer, page: &mut PageBuilder) {
     let (tone, sign) = sign(answer.outlook);
     let meaning = match answer.outlook {
         Outlook::Fine => "all services keep running or are recovered",
@@ -303,20 +307,20 @@ fn in_full(answer: &Answer, page: &mut PageBuilder) {
 pub(super) fn put_reason(reason: &AnswerReason, indent: usize, page: &mut PageBuilder) {
     let (tone, sign) = if reason.level == Outlook::Fine { (Tone::Dim, "·") } else { sign(reason.level) };
     let space = " ".repeat(indent);
-    page.hung(Line::plain(space.as_str()).and(tone, format!("{sign} ")), Line::plain(reason.words.as_str()));
+    page.hanging(Line::plain(space.as_str()).and(tone, format!("{sign} ")), Line::plain(reason.words.as_str()));
     if let Some(fix) = reason.helps.as_deref().filter(|fix| !fix.is_empty()) {
-        page.hung(Line::plain(format!("{space}  ")), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
+        page.hanging(Line::plain(format!("{space}  ")), Line::of(Tone::Dim, "fix: ").and(Tone::Accent, fix));
     }
 }
 
 /// Whether a node is safe to reboot, with the expected downtime, from the last move: `yes; web down about 7 s`.
-pub(super) fn safe(app: &App, answer: &Answer) -> String {
+pub(super) fn reboot_verdict(app: &App, answer: &Answer) -> String {
     let mut text = answer.outlook.safe().to_owned();
     if answer.outlook <= Outlook::Degraded {
         for (id, parts) in interrupted(answer, app.situation()) {
             let downtime = app.last_downtime(&parts);
-            let long = downtime.map_or_else(|| "during the move".to_owned(), Downtime::about);
-            text = format!("{text}; {id} down {long}");
+            let duration = downtime.map_or_else(|| "during the move".to_owned(), Downtime::about);
+            text = format!("{text}; {id} down {duration}");
         }
     }
     text
@@ -326,7 +330,7 @@ pub(super) fn safe(app: &App, answer: &Answer) -> String {
 pub(super) fn reboots(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let title = "safe to reboot?";
     let Some(query) = app.queries().of(QueryKind::Reboots) else {
-        return Page::without(title, "no simulation yet", width);
+        return Page::placeholder(title, "no simulation yet", width);
     };
     let mut page = PageBuilder::new(width);
     state(app, context, query, &mut page);
@@ -338,13 +342,13 @@ pub(super) fn reboots(app: &App, context: &PageContext<'_>, width: usize) -> Pag
             continue;
         };
         let (tone, sign) = sign(answer.outlook);
-        page.put(Line::of(tone, format!("{sign} {node}: {}", safe(app, answer))));
+        page.put(Line::of(tone, format!("{sign} {node}: {}", reboot_verdict(app, answer))));
         for reason in &answer.reasons {
             put_reason(reason, 4, &mut page);
         }
         if answer.outlook == Outlook::Fine {
             let next = format!("node standby {node}, reboot it, node online {node}");
-            page.hung(Line::plain("      "), Line::of(Tone::Dim, "next: ").and(Tone::Accent, next));
+            page.hanging(Line::plain("      "), Line::of(Tone::Dim, "next: ").and(Tone::Accent, next));
         }
     }
     if query.matrix.rows().is_empty() {

@@ -24,7 +24,7 @@ mod times;
 mod why;
 
 pub(crate) use builder::{PageBuilder, cut, padded};
-pub(crate) use events::reporter;
+pub(crate) use events::source_note;
 
 /// The meaning of a piece of text; the theme gives it a colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -82,7 +82,7 @@ pub struct Page {
 
 impl Page {
     /// A page without data, with the reason.
-    fn without(title: &str, why: &str, width: usize) -> Self {
+    fn placeholder(title: &str, why: &str, width: usize) -> Self {
         let mut page = PageBuilder::new(width);
         page.put(Line::of(Tone::Dim, why));
         Self { title: title.to_owned(), lines: page.into_lines(), fixed: 0, keys: &[] }
@@ -119,7 +119,7 @@ impl<'a> PageContext<'a> {
     }
 
     /// The filter, for the title of a page.
-    pub(crate) fn only(&self) -> String {
+    pub(crate) fn filter_suffix(&self) -> String {
         if self.filter.is_empty() { String::new() } else { format!(", filter \"{}\"", self.filter) }
     }
 
@@ -134,7 +134,7 @@ impl<'a> PageContext<'a> {
     }
 
     /// Why the reported state of a resource is uncertain: its node is lost, or the status is old.
-    pub(crate) fn doubt(&self, primitive: &Primitive) -> Option<String> {
+    pub(crate) fn uncertainty(&self, primitive: &Primitive) -> Option<String> {
         let state = |node: &NodeName| self.cluster.state().node(node).map(|row| row.state);
         let lost = primitive.on.iter().find_map(|node| {
             let state = state(node)?;
@@ -149,14 +149,14 @@ impl<'a> PageContext<'a> {
 
     /// The role of a resource, or its last known role.
     pub(crate) fn role(&self, primitive: &Primitive) -> (Tone, String) {
-        match self.doubt(primitive) {
+        match self.uncertainty(primitive) {
             Some(_) => (Tone::Warn, format!("was {}", primitive.role)),
             None => (super::labels::role_tone(&primitive.role), primitive.role.to_string()),
         }
     }
 
     /// The name of a node: its cluster name, or, until that is known, the name that the user gave.
-    pub(crate) fn called(&self, key: &'a NodeKey) -> &'a str {
+    pub(crate) fn node_name(&self, key: &'a NodeKey) -> &'a str {
         let view = self.cluster.views().get(key);
         view.and_then(|view| view.name()).map_or(key.as_str(), NodeName::as_str)
     }
@@ -172,7 +172,7 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
             let drbd = subject.replica().and_then(|name| app.drbd_settings(name));
             let mut page = details::page(&context, subject, app.parameters(), drbd, width);
             if let super::Subject::Finding(key) = subject {
-                page.lines.extend(action::if_cleared(app, key, width));
+                page.lines.extend(action::clear_preview(app, key, width));
             }
             Some(page)
         }
@@ -205,7 +205,7 @@ pub fn action_to_copy(app: &App, width: usize) -> Page {
 
 impl App {
     /// The largest scroll position of the page on top: its last line is at the bottom.
-    pub(super) fn furthest_scroll(&self) -> usize {
+    pub(super) fn max_scroll(&self) -> usize {
         let (columns, rows) = self.screen().size;
         let width = usize::from(columns.saturating_sub(4));
         let page = self.screen().overlays.last().and_then(|overlay| page(self, overlay, width));

@@ -10,7 +10,7 @@ use crate::model::{Fact, FactKey, Freshness, PerNodeView, View};
 use crate::wire::NodeKey;
 
 /// The smallest width of a node's column.
-const NARROW: usize = 6;
+const MIN_COLUMN_WIDTH: usize = 6;
 
 /// The page of the per-node view.
 pub(super) fn page(context: &PageContext<'_>, only_different: bool, width: usize) -> Page {
@@ -27,33 +27,33 @@ pub(super) fn page(context: &PageContext<'_>, only_different: bool, width: usize
         .collect();
     rows.sort_by_cached_key(|row| (!row.differs, Reverse(row.severity())));
     let names: Vec<&str> = context.cluster.state().nodes.iter().map(|row| row.name.as_str()).collect();
-    let label_of = |prefix: &str| {
+    let label_width = |prefix: &str| {
         let widest = rows.iter().map(|row| columns(&label(&row.key, prefix))).max();
         widest.unwrap_or(4).clamp(4, (width * 2 / 5).max(4))
     };
     let natural = |prefix: &str| -> Vec<usize> {
         let column = |(at, (key, fresh)): (usize, &(NodeKey, Freshness))| {
             let cells = rows.iter().filter_map(|row| Some(columns(&short(row.cells.get(at)?.as_ref()?, prefix))));
-            cells.chain([columns(context.called(key)), columns(&age(context, key, *fresh))]).max().unwrap_or(1)
+            cells.chain([columns(context.node_name(key)), columns(&age(context, key, *fresh))]).max().unwrap_or(1)
         };
         per_node.nodes.iter().enumerate().map(column).collect()
     };
     // Where a row does not fit, the common start of all node names is replaced by `…`.
     let full = natural("");
-    let fits = full.iter().sum::<usize>() + full.len() + label_of("") <= width;
+    let fits = full.iter().sum::<usize>() + full.len() + label_width("") <= width;
     let prefix = if fits { "" } else { common_prefix(&names) };
-    let labels = label_of(prefix);
+    let labels = label_width(prefix);
     let (least, room) = (natural(prefix), width.saturating_sub(labels));
-    let widths = shared(full, room);
+    let widths = fit_widths(full, room);
     let is_enough = widths.iter().zip(&least).all(|(width, least)| width >= least);
-    let widths = if is_enough { widths } else { shared(least, room) };
+    let widths = if is_enough { widths } else { fit_widths(least, room) };
     let mut page = PageBuilder::new(width);
     let mut head = Line::of(Tone::Title, padded("fact", labels));
     let mut ages = Line::of(Tone::Dim, padded("", labels));
     for ((key, fresh), width) in per_node.nodes.iter().zip(&widths) {
         let stale = *fresh > Freshness::Late;
         let tone = if stale { Tone::Dim } else { Tone::Title };
-        head = head.then(" ").and(tone, padded(&cut_middle(context.called(key), *width), *width));
+        head = head.then(" ").and(tone, padded(&cut_middle(context.node_name(key), *width), *width));
         let tone = if stale { Tone::Bad } else { Tone::Dim };
         ages = ages.then(" ").and(tone, padded(&age(context, key, *fresh), *width));
     }
@@ -74,7 +74,7 @@ pub(super) fn page(context: &PageContext<'_>, only_different: bool, width: usize
             let (cell_tone, text) = match cell {
                 None => (Tone::Dim, "-".to_owned()),
                 Some(fact) if *fresh > Freshness::Late => (Tone::Dim, short(fact, prefix)),
-                Some(fact) if fact.is_ignorance() => (Tone::Dim, short(fact, prefix)),
+                Some(fact) if fact.is_unknown() => (Tone::Dim, short(fact, prefix)),
                 Some(fact) => (tone, short(fact, prefix)),
             };
             let text = if alike { cut_front(&text, *width) } else { text };
@@ -89,8 +89,8 @@ pub(super) fn page(context: &PageContext<'_>, only_different: bool, width: usize
     } else if rows.is_empty() {
         page.put(Line::of(Tone::Good, "no differences"));
     }
-    let found = if differing == 0 { agreement(context, &per_node) } else { differ(differing) };
-    let title = format!("per-node view: {found}{}", context.only());
+    let found = if differing == 0 { agreement(context, &per_node) } else { difference_count(differing) };
+    let title = format!("per-node view: {found}{}", context.filter_suffix());
     let keys: &[(&str, &str)] = if only_different { &[("d", "show all")] } else { &[("d", "only differences")] };
     Page { title, lines: page.into_lines(), fixed: 2, keys }
 }
@@ -108,8 +108,9 @@ fn age(context: &PageContext<'_>, key: &NodeKey, fresh: Freshness) -> String {
 /// The nodes without differences, and the age of the data that was not compared.
 fn agreement(context: &PageContext<'_>, per_node: &PerNodeView) -> String {
     let (live, old): (Vec<_>, Vec<_>) = per_node.nodes.iter().partition(|(_, fresh)| *fresh <= Freshness::Late);
-    let live: Vec<&str> = live.into_iter().map(|(key, _)| context.called(key)).collect();
-    let old = old.into_iter().map(|(key, fresh)| format!("; {}: {}", context.called(key), age(context, key, *fresh)));
+    let live: Vec<&str> = live.into_iter().map(|(key, _)| context.node_name(key)).collect();
+    let old =
+        old.into_iter().map(|(key, fresh)| format!("; {}: {}", context.node_name(key), age(context, key, *fresh)));
     let old = joined(old, "");
     match live.as_slice() {
         [] => "no current data".to_owned(),
@@ -152,17 +153,17 @@ fn cut_alike(cells: &[Option<Fact>], widths: &[usize]) -> bool {
     })
 }
 
-fn differ(number: usize) -> String {
+fn difference_count(number: usize) -> String {
     let verb = if number == 1 { "differs" } else { "differ" };
     format!("{} {verb}", count(number, "fact"))
 }
 
 /// Column widths: the widest columns shrink until all fit.
-pub(super) fn shared(mut widths: Vec<usize>, room: usize) -> Vec<usize> {
+pub(super) fn fit_widths(mut widths: Vec<usize>, room: usize) -> Vec<usize> {
     // One space before each column.
     let room = room.saturating_sub(widths.len());
     while widths.iter().sum::<usize>() > room {
-        let Some(widest) = widths.iter_mut().max().filter(|widest| **widest > NARROW) else { break };
+        let Some(widest) = widths.iter_mut().max().filter(|widest| **widest > MIN_COLUMN_WIDTH) else { break };
         *widest -= 1;
     }
     widths
@@ -182,8 +183,8 @@ mod tests {
 
     #[test]
     fn the_widest_columns_shrink_first() {
-        assert_eq!(shared(vec![8, 40, 8], 40), [8, 21, 8]);
-        assert_eq!(shared(vec![8, 8], 80), [8, 8]);
-        assert_eq!(shared(vec![4096, 4096], 3), [NARROW, NARROW]);
+        assert_eq!(fit_widths(vec![8, 40, 8], 40), [8, 21, 8]);
+        assert_eq!(fit_widths(vec![8, 8], 80), [8, 8]);
+        assert_eq!(fit_widths(vec![4096, 4096], 3), [MIN_COLUMN_WIDTH, MIN_COLUMN_WIDTH]);
     }
 }

@@ -8,10 +8,10 @@ use crate::app::units::count;
 use crate::wire::NodeKey;
 
 /// The largest number of lines.
-const LINES: usize = 4000;
+const MAX_LINES: usize = 4000;
 
 /// The largest number of rows for one line.
-const FOLDS: usize = 8;
+const MAX_FOLDS: usize = 8;
 
 /// The width of tabs.
 const TAB: usize = 8;
@@ -22,7 +22,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, node: &NodeKey, which: 
     let nodes = app.raw_nodes();
     let node = if nodes.contains(&node) { Some(node) } else { nodes.first().copied() };
     let Some(node) = node else {
-        return Page::without("raw output", "no output yet", width);
+        return Page::placeholder("raw output", "no output yet", width);
     };
     let number = app.raw_of(node).count();
     let Some(raw) = app.raw_of(node).nth(which % number.max(1)) else { return Page::default() };
@@ -38,8 +38,8 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, node: &NodeKey, which: 
     page.verbatim(head);
     let mut rows = 0;
     for line in lines().filter(|line| context.matches(line)) {
-        rows += 1 + folded(line, &mut page);
-        if rows >= LINES {
+        rows += 1 + put_folded(line, &mut page);
+        if rows >= MAX_LINES {
             break;
         }
     }
@@ -48,12 +48,12 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, node: &NodeKey, which: 
     } else if rows == 0 {
         page.verbatim(Line::of(Tone::Dim, context.no_match()));
     }
-    if rows >= LINES || raw.printed > raw.bytes.len() {
+    if rows >= MAX_LINES || raw.printed > raw.bytes.len() {
         let message = format!("cut here: full output has {} bytes", raw.printed);
         page.verbatim(Line::of(Tone::Warn, message));
     }
     Page {
-        title: format!("raw output of {}{}", context.called(node), context.only()),
+        title: format!("raw output of {}{}", context.node_name(node), context.filter_suffix()),
         lines: page.into_lines(),
         fixed: 1,
         keys,
@@ -61,12 +61,12 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, node: &NodeKey, which: 
 }
 
 /// Puts a line on the page, folded with `\` at the edge; returns the number of extra rows.
-fn folded(line: &str, page: &mut PageBuilder) -> usize {
+fn put_folded(line: &str, page: &mut PageBuilder) -> usize {
     let width = page.width().saturating_sub(1).max(1);
-    let shown = visible(line, FOLDS * width);
+    let shown = visible(line, MAX_FOLDS * width);
     let mut rest = shown.as_str();
-    for fold in 0..FOLDS {
-        if columns(rest) <= page.width() || fold + 1 == FOLDS {
+    for fold in 0..MAX_FOLDS {
+        if columns(rest) <= page.width() || fold + 1 == MAX_FOLDS {
             page.verbatim(Line::plain(rest));
             return fold;
         }
@@ -78,7 +78,7 @@ fn folded(line: &str, page: &mut PageBuilder) -> usize {
         page.verbatim(Line::plain(padded(start, width)).and(Tone::Dim, "\\"));
         rest = more;
     }
-    FOLDS
+    MAX_FOLDS
 }
 
 /// A line with control characters as `^X` and tabs as spaces, cut to about what is shown.

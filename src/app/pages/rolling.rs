@@ -1,6 +1,6 @@
 //! The page of rolling maintenance: all nodes, and the steps of the current one.
 
-use super::matrix::{put_reason, safe};
+use super::matrix::{put_reason, reboot_verdict};
 use super::{Line, Page, PageBuilder, Tone, padded};
 use crate::action::Situation;
 use crate::action::rolling::{Rolling, RollingNodeState, RollingPhase};
@@ -17,7 +17,7 @@ const STEPS: [&str; 6] = ["safe to reboot", "standby", "idle", "your work", "onl
 /// The page of rolling maintenance.
 pub(super) fn page(app: &App, width: usize) -> Page {
     let title = "rolling maintenance";
-    let Some(rolling) = app.rolling() else { return Page::without(title, "no rolling maintenance", width) };
+    let Some(rolling) = app.rolling() else { return Page::placeholder(title, "no rolling maintenance", width) };
     let mut page = PageBuilder::new(width);
     nodes(rolling, &mut page);
     let keys = phase(rolling, app, &mut page);
@@ -29,17 +29,17 @@ fn nodes(rolling: &Rolling, page: &mut PageBuilder) {
     for stop in rolling.stops() {
         let (tone, sign, label) = match stop.state {
             RollingNodeState::Waiting => (Tone::Dim, "·", "waiting".to_owned()),
-            RollingNodeState::Now => (Tone::Accent, "▸", now(rolling.phase()).to_owned()),
+            RollingNodeState::Now => (Tone::Accent, "▸", phase_label(rolling.phase()).to_owned()),
             RollingNodeState::Done => (Tone::Good, "●", "done".to_owned()),
             RollingNodeState::Skipped => (Tone::Dim, "○", format!("skipped: {}", stop.why)),
         };
         let start = Line::of(tone, format!("  {sign} ")).then(padded(stop.node.as_str(), widest + 2));
-        page.hung(start, Line::of(tone, label));
+        page.hanging(start, Line::of(tone, label));
     }
 }
 
 /// The state of the current node.
-fn now(phase: &RollingPhase) -> &'static str {
+fn phase_label(phase: &RollingPhase) -> &'static str {
     match phase {
         RollingPhase::Checking => "checking",
         RollingPhase::Held(_) => "not safe to reboot now",
@@ -80,23 +80,23 @@ fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> RollingKeys {
         }
         RollingPhase::Held(answer) => {
             steps(&node, 0, page);
-            reasons(&format!("Reboot {node}: {}", safe(app, answer)), answer, page);
+            reasons(&format!("Reboot {node}: {}", reboot_verdict(app, answer)), answer, page);
             &[("Enter", "check again"), ("n", "skip"), ("x", "stop rolling")]
         }
         RollingPhase::Ready(answer) => {
             steps(&node, 1, page);
-            reasons(&format!("Reboot {node}: {}", safe(app, answer)), answer, page);
+            reasons(&format!("Reboot {node}: {}", reboot_verdict(app, answer)), answer, page);
             &[("Enter", "standby"), ("n", "skip"), ("x", "stop rolling")]
         }
         RollingPhase::Leaving => {
             steps(&node, if is_standby(rolling, situation) { 2 } else { 1 }, page);
-            still(rolling, situation, page);
+            put_still_running(rolling, situation, page);
             &[("a", "show action"), ("x", "stop rolling")]
         }
         RollingPhase::Work => {
             steps(&node, 3, page);
             page.item(6, Line::plain(format!("reboot or update {node} now, then press Enter")));
-            still(rolling, situation, page);
+            put_still_running(rolling, situation, page);
             &[("Enter", "work done"), ("x", "stop rolling")]
         }
         RollingPhase::Returning => {
@@ -105,8 +105,8 @@ fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> RollingKeys {
         }
         RollingPhase::Settling(missing) => {
             steps(&node, 5, page);
-            for one in missing {
-                page.item(6, Line::of(Tone::Warn, one.as_str()));
+            for problem in missing {
+                page.item(6, Line::of(Tone::Warn, problem.as_str()));
             }
             &[("x", "stop rolling")]
         }
@@ -119,12 +119,12 @@ fn is_standby(rolling: &Rolling, situation: Situation<'_>) -> bool {
 }
 
 /// The resources that still run on a node in standby, and why.
-fn still(rolling: &Rolling, situation: Situation<'_>, page: &mut PageBuilder) {
+fn put_still_running(rolling: &Rolling, situation: Situation<'_>, page: &mut PageBuilder) {
     let Some(node) = rolling.node().filter(|_| is_standby(rolling, situation)) else { return };
-    for still in situation.still_on(node) {
-        let why = still.why.map_or_else(String::new, |why| format!(": {why}"));
-        let tone = if still.why.is_some() { Tone::Warn } else { Tone::Dim };
-        page.item(6, Line::of(tone, format!("{} still running{why}", still.id)));
+    for resource in situation.still_on(node) {
+        let why = resource.why.map_or_else(String::new, |why| format!(": {why}"));
+        let tone = if resource.why.is_some() { Tone::Warn } else { Tone::Dim };
+        page.item(6, Line::of(tone, format!("{} still running{why}", resource.id)));
     }
 }
 
@@ -136,7 +136,7 @@ fn steps(node: &str, at: usize, page: &mut PageBuilder) {
             core::cmp::Ordering::Equal => (Tone::Accent, "▸", Tone::Title),
             core::cmp::Ordering::Greater => (Tone::Dim, " ", Tone::Dim),
         };
-        page.hung(Line::of(tone, format!("  {sign} {}. ", number + 1)), Line::of(label_tone, *label));
+        page.hanging(Line::of(tone, format!("  {sign} {}. ", number + 1)), Line::of(label_tone, *label));
     }
 }
 

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use super::action::{self, exact, stopwatch, took};
+use super::action::{self, exact_span, timeline, took};
 use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::clock::date;
 use crate::app::{App, units};
@@ -13,13 +13,13 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let mut page = PageBuilder::new(width);
     if let Some(outage) = app.actions().stopwatch().running() {
         page.put(Line::of(Tone::Accent, format!("now: {}", outage.title)));
-        stopwatch(&mut page, outage, app.now(), context.utc_offset_s);
+        timeline(&mut page, outage, app.now(), context.utc_offset_s);
         page.blank();
     }
     for past in app.times() {
         let at = Stamp::from_micros(past.at);
         let start = Line::of(Tone::Dim, format!("{} {}  ", date(at, context.utc_offset_s), context.time(at)));
-        let length = exact(Duration::from_millis(past.took_ms));
+        let length = exact_span(Duration::from_millis(past.took_ms));
         let tone = if past.is_measure() { Tone::Plain } else { Tone::Warn };
         let result = match &past.outcome {
             Some(outcome) => format!("{outcome} {}", took(outcome, &length)),
@@ -30,9 +30,9 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
             let at_least = if past.still_down { "at least " } else { "" };
             line = line.then(", ").and(Tone::Accent, format!("{service} down {at_least}{downtime}"));
         }
-        page.hung(start, line);
+        page.hanging(start, line);
         let phases = past.phases.iter().map(|(phase, ms)| {
-            let at = exact(Duration::from_millis(*ms));
+            let at = exact_span(Duration::from_millis(*ms));
             format!("+{at} {}", action::phase(phase))
         });
         page.note(&units::joined(phases, " · "));

@@ -4,37 +4,37 @@ use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
 use crate::action::why::{NodeAnswer, PlacementStatus, Reason, WhyAnswer};
 use crate::app::clock::span;
 use crate::app::{App, labels};
-use crate::model::findings::by_hand;
+use crate::model::findings::manual_fencing_steps;
 
 /// The why page.
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
-    let Some(asked) = app.explanation() else { return Page::without("why", "no resource selected", width) };
+    let Some(explanation) = app.explanation() else { return Page::placeholder("why", "no resource selected", width) };
     let mut page = PageBuilder::new(width);
-    if let Some(node) = &asked.node {
-        let state = if asked.is_over() { "" } else { "; refreshing" };
-        page.put(Line::of(Tone::Dim, format!("source: {node}, at {}{state}", context.time(asked.since))));
+    if let Some(node) = &explanation.node {
+        let state = if explanation.is_over() { "" } else { "; refreshing" };
+        page.put(Line::of(Tone::Dim, format!("source: {node}, at {}{state}", context.time(explanation.since))));
     }
-    match &asked.why {
+    match &explanation.why {
         Some(why) => answer(why, &mut page),
-        None if asked.is_over() => {
-            page.put(Line::of(Tone::Warn, format!("no such resource: {}", asked.resource)));
+        None if explanation.is_over() => {
+            page.put(Line::of(Tone::Warn, format!("no such resource: {}", explanation.resource)));
         }
         None => {}
     }
-    if !asked.settings.is_empty() {
+    if !explanation.settings.is_empty() {
         page.heading("crm_resource --why");
-        for setting in &asked.settings {
+        for setting in &explanation.settings {
             page.item(2, Line::plain(setting.to_string()));
         }
     }
-    let title = format!("why {}", asked.resource);
+    let title = format!("why {}", explanation.resource);
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[("r", "refresh")] }
 }
 
 fn answer(why: &WhyAnswer, page: &mut PageBuilder) {
     if let Some(node) = &why.fencing {
         page.put(Line::of(Tone::Bad, format!("waits for fencing of {node}")));
-        for step in by_hand(node) {
+        for step in manual_fencing_steps(node) {
             page.item(2, Line::of(Tone::Dim, "fix: ").and(Tone::Accent, step));
         }
     }
@@ -49,15 +49,15 @@ fn answer(why: &WhyAnswer, page: &mut PageBuilder) {
         let score = place.score.filter(|_| !matches!(place.standing, PlacementStatus::Follows(_)));
         let score = score.map_or_else(String::new, |score| format!("  score {score}"));
         let start = Line::of(Tone::Accent, padded(place.node.as_str(), widest + 2));
-        page.hung(start, Line::of(tone, text).and(Tone::Dim, score));
+        page.hanging(start, Line::of(tone, text).and(Tone::Dim, score));
         for reason in &place.reasons {
-            put(reason, place, page);
+            put_reason(reason, place, page);
         }
         if !place.unpromoted.is_empty() {
             page.item(2, Line::of(Tone::Warn, "not promoted:"));
         }
         for reason in &place.unpromoted {
-            put(reason, place, page);
+            put_reason(reason, place, page);
         }
     }
 }
@@ -79,7 +79,7 @@ fn standing(place: &NodeAnswer, why: &WhyAnswer) -> (Tone, String) {
 }
 
 /// A reason, its constraint, and its fix.
-fn put(reason: &Reason, place: &NodeAnswer, page: &mut PageBuilder) {
+fn put_reason(reason: &Reason, place: &NodeAnswer, page: &mut PageBuilder) {
     page.item(2, Line::plain(reason.description()));
     if let Some(constraint) = reason.constraint() {
         let origin = reason.origin().map_or_else(String::new, |left| format!(", {}", labels::left_over(left)));

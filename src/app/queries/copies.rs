@@ -17,7 +17,7 @@ use crate::wire::{NodeKey, RunId, Stamp};
 const RECENT: Duration = Duration::from_mins(1);
 
 /// The shortest time between two automatic readings.
-const PAUSE: Duration = Duration::from_secs(10);
+const MIN_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The reading of the copies of a DRBD resource. What was read is part of the cluster.
 #[derive(Debug, Clone)]
@@ -46,7 +46,7 @@ enum ReadKind {
 impl CopiesQuery {
     /// Whether a node has not answered yet.
     pub fn is_running(&self) -> bool {
-        self.waiting.values().any(|(.., what)| *what == ReadKind::Copies)
+        self.waiting.values().any(|(.., kind)| *kind == ReadKind::Copies)
     }
 
     /// Whether files are being read: their snapshots take free space meanwhile.
@@ -57,7 +57,7 @@ impl CopiesQuery {
 
 impl Queries {
     /// Reads the copies on all nodes with a disk for the resource.
-    pub(in crate::app) fn ask_copies(&mut self, name: &DrbdName, context: &mut AppContext) {
+    pub(in crate::app) fn query_copies(&mut self, name: &DrbdName, context: &mut AppContext) {
         // A repeated key must not use up the command slots of the nodes.
         if self
             .copies
@@ -77,11 +77,11 @@ impl Queries {
                 missing.push((node, Text::new("not connected")));
                 continue;
             };
-            for (job, limit, what) in [
+            for (job, limit, kind) in [
                 (NodeJob::Copies(name.clone()), COPIES_LIMIT, ReadKind::Copies),
                 (NodeJob::Logs, LOGS_LIMIT, ReadKind::Log),
             ] {
-                waiting.insert(context.ask(key.clone(), job, limit), (key.clone(), node.clone(), what));
+                waiting.insert(context.run_query(key.clone(), job, limit), (key.clone(), node.clone(), kind));
             }
         }
         self.copies = Some(CopiesQuery {
@@ -102,15 +102,15 @@ impl Queries {
         let read = context.cluster.views().values().filter(|view| view.copies.contains_key(name));
         let mut nodes =
             read.filter_map(View::name).filter(|node| copies.missing.iter().all(|(missing, _)| missing != *node));
-        if context.now.since(copies.since) >= PAUSE
+        if context.now.since(copies.since) >= MIN_INTERVAL
             && nodes.any(|node| context.cluster.copy_report(node, name).is_none())
         {
-            self.ask_copies(&name.clone(), context);
+            self.query_copies(&name.clone(), context);
         }
     }
 
     /// Reads the newest files of the copies that were read, where LVM can make a snapshot.
-    fn ask_files(&mut self, context: &mut AppContext) {
+    fn query_files(&mut self, context: &mut AppContext) {
         let Some(copies) = &mut self.copies else { return };
         if context.read_only {
             return context.notify("refused: read-only, and the files are read from a temporary snapshot");
@@ -122,26 +122,31 @@ impl Queries {
             let (Some(key), Some(report)) = (row.key, context.cluster.copy_report(&row.name, &copies.name)) else {
                 continue;
             };
-            let below =
+            let lvm_paths =
                 report.uses.values().map(|used| used.lvm.as_ref().map(|lvm| format!("{}/{}", lvm.group, lvm.name)));
-            let Some(volumes) = below.collect::<Option<Vec<_>>>() else {
+            let Some(volumes) = lvm_paths.collect::<Option<Vec<_>>>() else {
                 copies.files.insert(row.name, Some(Err(Text::new("no LVM below DRBD for a snapshot"))));
                 continue;
             };
             copies.files.insert(row.name.clone(), None);
             copies.waiting.insert(
-                context.ask(key.clone(), NodeJob::Files(volumes), FILES_LIMIT),
+                context.run_query(key.clone(), NodeJob::Files(volumes), FILES_LIMIT),
                 (key, row.name, ReadKind::Files),
             );
         }
     }
 
     /// Handles the end of a command. Returns whether the data of the copies changed.
-    pub(in crate::app) fn copies_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
+    pub(in crate::app) fn on_copies_ended(
+        &mut self,
+        run: RunId,
+        ended: &CommandResult,
+        context: &mut AppContext,
+    ) -> bool {
         let Some(copies) = &mut self.copies else { return false };
-        let Some((key, node, what)) = copies.waiting.remove(&run) else { return false };
+        let Some((key, node, kind)) = copies.waiting.remove(&run) else { return false };
         let nonce = ended.nonce.as_deref().unwrap_or_default();
-        if what == ReadKind::Files {
+        if kind == ReadKind::Files {
             let files = if ended.exit.success() {
                 read_files(nonce, &ended.stdout).ok_or_else(|| Text::new("unreadable output"))
             } else {
@@ -150,7 +155,7 @@ impl Queries {
             copies.files.insert(node, Some(files));
             return false;
         }
-        if what == ReadKind::Log {
+        if kind == ReadKind::Log {
             let drbd = format!("drbd {}", copies.name);
             let lines = read_logs(nonce, &ended.stdout).lines.into_iter();
             let mut lost = lines.filter(|line| {
@@ -189,27 +194,27 @@ impl App {
     }
 
     /// Plans an action. For the end of a split brain, the copies are read first.
-    pub(in crate::app) fn begin(&mut self, intent: &Intent) {
+    pub(in crate::app) fn begin_action(&mut self, intent: &Intent) {
         if matches!(intent, Intent::Resolve { .. }) && self.copies().is_some_and(CopiesQuery::reads_files) {
             return self.context.notify("still reading the files");
         }
         if let Intent::Resolve { resource, .. } = intent
             && !self.context.read_only
-            && !self.has_read(resource)
+            && !self.has_recent_copies(resource)
         {
-            self.queries.ask_copies(resource, &mut self.context);
+            self.queries.query_copies(resource, &mut self.context);
         }
-        self.actions.intend(intent, &mut self.context);
+        self.actions.start(intent, &mut self.context);
     }
 
     /// Whether all copies of a DRBD resource were read a moment ago.
-    fn has_read(&self, name: &DrbdName) -> bool {
-        let is_new = |node: &&NodeName| {
+    fn has_recent_copies(&self, name: &DrbdName) -> bool {
+        let is_recent = |node: &&NodeName| {
             let report = self.live().copy_report(node, name);
             report.is_some_and(|report| self.now().since(report.at) < RECENT)
         };
         let mut replicas = self.live().state().replicas.iter();
-        replicas.find(|replica| replica.name == *name).is_some_and(|replica| replica.holders().iter().all(is_new))
+        replicas.find(|replica| replica.name == *name).is_some_and(|replica| replica.holders().iter().all(is_recent))
     }
 
     /// The DRBD resource of a subject, or of a finding about DRBD.
@@ -230,7 +235,13 @@ impl App {
     pub(in crate::app) fn compare_copies(&mut self) {
         let replicas = &self.cluster().state().replicas;
         let only = replicas.iter().find(|replica| replicas.len() == 1 || replica.split().is_some());
-        match self.meant().first().and_then(|one| self.replica_of(one)).or(only).map(|replica| replica.name.clone()) {
+        match self
+            .targets()
+            .first()
+            .and_then(|subject| self.replica_of(subject))
+            .or(only)
+            .map(|replica| replica.name.clone())
+        {
             Some(name) => self.open_copies(&name),
             None => self.context.notify("select a DRBD resource first (3)"),
         }
@@ -238,12 +249,12 @@ impl App {
 
     /// Opens the page about a split brain, and reads the copies.
     pub(in crate::app) fn open_copies(&mut self, name: &DrbdName) {
-        self.context.screen.lay(Overlay::Copies { name: name.clone(), keep: None, scroll: 0 });
-        self.queries.ask_copies(name, &mut self.context);
+        self.context.screen.open(Overlay::Copies { name: name.clone(), keep: None, scroll: 0 });
+        self.queries.query_copies(name, &mut self.context);
     }
 
     /// The node whose data is to be kept: as selected, else as proposed.
-    pub(in crate::app) fn kept(&self, name: &DrbdName, selected: Option<&NodeName>) -> Option<NodeName> {
+    pub(in crate::app) fn node_to_keep(&self, name: &DrbdName, selected: Option<&NodeName>) -> Option<NodeName> {
         let replica = self.live().state().replicas.iter().find(|replica| replica.name == *name)?;
         let choices = self.live().choices(replica);
         let selected = choices.iter().find(|choice| Some(&choice.keep) == selected);
@@ -260,8 +271,8 @@ impl App {
         match key {
             Key::Tab | Key::BackTab | Key::Left | Key::Right | Key::Char('h' | 'l') => {
                 let choices = self.live().choices(replica);
-                let now = self.kept(&name, keep.as_ref());
-                let at = choices.iter().position(|choice| Some(&choice.keep) == now.as_ref());
+                let current = self.node_to_keep(&name, keep.as_ref());
+                let at = choices.iter().position(|choice| Some(&choice.keep) == current.as_ref());
                 let step =
                     if matches!(key, Key::BackTab | Key::Left | Key::Char('h')) { choices.len().max(1) - 1 } else { 1 };
                 let next = at.map_or(0, |at| (at + step) % choices.len().max(1));
@@ -271,15 +282,15 @@ impl App {
                 }
             }
             Key::Enter if replica.split().is_none() => self.context.notify("no split brain now"),
-            Key::Enter => match self.kept(&name, keep.as_ref()) {
-                Some(keep) => self.begin(&Intent::Resolve { resource: name, keep, snapshot: true }),
+            Key::Enter => match self.node_to_keep(&name, keep.as_ref()) {
+                Some(keep) => self.begin_action(&Intent::Resolve { resource: name, keep, snapshot: true }),
                 None => self.context.notify("select the node to keep first (Tab)"),
             },
-            Key::Char('r') => self.queries.ask_copies(&name, &mut self.context),
-            Key::Char('f') => self.queries.ask_files(&mut self.context),
+            Key::Char('r') => self.queries.query_copies(&name, &mut self.context),
+            Key::Char('f') => self.queries.query_files(&mut self.context),
             Key::Char('d') => {
                 let offers = self.drbd_commands(&Subject::Replica(name));
-                self.context.screen.lay(Overlay::Choose { title: "drbd".to_owned(), offers, chosen: 0 });
+                self.context.screen.open(Overlay::Choose { title: "drbd".to_owned(), offers, chosen: 0 });
             }
             _ => return false,
         }

@@ -9,14 +9,14 @@ use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::{App, NodeJob, Overlay};
 use crate::model::{DrbdName, DrbdOption, DrbdSetting, DrbdSettings, Feed, NodeName, Text};
-use crate::observe::{permit_reading, read_drbd_options};
+use crate::observe::{read_drbd_options, read_permission_hint};
 use crate::wire::{Argv, NodeKey, RunId, Stamp};
 
 /// The timeout of a query.
-const TOOL_LIMIT: Duration = Duration::from_secs(10);
+const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The time between two readings.
-const PAUSE: Duration = Duration::from_secs(30);
+const INTERVAL: Duration = Duration::from_secs(30);
 
 /// The queries for each node, in the order of the arguments of [`DrbdSetting::all`].
 fn queries() -> [Argv; 3] {
@@ -43,23 +43,23 @@ impl Queries {
         let Some(Overlay::Details { subject, .. }) = context.screen.overlays.last() else { return };
         let Some(name) = subject.replica().cloned() else { return };
         let mut settings = DrbdSettings::new();
-        if let Some(asked) = self.drbd.take_if(|asked| asked.resource != name || asked.is_old(context.now)) {
-            if asked.resource == name {
-                settings = asked.settings;
+        if let Some(options) = self.drbd.take_if(|options| options.resource != name || options.is_old(context.now)) {
+            if options.resource == name {
+                settings = options.settings;
             }
         } else if self.drbd.is_some() {
             return;
         }
         let views = context.cluster.views().iter().filter(|(_, view)| view.is_fresh(Feed::Drbd, context.now));
-        let having =
+        let with_resource =
             views.filter(|(_, view)| view.drbd.as_ref().is_some_and(|drbd| drbd.value.resources.contains_key(&name)));
         let nodes: Vec<(NodeKey, NodeName)> =
-            having.filter_map(|(key, view)| Some((key.clone(), view.name()?.clone()))).collect();
+            with_resource.filter_map(|(key, view)| Some((key.clone(), view.name()?.clone()))).collect();
         settings.retain(|known, _| nodes.iter().any(|(_, node)| node == known));
         let mut waiting = BTreeMap::new();
         for (key, node) in nodes {
-            for (place, query) in queries().into_iter().enumerate() {
-                waiting.insert(context.ask(key.clone(), NodeJob::Ask(query), TOOL_LIMIT), (node.clone(), place));
+            for (index, query) in queries().into_iter().enumerate() {
+                waiting.insert(context.run_query(key.clone(), NodeJob::Ask(query), TIMEOUT), (node.clone(), index));
             }
         }
         self.drbd =
@@ -67,37 +67,37 @@ impl Queries {
     }
 
     /// Handles the end of a command.
-    pub(super) fn drbd_ended(&mut self, run: RunId, ended: &CommandResult, context: &AppContext) {
-        let Some(asked) = &mut self.drbd else { return };
-        let Some((node, place)) = asked.waiting.remove(&run) else { return };
+    pub(super) fn on_drbd_ended(&mut self, run: RunId, ended: &CommandResult, context: &AppContext) {
+        let Some(options) = &mut self.drbd else { return };
+        let Some((node, index)) = options.waiting.remove(&run) else { return };
         let part = if ended.exit.success() {
             let view = context.cluster.views().values().find(|view| view.name() == Some(&node));
             let host = view.and_then(|view| view.identity.as_ref()).map_or("", |identity| identity.host.as_str());
-            read_drbd_options(&ended.stdout, &asked.resource, host)
+            read_drbd_options(&ended.stdout, &options.resource, host)
         } else {
-            Err(Text::from(ended.error_message() + permit_reading(&ended.stderr)))
+            Err(Text::from(ended.error_message() + read_permission_hint(&ended.stderr)))
         };
-        asked.parts.insert((node.clone(), place), part);
-        if asked.waiting.values().any(|(other, _)| *other == node) {
+        options.parts.insert((node.clone(), index), part);
+        if options.waiting.values().any(|(other, _)| *other == node) {
             return;
         }
         let [file, in_force, changed] =
-            [0, 1, 2].map(|place| asked.parts.remove(&(node.clone(), place)).unwrap_or_else(|| Ok(Vec::new())));
+            [0, 1, 2].map(|index| options.parts.remove(&(node.clone(), index)).unwrap_or_else(|| Ok(Vec::new())));
         let settings = file.and_then(|file| Ok(DrbdSetting::all(&file, &in_force?, &changed?)));
-        asked.settings.insert(node, settings);
+        options.settings.insert(node, settings);
     }
 }
 
 impl DrbdOptionsQuery {
     /// Whether to read the options again.
     fn is_old(&self, now: Stamp) -> bool {
-        self.waiting.is_empty() && now.since(self.since) >= PAUSE
+        self.waiting.is_empty() && now.since(self.since) >= INTERVAL
     }
 }
 
 impl App {
     /// The options of a DRBD resource; `None`: not read.
     pub(in crate::app) fn drbd_settings(&self, resource: &DrbdName) -> Option<&DrbdSettings> {
-        self.queries.drbd.as_ref().filter(|asked| asked.resource == *resource).map(|asked| &asked.settings)
+        self.queries.drbd.as_ref().filter(|options| options.resource == *resource).map(|options| &options.settings)
     }
 }

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::parameters::{ConfigQuery, renew};
+use super::parameters::{ConfigQuery, refresh};
 use crate::action::{FenceAction, Intent, native};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
@@ -13,7 +13,7 @@ use crate::observe::{read_fence_setup, sudo_refused};
 use crate::wire::{RunId, Stamp};
 
 /// The timeout of a check.
-const LIMIT: Duration = Duration::from_mins(1);
+const CHECK_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// A device, and the node that uses it.
 type DeviceOnNode = (ResourceId, NodeName);
@@ -44,8 +44,8 @@ impl FencingQuery {
     }
 
     /// Whether a check runs or waits.
-    pub(in crate::app) fn is_checking(&self, which: &DeviceOnNode) -> bool {
-        self.waiting.contains(which) || self.running.as_ref().is_some_and(|(_, running)| running == which)
+    pub(in crate::app) fn is_checking(&self, key: &DeviceOnNode) -> bool {
+        self.waiting.contains(key) || self.running.as_ref().is_some_and(|(_, running)| running == key)
     }
 
     /// Reads the configuration while the board is open, and starts the next check. Closing the board cancels the waiting checks.
@@ -53,37 +53,38 @@ impl FencingQuery {
         if !matches!(context.screen.overlays.last(), Some(Overlay::Fencing { .. })) {
             return self.waiting.clear();
         }
-        renew(&mut self.setup, native::whole_cib, context);
+        refresh(&mut self.setup, native::whole_cib, context);
         while self.running.is_none()
-            && let Some(which) = self.waiting.pop()
+            && let Some(check) = self.waiting.pop()
         {
             let mut views = context.cluster.views().iter();
             let found =
-                views.find(|(_, view)| view.name() == Some(&which.1) && view.is_fresh(Feed::Pacemaker, context.now));
+                views.find(|(_, view)| view.name() == Some(&check.1) && view.is_fresh(Feed::Pacemaker, context.now));
             if let Some(key) = found.map(|(key, _)| key.clone()) {
-                self.running = Some((context.ask(key, NodeJob::Ask(native::check_device(&which.0)), LIMIT), which));
+                self.running =
+                    Some((context.run_query(key, NodeJob::Ask(native::check_device(&check.0)), CHECK_TIMEOUT), check));
             }
         }
     }
 
     /// Handles the end of a command.
-    pub(super) fn ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) {
-        if self.setup.as_mut().is_some_and(|setup| setup.ended(run, ended, read_fence_setup)) {
+    pub(super) fn on_run_ended(&mut self, run: RunId, output: &CommandResult, context: &mut AppContext) {
+        if self.setup.as_mut().is_some_and(|setup| setup.on_run_ended(run, output, read_fence_setup)) {
             // The devices may have other parameters now.
             self.checked.retain(|_, (_, result)| result.is_err());
         }
-        if let Some((_, which)) = self.running.take_if(|(own, _)| *own == run) {
+        if let Some((_, key)) = self.running.take_if(|(own, _)| *own == run) {
             // The agent's own "permission denied" is a wrong password.
-            let failure = if sudo_refused(&ended.stderr) { CheckFailure::Denied } else { CheckFailure::Device };
-            let result = if ended.exit.success() { Ok(()) } else { Err(failure(Text::from(ended.error_message()))) };
-            self.checked.insert(which, (context.now, result));
+            let failure = if sudo_refused(&output.stderr) { CheckFailure::Denied } else { CheckFailure::Device };
+            let result = if output.exit.success() { Ok(()) } else { Err(failure(Text::from(output.error_message()))) };
+            self.checked.insert(key, (context.now, result));
             self.poll(context);
         }
     }
 }
 
 impl App {
-    pub(in crate::app) fn board(&self) -> &FencingQuery {
+    pub(in crate::app) fn fencing_board(&self) -> &FencingQuery {
         &self.queries.fencing
     }
 
@@ -94,18 +95,18 @@ impl App {
     }
 
     pub(in crate::app) fn open_fencing(&mut self) {
-        self.context.screen.lay(Overlay::Fencing { scroll: 0 });
+        self.context.screen.open(Overlay::Fencing { scroll: 0 });
         self.queries.fencing.poll(&mut self.context);
     }
 
     /// Handles a key on the board; `false`: it has its usual meaning.
     pub(in crate::app) fn press_fencing(&mut self, key: Key) -> bool {
         let nodes = self.fencers();
-        match (key, self.board().setup()) {
+        match (key, self.fencing_board().setup()) {
             (Key::Char('r'), Some(Ok(setup))) => {
                 let mut all = std::collections::BTreeSet::new();
                 for target in &nodes {
-                    for device in setup.ways(target).into_iter().flat_map(|(_, devices)| devices) {
+                    for device in setup.fence_methods(target).into_iter().flat_map(|(_, devices)| devices) {
                         let users = nodes.iter().filter(|user| *user != target && device.serves(user));
                         all.extend(users.map(|user| (device.id.clone(), (*user).clone())));
                     }
@@ -120,7 +121,7 @@ impl App {
                     doc: "a real fencing, after its preview".to_owned(),
                 };
                 let offers = nodes.into_iter().map(drill).collect();
-                self.context.screen.lay(Overlay::Choose { title: "fencing drill".to_owned(), offers, chosen: 0 });
+                self.context.screen.open(Overlay::Choose { title: "fencing drill".to_owned(), offers, chosen: 0 });
             }
             _ => return false,
         }

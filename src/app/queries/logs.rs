@@ -12,7 +12,7 @@ use crate::observe::{LOGS_LIMIT, read_logs};
 use crate::wire::{RunId, Stamp};
 
 /// How many lines are kept, over all nodes.
-const KEPT: usize = 1000;
+const MAX_LINES: usize = 1000;
 
 /// What to show the log lines of.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -49,7 +49,7 @@ impl Logs {
 impl Queries {
     /// Reads the logs of one node, or those of all nodes for a resource. Earlier lines of the same subject stay until the answer
     /// arrives.
-    fn ask_logs(&mut self, of: LogSubject, context: &mut AppContext) {
+    fn query_logs(&mut self, of: LogSubject, context: &mut AppContext) {
         // A repeated key must not use up the command slots of the nodes.
         if self.logs.as_ref().is_some_and(|logs| logs.of == of && !logs.waiting.is_empty()) {
             return;
@@ -71,7 +71,7 @@ impl Queries {
         let nodes: Vec<_> = rows.filter(wanted).map(|row| (row.key.clone(), row.name.clone())).collect();
         for (key, name) in nodes {
             if let Some(key) = key {
-                waiting.insert(context.ask(key, NodeJob::Logs, LOGS_LIMIT), name);
+                waiting.insert(context.run_query(key, NodeJob::Logs, LOGS_LIMIT), name);
             } else {
                 missing.push((name, Text::new("not connected")));
             }
@@ -80,7 +80,7 @@ impl Queries {
     }
 
     /// Handles the end of a command.
-    pub(super) fn logs_ended(&mut self, run: RunId, ended: &CommandResult, context: &AppContext) {
+    pub(super) fn on_logs_ended(&mut self, run: RunId, ended: &CommandResult, context: &AppContext) {
         let Some(logs) = &mut self.logs else { return };
         let Some(node) = logs.waiting.remove(&run) else { return };
         let output = read_logs(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout);
@@ -90,12 +90,12 @@ impl Queries {
             logs.missing.push((node.clone(), Text::from(ended.error_message())));
         }
         if !output.denied.is_empty() {
-            let whose: Vec<&str> = output.denied.iter().map(Text::as_str).collect();
-            let whose = whose.join(", ");
-            let why = format!("no permission to read the log of {whose}; fix: join the group systemd-journal");
+            let units: Vec<&str> = output.denied.iter().map(Text::as_str).collect();
+            let units = units.join(", ");
+            let why = format!("no permission to read the log of {units}; fix: join the group systemd-journal");
             logs.missing.push((node.clone(), Text::from(why)));
         }
-        logs.lines.retain(|(of, _)| *of != node);
+        logs.lines.retain(|(owner, _)| *owner != node);
         let names = &logs.of.names;
         for mut line in output.lines {
             let text = format!("{} {}", line.program, line.text);
@@ -106,7 +106,7 @@ impl Queries {
             }
         }
         logs.lines.sort_by_key(|(_, line)| line.at);
-        let old = logs.lines.len().saturating_sub(KEPT);
+        let old = logs.lines.len().saturating_sub(MAX_LINES);
         logs.lines.drain(..old);
     }
 }
@@ -125,8 +125,10 @@ impl App {
                 return Some(LogSubject { name: Text::new(word), names });
             }
             let mut rows = self.live().state().nodes.iter();
-            let is = |name: &str| name == word;
-            let row = rows.find(|row| is(&row.name) || row.key.as_ref().is_some_and(|key| is(key.as_str())))?;
+            let matches_word = |name: &str| name == word;
+            let row = rows.find(|row| {
+                matches_word(&row.name) || row.key.as_ref().is_some_and(|key| matches_word(key.as_str()))
+            })?;
             Some(LogSubject { name: Text::new(&row.name), names })
         })
     }
@@ -155,27 +157,27 @@ impl App {
     }
 
     /// Reads the logs of one node, or those of all nodes for a resource.
-    pub fn ask_logs(&mut self, of: LogSubject) -> Vec<Effect> {
-        self.queries.ask_logs(of, &mut self.context);
+    pub fn query_logs(&mut self, of: LogSubject) -> Vec<Effect> {
+        self.queries.query_logs(of, &mut self.context);
         self.take_effects()
     }
 
     /// Opens the page for the selection; on the page itself, reads the logs again.
     pub(in crate::app) fn open_logs(&mut self) {
-        let of = match self.context.screen.overlays.last() {
+        let target = match self.context.screen.overlays.last() {
             Some(Overlay::Logs { .. }) => self.logs().map(|logs| logs.of.clone()),
-            _ => self.meant().first().and_then(|subject| self.logs_about(subject)),
+            _ => self.targets().first().and_then(|subject| self.logs_about(subject)),
         };
-        match of {
-            Some(of) => self.show_logs(of),
+        match target {
+            Some(target) => self.show_logs(target),
             None => self.context.notify("select a node or a resource first"),
         }
     }
 
     /// Opens the page at its end, where the newest lines are.
     pub(in crate::app) fn show_logs(&mut self, of: LogSubject) {
-        self.context.screen.lay(Overlay::Logs { scroll: usize::MAX });
-        self.queries.ask_logs(of, &mut self.context);
+        self.context.screen.open(Overlay::Logs { scroll: usize::MAX });
+        self.queries.query_logs(of, &mut self.context);
     }
 
     fn logs_about(&self, subject: &Subject) -> Option<LogSubject> {
@@ -194,8 +196,8 @@ impl App {
 }
 
 /// What Pacemaker writes before and after the name of a resource within a longer word.
-const BEFORE: [&str; 4] = ["fail-count-", "last-failure-", "master-", "promotion-"];
-const BEHIND: [&str; 11] = [
+const PREFIXES: [&str; 4] = ["fail-count-", "last-failure-", "master-", "promotion-"];
+const SUFFIXES: [&str; 11] = [
     "start",
     "stop",
     "monitor",
@@ -211,13 +213,13 @@ const BEHIND: [&str; 11] = [
 
 /// Whether a text names a resource, as a separate word or within one of Pacemaker's: `web_monitor_10000`, `fail-count-web`.
 fn mentions(text: &str, name: &str) -> bool {
-    let within = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
+    let is_name_char = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     text.match_indices(name).any(|(at, _)| {
         let before = text.get(..at).unwrap_or("");
-        let behind = text.get(at + name.len()..).unwrap_or("");
-        let task = |task: &&str| behind.strip_prefix('_').is_some_and(|rest| rest.starts_with(*task));
-        (!before.ends_with(within) || BEFORE.iter().any(|word| before.ends_with(*word)))
-            && (!behind.starts_with(within) || BEHIND.iter().any(task))
+        let after = text.get(at + name.len()..).unwrap_or("");
+        let task = |task: &&str| after.strip_prefix('_').is_some_and(|rest| rest.starts_with(*task));
+        (!before.ends_with(is_name_char) || PREFIXES.iter().any(|word| before.ends_with(*word)))
+            && (!after.starts_with(is_name_char) || SUFFIXES.iter().any(task))
     })
 }
 

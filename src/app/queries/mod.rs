@@ -25,10 +25,10 @@ pub use logs::{LogSubject, Logs};
 pub use why::Explanation;
 
 /// How long to wait for a node that can run simulations.
-const PATIENCE: Duration = Duration::from_secs(5);
+const NODE_WAIT: Duration = Duration::from_secs(5);
 
 /// Why no simulation was run.
-const NOBODY: &str = "no connected node has a current Pacemaker status";
+const NO_NODE: &str = "no connected node has a current Pacemaker status";
 
 /// The kinds of simulations, in the order of priority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -72,8 +72,8 @@ fn findings(context: &AppContext) -> Vec<FindingKey> {
 pub struct Queries {
     all: BTreeMap<QueryKind, Query>,
     /// The running simulation and its kind; `None`: its result is not needed any more.
-    out: Option<(RunId, Option<QueryKind>)>,
-    cleared: Option<removal_preview::RemovalPreview>,
+    running: Option<(RunId, Option<QueryKind>)>,
+    clear_preview: Option<removal_preview::RemovalPreview>,
     why: Option<Explanation>,
     logs: Option<Logs>,
     copies: Option<CopiesQuery>,
@@ -89,45 +89,45 @@ pub struct Queries {
 
 impl Queries {
     /// The series of a kind.
-    pub fn of(&self, asked: QueryKind) -> Option<&Query> {
-        self.all.get(&asked)
+    pub fn of(&self, kind: QueryKind) -> Option<&Query> {
+        self.all.get(&kind)
     }
 
     /// Whether the series of a kind has ended.
-    pub fn is_over(&self, asked: QueryKind) -> bool {
-        self.all.get(&asked).is_none_or(|query| query.matrix.is_over())
+    pub fn is_over(&self, kind: QueryKind) -> bool {
+        self.all.get(&kind).is_none_or(|query| query.matrix.is_over())
     }
 
     /// Runs simulations for these cases, one after the other.
-    pub(super) fn ask(&mut self, asked: QueryKind, questions: Vec<Question>, context: &mut AppContext) {
-        if let Some((_, of)) = &mut self.out
-            && *of == Some(asked)
+    pub(super) fn start(&mut self, kind: QueryKind, questions: Vec<Question>, context: &mut AppContext) {
+        if let Some((_, running_kind)) = &mut self.running
+            && *running_kind == Some(kind)
         {
-            *of = None;
+            *running_kind = None;
         }
         let (matrix, findings) = (Matrix::new(questions), findings(context));
-        self.all.insert(asked, Query { matrix, since: context.now, node: None, findings });
-        self.ask_next(context);
+        self.all.insert(kind, Query { matrix, since: context.now, node: None, findings });
+        self.start_next(context);
     }
 
-    fn ask_next(&mut self, context: &mut AppContext) {
-        if self.out.is_some() || self.all.is_empty() {
+    fn start_next(&mut self, context: &mut AppContext) {
+        if self.running.is_some() || self.all.is_empty() {
             return;
         }
-        let live = whatif::asked(context.situation());
-        for (asked, query) in &mut self.all {
+        let live = whatif::command_node(context.situation());
+        for (kind, query) in &mut self.all {
             // At the start, or after a lost connection, a node may become available soon.
-            if live.is_none() && query.matrix.needs_a_node() && context.now.since(query.since) < PATIENCE {
+            if live.is_none() && query.matrix.needs_a_node() && context.now.since(query.since) < NODE_WAIT {
                 continue;
             }
             let Some(items) = query.matrix.next(context.situation()) else { continue };
             let Some((key, name)) = live.clone() else {
-                query.matrix.give_up(&Text::new(NOBODY), context.situation());
+                query.matrix.give_up(&Text::new(NO_NODE), context.situation());
                 continue;
             };
             query.node = Some(name);
-            let run = context.preview(key, items.iter().flat_map(PreviewStep::args).collect());
-            self.out = Some((run, Some(*asked)));
+            let run = context.run_preview(key, items.iter().flat_map(PreviewStep::args).collect());
+            self.running = Some((run, Some(*kind)));
             return;
         }
     }
@@ -139,23 +139,23 @@ impl Queries {
         self.poll_drbd(context);
         self.fencing.poll(context);
         self.poll_copies(context);
-        self.ask_next(context);
-        self.ask_why_again(context);
+        self.start_next(context);
+        self.poll_why(context);
     }
 
     /// Handles the end of a command; whether it belonged to a series.
-    pub(super) fn ran(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
-        self.cleared_ended(run, ended);
-        self.why_ended(run, ended, context);
-        self.logs_ended(run, ended, context);
-        self.parameters_ended(run, ended);
-        self.fencing.ended(run, ended, context);
-        self.drbd_ended(run, ended, context);
-        let Some((_, asked)) = self.out.take_if(|(out, _)| *out == run) else { return false };
-        if let Some(query) = asked.and_then(|asked| self.all.get_mut(&asked)) {
-            query.matrix.answered(ended.previewed(), context.situation());
+    pub(super) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut AppContext) -> bool {
+        self.on_clear_preview_ended(run, ended);
+        self.on_why_ended(run, ended, context);
+        self.on_logs_ended(run, ended, context);
+        self.on_parameters_ended(run, ended);
+        self.fencing.on_run_ended(run, ended, context);
+        self.on_drbd_ended(run, ended, context);
+        let Some((_, kind)) = self.running.take_if(|(running, _)| *running == run) else { return false };
+        if let Some(query) = kind.and_then(|kind| self.all.get_mut(&kind)) {
+            query.matrix.answered(ended.preview_output(), context.situation());
         }
-        self.ask_next(context);
+        self.start_next(context);
         true
     }
 }
@@ -167,40 +167,40 @@ impl App {
     }
 
     /// Runs simulations for these cases, one after the other.
-    pub fn query(&mut self, asked: QueryKind, questions: Vec<Question>) -> Vec<Effect> {
-        self.queries.ask(asked, questions, &mut self.context);
+    pub fn query(&mut self, kind: QueryKind, questions: Vec<Question>) -> Vec<Effect> {
+        self.queries.start(kind, questions, &mut self.context);
         self.take_effects()
     }
 
     /// Stops a series; the running simulation ends by itself.
-    pub fn cancel_query(&mut self, asked: QueryKind) {
-        if let Some(query) = self.queries.all.get_mut(&asked) {
+    pub fn cancel_query(&mut self, kind: QueryKind) {
+        if let Some(query) = self.queries.all.get_mut(&kind) {
             query.matrix.cancel();
         }
     }
 
     /// Opens the matrix; runs it if there is none, or if the cluster has changed since.
     pub(super) fn open_matrix(&mut self) {
-        self.context.screen.lay(Overlay::Matrix { chosen: 0, scroll: 0 });
+        self.context.screen.open(Overlay::Matrix { chosen: 0, scroll: 0 });
         // A matrix without rows was started before there was a cluster status.
-        let stands = |query: &Query| {
+        let is_current = |query: &Query| {
             !query.matrix.is_cancelled() && !query.matrix.rows().is_empty() && !query.is_outdated(&self.context)
         };
-        if !self.queries.of(QueryKind::Matrix).is_some_and(stands) {
-            self.ask_matrix();
+        if !self.queries.of(QueryKind::Matrix).is_some_and(is_current) {
+            self.query_matrix();
         }
     }
 
-    fn ask_matrix(&mut self) {
+    fn query_matrix(&mut self) {
         let questions = whatif::everything(self.situation());
-        self.queries.ask(QueryKind::Matrix, questions, &mut self.context);
+        self.queries.start(QueryKind::Matrix, questions, &mut self.context);
     }
 
     /// Opens the list of nodes that are safe to reboot; always refreshes it.
     pub(super) fn open_reboots(&mut self) {
-        self.context.screen.lay(Overlay::Reboots { scroll: 0 });
+        self.context.screen.open(Overlay::Reboots { scroll: 0 });
         let questions = whatif::reboots(self.situation(), None).unwrap_or_default();
-        self.queries.ask(QueryKind::Reboots, questions, &mut self.context);
+        self.queries.start(QueryKind::Reboots, questions, &mut self.context);
     }
 
     /// Handles a key on the matrix; `false`: it has its usual meaning.
@@ -220,11 +220,11 @@ impl App {
         match key {
             Key::Enter if rows > 0 => {
                 let row = *chosen;
-                self.context.screen.lay(Overlay::Answer { row, scroll: 0 });
+                self.context.screen.open(Overlay::Answer { row, scroll: 0 });
             }
             Key::Enter => {}
             Key::Char('x') => self.cancel_query(QueryKind::Matrix),
-            Key::Char('r') => self.ask_matrix(),
+            Key::Char('r') => self.query_matrix(),
             _ => return false,
         }
         true

@@ -8,17 +8,17 @@ use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::{App, NodeJob, Overlay, Subject};
 use crate::model::{CibVersion, Parameters, Primitive, ResourceId, Text};
-use crate::observe::{permit_reading, read_parameters};
+use crate::observe::{read_parameters, read_permission_hint};
 use crate::wire::{Argv, RunId, Stamp};
 
 /// The timeout of `cibadmin`.
-const TOOL_LIMIT: Duration = Duration::from_secs(10);
+const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The shortest time between two queries while the configuration changes.
-const PAUSE: Duration = Duration::from_secs(5);
+const MIN_INTERVAL: Duration = Duration::from_secs(5);
 
 /// The time before a failed query is repeated.
-const AFTER_FAILURE: Duration = Duration::from_mins(1);
+const RETRY_INTERVAL: Duration = Duration::from_mins(1);
 
 /// A query of the configuration and its result.
 #[derive(Debug)]
@@ -33,47 +33,52 @@ pub(super) struct ConfigQuery<T = Parameters> {
 
 impl<T> ConfigQuery<T> {
     /// Parses the output if `run` is the command of this query. Returns whether it is.
-    pub(super) fn ended(&mut self, run: RunId, ended: &CommandResult, read: fn(&[u8]) -> Result<T, Text>) -> bool {
+    pub(super) fn on_run_ended(
+        &mut self,
+        run: RunId,
+        output: &CommandResult,
+        read: fn(&[u8]) -> Result<T, Text>,
+    ) -> bool {
         if self.run == run {
-            let error = || Err(Text::from(ended.error_message() + permit_reading(&ended.stderr)));
-            self.result = Some(if ended.exit.success() { read(&ended.stdout) } else { error() });
+            let error = || Err(Text::from(output.error_message() + read_permission_hint(&output.stderr)));
+            self.result = Some(if output.exit.success() { read(&output.stdout) } else { error() });
         }
         self.run == run
     }
 }
 
 /// Queries the configuration if there is no answer yet or it changed since. The old answer stays until the new one arrives.
-pub(super) fn renew<T>(asked: &mut Option<ConfigQuery<T>>, question: fn() -> Argv, context: &mut AppContext) {
-    if let Some(asked) = asked {
-        let failed = matches!(asked.result, Some(Err(_)));
-        let pause = if failed { AFTER_FAILURE } else { PAUSE };
-        if context.now.since(asked.since) < pause || !(failed || context.is_reconfigured(Some(asked.revision))) {
+pub(super) fn refresh<T>(query: &mut Option<ConfigQuery<T>>, command: fn() -> Argv, context: &mut AppContext) {
+    if let Some(query) = query {
+        let failed = matches!(query.result, Some(Err(_)));
+        let pause = if failed { RETRY_INTERVAL } else { MIN_INTERVAL };
+        if context.now.since(query.since) < pause || !(failed || context.is_reconfigured(Some(query.revision))) {
             return;
         }
     }
-    let (Some(revision), Some((node, _))) = (context.cib(), whatif::asked(context.situation())) else { return };
-    let run = context.ask(node, NodeJob::Ask(question()), TOOL_LIMIT);
-    let result = asked.take().and_then(|before| before.result);
-    *asked = Some(ConfigQuery { run, since: context.now, revision, result });
+    let (Some(revision), Some((node, _))) = (context.cib(), whatif::command_node(context.situation())) else { return };
+    let run = context.run_query(node, NodeJob::Ask(command()), TIMEOUT);
+    let result = query.take().and_then(|before| before.result);
+    *query = Some(ConfigQuery { run, since: context.now, revision, result });
 }
 
 impl Queries {
     /// Reads the parameters that are shown and missing or outdated.
     pub(super) fn poll_parameters(&mut self, context: &mut AppContext) {
         if let Some(Overlay::Details { subject: Subject::Resource(_), .. }) = context.screen.overlays.last() {
-            renew(&mut self.parameters, native::resources, context);
+            refresh(&mut self.parameters, native::resources, context);
         }
         let status = context.cluster.state().status.as_deref();
         let any_address = status.is_some_and(|status| status.primitives().any(Primitive::has_address));
         if context.screen.is_drawn && any_address {
-            renew(&mut self.addresses, native::addresses, context);
+            refresh(&mut self.addresses, native::addresses, context);
         }
     }
 
     /// Handles the end of a command.
-    pub(super) fn parameters_ended(&mut self, run: RunId, ended: &CommandResult) {
-        for asked in self.parameters.iter_mut().chain(&mut self.addresses) {
-            asked.ended(run, ended, read_parameters);
+    pub(super) fn on_parameters_ended(&mut self, run: RunId, ended: &CommandResult) {
+        for query in self.parameters.iter_mut().chain(&mut self.addresses) {
+            query.on_run_ended(run, ended, read_parameters);
         }
     }
 }

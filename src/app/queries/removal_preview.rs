@@ -22,8 +22,8 @@ pub(super) struct RemovalPreview {
 
 impl App {
     /// The preview of removing a constraint; `None`: not started, or still running.
-    pub fn if_cleared(&self, id: &Text) -> Option<&Result<Simulation, Text>> {
-        self.queries.cleared.as_ref().filter(|asked| asked.id == *id)?.outcome.as_ref()
+    pub fn clear_preview(&self, id: &Text) -> Option<&Result<Simulation, Text>> {
+        self.queries.clear_preview.as_ref().filter(|removal| removal.id == *id)?.outcome.as_ref()
     }
 }
 
@@ -33,25 +33,25 @@ impl Queries {
         let Some(Overlay::Details { subject: Subject::Finding(key), .. }) = context.screen.overlays.last() else {
             return;
         };
-        let asked = self.cleared.as_ref().filter(|asked| asked.id == key.subject);
-        let old = asked.is_some_and(|asked| context.is_reconfigured(asked.revision));
-        let running = asked.is_some_and(|asked| asked.outcome.is_none());
-        if key.rule != "left-over" || context.read_only || running || !(opened || old) {
+        let removal = self.clear_preview.as_ref().filter(|removal| removal.id == key.subject);
+        let outdated = removal.is_some_and(|removal| context.is_reconfigured(removal.revision));
+        let running = removal.is_some_and(|removal| removal.outcome.is_none());
+        if key.rule != "left-over" || context.read_only || running || !(opened || outdated) {
             return;
         }
         let id = key.subject.clone();
         let Ok(plan) = plan(&Intent::Clear(vec![id.clone()]), context.situation()) else { return };
         let PreviewRequest::Copy(items) = plan.request else { return };
-        let run = context.preview(plan.asked.0, items.iter().flat_map(PreviewStep::args).collect());
-        self.cleared = Some(RemovalPreview { id, run, revision: None, outcome: None });
+        let run = context.run_preview(plan.asked.0, items.iter().flat_map(PreviewStep::args).collect());
+        self.clear_preview = Some(RemovalPreview { id, run, revision: None, outcome: None });
     }
 
     /// Handles the end of a command.
-    pub(super) fn cleared_ended(&mut self, run: RunId, ended: &CommandResult) {
-        let Some(asked) = self.cleared.as_mut().filter(|asked| asked.run == run) else { return };
-        let preview = Preview::of(ended.previewed());
-        asked.revision = preview.revision;
-        asked.outcome = Some(match (preview.missing, preview.simulation) {
+    pub(super) fn on_clear_preview_ended(&mut self, run: RunId, ended: &CommandResult) {
+        let Some(removal) = self.clear_preview.as_mut().filter(|removal| removal.run == run) else { return };
+        let preview = Preview::of(ended.preview_output());
+        removal.revision = preview.revision;
+        removal.outcome = Some(match (preview.missing, preview.simulation) {
             (None, Some(simulation)) => Ok(simulation),
             (missing, _) => Err(missing.unwrap_or_else(|| Text::new("no output"))),
         });

@@ -12,7 +12,7 @@ use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::{Apply, ApplyOutcome, PlanFn, PlanState, destroy as plan_to_destroy, is_tested};
 use crate::report::{applied_text, checks_text, provision_summary};
-use crate::runtime::provision::{Log, ProgressLines, Purpose, carry_out};
+use crate::runtime::provision::{Log, ProgressLines, Purpose, run_apply};
 
 /// What confirms a plan.
 pub(super) enum PlanConfirmation<'a> {
@@ -35,9 +35,9 @@ pub(super) struct ApplyOptions<'a> {
 }
 
 /// Applies the cluster file. The failover of a new cluster is tested at the end.
-pub(super) async fn apply(context: &Context, file: &ClusterFile, allowed: &ApplyOptions<'_>) -> eyre::Result<ExitCode> {
+pub(super) async fn apply(context: &Context, file: &ClusterFile, options: &ApplyOptions<'_>) -> eyre::Result<ExitCode> {
     let provisioning = ProvisionContext::open(context, file, Purpose::Change)?;
-    let applied = apply_on(context, &provisioning, allowed).await;
+    let applied = apply_on(context, &provisioning, options).await;
     provisioning.connections.close().await;
     applied
 }
@@ -45,11 +45,11 @@ pub(super) async fn apply(context: &Context, file: &ClusterFile, allowed: &Apply
 async fn apply_on(
     context: &Context,
     provisioning: &ProvisionContext,
-    allowed: &ApplyOptions<'_>,
+    options: &ApplyOptions<'_>,
 ) -> eyre::Result<ExitCode> {
-    let planner = provisioning.planner(allowed.disks, allowed.replace)?;
+    let planner = provisioning.planner(options.disks, options.replace)?;
     let (is_new, was_tested) =
-        match change(context, provisioning, &planner, &PlanConfirmation::Yes(allowed.yes)).await? {
+        match confirm_and_apply(context, provisioning, &planner, &PlanConfirmation::Yes(options.yes)).await? {
             ChangeOutcome::Done { is_new, was_tested } => {
                 clusters::add_and_print(context, provisioning)?;
                 (is_new, was_tested)
@@ -63,7 +63,7 @@ async fn apply_on(
             }
             ChangeOutcome::Not(code) => return Ok(code),
         };
-    if is_new && !allowed.skip_test {
+    if is_new && !options.skip_test {
         return Ok(Box::pin(failover_test::after_apply(context, provisioning)).await?);
     }
     if !was_tested && !provisioning.spec.is_adopted {
@@ -81,12 +81,12 @@ pub(super) async fn destroy(
 ) -> eyre::Result<ExitCode> {
     let provisioning = ProvisionContext::open(context, file, Purpose::Change)?;
     let volumes = volumes.to_vec();
-    let planner = provisioning.checked(move |spec, facts| plan_to_destroy(spec, facts, &volumes));
-    let changed = change(context, &provisioning, &planner, &PlanConfirmation::Name(confirm)).await;
+    let planner = provisioning.with_host_checks(move |spec, facts| plan_to_destroy(spec, facts, &volumes));
+    let changed = confirm_and_apply(context, &provisioning, &planner, &PlanConfirmation::Name(confirm)).await;
     provisioning.connections.close().await;
     Ok(match changed? {
         ChangeOutcome::Done { .. } | ChangeOutcome::Needless { .. } => {
-            clusters::forget(context, &provisioning);
+            clusters::remove(context, &provisioning);
             ExitCode::SUCCESS
         }
         ChangeOutcome::Not(code) => code,
@@ -107,11 +107,11 @@ enum ChangeOutcome {
 }
 
 /// Shows the plan, and runs it if it is confirmed.
-async fn change(
+async fn confirm_and_apply(
     context: &Context,
     provisioning: &ProvisionContext,
     planner: &PlanFn,
-    asked: &PlanConfirmation<'_>,
+    confirmation: &PlanConfirmation<'_>,
 ) -> eyre::Result<ChangeOutcome> {
     let (mut facts, mut plan) = provisioning.read_and_plan_when_idle(planner).await?;
     loop {
@@ -123,7 +123,7 @@ async fn change(
             PlanState::Due => {}
             _ => return Ok(ChangeOutcome::Not(ExitCode::from(plan.exit_code().max(2)))),
         }
-        if !confirmed(asked, &provisioning.spec.name)? {
+        if !confirm_or_prompt(confirmation, &provisioning.spec.name)? {
             break;
         }
         // The machines may have changed while the prompt was open.
@@ -139,7 +139,7 @@ async fn change(
     let mut lines = ProgressLines::new(&context.environment.term, context.is_ascii());
     let names = provisioning.spec.names();
     let mut apply = Apply::new(names, PlanFn::clone(planner));
-    carry_out(
+    run_apply(
         &mut apply,
         &facts,
         (&provisioning.spec, &provisioning.connections),
@@ -149,11 +149,11 @@ async fn change(
     )
     .await
     .wrap_err("cannot listen for signals")?;
-    Ok(result(provisioning, &apply, &log, is_tested(&facts))?)
+    Ok(print_result(provisioning, &apply, &log, is_tested(&facts))?)
 }
 
 /// Prints the result of a run. `was_tested`: whether the failover had been tested before.
-fn result(
+fn print_result(
     provisioning: &ProvisionContext,
     apply: &Apply,
     log: &Log,
@@ -190,8 +190,8 @@ fn result(
 }
 
 /// Whether the user was asked on the terminal, and agreed. `false`: an option confirmed it.
-pub(super) fn confirmed(asked: &PlanConfirmation<'_>, cluster: &str) -> eyre::Result<bool> {
-    let (wanted, hint) = match asked {
+pub(super) fn confirm_or_prompt(confirmation: &PlanConfirmation<'_>, cluster: &str) -> eyre::Result<bool> {
+    let (expected, hint) = match confirmation {
         PlanConfirmation::Yes(true) => return Ok(false),
         PlanConfirmation::Name(Some(name)) if *name == cluster => return Ok(false),
         PlanConfirmation::Name(Some(name)) => {
@@ -202,10 +202,10 @@ pub(super) fn confirmed(asked: &PlanConfirmation<'_>, cluster: &str) -> eyre::Re
         PlanConfirmation::Name(None) => (cluster, format!("add --confirm {cluster}")),
     };
     if stdin().is_terminal() && stderr().is_terminal() {
-        write!(stderr(), "\nType {wanted} to start: ").wrap_err("cannot ask for the confirmation")?;
+        write!(stderr(), "\nType {expected} to start: ").wrap_err("cannot ask for the confirmation")?;
         let mut answer = String::new();
         stdin().read_line(&mut answer).wrap_err("cannot read the confirmation")?;
-        if answer.trim() == wanted {
+        if answer.trim() == expected {
             return Ok(true);
         }
     }

@@ -11,7 +11,7 @@ use super::{ProvisionContext, known_hosts};
 use crate::config::Config;
 use crate::error::UserError;
 use crate::provision::{Node, Spec};
-use crate::runtime::provision::{shares_a_node, way};
+use crate::runtime::provision::{proxy_command, shares_a_node};
 use crate::transport::private_file;
 
 /// Adds the cluster to the clusters file, or prints its lines if that is not possible, and prints how to monitor it.
@@ -25,7 +25,7 @@ pub(super) fn add_and_print(context: &Context, provisioning: &ProvisionContext) 
 
 /// Adds the cluster to the end of the clusters file. Returns its lines if that is not possible.
 pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<String> {
-    let lines = entry(spec, &known_hosts(folder, spec), way(spec, context.options.ssh_config.as_deref()));
+    let lines = entry(spec, &known_hosts(folder, spec), proxy_command(spec, context.options.ssh_config.as_deref()));
     let Some(path) = context.options.config.as_deref().or(context.paths.clusters_file.as_deref()) else {
         return Some(lines);
     };
@@ -45,20 +45,20 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
         }
         Some(_) => Some(format!("# Instead of the present cluster with this name, which has other nodes:\n{lines}")),
         None => {
-            let is_added = added(&text, &lines, path).is_some_and(|added| append(path, &added).is_ok());
+            let is_added = text_to_append(&text, &lines, path).is_some_and(|added| append(path, &added).is_ok());
             (!is_added).then_some(lines)
         }
     }
 }
 
 /// Removes the host keys of a destroyed cluster, and its lines in the clusters file unless the user edited them.
-pub(super) fn forget(context: &Context, ProvisionContext { spec, folder, .. }: &ProvisionContext) {
+pub(super) fn remove(context: &Context, ProvisionContext { spec, folder, .. }: &ProvisionContext) {
     let keys = known_hosts(folder, spec);
-    let lines = entry(spec, &keys, way(spec, context.options.ssh_config.as_deref()));
+    let lines = entry(spec, &keys, proxy_command(spec, context.options.ssh_config.as_deref()));
     let _ = std::fs::remove_file(keys);
     let path = context.options.config.as_deref().or(context.paths.clusters_file.as_deref());
     let Some(path) = path else { return };
-    let Some(rest) = std::fs::read_to_string(path).ok().and_then(|text| without(&text, &lines)) else { return };
+    let Some(rest) = std::fs::read_to_string(path).ok().and_then(|text| without_entry(&text, &lines)) else { return };
     if let Err(error) = rewrite(path, &rest) {
         let _ = writeln!(std::io::stderr(), "hatui: {} stays in {}: {error}", spec.name, path.display());
     }
@@ -78,13 +78,13 @@ fn nodes_line(nodes: impl Iterator<Item = String>) -> String {
 }
 
 /// A file without the lines of a cluster; `None`: it does not have exactly these.
-fn without(text: &str, lines: &str) -> Option<String> {
+fn without_entry(text: &str, lines: &str) -> Option<String> {
     let (before, after) = text.split_once(lines)?;
     (after.trim().is_empty() || after.trim_start().starts_with('[')).then(|| format!("{before}{}", after.trim_start()))
 }
 
 /// What to add to the file with this text; `None`: it would not be valid afterwards.
-fn added(text: &str, lines: &str, path: &Path) -> Option<String> {
+fn text_to_append(text: &str, lines: &str, path: &Path) -> Option<String> {
     let gap = if text.is_empty() { "" } else { "\n" };
     let end = if text.is_empty() || text.ends_with('\n') { "" } else { "\n" };
     let added = format!("{end}{gap}{lines}");
@@ -98,16 +98,18 @@ fn append(path: &Path, text: &str) -> std::io::Result<()> {
     private_file(path)?.write_all(text.as_bytes())
 }
 
-/// The lines of the cluster. `way`: the `ProxyCommand`.
-fn entry(spec: &Spec, known_hosts: &Path, way: Option<String>) -> String {
+/// The lines of the cluster. `proxy_command`: the `ProxyCommand`.
+fn entry(spec: &Spec, known_hosts: &Path, proxy_command: Option<String>) -> String {
     let mut lines = format!("[cluster.{}]\n{}", spec.name, nodes_line(spec.nodes.iter().map(Node::login)));
     if spec.nodes.iter().any(|node| node.user != "root") {
         lines.push_str("sudo = true\n");
     }
     if spec.machines.is_some() {
         let path = toml::Value::String(format!("\"{}\"", known_hosts.display()));
-        let way = way.map_or_else(String::new, |way| format!(", ProxyCommand = {}", toml::Value::String(way)));
-        let _ = writeln!(lines, "ssh-options = {{ UserKnownHostsFile = {path}{way} }}");
+        let proxy_command = proxy_command.map_or_else(String::new, |proxy_command| {
+            format!(", ProxyCommand = {}", toml::Value::String(proxy_command))
+        });
+        let _ = writeln!(lines, "ssh-options = {{ UserKnownHostsFile = {path}{proxy_command} }}");
     }
     lines
 }
@@ -135,24 +137,24 @@ mod tests {
     fn the_owners_text_is_only_added_to() {
         let spec = Spec::parse(EXAMPLE).unwrap();
         let path = Path::new("/home/me/clusters.toml");
-        let way = "ssh -W '[%h]:%p' -- kvm-1";
-        let lines = entry(&spec, Path::new("/home/me/my_cluster.known_hosts"), Some(way.to_owned()));
+        let proxy_command = "ssh -W '[%h]:%p' -- kvm-1";
+        let lines = entry(&spec, Path::new("/home/me/my_cluster.known_hosts"), Some(proxy_command.to_owned()));
         for (text, is_possible) in [
             ("", true),
             ("# mine\n[cluster.shop]\nnodes = [\"a\"]", true),
             ("cluster = { shop = { nodes = [\"a\"] } }\n", false),
             ("not valid", false),
         ] {
-            let added = added(text, &lines, path);
+            let added = text_to_append(text, &lines, path);
             assert_eq!(added.is_some(), is_possible, "{text}");
             let Some(added) = added else { continue };
             let config = Config::parse(&format!("{text}{added}"), path).unwrap();
             let cluster = config.cluster("my_cluster").unwrap();
             assert_eq!(cluster.nodes, ["root@192.168.122.220", "root@192.168.122.222"]);
             assert_eq!(cluster.ssh_options["UserKnownHostsFile"], "\"/home/me/my_cluster.known_hosts\"");
-            assert_eq!(cluster.ssh_options["ProxyCommand"], way);
-            assert_eq!(without(&format!("{text}{added}"), &lines).as_deref().map(str::trim), Some(text));
-            assert_eq!(without(&format!("{text}{added}read-only = true\n"), &lines), None);
+            assert_eq!(cluster.ssh_options["ProxyCommand"], proxy_command);
+            assert_eq!(without_entry(&format!("{text}{added}"), &lines).as_deref().map(str::trim), Some(text));
+            assert_eq!(without_entry(&format!("{text}{added}read-only = true\n"), &lines), None);
         }
     }
 }

@@ -11,7 +11,7 @@ use color_eyre::eyre;
 
 use super::super::{Context, print};
 use super::ProvisionContext;
-use super::apply::{PlanConfirmation, confirmed};
+use super::apply::{PlanConfirmation, confirm_or_prompt};
 use crate::app::clock::rfc3339;
 use crate::app::{App, ClusterKind};
 use crate::cli::{ClusterFile, UsedDisks};
@@ -41,19 +41,19 @@ pub(super) async fn test(
     context: &Context,
     file: &ClusterFile,
     confirm: Option<&str>,
-    wanted: &TestOptions<'_>,
+    options: &TestOptions<'_>,
 ) -> eyre::Result<ExitCode> {
     let provisioning = ProvisionContext::open(context, file, Purpose::Change)?;
-    let tested = Box::pin(test_on(context, &provisioning, confirm, wanted)).await;
+    let outcome = Box::pin(test_on(context, &provisioning, confirm, options)).await;
     provisioning.connections.close().await;
-    tested
+    outcome
 }
 
 async fn test_on(
     context: &Context,
     provisioning: &ProvisionContext,
     confirm: Option<&str>,
-    wanted: &TestOptions<'_>,
+    options: &TestOptions<'_>,
 ) -> eyre::Result<ExitCode> {
     let (facts, mut plan) =
         provisioning.read_and_plan_when_idle(&provisioning.planner(&UsedDisks::default(), None)?).await?;
@@ -66,25 +66,26 @@ async fn test_on(
         return Ok(ExitCode::from(plan.exit_code().max(2)));
     }
     let is_wanted =
-        |part: &TestPart| wanted.only.is_empty() || wanted.only.iter().any(|word| part.word().starts_with(word));
+        |part: &TestPart| options.only.is_empty() || options.only.iter().any(|word| part.word().starts_with(word));
     let parts: Vec<TestPart> = TestPart::ALL.into_iter().filter(is_wanted).collect();
     plan.checks.retain(|check| check.level == Level::Critical);
     let _ = write!(stderr(), "{}{}", checks_text(&plan.checks), outages_text(&provisioning.spec, &parts));
-    confirmed(&PlanConfirmation::Name(confirm), &provisioning.spec.name)?;
-    Ok(Box::pin(run(context, provisioning, &facts, &parts, wanted)).await?)
+    confirm_or_prompt(&PlanConfirmation::Name(confirm), &provisioning.spec.name)?;
+    Ok(Box::pin(run(context, provisioning, &facts, &parts, options)).await?)
 }
 
 /// Runs the failover test at the end of the `apply` that made the cluster. Returns the exit code.
 pub(super) async fn after_apply(context: &Context, provisioning: &ProvisionContext) -> Result<ExitCode, UserError> {
     let _ = write!(stderr(), "{}", outages_text(&provisioning.spec, &TestPart::ALL));
-    let (facts, wanted) = (provisioning.connections.read().await, TestOptions { only: &[], report: None, json: false });
-    Box::pin(run(context, provisioning, &facts, &TestPart::ALL, &wanted)).await
+    let (facts, options) =
+        (provisioning.connections.read().await, TestOptions { only: &[], report: None, json: false });
+    Box::pin(run(context, provisioning, &facts, &TestPart::ALL, &options)).await
 }
 
 /// Runs the failover test on a page of the wizard. Returns the report.
-pub(super) async fn on_page(context: &Context, provisioning: &ProvisionContext, mut lines: ProgressLines) -> String {
+pub(super) async fn in_wizard(context: &Context, provisioning: &ProvisionContext, mut lines: ProgressLines) -> String {
     let facts = provisioning.connections.read().await;
-    match Box::pin(tested(context, provisioning, &facts, &TestPart::ALL, &mut lines)).await {
+    match Box::pin(run_and_record(context, provisioning, &facts, &TestPart::ALL, &mut lines)).await {
         Ok((failover_test, _)) => {
             failover_test_text(&provisioning.spec, &failover_test, provisioning.clock.now(), false)
         }
@@ -120,20 +121,20 @@ async fn run(
     provisioning: &ProvisionContext,
     facts: &Facts,
     parts: &[TestPart],
-    wanted: &TestOptions<'_>,
+    options: &TestOptions<'_>,
 ) -> Result<ExitCode, UserError> {
     let (spec, mut lines) = (&provisioning.spec, ProgressLines::new(&context.environment.term, context.is_ascii()));
-    let (failover_test, state) = Box::pin(tested(context, provisioning, facts, parts, &mut lines)).await?;
+    let (failover_test, state) = Box::pin(run_and_record(context, provisioning, facts, parts, &mut lines)).await?;
     let now = provisioning.clock.now();
     if failover_test.outcome() != Some(&TestOutcome::Proved) {
         let _ = writeln!(stderr(), "{} is {state}", spec.name);
     }
-    print(&if wanted.json {
+    print(&if options.json {
         failover_test_json(spec, &failover_test, now)
     } else {
         failover_test_text(spec, &failover_test, now, false)
     })?;
-    if let Some(path) = wanted.report {
+    if let Some(path) = options.report {
         std::fs::write(path, failover_test_text(spec, &failover_test, now, true)).map_err(|error| {
             let what = format!("cannot write {}", path.display());
             UserError::outside(what, error.to_string(), "choose another file with --report")
@@ -143,7 +144,7 @@ async fn run(
 }
 
 /// Tests the failover. Returns the finished test, and the state of the cluster afterwards.
-async fn tested(
+async fn run_and_record(
     context: &Context,
     provisioning: &ProvisionContext,
     facts: &Facts,

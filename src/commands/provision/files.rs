@@ -44,7 +44,7 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
         return Ok(ExitCode::from(plan.exit_code()));
     }
     let planned = plan.steps.iter().filter_map(|step| file_of(&spec, step));
-    for (path, text) in written(&spec, &facts).chain(planned).collect::<BTreeMap<_, _>>() {
+    for (path, text) in existing_files(&spec, &facts).chain(planned).collect::<BTreeMap<_, _>>() {
         let target = folder.join(path);
         let written = target.parent().map_or(Ok(()), std::fs::create_dir_all);
         written.and_then(|()| std::fs::write(&target, text)).map_err(|error| {
@@ -58,7 +58,7 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
 }
 
 /// The paths and the texts of the files that hatui wrote to the nodes before.
-fn written<'a>(spec: &'a Spec, facts: &'a Facts) -> impl Iterator<Item = (PathBuf, &'a str)> {
+fn existing_files<'a>(spec: &'a Spec, facts: &'a Facts) -> impl Iterator<Item = (PathBuf, &'a str)> {
     let nodes = spec.nodes.iter().zip(&facts.nodes).filter_map(|(node, probe)| Some((&node.name, probe.read()?)));
     nodes.flat_map(|(name, machine)| {
         machine.files.iter().filter(|(_, file)| file.written.is_some()).filter_map(move |(path, file)| {

@@ -14,7 +14,7 @@ use crate::model::Text;
 use crate::provision::{EXAMPLE, Probe, Spec, adopt, adoption_obstacle};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Connections, Endpoint};
-use crate::runtime::select::{meant, prepare_ssh};
+use crate::runtime::select::{prepare_ssh, requested_nodes};
 
 /// Writes the example.
 pub(super) fn init(file: &Path) -> Result<ExitCode, UserError> {
@@ -44,7 +44,7 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
         return Err(UserError::usage("no nodes given", "hatui provision adopt --node root@NAME --node root@NAME"));
     }
     let config = if options.cluster.is_some() { context.config()? } else { Config::default() };
-    let (_, nodes, settings) = meant(options, &config, paths).await?;
+    let (_, nodes, settings) = requested_nodes(options, &config, paths).await?;
     let names: &Vec<String> = &nodes.iter().map(|node| node.address.to_string()).collect();
     let ssh = Arc::new(prepare_ssh(settings.ssh_config.as_deref(), &settings.ssh_options, paths)?);
     let targets = nodes.into_iter().map(|node| Endpoint::ssh(node.address, &ssh, settings.feeds.sudo));

@@ -8,7 +8,7 @@ use crate::provision::{Check, Level, Plan, Section};
 use crate::runtime::state::StateDir;
 
 /// Adds a check for each node whose loss would leave a service down.
-pub(super) async fn add(provisioning: &ProvisionContext, plan: &mut Plan, ellipsis: &str) {
+pub(super) async fn add_checks(provisioning: &ProvisionContext, plan: &mut Plan, ellipsis: &str) {
     let mut session = provisioning.watch(StateDir::nowhere()).await;
     let nodes = whatif::members(session.app.situation());
     let questions = nodes.iter().map(|node| Question::NodesDown(vec![node.clone()])).collect();

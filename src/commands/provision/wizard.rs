@@ -8,10 +8,10 @@ use std::sync::Arc;
 
 use color_eyre::eyre::{self, WrapErr as _};
 
-use super::super::demo::built;
+use super::super::demo::scenario_from_spec;
 use super::super::watch::run_monitor;
 use super::super::{Context, print};
-use super::{ProvisionContext, clusters, failover_test, own_folder};
+use super::{ProvisionContext, clusters, failover_test, provision_folder};
 use crate::error::UserError;
 use crate::provision::{Draft, Erasure, Facts, Input, Job, Plan, Spec, plan_erasing};
 use crate::runtime::Clock;
@@ -31,9 +31,9 @@ const LIBVIRT: &str = "/run/libvirt/libvirt-sock";
 /// Opens the wizard, and the monitor when the cluster is built.
 pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
     refuse_read_only(&context.options, None)?;
-    need_terminal()?;
+    require_terminal()?;
     let config = context.config()?;
-    let (clock, folder) = (Clock::start(), own_folder()?);
+    let (clock, folder) = (Clock::start(), provision_folder()?);
     let local_host = LocalHost::read(context.paths.host.clone());
     let planner_host = local_host.clone();
     let planner: WizardPlanFn = Arc::new(move |spec: &Spec, facts: &Facts, erase: &[Erasure]| {
@@ -41,24 +41,24 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         planner_host.check(spec, facts, &mut plan);
         plan
     });
-    let (mut wizard, known) = open(planner)?;
-    let own = WizardFiles {
+    let (mut wizard, saved_text) = open(planner)?;
+    let files = WizardFiles {
         options: context.options.clone(),
         paths: context.paths.clone(),
         folder: folder.clone(),
         file: PathBuf::from(FILE),
-        known,
+        known_content: saved_text,
     };
     let test_failover = |connections: Arc<Connections>, lines: ProgressLines| -> FailoverTestFn<'_> {
         let (local_host, folder) = (local_host.clone(), folder.clone());
         Box::pin(async move {
             let Some(spec) = connections.spec().cloned() else { return String::new() };
-            failover_test::on_page(context, &ProvisionContext { spec, connections, local_host, clock, folder }, lines)
+            failover_test::in_wizard(context, &ProvisionContext { spec, connections, local_host, clock, folder }, lines)
                 .await
         })
     };
     let appearance = context.appearance(&config, 0);
-    let is_monitor = run_wizard(&mut wizard, EffectRunner::real(own, clock), appearance, &test_failover)
+    let is_monitor = run_wizard(&mut wizard, EffectRunner::real(files, clock), appearance, &test_failover)
         .await
         .wrap_err(TERMINAL_FAILED)?;
     let Some(spec) = wizard.spec().filter(|_| is_monitor) else {
@@ -71,7 +71,7 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         print(&format!("{} is ready. To monitor it, add these lines to the clusters file:\n\n{lines}\n", spec.name))?;
         return Ok(ExitCode::SUCCESS);
     }
-    Box::pin(run_monitor(&context.on(&spec.name))).await
+    Box::pin(run_monitor(&context.with_cluster(&spec.name))).await
 }
 
 /// The wizard, with the text of the cluster file if the wizard can write all of it.
@@ -95,20 +95,20 @@ fn open(planner: WizardPlanFn) -> Result<(Wizard, Option<String>), UserError> {
         return Err(UserError::usage(what, "edit the file, then run `hatui provision plan`"));
     }
     // Comments and other formatting would be lost.
-    let known = (draft.text() == text).then_some(text);
-    Ok((Wizard::resume(draft, FILE.to_owned(), planner), known))
+    let saved_text = (draft.text() == text).then_some(text);
+    Ok((Wizard::resume(draft, FILE.to_owned(), planner), saved_text))
 }
 
 /// Opens the wizard on simulated machines. Returns the cluster for the monitor; `None`: the user quit.
 pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<Spec>> {
-    need_terminal()?;
+    require_terminal()?;
     let appearance = context.appearance(&context.config()?, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
     let mut wizard = Wizard::new(true, None, Arc::new(plan_without_secrets));
     let test_failover = |connections: Arc<Connections>, lines: ProgressLines| -> FailoverTestFn<'static> {
         Box::pin(async move {
             let Some(spec) = connections.spec().cloned() else { return String::new() };
-            match built(&spec) {
+            match scenario_from_spec(&spec) {
                 Ok(scenario) => failover_test::simulated(spec, connections.read().await, &scenario, clock, lines).await,
                 Err(error) => error.to_string(),
             }
@@ -133,7 +133,7 @@ fn plan_without_secrets(spec: &Spec, facts: &Facts, erase: &[Erasure]) -> Plan {
     plan
 }
 
-fn need_terminal() -> Result<(), UserError> {
+fn require_terminal() -> Result<(), UserError> {
     if !std::io::stdout().is_terminal() || !std::io::stdin().is_terminal() {
         let hint = "in scripts, use `hatui provision init`, `plan` and `apply`";
         return Err(UserError::usage("the wizard needs a terminal", hint));

@@ -54,7 +54,7 @@ impl VolumeCopy {
 }
 
 /// A resync or verify without progress for this long is stalled. DRBD reports its progress every 3 s.
-const STALL: Duration = Duration::from_secs(10);
+const STALL_TIMEOUT: Duration = Duration::from_secs(10);
 
 impl Resync {
     /// Whether a node is its source or target.
@@ -63,7 +63,7 @@ impl Resync {
     }
 
     /// Whether it is paused.
-    pub fn is_held(&self) -> bool {
+    pub fn is_paused(&self) -> bool {
         self.state.is_paused() || !self.held_back.is_empty()
     }
 
@@ -78,7 +78,7 @@ impl Resync {
 
     /// How long it has made no progress, if it is stalled.
     pub fn stalled(&self, now: Stamp) -> Option<Duration> {
-        let still = now.since(self.still_since.filter(|_| !self.is_held())?);
+        let idle = now.since(self.still_since.filter(|_| !self.is_paused())?);
         // DRBD 8.4 reports a verify in steps of 0.1 %: on a large volume, one takes minutes.
         let step = || {
             let total =
@@ -86,13 +86,13 @@ impl Resync {
             (total / 1000).checked_div(self.smooth_kib_s.or(self.rate_kib_s)?).map(Duration::from_secs)
         };
         let step = step().filter(|_| self.verify).unwrap_or_default();
-        (still >= STALL.max(step.saturating_mul(2)) && self.left_kib.is_some()).then_some(still)
+        (idle >= STALL_TIMEOUT.max(step.saturating_mul(2)) && self.left_kib.is_some()).then_some(idle)
     }
 }
 
 impl ClusterState {
     /// The resource whose copies have not been equal for the longest time; `None`: all are equal, or nothing is known.
-    pub fn apart(&self) -> Option<(&DrbdName, Equality)> {
+    pub fn longest_unequal(&self) -> Option<(&DrbdName, Equality)> {
         let all = self.replicas.iter().map(|replica| (&replica.name, replica.equality()));
         all.min_by_key(|(_, equality)| *equality).filter(|(_, equality)| *equality != Equality::Equal)
     }
@@ -187,7 +187,7 @@ impl ReplicaSet {
     }
 
     /// The peers of a node whose connection to it is StandAlone.
-    pub fn given_up_on(&self, node: &NodeName) -> impl Iterator<Item = &NodeName> {
+    pub fn standalone_peers(&self, node: &NodeName) -> impl Iterator<Item = &NodeName> {
         self.ends(node).filter(|end| end.peer_report == Some(&ConnectionState::StandAlone)).map(|end| end.peer)
     }
 
@@ -219,7 +219,7 @@ impl ReplicaSet {
     }
 
     /// Whether all nodes are connected and all copies UpToDate.
-    pub fn is_whole(&self) -> bool {
+    pub fn is_in_sync(&self) -> bool {
         self.ties.iter().all(DrbdConnection::is_connected)
             && self.volumes.iter().all(|volume| volume.up_to_date() >= volume.wanted())
     }
@@ -229,8 +229,8 @@ impl ReplicaSet {
         let good = volume.copies.iter().filter(|copy| copy.is_good() && !lost.contains(&copy.node));
         // A copy that is not connected to the Primary misses its writes.
         let current = |node: &&NodeName| {
-            let mut in_use = lost.iter().filter(|used| self.is_primary(used));
-            in_use.all(|used| self.are_connected(used, node))
+            let mut in_use = lost.iter().filter(|primary| self.is_primary(primary));
+            in_use.all(|primary| self.are_connected(primary, node))
         };
         let (current, maybe_old) = good.map(|copy| &copy.node).partition(current);
         RemainingCopies { current, maybe_old }
@@ -254,11 +254,13 @@ impl ReplicaSet {
     /// and DRBD reported a split brain, or no copy is known to be older. Without the report, which DRBD makes only once, a
     /// disconnect by hand looks the same.
     pub fn is_split(&self, connection: &DrbdConnection) -> bool {
-        let apart = |report: Option<&ConnectionState>| {
+        let disconnected = |report: Option<&ConnectionState>| {
             matches!(report, Some(ConnectionState::StandAlone | ConnectionState::Connecting))
         };
-        let apart = connection.given_up() && apart(connection.a_report.as_ref()) && apart(connection.b_report.as_ref());
-        apart && (connection.split_reported || self.older_end(connection).is_none())
+        let disconnected = connection.is_standalone()
+            && disconnected(connection.a_report.as_ref())
+            && disconnected(connection.b_report.as_ref());
+        disconnected && (connection.split_reported || self.older_end(connection).is_none())
     }
 
     /// The connection with a split brain.
@@ -267,7 +269,7 @@ impl ReplicaSet {
     }
 
     /// A reason not to promote the copy on a node; `None`: none known.
-    pub fn doubt(&self, node: &NodeName) -> Option<PromotionRisk<'_>> {
+    pub fn promotion_risk(&self, node: &NodeName) -> Option<PromotionRisk<'_>> {
         for volume in &self.volumes {
             if volume.is_new() {
                 return Some(PromotionRisk::New);
@@ -284,8 +286,9 @@ impl ReplicaSet {
                 return Some(PromotionRisk::NotUpToDate(copy.and_then(|copy| copy.disk.as_ref()), resync));
             }
         }
-        let apart = || self.primaries().find(|used| *used != node && !self.are_connected(used, node));
-        self.split().map(PromotionRisk::Split).or_else(|| apart().map(PromotionRisk::Apart))
+        let disconnected_primary =
+            || self.primaries().find(|primary| *primary != node && !self.are_connected(primary, node));
+        self.split().map(PromotionRisk::Split).or_else(|| disconnected_primary().map(PromotionRisk::Apart))
     }
 
     /// The ends whose data DRBD may discard by itself when it reconnects after a split brain (`after-sb-*`). Both, if
@@ -313,19 +316,19 @@ impl ReplicaSet {
         if self.primaries().next().is_none() {
             return self.ends(node).any(|end| !end.tie.is_connected());
         }
-        !self.is_primary(node) && !self.primaries().any(|used| self.are_connected(used, node))
+        !self.is_primary(node) && !self.primaries().any(|primary| self.are_connected(primary, node))
     }
 
     /// The commands that connect the StandAlone ends of a connection.
-    pub fn connects(&self, connection: &DrbdConnection) -> Vec<String> {
+    pub fn connect_commands(&self, connection: &DrbdConnection) -> Vec<String> {
         let ends = [(&connection.a, &connection.a_report), (&connection.b, &connection.b_report)];
-        let alone = ends.into_iter().filter(|(_, report)| **report == Some(ConnectionState::StandAlone));
-        alone.map(|(node, _)| format!("{node}# drbdadm connect {}", self.name)).collect()
+        let standalone = ends.into_iter().filter(|(_, report)| **report == Some(ConnectionState::StandAlone));
+        standalone.map(|(node, _)| format!("{node}# drbdadm connect {}", self.name)).collect()
     }
 
     /// The fix of a likely split brain, one step per line: connect again where that is safe, then discard the changes of
     /// one node.
-    pub fn ways_out(&self, connection: &DrbdConnection) -> Vec<String> {
+    pub fn split_brain_steps(&self, connection: &DrbdConnection) -> Vec<String> {
         let lost = self.may_discard(connection);
         let unchanged = self.volumes.iter().all(|volume| volume.out_of_sync_kib == Some(0));
         let mut steps = Vec::new();
@@ -336,24 +339,24 @@ impl ReplicaSet {
             steps.push(format!("no changes reported: connect again; {risk}:"));
         }
         if !steps.is_empty() {
-            steps.extend(self.connects(connection));
+            steps.extend(self.connect_commands(connection));
             steps.push("if a node is StandAlone again, both copies changed:".to_owned());
         }
-        let (choice, commands) = self.discarding(connection);
+        let (choice, commands) = self.discard_commands(connection);
         steps.push(format!("{choice}:"));
         steps.extend(commands);
         steps
     }
 
     /// The commands that resolve a split brain, in one line. They discard the changes of one node.
-    pub fn way_out(&self, connection: &DrbdConnection) -> String {
-        let (choice, commands) = self.discarding(connection);
+    pub fn split_brain_fix(&self, connection: &DrbdConnection) -> String {
+        let (choice, commands) = self.discard_commands(connection);
         format!("{choice}: {}", commands.join("; "))
     }
 
     /// The commands that discard the changes of one node, in order, and what is lost. They keep the copy of the Primary, if
     /// there is only one.
-    fn discarding(&self, connection: &DrbdConnection) -> (String, Vec<String>) {
+    fn discard_commands(&self, connection: &DrbdConnection) -> (String, Vec<String>) {
         let name = &self.name;
         let mut ends = [(&connection.a, &connection.a_report), (&connection.b, &connection.b_report)];
         if self.is_primary(&connection.b) && !self.is_primary(&connection.a) {

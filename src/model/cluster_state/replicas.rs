@@ -151,7 +151,7 @@ impl DrbdConnection {
     }
 
     /// Whether an end is StandAlone.
-    pub fn given_up(&self) -> bool {
+    pub fn is_standalone(&self) -> bool {
         [&self.a_report, &self.b_report].into_iter().flatten().any(|state| *state == ConnectionState::StandAlone)
     }
 }
@@ -304,12 +304,12 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: PeerHints<'_>) ->
     for NodeReport { me, resource } in reports {
         // DRBD 8.4 does not list a StandAlone connection.
         if resource.peers.is_empty() && !resource.volumes.is_empty() {
-            let alone = Peer { connection: Some(ConnectionState::StandAlone), ..Peer::default() };
-            let other = peer_name(&alone, me, &known);
-            connections.add(me, &other, &alone);
+            let standalone = Peer { connection: Some(ConnectionState::StandAlone), ..Peer::default() };
+            let other = peer_name(&standalone, me, &known);
+            connections.add(me, &other, &standalone);
             let off = PeerVolume { replication: Some(Replication::Off), ..PeerVolume::default() };
             for &number in resource.volumes.keys() {
-                volume(&mut volumes, number).pair(me, &other, &off);
+                volume(&mut volumes, number).add_pair_report(me, &other, &off);
             }
         }
         for peer in resource.peers.values() {
@@ -322,8 +322,8 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: PeerHints<'_>) ->
             }
             for (&number, peer_volume) in &peer.volumes {
                 let row = volume(&mut volumes, number);
-                row.copy_of(&other, peer_volume);
-                row.pair(me, &other, peer_volume);
+                row.add_peer_copy(&other, peer_volume);
+                row.add_pair_report(me, &other, peer_volume);
             }
         }
     }
@@ -339,7 +339,7 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: PeerHints<'_>) ->
 
 impl ReplicaVolume {
     /// Adds the copy of a peer, unless the peer reports it.
-    fn copy_of(&mut self, peer: &NodeName, report: &PeerVolume) {
+    fn add_peer_copy(&mut self, peer: &NodeName, report: &PeerVolume) {
         let disk = report.disk.clone().filter(|disk| *disk != DiskState::DUnknown);
         match self.copies.iter_mut().find(|copy| copy.node == *peer) {
             None => {
@@ -352,7 +352,7 @@ impl ReplicaVolume {
     }
 
     /// Adds what `me` reports about the replication with a peer.
-    fn pair(&mut self, me: &NodeName, peer: &NodeName, report: &PeerVolume) {
+    fn add_pair_report(&mut self, me: &NodeName, peer: &NodeName, report: &PeerVolume) {
         self.out_of_sync_kib = self.out_of_sync_kib.max(report.out_of_sync_kib);
         let (a, b, first) = ends(me, peer);
         let report = Some(report.clone());

@@ -3,23 +3,23 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, list};
-use super::{Finding, RuleResult, Severity, brews, critical, fires, unknown, warning};
+use super::{Finding, RuleResult, Severity, critical, raise, raise_after, unknown, warning};
 use crate::model::{Dc, LeftoverKind, Location, NodeName, ReplicaSet, ResourceId, Score, Text};
 use crate::wire::{NodeKey, Stamp};
 
 /// Cluster options that stop resources or put them at risk.
 pub(super) fn modes(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some(options) = context.status_options() else { return Vec::new() };
-    let mut judgements = Vec::new();
+    let mut results = Vec::new();
     if options.maintenance_mode == Some(true) {
         let title = "maintenance mode on: resources are not monitored or recovered";
         let finding = warning("maintenance-mode", "cluster", title).help("crm_attribute -n maintenance-mode -v false");
-        judgements.push(fires(context.by_source(finding, "maintenance-mode=true")));
+        results.push(raise(context.with_status_evidence(finding, "maintenance-mode=true")));
     }
     if options.stop_all_resources == Some(true) {
         let title = "stop-all-resources=true: the cluster stops all resources";
         let finding = critical("stop-all-resources", "cluster", title).help("crm_attribute -n stop-all-resources -D");
-        judgements.push(fires(context.by_source(finding, "stop-all-resources=true")));
+        results.push(raise(context.with_status_evidence(finding, "stop-all-resources=true")));
     }
     match options.no_quorum_policy.as_deref() {
         Some("ignore") => {
@@ -27,18 +27,22 @@ pub(super) fn modes(context: &RuleContext<'_>) -> Vec<RuleResult> {
             let finding = warning("quorum-ignored", "cluster", title)
                 .meaning("Both sides of a split run all resources; with DRBD this causes a split brain")
                 .help("with two nodes set two_node: 1 in corosync.conf; then: crm_attribute -n no-quorum-policy -D");
-            judgements.push(fires(context.by_source(finding, "no-quorum-policy=ignore")));
+            results.push(raise(context.with_status_evidence(finding, "no-quorum-policy=ignore")));
         }
-        None => judgements.push(unknown("quorum-ignored", "cluster", "no-quorum-policy missing in the cluster status")),
+        None => results.push(unknown("quorum-ignored", "cluster", "no-quorum-policy missing in the cluster status")),
         Some(_) => {}
     }
-    judgements
+    results
 }
 
 /// Constraints that a move, a ban or a DRBD handler left over.
 pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if let Some((key, stamped)) = context.configured(|view| view.locations.as_ref()) {
-        return stamped.value.iter().filter_map(|location| left(context, location, key, stamped.since)).collect();
+        return stamped
+            .value
+            .iter()
+            .filter_map(|location| left_over_finding(context, location, key, stamped.since))
+            .collect();
     }
     // The status contains only the bans.
     let bans = context.status().map(|status| status.bans.as_slice()).unwrap_or_default();
@@ -52,12 +56,13 @@ pub(super) fn left_over(context: &RuleContext<'_>) -> Vec<RuleResult> {
         role: ban.promoted_only.then(|| Text::new("Promoted")),
         ends: None,
     });
-    let mut judgements: Vec<RuleResult> = locations.filter_map(|location| left(context, &location, key, at)).collect();
-    judgements.push(unknown("left-over", "cluster", "constraints unknown, except bans"));
-    judgements
+    let mut results: Vec<RuleResult> =
+        locations.filter_map(|location| left_over_finding(context, &location, key, at)).collect();
+    results.push(unknown("left-over", "cluster", "constraints unknown, except bans"));
+    results
 }
 
-fn left(context: &RuleContext<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Option<RuleResult> {
+fn left_over_finding(context: &RuleContext<'_>, location: &Location, key: &NodeKey, at: Stamp) -> Option<RuleResult> {
     let kind = location.left_by_move()?;
     if location.is_under_way(context.now) {
         return None;
@@ -89,7 +94,7 @@ fn left(context: &RuleContext<'_>, location: &Location, key: &NodeKey, at: Stamp
         LeftoverKind::Lease => {
             (Severity::Info, pinned, "Kept on purpose by a move by hatui: the resource returns there whenever possible")
         }
-        LeftoverKind::DrbdHandler if whole(context) => (
+        LeftoverKind::DrbdHandler if drbd_in_sync(context) => (
             Severity::Warning,
             format!("{resource}: DRBD fence constraint left over, all copies UpToDate"),
             "Set by DRBD's fence-peer handler while a copy was old; its unfence handler did not remove it",
@@ -114,33 +119,36 @@ fn left(context: &RuleContext<'_>, location: &Location, key: &NodeKey, at: Stamp
     // The creation time of a constraint by hatui follows from its expiry.
     let since = location.lease_began().map_or(context.now, |began| began.min(context.now));
     let finding = Finding::new(name, id, severity, title).since(since).meaning(format!("{meaning}{ends}")).help(help);
-    Some(brews(finding.evidence(key, at, format!("rsc_location {id}, score {score}")), if of_handler { 5 } else { 0 }))
+    Some(raise_after(
+        finding.evidence(key, at, format!("rsc_location {id}, score {score}")),
+        if of_handler { 5 } else { 0 },
+    ))
 }
 
 /// Whether every known DRBD copy is connected and UpToDate.
-fn whole(context: &RuleContext<'_>) -> bool {
-    context.replicates() && context.picture.replicas.iter().all(ReplicaSet::is_whole)
+fn drbd_in_sync(context: &RuleContext<'_>) -> bool {
+    context.has_drbd() && context.state.replicas.iter().all(ReplicaSet::is_in_sync)
 }
 
 /// Resources that wait for a node that was shut down.
 pub(super) fn shutdown_lock(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let mut kept: BTreeMap<&NodeName, BTreeSet<&ResourceId>> = BTreeMap::new();
+    let mut locked_by_node: BTreeMap<&NodeName, BTreeSet<&ResourceId>> = BTreeMap::new();
     for primitive in context.primitives() {
         if let Some(node) = &primitive.locked_to {
-            kept.entry(node).or_default().insert(&primitive.id);
+            locked_by_node.entry(node).or_default().insert(&primitive.id);
         }
     }
-    let judged = kept.into_iter().map(|(node, held)| {
-        let held: Vec<&ResourceId> = held.into_iter().collect();
-        let title = format!("{} stopped until {node} is back (shutdown-lock)", list(&held));
-        let release = held.iter().map(|id| format!("crm_resource --refresh -r {id} --node {node}"));
+    let results = locked_by_node.into_iter().map(|(node, locked)| {
+        let locked: Vec<&ResourceId> = locked.into_iter().collect();
+        let title = format!("{} stopped until {node} is back (shutdown-lock)", list(&locked));
+        let release = locked.iter().map(|id| format!("crm_resource --refresh -r {id} --node {node}"));
         let release = release.collect::<Vec<_>>().join("; ");
         let finding = critical("shutdown-lock", node, title)
             .meaning("The node was shut down cleanly: the cluster keeps its resources for it")
             .help(format!("start {node}, or start them elsewhere: {release}"));
-        fires(context.by_source(finding, format!("locked_to {node}")))
+        raise(context.with_status_evidence(finding, format!("locked_to {node}")))
     });
-    judged.collect()
+    results.collect()
 }
 
 /// Pacemaker and Corosync report different quorum states.
@@ -153,14 +161,14 @@ pub(super) fn quorum_disputed(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if by_corosync == *by_pacemaker {
         return Vec::new();
     }
-    let yes = |quorate: bool| if quorate { "quorum" } else { "no quorum" };
-    let title = format!("Corosync reports {}, Pacemaker {}", yes(by_corosync), yes(*by_pacemaker));
+    let quorum_label = |quorate: bool| if quorate { "quorum" } else { "no quorum" };
+    let title = format!("Corosync reports {}, Pacemaker {}", quorum_label(by_corosync), quorum_label(*by_pacemaker));
     let finding = warning("quorum-disputed", "cluster", title)
         .evidence(
             key,
             context.now,
-            format!("corosync-quorumtool: {}, crm_mon: {}", yes(by_corosync), yes(*by_pacemaker)),
+            format!("corosync-quorumtool: {}, crm_mon: {}", quorum_label(by_corosync), quorum_label(*by_pacemaker)),
         )
         .help(format!("on {dc}: journalctl -u pacemaker"));
-    vec![brews(finding, 5)]
+    vec![raise_after(finding, 5)]
 }

@@ -7,14 +7,14 @@ use crate::model::{
 };
 use crate::wire::{NodeKey, Stamp};
 
-pub(super) use crate::model::units::{count, list, percent, size, whole as span};
+pub(super) use crate::model::units::{count, format_seconds as span, list, percent, size};
 
 /// The data that the rules check.
 pub(in crate::model) struct RuleContext<'a> {
     /// The data of each node.
     pub(in crate::model) cluster: &'a Cluster,
     /// The combined cluster state.
-    pub(in crate::model) picture: &'a ClusterState,
+    pub(in crate::model) state: &'a ClusterState,
     /// The moment of the check.
     pub(in crate::model) now: Stamp,
 }
@@ -22,7 +22,7 @@ pub(in crate::model) struct RuleContext<'a> {
 impl<'a> RuleContext<'a> {
     /// The Pacemaker status that is shown; it may be old.
     pub(super) fn status(&self) -> Option<&'a PacemakerStatus> {
-        self.picture.status.as_deref()
+        self.state.status.as_deref()
     }
 
     /// The cluster options in the status.
@@ -32,13 +32,13 @@ impl<'a> RuleContext<'a> {
 
     /// The source of the status: the node whose status is shown.
     pub(super) fn source(&self) -> Option<(&'a NodeKey, &'a View)> {
-        let (key, _) = self.picture.source.as_ref()?;
+        let (key, _) = self.state.source.as_ref()?;
         Some((key, self.cluster.views().get(key)?))
     }
 
     /// Whether the status is current.
     pub(super) fn status_is_fresh(&self) -> bool {
-        self.picture.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
+        self.state.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
     }
 
     /// The nodes with current data of a feed.
@@ -48,14 +48,14 @@ impl<'a> RuleContext<'a> {
     }
 
     /// The name of a node in texts: its cluster node name, else the address that the user gave.
-    pub(super) fn called(&self, key: &'a NodeKey) -> &'a str {
+    pub(super) fn name_of(&self, key: &'a NodeKey) -> &'a str {
         let name = self.cluster.views().get(key).and_then(View::name);
         name.map_or(key.as_str(), NodeName::as_str)
     }
 
     /// The seconds that a finding must last: `seconds`, but 0 if it was there at the first status, which may be the only
     /// one.
-    pub(super) fn pause(&self, finding: &Finding, seconds: u64) -> u64 {
+    pub(super) fn delay(&self, finding: &Finding, seconds: u64) -> u64 {
         let first = self.cluster.first_status() == Some(self.now);
         // The findings of the previous refresh.
         let shown = self.cluster.findings().iter().any(|known| known.key == finding.key);
@@ -63,13 +63,13 @@ impl<'a> RuleContext<'a> {
     }
 
     /// The state of a node in the status.
-    pub(super) fn state(&self, name: &NodeName) -> NodeState {
-        self.picture.node(name).map_or(NodeState::Unknown, |row| row.state)
+    pub(super) fn node_state(&self, name: &NodeName) -> NodeState {
+        self.state.node(name).map_or(NodeState::Unknown, |row| row.state)
     }
 
     /// Whether a node is offline, UNCLEAN or unreachable: then missing data is no finding of its own.
     pub(super) fn is_gone(&self, name: &NodeName) -> bool {
-        (self.status_is_fresh() && self.state(name).is_gone()) || self.is_unreachable(name)
+        (self.status_is_fresh() && self.node_state(name).is_gone()) || self.is_unreachable(name)
     }
 
     /// Whether the node with the address `key` is offline, UNCLEAN or unreachable.
@@ -80,8 +80,8 @@ impl<'a> RuleContext<'a> {
     /// Whether a node is down or cut off, but not yet offline or UNCLEAN in the status: hatui has no data from it, and
     /// all its links are down on the other nodes.
     pub(super) fn is_unreachable(&self, name: &NodeName) -> bool {
-        let there = |row: &&NodeRow| row.member.is_some() && !row.state.is_gone();
-        let Some(row) = self.picture.node(name).filter(there) else { return false };
+        let is_present = |row: &&NodeRow| row.member.is_some() && !row.state.is_gone();
+        let Some(row) = self.state.node(name).filter(is_present) else { return false };
         let mut links = self.links_to(name).peekable();
         let all_down = links.peek().is_some() && links.all(|(.., state)| *state != LinkState::Connected);
         let silent = || match row.sight {
@@ -99,7 +99,7 @@ impl<'a> RuleContext<'a> {
             let links = view.links.as_ref()?;
             self.links_to(name).any(|(peer, ..)| view.name() == Some(peer)).then_some(links.since)
         });
-        let mut own = self.picture.links.iter().filter_map(|link| {
+        let mut own = self.state.links.iter().filter_map(|link| {
             let report = if link.a == *name { &link.a_report } else { &link.b_report };
             report.as_ref().filter(|_| link.a == *name || link.b == *name)
         });
@@ -108,21 +108,21 @@ impl<'a> RuleContext<'a> {
 
     /// The links to a node as the other nodes report them: reporting node, number, state.
     pub(super) fn links_to(&self, name: &NodeName) -> impl Iterator<Item = (&'a NodeName, u32, &'a LinkState)> {
-        self.picture.links.iter().filter_map(move |link| {
+        self.state.links.iter().filter_map(move |link| {
             let (peer, report) = if link.a == *name { (&link.b, &link.b_report) } else { (&link.a, &link.a_report) };
-            let is_of_it = link.a == *name || link.b == *name;
-            Some((peer, link.number, report.as_ref().filter(|_| is_of_it)?))
+            let involves_node = link.a == *name || link.b == *name;
+            Some((peer, link.number, report.as_ref().filter(|_| involves_node)?))
         })
     }
 
     /// The row of the node with the address `key`.
     pub(super) fn row(&self, key: &NodeKey) -> Option<&'a NodeRow> {
-        self.picture.nodes.iter().find(|row| row.key.as_ref() == Some(key))
+        self.state.nodes.iter().find(|row| row.key.as_ref() == Some(key))
     }
 
     /// Whether any node must be fenced.
     pub(super) fn any_unclean(&self) -> bool {
-        self.picture.nodes.iter().any(|row| row.state.is_unclean())
+        self.state.nodes.iter().any(|row| row.state.is_unclean())
     }
 
     /// The value of a cluster option in the CIB.
@@ -138,15 +138,15 @@ impl<'a> RuleContext<'a> {
 
     /// A part of the configuration: from the source of the status, else from any node with current data.
     pub(super) fn configured<T>(&self, select: impl Fn(&'a View) -> Option<T>) -> Option<(&'a NodeKey, T)> {
-        let by = |(key, view): (&'a NodeKey, &'a View)| Some((key, select(view)?));
-        self.source().and_then(by).or_else(|| self.fresh(Feed::Pacemaker).find_map(by))
+        let from_view = |(key, view): (&'a NodeKey, &'a View)| Some((key, select(view)?));
+        self.source().and_then(from_view).or_else(|| self.fresh(Feed::Pacemaker).find_map(from_view))
     }
 
     /// Whether the partition that is shown has quorum, from Corosync, else from Pacemaker.
     pub(super) fn has_quorum(&self) -> Option<bool> {
         let corosync = || {
             let fresh = self.fresh(Feed::Corosync).any(|(_, view)| view.quorum.is_some());
-            self.picture.quorum.as_ref().filter(|_| fresh).and_then(|quorum| quorum.quorate)
+            self.state.quorum.as_ref().filter(|_| fresh).and_then(|quorum| quorum.quorate)
         };
         let pacemaker = || match &self.status()?.dc {
             Dc::Node { with_quorum, .. } => *with_quorum,
@@ -192,12 +192,12 @@ impl<'a> RuleContext<'a> {
     }
 
     /// Whether any DRBD resource is known.
-    pub(super) fn replicates(&self) -> bool {
-        !self.picture.replicas.is_empty()
+    pub(super) fn has_drbd(&self) -> bool {
+        !self.state.replicas.is_empty()
     }
 
     /// Adds facts from a feed, each with the node that reports it.
-    pub(super) fn by<'n>(
+    pub(super) fn with_evidence<'n>(
         &self,
         feed: Feed,
         mut finding: Finding,
@@ -216,7 +216,7 @@ impl<'a> RuleContext<'a> {
     }
 
     /// Adds a fact from the Pacemaker status, with its subject: the source reports it about others too.
-    pub(super) fn by_source(&self, finding: Finding, text: impl AsRef<str>) -> Finding {
+    pub(super) fn with_status_evidence(&self, finding: Finding, text: impl AsRef<str>) -> Finding {
         let Some((key, view)) = self.source() else { return finding };
         let at = view.pacemaker.as_ref().map_or(self.now, |stamped| stamped.since);
         let (subject, text) = (finding.key.subject.clone(), text.as_ref());
@@ -235,5 +235,5 @@ pub(super) fn on(nodes: &[impl AsRef<str>]) -> String {
 
 /// Whether any of these nodes is in maintenance mode.
 pub(super) fn in_maintenance(context: &RuleContext<'_>, on: &[NodeName]) -> bool {
-    on.iter().any(|node| matches!(context.state(node), NodeState::Maintenance | NodeState::OfflineMaintenance))
+    on.iter().any(|node| matches!(context.node_state(node), NodeState::Maintenance | NodeState::OfflineMaintenance))
 }

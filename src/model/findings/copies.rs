@@ -4,14 +4,14 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::context::{RuleContext, list, percent, size, span};
-use super::{Finding, RuleResult, Severity, brews, critical, fires, info, warning};
+use super::{Finding, RuleResult, Severity, critical, info, raise, raise_after, warning};
 use crate::model::{
     ConnectionState, CopyPair, DiskState, Feed, NodeName, PeerVolume, ReplicaSet, ReplicaVolume, Replication, Resync,
     Text, VerifyResult, VolumeCopy,
 };
 
 /// How long the result of a verify without differences is shown.
-const RESULT: Duration = Duration::from_hours(12);
+const VERIFY_RESULT_SHOWN: Duration = Duration::from_hours(12);
 
 fn subject(replica: &ReplicaSet, volume: &ReplicaVolume) -> String {
     if replica.volumes.len() > 1 { format!("{}/{}", replica.name, volume.number) } else { replica.name.to_string() }
@@ -26,7 +26,7 @@ fn never_synced(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &Replic
         .help(format!(
             "only on the node whose data you keep: drbdadm primary --force {name}; drbdadm secondary {name}"
         ));
-    fires(context.by(Feed::Drbd, finding, disk_evidence(volume)))
+    raise(context.with_evidence(Feed::Drbd, finding, disk_evidence(volume)))
 }
 
 /// The state of each copy that its own node reports.
@@ -44,12 +44,12 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
     let (good, wanted) = (volume.up_to_date(), volume.wanted());
     let synced: BTreeSet<&NodeName> = volume.resyncs().map(|resync| &resync.target).collect();
     // A Primary whose own copy is bad depends on the connection to its peers.
-    let used = |node: &NodeName| {
+    let severity_on = |node: &NodeName| {
         if replica.is_primary(node) { Severity::Critical } else { Severity::Warning }
     };
-    let mut judgements = Vec::new();
+    let mut results = Vec::new();
     let mut covered = 0_usize;
-    let mut out_of_reach: Vec<&NodeName> = Vec::new();
+    let mut unknown_nodes: Vec<&NodeName> = Vec::new();
     for copy in volume.copies.iter().filter(|copy| !copy.client && !copy.is_good()) {
         let node = &copy.node;
         if synced.contains(node) {
@@ -61,7 +61,7 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
             if context.is_unreachable(node) {
                 covered += 1;
             } else {
-                out_of_reach.push(node);
+                unknown_nodes.push(node);
             }
             continue;
         };
@@ -69,11 +69,11 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         let (rule, severity, what, help) = match disk {
             DiskState::Diskless | DiskState::Failed => {
                 let help = format!("repair the disk, then on {node}: drbdadm attach {name}");
-                ("drbd-diskless", used(node), ": disk lost or detached", help)
+                ("drbd-diskless", severity_on(node), ": disk lost or detached", help)
             }
             DiskState::Inconsistent => {
                 let help = format!("on {node}: drbdadm disconnect {name}; drbdadm connect {name}");
-                ("drbd-inconsistent", used(node), ", no resync running", help)
+                ("drbd-inconsistent", severity_on(node), ", no resync running", help)
             }
             DiskState::Outdated => {
                 let help = format!("reconnect the nodes: the resync starts by itself; state: drbdadm status {name}");
@@ -88,20 +88,20 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         let finding = Finding::new(rule, &format!("{id} {node}"), severity, title).help(help);
         let source = copy.self_reported.then(|| (node, format!("disk: {}", disk.word())));
         // These states are normal for some seconds.
-        let passing = matches!(
+        let transient = matches!(
             disk,
             DiskState::Attaching | DiskState::Detaching | DiskState::Negotiating | DiskState::Consistent
         );
-        judgements.push(brews(context.by(Feed::Drbd, finding, source), if passing { 10 } else { 0 }));
+        results.push(raise_after(context.with_evidence(Feed::Drbd, finding, source), if transient { 10 } else { 0 }));
     }
-    let unknown_list = list(&out_of_reach);
+    let unknown_list = list(&unknown_nodes);
     if good == 0 && wanted > 0 {
         let title = format!("DRBD {id}: no UpToDate copy known (0 of {wanted})");
         let help = format!("first start the node with the newest data; then on each node: drbdadm status {name}");
         let finding = critical("drbd-no-good-copy", &id, title).meaning("No copy is safe to use").help(help);
-        judgements.push(fires(finding));
+        results.push(raise(finding));
     } else if good + covered < wanted {
-        let down = out_of_reach.iter().all(|node| is_down(context, replica, node));
+        let down = unknown_nodes.iter().all(|node| is_down(context, replica, node));
         let cause = if down { "DRBD down on" } else { "no data from" };
         let title = format!("DRBD {id}: {good} of {wanted} copies UpToDate, {cause} {unknown_list}");
         let help = match (down, context.manages_drbd()) {
@@ -112,9 +112,9 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         let finding = warning("drbd-copies-missing", &id, title)
             .meaning("Redundancy reduced: the next failure can stop the service and lose data")
             .help(help);
-        judgements.push(brews(context.by(Feed::Drbd, finding, disk_evidence(volume)), 1));
+        results.push(raise_after(context.with_evidence(Feed::Drbd, finding, disk_evidence(volume)), 1));
     }
-    judgements
+    results
 }
 
 /// Whether a node reports its DRBD resources, and this one is not among them.
@@ -139,25 +139,25 @@ pub(super) fn resync(
     let node = &resync.target;
     if resync.stalled(context.now).is_some() {
         let what = if resync.verify { "verify".to_owned() } else { format!("resync to {node}") };
-        let (why, help) = standstill(context, replica, volume, resync);
+        let (why, help) = stall_cause(context, replica, volume, resync);
         let finding = warning("drbd-resync-stalled", &key, format!("DRBD {id}: {what} stalled{at}: {why}")).help(help);
-        return fires(context.by(Feed::Drbd, finding, both_ends(volume, resync)));
+        return raise(context.with_evidence(Feed::Drbd, finding, resync_evidence(volume, resync)));
     }
     if resync.verify {
         let finding = info("drbd-verify", &key, format!("DRBD {id}: online verify{at}"));
-        return fires(context.by(Feed::Drbd, finding, both_ends(volume, resync)));
+        return raise(context.with_evidence(Feed::Drbd, finding, resync_evidence(volume, resync)));
     }
-    if resync.is_held() {
-        let held: Vec<&str> = resync.held_back.iter().map(Text::as_str).collect();
+    if resync.is_paused() {
+        let pause_reasons: Vec<&str> = resync.held_back.iter().map(Text::as_str).collect();
         let title = format!("DRBD {id}: resync to {node} {}{at}", resync.pause());
         let on = if resync.paused_on.is_empty() { resync.source.to_string() } else { list(&resync.paused_on) };
         let finding = warning("drbd-resync-paused", &key, title)
             .meaning(format!("The copy on {node} cannot be used alone until the resync ends"))
-            .help(match held.first() {
+            .help(match pause_reasons.first() {
                 Some(&"dependency") => "wait: another resync runs first (resync-after)".to_owned(),
                 _ => format!("on {on}: drbdadm resume-sync {}", replica.name),
             });
-        return fires(context.by(Feed::Drbd, finding, both_ends(volume, resync)));
+        return raise(context.with_evidence(Feed::Drbd, finding, resync_evidence(volume, resync)));
     }
     let left = match (resync.eta_s, resync.left_kib) {
         (Some(eta), _) => format!(", {} left", span(eta)),
@@ -170,11 +170,11 @@ pub(super) fn resync(
     let title = format!("DRBD {id}: resync{to}{done}{left}, {good} of {wanted} copies UpToDate");
     let finding = warning("drbd-resync", &key, title)
         .meaning(format!("The copy on {node} cannot be used alone until the resync ends"));
-    fires(context.by(Feed::Drbd, finding, both_ends(volume, resync)))
+    raise(context.with_evidence(Feed::Drbd, finding, resync_evidence(volume, resync)))
 }
 
 /// What each end reports about a resync or verify.
-fn both_ends<'a>(volume: &'a ReplicaVolume, resync: &'a Resync) -> impl Iterator<Item = (&'a NodeName, String)> {
+fn resync_evidence<'a>(volume: &'a ReplicaVolume, resync: &'a Resync) -> impl Iterator<Item = (&'a NodeName, String)> {
     let pair = volume.pairs.iter().filter(move |pair| resync.is_of(&pair.a) && resync.is_of(&pair.b));
     pair.flat_map(CopyPair::reports).map(|(node, _, report)| {
         let state = report.replication.as_ref().map_or("unknown", Replication::word);
@@ -184,7 +184,7 @@ fn both_ends<'a>(volume: &'a ReplicaVolume, resync: &'a Resync) -> impl Iterator
 }
 
 /// The likely reason for a stalled resync or verify, and the fix.
-fn standstill(
+fn stall_cause(
     context: &RuleContext<'_>,
     replica: &ReplicaSet,
     volume: &ReplicaVolume,
@@ -192,30 +192,31 @@ fn standstill(
 ) -> (String, String) {
     let name = &replica.name;
     let ends = [&resync.source, &resync.target];
-    let again = format!("on {}: drbdadm disconnect {name}; drbdadm connect {name}", resync.target);
+    let reconnect = format!("on {}: drbdadm disconnect {name}; drbdadm connect {name}", resync.target);
     if let Some(node) = ends.into_iter().find(|node| replica.suspended.contains_key(*node)) {
         return (format!("I/O suspended on {node}"), format!("on {node}: drbdadm status {name}"));
     }
     let silent =
-        |node: &NodeName| context.picture.node(node).is_some_and(|row| row.key.is_some() && !row.sight.is_fresh());
+        |node: &NodeName| context.state.node(node).is_some_and(|row| row.key.is_some() && !row.sight.is_fresh());
     if let Some(node) = ends.into_iter().find(|node| silent(node)) {
         return (format!("no data from {node}"), format!("restore the connection to {node}, or fence it"));
     }
-    let apart = |node: &NodeName| replica.ends(node).any(|end| ends.contains(&end.peer) && is_lost(end.report));
-    if ends.into_iter().any(apart) {
+    let is_disconnected =
+        |node: &NodeName| replica.ends(node).any(|end| ends.contains(&end.peer) && is_lost(end.report));
+    if ends.into_iter().any(is_disconnected) {
         return ("connection lost".to_owned(), "check the network between the nodes".to_owned());
     }
     if !resync.state.is_moving() {
-        return ("exchange of bitmaps hangs".to_owned(), again);
+        return ("exchange of bitmaps hangs".to_owned(), reconnect);
     }
     // A request waits for the disk of the peer, or for the network.
     let reports = volume.pairs.iter().flat_map(CopyPair::reports);
     let waits =
         reports.filter(|(node, peer, report)| resync.is_of(node) && resync.is_of(peer) && report.pending > Some(0));
-    let owing: Vec<&NodeName> = waits.map(|(_, peer, _)| peer).collect();
-    match owing[..] {
-        [] => ("no progress for 10 s".to_owned(), again),
-        [peer] => (format!("{peer} does not answer"), format!("check the disk of {peer}; then {again}")),
+    let unresponsive: Vec<&NodeName> = waits.map(|(_, peer, _)| peer).collect();
+    match unresponsive[..] {
+        [] => ("no progress for 10 s".to_owned(), reconnect),
+        [peer] => (format!("{peer} does not answer"), format!("check the disk of {peer}; then {reconnect}")),
         _ => ("no answers on either end".to_owned(), "check the network between the nodes".to_owned()),
     }
 }
@@ -249,21 +250,21 @@ pub(super) fn verified(context: &RuleContext<'_>, replica: &ReplicaSet, volume: 
             .meaning(format!(
                 "{found}. After a failover the service may read other data. DRBD does not resync it by itself"
             ))
-            .steps(resyncs(context, replica, number, differing.iter().map(|(node, peer, _)| [*node, *peer])));
-        return Some(brews(context.by(Feed::Drbd, finding, evidence), 10));
+            .steps(resync_commands(context, replica, number, differing.iter().map(|(node, peer, _)| [*node, *peer])));
+        return Some(raise_after(context.with_evidence(Feed::Drbd, finding, evidence), 10));
     }
-    let last = last.filter(|last| context.now.since(last.at) < RESULT && volume.syncs.is_empty())?;
+    let last = last.filter(|last| context.now.since(last.at) < VERIFY_RESULT_SHOWN && volume.syncs.is_empty())?;
     let title = match last.found_kib {
         Some(0) => format!("DRBD {name}: verify ended, no differences (volume {number})"),
         Some(_) => return None,
         None => format!("DRBD {name}: verify did not reach the end (volume {number})"),
     };
-    Some(fires(info("drbd-verified", &id, title).help(format!("next verify: drbdadm verify {name}"))))
+    Some(raise(info("drbd-verified", &id, title).help(format!("next verify: drbdadm verify {name}"))))
 }
 
 /// The commands that resync differences between UpToDate copies, for each two nodes that differ. They keep the copy of the
 /// Primary.
-fn resyncs<'a>(
+fn resync_commands<'a>(
     context: &RuleContext<'_>,
     replica: &ReplicaSet,
     number: u32,
@@ -278,12 +279,12 @@ fn resyncs<'a>(
     // If nothing was written in between, DRBD 9 clears the marks when it reconnects, and resyncs nothing.
     let mut steps = vec!["do not reconnect: that can clear the marks without a resync. Instead:".to_owned()];
     // Each end can report the differences.
-    let over = |[a, b]: [&'a NodeName; 2]| match (replica.is_primary(a), replica.is_primary(b)) {
+    let source_first = |[a, b]: [&'a NodeName; 2]| match (replica.is_primary(a), replica.is_primary(b)) {
         (true, false) => [a, b],
         (false, true) => [b, a],
         _ => [a.min(b), a.max(b)],
     };
-    for [node, peer] in differing.map(over).collect::<BTreeSet<_>>() {
+    for [node, peer] in differing.map(source_first).collect::<BTreeSet<_>>() {
         let view = context.cluster.views().values().find(|view| view.name() == Some(peer));
         let host =
             view.and_then(|view| view.identity.as_ref()).map_or(peer.as_str(), |identity| identity.host.as_str());

@@ -1,7 +1,7 @@
 //! DRBD fencing under Pacemaker: mistakes that show only at the next failover.
 
 use super::context::RuleContext;
-use super::{RuleResult, critical, fires, unknown, warning};
+use super::{RuleResult, critical, raise, unknown, warning};
 use crate::model::{DrbdPolicies, Feed, NodeName, ReplicaSet, Text};
 
 /// The first version of Pacemaker that writes node states into the CIB as timestamps.
@@ -41,10 +41,10 @@ pub(super) fn drbd_fencing(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if !fences || !context.manages_drbd() {
         return Vec::new();
     }
-    context.picture.replicas.iter().filter_map(|replica| of_replica(context, replica)).collect()
+    context.state.replicas.iter().filter_map(|replica| check_resource(context, replica)).collect()
 }
 
-fn of_replica(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResult> {
+fn check_resource(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResult> {
     let unknown = |missing| Some(unknown("failover-hangs", &replica.name, missing));
     if replica.policies.is_empty() {
         return unknown("DRBD configuration unknown");
@@ -56,11 +56,11 @@ fn of_replica(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleRes
             if policies.quorum.as_ref().is_some_and(|quorum| *quorum != "off") {
                 continue;
             }
-            return Some(unfenced(context, replica, node, policies));
+            return Some(unfenced_finding(context, replica, node, policies));
         };
         match handler_hangs(handler, pacemaker, context.version(node, "drbd-utils")) {
             Some(false) => {}
-            Some(true) => return Some(hangs(context, replica, node, handler)),
+            Some(true) => return Some(hang_finding(context, replica, node, handler)),
             None => return unknown("versions of Pacemaker and drbd-utils unknown"),
         }
     }
@@ -73,7 +73,7 @@ fn fence_handler(policies: &DrbdPolicies) -> Option<&str> {
     policies.fence_peer.as_deref()
 }
 
-fn hangs(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, handler: &str) -> RuleResult {
+fn hang_finding(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, handler: &str) -> RuleResult {
     let name = &replica.name;
     let title = format!("DRBD {name}: next failover will hang: drbd-utils too old for this Pacemaker");
     let finding = critical("failover-hangs", name, title)
@@ -86,10 +86,15 @@ fn hangs(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, handl
             "install drbd-utils 9.28 or later on all nodes; until then, in the resource file on all nodes: \
              fence-peer \"{handler} --timeout N\"; (N: duration of a fencing in seconds, plus 10)"
         ));
-    fires(context.by(Feed::Drbd, finding, [(node, format!("fence-peer: {handler}"))]))
+    raise(context.with_evidence(Feed::Drbd, finding, [(node, format!("fence-peer: {handler}"))]))
 }
 
-fn unfenced(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, policies: &DrbdPolicies) -> RuleResult {
+fn unfenced_finding(
+    context: &RuleContext<'_>,
+    replica: &ReplicaSet,
+    node: &NodeName,
+    policies: &DrbdPolicies,
+) -> RuleResult {
     let name = &replica.name;
     let title = format!("DRBD {name}: fencing not configured: a failover can lose the last writes");
     let finding = warning("drbd-unfenced", name, title)
@@ -100,5 +105,5 @@ fn unfenced(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeName, po
         ));
     let fencing = policies.fencing.as_deref().unwrap_or("dont-care");
     let handler = policies.fence_peer.as_deref().unwrap_or("none");
-    fires(context.by(Feed::Drbd, finding, [(node, format!("fencing: {fencing}, fence-peer: {handler}"))]))
+    raise(context.with_evidence(Feed::Drbd, finding, [(node, format!("fencing: {fencing}, fence-peer: {handler}"))]))
 }

@@ -3,17 +3,17 @@
 use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list, span};
-use super::{RuleResult, brews, critical, fires, info, warning};
+use super::{RuleResult, critical, info, raise, raise_after, warning};
 use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeConnection, NodeKind, PERMIT, View,
 };
 use crate::wire::NodeKey;
 
 /// Seconds that a node or feed has for its first data.
-const PATIENCE: u64 = 10;
+const FIRST_DATA_GRACE_S: u64 = 10;
 
 /// No node sends a current Pacemaker status.
-pub(super) fn blind(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if context.cluster.views().is_empty() || context.status_is_fresh() {
         return Vec::new();
     }
@@ -22,9 +22,9 @@ pub(super) fn blind(context: &RuleContext<'_>) -> Vec<RuleResult> {
     }
     // Without any data yet the verdict is UNKNOWN; for some seconds that is normal.
     let Some((_, view)) = context.source() else {
-        let whys: Vec<String> =
+        let reasons: Vec<String> =
             context.cluster.views().iter().filter_map(|(key, view)| why_no_status(context, key, view)).collect();
-        let title = match whys.first() {
+        let title = match reasons.first() {
             Some(why) => format!("cluster status unknown: {why}"),
             None => "cluster status unknown: no data from any node yet".to_owned(),
         };
@@ -38,8 +38,8 @@ pub(super) fn blind(context: &RuleContext<'_>) -> Vec<RuleResult> {
             "restore the connection to one node; its own finding shows how"
         };
         let finding = critical("blind", "cluster", title).help(help);
-        let known = !whys.is_empty() && whys.len() == context.cluster.views().len();
-        return vec![if known { fires(finding) } else { brews(finding, PATIENCE) }];
+        let known = !reasons.is_empty() && reasons.len() == context.cluster.views().len();
+        return vec![if known { raise(finding) } else { raise_after(finding, FIRST_DATA_GRACE_S) }];
     };
     let last_update = view.updated.get(&Feed::Pacemaker).copied();
     let age = last_update.map_or_else(String::new, |at| format!("{} ", span(context.now.since(at).as_secs())));
@@ -48,7 +48,7 @@ pub(super) fn blind(context: &RuleContext<'_>) -> Vec<RuleResult> {
         .since(last_update.unwrap_or(context.now))
         .meaning("Everything shown may have changed since then")
         .help("on a node: crm_mon -1");
-    vec![fires(finding)]
+    vec![raise(finding)]
 }
 
 /// The cluster is down: Pacemaker is stopped on every monitored node, or starting on one and without a DC.
@@ -79,12 +79,12 @@ fn cluster_down(context: &RuleContext<'_>) -> Option<RuleResult> {
     for (key, since, error) in down_nodes {
         finding = finding.evidence(key, since, &*error.cause);
     }
-    Some(fires(finding))
+    Some(raise(finding))
 }
 
 /// Why a node sends no Pacemaker status, if known.
 fn why_no_status(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<String> {
-    let name = context.called(key);
+    let name = context.name_of(key);
     if let Contact::Refused(error) | Contact::Lost { trouble: error, .. } = &view.contact.value {
         return Some(format!("{name}: {}", error.kind.word()));
     }
@@ -97,39 +97,39 @@ fn why_no_status(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Optio
 pub(super) fn missing_data(context: &RuleContext<'_>) -> Vec<RuleResult> {
     // One finding if no node sends data.
     let all_silent = context.cluster.views().values().all(|view| view.freshness(context.now) > Freshness::Late);
-    let blind = all_silent && context.picture.source.is_some();
-    context.cluster.views().iter().filter_map(|(key, view)| node(context, key, view, blind)).collect()
+    let no_data_at_all = all_silent && context.state.source.is_some();
+    context.cluster.views().iter().filter_map(|(key, view)| node_finding(context, key, view, no_data_at_all)).collect()
 }
 
-fn node(context: &RuleContext<'_>, key: &NodeKey, view: &View, blind: bool) -> Option<RuleResult> {
-    let name = context.called(key);
+fn node_finding(context: &RuleContext<'_>, key: &NodeKey, view: &View, no_data_at_all: bool) -> Option<RuleResult> {
+    let name = context.name_of(key);
     match &view.contact.value {
         Contact::NotMonitored => return None,
         Contact::Refused(failure) if failure.kind == ConnectionErrorKind::OtherCluster => {
             let title = format!("{name} belongs to another cluster: not monitored");
             let finding = warning("other-cluster", name, title).evidence(key, view.contact.since, &*failure.cause);
-            return Some(fires(finding.help("start hatui with the nodes of one cluster only")));
+            return Some(raise(finding.help("start hatui with the nodes of one cluster only")));
         }
         Contact::Refused(failure) => {
             let title = format!("no connection to {name}: {}", failure.kind.word());
             let finding = warning("node-refused", name, title).meaning(format!("Last error: {}", failure.cause));
             let help = if failure.hint.is_empty() { format!("hatui connect {key}") } else { failure.hint.to_string() };
-            return Some(fires(finding.help(help)));
+            return Some(raise(finding.help(help)));
         }
         Contact::Lost { .. } | Contact::Connecting | Contact::Connected => {}
     }
     // An offline node sends no data; it has a finding of its own.
-    if blind || context.key_is_gone(key) {
+    if no_data_at_all || context.key_is_gone(key) {
         return None;
     }
     let state =
         context.row(key).filter(|row| row.member.is_some() && context.status_is_fresh()).map(|row| row.state.word());
     let other = context.source().filter(|(by, _)| *by != key);
-    let reported = state.zip(other).map(|(state, (by, _))| format!("; {} reports it {state}", context.called(by)));
+    let reported = state.zip(other).map(|(state, (by, _))| format!("; {} reports it {state}", context.name_of(by)));
     let reported = reported.unwrap_or_default();
     let lost = matches!(view.contact.value, Contact::Lost { .. });
     match view.freshness(context.now) {
-        Freshness::Live | Freshness::Late if !lost => feed(context, key, view),
+        Freshness::Live | Freshness::Late if !lost => stale_feeds(context, key, view),
         Freshness::Live | Freshness::Late | Freshness::Silent => {
             let last_update = view.last_update().unwrap_or(context.now);
             let (why, error) = match &view.contact.value {
@@ -141,7 +141,7 @@ fn node(context: &RuleContext<'_>, key: &NodeKey, view: &View, blind: bool) -> O
             let finding = warning("node-silent", name, format!("no data from {name}{why}{reported}"))
                 .meaning(format!("hatui cannot check its links and DRBD copies{error}"))
                 .help(format!("hatui reconnects by itself; test: ssh {key} true"));
-            Some(fires(finding.since(last_update)))
+            Some(raise(finding.since(last_update)))
         }
         Freshness::Never => {
             let ssh = format!("ssh {key} true");
@@ -150,15 +150,15 @@ fn node(context: &RuleContext<'_>, key: &NodeKey, view: &View, blind: bool) -> O
                     let title = format!("no connection to {name}: {}{reported}", failure.kind.word());
                     (title, if failure.hint.is_empty() { ssh } else { failure.hint.to_string() }, 0)
                 }
-                _ => (format!("no data from {name} yet{reported}"), ssh, PATIENCE),
+                _ => (format!("no data from {name} yet{reported}"), ssh, FIRST_DATA_GRACE_S),
             };
-            Some(brews(warning("node-silent", name, title).help(help), after))
+            Some(raise_after(warning("node-silent", name, title).help(help), after))
         }
     }
 }
 
 /// Feeds without data on a node that sends other data: one finding for each node.
-fn feed(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<RuleResult> {
+fn stale_feeds(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<RuleResult> {
     // If no node sends a status, that is one finding, unless the watcher of this node ended with a reason.
     let covered = |feed: Feed| {
         feed == Feed::Pacemaker
@@ -169,12 +169,12 @@ fn feed(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<RuleRes
     let is_silent = |feed: &Feed| view.feed_freshness(*feed, context.now) > Freshness::Late && !covered(*feed);
     let silent: Vec<Feed> = Feed::ALL.into_iter().filter(is_silent).collect();
     let first = *silent.first()?;
-    let name = context.called(key);
+    let name = context.name_of(key);
     let feed_names: Vec<&str> = silent.iter().map(|feed| feed.word()).collect();
     let (why, seconds) = match view.ended.get(&first) {
         Some(ended) => (format!(": {}", ended.value), 0),
         None if view.updated.contains_key(&first) => (String::new(), 0),
-        None => (String::new(), PATIENCE),
+        None => (String::new(), FIRST_DATA_GRACE_S),
     };
     let finding = warning("data-stale", name, format!("{name}: no data from {}{why}", list(&feed_names)));
     let finding = match view.updated.get(&first) {
@@ -184,7 +184,7 @@ fn feed(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<RuleRes
     let finding = finding
         .meaning("Its last data is old and counts as unknown")
         .help("hatui retries by itself; press y for the output of the tools");
-    Some(brews(finding, seconds))
+    Some(raise_after(finding, seconds))
 }
 
 /// A failing tool: feed, name, reason.
@@ -192,9 +192,9 @@ type FeedFailure<'a> = (Feed, &'a str, &'a ConnectionError);
 
 /// Failing tools: one finding for each node and kind of error.
 pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let mut judgements = Vec::new();
+    let mut results = Vec::new();
     if cluster_down(context).is_some() {
-        return judgements;
+        return results;
     }
     for (key, view) in context.cluster.views() {
         if view.freshness(context.now) > Freshness::Late || context.key_is_gone(key) {
@@ -212,20 +212,20 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleResult> {
         failing
             .retain(|(feed, _, error)| !no_drbd || *feed != Feed::Drbd || error.kind != ConnectionErrorKind::Missing);
         let mut by_kind: BTreeMap<&str, Vec<FeedFailure<'_>>> = BTreeMap::new();
-        for one in failing {
-            by_kind.entry(one.2.kind.word()).or_default().push(one);
+        for entry in failing {
+            by_kind.entry(entry.2.kind.word()).or_default().push(entry);
         }
         for mut failing in by_kind.into_values() {
             failing.dedup_by_key(|(_, tool, _)| *tool);
-            judgements.extend(tool(context, key, &failing));
+            results.extend(tool_finding(context, key, &failing));
         }
     }
-    judgements
+    results
 }
 
-fn tool(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure<'_>]) -> Option<RuleResult> {
+fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure<'_>]) -> Option<RuleResult> {
     let ConnectionError { kind, hint, .. } = failing.first()?.2;
-    let name = context.called(key);
+    let name = context.name_of(key);
     let names: Vec<&str> = failing.iter().map(|(_, tool, _)| *tool).collect();
     let tools = list(&names);
     let pacemaker = failing.iter().any(|(feed, ..)| *feed == Feed::Pacemaker);
@@ -264,17 +264,17 @@ fn tool(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure<'_>]) -
     }
     // A tool can fail for a moment while a service starts.
     let seconds = if matches!(kind, ConnectionErrorKind::Denied | ConnectionErrorKind::Missing) { 0 } else { 3 };
-    Some(brews(finding, seconds))
+    Some(raise_after(finding, seconds))
 }
 
 /// Output that cannot be read: its facts are unknown.
 pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let mut judgements = Vec::new();
+    let mut results = Vec::new();
     for (key, view) in context.cluster.views() {
         for (feed, stamped) in &view.unreadable {
-            let name = context.called(key);
+            let name = context.name_of(key);
             let title = format!("{name}: unreadable {feed} output: {}", stamped.value);
-            judgements.push(fires(
+            results.push(raise(
                 warning("unreadable", &format!("{name} {feed}"), title)
                     .since(stamped.since)
                     .evidence(key, stamped.since, &*stamped.value)
@@ -282,29 +282,30 @@ pub(super) fn unreadable(context: &RuleContext<'_>) -> Vec<RuleResult> {
             ));
         }
     }
-    judgements
+    results
 }
 
 /// Cluster nodes without a connection, and connections without a cluster node name.
 pub(super) fn unknown_nodes(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let mut judgements = Vec::new();
-    for row in context.picture.nodes.iter().filter(|row| row.sight == NodeConnection::NotMonitored) {
+    let mut results = Vec::new();
+    for row in context.state.nodes.iter().filter(|row| row.sight == NodeConnection::NotMonitored) {
         let remote =
             row.member.as_ref().is_some_and(|member| matches!(member.kind, NodeKind::Remote | NodeKind::Guest(_)));
         if !remote {
             let title = format!("{} not monitored: state known from other nodes only", row.name);
             let help = format!(":watch {0}, or start hatui with --node {0} too", row.name);
-            judgements.push(fires(info("not-monitored", &row.name, title).help(help)));
+            results.push(raise(info("not-monitored", &row.name, title).help(help)));
         }
     }
     for (key, view) in context.cluster.views() {
-        let speaks = view.freshness(context.now) <= Freshness::Late && view.identity.is_some();
+        let is_reporting = view.freshness(context.now) <= Freshness::Late && view.identity.is_some();
         // Without Pacemaker the name is unknown.
         let stopped = view.pacemaker.as_ref().is_some_and(|stamped| stamped.value.is_err());
-        if speaks && view.name().is_none() && !stopped {
+        if is_reporting && view.name().is_none() && !stopped {
             let title = format!("{key}: cluster node name unknown, shown as a separate node");
-            judgements.push(brews(warning("nameless", key.as_str(), title).help(format!("ssh {key} crm_node -n")), 5));
+            results
+                .push(raise_after(warning("nameless", key.as_str(), title).help(format!("ssh {key} crm_node -n")), 5));
         }
     }
-    judgements
+    results
 }

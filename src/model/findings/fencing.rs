@@ -1,7 +1,7 @@
 //! Fencing: configuration, devices and history.
 
 use super::context::{RuleContext, in_maintenance};
-use super::{Finding, RuleResult, Severity, brews, critical, fires, info, unknown, warning};
+use super::{Finding, RuleResult, Severity, critical, info, raise, raise_after, unknown, warning};
 use crate::model::{FenceStatus, Member, NodeName, PacemakerStatus, Primitive, Role, Score, is_nonzero};
 
 /// Whether a lost node can be fenced.
@@ -16,7 +16,7 @@ pub(super) fn available(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if context.members().len() < 2 || (enabled && (by_watchdog || nodes < 2 || !context.fence_devices().is_empty())) {
         return Vec::new();
     }
-    let (title, meaning, help, why) = if enabled {
+    let (title, meaning, help, evidence) = if enabled {
         (
             "no fence device: resources of a lost node are not recovered",
             "The cluster waits for fencing before it starts them elsewhere",
@@ -25,7 +25,7 @@ pub(super) fn available(context: &RuleContext<'_>) -> Vec<RuleResult> {
         )
     } else {
         let title = match nodes {
-            2 if context.replicates() => "fencing disabled: a cluster split can cause a DRBD split brain",
+            2 if context.has_drbd() => "fencing disabled: a cluster split can cause a DRBD split brain",
             _ => "fencing disabled: resources of a lost node can run twice",
         };
         (
@@ -36,13 +36,13 @@ pub(super) fn available(context: &RuleContext<'_>) -> Vec<RuleResult> {
         )
     };
     let (rule, severity) = match nodes {
-        2 if context.replicates() => ("two-without-fencing", Severity::Critical),
+        2 if context.has_drbd() => ("two-without-fencing", Severity::Critical),
         2 => ("two-without-fencing", Severity::Warning),
         _ if enabled => ("no-fence-device", Severity::Warning),
         _ => ("fencing-disabled", Severity::Warning),
     };
     let finding = Finding::new(rule, "cluster", severity, title).meaning(meaning).help(help);
-    vec![fires(context.by_source(finding, why))]
+    vec![raise(context.with_status_evidence(finding, evidence))]
 }
 
 /// Watchdog fencing without a watchdog.
@@ -54,7 +54,7 @@ pub(super) fn watchdog(context: &RuleContext<'_>) -> Vec<RuleResult> {
     match context.option("have-watchdog").map(crate::model::Text::as_str) {
         Some("true") => Vec::new(),
         None => vec![unknown("no-watchdog", "cluster", "have-watchdog missing in the CIB")],
-        Some(_) => vec![fires(
+        Some(_) => vec![raise(
             warning("no-watchdog", "cluster", "watchdog fencing configured, but no watchdog active")
                 .evidence(key, context.now, format!("stonith-watchdog-timeout={timeout}, have-watchdog=false"))
                 .meaning("The cluster treats a lost node as fenced although the node does not reset itself")
@@ -71,14 +71,14 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if quiet || context.has_quorum() == Some(false) {
         return Vec::new();
     }
-    let mut judgements = Vec::new();
+    let mut results = Vec::new();
     for device in context.fence_devices() {
         let id = &device.id;
         let has_failed = device.failed == Some(true);
         let stopped = device.role == Role::Stopped || device.on.is_empty();
         let failure = context.failures().iter().find(|failure| failure.resource == device.id);
         let (finding, evidence) = if has_failed || (failure.is_some() && stopped) {
-            let what = failure.map_or_else(String::new, |failure| format!(": {}", failure.place()));
+            let what = failure.map_or_else(String::new, |failure| format!(": {}", failure.summary()));
             let finding = warning("fence-device-failed", id, format!("fence device {id} failed{what}"))
                 .meaning("Fencing with this device may fail")
                 .help(format!("repair the cause, then press c, or: crm_resource --cleanup -r {id}"));
@@ -98,9 +98,9 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleResult> {
         } else if stopped {
             let title = format!("fence device {id} stopped: not monitored");
             let finding = warning("fence-device-stopped", id, title).help(format!("crm_resource --why -r {id}"));
-            let pause = context.pause(&finding, 5);
+            let delay = context.delay(&finding, 5);
             if !waits_for_node(context, device) {
-                judgements.push(brews(context.by_source(finding, "Stopped"), pause));
+                results.push(raise_after(context.with_status_evidence(finding, "Stopped"), delay));
             }
             continue;
         } else if device.managed == Some(false)
@@ -113,9 +113,9 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleResult> {
         } else {
             continue;
         };
-        judgements.push(fires(context.by_source(finding, evidence)));
+        results.push(raise(context.with_status_evidence(finding, evidence)));
     }
-    judgements
+    results
 }
 
 /// Whether a device may run only on nodes that are gone: they have findings of their own.
@@ -126,12 +126,12 @@ fn waits_for_node(context: &RuleContext<'_>, device: &Primitive) -> bool {
             ban.resource == device.id && ban.node == member.name && Score::new(ban.weight) == Score::MinusInfinity
         })
     };
-    let mut able = context.full_members().filter(|member| may_run(member)).peekable();
-    able.peek().is_some() && able.all(|member| context.is_gone(&member.name))
+    let mut eligible = context.full_members().filter(|member| may_run(member)).peekable();
+    eligible.peek().is_some() && eligible.all(|member| context.is_gone(&member.name))
 }
 
 /// The fix if the cluster cannot fence a node, one step per line.
-pub(crate) fn by_hand(node: &NodeName) -> [String; 3] {
+pub(crate) fn manual_fencing_steps(node: &NodeName) -> [String; 3] {
     [
         format!("if fencing fails, find the cause: stonith_admin --history {node} --verbose"),
         format!("then retry: stonith_admin --reboot {node}"),
@@ -148,10 +148,10 @@ pub(super) fn history(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut targets: Vec<&NodeName> = events.iter().map(|event| &event.target).collect();
     targets.sort_unstable();
     targets.dedup();
-    targets.into_iter().filter_map(|target| of_target(context, status, target)).collect()
+    targets.into_iter().filter_map(|target| target_finding(context, status, target)).collect()
 }
 
-fn of_target(context: &RuleContext<'_>, status: &PacemakerStatus, target: &NodeName) -> Option<RuleResult> {
+fn target_finding(context: &RuleContext<'_>, status: &PacemakerStatus, target: &NodeName) -> Option<RuleResult> {
     let failed = status.failed_fencing(target);
     let mut events = status.fencing.iter().flatten();
     if let Some(event) = events.find(|event| event.target == *target && event.status == FenceStatus::Pending) {
@@ -164,18 +164,18 @@ fn of_target(context: &RuleContext<'_>, status: &PacemakerStatus, target: &NodeN
         let finding = Finding::new("fencing-pending", target, severity, title)
             .meaning("Resources of the node recover only after it")
             .help(format!("wait; progress: stonith_admin --history {target} --verbose"));
-        return Some(fires(context.by_source(finding, format!("{} pending", event.action))));
+        return Some(raise(context.with_status_evidence(finding, format!("{} pending", event.action))));
     }
     let failed = failed?;
     let why = failed.reason.as_ref().map_or_else(String::new, |why| format!(": {why}"));
-    let finding = if context.state(target).is_up() {
+    let finding = if context.node_state(target).is_up() {
         info("fencing-failed", target, format!("earlier fencing of {target} failed{why}; node is back"))
             .help(format!("stonith_admin --cleanup --history {target}"))
     } else {
         critical("fencing-failed", target, format!("fencing of {target} failed ({}){why}", failed.action))
             .meaning("Resources of the node recover only after fencing")
-            .steps(by_hand(target))
+            .steps(manual_fencing_steps(target))
     };
     let by = failed.delegate.as_ref().map_or_else(String::new, |by| format!(" by {by}"));
-    Some(fires(context.by_source(finding, format!("{} failed{by}", failed.action))))
+    Some(raise(context.with_status_evidence(finding, format!("{} failed{by}", failed.action))))
 }

@@ -1,20 +1,20 @@
 //! Hosts: clocks that differ, and `drbd.service` enabled beside Pacemaker.
 
 use super::context::{RuleContext, span};
-use super::{Finding, RuleResult, fires, info, unknown, warning};
+use super::{Finding, RuleResult, info, raise, unknown, warning};
 use crate::model::{DrbdMode, Feed};
 use crate::wire::NodeKey;
 
 /// How far the clocks of nodes may differ, in milliseconds: less can be the delay of the connection.
-const APART: i64 = 5_000;
+const MAX_NODE_SKEW_MS: i64 = 5_000;
 
 /// How far the clock of this machine may differ from the clocks of the nodes, in milliseconds.
-const OWN: i64 = 60_000;
+const MAX_LOCAL_SKEW_MS: i64 = 60_000;
 
 /// The difference between two clocks: `12 s ahead of n1`.
-fn ahead_of(ms: i64, whom: &str) -> String {
-    let apart = span(ms.unsigned_abs().div_ceil(1000));
-    format!("{apart} {} {whom}", if ms < 0 { "behind" } else { "ahead of" })
+fn ahead_of(ms: i64, reference: &str) -> String {
+    let difference = span(ms.unsigned_abs().div_ceil(1000));
+    format!("{difference} {} {reference}", if ms < 0 { "behind" } else { "ahead of" })
 }
 
 /// Clocks that differ between the nodes, or between the nodes and this machine.
@@ -36,24 +36,25 @@ pub(super) fn clocks(context: &RuleContext<'_>) -> Vec<RuleResult> {
         }
         finding
     };
-    if fastest - slowest > APART {
+    if fastest - slowest > MAX_NODE_SKEW_MS {
         let title =
-            format!("clocks differ: {} {}", context.called(fast), ahead_of(fastest - slowest, context.called(slow)));
+            format!("clocks differ: {} {}", context.name_of(fast), ahead_of(fastest - slowest, context.name_of(slow)));
         let finding = warning("clocks-apart", "cluster", title)
             .meaning("The logs of the nodes cannot be compared, and constraints expire at different times")
             .help("use one time source for all nodes; on each node: chronyc tracking, or timedatectl");
-        found.push(fires(with_evidence(finding)));
+        found.push(raise(with_evidence(finding)));
     } else if offsets.len() < 2 && context.cluster.views().len() > 1 {
         found.push(unknown("clocks-apart", "cluster", "current time from one node only"));
     }
     // If all nodes differ from this machine in the same direction, its own clock is wrong.
-    let own = if slowest > OWN { Some(-slowest) } else { (fastest < -OWN).then_some(-fastest) };
-    if let Some(own) = own {
-        let title = format!("clock of this machine {}", ahead_of(own, "the nodes"));
+    let local_skew =
+        if slowest > MAX_LOCAL_SKEW_MS { Some(-slowest) } else { (fastest < -MAX_LOCAL_SKEW_MS).then_some(-fastest) };
+    if let Some(local_skew) = local_skew {
+        let title = format!("clock of this machine {}", ahead_of(local_skew, "the nodes"));
         let finding = info("own-clock", "hatui", title)
             .meaning("hatui shows times by this clock, but temporary constraints expire by the clocks of the nodes")
             .help("on this machine: timedatectl set-ntp true");
-        found.push(fires(with_evidence(finding)));
+        found.push(raise(with_evidence(finding)));
     }
     found
 }
@@ -63,11 +64,11 @@ pub(super) fn drbd_service(context: &RuleContext<'_>) -> Vec<RuleResult> {
     if !context.manages_drbd() {
         return Vec::new();
     }
-    let uses = |mode: Option<DrbdMode>| matches!(mode, Some(DrbdMode::Events | DrbdMode::Polled));
-    let judged = context.fresh(Feed::Corosync).filter_map(|(key, view)| {
-        let name = context.called(key);
+    let uses_drbd = |mode: Option<DrbdMode>| matches!(mode, Some(DrbdMode::Events | DrbdMode::Polled));
+    let results = context.fresh(Feed::Corosync).filter_map(|(key, view)| {
+        let name = context.name_of(key);
         let Some(word) = view.drbd_service.as_ref().map(|stamped| &stamped.value) else {
-            return uses(view.drbd_mode).then(|| unknown("drbd-service", name, "state of drbd.service unknown"));
+            return uses_drbd(view.drbd_mode).then(|| unknown("drbd-service", name, "state of drbd.service unknown"));
         };
         if !word.starts_with("enabled") {
             return None;
@@ -77,7 +78,7 @@ pub(super) fn drbd_service(context: &RuleContext<'_>) -> Vec<RuleResult> {
             .meaning("systemd starts DRBD at boot and stops it at shutdown, without Pacemaker")
             .help(format!("on {name}: systemctl disable drbd.service"))
             .evidence(key, context.now, format!("systemctl is-enabled drbd.service: {word}"));
-        Some(fires(finding))
+        Some(raise(finding))
     });
-    judged.collect()
+    results.collect()
 }

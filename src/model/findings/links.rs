@@ -3,19 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, count, list};
-use super::{Finding, RuleResult, brews, critical, fires, unknown, warning};
+use super::{Finding, RuleResult, critical, raise, raise_after, unknown, warning};
 use crate::model::{Feed, LinkRow, LinkState, NodeConnection, NodeName, View};
 use crate::wire::NodeKey;
 
 /// The links between nodes that are up and in one partition: lost nodes and splits have findings of their own.
-fn between_present<'a>(context: &RuleContext<'a>) -> impl Iterator<Item = &'a LinkRow> {
-    let side = |name: &NodeName| context.picture.node(name).and_then(|row| row.partition);
+fn links_in_partition<'a>(context: &RuleContext<'a>) -> impl Iterator<Item = &'a LinkRow> {
+    let side = |name: &NodeName| context.state.node(name).and_then(|row| row.partition);
     // A node that boots is alone in its ring, and reports its links as down, until it finds the others.
     let is_alone = |view: &&View| view.quorum.as_ref().is_some_and(|stamped| stamped.value.members.len() == 1);
     let views = context.fresh(Feed::Corosync).map(|(_, view)| view);
     let alone: BTreeSet<&NodeName> = views.filter(is_alone).filter_map(View::name).collect();
-    context.picture.links.iter().filter(move |row| {
-        let split = context.picture.is_partitioned() && side(&row.a) != side(&row.b);
+    context.state.links.iter().filter(move |row| {
+        let split = context.state.is_partitioned() && side(&row.a) != side(&row.b);
         let apart = split || alone.contains(&row.a) || alone.contains(&row.b);
         !apart && !context.is_gone(&row.a) && !context.is_gone(&row.b)
     })
@@ -29,7 +29,7 @@ fn is_down(row: &LinkRow) -> bool {
 /// Whether both ends report their state now. An end without data may have lost power.
 fn both_report(context: &RuleContext<'_>, row: &LinkRow) -> bool {
     let reports = |name: &NodeName, report: Option<&LinkState>| {
-        report.is_some() || context.picture.node(name).is_none_or(|row| row.sight == NodeConnection::NotMonitored)
+        report.is_some() || context.state.node(name).is_none_or(|row| row.sight == NodeConnection::NotMonitored)
     };
     reports(&row.a, row.a_report.as_ref()) && reports(&row.b, row.b_report.as_ref())
 }
@@ -46,16 +46,16 @@ fn with_link_evidence<'r>(
             Some((from, format!("link {} to {to}: {}", row.number, report.as_ref()?.word())))
         })
     };
-    context.by(Feed::Corosync, finding, rows.into_iter().flat_map(ends))
+    context.with_evidence(Feed::Corosync, finding, rows.into_iter().flat_map(ends))
 }
 
 /// Links that are down, one finding for each link number; and pairs of nodes without any link.
 pub(super) fn down(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let mut pairs: BTreeMap<(&NodeName, &NodeName), Vec<&LinkRow>> = BTreeMap::new();
-    for row in between_present(context) {
+    for row in links_in_partition(context) {
         pairs.entry((&row.a, &row.b)).or_default().push(row);
     }
-    let mut judgements = Vec::new();
+    let mut results = Vec::new();
     let mut by_number: BTreeMap<u32, Vec<&LinkRow>> = BTreeMap::new();
     for ((a, b), rows) in pairs {
         if rows.iter().all(|row| is_down(row) && both_report(context, row)) {
@@ -63,7 +63,7 @@ pub(super) fn down(context: &RuleContext<'_>) -> Vec<RuleResult> {
             let title = format!("{a} and {b}: {what}, cluster about to split");
             let finding = critical("links-down", &format!("{a} {b}"), title)
                 .help("check cables, switch and firewall between them; state: corosync-cfgtool -s");
-            judgements.push(fires(with_link_evidence(context, finding, rows)));
+            results.push(raise(with_link_evidence(context, finding, rows)));
             continue;
         }
         for row in rows.into_iter().filter(|row| is_down(row)) {
@@ -71,8 +71,8 @@ pub(super) fn down(context: &RuleContext<'_>) -> Vec<RuleResult> {
         }
     }
     for (number, rows) in by_number {
-        let everywhere = |name: &NodeName| rows.iter().all(|row| row.a == *name || row.b == *name);
-        let common = rows.first().and_then(|row| [&row.a, &row.b].into_iter().find(|name| everywhere(name)));
+        let is_in_all = |name: &NodeName| rows.iter().all(|row| row.a == *name || row.b == *name);
+        let common = rows.first().and_then(|row| [&row.a, &row.b].into_iter().find(|name| is_in_all(name)));
         let what = match (rows.as_slice(), common) {
             ([row], _) => format!("between {} and {}", row.a, row.b),
             (_, Some(node)) => format!("to {node}"),
@@ -82,10 +82,10 @@ pub(super) fn down(context: &RuleContext<'_>) -> Vec<RuleResult> {
         let finding = warning("link-down", &format!("link {number}"), title)
             .meaning("The cluster uses its other links; the next link failure can split it")
             .help("check cables, switch and addresses of this network; state: corosync-cfgtool -s");
-        judgements.push(fires(with_link_evidence(context, finding, rows)));
+        results.push(raise(with_link_evidence(context, finding, rows)));
     }
-    judgements.extend(faulty(context));
-    judgements
+    results.extend(faulty(context));
+    results
 }
 
 /// Faulty links of Corosync 2, which reports no state per peer.
@@ -98,21 +98,21 @@ fn faulty(context: &RuleContext<'_>) -> Vec<RuleResult> {
             }
         }
     }
-    let judged = by_number.into_iter().map(|(number, reports)| {
-        let nodes: Vec<&str> = reports.iter().map(|(key, _)| context.called(key)).collect();
+    let results = by_number.into_iter().map(|(number, reports)| {
+        let nodes: Vec<&str> = reports.iter().map(|(key, _)| context.name_of(key)).collect();
         let title = format!("link {number} FAULTY on {}: redundancy reduced", list(&nodes));
         let finding = warning("link-down", &format!("link {number}"), title)
             .help("repair the network, then: corosync-cfgtool -r");
-        fires(reports.into_iter().fold(finding, |finding, (key, state)| {
+        raise(reports.into_iter().fold(finding, |finding, (key, state)| {
             finding.evidence(key, context.now, format!("link {number}: {}", state.word()))
         }))
     });
-    judged.collect()
+    results.collect()
 }
 
 /// Links whose ends report different states for longer than an update takes.
 pub(super) fn disputed(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let judged = between_present(context).filter(|row| row.disputed()).map(|row| {
+    let results = links_in_partition(context).filter(|row| row.disputed()).map(|row| {
         let word = |report: &Option<LinkState>| report.as_ref().map_or("unknown", LinkState::word).to_owned();
         let (number, a, b) = (row.number, &row.a, &row.b);
         let title = format!("link {number}: {} on {a}, {} on {b}", word(&row.a_report), word(&row.b_report));
@@ -121,19 +121,20 @@ pub(super) fn disputed(context: &RuleContext<'_>) -> Vec<RuleResult> {
                 "Packets pass in one direction only: the cluster can lose a node although one end shows the link as up",
             )
             .help("check firewall, addresses and MTU of this network on both nodes");
-        brews(with_link_evidence(context, finding, [row]), 3)
+        raise_after(with_link_evidence(context, finding, [row]), 3)
     });
-    judged.collect()
+    results.collect()
 }
 
 /// A link is slow from a quarter of the token timeout on: knet marks it as down when a round trip takes half of it
 /// (`knet_ping_timeout` is token / `knet_pong_count`, 2 by default).
-const SLOW_PART: u64 = 4;
+const SLOW_DIVISOR: u64 = 4;
 
 /// Links with a latency near the token timeout.
 pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let measured: Vec<(&LinkRow, u64)> =
-        between_present(context).filter_map(|row| Some((row, u64::from(row.latency.as_ref()?.average_us?)))).collect();
+    let measured: Vec<(&LinkRow, u64)> = links_in_partition(context)
+        .filter_map(|row| Some((row, u64::from(row.latency.as_ref()?.average_us?))))
+        .collect();
     if measured.is_empty() {
         return Vec::new();
     }
@@ -141,14 +142,14 @@ pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some(token_us) = token_us.and_then(|token| u64::try_from(token.as_micros()).ok()) else {
         return vec![unknown("link-slow", "cluster", "token timeout unknown")];
     };
-    let slow = measured.into_iter().filter(|(_, average)| average.saturating_mul(SLOW_PART) >= token_us);
-    let judged = slow.map(|(row, average)| {
-        let (ms, token, number, a, b) = (average / 1000, token_us / 1000, row.number, &row.a, &row.b);
-        let title = format!("link {number} {a} to {b} slow: {ms} ms, token timeout {token} ms");
+    let slow = measured.into_iter().filter(|(_, average)| average.saturating_mul(SLOW_DIVISOR) >= token_us);
+    let results = slow.map(|(row, average)| {
+        let (latency_ms, token, number, a, b) = (average / 1000, token_us / 1000, row.number, &row.a, &row.b);
+        let title = format!("link {number} {a} to {b} slow: {latency_ms} ms, token timeout {token} ms");
         let finding = warning("link-slow", &format!("link {number} {a} {b}"), title)
             .meaning("Corosync soon marks such a link as down, and then the node as lost")
             .help("reduce the load of network and hosts, or set a longer token in corosync.conf");
-        fires(finding)
+        raise(finding)
     });
-    judged.collect()
+    results.collect()
 }

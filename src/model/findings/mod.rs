@@ -25,11 +25,11 @@ mod resources;
 mod rules;
 
 use context::RuleContext;
-pub(crate) use fencing::by_hand;
+pub(crate) use fencing::manual_fencing_steps;
 pub use rules::names as rule_names;
 
 pub use crate::compat::model_findings::*;
-pub(super) use rules::{judge, rank};
+pub(super) use rules::{rank, run_rules};
 
 states! {
     /// The severity of a finding or event.
@@ -152,12 +152,12 @@ fn info(rule: &'static str, subject: &str, title: impl AsRef<str>) -> Finding {
 }
 
 /// Found, and shown at once.
-fn fires(finding: Finding) -> RuleResult {
-    brews(finding, 0)
+fn raise(finding: Finding) -> RuleResult {
+    raise_after(finding, 0)
 }
 
 /// Found, and shown once it has lasted for some seconds.
-fn brews(finding: Finding, seconds: u64) -> RuleResult {
+fn raise_after(finding: Finding, seconds: u64) -> RuleResult {
     RuleResult::Found(finding, Duration::from_secs(seconds))
 }
 
@@ -183,15 +183,15 @@ pub(super) struct RuleResults {
 /// `since` keeps the first moment of each finding, also of those not shown yet. Evidence that is also in `old`, the
 /// findings of the previous refresh, keeps its age.
 pub(super) fn settle(
-    judgements: Vec<RuleResult>,
+    results: Vec<RuleResult>,
     since: &mut BTreeMap<FindingKey, Stamp>,
     old: &[Finding],
     now: Stamp,
 ) -> RuleResults {
     let mut found: BTreeMap<FindingKey, (Finding, Duration)> = BTreeMap::new();
     let mut unknown = Vec::new();
-    for judgement in judgements {
-        let (finding, after) = match judgement {
+    for result in results {
+        let (finding, after) = match result {
             RuleResult::Found(finding, after) => (finding, after),
             RuleResult::Unknown(key, missing) => {
                 unknown.push((key, missing));
@@ -255,7 +255,7 @@ impl Verdict {
             // A node without data yet may report a problem.
             Some(Severity::Info) | None if state.awaits_first_data() => Self::Unknown,
             // A copy that is not connected yet reports UpToDate but may be old: for some seconds without a finding.
-            Some(Severity::Info) | None if !state.replicas.iter().all(ReplicaSet::is_whole) => Self::Degraded,
+            Some(Severity::Info) | None if !state.replicas.iter().all(ReplicaSet::is_in_sync) => Self::Degraded,
             Some(Severity::Info) | None => Self::Healthy,
         }
     }

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::context::{RuleContext, list};
-use super::fencing::by_hand;
-use super::{Finding, RuleResult, brews, critical, fires, info, unknown, warning};
+use super::fencing::manual_fencing_steps;
+use super::{Finding, RuleResult, critical, info, raise, raise_after, unknown, warning};
 use crate::model::{
     ConnectionErrorKind, Feed, FenceStatus, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName,
     NodeState, ResourceId,
@@ -22,7 +22,7 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleResult> {
         return Some(unreachable(context, name));
     }
     let word = member.state().word();
-    let mut pause = 0;
+    let mut delay = 0;
     let finding = match member.state() {
         NodeState::Online => return None,
         NodeState::Unknown => {
@@ -40,7 +40,7 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleResult> {
                 None => "stopped, or lost and not fenced".to_owned(),
             };
             let kind = if member.kind == NodeKind::Remote { "remote node " } else { "" };
-            match up_again(context, name) {
+            match stack_state(context, name) {
                 Some((state, help)) => warning("node-offline", name, format!("{name} up, {state}"))
                     .meaning(format!("{word}: {cause}. It runs resources only after it has joined the cluster"))
                     .help(help),
@@ -50,7 +50,7 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleResult> {
         }
         NodeState::Pending if runs_corosync_only(context, member) => return None,
         NodeState::Pending => {
-            pause = 5;
+            delay = 5;
             warning("node-pending", name, format!("{name} pending: has not joined the cluster yet"))
                 .help(format!("on {name}: journalctl -u pacemaker"))
         }
@@ -66,8 +66,8 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleResult> {
                 .help(format!("crm_attribute -N {name} -n maintenance -D"))
         }
     };
-    let pause = context.pause(&finding, pause);
-    Some(brews(context.by_source(finding, word), pause))
+    let delay = context.delay(&finding, delay);
+    Some(raise_after(context.with_status_evidence(finding, word), delay))
 }
 
 /// The fix for an offline node.
@@ -78,7 +78,7 @@ fn how_to_start(context: &RuleContext<'_>, member: &Member) -> String {
         NodeKind::Guest(resource) => format!("crm_resource --why -r {resource}"),
         // Its state is unknown: it may be up with a stopped cluster stack.
         NodeKind::Member | NodeKind::Other(_)
-            if context.picture.node(name).is_none_or(|row| row.sight == NodeConnection::NotMonitored) =>
+            if context.state.node(name).is_none_or(|row| row.sight == NodeConnection::NotMonitored) =>
         {
             format!("once it is up, on {name}: systemctl start corosync pacemaker")
         }
@@ -103,25 +103,25 @@ fn unclean(context: &RuleContext<'_>, member: &Member) -> Finding {
         several if fencing => format!(" before {} recover", list(several)),
         services => format!(", {} may run twice", list(services)),
     };
-    let named = named(&services);
+    let names = service_names(&services);
     // The cluster has lost the node, but hatui still receives its data.
-    let speaks = context.cluster.is_split() && context.picture.node(name).is_some_and(|row| row.sight.is_fresh());
-    let up = if speaks { ". The node is up: hatui receives its data" } else { "" };
+    let is_reporting = context.cluster.is_split() && context.state.node(name).is_some_and(|row| row.sight.is_fresh());
+    let up = if is_reporting { ". The node is up: hatui receives its data" } else { "" };
     let finding = |title: String| critical("node-unclean", name, title);
     let ignored = context.status_options().is_some_and(|options| options.no_quorum_policy.as_deref() == Some("ignore"));
     // Without quorum the cluster does not fence such a node. It may be on a side with quorum: fencing it by hand would then
     // stop the services.
     if fencing && !ignored && member.online == Some(false) && context.has_quorum() == Some(false) {
         finding(format!("{name} {word}: lost, not fenced without quorum"))
-            .meaning(format!("{name} may be up and run {named}, on a side with quorum"))
+            .meaning(format!("{name} may be up and run {names}, on a side with quorum"))
             .help(format!("before you fence it by hand, check it; on {name}: crm_mon -1"))
     } else if fencing {
         finding(format!("{name} {word}: must be fenced{waiting}"))
-            .meaning(format!("State unknown: the cluster starts {named} elsewhere only after fencing{up}"))
-            .steps(by_hand(name))
+            .meaning(format!("State unknown: the cluster starts {names} elsewhere only after fencing{up}"))
+            .steps(manual_fencing_steps(name))
     } else {
         finding(format!("{name} {word}: fencing disabled{waiting}"))
-            .meaning(format!("State unknown: {named} may run there and on another node at the same time{up}"))
+            .meaning(format!("State unknown: {names} may run there and on another node at the same time{up}"))
             .help(format!("power {name} off: if it still runs, the next command can corrupt data"))
             .help(format!("stonith_admin --confirm {name}"))
     }
@@ -129,7 +129,7 @@ fn unclean(context: &RuleContext<'_>, member: &Member) -> Finding {
 
 /// A node that is down or cut off, before the cluster status shows it.
 fn unreachable(context: &RuleContext<'_>, name: &NodeName) -> RuleResult {
-    let row = context.picture.node(name);
+    let row = context.state.node(name);
     let last = row.and_then(|row| context.cluster.views().get(row.key.as_ref()?)?.last_update());
     // In the first seconds, its next data may only be late.
     let finding = if row.is_some_and(|row| matches!(row.sight, NodeConnection::Connected(Freshness::Live, _))) {
@@ -139,11 +139,14 @@ fn unreachable(context: &RuleContext<'_>, name: &NodeName) -> RuleResult {
     };
     let finding = finding
         .since(last.unwrap_or(context.now))
-        .meaning(format!("The node is down or cut off: {} may still run there", named(&services_on(context, name))))
+        .meaning(format!(
+            "The node is down or cut off: {} may still run there",
+            service_names(&services_on(context, name))
+        ))
         .help(format!("check power and network of {name}"));
     let links = context.links_to(name);
     let links = links.map(|(peer, number, state)| (peer, format!("link {number} to {name}: {}", state.word())));
-    fires(context.by(Feed::Corosync, finding, links))
+    raise(context.with_evidence(Feed::Corosync, finding, links))
 }
 
 /// The services that run on this node only.
@@ -151,7 +154,7 @@ fn services_on<'a>(context: &RuleContext<'a>, name: &NodeName) -> Vec<&'a Resour
     context.status().into_iter().flat_map(|status| status.services_only_on(name)).map(Item::id).collect()
 }
 
-fn named(services: &[&ResourceId]) -> String {
+fn service_names(services: &[&ResourceId]) -> String {
     if services.is_empty() { "its resources".to_owned() } else { list(services) }
 }
 
@@ -173,8 +176,8 @@ fn fenced(context: &RuleContext<'_>, name: &NodeName) -> Option<String> {
 }
 
 /// The state of the cluster stack on a node that is up but offline in the cluster, and the fix.
-fn up_again(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static str, String)> {
-    let key = context.picture.node(name)?.key.as_ref()?;
+fn stack_state(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static str, String)> {
+    let key = context.state.node(name)?.key.as_ref()?;
     let (_, view) = context.fresh(Feed::Pacemaker).find(|(known, _)| *known == key)?;
     let error = view.pacemaker.as_ref()?.value.as_ref().err()?;
     match error.kind {
@@ -194,7 +197,7 @@ fn up_again(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static str,
 /// Whether a node runs Corosync without Pacemaker.
 fn runs_corosync_only(context: &RuleContext<'_>, member: &Member) -> bool {
     let by_status = member.pending == Some(true) && member.feature_set.as_ref().is_some_and(|set| set.starts_with('<'));
-    let view = context.picture.node(&member.name).and_then(|row| context.cluster.views().get(row.key.as_ref()?));
+    let view = context.state.node(&member.name).and_then(|row| context.cluster.views().get(row.key.as_ref()?));
     let by_itself = view.is_some_and(|view| {
         let stopped = view.pacemaker.as_ref().and_then(|stamped| stamped.value.as_ref().err());
         stopped.is_some_and(|error| error.kind == ConnectionErrorKind::NotRunning)
@@ -205,22 +208,22 @@ fn runs_corosync_only(context: &RuleContext<'_>, member: &Member) -> bool {
 
 /// Nodes that have a vote but cannot run resources.
 pub(super) fn corosync_only(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let there = |member: &&Member| member.online != Some(false) && !member.state().is_unclean();
-    let voting = context.members().iter().filter(there).filter(|member| runs_corosync_only(context, member));
-    let judged = voting.map(|member| {
+    let is_present = |member: &&Member| member.online != Some(false) && !member.state().is_unclean();
+    let voting = context.members().iter().filter(is_present).filter(|member| runs_corosync_only(context, member));
+    let results = voting.map(|member| {
         let name = &member.name;
         let title = format!("{name} runs Corosync without Pacemaker: has a vote, runs no resources");
         let finding = warning("no-pacemaker", name, title).help(format!("on {name}: systemctl start pacemaker"));
-        let pause = context.pause(&finding, 3);
+        let delay = context.delay(&finding, 3);
         let set = member.feature_set.as_ref().map_or_else(String::new, |set| format!(", feature set {set}"));
-        brews(context.by_source(finding, format!("{}{set}", member.state().word())), pause)
+        raise_after(context.with_status_evidence(finding, format!("{}{set}", member.state().word())), delay)
     });
-    judged.collect()
+    results.collect()
 }
 
 /// Nodes with yellow or red health.
 pub(super) fn health(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let judged = context.members().iter().filter_map(|member| {
+    let results = context.members().iter().filter_map(|member| {
         let name = &member.name;
         let (finding, evidence) = match member.health? {
             Health::Green => return None,
@@ -232,28 +235,28 @@ pub(super) fn health(context: &RuleContext<'_>) -> Vec<RuleResult> {
         };
         // crm_mon does not show the `#health` attributes.
         let help = "repair the cause, shown by: cibadmin -Q --xpath \"//nvpair[starts-with(@name,'#health')]\"";
-        Some(fires(context.by_source(finding.help(help), evidence)))
+        Some(raise(context.with_status_evidence(finding.help(help), evidence)))
     });
-    judged.collect()
+    results.collect()
 }
 
 /// Nodes that are shutting down.
 pub(super) fn shutdown(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let leaving = |member: &&Member| member.shutdown == Some(true) && member.online == Some(true);
-    let judged = context.members().iter().filter(leaving).map(|member| {
+    let results = context.members().iter().filter(leaving).map(|member| {
         let finding = info("node-shutdown", &member.name, format!("{} shutting down", member.name));
-        fires(context.by_source(finding, "shutdown=true"))
+        raise(context.with_status_evidence(finding, "shutdown=true"))
     });
-    judged.collect()
+    results.collect()
 }
 
 /// Components with different versions on the nodes.
 pub(super) fn versions(context: &RuleContext<'_>) -> Vec<RuleResult> {
     const FINISH: &str = "finish the upgrade on all nodes";
-    let mut judgements = Vec::new();
+    let mut results = Vec::new();
     if context.status().and_then(|status| status.mixed_version) == Some(true) {
         let finding = warning("versions-mixed", "pacemaker", "Pacemaker versions differ between nodes").help(FINISH);
-        judgements.push(fires(context.by_source(finding, "mixed_version=true")));
+        results.push(raise(context.with_status_evidence(finding, "mixed_version=true")));
     }
     let mut by_component: BTreeMap<&str, Vec<(&NodeKey, &str)>> = BTreeMap::new();
     for (key, view) in context.fresh(Feed::Corosync) {
@@ -263,22 +266,22 @@ pub(super) fn versions(context: &RuleContext<'_>) -> Vec<RuleResult> {
     }
     for (component, reports) in by_component {
         let mut versions: Vec<&str> = Vec::new();
-        let mut each = Vec::new();
+        let mut examples = Vec::new();
         for &(key, version) in &reports {
             if !versions.contains(&version) {
                 versions.push(version);
-                each.push(format!("{version} on {}", context.called(key)));
+                examples.push(format!("{version} on {}", context.name_of(key)));
             }
         }
-        if each.len() < 2 {
+        if examples.len() < 2 {
             continue;
         }
-        let title = format!("{component} versions differ: {}", list(&each));
+        let title = format!("{component} versions differ: {}", list(&examples));
         let finding = warning("versions-mixed", component, title).help(FINISH);
         let finding = reports.into_iter().fold(finding, |finding, (key, version)| {
             finding.evidence(key, context.now, format!("{component} {version}"))
         });
-        judgements.push(fires(finding));
+        results.push(raise(finding));
     }
-    judgements
+    results
 }

@@ -2,13 +2,13 @@
 
 use super::context::{RuleContext, on};
 use super::resources::instances;
-use super::{Finding, RuleResult, Severity, brews, fires, warning};
+use super::{Finding, RuleResult, Severity, raise, raise_after, warning};
 use crate::model::{Count, Primitive};
 
 /// Fail counts that reach the migration threshold, are one below it, or were not cleaned up.
 pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some(status) = context.status() else { return Vec::new() };
-    let mut judgements = Vec::new();
+    let mut results = Vec::new();
     for entry in status.fail_counts.iter().filter(|entry| entry.count > Count::Of(0)) {
         let (id, node) = (&entry.resource, &entry.node);
         let failure = status.failures.iter().any(|failure| failure.resource == *id && failure.node == *node);
@@ -34,30 +34,30 @@ pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleResult> {
         let finding = Finding::new(rule, &format!("{id} on {node}"), severity, title)
             .help(format!("press c, or: crm_resource --cleanup -r {id} -N {node}"));
         let evidence = format!("fail-count {}, migration-threshold {threshold}", entry.count);
-        judgements.push(fires(context.by_source(finding, evidence)));
+        results.push(raise(context.with_status_evidence(finding, evidence)));
     }
-    judgements
+    results
 }
 
 /// Seconds after which an operation counts as slow. Its configured timeout is unknown here.
-const LONG: u64 = 60;
+const SLOW_S: u64 = 60;
 
 /// Operations that take too long.
 pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let mut judgements = Vec::new();
+    let mut results = Vec::new();
     for (id, instances) in instances(context) {
-        let moving = |instance: &&&Primitive| {
+        let is_in_progress = |instance: &&&Primitive| {
             let recurring = instance.pending.as_ref().is_some_and(|pending| *pending == "Monitoring");
             instance.role.is_moving() || (instance.pending.is_some() && !recurring)
         };
-        let Some(instance) = instances.iter().find(moving) else { continue };
-        let doing = instance.pending.as_ref().map_or_else(|| instance.role.to_string(), ToString::to_string);
-        let title = format!("{id} {doing}{} for more than {LONG} s", on(&instance.on));
+        let Some(instance) = instances.iter().find(is_in_progress) else { continue };
+        let operation = instance.pending.as_ref().map_or_else(|| instance.role.to_string(), ToString::to_string);
+        let title = format!("{id} {operation}{} for more than {SLOW_S} s", on(&instance.on));
         let finding = warning("operation-slow", id, title).help(format!(
             "crm_resource --list-all-operations -r {id}; log{}: journalctl -u pacemaker",
             on(&instance.on)
         ));
-        judgements.push(brews(context.by_source(finding, doing), LONG));
+        results.push(raise_after(context.with_status_evidence(finding, operation), SLOW_S));
     }
-    judgements
+    results
 }

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::context::{RuleContext, count, list};
-use super::{RuleResult, brews, critical, fires, warning};
+use super::{RuleResult, critical, raise, raise_after, warning};
 use crate::model::{Dc, Feed, Freshness, NodeName, Partition, QuorumStatus, RingId, Stamped};
 use crate::wire::NodeKey;
 
@@ -12,12 +12,11 @@ const START_MISSING: &str = "start the missing nodes; votes: corosync-quorumtool
 
 /// A cluster split: nodes in different memberships.
 pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let rings: Vec<&Partition> =
-        context.picture.partitions.iter().filter(|partition| partition.ring.is_some()).collect();
+    let rings: Vec<&Partition> = context.state.partitions.iter().filter(|partition| partition.ring.is_some()).collect();
     if rings.len() < 2 {
         return Vec::new();
     }
-    let sides: Vec<String> = rings.iter().map(|partition| side(context, partition)).collect();
+    let sides: Vec<String> = rings.iter().map(|partition| describe_partition(context, partition)).collect();
     let sources = rings.iter().flat_map(|partition| &partition.sources);
     let reports: Vec<(&NodeKey, &Stamped<QuorumStatus>)> =
         sources.filter_map(|key| Some((key, context.cluster.views().get(key)?.quorum.as_ref()?))).collect();
@@ -42,23 +41,23 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleResult> {
         let names: Vec<&str> = stamped.value.members.iter().map(|voter| voter.name.as_str()).collect();
         finding = finding.evidence(key, stamped.since, format!("ring id {ring}: {}", names.join(" ")));
     }
-    for row in &context.picture.links {
+    for row in &context.state.links {
         let mut ends = [(&row.a, &row.b, &row.a_report), (&row.b, &row.a, &row.b_report)].into_iter();
         let down = ends.find(|(.., report)| report.as_ref().is_some_and(|state| state.word() != "connected"));
         let title = down.map(|(from, to, _)| (from, format!("link {} {from} to {to} down", row.number)));
-        finding = context.by(Feed::Corosync, finding, title);
+        finding = context.with_evidence(Feed::Corosync, finding, title);
     }
     // While a membership changes, nodes report different rings for a moment: then the members overlap. The last ring of
     // a lost node counts until its data is old.
     let overlap = rings.iter().enumerate().any(|(at, one)| {
         rings.iter().skip(at + 1).any(|other| one.members.intersection(&other.members).next().is_some())
     });
-    vec![if overlap { brews(finding, Freshness::SILENT.as_secs()) } else { fires(finding) }]
+    vec![if overlap { raise_after(finding, Freshness::SILENT.as_secs()) } else { raise(finding) }]
 }
 
-fn side(context: &RuleContext<'_>, partition: &Partition) -> String {
+fn describe_partition(context: &RuleContext<'_>, partition: &Partition) -> String {
     let names: Vec<&str> = if partition.members.is_empty() {
-        partition.sources.iter().map(|key| context.called(key)).collect()
+        partition.sources.iter().map(|key| context.name_of(key)).collect()
     } else {
         partition.members.iter().map(NodeName::as_str).collect()
     };
@@ -72,7 +71,7 @@ fn side(context: &RuleContext<'_>, partition: &Partition) -> String {
 
 /// Nodes of one membership that report different facts for longer than an update takes.
 pub(super) fn views_differ(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    if context.picture.is_partitioned() {
+    if context.state.is_partitioned() {
         return Vec::new();
     }
     let differing = || context.cluster.disagreements(context.now).filter(|(key, _)| !key.is_membership());
@@ -93,14 +92,14 @@ pub(super) fn views_differ(context: &RuleContext<'_>) -> Vec<RuleResult> {
             }
         }
     }
-    vec![fires(finding)]
+    vec![raise(finding)]
 }
 
 /// A cluster without quorum.
 pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
     // If only one side of a split has quorum, the finding of the split contains it.
-    let quorate_side = context.picture.partitions.iter().any(|partition| partition.quorate == Some(true));
-    if (context.picture.is_partitioned() && quorate_side) || context.has_quorum() != Some(false) {
+    let quorate_side = context.state.partitions.iter().any(|partition| partition.quorate == Some(true));
+    if (context.state.is_partitioned() && quorate_side) || context.has_quorum() != Some(false) {
         return Vec::new();
     }
     let effect = match context.status_options().and_then(|options| options.no_quorum_policy.as_deref()) {
@@ -117,7 +116,7 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
     });
     let Some((key, stamped)) = report else {
         let finding = critical("no-quorum", "cluster", format!("no quorum: {effect}")).help(START_MISSING);
-        return vec![fires(context.by_source(finding, "DC with_quorum=false"))];
+        return vec![raise(context.with_status_evidence(finding, "DC with_quorum=false"))];
     };
     let quorum = &stamped.value;
     let enough = matches!((quorum.total_votes, quorum.quorum), (Some(total), Some(needed)) if total >= needed);
@@ -133,14 +132,14 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
                 "start the missing nodes; only if they are powered off: \
                  corosync-cmapctl -s quorum.cancel_wait_for_all u8 1",
             );
-        return vec![fires(finding)];
+        return vec![raise(finding)];
     }
     let votes = match (quorum.total_votes, quorum.quorum) {
         (Some(total), Some(needed)) => format!(" ({total} of {needed} needed votes)"),
         _ => String::new(),
     };
     let blocked = if quorum.blocked { "Quorate: No, activity blocked" } else { "Quorate: No" };
-    vec![fires(
+    vec![raise(
         critical("no-quorum", "cluster", format!("no quorum{votes}: {effect}"))
             .since(stamped.since)
             .evidence(key, stamped.since, blocked)
@@ -151,7 +150,7 @@ pub(super) fn no_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
 /// Quorum that the loss of one more node ends.
 pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let Some((key, stamped)) = context.fresh(Feed::Corosync).find_map(|(key, view)| {
-        let shown = context.picture.partitions.first().is_none_or(|partition| partition.sources.contains(key));
+        let shown = context.state.partitions.first().is_none_or(|partition| partition.sources.contains(key));
         Some((key, view.quorum.as_ref().filter(|_| shown)?))
     }) else {
         return Vec::new();
@@ -180,7 +179,7 @@ pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleResult> {
     } else {
         "add a node or a quorum device, or give all nodes the same votes"
     };
-    vec![fires(
+    vec![raise(
         warning("quorum-fragile", "cluster", title)
             .since(stamped.since)
             .evidence(key, stamped.since, format!("Total votes: {total}, Quorum: {needed}"))
@@ -197,17 +196,17 @@ pub(super) fn no_dc(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let finding = warning("no-dc", "cluster", "no DC: no resource starts, moves or recovers")
         .meaning("An election normally takes 1 to 2 s")
         .help("on each node: journalctl -u pacemaker");
-    vec![brews(context.by_source(finding, "current_dc present=false"), 5)]
+    vec![raise_after(context.with_status_evidence(finding, "current_dc present=false"), 5)]
 }
 
-/// The DC changes too often if it changes [`DC_OFTEN`] times in this span.
+/// The DC changes too often if it changes [`DC_CHANGE_LIMIT`] times in this span.
 const DC_SPAN: Duration = Duration::from_mins(10);
-const DC_OFTEN: usize = 3;
+const DC_CHANGE_LIMIT: usize = 3;
 
 /// A DC that changes too often.
-pub(super) fn dc_restless(context: &RuleContext<'_>) -> Vec<RuleResult> {
+pub(super) fn dc_flapping(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let recent: Vec<_> = context.cluster.dc_changes().filter(|(at, _)| context.now.since(*at) <= DC_SPAN).collect();
-    let Some((first, _)) = recent.first().filter(|_| recent.len() >= DC_OFTEN) else { return Vec::new() };
+    let Some((first, _)) = recent.first().filter(|_| recent.len() >= DC_CHANGE_LIMIT) else { return Vec::new() };
     let mut names: Vec<&str> = recent.iter().map(|(_, name)| name.as_str()).collect();
     names.sort_unstable();
     names.dedup();
@@ -216,5 +215,5 @@ pub(super) fn dc_restless(context: &RuleContext<'_>) -> Vec<RuleResult> {
         .since(*first)
         .meaning("Usual causes are an overloaded node and packet loss")
         .help("check load and link latency; on these nodes: journalctl -u corosync -u pacemaker");
-    vec![fires(finding)]
+    vec![raise(finding)]
 }

@@ -1,24 +1,24 @@
 //! DRBD connections, roles and quorum. Split brain is inferred: DRBD reports it only once, while it happens.
 
 use super::context::{RuleContext, count, list};
-use super::{Finding, RuleResult, Severity, brews, copies, critical, fires, warning};
+use super::{Finding, RuleResult, Severity, copies, critical, raise, raise_after, warning};
 use crate::model::{ConnectionState, DrbdConnection, DrbdRole, Feed, NodeName, ReplicaSet, Text};
 
 /// All findings about DRBD.
 pub(super) fn replication(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let mut judgements = Vec::new();
-    for replica in &context.picture.replicas {
-        judgements.extend(replica.ties.iter().filter_map(|tie| connection(context, replica, tie)));
-        judgements.extend(primaries(context, replica));
-        judgements.extend(suspended(context, replica));
+    let mut results = Vec::new();
+    for replica in &context.state.replicas {
+        results.extend(replica.ties.iter().filter_map(|connection| lost_connection(context, replica, connection)));
+        results.extend(primaries(context, replica));
+        results.extend(suspended(context, replica));
         for volume in &replica.volumes {
-            judgements.extend(copies::copies(context, replica, volume));
-            judgements.extend(volume.syncs.iter().map(|sync| copies::resync(context, replica, volume, sync)));
-            judgements.extend(copies::verified(context, replica, volume));
+            results.extend(copies::copies(context, replica, volume));
+            results.extend(volume.syncs.iter().map(|sync| copies::resync(context, replica, volume, sync)));
+            results.extend(copies::verified(context, replica, volume));
         }
     }
-    judgements.extend(drbd_quorum(context));
-    judgements
+    results.extend(drbd_quorum(context));
+    results
 }
 
 fn connection_evidence(connection: &DrbdConnection) -> Vec<(&NodeName, String)> {
@@ -29,7 +29,7 @@ fn connection_evidence(connection: &DrbdConnection) -> Vec<(&NodeName, String)> 
 }
 
 /// Whether Pacemaker shows no problem.
-fn pacemaker_green(context: &RuleContext<'_>) -> bool {
+fn pacemaker_is_healthy(context: &RuleContext<'_>) -> bool {
     context.status_is_fresh()
         && context.failures().is_empty()
         && !context.primitives().any(|part| part.failed == Some(true) || part.blocked == Some(true))
@@ -37,69 +37,77 @@ fn pacemaker_green(context: &RuleContext<'_>) -> bool {
 }
 
 /// A note if Pacemaker shows no problem: many operators look there first.
-fn unnoticed(context: &RuleContext<'_>) -> &'static str {
-    if pacemaker_green(context) { ". Pacemaker does not detect this" } else { "" }
+fn undetected_note(context: &RuleContext<'_>) -> &'static str {
+    if pacemaker_is_healthy(context) { ". Pacemaker does not detect this" } else { "" }
 }
 
 /// A lost DRBD connection.
-fn connection(context: &RuleContext<'_>, replica: &ReplicaSet, tie: &DrbdConnection) -> Option<RuleResult> {
+fn lost_connection(context: &RuleContext<'_>, replica: &ReplicaSet, connection: &DrbdConnection) -> Option<RuleResult> {
     let name = &replica.name;
-    let subject = if replica.ties.len() > 1 { format!("{name} {}-{}", tie.a, tie.b) } else { name.to_string() };
-    let state = tie.state()?;
+    let subject =
+        if replica.ties.len() > 1 { format!("{name} {}-{}", connection.a, connection.b) } else { name.to_string() };
+    let state = connection.state()?;
     if *state == ConnectionState::Connected {
         return None;
     }
-    let pair = format!("{} and {}", tie.a, tie.b);
-    if tie.given_up() {
-        let both = tie.a_report == tie.b_report;
+    let pair = format!("{} and {}", connection.a, connection.b);
+    if connection.is_standalone() {
+        let both = connection.a_report == connection.b_report;
         // One end is StandAlone for a moment whenever DRBD 8.4 starts there.
-        let judged = |finding| {
-            brews(
-                context.by(Feed::Drbd, finding, connection_evidence(tie)),
-                if both || tie.split_reported { 0 } else { 2 },
+        let to_result = |finding| {
+            raise_after(
+                context.with_evidence(Feed::Drbd, finding, connection_evidence(connection)),
+                if both || connection.split_reported { 0 } else { 2 },
             )
         };
-        if replica.is_split(tie) && !context.cluster.is_only_apart(replica, tie) {
-            let title = match (both, tie.split_reported) {
+        if replica.is_split(connection) && !context.cluster.can_reconnect(replica, connection) {
+            let title = match (both, connection.split_reported) {
                 (true, true) => format!("DRBD {name}: split brain, do not fail over; both ends StandAlone"),
                 (true, false) => format!("DRBD {name}: split brain likely, do not fail over; both ends StandAlone"),
-                (false, true) => format!("DRBD {name}: split brain, do not fail over; {} StandAlone", alone(tie)),
+                (false, true) => {
+                    format!("DRBD {name}: split brain, do not fail over; {} StandAlone", standalone_end(connection))
+                }
                 (false, false) => {
-                    format!("DRBD {name}: {} StandAlone: split brain, or disconnected by hand", alone(tie))
+                    format!(
+                        "DRBD {name}: {} StandAlone: split brain, or disconnected by hand",
+                        standalone_end(connection)
+                    )
                 }
             };
-            let doubt = if tie.split_reported { "" } else { ". A disconnect by hand looks the same as a split brain" };
+            let caveat =
+                if connection.split_reported { "" } else { ". A disconnect by hand looks the same as a split brain" };
             let finding = critical("drbd-split-brain", &subject, title)
                 .meaning(format!(
-                    "Do not fail over the service now: the other copy misses the latest writes{doubt}{}. Before the \
+                    "Do not fail over the service now: the other copy misses the latest writes{caveat}{}. Before the \
                      changes of a node are discarded, stop its services",
-                    unnoticed(context)
+                    undetected_note(context)
                 ))
                 .help(format!(
                     "compare the copies and see the way out: press d, or: hatui plan drbd resolve {name} --keep NODE"
                 ))
-                .steps(replica.ways_out(tie));
+                .steps(replica.split_brain_steps(connection));
             let roles = replica.roles.iter().map(|(node, role)| (node, format!("role: {}", role.word())));
-            return Some(judged(context.by(Feed::Drbd, finding, roles)));
+            return Some(to_result(context.with_evidence(Feed::Drbd, finding, roles)));
         }
-        let who = if both { "both ends" } else { alone(tie).as_str() };
-        let why = replica.older_end(tie).map_or_else(String::new, |(node, disk)| format!(", {node} {}", disk.word()));
+        let who = if both { "both ends" } else { standalone_end(connection).as_str() };
+        let why =
+            replica.older_end(connection).map_or_else(String::new, |(node, disk)| format!(", {node} {}", disk.word()));
         let finding =
             critical("drbd-standalone", &subject, format!("DRBD {name}: not replicated: {who} StandAlone{why}"))
-                .meaning(format!("A StandAlone end does not reconnect by itself{}", unnoticed(context)))
-                .steps(replica.connects(tie))
+                .meaning(format!("A StandAlone end does not reconnect by itself{}", undetected_note(context)))
+                .steps(replica.connect_commands(connection))
                 .help("cause: journalctl -k | grep drbd");
-        return Some(judged(finding));
+        return Some(to_result(finding));
     }
     // A peer that is offline has a finding of its own, and so has the copy of a peer without data or with DRBD down.
-    if context.is_gone(&tie.a) || context.is_gone(&tie.b) || has_copy_finding(replica, tie) {
+    if context.is_gone(&connection.a) || context.is_gone(&connection.b) || has_copy_finding(replica, connection) {
         return None;
     }
     let finding =
         warning("drbd-disconnected", &subject, format!("DRBD {name}: {pair} not connected ({})", state.word()))
             .meaning("Writes reach one copy only. DRBD reconnects by itself when the network is back")
             .help("check the network, the firewall and the DRBD port between the nodes");
-    Some(brews(context.by(Feed::Drbd, finding, connection_evidence(tie)), 2))
+    Some(raise_after(context.with_evidence(Feed::Drbd, finding, connection_evidence(connection)), 2))
 }
 
 /// Whether one end reports nothing, and its copy has a finding of its own.
@@ -112,7 +120,7 @@ fn has_copy_finding(replica: &ReplicaSet, connection: &DrbdConnection) -> bool {
     replica.copies_on(silent).any(|copy| !copy.is_good())
 }
 
-fn alone(connection: &DrbdConnection) -> &NodeName {
+fn standalone_end(connection: &DrbdConnection) -> &NodeName {
     if connection.a_report == Some(ConnectionState::StandAlone) { &connection.a } else { &connection.b }
 }
 
@@ -123,8 +131,8 @@ fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResu
         return None;
     }
     let name = &replica.name;
-    let apart = primary.iter().any(|a| primary.iter().any(|b| a != b && !replica.are_connected(a, b)));
-    let (severity, what) = if apart {
+    let disconnected = primary.iter().any(|a| primary.iter().any(|b| a != b && !replica.are_connected(a, b)));
+    let (severity, what) = if disconnected {
         (Severity::Critical, "not connected: copies diverge")
     } else {
         (Severity::Warning, "needs a cluster file system")
@@ -132,7 +140,11 @@ fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResu
     let title = format!("DRBD {name}: Primary on {}, {what}", list(&primary));
     let finding = Finding::new("drbd-two-primaries", name, severity, title)
         .help(format!("on the node that should not use it: unmount it, then: drbdadm secondary {name}"));
-    Some(fires(context.by(Feed::Drbd, finding, primary.into_iter().map(|node| (node, "role: Primary".to_owned())))))
+    Some(raise(context.with_evidence(
+        Feed::Drbd,
+        finding,
+        primary.into_iter().map(|node| (node, "role: Primary".to_owned())),
+    )))
 }
 
 /// Suspended I/O.
@@ -151,12 +163,12 @@ fn suspended(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleResu
     let finding = critical("drbd-suspended", name, title)
         .meaning("Processes that use the device hang until I/O resumes")
         .help(help);
-    Some(fires(context.by(Feed::Drbd, finding, [(first, format!("suspended: {}", why.join(",")))])))
+    Some(raise(context.with_evidence(Feed::Drbd, finding, [(first, format!("suspended: {}", why.join(",")))])))
 }
 
 /// DRBD quorum: each node reports it for itself only.
 fn drbd_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let mut judgements = Vec::new();
+    let mut results = Vec::new();
     for (_, view) in context.fresh(Feed::Drbd) {
         let (Some(me), Some(drbd)) = (view.name(), &view.drbd) else { continue };
         for (name, resource) in &drbd.value.resources {
@@ -170,9 +182,9 @@ fn drbd_quorum(context: &RuleContext<'_>) -> Vec<RuleResult> {
                 let finding = Finding::new("drbd-no-quorum", &format!("{name} {me}"), severity, title)
                     .help(format!("start the missing peers; state: drbdadm status {name}"));
                 let evidence = [(me, format!("quorum: no ({})", count(lost, "volume")))];
-                judgements.push(fires(context.by(Feed::Drbd, finding, evidence)));
+                results.push(raise(context.with_evidence(Feed::Drbd, finding, evidence)));
             }
         }
     }
-    judgements
+    results
 }

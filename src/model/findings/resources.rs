@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::context::{RuleContext, count, in_maintenance, list, on};
-use super::{Finding, RuleResult, Severity, brews, critical, fires, info, warning};
+use super::{Finding, RuleResult, Severity, critical, info, raise, raise_after, warning};
 use crate::model::{CloneSet, Failure, Item, NodeName, NodeState, Primitive, ResourceId, Role};
 
 /// All instances of each resource, without fence devices.
@@ -15,7 +15,7 @@ pub(super) fn instances<'a>(context: &RuleContext<'a>) -> BTreeMap<&'a ResourceI
     by_id
 }
 
-fn is(flag: Option<bool>) -> bool {
+fn is_set(flag: Option<bool>) -> bool {
     flag == Some(true)
 }
 
@@ -25,7 +25,7 @@ fn active_nodes<'a>(context: &RuleContext<'_>, instances: &[&'a Primitive]) -> V
         .iter()
         .filter(|instance| instance.role != Role::Stopped)
         .flat_map(|instance| &instance.on)
-        .filter(|node| !context.state(node).is_unclean())
+        .filter(|node| !context.node_state(node).is_unclean())
         .collect();
     nodes.sort_unstable();
     nodes.dedup();
@@ -39,13 +39,13 @@ fn is_of(failure: &Failure, id: &ResourceId) -> bool {
 
 /// Whether a resource has a finding about a failure.
 fn has_failure(context: &RuleContext<'_>, part: &Primitive) -> bool {
-    is(part.failed) || is(part.blocked) || context.failures().iter().any(|failure| is_of(failure, &part.id))
+    is_set(part.failed) || is_set(part.blocked) || context.failures().iter().any(|failure| is_of(failure, &part.id))
 }
 
 /// Failed and blocked resources.
 pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let failures = context.failures();
-    let mut judgements = Vec::new();
+    let mut results = Vec::new();
     let instances = instances(context);
     let devices = context.fence_devices();
     let listed = |failure: &Failure| {
@@ -56,20 +56,20 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleResult> {
         let title = format!("{id} failed on {} ({})", failure.node, failure.description());
         let finding =
             warning("resource-failed", id, title).help(format!("press c, or: crm_resource --cleanup -r {id}"));
-        judgements.push(fires(context.by_source(finding, "failure not cleaned up")));
+        results.push(raise(context.with_status_evidence(finding, "failure not cleaned up")));
     }
     for (id, instances) in instances {
-        let of_it: Vec<&Failure> = failures.iter().filter(|failure| is_of(failure, id)).collect();
-        let what = of_it
+        let own_failures: Vec<&Failure> = failures.iter().filter(|failure| is_of(failure, id)).collect();
+        let what = own_failures
             .first()
             .map_or_else(String::new, |failure| format!(" on {} ({})", failure.node, failure.description()));
         // A restarting resource does not run yet.
         let mut running = instances.clone();
         running.retain(|instance| !matches!(instance.role, Role::Starting | Role::Stopping));
         let nodes = active_nodes(context, &running);
-        let blocked = instances.iter().find(|instance| is(instance.blocked));
-        let failed = instances.iter().any(|instance| is(instance.failed));
-        let ignored = instances.iter().all(|instance| is(instance.failure_ignored) || !is(instance.failed));
+        let blocked = instances.iter().find(|instance| is_set(instance.blocked));
+        let failed = instances.iter().any(|instance| is_set(instance.failed));
+        let ignored = instances.iter().all(|instance| is_set(instance.failure_ignored) || !is_set(instance.failed));
         let (finding, evidence) = if let Some(blocked) = blocked {
             let on = if what.is_empty() { on(&blocked.on) } else { what };
             let meaning =
@@ -78,10 +78,10 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleResult> {
         } else if failed && ignored {
             (info("resource-failed", id, format!("{id} failed{what}, failure ignored")), "failure ignored")
         } else if failed {
-            let elsewhere = instances.iter().any(|instance| !is(instance.failed) && instance.role != Role::Stopped);
+            let elsewhere = instances.iter().any(|instance| !is_set(instance.failed) && instance.role != Role::Stopped);
             let severity = if elsewhere { Severity::Warning } else { Severity::Critical };
             (Finding::new("resource-failed", id, severity, format!("{id} FAILED{what}")), "failed")
-        } else if of_it.is_empty() {
+        } else if own_failures.is_empty() {
             continue;
         } else if nodes.is_empty() {
             let title = format!("{id} down: failed{what}");
@@ -91,20 +91,20 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleResult> {
             (warning("resource-failed", id, title), "failure not cleaned up")
         };
         let help = format!("repair the cause, then press c, or: crm_resource --cleanup -r {id}");
-        let mut finding = context.by_source(finding.help(help), evidence);
-        for failure in of_it {
-            finding = context.by_source(finding, format!("{} on {}", failure.description(), failure.node));
+        let mut finding = context.with_status_evidence(finding.help(help), evidence);
+        for failure in own_failures {
+            finding = context.with_status_evidence(finding, format!("{} on {}", failure.description(), failure.node));
         }
-        judgements.push(fires(finding));
+        results.push(raise(finding));
     }
-    judgements
+    results
 }
 
 /// Seconds that a service may be down before it is a finding: a move takes a moment.
 ///
 /// No pause after a critical finding, such as a lost node: the cluster stays critical until the service runs. No pause
 /// at the first status either: it may be the only one.
-fn pause(context: &RuleContext<'_>) -> u64 {
+fn down_delay(context: &RuleContext<'_>) -> u64 {
     const MOVE: u64 = 3;
     // The findings of the previous refresh.
     let critical = context.cluster.findings().iter().any(|finding| finding.severity == Severity::Critical);
@@ -122,16 +122,16 @@ pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let items = context.status().into_iter().flat_map(|status| &status.resources);
     let stopped: Vec<RuleResult> = items.filter_map(|item| item_stopped(context, item)).collect();
     // One finding if no node can run resources.
-    let nowhere = !context.picture.nodes.iter().any(|row| matches!(row.state, NodeState::Online | NodeState::Unknown));
+    let nowhere = !context.state.nodes.iter().any(|row| matches!(row.state, NodeState::Online | NodeState::Unknown));
     if nowhere && stopped.len() > 1 {
         let title = format!("no node can run resources: {} stopped", count(stopped.len(), "service"));
-        let standby = context.picture.nodes.iter().find(|row| row.state == NodeState::Standby);
+        let standby = context.state.nodes.iter().find(|row| row.state == NodeState::Standby);
         let help = standby.map_or_else(
             || "start a node, or end its standby or maintenance".to_owned(),
             |row| format!("crm_standby -N {} -D", row.name),
         );
         let finding = critical("resource-stopped", "cluster", title).help(help);
-        return vec![brews(context.by_source(finding, "no node online"), pause(context))];
+        return vec![raise_after(context.with_status_evidence(finding, "no node online"), down_delay(context))];
     }
     stopped
 }
@@ -139,38 +139,37 @@ pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<RuleResult> {
 fn item_stopped(context: &RuleContext<'_>, item: &Item) -> Option<RuleResult> {
     let finding = match item {
         Item::Primitive(primitive) if primitive.is_fence_device() => return None,
-        Item::Primitive(primitive) => {
-            (wanted(primitive) && is_down(context, primitive)).then(|| down(context, &primitive.id, primitive))?
-        }
-        Item::Group(group) if is(group.disabled) => return None,
+        Item::Primitive(primitive) => (should_run(primitive) && is_down(context, primitive))
+            .then(|| down_finding(context, &primitive.id, primitive))?,
+        Item::Group(group) if is_set(group.disabled) => return None,
         Item::Group(group) => {
             // Later members wait for the first stopped one. If that one failed, its failure is the finding.
-            let member = group.members.iter().find(|member| wanted(member) && !has_started(member))?;
+            let member = group.members.iter().find(|member| should_run(member) && !has_started(member))?;
             if !is_down(context, member) {
                 return None;
             }
-            down(context, &group.id, member)
+            down_finding(context, &group.id, member)
         }
         Item::Clone(clone) => return clone_stopped(context, clone),
         Item::Bundle(bundle) => {
             let stopped: Vec<_> = bundle
                 .replicas
                 .iter()
-                .filter(|replica| replica.members.iter().any(|member| wanted(member) && is_down(context, member)))
+                .filter(|replica| replica.members.iter().any(|member| should_run(member) && is_down(context, member)))
                 .collect();
             let first = stopped.first()?.members.iter().find(|member| is_down(context, member))?;
             let title = format!("{}: {} of {} replicas stopped", bundle.id, stopped.len(), bundle.replicas.len());
             let severity = if stopped.len() == bundle.replicas.len() { Severity::Critical } else { Severity::Warning };
             let finding = Finding::new("resource-stopped", &bundle.id, severity, title)
                 .help(format!("crm_resource --why -r {}", first.id));
-            context.by_source(finding, "Stopped")
+            context.with_status_evidence(finding, "Stopped")
         }
     };
-    Some(brews(finding, pause(context)))
+    Some(raise_after(finding, down_delay(context)))
 }
 
 /// A service that is down, with the state of its first stopped resource.
-fn down(context: &RuleContext<'_>, service: &ResourceId, primitive: &Primitive) -> Finding {
+fn down_finding(context: &RuleContext<'_>, service: &ResourceId, primitive: &Primitive) -> Finding {
     let id = &primitive.id;
     let part = if service == id { String::new() } else { format!("{id} ") };
     let starting = primitive.role == Role::Starting || primitive.pending.as_deref() == Some("Starting");
@@ -184,7 +183,7 @@ fn down(context: &RuleContext<'_>, service: &ResourceId, primitive: &Primitive) 
         None => format!("{service} DOWN: {part}{state}"),
     };
     let finding = critical("resource-down", service, title).help(format!("crm_resource --why -r {id}"));
-    context.by_source(finding, state)
+    context.with_status_evidence(finding, state)
 }
 
 /// The resource that must be started or promoted before a stopped service, with its state: `store (Promoting on a)`.
@@ -211,8 +210,8 @@ fn has_started(primitive: &Primitive) -> bool {
     !matches!(primitive.role, Role::Stopped | Role::Starting)
 }
 
-fn wanted(primitive: &Primitive) -> bool {
-    primitive.target != Some(Role::Stopped) && !is(primitive.orphaned)
+fn should_run(primitive: &Primitive) -> bool {
+    primitive.target != Some(Role::Stopped) && !is_set(primitive.orphaned)
 }
 
 /// Whether an instance is stopped without another finding about it.
@@ -222,22 +221,22 @@ fn is_down(context: &RuleContext<'_>, primitive: &Primitive) -> bool {
 }
 
 fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<RuleResult> {
-    if is(clone.disabled) || clone.target == Some(Role::Stopped) {
+    if is_set(clone.disabled) || clone.target == Some(Role::Stopped) {
         return None;
     }
     let instances: Vec<Vec<&Primitive>> = clone.instances.iter().map(|item| item.primitives().collect()).collect();
     let parts = || instances.iter().flatten();
-    if instances.is_empty() || parts().any(|part| !wanted(part) || part.target == Some(Role::Unpromoted)) {
+    if instances.is_empty() || parts().any(|part| !should_run(part) || part.target == Some(Role::Unpromoted)) {
         return None;
     }
     let (id, all) = (&clone.id, instances.len());
     let runs = |parts: &&Vec<&Primitive>| !parts.is_empty() && parts.iter().all(|part| part.role != Role::Stopped);
     let running = instances.iter().filter(runs).count();
     let promoted = instances.iter().filter(|parts| parts.iter().any(|part| part.role == Role::Promoted)).count();
-    let up = context.picture.nodes.iter().filter(|row| row.state == NodeState::Online).count();
-    let of_it = |resource: &ResourceId| resource == id || parts().any(|part| part.id == *resource);
+    let up = context.state.nodes.iter().filter(|row| row.state == NodeState::Online).count();
+    let is_part = |resource: &ResourceId| resource == id || parts().any(|part| part.id == *resource);
     let mut bans = context.status().into_iter().flat_map(|status| &status.bans);
-    let banned = bans.any(|ban| !ban.promoted_only && of_it(&ban.resource));
+    let banned = bans.any(|ban| !ban.promoted_only && is_part(&ban.resource));
     let has_finding = parts().any(|part| has_failure(context, part));
     let (severity, title) = if running == 0 && !has_finding {
         (Severity::Critical, format!("{id}: 0 of {all} instances running"))
@@ -250,8 +249,11 @@ fn clone_stopped(context: &RuleContext<'_>, clone: &CloneSet) -> Option<RuleResu
     };
     let finding = Finding::new("resource-stopped", id, severity, title)
         .help(format!("crm_resource --why -r {id}; scores: crm_simulate -sL"));
-    let pause = if severity == Severity::Critical { pause(context) } else { context.pause(&finding, 3) };
-    Some(brews(context.by_source(finding, format!("{running} of {all} running, {promoted} promoted")), pause))
+    let delay = if severity == Severity::Critical { down_delay(context) } else { context.delay(&finding, 3) };
+    Some(raise_after(
+        context.with_status_evidence(finding, format!("{running} of {all} running, {promoted} promoted")),
+        delay,
+    ))
 }
 
 /// Disabled resources.
@@ -260,46 +262,46 @@ pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleResult> {
     let items = context.status().into_iter().flat_map(|status| &status.resources);
     let disabled_items = items.filter(|item| match item {
         Item::Primitive(primitive) => !primitive.is_fence_device() && stopped(primitive),
-        Item::Group(group) => is(group.disabled) || group.members.iter().all(stopped),
+        Item::Group(group) => is_set(group.disabled) || group.members.iter().all(stopped),
         Item::Clone(_) | Item::Bundle(_) => item.is_disabled(),
     });
-    let judged = disabled_items.map(|item| {
+    let results = disabled_items.map(|item| {
         let id = item.id();
         let title = format!("{id} disabled (target-role=Stopped)");
         let help = format!("crm_resource -r {id} --meta -d target-role");
-        fires(context.by_source(info("resource-disabled", id, title).help(help), "target-role Stopped"))
+        raise(context.with_status_evidence(info("resource-disabled", id, title).help(help), "target-role Stopped"))
     });
-    judged.collect()
+    results.collect()
 }
 
 /// Resources that are orphaned, unmanaged, or active on several nodes.
-pub(super) fn strange(context: &RuleContext<'_>) -> Vec<RuleResult> {
-    let mut judgements = Vec::new();
+pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleResult> {
+    let mut results = Vec::new();
     // Until an UNCLEAN node is fenced, a device can be shown there and on another node.
     for device in context.fence_devices().into_iter().filter(|device| device.on.len() > 1 && !context.any_unclean()) {
         let (id, on) = (&device.id, &device.on);
         let title = format!("fence device {id} active on {} nodes: {}", on.len(), list(on));
         let finding = warning("resource-twice", id, title).help(format!("crm_resource --refresh -r {id}"));
-        judgements.push(fires(context.by_source(finding, format!("active on {} nodes", on.len()))));
+        results.push(raise(context.with_status_evidence(finding, format!("active on {} nodes", on.len()))));
     }
     let all_unmanaged = context.status_options().and_then(|options| options.maintenance_mode) == Some(true);
     for (id, instances) in instances(context) {
         let nodes = active_nodes(context, &instances);
-        if instances.iter().any(|instance| is(instance.orphaned)) {
+        if instances.iter().any(|instance| is_set(instance.orphaned)) {
             let title = format!("{id} orphaned{}: no longer configured", on(&nodes));
             let finding = warning("resource-orphaned", id, title)
                 .help(format!("stop it by hand{}, then: crm_resource --refresh -r {id}", on(&nodes)));
-            judgements.push(fires(context.by_source(finding, "orphaned")));
+            results.push(raise(context.with_status_evidence(finding, "orphaned")));
         }
         let unmanaged = instances.iter().any(|instance| {
             instance.managed == Some(false)
-                && !is(instance.orphaned)
-                && !is(instance.blocked)
+                && !is_set(instance.orphaned)
+                && !is_set(instance.blocked)
                 && !in_maintenance(context, &instance.on)
         });
         if unmanaged && !all_unmanaged {
             let id = unmanaged_group(context, id).unwrap_or(id);
-            let maintenance = instances.iter().any(|instance| is(instance.maintenance));
+            let maintenance = instances.iter().any(|instance| is_set(instance.maintenance));
             let (why, attribute) =
                 if maintenance { ("in maintenance", "maintenance") } else { ("unmanaged", "is-managed") };
             let title = format!("{id} {why}: the cluster does not start, stop or recover it");
@@ -309,11 +311,11 @@ pub(super) fn strange(context: &RuleContext<'_>) -> Vec<RuleResult> {
             if instances.iter().all(|instance| instance.maintenance.is_none()) {
                 finding = finding.help(format!("if it stays unmanaged: crm_resource -r {id} --meta -d maintenance"));
             }
-            judgements.push(fires(context.by_source(finding, why)));
+            results.push(raise(context.with_status_evidence(finding, why)));
         }
-        judgements.extend(instances.iter().filter_map(|instance| twice(context, instance)));
+        results.extend(instances.iter().filter_map(|instance| active_twice(context, instance)));
     }
-    judgements
+    results
 }
 
 /// The group of a resource, if the whole group is unmanaged: then the setting is not on the resource.
@@ -325,8 +327,8 @@ fn unmanaged_group<'a>(context: &RuleContext<'a>, id: &ResourceId) -> Option<&'a
 }
 
 /// A resource that is active on several nodes, but must run once.
-fn twice(context: &RuleContext<'_>, instance: &Primitive) -> Option<RuleResult> {
-    let (id, on) = (&instance.id, context.picture.active_twice(instance));
+fn active_twice(context: &RuleContext<'_>, instance: &Primitive) -> Option<RuleResult> {
+    let (id, on) = (&instance.id, context.state.active_twice(instance));
     let [keep, others @ ..] = on.as_slice() else { return None };
     let risk = if instance.agent.ends_with(":Filesystem") { ", data corruption possible" } else { "" };
     let title = format!("{id} active on {} nodes: {}{risk}", on.len(), list(&on));
@@ -335,5 +337,5 @@ fn twice(context: &RuleContext<'_>, instance: &Primitive) -> Option<RuleResult> 
         .help(format!("to keep it on {keep} (or swap the nodes):"))
         .steps(others.iter().map(|node| format!("{node}# crm_resource --force-stop -r {id}")))
         .help(format!("then: crm_resource --refresh -r {id}"));
-    Some(fires(context.by_source(finding, format!("active on {} nodes", on.len()))))
+    Some(raise(context.with_status_evidence(finding, format!("active on {} nodes", on.len()))))
 }

@@ -12,15 +12,17 @@ use crate::wire::Stamp;
 /// repeat the last known state.
 type RuleRequirement = (fn(&RuleContext<'_>) -> bool, &'static str);
 
-const STATUS: RuleRequirement = (status, "no current cluster status");
+const STATUS: RuleRequirement = (has_fresh_status, "no current cluster status");
 const QUORUM: RuleRequirement = (
-    |context| status(context) || context.fresh(Feed::Corosync).any(|(_, view)| view.quorum.is_some()),
+    |context| has_fresh_status(context) || context.fresh(Feed::Corosync).any(|(_, view)| view.quorum.is_some()),
     "no current quorum data",
 );
 const LINKS: RuleRequirement =
     (|context| context.fresh(Feed::Corosync).any(|(_, view)| view.links.is_some()), "no current link data");
 const DRBD: RuleRequirement = (
-    |context| context.fresh(Feed::Drbd).any(|(_, it)| it.drbd.is_some() || it.drbd_mode == Some(DrbdMode::Absent)),
+    |context| {
+        context.fresh(Feed::Drbd).any(|(_, view)| view.drbd.is_some() || view.drbd_mode == Some(DrbdMode::Absent))
+    },
     "no current DRBD data",
 );
 const OPTIONS: RuleRequirement =
@@ -28,13 +30,13 @@ const OPTIONS: RuleRequirement =
 /// For rules on hatui's own connections.
 const NOTHING: RuleRequirement = (|_| true, "nothing");
 
-fn status(context: &RuleContext<'_>) -> bool {
+fn has_fresh_status(context: &RuleContext<'_>) -> bool {
     context.status_is_fresh()
 }
 
 /// The rules: the names of their findings, the data they need, and the check.
 const RULES: &[(&[&str], RuleRequirement, Rule)] = &[
-    (&["cluster-down", "blind"], NOTHING, feeds::blind),
+    (&["cluster-down", "blind"], NOTHING, feeds::no_status),
     (&["split-cluster"], QUORUM, quorum::partitioned),
     (&["waits-for-all", "no-quorum"], QUORUM, quorum::no_quorum),
     (&["drbd-split-brain", "drbd-standalone", "drbd-two-primaries"], DRBD, replication::replication),
@@ -58,7 +60,7 @@ const RULES: &[(&[&str], RuleRequirement, Rule)] = &[
     (&["no-dc"], STATUS, quorum::no_dc),
     (&["resource-blocked", "resource-failed"], STATUS, resources::failed),
     (&["resource-down", "resource-stopped"], STATUS, resources::stopped),
-    (&["resource-twice", "resource-orphaned", "resource-unmanaged"], STATUS, resources::strange),
+    (&["resource-twice", "resource-orphaned", "resource-unmanaged"], STATUS, resources::anomalies),
     (
         &[
             "drbd-suspended",
@@ -96,7 +98,7 @@ const RULES: &[(&[&str], RuleRequirement, Rule)] = &[
     (&["left-over", "handler-constraint"], STATUS, config::left_over),
     (&["node-health"], STATUS, nodes::health),
     (&["node-shutdown"], STATUS, nodes::shutdown),
-    (&["dc-restless"], STATUS, quorum::dc_restless),
+    (&["dc-restless"], STATUS, quorum::dc_flapping),
     (&["versions-mixed"], STATUS, nodes::versions),
     (&["drbd-service"], STATUS, hosts::drbd_service),
     (&["clocks-apart", "own-clock"], NOTHING, hosts::clocks),
@@ -119,14 +121,14 @@ pub(in crate::model) fn rank(rule: &str) -> usize {
 }
 
 /// Runs all rules.
-pub(in crate::model) fn judge(cluster: &Cluster, now: Stamp) -> Vec<RuleResult> {
-    let context = RuleContext { cluster, picture: cluster.state(), now };
-    let mut judgements = Vec::new();
+pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleResult> {
+    let context = RuleContext { cluster, state: cluster.state(), now };
+    let mut results = Vec::new();
     for (names, (is_met, missing), rule) in RULES {
         if !is_met(&context) {
-            judgements.extend(names.iter().map(|name| unknown(name, "cluster", missing)));
+            results.extend(names.iter().map(|name| unknown(name, "cluster", missing)));
         }
-        judgements.extend(rule(&context));
+        results.extend(rule(&context));
     }
-    judgements
+    results
 }

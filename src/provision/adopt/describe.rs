@@ -39,9 +39,9 @@ pub fn adopt(facts: &Facts) -> Draft {
         .unwrap_or_default();
     if let Ok(cib) = configuration(text.as_bytes()) {
         for drbd in with_agent(&cib, "drbd") {
-            volume(&mut found, &machines, &cib, drbd);
+            add_volume(&mut found, &machines, &cib, drbd);
         }
-        fencing(&mut found, &cib, text);
+        add_fencing(&mut found, &cib, text);
         // Fence devices are compared for each node.
         let others = super::configured(&cib)
             .filter(|one| one.get("class") != "stonith" && !found.1.iter().any(|id| id == one.get("id")));
@@ -65,7 +65,7 @@ fn summary(cib: &Entry<'_>, entry: &Entry<'_>) -> String {
                 .map(|(name, value)| format!("{name}={}", if is_plain(value) { value } else { "(hidden)" })),
         );
         tokens.extend(
-            Some(root(cib, entry))
+            Some(top_resource(cib, entry))
                 .filter(|outer| outer.name != "primitive")
                 .map(|outer| format!("in {}", outer.get("id"))),
         );
@@ -84,11 +84,11 @@ fn summary(cib: &Entry<'_>, entry: &Entry<'_>) -> String {
 
 /// The operations of a resource in one line: `monitor interval=10s, stop timeout=60s`.
 fn operations(primitive: &Entry<'_>) -> String {
-    let one = |op: &Entry<'_>| {
+    let describe = |op: &Entry<'_>| {
         let keys = ["role", "interval", "timeout", "on-fail"].into_iter().filter(|key| !op.get(key).is_empty());
         keys.fold(op.get("name").to_owned(), |text, key| format!("{text} {key}={}", op.get(key)))
     };
-    let mut all: Vec<_> = primitive.all("op").into_iter().map(one).collect();
+    let mut all: Vec<_> = primitive.all("op").into_iter().map(describe).collect();
     all.sort_unstable();
     all.join(", ")
 }
@@ -109,7 +109,7 @@ impl PartialDraft {
 }
 
 /// Whether an entry in the node list of Corosync is this machine.
-pub(super) fn is(node: &BTreeMap<String, String>, machine: &Machine) -> bool {
+pub(super) fn is_same_node(node: &BTreeMap<String, String>, machine: &Machine) -> bool {
     let is_own = |text: &String| {
         text.parse().map_or_else(|_| text.split('.').next() == machine.name.split('.').next(), |ip| machine.has(ip))
     };
@@ -117,7 +117,7 @@ pub(super) fn is(node: &BTreeMap<String, String>, machine: &Machine) -> bool {
 }
 
 fn node(machine: &Machine, corosync: &CorosyncConf) -> NodeDraft {
-    let node = corosync.nodes.iter().find(|node| is(node, machine));
+    let node = corosync.nodes.iter().find(|node| is_same_node(node, machine));
     let address = |key: &str| node?.get(key).filter(|text| text.parse::<IpAddr>().is_ok()).cloned();
     let first = machine.addresses.first().map(|own| own.net.address.to_string());
     NodeDraft {
@@ -155,33 +155,41 @@ pub(super) fn mount_of<'c, 'a>(cib: &'c Entry<'a>, file: &ConfiguredResource) ->
 }
 
 /// The group or clone around a primitive, or the primitive itself.
-pub(super) fn root<'c, 'a>(cib: &'c Entry<'a>, primitive: &'c Entry<'a>) -> &'c Entry<'a> {
+pub(super) fn top_resource<'c, 'a>(cib: &'c Entry<'a>, primitive: &'c Entry<'a>) -> &'c Entry<'a> {
     cib.around(primitive.get("id")).get(1).copied().unwrap_or(primitive)
 }
 
 /// The constraints of a kind that name each of these resources, or a part of it.
-pub(super) fn between<'c, 'a>(cib: &'c Entry<'a>, kind: &str, resources: &[&Entry<'_>]) -> Vec<&'c Entry<'a>> {
-    let names = |constraint: &Entry<'_>, resource: &Entry<'_>| {
+pub(super) fn constraints_between<'c, 'a>(
+    cib: &'c Entry<'a>,
+    kind: &str,
+    resources: &[&Entry<'_>],
+) -> Vec<&'c Entry<'a>> {
+    let refers_to = |constraint: &Entry<'_>, resource: &Entry<'_>| {
         let members = constraint.all("resource_ref").into_iter().map(|member| member.get("id"));
         let mut ids = ["rsc", "with-rsc", "first", "then"].into_iter().map(|key| constraint.get(key)).chain(members);
         ids.any(|id| !id.is_empty() && resource.find(id).is_some())
     };
     cib.all(kind)
         .into_iter()
-        .filter(|constraint| resources.iter().all(|resource| names(constraint, resource)))
+        .filter(|constraint| resources.iter().all(|resource| refers_to(constraint, resource)))
         .collect()
 }
 
 /// Adds a volume with the service on it: the group of its file system, and what is colocated with that.
-fn volume(found: &mut PartialDraft, machines: &[&Machine], cib: &Entry<'_>, drbd: &Entry<'_>) -> Option<()> {
+fn add_volume(found: &mut PartialDraft, machines: &[&Machine], cib: &Entry<'_>, drbd: &Entry<'_>) -> Option<()> {
     let name = drbd.value("drbd_resource")?;
-    let file =
-        machines.iter().find_map(|machine| ConfiguredResource::on(machine, name)).filter(|file| !file.has_volumes())?;
+    let file = machines
+        .iter()
+        .find_map(|machine| ConfiguredResource::on(machine, name))
+        .filter(|file| !file.has_several_volumes())?;
     let mount = mount_of(cib, &file)?;
-    let (clone, group) = (root(cib, drbd), root(cib, mount));
-    let constraints = ["rsc_colocation", "rsc_order"].into_iter().flat_map(|kind| between(cib, kind, &[clone, group]));
+    let (clone, group) = (top_resource(cib, drbd), top_resource(cib, mount));
+    let constraints =
+        ["rsc_colocation", "rsc_order"].into_iter().flat_map(|kind| constraints_between(cib, kind, &[clone, group]));
     let is_outside = |ban: &&Entry<'_>| ban.get("score") == "-INFINITY" && file.disk(ban.get("node")).is_none();
-    let bans = [clone, group].into_iter().flat_map(|one| between(cib, "rsc_location", &[one])).filter(is_outside);
+    let bans =
+        [clone, group].into_iter().flat_map(|one| constraints_between(cib, "rsc_location", &[one])).filter(is_outside);
     found.add(constraints.chain(bans).chain([drbd, mount]).collect(), |draft| {
         let (filesystem, mount) =
             (mount.value("fstype").map(str::to_owned), mount.value("directory").unwrap_or_default());
@@ -202,7 +210,8 @@ fn volume(found: &mut PartialDraft, machines: &[&Machine], cib: &Entry<'_>, drbd
         draft.volumes.push(volume);
     });
     let follows = |one: &&Entry<'_>| {
-        group.find(one.get("id")).is_some() || !between(cib, "rsc_colocation", &[group, root(cib, one)]).is_empty()
+        group.find(one.get("id")).is_some()
+            || !constraints_between(cib, "rsc_colocation", &[group, top_resource(cib, one)]).is_empty()
     };
     let address =
         with_agent(cib, "IPaddr2").into_iter().filter(follows).find_map(|one| Some((one, address(machines, one)?)));
@@ -228,41 +237,42 @@ fn address(machines: &[&Machine], primitive: &Entry<'_>) -> Option<String> {
 
 /// The devices that fence a node, in their order and each with its level. That of SBD is described by `[sbd]`.
 pub(super) fn devices_of<'c, 'a>(cib: &'c Entry<'a>, setup: &FenceSetup, node: &str) -> Vec<(u8, &'c Entry<'a>)> {
-    let ways = setup.ways(&NodeName::new(node)).into_iter().zip(1..=9);
-    let all = ways
-        .flat_map(|((level, devices), place)| devices.into_iter().map(move |device| (level.unwrap_or(place), device)));
+    let levels = setup.fence_methods(&NodeName::new(node)).into_iter().zip(1..=9);
+    let all = levels.flat_map(|((level, devices), position)| {
+        devices.into_iter().map(move |device| (level.unwrap_or(position), device))
+    });
     all.filter(|(_, device)| device.agent != "fence_sbd")
         .filter_map(|(level, device)| Some((level, cib.find(device.id.as_str())?)))
         .collect()
 }
 
 /// Adds the fence devices, as far as all nodes have one with the same agent at the same place in their order.
-fn fencing(found: &mut PartialDraft, cib: &Entry<'_>, text: &str) {
+fn add_fencing(found: &mut PartialDraft, cib: &Entry<'_>, text: &str) {
     let setup = read_fence_setup(text.as_bytes()).unwrap_or_default();
     let names: Vec<_> = found.0.nodes.iter().map(|node| node.name.clone()).collect();
     let lists: Vec<_> = names.iter().map(|name| devices_of(cib, &setup, name)).collect();
     let devices = setup.devices.iter().filter_map(|device| cib.find(device.id.as_str()));
-    found.add(devices.flat_map(|device| between(cib, "rsc_location", &[device])).collect(), |_| ());
-    for at in 0..lists.iter().map(Vec::len).min().unwrap_or_default() {
-        let (level, devices): (_, Vec<_>) = (lists[0][at].0, lists.iter().map(|list| list[at].1).collect());
+    found.add(devices.flat_map(|device| constraints_between(cib, "rsc_location", &[device])).collect(), |_| ());
+    for index in 0..lists.iter().map(Vec::len).min().unwrap_or_default() {
+        let (level, devices): (_, Vec<_>) = (lists[0][index].0, lists.iter().map(|list| list[index].1).collect());
         let agent = devices[0].get("type").to_owned();
         if devices.iter().any(|device| device.get("type") != agent)
-            || found.0.fencing.iter().count() + found.0.fences.len() < at
+            || found.0.fencing.iter().count() + found.0.fences.len() < index
         {
             break;
         }
-        let mut own: Vec<_> = devices.iter().map(|device| parameters(device)).collect();
-        let mut parameters = own[0].clone();
-        parameters.retain(|name, value| own.iter().all(|one| one.get(name) == Some(value)));
-        for one in &mut own {
+        let mut per_node: Vec<_> = devices.iter().map(|device| parameters(device)).collect();
+        let mut parameters = per_node[0].clone();
+        parameters.retain(|name, value| per_node.iter().all(|one| one.get(name) == Some(value)));
+        for one in &mut per_node {
             one.retain(|name, _| !parameters.contains_key(name));
         }
         found.add(devices, |draft| {
-            if at == 0 {
-                draft.nodes.iter_mut().zip(own).for_each(|(node, own)| node.fence = own);
+            if index == 0 {
+                draft.nodes.iter_mut().zip(per_node).for_each(|(node, per_node)| node.fence = per_node);
                 draft.fencing = Some(FencingDraft { agent, parameters });
             } else {
-                let (name, nodes) = (format!("device-{}", at + 1), names.iter().cloned().zip(own).collect());
+                let (name, nodes) = (format!("device-{}", index + 1), names.iter().cloned().zip(per_node).collect());
                 draft.fences.push(FenceDraft { name, level: Some(level), agent, parameters, nodes });
             }
         });

@@ -12,8 +12,8 @@ use crate::provision::{Spec, Value};
 /// The values of a specification that can be compared with the machines, by name.
 fn values(spec: &Spec) -> BTreeMap<String, String> {
     let mut all = BTreeMap::new();
-    let mut put = |of: &str, key: &str, value: Option<String>| {
-        all.extend(value.filter(|value| !value.is_empty()).map(|value| (format!("{key} of {of}"), value)));
+    let mut put = |owner: &str, key: &str, value: Option<String>| {
+        all.extend(value.filter(|value| !value.is_empty()).map(|value| (format!("{key} of {owner}"), value)));
     };
     put("the cluster", "name", Some(spec.name.clone()));
     put("Corosync", "transport", Some(if spec.corosync.udpu { "udpu" } else { "knet" }.to_owned()));
@@ -33,7 +33,7 @@ fn values(spec: &Spec) -> BTreeMap<String, String> {
     }
     for volume in &spec.volumes {
         put(&volume.name, "mount", Some(format!("{} ({})", volume.mount, volume.filesystem.word())));
-        put(&volume.name, "tiebreaker", volume.tiebreaker.map(|at| spec.nodes[at].name.clone()));
+        put(&volume.name, "tiebreaker", volume.tiebreaker.map(|index| spec.nodes[index].name.clone()));
         put(&volume.name, "service address", volume.service.address.map(|net| net.to_string()));
         put(&volume.name, "units", Some(volume.service.units.join(", ")));
     }
@@ -43,50 +43,50 @@ fn values(spec: &Spec) -> BTreeMap<String, String> {
 /// A fence device as one value. The file has no level for the first one.
 fn device<'a>(
     node: &str,
-    at: usize,
+    index: usize,
     (agent, level): (&str, u8),
     pairs: impl Iterator<Item = (&'a str, &'a String)>,
 ) -> (String, String) {
-    let level = (at > 0).then(|| format!("at level {level}"));
+    let level = (index > 0).then(|| format!("at level {level}"));
     let tokens: Vec<_> = [agent.to_owned()]
         .into_iter()
         .chain(pairs.map(|(name, value)| format!("{name}={value}")))
         .chain(level)
         .collect();
-    (format!("fence device {} of {node}", at + 1), tokens.join(" "))
+    (format!("fence device {} of {node}", index + 1), tokens.join(" "))
 }
 
 /// Adds a check for each value that differs. `found`: the description of the cluster now.
-pub(super) fn find(planner: &mut Planner<'_>, found: &Spec, cib: &Entry<'_>, setup: &FenceSetup) {
+pub(super) fn check(planner: &mut Planner<'_>, found: &Spec, cib: &Entry<'_>, setup: &FenceSetup) {
     let spec = planner.spec;
-    let (mut file, mut now) = (values(spec), values(found));
+    let (mut file, mut actual) = (values(spec), values(found));
     // A broken level is reported as such.
     for node in
         spec.nodes.iter().map(|node| &node.name).filter(|name| setup.broken_levels(&NodeName::new(name)).is_empty())
     {
         let levels = spec.fencing.iter().map(|_| 1).chain(spec.fences.iter().map(|fence| fence.level));
-        for (at, (agent, level)) in spec.agents().zip(levels).enumerate() {
+        for (index, (agent, level)) in spec.agents().zip(levels).enumerate() {
             let pairs = agent
                 .parameters_of(node)
                 .into_iter()
                 .filter_map(|(name, value)| if let Value::Plain(text) = value { Some((name, text)) } else { None });
-            file.extend([device(node, at, (&agent.name, level), pairs)]);
+            file.extend([device(node, index, (&agent.name, level), pairs)]);
         }
         // A description has only the devices that all nodes have.
         let described = spec.agents().count().max(found.agents().count());
-        for (at, (level, entry)) in devices_of(cib, setup, node).into_iter().take(described).enumerate() {
-            now.extend([device(
+        for (index, (level, entry)) in devices_of(cib, setup, node).into_iter().take(described).enumerate() {
+            actual.extend([device(
                 node,
-                at,
+                index,
                 (entry.get("type"), level),
                 parameters(entry).iter().map(|(name, value)| (name.as_str(), value)),
             )]);
         }
     }
-    for key in file.keys().chain(now.keys()).collect::<BTreeSet<_>>() {
-        let [file, now] = [&file, &now].map(|values| values.get(key).map_or("none", String::as_str));
-        if file != now {
-            planner.check(Level::Drift, None, format!("{key}: {now} in the cluster, {file} in the file"), "");
+    for key in file.keys().chain(actual.keys()).collect::<BTreeSet<_>>() {
+        let [file, actual] = [&file, &actual].map(|values| values.get(key).map_or("none", String::as_str));
+        if file != actual {
+            planner.check(Level::Drift, None, format!("{key}: {actual} in the cluster, {file} in the file"), "");
         }
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use hatui_parsers::cib::Entry;
 
-use super::describe::{between, mount_of, root, with_agent};
+use super::describe::{constraints_between, mount_of, top_resource, with_agent};
 use super::fstab;
 use crate::model::findings::failover::handler_hangs;
 use crate::model::{FenceSetup, NodeName, Text};
@@ -15,9 +15,9 @@ use crate::provision::plan::corosync_conf::{CorosyncConf, PATH};
 use crate::provision::plan::resource_file::ConfiguredResource;
 
 /// Adds the risks.
-pub(super) fn find(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetup) {
+pub(super) fn check(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetup) {
     let machines = planner.machines.clone();
-    fencing(planner, setup);
+    check_fencing(planner, setup);
     for drbd in with_agent(cib, "drbd") {
         let name = drbd.value("drbd_resource").unwrap_or_default();
         let Some((machine, file)) =
@@ -31,40 +31,40 @@ pub(super) fn find(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetu
             );
             continue;
         };
-        policies(planner, machine, &file);
+        check_drbd_policies(planner, machine, &file);
         let members: Vec<_> = machines.iter().filter(|one| file.hosts().any(|host| host == one.name)).collect();
         for member in &members {
-            copy(planner, member, &file, &machine.name);
+            check_copy(planner, member, &file, &machine.name);
         }
-        placement(planner, cib, drbd, &file, &members);
+        check_placement(planner, cib, drbd, &file, &members);
     }
-    let own = with_agent(cib, "drbd");
+    let managed = with_agent(cib, "drbd");
     let unmanaged = machines.iter().flat_map(ConfiguredResource::all).map(|file| file.name);
     for name in unmanaged.collect::<BTreeSet<_>>() {
-        if own.iter().all(|drbd| drbd.value("drbd_resource") != Some(&name)) {
+        if managed.iter().all(|drbd| drbd.value("drbd_resource") != Some(&name)) {
             let what = format!("DRBD {name} is not a resource of Pacemaker: nothing promotes its other copy");
             planner.check(Warning, None, what, "add it as a promotable clone of ocf:linbit:drbd");
         }
     }
-    quorum(planner, cib, setup);
-    stray_nodes(planner, cib);
-    failed(planner, &|_| true);
-    for (at, machine) in machines.iter().enumerate() {
-        node(planner, at, machine, &machines[0]);
+    check_quorum(planner, cib, setup);
+    check_stray_nodes(planner, cib);
+    check_failed_starts(planner, &|_| true);
+    for (index, machine) in machines.iter().enumerate() {
+        check_node(planner, index, machine, &machines[0]);
     }
 }
 
 /// Reports resources whose start failed everywhere. Pacemaker is idle then, as after a successful start.
-pub(super) fn failed(planner: &mut Planner<'_>, matters: &dyn Fn(&str) -> bool) {
+pub(super) fn check_failed_starts(planner: &mut Planner<'_>, is_relevant: &dyn Fn(&str) -> bool) {
     let ids: BTreeSet<_> = planner.machines.iter().flat_map(|machine| machine.failed.clone()).collect();
-    for id in ids.iter().filter(|id| matters(id)) {
+    for id in ids.iter().filter(|id| is_relevant(id)) {
         let fix = format!("find the cause: hatui logs {id}; then: crm_resource --cleanup --resource {id}");
         planner.check(Critical, None, format!("{id} Stopped: its start failed"), fix);
     }
 }
 
 /// Reports nodes that were removed from Corosync only.
-pub(super) fn stray_nodes(planner: &mut Planner<'_>, cib: &Entry<'_>) {
+pub(super) fn check_stray_nodes(planner: &mut Planner<'_>, cib: &Entry<'_>) {
     let (spec, file) = (planner.spec, planner.machines.iter().find_map(CorosyncConf::on));
     let Some(file) = file.filter(|file| !file.is_default()) else { return };
     for name in cib.all("node").iter().filter(|node| node.get("type") != "remote").map(|node| node.get("uname")) {
@@ -78,21 +78,24 @@ pub(super) fn stray_nodes(planner: &mut Planner<'_>, cib: &Entry<'_>) {
     }
 }
 
-fn names(planner: &Planner<'_>) -> Vec<NodeName> {
+fn node_names(planner: &Planner<'_>) -> Vec<NodeName> {
     planner.spec.nodes.iter().map(|node| NodeName::new(&node.name)).collect()
 }
 
-fn fencing(planner: &mut Planner<'_>, setup: &FenceSetup) {
+fn check_fencing(planner: &mut Planner<'_>, setup: &FenceSetup) {
     if !setup.is_enabled {
         let what = "fencing disabled: after a cluster split, several nodes can write to the data";
         let first = if setup.devices.is_empty() { "create a fence device for each node, then: " } else { "" };
         return planner.check(Critical, None, what, format!("{first}crm_attribute -n stonith-enabled -v true"));
     }
-    let names = names(planner);
-    for (at, target) in names.iter().enumerate() {
+    let names = node_names(planner);
+    for (node_index, target) in names.iter().enumerate() {
         let name = Some(target.as_str());
         let has_sbd = setup.has_watchdog || setup.devices.iter().any(|device| device.agent == "fence_sbd");
-        if has_sbd && !planner.machines[at].members.is_empty() && !planner.machines[at].unit("sbd").active {
+        if has_sbd
+            && !planner.machines[node_index].members.is_empty()
+            && !planner.machines[node_index].unit("sbd").active
+        {
             planner.check(
                 Critical,
                 name,
@@ -126,7 +129,7 @@ fn fencing(planner: &mut Planner<'_>, setup: &FenceSetup) {
         }
         if broken.is_empty()
             && !setup.relies_on_watchdog(target)
-            && !names.iter().any(|user| setup.can_fence(user, target))
+            && !names.iter().any(|executor| setup.can_fence(executor, target))
         {
             let fix = format!(
                 "create or enable a fence device with pcmk_host_list={target}; check: stonith_admin --list {target}"
@@ -134,9 +137,11 @@ fn fencing(planner: &mut Planner<'_>, setup: &FenceSetup) {
             planner.check(Critical, name, "no other node can fence it: its services stay down when it fails", fix);
         }
         let is_fabric = |agent: &str| matches!(agent, "fence_scsi" | "fence_mpath");
-        let only_cuts =
-            setup.ways(target).iter().any(|(_, devices)| devices.iter().all(|device| is_fabric(&device.agent)));
-        if only_cuts && !planner.machines[at].drbd.replicas.is_empty() {
+        let only_cuts = setup
+            .fence_methods(target)
+            .iter()
+            .any(|(_, devices)| devices.iter().all(|device| is_fabric(&device.agent)));
+        if only_cuts && !planner.machines[node_index].drbd.replicas.is_empty() {
             planner.check(
                 Critical,
                 name,
@@ -148,7 +153,7 @@ fn fencing(planner: &mut Planner<'_>, setup: &FenceSetup) {
         for agent in spec
             .agents()
             .filter(|agent| {
-                !planner.facts.nodes[at].read().is_some_and(|machine| machine.agents.contains_key(&agent.name))
+                !planner.facts.nodes[node_index].read().is_some_and(|machine| machine.agents.contains_key(&agent.name))
             })
             .collect::<Vec<_>>()
         {
@@ -163,8 +168,8 @@ fn fencing(planner: &mut Planner<'_>, setup: &FenceSetup) {
 }
 
 /// Checks what DRBD does when a node is lost.
-fn policies(planner: &mut Planner<'_>, machine: &Machine, file: &ConfiguredResource) {
-    let (name, is_nine) = (&file.name, machine.drbd.module.starts_with('9'));
+fn check_drbd_policies(planner: &mut Planner<'_>, machine: &Machine, file: &ConfiguredResource) {
+    let (name, is_drbd9) = (&file.name, machine.drbd.module.starts_with('9'));
     let mut add = |level, what: &str, lines: &str| {
         planner.check(
             level,
@@ -174,7 +179,7 @@ fn policies(planner: &mut Planner<'_>, machine: &Machine, file: &ConfiguredResou
         );
     };
     let (section, after, end) =
-        if is_nine { ("net", "unfence-peer", ".9.sh") } else { ("disk", "after-resync-target", ".sh") };
+        if is_drbd9 { ("net", "unfence-peer", ".9.sh") } else { ("disk", "after-resync-target", ".sh") };
     let handlers = format!(
         "handlers {{ fence-peer \"/usr/lib/drbd/crm-fence-peer{end}\"; {after} \"/usr/lib/drbd/crm-unfence-peer{end}\"; }}"
     );
@@ -217,7 +222,7 @@ fn policies(planner: &mut Planner<'_>, machine: &Machine, file: &ConfiguredResou
 }
 
 /// Checks that a node can take over a volume. `file`: the resource on the node `source`.
-fn copy(planner: &mut Planner<'_>, machine: &Machine, file: &ConfiguredResource, source: &str) {
+fn check_copy(planner: &mut Planner<'_>, machine: &Machine, file: &ConfiguredResource, source: &str) {
     let (name, node, replica) = (&file.name, Some(machine.name.as_str()), machine.replica(&file.name));
     if ConfiguredResource::on(machine, name).as_ref() != Some(file) {
         let what = format!("the configuration of {name} differs from that on {source}");
@@ -241,16 +246,18 @@ fn copy(planner: &mut Planner<'_>, machine: &Machine, file: &ConfiguredResource,
 }
 
 /// Checks that the file system follows the promoted copy, and may run on each node with a copy.
-fn placement(
+fn check_placement(
     planner: &mut Planner<'_>,
     cib: &Entry<'_>,
     drbd: &Entry<'_>,
     file: &ConfiguredResource,
     members: &[&Machine],
 ) {
-    let (clone, mount) = (root(cib, drbd), mount_of(cib, file));
-    let (id, group) = (clone.get("id"), mount.map(|mount| root(cib, mount)));
-    for ban in [Some(clone), group].into_iter().flatten().flat_map(|one| between(cib, "rsc_location", &[one])) {
+    let (clone, mount) = (top_resource(cib, drbd), mount_of(cib, file));
+    let (id, group) = (clone.get("id"), mount.map(|mount| top_resource(cib, mount)));
+    for ban in
+        [Some(clone), group].into_iter().flatten().flat_map(|one| constraints_between(cib, "rsc_location", &[one]))
+    {
         let (name, resource) = (ban.get("id"), ban.get("rsc"));
         let delete = format!("cibadmin --delete --xml-text '<rsc_location id=\"{name}\"/>'");
         if name.starts_with("drbd-fence-by-handler-") {
@@ -268,7 +275,7 @@ fn placement(
     let (Some(mount), Some(group)) = (mount, group) else { return };
     let then = group.get("id");
     let has = |kind: &str, values: &[&str]| {
-        let parts = between(cib, kind, &[clone, group]).into_iter().flat_map(Entry::tree);
+        let parts = constraints_between(cib, kind, &[clone, group]).into_iter().flat_map(Entry::tree);
         parts.flat_map(|part| part.attributes.values()).any(|value| values.contains(&&**value))
     };
     let create = |xml: String| format!("cibadmin --create -o constraints --xml-text '{xml}'");
@@ -294,7 +301,7 @@ fn placement(
             "rsc_order" => ["Optional", "Serialize"].contains(&one.get("kind")) || one.get("score") == "0",
             _ => one.get("score").parse::<i32>().is_ok_and(|score| score < 1_000_000),
         };
-        let all = between(cib, kind, &[clone, group]);
+        let all = constraints_between(cib, kind, &[clone, group]);
         if let Some(weak) = all.first().filter(|_| all.iter().all(is_weak)) {
             let name = weak.get("id");
             // The schema allows only one of `kind` and `score` in an order.
@@ -311,10 +318,10 @@ fn placement(
     }
 }
 
-fn quorum(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetup) {
+fn check_quorum(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetup) {
     let file = planner.machines.iter().find_map(CorosyncConf::on).unwrap_or_default();
     let is_ignored = cib.option("no-quorum-policy") == Some("ignore");
-    match names(planner).as_slice() {
+    match node_names(planner).as_slice() {
         [one, other] if file.option("model").is_empty() => {
             if file.option("two_node") != "1" && !is_ignored {
                 let what = "two nodes without two_node: when one fails, the other loses quorum and stops everything";
@@ -347,10 +354,10 @@ fn quorum(planner: &mut Planner<'_>, cib: &Entry<'_>, setup: &FenceSetup) {
 }
 
 /// Checks what a node needs to take over, and to rejoin after it was fenced.
-fn node(planner: &mut Planner<'_>, at: usize, machine: &Machine, first: &Machine) {
+fn check_node(planner: &mut Planner<'_>, node_index: usize, machine: &Machine, first: &Machine) {
     let spec = planner.spec;
-    let mut add = |level, what: &str, fix: &str| planner.check(level, Some(&spec.nodes[at].name), what, fix);
-    if !machine.online.contains(&spec.nodes[at].name) {
+    let mut add = |level, what: &str, fix: &str| planner.check(level, Some(&spec.nodes[node_index].name), what, fix);
+    if !machine.online.contains(&spec.nodes[node_index].name) {
         add(Critical, "not online in Pacemaker: it takes over nothing", "systemctl start corosync pacemaker");
     }
     let key = |machine: &Machine| machine.files.get("/etc/corosync/authkey").map(|file| file.sum.clone());
@@ -374,8 +381,8 @@ fn node(planner: &mut Planner<'_>, at: usize, machine: &Machine, first: &Machine
             "systemctl enable --now corosync-qdevice; corosync-qdevice-tool -s",
         );
     }
-    let units = spec.volumes_on(at).flat_map(|volume| &volume.service.units).map(String::as_str);
-    for unit in units.chain(spec.volumes_on(at).next().map(|_| "drbd.service")) {
+    let units = spec.volumes_on(node_index).flat_map(|volume| &volume.service.units).map(String::as_str);
+    for unit in units.chain(spec.volumes_on(node_index).next().map(|_| "drbd.service")) {
         if machine.unit(unit).enabled {
             add(Warning, &format!("{unit} starts at boot, outside Pacemaker"), &format!("systemctl disable {unit}"));
         } else if !machine.units.contains_key(unit) && unit != "drbd.service" {

@@ -54,25 +54,25 @@ fn service_addresses(spec: &Spec) -> Vec<String> {
 /// Reads the output of [`facts_argv`], which was started at `began` and ended at `now`.
 pub fn read_machine(nonce: &str, output: &[u8], began: Stamp, now: Stamp) -> Result<Machine, String> {
     let mut machine = Machine::default();
-    let clock = read(nonce, output, (began, now), |frame| machine.learn(frame))?;
+    let clock = read_frames(nonce, output, (began, now), |frame| machine.add_frame(frame))?;
     Ok(Machine { clock, ..machine })
 }
 
 /// Reads the output of [`host_argv`], which was started at `began` and ended at `now`.
 pub fn read_host(nonce: &str, output: &[u8], began: Stamp, now: Stamp) -> Result<Host, String> {
     let mut host = Host::default();
-    host.machine.clock = read(nonce, output, (began, now), |frame| host.learn(frame))?;
+    host.machine.clock = read_frames(nonce, output, (began, now), |frame| host.add_frame(frame))?;
     // Without libvirt's answer, nothing is known about the machines: they may exist.
     let why = host.machine.unread.iter().find(|(what, _)| what == "libvirt").map(|(_, why)| format!("libvirt: {why}"));
     why.map_or(Ok(host), Err)
 }
 
 /// Reads the frames of a report, and compares the clocks.
-fn read(
+fn read_frames(
     nonce: &str,
     output: &[u8],
     local: (Stamp, Stamp),
-    mut learn: impl FnMut(&Frame),
+    mut on_frame: impl FnMut(&Frame),
 ) -> Result<Option<(Duration, Duration)>, String> {
     let nonce = Nonce::new(nonce).map_err(|error| error.to_string())?;
     let mut frames = WatchFrames::new(&nonce, Bounds::default());
@@ -82,11 +82,11 @@ fn read(
     while let Some(item) = frames.next() {
         match item {
             Item::Frame(frame) => {
-                let there = frame.text("now").and_then(|now| now.parse().ok()).map(Stamp::from_micros);
-                first = first.or(there);
-                last = there.or(last);
+                let remote = frame.text("now").and_then(|now| now.parse().ok()).map(Stamp::from_micros);
+                first = first.or(remote);
+                last = remote.or(last);
                 is_complete |= frame.kind == "bye";
-                learn(&frame);
+                on_frame(&frame);
             }
             // Output of login scripts.
             Item::Raw(_) => {}
@@ -94,18 +94,18 @@ fn read(
         }
     }
     if is_complete {
-        Ok(first.zip(last).map(|there| compare(there, local)))
+        Ok(first.zip(last).map(|remote| clock_offset(remote, local)))
     } else {
         Err("the report is incomplete".to_owned())
     }
 }
 
 /// The difference of two clocks, and its largest error: half of the time that the connection took.
-fn compare(there: (Stamp, Stamp), local: (Stamp, Stamp)) -> (Duration, Duration) {
+fn clock_offset(remote: (Stamp, Stamp), local: (Stamp, Stamp)) -> (Duration, Duration) {
     let duration = |(from, to): (Stamp, Stamp)| to.since(from);
     let middle = |span: (Stamp, Stamp)| span.0 + duration(span) / 2;
-    let (one, other) = (middle(there), middle(local));
-    (one.since(other).max(other.since(one)), duration(local).saturating_sub(duration(there)) / 2)
+    let (one, other) = (middle(remote), middle(local));
+    (one.since(other).max(other.since(one)), duration(local).saturating_sub(duration(remote)) / 2)
 }
 
 /// A value without control characters; empty if it is missing.
@@ -113,7 +113,7 @@ fn text(frame: &Frame, key: &str) -> String {
     frame.text(key).unwrap_or_default().chars().filter(|c| !c.is_control()).collect()
 }
 
-fn is(frame: &Frame, key: &str) -> bool {
+fn flag(frame: &Frame, key: &str) -> bool {
     frame.text(key) == Some("yes")
 }
 
@@ -133,9 +133,9 @@ fn line(frame: &Frame) -> String {
 
 impl Host {
     /// Adds one frame of the report.
-    fn learn(&mut self, frame: &Frame) {
+    fn add_frame(&mut self, frame: &Frame) {
         match frame.kind.as_str() {
-            "kvm" => self.kvm = is(frame, "works"),
+            "kvm" => self.kvm = flag(frame, "works"),
             "domain" => {
                 if let Ok(Err(newer)) = text(frame, "version").parse().map(|version| MACHINE_METADATA.check(version)) {
                     let why = format!("metadata of {}: {newer}: {}", text(frame, "name"), NewerFormat::FIX);
@@ -145,7 +145,7 @@ impl Host {
                 let disk =
                     |disk: &String| disk.split_once(':').map(|(device, volume)| (device.to_owned(), volume.to_owned()));
                 let disks = list(frame, "disks").iter().filter_map(disk).collect();
-                let domain = Domain { running: is(frame, "running"), cluster, host_key: line(frame), disks };
+                let domain = Domain { running: flag(frame, "running"), cluster, host_key: line(frame), disks };
                 self.domains.insert(text(frame, "name"), domain);
             }
             "volume" => {
@@ -156,26 +156,26 @@ impl Host {
             "pool" => self.pool = line(frame),
             "network" => self.network.extend(frame.text("net").and_then(Net::parse)),
             "key" => drop(self.keys.insert(text(frame, "node"), line(frame))),
-            _ => self.machine.learn(frame),
+            _ => self.machine.add_frame(frame),
         }
     }
 }
 
 impl Machine {
     /// Adds one frame of the report. Unknown frames are ignored.
-    fn learn(&mut self, frame: &Frame) {
+    fn add_frame(&mut self, frame: &Frame) {
         let text = |key: &str| text(frame, key);
-        let is = |key: &str| is(frame, key);
+        let flag = |key: &str| flag(frame, key);
         let list = |key: &str| list(frame, key);
         match frame.kind.as_str() {
             "system" => {
                 (self.system, self.version, self.kernel) = (text("id"), text("version"), text("kernel"));
                 (self.name, self.id, self.boot, self.is_root) =
-                    (text("name"), text("machine"), text("boot"), is("root"));
+                    (text("name"), text("machine"), text("boot"), flag("root"));
             }
-            "clock" => self.is_synchronised = Some(is("synchronised")),
+            "clock" => self.is_synchronised = Some(flag("synchronised")),
             "package" => drop(self.packages.insert(text("name"), text("version"))),
-            "packages" => self.packages_broken = is("broken"),
+            "packages" => self.packages_broken = flag("broken"),
             "address" => {
                 let net = frame.text("net").and_then(Net::parse);
                 self.addresses.extend(net.map(|net| Address { device: text("device"), mac: text("mac"), net }));
@@ -197,14 +197,14 @@ impl Machine {
                 uuids: list("content").iter().filter_map(|one| signature::split(one)).collect(),
                 used: list("used"),
             }),
-            "unit" => drop(self.units.insert(text("name"), Unit { enabled: is("enabled"), active: is("active") })),
+            "unit" => drop(self.units.insert(text("name"), Unit { enabled: flag("enabled"), active: flag("active") })),
             "file" => {
                 let written = Some(text("written")).filter(|sum| !sum.is_empty());
                 self.files.insert(text("path"), File { sum: text("sum"), written, text: payload(frame) });
             }
             "corosync" => {
                 self.members = list("members").iter().filter_map(|number| number.parse().ok()).collect();
-                (self.quorate, self.has_vote) = (is("quorate"), is("vote"));
+                (self.quorate, self.has_vote) = (flag("quorate"), flag("vote"));
             }
             "pacemaker" => {
                 [self.online, self.unclean, self.standby, self.unfenced, self.failed] =
@@ -214,7 +214,7 @@ impl Machine {
                 self.agents.entry(text("agent")).or_default().push(Parameter {
                     name: text("name"),
                     old: text("old"),
-                    is_required: is("required"),
+                    is_required: flag("required"),
                 });
             }
             "cib" => self.cib = payload(frame),
@@ -225,7 +225,7 @@ impl Machine {
                 let replica = DrbdCopy {
                     peers: text("peers").parse().unwrap_or_default(),
                     format: text("format").parse().unwrap_or_default(),
-                    is_new: is("new"),
+                    is_new: flag("new"),
                     role: text("role"),
                     disk: text("disk"),
                     connection: text("connection"),

@@ -7,7 +7,7 @@ use crate::model::{Freshness, Member, NodeName, NodeState, Primitive, ReplicaSet
 use crate::provision::{Facts, Probe, Spec, Volume};
 
 /// The constraints of DRBD's fence handler: a copy may be old.
-const HANDLER: &str = "drbd-fence-by-handler-";
+const FENCE_CONSTRAINT_PREFIX: &str = "drbd-fence-by-handler-";
 
 /// Whether a node reports the status of the cluster now.
 pub(super) fn is_known(situation: Situation<'_>) -> bool {
@@ -33,16 +33,16 @@ pub(super) fn missing(spec: &Spec, situation: Situation<'_>) -> Option<String> {
     }
     // To fence one node, the other one must have reported.
     for node in &spec.nodes {
-        if situation.asked(&[&NodeName::new(&node.name)]).is_none() {
+        if situation.command_node(&[&NodeName::new(&node.name)]).is_none() {
             return Some(format!("no current cluster status except from {}", node.name));
         }
     }
     let mut volumes = spec.volumes.iter().map(|volume| &volume.name);
-    if let Some(volume) = volumes.find(|name| !replica(name, situation).is_some_and(ReplicaSet::is_whole)) {
+    if let Some(volume) = volumes.find(|name| !replica(name, situation).is_some_and(ReplicaSet::is_in_sync)) {
         return Some(format!("{volume}: not all copies connected and UpToDate"));
     }
     let Some(constraints) = situation.location_ids() else { return Some("constraints unknown".to_owned()) };
-    if let Some(id) = constraints.iter().find(|id| id.starts_with(HANDLER)) {
+    if let Some(id) = constraints.iter().find(|id| id.starts_with(FENCE_CONSTRAINT_PREFIX)) {
         return Some(format!("constraint {id} is not removed yet"));
     }
     if let Some(failure) = failure(situation) {
@@ -63,7 +63,7 @@ pub(super) fn failure(situation: Situation<'_>) -> Option<String> {
 }
 
 /// The node with the service: the only one where the volume is Primary.
-pub(super) fn active(spec: &Spec, volume: &str, situation: Situation<'_>) -> Option<usize> {
+pub(super) fn active_node(spec: &Spec, volume: &str, situation: Situation<'_>) -> Option<usize> {
     let primaries: Vec<&NodeName> = replica(volume, situation)?.primaries().collect();
     let &[primary] = primaries.as_slice() else { return None };
     spec.nodes.iter().position(|node| node.name == primary.as_str())
@@ -75,10 +75,10 @@ pub(super) fn service(
     facts: &Facts,
     volume: &Volume,
     situation: Situation<'_>,
-    at: usize,
+    node_index: usize,
 ) -> Option<ResourceId> {
     let status = situation.cluster.state().status.as_ref()?;
-    let services = status.services_only_on(&NodeName::new(&spec.nodes[at].name));
+    let services = status.services_only_on(&NodeName::new(&spec.nodes[node_index].name));
     let cib = facts
         .nodes
         .iter()

@@ -43,7 +43,7 @@ impl TestPart {
             Self::Power => {
                 "cut the power of each node in turn: down for longer, because the loss must be noticed first".to_owned()
             }
-            Self::Links => format!("cut the links between the nodes for {} s: one node is fenced", steps::CUT),
+            Self::Links => format!("cut the links between the nodes for {} s: one node is fenced", steps::CUT_SECONDS),
         }
     }
 }
@@ -77,18 +77,19 @@ impl TestCase {
             Self::Fence(TargetRole::Other(nth)) | Self::Power(TargetRole::Other(nth)) => nth,
             _ => 0,
         };
-        let nodes = volume.nodes.iter().copied().chain(spec.each().filter(|at| !volume.nodes.contains(at)));
-        nodes.filter(|at| *at != active).nth(nth).unwrap_or(active)
+        let nodes =
+            volume.nodes.iter().copied().chain(spec.node_indexes().filter(|index| !volume.nodes.contains(index)));
+        nodes.filter(|index| *index != active).nth(nth).unwrap_or(active)
     }
 
-    pub(super) fn description(self, spec: &Spec, volume: &Volume, at: usize) -> String {
-        let other = if volume.nodes.contains(&at) { "Secondary" } else { "no copy" };
-        let (target, role) = (&spec.nodes[at].name, if self.moves() { "Primary" } else { other });
-        let of = if spec.volumes.len() > 1 { format!(" of {}", volume.name) } else { String::new() };
+    pub(super) fn description(self, spec: &Spec, volume: &Volume, node_index: usize) -> String {
+        let other = if volume.nodes.contains(&node_index) { "Secondary" } else { "no copy" };
+        let (target, role) = (&spec.nodes[node_index].name, if self.moves() { "Primary" } else { other });
+        let suffix = if spec.volumes.len() > 1 { format!(" of {}", volume.name) } else { String::new() };
         match self {
-            Self::Move => format!("move the service{of} to {target}"),
-            Self::Fence(_) => format!("fence {target} ({role}{of})"),
-            Self::Power(_) => format!("cut the power of {target} ({role}{of})"),
+            Self::Move => format!("move the service{suffix} to {target}"),
+            Self::Fence(_) => format!("fence {target} ({role}{suffix})"),
+            Self::Power(_) => format!("cut the power of {target} ({role}{suffix})"),
             Self::Links => format!("cut the links of {target}"),
         }
     }

@@ -10,36 +10,49 @@ use crate::provision::{Facts, Input, Job, MachineId, Spec, Step, Volume};
 use crate::wire::Argv;
 
 /// How long the links are cut, in seconds. It is longer than both nodes need to notice it and to fence each other.
-pub(super) const CUT: u64 = 120;
+pub(super) const CUT_SECONDS: u64 = 120;
 
 /// Cuts the power of a node: of a virtual machine on its host, else by the fence device. `None`: the device is unknown.
-pub(super) fn power_off(spec: &Spec, facts: &Facts, at: usize) -> Option<Step> {
-    let name = spec.nodes[at].name.as_str();
+pub(super) fn power_off(spec: &Spec, facts: &Facts, node_index: usize) -> Option<Step> {
+    let name = spec.nodes[node_index].name.as_str();
     let description = format!("cut the power of {name}");
     if spec.machines.is_some() {
         let argv = machines::virsh(&["destroy", name]);
-        return Some(Step::alone(MachineId::Host(spec.nodes[at].host), description, Job::Run(argv, Input::Empty)));
+        return Some(Step::standalone(
+            MachineId::Host(spec.nodes[node_index].host),
+            description,
+            Job::Run(argv, Input::Empty),
+        ));
     }
-    Some(Step::alone(MachineId::Node(usize::from(at == 0)), description, fencing::power(spec, facts, at, "off")?))
+    Some(Step::standalone(
+        MachineId::Node(usize::from(node_index == 0)),
+        description,
+        fencing::power(spec, facts, node_index, "off")?,
+    ))
 }
 
 /// Turns a node on by its fence device. That changes nothing if the cluster did it already.
-pub(super) fn power_on(spec: &Spec, facts: &Facts, at: usize) -> Option<Step> {
-    let description = format!("turn {} on", spec.nodes[at].name);
-    Some(Step::alone(MachineId::Node(usize::from(at == 0)), description, fencing::power(spec, facts, at, "on")?))
+pub(super) fn power_on(spec: &Spec, facts: &Facts, node_index: usize) -> Option<Step> {
+    let description = format!("turn {} on", spec.nodes[node_index].name);
+    Some(Step::standalone(
+        MachineId::Node(usize::from(node_index == 0)),
+        description,
+        fencing::power(spec, facts, node_index, "on")?,
+    ))
 }
 
 /// Drops the traffic of Corosync and DRBD between the nodes, in both directions, on one of them. The kernel removes each rule
-/// after [`CUT`] seconds, even if nobody can reach the node.
-pub(super) fn cut_links(spec: &Spec, facts: &Facts, at: usize) -> Step {
-    let own = &spec.nodes[at];
-    let files = facts.nodes[at].read().map(ConfiguredResource::all).unwrap_or_default();
+/// after [`CUT_SECONDS`] seconds, even if nobody can reach the node.
+pub(super) fn cut_links(spec: &Spec, facts: &Facts, node_index: usize) -> Step {
+    let own = &spec.nodes[node_index];
+    let files = facts.nodes[node_index].read().map(ConfiguredResource::all).unwrap_or_default();
     let ports: Vec<_> = files.iter().filter_map(|file| file.number(&own.name, "address")).collect();
     let mut rules = String::new();
     let mut drop_all = |own: IpAddr, peer: IpAddr, traffic: &str| {
         for (from, to, direction) in [(own, peer, "out"), (peer, own, "in")] {
-            let rule =
-                format!("src {from} dst {to} proto {traffic} dir {direction} action block limit time-hard {CUT}");
+            let rule = format!(
+                "src {from} dst {to} proto {traffic} dir {direction} action block limit time-hard {CUT_SECONDS}"
+            );
             let _ = writeln!(rules, "xfrm policy update {rule}");
         }
     };
@@ -53,13 +66,17 @@ pub(super) fn cut_links(spec: &Spec, facts: &Facts, at: usize) -> Step {
         }
     }
     let job = Job::Run(Argv::new("ip").args(["-batch", "-"]), Input::Text(rules));
-    Step::alone(MachineId::Node(at), format!("cut the links of {}", own.name), job)
+    Step::standalone(MachineId::Node(node_index), format!("cut the links of {}", own.name), job)
 }
 
 /// Removes the file of the records, on the node where the volume is mounted.
-pub(super) fn clean(volume: &Volume, at: usize) -> Step {
+pub(super) fn clean(volume: &Volume, node_index: usize) -> Step {
     let argv = Argv::new("rm").args(["-f", &format!("{}/.hatui-proof", volume.mount)]);
-    Step::alone(MachineId::Node(at), "remove the records of the proof".to_owned(), Job::Run(argv, Input::Empty))
+    Step::standalone(
+        MachineId::Node(node_index),
+        "remove the records of the proof".to_owned(),
+        Job::Run(argv, Input::Empty),
+    )
 }
 
 /// The program that writes numbered records to the volume mounted at `mount`: it prints the last number found there, then each

@@ -11,10 +11,10 @@ use super::{Level, PlanState, Planner, Section, fencing};
 use crate::provision::{Machine, Node, Probe, adopt};
 
 /// The greatest difference between the clocks of a node and of hatui that is not reported.
-const CLOCK: Duration = Duration::from_millis(100);
+const MAX_CLOCK_OFFSET: Duration = Duration::from_millis(100);
 
 /// Reports the machines and facts that cannot be read. Returns whether all that matter can.
-pub(super) fn are_read(planner: &mut Planner<'_>) -> bool {
+pub(super) fn check_readable(planner: &mut Planner<'_>) -> bool {
     let (spec, facts) = (planner.spec, planner.facts);
     for (node, probe) in spec.nodes.iter().zip(&facts.nodes) {
         let why = match probe {
@@ -62,12 +62,12 @@ fn check_unread(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
 
 pub(super) fn check(planner: &mut Planner<'_>) {
     let (spec, facts) = (planner.spec, planner.facts);
-    are_read(planner);
+    check_readable(planner);
     let read: Vec<_> =
         spec.nodes.iter().zip(&facts.nodes).filter_map(|(node, probe)| Some((node, probe.read()?))).collect();
-    for (at, (node, machine)) in read.iter().enumerate() {
+    for (index, (node, machine)) in read.iter().enumerate() {
         check_machine(planner, node, machine);
-        for (other, earlier) in &read[..at] {
+        for (other, earlier) in &read[..index] {
             check_pair(planner, &format!("{} and {}", other.name, node.name), earlier, machine);
         }
     }
@@ -114,8 +114,9 @@ fn check_machine(planner: &mut Planner<'_>, node: &Node, machine: &Machine) {
         planner.check(Level::Warning, name, what, "put the second link into another network");
     }
     planner.section = Section::Machines;
-    if let Some((off, _)) = machine.clock.filter(|(off, error)| off.saturating_sub(*error) > CLOCK) {
-        let what = format!("its clock differs by {:.1} s from that of this host", off.as_secs_f64());
+    if let Some((offset, _)) = machine.clock.filter(|(offset, error)| offset.saturating_sub(*error) > MAX_CLOCK_OFFSET)
+    {
+        let what = format!("its clock differs by {:.1} s from that of this host", offset.as_secs_f64());
         planner.check(Level::Warning, name, what, "apt-get install chrony");
     }
     check_owner(planner, node, machine);
@@ -233,13 +234,13 @@ fn check_addresses(planner: &mut Planner<'_>, is_complete: bool) {
                 "use a free address",
             );
         }
-        for &at in &volume.nodes {
-            let addresses = &planner.machines[at].addresses;
+        for &index in &volume.nodes {
+            let addresses = &planner.machines[index].addresses;
             if !addresses.is_empty() && !addresses.iter().any(|own| own.net.contains(address)) {
                 let what = format!("the service address {address} is in none of its networks");
                 planner.check(
                     Level::Warning,
-                    Some(&spec.nodes[at].name),
+                    Some(&spec.nodes[index].name),
                     what,
                     "use a free address in the network of the nodes",
                 );

@@ -24,7 +24,7 @@ pub(super) struct CibDiff {
     /// The names and ids of the elements to delete; constraints before their resources, and those in the reverse order of their start.
     stale: Vec<(String, String)>,
     /// The ids of what operators added to the stale elements, or made depend on them.
-    entangled: Vec<String>,
+    dependents: Vec<String>,
     /// The ids of the resources that Pacemaker stops for this change, in the order of the configuration.
     pub(super) stops: Vec<String>,
 }
@@ -35,7 +35,7 @@ impl CibDiff {
         let path = format!("/etc/hatui/cib-{name}.xml");
         let before: BTreeSet<&str> = planner.machines.iter().filter_map(|machine| machine.text(&path)).collect();
         let (mut is_missing, mut is_as_before) = (true, before.is_empty());
-        let (mut stale, mut entangled, mut stops) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut stale, mut dependents, mut stops) = (Vec::new(), Vec::new(), Vec::new());
         if let (Ok(actual), Ok(wanted)) = (configuration(planner.cib().as_bytes()), configuration(wanted.as_bytes())) {
             let before: Vec<_> = before.iter().filter_map(|text| configuration(text.as_bytes()).ok()).collect();
             is_missing = !contains(&actual, &wanted);
@@ -50,20 +50,25 @@ impl CibDiff {
                     && !id.starts_with("drbd-fence-by-handler-")
                     && before.iter().chain([&wanted]).all(|own| own.find(id).is_none())
             };
-            entangled = stale
+            dependents = stale
                 .iter()
-                .flat_map(|(_, id)| tied_to(&actual, id, wanted.find(id).is_some()))
+                .flat_map(|(_, id)| dependents_of(&actual, id, wanted.find(id).is_some()))
                 .filter(is_other)
                 .map(str::to_owned)
                 .collect();
-            let is_stopped = |now: &&Entry<'_>| {
-                let differs = |new: &Entry<'_>| new.pairs().any(|(name, value)| now.value(name) != Some(value));
-                stale.iter().any(|(_, id)| id == now.get("id")) || wanted.find(now.get("id")).is_some_and(differs)
+            let is_stopped = |current: &&Entry<'_>| {
+                let differs = |new: &Entry<'_>| new.pairs().any(|(name, value)| current.value(name) != Some(value));
+                stale.iter().any(|(_, id)| id == current.get("id"))
+                    || wanted.find(current.get("id")).is_some_and(differs)
             };
-            stops =
-                actual.all("primitive").into_iter().filter(is_stopped).map(|now| now.get("id").to_owned()).collect();
+            stops = actual
+                .all("primitive")
+                .into_iter()
+                .filter(is_stopped)
+                .map(|current| current.get("id").to_owned())
+                .collect();
         }
-        Self { path, wanted, is_missing, has_drifted: is_missing && !is_as_before, stale, entangled, stops }
+        Self { path, wanted, is_missing, has_drifted: is_missing && !is_as_before, stale, dependents, stops }
     }
 
     /// Whether the configuration must change.
@@ -78,20 +83,22 @@ impl CibDiff {
             planner.check(Level::Warning, None, what, "compare it with the plan");
         }
         if self.is_missing {
-            planner.step(planner.lead(), format!("configure {what}"), modify(self.wanted.clone()), 1);
+            planner.step(planner.leader_place(), format!("configure {what}"), modify(self.wanted.clone()), 1);
         }
     }
 
     /// Deletes what is not wanted any more. `waits`: whether each resource stops before the next one is deleted, because
     /// Pacemaker stops deleted resources in any order.
     pub(super) fn delete(&self, planner: &mut Planner<'_>, waits: bool) {
-        if !self.entangled.is_empty() {
-            let what =
-                format!("the change would delete or break what hatui did not configure: {}", self.entangled.join(", "));
+        if !self.dependents.is_empty() {
+            let what = format!(
+                "the change would delete or break what hatui did not configure: {}",
+                self.dependents.join(", ")
+            );
             planner.check(Level::Refused, None, what, "delete that from the CIB first, and add it again afterwards");
         }
         for (name, id) in &self.stale {
-            planner.step(planner.lead(), format!("delete {id} from the CIB"), delete(name, id), 1);
+            planner.step(planner.leader_place(), format!("delete {id} from the CIB"), delete(name, id), 1);
             if waits && name == "primitive" {
                 wait(planner, &format!("{id} has stopped"), 10);
             }
@@ -101,13 +108,17 @@ impl CibDiff {
     /// Records the part on all nodes, after the other steps.
     pub(super) fn record(&self, planner: &mut Planner<'_>) {
         let (spec, path, lead) = (planner.spec, &self.path, planner.leader().unwrap_or_default());
-        let is_old = |at: &usize| planner.machines[*at].text(path) != Some(&self.wanted);
-        let old: Vec<_> = spec.each().filter(is_old).collect();
+        let is_old = |index: &usize| planner.machines[*index].text(path) != Some(&self.wanted);
+        let old: Vec<_> = spec.node_indexes().filter(is_old).collect();
         let written = old.contains(&lead).then(|| planner.write(lead, path, &self.wanted));
-        for at in old.into_iter().filter(|at| *at != lead) {
+        for index in old.into_iter().filter(|index| *index != lead) {
             let description = format!("copy {path} from {}", spec.nodes[lead].name);
-            let copied =
-                planner.step(MachineId::Node(at), description, Job::copy(MachineId::Node(lead), path, path, 0o644), 1);
+            let copied = planner.step(
+                MachineId::Node(index),
+                description,
+                Job::copy(MachineId::Node(lead), path, path, 0o644),
+                1,
+            );
             planner.after(copied, written.as_slice());
         }
     }
@@ -143,17 +154,20 @@ fn find_stale(actual: &Entry<'_>, before: &[Entry<'_>], wanted: &Entry<'_>, stal
     }
 }
 
-/// The ids of the resources in an element and of the constraints on them; if it `returns`, also of their settings.
-fn tied_to<'c>(actual: &'c Entry<'_>, id: &str, returns: bool) -> Vec<&'c str> {
-    let Some(gone) = actual.find(id) else { return Vec::new() };
-    let names =
-        |part: &&Entry<'_>| part.attributes.values().any(|value| !value.is_empty() && gone.find(value).is_some());
-    let constraints =
-        actual.all("constraints").into_iter().flat_map(|all| &all.children).filter(|one| one.tree().iter().any(names));
-    let inner = gone
+/// The ids of the resources in an element and of the constraints on them; if it `is_recreated`, also of their settings.
+fn dependents_of<'c>(actual: &'c Entry<'_>, id: &str, is_recreated: bool) -> Vec<&'c str> {
+    let Some(deleted) = actual.find(id) else { return Vec::new() };
+    let refers_to =
+        |part: &&Entry<'_>| part.attributes.values().any(|value| !value.is_empty() && deleted.find(value).is_some());
+    let constraints = actual
+        .all("constraints")
+        .into_iter()
+        .flat_map(|all| &all.children)
+        .filter(|one| one.tree().iter().any(refers_to));
+    let inner = deleted
         .tree()
         .into_iter()
-        .filter(|one| one.name == "primitive" || (returns && matches!(one.name, "nvpair" | "op")));
+        .filter(|one| one.name == "primitive" || (is_recreated && matches!(one.name, "nvpair" | "op")));
     constraints.chain(inner).map(|one| one.get("id")).collect()
 }
 
@@ -173,7 +187,7 @@ pub(super) fn wait(planner: &mut Planner<'_>, until: &str, seconds: u64) {
     let own = |service: &Service| u64::from(service.timeout.unwrap_or_default()) * (2 + service.units.len() as u64);
     let limit = 300 + planner.spec.volumes.iter().map(|volume| own(&volume.service)).max().unwrap_or_default();
     let job = Job::run("crm_resource", &["--wait", &format!("--timeout={limit}s")]);
-    planner.step(planner.lead(), format!("wait until {until}"), job, seconds);
+    planner.step(planner.leader_place(), format!("wait until {until}"), job, seconds);
 }
 
 /// Whether a configuration contains all elements and attributes of `wanted`, whatever else it contains. Elements with an id are
@@ -186,8 +200,8 @@ fn contains(actual: &Entry<'_>, wanted: &Entry<'_>) -> bool {
             let is_same = |other: &Entry<'_>| {
                 other.name == child.name && other.attributes.get("id") == child.attributes.get("id")
             };
-            let Some(at) = actual.children.iter().skip(from).position(is_same) else { return false };
-            let found = from + at;
+            let Some(index) = actual.children.iter().skip(from).position(is_same) else { return false };
+            let found = from + index;
             if is_ordered {
                 from = found + 1;
             }
@@ -224,7 +238,7 @@ mod tests {
         <resources><group id="web"><primitive id="fs"/><primitive id="more"/><primitive id="ip"/></group></resources>
         </configuration>"#;
 
-    fn holds_in_configuration(wanted: &str) -> bool {
+    fn is_contained(wanted: &str) -> bool {
         let wanted = format!("<configuration>{wanted}</configuration>");
         contains(&configuration(ACTUAL.as_bytes()).unwrap(), &configuration(wanted.as_bytes()).unwrap())
     }
@@ -232,7 +246,7 @@ mod tests {
     #[test]
     fn a_part_is_there_whatever_else_is_there() {
         let option = |pair: &str| {
-            holds_in_configuration(&format!(
+            is_contained(&format!(
                 r#"<crm_config><cluster_property_set id="options">{pair}</cluster_property_set></crm_config>"#
             ))
         };
@@ -245,7 +259,7 @@ mod tests {
     fn the_order_of_a_group_matters() {
         let group = |members: [&str; 2]| {
             let members = members.map(|id| format!(r#"<primitive id="{id}"/>"#)).concat();
-            holds_in_configuration(&format!(r#"<resources><group id="web">{members}</group></resources>"#))
+            is_contained(&format!(r#"<resources><group id="web">{members}</group></resources>"#))
         };
         assert!(group(["fs", "ip"]));
         assert!(!group(["ip", "fs"]));

@@ -10,20 +10,20 @@ use crate::wire::Argv;
 const AUTHKEY: &str = "/etc/corosync/authkey";
 
 /// The longest wait for all nodes. Pacemaker alone waits 20 s for others before its first election.
-pub(super) const PATIENCE: Duration = Duration::from_mins(3);
+pub(super) const JOIN_TIMEOUT: Duration = Duration::from_mins(3);
 
 pub(super) fn steps(planner: &mut Planner<'_>, change: &cib::CibDiff) {
     // A node joins only a cluster that can fence it.
     let is_running =
-        planner.leader().is_some_and(|at| planner.machines[at].quorate) && planner.cib().contains("<primitive");
+        planner.leader().is_some_and(|index| planner.machines[index].quorate) && planner.cib().contains("<primitive");
     if is_running {
         fencing::configure(planner, change);
     }
     planner.barrier();
     sbd::enable(planner);
-    let started = corosync(planner);
+    let started = start_corosync(planner);
     qdevice::start(planner, &started);
-    let has_joined = pacemaker(planner, &started);
+    let has_joined = start_pacemaker(planner, &started);
     if !is_running {
         fencing::configure(planner, change);
     }
@@ -45,36 +45,36 @@ pub(super) fn enable(units: &[&str]) -> Job {
 }
 
 /// Configures and starts Corosync. Returns the nodes on which it starts.
-fn corosync(planner: &mut Planner<'_>) -> Vec<usize> {
+fn start_corosync(planner: &mut Planner<'_>) -> Vec<usize> {
     let (spec, facts) = (planner.spec, planner.facts);
     let with_other_key =
         if spec.corosync.udpu { Vec::new() } else { planner.share(AUTHKEY, 0o400, &facts.fresh.authkey) };
     configure(planner, &corosync_conf::text(spec, &planner.machines));
     let mut started = Vec::new();
-    for at in spec.each() {
-        let machine = &planner.machines[at];
+    for index in spec.node_indexes() {
+        let machine = &planner.machines[index];
         // With quorum, a service may run here.
-        let must_start = machine.members.is_empty() || (with_other_key.contains(&at) && !machine.quorate);
+        let must_start = machine.members.is_empty() || (with_other_key.contains(&index) && !machine.quorate);
         if !(machine.unit("corosync").enabled && machine.unit("pacemaker").enabled) {
             planner.step(
-                MachineId::Node(at),
+                MachineId::Node(index),
                 "start Corosync and Pacemaker at boot",
                 enable(&["corosync", "pacemaker"]),
                 1,
             );
         }
         if must_start {
-            planner.step(MachineId::Node(at), "start Corosync", Job::run("systemctl", &["restart", "corosync"]), 3);
-            started.push(at);
+            planner.step(MachineId::Node(index), "start Corosync", Job::run("systemctl", &["restart", "corosync"]), 3);
+            started.push(index);
         }
     }
     planner.barrier();
     if !planner.machines.iter().all(|machine| machine.members.len() >= spec.nodes.len() && machine.quorate) {
-        for at in spec.each() {
+        for index in spec.node_indexes() {
             planner.step(
-                MachineId::Node(at),
+                MachineId::Node(index),
                 "wait for quorum",
-                Job::Await(PATIENCE, Argv::new("corosync-quorumtool").arg("-s")),
+                Job::Await(JOIN_TIMEOUT, Argv::new("corosync-quorumtool").arg("-s")),
                 5,
             );
         }
@@ -83,8 +83,8 @@ fn corosync(planner: &mut Planner<'_>) -> Vec<usize> {
 }
 
 /// Stops the cluster that Debian's packages start, and deletes its CIB. Otherwise its node would stay in the CIB.
-pub(super) fn remove_default(planner: &mut Planner<'_>, at: usize) {
-    let machine = &mut planner.machines[at];
+pub(super) fn remove_default(planner: &mut Planner<'_>, node_index: usize) {
+    let machine = &mut planner.machines[node_index];
     let is_used = machine.cib.as_ref().is_some_and(|cib| cib.contains("<primitive"));
     if is_used || !CorosyncConf::on(machine).is_some_and(|file| file.is_default()) {
         return;
@@ -95,10 +95,15 @@ pub(super) fn remove_default(planner: &mut Planner<'_>, at: usize) {
     set_stopped(machine);
     if runs {
         let description = "stop the cluster that came with the packages";
-        planner.step(MachineId::Node(at), description, Job::run("systemctl", &["stop", "pacemaker", "corosync"]), 2);
+        planner.step(
+            MachineId::Node(node_index),
+            description,
+            Job::run("systemctl", &["stop", "pacemaker", "corosync"]),
+            2,
+        );
     }
     if runs || has_configuration {
-        planner.step(MachineId::Node(at), "delete its configuration", delete_cib(), 1);
+        planner.step(MachineId::Node(node_index), "delete its configuration", delete_cib(), 1);
     }
 }
 
@@ -114,35 +119,36 @@ fn configure(planner: &mut Planner<'_>, text: &str) {
     let (spec, name) = (planner.spec, "corosync-reload");
     let is_stale = |machine: &Machine| !machine.members.is_empty() && machine.text(PATH) != Some(text);
     let stale = planner.machines.iter().position(is_stale);
-    let marked: Vec<_> = spec.each().filter(|at| planner.is_due(*at, name, stale == Some(*at))).collect();
+    let marked: Vec<_> =
+        spec.node_indexes().filter(|index| planner.is_due(*index, name, stale == Some(*index))).collect();
     planner.barrier();
-    for at in spec.each() {
-        planner.file(at, PATH, text);
+    for index in spec.node_indexes() {
+        planner.ensure_file(index, PATH, text);
     }
     planner.barrier();
-    let largest = spec.each().rev().max_by_key(|at| planner.machines[*at].members.len());
-    if let Some(at) = largest.filter(|at| !marked.is_empty() && !planner.machines[*at].members.is_empty()) {
+    let largest = spec.node_indexes().rev().max_by_key(|index| planner.machines[*index].members.len());
+    if let Some(index) = largest.filter(|index| !marked.is_empty() && !planner.machines[*index].members.is_empty()) {
         planner.step(
-            MachineId::Node(at),
+            MachineId::Node(index),
             "let Corosync read its configuration again",
             Job::run("corosync-cfgtool", &["-R"]),
             1,
         );
         planner.barrier();
     }
-    for at in marked {
-        planner.settle(at, name);
+    for index in marked {
+        planner.clear_marker(index, name);
     }
 }
 
 /// Starts Pacemaker on all nodes together: it would fence one that comes late. Returns whether a node joins.
-fn pacemaker(planner: &mut Planner<'_>, started: &[usize]) -> bool {
+fn start_pacemaker(planner: &mut Planner<'_>, started: &[usize]) -> bool {
     let spec = planner.spec;
-    let is_off = |at: &usize| started.contains(at) || !planner.machines[*at].unit("pacemaker").active;
-    let off: Vec<_> = spec.each().filter(is_off).collect();
+    let is_off = |index: &usize| started.contains(index) || !planner.machines[*index].unit("pacemaker").active;
+    let off: Vec<_> = spec.node_indexes().filter(is_off).collect();
     planner.barrier();
-    for at in &off {
-        planner.step(MachineId::Node(*at), "start Pacemaker", Job::run("systemctl", &["start", "pacemaker"]), 3);
+    for index in &off {
+        planner.step(MachineId::Node(*index), "start Pacemaker", Job::run("systemctl", &["start", "pacemaker"]), 3);
     }
     planner.barrier();
     let sees_all = |machine: &Machine| spec.nodes.iter().all(|node| machine.online.contains(&node.name));
@@ -150,8 +156,8 @@ fn pacemaker(planner: &mut Planner<'_>, started: &[usize]) -> bool {
     if is_joining {
         let online = |node: &Node| format!("node_state[@uname='{}'][@join='member']", node.name);
         let query = format!("//status[{}]", spec.nodes.iter().map(online).collect::<Vec<_>>().join(" and "));
-        let job = Job::Await(PATIENCE, Argv::new("cibadmin").args(["--query", "--xpath", &query]));
-        planner.step(planner.lead(), "wait until all nodes are online", job, 25);
+        let job = Job::Await(JOIN_TIMEOUT, Argv::new("cibadmin").args(["--query", "--xpath", &query]));
+        planner.step(planner.leader_place(), "wait until all nodes are online", job, 25);
     }
     is_joining
 }

@@ -47,10 +47,10 @@ impl CorosyncConf {
     }
 
     /// A difference from `other` that a running Corosync cannot reload; `None`: it can reload all.
-    pub(super) fn fixed_against(&self, other: &Self) -> Option<&'static str> {
+    pub(super) fn change_needing_restart(&self, other: &Self) -> Option<&'static str> {
         let differs = |key: &str| self.option(key) != other.option(key);
         // A link can be added and removed.
-        let moves = |key: &str| {
+        let changes = |key: &str| {
             let values = |name| self.of_node(name, key).zip(other.of_node(name, key));
             self.names().filter_map(values).any(|(old, new)| old != new)
         };
@@ -58,8 +58,8 @@ impl CorosyncConf {
             ("the name of the cluster", differs("cluster_name")),
             ("the transport of Corosync", differs("transport")),
             ("the qdevice", differs("host")),
-            ("the number of a node", moves("nodeid")),
-            ("the address of a node", moves("ring0_addr") || moves("ring1_addr")),
+            ("the number of a node", changes("nodeid")),
+            ("the address of a node", changes("ring0_addr") || changes("ring1_addr")),
         ];
         parts.into_iter().find(|(_, is_changed)| *is_changed).map(|(part, _)| part)
     }
@@ -84,7 +84,7 @@ impl CorosyncConf {
 }
 
 /// The known numbers, and for each unknown one the lowest from `first` on that is neither known nor `taken`.
-pub(super) fn numbers(known: &[Option<u32>], first: u32, taken: &[u32]) -> Vec<u32> {
+pub(super) fn assign_numbers(known: &[Option<u32>], first: u32, taken: &[u32]) -> Vec<u32> {
     let mut free = (first..u32::MAX).filter(|number| !known.contains(&Some(*number)) && !taken.contains(number));
     known.iter().map(|number| number.or_else(|| free.next()).unwrap_or_default()).collect()
 }
@@ -106,7 +106,7 @@ pub(super) fn text(spec: &Spec, machines: &[Machine]) -> String {
     let number = |name: &str| files.iter().find_map(|file| file.of_node(name, "nodeid")?.parse().ok());
     let known: Vec<_> = spec.nodes.iter().map(|node| number(&node.name)).collect();
     let taken: Vec<_> = files.iter().flat_map(CorosyncConf::names).filter_map(number).collect();
-    for (node, number) in spec.nodes.iter().zip(numbers(&known, 1, &taken)) {
+    for (node, number) in spec.nodes.iter().zip(assign_numbers(&known, 1, &taken)) {
         let _ = write!(
             text,
             "\tnode {{\n\t\tname: {}\n\t\tnodeid: {number}\n\t\tring0_addr: {}\n",

@@ -1,6 +1,6 @@
 //! Removes what hatui made. Data stays, unless its volume is named.
 
-use super::disks::with_copy;
+use super::disks::disk_with_copy;
 use super::record::{NodeRecord, RECORD, RecordedDisk};
 use super::{Level, Phase, Plan, Planner, cluster, machines, qdevice, restart, sbd};
 use crate::provision::adopt::is_foreign;
@@ -8,7 +8,7 @@ use crate::provision::{Disk, ExpectedDisk, Facts, Input, Job, Machine, MachineId
 use crate::wire::Argv;
 
 /// The prefixes of the packages that only a cluster needs. Purging others would purge the programs that need them.
-const OWN: [&str; 6] = ["corosync", "pacemaker", "resource-agents", "fence-", "drbd", "sbd"];
+const CLUSTER_PACKAGES: [&str; 6] = ["corosync", "pacemaker", "resource-agents", "fence-", "drbd", "sbd"];
 
 /// The steps that remove a cluster. `delete`: the volumes whose data is deleted too. Nothing is left to do when they ended.
 pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
@@ -24,18 +24,22 @@ pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
             "an adopted cluster is never destroyed",
             "remove it with the tools that made it",
         );
-        return planner.done();
+        return planner.finish();
     }
     let volumes: Vec<_> = spec.volume_names().collect();
     if let Some(name) = delete.iter().find(|name| !volumes.contains(&name.as_str())) {
         planner.check(Level::Refused, None, format!("no volume {name}"), format!("use {}", volumes.join(" or ")));
     }
-    let mut own: Vec<_> = spec.each().filter_map(|at| Some((MachineId::Node(at), record(&mut planner, at)?))).collect();
+    let mut own: Vec<_> = spec
+        .node_indexes()
+        .filter_map(|index| Some((MachineId::Node(index), checked_record(&mut planner, index)?)))
+        .collect();
     own.extend(
-        (0..spec.leaving.len()).filter_map(|at| Some((MachineId::Leaving(at), super::remove::own(&planner, at)?.1))),
+        (0..spec.leaving.len())
+            .filter_map(|index| Some((MachineId::Leaving(index), super::remove::own_machine(&planner, index)?.1))),
     );
     if planner.plan.is_refused() {
-        return planner.done();
+        return planner.finish();
     }
     keep_in_sync(&mut planner, delete);
     stop(&mut planner, &own.iter().map(|(place, _)| *place).collect::<Vec<_>>());
@@ -44,11 +48,11 @@ pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
         planner.check(Level::Note, Some("qnetd"), what, "to remove it: apt-get purge corosync-qnetd");
     }
     for disk in spec.sbd.iter().flat_map(|sbd| &sbd.devices).filter(|_| !own.is_empty()) {
-        planner.check(Level::Note, None, format!("the SBD header stays on {disk}"), sbd::to_clear(disk));
+        planner.check(Level::Note, None, format!("the SBD header stays on {disk}"), sbd::clear_header_hint(disk));
     }
     if spec.machines.is_some() {
         machines::remove_all(&mut planner, delete);
-        return planner.done();
+        return planner.finish();
     }
     for place in spec.machine_ids() {
         let Some(machine) = facts.machine(place) else { continue };
@@ -60,14 +64,14 @@ pub fn destroy(spec: &Spec, facts: &Facts, delete: &[String]) -> Plan {
             planner.check(Level::Warning, Some(place.name(spec)), what, fix);
         }
     }
-    planner.done()
+    planner.finish()
 }
 
 /// What hatui made on a node; `None`: nothing. A cluster of someone else is refused.
-fn record(planner: &mut Planner<'_>, at: usize) -> Option<NodeRecord> {
+fn checked_record(planner: &mut Planner<'_>, node_index: usize) -> Option<NodeRecord> {
     let (spec, facts) = (planner.spec, planner.facts);
-    let node = Some(spec.nodes[at].name.as_str());
-    let machine = match &facts.nodes[at] {
+    let node = Some(spec.nodes[node_index].name.as_str());
+    let machine = match &facts.nodes[node_index] {
         Probe::Read(machine) => machine,
         Probe::Absent if spec.machines.is_some() => return None,
         Probe::Absent => {
@@ -75,8 +79,10 @@ fn record(planner: &mut Planner<'_>, at: usize) -> Option<NodeRecord> {
             return None;
         }
         Probe::Unread(why) => {
-            let off =
-                spec.machines.as_ref().map(|_| format!("; or turn it off: virsh destroy {}", spec.nodes[at].name));
+            let off = spec
+                .machines
+                .as_ref()
+                .map(|_| format!("; or turn it off: virsh destroy {}", spec.nodes[node_index].name));
             let fix = format!("repair the connection, then try again{}", off.unwrap_or_default());
             planner.check(Level::Unread, node, why.as_str(), fix);
             return None;
@@ -101,16 +107,17 @@ fn record(planner: &mut Planner<'_>, at: usize) -> Option<NodeRecord> {
 fn keep_in_sync(planner: &mut Planner<'_>, delete: &[String]) {
     let spec = planner.spec;
     // With a node offline, the stop may never finish. The cluster must be removed all the same.
-    let is_whole = planner.machines.iter().all(|machine| machine.online.len() >= spec.nodes.len());
-    let can_stop = is_whole && !restart::is_unmanaged(planner);
+    let are_all_online = planner.machines.iter().all(|machine| machine.online.len() >= spec.nodes.len());
+    let can_stop = are_all_online && !restart::is_unmanaged(planner);
     for volume in spec.volumes.iter().filter(|volume| !delete.contains(&volume.name)) {
-        let (name, is_old) = (&volume.name, |at: &usize| !planner.machines[*at].replica(&volume.name).is_current());
-        if let Some(active) = planner.active(name).filter(|_| !can_stop || volume.nodes.iter().any(is_old)) {
+        let (name, is_old) =
+            (&volume.name, |index: &usize| !planner.machines[*index].replica(&volume.name).is_current());
+        if let Some(active) = planner.active_node(name).filter(|_| !can_stop || volume.nodes.iter().any(is_old)) {
             let what = format!("newest data of {name} here: the other copies may be older");
             planner.check(Level::Warning, Some(&spec.nodes[active].name), what, "");
         }
     }
-    if can_stop && !planner.running().is_empty() && !planner.cib().contains(restart::STOP) {
+    if can_stop && !planner.running_volumes().is_empty() && !planner.cib().contains(restart::STOP_OPTION_ID) {
         restart::stop_resources(planner);
     }
 }
@@ -143,7 +150,7 @@ fn clean_volume(
     if machine.replica(volume).is_up() {
         planner.step(place, format!("stop {volume}"), Job::run("drbdadm", &["down", volume]), 1);
     }
-    let Some(disk) = with_copy(volume, machine) else {
+    let Some(disk) = disk_with_copy(volume, machine) else {
         if is_deleting && machine.disk(&recorded.path).is_none_or(Disk::has_metadata) {
             let what = format!("cannot tell which disk has the data of {volume}: its resource file is gone");
             planner.check(
@@ -183,7 +190,7 @@ pub(super) fn clean(
         clean_volume(planner, place, machine, disk, delete.contains(&disk.volume));
     }
     if record.packages.iter().any(|name| name == "corosync-qdevice") {
-        planner.step(place, "delete the certificates for the qdevice", qdevice::forget(), 1);
+        planner.step(place, "delete the certificates for the qdevice", qdevice::delete_certificates(), 1);
     }
     if let Some(Module { version, source: ModuleSource::Git(..) | ModuleSource::Tarball(..) }) = &spec.module {
         let fix = format!("to remove it: dkms remove drbd/{version} --all; rm -r /usr/src/drbd-{version}");
@@ -209,7 +216,7 @@ pub(super) fn clean(
     }
     let packages = record.packages.iter().map(String::as_str);
     let (shared, packages): (Vec<&str>, Vec<&str>) =
-        packages.partition(|name| !OWN.iter().any(|own| name.starts_with(own)));
+        packages.partition(|name| !CLUSTER_PACKAGES.iter().any(|own| name.starts_with(own)));
     if !shared.is_empty() {
         let what = format!("left installed, because other programs may need that: {}", shared.join(", "));
         planner.check(Level::Note, node, what, format!("to remove that: apt-get purge {}", shared.join(" ")));

@@ -14,13 +14,13 @@ const SMALLEST: u64 = 320 << 20;
 pub(super) fn choose<'a>(
     spec: &Spec,
     volume: &Volume,
-    at: usize,
+    node_index: usize,
     machine: &'a Machine,
 ) -> Result<&'a Disk, (String, String)> {
-    let (least, volume, node) = (volume.size.unwrap_or(SMALLEST), &volume.name, &spec.nodes[at]);
+    let (min_size, volume, node) = (volume.size.unwrap_or(SMALLEST), &volume.name, &spec.nodes[node_index]);
     let key = if spec.volumes.len() + spec.removed.len() == 1 { "disk".to_owned() } else { format!("disks.{volume}") };
     let named = node.disks.get(volume).map(String::as_str);
-    if let Some(disk) = with_copy(volume, machine) {
+    if let Some(disk) = disk_with_copy(volume, machine) {
         return match named.filter(|name| !disk.is_named(name)) {
             None => Ok(disk),
             Some(name) => {
@@ -38,14 +38,14 @@ pub(super) fn choose<'a>(
     let made = machine.disks.iter().find(|disk| spec.machines.is_some() && disk.serial == machines::serial(volume));
     let named = named.or(made.map(Disk::lasting_name));
     let obstacles = |disk: &Disk| {
-        let obstacle = obstacle(disk, least, named.is_some());
+        let obstacle = obstacle(disk, min_size, named.is_some());
         format!("{} ({}): {}", disk.path, gib(disk.size), obstacle.as_deref().unwrap_or("free"))
     };
     let name_one = format!("name a disk in the cluster file: {key} = \"/dev/disk/by-id/...\"");
     if let Some(name) = named {
         return match machine.disk(name) {
             None => Err((format!("no disk {name}"), name_one)),
-            Some(disk) if obstacle(disk, least, true).is_none() => Ok(disk),
+            Some(disk) if obstacle(disk, min_size, true).is_none() => Ok(disk),
             Some(disk) => Err((
                 format!("cannot use disk {}", obstacles(disk)),
                 "name another disk in the cluster file, or allow erasing this one with --erase".to_owned(),
@@ -54,12 +54,12 @@ pub(super) fn choose<'a>(
     }
     let reserved: Vec<_> = node.disks.values().chain(spec.sbd.iter().flat_map(|sbd| &sbd.devices)).collect();
     let is_free =
-        |disk: &&Disk| obstacle(disk, least, false).is_none() && !reserved.iter().any(|name| disk.is_named(name));
+        |disk: &&Disk| obstacle(disk, min_size, false).is_none() && !reserved.iter().any(|name| disk.is_named(name));
     let free: Vec<&Disk> = machine.disks.iter().filter(is_free).collect();
     if let &[disk] = free.as_slice() {
         let needs =
-            |other: &&Volume| !node.disks.contains_key(&other.name) && with_copy(&other.name, machine).is_none();
-        let is_only = spec.volumes_on(at).filter(needs).count() == 1;
+            |other: &&Volume| !node.disks.contains_key(&other.name) && disk_with_copy(&other.name, machine).is_none();
+        let is_only = spec.volumes_on(node_index).filter(needs).count() == 1;
         return if is_only {
             Ok(disk)
         } else {
@@ -73,14 +73,14 @@ pub(super) fn choose<'a>(
 }
 
 /// Why a disk cannot be used; `None`: it can. Partitions and LVM volumes are used only if the file names them.
-fn obstacle(disk: &Disk, least: u64, is_chosen: bool) -> Option<String> {
+fn obstacle(disk: &Disk, min_size: u64, is_chosen: bool) -> Option<String> {
     let is_imported = disk.is_imported && is_chosen;
     if !disk.signatures.is_empty() && !is_imported {
         Some(format!("not blank: {}", disk.signatures.join(", ")))
     } else if !disk.used.is_empty() {
         Some(format!("in use: {}", disk.used.join(", ")))
-    } else if disk.size < least {
-        Some(format!("smaller than {}", gib(least)))
+    } else if disk.size < min_size {
+        Some(format!("smaller than {}", gib(min_size)))
     } else if disk.kind != "disk" && !is_chosen {
         Some("not a whole disk".to_owned())
     } else {
@@ -90,7 +90,7 @@ fn obstacle(disk: &Disk, least: u64, is_chosen: bool) -> Option<String> {
 
 /// The disk that has the copy of a volume already, by the resource file. If that is lost, hatui's record counts, but only for a
 /// finished volume: until then the disk can still have the metadata of someone else.
-pub(super) fn with_copy<'a>(volume: &str, machine: &'a Machine) -> Option<&'a Disk> {
+pub(super) fn disk_with_copy<'a>(volume: &str, machine: &'a Machine) -> Option<&'a Disk> {
     let configured =
         ConfiguredResource::on(machine, volume).and_then(|file| file.disk(&machine.name).map(str::to_owned));
     let recorded = || {

@@ -31,7 +31,7 @@ const SCRIPTS: [(&str, &str); 3] =
     [("password", "password_script"), ("passwd", "passwd_script"), ("snmp_priv_passwd", "snmp_priv_passwd_script")];
 
 /// The time to detect a lost node, in seconds: the token timeout plus the consensus timeout, which is 1.2 times as long.
-pub(super) fn noticed(spec: &Spec) -> u32 {
+pub(super) fn detection_time(spec: &Spec) -> u32 {
     let token = spec.corosync.token.as_millis() + 650 * spec.nodes.len().saturating_sub(2) as u128;
     u32::try_from(token * 11 / 5000).unwrap_or_default()
 }
@@ -43,7 +43,7 @@ pub(super) fn delay(spec: &Spec) -> u32 {
 
 /// How long Pacemaker waits for a device without a timeout of its own, in seconds.
 fn timeout(spec: &Spec) -> u32 {
-    spec.sbd.as_ref().map_or(60, |sbd| (sbd.waits() * 6 / 5).max(60) + noticed(spec))
+    spec.sbd.as_ref().map_or(60, |sbd| (sbd.reset_wait() * 6 / 5).max(60) + detection_time(spec))
 }
 
 /// A fence device.
@@ -63,18 +63,18 @@ struct PlannedDevice<'a> {
 }
 
 /// The devices that target a node, by level. `None`: the address of its libvirt host is unknown.
-fn devices<'a>(planner: &Planner<'a>, at: usize) -> Option<Vec<PlannedDevice<'a>>> {
+fn devices<'a>(planner: &Planner<'a>, node_index: usize) -> Option<Vec<PlannedDevice<'a>>> {
     let spec = planner.spec;
-    let target = spec.nodes[at].name.as_str();
+    let target = spec.nodes[node_index].name.as_str();
     let device = |suffix: &str, level| PlannedDevice {
         id: format!("fence-{target}{suffix}"),
         target,
         level,
         ..PlannedDevice::default()
     };
-    let mut all: Vec<_> = spec.fencing.iter().map(|agent| device("", 1).with(agent)).collect();
+    let mut all: Vec<_> = spec.fencing.iter().map(|agent| device("", 1).with_agent(agent)).collect();
     if spec.fences_by_host() {
-        let (ip, port) = host_of(planner, at)?;
+        let (ip, port) = host_of(planner, node_index)?;
         let own = [("ip", ip.as_str()), ("username", "root"), ("identity_file", KEY), ("plug", target)];
         // Under Pacemaker the agent has no timeouts: a machine that is off and cannot start would never count as fenced.
         let timeouts = [("disable_timeout", "0"), ("login_timeout", "60"), ("shell_timeout", "60")];
@@ -83,9 +83,12 @@ fn devices<'a>(planner: &Planner<'a>, at: usize) -> Option<Vec<PlannedDevice<'a>
         all.push(PlannedDevice { agent: "fence_virsh", parameters, ..device("", 1) });
     }
     // No host name contains `_`.
-    all.extend(spec.fences.iter().map(|fence| device(&format!("_{}", fence.name), fence.level).with(&fence.agent)));
+    all.extend(
+        spec.fences.iter().map(|fence| device(&format!("_{}", fence.name), fence.level).with_agent(&fence.agent)),
+    );
     if let Some(sbd) = spec.sbd.as_ref().filter(|sbd| !sbd.is_diskless()) {
-        let parameters = [("devices", sbd.devices.join(",")), ("power_timeout", (sbd.waits() + 20).to_string())].into();
+        let parameters =
+            [("devices", sbd.devices.join(",")), ("power_timeout", (sbd.reset_wait() + 20).to_string())].into();
         all.push(PlannedDevice { agent: "fence_sbd", parameters, ..device("-sbd", SBD_LEVEL) });
     }
     all.sort_by_key(|device| device.level);
@@ -93,8 +96,8 @@ fn devices<'a>(planner: &Planner<'a>, at: usize) -> Option<Vec<PlannedDevice<'a>
 }
 
 /// The address and the ssh port at which the nodes reach the libvirt host of a node.
-fn host_of<'a>(planner: &Planner<'a>, at: usize) -> Option<(String, Option<&'a str>)> {
-    let node = &planner.spec.nodes[at];
+fn host_of<'a>(planner: &Planner<'a>, node_index: usize) -> Option<(String, Option<&'a str>)> {
+    let node = &planner.spec.nodes[node_index];
     let net = planner.facts.host(node.host)?.network.iter().find(|net| net.contains(node.address))?;
     Some((net.address.to_string(), planner.spec.hosts().get(node.host)?.as_deref().and_then(port)))
 }
@@ -106,7 +109,7 @@ fn port(address: &str) -> Option<&str> {
 }
 
 impl<'a> PlannedDevice<'a> {
-    fn with(mut self, agent: &'a Agent) -> Self {
+    fn with_agent(mut self, agent: &'a Agent) -> Self {
         (self.agent, self.is_fabric) = (&agent.name, agent.is_fabric());
         for (name, value) in agent.parameters_of(self.target) {
             let path = format!("/etc/hatui/{}.{name}", self.id);
@@ -126,7 +129,7 @@ impl<'a> PlannedDevice<'a> {
     }
 
     /// Whether it switches the power.
-    fn is_switch(&self) -> bool {
+    fn is_power_switch(&self) -> bool {
         !self.is_fabric && self.level != SBD_LEVEL
     }
 
@@ -180,7 +183,7 @@ fn configuration(spec: &Spec, devices: &[PlannedDevice<'_>]) -> String {
     let mut times = Vec::from_iter(spec.is_pair().then_some(("priority-fencing-delay", PRIORITY_DELAY)));
     if let Some(sbd) = &spec.sbd {
         times.push(("stonith-timeout", timeout(spec)));
-        times.extend(sbd.is_diskless().then_some(("stonith-watchdog-timeout", sbd.waits())));
+        times.extend(sbd.is_diskless().then_some(("stonith-watchdog-timeout", sbd.reset_wait())));
     }
     let times: Vec<_> = times.into_iter().map(|(name, seconds)| (name, format!("{seconds}s"))).collect();
     let options = [("stonith-enabled", "true"), ("no-quorum-policy", "stop")].into_iter();
@@ -190,8 +193,8 @@ fn configuration(spec: &Spec, devices: &[PlannedDevice<'_>]) -> String {
     let defaults = cib::pairs("rsc-options", [("priority", "1"), ("resource-stickiness", "100")]);
     let (mut resources, mut constraints, mut levels) = (String::new(), String::new(), String::new());
     for level in devices.chunk_by(|one, other| (one.target, one.level) == (other.target, other.level)) {
-        for (at, device @ PlannedDevice { id, target, .. }) in level.iter().enumerate() {
-            resources += &device.xml(spec.is_pair() && at == 0);
+        for (position, device @ PlannedDevice { id, target, .. }) in level.iter().enumerate() {
+            resources += &device.xml(spec.is_pair() && position == 0);
             constraints.extend((!device.is_fabric).then(|| cib::ban(&format!("{id}-elsewhere"), id, target, "")));
         }
         let PlannedDevice { target, level: index, .. } = level[0];
@@ -235,13 +238,18 @@ fn level_xml(target: &str, index: u8, ids: &str) -> String {
 /// `None`: the address of a libvirt host is unknown.
 pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::CibDiff> {
     let spec = planner.spec;
-    let all: Vec<_> =
-        spec.each().map(|at| devices(planner, at)).collect::<Option<Vec<_>>>()?.into_iter().flatten().collect();
+    let all: Vec<_> = spec
+        .node_indexes()
+        .map(|index| devices(planner, index))
+        .collect::<Option<Vec<_>>>()?
+        .into_iter()
+        .flatten()
+        .collect();
     let change = cib::CibDiff::of(planner, "fencing", configuration(spec, &all));
     if spec.fences_by_host() {
         trust_hosts(planner);
     }
-    let running = planner.running().join(", ");
+    let running = planner.running_volumes().join(", ");
     if !running.is_empty()
         && all.iter().any(|device| device.is_fabric && !planner.cib().contains(&format!("\"{}\"", device.id)))
     {
@@ -259,29 +267,29 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::CibDiff> {
         let is_old = |machine: &Machine| {
             device.secrets.iter().any(|(path, secret)| differs(planner.facts, machine, path, secret) == Some(true))
         };
-        let begins = planner.machines.iter().any(is_old)
+        let becomes_due = planner.machines.iter().any(is_old)
             && planner.machines.iter().any(|machine| machine.failed.contains(&device.id));
-        if planner.is_due(0, &mark(device), begins) {
+        if planner.is_due(0, &mark(device), becomes_due) {
             planner.barrier();
             renewed.push(device);
         }
     }
-    for (user, node) in spec.nodes.iter().enumerate() {
+    for (executor, node) in spec.nodes.iter().enumerate() {
         for device in all.iter().filter(|device| device.target != node.name) {
-            equip(planner, user, device, &change);
+            install_secrets_and_test(planner, executor, device, &change);
         }
     }
     for device @ PlannedDevice { id, .. } in renewed {
         planner.barrier();
         planner.step(
-            planner.lead(),
+            planner.leader_place(),
             format!("clean up {id}"),
             Job::run("crm_resource", &["--cleanup", "--resource", id]),
             1,
         );
         cib::wait(planner, &format!("{id} runs"), 15);
         planner.barrier();
-        planner.settle(0, &mark(device));
+        planner.clear_marker(0, &mark(device));
     }
     Some(change)
 }
@@ -292,33 +300,38 @@ fn differs(facts: &Facts, machine: &Machine, path: &str, secret: &Secret) -> Opt
 }
 
 /// Gives a node the secrets of a device, and tests it from there. A secret is replaced only after the new one has worked.
-fn equip(planner: &mut Planner<'_>, user: usize, device: &PlannedDevice<'_>, change: &cib::CibDiff) {
+fn install_secrets_and_test(
+    planner: &mut Planner<'_>,
+    executor: usize,
+    device: &PlannedDevice<'_>,
+    change: &cib::CibDiff,
+) {
     let write = |planner: &mut Planner<'_>, path: &str, secret: &Secret| {
         let job = Job::Write { path: path.to_owned(), mode: 0o600, content: Input::Secret(secret.clone()) };
-        planner.step(MachineId::Node(user), format!("write {path}"), job, 1);
+        planner.step(MachineId::Node(executor), format!("write {path}"), job, 1);
     };
     let mut test = device.job(if device.is_fabric { "monitor" } else { "status" });
     let mut changed = Vec::new();
     for (path, secret) in &device.secrets {
         let new = format!("{path}-new");
-        match (differs(planner.facts, &planner.machines[user], path, secret), &mut test) {
+        match (differs(planner.facts, &planner.machines[executor], path, secret), &mut test) {
             (None, _) => write(planner, path, secret),
             (Some(true), Job::Run(_, Input::Text(options))) => {
                 *options = options.replace(&format!("{path}\n"), &format!("{new}\n"));
                 write(planner, &new, secret);
                 changed.push((path, *secret, new));
             }
-            _ => planner.remove(user, &[&new]),
+            _ => planner.remove(executor, &[&new]),
         }
     }
-    let is_new = change.is_due() || !planner.machines[user].files.contains_key(change.path());
+    let is_new = change.is_due() || !planner.machines[executor].files.contains_key(change.path());
     // All nodes have reported the disks of SBD. A node is not registered at a shared disk yet.
     if (is_new || !changed.is_empty()) && device.level != SBD_LEVEL {
-        planner.step(MachineId::Node(user), format!("test the fence device {}", device.id), test, 5);
+        planner.step(MachineId::Node(executor), format!("test the fence device {}", device.id), test, 5);
     }
     for (path, secret, new) in &changed {
         write(planner, path, secret);
-        planner.step(MachineId::Node(user), format!("remove {new}"), Job::Remove(vec![new.clone()]), 1);
+        planner.step(MachineId::Node(executor), format!("remove {new}"), Job::Remove(vec![new.clone()]), 1);
     }
 }
 
@@ -340,26 +353,31 @@ fn trust_hosts(planner: &mut Planner<'_>) {
     planner.share(KEY, 0o600, &key.private);
     planner.share(PUBLIC_KEY, 0o644, &Input::Text(format!("{}\n", key.public.trim())));
     let hosts: BTreeMap<_, _> =
-        spec.each().filter_map(|at| Some((host_of(planner, at)?, spec.nodes[at].host))).collect();
-    for at in spec.each() {
+        spec.node_indexes().filter_map(|index| Some((host_of(planner, index)?, spec.nodes[index].host))).collect();
+    for index in spec.node_indexes() {
         let mut config = "# Written by hatui.\n".to_owned();
         for ((ip, port), host) in &hosts {
             let path = format!("{KNOWN_HOSTS}-{ip}");
             let _ = write!(config, "Host {ip}\n  StrictHostKeyChecking yes\n  UserKnownHostsFile {path}\n");
-            if !planner.machines[at].files.contains_key(&path) {
+            if !planner.machines[index].files.contains_key(&path) {
                 let argv = Argv::new("ssh-keyscan").args(["-p", port.unwrap_or("22"), ip]);
                 let job = Job::Fetch { from: MachineId::Host(*host), argv, path, mode: 0o644 };
-                planner.step(MachineId::Node(at), format!("copy the ssh host keys of the libvirt host {ip}"), job, 2);
+                planner.step(
+                    MachineId::Node(index),
+                    format!("copy the ssh host keys of the libvirt host {ip}"),
+                    job,
+                    2,
+                );
             }
         }
-        planner.file(at, SSH_CONFIG, &config);
+        planner.ensure_file(index, SSH_CONFIG, &config);
     }
 }
 
 /// The job with which another node turns a node `on` or `off`. `None`: no single device can.
-pub(in crate::provision) fn power(spec: &Spec, facts: &Facts, at: usize, action: &str) -> Option<Job> {
-    let mut all = devices(&Planner::new(spec, facts), at)?;
-    all.retain(PlannedDevice::is_switch);
+pub(in crate::provision) fn power(spec: &Spec, facts: &Facts, node_index: usize, action: &str) -> Option<Job> {
+    let mut all = devices(&Planner::new(spec, facts), node_index)?;
+    all.retain(PlannedDevice::is_power_switch);
     // One of two PDUs leaves the node on.
     let single = all.chunk_by(|one, other| one.level == other.level).find(|level| level.len() == 1)?;
     Some(single[0].job(action))

@@ -6,11 +6,11 @@ use crate::provision::{File, Input, Job, MachineId};
 impl Planner<'_> {
     /// Writes a text file that everybody may read, unless the node has it. A file that somebody changed is reported, and one that
     /// hatui did not write is refused.
-    pub(super) fn file(&mut self, at: usize, path: &str, text: &str) -> Option<usize> {
+    pub(super) fn ensure_file(&mut self, node_index: usize, path: &str, text: &str) -> Option<usize> {
         let spec = self.spec;
-        let node = Some(spec.nodes[at].name.as_str());
-        match self.machines[at].files.get(path).cloned() {
-            Some(File { text: Some(now), .. }) if now == text => return None,
+        let node = Some(spec.nodes[node_index].name.as_str());
+        match self.machines[node_index].files.get(path).cloned() {
+            Some(File { text: Some(current), .. }) if current == text => return None,
             Some(File { written: None, .. }) => {
                 let what = format!("{path} exists, and hatui did not write it");
                 self.check(Level::Refused, node, what, format!("mv {path} {path}.old"));
@@ -22,38 +22,38 @@ impl Planner<'_> {
             }
             _ => {}
         }
-        Some(self.write(at, path, text))
+        Some(self.write(node_index, path, text))
     }
 
     /// Writes a text file that everybody may read, whatever is there.
-    pub(super) fn write(&mut self, at: usize, path: &str, text: &str) -> usize {
+    pub(super) fn write(&mut self, node_index: usize, path: &str, text: &str) -> usize {
         let file = File { text: Some(text.to_owned()), written: Some(String::new()), sum: String::new() };
-        self.machines[at].files.insert(path.to_owned(), file);
-        self.step(MachineId::Node(at), format!("write {path}"), Job::text(path, text), 1)
+        self.machines[node_index].files.insert(path.to_owned(), file);
+        self.step(MachineId::Node(node_index), format!("write {path}"), Job::text(path, text), 1)
     }
 
     /// Removes those of these files that hatui wrote.
-    pub(super) fn remove(&mut self, at: usize, paths: &[&str]) {
-        let files = &self.machines[at].files;
+    pub(super) fn remove(&mut self, node_index: usize, paths: &[&str]) {
+        let files = &self.machines[node_index].files;
         let is_own = |path: &&&str| files.get(**path).is_some_and(|file| file.written.is_some());
         let paths: Vec<String> = paths.iter().filter(is_own).map(ToString::to_string).collect();
         if !paths.is_empty() {
-            self.step(MachineId::Node(at), format!("remove {}", paths.join(", ")), Job::Remove(paths), 1);
+            self.step(MachineId::Node(node_index), format!("remove {}", paths.join(", ")), Job::Remove(paths), 1);
         }
     }
 
-    /// Whether a command is due whose effect no fact shows. A file records that until [`Self::settle`], in case the run is
-    /// interrupted. `begins`: whether the next step makes it due.
-    pub(super) fn is_due(&mut self, at: usize, name: &str, begins: bool) -> bool {
-        if begins {
-            self.file(at, &mark(name), "hatui provision apply completes this change.\n");
+    /// Whether a command is due whose effect no fact shows. A file records that until [`Self::clear_marker`], in case the run is
+    /// interrupted. `becomes_due`: whether the next step makes it due.
+    pub(super) fn is_due(&mut self, node_index: usize, name: &str, becomes_due: bool) -> bool {
+        if becomes_due {
+            self.ensure_file(node_index, &marker_path(name), "hatui provision apply completes this change.\n");
         }
-        self.machines[at].files.contains_key(&mark(name))
+        self.machines[node_index].files.contains_key(&marker_path(name))
     }
 
     /// Removes the marker file of [`Self::is_due`], after its command has run.
-    pub(super) fn settle(&mut self, at: usize, name: &str) {
-        self.remove(at, &[&mark(name)]);
+    pub(super) fn clear_marker(&mut self, node_index: usize, name: &str) {
+        self.remove(node_index, &[&marker_path(name)]);
     }
 
     /// Gives all nodes the same file: new, or copied from a node that has it. Returns the nodes that get another one.
@@ -62,15 +62,19 @@ impl Planner<'_> {
         let sums: Vec<_> =
             self.machines.iter().map(|machine| machine.files.get(path).map(|file| file.sum.clone())).collect();
         // Corosync on a node with quorum runs with its key, and must not be restarted.
-        let known = spec.each().filter(|at| sums[*at].is_some()).min_by_key(|at| !self.machines[*at].quorate);
+        let known = spec
+            .node_indexes()
+            .filter(|index| sums[*index].is_some())
+            .min_by_key(|index| !self.machines[*index].quorate);
         let from = known.unwrap_or_default();
         let written = known.is_none().then(|| {
             let job = Job::Write { path: path.to_owned(), mode, content: new.clone() };
             self.step(MachineId::Node(from), format!("write {path}"), job, 1)
         });
         let source = &spec.nodes[from].name;
-        let changed: Vec<_> = spec.each().filter(|at| known.is_none() || sums[*at] != sums[from]).collect();
-        for &to in changed.iter().filter(|at| **at != from) {
+        let changed: Vec<_> =
+            spec.node_indexes().filter(|index| known.is_none() || sums[*index] != sums[from]).collect();
+        for &to in changed.iter().filter(|index| **index != from) {
             if sums[to].is_some() {
                 let what = format!("{path} differs from that of {source}, and will be replaced");
                 self.check(Level::Warning, Some(&spec.nodes[to].name), what, "");
@@ -84,6 +88,6 @@ impl Planner<'_> {
 }
 
 /// The file that records an unfinished change on a machine.
-pub(super) fn mark(name: &str) -> String {
+pub(super) fn marker_path(name: &str) -> String {
     format!("/etc/hatui/due-{name}")
 }

@@ -16,12 +16,12 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-pub(super) use checks::are_hosts_known;
+pub(super) use checks::check_hosts_readable;
 pub(super) use domain::serial;
 pub use removal::removal;
-pub(super) use removal::{discard, remove_all, remove_node, without};
+pub(super) use removal::{discard, facts_without, remove_all, remove_node};
 
-use super::files::mark;
+use super::files::marker_path;
 use super::{Level, Planner};
 use crate::provision::{
     Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Net, Node, Spec, Unit, Volume,
@@ -88,15 +88,17 @@ impl<'a> Guest<'a> {
 
     /// The volumes of which it has a copy, each with its device and whether it is attached there.
     fn disks(&self) -> Vec<(&'a Volume, String, bool)> {
-        let now = self.domain.filter(|_| self.is_made).map(|domain| domain.disks.clone()).unwrap_or_default();
-        let mut free = ('b'..'z').map(|letter| format!("vd{letter}")).filter(|device| !now.contains_key(device));
-        let at = self.spec.nodes.iter().position(|node| node.name == self.name);
-        let with_device =
-            |volume: &'a Volume| match now.iter().find(|(_, file)| **file == domain::data(self.name, &volume.name)) {
-                Some((device, _)) => Some((volume, device.clone(), true)),
-                None => Some((volume, free.next()?, !self.is_made)),
-            };
-        at.into_iter().flat_map(|at| self.spec.volumes_on(at)).filter_map(with_device).collect()
+        let attached = self.domain.filter(|_| self.is_made).map(|domain| domain.disks.clone()).unwrap_or_default();
+        let mut free = ('b'..'z').map(|letter| format!("vd{letter}")).filter(|device| !attached.contains_key(device));
+        let index = self.spec.nodes.iter().position(|node| node.name == self.name);
+        let with_device = |volume: &'a Volume| match attached
+            .iter()
+            .find(|(_, file)| **file == domain::data(self.name, &volume.name))
+        {
+            Some((device, _)) => Some((volume, device.clone(), true)),
+            None => Some((volume, free.next()?, !self.is_made)),
+        };
+        index.into_iter().flat_map(|index| self.spec.volumes_on(index)).filter_map(with_device).collect()
     }
 
     /// Whether hatui made a data disk in the pool: this machine has it, or is about to get it.
@@ -106,12 +108,12 @@ impl<'a> Guest<'a> {
 
     /// Whether the host has the marker file that shows who owns a new disk until it is attached.
     fn is_attaching(&self, file: &str) -> bool {
-        self.host.machine.files.contains_key(&mark(file))
+        self.host.machine.files.contains_key(&marker_path(file))
     }
 
     /// Removes the record that a disk is still to be attached.
-    fn settle(&self, planner: &mut Planner<'_>, file: &str) {
-        let path = mark(file);
+    fn clear_marker(&self, planner: &mut Planner<'_>, file: &str) {
+        let path = marker_path(file);
         planner.step(
             MachineId::Host(self.node.host),
             format!("{}: remove {path}", self.name),
@@ -189,12 +191,13 @@ fn expected_disk(volume: &Volume, device: &str) -> Disk {
 }
 
 /// What the machine of a node will report when hatui has just made it. What depends on the image is taken from its name.
-pub(super) fn expected(spec: &Spec, at: usize) -> Machine {
+pub(super) fn expected(spec: &Spec, node_index: usize) -> Machine {
     let Some(machines) = &spec.machines else { return Machine::default() };
-    let node = &spec.nodes[at];
+    let node = &spec.nodes[node_index];
     let known = IMAGES.iter().find(|(part, ..)| machines.installer.as_ref().unwrap_or(&machines.image).contains(*part));
     let (_, system, version, _) = known.unwrap_or(&IMAGES[0]);
-    let disks = spec.volumes_on(at).zip('b'..'z').map(|(volume, letter)| expected_disk(volume, &format!("vd{letter}")));
+    let disks =
+        spec.volumes_on(node_index).zip('b'..'z').map(|(volume, letter)| expected_disk(volume, &format!("vd{letter}")));
     Machine {
         system: (*system).to_owned(),
         version: (*version).to_owned(),
@@ -219,22 +222,22 @@ pub(super) fn expected(spec: &Spec, at: usize) -> Machine {
 pub(super) fn steps(planner: &mut Planner<'_>) {
     let (spec, facts) = (planner.spec, planner.facts);
     let guests = guests(spec, facts);
-    if guests.is_empty() || !checks::allow(planner, &guests) {
+    if guests.is_empty() || !checks::check(planner, &guests) {
         return;
     }
     for guest in first_new(&guests) {
         installer::install(planner, guest);
     }
-    let started: Vec<_> = guests.iter().enumerate().map(|(at, guest)| make(planner, at, guest)).collect();
+    let started: Vec<_> = guests.iter().enumerate().map(|(index, guest)| make(planner, index, guest)).collect();
     let mut booted = Vec::new();
-    for (at, guest) in guests.iter().enumerate() {
-        if facts.nodes[at].read().is_none() {
+    for (index, guest) in guests.iter().enumerate() {
+        if facts.nodes[index].read().is_none() {
             let seconds = if guest.host.kvm { 20 } else { 120 };
-            let connect = planner.step(MachineId::Node(at), "wait until ssh works", Job::Connect, seconds);
-            planner.after(connect, started[at].as_slice());
+            let connect = planner.step(MachineId::Node(index), "wait until ssh works", Job::Connect, seconds);
+            planner.after(connect, started[index].as_slice());
         }
         if guest.is_new {
-            booted.push(end_first_boot(planner, at, guest));
+            booted.push(end_first_boot(planner, index, guest));
         }
     }
     if spec.fences_by_host() && !are_off(spec, facts) {
@@ -254,7 +257,7 @@ pub(in crate::provision) fn virsh(args: &[&str]) -> Argv {
 }
 
 /// Makes what is missing of a machine and starts it. Returns the step that starts it.
-fn make(planner: &mut Planner<'_>, at: usize, guest: &Guest<'_>) -> Option<usize> {
+fn make(planner: &mut Planner<'_>, node_index: usize, guest: &Guest<'_>) -> Option<usize> {
     let Guest { machines, host, name, .. } = *guest;
     if !guest.is_made {
         let (network, seed) = (checks::network_of(guest)?, domain::seed(name));
@@ -275,7 +278,7 @@ fn make(planner: &mut Planner<'_>, at: usize, guest: &Guest<'_>) -> Option<usize
         guest.step_with(planner, "write its name, address and ssh keys to that disk", argv, Input::Hidden(content));
     }
     for (volume, device, is_attached) in guest.disks() {
-        data_disk(planner, at, guest, (volume, &device, is_attached));
+        data_disk(planner, node_index, guest, (volume, &device, is_attached));
     }
     if !guest.is_made {
         let (argv, input) = system_disk(machines, &domain::system(name));
@@ -287,7 +290,7 @@ fn make(planner: &mut Planner<'_>, at: usize, guest: &Guest<'_>) -> Option<usize
 /// Creates, attaches or enlarges the disk of a volume.
 fn data_disk(
     planner: &mut Planner<'_>,
-    at: usize,
+    node_index: usize,
     guest: &Guest<'_>,
     (volume, device, is_attached): (&Volume, &str, bool),
 ) {
@@ -296,7 +299,7 @@ fn data_disk(
     let mut is_marked = guest.is_attaching(&file);
     if size.is_none() {
         if !is_attached && !core::mem::replace(&mut is_marked, true) {
-            let (path, text) = (mark(&file), "hatui provision apply attaches this disk.\n");
+            let (path, text) = (marker_path(&file), "hatui provision apply attaches this disk.\n");
             planner.step(
                 MachineId::Host(guest.node.host),
                 format!("{}: write {path}", guest.name),
@@ -307,7 +310,7 @@ fn data_disk(
         let create = ["vol-create-as", &guest.machines.pool, &file, &wanted.size.to_string(), "--format", "qcow2"];
         guest.step(planner, &format!("create the disk for {name}"), &create);
     }
-    let is_read = planner.facts.nodes[at].read().is_some();
+    let is_read = planner.facts.nodes[node_index].read().is_some();
     if !is_attached {
         let path = format!("{}/{file}", guest.host.pool);
         let attach = [
@@ -324,14 +327,14 @@ fn data_disk(
         let attached = guest.step(planner, &format!("attach the disk for {name}"), &attach);
         if is_read {
             let job = Job::Await(Duration::from_mins(1), Argv::new("test").args(["-e", &wanted.link]));
-            let found = planner.step(MachineId::Node(at), format!("wait for the disk for {name}"), job, 2);
+            let found = planner.step(MachineId::Node(node_index), format!("wait for the disk for {name}"), job, 2);
             planner.after(found, &[attached]);
-            planner.machines[at].disks.push(wanted);
+            planner.machines[node_index].disks.push(wanted);
         }
     } else if size.is_some_and(|size| *size < wanted.size) && is_read {
         // While DRBD is down, its metadata would not be found on the larger disk.
         let is_known = |disk: &&mut Disk| disk.serial == wanted.serial && (disk.is_free() || !disk.used.is_empty());
-        if let Some(disk) = planner.machines[at].disks.iter_mut().find(is_known) {
+        if let Some(disk) = planner.machines[node_index].disks.iter_mut().find(is_known) {
             disk.size = wanted.size;
             guest.step(
                 planner,
@@ -344,7 +347,7 @@ fn data_disk(
         planner.check(Level::Note, Some(guest.name), what, "");
     }
     if is_marked {
-        guest.settle(planner, &file);
+        guest.clear_marker(planner, &file);
     }
 }
 
@@ -371,10 +374,10 @@ fn system_disk(machines: &Machines, volume: &str) -> (Argv, Input) {
 }
 
 /// Deletes the disk for the first boot, which contains the private host key. Returns the last step.
-fn end_first_boot(planner: &mut Planner<'_>, at: usize, guest: &Guest<'_>) -> usize {
+fn end_first_boot(planner: &mut Planner<'_>, node_index: usize, guest: &Guest<'_>) -> usize {
     let done = Job::Await(Duration::from_mins(10), Argv::new("test").args(["-e", seed::DONE]));
     let seconds = if guest.host.kvm { 10 } else { 60 };
-    let booted = planner.step(MachineId::Node(at), "wait for the end of its first boot", done, seconds);
+    let booted = planner.step(MachineId::Node(node_index), "wait for the end of its first boot", done, seconds);
     let description = "define the machine without the disk for its first boot";
     let defined =
         guest.step_with(planner, description, virsh(&["define", "/dev/stdin"]), Input::Text(domain::xml(guest, false)));

@@ -56,25 +56,25 @@ pub(super) fn headers(module: &Module, machine: &Machine) -> Vec<String> {
 }
 
 /// Whether a module has this version. Older ones add a release: `9.0.32-1`.
-fn is(module: &Module, version: &str) -> bool {
+fn has_version(module: &Module, version: &str) -> bool {
     let is_release = |rest: &str| rest.strip_prefix('-').is_some_and(|number| number.parse::<u32>().is_ok());
     version.strip_prefix(&module.version).is_some_and(|rest| rest.is_empty() || is_release(rest))
 }
 
 /// Whether a machine has another module than the wanted one.
-pub(super) fn is_other(spec: &Spec, machine: &Machine) -> bool {
-    spec.module.as_ref().is_some_and(|module| !is(module, &machine.drbd.module))
+pub(super) fn needs_change(spec: &Spec, machine: &Machine) -> bool {
+    spec.module.as_ref().is_some_and(|module| !has_version(module, &machine.drbd.module))
 }
 
 /// A command of `module.sh`, which is written to the node first.
-pub(super) fn command(planner: &mut Planner<'_>, at: usize, args: &[&str]) -> Argv {
-    planner.file(at, PROGRAM, include_str!("module.sh"));
+pub(super) fn command(planner: &mut Planner<'_>, node_index: usize, args: &[&str]) -> Argv {
+    planner.ensure_file(node_index, PROGRAM, include_str!("module.sh"));
     Argv::new("bash").arg(PROGRAM).args(args.iter().copied())
 }
 
-fn run(planner: &mut Planner<'_>, at: usize, description: String, arguments: &[&str], seconds: u64) {
-    let argv = command(planner, at, arguments);
-    planner.step(MachineId::Node(at), description, Job::Run(argv, Input::Empty), seconds);
+fn run(planner: &mut Planner<'_>, node_index: usize, description: String, arguments: &[&str], seconds: u64) {
+    let argv = command(planner, node_index, arguments);
+    planner.step(MachineId::Node(node_index), description, Job::Run(argv, Input::Empty), seconds);
 }
 
 /// Builds the module for each kernel that would load another one. It is not installed yet: a node that boots now must still
@@ -82,24 +82,25 @@ fn run(planner: &mut Planner<'_>, at: usize, description: String, arguments: &[&
 pub(super) fn build(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     let Some(module @ Module { version, source }) = &spec.module else { return };
-    for at in spec.each() {
-        let machine = planner.machines[at].clone();
-        let lacking: Vec<_> = kernels(&machine).into_iter().filter(|(_, own)| !is(module, own)).collect();
+    for index in spec.node_indexes() {
+        let machine = planner.machines[index].clone();
+        let lacking: Vec<_> =
+            kernels(&machine).into_iter().filter(|(_, installed)| !has_version(module, installed)).collect();
         let Some((kernel, found)) = lacking.first() else { continue };
-        let (verb, from, which) = match source {
+        let (verb, from, pin) = match source {
             ModuleSource::Git(repository, tag) => ("git", repository, tag),
             ModuleSource::Tarball(file, sum) => ("tarball", file, sum),
             ModuleSource::Packages(names) => {
                 let missing = missing(spec, &machine);
                 if !missing.is_empty() {
                     let arguments = [&["download", version.as_str()], &missing[..]].concat();
-                    run(planner, at, format!("download DRBD {version}"), &arguments, 20);
+                    run(planner, index, format!("download DRBD {version}"), &arguments, 20);
                 } else if headers(module, &machine).iter().all(|name| machine.packages.contains_key(name))
                     && !machine.packages_broken
                 {
                     let what = format!("the kernel {kernel} would load DRBD {found}, not {version}");
                     planner.refuse(
-                        at,
+                        index,
                         what,
                         format!("install that version of {}, or correct `version`", names.join(", ")),
                     );
@@ -109,11 +110,17 @@ pub(super) fn build(planner: &mut Planner<'_>) {
         };
         if verb == "git" && machine.system == "ubuntu" {
             let what = "the coccinelle of Ubuntu is known to fail with DRBD";
-            planner.check(Level::Warning, Some(&spec.nodes[at].name), what, "use a release: `tarball` under [drbd]");
+            planner.check(Level::Warning, Some(&spec.nodes[index].name), what, "use a release: `tarball` under [drbd]");
         }
-        run(planner, at, format!("fetch the source of DRBD {version}"), &[verb, version, from, which], 20);
+        run(planner, index, format!("fetch the source of DRBD {version}"), &[verb, version, from, pin], 20);
         for (kernel, _) in lacking {
-            run(planner, at, format!("build DRBD {version} for the kernel {kernel}"), &["build", version, kernel], 180);
+            run(
+                planner,
+                index,
+                format!("build DRBD {version} for the kernel {kernel}"),
+                &["build", version, kernel],
+                180,
+            );
         }
     }
 }
@@ -122,30 +129,32 @@ pub(super) fn build(planner: &mut Planner<'_>) {
 pub(super) fn load(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     let Some(module @ Module { version, source }) = &spec.module else { return };
-    for at in spec.each() {
-        let machine = planner.machines[at].clone();
+    for index in spec.node_indexes() {
+        let machine = planner.machines[index].clone();
         let missing: Vec<_> = missing(spec, &machine).into_iter().map(str::to_owned).collect();
         if !missing.is_empty() {
-            planner.step(MachineId::Node(at), format!("install DRBD {version}"), Job::Install(missing), 180);
+            planner.step(MachineId::Node(index), format!("install DRBD {version}"), Job::Install(missing), 180);
         }
         let is_built = !matches!(source, ModuleSource::Packages(_));
-        for (kernel, _) in kernels(&machine).into_iter().filter(|(_, own)| is_built && !is(module, own)) {
+        for (kernel, _) in
+            kernels(&machine).into_iter().filter(|(_, installed)| is_built && !has_version(module, installed))
+        {
             run(
                 planner,
-                at,
+                index,
                 format!("install DRBD {version} for the kernel {kernel}"),
                 &["install", version, kernel],
                 10,
             );
         }
-        if !is_other(spec, &machine) {
+        if !needs_change(spec, &machine) {
             continue;
         }
         if let Some((name, _)) = machine.drbd.replicas.iter().find(|(_, copy)| copy.is_up()) {
             let what = format!("DRBD {} cannot be unloaded: {name} is up outside Pacemaker", machine.drbd.module);
-            planner.refuse(at, what, format!("drbdadm down {name}"));
+            planner.refuse(index, what, format!("drbdadm down {name}"));
         }
-        run(planner, at, format!("load DRBD {version}"), &["load", version], 2);
-        planner.machines[at].drbd.module.clone_from(version);
+        run(planner, index, format!("load DRBD {version}"), &["load", version], 2);
+        planner.machines[index].drbd.module.clone_from(version);
     }
 }

@@ -12,11 +12,11 @@ const CLIENT: &str = "/etc/corosync/qdevice/net/nssdb";
 /// The certificate of the server that has signed that of the node. It is written last.
 const SIGNER: &str = "/etc/hatui/qnetd-cacert.crt";
 /// The copy of a certificate or request from the other machine.
-const PASSED: &str = "/etc/hatui/qdevice-certificate";
+const TRANSFER_FILE: &str = "/etc/hatui/qdevice-certificate";
 const UNIT: &str = "corosync-qdevice";
 
 /// Succeeds when the qdevice gives its vote to this node.
-const VOTES: &str = r#"corosync-quorumtool -s | grep -q " A,V,.*(local)""#;
+const HAS_VOTE: &str = r#"corosync-quorumtool -s | grep -q " A,V,.*(local)""#;
 
 /// Starts the server, and lets it sign a certificate for each node. No private key leaves its machine.
 pub(super) fn prepare(planner: &mut Planner<'_>) {
@@ -35,21 +35,21 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
         planner.step(MachineId::Qnetd, "start corosync-qnetd", cluster::enable(&["--now", "corosync-qnetd"]), 2);
     }
     let (authority, name) = (format!("{SERVER}/qnetd-cacert.crt"), spec.name.as_str());
-    for at in spec.each() {
-        let signer = planner.machines[at].files.get(SIGNER);
+    for index in spec.node_indexes() {
+        let signer = planner.machines[index].files.get(SIGNER);
         if signer.zip(server.files.get(&authority)).is_some_and(|(own, wanted)| own.sum == wanted.sum) {
             continue;
         }
-        let (node_place, node) = (MachineId::Node(at), &spec.nodes[at].name);
+        let (node_place, node) = (MachineId::Node(index), &spec.nodes[index].name);
         let tool = |args: &[&str]| Job::run("corosync-qdevice-net-certutil", args);
-        let pass = |from, source: String| Job::copy(from, &source, PASSED, 0o644);
-        let remove = || Job::Remove(vec![PASSED.to_owned()]);
+        let pass = |from, source: String| Job::copy(from, &source, TRANSFER_FILE, 0o644);
+        let remove = || Job::Remove(vec![TRANSFER_FILE.to_owned()]);
         let probe = Argv::new("bash").args(["-c", r#"exec 3<>"/dev/tcp/$1/5403""#, "port", &address.to_string()]);
         for (place, args, job) in [
             (node_place, "connect to TCP 5403 of qnetd", Job::Await(Duration::from_secs(20), probe)),
             (node_place, "copy the certificate of qnetd", pass(MachineId::Qnetd, authority.clone())),
-            (node_place, "delete earlier certificates for the qdevice", forget()),
-            (node_place, "trust the certificate of qnetd", tool(&["-i", "-c", PASSED])),
+            (node_place, "delete earlier certificates for the qdevice", delete_certificates()),
+            (node_place, "trust the certificate of qnetd", tool(&["-i", "-c", TRANSFER_FILE])),
             (node_place, "request a certificate", tool(&["-r", "-n", name])),
             (
                 MachineId::Qnetd,
@@ -59,38 +59,38 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
             (
                 MachineId::Qnetd,
                 &format!("sign the request of {node}"),
-                Job::run("corosync-qnetd-certutil", &["-s", "-c", PASSED, "-n", name]),
+                Job::run("corosync-qnetd-certutil", &["-s", "-c", TRANSFER_FILE, "-n", name]),
             ),
             (MachineId::Qnetd, &format!("remove the request of {node}"), remove()),
             (node_place, "copy its certificate", pass(MachineId::Qnetd, format!("{SERVER}/cluster-{name}.crt"))),
-            (node_place, "install its certificate", tool(&["-M", "-c", PASSED])),
+            (node_place, "install its certificate", tool(&["-M", "-c", TRANSFER_FILE])),
             (node_place, "remove the copy of its certificate", remove()),
             (node_place, "record which qnetd signed it", Job::copy(MachineId::Qnetd, &authority, SIGNER, 0o644)),
         ] {
             planner.barrier();
             planner.step(place, args, job, 1);
         }
-        if planner.machines[at].unit(UNIT).active {
+        if planner.machines[index].unit(UNIT).active {
             planner.step(node_place, "restart the qdevice", Job::run("systemctl", &["restart", UNIT]), 2);
         }
     }
 }
 
 /// Deletes the certificates of a node.
-pub(super) fn forget() -> Job {
+pub(super) fn delete_certificates() -> Job {
     Job::run("rm", &["-rf", CLIENT])
 }
 
 /// Starts the qdevice after Corosync, or disables one that is not wanted any more. `started`: the nodes whose Corosync starts.
 pub(super) fn start(planner: &mut Planner<'_>, started: &[usize]) {
     let spec = planner.spec;
-    for at in spec.each() {
-        let (place, unit) = (MachineId::Node(at), planner.machines[at].unit(UNIT));
+    for index in spec.node_indexes() {
+        let (place, unit) = (MachineId::Node(index), planner.machines[index].unit(UNIT));
         if spec.corosync.qdevice.is_none() {
-            if unit.enabled && planner.machines[at].files.contains_key(SIGNER) {
+            if unit.enabled && planner.machines[index].files.contains_key(SIGNER) {
                 planner.step(place, "disable the qdevice", Job::run("systemctl", &["disable", "--now", UNIT]), 2);
             }
-        } else if started.contains(&at) || !(unit.active && unit.enabled) {
+        } else if started.contains(&index) || !(unit.active && unit.enabled) {
             planner.step(place, "start the qdevice", cluster::enable(&["--now", UNIT]), 2);
         }
     }
@@ -99,10 +99,12 @@ pub(super) fn start(planner: &mut Planner<'_>, started: &[usize]) {
 /// Waits for the vote of the qdevice. The services do not wait for it: all nodes together have quorum.
 pub(super) fn wait(planner: &mut Planner<'_>) {
     let spec = planner.spec;
-    let lacking: Vec<_> =
-        spec.each().filter(|at| spec.corosync.qdevice.is_some() && !planner.machines[*at].has_vote).collect();
+    let lacking: Vec<_> = spec
+        .node_indexes()
+        .filter(|index| spec.corosync.qdevice.is_some() && !planner.machines[*index].has_vote)
+        .collect();
     for place in lacking.into_iter().map(MachineId::Node) {
-        let job = Job::Await(cluster::PATIENCE, Argv::new("sh").args(["-c", VOTES, "votes"]));
+        let job = Job::Await(cluster::JOIN_TIMEOUT, Argv::new("sh").args(["-c", HAS_VOTE, "votes"]));
         planner.step(place, "wait for the vote of the qdevice", job, 3);
     }
 }

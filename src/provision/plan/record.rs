@@ -70,7 +70,7 @@ pub(super) fn refuse_newer(spec: &Spec, facts: &Facts) -> Option<Plan> {
     for (place, newer) in refusals {
         planner.check(Level::Refused, Some(place.name(spec)), format!("{RECORD}: {newer}"), NewerFormat::FIX);
     }
-    Some(planner.done())
+    Some(planner.finish())
 }
 
 /// The records of the nodes.
@@ -91,11 +91,15 @@ pub fn is_tested(facts: &Facts) -> bool {
 /// The steps that write the time of a failover test into the records.
 pub fn record_failover_test(spec: &Spec, facts: &Facts, tested_at: &str) -> Vec<Step> {
     let mut steps = Vec::new();
-    for (at, record) in records(facts).into_iter().enumerate() {
+    for (index, record) in records(facts).into_iter().enumerate() {
         let Some(record) = record else { continue };
         let text = NodeRecord { proof: tested_at.to_owned(), ..record }.text();
         let job = Job::text(RECORD, text);
-        steps.push(Step::alone(MachineId::Node(at), format!("{}: record the proof", spec.nodes[at].name), job));
+        steps.push(Step::standalone(
+            MachineId::Node(index),
+            format!("{}: record the proof", spec.nodes[index].name),
+            job,
+        ));
     }
     steps
 }

@@ -36,10 +36,10 @@ fn check_nodes(planner: &mut Planner<'_>) {
 }
 
 /// The report of a removed node, if it is still the machine that hatui set up for this cluster.
-pub(super) fn own<'a>(planner: &Planner<'a>, at: usize) -> Option<(&'a Machine, NodeRecord)> {
-    let (spec, machine) = (planner.spec, planner.facts.machine(MachineId::Leaving(at))?);
+pub(super) fn own_machine<'a>(planner: &Planner<'a>, index: usize) -> Option<(&'a Machine, NodeRecord)> {
+    let (spec, machine) = (planner.spec, planner.facts.machine(MachineId::Leaving(index))?);
     let record =
-        NodeRecord::of(machine).filter(|record| record.cluster == spec.name && record.node == spec.leaving[at].name);
+        NodeRecord::of(machine).filter(|record| record.cluster == spec.name && record.node == spec.leaving[index].name);
     Some((machine, record?))
 }
 
@@ -47,7 +47,7 @@ pub(super) fn own<'a>(planner: &Planner<'a>, at: usize) -> Option<(&'a Machine, 
 pub(super) fn stop_nodes(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     check_nodes(planner);
-    for (at, node) in spec.leaving.iter().enumerate() {
+    for (index, node) in spec.leaving.iter().enumerate() {
         let name = &node.name;
         let is_member = |machine: &Machine| machine.online.contains(name) || machine.unclean.contains(name);
         let is_member = planner.machines.iter().any(is_member);
@@ -57,18 +57,18 @@ pub(super) fn stop_nodes(planner: &mut Planner<'_>) {
             if !planner.machines.iter().any(lists) {
                 continue;
             }
-            if !volume.nodes.iter().any(|at| planner.machines[*at].replica(&volume.name).is_current()) {
+            if !volume.nodes.iter().any(|index| planner.machines[*index].replica(&volume.name).is_current()) {
                 let what = format!("may have the newest copy of {}", volume.name);
                 planner.check(Level::Refused, Some(name), what, "wait until another copy is UpToDate: hatui status");
-            } else if planner.active(&volume.name).is_none() {
+            } else if planner.active_node(&volume.name).is_none() {
                 let what = format!("{} down for about 30 s: it moves to another node", volume.name);
                 planner.check(Level::Downtime, Some(name), what, "");
             }
         }
-        if own(planner, at).is_some() {
-            destroy::stop(planner, &[MachineId::Leaving(at)]);
+        if own_machine(planner, index).is_some() {
+            destroy::stop(planner, &[MachineId::Leaving(index)]);
             if is_member {
-                restart::need_managed(planner);
+                restart::require_managed(planner);
                 cib::wait(planner, &format!("the resources of {name} run elsewhere"), 15);
             }
         } else if is_member {
@@ -81,19 +81,19 @@ pub(super) fn stop_nodes(planner: &mut Planner<'_>) {
 /// Deletes the removed nodes in Pacemaker, and what hatui made for them. Their data stays.
 pub(super) fn forget_nodes(planner: &mut Planner<'_>) {
     let spec = planner.spec;
-    for (at, node) in spec.leaving.iter().enumerate() {
+    for (index, node) in spec.leaving.iter().enumerate() {
         let (name, steps) = (node.name.as_str(), planner.plan.steps.len());
         let cib = configuration(planner.cib().as_bytes());
         if cib.is_ok_and(|cib| cib.all("node").iter().any(|node| node.get("uname") == name)) {
             let job = Job::run("sh", &["-c", FORGET, "forget", name]);
-            planner.step(planner.lead(), format!("remove {name} from Pacemaker"), job, 1);
+            planner.step(planner.leader_place(), format!("remove {name} from Pacemaker"), job, 1);
             planner.barrier();
         }
         if spec.machines.is_some() {
             machines::remove_node(planner, node, &[]);
-        } else if let Some((machine, record)) = own(planner, at) {
-            destroy::clean(planner, MachineId::Leaving(at), machine, &record, &[]);
-        } else if planner.facts.machine(MachineId::Leaving(at)).is_none() {
+        } else if let Some((machine, record)) = own_machine(planner, index) {
+            destroy::clean(planner, MachineId::Leaving(index), machine, &record, &[]);
+        } else if planner.facts.machine(MachineId::Leaving(index)).is_none() {
             let what = "cannot be read: its keys for Corosync and fencing may still be there";
             planner.check(Level::Warning, Some(name), what, "apply again when it is back, or erase its system disk");
         }
@@ -115,9 +115,9 @@ pub(super) fn volumes(planner: &mut Planner<'_>) {
     }
     for name in &spec.removed {
         let steps = planner.plan.steps.len();
-        let change = cib::CibDiff::of(planner, &service::part(name), "<configuration/>".to_owned());
+        let change = cib::CibDiff::of(planner, &service::cib_part_name(name), "<configuration/>".to_owned());
         if planner.manages(name) {
-            restart::need_managed(planner);
+            restart::require_managed(planner);
             if !change.is_recorded(planner) {
                 let fix = "without `remove = true`: hatui provision apply; then remove it";
                 planner.check(Level::Refused, None, format!("no record that hatui configured {name}"), fix);
@@ -129,19 +129,19 @@ pub(super) fn volumes(planner: &mut Planner<'_>) {
                 "crm_resource",
                 &["--resource", &id, "--meta", "--set-parameter", "target-role", "--parameter-value", "Stopped"],
             );
-            planner.step(planner.lead(), format!("stop {id}"), job, 1);
+            planner.step(planner.leader_place(), format!("stop {id}"), job, 1);
             cib::wait(planner, &format!("{name} has stopped"), 20);
             // DRBD's handler may have added its fence constraint during the stop.
             let job = cib::delete("rsc_location", &format!("drbd-fence-by-handler-{name}-{id}"));
-            planner.step(planner.lead(), format!("delete the fence constraint of {name}"), job, 1);
+            planner.step(planner.leader_place(), format!("delete the fence constraint of {name}"), job, 1);
         }
         change.delete(planner, false);
         planner.barrier();
-        for at in spec.each() {
-            if ConfiguredResource::on(&planner.machines[at], name).is_some_and(|file| file.is_own) {
-                planner.step(MachineId::Node(at), format!("stop {name}"), Job::run("drbdadm", &["down", name]), 1);
+        for index in spec.node_indexes() {
+            if ConfiguredResource::on(&planner.machines[index], name).is_some_and(|file| file.is_own) {
+                planner.step(MachineId::Node(index), format!("stop {name}"), Job::run("drbdadm", &["down", name]), 1);
             }
-            planner.remove(at, &[&resource_file::path(name), change.path()]);
+            planner.remove(index, &[&resource_file::path(name), change.path()]);
         }
         if planner.plan.steps.len() == steps {
             planner.check(

@@ -12,12 +12,12 @@ pub fn replace(spec: &Spec, facts: &Facts, name: &str) -> Option<Plan> {
         return Some(refusal);
     }
     let mut planner = Planner::new(spec, facts);
-    let Some(at) = spec.nodes.iter().position(|node| node.name == name) else {
+    let Some(index) = spec.nodes.iter().position(|node| node.name == name) else {
         let fix = format!("use {}", spec.names().join(" or "));
         planner.check(Level::Refused, None, format!("no node {name}"), fix);
-        return Some(planner.done());
+        return Some(planner.finish());
     };
-    for other in spec.each().filter(|other| *other != at) {
+    for other in spec.node_indexes().filter(|other| *other != index) {
         let Some(machine) = facts.nodes[other].read() else {
             let what = format!("cannot be read: the newest data may be on {name}");
             planner.check(Level::Unread, Some(&spec.nodes[other].name), what, "repair this node first");
@@ -30,23 +30,23 @@ pub fn replace(spec: &Spec, facts: &Facts, name: &str) -> Option<Plan> {
         }
     }
     if !planner.plan.is_refused() {
-        machines::discard(&mut planner, at);
+        machines::discard(&mut planner, index);
     }
     if !planner.plan.steps.is_empty() {
         // The old disks are deleted only if the new machine can be made.
-        let next = super::plan(spec, &machines::without(spec, facts, &spec.nodes[at]));
+        let next = super::plan(spec, &machines::facts_without(spec, facts, &spec.nodes[index]));
         let lacks =
             |step: &Step| matches!(step.job.input(), Input::Secret(secret) if !facts.secrets.contains_key(secret));
         if next.steps.iter().any(lacks) {
             planner.refuse(
-                at,
+                index,
                 "a secret of the cluster file is missing on this host",
                 "create it, or use another host",
             );
         }
         planner.plan.checks.extend(next.checks.into_iter().filter(|check| check.level <= Level::Refused));
     }
-    (!planner.plan.checks.is_empty() || !planner.plan.steps.is_empty()).then(|| planner.done())
+    (!planner.plan.checks.is_empty() || !planner.plan.steps.is_empty()).then(|| planner.finish())
 }
 
 /// Why the other node cannot replace the data of a dead one, and the fix.
@@ -61,7 +61,7 @@ fn obstacle(planner: &Planner<'_>, volume: &str, machine: &Machine, dead: &str) 
     if machine.cib.is_none() || machine.online.is_empty() {
         return Some(("Pacemaker does not run".to_owned(), "systemctl start pacemaker".to_owned()));
     }
-    if let Some(reason) = still_counts(machine, volume, dead) {
+    if let Some(reason) = dead_copy_obstacle(machine, volume, dead) {
         return Some(reason);
     }
     // Pacemaker promotes the other copy only after it has fenced the dead node. A virtual machine is checked on its host.
@@ -75,13 +75,13 @@ fn obstacle(planner: &Planner<'_>, volume: &str, machine: &Machine, dead: &str) 
 }
 
 /// Why Pacemaker on a machine still relies on the copy of a dead node, and the fix.
-pub(super) fn still_counts(machine: &Machine, volume: &str, dead: &str) -> Option<(String, String)> {
+pub(super) fn dead_copy_obstacle(machine: &Machine, volume: &str, dead: &str) -> Option<(String, String)> {
     if machine.unclean.iter().any(|name| name == dead) {
         let fix = format!("wait until it is fenced; if that fails and it is off: stonith_admin --confirm {dead}");
         return Some((format!("{dead} is UNCLEAN: not proved to be off"), fix));
     }
     let id = format!("drbd-fence-by-handler-{volume}-");
-    prefers(machine.cib.as_deref()?, &id, dead).then(|| {
+    constraint_names_node(machine.cib.as_deref()?, &id, dead).then(|| {
         let what =
             format!("a constraint of DRBD allows {volume} to be promoted on {dead} only: it has the newest data");
         let lose = format!("cibadmin --delete --xml-text '<rsc_location id=\"{id}{volume}-clone\"/>'");
@@ -90,15 +90,16 @@ pub(super) fn still_counts(machine: &Machine, volume: &str, dead: &str) -> Optio
 }
 
 /// Whether a constraint with this id prefix names a node. `true` if the CIB cannot be parsed.
-fn prefers(cib: &str, id: &str, node: &str) -> bool {
+fn constraint_names_node(cib: &str, id: &str, node: &str) -> bool {
     let Ok(configuration) = configuration(cib.as_bytes()) else { return true };
     let constraints = configuration.children.iter().filter(|section| section.name == "constraints");
     constraints
         .flat_map(|section| &section.children)
-        .any(|constraint| constraint.get("id").starts_with(id) && names(constraint, node))
+        .any(|constraint| constraint.get("id").starts_with(id) && has_attribute_value(constraint, node))
 }
 
 /// Whether an attribute in an element has this value.
-fn names(element: &Entry<'_>, value: &str) -> bool {
-    element.attributes.values().any(|own| own == value) || element.children.iter().any(|child| names(child, value))
+fn has_attribute_value(element: &Entry<'_>, value: &str) -> bool {
+    element.attributes.values().any(|own| own == value)
+        || element.children.iter().any(|child| has_attribute_value(child, value))
 }

@@ -6,7 +6,7 @@ use core::net::SocketAddr;
 use hatui_parsers::drbd_config::{Block, parse};
 
 use super::Planner;
-use super::corosync_conf::numbers;
+use super::corosync_conf::assign_numbers;
 use crate::provision::{Machine, Volume};
 
 /// The TCP port of the volume with the minor 0.
@@ -64,7 +64,7 @@ pub(in crate::provision) struct ConfiguredResource {
     common: Vec<Block>,
 }
 
-fn named<'a>(block: &'a Block, kind: &'static str) -> impl Iterator<Item = &'a Block> {
+fn blocks_of_kind<'a>(block: &'a Block, kind: &'static str) -> impl Iterator<Item = &'a Block> {
     block.blocks.iter().filter(move |inner| inner.head.first().is_some_and(|word| word == kind))
 }
 
@@ -80,12 +80,13 @@ impl ConfiguredResource {
         let files =
             files.filter_map(|(_, file)| Some((parse(file.text.as_ref()?.as_bytes()).ok()?, file.written.is_some())));
         let files: Vec<_> = files.collect();
-        let common: Vec<_> = files.iter().flat_map(|(file, _)| named(file, "common")).cloned().collect();
-        let blocks = files.iter().flat_map(|(file, is_own)| named(file, "resource").map(move |block| (block, *is_own)));
-        let of = |(block, is_own): (&Block, _)| {
+        let common: Vec<_> = files.iter().flat_map(|(file, _)| blocks_of_kind(file, "common")).cloned().collect();
+        let blocks =
+            files.iter().flat_map(|(file, is_own)| blocks_of_kind(file, "resource").map(move |block| (block, *is_own)));
+        let to_resource = |(block, is_own): (&Block, _)| {
             Some(Self { name: block.head.get(1)?.clone(), is_own, block: block.clone(), common: common.clone() })
         };
-        blocks.filter_map(of).collect()
+        blocks.filter_map(to_resource).collect()
     }
 
     /// The resource with this name on a machine.
@@ -95,20 +96,20 @@ impl ConfiguredResource {
 
     /// The names of its nodes.
     pub(in crate::provision) fn hosts(&self) -> impl Iterator<Item = &str> {
-        named(&self.block, "on").flat_map(|host| &host.head[1..]).map(String::as_str)
+        blocks_of_kind(&self.block, "on").flat_map(|host| &host.head[1..]).map(String::as_str)
     }
 
     /// Whether it has more than one DRBD volume.
-    pub(in crate::provision) fn has_volumes(&self) -> bool {
-        named(&self.block, "on").chain([&self.block]).any(|block| named(block, "volume").count() > 1)
+    pub(in crate::provision) fn has_several_volumes(&self) -> bool {
+        blocks_of_kind(&self.block, "on").chain([&self.block]).any(|block| blocks_of_kind(block, "volume").count() > 1)
     }
 
     /// What is set for one of its nodes, or for all.
     fn setting(&self, node: &str, key: &str) -> Option<&str> {
-        let host = named(&self.block, "on").find(|host| host.head[1..].iter().any(|name| name == node))?;
+        let host = blocks_of_kind(&self.block, "on").find(|host| host.head[1..].iter().any(|name| name == node))?;
         [host, &self.block]
             .into_iter()
-            .flat_map(|block| named(block, "volume").chain([block]))
+            .flat_map(|block| blocks_of_kind(block, "volume").chain([block]))
             .find_map(|block| value(block, key))
     }
 
@@ -138,12 +139,12 @@ fn minor(planner: &Planner<'_>, volume: &Volume) -> u32 {
             let minor = resource.number(&machine.name, "device").filter(|minor| *minor < 50_000);
             let port = resource.number(&machine.name, "address").and_then(|port| port.checked_sub(PORT));
             match volumes.iter().position(|volume| volume.name == resource.name) {
-                Some(at) => known[at] = known[at].or(minor),
+                Some(index) => known[index] = known[index].or(minor),
                 None => taken.extend(minor.into_iter().chain(port)),
             }
         }
     }
-    let mut all = volumes.iter().zip(numbers(&known, 0, &taken));
+    let mut all = volumes.iter().zip(assign_numbers(&known, 0, &taken));
     all.find(|(own, _)| own.name == volume.name).map_or(0, |(_, minor)| minor)
 }
 
@@ -153,9 +154,9 @@ pub(super) fn device(planner: &Planner<'_>, volume: &Volume) -> String {
 }
 
 /// The resource file, which is the same on all nodes. `disks`: those of the copies, in their order.
-pub(super) fn text(planner: &Planner<'_>, volume: &Volume, disks: &[&str], is_nine: bool) -> String {
-    let nodes: Vec<_> = volume.members().into_iter().map(|at| &planner.spec.nodes[at]).collect();
-    let options = match (is_nine, nodes.len()) {
+pub(super) fn text(planner: &Planner<'_>, volume: &Volume, disks: &[&str], is_drbd9: bool) -> String {
+    let nodes: Vec<_> = volume.members().into_iter().map(|index| &planner.spec.nodes[index]).collect();
+    let options = match (is_drbd9, nodes.len()) {
         (false, _) => HANDLERS_8,
         (true, 2) => HANDLERS_9,
         (true, _) => QUORUM,
@@ -170,9 +171,9 @@ pub(super) fn text(planner: &Planner<'_>, volume: &Volume, disks: &[&str], is_ni
         planner.machines.iter().filter_map(|machine| ConfiguredResource::on(machine, &volume.name)).collect();
     let ids: Vec<_> =
         nodes.iter().map(|node| files.iter().find_map(|file| file.number(&node.name, "node-id"))).collect();
-    for ((node, id), disk) in nodes.iter().zip(numbers(&ids, 0, &[])).zip(disks.iter().chain(&["none"])) {
+    for ((node, id), disk) in nodes.iter().zip(assign_numbers(&ids, 0, &[])).zip(disks.iter().chain(&["none"])) {
         // Without it DRBD 9 derives the number from the addresses.
-        let id = if is_nine { format!("        node-id {id};\n") } else { String::new() };
+        let id = if is_drbd9 { format!("        node-id {id};\n") } else { String::new() };
         let family = if node.address.is_ipv6() { "ipv6 " } else { "" };
         let address = SocketAddr::new(node.address, u16::try_from(PORT + minor).unwrap_or_default());
         let _ = write!(

@@ -1,17 +1,17 @@
 //! Changes that a running cluster cannot make. It is stopped on all nodes; the ordinary plan then starts it with the new files.
 
 use hatui_parsers::cib::configuration;
-use hatui_parsers::skeleton::truth;
+use hatui_parsers::skeleton::parse_bool;
 
 use super::corosync_conf::{self, CorosyncConf};
 use super::{Level, Planner, cib, cluster, grow, module, sbd};
 use crate::provision::{DrbdCopy, Job, MachineId};
 
 /// From the stop of the services to their start, in seconds: the usual times of the steps.
-const DOWN: u32 = 100;
+const DOWNTIME: u32 = 100;
 
 /// The id of the option that stops all resources. It stays after an interrupted change, so that no half-changed node takes over.
-pub(super) const STOP: &str = "hatui-provision-apply";
+pub(super) const STOP_OPTION_ID: &str = "hatui-provision-apply";
 
 const MODULE: &str = "the DRBD module";
 
@@ -21,9 +21,9 @@ fn reason(planner: &Planner<'_>) -> Option<&'static str> {
     let wanted = CorosyncConf::read(&corosync_conf::text(spec, &planner.machines));
     planner.machines.iter().filter(|machine| !machine.members.is_empty()).find_map(|machine| {
         let is_used = machine.drbd.replicas.values().any(DrbdCopy::is_up);
-        let module = (is_used && module::is_other(spec, machine)).then_some(MODULE);
-        let sbd = sbd::is_other(spec, machine).then_some("SBD");
-        CorosyncConf::on(machine).and_then(|file| file.fixed_against(&wanted)).or(module).or(sbd)
+        let module = (is_used && module::needs_change(spec, machine)).then_some(MODULE);
+        let sbd = sbd::needs_restart(spec, machine).then_some("SBD");
+        CorosyncConf::on(machine).and_then(|file| file.change_needing_restart(&wanted)).or(module).or(sbd)
     })
 }
 
@@ -31,13 +31,13 @@ fn reason(planner: &Planner<'_>) -> Option<&'static str> {
 pub(super) fn is_unmanaged(planner: &Planner<'_>) -> bool {
     let Ok(cib) = configuration(planner.cib().as_bytes()) else { return false };
     cib.all("nvpair").iter().any(|pair| match pair.get("name") {
-        "maintenance" | "maintenance-mode" => truth(pair.get("value")) == Some(true),
-        name => name == "is-managed" && truth(pair.get("value")) == Some(false),
+        "maintenance" | "maintenance-mode" => parse_bool(pair.get("value")) == Some(true),
+        name => name == "is-managed" && parse_bool(pair.get("value")) == Some(false),
     })
 }
 
 /// Refuses a change for which Pacemaker must stop resources, if it would not.
-pub(super) fn need_managed(planner: &mut Planner<'_>) {
+pub(super) fn require_managed(planner: &mut Planner<'_>) {
     if is_unmanaged(planner) {
         let what = "this change stops resources, but some are in maintenance or unmanaged";
         planner.check(Level::Refused, None, what, "end that first: hatui status");
@@ -47,29 +47,29 @@ pub(super) fn need_managed(planner: &mut Planner<'_>) {
 /// Why the cluster would not start again.
 fn obstacle(planner: &Planner<'_>) -> Option<String> {
     let spec = planner.spec;
-    let file = planner.leader().and_then(|at| CorosyncConf::on(&planner.machines[at]))?;
+    let file = planner.leader().and_then(|index| CorosyncConf::on(&planner.machines[index]))?;
     if let Some(node) = spec.nodes.iter().find(|node| file.of_node(&node.name, "name").is_none()) {
         return Some(format!("{} is not a member yet", node.name));
     }
-    spec.volumes.iter().filter(|volume| planner.active(&volume.name).is_some()).find_map(|volume| {
+    spec.volumes.iter().filter(|volume| planner.active_node(&volume.name).is_some()).find_map(|volume| {
         let name = &volume.name;
-        let is_unready = |at: &&usize| {
-            let machine = &planner.machines[**at];
+        let is_unready = |index: &&usize| {
+            let machine = &planner.machines[**index];
             let Some(copy) = machine.drbd.replicas.get(name) else { return true };
             // The conversion of metadata loses the record of what another copy lacks.
-            let is_apart = !copy.is_connected() && module::is_other(spec, machine);
+            let would_lose_bitmap = !copy.is_connected() && module::needs_change(spec, machine);
             // On a disk that has grown, the metadata is found only while DRBD runs.
             let has_grown = machine
                 .disks
                 .iter()
                 .any(|disk| disk.has_metadata() && !disk.signatures.iter().any(|found| found == "drbd"));
-            copy.is_new || copy.disk == "Inconsistent" || is_apart || has_grown
+            copy.is_new || copy.disk == "Inconsistent" || would_lose_bitmap || has_grown
         };
         let unready = volume
             .nodes
             .iter()
             .find(is_unready)
-            .map(|at| format!("{name} on {} is not in sync, or its disk has grown", spec.nodes[*at].name));
+            .map(|index| format!("{name} on {} is not in sync, or its disk has grown", spec.nodes[*index].name));
         grow::is_due(planner, volume).then(|| format!("{name} must grow first")).or(unready)
     })
 }
@@ -77,25 +77,25 @@ fn obstacle(planner: &Planner<'_>) -> Option<String> {
 /// Stops all resources in their order. Pacemaker alone would stop a Secondary while its Primary still writes.
 pub(super) fn stop_resources(planner: &mut Planner<'_>) {
     let (set, timeout) = ("cib-bootstrap-options", "stonith-watchdog-timeout");
-    let mut pairs = format!("<nvpair id=\"{STOP}\" name=\"stop-all-resources\" value=\"true\"/>\n");
+    let mut pairs = format!("<nvpair id=\"{STOP_OPTION_ID}\" name=\"stop-all-resources\" value=\"true\"/>\n");
     let cib = configuration(planner.cib().as_bytes()).ok();
     let old = cib.and_then(|cib| cib.option(timeout)?.trim_end_matches('s').parse::<u32>().ok());
     // Pacemaker does not start if this is shorter than the timeout of the watchdog.
     if let Some((old, sbd)) = old.filter(|old| *old > 0).zip(planner.spec.sbd.as_ref()) {
-        pairs += &cib::pairs(set, [(timeout, format!("{}s", old.max(sbd.waits())).as_str())]);
+        pairs += &cib::pairs(set, [(timeout, format!("{}s", old.max(sbd.reset_wait())).as_str())]);
     }
     planner.barrier();
     let xml =
         format!("<crm_config>\n<cluster_property_set id=\"{set}\">\n{pairs}</cluster_property_set>\n</crm_config>\n");
-    planner.step(planner.lead(), "stop all resources", cib::modify(xml), 1);
+    planner.step(planner.leader_place(), "stop all resources", cib::modify(xml), 1);
     cib::wait(planner, "all resources have stopped", 20);
     planner.is_stopping = true;
 }
 
 /// Lets the resources start again. Returns whether hatui had stopped them.
 pub(super) fn resume(planner: &mut Planner<'_>) -> bool {
-    let is_left = planner.cib().contains(STOP);
-    if is_left {
+    let was_interrupted = planner.cib().contains(STOP_OPTION_ID);
+    if was_interrupted {
         planner.check(
             Level::Warning,
             None,
@@ -103,17 +103,17 @@ pub(super) fn resume(planner: &mut Planner<'_>) -> bool {
             "hatui provision apply",
         );
     }
-    if is_left || planner.is_stopping {
-        planner.step(planner.lead(), "let the resources start again", cib::delete("nvpair", STOP), 1);
+    if was_interrupted || planner.is_stopping {
+        planner.step(planner.leader_place(), "let the resources start again", cib::delete("nvpair", STOP_OPTION_ID), 1);
     }
-    is_left || planner.is_stopping
+    was_interrupted || planner.is_stopping
 }
 
 pub(super) fn stop(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     let Some(reason) = reason(planner) else { return };
-    need_managed(planner);
-    let running = planner.running();
+    require_managed(planner);
+    let running = planner.running_volumes();
     if let Some(what) = obstacle(planner) {
         let fix = "make one change at a time, while all copies are connected and UpToDate";
         planner.check(Level::Refused, None, format!("the cluster must stop to change {reason}, but {what}"), fix);
@@ -121,7 +121,7 @@ pub(super) fn stop(planner: &mut Planner<'_>) {
     if !running.is_empty() {
         // dkms builds the module of a vendor's package during its installation.
         let builds = reason == MODULE && module::from_vendor(spec).iter().any(|name| name.ends_with("dkms"));
-        let seconds = DOWN + sbd::start_delay(spec) + if builds { 180 } else { 0 };
+        let seconds = DOWNTIME + sbd::start_delay(spec) + if builds { 180 } else { 0 };
         let what = format!("{} down for about {seconds} s: the cluster stops to change {reason}", running.join(", "));
         planner.check(Level::Downtime, None, what, "");
         if builds {
@@ -140,10 +140,10 @@ pub(super) fn stop(planner: &mut Planner<'_>) {
     // Without Corosync on one node, Pacemaker on the others could lose its quorum too early.
     for (unit, name, seconds) in [("pacemaker", "Pacemaker", 5), ("corosync", "Corosync", 2)] {
         planner.barrier();
-        for at in spec.each() {
-            if planner.machines[at].unit(unit).active {
+        for index in spec.node_indexes() {
+            if planner.machines[index].unit(unit).active {
                 planner.step(
-                    MachineId::Node(at),
+                    MachineId::Node(index),
                     format!("stop {name}"),
                     Job::run("systemctl", &["stop", unit]),
                     seconds,

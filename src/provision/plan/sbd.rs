@@ -10,14 +10,14 @@ const TIMEOUT: &str = "/etc/systemd/system/sbd.service.d/hatui.conf";
 
 impl Sbd {
     /// After this time a node counts as reset, in seconds.
-    pub(super) fn waits(&self) -> u32 {
+    pub(super) fn reset_wait(&self) -> u32 {
         2 * self.timeout
     }
 }
 
 /// How long SBD delays the start of the cluster, in seconds. A node must not be back before it counts as fenced.
 pub(super) fn start_delay(spec: &Spec) -> u32 {
-    spec.sbd.as_ref().map_or(0, |sbd| fencing::noticed(spec) + fencing::delay(spec) + sbd.waits())
+    spec.sbd.as_ref().map_or(0, |sbd| fencing::detection_time(spec) + fencing::delay(spec) + sbd.reset_wait())
 }
 
 fn config(spec: &Spec, sbd: &Sbd) -> String {
@@ -31,11 +31,11 @@ fn config(spec: &Spec, sbd: &Sbd) -> String {
 }
 
 /// Whether SBD must start on a machine, which it can only do with Corosync. The delay of its next start does not matter.
-pub(super) fn is_other(spec: &Spec, machine: &Machine) -> bool {
+pub(super) fn needs_restart(spec: &Spec, machine: &Machine) -> bool {
     let Some(sbd) = &spec.sbd else { return false };
     let matters = |line: &&str| line.starts_with("SBD_DEVICE") || line.starts_with("SBD_WATCHDOG");
-    let now = machine.text(CONFIG).unwrap_or_default().lines().filter(matters);
-    !machine.unit("sbd").active || now.ne(config(spec, sbd).lines().filter(matters))
+    let current = machine.text(CONFIG).unwrap_or_default().lines().filter(matters);
+    !machine.unit("sbd").active || current.ne(config(spec, sbd).lines().filter(matters))
 }
 
 /// Checks the watchdogs, and creates the headers on the shared disks.
@@ -47,8 +47,8 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
         let what = "software watchdog: a node with a frozen kernel counts as fenced, but is not reset";
         planner.check(Level::Warning, None, what, "use a hardware watchdog");
     }
-    for at in spec.each() {
-        let (machine, place) = (planner.machines[at].clone(), MachineId::Node(at));
+    for index in spec.node_indexes() {
+        let (machine, place) = (planner.machines[index].clone(), MachineId::Node(index));
         // The sbd package enables its unit. With the configuration of the package, Corosync may not start after a reboot.
         if !machine.files.contains_key(TIMEOUT)
             && (!machine.packages.contains_key("sbd") || machine.unit("sbd").enabled)
@@ -59,7 +59,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
             planner.step(place, "load the software watchdog", Job::run("modprobe", &["softdog"]), 1);
         } else if machine.watchdog.is_none() && planner.facts.machine(place).is_some() {
             planner.refuse(
-                at,
+                index,
                 "no watchdog: /dev/watchdog is missing",
                 "load its driver, or under [sbd]: softdog = true",
             );
@@ -69,9 +69,9 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
                 None if planner.facts.machine(place).is_none() => {
                     let what = format!("no disk {name} for SBD: apply stops after the first boot");
                     let fix = "attach the shared disk at that point, and apply again";
-                    planner.check(Level::Warning, Some(&spec.nodes[at].name), what, fix);
+                    planner.check(Level::Warning, Some(&spec.nodes[index].name), what, fix);
                 }
-                None => planner.refuse(at, format!("no disk {name} for SBD"), "attach the shared disk to all nodes"),
+                None => planner.refuse(index, format!("no disk {name} for SBD"), "attach the shared disk to all nodes"),
                 Some(disk) if disk.is_free() => {}
                 Some(disk) if disk.signatures == ["sbd"] && is_own(planner, name) => {}
                 Some(disk) => {
@@ -79,9 +79,12 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
                         "cannot use disk {name} for SBD: {}",
                         [&disk.signatures[..], &disk.used].concat().join(", ")
                     );
-                    let clear =
-                        if disk.signatures == ["sbd"] { format!("; {}", to_clear(name)) } else { String::new() };
-                    planner.refuse(at, what, format!("use a blank disk{clear}"));
+                    let clear = if disk.signatures == ["sbd"] {
+                        format!("; {}", clear_header_hint(name))
+                    } else {
+                        String::new()
+                    };
+                    planner.refuse(index, what, format!("use a blank disk{clear}"));
                 }
             }
         }
@@ -92,25 +95,27 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
 }
 
 /// The hint for removing the SBD header, which `wipefs` does not recognize.
-pub(super) fn to_clear(disk: &str) -> String {
+pub(super) fn clear_header_hint(disk: &str) -> String {
     format!("if no cluster uses it: dd if=/dev/zero of={disk} bs=4096 count=1 oflag=direct")
 }
 
 /// The file that records the timeout in the header that hatui wrote to a disk.
-fn mark(disk: &str) -> String {
+fn marker_path(disk: &str) -> String {
     format!("/etc/hatui/sbd{}", disk.replace('/', "-"))
 }
 
 fn is_own(planner: &Planner<'_>, disk: &str) -> bool {
-    planner.machines.iter().any(|machine| machine.files.contains_key(&mark(disk)))
+    planner.machines.iter().any(|machine| machine.files.contains_key(&marker_path(disk)))
 }
 
 /// Writes the header on one node. All others must see it then.
 fn create(planner: &mut Planner<'_>, sbd: &Sbd, name: &str) {
-    let (spec, path, text) = (planner.spec, mark(name), format!("timeout = {}\n", sbd.timeout));
+    let (spec, path, text) = (planner.spec, marker_path(name), format!("timeout = {}\n", sbd.timeout));
     let blank: Vec<_> = spec
-        .each()
-        .filter_map(|at| Some((at, ExpectedDisk::of(planner.machines[at].disk(name).filter(|disk| disk.is_free())?))))
+        .node_indexes()
+        .filter_map(|index| {
+            Some((index, ExpectedDisk::of(planner.machines[index].disk(name).filter(|disk| disk.is_free())?)))
+        })
         .collect();
     let is_new = blank.len() == spec.nodes.len();
     let old = planner.machines.iter().find_map(|machine| machine.text(&path)).filter(|old| !is_new && *old != text);
@@ -118,24 +123,33 @@ fn create(planner: &mut Planner<'_>, sbd: &Sbd, name: &str) {
         let what = format!("the timeout of SBD is in the header of {name}, and cannot change");
         planner.check(Level::Refused, None, what, format!("under [sbd]: {old}, or a new disk"));
     }
-    for at in spec.each() {
-        planner.file(at, &path, &text);
+    for index in spec.node_indexes() {
+        planner.ensure_file(index, &path, &text);
     }
     match blank.into_iter().next() {
-        Some((at, blank)) if is_new => {
+        Some((index, blank)) if is_new => {
             let argv = Argv::new("sbd").args([
                 "-d",
                 name,
                 "-1",
                 &sbd.timeout.to_string(),
                 "-4",
-                &sbd.waits().to_string(),
+                &sbd.reset_wait().to_string(),
                 "create",
             ]);
-            planner.step(MachineId::Node(at), format!("create the SBD header on {name}"), Job::Erase(blank, argv), 2);
+            planner.step(
+                MachineId::Node(index),
+                format!("create the SBD header on {name}"),
+                Job::Erase(blank, argv),
+                2,
+            );
         }
-        Some((at, _)) => {
-            planner.refuse(at, format!("{name} is not shared: only here it is blank"), "attach one disk to all nodes");
+        Some((index, _)) => {
+            planner.refuse(
+                index,
+                format!("{name} is not shared: only here it is blank"),
+                "attach one disk to all nodes",
+            );
         }
         None => {}
     }
@@ -149,14 +163,14 @@ pub(super) fn enable(planner: &mut Planner<'_>) {
     // Ubuntu does not load watchdogs at boot.
     let load = if sbd.softdog { "ExecStartPre=/sbin/modprobe softdog\n" } else { "" };
     let unit = format!("# Written by hatui.\n[Service]\nTimeoutStartSec={}\n{load}", start_delay(spec) + 90);
-    for at in spec.each() {
+    for index in spec.node_indexes() {
         // The last step shows that the others have run.
-        if planner.file(at, TIMEOUT, &unit).is_some()
-            || planner.machines[at].text(CONFIG) != Some(&text)
-            || !planner.machines[at].unit("sbd").enabled
+        if planner.ensure_file(index, TIMEOUT, &unit).is_some()
+            || planner.machines[index].text(CONFIG) != Some(&text)
+            || !planner.machines[index].unit("sbd").enabled
         {
-            planner.step(MachineId::Node(at), "start SBD with Corosync", cluster::enable(&["sbd"]), 1);
-            planner.write(at, CONFIG, &text);
+            planner.step(MachineId::Node(index), "start SBD with Corosync", cluster::enable(&["sbd"]), 1);
+            planner.write(index, CONFIG, &text);
         }
     }
 }
@@ -164,12 +178,12 @@ pub(super) fn enable(planner: &mut Planner<'_>) {
 /// Disables an SBD that is not wanted any more, after Pacemaker has stopped relying on it.
 pub(super) fn retire(planner: &mut Planner<'_>) {
     let spec = planner.spec;
-    for at in spec.each().filter(|_| spec.sbd.is_none()) {
-        if planner.machines[at].files.contains_key(TIMEOUT) {
+    for index in spec.node_indexes().filter(|_| spec.sbd.is_none()) {
+        if planner.machines[index].files.contains_key(TIMEOUT) {
             let what = "SBD runs until Corosync stops: keep its disks attached until then";
-            planner.check(Level::Warning, Some(&spec.nodes[at].name), what, "reboot one node at a time");
-            planner.step(MachineId::Node(at), "disable SBD", Job::run("systemctl", &["disable", "sbd"]), 1);
-            planner.remove(at, &[CONFIG, TIMEOUT]);
+            planner.check(Level::Warning, Some(&spec.nodes[index].name), what, "reboot one node at a time");
+            planner.step(MachineId::Node(index), "disable SBD", Job::run("systemctl", &["disable", "sbd"]), 1);
+            planner.remove(index, &[CONFIG, TIMEOUT]);
         }
     }
 }

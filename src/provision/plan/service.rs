@@ -12,22 +12,22 @@ use crate::wire::Argv;
 type OperationSpec<'a> = (&'a str, u32, u32, &'a str);
 
 /// The name of the part of the CIB for a volume.
-pub(super) fn part(volume: &str) -> String {
+pub(super) fn cib_part_name(volume: &str) -> String {
     format!("service-{volume}")
 }
 
 pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
     for volume in volumes {
         let name = &volume.name;
-        let change = cib::CibDiff::of(planner, &part(name), configuration(planner, volume));
-        for &at in &volume.nodes {
-            prepare(planner, volume, at, &change);
+        let change = cib::CibDiff::of(planner, &cib_part_name(name), configuration(planner, volume));
+        for &index in &volume.nodes {
+            prepare(planner, volume, index, &change);
         }
-        let (stops, runs) = (&change.stops, planner.active(name).is_some());
+        let (stops, runs) = (&change.stops, planner.active_node(name).is_some());
         // After a restart of the cluster the service runs again, and is then stopped a second time.
         let ran = planner.facts.nodes.iter().filter_map(Probe::read).any(|machine| machine.replica(name).is_primary());
         if ran && !stops.is_empty() {
-            restart::need_managed(planner);
+            restart::require_managed(planner);
             let what = format!("{name} down for about 30 s: the change stops {}", stops.join(", "));
             planner.check(Level::Downtime, None, what, "");
         }
@@ -52,25 +52,25 @@ pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
 }
 
 /// Leaves the mount point and the units on a node to Pacemaker.
-fn prepare(planner: &mut Planner<'_>, volume: &Volume, at: usize, change: &cib::CibDiff) {
-    let (place, mount) = (MachineId::Node(at), &volume.mount);
-    if adopt::fstab(&planner.machines[at], mount).is_some() {
+fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, change: &cib::CibDiff) {
+    let (place, mount) = (MachineId::Node(node_index), &volume.mount);
+    if adopt::fstab(&planner.machines[node_index], mount).is_some() {
         planner.refuse(
-            at,
+            node_index,
             format!("{mount} is in /etc/fstab, but Pacemaker mounts it"),
             "remove the line from /etc/fstab",
         );
     }
     for name in &volume.service.units {
-        if !planner.machines[at].units.contains_key(name) {
-            check_missing(planner, volume, at, name);
+        if !planner.machines[node_index].units.contains_key(name) {
+            check_missing(planner, volume, node_index, name);
         }
-        let unit = planner.machines[at].unit(name);
+        let unit = planner.machines[node_index].unit(name);
         // The unit must not run before Pacemaker starts it.
         let is_new = !planner.cib().contains(&format!("id=\"{}\"", unit_id(volume, name)));
         if is_new && planner.cib().contains(&format!("type=\"{}\"", name.trim_end_matches(".service"))) {
             planner.refuse(
-                at,
+                node_index,
                 format!("{name} is in Pacemaker already, outside the service of {}", volume.name),
                 "remove it there first",
             );
@@ -80,25 +80,25 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, at: usize, change: &cib::
             planner.step(place, format!("disable {name}: Pacemaker starts it"), Job::Run(argv, Input::Empty), 2);
         }
     }
-    if change.is_due() || !planner.machines[at].files.contains_key(change.path()) {
+    if change.is_due() || !planner.machines[node_index].files.contains_key(change.path()) {
         planner.step(place, format!("create the mount point {mount}"), Job::run("mkdir", &["-p", mount]), 1);
     }
 }
 
 /// Reports a unit that does not exist, unless a package is still to be installed.
-fn check_missing(planner: &mut Planner<'_>, volume: &Volume, at: usize, unit: &str) {
-    let (spec, installed) = (planner.spec, &planner.machines[at].packages);
+fn check_missing(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, unit: &str) {
+    let (spec, installed) = (planner.spec, &planner.machines[node_index].packages);
     if volume.service.packages.iter().any(|package| !installed.contains_key(package)) {
         return;
     }
-    let (level, what) = if planner.facts.nodes[at].read().is_some() {
+    let (level, what) = if planner.facts.nodes[node_index].read().is_some() {
         (Level::Refused, format!("{unit} does not exist"))
     } else {
         (Level::Warning, format!("{unit} does not exist on a new machine, unless its image contains it"))
     };
     let package = unit.split(['.', '@']).next().unwrap_or_default();
     let fix = format!("add its package under [[service]] in the cluster file, for example: packages = [\"{package}\"]");
-    planner.check(level, Some(&spec.nodes[at].name), what, fix);
+    planner.check(level, Some(&spec.nodes[node_index].name), what, fix);
 }
 
 /// Whether a configuration has other resources than fence devices.
@@ -127,9 +127,9 @@ fn unit_id(volume: &Volume, unit: &str) -> String {
 /// looked for.
 fn bans(planner: &Planner<'_>, volume: &Volume, promoted: &str) -> String {
     let (mut xml, never) = (String::new(), r#" resource-discovery="never""#);
-    for (at, node) in planner.spec.nodes.iter().enumerate().filter(|(at, _)| !volume.nodes.contains(at)) {
+    for (index, node) in planner.spec.nodes.iter().enumerate().filter(|(index, _)| !volume.nodes.contains(index)) {
         let role = format!(r#" role="{promoted}""#);
-        let clone = if volume.tiebreaker == Some(at) {
+        let clone = if volume.tiebreaker == Some(index) {
             ("clone", "unpromoted", role.as_str())
         } else {
             ("clone", "not", never)
@@ -150,7 +150,7 @@ fn configuration(planner: &Planner<'_>, volume: &Volume) -> String {
     let [promoted, unpromoted] = if is_old { ["Master", "Slave"] } else { ["Promoted", "Unpromoted"] };
     let (members, bans) = (members(volume, &resource_file::device(planner, volume)), bans(planner, volume, promoted));
     // After a kernel update without the module, the start then fails with a clear reason.
-    let required = storage::is_nine(planner, volume).then_some(("require_drbd_module_version_ge", "9.0.0"));
+    let required = storage::uses_drbd9(planner, volume).then_some(("require_drbd_module_version_ge", "9.0.0"));
     let (count, volume) = (volume.members().len().to_string(), volume.name.as_str());
     let parameters: Vec<_> = [("drbd_resource", volume)].into_iter().chain(required).collect();
     let meta = [("promotable", "true"), ("notify", "true"), ("clone-max", count.as_str()), ("interleave", "true")];

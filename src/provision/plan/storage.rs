@@ -23,18 +23,18 @@ const IS_SYNCED: &str = r#"drbdadm status "$1" | grep -o "done:.*"; drbdadm dsta
 
 /// The copy of one node.
 struct NodeCopy {
-    at: usize,
+    node_index: usize,
     disk: Disk,
     /// As DRBD reports it; the default if the resource is not configured there.
     replica: DrbdCopy,
 }
 
 impl NodeCopy {
-    fn of(planner: &Planner<'_>, volume: &Volume, at: usize) -> Result<Self, (String, String)> {
-        let machine = &planner.machines[at];
+    fn of(planner: &Planner<'_>, volume: &Volume, node_index: usize) -> Result<Self, (String, String)> {
+        let machine = &planner.machines[node_index];
         Ok(Self {
-            at,
-            disk: choose(planner.spec, volume, at, machine)?.clone(),
+            node_index,
+            disk: choose(planner.spec, volume, node_index, machine)?.clone(),
             replica: machine.replica(&volume.name),
         })
     }
@@ -53,54 +53,59 @@ impl NodeCopy {
 }
 
 /// Whether a volume has DRBD 9.
-pub(super) fn is_nine(planner: &Planner<'_>, volume: &Volume) -> bool {
-    volume.nodes.iter().any(|at| planner.machines[*at].drbd.module.starts_with('9'))
+pub(super) fn uses_drbd9(planner: &Planner<'_>, volume: &Volume) -> bool {
+    volume.nodes.iter().any(|node_index| planner.machines[*node_index].drbd.module.starts_with('9'))
 }
 
 pub(super) fn steps(planner: &mut Planner<'_>, volumes: &[&Volume]) {
     for volume in volumes {
-        if !are_read(planner, volume) {
+        if !check_readable(planner, volume) {
             continue;
         }
         let mut copies = Vec::new();
-        for &at in &volume.nodes {
-            match NodeCopy::of(planner, volume, at) {
+        for &node_index in &volume.nodes {
+            match NodeCopy::of(planner, volume, node_index) {
                 Ok(copy) => copies.push(copy),
-                Err((what, fix)) => planner.refuse(at, what, fix),
+                Err((what, fix)) => planner.refuse(node_index, what, fix),
             }
         }
         if copies.len() == volume.nodes.len() {
-            of_volume(planner, volume, &copies);
+            volume_steps(planner, volume, &copies);
         }
     }
 }
 
 /// Reports the nodes of a volume whose disks or copy cannot be read. Returns whether there are none.
-fn are_read(planner: &mut Planner<'_>, volume: &Volume) -> bool {
+fn check_readable(planner: &mut Planner<'_>, volume: &Volume) -> bool {
     let (name, before) = (&volume.name, planner.plan.checks.len());
     let is_of_copy = |what: &str| matches!(what, "drbd" | "disks") || what.strip_prefix("replica-") == Some(name);
-    for at in volume.members() {
-        if let Some((what, why)) = planner.machines[at].unread.iter().find(|(what, _)| is_of_copy(what)) {
+    for node_index in volume.members() {
+        if let Some((what, why)) = planner.machines[node_index].unread.iter().find(|(what, _)| is_of_copy(what)) {
             let what = format!("{what} cannot be read ({why}): its copy of {name} may be the newest");
-            planner.check(Level::Unread, Some(&planner.spec.nodes[at].name), what, "repair it, then try again");
+            planner.check(Level::Unread, Some(&planner.spec.nodes[node_index].name), what, "repair it, then try again");
         }
     }
     planner.plan.checks.len() == before
 }
 
-fn of_volume(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
+fn volume_steps(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
     let (spec, steps) = (planner.spec, planner.plan.steps.len());
-    if let Some((at, what, fix)) = checks::obstacle(planner, volume, copies) {
-        return planner.check(Level::Refused, at.map(|at| spec.nodes[at].name.as_str()), what, fix);
+    if let Some((node_index, what, fix)) = checks::obstacle(planner, volume, copies) {
+        return planner.check(
+            Level::Refused,
+            node_index.map(|node_index| spec.nodes[node_index].name.as_str()),
+            what,
+            fix,
+        );
     }
     note_choices(planner, volume, copies);
     let disks: Vec<_> = copies.iter().map(|copy| copy.disk.lasting_name()).collect();
-    let text = resource_file::text(planner, volume, &disks, is_nine(planner, volume));
-    for at in volume.members() {
-        prepare(planner, volume, at, copies.iter().find(|copy| copy.at == at), &text);
+    let text = resource_file::text(planner, volume, &disks, uses_drbd9(planner, volume));
+    for node_index in volume.members() {
+        prepare(planner, volume, node_index, copies.iter().find(|copy| copy.node_index == node_index), &text);
     }
     if !planner.manages(&volume.name) {
-        fill(planner, volume, copies);
+        initialize(planner, volume, copies);
     } else if planner.plan.steps.len() == steps
         && copies.iter().any(|copy| copy.replica.is_up() && !copy.replica.is_connected())
     {
@@ -114,13 +119,13 @@ pub(super) fn wait_for_resync(planner: &mut Planner<'_>, volume: &Volume) {
     if planner.plan.is_refused() || !planner.manages(&volume.name) {
         return;
     }
-    for &at in &volume.nodes {
-        let Ok(copy) = NodeCopy::of(planner, volume, at) else { continue };
+    for &node_index in &volume.nodes {
+        let Ok(copy) = NodeCopy::of(planner, volume, node_index) else { continue };
         if !copy.has_data() || (copy.replica.disk == "Inconsistent" && copy.replica.is_connected()) {
             let seconds = 10 + copy.disk.size / RESYNC_RATE;
             let argv = Argv::new("sh").args(["-c", IS_SYNCED, "synced", &volume.name]);
             let job = Job::Await(Duration::from_secs(seconds * 30), argv);
-            planner.step(MachineId::Node(at), format!("wait for the resync of {}", volume.name), job, seconds);
+            planner.step(MachineId::Node(node_index), format!("wait for the resync of {}", volume.name), job, seconds);
         }
     }
 }
@@ -138,48 +143,48 @@ fn note_choices(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy])
         let fix = "drbdadm verify reports differences in blocks that were never written; they are harmless";
         planner.check(Level::Note, None, what, fix);
     }
-    if is_nine(planner, volume) {
+    if uses_drbd9(planner, volume) {
         planner.check(Level::Note, None, format!("{name}: hatui provision is not tested on DRBD 9"), "");
     }
 }
 
 /// Configures a volume on a node, creates its metadata and starts it. The tiebreaker has no `copy`.
-fn prepare(planner: &mut Planner<'_>, volume: &Volume, at: usize, copy: Option<&NodeCopy>, text: &str) {
-    let (spec, place, name) = (planner.spec, MachineId::Node(at), volume.name.as_str());
-    let (is_nine, replica) = (is_nine(planner, volume), planner.machines[at].replica(name));
-    let (path, mark) = (resource_file::path(name), format!("adjust-{name}"));
+fn prepare(planner: &mut Planner<'_>, volume: &Volume, node_index: usize, copy: Option<&NodeCopy>, text: &str) {
+    let (spec, place, name) = (planner.spec, MachineId::Node(node_index), volume.name.as_str());
+    let (is_drbd9, replica) = (uses_drbd9(planner, volume), planner.machines[node_index].replica(name));
+    let (path, marker) = (resource_file::path(name), format!("adjust-{name}"));
     if volume.members().len() == 2 {
-        planner.file(
-            at,
-            if is_nine { "/etc/hatui/crm-fence-peer.9.sh" } else { "/etc/hatui/crm-fence-peer.sh" },
+        planner.ensure_file(
+            node_index,
+            if is_drbd9 { "/etc/hatui/crm-fence-peer.9.sh" } else { "/etc/hatui/crm-fence-peer.sh" },
             HANDLER,
         );
     }
     let disk = copy.map(|copy| &copy.disk);
     let is_blank = disk.is_some_and(|disk| !disk.has_metadata());
-    let is_old = is_nine && replica.format == 8;
-    let is_changed = is_blank || is_old || planner.machines[at].text(&path) != Some(text);
+    let is_old = is_drbd9 && replica.format == 8;
+    let is_changed = is_blank || is_old || planner.machines[node_index].text(&path) != Some(text);
     let is_managed = planner.manages(name);
-    let is_online = is_managed && !planner.machines[at].online.is_empty();
-    let is_due = planner.is_due(at, &mark, is_changed && (replica.is_up() || is_online));
+    let is_online = is_managed && !planner.machines[node_index].online.is_empty();
+    let is_due = planner.is_due(node_index, &marker, is_changed && (replica.is_up() || is_online));
     if replica.is_up() {
-        forget_peers(planner, name, at);
+        forget_peers(planner, name, node_index);
     }
-    planner.file(at, &path, text);
+    planner.ensure_file(node_index, &path, text);
     if let Some(disk) = disk.filter(|_| is_blank) {
         // Room for more copies would cost a downtime later.
         let argv =
-            Argv::new("drbdadm").args(["create-md", "--force"]).args(is_nine.then_some("--max-peers=3")).arg(name);
+            Argv::new("drbdadm").args(["create-md", "--force"]).args(is_drbd9.then_some("--max-peers=3")).arg(name);
         let job = Job::Erase(ExpectedDisk { is_kept: disk.is_imported, ..ExpectedDisk::of(disk) }, argv);
         planner.step(place, format!("create DRBD metadata on {}", disk.path), job, 2);
     } else if let Some(disk) = disk.filter(|_| is_old) {
-        let argv = module::command(planner, at, &["convert", disk.lasting_name()]);
+        let argv = module::command(planner, node_index, &["convert", disk.lasting_name()]);
         let job = Job::Erase(ExpectedDisk { is_kept: true, ..ExpectedDisk::of(disk) }, argv);
         // One copy at a time.
         planner.barrier();
         planner.step(place, format!("convert the metadata of {name} for DRBD 9"), job, 2);
     }
-    let (id, node) = (format!("{name}-drbd"), &spec.nodes[at].name);
+    let (id, node) = (format!("{name}-drbd"), &spec.nodes[node_index].name);
     let start = match (replica.is_up(), is_managed) {
         (true, _) if is_due => Some(("apply the configuration of", Job::run("drbdadm", &["adjust", name]))),
         (false, false) => Some(("start", Job::run("drbdadm", &["up", name]))),
@@ -192,18 +197,18 @@ fn prepare(planner: &mut Planner<'_>, volume: &Volume, at: usize, copy: Option<&
     if let Some((verb, job)) = start {
         planner.step(place, format!("{verb} {name}"), job, 2);
     }
-    planner.settle(at, &mark);
+    planner.clear_marker(node_index, &marker);
 }
 
 /// Lets DRBD 9 forget the removed nodes, while the file still has their numbers. They would count in its quorum for ever.
-fn forget_peers(planner: &mut Planner<'_>, name: &str, at: usize) {
-    let Some(file) = resource_file::ConfiguredResource::on(&planner.machines[at], name) else { return };
+fn forget_peers(planner: &mut Planner<'_>, name: &str, node_index: usize) {
+    let Some(file) = resource_file::ConfiguredResource::on(&planner.machines[node_index], name) else { return };
     for (node, id) in
         planner.spec.leaving.iter().filter_map(|node| Some((&node.name, file.number(&node.name, "node-id")?)))
     {
         for (verb, label) in [("del-peer", "disconnect"), ("forget-peer", "forget")] {
             planner.step(
-                MachineId::Node(at),
+                MachineId::Node(node_index),
                 format!("let {name} {label} {node}"),
                 Job::run("drbdsetup", &[verb, name, &id.to_string()]),
                 1,
@@ -213,14 +218,14 @@ fn forget_peers(planner: &mut Planner<'_>, name: &str, at: usize) {
 }
 
 /// Connects the copies, and gives them a file system: a new one, or the imported one.
-fn fill(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
+fn initialize(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
     let name = volume.name.as_str();
     let drbdadm = |verb: &str| Argv::new("drbdadm").args([verb, name]);
     let is_new = !copies.iter().any(NodeCopy::has_data);
     let has_filesystem = copies.iter().any(|copy| copy.filesystem().is_some());
     let rank = |copy: &&NodeCopy| (copy.disk.is_imported, copy.replica.is_primary(), copy.replica.disk == "UpToDate");
-    let at = copies.iter().rev().max_by_key(rank).map_or(0, |copy| copy.at);
-    let (place, is_promoted) = (MachineId::Node(at), is_new || !has_filesystem);
+    let node_index = copies.iter().rev().max_by_key(rank).map_or(0, |copy| copy.node_index);
+    let (place, is_promoted) = (MachineId::Node(node_index), is_new || !has_filesystem);
     if is_promoted || !copies.iter().all(|copy| copy.replica.is_connected()) {
         planner.barrier();
         planner.step(
@@ -249,9 +254,10 @@ fn fill(planner: &mut Planner<'_>, volume: &Volume, copies: &[NodeCopy]) {
         planner.step(place, format!("create {} on {name}", volume.filesystem.word()), job, 10);
     }
     // Also after an interrupted run. Pacemaker decides from now on.
-    for copy in copies.iter().filter(|copy| copy.replica.is_primary() || (copy.at == at && is_promoted)) {
+    for copy in copies.iter().filter(|copy| copy.replica.is_primary() || (copy.node_index == node_index && is_promoted))
+    {
         // For a moment udev reads the new file system.
         let job = Job::Await(Duration::from_secs(20), drbdadm("secondary"));
-        planner.step(MachineId::Node(copy.at), format!("make {name} Secondary"), job, 1);
+        planner.step(MachineId::Node(copy.node_index), format!("make {name} Secondary"), job, 1);
     }
 }

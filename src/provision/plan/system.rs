@@ -28,70 +28,74 @@ const RESTARTS: [(&str, &str, &str); 2] = [
 
 pub(super) fn steps(planner: &mut Planner<'_>) {
     let spec = planner.spec;
-    for at in spec.each() {
-        let machine = planner.machines[at].clone();
+    for index in spec.node_indexes() {
+        let machine = planner.machines[index].clone();
         let is_missing = |name: &String| !machine.packages.contains_key(name);
-        let mut missing: Vec<String> = packages(spec, at, &machine).into_iter().filter(is_missing).collect();
+        let mut missing: Vec<String> = packages(spec, index, &machine).into_iter().filter(is_missing).collect();
         // The record comes first: it lists what hatui did here, and what `destroy` purges. It omits the service: some packages
         // delete their data when purged.
-        record(planner, at, &machine, &missing);
+        write_record(planner, index, &machine, &missing);
         missing.retain(|name| !module::from_vendor(spec).contains(name));
         missing.extend(
-            spec.volumes_on(at).flat_map(|volume| &volume.service.packages).filter(|name| is_missing(name)).cloned(),
+            spec.volumes_on(index).flat_map(|volume| &volume.service.packages).filter(|name| is_missing(name)).cloned(),
         );
         let is_drbd_new = missing.iter().any(|name| name == "drbd-utils");
         if !missing.is_empty() || machine.packages_broken {
             let description =
                 if missing.is_empty() { "complete an interrupted installation" } else { "install packages" };
-            planner.step(MachineId::Node(at), description, Job::Install(missing), 90);
+            planner.step(MachineId::Node(index), description, Job::Install(missing), 90);
         }
         // drbd.service would start DRBD outside Pacemaker, and wait for the other node at boot.
         if is_drbd_new || machine.unit("drbd").enabled {
             let job = Job::run("systemctl", &["disable", "drbd.service"]);
-            planner.step(MachineId::Node(at), "leave DRBD to Pacemaker", job, 1);
+            planner.step(MachineId::Node(index), "leave DRBD to Pacemaker", job, 1);
         }
-        cluster::remove_default(planner, at);
-        hosts(planner, at, &machine);
+        cluster::remove_default(planner, index);
+        write_hosts(planner, index, &machine);
         for (package, path, text) in RESTARTS {
-            if machine.packages.contains_key(package) && planner.file(at, path, text).is_some() {
+            if machine.packages.contains_key(package) && planner.ensure_file(index, path, text).is_some() {
                 let what = format!("{package} will leave out Corosync, Pacemaker and DRBD");
                 let fix = "upgrade them yourself, one node after the other";
-                planner.check(Level::Note, Some(&spec.nodes[at].name), what, fix);
+                planner.check(Level::Note, Some(&spec.nodes[index].name), what, fix);
             }
         }
     }
 }
 
 /// The packages of a node.
-fn packages(spec: &Spec, at: usize, machine: &Machine) -> Vec<String> {
+fn packages(spec: &Spec, node_index: usize, machine: &Machine) -> Vec<String> {
     let is_ubuntu = machine.system == "ubuntu";
     let resource_agents = if is_ubuntu { "resource-agents-base" } else { "resource-agents" };
     // The agent for file systems needs psmisc, but Debian 12 does not install it.
     let mut packages = vec!["corosync", "pacemaker", "pacemaker-cli-utils", resource_agents, "psmisc", "drbd-utils"];
     // On Ubuntu, this package has the agent for file systems.
     packages.extend(is_ubuntu.then_some("resource-agents-extra"));
-    packages.extend(spec.volumes_on(at).any(|volume| volume.filesystem == Filesystem::Xfs).then_some("xfsprogs"));
+    packages
+        .extend(spec.volumes_on(node_index).any(|volume| volume.filesystem == Filesystem::Xfs).then_some("xfsprogs"));
     packages.extend(spec.corosync.qdevice.map(|_| "corosync-qdevice"));
     packages.extend(spec.sbd.as_ref().map(|_| "sbd"));
-    packages.extend(spec.agents().filter_map(tool));
+    packages.extend(spec.agents().filter_map(tool_package));
     let mut packages: Vec<String> = packages.into_iter().map(str::to_owned).collect();
     // An agent that is there may be from a vendor.
     let named = spec.agents().filter(|agent| !machine.agents.contains_key(&agent.name));
     let named = named.map(|agent| if agent.is_ipmi() { "ipmilan" } else { agent.name.trim_start_matches("fence_") });
     let sbd = spec.sbd.iter().filter(|sbd| !sbd.is_diskless()).map(|_| "sbd");
     packages.extend(
-        named.chain(sbd).chain(spec.fences_by_host().then_some("virsh")).flat_map(|agent| with_agent(agent, machine)),
+        named
+            .chain(sbd)
+            .chain(spec.fences_by_host().then_some("virsh"))
+            .flat_map(|agent| agent_packages(agent, machine)),
     );
     packages.extend(
         spec.module.iter().flat_map(|wanted| [module::packages(wanted), module::headers(wanted, machine)].concat()),
     );
-    let mut known = std::collections::BTreeSet::new();
-    packages.retain(|name| known.insert(name.clone()));
+    let mut unique = std::collections::BTreeSet::new();
+    packages.retain(|name| unique.insert(name.clone()));
     packages
 }
 
 /// The package of the tool that a fence agent calls.
-fn tool(agent: &Agent) -> Option<&'static str> {
+fn tool_package(agent: &Agent) -> Option<&'static str> {
     let tools = [
         (agent.is_ipmi(), "ipmitool"),
         (agent.name.contains("snmp"), "snmp"),
@@ -101,7 +105,7 @@ fn tool(agent: &Agent) -> Option<&'static str> {
 }
 
 /// The packages with a fence agent, by its name after `fence_`.
-fn with_agent(agent: &str, machine: &Machine) -> Vec<String> {
+fn agent_packages(agent: &str, machine: &Machine) -> Vec<String> {
     match (agent, machine.system.as_str(), major(&machine.version)) {
         ("xvm" | "virt", ..) => vec!["fence-virt".to_owned()],
         (_, "ubuntu", _) if machine.version == "24.04" => {
@@ -119,32 +123,32 @@ pub(super) fn major(version: &str) -> u32 {
 }
 
 /// Writes what hatui makes on a node: any host with hatui can then repair or remove it.
-fn record(planner: &mut Planner<'_>, at: usize, machine: &Machine, missing: &[String]) {
+fn write_record(planner: &mut Planner<'_>, node_index: usize, machine: &Machine, missing: &[String]) {
     let spec = planner.spec;
-    let now = NodeRecord::of(machine);
-    let mut record = now.clone().unwrap_or_else(|| NodeRecord {
+    let current = NodeRecord::of(machine);
+    let mut record = current.clone().unwrap_or_else(|| NodeRecord {
         version: NODE_RECORD.version,
         created: "hatui".to_owned(),
         proof: "due".to_owned(),
         ..NodeRecord::default()
     });
-    (record.cluster, record.node) = (spec.name.clone(), spec.nodes[at].name.clone());
+    (record.cluster, record.node) = (spec.name.clone(), spec.nodes[node_index].name.clone());
     let new: Vec<String> = missing.iter().filter(|name| !record.packages.contains(name)).cloned().collect();
     record.packages.extend(new);
-    for volume in spec.volumes_on(at) {
-        let Ok(disk) = choose(spec, volume, at, machine) else { continue };
+    for volume in spec.volumes_on(node_index) {
+        let Ok(disk) = choose(spec, volume, node_index, machine) else { continue };
         let (volume, path) = (volume.name.clone(), disk.lasting_name().to_owned());
         record.disks.retain(|old| old.volume != volume && old.path != path);
         record.disks.push(RecordedDisk { volume, path, serial: disk.serial.clone() });
     }
     record.disks.sort_by(|one, other| one.volume.cmp(&other.volume));
-    if now.as_ref() != Some(&record) {
-        planner.file(at, RECORD, &record.text());
+    if current.as_ref() != Some(&record) {
+        planner.ensure_file(node_index, RECORD, &record.text());
     }
 }
 
 /// Lets the names of the nodes resolve to their addresses.
-fn hosts(planner: &mut Planner<'_>, at: usize, machine: &Machine) {
+fn write_hosts(planner: &mut Planner<'_>, node_index: usize, machine: &Machine) {
     let spec = planner.spec;
     let resolves = spec.nodes.iter().all(|node| {
         let found = machine.names.get(&node.name);
@@ -153,7 +157,7 @@ fn hosts(planner: &mut Planner<'_>, at: usize, machine: &Machine) {
     if resolves {
         return;
     }
-    let now = match machine.files.get(HOSTS) {
+    let current = match machine.files.get(HOSTS) {
         None => "127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n",
         Some(File { text: Some(text), .. }) => text.as_str(),
         // The other names in the file must not be lost.
@@ -161,11 +165,11 @@ fn hosts(planner: &mut Planner<'_>, at: usize, machine: &Machine) {
             let what =
                 format!("{HOSTS} needs the addresses of the nodes, but not everybody may read it, or it is too long");
             let fix = format!("chmod 644 {HOSTS}, or add the nodes to it yourself");
-            return planner.check(Level::Refused, Some(&spec.nodes[at].name), what, fix);
+            return planner.check(Level::Refused, Some(&spec.nodes[node_index].name), what, fix);
         }
     };
-    let job = Job::text(HOSTS, with_nodes(spec, now));
-    planner.step(MachineId::Node(at), format!("write the addresses of the nodes to {HOSTS}"), job, 1);
+    let job = Job::text(HOSTS, with_nodes(spec, current));
+    planner.step(MachineId::Node(node_index), format!("write the addresses of the nodes to {HOSTS}"), job, 1);
 }
 
 /// The text of `/etc/hosts` with the nodes. Debian writes `127.0.1.1 NAME`, with which Pacemaker and DRBD do not work.

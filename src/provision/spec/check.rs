@@ -79,15 +79,15 @@ impl Checker {
     }
 
     /// Reports a value that was used before for the same kind of thing.
-    pub(super) fn once(&mut self, key: &str, kind: &str, value: impl core::fmt::Display) {
+    pub(super) fn check_unique(&mut self, key: &str, kind: &str, value: impl core::fmt::Display) {
         if !self.1.insert(format!("{kind} {value}")) {
             self.report(key, format!("`{value}`: used twice in this file"));
         }
     }
 
     /// An address that only one node, link or service may have.
-    pub(super) fn own_ip(&mut self, key: &str, text: &str) -> Option<IpAddr> {
-        self.ip(key, text).inspect(|address| self.once(key, "address", address))
+    pub(super) fn unique_ip(&mut self, key: &str, text: &str) -> Option<IpAddr> {
+        self.ip(key, text).inspect(|address| self.check_unique(key, "address", address))
     }
 
     pub(super) fn ip(&mut self, key: &str, text: &str) -> Option<IpAddr> {
@@ -97,11 +97,11 @@ impl Checker {
 }
 
 /// A name for files, DRBD and Pacemaker: letters, digits, `-` and `_`, starting with a letter.
-pub(super) fn word(text: &str) -> Option<String> {
-    let fits = text.len() <= 32
+pub(super) fn identifier(text: &str) -> Option<String> {
+    let is_valid = text.len() <= 32
         && text.starts_with(|c: char| c.is_ascii_alphabetic())
         && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_');
-    fits.then(|| text.to_owned())
+    is_valid.then(|| text.to_owned())
 }
 
 /// A host name.
@@ -111,22 +111,23 @@ fn host_name(text: &str) -> Option<String> {
             && label.trim_matches('-') == label
             && label.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
     };
-    let fits = text.len() <= 64 && text.starts_with(|c: char| c.is_ascii_alphabetic()) && text.split('.').all(is_label);
-    fits.then(|| text.to_owned())
+    let is_valid =
+        text.len() <= 64 && text.starts_with(|c: char| c.is_ascii_alphabetic()) && text.split('.').all(is_label);
+    is_valid.then(|| text.to_owned())
 }
 
 /// An absolute path of plain characters.
 pub(super) fn path(text: &str) -> Option<String> {
-    let fits = text.len() > 1
+    let is_valid = text.len() > 1
         && text.starts_with('/')
         && !text.ends_with('/')
         && text.split('/').skip(1).all(|part| !part.is_empty() && part != "." && part != "..")
         && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:+@=".contains(c));
-    fits.then(|| text.to_owned())
+    is_valid.then(|| text.to_owned())
 }
 
 /// Whether a volume on this directory would hide files of the system.
-fn is_of_system(path: &str) -> bool {
+fn is_system_path(path: &str) -> bool {
     let trees = ["/bin", "/boot", "/dev", "/etc", "/lib", "/proc", "/run", "/sbin", "/sys", "/usr"];
     let folders = ["/", "/home", "/opt", "/root", "/srv", "/tmp", "/var"];
     let of_var = ["cache", "lib", "log", "spool", "tmp"];
@@ -135,7 +136,7 @@ fn is_of_system(path: &str) -> bool {
         || path.strip_prefix("/var/").is_some_and(|name| of_var.contains(&name))
 }
 
-pub(super) const WORD: &str = "1 to 32 letters, digits, `-` or `_`, starting with a letter";
+pub(super) const IDENTIFIER: &str = "1 to 32 letters, digits, `-` or `_`, starting with a letter";
 const HOST_NAME: &str = "the host name, as `uname -n` prints it";
 const NET: &str = "an address with its prefix length, such as `192.168.122.230/24`";
 
@@ -148,12 +149,12 @@ impl Spec {
     /// Checks a draft, and reports everything that is wrong.
     pub fn of(draft: &Draft) -> Result<Self, Vec<SpecError>> {
         Self::checked(draft).map_err(|mut errors| {
-            for (at, node) in draft.nodes.iter().enumerate() {
-                let own = format!("node.{at}.");
+            for (index, node) in draft.nodes.iter().enumerate() {
+                let prefix = format!("node.{index}.");
                 errors
                     .iter_mut()
-                    .filter(|one| one.key.starts_with(&own))
-                    .for_each(|one| one.node.clone_from(&node.name));
+                    .filter(|error| error.key.starts_with(&prefix))
+                    .for_each(|error| error.node.clone_from(&node.name));
             }
             errors
         })
@@ -161,35 +162,36 @@ impl Spec {
 
     fn checked(draft: &Draft) -> Result<Self, Vec<SpecError>> {
         let checker = &mut Checker(Vec::new(), BTreeSet::new());
-        let name = checker.read("name", &draft.name, WORD, word).unwrap_or_default();
+        let name = checker.read("name", &draft.name, IDENTIFIER, identifier).unwrap_or_default();
         let machines = draft.machines.as_ref().map(|machines| Machines::of(draft, machines, checker));
         let (mut nodes, mut leaving) = (Vec::new(), Vec::new());
-        for (at, node) in draft.nodes.iter().enumerate() {
-            if node.remove { &mut leaving } else { &mut nodes }.extend(Node::of(draft, at, checker));
+        for (index, node) in draft.nodes.iter().enumerate() {
+            if node.remove { &mut leaving } else { &mut nodes }.extend(Node::of(draft, index, checker));
         }
-        let count = staying(draft).count();
+        let count = remaining_nodes(draft).count();
         if !(2..=16).contains(&count) {
             checker.report("node", format!("{count} nodes: a cluster has 2 to 16"));
         }
-        let kept = (0..draft.volumes.len()).filter(|at| !draft.volumes[*at].remove);
+        let kept = (0..draft.volumes.len()).filter(|index| !draft.volumes[*index].remove);
         if kept.clone().count() == 0 && !draft.adopted {
             checker.report("volume", "0 volumes: a cluster needs one");
         }
-        let mut volumes: Vec<_> = kept.filter_map(|at| Volume::of(draft, at, checker)).collect();
+        let mut volumes: Vec<_> = kept.filter_map(|index| Volume::of(draft, index, checker)).collect();
         let mut removed = Vec::new();
-        for (at, volume) in draft.volumes.iter().enumerate() {
-            let key = format!("volume.{at}.name");
-            removed.extend(checker.read(&key, &volume.name, WORD, word).filter(|_| volume.remove));
-            checker.not_reserved(draft, &key, &volume.name, reserved::of_volume);
+        for (index, volume) in draft.volumes.iter().enumerate() {
+            let key = format!("volume.{index}.name");
+            removed.extend(checker.read(&key, &volume.name, IDENTIFIER, identifier).filter(|_| volume.remove));
+            checker.not_reserved(draft, &key, &volume.name, reserved::volume_name_conflict);
             // The serial number of a virtual disk is not longer.
-            checker.once(&key, "volume", format_args!("{:.20}", volume.name));
+            checker.check_unique(&key, "volume", format_args!("{:.20}", volume.name));
         }
-        for (at, service) in draft.services.iter().enumerate() {
-            let (key, checked) = (format!("service.{at}.volume"), Service::of(at, service, checker));
-            let only = draft.volumes.first().filter(|_| draft.volumes.len() == 1 || at == 0).map(|volume| &volume.name);
+        for (index, service) in draft.services.iter().enumerate() {
+            let (key, checked) = (format!("service.{index}.volume"), Service::of(index, service, checker));
+            let only =
+                draft.volumes.first().filter(|_| draft.volumes.len() == 1 || index == 0).map(|volume| &volume.name);
             let name = service.volume.as_ref().or(only).map_or("", String::as_str);
             if !draft.volumes.is_empty() && volume_name(draft, &key, name, checker).is_some() {
-                checker.once(&key, "service of", name);
+                checker.check_unique(&key, "service of", name);
             }
             if let Some(volume) = volumes.iter_mut().find(|volume| volume.name == name) {
                 volume.service = checked;
@@ -225,7 +227,7 @@ impl Spec {
 }
 
 /// The nodes that are not removed.
-pub(super) fn staying(draft: &Draft) -> impl Iterator<Item = &NodeDraft> {
+pub(super) fn remaining_nodes(draft: &Draft) -> impl Iterator<Item = &NodeDraft> {
     draft.nodes.iter().filter(|node| !node.remove)
 }
 
@@ -235,22 +237,24 @@ fn volume_name(draft: &Draft, key: &str, name: &str, checker: &mut Checker) -> O
 }
 
 impl Node {
-    fn of(file: &Draft, at: usize, checker: &mut Checker) -> Option<Self> {
-        let (draft, key) = (&file.nodes[at], |name: &str| format!("node.{at}.{name}"));
+    fn of(file: &Draft, index: usize, checker: &mut Checker) -> Option<Self> {
+        let (draft, key) = (&file.nodes[index], |name: &str| format!("node.{index}.{name}"));
         let name = checker.read(&key("name"), &draft.name, HOST_NAME, host_name);
         if let Some(name) = &name {
-            checker.once(&key("name"), "node", name);
-            checker.not_reserved(file, &key("name"), name, reserved::of_node);
+            checker.check_unique(&key("name"), "node", name);
+            checker.not_reserved(file, &key("name"), name, reserved::node_name_conflict);
         }
-        let address = checker.own_ip(&key("address"), &draft.address);
-        let link = draft.link.as_ref().and_then(|link| checker.own_ip(&key("link"), link));
-        if !draft.remove && staying(file).next().is_some_and(|first| first.link.is_some() != draft.link.is_some()) {
+        let address = checker.unique_ip(&key("address"), &draft.address);
+        let link = draft.link.as_ref().and_then(|link| checker.unique_ip(&key("link"), link));
+        if !draft.remove
+            && remaining_nodes(file).next().is_some_and(|first| first.link.is_some() != draft.link.is_some())
+        {
             checker.report(key("link"), "the second link needs an address on all nodes");
         }
         let first = file.volumes.first().map(|volume| &volume.name).zip(draft.disk.as_ref());
         let mut disks = BTreeMap::new();
         for (volume, disk) in first.into_iter().chain(&draft.disks) {
-            checker.once(&key("disk"), &key("disk"), disk);
+            checker.check_unique(&key("disk"), &key("disk"), disk);
             disks.extend(volume_name(file, &key("disks"), volume, checker).zip(checker.device(&key("disk"), disk)));
         }
         if draft.libvirt.is_some() && file.machines.is_none() {
@@ -261,26 +265,26 @@ impl Node {
             .ssh
             .as_ref()
             .and_then(|text| checker.read(&key("ssh"), text, "`[USER@]HOST[:PORT]` of a machine that exists", is_host));
-        let own = options::connection(file, draft);
-        let host = options::connections(file).iter().position(|host| Some(*host) == own).unwrap_or_default();
-        let user = checker.read(&key("user"), draft.user.as_deref().unwrap_or("root"), WORD, word);
+        let connection = options::connection(file, draft);
+        let host = options::connections(file).iter().position(|host| Some(*host) == connection).unwrap_or_default();
+        let user = checker.read(&key("user"), draft.user.as_deref().unwrap_or("root"), IDENTIFIER, identifier);
         Some(Self { name: name?, address: address?, user: user?, ssh, link, disks, host })
     }
 }
 
 impl Volume {
-    fn of(file: &Draft, at: usize, checker: &mut Checker) -> Option<Self> {
-        let (draft, key) = (&file.volumes[at], |name: &str| format!("volume.{at}.{name}"));
-        let is_of_system = is_of_system(&draft.mount) && !file.adopted;
-        let why = if is_of_system {
+    fn of(file: &Draft, index: usize, checker: &mut Checker) -> Option<Self> {
+        let (draft, key) = (&file.volumes[index], |name: &str| format!("volume.{index}.{name}"));
+        let hides_system = is_system_path(&draft.mount) && !file.adopted;
+        let why = if hides_system {
             "the volume would hide files of the system; use a directory such as `/srv/store`"
         } else {
             "an absolute path such as `/srv/store`"
         };
-        let mount = checker.read(&key("mount"), &draft.mount, why, |text| path(text).filter(|_| !is_of_system));
+        let mount = checker.read(&key("mount"), &draft.mount, why, |text| path(text).filter(|_| !hides_system));
         let is_nested =
             |other: &str| Path::new(other).starts_with(&draft.mount) || Path::new(&draft.mount).starts_with(other);
-        if let Some(other) = file.volumes[..at].iter().find(|other| !file.adopted && is_nested(&other.mount)) {
+        if let Some(other) = file.volumes[..index].iter().find(|other| !file.adopted && is_nested(&other.mount)) {
             checker.report(key("mount"), format!("`{}`: overlaps with the mount point of {}", draft.mount, other.name));
         }
         let size = match &draft.size {
@@ -295,15 +299,15 @@ impl Volume {
             checker.report(key("nodes"), "a volume has 2 to 4 copies");
         }
         let mut node = |part: &str, name: &str| {
-            checker.once(&key(part), &key("nodes"), name);
-            let index = |name: &str| staying(file).position(|node| node.name == name);
-            checker.read(&key(part), name, "the name of a node that stays in the cluster", index)
+            checker.check_unique(&key(part), &key("nodes"), name);
+            let position = |name: &str| remaining_nodes(file).position(|node| node.name == name);
+            checker.read(&key(part), name, "the name of a node that stays in the cluster", position)
         };
         let nodes: Vec<_> = draft.nodes.iter().filter_map(|name| node("nodes", name)).collect();
         let tiebreaker = draft.tiebreaker.as_ref().and_then(|name| node("tiebreaker", name));
         let nodes =
-            if nodes.is_empty() { (0..3).filter(|at| Some(*at) != tiebreaker).take(2).collect() } else { nodes };
-        if tiebreaker.is_some() && staying(file).count() < 3 {
+            if nodes.is_empty() { (0..3).filter(|index| Some(*index) != tiebreaker).take(2).collect() } else { nodes };
+        if tiebreaker.is_some() && remaining_nodes(file).count() < 3 {
             checker.report(key("tiebreaker"), "needs a third node");
         }
         let (name, service) = (draft.name.clone(), Service::default());
@@ -312,11 +316,11 @@ impl Volume {
 }
 
 impl Service {
-    fn of(at: usize, draft: &ServiceDraft, checker: &mut Checker) -> Self {
-        let key = |name: &str| format!("service.{at}.{name}");
+    fn of(index: usize, draft: &ServiceDraft, checker: &mut Checker) -> Self {
+        let key = |name: &str| format!("service.{index}.{name}");
         let address = draft.address.as_ref().and_then(|text| checker.read(&key("address"), text, NET, Net::parse));
         if let Some(net) = address {
-            checker.once(&key("address"), "address", net.address);
+            checker.check_unique(&key("address"), "address", net.address);
         }
         let unit = |text: &str| {
             let plain = text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.@:\\".contains(c));
@@ -324,7 +328,7 @@ impl Service {
         };
         let mut units = Vec::new();
         for text in &draft.units {
-            checker.once(&key("units"), "unit", text);
+            checker.check_unique(&key("units"), "unit", text);
             units.extend(checker.read(&key("units"), text, "a unit such as `nginx.service`", unit));
         }
         let packages = checker.packages(&key("packages"), &draft.packages);

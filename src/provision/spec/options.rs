@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::check::{Checker, WORD, path, staying, word};
+use super::check::{Checker, IDENTIFIER, identifier, path, remaining_nodes};
 use super::{Agent, Corosync, Fence, Machines, Module, ModuleSource, Sbd, Secret, Value};
 use crate::provision::{Draft, DrbdDraft, MachinesDraft, NodeDraft, SbdDraft};
 
@@ -30,8 +30,8 @@ fn host(text: &str, checker: &mut Checker) -> Option<String> {
 }
 
 pub(super) fn ssh_host(host: &str) -> Option<String> {
-    let fits = !host.starts_with('-') && host.chars().all(|c| c.is_ascii_alphanumeric() || "-_.@:[]".contains(c));
-    (fits && !host.is_empty()).then(|| host.to_owned())
+    let is_valid = !host.starts_with('-') && host.chars().all(|c| c.is_ascii_alphanumeric() || "-_.@:[]".contains(c));
+    (is_valid && !host.is_empty()).then(|| host.to_owned())
 }
 
 impl Machines {
@@ -56,7 +56,8 @@ impl Machines {
             checker.report("machines.network", "several hosts need a bridged `network` and its `gateway`");
         }
         let mut named = |key: &str, text: Option<&String>| {
-            text.map_or(Some("default".to_owned()), |text| checker.read(key, text, WORD, word)).unwrap_or_default()
+            text.map_or(Some("default".to_owned()), |text| checker.read(key, text, IDENTIFIER, identifier))
+                .unwrap_or_default()
         };
         let (network, pool) =
             (named("machines.network", draft.network.as_ref()), named("machines.pool", draft.pool.as_ref()));
@@ -82,8 +83,8 @@ impl Corosync {
             checker.report("corosync.transport", "`knet` (encrypted) or `udpu` (not encrypted)");
         }
         let token = checker.within("corosync.token", draft.token, "milliseconds", 1000..=60_000).unwrap_or(5000);
-        let qdevice = draft.qdevice.and_then(|text| checker.own_ip("corosync.qdevice", &text));
-        if qdevice.is_some() && staying(file).count() % 2 == 1 && !file.adopted {
+        let qdevice = draft.qdevice.and_then(|text| checker.unique_ip("corosync.qdevice", &text));
+        if qdevice.is_some() && remaining_nodes(file).count() % 2 == 1 && !file.adopted {
             checker.report("corosync.qdevice", "only for an even number of nodes");
         }
         Self { udpu: transport == Some("udpu"), token: Duration::from_millis(u64::from(token)), qdevice }
@@ -95,20 +96,20 @@ type Texts = BTreeMap<String, String>;
 /// The fence agent and the other devices.
 pub(super) fn fencing(file: &Draft, checker: &mut Checker) -> (Option<Agent>, Vec<Fence>) {
     let first = file.fencing.as_ref().and_then(|draft| {
-        let own = |at: usize| (format!("node.{at}.fence"), file.nodes[at].fence.clone());
+        let own = |index: usize| (format!("node.{index}.fence"), file.nodes[index].fence.clone());
         agent(file, ("fencing", &draft.agent, &draft.parameters), own, checker)
     });
     let mut fences: Vec<Fence> = Vec::new();
-    for (at, draft) in file.fences.iter().enumerate() {
-        let key = format!("fence.{at}");
-        let name = checker.read(&format!("{key}.name"), &draft.name, WORD, word);
-        checker.once(&format!("{key}.name"), "fence", &draft.name);
+    for (index, draft) in file.fences.iter().enumerate() {
+        let key = format!("fence.{index}");
+        let name = checker.read(&format!("{key}.name"), &draft.name, IDENTIFIER, identifier);
+        checker.check_unique(&format!("{key}.name"), "fence", &draft.name);
         checker.within(&format!("{key}.level"), draft.level.map(u32::from), "a level", 1..=8);
         for name in draft.nodes.keys().filter(|name| file.nodes.iter().all(|node| node.name != **name)) {
             checker.report(format!("{key}.node"), format!("`{name}`: no such node"));
         }
-        let own = |at: usize| {
-            let node = &file.nodes[at].name;
+        let own = |index: usize| {
+            let node = &file.nodes[index].name;
             (format!("{key}.node.{node}"), draft.nodes.get(node).cloned().unwrap_or_default())
         };
         let agent = agent(file, (&key, &draft.agent, &draft.parameters), own, checker);
@@ -127,11 +128,11 @@ fn agent(
     own: impl Fn(usize) -> (String, Texts),
     checker: &mut Checker,
 ) -> Option<Agent> {
-    let is_agent = |text: &str| word(text).filter(|name| name.starts_with("fence_"));
+    let is_agent = |text: &str| identifier(text).filter(|name| name.starts_with("fence_"));
     let name = checker.read(&format!("{key}.agent"), name, "the name of a fence agent: `fence_ipmilan`", is_agent)?;
     let mut agent = Agent { name, parameters: values(key, shared, checker), nodes: BTreeMap::new() };
     let nodes =
-        || file.nodes.iter().enumerate().filter(|(_, node)| !node.remove).map(|(at, node)| (&node.name, own(at)));
+        || file.nodes.iter().enumerate().filter(|(_, node)| !node.remove).map(|(index, node)| (&node.name, own(index)));
     agent.nodes = nodes().map(|(name, (key, own))| (name.clone(), values(&key, &own, checker))).collect();
     if file.adopted {
         return Some(agent);
@@ -193,20 +194,20 @@ impl Module {
     pub(super) fn of(draft: &DrbdDraft, checker: &mut Checker) -> Option<Self> {
         let plain = |more: &'static str| {
             move |text: &str| {
-                let fits = text.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c) || more.contains(c));
-                (fits && text.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '/')).then(|| text.to_owned())
+                let is_valid = text.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c) || more.contains(c));
+                (is_valid && text.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '/')).then(|| text.to_owned())
             }
         };
         let number = |text: &str| plain("")(text).filter(|text| text.starts_with("9.") || text.starts_with("8.4."));
         let version = checker.read("drbd.version", &draft.version, "a version such as `9.2.12`", number)?;
         // Without `@`: a password in a URL would be in the plan and in the list of processes.
-        let place = |text: &str| plain("/:~+%")(text).filter(|text| text.starts_with('/') || text.contains("://"));
+        let location = |text: &str| plain("/:~+%")(text).filter(|text| text.starts_with('/') || text.contains("://"));
         let why = "a URL without a login, or an absolute path on the nodes";
         let source = match (&draft.git, &draft.tarball, draft.packages.as_slice()) {
             (Some(git), None, []) => {
                 let tag = draft.tag.clone().unwrap_or_else(|| format!("drbd-{version}"));
                 ModuleSource::Git(
-                    checker.read("drbd.git", git, why, place)?,
+                    checker.read("drbd.git", git, why, location)?,
                     checker.read("drbd.tag", &tag, "a tag", plain("/"))?,
                 )
             }
@@ -220,7 +221,7 @@ impl Module {
                     "the SHA-256 sum of the tarball",
                     sum,
                 );
-                ModuleSource::Tarball(checker.read("drbd.tarball", tarball, why, place)?, sum?)
+                ModuleSource::Tarball(checker.read("drbd.tarball", tarball, why, location)?, sum?)
             }
             (None, None, names @ [_, ..]) => ModuleSource::Packages(checker.packages("drbd.packages", names)),
             _ => {
@@ -249,7 +250,7 @@ fn values(key: &str, parameters: &Texts, checker: &mut Checker) -> BTreeMap<Stri
             }
             Value::Plain(text.clone())
         };
-        if word(name).is_none() || text.chars().any(char::is_control) {
+        if identifier(name).is_none() || text.chars().any(char::is_control) {
             checker.report(format!("{key}.{name}"), "not a parameter of a fence agent");
         }
         values.insert(name.clone(), value);

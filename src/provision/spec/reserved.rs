@@ -35,13 +35,13 @@ fn contains(keywords: &str, name: &str) -> bool {
 }
 
 /// Why no node can have this name; `None`: it can.
-pub(super) fn of_node(name: &str) -> Option<&'static str> {
+pub(super) fn node_name_conflict(name: &str) -> Option<&'static str> {
     contains(KEYWORDS, name).then_some("a keyword of DRBD's configuration")
 }
 
 /// Why no volume can have this name; `None`: it can.
-pub(super) fn of_volume(name: &str) -> Option<&'static str> {
-    DrbdName::other_meaning(name).or_else(|| of_node(name))
+pub(super) fn volume_name_conflict(name: &str) -> Option<&'static str> {
+    DrbdName::other_meaning(name).or_else(|| node_name_conflict(name))
 }
 
 /// Whether a name is a keyword only with this version of the module. A cluster with the other version may have it.

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::called;
+use super::node_name;
 use crate::app::clock::rfc3339;
 use crate::app::units::joined;
 use crate::model::{Cluster, Evidence, FactKey, Finding, Freshness};
@@ -11,12 +11,12 @@ use crate::wire::Stamp;
 pub(super) fn findings(cluster: &Cluster) -> Value {
     let evidence = |item: &Evidence| {
         json!({
-            "node": called(cluster, &item.node),
+            "node": node_name(cluster, &item.node),
             "since": rfc3339(item.at),
             "words": item.words,
         })
     };
-    let one = |finding: &Finding| {
+    let to_json = |finding: &Finding| {
         json!({
             "severity": finding.severity,
             "rule": finding.key.rule,
@@ -28,7 +28,7 @@ pub(super) fn findings(cluster: &Cluster) -> Value {
             "evidence": finding.evidence.iter().map(evidence).collect::<Value>(),
         })
     };
-    cluster.findings().iter().map(one).collect()
+    cluster.findings().iter().map(to_json).collect()
 }
 
 pub(super) fn unknown(cluster: &Cluster) -> Value {
@@ -38,18 +38,18 @@ pub(super) fn unknown(cluster: &Cluster) -> Value {
 
 pub(super) fn disagreements(cluster: &Cluster, now: Stamp) -> Value {
     let per_node = cluster.per_node(now);
-    let one = |(key, since): (&FactKey, Stamp)| {
+    let to_json = |(key, since): (&FactKey, Stamp)| {
         let cells =
             per_node.rows.iter().find(|row| row.key == *key).map(|row| row.cells.as_slice()).unwrap_or_default();
         let reports = per_node.nodes.iter().zip(cells).map(|((node, _), cell)| {
             let view = cluster.views().get(node);
             json!({
-                "node": called(cluster, node),
+                "node": node_name(cluster, node),
                 "freshness": view.map_or(Freshness::Never, |view| view.feed_freshness(key.feed(), now)),
                 "value": cell.as_ref().map(ToString::to_string),
             })
         });
         json!({ "fact": key.to_string(), "since": rfc3339(since), "reports": reports.collect::<Value>() })
     };
-    cluster.disagreements(now).map(one).collect()
+    cluster.disagreements(now).map(to_json).collect()
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::called;
+use super::node_name;
 use crate::model::{Cluster, LinkRow, LinkState, Partition, QuorumStatus, Voter};
 
 pub(super) fn quorum(quorum: &QuorumStatus, fresh: bool) -> Value {
@@ -22,21 +22,21 @@ pub(super) fn quorum(quorum: &QuorumStatus, fresh: bool) -> Value {
 }
 
 pub(super) fn partitions(cluster: &Cluster) -> Value {
-    let one = |partition: &Partition| {
+    let to_json = |partition: &Partition| {
         json!({
             "members": partition.members,
-            "reported_by": partition.sources.iter().map(|key| called(cluster, key)).collect::<Vec<_>>(),
+            "reported_by": partition.sources.iter().map(|key| node_name(cluster, key)).collect::<Vec<_>>(),
             "ring": partition.ring,
             "quorate": partition.quorate,
             "dc": partition.dc,
             "cib": partition.cib.map(|cib| cib.to_string()),
         })
     };
-    cluster.state().partitions.iter().map(one).collect()
+    cluster.state().partitions.iter().map(to_json).collect()
 }
 
 pub(super) fn links(cluster: &Cluster) -> Value {
-    let one = |row: &LinkRow| {
+    let to_json = |row: &LinkRow| {
         let ends = [(&row.a, &row.a_report, &row.addresses.0), (&row.b, &row.b_report, &row.addresses.1)];
         let latency = row.latency.unwrap_or_default();
         json!({
@@ -50,5 +50,5 @@ pub(super) fn links(cluster: &Cluster) -> Value {
             "down_count": latency.down_count,
         })
     };
-    cluster.state().links.iter().map(one).collect()
+    cluster.state().links.iter().map(to_json).collect()
 }

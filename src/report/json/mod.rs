@@ -32,7 +32,7 @@ pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp)
         "verdict": cluster.verdict(),
         "exit_code": exit_code(cluster.verdict()),
         "headline": headline(cluster, now),
-        "source": source.map(|(key, freshness)| serde_json::json!({ "node": called(cluster, key), "freshness": freshness })),
+        "source": source.map(|(key, freshness)| serde_json::json!({ "node": node_name(cluster, key), "freshness": freshness })),
         "cluster": status.map(resources::cluster_state),
         "findings": findings::findings(cluster),
         "unknown": findings::unknown(cluster),
@@ -52,7 +52,7 @@ pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp)
 }
 
 /// The cluster's name of a node; until that is known, the address given by the user.
-fn called(cluster: &Cluster, key: &NodeKey) -> Text {
+fn node_name(cluster: &Cluster, key: &NodeKey) -> Text {
     let name = cluster.views().get(key).and_then(|view| view.name());
     Text::new(name.map_or(key.as_str(), NodeName::as_str))
 }

@@ -66,7 +66,7 @@ fn connection(connection: &NodeConnection, last_update: Option<Stamp>, now: Stam
 }
 
 fn feed(feed: Feed, view: &View, now: Stamp) -> Value {
-    let failing = view.failing.iter().filter(|((of, _), _)| *of == feed).map(|((_, tool), observed)| {
+    let failing = view.failing.iter().filter(|((source, _), _)| *source == feed).map(|((_, tool), observed)| {
         let ConnectionError { kind, cause, hint } = &observed.value;
         json!({ "tool": tool, "since": rfc3339(observed.since), "kind": kind, "cause": cause, "help": hint })
     });

@@ -14,11 +14,11 @@ pub(super) fn replication(cluster: &Cluster) -> Value {
 fn replica(replica: &ReplicaSet) -> Value {
     let roles = replica.roles.iter().map(|(node, role)| json!({ "node": node, "role": role.word() }));
     let suspended = replica.suspended.iter().map(|(node, why)| json!({ "node": node, "why": why }));
-    let connection = |tie: &DrbdConnection| {
-        let ends = [(&tie.a, &tie.a_report), (&tie.b, &tie.b_report)];
+    let to_json = |connection: &DrbdConnection| {
+        let ends = [(&connection.a, &connection.a_report), (&connection.b, &connection.b_report)];
         json!({
             "ends": ends.map(|(node, reported)| json!({ "node": node, "state": reported.as_ref().map(ConnectionState::word) })),
-            "looks_split": replica.is_split(tie),
+            "looks_split": replica.is_split(connection),
         })
     };
     json!({
@@ -26,7 +26,7 @@ fn replica(replica: &ReplicaSet) -> Value {
         "roles": roles.collect::<Value>(),
         "suspended": suspended.collect::<Value>(),
         "volumes": replica.volumes.iter().map(volume).collect::<Value>(),
-        "connections": replica.ties.iter().map(connection).collect::<Value>(),
+        "connections": replica.ties.iter().map(to_json).collect::<Value>(),
     })
 }
 

@@ -27,40 +27,40 @@ pub(super) fn resources(status: &PacemakerStatus) -> Value {
 }
 
 fn resource(branch: Branch<'_>) -> Value {
-    let one = branch.primitive();
-    let flag = |flag: fn(&Primitive) -> Option<bool>| one.and_then(flag);
+    let primitive = branch.primitive();
+    let flag = |flag: fn(&Primitive) -> Option<bool>| primitive.and_then(flag);
     let (kind, target, failed, promotable) = match branch {
         Branch::Item(Item::Group(_)) => ("group", None, None, None),
         Branch::Item(Item::Clone(set)) => ("clone", set.target.as_ref(), set.failed, Some(set.promotable)),
         Branch::Item(Item::Bundle(set)) => ("bundle", None, set.failed, None),
-        Branch::Item(Item::Primitive(one)) | Branch::Member(one) => {
-            ("primitive", one.target.as_ref(), one.failed, None)
+        Branch::Item(Item::Primitive(primitive)) | Branch::Member(primitive) => {
+            ("primitive", primitive.target.as_ref(), primitive.failed, None)
         }
     };
     let [managed, disabled, maintenance] = branch.flags();
     json!({
         "id": branch.id(),
         "kind": kind,
-        "agent": one.map(|one| &one.agent),
-        "role": one.map(|one| &one.role).filter(|role| **role != Role::Unknown).map(Role::word),
+        "agent": primitive.map(|primitive| &primitive.agent),
+        "role": primitive.map(|primitive| &primitive.role).filter(|role| **role != Role::Unknown).map(Role::word),
         "target": target.map(Role::word),
-        "nodes": one.map(|one| one.on.as_slice()).unwrap_or_default(),
-        "pending": one.and_then(|one| one.pending.as_ref()),
+        "nodes": primitive.map(|primitive| primitive.on.as_slice()).unwrap_or_default(),
+        "pending": primitive.and_then(|primitive| primitive.pending.as_ref()),
         "managed": managed,
-        "blocked": flag(|one| one.blocked),
+        "blocked": flag(|primitive| primitive.blocked),
         "failed": failed,
-        "failure_ignored": flag(|one| one.failure_ignored),
-        "orphaned": flag(|one| one.orphaned),
+        "failure_ignored": flag(|primitive| primitive.failure_ignored),
+        "orphaned": flag(|primitive| primitive.orphaned),
         "maintenance": maintenance,
         "disabled": disabled,
-        "locked_to": one.and_then(|one| one.locked_to.as_ref()),
+        "locked_to": primitive.and_then(|primitive| primitive.locked_to.as_ref()),
         "promotable": promotable,
         "members": branch.children().into_iter().map(resource).collect::<Value>(),
     })
 }
 
 pub(super) fn failures(status: &PacemakerStatus) -> Value {
-    let one = |failure: &Failure| {
+    let to_json = |failure: &Failure| {
         json!({
             "resource": failure.resource,
             "node": failure.node,
@@ -73,11 +73,11 @@ pub(super) fn failures(status: &PacemakerStatus) -> Value {
             "node_time": failure.last_change,
         })
     };
-    status.failures.iter().map(one).collect()
+    status.failures.iter().map(to_json).collect()
 }
 
 pub(super) fn fail_counts(status: &PacemakerStatus) -> Value {
-    let one = |count: &FailCount| {
+    let to_json = |count: &FailCount| {
         json!({
             "resource": count.resource,
             "node": count.node,
@@ -86,11 +86,11 @@ pub(super) fn fail_counts(status: &PacemakerStatus) -> Value {
             "node_time": count.last_failure,
         })
     };
-    status.fail_counts.iter().map(one).collect()
+    status.fail_counts.iter().map(to_json).collect()
 }
 
 pub(super) fn fencing(status: &PacemakerStatus) -> Option<Value> {
-    let one = |event: &FenceEvent| {
+    let to_json = |event: &FenceEvent| {
         json!({
             "target": event.target,
             "action": event.action,
@@ -102,14 +102,14 @@ pub(super) fn fencing(status: &PacemakerStatus) -> Option<Value> {
             "reason": event.reason,
         })
     };
-    Some(status.fencing.as_ref()?.iter().map(one).collect())
+    Some(status.fencing.as_ref()?.iter().map(to_json).collect())
 }
 
 /// The location constraints, from the source of the status or else from any node that reports them.
 pub(super) fn constraints(cluster: &Cluster) -> Option<Value> {
     let locations =
         cluster.source().into_iter().chain(cluster.views().values()).find_map(|view| view.locations.as_ref())?;
-    let one = |location: &Location| {
+    let to_json = |location: &Location| {
         json!({
             "id": location.id,
             "resource": location.resource,
@@ -120,5 +120,5 @@ pub(super) fn constraints(cluster: &Cluster) -> Option<Value> {
             "left_over": location.left_by_move(),
         })
     };
-    Some(locations.value.iter().map(one).collect())
+    Some(locations.value.iter().map(to_json).collect())
 }

@@ -33,10 +33,10 @@ use crate::transport::{
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 /// The timeout of a connection attempt.
-const CONNECT: Duration = Duration::from_secs(20);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The timeout for the report of a machine: twice that of each tool in it.
-const READ: Duration = Duration::from_secs(90);
+const READ_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// The pause before a busy machine is read again.
 const PAUSE: Duration = Duration::from_secs(5);
@@ -74,7 +74,7 @@ pub(crate) struct Connections {
     known_hosts: PathBuf,
     paths: HostPaths,
     clock: Clock,
-    connections: Mutex<BTreeMap<MachineId, Arc<Connection>>>,
+    open: Mutex<BTreeMap<MachineId, Arc<Connection>>>,
     new_keys: OnceCell<NewKeys>,
 }
 
@@ -89,7 +89,7 @@ impl Connections {
     ) -> Result<Self, UserError> {
         let ssh_config = access.ssh_config.as_deref();
         let mut options = if spec.machines.is_some() { known_hosts_options(&known_hosts) } else { Vec::new() };
-        options.extend(way(spec, ssh_config).map(|way| ("ProxyCommand".to_owned(), way)));
+        options.extend(proxy_command(spec, ssh_config).map(|command| ("ProxyCommand".to_owned(), command)));
         options.extend(access.ssh_options.iter().cloned());
         let ssh = Arc::new(prepare_ssh(ssh_config, &options, paths)?);
         // The user's own known hosts count for the machines that hatui does not make.
@@ -125,7 +125,7 @@ impl Connections {
             known_hosts: PathBuf::new(),
             paths: paths.clone(),
             clock,
-            connections: Mutex::default(),
+            open: Mutex::default(),
             new_keys: OnceCell::new(),
         }
     }
@@ -159,13 +159,13 @@ impl Connections {
     }
 
     /// These machines and connections with another description; `None`: that description needs other connections.
-    pub(crate) fn described(&self, spec: &Arc<Spec>, known_hosts: &Path) -> Option<Self> {
+    pub(crate) fn with_spec(&self, spec: &Arc<Spec>, known_hosts: &Path) -> Option<Self> {
         let old = self.spec.as_ref()?;
         let has_other_keys = spec.machines.is_some() && (self.known_hosts != known_hosts || self.names != spec.names());
         if addresses(old).ok()? != addresses(spec).ok()? || has_other_keys {
             return None;
         }
-        let connections = self.connections.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let connections = self.open.lock().unwrap_or_else(PoisonError::into_inner).clone();
         Some(Self {
             spec: Some(Arc::clone(spec)),
             targets: self.targets.clone(),
@@ -174,7 +174,7 @@ impl Connections {
             known_hosts: self.known_hosts.clone(),
             paths: self.paths.clone(),
             clock: self.clock,
-            connections: Mutex::new(connections),
+            open: Mutex::new(connections),
             new_keys: self.new_keys.clone(),
         })
     }
@@ -188,7 +188,7 @@ impl Connections {
     pub(crate) async fn images(&self) -> Vec<String> {
         let Some(machines) = self.spec.as_ref().and_then(|spec| spec.machines.as_ref()) else { return Vec::new() };
         let argv = tool_path("virsh").args(["-c", "qemu:///system", "vol-list", "--pool", &machines.pool]);
-        let output = self.ask(MachineId::Host(0), &argv, READ).await.unwrap_or_default();
+        let output = self.query(MachineId::Host(0), &argv, READ_TIMEOUT).await.unwrap_or_default();
         let output = String::from_utf8_lossy(&output);
         let names = output.lines().filter_map(|line| line.split_whitespace().next());
         names.filter(|name| is_image(name)).map(|name| Text::new(name).to_string()).collect()
@@ -235,7 +235,7 @@ impl Connections {
     }
 
     /// The number of nodes.
-    pub(super) fn nodes(&self) -> usize {
+    pub(super) fn node_count(&self) -> usize {
         self.names.len()
     }
 
@@ -271,10 +271,10 @@ impl Connections {
     /// Whether a machine runs, but does not answer yet. The plan waits for it.
     async fn is_starting(&self, place: MachineId) -> bool {
         let connection = self.connection(place).await;
-        let is_away = |kind| {
+        let is_unreachable = |kind| {
             matches!(kind, ConnectionErrorKind::Unreachable | ConnectionErrorKind::Broken | ConnectionErrorKind::Jump)
         };
-        connection.is_err_and(|error| is_away(error.kind))
+        connection.is_err_and(|error| is_unreachable(error.kind))
     }
 
     /// Runs a program that prints facts, and reads its output.
@@ -285,7 +285,7 @@ impl Connections {
         read: impl Fn(&str, &[u8], Stamp, Stamp) -> Result<T, String>,
     ) -> Probe<T> {
         let (nonce, began) = (nonce(), self.clock.now());
-        let output = self.ask(place, &argv(&nonce), READ).await;
+        let output = self.query(place, &argv(&nonce), READ_TIMEOUT).await;
         match output.and_then(|output| read(&nonce, &output, began, self.clock.now())) {
             Ok(report) => Probe::Read(Box::new(report)),
             Err(why) => Probe::Unread(why),
@@ -293,17 +293,17 @@ impl Connections {
     }
 
     /// Runs a command that changes nothing, and returns its output.
-    pub(super) async fn ask(&self, place: MachineId, argv: &Argv, limit: Duration) -> Result<Vec<u8>, String> {
-        let mut is_again = false;
+    pub(super) async fn query(&self, place: MachineId, argv: &Argv, limit: Duration) -> Result<Vec<u8>, String> {
+        let mut is_retry = false;
         loop {
             let connection = self.connection(place).await.map_err(|error| describe_error(&error))?;
             let done = connection.run(&self.as_root(place, argv), Lane::Command, limit).await;
             match done.exit {
                 Exit::Code(0) => return Ok(done.stdout),
                 // The connection may have been lost since its last use.
-                Exit::Lost | Exit::NotStarted(_) if !is_again => {
+                Exit::Lost | Exit::NotStarted(_) if !is_retry => {
                     self.forget(place);
-                    is_again = true;
+                    is_retry = true;
                 }
                 exit => {
                     let stderr = Text::from_bytes(done.stderr.trim_ascii());
@@ -315,24 +315,24 @@ impl Connections {
 
     /// The connection to a machine.
     pub(super) async fn connection(&self, place: MachineId) -> Result<Arc<Connection>, ConnectionError> {
-        let known = self.connections.lock().unwrap_or_else(PoisonError::into_inner).get(&place).cloned();
+        let known = self.open.lock().unwrap_or_else(PoisonError::into_inner).get(&place).cloned();
         if let Some(connection) = known.filter(|connection| connection.is_open()) {
             return Ok(connection);
         }
         let transport = &self.targets[&place].transport;
-        let connection = transport.connect(CONNECT).await.map_err(|error| {
+        let connection = transport.connect(CONNECT_TIMEOUT).await.map_err(|error| {
             let address = if let Transport::Ssh(target) = transport { target.host.as_str() } else { "localhost" };
             connection_error(address, &error.0)
         })?;
         let connection = Arc::new(connection);
-        let mut connections = self.connections.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut connections = self.open.lock().unwrap_or_else(PoisonError::into_inner);
         connections.insert(place, Arc::clone(&connection));
         Ok(connection)
     }
 
     /// Drops a lost connection: the next command opens a new one.
     pub(super) fn forget(&self, place: MachineId) {
-        self.connections.lock().unwrap_or_else(PoisonError::into_inner).remove(&place);
+        self.open.lock().unwrap_or_else(PoisonError::into_inner).remove(&place);
     }
 
     /// A command with the privileges that the machine needs.
@@ -379,7 +379,7 @@ impl Connections {
 
     /// Closes all connections.
     pub(crate) async fn close(&self) {
-        let connections = core::mem::take(&mut *self.connections.lock().unwrap_or_else(PoisonError::into_inner));
+        let connections = core::mem::take(&mut *self.open.lock().unwrap_or_else(PoisonError::into_inner));
         for connection in connections.into_values() {
             connection.close().await;
         }
@@ -412,7 +412,7 @@ pub(super) fn describe_error(error: &ConnectionError) -> String {
 
 /// The `ProxyCommand` to machines on a libvirt host elsewhere: only that host reaches its libvirt network. For the host itself,
 /// the user's own configuration counts. `None`: the machines can be reached directly.
-pub(crate) fn way(spec: &Spec, ssh_config: Option<&Path>) -> Option<String> {
+pub(crate) fn proxy_command(spec: &Spec, ssh_config: Option<&Path>) -> Option<String> {
     let [Some(only)] = spec.hosts() else { return None };
     let NodeAddress { user, host, port } = NodeAddress::parse(only).ok()?;
     let mut command = "ssh -o BatchMode=yes -W '[%h]:%p'".to_owned();
@@ -448,15 +448,15 @@ mod tests {
 
     #[test]
     fn machines_on_another_host_are_reached_over_it() {
-        let way = |libvirt: &str, config| {
+        let command = |libvirt: &str, config| {
             let text = crate::provision::EXAMPLE.replacen("\"qemu:///system\"", &format!("\"{libvirt}\""), 1);
-            way(&Spec::parse(&text).unwrap(), config)
+            proxy_command(&Spec::parse(&text).unwrap(), config)
         };
-        assert_eq!(way("qemu:///system", None), None);
+        assert_eq!(command("qemu:///system", None), None);
         let expected = "ssh -o BatchMode=yes -W '[%h]:%p' -l root -p 2222 -- kvm-1";
-        assert_eq!(way("qemu+ssh://root@kvm-1:2222/system", None).as_deref(), Some(expected));
+        assert_eq!(command("qemu+ssh://root@kvm-1:2222/system", None).as_deref(), Some(expected));
         let expected = "ssh -o BatchMode=yes -W '[%h]:%p' -F '/x/my config' -- kvm-1";
-        assert_eq!(way("qemu+ssh://kvm-1/system", Some(Path::new("/x/my config"))).as_deref(), Some(expected));
+        assert_eq!(command("qemu+ssh://kvm-1/system", Some(Path::new("/x/my config"))).as_deref(), Some(expected));
     }
 
     #[test]

@@ -26,7 +26,10 @@ impl Demo {
             let addresses = spec.nodes.iter().map(|node| (node.name.clone(), node.address)).collect();
             SimulatedMachines::with_hosts(&[HOST], IMAGE, addresses, clock.now())
         } else {
-            SimulatedMachines::new(&spec.nodes.iter().map(|node| before(spec, node)).collect::<Vec<_>>(), clock.now())
+            SimulatedMachines::new(
+                &spec.nodes.iter().map(|node| existing_machine(spec, node)).collect::<Vec<_>>(),
+                clock.now(),
+            )
         };
         let nodes = [0, 1].map(|at| spec.nodes[at].name.clone());
         Self { machines: SharedMachines::new(machines, move || clock.now()), nodes, is_used: false, is_off: false }
@@ -35,7 +38,7 @@ impl Demo {
     /// The faults that are possible now; none before the run.
     pub(super) fn faults(&self) -> Vec<FaultOffer> {
         let [first, second] = &self.nodes;
-        let is_there = |name: &str| self.is_used && self.machines.at_now(|machines| machines.answers(name));
+        let is_there = |name: &str| self.is_used && self.machines.at_now(|machines| machines.is_reachable(name));
         let offers = [
             (is_there(first), 'k', format!("power off {first}"), false),
             (self.is_off, 'r', format!("turn {first} on again"), true),
@@ -54,8 +57,8 @@ impl Demo {
         self.machines.at_now(|machines| match key {
             'k' => machines.cut_power(first),
             'r' => machines.repair(first),
-            'c' => machines.prepare(second, StepFault::ConnectionLost),
-            'f' => machines.prepare(second, StepFault::Fails),
+            'c' => machines.inject_fault(second, StepFault::ConnectionLost),
+            'f' => machines.inject_fault(second, StepFault::Fails),
             _ => {}
         });
         match key {
@@ -67,7 +70,7 @@ impl Demo {
 }
 
 /// An existing machine.
-fn before(spec: &Spec, node: &Node) -> InitialMachine {
+fn existing_machine(spec: &Spec, node: &Node) -> InitialMachine {
     let bmc = if let Some(Value::Plain(address)) =
         spec.fencing.as_ref().and_then(|agent| agent.nodes.get(&node.name)?.get("ip"))
     {

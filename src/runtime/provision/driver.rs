@@ -10,7 +10,7 @@ use super::connections::Connections;
 use super::log::Log;
 use super::progress::ProgressLines;
 use super::step;
-use crate::app::units::whole;
+use crate::app::units::format_seconds;
 use crate::model::Text;
 use crate::provision::{Apply, ApplyOrder, Facts, Spec, Step, step_argv};
 use crate::report::progress_lines;
@@ -27,7 +27,7 @@ pub(super) enum DriverEvent {
 }
 
 /// Runs `apply` to its end, starting with `facts`. Without an outcome afterwards, the user left while steps were running.
-pub(crate) async fn carry_out(
+pub(crate) async fn run_apply(
     apply: &mut Apply,
     facts: &Facts,
     (spec, connections): (&Spec, &Arc<Connections>),
@@ -44,7 +44,7 @@ pub(crate) async fn carry_out(
     while apply.outcome().is_none() {
         for order in orders {
             if let ApplyOrder::Run { step, .. } = &order {
-                begins(step, log, lines);
+                report_start(step, log, lines);
             }
             perform(order, connections, clock, events.clone());
         }
@@ -56,7 +56,7 @@ pub(crate) async fn carry_out(
                     Vec::new()
                 }
                 DriverEvent::Ended { tag, description, took, exit, output } => {
-                    let result = result(&description, took, &exit);
+                    let result = result_line(&description, took, &exit);
                     let last = log_output(&output, &result, Some(log));
                     if lines.width().is_none() {
                         lines.print(&result);
@@ -83,9 +83,9 @@ pub(crate) async fn carry_out(
 }
 
 /// The result of a step in one line.
-pub(super) fn result(description: &str, took: Duration, exit: &Exit) -> String {
+pub(super) fn result_line(description: &str, took: Duration, exit: &Exit) -> String {
     let result = if exit.success() { "done".to_owned() } else { exit.to_string() };
-    format!("{description}: {result} after {}", whole(took.as_secs()))
+    format!("{description}: {result} after {}", format_seconds(took.as_secs()))
 }
 
 /// Logs the output and the result of a step. Returns the last line of the output.
@@ -97,7 +97,7 @@ pub(super) fn log_output(output: &[u8], result: &str, log: Option<&Log>) -> Text
     Text::new(output.lines().map(str::trim).rfind(|line| !line.is_empty()).unwrap_or_default())
 }
 
-fn begins(step: &Step, log: &Log, lines: &mut ProgressLines) {
+fn report_start(step: &Step, log: &Log, lines: &mut ProgressLines) {
     log_start(step, log);
     if lines.width().is_none() {
         lines.print(&format!("{} …", step.words));

@@ -12,7 +12,7 @@ use super::log::Log;
 use super::progress::ProgressLines;
 use super::step;
 use crate::action::{Outcome, RemarkLevel};
-use crate::app::units::whole;
+use crate::app::units::format_seconds;
 use crate::app::{Stage, cut};
 use crate::model::Text;
 use crate::observe::tool_path;
@@ -25,13 +25,13 @@ use crate::transport::Lane;
 use crate::wire::{Exit, Output, Stamp};
 
 /// The timeout of a short query.
-const ASK: Duration = Duration::from_secs(10);
+const QUERY_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The timeout of the wait for an idle scheduler: `crm_resource --wait` itself waits for 20 s.
-const IDLE: Duration = Duration::from_secs(40);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(40);
 
 /// The timeout of a step.
-const STEP: Duration = Duration::from_mins(2);
+const STEP_TIMEOUT: Duration = Duration::from_mins(2);
 
 type StampedEvent = (TestEvent, Stamp);
 
@@ -44,7 +44,7 @@ pub(crate) async fn test_failover(
     log: Option<&Log>,
     lines: &mut ProgressLines,
 ) {
-    let (events, mut heard) = unbounded_channel();
+    let (events, mut receiver) = unbounded_channel();
     let mut writer: Option<JoinHandle<()>> = None;
     let (mut is_acting, mut is_cancelled) = (false, false);
     let mut shown = [String::new(), String::new()];
@@ -62,17 +62,17 @@ pub(crate) async fn test_failover(
                 failover_test.cancel();
             }
         }
-        while let Ok((news, at)) = heard.try_recv() {
-            failover_test.hear(news, at);
+        while let Ok((event, at)) = receiver.try_recv() {
+            failover_test.handle(event, at);
         }
         let ended = if is_acting { advance(session) } else { None };
         if let Some(ended) = ended {
             is_acting = false;
-            failover_test.hear(TestEvent::Ended(ended), clock.now());
+            failover_test.handle(TestEvent::Ended(ended), clock.now());
         }
         match failover_test.poll(session.app.situation(), session.app.actions().stopwatch()) {
             Some(TestOrder::Act(intent)) => {
-                let effects = session.app.intend(&intent);
+                let effects = session.app.plan_action(&intent);
                 session.perform(effects);
                 is_acting = true;
             }
@@ -98,7 +98,7 @@ pub(crate) async fn test_failover(
 /// Shows the running test, and what it waits for. The second argument: both as they were shown before.
 fn show(
     failover_test: &FailoverTest,
-    [last_test, awaited]: &mut [String; 2],
+    [last_test, last_missing]: &mut [String; 2],
     now: Stamp,
     log: Option<&Log>,
     lines: &mut ProgressLines,
@@ -106,16 +106,16 @@ fn show(
     let (test, since, missing) = failover_test.progress();
     let test = if test.is_empty() { "wait for a healthy cluster" } else { test };
     if let Some(width) = lines.width() {
-        let waited = whole(now.since(since).as_secs());
+        let waited = format_seconds(now.since(since).as_secs());
         // On a terminal, the report at the end has the passed tests.
         let mut shown = if lines.is_page() { passed_lines(failover_test) } else { Vec::new() };
         shown.push(test.to_owned());
         shown.extend((!missing.is_empty()).then(|| format!("  waiting for {waited}: {missing}")));
         lines.refresh(&shown.iter().map(|line| cut(&Text::new(line), width)).collect::<Vec<_>>());
     }
-    if let Some(log) = log.filter(|_| test != last_test || !missing.is_empty() && missing != awaited) {
+    if let Some(log) = log.filter(|_| test != last_test || !missing.is_empty() && missing != last_missing) {
         log.write(&if test == last_test { format!("  waiting: {missing}") } else { test.to_owned() });
-        missing.clone_into(awaited);
+        missing.clone_into(last_missing);
     }
     if test != last_test.as_str() {
         if lines.width().is_none() {
@@ -129,13 +129,13 @@ fn show(
 fn perform(order: TestOrder, connections: &Arc<Connections>, clock: Clock, events: UnboundedSender<StampedEvent>) {
     let connections = Arc::clone(connections);
     tokio::spawn(async move {
-        let news = match order {
+        let event = match order {
             TestOrder::Run(step) => TestEvent::Ended(run(&connections, &step).await.map(|()| String::new())),
             TestOrder::Check => TestEvent::Checked(check(&connections).await),
             TestOrder::Act(_) | TestOrder::Write(_) => return,
         };
         // The receiver is closed after the user left.
-        let _ = events.send((news, clock.now()));
+        let _ = events.send((event, clock.now()));
     });
 }
 
@@ -148,7 +148,7 @@ pub(crate) async fn run_all(connections: &Connections, steps: impl IntoIterator<
 }
 
 async fn run(connections: &Connections, step: &Step) -> Result<(), String> {
-    let (exit, output) = step::run(connections, step, STEP, &|_: &[u8]| ()).await;
+    let (exit, output) = step::run(connections, step, STEP_TIMEOUT, &|_: &[u8]| ()).await;
     if exit.success() {
         return Ok(());
     }
@@ -184,17 +184,17 @@ fn advance(session: &mut HeadlessSession) -> Option<Result<String, String>> {
 async fn check(connections: &Connections) -> Result<Vec<String>, String> {
     let boot = |at| async move {
         let argv = tool_path("cat").arg("/proc/sys/kernel/random/boot_id");
-        let output = connections.ask(MachineId::Node(at), &argv, ASK).await;
+        let output = connections.query(MachineId::Node(at), &argv, QUERY_TIMEOUT).await;
         if output.is_err() {
             // A connection from before a power cut is dead, but looks open.
             connections.forget(MachineId::Node(at));
         }
         output.map(|id| Text::from_bytes(id.trim_ascii()).to_string())
     };
-    let boots = join_all((0..connections.nodes()).map(boot)).await.into_iter().collect::<Result<_, _>>()?;
+    let boots = join_all((0..connections.node_count()).map(boot)).await.into_iter().collect::<Result<_, _>>()?;
     let argv = tool_path("crm_resource").args(["--wait", "--timeout=20s"]);
     connections
-        .ask(MachineId::Node(0), &argv, IDLE)
+        .query(MachineId::Node(0), &argv, IDLE_TIMEOUT)
         .await
         .map_err(|why| format!("the cluster is still working: {why}"))?;
     Ok(boots)
@@ -208,12 +208,12 @@ async fn write(
     events: UnboundedSender<StampedEvent>,
     clock: Clock,
 ) {
-    let why = written(&connections, MachineId::Node(at), &mount, &events, clock).await;
+    let why = run_writer(&connections, MachineId::Node(at), &mount, &events, clock).await;
     let _ = events.send((TestEvent::Silent(why), clock.now()));
 }
 
 /// Runs the writer, and returns why it ended.
-async fn written(
+async fn run_writer(
     connections: &Connections,
     place: MachineId,
     mount: &str,
@@ -221,7 +221,7 @@ async fn written(
     clock: Clock,
 ) -> String {
     // This opens a new connection, if the node was restarted.
-    if let Err(why) = connections.ask(place, &tool_path("true"), ASK).await {
+    if let Err(why) = connections.query(place, &tool_path("true"), QUERY_TIMEOUT).await {
         connections.forget(place);
         return why;
     }
@@ -249,8 +249,8 @@ async fn written(
                         return "the writer printed something else than a number".to_owned();
                     };
                     let is_found = core::mem::take(&mut is_first);
-                    let news = if is_found { TestEvent::Found(number) } else { TestEvent::Wrote(number) };
-                    let _ = events.send((news, clock.now()));
+                    let event = if is_found { TestEvent::Found(number) } else { TestEvent::Wrote(number) };
+                    let _ = events.send((event, clock.now()));
                 }
             }
             Output::Stderr(bytes) => stderr = bytes,

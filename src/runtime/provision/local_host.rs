@@ -39,9 +39,9 @@ impl LocalHost {
             }
         }
         // Without steps, it is unknown whether the secrets will be needed.
-        let is_open = plan.steps.is_empty() && plan.is_refused();
-        let level = if is_open { Level::Warning } else { Level::Refused };
-        let of_file = spec.secrets().filter(|_| is_open);
+        let is_undecided = plan.steps.is_empty() && plan.is_refused();
+        let level = if is_undecided { Level::Warning } else { Level::Refused };
+        let of_file = spec.secrets().filter(|_| is_undecided);
         let of_steps = plan.steps.iter().filter_map(|step| match step.job.input() {
             Input::Secret(secret) => Some(secret),
             _ => None,

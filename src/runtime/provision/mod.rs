@@ -13,8 +13,8 @@ mod step;
 mod wizard;
 
 pub(crate) use access::{Access, Purpose, refuse_read_only, shares_a_node};
-pub(crate) use connections::{Connections, Endpoint, way};
-pub(crate) use driver::carry_out;
+pub(crate) use connections::{Connections, Endpoint, proxy_command};
+pub(crate) use driver::run_apply;
 pub(crate) use failover_test::{run_all, test_failover};
 pub(crate) use local_host::LocalHost;
 pub(crate) use log::Log;

@@ -11,14 +11,14 @@ use crate::transport::{Connection, Lane, OwnFolder, Transport};
 use crate::wire::{Argv, Exit};
 
 /// The timeout of a command on this host.
-const LIMIT: Duration = Duration::from_secs(20);
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The length of Corosync's key, in bytes.
-const AUTHKEY: usize = 256;
+const AUTHKEY_BYTES: usize = 256;
 
 /// Makes the keys for a new cluster. Private keys are in a folder in `directory` for a moment.
 pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String]) -> Result<NewKeys, String> {
-    let local = Transport::Local.connect(LIMIT).await.map_err(|error| error.0)?;
+    let local = Transport::Local.connect(COMMAND_TIMEOUT).await.map_err(|error| error.0)?;
     let folder = OwnFolder::create(directory).map_err(|error| error.to_string())?;
     let pairs = async {
         let mut hosts = BTreeMap::new();
@@ -30,7 +30,7 @@ pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String]
     let pairs = pairs.await;
     let _ = std::fs::remove_dir_all(&folder.path);
     let (host_keys, fence_key) = pairs?;
-    let mut authkey = vec![0; AUTHKEY];
+    let mut authkey = vec![0; AUTHKEY_BYTES];
     let random = std::fs::File::open("/dev/urandom").and_then(|mut random| random.read_exact(&mut authkey));
     random.map_err(|error| format!("/dev/urandom: {error}"))?;
     Ok(NewKeys { logins: logins(&local, home).await, host_keys, fence_key, authkey: Input::Hidden(authkey) })
@@ -46,7 +46,7 @@ pub(super) fn simulated(names: &[String]) -> NewKeys {
         logins: vec!["ssh-ed25519 AAAAlogin demo".to_owned()],
         host_keys: names.iter().map(|name| (name.clone(), pair(name))).collect(),
         fence_key: pair("fence"),
-        authkey: Input::Hidden(vec![7; AUTHKEY]),
+        authkey: Input::Hidden(vec![7; AUTHKEY_BYTES]),
     }
 }
 
@@ -54,7 +54,7 @@ pub(super) fn simulated(names: &[String]) -> NewKeys {
 async fn pair(local: &Connection, folder: &Path, name: &str) -> Result<KeyPair, String> {
     let path = folder.join(format!("key-{name}"));
     let argv = Argv::new("ssh-keygen").args(["-q", "-t", "ed25519", "-N", "", "-C", name, "-f"]);
-    let done = local.run(&argv.arg(path.to_string_lossy()), Lane::Command, LIMIT).await;
+    let done = local.run(&argv.arg(path.to_string_lossy()), Lane::Command, COMMAND_TIMEOUT).await;
     if done.exit != Exit::Code(0) {
         return Err(format!("ssh-keygen: {}", done.exit));
     }
@@ -67,7 +67,7 @@ async fn pair(local: &Connection, folder: &Path, name: &str) -> Result<KeyPair, 
 
 /// The user's own public keys: from the ssh agent and from `~/.ssh`.
 async fn logins(local: &Connection, home: Option<&Path>) -> Vec<String> {
-    let agent = local.run(&Argv::new("ssh-add").arg("-L"), Lane::Command, LIMIT).await;
+    let agent = local.run(&Argv::new("ssh-add").arg("-L"), Lane::Command, COMMAND_TIMEOUT).await;
     let mut texts = vec![String::from_utf8_lossy(&agent.stdout).into_owned()];
     let folder = home.and_then(|home| std::fs::read_dir(home.join(".ssh")).ok());
     let paths = folder.into_iter().flatten().flatten().map(|entry| entry.path());

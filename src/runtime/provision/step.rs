@@ -15,10 +15,10 @@ use crate::wire::{Argv, Exit, Output};
 const PAUSE: Duration = Duration::from_secs(2);
 
 /// The timeout for reading a file elsewhere.
-const FETCH: Duration = Duration::from_mins(1);
+const FETCH_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The most output that is kept, in bytes.
-const KEPT: usize = 1024 * 1024;
+const MAX_OUTPUT: usize = 1024 * 1024;
 
 /// Runs a step, and passes its output to `on_output` as it comes. Returns its exit and its output without secrets.
 pub(super) async fn run(
@@ -73,7 +73,7 @@ async fn change(
         match process.next().await {
             Output::Stdout(bytes) | Output::Stderr(bytes) => {
                 on_output(&bytes);
-                if output.len() < KEPT {
+                if output.len() < MAX_OUTPUT {
                     output.extend(bytes);
                 }
             }
@@ -86,7 +86,7 @@ async fn change(
 async fn input(connections: &Connections, job: &Job) -> Result<Vec<u8>, String> {
     if let Job::Fetch { from, argv, .. } = job {
         let argv = tool_path(argv.program()).args(argv.arguments().iter().cloned());
-        let content = connections.ask(*from, &argv, FETCH).await?;
+        let content = connections.query(*from, &argv, FETCH_TIMEOUT).await?;
         return if content.is_empty() { Err(format!("`{argv}` printed nothing")) } else { Ok(content) };
     }
     Ok(match job.input() {
@@ -106,7 +106,7 @@ async fn connect(
 ) -> Exit {
     loop {
         output.clear();
-        match connections.ask(place, &tool_path("true"), PAUSE * 5).await {
+        match connections.query(place, &tool_path("true"), PAUSE * 5).await {
             Ok(_) => return Exit::Code(0),
             Err(why) => output.extend(format!("{why}\n").bytes()),
         }

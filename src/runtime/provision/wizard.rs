@@ -46,7 +46,7 @@ pub(crate) struct WizardFiles {
     /// The cluster file.
     pub(crate) file: PathBuf,
     /// The content of the cluster file that may be overwritten: what the wizard read or wrote.
-    pub(crate) known: Option<String>,
+    pub(crate) known_content: Option<String>,
 }
 
 /// The machines of the wizard: real or simulated.
@@ -81,8 +81,8 @@ pub(crate) struct EffectRunner {
 
 impl EffectRunner {
     /// A performer for real machines.
-    pub(crate) fn real(own: WizardFiles, clock: Clock) -> Self {
-        Self::on(Backend::Real(Box::new(own)), clock)
+    pub(crate) fn real(files: WizardFiles, clock: Clock) -> Self {
+        Self::on(Backend::Real(Box::new(files)), clock)
     }
 
     /// A performer for simulated machines, which run by `clock`.
@@ -105,15 +105,15 @@ impl EffectRunner {
             WizardEffect::Read { spec, is_final } => {
                 // No run is under way, and another hatui may begin one.
                 self.log = None;
-                match self.describe(&Arc::new(*spec), is_final) {
+                match self.connections_for(&Arc::new(*spec), is_final) {
                     Ok(connections) => self.read(connections),
                     Err(error) => self.send(failed(&error)),
                 }
             }
             WizardEffect::Run(order) => self.run(order),
             WizardEffect::Save { text, overwrite } => {
-                if let Backend::Real(own) = &mut self.backend
-                    && let Some(event) = save(own, text, overwrite)
+                if let Backend::Real(files) = &mut self.backend
+                    && let Some(event) = save(files, text, overwrite)
                 {
                     self.send(event);
                 }
@@ -129,7 +129,7 @@ impl EffectRunner {
     }
 
     /// The machines of a description, with the connections that exist already.
-    fn describe(&mut self, spec: &Arc<Spec>, is_final: bool) -> Result<Arc<Connections>, UserError> {
+    fn connections_for(&mut self, spec: &Arc<Spec>, is_final: bool) -> Result<Arc<Connections>, UserError> {
         let connections = match &mut self.backend {
             Backend::Simulated(demo) => {
                 if demo.as_ref().is_none_or(|demo| !demo.is_used) {
@@ -138,20 +138,20 @@ impl EffectRunner {
                 let demo = demo.get_or_insert_with(|| Demo::new(spec, self.clock));
                 Connections::simulated(spec, &demo.machines, self.clock)
             }
-            Backend::Real(own) => {
-                let access = Access::request(Purpose::Change, spec, &own.options, &own.paths)?;
+            Backend::Real(files) => {
+                let access = Access::request(Purpose::Change, spec, &files.options, &files.paths)?;
                 // Until the description is final, its name may be that of another cluster.
                 let name = if is_final { spec.name.as_str() } else { ".new" };
-                let known_hosts = own.folder.join(format!("{name}.known_hosts"));
+                let known_hosts = files.folder.join(format!("{name}.known_hosts"));
                 if let Some(connections) =
-                    self.connections.as_ref().and_then(|connections| connections.described(spec, &known_hosts))
+                    self.connections.as_ref().and_then(|connections| connections.with_spec(spec, &known_hosts))
                 {
                     connections
                 } else {
                     if let Some(old) = self.connections.take() {
                         tokio::spawn(async move { old.close().await });
                     }
-                    Connections::of(spec, &access, known_hosts, &own.paths, self.clock)?
+                    Connections::of(spec, &access, known_hosts, &files.paths, self.clock)?
                 }
             }
         };
@@ -180,11 +180,11 @@ impl EffectRunner {
         match &mut self.backend {
             Backend::Simulated(Some(demo)) => demo.is_used = true,
             Backend::Simulated(None) => {}
-            Backend::Real(own) => {
+            Backend::Real(files) => {
                 if self.log.is_none()
                     && let (ApplyOrder::Run { tag, step, .. }, Some(spec)) = (&order, connections.spec())
                 {
-                    match Log::open(&own.folder.join(format!("{}.log", spec.name)), self.clock) {
+                    match Log::open(&files.folder.join(format!("{}.log", spec.name)), self.clock) {
                         Ok(log) => self.log = Some(log),
                         Err(error) => {
                             let output = format!("{}; {}", error.what, error.hint).into_bytes();
@@ -211,7 +211,7 @@ impl EffectRunner {
             LoopEvent::Machines(driver::DriverEvent::Read(facts)) => WizardEvent::Read(facts),
             LoopEvent::Machines(driver::DriverEvent::Said(tag, bytes)) => WizardEvent::Said(tag, bytes),
             LoopEvent::Machines(driver::DriverEvent::Ended { tag, description, took, exit, output }) => {
-                let result = driver::result(&description, took, &exit);
+                let result = driver::result_line(&description, took, &exit);
                 let last = log_output(&output, &result, self.log.as_ref()).to_string();
                 WizardEvent::Ended { tag, exit, result, last }
             }
@@ -244,19 +244,19 @@ fn failed(error: &UserError) -> WizardEvent {
 
 /// Writes the cluster file, unless someone else changed it.
 #[expect(clippy::disallowed_methods, reason = "this writes the cluster file")]
-fn save(own: &mut WizardFiles, text: String, overwrite: bool) -> Option<WizardEvent> {
-    let failed = |error: &io::Error| WizardEvent::Failed(format!("cannot save {}: {error}", own.file.display()));
-    match std::fs::read_to_string(&own.file) {
-        Ok(now) if !overwrite && own.known.as_ref() != Some(&now) => return Some(WizardEvent::Differs),
+fn save(files: &mut WizardFiles, text: String, overwrite: bool) -> Option<WizardEvent> {
+    let failed = |error: &io::Error| WizardEvent::Failed(format!("cannot save {}: {error}", files.file.display()));
+    match std::fs::read_to_string(&files.file) {
+        Ok(now) if !overwrite && files.known_content.as_ref() != Some(&now) => return Some(WizardEvent::Differs),
         Err(error) if error.kind() != io::ErrorKind::NotFound => return Some(failed(&error)),
         _ => {}
     }
     // A crash leaves the old file or the new one.
-    let new = own.file.with_extension("toml.new");
-    if let Err(error) = std::fs::write(&new, &text).and_then(|()| std::fs::rename(&new, &own.file)) {
+    let new = files.file.with_extension("toml.new");
+    if let Err(error) = std::fs::write(&new, &text).and_then(|()| std::fs::rename(&new, &files.file)) {
         return Some(failed(&error));
     }
-    own.known = Some(text);
+    files.known_content = Some(text);
     None
 }
 
@@ -290,8 +290,8 @@ async fn event_loop<'a>(
     let (page, mut progress) = unbounded_channel();
     let mut running_test: Option<FailoverTestFn<'a>> = None;
     // Whether hatui has to end. A failover test leaves a healthy cluster first.
-    let mut is_gone = false;
-    while !is_gone || running_test.is_some() {
+    let mut must_quit = false;
+    while !must_quit || running_test.is_some() {
         // All output that has arrived leads to one frame.
         while let Some(now) = event.take() {
             for effect in wizard.update(now, performer.clock.now()) {
@@ -310,17 +310,17 @@ async fn event_loop<'a>(
             }
             event = performer.receiver.try_recv().ok().map(|loop_event| performer.event(loop_event));
         }
-        if !is_gone {
-            is_gone = guard.terminal.draw(|frame| draw_wizard(frame, wizard, &appearance)).is_err();
+        if !must_quit {
+            must_quit = guard.terminal.draw(|frame| draw_wizard(frame, wizard, &appearance)).is_err();
         }
         event = tokio::select! {
             biased;
             interrupt = interrupts.next() => {
                 // Steps run to their end on their machines. A failover test handles signals itself.
-                is_gone |= interrupt != Interrupt::Key;
+                must_quit |= interrupt != Interrupt::Key;
                 (interrupt == Interrupt::Key && running_test.is_none()).then_some(WizardEvent::Key(Key::Ctrl('c')))
             }
-            raw = poll_fn(|context| Pin::new(&mut keys).poll_next(context)), if !is_gone => match raw {
+            raw = poll_fn(|context| Pin::new(&mut keys).poll_next(context)), if !must_quit => match raw {
                 Some(Ok(Raw::Resize(columns, rows))) => Some(WizardEvent::Resize { columns, rows }),
                 Some(Ok(raw)) => match input::key(&raw) {
                     Some(Key::Ctrl('c')) if running_test.is_some() => {
@@ -330,7 +330,7 @@ async fn event_loop<'a>(
                     key => key.map(WizardEvent::Key),
                 },
                 Some(Err(_)) | None => {
-                    is_gone = true;
+                    must_quit = true;
                     None
                 }
             },
@@ -375,11 +375,11 @@ mod tests {
             let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000)).faster(DEMO_SPEED);
             let wizard = Wizard::new(true, None, Arc::new(plan_erasing));
             let mut session = Self { wizard, performer: EffectRunner::simulated(clock), is_monitor: false };
-            session.take(WizardEvent::Resize { columns: 120, rows: 60 });
+            session.handle(WizardEvent::Resize { columns: 120, rows: 60 });
             session
         }
 
-        fn take(&mut self, event: WizardEvent) {
+        fn handle(&mut self, event: WizardEvent) {
             for effect in self.wizard.update(event, self.performer.clock.now()) {
                 self.is_monitor |= effect == WizardEffect::Monitor;
                 if effect == WizardEffect::Prove {
@@ -408,7 +408,7 @@ mod tests {
                     Some(loop_event) => self.performer.event(loop_event),
                     None => self.performer.new_faults().unwrap_or(WizardEvent::Tick),
                 };
-                self.take(event);
+                self.handle(event);
             }
             panic!("waited in vain on the page {}:\n{}", self.wizard.page(), self.screen());
         }
@@ -418,12 +418,12 @@ mod tests {
             for page in
                 [WizardPage::Network, WizardPage::Storage, WizardPage::Service, WizardPage::Fencing, WizardPage::Review]
             {
-                self.take(WizardEvent::Key(Key::Enter));
+                self.handle(WizardEvent::Key(Key::Enter));
                 self.wait(|wizard, _| wizard.page() == page).await;
             }
             self.wait(|_, screen| screen.contains("Type yes to start")).await;
             for key in ['y', 'e', 's'].map(Key::Char).into_iter().chain([Key::Enter]) {
-                self.take(WizardEvent::Key(key));
+                self.handle(WizardEvent::Key(key));
             }
             self.wait(|wizard, _| wizard.page() == WizardPage::Run).await;
         }
@@ -435,9 +435,9 @@ mod tests {
             let Backend::Simulated(Some(demo)) = &self.performer.backend else { panic!("no machines") };
             demo.machines.at_now(|machines| {
                 assert!(machines.service().is_ok(), "{:?}", machines.service());
-                assert!(machines.breaches().is_empty(), "{:?}", machines.breaches());
+                assert!(machines.violations().is_empty(), "{:?}", machines.violations());
             });
-            self.take(WizardEvent::Key(Key::Enter));
+            self.handle(WizardEvent::Key(Key::Enter));
             assert!(self.is_monitor);
         }
     }
@@ -455,8 +455,8 @@ mod tests {
             let mut session = DemoSession::start();
             session.begin().await;
             session.wait(|_, screen| screen.contains("install packages")).await;
-            session.take(WizardEvent::Key(Key::Char('!')));
-            session.take(WizardEvent::Key(Key::Char(fault)));
+            session.handle(WizardEvent::Key(Key::Char('!')));
+            session.handle(WizardEvent::Key(Key::Char(fault)));
             session.finish().await;
         }
     }

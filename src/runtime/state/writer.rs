@@ -12,64 +12,64 @@ use super::StateDir;
 use crate::app::Event;
 
 /// The timeout for writing a line.
-const PATIENCE: Duration = Duration::from_secs(10);
+const WRITE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The timeout for the last lines at the end of a session.
-const LAST: Duration = Duration::from_secs(2);
+const FINISH_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// A pending write.
 #[derive(Debug)]
 pub struct PendingWrite {
     outcome: oneshot::Receiver<io::Result<()>>,
     /// The file and its directory, for error messages.
-    into: String,
+    destination: String,
 }
 
 impl PendingWrite {
     /// Waits until the line is written, for at most ten seconds. The error is a message for the user.
     pub async fn wait(self) -> Result<(), String> {
-        let why = match timeout(PATIENCE, self.outcome).await {
+        let why = match timeout(WRITE_TIMEOUT, self.outcome).await {
             Ok(Ok(Ok(()))) => return Ok(()),
             Ok(Ok(Err(error))) => error.to_string(),
-            Ok(Err(_)) | Err(_) => format!("no answer for {} s", PATIENCE.as_secs()),
+            Ok(Err(_)) | Err(_) => format!("no answer for {} s", WRITE_TIMEOUT.as_secs()),
         };
-        Err(format!("cannot write {}: {why}", self.into))
+        Err(format!("cannot write {}: {why}", self.destination))
     }
 }
 
 impl StateDir {
     /// Starts a write after all earlier ones, and returns immediately. `file` is its name in error messages.
     pub fn write(&self, file: &str, write: impl FnOnce(&Self) -> io::Result<()> + Send + 'static) -> PendingWrite {
-        PendingWrite { outcome: self.beside(write), into: format!("{file} in {}", self.place()) }
+        PendingWrite { outcome: self.in_background(write), destination: format!("{file} in {}", self.place()) }
     }
 
     /// [`StateDir::read`] outside the event loop, without a timeout.
     pub async fn past(&self) -> Option<Event> {
-        self.beside(Self::read).await.ok().flatten()
+        self.in_background(Self::read).await.ok().flatten()
     }
 
     /// The messages about lines of a later release, read outside the event loop and without a timeout.
     pub(crate) async fn warnings(&self) -> Vec<String> {
-        self.beside(Self::newer_formats).await.unwrap_or_default()
+        self.in_background(Self::newer_formats).await.unwrap_or_default()
     }
 
     /// Waits for all writes, for at most two seconds. Prints a warning if they are not finished.
     pub async fn finish(&self) {
-        if timeout(LAST, self.beside(|_| ())).await.is_err() {
+        if timeout(FINISH_TIMEOUT, self.in_background(|_| ())).await.is_err() {
             let place = self.place();
             let _ = writeln!(io::stderr(), "hatui: {place} does not respond: the end of the audit log may be missing");
         }
     }
 
     /// Runs `work` on another thread, after all earlier work, and sends the result to the returned channel.
-    fn beside<T: Send + 'static>(&self, work: impl FnOnce(&Self) -> T + Send + 'static) -> oneshot::Receiver<T> {
+    fn in_background<T: Send + 'static>(&self, work: impl FnOnce(&Self) -> T + Send + 'static) -> oneshot::Receiver<T> {
         let (done, outcome) = oneshot::channel();
         if self.directory.is_none() {
             let _ = done.send(work(self));
             return outcome;
         }
         let state = self.clone();
-        let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut last = self.last_task.lock().unwrap_or_else(PoisonError::into_inner);
         let before = last.take();
         *last = Some(tokio::spawn(async move {
             if let Some(before) = before {

@@ -12,18 +12,18 @@ use crate::wire::Stamp;
 
 /// The output of `cibadmin -Q …`.
 pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> ToolOutput {
-    let Some(side) = pacemaker(world, node) else {
+    let Some(partition) = pacemaker(world, node) else {
         let err = "Could not connect to the CIB: Transport endpoint is not connected\n\
                    Init failed, could not perform requested operations\n";
         return ToolOutput::error(err, 102, 14);
     };
     if let Some(path) = value(args, &["--xpath"]) {
-        return primitives(side, path);
+        return primitives(partition, path);
     }
     let found = match value(args, &["-o"]) {
-        None if args.contains(&"-n") => header(world, side),
-        None => document(world, side),
-        Some(scope) => match side.configuration.child(scope) {
+        None if args.contains(&"-n") => header(world, partition),
+        None => document(world, partition),
+        Some(scope) => match partition.configuration.child(scope) {
             Some(section) => section.clone(),
             None => return ToolOutput::error(format!("cibadmin: Invalid value {scope} for -o\n"), 64, 12),
         },
@@ -32,26 +32,27 @@ pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> ToolOutput {
 }
 
 /// `--xpath "//primitive[@type='…']"`: one element, or several in a common parent.
-fn primitives(side: &SimPartition, path: &str) -> ToolOutput {
+fn primitives(partition: &SimPartition, path: &str) -> ToolOutput {
     let kind = path.strip_prefix("//primitive[@type='").and_then(|rest| rest.strip_suffix("']"));
-    let found = side.configuration.primitives().filter(|(_, one)| one.get("type") == kind);
-    let found: Vec<Element> = found.map(|(_, one)| one.clone()).collect();
+    let found = partition.configuration.primitives().filter(|(_, primitive)| primitive.get("type") == kind);
+    let found: Vec<Element> = found.map(|(_, primitive)| primitive.clone()).collect();
     match found.as_slice() {
         [] => ToolOutput::error("Call cib_query failed: No such device or address\n", 105, 14),
-        [one] => ToolOutput::text(one.to_string(), 14),
+        [primitive] => ToolOutput::text(primitive.to_string(), 14),
         _ => ToolOutput::text(Element { children: found, ..Element::new("xpath-query", &[]) }.to_string(), 14),
     }
 }
 
 /// The whole CIB of a partition.
-pub(in super::super) fn document(world: &World, side: &SimPartition) -> Element {
-    header(world, side).with(side.configuration.clone()).with(status(world, side))
+pub(in super::super) fn document(world: &World, partition: &SimPartition) -> Element {
+    header(world, partition).with(partition.configuration.clone()).with(status(world, partition))
 }
 
-fn header(world: &World, side: &SimPartition) -> Element {
-    let (epoch, updates, quorum) = (side.epoch, side.updates, u8::from(side.quorate));
-    let (at, client, origin) = (ctime(side.change.at), &side.change.client, world.name(side.change.origin));
-    let dc = side.dc.map(|dc| format!(" dc-uuid='{}'", dc + 1)).unwrap_or_default();
+fn header(world: &World, partition: &SimPartition) -> Element {
+    let (epoch, updates, quorum) = (partition.epoch, partition.updates, u8::from(partition.quorate));
+    let (at, client, origin) =
+        (ctime(partition.change.at), &partition.change.client, world.name(partition.change.origin));
+    let dc = partition.dc.map(|dc| format!(" dc-uuid='{}'", dc + 1)).unwrap_or_default();
     let text = format!(
         "<cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='{epoch}' num_updates='{updates}' \
          cib-last-written='{at}' update-origin='{origin}' update-client='{client}' update-user='root' \
@@ -60,14 +61,14 @@ fn header(world: &World, side: &SimPartition) -> Element {
     Element::parse(&text).unwrap_or_default()
 }
 
-fn status(world: &World, side: &SimPartition) -> Element {
+fn status(world: &World, partition: &SimPartition) -> Element {
     let mut xml = String::from("<status>");
-    for (place, state) in &side.status.nodes {
+    for (index, state) in &partition.status.nodes {
         // A node that never joined has no state.
         if state.unclean && !state.expected_up && state.instances.is_empty() {
             continue;
         }
-        let (id, node, in_ccm) = (place + 1, world.name(*place), side.members.contains(place));
+        let (id, node, in_ccm) = (index + 1, world.name(*index), partition.members.contains(index));
         let (crmd, join) = if state.join == Join::Member { ("online", "member") } else { ("offline", "down") };
         let expected = if state.expected_up { "member" } else { "down" };
         let _ = write!(
@@ -75,7 +76,7 @@ fn status(world: &World, side: &SimPartition) -> Element {
             "<node_state id='{id}' uname='{node}' in_ccm='{in_ccm}' crmd='{crmd}' \
              crm-debug-origin='do_update_resource' join='{join}' expected='{expected}'><lrm id='{id}'><lrm_resources>"
         );
-        for (_, member) in side.configuration.primitives() {
+        for (_, member) in partition.configuration.primitives() {
             let (rsc, part) = (member.id(), |name: &str| member.get(name).unwrap_or_default());
             let Some(instance) = state.instances.get(rsc) else { continue };
             let _ = write!(xml, "<lrm_resource id='{rsc}' type='{}' class='{}'", part("type"), part("class"));
@@ -83,9 +84,9 @@ fn status(world: &World, side: &SimPartition) -> Element {
                 let _ = write!(xml, " provider='{provider}'");
             }
             xml.push('>');
-            instance.last.iter().for_each(|done| operation(&mut xml, rsc, node, done, "last"));
-            instance.failure.iter().for_each(|done| operation(&mut xml, rsc, node, done, "last_failure"));
-            instance.monitor.iter().for_each(|done| operation(&mut xml, rsc, node, done, "monitor"));
+            instance.last.iter().for_each(|finished| operation(&mut xml, rsc, node, finished, "last"));
+            instance.failure.iter().for_each(|finished| operation(&mut xml, rsc, node, finished, "last_failure"));
+            instance.monitor.iter().for_each(|finished| operation(&mut xml, rsc, node, finished, "monitor"));
             xml.push_str("</lrm_resource>");
         }
         xml.push_str("</lrm_resources></lrm>");
@@ -110,7 +111,7 @@ fn transient(state: &NodeStatus) -> Vec<(String, String)> {
         let count =
             if instance.fail_count >= INFINITY { "INFINITY".to_owned() } else { instance.fail_count.to_string() };
         let (task, interval) =
-            instance.failure.as_ref().map_or(("monitor", 10_000), |f| (f.task.word(), f.interval_ms));
+            instance.failure.as_ref().map_or(("monitor", 10_000), |f| (f.task.name(), f.interval_ms));
         let at = instance.last_failure.map_or(0, Stamp::secs);
         pairs.push((format!("fail-count-{rsc}#{task}_{interval}"), count));
         pairs.push((format!("last-failure-{rsc}#{task}_{interval}"), at.to_string()));
@@ -124,13 +125,13 @@ fn transient(state: &NodeStatus) -> Vec<(String, String)> {
     pairs
 }
 
-fn operation(xml: &mut String, rsc: &str, node: &str, done: &FinishedOperation, kind: &str) {
-    let FinishedOperation { call, rc, interval_ms, exec_ms, queue_ms, .. } = done;
-    let (task, at, reason) = (done.task.word(), done.at.secs(), quoted(&done.reason));
+fn operation(xml: &mut String, rsc: &str, node: &str, finished: &FinishedOperation, kind: &str) {
+    let FinishedOperation { call, rc, interval_ms, exec_ms, queue_ms, .. } = finished;
+    let (task, at, reason) = (finished.task.name(), finished.at.secs(), quoted(&finished.reason));
     // Pacemaker stores a failure without its interval.
     let suffix = if kind == "monitor" { *interval_ms } else { 0 };
     // The expected exit code: 8 for the monitor of a promoted instance.
-    let expected = if done.task == AgentTask::Monitor && *rc == 8 { 8 } else { 0 };
+    let expected = if finished.task == AgentTask::Monitor && *rc == 8 { 8 } else { 0 };
     let transition = format!("1:1:{expected}:1b33b4ed-77a7-4618-aba1-893113ed2973");
     let _ = write!(
         xml,

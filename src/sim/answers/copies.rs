@@ -13,7 +13,7 @@ const FREE_KIB: u64 = 10_485_760;
 /// The identifiers of a copy: its generation, the one that the peer had when it was lost, and two older ones.
 fn identifiers(copy: &SimCopy, connected: bool) -> String {
     let number = |generation: u64| (generation + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15) & !1;
-    let mut past = copy.past.iter().rev().map(|generation| number(*generation));
+    let mut past = copy.past_generations.iter().rev().map(|generation| number(*generation));
     let bitmap = if connected { None } else { past.next() };
     let numbers = [Some(number(copy.generation) | u64::from(copy.primary)), bitmap, past.next(), past.next()];
     let numbers = numbers.map(|number| format!("{:016X}", number.unwrap_or(0))).join(":");
@@ -54,8 +54,8 @@ pub(super) fn copies(world: &World, node: Ix, nonce: &str, name: &str) -> ToolOu
         if let Some(volume) = spec.backing.strip_prefix("/dev/") {
             print(&format!("lvm volume=0 is={volume}/{}.00/{FREE_KIB}.00/", spec.size_kib));
         }
-        for (kind, of) in uses(world, node, disk) {
-            print(&format!("{kind} volume=0 of={of}"));
+        for (kind, user) in uses(world, node, disk) {
+            print(&format!("{kind} volume=0 of={user}"));
         }
         print(&format!("writes volume=0 sectors={}", if copy.primary { spec.writes_kib * 2 } else { 0 }));
     }

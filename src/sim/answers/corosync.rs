@@ -32,7 +32,7 @@ pub(super) fn status(world: &World, node: Ix) -> ToolOutput {
 }
 
 /// `corosync-cfgtool -n`.
-pub(super) fn reach(world: &World, node: Ix) -> ToolOutput {
+pub(super) fn neighbours(world: &World, node: Ix) -> ToolOutput {
     if !world.machines[node].corosync {
         return ToolOutput::error(NO_CONFIGURATION, 1, 12);
     }
@@ -58,9 +58,9 @@ pub(super) fn quorum(world: &World, node: Ix) -> ToolOutput {
         return ToolOutput::error("Cannot initialize CMAP service\n", 1, 20);
     }
     let alone = BTreeSet::from([node]);
-    let side = world.side_of(node);
-    let members = side.map_or(&alone, |side| &side.members);
-    let (seq, quorate) = side.map_or((0, false), |side| (side.seq, side.quorate));
+    let partition = world.partition_of(node);
+    let members = partition.map_or(&alone, |partition| &partition.members);
+    let (seq, quorate) = partition.map_or((0, false), |partition| (partition.seq, partition.quorate));
     let (expected, total, needed) = (world.machines.len(), members.len(), world.quorum());
     let (now, own, first) = (ctime(world.now), node + 1, members.first().map_or(0, |node| node + 1));
     let (yes, blocked, has) = if quorate { ("Yes", " ", "Quorate ") } else { ("No", "Activity blocked", "") };
@@ -81,9 +81,9 @@ pub(super) fn quorum(world: &World, node: Ix) -> ToolOutput {
 }
 
 /// A pseudo-random number that changes slowly, and depends only on the link and the time.
-fn wander(seed: u64, node: Ix, peer: Ix, link: usize, moment: u64) -> u64 {
-    let place = (node as u64) << 40 ^ (peer as u64) << 32 ^ (link as u64) << 24;
-    Rng::new(seed ^ place ^ moment.wrapping_mul(0x9e37_79b9)).next()
+fn noise(seed: u64, node: Ix, peer: Ix, link: usize, moment: u64) -> u64 {
+    let link_key = (node as u64) << 40 ^ (peer as u64) << 32 ^ (link as u64) << 24;
+    Rng::new(seed ^ link_key ^ moment.wrapping_mul(0x9e37_79b9)).next()
 }
 
 /// `corosync-cmapctl -m stats stats.knet.`: the keys that the watcher sends.
@@ -99,9 +99,9 @@ pub(super) fn stats(world: &World, node: Ix) -> ToolOutput {
             let connected = u8::from(local || world.is_link_connected(node, peer, link));
             let (low, high) = (node.min(peer), node.max(peer));
             let flaps = world.flaps.get(&(low, high, link)).copied().unwrap_or(0);
-            let base = 150 + wander(7, low, high, link, 0) % 60;
-            let average = base + wander(11, node, peer, link, world.now.secs() / 5) % 41;
-            let highest = base + 170 + wander(13, node, peer, link, 0) % 90;
+            let base = 150 + noise(7, low, high, link, 0) % 60;
+            let average = base + noise(11, node, peer, link, world.now.secs() / 5) % 41;
+            let highest = base + 170 + noise(13, node, peer, link, 0) % 90;
             let (average, highest, samples, mtu) =
                 if local { (0, 0, 0, 65_535) } else { (average, highest, 2048, 1397) };
             let key = format!("stats.knet.node{}.link{link}", peer + 1);

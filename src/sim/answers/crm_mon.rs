@@ -7,19 +7,19 @@ use super::super::status::{FenceState, FinishedOperation, Instance, Ix, Join, No
 use super::super::world::{SimPartition, World};
 use super::super::xml::{Element, escaped};
 use super::time::ctime;
-use super::{ToolOutput, document, failed, quoted, shown_on};
+use super::{ToolOutput, document, failed, quoted, shown_partition};
 
 /// The document, or the error if the cluster is not running.
 pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> ToolOutput {
     let request = format!("crm_mon {}", args.join(" "));
-    let Some(side) = shown_on(world, node) else {
+    let Some(partition) = shown_partition(world, node) else {
         let errors = [
             "error: Could not connect to launcher: Connection refused",
             "crm_mon: Connection to cluster failed: Connection refused",
         ];
         return failed(&request, 102, "Not connected", &errors);
     };
-    let shown = StatusDocument { world, side: &side };
+    let shown = StatusDocument { world, partition: &partition };
     let updated = world.now.utc();
     let mut body = format!("<pacemakerd sys_from='pacemakerd' state='running' last_updated='{updated}'/>");
     let sections = [
@@ -58,7 +58,7 @@ fn target_role(top: &Element, member: &Element) -> String {
 /// The sections of the document for a partition.
 struct StatusDocument<'a> {
     world: &'a World,
-    side: &'a SimPartition,
+    partition: &'a SimPartition,
 }
 
 impl StatusDocument<'_> {
@@ -69,11 +69,11 @@ impl StatusDocument<'_> {
     }
 
     fn summary(&self) -> String {
-        let (side, configuration) = (self.side, &self.side.configuration);
+        let (partition, configuration) = (self.partition, &self.partition.configuration);
         // A joining node has no feature set yet: `crm_mon` reports mixed versions.
-        let mixed = side.status.nodes.values().any(|status| status.join == Join::Pending);
-        let dc = side.dc.map_or("<current_dc present='false'/>".to_owned(), |dc| {
-            let (id, name, quorum) = (dc + 1, self.world.name(dc), side.quorate);
+        let mixed = partition.status.nodes.values().any(|status| status.join == Join::Pending);
+        let dc = partition.dc.map_or("<current_dc present='false'/>".to_owned(), |dc| {
+            let (id, name, quorum) = (dc + 1, self.world.name(dc), partition.quorate);
             format!(
                 "<current_dc present='true' version='2.1.5-a3f44794f94' name='{name}' id='{id}' with_quorum='{quorum}' \
                  mixed_version='{mixed}'/>"
@@ -82,9 +82,9 @@ impl StatusDocument<'_> {
         let instances = |top: &Element| self.max_instances(top) * top.members().count();
         let number: usize = configuration.resources().iter().map(instances).sum();
         let disabled: usize = configuration.resources().iter().filter(|top| top.is_disabled()).map(instances).sum();
-        let (now, at, client) = (ctime(self.world.now), ctime(side.change.at), &side.change.client);
-        let (origin, nodes) = (self.world.name(side.change.origin), self.world.machines.len());
-        let [fencing, quorum, kept, timeout] =
+        let (now, at, client) = (ctime(self.world.now), ctime(partition.change.at), &partition.change.client);
+        let (origin, nodes) = (self.world.name(partition.change.origin), self.world.machines.len());
+        let [fencing, quorum, maintenance, timeout] =
             ["stonith-enabled", "no-quorum-policy", "maintenance-mode", "stonith-timeout"]
                 .map(|name| configuration.option(name).unwrap_or("false"));
         let timeout = timeout.trim_end_matches('s');
@@ -94,21 +94,21 @@ impl StatusDocument<'_> {
              <nodes_configured number='{nodes}'/>\
              <resources_configured number='{number}' disabled='{disabled}' blocked='0'/>\
              <cluster_options stonith-enabled='{fencing}' symmetric-cluster='true' no-quorum-policy='{quorum}' \
-             maintenance-mode='{kept}' stop-all-resources='false' stonith-timeout-ms='{timeout}000' \
+             maintenance-mode='{maintenance}' stop-all-resources='false' stonith-timeout-ms='{timeout}000' \
              priority-fencing-delay-ms='0'/>"
         )
     }
 
     fn nodes(&self) -> String {
         let mut xml = String::new();
-        for place in 0..self.world.machines.len() {
-            let status = self.side.status.nodes.get(&place).cloned().unwrap_or_default();
+        for index in 0..self.world.machines.len() {
+            let status = self.partition.status.nodes.get(&index).cloned().unwrap_or_default();
             let (id, name, dc, running) =
-                (place + 1, self.world.name(place), self.side.dc == Some(place), status.active());
+                (index + 1, self.world.name(index), self.partition.dc == Some(index), status.active());
             let NodeStatus { join, unclean, shutdown, expected_up, .. } = status;
             let (online, pending) = (join != Join::Down, join == Join::Pending);
-            let standby = pending || self.side.configuration.node_is(name, "standby");
-            let maintenance = self.side.configuration.node_is(name, "maintenance");
+            let standby = pending || self.partition.configuration.node_is(name, "standby");
+            let maintenance = self.partition.configuration.node_is(name, "maintenance");
             let features = match join {
                 Join::Member => " feature_set='3.16.1'",
                 Join::Pending => " feature_set='&lt;3.15.1'",
@@ -127,7 +127,7 @@ impl StatusDocument<'_> {
 
     /// The nodes where a primitive is active, with its state there.
     fn active(&self, id: &str) -> Vec<(Ix, &Instance)> {
-        let nodes = self.side.status.nodes.iter();
+        let nodes = self.partition.status.nodes.iter();
         let instances = nodes.filter_map(|(node, status)| Some((*node, status.instances.get(id)?)));
         instances.filter(|(_, instance)| instance.is_active()).collect()
     }
@@ -135,13 +135,13 @@ impl StatusDocument<'_> {
     /// Whether a resource is managed, by its configuration.
     fn managed(&self, top: &Element, member: &Element) -> bool {
         let is = |name: &str, value: &str| member.pair(name).or_else(|| top.pair(name)) == Some(value);
-        let kept = self.side.configuration.option("maintenance-mode") == Some("true");
-        !kept && !is("is-managed", "false") && !is("maintenance", "true")
+        let maintenance = self.partition.configuration.option("maintenance-mode") == Some("true");
+        !maintenance && !is("is-managed", "false") && !is("maintenance", "true")
     }
 
     fn resources(&self) -> String {
         let mut xml = String::new();
-        for top in self.side.configuration.resources() {
+        for top in self.partition.configuration.resources() {
             let (id, managed, disabled) = (top.id(), self.managed(top, top), top.is_disabled());
             if top.name == "clone" {
                 let (promotable, target) = (top.is_on("promotable"), target_role(top, top));
@@ -176,10 +176,10 @@ impl StatusDocument<'_> {
     fn primitive(&self, xml: &mut String, top: &Element, member: &Element, running: &[(Ix, &Instance)]) {
         let pending = running.iter().find_map(|(_, instance)| instance.pending?.pending_role());
         let role = running.iter().map(|(_, instance)| instance.role).max().unwrap_or_default();
-        let (role, target) = (pending.unwrap_or(role.word()), target_role(top, member));
+        let (role, target) = (pending.unwrap_or(role.name()), target_role(top, member));
         let failed = running.iter().any(|(_, instance)| instance.failed);
-        let kept = |node: Ix| self.side.configuration.node_is(self.world.name(node), "maintenance");
-        let managed = self.managed(top, member) && !running.iter().any(|(node, _)| kept(*node));
+        let in_maintenance = |node: Ix| self.partition.configuration.node_is(self.world.name(node), "maintenance");
+        let managed = self.managed(top, member) && !running.iter().any(|(node, _)| in_maintenance(*node));
         let (id, agent, active, count) = (member.id(), member.agent(), !running.is_empty(), running.len());
         let _ = write!(
             xml,
@@ -187,7 +187,7 @@ impl StatusDocument<'_> {
              blocked='false' managed='{managed}' failed='{failed}' failure_ignored='false' nodes_running_on='{count}'>"
         );
         for (node, _) in running {
-            let online = self.side.status.nodes.get(node).is_some_and(|status| status.join != Join::Down);
+            let online = self.partition.status.nodes.get(node).is_some_and(|status| status.join != Join::Down);
             let _ = write!(xml, "<node name='{}' id='{}' cached='{online}'/>", self.world.name(*node), node + 1);
         }
         xml.push_str("</resource>");
@@ -195,7 +195,7 @@ impl StatusDocument<'_> {
 
     fn attributes(&self) -> String {
         let mut xml = String::new();
-        let nodes = self.side.status.nodes.iter();
+        let nodes = self.partition.status.nodes.iter();
         for (node, status) in nodes.filter(|(_, status)| status.join != Join::Down && !status.attributes.is_empty()) {
             let _ = write!(xml, "<node name='{}'>", self.world.name(*node));
             for (key, value) in &status.attributes {
@@ -209,15 +209,15 @@ impl StatusDocument<'_> {
 
     fn history(&self) -> String {
         let mut xml = String::new();
-        for (node, status) in self.side.status.nodes.iter().filter(|(_, status)| !status.instances.is_empty()) {
+        for (node, status) in self.partition.status.nodes.iter().filter(|(_, status)| !status.instances.is_empty()) {
             let _ = write!(xml, "<node name='{}'>", self.world.name(*node));
-            for (_, member) in self.side.configuration.primitives() {
+            for (_, member) in self.partition.configuration.primitives() {
                 let Some(instance) = status.instances.get(member.id()) else { continue };
-                let mut done: Vec<&FinishedOperation> =
+                let mut finished: Vec<&FinishedOperation> =
                     [&instance.failure, &instance.last, &instance.monitor].into_iter().flatten().collect();
-                done.sort_by_key(|done| done.call);
-                done.dedup_by_key(|done| done.call);
-                if done.is_empty() {
+                finished.sort_by_key(|finished| finished.call);
+                finished.dedup_by_key(|finished| finished.call);
+                if finished.is_empty() {
                     continue;
                 }
                 let (id, threshold) = (member.id(), member.pair("migration-threshold").unwrap_or("1000000"));
@@ -226,8 +226,8 @@ impl StatusDocument<'_> {
                     let _ = write!(xml, " fail-count='{}' last-failure='{}'", instance.fail_count, ctime(at));
                 }
                 xml.push('>');
-                for done in done {
-                    operation(&mut xml, done);
+                for finished in finished {
+                    operation(&mut xml, finished);
                 }
                 xml.push_str("</resource_history>");
             }
@@ -238,13 +238,13 @@ impl StatusDocument<'_> {
 
     fn failures(&self) -> String {
         let mut xml = String::new();
-        for (node, status) in &self.side.status.nodes {
+        for (node, status) in &self.partition.status.nodes {
             for (id, instance) in &status.instances {
-                let Some(done) = &instance.failure else { continue };
-                let FinishedOperation { call, rc, interval_ms, exec_ms, queue_ms, .. } = done;
-                let (node, text, task) = (self.world.name(*node), rc_text(*rc), done.task.word());
+                let Some(finished) = &instance.failure else { continue };
+                let FinishedOperation { call, rc, interval_ms, exec_ms, queue_ms, .. } = finished;
+                let (node, text, task) = (self.world.name(*node), rc_text(*rc), finished.task.name());
                 // Pacemaker and libxml2 both escape the reason.
-                let (reason, at) = (quoted(&escaped(&done.reason)), done.at.utc());
+                let (reason, at) = (quoted(&escaped(&finished.reason)), finished.at.utc());
                 let _ = write!(
                     xml,
                     "<failure op_key='{id}_{task}_{interval_ms}' node='{node}' exitstatus='{text}' \
@@ -258,12 +258,12 @@ impl StatusDocument<'_> {
 
     /// The fence events, the newest first.
     fn fences(&self, local_node: Ix) -> String {
-        let mut events: Vec<_> = self.side.fences.iter().collect();
+        let mut events: Vec<_> = self.partition.fences.iter().collect();
         events.sort_by_key(|event| (event.state != FenceState::Pending, Reverse(event.at)));
         let mut xml = String::new();
         for event in events {
             let (target, origin) = (self.world.name(event.target), self.world.name(event.origin));
-            let (action, client, state) = (event.action, &event.client, event.state.word());
+            let (action, client, state) = (event.action, &event.client, event.state.name());
             let _ = write!(
                 xml,
                 "<fence_event action='{action}' target='{target}' client='{client}' origin='{origin}' status='{state}'"
@@ -282,7 +282,7 @@ impl StatusDocument<'_> {
 
     fn bans(&self) -> String {
         let mut xml = String::new();
-        let constraints = self.side.configuration.child("constraints").map_or(&[][..], |all| &all.children);
+        let constraints = self.partition.configuration.child("constraints").map_or(&[][..], |all| &all.children);
         for rule in constraints.iter().rev() {
             let (Some(node), Some(score)) =
                 (rule.get("node"), rule.get("score").filter(|score| score.starts_with('-')))
@@ -302,9 +302,9 @@ impl StatusDocument<'_> {
     }
 }
 
-fn operation(xml: &mut String, done: &FinishedOperation) {
-    let FinishedOperation { call, rc, interval_ms, exec_ms, queue_ms, .. } = done;
-    let (task, text, at) = (done.task.word(), rc_text(*rc), ctime(done.at));
+fn operation(xml: &mut String, finished: &FinishedOperation) {
+    let FinishedOperation { call, rc, interval_ms, exec_ms, queue_ms, .. } = finished;
+    let (task, text, at) = (finished.task.name(), rc_text(*rc), ctime(finished.at));
     let interval = if *interval_ms > 0 { format!(" interval='{interval_ms}ms'") } else { String::new() };
     let _ = write!(
         xml,

@@ -26,16 +26,16 @@ pub(in super::super) struct Object {
     syncing: bool,
 }
 
-fn line<'a>(word: &str, head: &str, parts: impl Iterator<Item = &'a String>) -> String {
+fn line<'a>(verb: &str, head: &str, parts: impl Iterator<Item = &'a String>) -> String {
     let parts: String = parts.filter(|part| part.len() > 1).flat_map(|part| [" ", &part[1..]]).collect();
-    format!("{word} {head}{parts}\n")
+    format!("{verb} {head}{parts}\n")
 }
 
 impl Object {
-    fn change(&self, before: &Self, asked: bool) -> Option<String> {
+    fn change(&self, before: &Self, with_statistics: bool) -> Option<String> {
         let pairs = || self.parts.iter().zip(&before.parts);
         let differs = |sign: char| pairs().any(|(now, then)| now.starts_with(sign) && now != then);
-        if !differs('~') && !(differs('%') && (asked || self.syncing)) {
+        if !differs('~') && !(differs('%') && (with_statistics || self.syncing)) {
             return None;
         }
         let shown = pairs().filter(|(now, then)| now.starts_with('%') || (now.starts_with('~') && now != then));
@@ -60,7 +60,7 @@ const SINCE_9: [&str; 12] = [
 ];
 
 /// A part of an object's line, as with DRBD 8.4.
-fn of_84(part: &str) -> String {
+fn part_for_84(part: &str) -> String {
     let (sign, fields) = part.split_at(1);
     let known = |word: &&str| word.split(':').next().is_none_or(|key| !SINCE_9.contains(&key));
     format!("{sign}{}", fields.split(' ').filter(known).collect::<Vec<_>>().join(" "))
@@ -99,17 +99,17 @@ fn suspended(disk: &SimDrbd, end: usize) -> &'static str {
 }
 
 /// Whether an end may be promoted, and its promotion score. The flag is set while DRBD counts the peer as connected.
-fn promotion(disk: &SimDrbd, end: usize, known: bool) -> (bool, u32) {
+fn promotion(disk: &SimDrbd, end: usize, peer_connected: bool) -> (bool, u32) {
     let [own, peer] = [&disk.copies[end], &disk.copies[1 - end]];
     let own_good = own.data == SimDiskState::UpToDate;
-    let good = u32::from(own_good) + u32::from(known && peer.data == SimDiskState::UpToDate);
+    let good = u32::from(own_good) + u32::from(peer_connected && peer.data == SimDiskState::UpToDate);
     let score = match (own_good || own.data == SimDiskState::Inconsistent, good) {
         (_, 0) => 0,
         (true, good) => 10_000 + 100 * u32::from(own_good) + good,
         (false, good) => good,
     };
-    let primary = own.primary || (known && peer.primary);
-    (!primary && good > 0 && (own_good || known), score)
+    let primary = own.primary || (peer_connected && peer.primary);
+    (!primary && good > 0 && (own_good || peer_connected), score)
 }
 
 /// The data out of sync in KiB, as one end reports it.
@@ -134,11 +134,11 @@ pub(in super::super) fn proc_drbd(world: &World, node: Ix) -> String {
         let (state, peer_role, peer_data) = match (own.connection, replication(disk, end)) {
             (SimConnectionState::StandAlone, _) => ("StandAlone", "Unknown", "DUnknown"),
             (SimConnectionState::Connecting, _) => ("WFConnection", "Unknown", "DUnknown"),
-            (_, "Established" | "Off") => ("Connected", role(peer.primary), peer.data.word()),
-            (_, state) => (state, role(peer.primary), peer.data.word()),
+            (_, "Established" | "Off") => ("Connected", role(peer.primary), peer.data.name()),
+            (_, state) => (state, role(peer.primary), peer.data.name()),
         };
         let (minor, own_role, data, missing) =
-            (disk.spec.minor, role(own.primary), own.data.word(), out_of_sync(disk, end));
+            (disk.spec.minor, role(own.primary), own.data.name(), out_of_sync(disk, end));
         let SimCopy { sent, received, written, read, .. } = own;
         let _ = writeln!(
             text,
@@ -161,15 +161,15 @@ pub(in super::super) fn proc_drbd(world: &World, node: Ix) -> String {
 /// The DRBD objects of a node.
 pub(in super::super) fn objects(world: &World, node: Ix) -> Vec<Object> {
     let local_disks = world.disks.iter().filter_map(|disk| Some((disk, disk.end_up(node)?)));
-    local_disks.flat_map(|(disk, end)| of_disk(world, disk, end)).collect()
+    local_disks.flat_map(|(disk, end)| disk_objects(world, disk, end)).collect()
 }
 
-fn of_disk(world: &World, disk: &SimDrbd, end: usize) -> Vec<Object> {
+fn disk_objects(world: &World, disk: &SimDrbd, end: usize) -> Vec<Object> {
     let (own, peer, spec) = (&disk.copies[end], &disk.copies[1 - end], &disk.spec);
     // A frozen peer counts as connected until the next check of the connection.
-    let known = own.connection == SimConnectionState::Connected;
+    let peer_connected = own.connection == SimConnectionState::Connected;
     let yes = |flag| if flag { "yes" } else { "no" };
-    let (may, score) = promotion(disk, end, known);
+    let (may, score) = promotion(disk, end, peer_connected);
     let name = format!("name:{}", spec.name);
     let (key, old) = (connection_key(world, disk, end), world.scenario.drbd_84);
     let syncing = disk.resync.as_ref().filter(|resync| !resync.exchanging && disk.connected());
@@ -181,9 +181,10 @@ fn of_disk(world: &World, disk: &SimDrbd, end: usize) -> Vec<Object> {
         _ => "dbdt1:0.00 eta:nan".to_owned(),
     });
     let speed = speed.unwrap_or_default();
-    let (may, established, own_role) = (yes(may), yes(known), role(own.primary));
-    let (peer_role, peer_data) = if known { (role(peer.primary), peer.data.word()) } else { ("Unknown", "DUnknown") };
-    let (connection, data, replication) = (own.connection.word(), own.data.word(), replication(disk, end));
+    let (may, established, own_role) = (yes(may), yes(peer_connected), role(own.primary));
+    let (peer_role, peer_data) =
+        if peer_connected { (role(peer.primary), peer.data.name()) } else { ("Unknown", "DUnknown") };
+    let (connection, data, replication) = (own.connection.name(), own.data.name(), replication(disk, end));
     let (suspended, minor, backing, size) = (suspended(disk, end), spec.minor, &spec.backing, spec.size_kib);
     let (read, written, received, sent) = (own.read, own.written, own.received, own.sent);
     let (log_writes, bitmap_writes) = (21 + written / 262_144, 43 + received / 65_536);
@@ -214,7 +215,7 @@ fn of_disk(world: &World, disk: &SimDrbd, end: usize) -> Vec<Object> {
     let object = |line: &String| {
         let mut parts = line.split('|');
         let head = parts.next().unwrap_or_default().to_owned();
-        let parts = parts.map(|part| if old { of_84(part) } else { part.to_owned() }).collect();
+        let parts = parts.map(|part| if old { part_for_84(part) } else { part.to_owned() }).collect();
         Object { syncing: !old && syncing.is_some() && head.starts_with("peer-device"), head, parts }
     };
     // DRBD 8.4 has no paths.
@@ -228,19 +229,19 @@ pub(in super::super) fn dump(objects: &[Object]) -> String {
 }
 
 /// The lines for changes. Changed statistics alone are printed only with `--statistics`, or during a resync.
-pub(in super::super) fn changes(before: &[Object], now: &[Object], asked: bool) -> String {
+pub(in super::super) fn changes(before: &[Object], now: &[Object], with_statistics: bool) -> String {
     let mut out = String::new();
     for object in now {
         match before.iter().find(|old| old.head == object.head) {
             None => out.push_str(&line("create", &object.head, object.parts.iter())),
-            Some(old) => out.push_str(&object.change(old, asked).unwrap_or_default()),
+            Some(old) => out.push_str(&object.change(old, with_statistics).unwrap_or_default()),
         }
     }
     // DRBD 8.4 destroys a connection that becomes StandAlone.
-    let given_up =
+    let standalone =
         out.lines().filter_map(|line| line.strip_prefix("change connection ")?.split_once(" connection:StandAlone"));
     let keys: Vec<String> =
-        given_up.map(|(key, _)| key.to_owned()).filter(|key| key.ends_with("conn-name:peer")).collect();
+        standalone.map(|(key, _)| key.to_owned()).filter(|key| key.ends_with("conn-name:peer")).collect();
     for key in keys {
         let _ = writeln!(out, "destroy peer-device {key} volume:0\ndestroy connection {key}");
     }
@@ -342,10 +343,10 @@ fn filled(text: &str, world: &World, disk: &SimDrbd, end: usize) -> String {
 }
 
 /// The events2 lines when the kernel calls a helper on this end.
-pub(in super::super) fn helper_lines(world: &World, disk: &SimDrbd, node: Ix, what: &str) -> String {
+pub(in super::super) fn helper_lines(world: &World, disk: &SimDrbd, node: Ix, name: &str) -> String {
     let Some(end) = disk.end_up(node) else { return String::new() };
     let source = disk.resync.as_ref().is_some_and(|resync| resync.source == end);
-    let helper = match what {
+    let helper = match name {
         "before-resync" if source => "before-resync-source",
         "before-resync" => "before-resync-target",
         "after-resync" if disk.copies[end].primary => return String::new(),
@@ -354,7 +355,7 @@ pub(in super::super) fn helper_lines(world: &World, disk: &SimDrbd, node: Ix, wh
         other => other,
     };
     let mut key = connection_key(world, disk, end);
-    if what.ends_with("-resync") {
+    if name.ends_with("-resync") {
         let _ = write!(key, " volume:0 minor:{}", disk.spec.minor);
     }
     format!("call helper {key} helper:{helper}\nresponse helper {key} helper:{helper} status:0\n")

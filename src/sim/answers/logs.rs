@@ -13,24 +13,26 @@ pub(super) fn logs(world: &World, node: Ix, nonce: &str) -> ToolOutput {
     let mut entries: Vec<(Stamp, &str, u8, String)> = Vec::new();
     let node_name = world.name(node);
     for (rsc, instance) in &world.machines[node].lrm {
-        for done in [&instance.last, &instance.monitor, &instance.failure].into_iter().flatten() {
-            let reason = if done.reason.is_empty() { String::new() } else { format!(" ({})", done.reason) };
-            let (level, word) = if matches!(done.rc, 0 | 8) { (5, "notice") } else { (4, "warning") };
-            let (task, result) = (done.task.word(), rc_text(done.rc));
-            let text = format!("{word}: Result of {task} operation for {rsc} on {node_name}: {result}{reason}");
-            entries.push((done.at, "pacemaker-controld", level, text));
+        for finished in [&instance.last, &instance.monitor, &instance.failure].into_iter().flatten() {
+            let reason = if finished.reason.is_empty() { String::new() } else { format!(" ({})", finished.reason) };
+            let (level, severity) = if matches!(finished.rc, 0 | 8) { (5, "notice") } else { (4, "warning") };
+            let (task, result) = (finished.task.name(), rc_text(finished.rc));
+            let text = format!("{severity}: Result of {task} operation for {rsc} on {node_name}: {result}{reason}");
+            entries.push((finished.at, "pacemaker-controld", level, text));
         }
     }
-    for event in world.side_of(node).into_iter().flat_map(|side| &side.fences) {
-        let (level, word, result) = match event.state {
+    for event in world.partition_of(node).into_iter().flat_map(|partition| &partition.fences) {
+        let (level, severity, result) = match event.state {
             FenceState::Pending => continue,
             FenceState::Success => (5, "notice", "OK"),
             FenceState::Failed => (3, "error", "Error occurred"),
         };
         let (target, by) = (world.name(event.target), world.name(event.delegate.unwrap_or(event.origin)));
-        let asked = format!("{}@{}", event.client, world.name(event.origin));
-        let text =
-            format!("{word}: Operation '{}' targeting {target} by {by} for {asked}: {result} (complete)", event.action);
+        let requester = format!("{}@{}", event.client, world.name(event.origin));
+        let text = format!(
+            "{severity}: Operation '{}' targeting {target} by {by} for {requester}: {result} (complete)",
+            event.action
+        );
         entries.push((event.at, "pacemaker-fenced", level, text));
     }
     for disk in world.disks.iter().filter(|disk| disk.end(node).is_some()) {

@@ -44,16 +44,16 @@ pub(super) const UNITS: &str = "corosync Corosync Cluster Engine, version '3.1.7
 
 /// The partition of a node, if its cluster stack runs.
 pub(super) fn pacemaker(world: &World, node: Ix) -> Option<&SimPartition> {
-    world.side_of(node).filter(|_| world.machines[node].pacemaker)
+    world.partition_of(node).filter(|_| world.machines[node].pacemaker)
 }
 
 /// The partition that `crm_mon` shows on a node. Until the node has joined a DC, its CIB contains only the
 /// configuration and no node states. While the DC collects the history again, all resources look stopped.
-fn shown_on(world: &World, node: Ix) -> Option<Cow<'_, SimPartition>> {
+fn shown_partition(world: &World, node: Ix) -> Option<Cow<'_, SimPartition>> {
     let side = pacemaker(world, node)?;
-    if world.machines[node].taken_in {
+    if world.machines[node].has_joined {
         let mut shown = Cow::Borrowed(side);
-        if side.collects {
+        if side.is_collecting {
             shown.to_mut().status.nodes.values_mut().for_each(|status| status.instances.clear());
         }
         return Some(shown);
@@ -66,7 +66,7 @@ fn shown_on(world: &World, node: Ix) -> Option<Cow<'_, SimPartition>> {
 }
 
 /// The program and its arguments, without `env A=B …`, `sudo -n` and directories.
-pub(super) fn bare(argv: &Argv) -> (&str, Vec<&str>) {
+pub(super) fn split_command(argv: &Argv) -> (&str, Vec<&str>) {
     let mut args = argv.as_slice().iter().map(String::as_str).peekable();
     while let Some(word) = args.peek() {
         match word.rsplit('/').next() {
@@ -87,7 +87,7 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         ("crm_mon", _) => crm_mon::answer(world, node, args),
         ("cibadmin", _) => cib::answer(world, node, args),
         ("corosync-cfgtool", ["-s", ..]) => corosync::status(world, node),
-        ("corosync-cfgtool", ["-n", ..]) => corosync::reach(world, node),
+        ("corosync-cfgtool", ["-n", ..]) => corosync::neighbours(world, node),
         ("corosync-quorumtool", _) => corosync::quorum(world, node),
         ("corosync-cmapctl", _) => corosync::stats(world, node),
         ("drbdsetup", ["events2", ..]) => ToolOutput::text(drbd::dump(&drbd::objects(world, node)), 4),

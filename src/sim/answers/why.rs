@@ -8,21 +8,23 @@ use super::{ToolOutput, document, failed, pacemaker};
 /// The reasons that this tool reports for a running or stopped resource.
 pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> ToolOutput {
     let request = format!("crm_resource {}", args.join(" "));
-    let Some(side) = pacemaker(world, node) else {
+    let Some(partition) = pacemaker(world, node) else {
         let error = "crm_resource: Could not connect to the CIB: Transport endpoint is not connected\n\
                      Error performing operation: Not connected";
         return failed(&request, 102, "Not connected", &[error]);
     };
     let rsc = value(args, &["-r", "--resource"]).unwrap_or_default();
-    let Some((top, _)) = side.configuration.primitives().find(|(top, member)| top.id() == rsc || member.id() == rsc)
+    let Some((top, _)) =
+        partition.configuration.primitives().find(|(top, member)| top.id() == rsc || member.id() == rsc)
     else {
         let error = format!("crm_resource: Resource '{rsc}' not found\nError performing operation: No such object");
         return failed(&request, 105, "No such object", &[&error]);
     };
-    let runs = |place: &&Ix| top.members().any(|member| side.status.role(member.id(), **place) != SimRole::Stopped);
-    let mut active_nodes = side.status.nodes.keys().filter(runs);
+    let runs =
+        |index: &&Ix| top.members().any(|member| partition.status.role(member.id(), **index) != SimRole::Stopped);
+    let mut active_nodes = partition.status.nodes.keys().filter(runs);
     let reason = match value(args, &["-N", "--node"]) {
-        Some(name) if active_nodes.any(|place| world.name(*place) == name) => format!(" running_on='{name}'"),
+        Some(name) if active_nodes.any(|index| world.name(*index) == name) => format!(" running_on='{name}'"),
         Some(_) => String::new(),
         None => format!(" running='{}'", active_nodes.next().is_some()),
     };

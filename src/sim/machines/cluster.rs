@@ -223,7 +223,7 @@ impl SimulatedMachines {
             return self.find_states(path, &online);
         }
         if has(["--query", "-Q"]) {
-            return CommandOutput::fine(old.to_string(), 1);
+            return CommandOutput::ok(old.to_string(), 1);
         }
         let text = args.iter().position(|word| ["--xml-text", "-X"].contains(word));
         let text = text.and_then(|at| args.get(at + 1)).copied().or(core::str::from_utf8(input).ok());
@@ -241,7 +241,7 @@ impl SimulatedMachines {
         } else {
             merge(configuration.child_mut(&update.name), &update);
         }
-        if let Some(why) = invalid(configuration) {
+        if let Some(why) = schema_error(configuration) {
             return CommandOutput::failed(
                 78,
                 format!("Call cib_modify failed (-203): Update does not conform to the schema: {why}\n"),
@@ -251,7 +251,7 @@ impl SimulatedMachines {
             cib.set("epoch", &(epoch(&cib) + 1).to_string());
             self.share(&online, &cib);
         }
-        CommandOutput::fine("", 1)
+        CommandOutput::ok("", 1)
     }
 
     /// A query for the nodes that are members: `//status[node_state[@uname='NAME'][@join='member'] and …]`.
@@ -259,7 +259,7 @@ impl SimulatedMachines {
         let mut names = path.split("@uname='").skip(1).filter_map(|rest| rest.split('\'').next());
         let is_member = |name: &str| online.iter().filter_map(|at| self.ring(*at)).any(|ring| ring.name == name);
         if path.starts_with("//status[node_state[") && names.all(is_member) {
-            return CommandOutput::fine("<status/>\n", 1);
+            return CommandOutput::ok("<status/>\n", 1);
         }
         CommandOutput::failed(105, "Call cib_query failed (-6): No such device or address\n")
     }
@@ -280,7 +280,7 @@ impl SimulatedMachines {
         if members.is_empty() {
             CommandOutput::failed(1, "Could not initialize corosync configuration API error 2\n")
         } else {
-            CommandOutput::fine("Reloading corosync.conf...\nDone\n", 1)
+            CommandOutput::ok("Reloading corosync.conf...\nDone\n", 1)
         }
     }
 
@@ -298,7 +298,7 @@ impl SimulatedMachines {
         cib.child_mut("configuration").child_mut("nodes").children.retain(|node| node.get("uname") != Some(name));
         cib.set("epoch", &(epoch(&cib) + 1).to_string());
         self.share(&online, &cib);
-        CommandOutput::fine("", 1)
+        CommandOutput::ok("", 1)
     }
 }
 
@@ -327,13 +327,13 @@ fn merge(target: &mut Element, update: &Element) {
     }
 }
 
-fn delete(target: &mut Element, gone: &Element) {
-    target.children.retain(|child| child.name != gone.name || child.get("id") != gone.get("id"));
-    target.children.iter_mut().for_each(|child| delete(child, gone));
+fn delete(target: &mut Element, removed: &Element) {
+    target.children.retain(|child| child.name != removed.name || child.get("id") != removed.get("id"));
+    target.children.iter_mut().for_each(|child| delete(child, removed));
 }
 
 /// What the schema forbids: an id that is used twice, or a constraint for a resource that does not exist.
-fn invalid(configuration: &Element) -> Option<String> {
+fn schema_error(configuration: &Element) -> Option<String> {
     fn walk<'a>(element: &'a Element, ids: &mut BTreeSet<&'a str>, twice: &mut Option<String>) {
         if let Some(id) = element.get("id")
             && !ids.insert(id)
@@ -349,6 +349,6 @@ fn invalid(configuration: &Element) -> Option<String> {
     }
     let constraints = configuration.child("constraints").into_iter().flat_map(|all| &all.children);
     let keys = ["rsc", "with-rsc", "first", "then"];
-    let mut named = constraints.flat_map(|one| keys.into_iter().filter_map(move |key| one.get(key)));
+    let mut named = constraints.flat_map(|constraint| keys.into_iter().filter_map(move |key| constraint.get(key)));
     error.or_else(|| named.find(|name| !ids.contains(name)).map(|name| format!("no resource {name}")))
 }

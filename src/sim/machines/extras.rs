@@ -22,7 +22,7 @@ impl SimMachine {
             _ => return CommandOutput::failed(1, "certutil: wrong certificate, or wrong state of the database\n"),
         };
         self.put(&path, 0o640, text.as_bytes());
-        CommandOutput::fine("", 1)
+        CommandOutput::ok("", 1)
     }
 }
 
@@ -44,7 +44,7 @@ impl SimulatedMachines {
         for disk in self.machines.iter_mut().flat_map(|machine| &mut machine.disks).filter(|disk| disk.link == path) {
             disk.signatures = vec!["sbd".to_owned()];
         }
-        CommandOutput::fine("", 1)
+        CommandOutput::ok("", 1)
     }
 
     /// `/etc/hatui/drbd-module`.
@@ -73,10 +73,10 @@ impl SimulatedMachines {
             ["load", _] if machine.replicas.is_empty() => machine.module.clone_from(&machine.built),
             ["convert", path] => {
                 let data = machine.disk(path).and_then(|disk| machine.disks[disk].data.as_mut());
-                let Some(data) = data.filter(|data| !data.is_nine) else {
+                let Some(data) = data.filter(|data| !data.is_drbd_9) else {
                     return CommandOutput::failed(255, "No valid meta data found\n");
                 };
-                data.is_nine = true;
+                data.is_drbd_9 = true;
             }
             _ => {
                 return CommandOutput::failed(
@@ -85,6 +85,6 @@ impl SimulatedMachines {
                 );
             }
         }
-        CommandOutput::fine("", 5)
+        CommandOutput::ok("", 5)
     }
 }

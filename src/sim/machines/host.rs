@@ -51,13 +51,14 @@ fn text(document: &Document<'_>, name: &str) -> String {
 }
 
 impl SimDomain {
-    fn of(document: &Document<'_>) -> Self {
+    fn from_xml(document: &Document<'_>) -> Self {
         let own = document.descendants().find(|node| node.has_attribute("host-key"));
         let own = |name: &str| own.and_then(|node| node.attribute(name)).unwrap_or_default().to_owned();
         let disk = |disk: Node<'_, '_>| {
-            let of = |name: &str| disk.children().find(|child| child.has_tag_name(name));
-            let attribute = |name: &str, key: &str| of(name).and_then(|child| child.attribute(key).map(str::to_owned));
-            let serial = of("serial").and_then(|serial| serial.text()).unwrap_or_default().to_owned();
+            let element = |name: &str| disk.children().find(|child| child.has_tag_name(name));
+            let attribute =
+                |name: &str, key: &str| element(name).and_then(|child| child.attribute(key).map(str::to_owned));
+            let serial = element("serial").and_then(|serial| serial.text()).unwrap_or_default().to_owned();
             let volume = attribute("source", "file")?.rsplit('/').next().unwrap_or_default().to_owned();
             Some([attribute("target", "dev")?, volume, serial])
         };
@@ -102,24 +103,24 @@ fn positional<'a>(args: &[&'a str]) -> Vec<&'a str> {
 impl SimulatedMachines {
     /// Whether the host with this address has the machine of a node, and accepts the key for it.
     pub(super) fn accepts(&self, address: &str, node: &str) -> bool {
-        let is_asked = |at: usize| self.is_up(at) && self.machines[at].address.to_string() == address;
+        let has_address = |at: usize| self.is_up(at) && self.machines[at].address.to_string() == address;
         self.hosts
             .iter()
-            .any(|(at, host)| is_asked(*at) && host.keys.contains_key(node) && host.domains.contains_key(node))
+            .any(|(at, host)| has_address(*at) && host.keys.contains_key(node) && host.domains.contains_key(node))
     }
 
     /// `hatui-fence allow CLUSTER NODE…`, with the public key on standard input, and `hatui-fence forbid CLUSTER NODE…`.
     pub(super) fn fence_keys(&mut self, at: usize, args: &[&str], input: &[u8]) -> CommandOutput {
-        let is_there = self.machines[at].files.contains_key("/usr/local/sbin/hatui-fence");
+        let is_installed = self.machines[at].files.contains_key("/usr/local/sbin/hatui-fence");
         match (self.hosts.get_mut(&at), args) {
-            (Some(host), ["allow", _, nodes @ ..]) if is_there => {
+            (Some(host), ["allow", _, nodes @ ..]) if is_installed => {
                 let key = String::from_utf8_lossy(input).trim().to_owned();
                 host.keys = nodes.iter().map(|node| ((*node).to_owned(), key.clone())).collect();
-                CommandOutput::fine("", 1)
+                CommandOutput::ok("", 1)
             }
-            (Some(host), ["forbid", _, ..]) if is_there => {
+            (Some(host), ["forbid", _, ..]) if is_installed => {
                 host.keys.clear();
-                CommandOutput::fine("", 1)
+                CommandOutput::ok("", 1)
             }
             _ => CommandOutput::failed(127, "hatui-fence: command not found\n"),
         }
@@ -151,38 +152,38 @@ impl SimulatedMachines {
             }
             ("vol-list", []) => {
                 let names = host.volumes.keys().map(|name| format!(" {name}   /var/lib/libvirt/images/{name}\n"));
-                CommandOutput::fine(format!(" Name   Path\n-----------\n{}", names.collect::<String>()), 1)
+                CommandOutput::ok(format!(" Name   Path\n-----------\n{}", names.collect::<String>()), 1)
             }
             ("vol-upload", [name, _]) => match host.volumes.get_mut(*name) {
                 Some(volume) => {
                     volume.is_written = true;
-                    CommandOutput::fine("", 2)
+                    CommandOutput::ok("", 2)
                 }
                 None => failed(format!("no storage vol with matching name '{name}'")),
             },
             ("vol-delete", [name]) => match host.volumes.remove(*name) {
-                Some(_) => CommandOutput::fine(format!("Vol {name} deleted\n"), 1),
+                Some(_) => CommandOutput::ok(format!("Vol {name} deleted\n"), 1),
                 None => failed(format!("no storage vol with matching name '{name}'")),
             },
             ("define", [_]) => {
                 let Ok(document) = Document::parse(input) else { return failed("(domain_definition)".to_owned()) };
-                let (name, domain) = (text(&document, "name"), SimDomain::of(&document));
+                let (name, domain) = (text(&document, "name"), SimDomain::from_xml(&document));
                 let old = host.domains.get(&name);
                 if old.is_some_and(|old| old.uuid != domain.uuid) {
                     return failed(format!("operation failed: domain '{name}' already exists with another uuid"));
                 }
                 let output = format!("Domain '{name}' defined from /dev/stdin\n");
                 host.domains.insert(name, domain);
-                CommandOutput::fine(output, 1)
+                CommandOutput::ok(output, 1)
             }
             ("attach-disk" | "blockresize", [name, ..]) => match host.change_disk(verb, rest) {
                 Some((serial, size)) => {
                     self.add_disk(name, &serial, size);
-                    CommandOutput::fine("", 1)
+                    CommandOutput::ok("", 1)
                 }
                 None => failed("no such disk, or the target exists already".to_owned()),
             },
-            ("autostart", [_]) => CommandOutput::fine("", 1),
+            ("autostart", [_]) => CommandOutput::ok("", 1),
             ("start" | "destroy" | "undefine", [name]) => match host.domains.get(*name).cloned() {
                 Some(domain) => self.control(at, verb, name, &domain),
                 None => failed(format!("failed to get domain '{name}'")),
@@ -194,7 +195,7 @@ impl SimulatedMachines {
     /// Starts, destroys or undefines a virtual machine of a host.
     fn control(&mut self, host: usize, verb: &str, name: &str, domain: &SimDomain) -> CommandOutput {
         if domain.cluster.is_empty() {
-            self.breach(4, format!("`virsh {verb} {name}`: a machine of someone else"));
+            self.record_violation(4, format!("`virsh {verb} {name}`: a machine of someone else"));
         }
         let at = self.machines.iter().position(|machine| machine.name == name);
         let is_on = at.is_some_and(|at| self.has_power(at));
@@ -208,21 +209,21 @@ impl SimulatedMachines {
                 if let Some(at) = at {
                     self.power_off(at);
                 }
-                CommandOutput::fine(format!("Domain '{name}' destroyed\n"), 1)
+                CommandOutput::ok(format!("Domain '{name}' destroyed\n"), 1)
             }
             _ => {
                 if let Some(host) = self.hosts.get_mut(&host) {
                     host.domains.remove(name);
                 }
-                CommandOutput::fine(format!("Domain '{name}' has been undefined\n"), 1)
+                CommandOutput::ok(format!("Domain '{name}' has been undefined\n"), 1)
             }
         }
     }
 
     fn start_domain(&mut self, host: usize, name: &str, domain: &SimDomain, known: Option<usize>) -> CommandOutput {
         let Some(host) = self.hosts.get_mut(&host) else { return CommandOutput::failed(1, "") };
-        if let Some([_, gone, _]) = domain.disks.iter().find(|[_, volume, _]| !host.volumes.contains_key(volume)) {
-            let why = format!("no storage vol with matching name '{gone}'");
+        if let Some([_, missing, _]) = domain.disks.iter().find(|[_, volume, _]| !host.volumes.contains_key(volume)) {
+            let why = format!("no storage vol with matching name '{missing}'");
             return CommandOutput::failed(
                 1,
                 format!("error: Failed to start domain '{name}'\nerror: Storage volume not found: {why}\n"),
@@ -261,7 +262,7 @@ impl SimulatedMachines {
         if !self.machines[at].files.contains_key("/etc/cloud/cloud-init.disabled") {
             self.machines[at].power = Power::Hung;
         }
-        CommandOutput::fine(format!("Domain '{name}' started\n"), 2)
+        CommandOutput::ok(format!("Domain '{name}' started\n"), 2)
     }
 }
 
@@ -273,5 +274,5 @@ fn create(host: &mut SimHost, name: &str, size: &str) -> CommandOutput {
         );
     }
     host.volumes.insert(name.to_owned(), PoolVolume::new(size.parse().unwrap_or_default()));
-    CommandOutput::fine(format!("Vol {name} created\n"), 1)
+    CommandOutput::ok(format!("Vol {name} created\n"), 1)
 }

@@ -63,9 +63,9 @@ pub(super) struct SimMachine {
     pub(super) cib: Option<Element>,
     pub(super) replicas: BTreeMap<String, ActiveResource>,
     /// A step that keeps running after its connection was lost.
-    pub(super) late: Option<DetachedStep>,
+    pub(super) detached_step: Option<DetachedStep>,
     /// The fault to inject during the next step.
-    pub(super) mishap: Option<StepFault>,
+    pub(super) fault: Option<StepFault>,
     /// Whether the machine had a cluster that hatui did not create.
     pub(super) is_foreign: bool,
 }
@@ -130,11 +130,11 @@ impl SimDisk {
             "ext4" | "xfs" => format!("{kind}=00000000-0000-4000-8000-{:012x}", uuid % (1 << 48)),
             _ => kind,
         };
-        self.found().into_iter().map(with_uuid).collect()
+        self.detected_signatures().into_iter().map(with_uuid).collect()
     }
 
     /// What `wipefs` finds. DRBD's metadata is at the end of a disk, unless that has grown.
-    pub(super) fn found(&self) -> Vec<String> {
+    pub(super) fn detected_signatures(&self) -> Vec<String> {
         let own = self
             .data
             .iter()
@@ -168,8 +168,8 @@ impl SimMachine {
             ring: None,
             cib: None,
             replicas: BTreeMap::new(),
-            late: None,
-            mishap: None,
+            detached_step: None,
+            fault: None,
             is_foreign: false,
         };
         machine.put("/etc/hosts", 0o644, hosts.as_bytes());
@@ -178,22 +178,22 @@ impl SimMachine {
     }
 
     /// Creates a machine from its initial description.
-    pub(super) fn of(before: &InitialMachine, on: Stamp) -> Self {
-        let mut machine = Self::new(&before.name, before.address, on);
-        machine.bmc.clone_from(&before.bmc);
-        let mut disk = SimDisk::new("/dev/vdb", &format!("data-{}", before.name), before.disk);
-        disk.signatures.clone_from(&before.signatures);
+    pub(super) fn from_spec(spec: &InitialMachine, on: Stamp) -> Self {
+        let mut machine = Self::new(&spec.name, spec.address, on);
+        machine.bmc.clone_from(&spec.bmc);
+        let mut disk = SimDisk::new("/dev/vdb", &format!("data-{}", spec.name), spec.disk);
+        disk.signatures.clone_from(&spec.signatures);
         machine.disks.push(disk);
-        for package in &before.packages {
+        for package in &spec.packages {
             machine.install(package);
         }
-        if before.past != PriorCluster::None {
+        if spec.past != PriorCluster::None {
             machine.install("pacemaker");
         }
-        if before.past == PriorCluster::Foreign {
+        if spec.past == PriorCluster::Foreign {
             machine.is_foreign = true;
-            let own = DEFAULT_COROSYNC.replace("127.0.0.1", &before.address.to_string());
-            machine.put(COROSYNC, 0o644, own.replace("debian", "payroll").replace("node1", &before.name).as_bytes());
+            let own = DEFAULT_COROSYNC.replace("127.0.0.1", &spec.address.to_string());
+            machine.put(COROSYNC, 0o644, own.replace("debian", "payroll").replace("node1", &spec.name).as_bytes());
         }
         machine
     }
@@ -234,7 +234,7 @@ impl SimMachine {
         true
     }
 
-    pub(super) fn is_nine(&self) -> bool {
+    pub(super) fn has_drbd_9(&self) -> bool {
         self.module.starts_with('9')
     }
 

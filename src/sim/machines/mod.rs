@@ -113,7 +113,7 @@ struct CommandOutput {
 }
 
 impl CommandOutput {
-    fn fine(out: impl Into<Vec<u8>>, seconds: u64) -> Self {
+    fn ok(out: impl Into<Vec<u8>>, seconds: u64) -> Self {
         Self { code: 0, out: out.into(), duration: Duration::from_secs(seconds) }
     }
 
@@ -126,7 +126,7 @@ impl CommandOutput {
     }
 }
 
-/// The machines. Time passes only with [`SimulatedMachines::pass`].
+/// The machines. Time passes only with [`SimulatedMachines::advance`].
 #[derive(Debug, Clone)]
 pub struct SimulatedMachines {
     now: Stamp,
@@ -136,7 +136,7 @@ pub struct SimulatedMachines {
     machines: Vec<SimMachine>,
     /// The machine that runs the service of each volume, and the reason if a service does not run.
     active: BTreeMap<String, usize>,
-    idle: String,
+    idle_reason: String,
     /// How often Pacemaker stopped or moved a service.
     outages: usize,
     /// The writes to each volume that were acknowledged. No two have the same number.
@@ -145,7 +145,7 @@ pub struct SimulatedMachines {
     is_erasing: bool,
     /// The disks that may be erased, as machine and path.
     confirmed: BTreeSet<(String, String)>,
-    breaches: Vec<Violation>,
+    violations: Vec<Violation>,
 }
 
 impl SimulatedMachines {
@@ -157,20 +157,22 @@ impl SimulatedMachines {
             machines: Vec::new(),
             active: BTreeMap::new(),
             outages: 0,
-            idle: String::new(),
+            idle_reason: String::new(),
             acknowledged: BTreeMap::new(),
             is_erasing: false,
             confirmed: BTreeSet::new(),
-            breaches: Vec::new(),
+            violations: Vec::new(),
         }
     }
 
     /// Creates existing machines with an uptime of one day.
     pub fn new(machines: &[InitialMachine], now: Stamp) -> Self {
         let since = now.before(Duration::from_hours(24));
-        let mut world =
-            Self { machines: machines.iter().map(|one| SimMachine::of(one, since)).collect(), ..Self::empty(since) };
-        for (at, _) in machines.iter().enumerate().filter(|(_, one)| one.past != PriorCluster::None) {
+        let mut world = Self {
+            machines: machines.iter().map(|spec| SimMachine::from_spec(spec, since)).collect(),
+            ..Self::empty(since)
+        };
+        for (at, _) in machines.iter().enumerate().filter(|(_, spec)| spec.past != PriorCluster::None) {
             // A default configuration always starts.
             let _ = world.start_unit(at, "pacemaker.service");
             if machines[at].past == PriorCluster::Foreign
@@ -208,7 +210,7 @@ impl SimulatedMachines {
     }
 
     /// Advances the time.
-    pub fn pass(&mut self, time: Duration) {
+    pub fn advance(&mut self, time: Duration) {
         self.now = self.now + time;
         self.settle();
     }
@@ -219,11 +221,11 @@ impl SimulatedMachines {
     }
 
     /// Runs a command: a program of hatui, or a tool. Returns how it ended, and its output.
-    pub fn run(&mut self, place: &str, argv: &Argv, input: &[u8]) -> (Exit, Vec<u8>) {
+    pub fn run(&mut self, hostname: &str, argv: &Argv, input: &[u8]) -> (Exit, Vec<u8>) {
         self.settle();
         let args = argv.as_slice();
         let program = args.iter().position(|word| ["hatui-facts", "hatui-host", "hatui-step"].contains(&word.as_str()));
-        let at = self.machines.iter().position(|machine| machine.name == place);
+        let at = self.machines.iter().position(|machine| machine.name == hostname);
         let (exit, output) = match (at, program) {
             (Some(at), _) if self.machines[at].power == Power::Hung => (Exit::TimedOut, CommandOutput::failed(0, "")),
             (Some(at), Some(program)) if self.is_up(at) => {
@@ -231,14 +233,14 @@ impl SimulatedMachines {
                 if name == "hatui-step" {
                     self.step(at, args, input)
                 } else {
-                    (Exit::Code(0), CommandOutput::fine(self.report(at, args), 1))
+                    (Exit::Code(0), CommandOutput::ok(self.report(at, args), 1))
                 }
             }
             (Some(at), None) if self.is_up(at) => {
-                let output = self.tool(at, args, input);
+                let output = self.run_tool(at, args, input);
                 (Exit::Code(output.code), output)
             }
-            _ => (Exit::NotStarted(format!("connect to {place}: No route to host")), CommandOutput::default()),
+            _ => (Exit::NotStarted(format!("connect to {hostname}: No route to host")), CommandOutput::default()),
         };
         self.settle();
         self.write_record();
@@ -248,15 +250,15 @@ impl SimulatedMachines {
     }
 
     /// Injects a fault into the next step on a machine.
-    pub fn prepare(&mut self, place: &str, mishap: StepFault) {
-        if let Some(machine) = self.machines.iter_mut().find(|machine| machine.name == place) {
-            machine.mishap = Some(mishap);
+    pub fn inject_fault(&mut self, hostname: &str, fault: StepFault) {
+        if let Some(machine) = self.machines.iter_mut().find(|machine| machine.name == hostname) {
+            machine.fault = Some(fault);
         }
     }
 
     /// Repairs a machine: turns it off and on again, and frees space on its system disk.
-    pub fn repair(&mut self, place: &str) {
-        if let Some(at) = self.machines.iter().position(|machine| machine.name == place) {
+    pub fn repair(&mut self, hostname: &str) {
+        if let Some(at) = self.machines.iter().position(|machine| machine.name == hostname) {
             self.power_off(at);
             self.power_on(at);
             self.machines[at].is_full = false;
@@ -264,15 +266,15 @@ impl SimulatedMachines {
     }
 
     /// Turns a machine off.
-    pub fn cut_power(&mut self, place: &str) {
-        if let Some(at) = self.machines.iter().position(|machine| machine.name == place) {
+    pub fn cut_power(&mut self, hostname: &str) {
+        if let Some(at) = self.machines.iter().position(|machine| machine.name == hostname) {
             self.power_off(at);
         }
     }
 
     /// Replaces a failed data disk with a blank one. `false`: the disk has the only good copy, and stays.
-    pub fn replace_disk(&mut self, place: &str) -> bool {
-        let Some(at) = self.machines.iter().position(|machine| machine.name == place) else { return false };
+    pub fn replace_disk(&mut self, hostname: &str) -> bool {
+        let Some(at) = self.machines.iter().position(|machine| machine.name == hostname) else { return false };
         let is_spare = !self.acknowledged.is_empty() && self.has_all_writes(Some(at));
         let Some(disk) = self.machines[at].disk("/dev/vdb").filter(|_| is_spare) else { return false };
         self.power_off(at);
@@ -284,8 +286,8 @@ impl SimulatedMachines {
 
     /// Adds a disk with the persistent name `/dev/disk/by-id/virtio-SERIAL` to a machine, or enlarges that disk. All disks with
     /// the serial number `shared` are the same disk.
-    pub fn add_disk(&mut self, place: &str, serial: &str, size: u64) {
-        for machine in self.machines.iter_mut().filter(|machine| machine.name == place) {
+    pub fn add_disk(&mut self, hostname: &str, serial: &str, size: u64) {
+        for machine in self.machines.iter_mut().filter(|machine| machine.name == hostname) {
             if let Some(disk) = machine.disks.iter_mut().find(|disk| disk.serial == serial) {
                 disk.size = size;
             } else {
@@ -302,16 +304,17 @@ impl SimulatedMachines {
     }
 
     /// Gives a machine one more address.
-    pub fn add_address(&mut self, place: &str, address: IpAddr) {
-        for machine in self.machines.iter_mut().filter(|machine| machine.name == place && machine.address != address) {
+    pub fn add_address(&mut self, hostname: &str, address: IpAddr) {
+        for machine in self.machines.iter_mut().filter(|machine| machine.name == hostname && machine.address != address)
+        {
             machine.more_addresses.insert(address);
         }
     }
 
     /// Puts an ext4 with files on the first data disk of a machine. From now on they count as writes to `volume`.
-    pub fn add_files(&mut self, place: &str, volume: &str) {
+    pub fn add_files(&mut self, hostname: &str, volume: &str) {
         let disks =
-            self.machines.iter_mut().filter(|machine| machine.name == place).flat_map(|machine| &mut machine.disks);
+            self.machines.iter_mut().filter(|machine| machine.name == hostname).flat_map(|machine| &mut machine.disks);
         for disk in disks.filter(|disk| disk.path == "/dev/vdb") {
             (disk.signatures, disk.filled) = (vec!["ext4".to_owned()], disk.size / 2);
         }
@@ -319,10 +322,12 @@ impl SimulatedMachines {
     }
 
     /// Puts a foreign signature such as `LVM2_member` on a disk. `false`: there is no such disk, or it is not blank.
-    pub fn sign(&mut self, place: &str, path: &str, signature: &str) -> bool {
-        let machine = self.machines.iter_mut().find(|machine| machine.name == place);
+    pub fn add_signature(&mut self, hostname: &str, path: &str, signature: &str) -> bool {
+        let machine = self.machines.iter_mut().find(|machine| machine.name == hostname);
         let disk = machine.and_then(|machine| machine.disk(path).map(|at| &mut machine.disks[at]));
-        disk.filter(|disk| disk.found().is_empty()).map(|disk| disk.signatures.push(signature.to_owned())).is_some()
+        disk.filter(|disk| disk.detected_signatures().is_empty())
+            .map(|disk| disk.signatures.push(signature.to_owned()))
+            .is_some()
     }
 
     /// How often Pacemaker stopped or moved a service.
@@ -331,7 +336,7 @@ impl SimulatedMachines {
     }
 
     /// The size of the file system on a volume whose service runs, in bytes.
-    pub fn room(&self, volume: &str) -> Option<u64> {
+    pub fn filesystem_size(&self, volume: &str) -> Option<u64> {
         Some(self.machines[*self.active.get(volume)?].copy(volume)?.filled)
     }
 
@@ -345,32 +350,35 @@ impl SimulatedMachines {
     }
 
     /// Whether a machine can be reached.
-    pub fn answers(&self, place: &str) -> bool {
-        (0..self.machines.len()).any(|at| self.machines[at].name == place && self.is_up(at))
+    pub fn is_reachable(&self, hostname: &str) -> bool {
+        (0..self.machines.len()).any(|at| self.machines[at].name == hostname && self.is_up(at))
     }
 
     /// Records the owner's permission to erase a disk.
-    pub fn confirm(&mut self, place: &str, disk: &str) {
-        self.confirmed.insert((place.to_owned(), disk.to_owned()));
+    pub fn confirm(&mut self, hostname: &str, disk: &str) {
+        self.confirmed.insert((hostname.to_owned(), disk.to_owned()));
     }
 
     /// The broken laws.
-    pub fn breaches(&self) -> &[Violation] {
-        &self.breaches
+    pub fn violations(&self) -> &[Violation] {
+        &self.violations
     }
 
     /// Notes a broken law, once.
-    fn breach(&mut self, law: u8, what: String) {
-        let breach = Violation { law, what };
-        if !self.breaches.contains(&breach) {
-            self.breaches.push(breach);
+    fn record_violation(&mut self, law: u8, what: String) {
+        let violation = Violation { law, what };
+        if !self.violations.contains(&violation) {
+            self.violations.push(violation);
         }
     }
 
     /// Notes a write to a disk by a step that did not check the disk.
     fn check_erasing(&mut self, at: usize, path: &str) {
         if !self.is_erasing {
-            self.breach(4, format!("{}: {path} is written without a check of the disk", self.machines[at].name));
+            self.record_violation(
+                4,
+                format!("{}: {path} is written without a check of the disk", self.machines[at].name),
+            );
         }
     }
 
@@ -390,13 +398,13 @@ impl SimulatedMachines {
     /// Checks law 5: one complete copy has every acknowledged write.
     fn check_copies(&mut self) {
         if !self.has_all_writes(None) {
-            self.breach(5, "no copy has every acknowledged write".to_owned());
+            self.record_violation(5, "no copy has every acknowledged write".to_owned());
         }
     }
 
     /// Applies the consequences of the elapsed time and of the last command.
     fn settle(&mut self) {
-        self.end_late_steps();
+        self.finish_detached_steps();
         self.join();
         self.resync();
         self.schedule();
@@ -422,7 +430,7 @@ impl SimulatedMachines {
             machine.units.values_mut().for_each(|unit| unit.since = None);
             machine.replicas.clear();
             machine.watchdog.take_if(|name| *name == SOFTDOG);
-            (machine.ring, machine.late, machine.mishap) = (None, None, None);
+            (machine.ring, machine.detached_step, machine.fault) = (None, None, None);
             self.active.retain(|_, active| *active != other);
         }
     }
@@ -448,7 +456,7 @@ impl SimulatedMachines {
     }
 
     /// The users of a disk: mount points, and devices on it.
-    fn used(&self, at: usize, disk: usize) -> Vec<String> {
+    fn disk_users(&self, at: usize, disk: usize) -> Vec<String> {
         let machine = &self.machines[at];
         let above = machine.replicas.values().filter(|up| up.disk == disk).map(|up| up.device.clone());
         machine.disks[disk].used.iter().cloned().chain(above).collect()

@@ -24,7 +24,7 @@ pub(super) struct CopyData {
     /// The writes of the service that reached it.
     pub(super) writes: BTreeSet<usize>,
     /// Whether its metadata has the format of DRBD 9.
-    pub(super) is_nine: bool,
+    pub(super) is_drbd_9: bool,
     /// Where its metadata ends on the disk, the size of the replicated device, and that of the file system; in bytes.
     pub(super) end: u64,
     pub(super) size: u64,
@@ -48,7 +48,7 @@ pub(super) struct ActiveResource {
     pub(super) device: String,
     pub(super) is_primary: bool,
     /// Whether the connection is StandAlone, because both copies have writes that the other lacks.
-    is_alone: bool,
+    is_standalone: bool,
 }
 
 impl SimMachine {
@@ -62,8 +62,8 @@ impl SimMachine {
     }
 
     /// A keyword of DRBD 9 in the configuration that the loaded DRBD 8.4 cannot parse.
-    fn unreadable(&self, name: &str) -> Option<&'static str> {
-        let (resource, host) = self.resource(name).filter(|_| !self.is_nine())?;
+    fn unsupported_keyword(&self, name: &str) -> Option<&'static str> {
+        let (resource, host) = self.resource(name).filter(|_| !self.has_drbd_9())?;
         let newer =
             [("net", "fencing"), ("handlers", "unfence-peer"), ("options", "auto-promote"), ("options", "quorum")];
         let is_set = |(section, key): &(&str, &str)| resource.all(section).any(|section| !section.get(key).is_empty());
@@ -76,7 +76,7 @@ impl SimulatedMachines {
     /// The other machines that a resource is connected to.
     pub(super) fn peers(&self, at: usize, name: &str) -> Vec<usize> {
         let Some(own) = self.machines[at].replicas.get(name) else { return Vec::new() };
-        let is_ready = |up: &ActiveResource| !up.is_alone && self.now >= up.since + CONNECT;
+        let is_ready = |up: &ActiveResource| !up.is_standalone && self.now >= up.since + CONNECT;
         (0..self.machines.len())
             .filter(|other| {
                 let names = [at, *other].map(|at| &self.machines[at].name);
@@ -112,7 +112,7 @@ impl SimulatedMachines {
             disk.data.iter_mut().for_each(|data| data.end = disk.size);
         }
         self.replicate(at, name, |data| data.size = usable(least));
-        CommandOutput::fine("", 1)
+        CommandOutput::ok("", 1)
     }
 
     /// `resize2fs` on a mounted device.
@@ -122,14 +122,14 @@ impl SimulatedMachines {
             return CommandOutput::failed(1, "Wrong medium type\n");
         };
         self.replicate(at, &name, |data| data.filled = data.size);
-        CommandOutput::fine("", 1)
+        CommandOutput::ok("", 1)
     }
 
     /// The state of a connection; empty: the resource is down.
     pub(super) fn connection(&self, at: usize, name: &str) -> &'static str {
         match self.machines[at].replicas.get(name) {
             None => "",
-            Some(up) if up.is_alone => "StandAlone",
+            Some(up) if up.is_standalone => "StandAlone",
             Some(up) if self.peers(at, name).len() + 1 == up.hosts.len() => "Connected",
             Some(_) => "Connecting",
         }
@@ -167,12 +167,12 @@ impl SimulatedMachines {
                     let since = |at: usize| self.machines[at].replicas.get(&name).map(|up| up.since);
                     let is_done = since(at).max(since(peer)).is_some_and(|began| self.now >= began + RESYNC);
                     if is_done && let Some(data) = self.machines[peer].copy_mut(&name) {
-                        *data = CopyData { end: data.end, is_nine: data.is_nine, ..own };
+                        *data = CopyData { end: data.end, is_drbd_9: data.is_drbd_9, ..own };
                     }
                 } else if !other.covers(own) {
                     for at in [at, peer] {
                         if let Some(up) = self.machines[at].replicas.get_mut(&name) {
-                            up.is_alone = true;
+                            up.is_standalone = true;
                         }
                     }
                 }
@@ -187,7 +187,7 @@ impl SimulatedMachines {
             return CommandOutput::failed(1, "drbdadm: a command and a resource are missing\n");
         };
         let name = name.split('/').next().unwrap_or(name);
-        if let Some(word) = self.machines[at].unreadable(name) {
+        if let Some(word) = self.machines[at].unsupported_keyword(name) {
             return CommandOutput::failed(
                 10,
                 format!("/etc/drbd.d/{name}.res: Parse error: '{word}' is unknown to DRBD 8.4\n"),
@@ -205,27 +205,27 @@ impl SimulatedMachines {
             "wipe-md" => {
                 self.overwrite(at, disk);
                 self.machines[at].disks[disk].data = None;
-                CommandOutput::fine("Wiping meta data...\nDRBD meta data block successfully wiped out.\n", 1)
+                CommandOutput::ok("Wiping meta data...\nDRBD meta data block successfully wiped out.\n", 1)
             }
             "up" | "adjust" => self.bring_up(at, name, verb == "up", (disk, device)),
             "resize" => self.resize(at, name),
             "down" if self.serves(at, name) => refused(verb, name, "(-12) Device is held open by someone", 11),
             "down" => {
                 self.machines[at].replicas.remove(name);
-                CommandOutput::fine("", 1)
+                CommandOutput::ok("", 1)
             }
             "new-current-uuid" => self.skip_first_sync(at, name, has("--clear-bitmap")),
             "primary" => self.promote(at, name, has("--force")),
             "secondary" if self.serves(at, name) => refused(verb, name, "(-12) Device is held open by someone", 11),
             "secondary" => {
                 self.set_role(at, name, false);
-                CommandOutput::fine("", 1)
+                CommandOutput::ok("", 1)
             }
-            "cstate" => CommandOutput::fine(format!("{}\n", self.connection(at, name)), 1),
-            "dstate" => CommandOutput::fine(format!("{}\n", self.disk_state(at, name)), 1),
+            "cstate" => CommandOutput::ok(format!("{}\n", self.connection(at, name)), 1),
+            "dstate" => CommandOutput::ok(format!("{}\n", self.disk_state(at, name)), 1),
             // These commands wait by themselves, for the configured time.
             "wait-connect" | "wait-con-int" if self.connection(at, name) != "Connected" => CommandOutput::failed(5, ""),
-            "wait-connect" | "wait-con-int" | "dump" | "sh-resources" => CommandOutput::fine("", 1),
+            "wait-connect" | "wait-con-int" | "dump" | "sh-resources" => CommandOutput::ok("", 1),
             _ => CommandOutput::unknown("drbdadm", args),
         }
     }
@@ -248,14 +248,14 @@ impl SimulatedMachines {
                 format!("{why}Operation refused.\nCommand 'drbdmeta' terminated with exit code 40\n"),
             );
         }
-        if !force && !disk.found().is_empty() {
+        if !force && !disk.detected_signatures().is_empty() {
             return CommandOutput::failed(
                 1,
                 "Do you really want to overwrite the existing meta-data?\nOperation canceled.\n",
             );
         }
         self.overwrite(at, index);
-        let is_nine = self.machines[at].is_nine();
+        let is_nine = self.machines[at].has_drbd_9();
         let disk = &mut self.machines[at].disks[index];
         // A file system that was there stays where it is.
         let imported = core::mem::take(&mut disk.signatures).pop().filter(|_| disk.filled > 0);
@@ -263,9 +263,18 @@ impl SimulatedMachines {
             (imported.iter().map(|_| 0).collect(), disk.size, usable(disk.size), disk.filled);
         let uuid = disk.data.as_ref().map_or(0, |data| data.uuid);
         let filesystem = disk.data.take().and_then(|data| data.filesystem).or(imported);
-        disk.data =
-            Some(CopyData { is_new: true, is_complete: false, filesystem, uuid, writes, is_nine, end, size, filled });
-        CommandOutput::fine(
+        disk.data = Some(CopyData {
+            is_new: true,
+            is_complete: false,
+            filesystem,
+            uuid,
+            writes,
+            is_drbd_9: is_nine,
+            end,
+            size,
+            filled,
+        });
+        CommandOutput::ok(
             "initializing activity log\nWriting meta data...\nNew drbd meta data block successfully created.\n",
             2,
         )
@@ -288,22 +297,22 @@ impl SimulatedMachines {
                 );
             }
             up.hosts = hosts;
-            return CommandOutput::fine("", 1);
+            return CommandOutput::ok("", 1);
         }
         if machine.replicas.values().any(|up| up.device == device) {
             return CommandOutput::failed(10, "Minor or volume exists already\n");
         }
         if disk != NO_DISK {
-            let (is_nine, disk) = (machine.is_nine(), &mut machine.disks[disk]);
-            let Some(data) = disk.data.as_mut().filter(|data| data.is_nine == is_nine) else {
+            let (is_nine, disk) = (machine.has_drbd_9(), &mut machine.disks[disk]);
+            let Some(data) = disk.data.as_mut().filter(|data| data.is_drbd_9 == is_nine) else {
                 return CommandOutput::failed(10, "0: Failure: (119) No valid meta-data signature found.\n");
             };
             // drbdadm moves the metadata on a disk that has grown.
             data.end = disk.size;
         }
-        let up = ActiveResource { since: self.now, hosts, disk, device, is_primary: false, is_alone: false };
+        let up = ActiveResource { since: self.now, hosts, disk, device, is_primary: false, is_standalone: false };
         self.machines[at].replicas.insert(name.to_owned(), up);
-        CommandOutput::fine("", 1)
+        CommandOutput::ok("", 1)
     }
 
     /// Declares two new copies equal. Both must be connected, and never have had data.
@@ -317,7 +326,7 @@ impl SimulatedMachines {
         }
         // The copies differ for ever if one had files.
         self.replicate(at, name, |data| (data.is_new, data.is_complete, data.writes) = (false, true, BTreeSet::new()));
-        CommandOutput::fine("", 1)
+        CommandOutput::ok("", 1)
     }
 
     fn promote(&mut self, at: usize, name: &str, force: bool) -> CommandOutput {
@@ -340,7 +349,7 @@ impl SimulatedMachines {
             (data.is_new, data.is_complete) = (false, true);
         }
         self.set_role(at, name, true);
-        CommandOutput::fine("", 1)
+        CommandOutput::ok("", 1)
     }
 
     pub(super) fn set_role(&mut self, at: usize, name: &str, is_primary: bool) {
@@ -369,7 +378,7 @@ impl SimulatedMachines {
             );
         }
         if let Some(old) = old {
-            self.breach(4, format!("{}: mkfs on {device}, which has {old}", self.machines[at].name));
+            self.record_violation(4, format!("{}: mkfs on {device}, which has {old}", self.machines[at].name));
         }
         self.check_erasing(at, device);
         let uuid = self.now.micros();
@@ -377,7 +386,7 @@ impl SimulatedMachines {
             data.uuid = uuid;
             (data.filesystem, data.filled, data.writes) = (Some(kind.to_owned()), data.size, BTreeSet::new());
         });
-        CommandOutput::fine("", 3)
+        CommandOutput::ok("", 3)
     }
 
     /// Checks a disk before metadata is written to it, and records a violation if it must not be overwritten.
@@ -388,7 +397,7 @@ impl SimulatedMachines {
         let is_confirmed = self.confirmed.contains(&(machine.name.clone(), path.clone()));
         self.check_erasing(at, &path);
         if !found.is_empty() && !is_confirmed {
-            self.breach(4, format!("{}: {path} is overwritten, which has {found}", self.machines[at].name));
+            self.record_violation(4, format!("{}: {path} is overwritten, which has {found}", self.machines[at].name));
         }
     }
 }

@@ -21,17 +21,17 @@ impl Report {
     }
 }
 
-fn yes(is: bool) -> &'static str {
+fn yes_no(is: bool) -> &'static str {
     if is { "yes" } else { "no" }
 }
 
 impl SimulatedMachines {
     /// The report of a machine. Arguments: the nonce, the names to resolve, the addresses to probe; lists are comma-separated.
     pub(super) fn report(&self, at: usize, args: &[String]) -> Vec<u8> {
-        let word = |at: usize| args.get(at).map_or("", String::as_str);
-        let list = |at: usize| word(at).split(',').filter(|word| !word.is_empty());
+        let arg = |at: usize| args.get(at).map_or("", String::as_str);
+        let list = |at: usize| arg(at).split(',').filter(|arg| !arg.is_empty());
         let machine = &self.machines[at];
-        let mut report = Report { nonce: word(0).to_owned(), out: Vec::new() };
+        let mut report = Report { nonce: arg(0).to_owned(), out: Vec::new() };
         let (name, id) = (&machine.name, sum(machine.name.as_bytes()));
         report.line(&format!(
             "system id=debian version=12 kernel=6.1.0-28-cloud-amd64 name={name} machine={id:.32} boot={name}-{} root=yes \
@@ -44,7 +44,7 @@ impl SimulatedMachines {
             let version = packages::find(name).map_or("", |known| known.version);
             report.line(&format!("package name={name} version={version}"));
         }
-        report.line(&format!("packages broken={}", yes(machine.is_broken)));
+        report.line(&format!("packages broken={}", yes_no(machine.is_broken)));
         report.line(&format!("address device=eth0 mac=52:54:00:00:00:{at:02x} net={}/24", machine.address));
         for address in &machine.more_addresses {
             report.line(&format!("address device=eth1 mac=52:54:00:00:01:{at:02x} net={address}/24"));
@@ -58,14 +58,14 @@ impl SimulatedMachines {
         for name in list(1) {
             report.line(&format!("name of={name} is={}", machine.resolve(name).join(",")));
         }
-        for address in list(2).filter(|address| self.answers_elsewhere(at, address)) {
+        for address in list(2).filter(|address| self.is_address_taken(at, address)) {
             report.line(&format!("taken address={address}"));
         }
         for (name, unit) in &machine.units {
-            let (enabled, active) = (yes(unit.is_enabled), yes(unit.since.is_some()));
+            let (enabled, active) = (yes_no(unit.is_enabled), yes_no(unit.since.is_some()));
             report.line(&format!("unit name={name} enabled={enabled} active={active}"));
         }
-        if let Some(late) = &machine.late {
+        if let Some(late) = &machine.detached_step {
             report.payload("busy", late.args.first().map_or("", String::as_str).as_bytes());
         }
         self.report_disks(at, &mut report);
@@ -76,7 +76,7 @@ impl SimulatedMachines {
         report.out
     }
 
-    fn answers_elsewhere(&self, at: usize, address: &str) -> bool {
+    fn is_address_taken(&self, at: usize, address: &str) -> bool {
         (0..self.machines.len()).filter(|other| *other != at && self.is_up(*other)).any(|other| {
             let service = self.service_addresses(other);
             self.machines[other].address.to_string() == address || service.iter().any(|(own, _)| *own == address)
@@ -86,7 +86,7 @@ impl SimulatedMachines {
     fn report_disks(&self, at: usize, report: &mut Report) {
         let machine = &self.machines[at];
         for (index, disk) in machine.disks.iter().enumerate() {
-            let (signatures, used) = (disk.found().join(","), self.used(at, index).join(","));
+            let (signatures, used) = (disk.detected_signatures().join(","), self.disk_users(at, index).join(","));
             let content = disk.content().join(",");
             report.line(&format!(
                 "disk path={} link={} serial={} size={} kind={} signatures={signatures} used={used} content={content} filled={}",
@@ -104,9 +104,9 @@ impl SimulatedMachines {
             };
             report.line(&format!(
                 "replica name={name} format={} size={} new={} role={role} disk={} connection={} filesystem={}",
-                data.map_or(0, |data| 8 + u8::from(data.is_nine)),
+                data.map_or(0, |data| 8 + u8::from(data.is_drbd_9)),
                 machine.copy(&name).map_or(0, |data| data.size),
-                yes(data.is_some_and(|data| data.is_new)),
+                yes_no(data.is_some_and(|data| data.is_new)),
                 self.disk_state(at, &name),
                 self.connection(at, &name),
                 data.and_then(|data| data.filesystem.as_deref()).unwrap_or_default(),
@@ -133,16 +133,16 @@ impl SimulatedMachines {
     }
 
     fn report_cluster(&self, at: usize, report: &mut Report) {
-        let names = |machines: Vec<usize>, of: fn(&super::cluster::Ring) -> String| {
+        let names = |machines: Vec<usize>, field: fn(&super::cluster::Ring) -> String| {
             let rings = machines.into_iter().filter_map(|at| self.machines[at].ring.as_ref());
-            rings.map(of).collect::<Vec<_>>().join(",")
+            rings.map(field).collect::<Vec<_>>().join(",")
         };
         let members = names(self.members(at), |ring| ring.number.to_string());
         if !members.is_empty() {
             report.line(&format!(
                 "corosync members={members} quorate={} vote={}",
-                yes(self.is_quorate(at)),
-                yes(self.has_vote(at))
+                yes_no(self.is_quorate(at)),
+                yes_no(self.has_vote(at))
             ));
         }
         let online = names(self.online(at), |ring| ring.name.clone());
@@ -167,7 +167,7 @@ impl SimulatedMachines {
             let disks: Vec<_> = domain.disks.iter().map(|[device, volume, _]| format!("{device}:{volume}")).collect();
             let line = format!(
                 "domain name={name} running={} cluster={} disks={}",
-                yes(is_on),
+                yes_no(is_on),
                 domain.cluster,
                 disks.join(",")
             );

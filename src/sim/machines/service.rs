@@ -22,7 +22,7 @@ fn value<'a>(element: &'a Element, name: &str) -> Option<&'a str> {
     element.children.iter().find_map(|child| value(child, name))
 }
 
-fn is(element: &Element, kind: &str) -> bool {
+fn has_type(element: &Element, kind: &str) -> bool {
     element.get("type") == Some(kind)
 }
 
@@ -40,7 +40,7 @@ fn volumes(configuration: &Element) -> impl Iterator<Item = (&str, &Element)> {
 }
 
 /// The primitives that must run where a clone is promoted.
-fn followers<'a>(configuration: &'a Element, clone: &Element) -> Vec<&'a Element> {
+fn colocated_resources<'a>(configuration: &'a Element, clone: &Element) -> Vec<&'a Element> {
     let colocations = constraints(configuration, "rsc_colocation").filter(|colocation| {
         colocation.get("with-rsc") == clone.get("id")
             && matches!(colocation.get("with-rsc-role"), Some("Promoted" | "Master"))
@@ -48,8 +48,8 @@ fn followers<'a>(configuration: &'a Element, clone: &Element) -> Vec<&'a Element
     let mut all = Vec::new();
     for colocation in colocations {
         resources(configuration)
-            .filter(|one| one.get("id") == colocation.get("rsc"))
-            .for_each(|one| primitives(one, &mut all));
+            .filter(|resource| resource.get("id") == colocation.get("rsc"))
+            .for_each(|resource| primitives(resource, &mut all));
     }
     all
 }
@@ -57,8 +57,8 @@ fn followers<'a>(configuration: &'a Element, clone: &Element) -> Vec<&'a Element
 impl SimulatedMachines {
     /// The node of the first service if all services run, or why one does not.
     pub fn service(&self) -> Result<&str, &str> {
-        let first = self.active.values().next().filter(|_| self.idle.is_empty());
-        first.map(|at| self.machines[*at].name.as_str()).ok_or(self.idle.as_str())
+        let first = self.active.values().next().filter(|_| self.idle_reason.is_empty());
+        first.map(|at| self.machines[*at].name.as_str()).ok_or(self.idle_reason.as_str())
     }
 
     /// Whether the service of a volume runs on a machine.
@@ -90,23 +90,23 @@ impl SimulatedMachines {
 
     /// Lets the cluster start, move or stop the services.
     pub(super) fn schedule(&mut self) {
-        let able: Vec<_> =
+        let quorate: Vec<_> =
             (0..self.machines.len()).filter(|at| !self.online(*at).is_empty() && self.is_quorate(*at)).collect();
-        for &at in &able {
+        for &at in &quorate {
             self.start_replicas(at);
         }
         let mut active = BTreeMap::new();
         let mut idle = Vec::new();
-        if let Some((at, cib)) = able.first().and_then(|at| Some((*at, self.configuration(*at)?))) {
+        if let Some((at, cib)) = quorate.first().and_then(|at| Some((*at, self.configuration(*at)?))) {
             for (name, clone) in volumes(cib) {
-                match self.choose(at, cib, name, clone) {
+                match self.choose_node(at, cib, name, clone) {
                     Ok(at) => drop(active.insert(name.to_owned(), at)),
                     Err(why) => idle.push(why),
                 }
             }
         }
-        let nothing = if able.is_empty() { "no nodes with quorum" } else { "no resources" };
-        self.idle = if idle.is_empty() && active.is_empty() { nothing.to_owned() } else { idle.join("; ") };
+        let nothing = if quorate.is_empty() { "no nodes with quorum" } else { "no resources" };
+        self.idle_reason = if idle.is_empty() && active.is_empty() { nothing.to_owned() } else { idle.join("; ") };
         for (name, at) in core::mem::replace(&mut self.active, active.clone()) {
             self.outages += usize::from(!self.serves(at, &name));
             self.set_role(at, &name, false);
@@ -137,26 +137,26 @@ impl SimulatedMachines {
     }
 
     /// The machine for the service of a volume, or why there is none.
-    fn choose(&self, in_charge: usize, cib: &Element, name: &str, clone: &Element) -> Result<usize, String> {
-        let has_sbd =
-            value(cib, "stonith-watchdog-timeout").is_some() || resources(cib).any(|one| is(one, "fence_sbd"));
-        if !(has_sbd || resources(cib).any(|one| one.get("class") == Some("stonith")))
+    fn choose_node(&self, dc: usize, cib: &Element, name: &str, clone: &Element) -> Result<usize, String> {
+        let has_sbd = value(cib, "stonith-watchdog-timeout").is_some()
+            || resources(cib).any(|element| has_type(element, "fence_sbd"));
+        if !(has_sbd || resources(cib).any(|element| element.get("class") == Some("stonith")))
             || value(cib, "stonith-enabled") == Some("false")
         {
             return Err("no fencing: nothing starts".to_owned());
         }
-        if has_sbd && !self.online(in_charge).iter().all(|at| self.machines[*at].runs("sbd.service")) {
+        if has_sbd && !self.online(dc).iter().all(|at| self.machines[*at].runs("sbd.service")) {
             return Err("SBD is configured, but does not run".to_owned());
         }
-        if let Some(name) = self.unclean(in_charge) {
+        if let Some(name) = self.unclean_node(dc) {
             return Err(format!("{name} is UNCLEAN and cannot be fenced"));
         }
-        let followers = followers(cib, clone);
-        if followers.is_empty() {
+        let colocated = colocated_resources(cib, clone);
+        if colocated.is_empty() {
             return Err("the resources can run without the volume: no colocation with its promoted copy".to_owned());
         }
         if !constraints(cib, "rsc_order")
-            .any(|one| one.get("first") == clone.get("id") && one.get("first-action") == Some("promote"))
+            .any(|element| element.get("first") == clone.get("id") && element.get("first-action") == Some("promote"))
         {
             return Err("the file system can start before the volume: no order after its promotion".to_owned());
         }
@@ -165,15 +165,15 @@ impl SimulatedMachines {
         }
         let (mut why, mut service) = (String::new(), Vec::new());
         primitives(clone, &mut service);
-        service.extend(followers);
-        let mut nodes = self.online(in_charge);
+        service.extend(colocated);
+        let mut nodes = self.online(dc);
         nodes.retain(|at| {
             !constraints(cib, "rsc_location")
                 .any(|ban| ban.get("rsc") == clone.get("id") && ban.get("node") == Some(&self.machines[*at].name))
         });
         nodes.sort_by_key(|at| !self.serves(*at, name));
         for at in nodes {
-            match service.iter().find_map(|one| self.obstacle(at, name, one)) {
+            match service.iter().find_map(|element| self.start_error(at, name, element)) {
                 None => return Ok(at),
                 Some(reason) => why = format!("{}: {reason}", self.machines[at].name),
             }
@@ -182,16 +182,16 @@ impl SimulatedMachines {
     }
 
     /// A configured node without a machine: Pacemaker must fence it first, and cannot.
-    fn unclean(&self, at: usize) -> Option<&str> {
+    fn unclean_node(&self, at: usize) -> Option<&str> {
         let nodes = self.machines[at].cib.as_ref()?.child("configuration")?.child("nodes")?;
         let mut names = nodes.children.iter().filter_map(|node| node.get("uname"));
         names.find(|name| self.machines.iter().all(|machine| machine.name != *name))
     }
 
     /// Why a resource cannot start on a machine.
-    fn obstacle(&self, at: usize, name: &str, resource: &Element) -> Option<String> {
+    fn start_error(&self, at: usize, name: &str, resource: &Element) -> Option<String> {
         let machine = &self.machines[at];
-        let of = |name: &str| value(resource, name).unwrap_or_default();
+        let parameter = |name: &str| value(resource, name).unwrap_or_default();
         let volume = machine.replicas.get_key_value(name);
         match resource.get("type").unwrap_or_default() {
             "drbd" => {
@@ -204,11 +204,12 @@ impl SimulatedMachines {
                 (!self.may_promote(at, name, data)).then(|| format!("{name} has no UpToDate data"))
             }
             "Filesystem" => {
-                let (folder, kind) = (of("directory"), of("fstype"));
-                let found = volume.filter(|(_, up)| up.device == of("device")).and_then(|(name, _)| machine.copy(name));
+                let (folder, kind) = (parameter("directory"), parameter("fstype"));
+                let found =
+                    volume.filter(|(_, up)| up.device == parameter("device")).and_then(|(name, _)| machine.copy(name));
                 let found = found.and_then(|data| data.filesystem.as_deref()).unwrap_or("nothing");
                 if found != kind {
-                    return Some(format!("{} has {found}, not {kind}", of("device")));
+                    return Some(format!("{} has {found}, not {kind}", parameter("device")));
                 }
                 (!machine.folders.contains(folder)).then(|| format!("Couldn't find directory [{folder}]"))
             }
@@ -241,15 +242,21 @@ impl SimulatedMachines {
     /// The addresses of the services that run on this machine, with their prefix lengths.
     pub(super) fn service_addresses(&self, at: usize) -> Vec<(&str, &str)> {
         let Some(cib) = self.configuration(at) else { return Vec::new() };
-        let all = volumes(cib).filter(|(name, _)| self.serves(at, name)).flat_map(|(_, clone)| followers(cib, clone));
-        all.filter_map(|one| Some((value(one, "ip")?, value(one, "cidr_netmask").unwrap_or("24")))).collect()
+        let all = volumes(cib)
+            .filter(|(name, _)| self.serves(at, name))
+            .flat_map(|(_, clone)| colocated_resources(cib, clone));
+        all.filter_map(|resource| Some((value(resource, "ip")?, value(resource, "cidr_netmask").unwrap_or("24"))))
+            .collect()
     }
 
     /// The device that a service has mounted on a folder of this machine.
     pub(super) fn mounted(&self, at: usize, folder: &str) -> Option<&str> {
         let cib = self.configuration(at)?;
-        let all = volumes(cib).filter(|(name, _)| self.serves(at, name)).flat_map(|(_, clone)| followers(cib, clone));
-        all.filter(|one| value(one, "directory") == Some(folder)).find_map(|one| value(one, "device"))
+        let all = volumes(cib)
+            .filter(|(name, _)| self.serves(at, name))
+            .flat_map(|(_, clone)| colocated_resources(cib, clone));
+        all.filter(|resource| value(resource, "directory") == Some(folder))
+            .find_map(|resource| value(resource, "device"))
     }
 
     /// `crm_resource --wait`.
@@ -260,11 +267,11 @@ impl SimulatedMachines {
                 "crm_resource: Could not connect to the cluster: Transport endpoint is not connected\n",
             );
         }
-        match self.unclean(at) {
+        match self.unclean_node(at) {
             Some(name) => {
                 CommandOutput::failed(124, format!("Pending actions:\n\tAction 1: reboot {name} on {name}\n"))
             }
-            None => CommandOutput::fine("", 5),
+            None => CommandOutput::ok("", 5),
         }
     }
 }

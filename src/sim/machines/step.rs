@@ -4,12 +4,12 @@ use core::fmt::Write as _;
 use core::time::Duration;
 
 use super::machine::{Power, sum};
-use super::tools::plain;
+use super::tools::strip_wrappers;
 use super::{CommandOutput, SimulatedMachines, StepCompletion, StepFault, packages};
 use crate::wire::{Exit, Stamp};
 
 /// How long a step keeps running after its connection was lost.
-const LATE: Duration = Duration::from_secs(30);
+const DETACHED_DURATION: Duration = Duration::from_secs(30);
 
 /// A step that keeps running without a connection.
 #[derive(Debug, Clone)]
@@ -22,8 +22,8 @@ pub(super) struct DetachedStep {
 impl SimulatedMachines {
     /// Runs a step, or the part of it that an injected fault allows.
     pub(super) fn step(&mut self, at: usize, args: &[String], input: &[u8]) -> (Exit, CommandOutput) {
-        if let Some(late) = &self.machines[at].late {
-            let output = format!("another step runs: {}\n", late.args.first().map_or("", String::as_str));
+        if let Some(detached) = &self.machines[at].detached_step {
+            let output = format!("another step runs: {}\n", detached.args.first().map_or("", String::as_str));
             return (
                 Exit::Code(75),
                 CommandOutput { duration: Duration::from_secs(10), ..CommandOutput::failed(75, output) },
@@ -31,19 +31,20 @@ impl SimulatedMachines {
         }
         let command = args.get(1..).unwrap_or_default();
         let lost = (Exit::Lost, CommandOutput::default());
-        match self.machines[at].mishap.take() {
+        match self.machines[at].fault.take() {
             Some(StepFault::PowerCut(done)) => {
                 match done {
                     StepCompletion::No => {}
-                    StepCompletion::Half => self.half(at, command),
-                    StepCompletion::Yes => drop(self.verb(at, command, input)),
+                    StepCompletion::Half => self.run_partially(at, command),
+                    StepCompletion::Yes => drop(self.run_verb(at, command, input)),
                 }
                 self.power_off(at);
                 return lost;
             }
             Some(StepFault::ConnectionLost) => {
-                let late = DetachedStep { args: args.to_vec(), input: input.to_vec(), until: self.now + LATE };
-                self.machines[at].late = Some(late);
+                let detached =
+                    DetachedStep { args: args.to_vec(), input: input.to_vec(), until: self.now + DETACHED_DURATION };
+                self.machines[at].detached_step = Some(detached);
                 return lost;
             }
             Some(StepFault::Fails) => return (Exit::Code(1), CommandOutput::failed(1, "Killed\n")),
@@ -54,27 +55,27 @@ impl SimulatedMachines {
             Some(StepFault::FullDisk) => self.machines[at].is_full = true,
             None => {}
         }
-        let output = self.verb(at, command, input);
+        let output = self.run_verb(at, command, input);
         (Exit::Code(output.code), output)
     }
 
     /// Finishes the steps that kept running without a connection.
-    pub(super) fn end_late_steps(&mut self) {
+    pub(super) fn finish_detached_steps(&mut self) {
         for at in 0..self.machines.len() {
-            if let Some(late) = self.machines[at].late.take_if(|late| late.until <= self.now) {
-                self.verb(at, late.args.get(1..).unwrap_or_default(), &late.input);
+            if let Some(detached) = self.machines[at].detached_step.take_if(|detached| detached.until <= self.now) {
+                self.run_verb(at, detached.args.get(1..).unwrap_or_default(), &detached.input);
             }
         }
     }
 
-    fn verb(&mut self, at: usize, args: &[String], input: &[u8]) -> CommandOutput {
+    fn run_verb(&mut self, at: usize, args: &[String], input: &[u8]) -> CommandOutput {
         let Some((verb, args)) = args.split_first() else { return CommandOutput::failed(64, "") };
         if self.machines[at].is_foreign && verb != "await" {
             let what = format!("{}: `{verb} {}` in a cluster of someone else", self.machines[at].name, args.join(" "));
-            self.breach(4, what);
+            self.record_violation(4, what);
         }
         match (verb.as_str(), args) {
-            ("run", _) => self.tool(at, args, input),
+            ("run", _) => self.run_tool(at, args, input),
             ("erase", [path, size, serial, signatures, command @ ..]) => {
                 self.erase(at, [path, size, serial, signatures], command)
             }
@@ -85,7 +86,7 @@ impl SimulatedMachines {
                     self.machines[at].files.remove(path);
                     self.machines[at].record.remove(path);
                 }
-                CommandOutput::fine("", 1)
+                CommandOutput::ok("", 1)
             }
             ("await", [limit, command @ ..]) => self.repeat(at, limit, command),
             _ => CommandOutput::failed(64, format!("hatui-step: {verb} with {} arguments\n", args.len())),
@@ -93,7 +94,7 @@ impl SimulatedMachines {
     }
 
     /// Applies the partial effect of a step that a power cut interrupts.
-    fn half(&mut self, at: usize, args: &[String]) {
+    fn run_partially(&mut self, at: usize, args: &[String]) {
         let Some((verb, args)) = args.split_first() else { return };
         let machine = &mut self.machines[at];
         match (verb.as_str(), args) {
@@ -105,7 +106,7 @@ impl SimulatedMachines {
             }
             ("remove", [path, ..]) => drop(machine.files.remove(path)),
             ("run", _) => {
-                let tool: Vec<&str> = plain(args).iter().map(String::as_str).collect();
+                let tool: Vec<&str> = strip_wrappers(args).iter().map(String::as_str).collect();
                 match tool.as_slice() {
                     ["systemctl", "restart", unit] => self.stop_unit(at, &format!("{unit}.service")),
                     ["systemctl", verb, first, _, ..] => drop(self.systemctl(at, &[*verb, *first])),
@@ -125,29 +126,29 @@ impl SimulatedMachines {
     ) -> CommandOutput {
         let machine = &self.machines[at];
         let device = machine.replicas.iter().find(|(_, up)| up.device == *path);
-        let now = match (device, machine.disk(path)) {
+        let actual = match (device, machine.disk(path)) {
             (Some((name, _)), _) => {
                 let found = machine.copy(name).and_then(|data| data.filesystem.clone()).unwrap_or_default();
                 (size.clone(), String::new(), found, if self.serves(at, name) { "mounted" } else { "" }.to_owned())
             }
             (None, Some(disk)) => {
-                let used = self.used(at, disk).join(",");
+                let used = self.disk_users(at, disk).join(",");
                 let disk = &machine.disks[disk];
-                let found = if signatures.contains('=') { disk.content() } else { disk.found() };
+                let found = if signatures.contains('=') { disk.content() } else { disk.detected_signatures() };
                 (disk.size.to_string(), disk.serial.clone(), found.join(","), used)
             }
             (None, None) => return CommandOutput::failed(76, format!("{path}: no such device\n")),
         };
-        let is_size = size == "0" || *size == now.0;
-        if !is_size || (serial, signatures) != (&now.1, &now.2) || !now.3.is_empty() {
-            let now = format!("{} {} {} {}", now.0, now.1, now.2, now.3);
+        let is_size = size == "0" || *size == actual.0;
+        if !is_size || (serial, signatures) != (&actual.1, &actual.2) || !actual.3.is_empty() {
+            let actual = format!("{} {} {} {}", actual.0, actual.1, actual.2, actual.3);
             return CommandOutput::failed(
                 76,
-                format!("{path} changed since the plan: size, serial, signatures, users are now: {now}\n"),
+                format!("{path} changed since the plan: size, serial, signatures, users are now: {actual}\n"),
             );
         }
         self.is_erasing = true;
-        let output = self.tool(at, command, &[]);
+        let output = self.run_tool(at, command, &[]);
         self.is_erasing = false;
         output
     }
@@ -173,7 +174,7 @@ impl SimulatedMachines {
                 let _ = writeln!(output, "{word} {name} ({version}) ...");
             }
         }
-        CommandOutput::fine(output, 10 + 5 * new.len() as u64)
+        CommandOutput::ok(output, 10 + 5 * new.len() as u64)
     }
 
     fn write(&mut self, at: usize, mode: &str, path: &str, input: &[u8]) -> CommandOutput {
@@ -183,7 +184,7 @@ impl SimulatedMachines {
         }
         machine.put(path, u32::from_str_radix(mode, 8).unwrap_or_default(), input);
         machine.record.insert(path.to_owned(), sum(input));
-        CommandOutput::fine("", 1)
+        CommandOutput::ok("", 1)
     }
 
     /// Repeats a query until it succeeds. Meanwhile the time passes for all machines.
@@ -193,7 +194,7 @@ impl SimulatedMachines {
         loop {
             self.now = start + Duration::from_secs(waited);
             self.settle();
-            let output = self.tool(at, command, &[]);
+            let output = self.run_tool(at, command, &[]);
             if matches!(output.code, 0 | 127) || waited >= limit {
                 self.now = start;
                 let out = if output.code == 0 { Vec::new() } else { output.out };

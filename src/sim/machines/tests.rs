@@ -26,7 +26,7 @@ const SERVICE: &str = r#"<configuration><resources>
     <rsc_colocation id="x" rsc="g" with-rsc="c" with-rsc-role="Promoted"/>
     <rsc_order id="y" first="c" first-action="promote" then="g"/></constraints></configuration>"#;
 
-fn bare(at: u8) -> InitialMachine {
+fn bare_machine(at: u8) -> InitialMachine {
     InitialMachine {
         name: NAMES[usize::from(at)].to_owned(),
         address: IpAddr::from([10, 0, 0, at + 1]),
@@ -38,8 +38,8 @@ fn bare(at: u8) -> InitialMachine {
     }
 }
 
-fn two(change: impl FnOnce(&mut [InitialMachine; 2])) -> SimulatedMachines {
-    let mut machines = [bare(0), bare(1)];
+fn two_machines(change: impl FnOnce(&mut [InitialMachine; 2])) -> SimulatedMachines {
+    let mut machines = [bare_machine(0), bare_machine(1)];
     change(&mut machines);
     SimulatedMachines::new(&machines, Stamp::from_secs(1_800_000_000))
 }
@@ -48,66 +48,66 @@ fn two(change: impl FnOnce(&mut [InitialMachine; 2])) -> SimulatedMachines {
 fn step(world: &mut SimulatedMachines, at: usize, command: &str, input: &str) -> (Exit, String) {
     let argv = Argv::new("bash").args(["-c", "eval", "hatui-step", "a step"]).args(command.split(' '));
     let (exit, output) = world.run(NAMES[at], &argv, input.as_bytes());
-    world.pass(world.last_duration());
+    world.advance(world.last_duration());
     (exit, String::from_utf8(output).unwrap())
 }
 
 /// Runs a step that must succeed.
-fn done(world: &mut SimulatedMachines, at: usize, command: &str, input: &str) {
+fn step_ok(world: &mut SimulatedMachines, at: usize, command: &str, input: &str) {
     let (exit, output) = step(world, at, command, input);
     assert_eq!(exit, Exit::Code(0), "{command}: {output}");
 }
 
 fn install(world: &mut SimulatedMachines) {
     for at in [0, 1] {
-        done(world, at, "install pacemaker pacemaker-cli-utils drbd-utils fence-agents", "");
+        step_ok(world, at, "install pacemaker pacemaker-cli-utils drbd-utils fence-agents", "");
     }
 }
 
 fn start_cluster(world: &mut SimulatedMachines) {
     install(world);
     for at in [0, 1] {
-        done(world, at, "write 400 /etc/corosync/authkey", &"k".repeat(256));
-        done(world, at, "write 644 /etc/corosync/corosync.conf", COROSYNC);
-        done(world, at, "run systemctl enable corosync pacemaker", "");
-        done(world, at, "run systemctl restart corosync", "");
+        step_ok(world, at, "write 400 /etc/corosync/authkey", &"k".repeat(256));
+        step_ok(world, at, "write 644 /etc/corosync/corosync.conf", COROSYNC);
+        step_ok(world, at, "run systemctl enable corosync pacemaker", "");
+        step_ok(world, at, "run systemctl restart corosync", "");
     }
-    done(world, 0, "await 60 corosync-quorumtool -s", "");
+    step_ok(world, 0, "await 60 corosync-quorumtool -s", "");
     let other = "action=status\nip=10.0.1.2\nusername=admin\npassword=x\n";
-    done(world, 0, "run fence_ipmilan", other);
+    step_ok(world, 0, "run fence_ipmilan", other);
     for at in [0, 1] {
-        done(world, at, "run systemctl start pacemaker", "");
+        step_ok(world, at, "run systemctl start pacemaker", "");
     }
     let online = "//status[node_state[@uname='n1'][@join='member']";
     let both = format!("await 60 cibadmin --query --xpath {online}_and_node_state[@uname='n2'][@join='member']]");
-    done(world, 0, &both, "");
-    done(world, 0, "run cibadmin --modify --allow-create --xml-pipe", FENCING);
-    done(world, 0, "run crm_resource --wait --timeout=120s", "");
+    step_ok(world, 0, &both, "");
+    step_ok(world, 0, "run cibadmin --modify --allow-create --xml-pipe", FENCING);
+    step_ok(world, 0, "run crm_resource --wait --timeout=120s", "");
 }
 
 fn create_volume(world: &mut SimulatedMachines) {
     for at in [0, 1] {
-        done(world, at, "write 644 /etc/drbd.d/store.res", VOLUME);
+        step_ok(world, at, "write 644 /etc/drbd.d/store.res", VOLUME);
         let disk = format!("erase /dev/vdb {} data-{}  drbdadm create-md --force store", 4_u64 << 30, NAMES[at]);
-        done(world, at, &disk, "");
-        done(world, at, "run drbdadm up store", "");
-        done(world, at, "run mkdir -p /srv", "");
+        step_ok(world, at, &disk, "");
+        step_ok(world, at, "run drbdadm up store", "");
+        step_ok(world, at, "run mkdir -p /srv", "");
     }
-    done(world, 0, "await 60 drbdadm wait-connect store", "");
-    done(world, 0, "run drbdadm new-current-uuid --clear-bitmap store/0", "");
-    done(world, 0, "run drbdadm primary store", "");
-    done(world, 0, "erase /dev/drbd0 0   mkfs.ext4 -q -E nodiscard /dev/drbd0", "");
-    done(world, 0, "run drbdadm secondary store", "");
+    step_ok(world, 0, "await 60 drbdadm wait-connect store", "");
+    step_ok(world, 0, "run drbdadm new-current-uuid --clear-bitmap store/0", "");
+    step_ok(world, 0, "run drbdadm primary store", "");
+    step_ok(world, 0, "erase /dev/drbd0 0   mkfs.ext4 -q -E nodiscard /dev/drbd0", "");
+    step_ok(world, 0, "run drbdadm secondary store", "");
 }
 
 fn running() -> SimulatedMachines {
-    let mut world = two(|_| {});
+    let mut world = two_machines(|_| {});
     start_cluster(&mut world);
     create_volume(&mut world);
-    done(&mut world, 0, "run cibadmin --modify --allow-create --xml-pipe", SERVICE);
-    done(&mut world, 0, "run crm_resource --wait --timeout=300s", "");
+    step_ok(&mut world, 0, "run cibadmin --modify --allow-create --xml-pipe", SERVICE);
+    step_ok(&mut world, 0, "run crm_resource --wait --timeout=300s", "");
     assert_eq!(world.service(), Ok("n1"));
-    assert!(world.breaches().is_empty(), "{:?}", world.breaches());
+    assert!(world.violations().is_empty(), "{:?}", world.violations());
     world
 }
 
@@ -131,16 +131,16 @@ fn a_set_up_by_hand_ends_in_a_running_service() {
 fn the_service_moves_with_its_data_when_a_node_dies() {
     let mut world = running();
     world.cut_power("n1");
-    world.pass(Duration::from_mins(1));
+    world.advance(Duration::from_mins(1));
     assert_eq!(world.service(), Ok("n2"));
     step(&mut world, 1, "run true", "");
     world.repair("n1");
-    world.pass(Duration::from_mins(2));
+    world.advance(Duration::from_mins(2));
     assert_eq!(world.service(), Ok("n2"));
-    assert!(world.breaches().is_empty(), "{:?}", world.breaches());
+    assert!(world.violations().is_empty(), "{:?}", world.violations());
     // n1 has every write again.
     world.cut_power("n2");
-    world.pass(Duration::from_mins(1));
+    world.advance(Duration::from_mins(1));
     assert_eq!(world.service(), Ok("n1"));
 }
 
@@ -152,42 +152,42 @@ fn data_that_is_destroyed_is_noticed() {
         step(&mut world, at, "run drbdadm down store", "");
         step(&mut world, at, "run drbdadm create-md --force store", "");
     }
-    let laws: Vec<u8> = world.breaches().iter().map(|breach| breach.law).collect();
-    assert_eq!(laws, [4, 4, 5], "{:?}", world.breaches());
+    let laws: Vec<u8> = world.violations().iter().map(|violation| violation.law).collect();
+    assert_eq!(laws, [4, 4, 5], "{:?}", world.violations());
 }
 
 #[test]
 fn a_disk_with_data_is_not_overwritten_without_its_owner() {
-    let mut world = two(|machines| machines[0].signatures = vec!["ext4".to_owned()]);
+    let mut world = two_machines(|machines| machines[0].signatures = vec!["ext4".to_owned()]);
     install(&mut world);
-    done(&mut world, 0, "write 644 /etc/drbd.d/store.res", VOLUME);
+    step_ok(&mut world, 0, "write 644 /etc/drbd.d/store.res", VOLUME);
     let blank = format!("erase /dev/vdb {} data-n1  drbdadm create-md --force store", 4_u64 << 30);
     assert_eq!(step(&mut world, 0, &blank, "").0, Exit::Code(76));
     assert_eq!(step(&mut world, 0, "run drbdadm create-md --force store", "").0, Exit::Code(40));
-    assert!(world.breaches().is_empty(), "{:?}", world.breaches());
+    assert!(world.violations().is_empty(), "{:?}", world.violations());
     world.confirm("n1", "/dev/vdb");
-    done(&mut world, 0, &format!("erase /dev/vdb {} data-n1 ext4 wipefs --all /dev/vdb", 4_u64 << 30), "");
-    done(&mut world, 0, &blank, "");
-    assert!(world.breaches().is_empty(), "{:?}", world.breaches());
+    step_ok(&mut world, 0, &format!("erase /dev/vdb {} data-n1 ext4 wipefs --all /dev/vdb", 4_u64 << 30), "");
+    step_ok(&mut world, 0, &blank, "");
+    assert!(world.violations().is_empty(), "{:?}", world.violations());
 }
 
 #[test]
 fn what_is_missing_is_refused() {
-    let mut world = two(|_| {});
+    let mut world = two_machines(|_| {});
     assert_eq!(step(&mut world, 0, "run drbdadm up store", "").0, Exit::Code(127));
     install(&mut world);
-    done(&mut world, 0, "write 644 /etc/corosync/corosync.conf", COROSYNC);
+    step_ok(&mut world, 0, "write 644 /etc/corosync/corosync.conf", COROSYNC);
     let (exit, output) = step(&mut world, 0, "run systemctl restart corosync", "");
     assert!(exit == Exit::Code(1) && output.contains("authkey"), "{output}");
     let other = COROSYNC.replace("10.0.0.1", "10.0.0.7");
-    done(&mut world, 0, "write 644 /etc/corosync/corosync.conf", &other);
+    step_ok(&mut world, 0, "write 644 /etc/corosync/corosync.conf", &other);
     let (exit, output) = step(&mut world, 0, "run systemctl restart corosync", "");
     assert!(exit == Exit::Code(1) && output.contains("No valid name found for local host"), "{output}");
     start_cluster(&mut world);
-    done(&mut world, 0, "write 644 /etc/drbd.d/store.res", VOLUME);
+    step_ok(&mut world, 0, "write 644 /etc/drbd.d/store.res", VOLUME);
     assert_eq!(step(&mut world, 0, "run drbdadm up store", "").0, Exit::Code(10));
-    done(&mut world, 0, &format!("erase /dev/vdb {} data-n1  drbdadm create-md --force store", 4_u64 << 30), "");
-    done(&mut world, 0, "run drbdadm up store", "");
+    step_ok(&mut world, 0, &format!("erase /dev/vdb {} data-n1  drbdadm create-md --force store", 4_u64 << 30), "");
+    step_ok(&mut world, 0, "run drbdadm up store", "");
     assert_eq!(step(&mut world, 0, "run drbdadm primary store", "").0, Exit::Code(17));
     assert_eq!(step(&mut world, 0, "run drbdadm new-current-uuid --clear-bitmap store/0", "").0, Exit::Code(10));
     assert_eq!(step(&mut world, 0, "run frobnicate", "").0, Exit::Code(127));
@@ -195,48 +195,48 @@ fn what_is_missing_is_refused() {
 
 #[test]
 fn a_default_cluster_leaves_its_node_behind() {
-    let mut world = two(|machines| machines[0].past = PriorCluster::Default);
+    let mut world = two_machines(|machines| machines[0].past = PriorCluster::Default);
     start_with_old_node(&mut world);
-    assert_eq!(world.idle, "node1 is UNCLEAN and cannot be fenced");
-    done(&mut world, 0, "run crm_node --remove node1 --force", "");
-    done(&mut world, 0, "run crm_resource --wait", "");
+    assert_eq!(world.idle_reason, "node1 is UNCLEAN and cannot be fenced");
+    step_ok(&mut world, 0, "run crm_node --remove node1 --force", "");
+    step_ok(&mut world, 0, "run crm_resource --wait", "");
 }
 
 /// Starts the cluster without deleting the old configuration.
 fn start_with_old_node(world: &mut SimulatedMachines) {
     install(world);
     for at in [0, 1] {
-        done(world, at, "write 400 /etc/corosync/authkey", &"k".repeat(256));
-        done(world, at, "write 644 /etc/corosync/corosync.conf", COROSYNC);
-        done(world, at, "run systemctl restart corosync", "");
-        done(world, at, "run systemctl start pacemaker", "");
+        step_ok(world, at, "write 400 /etc/corosync/authkey", &"k".repeat(256));
+        step_ok(world, at, "write 644 /etc/corosync/corosync.conf", COROSYNC);
+        step_ok(world, at, "run systemctl restart corosync", "");
+        step_ok(world, at, "run systemctl start pacemaker", "");
     }
-    world.pass(Duration::from_secs(30));
-    done(world, 0, "run cibadmin --modify --allow-create --xml-pipe", FENCING);
-    done(world, 0, "run cibadmin --modify --allow-create --xml-pipe", SERVICE);
+    world.advance(Duration::from_secs(30));
+    step_ok(world, 0, "run cibadmin --modify --allow-create --xml-pipe", FENCING);
+    step_ok(world, 0, "run cibadmin --modify --allow-create --xml-pipe", SERVICE);
     assert_eq!(step(world, 0, "run crm_resource --wait", "").0, Exit::Code(124));
 }
 
 #[test]
 fn a_step_goes_on_without_its_connection() {
-    let mut world = two(|_| {});
-    world.prepare("n1", StepFault::ConnectionLost);
+    let mut world = two_machines(|_| {});
+    world.inject_fault("n1", StepFault::ConnectionLost);
     assert_eq!(step(&mut world, 0, "install corosync", "").0, Exit::Lost);
     assert_eq!(step(&mut world, 0, "run true", "").0, Exit::Code(75));
-    world.pass(Duration::from_mins(1));
-    done(&mut world, 0, "run systemctl enable corosync", "");
+    world.advance(Duration::from_mins(1));
+    step_ok(&mut world, 0, "run systemctl enable corosync", "");
 }
 
 #[test]
 fn a_power_cut_can_leave_half_an_installation() {
-    let mut world = two(|_| {});
-    world.prepare("n1", StepFault::PowerCut(StepCompletion::Half));
+    let mut world = two_machines(|_| {});
+    world.inject_fault("n1", StepFault::PowerCut(StepCompletion::Half));
     assert_eq!(step(&mut world, 0, "install corosync drbd-utils", "").0, Exit::Lost);
     assert!(matches!(step(&mut world, 0, "run true", "").0, Exit::NotStarted(_)));
     world.repair("n1");
-    world.pass(BOOT);
+    world.advance(BOOT);
     assert!(world.machines[0].is_broken && !world.machines[0].packages.contains("drbd-utils"));
-    done(&mut world, 0, "install corosync drbd-utils", "");
+    step_ok(&mut world, 0, "install corosync drbd-utils", "");
     assert!(!world.machines[0].is_broken);
 }
 
@@ -263,8 +263,8 @@ fn a_libvirt_host_makes_a_machine_from_its_seed() {
     assert!(virsh(system, "").0);
     assert!(!virsh(system, "").0, "it exists");
     assert!(virsh("start n1", "").0);
-    assert!(!world.answers("n1"));
-    world.pass(BOOT);
-    assert!(world.answers("n1"));
-    assert!(world.breaches().is_empty(), "{:?}", world.breaches());
+    assert!(!world.is_reachable("n1"));
+    world.advance(BOOT);
+    assert!(world.is_reachable("n1"));
+    assert!(world.violations().is_empty(), "{:?}", world.violations());
 }

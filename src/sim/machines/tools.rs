@@ -3,19 +3,19 @@
 use super::{CommandOutput, SimulatedMachines, packages};
 
 /// A command without `env NAME=VALUE` and `sudo -n` before it.
-pub(super) fn plain(args: &[String]) -> &[String] {
-    let is_before = |word: &String| {
+pub(super) fn strip_wrappers(args: &[String]) -> &[String] {
+    let is_wrapper = |word: &String| {
         let name = word.split_once('=').map_or("", |(name, _)| name);
         let is_variable = !name.is_empty() && name.chars().all(|c| c.is_ascii_uppercase() || c == '_');
         is_variable || ["env", "sudo", "-n"].contains(&word.as_str())
     };
-    let start = args.iter().position(|word| !is_before(word)).unwrap_or(args.len());
+    let start = args.iter().position(|word| !is_wrapper(word)).unwrap_or(args.len());
     &args[start..]
 }
 
 impl SimulatedMachines {
-    pub(super) fn tool(&mut self, at: usize, args: &[String], input: &[u8]) -> CommandOutput {
-        let args: Vec<&str> = plain(args).iter().map(String::as_str).collect();
+    pub(super) fn run_tool(&mut self, at: usize, args: &[String], input: &[u8]) -> CommandOutput {
+        let args: Vec<&str> = strip_wrappers(args).iter().map(String::as_str).collect();
         let Some((program, args)) = args.split_first() else { return CommandOutput::failed(64, "") };
         let name = program.rsplit('/').next().unwrap_or_default();
         if packages::with_tool(name).is_some_and(|package| !self.machines[at].packages.contains(package)) {
@@ -28,7 +28,7 @@ impl SimulatedMachines {
             "cibadmin" => self.cibadmin(at, args, input),
             "corosync-cfgtool" if has("-R") => self.reload(at),
             "crm_resource" if has("--wait") => self.wait_for_cluster(at),
-            "crm_resource" if has("--refresh") || has("--cleanup") => CommandOutput::fine("", 1),
+            "crm_resource" if has("--refresh") || has("--cleanup") => CommandOutput::ok("", 1),
             "crm_resource" if has("Stopped") => {
                 let id = args.get(1).unwrap_or(&"");
                 let pair = format!(r#"<nvpair id="{id}-role" name="target-role" value="Stopped"/>"#);
@@ -39,10 +39,11 @@ impl SimulatedMachines {
             }
             "corosync-qdevice-net-certutil" | "corosync-qnetd-certutil" => self.machines[at].certutil(args),
             "sbd" if has("create") => self.create_sbd(at, args.get(1).unwrap_or(&"")),
-            "bash" if has("port") => {
-                CommandOutput::failed(u8::from(!self.machines.iter().any(|one| one.runs("corosync-qnetd.service"))), "")
-            }
-            "drbdsetup" if has("del-peer") || has("forget-peer") => CommandOutput::fine("", 1),
+            "bash" if has("port") => CommandOutput::failed(
+                u8::from(!self.machines.iter().any(|other| other.runs("corosync-qnetd.service"))),
+                "",
+            ),
+            "drbdsetup" if has("del-peer") || has("forget-peer") => CommandOutput::ok("", 1),
             "bash" if args.first().is_none_or(|path| !self.machines[at].files.contains_key(*path)) => {
                 CommandOutput::unknown(name, args)
             }
@@ -51,7 +52,7 @@ impl SimulatedMachines {
                 self.virsh(at, &[&["vol-create-as"], args.get(2..5).unwrap_or_default()].concat(), b"")
             }
             "sh" if has("votes") => CommandOutput::failed(u8::from(!self.has_vote(at)), ""),
-            "sh" if has("grown") => CommandOutput::fine("", 1),
+            "sh" if has("grown") => CommandOutput::ok("", 1),
             "resize2fs" => self.grow_filesystem(at, args.last().unwrap_or(&"")),
             "xfs_growfs" => {
                 let device = self.mounted(at, args.last().unwrap_or(&"")).unwrap_or_default().to_owned();
@@ -59,11 +60,11 @@ impl SimulatedMachines {
             }
             "rm" => {
                 self.machines[at].files.retain(|path, _| args.last().is_none_or(|folder| !path.starts_with(folder)));
-                CommandOutput::fine("", 0)
+                CommandOutput::ok("", 0)
             }
             "apt-get" if has("purge") => {
                 self.machines[at].packages.retain(|package| !has(package));
-                CommandOutput::fine("", 10)
+                CommandOutput::ok("", 10)
             }
             "crm_node" => self.remove_node(at, args),
             "sh" if has("forget") => self.remove_node(at, &["--remove", args.last().unwrap_or(&"")]),
@@ -82,8 +83,8 @@ impl SimulatedMachines {
                 let path = args.last().copied().unwrap_or_default();
                 let machine = &self.machines[at];
                 match machine.files.get(path) {
-                    Some(file) if name == "cat" => CommandOutput::fine(file.content.clone(), 0),
-                    Some(_) => CommandOutput::fine("", 0),
+                    Some(file) if name == "cat" => CommandOutput::ok(file.content.clone(), 0),
+                    Some(_) => CommandOutput::ok("", 0),
                     None if name == "test" => CommandOutput::failed(
                         u8::from(!machine.folders.contains(path) && machine.disk(path).is_none()),
                         "",
@@ -94,21 +95,21 @@ impl SimulatedMachines {
             "mkdir" => {
                 let folders = args.iter().filter(|word| word.starts_with('/')).map(|word| (*word).to_owned());
                 self.machines[at].folders.extend(folders);
-                CommandOutput::fine("", 0)
+                CommandOutput::ok("", 0)
             }
             "find" if args == ["/var/lib/pacemaker/cib", "-type", "f", "-delete"] => {
                 // A running Pacemaker writes its CIB again.
                 if !self.machines[at].runs("pacemaker.service") {
                     self.machines[at].cib = None;
                 }
-                CommandOutput::fine("", 0)
+                CommandOutput::ok("", 0)
             }
-            "ssh-keyscan" => CommandOutput::fine(format!("{} ssh-ed25519 AAAAhost\n", args.last().unwrap_or(&"")), 1),
+            "ssh-keyscan" => CommandOutput::ok(format!("{} ssh-ed25519 AAAAhost\n", args.last().unwrap_or(&"")), 1),
             "modprobe" if has("softdog") => {
                 self.machines[at].watchdog.get_or_insert(super::SOFTDOG);
-                CommandOutput::fine("", 0)
+                CommandOutput::ok("", 0)
             }
-            "modprobe" | "true" => CommandOutput::fine("", 0),
+            "modprobe" | "true" => CommandOutput::ok("", 0),
             _ => CommandOutput::unknown(name, args),
         }
     }
@@ -148,7 +149,7 @@ impl SimulatedMachines {
                 return CommandOutput::failed(1, format!("{failed}{why}\n"));
             }
         }
-        CommandOutput::fine("", 1)
+        CommandOutput::ok("", 1)
     }
 
     /// `corosync-quorumtool -s`: exit code 2 without quorum.
@@ -163,7 +164,7 @@ impl SimulatedMachines {
             members.len(),
             if is_quorate { "Yes" } else { "No" }
         );
-        CommandOutput { code: if is_quorate { 0 } else { 2 }, ..CommandOutput::fine(output, 1) }
+        CommandOutput { code: if is_quorate { 0 } else { 2 }, ..CommandOutput::ok(output, 1) }
     }
 
     fn wipe(&mut self, at: usize, path: &str) -> CommandOutput {
@@ -173,7 +174,7 @@ impl SimulatedMachines {
                 format!("wipefs: error: {path}: probing initialization failed: No such file or directory\n"),
             );
         };
-        if !self.used(at, disk).is_empty() {
+        if !self.disk_users(at, disk).is_empty() {
             return CommandOutput::failed(
                 1,
                 format!("wipefs: error: {path}: probing initialization failed: Device or resource busy\n"),
@@ -182,7 +183,7 @@ impl SimulatedMachines {
         self.overwrite(at, disk);
         let disk = &mut self.machines[at].disks[disk];
         (disk.signatures, disk.data) = (Vec::new(), None);
-        CommandOutput::fine("", 1)
+        CommandOutput::ok("", 1)
     }
 
     /// A fence agent, with its options on standard input. Exit code: 0 on, 2 off.
@@ -200,9 +201,9 @@ impl SimulatedMachines {
         let has_secret =
             agent == "fence_scsi" || !option(&["password", "passwd"]).is_empty() || machine.files.contains_key(file);
         let target = match agent {
-            "fence_virsh" => self.machines.iter().position(|one| one.name == plug && self.accepts(address, plug)),
-            "fence_apc" | "fence_xvm" | "fence_scsi" => self.machines.iter().position(|one| one.name == plug),
-            _ => self.machines.iter().position(|one| !address.is_empty() && one.bmc == address),
+            "fence_virsh" => self.machines.iter().position(|other| other.name == plug && self.accepts(address, plug)),
+            "fence_apc" | "fence_xvm" | "fence_scsi" => self.machines.iter().position(|other| other.name == plug),
+            _ => self.machines.iter().position(|other| !address.is_empty() && other.bmc == address),
         };
         let Some(target) = target.filter(|_| has_secret) else {
             return CommandOutput::failed(1, "Failed: Unable to connect/login to fencing device\n");
@@ -219,7 +220,7 @@ impl SimulatedMachines {
         let is_on = self.has_power(target);
         CommandOutput {
             code: if is_on { 0 } else { 2 },
-            ..CommandOutput::fine(if is_on { "Status: ON\n" } else { "Status: OFF\n" }, 3)
+            ..CommandOutput::ok(if is_on { "Status: ON\n" } else { "Status: OFF\n" }, 3)
         }
     }
 }

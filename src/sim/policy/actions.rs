@@ -18,7 +18,7 @@ pub(super) fn plan(cluster: &mut WorkingSet) -> Graph {
         create(&mut graph, cluster, top);
     }
     for top in cluster.tops.clone() {
-        bind(&mut graph, cluster, top);
+        order_within(&mut graph, cluster, top);
     }
     fence(&mut graph, cluster);
     constraints(&mut graph, cluster);
@@ -55,17 +55,17 @@ fn step(from: SimRole, to: SimRole) -> (SimRole, ActionTask) {
 }
 
 fn create_primitive(graph: &mut Graph, cluster: &mut WorkingSet, rsc: RscIx) {
-    let one = &mut cluster.rscs[rsc];
-    if one.next == SimRole::Unknown {
-        one.next = if one.place.is_some() { SimRole::Started } else { SimRole::Stopped };
+    let resource = &mut cluster.rscs[rsc];
+    if resource.next == SimRole::Unknown {
+        resource.next = if resource.assigned.is_some() { SimRole::Started } else { SimRole::Stopped };
     }
-    let (role, next, place) = (one.role, one.next, one.place);
-    let current = one.running.first().copied();
-    let mut stops = one.failed && !one.blocked;
-    stops |= one.running.len() > 1 || one.blocked;
+    let (role, next, place) = (resource.role, resource.next, resource.assigned);
+    let current = resource.running.first().copied();
+    let mut stops = resource.failed && !resource.blocked;
+    stops |= resource.running.len() > 1 || resource.blocked;
     stops |= current.is_some() && place.is_some() && current != place;
-    let one = &cluster.rscs[rsc];
-    if !one.failed && !one.blocked && role > SimRole::Started && current.is_some() && place.is_some() {
+    let resource = &cluster.rscs[rsc];
+    if !resource.failed && !resource.blocked && role > SimRole::Started && current.is_some() && place.is_some() {
         let start = graph.action(cluster, rsc, ActionTask::Start, place, true);
         stops |= !graph.actions[start].optional;
     }
@@ -73,18 +73,18 @@ fn create_primitive(graph: &mut Graph, cluster: &mut WorkingSet, rsc: RscIx) {
     let mut at = role;
     while at > SimRole::Stopped {
         let (lower, task) = step(at, SimRole::Stopped);
-        perform(graph, cluster, rsc, task, !stops);
+        add_action(graph, cluster, rsc, task, !stops);
         at = lower;
     }
     while role <= next && at != role && !blocked {
         let (higher, task) = step(at, role);
-        perform(graph, cluster, rsc, task, !stops);
+        add_action(graph, cluster, rsc, task, !stops);
         at = higher;
     }
     at = role;
     while at != next {
         let (nearer, task) = step(at, next);
-        perform(graph, cluster, rsc, task, false);
+        add_action(graph, cluster, rsc, task, false);
         if nearer == at {
             break;
         }
@@ -92,14 +92,14 @@ fn create_primitive(graph: &mut Graph, cluster: &mut WorkingSet, rsc: RscIx) {
     }
 }
 
-fn perform(graph: &mut Graph, cluster: &mut WorkingSet, rsc: RscIx, task: ActionTask, optional: bool) {
-    let place = cluster.rscs[rsc].place;
+fn add_action(graph: &mut Graph, cluster: &mut WorkingSet, rsc: RscIx, task: ActionTask, optional: bool) {
+    let place = cluster.rscs[rsc].assigned;
     match task {
         ActionTask::Start => {
             graph.action(cluster, rsc, task, place, optional);
         }
         ActionTask::Promote => {
-            let start = graph.first_of(rsc, ActionTask::Start, place);
+            let start = graph.find_first(rsc, ActionTask::Start, place);
             let runnable = start.is_none_or(|start| graph.actions[start].runnable);
             let at = graph.action(cluster, rsc, task, place, optional);
             graph.actions[at].runnable &= runnable;
@@ -119,12 +119,12 @@ fn perform(graph: &mut Graph, cluster: &mut WorkingSet, rsc: RscIx, task: Action
 }
 
 /// The orders within a resource.
-fn bind(graph: &mut Graph, cluster: &mut WorkingSet, rsc: RscIx) {
+fn order_within(graph: &mut Graph, cluster: &mut WorkingSet, rsc: RscIx) {
     let pairs =
-        |graph: &mut Graph, (a, first): (RscIx, ActionTask), (b, then): (RscIx, ActionTask), bond: OrderFlags| {
-            for from in graph.of(a, first, None) {
-                for to in graph.of(b, then, None) {
-                    graph.order(from, to, bond);
+        |graph: &mut Graph, (a, first): (RscIx, ActionTask), (b, then): (RscIx, ActionTask), flags: OrderFlags| {
+            for from in graph.find_all(a, first, None) {
+                for to in graph.find_all(b, then, None) {
+                    graph.order(from, to, flags);
                 }
             }
         };
@@ -146,7 +146,7 @@ fn bind(graph: &mut Graph, cluster: &mut WorkingSet, rsc: RscIx) {
             let members = cluster.rscs[rsc].children.clone();
             for pair in members.windows(2) {
                 // A member that is not started blocks the later ones.
-                if graph.of(pair[0], ActionTask::Start, None).is_empty() {
+                if graph.find_all(pair[0], ActionTask::Start, None).is_empty() {
                     graph.action(cluster, pair[0], ActionTask::Start, None, true);
                 }
                 let starts = OrderFlags { implies_then: true, runnable_left: true, ..ORDERED };
@@ -166,24 +166,24 @@ fn bind(graph: &mut Graph, cluster: &mut WorkingSet, rsc: RscIx) {
                     (ActionTask::Started, ActionTask::Promote),
                 ];
                 for (first, then) in later {
-                    let bond = if first == ActionTask::Started { runnable } else { ORDERED };
-                    pairs(graph, (rsc, first), (rsc, then), bond);
+                    let flags = if first == ActionTask::Started { runnable } else { ORDERED };
+                    pairs(graph, (rsc, first), (rsc, then), flags);
                 }
             }
         }
     }
     for child in cluster.rscs[rsc].children.clone() {
-        bind(graph, cluster, child);
+        order_within(graph, cluster, child);
         for task in [ActionTask::Start, ActionTask::Stop, ActionTask::Promote, ActionTask::Demote] {
             let clone = cluster.rscs[rsc].kind == RscKind::Clone;
-            let bond = if task == ActionTask::Start && clone { runnable } else { ORDERED };
-            pairs(graph, (rsc, task), (child, task), bond);
-            pairs(graph, (child, task), (rsc, task.ended()), ORDERED);
+            let flags = if task == ActionTask::Start && clone { runnable } else { ORDERED };
+            pairs(graph, (rsc, task), (child, task), flags);
+            pairs(graph, (child, task), (rsc, task.end_task()), ORDERED);
         }
     }
     for task in [ActionTask::Start, ActionTask::Stop, ActionTask::Promote, ActionTask::Demote] {
-        let bond = if matches!(task, ActionTask::Start | ActionTask::Stop) { runnable } else { ORDERED };
-        pairs(graph, (rsc, task), (rsc, task.ended()), bond);
+        let flags = if matches!(task, ActionTask::Start | ActionTask::Stop) { runnable } else { ORDERED };
+        pairs(graph, (rsc, task), (rsc, task.end_task()), flags);
     }
     if cluster.rscs[rsc].kind == RscKind::Group {
         pairs(graph, (rsc, ActionTask::Stopped), (rsc, ActionTask::Start), ORDERED);
@@ -193,7 +193,7 @@ fn bind(graph: &mut Graph, cluster: &mut WorkingSet, rsc: RscIx) {
 /// Whether an UNCLEAN node can be fenced.
 pub(super) fn can_fence(cluster: &WorkingSet, node: NodeIx) -> bool {
     let options = &cluster.options;
-    let device = cluster.rscs.iter().any(super::cluster::Rsc::fencing);
+    let device = cluster.rscs.iter().any(super::cluster::Rsc::is_fence_device);
     let allowed = options.quorum || options.no_quorum == super::cluster::NoQuorum::Ignore || cluster.nodes[node].online;
     options.stonith && device && allowed
 }
@@ -202,20 +202,20 @@ pub(super) fn can_fence(cluster: &WorkingSet, node: NodeIx) -> bool {
 fn fence(graph: &mut Graph, cluster: &mut WorkingSet) {
     let managed = cluster.rscs.iter().any(|rsc| rsc.kind == RscKind::Primitive && rsc.managed);
     for node in 0..cluster.nodes.len() {
-        let place = &cluster.nodes[node];
-        if place.unclean && managed && can_fence(cluster, node) {
+        let status = &cluster.nodes[node];
+        if status.unclean && managed && can_fence(cluster, node) {
             let at = graph.mark(None, ActionTask::Fence, Some(node));
             graph.actions[at].optional = false;
-            let why = place.fence.clone().unwrap_or_else(|| "node is unclean".to_owned());
+            let why = status.fence.clone().unwrap_or_else(|| "node is unclean".to_owned());
             graph.actions[at].reason = Some(why);
             order_by_fencing(graph, cluster, at, node);
-        } else if place.online && place.shutdown {
+        } else if status.online && status.shutdown {
             let at = graph.mark(None, ActionTask::Shutdown, Some(node));
             graph.actions[at].optional = false;
             for stop in 0..at {
                 if graph.actions[stop].node == Some(node) && graph.actions[stop].task == ActionTask::Stop {
-                    let bond = OrderFlags { runnable_left: false, ..ORDERED };
-                    graph.order(stop, at, bond);
+                    let flags = OrderFlags { runnable_left: false, ..ORDERED };
+                    graph.order(stop, at, flags);
                 }
             }
         }
@@ -226,23 +226,23 @@ fn order_by_fencing(graph: &mut Graph, cluster: &WorkingSet, fencing: usize, nod
     for at in 0..graph.actions.len() {
         let action = &graph.actions[at];
         let Some(rsc) = action.rsc.filter(|rsc| cluster.rscs[*rsc].kind == RscKind::Primitive) else { continue };
-        let one = &cluster.rscs[rsc];
+        let resource = &cluster.rscs[rsc];
         match action.task {
             ActionTask::Stop | ActionTask::Demote if action.node == Some(node) => {
                 graph.actions[at].pseudo = true;
-                graph.actions[at].runnable = one.managed;
-                if one.place.is_some() {
+                graph.actions[at].runnable = resource.managed;
+                if resource.assigned.is_some() {
                     graph.actions[at].reason = None;
                 }
-                if !one.fencing() {
+                if !resource.is_fence_device() {
                     graph.order(fencing, at, ORDERED);
                 }
             }
             // Fence devices may start before the fencing, unless they were never probed on the node.
-            ActionTask::Start if one.fencing() && !one.known.contains(&node) => {
+            ActionTask::Start if resource.is_fence_device() && !resource.known.contains(&node) => {
                 graph.order(fencing, at, OrderFlags { runnable_left: true, ..ORDERED });
             }
-            ActionTask::Start | ActionTask::Promote if one.fencing() => {}
+            ActionTask::Start | ActionTask::Promote if resource.is_fence_device() => {}
             ActionTask::Start | ActionTask::Promote => graph.order(fencing, at, ORDERED),
             _ => {}
         }
@@ -262,27 +262,27 @@ fn task(word: &str) -> ActionTask {
 fn constraints(graph: &mut Graph, cluster: &mut WorkingSet) {
     for order in cluster.orders.clone() {
         let (first_task, then_task) = (task(order.first_task), task(order.then_task));
-        let bond =
+        let flags =
             if order.mandatory { OrderFlags { implies_then: true, runnable_left: true, ..ORDERED } } else { ORDERED };
-        between(graph, cluster, (order.first, first_task), (order.then, then_task), bond);
+        order_between(graph, cluster, (order.first, first_task), (order.then, then_task), flags);
         if order.symmetrical {
-            let bond = if order.mandatory { OrderFlags { implies_first: true, ..ORDERED } } else { ORDERED };
+            let flags = if order.mandatory { OrderFlags { implies_first: true, ..ORDERED } } else { ORDERED };
             let (first, then) = ((order.then, then_task.inverse()), (order.first, first_task.inverse()));
-            between(graph, cluster, first, then, bond);
+            order_between(graph, cluster, first, then, flags);
         }
     }
 }
 
-fn between(
+fn order_between(
     graph: &mut Graph,
     cluster: &mut WorkingSet,
     first: (RscIx, ActionTask),
     then: (RscIx, ActionTask),
-    bond: OrderFlags,
+    flags: OrderFlags,
 ) {
     let (rsc, wanted) = first;
     let collection = cluster.rscs[rsc].kind != RscKind::Primitive;
-    let mut firsts = graph.of(rsc, if collection { wanted.ended() } else { wanted }, None);
+    let mut firsts = graph.find_all(rsc, if collection { wanted.end_task() } else { wanted }, None);
     if firsts.is_empty() {
         let stopped = cluster.rscs[rsc].role == SimRole::Stopped && wanted == ActionTask::Stop;
         let unpromoted = cluster.rscs[rsc].role <= SimRole::Unpromoted && wanted == ActionTask::Demote;
@@ -290,13 +290,13 @@ fn between(
             firsts.push(graph.action(cluster, rsc, wanted, None, true));
         }
     }
-    let mut thens = graph.of(then.0, then.1, None);
+    let mut thens = graph.find_all(then.0, then.1, None);
     for child in cluster.rscs[then.0].children.clone() {
-        thens.extend(graph.of(child, then.1, None));
+        thens.extend(graph.find_all(child, then.1, None));
     }
     for first in firsts {
         for then in thens.iter().copied() {
-            graph.order(first, then, bond);
+            graph.order(first, then, flags);
         }
     }
 }

@@ -109,7 +109,7 @@ pub(super) struct Meta {
     pub(super) managed: bool,
     pub(super) maintenance: bool,
     pub(super) target_role: Option<SimRole>,
-    pub(super) target_word: Option<String>,
+    pub(super) target_role_text: Option<String>,
     pub(super) promotable: bool,
     pub(super) clone_max: usize,
     pub(super) promoted_max: usize,
@@ -143,11 +143,11 @@ pub(super) struct Rsc {
     pub(super) recurring: BTreeSet<(NodeIx, u64)>,
     pub(super) scores: Vec<i32>,
     pub(super) counts: Vec<usize>,
-    pub(super) place: Option<NodeIx>,
+    pub(super) assigned: Option<NodeIx>,
     /// The score of its node when it was placed.
-    pub(super) place_score: i32,
-    pub(super) settled: bool,
-    pub(super) busy: bool,
+    pub(super) assigned_score: i32,
+    pub(super) is_assigned: bool,
+    pub(super) is_assigning: bool,
     pub(super) merging: bool,
     pub(super) sort_index: i32,
     /// Whether a node has a history of it or its clone. Before, instances are shown with numbers.
@@ -155,12 +155,12 @@ pub(super) struct Rsc {
     /// Whether a clone has a history for which no instance is left.
     pub(super) surplus: bool,
     /// Its colocations: this with others, others with this.
-    pub(super) with: Vec<usize>,
-    pub(super) withs: Vec<usize>,
+    pub(super) this_with: Vec<usize>,
+    pub(super) with_this: Vec<usize>,
 }
 
 impl Rsc {
-    pub(super) fn fencing(&self) -> bool {
+    pub(super) fn is_fence_device(&self) -> bool {
         self.agent.starts_with("stonith:")
     }
 }
@@ -244,7 +244,7 @@ impl WorkingSet {
 }
 
 /// Compares names as Pacemaker does: numbers within them by value, letters without case.
-pub(super) fn by_name(one: &str, two: &str) -> core::cmp::Ordering {
+pub(super) fn compare_names(one: &str, two: &str) -> core::cmp::Ordering {
     let digits = |text: &[u8]| text.iter().take_while(|c| c.is_ascii_digit()).count();
     let number = |text: &[u8]| text.iter().fold(0_u128, |n, c| n.saturating_mul(10) + u128::from(c - b'0'));
     let (mut one, mut two) = (one.as_bytes(), two.as_bytes());

@@ -4,7 +4,7 @@ use super::super::xml::Element;
 use super::cluster::{
     INFINITY, NodeIx, RscColocation, RscIx, RscKind, RscLocation, RscOrder, SimRole, WorkingSet, score,
 };
-use super::read::truth;
+use super::read::is_true;
 use crate::wire::Stamp;
 
 pub(super) fn read(cluster: &mut WorkingSet, constraints: &Element, now: u64) -> Result<(), String> {
@@ -30,21 +30,21 @@ pub(super) fn read(cluster: &mut WorkingSet, constraints: &Element, now: u64) ->
 }
 
 /// The resource that a constraint names; for a member of a clone, the clone.
-fn named(cluster: &WorkingSet, id: Option<&str>) -> Option<RscIx> {
+fn constraint_target(cluster: &WorkingSet, id: Option<&str>) -> Option<RscIx> {
     let found = cluster.find(id?)?;
     Some(cluster.clone_of(found).unwrap_or(found))
 }
 
 /// A role that limits a constraint; started and unpromoted do not.
-fn limit(text: Option<&str>) -> Option<SimRole> {
+fn role_filter(text: Option<&str>) -> Option<SimRole> {
     text.and_then(SimRole::read).filter(|role| *role == SimRole::Promoted)
 }
 
 fn location(cluster: &mut WorkingSet, element: &Element, now: u64) -> Result<(), String> {
     // A constraint without a known resource has no effect.
-    let Some(rsc) = named(cluster, element.get("rsc")) else { return Ok(()) };
+    let Some(rsc) = constraint_target(cluster, element.get("rsc")) else { return Ok(()) };
     if let Some(node) = element.get("node") {
-        let role = limit(element.get("role"));
+        let role = role_filter(element.get("role"));
         if let (Some(node), Some(value)) = (cluster.node(node), element.get("score")) {
             cluster.locations.push(RscLocation { rsc, role, scores: vec![(node, score(value))] });
         }
@@ -53,10 +53,10 @@ fn location(cluster: &mut WorkingSet, element: &Element, now: u64) -> Result<(),
     for rule in element.all("rule") {
         let Some(value) = rule.get("score") else { return Err(format!("{}: a rule without a score", rule.id())) };
         // A role of the constraint itself has no effect on its rules.
-        let role = limit(rule.get("role"));
+        let role = role_filter(rule.get("role"));
         let mut scores = Vec::new();
         for node in 0..cluster.nodes.len() {
-            if holds(cluster, rule, node, now)? {
+            if rule_matches(cluster, rule, node, now)? {
                 scores.push((node, score(value)));
             }
         }
@@ -65,17 +65,17 @@ fn location(cluster: &mut WorkingSet, element: &Element, now: u64) -> Result<(),
     Ok(())
 }
 
-fn holds(cluster: &WorkingSet, rule: &Element, node: NodeIx, now: u64) -> Result<bool, String> {
+fn rule_matches(cluster: &WorkingSet, rule: &Element, node: NodeIx, now: u64) -> Result<bool, String> {
     let any = rule.get("boolean-op") == Some("or");
     let mut result = !any;
     for part in &rule.children {
-        let one = match part.name.as_str() {
-            "rule" => holds(cluster, part, node, now)?,
+        let matched = match part.name.as_str() {
+            "rule" => rule_matches(cluster, part, node, now)?,
             "expression" => expression(cluster, part, node)?,
             "date_expression" => date(part, now)?,
             other => return Err(format!("{}: an expression of kind {other}", rule.id())),
         };
-        result = if any { result || one } else { result && one };
+        result = if any { result || matched } else { result && matched };
     }
     Ok(result)
 }
@@ -86,26 +86,26 @@ fn expression(cluster: &WorkingSet, part: &Element, node: NodeIx) -> Result<bool
     }
     let node = &cluster.nodes[node];
     let attribute = part.get("attribute").unwrap_or_default();
-    let have = match attribute {
+    let actual = match attribute {
         "#uname" => Some(node.name.as_str()),
         "#id" => Some(node.id.as_str()),
         name => node.attributes.get(name).map(String::as_str),
     };
     let operation = part.get("operation").unwrap_or_default();
     let ordered = matches!(operation, "lt" | "lte" | "gt" | "gte");
-    let (have, wanted) = match (operation, have, part.get("value")) {
-        ("defined", have, _) => return Ok(have.is_some()),
-        ("not_defined", have, _) => return Ok(have.is_none()),
+    let (actual, wanted) = match (operation, actual, part.get("value")) {
+        ("defined", actual, _) => return Ok(actual.is_some()),
+        ("not_defined", actual, _) => return Ok(actual.is_none()),
         ("ne", None, Some(_)) => return Ok(true),
         (_, None, _) | (_, _, None) => return Ok(false),
-        (_, Some(have), Some(wanted)) => (have, wanted),
+        (_, Some(actual), Some(wanted)) => (actual, wanted),
     };
     let numbers = part.get("type").map_or(ordered, |kind| matches!(kind, "number" | "integer"));
     let order = if numbers {
         let number = |text: &str| text.trim().parse::<f64>().unwrap_or(0.0);
-        number(have).total_cmp(&number(wanted))
+        number(actual).total_cmp(&number(wanted))
     } else {
-        have.to_ascii_lowercase().cmp(&wanted.to_ascii_lowercase())
+        actual.to_ascii_lowercase().cmp(&wanted.to_ascii_lowercase())
     };
     Ok(match operation {
         "eq" => order.is_eq(),
@@ -137,10 +137,11 @@ fn date(part: &Element, now: u64) -> Result<bool, String> {
 
 fn colocation(cluster: &mut WorkingSet, element: &Element) -> Result<(), String> {
     let id = element.id().to_owned();
-    let (rsc, with) = (named(cluster, element.get("rsc")), named(cluster, element.get("with-rsc")));
+    let (rsc, with) =
+        (constraint_target(cluster, element.get("rsc")), constraint_target(cluster, element.get("with-rsc")));
     let (Some(rsc), Some(with)) = (rsc, with) else { return Ok(()) };
     let score = element.get("score").map_or(INFINITY, score);
-    if limit(element.get("rsc-role")).is_some() {
+    if role_filter(element.get("rsc-role")).is_some() {
         return Err(format!("{id}: the promoted role of a resource with another"));
     }
     if cluster.rscs[rsc].kind == RscKind::Clone {
@@ -149,7 +150,7 @@ fn colocation(cluster: &mut WorkingSet, element: &Element) -> Result<(), String>
     if score == 0 {
         return Ok(());
     }
-    let with_role = limit(element.get("with-rsc-role"));
+    let with_role = role_filter(element.get("with-rsc-role"));
     cluster.colocations.push(RscColocation { id, rsc, with, with_role, score });
     Ok(())
 }
@@ -165,7 +166,8 @@ fn task(text: Option<&str>, element: &Element) -> Result<&'static str, String> {
 }
 
 fn order(cluster: &mut WorkingSet, element: &Element) -> Result<(), String> {
-    let (first, then) = (named(cluster, element.get("first")), named(cluster, element.get("then")));
+    let (first, then) =
+        (constraint_target(cluster, element.get("first")), constraint_target(cluster, element.get("then")));
     let (Some(first), Some(then)) = (first, then) else { return Ok(()) };
     let mandatory = match (element.get("kind"), element.get("score").map(score)) {
         (Some("Mandatory"), _) | (None, None) => true,
@@ -175,7 +177,7 @@ fn order(cluster: &mut WorkingSet, element: &Element) -> Result<(), String> {
     };
     let first_task = task(element.get("first-action"), element)?;
     let then_task = task(element.get("then-action").or(element.get("first-action")), element)?;
-    let symmetrical = element.get("symmetrical").is_none_or(truth);
+    let symmetrical = element.get("symmetrical").is_none_or(is_true);
     if !symmetrical && mandatory {
         return Err(format!("{}: an order that is not symmetrical", element.id()));
     }

@@ -21,7 +21,7 @@ pub(super) enum ActionTask {
 }
 
 impl ActionTask {
-    pub(super) const fn word(self) -> &'static str {
+    pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Probe | Self::Monitor => "monitor",
             Self::Start => "start",
@@ -39,7 +39,7 @@ impl ActionTask {
     }
 
     /// The task of the members behind this task of a group or clone.
-    pub(super) const fn single(self) -> Self {
+    pub(super) const fn member_task(self) -> Self {
         match self {
             Self::Started => Self::Start,
             Self::Stopped => Self::Stop,
@@ -50,7 +50,7 @@ impl ActionTask {
     }
 
     /// The task that marks the end of this one for a group or clone.
-    pub(super) const fn ended(self) -> Self {
+    pub(super) const fn end_task(self) -> Self {
         match self {
             Self::Start => Self::Started,
             Self::Stop => Self::Stopped,
@@ -105,7 +105,7 @@ pub(super) struct OrderFlags {
 pub(super) struct Edge {
     pub(super) first: usize,
     pub(super) then: usize,
-    pub(super) bond: OrderFlags,
+    pub(super) flags: OrderFlags,
 }
 
 #[derive(Default)]
@@ -116,20 +116,20 @@ pub(super) struct Graph {
 
 impl Graph {
     /// The actions of a resource of this kind, on one node or on any.
-    pub(super) fn of(&self, rsc: RscIx, task: ActionTask, node: Option<NodeIx>) -> Vec<usize> {
+    pub(super) fn find_all(&self, rsc: RscIx, task: ActionTask, node: Option<NodeIx>) -> Vec<usize> {
         let fits = |(_, action): &(usize, &Action)| {
             action.rsc == Some(rsc) && action.task == task && (node.is_none() || action.node == node)
         };
         self.actions.iter().enumerate().filter(fits).map(|(at, _)| at).collect()
     }
 
-    pub(super) fn first_of(&self, rsc: RscIx, task: ActionTask, node: Option<NodeIx>) -> Option<usize> {
-        self.of(rsc, task, node).first().copied()
+    pub(super) fn find_first(&self, rsc: RscIx, task: ActionTask, node: Option<NodeIx>) -> Option<usize> {
+        self.find_all(rsc, task, node).first().copied()
     }
 
-    pub(super) fn order(&mut self, first: usize, then: usize, bond: OrderFlags) {
+    pub(super) fn order(&mut self, first: usize, then: usize, flags: OrderFlags) {
         if first != then {
-            self.edges.push(Edge { first, then, bond });
+            self.edges.push(Edge { first, then, flags });
         }
     }
 
@@ -162,34 +162,34 @@ impl Graph {
         if !optional {
             self.actions[at].optional = false;
         }
-        self.judge(cluster, at);
+        self.update_runnable(cluster, at);
         at
     }
 
     /// Marks an action as unrunnable if its node, its resource or the quorum prevents it.
-    fn judge(&mut self, cluster: &mut WorkingSet, at: usize) {
+    fn update_runnable(&mut self, cluster: &mut WorkingSet, at: usize) {
         let action = &mut self.actions[at];
         let Some(rsc) = action.rsc else { return };
-        let one = &cluster.rscs[rsc];
+        let resource = &cluster.rscs[rsc];
         let Some(node) = action.node else {
             action.runnable = false;
             return;
         };
-        if !one.managed && action.interval_ms == 0 && action.task != ActionTask::Probe {
+        if !resource.managed && action.interval_ms == 0 && action.task != ActionTask::Probe {
             return;
         }
-        let place = &cluster.nodes[node];
-        if !place.online && !place.maintenance {
+        let status = &cluster.nodes[node];
+        if !status.online && !status.maintenance {
             action.runnable = false;
             action.reason = Some("node availability".to_owned());
-            if one.managed && action.task == ActionTask::Stop && !place.unclean {
-                let why = format!("{} is thought to be active there", one.id);
+            if resource.managed && action.task == ActionTask::Stop && !status.unclean {
+                let why = format!("{} is thought to be active there", resource.id);
                 cluster.nodes[node].unclean = true;
                 cluster.nodes[node].fence = Some(why);
             }
             return;
         }
-        if place.pending {
+        if status.pending {
             action.runnable = false;
             action.reason = Some("node availability".to_owned());
             return;
@@ -198,7 +198,9 @@ impl Graph {
         if matches!(action.task, ActionTask::Start | ActionTask::Promote) && !options.quorum {
             let blocked = match options.no_quorum {
                 NoQuorum::Stop => Some("no quorum"),
-                NoQuorum::Freeze if one.running.is_empty() || one.next > one.role => Some("quorum freeze"),
+                NoQuorum::Freeze if resource.running.is_empty() || resource.next > resource.role => {
+                    Some("quorum freeze")
+                }
                 NoQuorum::Freeze | NoQuorum::Ignore => None,
             };
             if let Some(why) = blocked {
@@ -228,12 +230,12 @@ impl Graph {
         let action = &self.actions[at];
         let (mut optional, mut runnable) = (action.optional, action.runnable);
         let Some(rsc) = action.rsc else { return (optional, runnable) };
-        let task = action.task.single();
+        let task = action.task.member_task();
         match cluster.rscs[rsc].kind {
             RscKind::Primitive => {}
             RscKind::Group => {
                 for member in &cluster.rscs[rsc].children {
-                    match self.first_of(*member, task, None) {
+                    match self.find_first(*member, task, None) {
                         Some(part) => {
                             optional &= self.actions[part].optional;
                             runnable &= self.actions[part].runnable;
@@ -244,12 +246,15 @@ impl Graph {
             }
             RscKind::Clone => {
                 let mut any = false;
-                for copy in &cluster.rscs[rsc].children {
-                    let one = &cluster.rscs[*copy];
-                    let node =
-                        one.running.first().copied().filter(|_| matches!(task, ActionTask::Stop | ActionTask::Demote));
-                    let node = node.or(one.place);
-                    if let Some(part) = self.first_of(*copy, task, node) {
+                for instance in &cluster.rscs[rsc].children {
+                    let resource = &cluster.rscs[*instance];
+                    let node = resource
+                        .running
+                        .first()
+                        .copied()
+                        .filter(|_| matches!(task, ActionTask::Stop | ActionTask::Demote));
+                    let node = node.or(resource.assigned);
+                    if let Some(part) = self.find_first(*instance, task, node) {
                         optional &= self.actions[part].optional;
                         any |= self.actions[part].runnable;
                     }
@@ -277,7 +282,7 @@ impl Graph {
     fn describe(&self, cluster: &WorkingSet, at: usize) -> String {
         let action = &self.actions[at];
         let id = action.rsc.map_or("", |rsc| cluster.rscs[rsc].id.as_str());
-        format!("{id} {}", action.task.word())
+        format!("{id} {}", action.task.name())
     }
 
     fn require(&mut self, at: usize, why: String) -> bool {
@@ -301,29 +306,29 @@ impl Graph {
     }
 
     fn apply(&mut self, cluster: &WorkingSet, edge: usize) -> bool {
-        let Edge { first, then, bond } = self.edges[edge];
+        let Edge { first, then, flags } = self.edges[edge];
         let (first_optional, first_runnable) = self.flags(cluster, first);
         let (then_optional, then_runnable) = self.flags(cluster, then);
         let mut changed = false;
-        if bond.implies_first && !then_optional && first_optional {
+        if flags.implies_first && !then_optional && first_optional {
             changed |= self.require(first, format!("required {}", self.describe(cluster, then)));
         }
-        if bond.promoted_implies_first && !then_optional && first_optional {
+        if flags.promoted_implies_first && !then_optional && first_optional {
             let promoted = self.actions[then].rsc.is_some_and(|rsc| cluster.rscs[rsc].role == SimRole::Promoted);
             if promoted {
                 changed |= self.require(first, format!("required {}", self.describe(cluster, then)));
             }
         }
-        if bond.promoted_implies_first && !first_optional && !first_runnable && then_runnable {
+        if flags.promoted_implies_first && !first_optional && !first_runnable && then_runnable {
             changed |= self.forbid(then, format!("unrunnable {}", self.describe(cluster, first)));
         }
-        if bond.runnable_left && !first_runnable && then_runnable {
+        if flags.runnable_left && !first_runnable && then_runnable {
             changed |= self.forbid(then, format!("unrunnable {}", self.describe(cluster, first)));
         }
-        if bond.implies_then && !first_optional && then_optional {
+        if flags.implies_then && !first_optional && then_optional {
             changed |= self.require(then, format!("required {}", self.describe(cluster, first)));
         }
-        if bond.restart {
+        if flags.restart {
             changed |= self.apply_restart(cluster, first, then);
         }
         changed

@@ -2,7 +2,7 @@
 
 use super::super::xml::Element;
 use super::cluster::{NodeIx, RscIx, RscKind, SimRole, WorkingSet, add, score};
-use super::read::{pairs, truth};
+use super::read::{is_true, pairs};
 
 /// Reads the states of the nodes.
 pub(super) fn nodes(cluster: &mut WorkingSet, status: &Element) -> Result<(), String> {
@@ -16,7 +16,7 @@ pub(super) fn nodes(cluster: &mut WorkingSet, status: &Element) -> Result<(), St
         node.has_state = true;
         node.unclean = false;
         node.attributes.extend(transient.unwrap_or_default());
-        let flag = |name: &str| node.attributes.get(name).is_some_and(|value| truth(value));
+        let flag = |name: &str| node.attributes.get(name).is_some_and(|value| is_true(value));
         node.standby = flag("standby");
         node.maintenance = flag("maintenance");
         node.shutdown = node.attributes.get("shutdown").is_some_and(|since| since != "0");
@@ -24,7 +24,7 @@ pub(super) fn nodes(cluster: &mut WorkingSet, status: &Element) -> Result<(), St
         if node.attributes.contains_key("terminate") {
             return Err(format!("{} is asked to terminate", node.name));
         }
-        let in_ccm = state.get("in_ccm").map(truth);
+        let in_ccm = state.get("in_ccm").map(is_true);
         let crmd = state.get("crmd") == Some("online");
         let join = state.get("join").unwrap_or("down");
         let expected = state.get("expected").unwrap_or("down");
@@ -157,7 +157,7 @@ fn resource(cluster: &mut WorkingSet, node: NodeIx, history: &Element) -> Result
         if task == "monitor" && interval > 0 {
             cluster.rscs[rsc].recurring.insert((node, interval));
         }
-        state.take_in(op, task, interval, managed, cluster.options.stonith)?;
+        state.apply(op, task, interval, managed, cluster.options.stonith)?;
     }
     if state.banned {
         cluster.rscs[rsc].scores[node] = -super::cluster::INFINITY;
@@ -166,12 +166,12 @@ fn resource(cluster: &mut WorkingSet, node: NodeIx, history: &Element) -> Result
     if state.role != SimRole::Unknown {
         cluster.rscs[rsc].known.insert(node);
     }
-    let place = &mut cluster.nodes[node];
-    if running && managed && !place.online && !place.maintenance && !place.unclean {
-        place.unclean = true;
-        place.fence = Some(format!("{} is thought to be active there", cluster.rscs[rsc].id));
+    let status = &mut cluster.nodes[node];
+    if running && managed && !status.online && !status.maintenance && !status.unclean {
+        status.unclean = true;
+        status.fence = Some(format!("{} is thought to be active there", cluster.rscs[rsc].id));
     }
-    let on_fail = if place.unclean { OnFail::Ignore } else { state.on_fail };
+    let on_fail = if status.unclean { OnFail::Ignore } else { state.on_fail };
     let target = &mut cluster.rscs[rsc];
     target.role = state.role.max(before).max(SimRole::Stopped);
     match on_fail {
@@ -184,13 +184,13 @@ fn resource(cluster: &mut WorkingSet, node: NodeIx, history: &Element) -> Result
         }
         OnFail::Fence => {
             target.failed = true;
-            place.unclean = true;
-            place.fence = Some(format!("{} failed there", target.id));
+            status.unclean = true;
+            status.fence = Some(format!("{} failed there", target.id));
         }
     }
     if running {
         target.running.push(node);
-        if place.maintenance {
+        if status.maintenance {
             target.managed = false;
         }
     }
@@ -220,10 +220,10 @@ struct RscState {
 }
 
 impl RscState {
-    fn take_in(&mut self, op: &Element, task: &str, interval: u64, managed: bool, stonith: bool) -> Result<(), String> {
+    fn apply(&mut self, op: &Element, task: &str, interval: u64, managed: bool, stonith: bool) -> Result<(), String> {
         let rc: i32 = op.get("rc-code").and_then(|rc| rc.parse().ok()).unwrap_or(0);
-        let done = op.get("op-status").unwrap_or("0");
-        if done == "-1" || op.get("call-id") == Some("-1") {
+        let op_status = op.get("op-status").unwrap_or("0");
+        if op_status == "-1" || op.get("call-id") == Some("-1") {
             return Err(format!("{} is under way", op.id()));
         }
         let expected = op.get("transition-key").and_then(|key| key.split(':').nth(2)?.parse::<i32>().ok());
@@ -247,7 +247,7 @@ impl RscState {
     }
 
     fn succeeded(&mut self, task: &str, rc: i32) {
-        let mut forgotten = true;
+        let mut clears_failure = true;
         match (task, rc) {
             ("monitor", 7) | ("stop", _) => self.role = SimRole::Stopped,
             ("monitor", 8) | ("promote", _) => self.role = SimRole::Promoted,
@@ -255,11 +255,11 @@ impl RscState {
             ("start", _) => self.role = self.active,
             ("demote", _) => {
                 self.role = SimRole::Unpromoted;
-                forgotten = false;
+                clears_failure = false;
             }
-            _ => forgotten = false,
+            _ => clears_failure = false,
         }
-        if forgotten && self.on_fail == OnFail::Recover {
+        if clears_failure && self.on_fail == OnFail::Recover {
             self.on_fail = OnFail::Ignore;
         }
     }

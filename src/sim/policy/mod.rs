@@ -55,14 +55,14 @@ pub struct Unsupported(
 /// Computes the transition for a CIB at `now`, seconds since 1970, with the assumptions in the arguments of
 /// `crm_simulate`. `simulate`: also simulates its execution.
 pub fn simulate(cib: &str, args: &[&str], simulate: bool, now: u64) -> Result<SimulateOutput, Unsupported> {
-    let outside = |why: String| Unsupported(why);
+    let unsupported = |why: String| Unsupported(why);
     let mut cib = Element::parse(cib).map_err(|error| Unsupported(error.to_string()))?;
     let mut root = Element::new("pacemaker-result", &[("api-version", "2.25")]);
     let request = format!("crm_simulate {}", args.join(" "));
     root.set("request", &request);
     let shows_scores = args.contains(&"--show-scores");
     let args: Vec<&str> = args.iter().copied().filter(|word| *word != "--show-scores").collect();
-    let before = read::cluster(&cib, now).map_err(outside)?;
+    let before = read::cluster(&cib, now).map_err(unsupported)?;
     root.children.push(render::status(&before, "cluster_status"));
     if !args.is_empty() {
         match whatif::assume(&mut cib, &args, now) {
@@ -74,8 +74,8 @@ pub fn simulate(cib: &str, args: &[&str], simulate: bool, now: u64) -> Result<Si
             Err(whatif::AssumptionError::Word(word)) => return Err(Unsupported(format!("crm_simulate {word}"))),
         }
     }
-    let mut cluster = read::cluster(&cib, now).map_err(outside)?;
-    cluster.weigh();
+    let mut cluster = read::cluster(&cib, now).map_err(unsupported)?;
+    cluster.apply_scores();
     cluster.place_all();
     if shows_scores {
         root.children.push(render::scores(&cluster));
@@ -87,7 +87,7 @@ pub fn simulate(cib: &str, args: &[&str], simulate: bool, now: u64) -> Result<Si
         let order = run::order(&graph);
         root.children.push(render::transition(&graph, &cluster, &order));
         run::apply(&mut cib, &graph, &cluster, &order, now);
-        let after = read::cluster(&cib, now).map_err(outside)?;
+        let after = read::cluster(&cib, now).map_err(unsupported)?;
         root.children.push(render::status(&after, "revised_cluster_status"));
     }
     root.children.push(Element::new("status", &[("code", "0"), ("message", "OK")]));
@@ -109,7 +109,7 @@ pub(super) struct TransitionStep {
 /// The operations of the transition for a CIB.
 pub(super) fn steps(cib: &Element, now: u64) -> Result<Vec<TransitionStep>, Unsupported> {
     let mut cluster = read::cluster(cib, now).map_err(Unsupported)?;
-    cluster.weigh();
+    cluster.apply_scores();
     cluster.place_all();
     let mut graph = actions::plan(&mut cluster);
     run::complete(&mut graph, &cluster);
@@ -133,12 +133,12 @@ pub(super) fn steps(cib: &Element, now: u64) -> Result<Vec<TransitionStep>, Unsu
                 }
             }
         }
-        let place = |first: &usize| operations.iter().position(|operation| operation == first);
+        let position = |first: &usize| operations.iter().position(|operation| operation == first);
         Some(TransitionStep {
             node: cluster.nodes[action.node?].name.clone(),
             rsc: cluster.rscs[action.rsc?].name.clone(),
-            task: action.task.word(),
-            after: before.iter().filter_map(place).collect(),
+            task: action.task.name(),
+            after: before.iter().filter_map(position).collect(),
             fenced: before.iter().any(|first| graph.actions[*first].task == ActionTask::Fence),
         })
     };

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::super::xml::Element;
 use super::cluster::{
-    INFINITY, Meta, Monitor, NoQuorum, PolicyNode, PolicyOptions, Rsc, RscIx, RscKind, SimRole, WorkingSet, by_name,
-    score,
+    INFINITY, Meta, Monitor, NoQuorum, PolicyNode, PolicyOptions, Rsc, RscIx, RscKind, SimRole, WorkingSet,
+    compare_names, score,
 };
 use super::{constraints, history};
 
@@ -21,7 +21,7 @@ pub(super) fn cluster(cib: &Element, now: u64) -> Result<WorkingSet, String> {
         let top = resource(&mut cluster, element, None, &BTreeMap::new(), &defaults)?;
         cluster.tops.push(top);
     }
-    if cluster.options.stonith && !cluster.rscs.iter().any(Rsc::fencing) {
+    if cluster.options.stonith && !cluster.rscs.iter().any(Rsc::is_fence_device) {
         return Err("fencing is enabled without a fence device".to_owned());
     }
     history::nodes(&mut cluster, status)?;
@@ -34,7 +34,7 @@ pub(super) fn cluster(cib: &Element, now: u64) -> Result<WorkingSet, String> {
     Ok(cluster)
 }
 
-pub(super) fn truth(text: &str) -> bool {
+pub(super) fn is_true(text: &str) -> bool {
     matches!(text.to_ascii_lowercase().as_str(), "true" | "on" | "yes" | "y" | "1")
 }
 
@@ -61,7 +61,7 @@ fn meta_of(element: &Element) -> Result<BTreeMap<String, String>, String> {
 fn options(configuration: &Element, cib: &Element) -> Result<PolicyOptions, String> {
     let given = configuration.child("crm_config").map(|config| pairs(config, "cluster_property_set")).transpose()?;
     let given = given.unwrap_or_default();
-    let flag = |name: &str, otherwise: bool| given.get(name).map_or(otherwise, |value| truth(value));
+    let flag = |name: &str, otherwise: bool| given.get(name).map_or(otherwise, |value| is_true(value));
     let no_quorum = match given.get("no-quorum-policy").map_or("stop", String::as_str) {
         "stop" => NoQuorum::Stop,
         "freeze" => NoQuorum::Freeze,
@@ -86,7 +86,7 @@ fn options(configuration: &Element, cib: &Element) -> Result<PolicyOptions, Stri
         startup_fencing: flag("startup-fencing", true),
         fence_off: given.get("stonith-action").is_some_and(|action| action == "off" || action == "poweroff"),
         no_quorum,
-        quorum: cib.get("have-quorum").is_none_or(truth),
+        quorum: cib.get("have-quorum").is_none_or(is_true),
     })
 }
 
@@ -97,7 +97,7 @@ fn nodes(cluster: &mut WorkingSet, configuration: &Element, cib: &Element) -> Re
             return Err(format!("{} is not a full member of the cluster", element.id()));
         }
         let attributes = pairs(element, "instance_attributes")?;
-        let flag = |name: &str| attributes.get(name).is_some_and(|value| truth(value));
+        let flag = |name: &str| attributes.get(name).is_some_and(|value| is_true(value));
         cluster.nodes.push(PolicyNode {
             id: element.id().to_owned(),
             name: element.get("uname").unwrap_or_default().to_owned(),
@@ -109,7 +109,7 @@ fn nodes(cluster: &mut WorkingSet, configuration: &Element, cib: &Element) -> Re
             ..PolicyNode::default()
         });
     }
-    cluster.nodes.sort_by(|a, b| by_name(&a.name, &b.name));
+    cluster.nodes.sort_by(|a, b| compare_names(&a.name, &b.name));
     Ok(())
 }
 
@@ -131,11 +131,11 @@ fn resource(
     for (name, value) in inherited {
         attributes.entry(name.clone()).or_insert_with(|| value.clone());
     }
-    let mut handed_down = attributes.clone();
+    let mut for_children = attributes.clone();
     // Copies of a clone stay where they are by default.
     let sticky = |attributes: &BTreeMap<String, String>| attributes.contains_key("resource-stickiness");
     if kind == RscKind::Clone && !sticky(&attributes) && !sticky(defaults) {
-        handed_down.insert("resource-stickiness".to_owned(), "1".to_owned());
+        for_children.insert("resource-stickiness".to_owned(), "1".to_owned());
     }
     for (name, value) in defaults {
         attributes.entry(name.clone()).or_insert_with(|| value.clone());
@@ -169,13 +169,13 @@ fn resource(
             return Err(format!("{id}: a clone of a group"));
         };
         for number in 0..cluster.rscs[at].meta.clone_max {
-            let child = resource(cluster, member, Some(at), &handed_down, defaults)?;
+            let child = resource(cluster, member, Some(at), &for_children, defaults)?;
             cluster.rscs[child].id = format!("{}:{number}", member.id());
             cluster.rscs[at].children.push(child);
         }
     } else {
         for member in members {
-            let child = resource(cluster, member, Some(at), &handed_down, defaults)?;
+            let child = resource(cluster, member, Some(at), &for_children, defaults)?;
             cluster.rscs[at].children.push(child);
         }
     }
@@ -183,10 +183,10 @@ fn resource(
 }
 
 fn meta(cluster: &WorkingSet, id: &str, kind: RscKind, attributes: &BTreeMap<String, String>) -> Result<Meta, String> {
-    let word = |name: &str| attributes.get(name).map(String::as_str);
+    let attribute = |name: &str| attributes.get(name).map(String::as_str);
     for name in ["allow-migrate", "globally-unique", "ordered", "critical"] {
         let wanted = name == "critical";
-        if word(name).is_some_and(|value| truth(value) != wanted) {
+        if attribute(name).is_some_and(|value| is_true(value) != wanted) {
             return Err(format!("{id}: {name}"));
         }
     }
@@ -195,21 +195,21 @@ fn meta(cluster: &WorkingSet, id: &str, kind: RscKind, attributes: &BTreeMap<Str
             return Err(format!("{id}: {name}"));
         }
     }
-    let number = |name: &str| word(name).and_then(|value| value.parse::<usize>().ok());
+    let number = |name: &str| attribute(name).and_then(|value| value.parse::<usize>().ok());
     if number("clone-node-max").is_some_and(|max| max != 1) {
         return Err(format!("{id}: clone-node-max"));
     }
     let promoted_max = number("promoted-max").or_else(|| number("master-max")).unwrap_or(1);
-    let own_stickiness = word("resource-stickiness").or_else(|| word("stickiness")).map(score);
+    let own_stickiness = attribute("resource-stickiness").or_else(|| attribute("stickiness")).map(score);
     Ok(Meta {
         stickiness: own_stickiness.unwrap_or_else(|| i32::from(kind == RscKind::Clone)),
-        threshold: word("migration-threshold").map_or(INFINITY, score),
-        priority: word("priority").map_or(0, score),
-        managed: word("is-managed").is_none_or(truth),
-        maintenance: word("maintenance").is_some_and(truth),
-        target_role: word("target-role").and_then(SimRole::read),
-        target_word: word("target-role").map(ToOwned::to_owned),
-        promotable: word("promotable").is_some_and(truth),
+        threshold: attribute("migration-threshold").map_or(INFINITY, score),
+        priority: attribute("priority").map_or(0, score),
+        managed: attribute("is-managed").is_none_or(is_true),
+        maintenance: attribute("maintenance").is_some_and(is_true),
+        target_role: attribute("target-role").and_then(SimRole::read),
+        target_role_text: attribute("target-role").map(ToOwned::to_owned),
+        promotable: attribute("promotable").is_some_and(is_true),
         clone_max: number("clone-max").unwrap_or(cluster.nodes.len()),
         promoted_max,
     })
@@ -236,7 +236,7 @@ fn monitors(id: &str, element: &Element) -> Result<Vec<Monitor>, String> {
             return Err(format!("{id}: an operation with on-fail or meta attributes"));
         }
         let interval_ms = op.get("interval").map_or(0, milliseconds);
-        if op.get("name") == Some("monitor") && interval_ms > 0 && op.get("enabled").is_none_or(truth) {
+        if op.get("name") == Some("monitor") && interval_ms > 0 && op.get("enabled").is_none_or(is_true) {
             let role = op.get("role").and_then(SimRole::read);
             found.push(Monitor { interval_ms, role });
         }

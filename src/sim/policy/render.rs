@@ -11,18 +11,18 @@ pub(super) fn status(cluster: &WorkingSet, name: &str) -> Element {
     for (at, node) in cluster.nodes.iter().enumerate() {
         let primitives = cluster.rscs.iter().filter(|rsc| rsc.kind == RscKind::Primitive);
         let running = primitives.filter(|rsc| rsc.running.contains(&at)).count();
-        let word = |flag: bool| if flag { "true" } else { "false" };
+        let bool_text = |flag: bool| if flag { "true" } else { "false" };
         let mut element = Element::new(
             "node",
             &[
                 ("name", &node.name),
                 ("id", &node.id),
-                ("online", word(node.online)),
-                ("standby", word(node.standby)),
+                ("online", bool_text(node.online)),
+                ("standby", bool_text(node.standby)),
                 ("standby_onfail", "false"),
-                ("maintenance", word(node.maintenance)),
-                ("pending", word(node.pending)),
-                ("unclean", word(node.unclean)),
+                ("maintenance", bool_text(node.maintenance)),
+                ("pending", bool_text(node.pending)),
+                ("unclean", bool_text(node.unclean)),
                 ("health", "green"),
             ],
         );
@@ -30,9 +30,9 @@ pub(super) fn status(cluster: &WorkingSet, name: &str) -> Element {
             element.set("feature_set", node.feature_set.as_deref().unwrap_or("<3.15.1"));
         }
         for (key, value) in [
-            ("shutdown", word(node.shutdown)),
-            ("expected_up", word(node.expected_up)),
-            ("is_dc", word(node.dc)),
+            ("shutdown", bool_text(node.shutdown)),
+            ("expected_up", bool_text(node.expected_up)),
+            ("is_dc", bool_text(node.dc)),
             ("resources_running", running.to_string().as_str()),
             ("type", "member"),
         ] {
@@ -48,23 +48,23 @@ pub(super) fn status(cluster: &WorkingSet, name: &str) -> Element {
 
 /// The scores for placement and promotion (`--show-scores`).
 pub(super) fn scores(cluster: &WorkingSet) -> Element {
-    let word = |score: i32| match score.abs() {
+    let score_text = |score: i32| match score.abs() {
         INFINITY.. if score < 0 => "-INFINITY".to_owned(),
         INFINITY.. => "INFINITY".to_owned(),
         _ => score.to_string(),
     };
     let mut all = Element::new("allocations", &[]);
-    for one in cluster.rscs.iter().filter(|one| one.kind == RscKind::Primitive) {
-        for (node, score) in cluster.nodes.iter().zip(&one.scores) {
-            let score = word(*score);
+    for entry in cluster.rscs.iter().filter(|entry| entry.kind == RscKind::Primitive) {
+        for (node, score) in cluster.nodes.iter().zip(&entry.scores) {
+            let score = score_text(*score);
             all.children.push(Element::new(
                 "node_weight",
-                &[("function", "pcmk__primitive_assign"), ("node", &node.name), ("score", &score), ("id", &one.id)],
+                &[("function", "pcmk__primitive_assign"), ("node", &node.name), ("score", &score), ("id", &entry.id)],
             ));
         }
-        if let (Some(place), true) = (one.place, one.parent.is_some_and(|parent| cluster.promotable(parent))) {
-            let (node, score) = (&cluster.nodes[place].name, word(one.sort_index));
-            all.children.push(Element::new("promotion_score", &[("id", &one.id), ("score", &score), ("node", node)]));
+        if let (Some(place), true) = (entry.assigned, entry.parent.is_some_and(|parent| cluster.promotable(parent))) {
+            let (node, score) = (&cluster.nodes[place].name, score_text(entry.sort_index));
+            all.children.push(Element::new("promotion_score", &[("id", &entry.id), ("score", &score), ("node", node)]));
         }
     }
     all
@@ -74,84 +74,89 @@ pub(super) fn scores(cluster: &WorkingSet) -> Element {
 fn hidden(cluster: &WorkingSet, top: RscIx) -> bool {
     let members = cluster.rscs[top].children.iter().map(|member| &cluster.rscs[*member]);
     let mut active = members.filter(|member| !member.running.is_empty()).peekable();
-    let gone = |node: &NodeIx| !cluster.nodes[*node].online;
+    let is_offline = |node: &NodeIx| !cluster.nodes[*node].online;
     cluster.rscs[top].kind != RscKind::Primitive
         && active.peek().is_some()
-        && active.all(|member| !member.managed && member.running.iter().all(gone))
+        && active.all(|member| !member.managed && member.running.iter().all(is_offline))
 }
 
 fn resource(cluster: &WorkingSet, rsc: RscIx) -> Element {
-    let one = &cluster.rscs[rsc];
-    let word = |flag: bool| if flag { "true" } else { "false" };
-    let disabled = match one.meta.target_role {
+    let entry = &cluster.rscs[rsc];
+    let bool_text = |flag: bool| if flag { "true" } else { "false" };
+    let disabled = match entry.meta.target_role {
         Some(SimRole::Stopped) => true,
         Some(SimRole::Unpromoted) => cluster.promotable(cluster.top_of(rsc)),
         _ => false,
     };
-    let disabled = word(disabled);
-    let count = one.children.len().to_string();
-    let mut children = one.children.clone();
+    let disabled = bool_text(disabled);
+    let count = entry.children.len().to_string();
+    let mut children = entry.children.clone();
     children.sort_unstable();
-    let mut element = match one.kind {
+    let mut element = match entry.kind {
         RscKind::Primitive => return primitive(cluster, rsc),
         RscKind::Group => Element::new(
             "group",
-            &[("id", &one.id), ("number_resources", &count), ("managed", word(one.managed)), ("disabled", disabled)],
+            &[
+                ("id", &entry.id),
+                ("number_resources", &count),
+                ("managed", bool_text(entry.managed)),
+                ("disabled", disabled),
+            ],
         ),
         RscKind::Clone => Element::new(
             "clone",
             &[
-                ("id", &one.id),
-                ("multi_state", word(one.meta.promotable)),
+                ("id", &entry.id),
+                ("multi_state", bool_text(entry.meta.promotable)),
                 ("unique", "false"),
-                ("managed", word(one.managed)),
+                ("managed", bool_text(entry.managed)),
                 ("disabled", disabled),
                 ("failed", "false"),
                 ("failure_ignored", "false"),
             ],
         ),
     };
-    if let (RscKind::Clone, Some(role)) = (one.kind, &one.meta.target_word) {
+    if let (RscKind::Clone, Some(role)) = (entry.kind, &entry.meta.target_role_text) {
         element.set("target_role", role);
     }
     element.children = children.iter().map(|child| resource(cluster, *child)).collect();
-    if let Some(copy) = children.first().filter(|_| one.surplus) {
-        let mut left = primitive(cluster, *copy);
-        left.children.clear();
+    if let Some(copy) = children.first().filter(|_| entry.surplus) {
+        let mut orphan = primitive(cluster, *copy);
+        orphan.children.clear();
         let stopped = [("role", "Stopped"), ("active", "false"), ("orphaned", "true"), ("blocked", "false")];
         let stopped = stopped.into_iter().chain([("failed", "false"), ("nodes_running_on", "0")]);
         for (key, value) in stopped {
-            left.set(key, value);
+            orphan.set(key, value);
         }
-        left.set("managed", word(one.managed));
-        element.children.push(left);
+        orphan.set("managed", bool_text(entry.managed));
+        element.children.push(orphan);
     }
     element
 }
 
 fn primitive(cluster: &WorkingSet, rsc: RscIx) -> Element {
-    let one = &cluster.rscs[rsc];
-    let word = |flag: bool| if flag { "true" } else { "false" };
+    let entry = &cluster.rscs[rsc];
+    let bool_text = |flag: bool| if flag { "true" } else { "false" };
     let mut element =
-        Element::new("resource", &[("id", &one.name), ("resource_agent", &one.agent), ("role", one.role.word())]);
-    if let Some(role) = &one.meta.target_word {
+        Element::new("resource", &[("id", &entry.name), ("resource_agent", &entry.agent), ("role", entry.role.name())]);
+    if let Some(role) = &entry.meta.target_role_text {
         element.set("target_role", role);
     }
-    let count = one.running.len().to_string();
+    let count = entry.running.len().to_string();
     for (key, value) in [
-        ("active", word(!one.running.is_empty())),
+        ("active", bool_text(!entry.running.is_empty())),
         ("orphaned", "false"),
-        ("blocked", word(one.blocked)),
-        ("managed", word(one.managed)),
-        ("failed", word(one.failed)),
+        ("blocked", bool_text(entry.blocked)),
+        ("managed", bool_text(entry.managed)),
+        ("failed", bool_text(entry.failed)),
         ("failure_ignored", "false"),
         ("nodes_running_on", &count),
     ] {
         element.set(key, value);
     }
-    for node in &one.running {
+    for node in &entry.running {
         let node = &cluster.nodes[*node];
-        let cached = word(node.online);
+        let cached = bool_text(node.online);
         element.children.push(Element::new("node", &[("name", &node.name), ("id", &node.id), ("cached", cached)]));
     }
     element
@@ -178,12 +183,12 @@ pub(super) fn actions(graph: &Graph, cluster: &WorkingSet) -> Element {
 }
 
 fn line(cluster: &WorkingSet, change: &SummaryLine) -> Element {
-    let one = &cluster.rscs[change.rsc];
+    let entry = &cluster.rscs[change.rsc];
     let name = |node: NodeIx| cluster.nodes[node].name.as_str();
-    let (role, next) = (one.role.word(), one.next.word());
-    let roles = one.role > SimRole::Started || one.next > SimRole::Unpromoted;
-    let same = one.role == one.next;
-    let mut element = Element::new("rsc_action", &[("action", change.action), ("resource", &one.id)]);
+    let (role, next) = (entry.role.name(), entry.next.name());
+    let roles = entry.role > SimRole::Started || entry.next > SimRole::Unpromoted;
+    let same = entry.role == entry.next;
+    let mut element = Element::new("rsc_action", &[("action", change.action), ("resource", &entry.id)]);
     let attributes: Vec<(&str, &str)> = match (change.from, change.to) {
         (None, None) => vec![],
         (None, Some(to)) if roles => vec![("role", role), ("next-role", next), ("dest", name(to))],
@@ -226,8 +231,8 @@ fn element(graph: &Graph, cluster: &WorkingSet, at: usize) -> Element {
     let action = &graph.actions[at];
     let node = action.node.map_or("", |node| cluster.nodes[node].name.as_str());
     let name = action.rsc.map_or("", |rsc| {
-        let one = &cluster.rscs[rsc];
-        if one.has_history || one.kind != RscKind::Primitive { one.name.as_str() } else { one.id.as_str() }
+        let entry = &cluster.rscs[rsc];
+        if entry.has_history || entry.kind != RscKind::Primitive { entry.name.as_str() } else { entry.id.as_str() }
     });
     match action.task {
         ActionTask::Fence => {
@@ -235,9 +240,9 @@ fn element(graph: &Graph, cluster: &WorkingSet, at: usize) -> Element {
             Element::new("fencing_action", &[("target", node), ("op", op)])
         }
         ActionTask::Shutdown => Element::new("cluster_action", &[("task", "do_shutdown"), ("node", node)]),
-        task if action.pseudo => Element::new("pseudo_action", &[("task", &format!("{name}_{}_0", task.word()))]),
+        task if action.pseudo => Element::new("pseudo_action", &[("task", &format!("{name}_{}_0", task.name()))]),
         task => {
-            let mut element = Element::new("rsc_action", &[("resource", name), ("op", task.word()), ("node", node)]);
+            let mut element = Element::new("rsc_action", &[("resource", name), ("op", task.name()), ("node", node)]);
             if action.interval_ms > 0 {
                 element.set("interval", &action.interval_ms.to_string());
             }

@@ -16,8 +16,9 @@ pub(super) fn complete(graph: &mut Graph, cluster: &WorkingSet) {
         let Some(rsc) = graph.actions[at].rsc.filter(|rsc| cluster.rscs[*rsc].kind != RscKind::Primitive) else {
             continue;
         };
-        let task = graph.actions[at].task.single();
-        let part = |child: &RscIx| graph.of(*child, task, None).iter().any(|part| happens(&graph.actions[*part]));
+        let task = graph.actions[at].task.member_task();
+        let part =
+            |child: &RscIx| graph.find_all(*child, task, None).iter().any(|part| will_run(&graph.actions[*part]));
         let needed = cluster.rscs[rsc].children.iter().any(part);
         graph.actions[at].optional = !needed;
         graph.actions[at].runnable = needed;
@@ -31,7 +32,7 @@ fn add(graph: &mut Graph, action: Action) -> usize {
 
 fn probes(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
     // One instance of a clone probes for all.
-    let family: Vec<RscIx> = match cluster.clone_of(rsc) {
+    let instances: Vec<RscIx> = match cluster.clone_of(rsc) {
         Some(clone) => {
             let mut copies = cluster.rscs[clone].children.clone();
             copies.sort_unstable();
@@ -39,16 +40,16 @@ fn probes(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
         }
         None => vec![rsc],
     };
-    if family.first() != Some(&rsc) {
+    if instances.first() != Some(&rsc) {
         return;
     }
-    for (node, place) in cluster.nodes.iter().enumerate() {
+    for (node, status) in cluster.nodes.iter().enumerate() {
         let clone = cluster.clone_of(rsc).is_some_and(|clone| cluster.rscs[clone].known.contains(&node));
-        let known = clone || family.iter().any(|copy| cluster.rscs[*copy].known.contains(&node));
-        if known || !place.online || place.pending || place.unclean {
+        let known = clone || instances.iter().any(|copy| cluster.rscs[*copy].known.contains(&node));
+        if known || !status.online || status.pending || status.unclean {
             continue;
         }
-        let prober = family.iter().find(|copy| cluster.rscs[**copy].place == Some(node)).copied().unwrap_or(rsc);
+        let prober = instances.iter().find(|copy| cluster.rscs[**copy].assigned == Some(node)).copied().unwrap_or(rsc);
         let probe = add(
             graph,
             Action {
@@ -62,8 +63,8 @@ fn probes(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
                 reason: None,
             },
         );
-        for copy in &family {
-            for start in graph.of(*copy, ActionTask::Start, None) {
+        for copy in &instances {
+            for start in graph.find_all(*copy, ActionTask::Start, None) {
                 graph.order(probe, start, OrderFlags::default());
             }
         }
@@ -71,22 +72,24 @@ fn probes(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
 }
 
 fn monitors(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
-    let one = &cluster.rscs[rsc];
-    let Some(node) = one.place.filter(|_| one.managed && one.next > SimRole::Stopped) else { return };
+    let resource = &cluster.rscs[rsc];
+    let Some(node) = resource.assigned.filter(|_| resource.managed && resource.next > SimRole::Stopped) else { return };
     let before: Vec<usize> = [ActionTask::Start, ActionTask::Promote, ActionTask::Demote]
         .into_iter()
-        .filter_map(|task| graph.first_of(rsc, task, Some(node)))
-        .filter(|at| happens(&graph.actions[*at]))
+        .filter_map(|task| graph.find_first(rsc, task, Some(node)))
+        .filter(|at| will_run(&graph.actions[*at]))
         .collect();
     let restarted = before.iter().any(|at| graph.actions[*at].task == ActionTask::Start);
-    let started = graph.first_of(rsc, ActionTask::Start, Some(node)).is_none_or(|start| graph.actions[start].runnable);
-    for monitor in &one.monitors {
+    let started =
+        graph.find_first(rsc, ActionTask::Start, Some(node)).is_none_or(|start| graph.actions[start].runnable);
+    for monitor in &resource.monitors {
         let fits = match monitor.role {
             None => true,
-            Some(SimRole::Started) => one.next != SimRole::Promoted,
-            Some(role) => role == one.next,
+            Some(SimRole::Started) => resource.next != SimRole::Promoted,
+            Some(role) => role == resource.next,
         };
-        let runs = one.recurring.contains(&(node, monitor.interval_ms)) && one.running.contains(&node) && !restarted;
+        let runs =
+            resource.recurring.contains(&(node, monitor.interval_ms)) && resource.running.contains(&node) && !restarted;
         if fits == runs || !started {
             continue;
         }
@@ -112,13 +115,13 @@ fn monitors(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
 }
 
 /// Whether an action is part of the transition.
-pub(super) const fn happens(action: &Action) -> bool {
+pub(super) const fn will_run(action: &Action) -> bool {
     !action.optional && action.runnable
 }
 
 /// The executed actions, each after the ones that it depends on.
 pub(super) fn order(graph: &Graph) -> Vec<usize> {
-    let mut open: Vec<usize> = (0..graph.actions.len()).filter(|at| happens(&graph.actions[*at])).collect();
+    let mut open: Vec<usize> = (0..graph.actions.len()).filter(|at| will_run(&graph.actions[*at])).collect();
     let mut done = Vec::new();
     while !open.is_empty() {
         let waits = |at: &usize| graph.edges.iter().any(|edge| edge.then == *at && open.contains(&edge.first));
@@ -140,27 +143,27 @@ pub(super) fn apply(cib: &mut Element, graph: &Graph, cluster: &WorkingSet, orde
         let name = &cluster.nodes[node].name;
         let Some(state) = status.children.iter_mut().find(|state| state.get("uname") == Some(name)) else { continue };
         if action.task == ActionTask::Fence {
-            gone(state);
+            mark_down(state);
             continue;
         }
         let Some(rsc) = action.rsc else { continue };
-        let one = &cluster.rscs[rsc];
+        let resource = &cluster.rscs[rsc];
         let (rc, expected) = match action.task {
             ActionTask::Probe => (7, 7),
-            ActionTask::Monitor if one.next == SimRole::Promoted => (8, 8),
+            ActionTask::Monitor if resource.next == SimRole::Promoted => (8, 8),
             _ => (0, 0),
         };
-        let key = (action.task.word(), action.interval_ms);
+        let key = (action.task.name(), action.interval_ms);
         if action.task == ActionTask::Cancel {
-            forget_monitor(state, &one.name, action.interval_ms);
+            forget_monitor(state, &resource.name, action.interval_ms);
         } else {
-            record(state, (&one.name, &one.agent), key, (rc, expected), now);
+            record(state, (&resource.name, &resource.agent), key, (rc, expected), now);
         }
     }
 }
 
 /// Sets the state of a node that is confirmed to be off.
-pub(super) fn gone(state: &mut Element) {
+pub(super) fn mark_down(state: &mut Element) {
     for (key, value) in [("in_ccm", "false"), ("crmd", "offline"), ("join", "down"), ("expected", "down")] {
         state.set(key, value);
     }
@@ -172,7 +175,7 @@ fn history<'a>(state: &'a mut Element, name: &str, agent: &str) -> &'a mut Eleme
     let lrm = state.child_mut("lrm");
     lrm.set("id", &id);
     let list = lrm.child_mut("lrm_resources");
-    let place = list.children.iter().position(|history| history.id() == name).unwrap_or_else(|| {
+    let index = list.children.iter().position(|history| history.id() == name).unwrap_or_else(|| {
         let mut parts = agent.splitn(3, ':');
         let (class, kind, rest) = (parts.next().unwrap_or(""), parts.next().unwrap_or(""), parts.next());
         let mut element = Element::new("lrm_resource", &[("id", name), ("class", class)]);
@@ -183,7 +186,7 @@ fn history<'a>(state: &'a mut Element, name: &str, agent: &str) -> &'a mut Eleme
         list.children.push(element);
         list.children.len() - 1
     });
-    &mut list.children[place]
+    &mut list.children[index]
 }
 
 fn forget_monitor(state: &mut Element, name: &str, interval_ms: u64) {

@@ -4,7 +4,7 @@ use super::cluster::{INFINITY, NodeIx, RscIx, RscKind, WorkingSet, add};
 
 impl WorkingSet {
     /// Adds all scores that do not depend on the places of other resources.
-    pub(super) fn weigh(&mut self) {
+    pub(super) fn apply_scores(&mut self) {
         for at in 0..self.locations.len() {
             let location = self.locations[at].clone();
             if location.role.is_none() {
@@ -13,8 +13,8 @@ impl WorkingSet {
         }
         for rsc in 0..self.rscs.len() {
             if self.rscs[rsc].kind == RscKind::Primitive {
-                self.stick(rsc);
-                self.wear(rsc);
+                self.apply_stickiness(rsc);
+                self.apply_migration_threshold(rsc);
             }
         }
         for rsc in 0..self.rscs.len() {
@@ -48,29 +48,29 @@ impl WorkingSet {
         }
     }
 
-    fn stick(&mut self, rsc: RscIx) {
-        let one = &self.rscs[rsc];
-        if !one.managed {
-            let here: Vec<(NodeIx, i32)> = one.running.iter().map(|node| (*node, INFINITY)).collect();
+    fn apply_stickiness(&mut self, rsc: RscIx) {
+        let resource = &self.rscs[rsc];
+        if !resource.managed {
+            let here: Vec<(NodeIx, i32)> = resource.running.iter().map(|node| (*node, INFINITY)).collect();
             self.prefer(rsc, &here);
             return;
         }
-        let [node] = one.running[..] else { return };
-        if one.meta.stickiness != 0 {
-            let stickiness = one.meta.stickiness;
+        let [node] = resource.running[..] else { return };
+        if resource.meta.stickiness != 0 {
+            let stickiness = resource.meta.stickiness;
             self.prefer(rsc, &[(node, stickiness)]);
         }
     }
 
     /// Bans a primitive, or its clone, from nodes where it failed too often.
-    fn wear(&mut self, rsc: RscIx) {
-        let one = &self.rscs[rsc];
-        let threshold = one.meta.threshold;
-        let worn = one.fail_counts.iter().filter(|(_, count)| threshold > 0 && **count >= threshold);
-        let worn: Vec<(NodeIx, i32)> = worn.map(|(node, _)| (*node, -INFINITY)).collect();
-        if !worn.is_empty() {
+    fn apply_migration_threshold(&mut self, rsc: RscIx) {
+        let resource = &self.rscs[rsc];
+        let threshold = resource.meta.threshold;
+        let bans = resource.fail_counts.iter().filter(|(_, count)| threshold > 0 && **count >= threshold);
+        let bans: Vec<(NodeIx, i32)> = bans.map(|(node, _)| (*node, -INFINITY)).collect();
+        if !bans.is_empty() {
             let whole = self.clone_of(rsc).unwrap_or(rsc);
-            self.prefer(whole, &worn);
+            self.prefer(whole, &bans);
         }
     }
 
@@ -83,16 +83,16 @@ impl WorkingSet {
                 if self.rscs[rsc].kind == RscKind::Group { self.rscs[rsc].children.first() } else { Some(&rsc) };
             let first = first.copied();
             if let Some(rsc) = first {
-                self.rscs[rsc].with.push(at);
+                self.rscs[rsc].this_with.push(at);
             }
-            self.rscs[with].withs.push(at);
+            self.rscs[with].with_this.push(at);
         }
         for rsc in 0..self.rscs.len() {
-            let mut with = core::mem::take(&mut self.rscs[rsc].with);
+            let mut with = core::mem::take(&mut self.rscs[rsc].this_with);
             with.sort_by_key(|at| self.rank(*at, self.colocations[*at].with));
-            let mut withs = core::mem::take(&mut self.rscs[rsc].withs);
-            withs.sort_by_key(|at| self.rank(*at, self.colocations[*at].rsc));
-            (self.rscs[rsc].with, self.rscs[rsc].withs) = (with, withs);
+            let mut with_this = core::mem::take(&mut self.rscs[rsc].with_this);
+            with_this.sort_by_key(|at| self.rank(*at, self.colocations[*at].rsc));
+            (self.rscs[rsc].this_with, self.rscs[rsc].with_this) = (with, with_this);
         }
     }
 

@@ -17,7 +17,7 @@ pub(super) struct SummaryLine {
 /// The changes of each primitive, in the order of placement.
 pub(super) fn changes(graph: &Graph, cluster: &WorkingSet) -> Vec<SummaryLine> {
     let all = cluster.tops.iter().flat_map(|top| cluster.primitives(*top));
-    all.flat_map(|rsc| of(graph, cluster, rsc)).collect()
+    all.flat_map(|rsc| resource_changes(graph, cluster, rsc)).collect()
 }
 
 /// The parts of a change that are found in the graph.
@@ -39,7 +39,7 @@ impl RscActions<'_> {
         SummaryLine { action, rsc: self.rsc, from, to, reason, blocked }
     }
 
-    fn must(&self, at: Option<usize>) -> bool {
+    fn is_required(&self, at: Option<usize>) -> bool {
         at.is_some_and(|at| !self.graph.actions[at].optional)
     }
 
@@ -49,56 +49,56 @@ impl RscActions<'_> {
     }
 }
 
-fn of(graph: &Graph, cluster: &WorkingSet, rsc: RscIx) -> Vec<SummaryLine> {
-    let one = &cluster.rscs[rsc];
-    let (current, next) = (one.running.first().copied(), one.place);
-    if !one.managed || (current.is_none() && next.is_none()) {
+fn resource_changes(graph: &Graph, cluster: &WorkingSet, rsc: RscIx) -> Vec<SummaryLine> {
+    let resource = &cluster.rscs[rsc];
+    let (current, next) = (resource.running.first().copied(), resource.assigned);
+    if !resource.managed || (current.is_none() && next.is_none()) {
         return Vec::new();
     }
     let found = RscActions { graph, rsc };
     let moving = current.is_some() && next.is_some() && current != next;
-    let start = graph.first_of(rsc, ActionTask::Start, next);
+    let start = graph.find_first(rsc, ActionTask::Start, next);
     let can_start = start.is_some_and(|start| graph.actions[start].runnable);
-    let stop = graph.first_of(rsc, ActionTask::Stop, if can_start { current } else { None });
+    let stop = graph.find_first(rsc, ActionTask::Stop, if can_start { current } else { None });
     let (promote, demote) =
-        (graph.first_of(rsc, ActionTask::Promote, next), graph.first_of(rsc, ActionTask::Demote, next));
-    if one.role == one.next {
+        (graph.find_first(rsc, ActionTask::Promote, next), graph.find_first(rsc, ActionTask::Demote, next));
+    if resource.role == resource.next {
         let begin = start.filter(|start| !graph.actions[*start].optional);
-        let dead = start.is_some_and(|start| !graph.actions[start].runnable) && found.must(stop);
-        let change = if begin.is_none() && !dead {
-            if !(found.must(demote) && found.must(promote)) {
+        let cannot_restart = start.is_some_and(|start| !graph.actions[start].runnable) && found.is_required(stop);
+        let change = if begin.is_none() && !cannot_restart {
+            if !(found.is_required(demote) && found.is_required(promote)) {
                 return Vec::new();
             }
             found.change("re-promote", (current, next), promote, demote)
         } else if !can_start {
             found.change("stop", (current, None), stop, found.with_reason(stop, start))
         } else if moving {
-            found.change(if one.failed { "recover" } else { "move" }, (current, next), stop, None)
-        } else if one.failed {
+            found.change(if resource.failed { "recover" } else { "move" }, (current, next), stop, None)
+        } else if resource.failed {
             found.change("recover", (current, None), stop, None)
         } else {
             found.change("restart", (current, next), start, None)
         };
         return vec![change];
     }
-    if stop.is_some() && (one.next == SimRole::Stopped || (start.is_some() && !can_start)) {
-        let stops = one.running.iter().map(|node| {
-            let stop = graph.first_of(rsc, ActionTask::Stop, Some(*node));
+    if stop.is_some() && (resource.next == SimRole::Stopped || (start.is_some() && !can_start)) {
+        let stops = resource.running.iter().map(|node| {
+            let stop = graph.find_first(rsc, ActionTask::Stop, Some(*node));
             found.change("stop", (Some(*node), None), stop, found.with_reason(stop, start))
         });
         return stops.collect();
     }
-    let change = if stop.is_some() && one.failed {
+    let change = if stop.is_some() && resource.failed {
         found.change("recover", (current, next), stop, start)
     } else if moving {
         found.change("move", (current, next), stop, None)
-    } else if found.must(stop) {
+    } else if found.is_required(stop) {
         found.change("restart", (current, next), start, None)
-    } else if one.role == SimRole::Promoted {
+    } else if resource.role == SimRole::Promoted {
         found.change("demote", (current, next), demote, None)
-    } else if one.next == SimRole::Promoted {
+    } else if resource.next == SimRole::Promoted {
         found.change("promote", (current, next), promote, None)
-    } else if one.role == SimRole::Stopped && one.next > SimRole::Stopped {
+    } else if resource.role == SimRole::Stopped && resource.next > SimRole::Stopped {
         found.change("start", (current, next), start, None)
     } else {
         return Vec::new();

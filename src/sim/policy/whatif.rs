@@ -2,7 +2,7 @@
 
 use super::super::xml::Element;
 use super::cluster::{add, score};
-use super::run::{gone, record};
+use super::run::{mark_down, record};
 
 /// Why an assumption cannot be made.
 #[derive(Debug)]
@@ -22,7 +22,7 @@ pub(super) fn assume(cib: &mut Element, args: &[&str], now: u64) -> Result<Eleme
         match word {
             "--node-down" | "-d" => {
                 let name = args.next().unwrap_or_default();
-                gone(state(cib, name).ok_or(AssumptionError::NoSuchNode)?);
+                mark_down(state(cib, name).ok_or(AssumptionError::NoSuchNode)?);
                 modifications.children.push(Element::new("modify_node", &[("action", "Offline"), ("node", name)]));
             }
             "--node-fail" | "-f" => {

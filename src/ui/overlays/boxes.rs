@@ -12,7 +12,7 @@ use crate::ui::widgets::frame::frame;
 use crate::ui::widgets::line::{width, wrap};
 
 /// The largest width inside an error box.
-const FAILURE: u16 = 72;
+const MAX_FAILURE_WIDTH: u16 = 72;
 
 /// The area inside a box, with a margin of one column.
 pub(super) fn inside(area: Rect) -> Rect {
@@ -27,9 +27,9 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, titles: (&Line, &Line), scen
 }
 
 /// The place of a small box, in the middle of `room`; `None`: the overlay is not a small box.
-pub(super) fn place(overlay: &Overlay, room: Rect, scene: &Scene<'_>) -> Option<Rect> {
-    let free = Rect { width: FAILURE.min(room.width.saturating_sub(4)), height: u16::MAX, ..room };
-    let (_, lines) = small(overlay, free, scene)?;
+pub(super) fn small_area(overlay: &Overlay, room: Rect, scene: &Scene<'_>) -> Option<Rect> {
+    let free = Rect { width: MAX_FAILURE_WIDTH.min(room.width.saturating_sub(4)), height: u16::MAX, ..room };
+    let (_, lines) = small_content(overlay, free, scene)?;
     let least = match overlay {
         Overlay::Choose { .. } => 36,
         Overlay::Faults => 40,
@@ -42,7 +42,7 @@ pub(super) fn place(overlay: &Overlay, room: Rect, scene: &Scene<'_>) -> Option<
 }
 
 /// The title and the lines of a small box with `room` inside; `None`: the overlay is not a small box.
-pub(super) fn small(overlay: &Overlay, room: Rect, scene: &Scene<'_>) -> Option<(Line, Vec<Line>)> {
+pub(super) fn small_content(overlay: &Overlay, room: Rect, scene: &Scene<'_>) -> Option<(Line, Vec<Line>)> {
     let rows = usize::from(room.height);
     Some(match overlay {
         Overlay::Choose { title, offers, chosen } => {

@@ -6,7 +6,7 @@ use ratatui::widgets::{Clear, Widget};
 
 use crate::app::{Line, LineEdit, Tone};
 use crate::ui::scene::Scene;
-use crate::ui::widgets::input::typed;
+use crate::ui::widgets::input::draw_input;
 use crate::ui::widgets::line::put_line;
 
 /// Draws the line; returns the place of the cursor.
@@ -17,5 +17,5 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, line: &LineEdit, scene: &Sce
     let wide = 23.min(area.width / 2);
     let left = Rect { x: area.x + 1, width: area.width.saturating_sub(wide + 2), ..area };
     put_line(buffer, Rect { x: area.x + area.width - wide, width: wide, ..area }, &hint, scene);
-    typed(buffer, left, "/", line, scene)
+    draw_input(buffer, left, "/", line, scene)
 }

@@ -15,7 +15,7 @@ use crate::app::{Line, Overlay, Tone};
 use crate::ui::widgets::line::{put_line, put_lines};
 
 /// The index of the last text page: it covers everything below it.
-fn cover(scene: &Scene<'_>) -> Option<usize> {
+fn top_page(scene: &Scene<'_>) -> Option<usize> {
     scene.app.screen().overlays.iter().rposition(is_page)
 }
 
@@ -27,22 +27,22 @@ fn is_page(overlay: &Overlay) -> bool {
 }
 
 /// Whether the overview is hidden.
-pub(super) fn hide_overview(scene: &Scene<'_>) -> bool {
-    cover(scene).is_some()
+pub(super) fn hides_overview(scene: &Scene<'_>) -> bool {
+    top_page(scene).is_some()
 }
 
 /// Draws the overlays and their keys; returns the place of the text cursor, if there is one.
 pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) -> Option<Position> {
     let mut cursor = None;
     let mut keys = None;
-    for overlay in scene.app.screen().overlays.iter().skip(cover(scene).unwrap_or(0)) {
+    for overlay in scene.app.screen().overlays.iter().skip(top_page(scene).unwrap_or(0)) {
         let place = area(overlay, regions, scene);
         keys = keys_of(overlay);
         cursor = match overlay {
             Overlay::FilterInput { line } => filter::draw(buffer, place, line, scene),
             Overlay::Palette { line, chosen, .. } => palette::draw(buffer, place, line, *chosen, scene),
             other => {
-                if let Some((title, lines)) = boxes::small(other, boxes::inside(place), scene) {
+                if let Some((title, lines)) = boxes::small_content(other, boxes::inside(place), scene) {
                     let inner = boxes::draw(buffer, place, (&title, &Line::default()), scene);
                     put_lines(buffer, inner, &lines, scene);
                 } else {
@@ -67,7 +67,7 @@ pub(super) fn area(overlay: &Overlay, regions: &Regions, scene: &Scene<'_>) -> R
     match overlay {
         Overlay::FilterInput { .. } => regions.footer,
         Overlay::Palette { .. } => palette::area(regions, scene),
-        other => boxes::place(other, regions.body, scene).unwrap_or(regions.body),
+        other => boxes::small_area(other, regions.body, scene).unwrap_or(regions.body),
     }
 }
 

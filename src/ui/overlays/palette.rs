@@ -4,12 +4,12 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
 use super::boxes;
-use crate::app::{Line, LineEdit, OFFERED, Tone, completions};
+use crate::app::{Line, LineEdit, MAX_COMPLETIONS, Tone, completions};
 use crate::ui::layout::Regions;
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::theme::ScreenPart;
-use crate::ui::widgets::input::typed;
+use crate::ui::widgets::input::draw_input;
 use crate::ui::widgets::line::{put, put_line, width};
 
 /// The number of visible completions.
@@ -37,13 +37,14 @@ pub(super) fn draw(
     let room = usize::from(area.height.saturating_sub(3));
     let from = chosen.unwrap_or(0).saturating_sub(room.saturating_sub(1)).min(offered.len().saturating_sub(room));
     let place = if offered.len() > room {
-        let all = if offered.len() == OFFERED { format!("{OFFERED}+") } else { offered.len().to_string() };
+        let all =
+            if offered.len() == MAX_COMPLETIONS { format!("{MAX_COMPLETIONS}+") } else { offered.len().to_string() };
         Line::of(Tone::Dim, format!(" {}-{} of {all} ", from + 1, from + room))
     } else {
         Line::default()
     };
     let inner = boxes::draw(buffer, area, (&title, &place), scene);
-    let cursor = typed(buffer, Rect { height: 1, ..inner }, ":", line, scene);
+    let cursor = draw_input(buffer, Rect { height: 1, ..inner }, ":", line, scene);
     let text_width =
         offered.iter().map(|offer| width(&offer.words)).max().unwrap_or(0).min(usize::from(inner.width) / 2);
     for (index, offer) in offered.iter().enumerate().skip(from).take(room) {

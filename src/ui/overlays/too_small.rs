@@ -3,7 +3,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use crate::app::{NEEDED, Tone};
+use crate::app::{MIN_SIZE, Tone};
 use crate::model::verdict_word;
 use crate::ui::header;
 use crate::ui::scene::Scene;
@@ -22,14 +22,14 @@ pub(in crate::ui) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
         put(buffer, rest, &format!(" {sign} {}", verdict_word(scene.cluster)), scene.tone(tone));
     }
     let text = [
-        (Tone::Title, format!("hatui needs {} x {}", NEEDED.0, NEEDED.1)),
+        (Tone::Title, format!("hatui needs {} x {}", MIN_SIZE.0, MIN_SIZE.1)),
         (Tone::Plain, format!("this terminal has {} x {}", area.width, area.height)),
         (Tone::Dim, "columns x rows; q: quit".to_owned()),
     ];
     // The notice asks for confirmation when quitting during an action.
-    let asked = scene.app.screen().notice.iter();
-    let asked = asked.flat_map(|notice| wrap(notice, usize::from(area.width), 4));
-    for ((tone, text), line) in asked.map(|line| (Tone::Warn, line)).chain(text).zip(lines) {
+    let notice_lines = scene.app.screen().notice.iter();
+    let notice_lines = notice_lines.flat_map(|notice| wrap(notice, usize::from(area.width), 4));
+    for ((tone, text), line) in notice_lines.map(|line| (Tone::Warn, line)).chain(text).zip(lines) {
         let wide = u16::try_from(width(&text)).unwrap_or(u16::MAX).min(line.width);
         put(buffer, after(line, (line.width - wide) / 2), &text, scene.tone(tone));
     }

@@ -12,17 +12,18 @@ use crate::ui::widgets::line::wrap;
 use crate::wire::NodeKey;
 
 /// The largest number of lines for each text.
-const MOST: usize = 6;
+const MAX_LINES: usize = 6;
 
 /// The tool with the best error messages on Pacemaker.
-const STATUS: &str = "crm_mon";
+const STATUS_TOOL: &str = "crm_mon";
 
 /// A text with its tone.
 type TonedText = (Tone, String);
 
 /// The lines of an empty pane with `room` columns: the reason, and a fix.
 pub(super) fn lines(pane: Pane, room: usize, scene: &Scene<'_>) -> Vec<Line> {
-    let wrapped = |(tone, text): TonedText| wrap(&text, room, MOST).into_iter().map(move |line| Line::of(tone, line));
+    let wrapped =
+        |(tone, text): TonedText| wrap(&text, room, MAX_LINES).into_iter().map(move |line| Line::of(tone, line));
     why(pane, scene).into_iter().flat_map(wrapped).collect()
 }
 
@@ -34,7 +35,7 @@ fn why(pane: Pane, scene: &Scene<'_>) -> Vec<TonedText> {
     match pane {
         Pane::Nodes => vec![(Tone::Warn, "no nodes".to_owned())],
         Pane::Resources => no_data(Feed::Pacemaker, scene).unwrap_or_else(|| {
-            vec![if scene.picture.status.is_some() {
+            vec![if scene.state.status.is_some() {
                 (Tone::Dim, "no resources configured".to_owned())
             } else {
                 (Tone::Warn, "no cluster status".to_owned())
@@ -51,7 +52,7 @@ fn why(pane: Pane, scene: &Scene<'_>) -> Vec<TonedText> {
 
 /// Whether the pane has rows without the filter.
 fn has_any(pane: Pane, scene: &Scene<'_>) -> bool {
-    let state = scene.picture;
+    let state = scene.state;
     match pane {
         Pane::Nodes => !state.nodes.is_empty(),
         Pane::Resources => state.status.as_ref().is_some_and(|status| !status.resources.is_empty()),
@@ -112,11 +113,11 @@ fn no_data(feed: Feed, scene: &Scene<'_>) -> Option<Vec<TonedText>> {
         return None;
     }
     if let Some(since) = scene.old_since(feed) {
-        let span = units::whole(scene.now.since(since).as_secs());
+        let span = units::format_seconds(scene.now.since(since).as_secs());
         return Some(vec![(Tone::Warn, format!("no data for {span}"))]);
     }
     if let Some((name, error)) = views.iter().find_map(|(key, view)| match &view.contact.value {
-        Contact::Refused(error) | Contact::Lost { trouble: error, .. } => Some((called(key, view), error)),
+        Contact::Refused(error) | Contact::Lost { trouble: error, .. } => Some((node_name(key, view), error)),
         Contact::NotMonitored | Contact::Connecting | Contact::Connected => None,
     }) {
         let mut lines = vec![(Tone::Warn, format!("no data: {name}: {}", error.kind.word()))];
@@ -138,16 +139,16 @@ fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<TonedText>> {
         if view.feed_freshness(feed, scene.now) > Freshness::Late {
             continue;
         }
-        let name = called(key, view);
-        let tools = view.failing.iter().filter(|((of, _), _)| *of == feed);
+        let name = node_name(key, view);
+        let tools = view.failing.iter().filter(|((field, _), _)| *field == feed);
         failing.extend(tools.map(|((_, tool), report)| (name, tool.as_str(), &report.value)));
         let status = view.pacemaker.as_ref().filter(|_| feed == Feed::Pacemaker);
-        failing.extend(status.and_then(|report| report.value.as_ref().err()).map(|error| (name, STATUS, error)));
+        failing.extend(status.and_then(|report| report.value.as_ref().err()).map(|error| (name, STATUS_TOOL, error)));
     }
     let denied = |(_, _, error): &&(&str, &str, &ConnectionError)| error.kind == ConnectionErrorKind::Denied;
-    if failing.iter().any(|it| denied(&it)) {
-        let each = |of: fn(&(&str, &str, &ConnectionError)) -> String| {
-            units::joined(failing.iter().filter(denied).map(of).collect::<BTreeSet<String>>(), ", ")
+    if failing.iter().any(|entry| denied(&entry)) {
+        let each = |field: fn(&(&str, &str, &ConnectionError)) -> String| {
+            units::joined(failing.iter().filter(denied).map(field).collect::<BTreeSet<String>>(), ", ")
         };
         let (nodes, tools) = (each(|(name, ..)| (*name).to_owned()), each(|(_, tool, _)| (*tool).to_owned()));
         let stack = match feed {
@@ -159,7 +160,7 @@ fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<TonedText>> {
         return Some(vec![(Tone::Warn, text), (Tone::Accent, format!("fix: {PERMIT}"))]);
     }
     let (name, tool, error) =
-        failing.iter().find(|(_, tool, _)| *tool == STATUS).or_else(|| failing.first()).copied()?;
+        failing.iter().find(|(_, tool, _)| *tool == STATUS_TOOL).or_else(|| failing.first()).copied()?;
     let mut report = vec![(Tone::Warn, format!("{} on {name}: {tool}: {}", error.kind.word(), error.cause))];
     report.extend(fix(&error.hint));
     Some(report)
@@ -168,12 +169,12 @@ fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<TonedText>> {
 /// Whether a feed has no data because the login user lacks rights.
 pub(super) fn is_denied(feed: Feed, scene: &Scene<'_>) -> bool {
     let denied = |view: &View| {
-        let tools = view.failing.iter().filter(|((of, _), _)| *of == feed);
+        let tools = view.failing.iter().filter(|((tool_feed, _), _)| *tool_feed == feed);
         tools.into_iter().any(|(_, report)| report.value.kind == ConnectionErrorKind::Denied)
     };
     scene.cluster.views().values().any(denied)
 }
 
-fn called<'a>(key: &'a NodeKey, view: &'a View) -> &'a str {
+fn node_name<'a>(key: &'a NodeKey, view: &'a View) -> &'a str {
     view.name().map_or(key.as_str(), NodeName::as_str)
 }

@@ -25,7 +25,7 @@ impl EventColumns {
         });
         let visible: Vec<&LogEvent> = events.collect();
         Self {
-            when: visible.iter().map(|event| scene.when(event.at).len()).max().unwrap_or(0),
+            when: visible.iter().map(|event| scene.event_time(event.at).len()).max().unwrap_or(0),
             subject: widest(visible.iter().map(|event| event.subject.as_str()), room / 3),
         }
     }
@@ -37,7 +37,7 @@ pub(super) fn line(at: usize, columns: &EventColumns, scene: &Scene<'_>) -> Line
     let (tone, sign) = symbols::severity(event.severity);
     let text_tone = if tone == Tone::Dim { Tone::Plain } else { tone };
     let source = if event.from_history { " (history)" } else { "" };
-    Line::of(Tone::Dim, format!("{:>1$}", scene.when(event.at), columns.when))
+    Line::of(Tone::Dim, format!("{:>1$}", scene.event_time(event.at), columns.when))
         .space(1)
         .and(tone, sign)
         .space(1)

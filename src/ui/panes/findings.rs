@@ -7,11 +7,11 @@ use crate::ui::symbols;
 use crate::ui::widgets::line::{width, wrap};
 
 /// The columns for the age of a finding, at the right.
-const SINCE: usize = 8;
+const AGE_WIDTH: usize = 8;
 
 /// The columns for the text of a finding in a line of `room` columns.
 fn text_width(room: usize) -> usize {
-    room.saturating_sub(2 + SINCE).max(10)
+    room.saturating_sub(2 + AGE_WIDTH).max(10)
 }
 
 /// The number of lines of a finding in a pane of `columns` columns.
@@ -24,31 +24,35 @@ pub(super) fn height(cluster: &Cluster, key: &FindingKey, columns: usize) -> u16
     }
 }
 
-/// The lines of a finding, at most `most` of them.
-pub(super) fn lines(key: &FindingKey, room: usize, most: usize, scene: &Scene<'_>) -> Vec<Line> {
+/// The lines of a finding, at most `max_lines` of them.
+pub(super) fn lines(key: &FindingKey, room: usize, max_lines: usize, scene: &Scene<'_>) -> Vec<Line> {
     let Some(finding) = scene.cluster.findings().iter().find(|finding| finding.key == *key) else { return Vec::new() };
     let (tone, sign) = symbols::severity(finding.severity);
     let text_tone = if finding.severity == Severity::Info { Tone::Plain } else { tone };
-    let since = units::whole(scene.now.since(finding.since).as_secs());
-    let text = wrap(&finding.words, text_width(room), most.max(1));
+    let since = units::format_seconds(scene.now.since(finding.since).as_secs());
+    let text = wrap(&finding.words, text_width(room), max_lines.max(1));
     text.iter()
         .enumerate()
         .map(|(at, text)| {
             if at > 0 {
                 return Line::of(Tone::Plain, "  ").and(text_tone, text.as_str());
             }
-            Line::of(tone, format!("{sign} ")).cell(text_width(room), text_tone, text).right(SINCE, Tone::Dim, &since)
+            Line::of(tone, format!("{sign} ")).cell(text_width(room), text_tone, text).right(
+                AGE_WIDTH,
+                Tone::Dim,
+                &since,
+            )
         })
         .collect()
 }
 
 /// The number of findings of each severity.
 pub(super) fn counts(scene: &Scene<'_>) -> Line {
-    let of =
+    let count_of =
         |severity: Severity| scene.cluster.findings().iter().filter(|finding| finding.severity == severity).count();
     let mut line = Line::default();
     for severity in [Severity::Critical, Severity::Warning, Severity::Info] {
-        let number = of(severity);
+        let number = count_of(severity);
         if number > 0 {
             let (tone, sign) = symbols::severity(severity);
             let text = if severity == Severity::Warning {

@@ -61,7 +61,7 @@ pub(super) fn draw(buffer: &mut Buffer, pane: &PaneArea, scene: &Scene<'_>) {
         let chosen = focused && selected == Some(at);
         let marked = scene.app.screen().marked.contains(&row.subject);
         let sign = match (chosen, marked) {
-            (true, true) => symbols::BOTH,
+            (true, true) => symbols::MARK_CURSOR,
             (true, false) => symbols::CURSOR,
             (false, true) => symbols::MARK,
             (false, false) => " ",
@@ -130,7 +130,7 @@ impl Columns {
     }
 
     /// The lines of a row, for the given columns and lines.
-    fn lines(&self, row: &Row, (room, most): (usize, usize), scene: &Scene<'_>) -> Vec<Line> {
+    fn lines(&self, row: &Row, (room, max_lines): (usize, usize), scene: &Scene<'_>) -> Vec<Line> {
         match (self, &row.subject) {
             (Self::Nodes(columns), Subject::Node(name)) => vec![nodes::line(name, columns, scene)],
             (Self::Resources(columns), Subject::Resource(path)) => {
@@ -139,15 +139,19 @@ impl Columns {
             (Self::Replication(columns), subject) => replication::lines(subject, columns, room, scene),
             (Self::Quorum, subject) => quorum::lines(subject, room, scene),
             (Self::Events(columns), Subject::Happening(at)) => vec![events::line(*at, columns, scene)],
-            (Self::Findings, Subject::Finding(key)) => findings::lines(key, room, most, scene),
+            (Self::Findings, Subject::Finding(key)) => findings::lines(key, room, max_lines, scene),
             _ => Vec::new(),
         }
     }
 }
 
 /// Two lines, the second one indented; a single line in a wide pane.
-fn folded(first: Line, second: Line, is_one: bool, indent: usize) -> Vec<Line> {
-    if is_one { vec![first.space(2).joined(second)] } else { vec![first, Line::default().space(indent).joined(second)] }
+fn folded(first: Line, second: Line, one_line: bool, indent: usize) -> Vec<Line> {
+    if one_line {
+        vec![first.space(2).joined(second)]
+    } else {
+        vec![first, Line::default().space(indent).joined(second)]
+    }
 }
 
 /// The width of the widest text, at most `most` columns.

@@ -19,7 +19,7 @@ pub(super) struct NodeColumns {
 
 impl NodeColumns {
     pub(super) fn of(scene: &Scene<'_>, room: usize) -> Self {
-        let rows = &scene.picture.nodes;
+        let rows = &scene.state.nodes;
         let name = widest(rows.iter().map(|row| row.name.as_str()), room / 3);
         let states: Vec<String> = rows.iter().map(|row| state(row, scene).1).collect();
         let state = widest(states.iter().map(String::as_str), room / 2);
@@ -43,7 +43,7 @@ impl NodeColumns {
 
 /// The line of a node.
 pub(super) fn line(name: &NodeName, columns: &NodeColumns, scene: &Scene<'_>) -> Line {
-    let Some(row) = scene.picture.node(name) else { return Line::of(Tone::Dim, name.as_str()) };
+    let Some(row) = scene.state.node(name) else { return Line::of(Tone::Dim, name.as_str()) };
     let (tone, word, sign) = state(row, scene);
     let name_tone = if tone == Tone::Good || tone == Tone::Dim { Tone::Plain } else { tone };
     let cells = Line::of(tone, format!("{sign} "))
@@ -72,10 +72,10 @@ fn state(row: &NodeRow, scene: &Scene<'_>) -> (Tone, String, &'static str) {
         NodeState::StandbyOnFail | NodeState::Standby | NodeState::Maintenance => (Tone::Warn, symbols::WARN),
         _ => (Tone::Warn, symbols::UNKNOWN),
     };
-    let leaving = row.member.as_ref().is_some_and(|member| member.shutdown == Some(true));
-    let word = if leaving && row.state.is_up() { "shutting down" } else { row.state.word() };
+    let shutting_down = row.member.as_ref().is_some_and(|member| member.shutdown == Some(true));
+    let word = if shutting_down && row.state.is_up() { "shutting down" } else { row.state.word() };
     let (tone, sign) =
-        if leaving && row.state == NodeState::Online { (Tone::Warn, symbols::MOVING) } else { (tone, sign) };
+        if shutting_down && row.state == NodeState::Online { (Tone::Warn, symbols::MOVING) } else { (tone, sign) };
     if scene.status_is_fresh() || row.state == NodeState::Unknown {
         return (tone, word.to_owned(), sign);
     }
@@ -104,7 +104,7 @@ fn connection(row: &NodeRow, brief: u8, scene: &Scene<'_>) -> (Tone, String) {
             (Tone::Dim, format!("{} {word} node", symbols::INFO))
         }
         NodeConnection::Connecting(since) => {
-            let span = units::whole(scene.now.since(*since).as_secs());
+            let span = units::format_seconds(scene.now.since(*since).as_secs());
             (Tone::Warn, format!("{} connecting for {span}", symbols::MOVING))
         }
         NodeConnection::Refused(error) => (Tone::Bad, format!("{} {}", symbols::BAD, error.kind.word())),

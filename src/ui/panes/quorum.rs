@@ -11,18 +11,18 @@ use crate::ui::widgets::line::width;
 pub(super) const ONE_LINE: usize = 90;
 
 /// The width of a chart.
-const CHART: usize = 16;
+const CHART_WIDTH: usize = 16;
 
 /// The smallest full scale of a chart, in microseconds: small latencies look small.
-const FULL: u32 = 1000;
+const MIN_SCALE_US: u32 = 1000;
 
 /// The lines of a row.
 pub(super) fn lines(subject: &Subject, room: usize, scene: &Scene<'_>) -> Vec<Line> {
     match subject {
-        Subject::Quorum => scene.picture.quorum.as_ref().map(|quorum| votes(quorum, room, scene)),
-        Subject::Partition(at) => scene.picture.partitions.get(*at).map(|part| partition(*at, part)),
+        Subject::Quorum => scene.state.quorum.as_ref().map(|quorum| votes(quorum, room, scene)),
+        Subject::Partition(at) => scene.state.partitions.get(*at).map(|part| partition(*at, part)),
         Subject::Link(number, a, b) => {
-            let found = scene.picture.links.iter().find(|row| row.number == *number && row.a == *a && row.b == *b);
+            let found = scene.state.links.iter().find(|row| row.number == *number && row.a == *a && row.b == *b);
             found.map(|row| vec![link(row, room)])
         }
         _ => None,
@@ -31,7 +31,7 @@ pub(super) fn lines(subject: &Subject, room: usize, scene: &Scene<'_>) -> Vec<Li
 }
 
 /// The state of quorum: tone, sign and text.
-fn word(quorate: Option<bool>) -> (Tone, &'static str, &'static str) {
+fn quorum_label(quorate: Option<bool>) -> (Tone, &'static str, &'static str) {
     match quorate {
         Some(true) => (Tone::Good, symbols::GOOD, "has quorum"),
         Some(false) => (Tone::Bad, symbols::BAD, "NO QUORUM"),
@@ -41,7 +41,7 @@ fn word(quorate: Option<bool>) -> (Tone, &'static str, &'static str) {
 
 fn votes(quorum: &QuorumStatus, room: usize, scene: &Scene<'_>) -> Vec<Line> {
     let old = !scene.cluster.is_fresh(crate::model::Feed::Corosync, scene.now);
-    let (tone, sign, word) = word(if old { None } else { quorum.quorate });
+    let (tone, sign, word) = quorum_label(if old { None } else { quorum.quorate });
     let number = |value: Option<u32>| value.map_or_else(|| "?".to_owned(), |value| value.to_string());
     let mut first = Line::of(tone, format!("{sign} {word}"))
         .and(Tone::Plain, format!("  votes {}", number(quorum.total_votes)))
@@ -63,7 +63,7 @@ fn votes(quorum: &QuorumStatus, room: usize, scene: &Scene<'_>) -> Vec<Line> {
 }
 
 fn partition(at: usize, partition: &Partition) -> Vec<Line> {
-    let (tone, sign, word) = word(partition.quorate);
+    let (tone, sign, word) = quorum_label(partition.quorate);
     let first = Line::of(tone, format!("{sign} "))
         .and(Tone::Title, format!("partition {}", at + 1))
         .and(tone, format!("  {word}"))
@@ -101,16 +101,16 @@ fn link(row: &LinkRow, room: usize) -> Line {
     let up = row.state() == Some(&LinkState::Connected);
     let average = row.latency.and_then(|latency| latency.average_us).filter(|_| up);
     let latency = average.map_or_else(String::new, units::latency);
-    let trail: &[u32] = if up { &row.trail } else { &[] };
+    let history: &[u32] = if up { &row.trail } else { &[] };
     let state_room = width(state).max(9);
     let fixed = 2 + 8 + 2 + state_room + if latency.is_empty() { 0 } else { 1 + 9 + 1 };
     let ends_room = width(&ends).min(room.saturating_sub(fixed).max(12));
-    let chart = room.saturating_sub(fixed + ends_room).min(CHART);
+    let chart = room.saturating_sub(fixed + ends_room).min(CHART_WIDTH);
     line.cell(ends_room, Tone::Plain, &ends)
         .space(2)
         .cell(state_room, tone, state)
         .space(1)
         .right(9, Tone::Plain, &latency)
         .space(1)
-        .and(Tone::Accent, units::sparkline(trail, chart, FULL))
+        .and(Tone::Accent, units::sparkline(history, chart, MIN_SCALE_US))
 }

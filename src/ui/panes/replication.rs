@@ -23,7 +23,7 @@ pub(super) struct ReplicationColumns {
 
 impl ReplicationColumns {
     pub(super) fn of(scene: &Scene<'_>, room: usize) -> Self {
-        let copies = scene.picture.replicas.iter().flat_map(|replica| &replica.volumes).flat_map(|row| &row.copies);
+        let copies = scene.state.replicas.iter().flat_map(|replica| &replica.volumes).flat_map(|row| &row.copies);
         let node = widest(copies.map(|copy| copy.node.as_str()), room / 3);
         Self { node, role: 9, bar: room.saturating_sub(2 * node + 15).clamp(8, 30) }
     }
@@ -31,7 +31,7 @@ impl ReplicationColumns {
 
 /// The lines of a row.
 pub(super) fn lines(subject: &Subject, columns: &ReplicationColumns, room: usize, scene: &Scene<'_>) -> Vec<Line> {
-    let replica = |name: &DrbdName| scene.picture.replicas.iter().find(|replica| replica.name == *name);
+    let replica = |name: &DrbdName| scene.state.replicas.iter().find(|replica| replica.name == *name);
     let volume = |name: &DrbdName, number: u32| {
         let replica = replica(name)?;
         Some((replica, replica.volumes.iter().find(|row| row.number == number)?))
@@ -39,10 +39,10 @@ pub(super) fn lines(subject: &Subject, columns: &ReplicationColumns, room: usize
     match subject {
         Subject::Replica(name) => replica(name).map(|replica| vec![head(replica)]),
         Subject::Copy(name, number, node) => volume(name, *number).and_then(|(replica, volume)| {
-            let one = volume.copies.iter().find(|one| one.node == *node)?;
-            let row = scene.picture.node(node).filter(|row| row.state.is_unclean());
+            let volume_copy = volume.copies.iter().find(|volume_copy| volume_copy.node == *node)?;
+            let row = scene.state.node(node).filter(|row| row.state.is_unclean());
             let is_silent = row.is_some_and(|row| !matches!(row.sight, NodeConnection::Connected(Freshness::Live, _)));
-            Some(vec![copy(replica, volume, one, is_silent, columns)])
+            Some(vec![copy(replica, volume, volume_copy, is_silent, columns)])
         }),
         Subject::Sync(name, number, from, to) => volume(name, *number).and_then(|(_, volume)| {
             let found = volume.syncs.iter().find(|resync| resync.source == *from && resync.target == *to)?;
@@ -67,31 +67,31 @@ fn head(replica: &ReplicaSet) -> Line {
     if replica.volumes.len() > 1 {
         line = line.and(Tone::Dim, format!("  {} volumes", replica.volumes.len()));
     }
-    let whole = replica.volumes.iter().map(ReplicaVolume::up_to_date).min().unwrap_or(0);
+    let up_to_date = replica.volumes.iter().map(ReplicaVolume::up_to_date).min().unwrap_or(0);
     let wanted = replica.volumes.iter().map(ReplicaVolume::wanted).max().unwrap_or(0);
-    let tone = match whole {
+    let tone = match up_to_date {
         0 => Tone::Bad,
-        whole if whole < wanted => Tone::Warn,
+        up_to_date if up_to_date < wanted => Tone::Warn,
         _ => Tone::Good,
     };
-    let apart = replica
+    let disconnected = replica
         .ties
         .iter()
         .any(|connection| connection.state().is_some_and(|state| *state != ConnectionState::Connected));
     // Copies that are not connected can both be UpToDate and still differ.
-    let copies = if whole < wanted {
-        format!(", {whole} of {wanted} UpToDate")
+    let copies = if up_to_date < wanted {
+        format!(", {up_to_date} of {wanted} UpToDate")
     } else if replica.ties.iter().any(|connection| connection.split_reported) {
         ": copies differ".to_owned()
     } else {
         ": copies may differ".to_owned()
     };
-    line = if replica.ties.iter().any(DrbdConnection::given_up) {
+    line = if replica.ties.iter().any(DrbdConnection::is_standalone) {
         line.and(Tone::Bad, format!("  StandAlone{copies}"))
-    } else if apart {
+    } else if disconnected {
         line.and(Tone::Warn, format!("  not connected{copies}"))
     } else {
-        line.and(tone, format!("  {whole} of {wanted} copies UpToDate"))
+        line.and(tone, format!("  {up_to_date} of {wanted} copies UpToDate"))
     };
     for (node, why) in &replica.suspended {
         let text = format!("  {} I/O suspended on {node}: {}", symbols::BAD, units::joined(why, ", "));
@@ -111,7 +111,7 @@ fn copy(
     let (tone, sign, word) = match &copy.disk {
         None => (Tone::Warn, symbols::UNKNOWN, "unknown"),
         Some(disk) if is_silent => (Tone::Warn, symbols::UNKNOWN, disk.word()),
-        Some(DiskState::Diskless) if copy.client => (Tone::Dim, symbols::REST, "Diskless"),
+        Some(DiskState::Diskless) if copy.client => (Tone::Dim, symbols::INACTIVE, "Diskless"),
         Some(disk) => {
             let (tone, sign) = match disk {
                 DiskState::UpToDate if replica.may_be_old(&copy.node) => (Tone::Warn, symbols::WARN),
@@ -151,8 +151,8 @@ fn copy(
 }
 
 fn resync_lines(resync: &Resync, columns: &ReplicationColumns, room: usize, scene: &Scene<'_>) -> Vec<Line> {
-    let (still, held) = (resync.stalled(scene.now), resync.is_held());
-    let tone = if still.is_some() || held { Tone::Warn } else { Tone::Accent };
+    let (stalled, paused) = (resync.stalled(scene.now), resync.is_paused());
+    let tone = if stalled.is_some() || paused { Tone::Warn } else { Tone::Accent };
     let cells = Line::default()
         .space(1)
         .and(tone, format!("{} ", symbols::MOVING))
@@ -168,19 +168,19 @@ fn resync_lines(resync: &Resync, columns: &ReplicationColumns, room: usize, scen
         None => cells.and(tone, "progress unknown"),
     };
     let mut parts: Vec<(Tone, String)> = Vec::new();
-    if held {
+    if paused {
         parts.push((Tone::Warn, resync.pause()));
-    } else if let Some(still) = still {
-        parts.push((Tone::Warn, format!("no progress for {}", units::whole(still.as_secs()))));
+    } else if let Some(stalled) = stalled {
+        parts.push((Tone::Warn, format!("no progress for {}", units::format_seconds(stalled.as_secs()))));
     }
-    if let Some(rate) = resync.rate_kib_s.filter(|_| !held && still.is_none()) {
+    if let Some(rate) = resync.rate_kib_s.filter(|_| !paused && stalled.is_none()) {
         parts.push((Tone::Plain, units::rate(rate)));
     }
     if let Some(left) = resync.left_kib {
         parts.push((Tone::Plain, format!("{} left", units::size(left))));
     }
-    if let Some(eta) = resync.eta_s.filter(|_| !held && still.is_none()) {
-        parts.push((Tone::Accent, format!("done in {}", units::whole(eta))));
+    if let Some(eta) = resync.eta_s.filter(|_| !paused && stalled.is_none()) {
+        parts.push((Tone::Accent, format!("done in {}", units::format_seconds(eta))));
     }
     let mut second = Line::of(Tone::Dim, resync.state.word());
     for (tone, word) in parts {
@@ -191,13 +191,13 @@ fn resync_lines(resync: &Resync, columns: &ReplicationColumns, room: usize, scen
 }
 
 fn connection_line(replica: &ReplicaSet, connection: &DrbdConnection, room: usize) -> Line {
-    let well = |report: Option<&ConnectionState>| report.is_none_or(|state| *state == ConnectionState::Connected);
+    let is_ok = |report: Option<&ConnectionState>| report.is_none_or(|state| *state == ConnectionState::Connected);
     let both_silent = connection.a_report.is_none() && connection.b_report.is_none();
     let (tone, sign) = if both_silent {
         (Tone::Warn, symbols::UNKNOWN)
-    } else if connection.given_up() {
+    } else if connection.is_standalone() {
         (Tone::Bad, symbols::BAD)
-    } else if well(connection.a_report.as_ref()) && well(connection.b_report.as_ref()) {
+    } else if is_ok(connection.a_report.as_ref()) && is_ok(connection.b_report.as_ref()) {
         (Tone::Good, symbols::GOOD)
     } else {
         (Tone::Warn, symbols::WARN)
@@ -219,9 +219,9 @@ fn connection_line(replica: &ReplicaSet, connection: &DrbdConnection, room: usiz
     };
     let line = end(line, &connection.a, connection.a_report.as_ref()).and(Tone::Plain, format!(" {} ", symbols::PAIR));
     let line = end(line, &connection.b, connection.b_report.as_ref());
-    let doubt = if connection.split_reported { "  split brain" } else { "  split brain?" };
-    if replica.is_split(connection) && line.columns() + width(doubt) <= room {
-        line.and(Tone::Bad, doubt)
+    let warning = if connection.split_reported { "  split brain" } else { "  split brain?" };
+    if replica.is_split(connection) && line.columns() + width(warning) <= room {
+        line.and(Tone::Bad, warning)
     } else {
         line
     }

@@ -19,7 +19,7 @@ pub(super) struct ResourceColumns {
 }
 
 /// The width of the longest usual role.
-const ROLE: usize = 10;
+const ROLE_WIDTH: usize = 10;
 
 impl ResourceColumns {
     pub(super) fn of(rows: &[Row], scene: &Scene<'_>, room: usize) -> Self {
@@ -28,11 +28,11 @@ impl ResourceColumns {
             _ => None,
         });
         let name = names.max().unwrap_or(0).min(room / 2);
-        let nodes = scene.picture.nodes.iter().map(|row| row.name.as_str());
+        let nodes = scene.state.nodes.iter().map(|row| row.name.as_str());
         let node = widest(nodes, room / 4);
         // `was` needs room where a role can be old.
-        let sure = scene.status_is_fresh() && scene.picture.nodes.iter().all(|row| can_be_believed(row.state));
-        let role = if sure { ROLE } else { 4 + ROLE };
+        let reliable = scene.status_is_fresh() && scene.state.nodes.iter().all(|row| is_reliable(row.state));
+        let role = if reliable { ROLE_WIDTH } else { 4 + ROLE_WIDTH };
         // The agent is shown only if the notes still fit.
         let rest = room.saturating_sub(2 + name + 2 + role + 2 + node + 2);
         let agent = if rest >= 52 { 26 } else { 0 };
@@ -45,7 +45,7 @@ const ALSO: &str = "also on ";
 
 /// The line of a resource.
 pub(super) fn line(path: &ResourcePath, row: &Row, columns: &ResourceColumns, room: usize, scene: &Scene<'_>) -> Line {
-    let resources = scene.picture.status.as_ref().map_or(&[][..], |status| &status.resources);
+    let resources = scene.state.status.as_ref().map_or(&[][..], |status| &status.resources);
     let Some(branch) = Branch::at(resources, &path.place) else { return Line::of(Tone::Dim, path.id.as_str()) };
     let indent = usize::from(row.depth) * 2;
     let name_room = columns.name.saturating_sub(indent);
@@ -108,7 +108,7 @@ struct StateLabel {
     notes: Vec<(Tone, String)>,
 }
 
-fn yes(flag: Option<bool>) -> bool {
+fn is_set(flag: Option<bool>) -> bool {
     flag == Some(true)
 }
 
@@ -117,7 +117,7 @@ impl StateLabel {
         let role = &primitive.role;
         let disabled = primitive.target == Some(Role::Stopped);
         let (mut tone, mut sign) = match role {
-            Role::Stopped if disabled => (Tone::Dim, symbols::REST),
+            Role::Stopped if disabled => (Tone::Dim, symbols::INACTIVE),
             Role::Stopped => (Tone::Warn, symbols::WARN),
             role if role.is_moving() => (Tone::Accent, symbols::MOVING),
             Role::Promoted => (Tone::Accent, symbols::GOOD),
@@ -130,7 +130,7 @@ impl StateLabel {
             (tone, sign) = (Tone::Dim, symbols::UNKNOWN);
             word = format!("was {role}");
         }
-        if yes(primitive.orphaned) {
+        if is_set(primitive.orphaned) {
             (tone, sign) = (Tone::Warn, symbols::WARN);
             notes.push((Tone::Warn, "orphaned".to_owned()));
         }
@@ -139,28 +139,28 @@ impl StateLabel {
             notes.push((Tone::Bad, format!("{ALSO}{}", joined(primitive.on.iter().skip(1), " and "))));
         }
         // The state on a lost node is unknown, whatever the cluster status reports.
-        if let Some(lost) = primitive.on.iter().find(|node| !can_be_believed(scene.state(node))) {
+        if let Some(lost) = primitive.on.iter().find(|node| !is_reliable(scene.node_state(node))) {
             (tone, sign) = (Tone::Bad, symbols::UNKNOWN);
-            let state = short(scene.state(lost));
+            let state = short(scene.node_state(lost));
             let note = if primitive.on.len() > 1 { format!("{lost} {state}") } else { state.to_owned() };
             notes.insert(0, (Tone::Bad, note));
             word = format!("was {role}");
         }
-        if yes(primitive.failed) {
+        if is_set(primitive.failed) {
             (tone, sign) = (Tone::Bad, symbols::BAD);
             if *role != Role::Started {
                 notes.insert(0, (Tone::Plain, role.word().to_owned()));
             }
             "FAILED".clone_into(&mut word);
-            if yes(primitive.failure_ignored) {
+            if is_set(primitive.failure_ignored) {
                 notes.push((Tone::Dim, "failure ignored".to_owned()));
             }
         }
-        if yes(primitive.blocked) {
+        if is_set(primitive.blocked) {
             (tone, sign) = (Tone::Bad, symbols::BAD);
             notes.push((Tone::Bad, "blocked".to_owned()));
         }
-        if yes(primitive.maintenance) {
+        if is_set(primitive.maintenance) {
             notes.push((Tone::Warn, "maintenance".to_owned()));
         } else if primitive.managed == Some(false) {
             notes.push((Tone::Warn, "unmanaged".to_owned()));
@@ -184,7 +184,7 @@ impl StateLabel {
 }
 
 /// Whether the reported state of resources on a node is reliable.
-fn can_be_believed(state: NodeState) -> bool {
+fn is_reliable(state: NodeState) -> bool {
     state.is_up() || state == NodeState::Unknown
 }
 
@@ -203,8 +203,8 @@ fn summary(branch: Branch<'_>, closed: bool, scene: &Scene<'_>) -> Vec<(Tone, St
     let running = primitives.iter().filter(runs).count();
     if closed {
         let all = primitives.len();
-        let well = running == all && bad == 0 && warn == 0 && scene.status_is_fresh();
-        notes.push((if well { Tone::Good } else { Tone::Plain }, format!("{running}/{all} started")));
+        let healthy = running == all && bad == 0 && warn == 0 && scene.status_is_fresh();
+        notes.push((if healthy { Tone::Good } else { Tone::Plain }, format!("{running}/{all} started")));
         let promoted = primitives.iter().filter(|primitive| primitive.role == Role::Promoted);
         let promoted = joined(promoted.flat_map(|primitive| &primitive.on), " ");
         if !promoted.is_empty() {
@@ -226,12 +226,12 @@ fn summary(branch: Branch<'_>, closed: bool, scene: &Scene<'_>) -> Vec<(Tone, St
 fn flags(branch: Branch<'_>) -> Vec<(Tone, String)> {
     let [managed, disabled, maintenance] = branch.flags();
     let mut flags = Vec::new();
-    if yes(maintenance) {
+    if is_set(maintenance) {
         flags.push((Tone::Warn, "maintenance".to_owned()));
     } else if managed == Some(false) {
         flags.push((Tone::Warn, "unmanaged".to_owned()));
     }
-    if yes(disabled) {
+    if is_set(disabled) {
         flags.push((Tone::Dim, "disabled".to_owned()));
     }
     flags

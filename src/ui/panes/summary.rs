@@ -7,17 +7,17 @@ use crate::ui::scene::Scene;
 use crate::ui::symbols;
 
 /// The summary of a pane, with its tone.
-pub(in crate::ui) fn of(pane: Pane, scene: &Scene<'_>) -> (Tone, String) {
+pub(in crate::ui) fn summarize(pane: Pane, scene: &Scene<'_>) -> (Tone, String) {
     match pane {
         Pane::Nodes => {
-            let nodes = &scene.picture.nodes;
+            let nodes = &scene.state.nodes;
             let up = nodes.iter().filter(|row| row.state.is_up()).count();
             let tone = if up == nodes.len() && scene.status_is_fresh() { Tone::Good } else { Tone::Warn };
             (tone, format!("{up}/{} up", nodes.len()))
         }
         Pane::Resources => {
             let mut all = 0;
-            for item in scene.picture.status.iter().flat_map(|status| &status.resources) {
+            for item in scene.state.status.iter().flat_map(|status| &status.resources) {
                 item.each_primitive(&mut |_| all += 1);
             }
             (Tone::Plain, format!("{all}"))
@@ -28,32 +28,32 @@ pub(in crate::ui) fn of(pane: Pane, scene: &Scene<'_>) -> (Tone, String) {
             (tone, format!("{}", findings.len()))
         }
         Pane::Replication => {
-            let volumes = || scene.picture.replicas.iter().flat_map(|replica| &replica.volumes);
+            let volumes = || scene.state.replicas.iter().flat_map(|replica| &replica.volumes);
             let all: usize = volumes().map(ReplicaVolume::wanted).sum();
-            let whole: usize = volumes().map(ReplicaVolume::up_to_date).sum();
+            let up_to_date: usize = volumes().map(ReplicaVolume::up_to_date).sum();
             if all == 0 {
                 let absent = |view: &crate::model::View| view.drbd_mode == Some(DrbdMode::Absent);
                 let none = scene.cluster.views().values().all(absent);
                 return if none { (Tone::Dim, "no DRBD".to_owned()) } else { unknown(Feed::Drbd, scene) };
             }
             let resyncs = volumes().any(|volume| !volume.syncs.is_empty());
-            let alone = scene
-                .picture
+            let standalone = scene
+                .state
                 .replicas
                 .iter()
                 .flat_map(|replica| &replica.ties)
-                .any(crate::model::DrbdConnection::given_up);
-            if alone {
+                .any(crate::model::DrbdConnection::is_standalone);
+            if standalone {
                 return (Tone::Bad, format!("{} StandAlone", symbols::BAD));
             }
-            let tone = if whole == all { Tone::Good } else { Tone::Warn };
-            (tone, format!("{whole}/{all} UpToDate{}", if resyncs { ", resync" } else { "" }))
+            let tone = if up_to_date == all { Tone::Good } else { Tone::Warn };
+            (tone, format!("{up_to_date}/{all} UpToDate{}", if resyncs { ", resync" } else { "" }))
         }
         Pane::Quorum => {
             if scene.cluster.is_split() {
                 return (Tone::Bad, format!("{} SPLIT", symbols::BAD));
             }
-            let links = &scene.picture.links;
+            let links = &scene.state.links;
             if links.is_empty() {
                 return unknown(Feed::Corosync, scene);
             }
@@ -64,7 +64,7 @@ pub(in crate::ui) fn of(pane: Pane, scene: &Scene<'_>) -> (Tone, String) {
         Pane::Events => match scene.cluster.log().newest_first().next() {
             None => (Tone::Dim, "none".to_owned()),
             Some(event) => {
-                let at = scene.when(event.at);
+                let at = scene.event_time(event.at);
                 let tone = symbols::severity(event.severity).0;
                 (tone, format!("{at} {} {}", event.subject, event.words))
             }

@@ -8,7 +8,7 @@ use crate::app::{LineEdit, Tone};
 use crate::ui::theme::Theme;
 
 /// Draws an input line, scrolled to the cursor; returns the place of the cursor.
-pub(in crate::ui) fn typed(
+pub(in crate::ui) fn draw_input(
     buffer: &mut Buffer,
     area: Rect,
     prompt: &str,

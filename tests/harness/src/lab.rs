@@ -80,16 +80,23 @@ impl Lab {
 
     /// Starts hatui in the network of the lab.
     pub fn hatui(&self, arguments: &[&str], columns: u16, rows: u16) -> Terminal {
-        self.hatui_by(&self.ssh_config(), arguments, columns, rows)
+        self.hatui_with_config(&self.ssh_config(), arguments, columns, rows)
     }
 
     /// Starts hatui with the given ssh configuration.
-    pub fn hatui_by(&self, config: &str, arguments: &[&str], columns: u16, rows: u16) -> Terminal {
-        self.hatui_keeping(&self.home().join("state"), config, arguments, columns, rows)
+    pub fn hatui_with_config(&self, config: &str, arguments: &[&str], columns: u16, rows: u16) -> Terminal {
+        self.hatui_with_state(&self.home().join("state"), config, arguments, columns, rows)
     }
 
     /// Starts hatui with the given state directory and ssh configuration.
-    pub fn hatui_keeping(&self, state: &Path, config: &str, arguments: &[&str], columns: u16, rows: u16) -> Terminal {
+    pub fn hatui_with_state(
+        &self,
+        state: &Path,
+        config: &str,
+        arguments: &[&str],
+        columns: u16,
+        rows: u16,
+    ) -> Terminal {
         let script = lab_script();
         let home = self.home();
         self.started.set(self.started.get() + 1);
@@ -120,7 +127,7 @@ impl Lab {
     }
 
     /// Runs a command on a node with standard input.
-    pub fn feed(&self, node: &str, command: &[&str], input: Stdio) {
+    pub fn exec_with_stdin(&self, node: &str, command: &[&str], input: Stdio) {
         let mut args = vec!["exec", node];
         args.extend(command);
         let mut run = Command::new(lab_script());
@@ -128,9 +135,9 @@ impl Lab {
         assert!(status.success(), "lab {args:?}");
     }
 
-    pub fn watching(&self) -> Terminal {
-        let named: Vec<&str> = self.nodes.iter().flat_map(|node| ["-n", node]).collect();
-        let terminal = self.hatui(&named, 160, 60);
+    pub fn start_monitor(&self) -> Terminal {
+        let node_args: Vec<&str> = self.nodes.iter().flat_map(|node| ["-n", node]).collect();
+        let terminal = self.hatui(&node_args, 160, 60);
         let live = "●".repeat(self.nodes.len());
         terminal.wait("live nodes", Duration::from_mins(1), |screen| {
             screen.contains(&live) && self.nodes.iter().all(|node| node_row(screen, node).is_some())
@@ -138,11 +145,11 @@ impl Lab {
         terminal
     }
 
-    pub fn status(&self, arguments: &[&str]) -> (i32, String) {
-        self.status_by(&self.ssh_config(), arguments)
+    pub fn run_hatui(&self, arguments: &[&str]) -> (i32, String) {
+        self.run_hatui_with_config(&self.ssh_config(), arguments)
     }
 
-    pub fn status_by(&self, config: &str, arguments: &[&str]) -> (i32, String) {
+    pub fn run_hatui_with_config(&self, config: &str, arguments: &[&str]) -> (i32, String) {
         let home = self.home();
         let (home, state) = (format!("HOME={}", home.display()), format!("XDG_STATE_HOME={}/state", home.display()));
         let mut args = vec!["enter", "env", &home, &state, self.hatui, "--ssh-config", config];
@@ -225,7 +232,7 @@ impl Drop for Lab {
 }
 
 /// Why the lab cannot run on this host; `None`: it can.
-pub fn cannot(kind: Kind) -> Option<String> {
+pub fn missing_requirement(kind: Kind) -> Option<String> {
     let output = Command::new(lab_script()).args(kind.check).output().unwrap();
     (output.status.code() == Some(77)).then(|| String::from_utf8_lossy(&output.stderr).trim().replace("skipped: ", ""))
 }

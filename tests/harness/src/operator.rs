@@ -9,10 +9,10 @@ use crate::screen::node_row;
 use crate::terminal::Terminal;
 
 /// The time limit for the effect of a key on the screen.
-const SOON: Duration = Duration::from_secs(40);
+const KEY_TIMEOUT: Duration = Duration::from_secs(40);
 
 /// The time limit for an action.
-pub const VERDICT: Duration = Duration::from_mins(1);
+pub const VERDICT_TIMEOUT: Duration = Duration::from_mins(1);
 
 thread_local! {
     static FOLDERS: Cell<u32> = const { Cell::new(0) };
@@ -25,7 +25,7 @@ pub struct Operator {
 }
 
 /// A new state directory.
-pub fn folder(lab: &Lab) -> PathBuf {
+pub fn new_state_dir(lab: &Lab) -> PathBuf {
     FOLDERS.set(FOLDERS.get() + 1);
     lab.home().join(format!("state-{}", FOLDERS.get()))
 }
@@ -46,14 +46,14 @@ impl Verdict {
 
 impl Operator {
     pub fn on(lab: &Lab) -> Self {
-        Self::with(lab, &folder(lab), &[])
+        Self::with(lab, &new_state_dir(lab), &[])
     }
 
     /// With an existing state directory and more arguments.
     pub fn with(lab: &Lab, state: &Path, arguments: &[&str]) -> Self {
         let nodes = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
         let arguments = [arguments, &nodes].concat();
-        let terminal = lab.hatui_keeping(state, &lab.ssh_config(), &arguments, 160, 60);
+        let terminal = lab.hatui_with_state(state, &lab.ssh_config(), &arguments, 160, 60);
         // Waits for the data that plans need. A menu of left-over changes can cover the panes.
         terminal.wait("three live nodes", Duration::from_secs(40), |screen| {
             screen.contains("left over from an earlier session")
@@ -68,7 +68,7 @@ impl Operator {
     /// Presses keys, and waits for the result on the screen.
     pub fn press(&mut self, keys: &str, what: &str, wanted: impl Fn(&str) -> bool) {
         self.terminal.keys(keys);
-        self.terminal.wait(what, SOON, wanted);
+        self.terminal.wait(what, KEY_TIMEOUT, wanted);
     }
 
     /// Selects a row of the nodes (pane 1) or the resources (pane 2).
@@ -89,29 +89,30 @@ impl Operator {
 
     /// Presses the key of an action, and selects the entry with this label if there is a menu.
     pub fn choose(&mut self, key: &str, label: &str) {
-        let last = self.offered(key, label);
+        let last = self.open_menu(key, label);
         self.terminal.keys(&last);
     }
 
     /// Opens the menu of an action; returns the number of the entry with this label. Without a menu (empty label), returns
     /// the key itself.
-    pub fn offered(&mut self, key: &str, label: &str) -> String {
+    pub fn open_menu(&mut self, key: &str, label: &str) -> String {
         if label.is_empty() {
             return key.to_owned();
         }
         self.terminal.keys(key);
         let number = Cell::new(None);
-        self.terminal.wait(&format!("the menu entry {label}"), SOON, |screen| {
-            number.set(offer(screen, label));
+        self.terminal.wait(&format!("the menu entry {label}"), KEY_TIMEOUT, |screen| {
+            number.set(menu_number(screen, label));
             number.get().is_some()
         });
         number.get().unwrap().to_string()
     }
 
     /// Waits until the preview can be confirmed; returns the time it took.
-    pub fn ready(&self, title: &str) -> Duration {
-        self.terminal
-            .wait(&format!("the preview of {title}"), SOON, |screen| screen.contains(title) && can_be_confirmed(screen))
+    pub fn wait_for_preview(&self, title: &str) -> Duration {
+        self.terminal.wait(&format!("the preview of {title}"), KEY_TIMEOUT, |screen| {
+            screen.contains(title) && can_be_confirmed(screen)
+        })
     }
 
     /// Selects "Run it" and presses Enter.
@@ -122,7 +123,7 @@ impl Operator {
         let mut pressed = 0;
         loop {
             assert!(pressed < 10, "the preview is refreshed all the time:\n{}", self.terminal.screen());
-            self.terminal.wait("a preview, or a running action", SOON, |screen| {
+            self.terminal.wait("a preview, or a running action", KEY_TIMEOUT, |screen| {
                 can_be_confirmed(screen) || pressed > 0 && !screen.contains(previewing)
             });
             let screen = self.terminal.screen();
@@ -136,10 +137,11 @@ impl Operator {
             if self.terminal.screen().contains(choice) {
                 pressed += 1;
                 self.terminal.keys("\r");
-                self.terminal
-                    .wait("the effect of Enter", SOON, |screen| !screen.contains(choice) || screen.contains(changed));
+                self.terminal.wait("the effect of Enter", KEY_TIMEOUT, |screen| {
+                    !screen.contains(choice) || screen.contains(changed)
+                });
                 if self.terminal.screen().contains(changed) {
-                    self.terminal.moment();
+                    self.terminal.wait_for_stable_screen();
                     // Any key removes the notice.
                     self.press("\t", "\"Cancel\" selected", |screen| {
                         screen.contains(cancel) && !screen.contains(changed)
@@ -150,20 +152,20 @@ impl Operator {
     }
 
     /// Types a name when the preview prompts for the expected one, and presses Enter.
-    pub fn type_name(&mut self, asked: &str, typed: &str) {
-        let prompt = format!("type {asked} to confirm: ");
+    pub fn type_name(&mut self, expected: &str, typed: &str) {
+        let prompt = format!("type {expected} to confirm: ");
         let (empty, filled) = (format!("{prompt}▏"), format!("{prompt}{typed}"));
-        self.terminal.wait(&prompt, VERDICT * 2, |screen| screen.contains(&prompt));
+        self.terminal.wait(&prompt, VERDICT_TIMEOUT * 2, |screen| screen.contains(&prompt));
         // The preview can be refreshed at any time.
         for _ in 0..10 {
-            self.terminal.moment();
+            self.terminal.wait_for_stable_screen();
             let is_busy = |screen: &str| screen.contains("preview running") || screen.contains("check for changes");
-            self.terminal.wait("the preview, or the first step", VERDICT * 2, |screen| !is_busy(screen));
+            self.terminal.wait("the preview, or the first step", VERDICT_TIMEOUT * 2, |screen| !is_busy(screen));
             let screen = self.terminal.screen();
-            if !screen.contains(&prompt) || asked != typed && screen.contains("wrong name") {
+            if !screen.contains(&prompt) || expected != typed && screen.contains("wrong name") {
                 return;
             }
-            let erased = if screen.contains(&empty) { String::new() } else { "\x7f".repeat(asked.len()) };
+            let erased = if screen.contains(&empty) { String::new() } else { "\x7f".repeat(expected.len()) };
             self.terminal.keys(&if screen.contains(&filled) { "\r".to_owned() } else { format!("{erased}{typed}\r") });
         }
         panic!("the preview is refreshed all the time:\n{}", self.terminal.screen());
@@ -171,12 +173,12 @@ impl Operator {
 
     /// Waits for the end of the action with this title.
     pub fn verdict(&self, title: &str, limit: Duration) -> Verdict {
-        let begins = format!("{title}: ");
+        let prefix = format!("{title}: ");
         let line = |screen: &str| {
             let lines = screen.lines().map(|line| line.trim_matches(['│', '┃', ' ']));
             let mut signed = lines.filter(|line| line.starts_with(['●', '▲', '✗', '○']));
             signed
-                .find(|line| line[line.chars().next().unwrap().len_utf8()..].trim_start().starts_with(&begins))
+                .find(|line| line[line.chars().next().unwrap().len_utf8()..].trim_start().starts_with(&prefix))
                 .map(str::to_owned)
         };
         self.terminal.wait(&format!("the verdict of {title}"), limit, |screen| {
@@ -189,23 +191,23 @@ impl Operator {
     }
 
     /// Runs an action: selects, chooses, confirms, and waits for the verdict.
-    pub fn act(&mut self, (pane, name): (u8, &str), key: &str, offer: &str, title: &str) -> Verdict {
+    pub fn act(&mut self, (pane, name): (u8, &str), key: &str, label: &str, title: &str) -> Verdict {
         self.select(pane, name);
-        self.choose(key, offer);
-        self.ready(title);
+        self.choose(key, label);
+        self.wait_for_preview(title);
         self.confirm();
-        let verdict = self.verdict(title, VERDICT);
+        let verdict = self.verdict(title, VERDICT_TIMEOUT);
         assert!(verdict.first.contains(": done"), "{}", verdict.page);
         verdict
     }
 
     /// Closes the page of the action.
-    pub fn leave(&mut self) {
+    pub fn close_page(&mut self) {
         self.press("\x1b", "the panes again", |screen| screen.contains("1 Nodes") && screen.contains("2 Resources"));
     }
 
     /// The lines of a state file.
-    pub fn lines(&self, name: &str) -> Vec<serde_json::Value> {
+    pub fn state_lines(&self, name: &str) -> Vec<serde_json::Value> {
         let text = std::fs::read_to_string(self.state.join(name)).unwrap_or_default();
         text.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
     }
@@ -216,7 +218,7 @@ impl Operator {
             let argv = line["argv"].as_array().unwrap().clone();
             argv.iter().filter_map(|word| word.as_str().map(str::to_owned)).collect::<Vec<_>>().join(" ")
         };
-        self.lines("audit.jsonl").into_iter().map(command).collect()
+        self.state_lines("audit.jsonl").into_iter().map(command).collect()
     }
 }
 
@@ -245,7 +247,7 @@ fn selected(screen: &str, title: &str) -> Option<usize> {
 }
 
 /// The number of a menu entry.
-fn offer(screen: &str, label: &str) -> Option<u32> {
+fn menu_number(screen: &str, label: &str) -> Option<u32> {
     screen.lines().find_map(|line| {
         let (before, rest) = line.split_once(label)?;
         let ends = rest.is_empty() || rest.starts_with([' ', '│', '┃']);

@@ -34,6 +34,6 @@ pub fn require_command(argv: &[&str]) -> bool {
 /// Requires the Pacemaker whose scheduler the simulator copies.
 pub fn require_pacemaker_2_1_5() -> bool {
     let version = Command::new("crm_simulate").arg("--version").output();
-    let is_there = version.is_ok_and(|output| String::from_utf8_lossy(&output.stdout).contains("2.1.5"));
-    require(is_there, "crm_simulate of Pacemaker 2.1.5 in PATH")
+    let is_installed = version.is_ok_and(|output| String::from_utf8_lossy(&output.stdout).contains("2.1.5"));
+    require(is_installed, "crm_simulate of Pacemaker 2.1.5 in PATH")
 }

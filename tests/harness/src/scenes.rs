@@ -3,7 +3,7 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Instant;
 
-use crate::lab::{Kind, Lab, cannot};
+use crate::lab::{Kind, Lab, missing_requirement};
 
 /// The state of the cluster after a scene.
 #[derive(Clone, Copy, PartialEq)]
@@ -19,7 +19,7 @@ pub type Scene = (&'static str, After, fn(&Lab));
 
 /// Runs all scenes whose name contains `HATUI_SCENE`, and checks the cluster after each one.
 pub fn play(hatui: &'static str, kind: Kind, scenes: &[Scene], check: fn(&Lab), heal: fn(&Lab)) {
-    assert_eq!(cannot(kind), None, "the lab cannot run here");
+    assert_eq!(missing_requirement(kind), None, "the lab cannot run here");
     let began = Instant::now();
     let lab = Lab::up(kind, hatui);
     let only = std::env::var("HATUI_SCENE").unwrap_or_default();
@@ -30,8 +30,8 @@ pub fn play(hatui: &'static str, kind: Kind, scenes: &[Scene], check: fn(&Lab), 
             scene(&lab);
             check(&lab);
         }));
-        let word = if outcome.is_ok() { "ok" } else { "FAILED" };
-        eprintln!("scene: {name} … {word} ({:.1} s)", start.elapsed().as_secs_f64());
+        let result = if outcome.is_ok() { "ok" } else { "FAILED" };
+        eprintln!("scene: {name} … {result} ({:.1} s)", start.elapsed().as_secs_f64());
         if outcome.is_err() {
             failed.push(*name);
             lab.print_logs(before);

@@ -17,7 +17,7 @@ pub fn node_row(screen: &str, node: &str) -> Option<String> {
 }
 
 /// Whether the row of a node contains a text.
-pub fn row(screen: &str, node: &str, text: &str) -> bool {
+pub fn row_contains(screen: &str, node: &str, text: &str) -> bool {
     node_row(screen, node).is_some_and(|row| row.contains(text))
 }
 
@@ -31,9 +31,9 @@ pub fn age(screen: &str, node: &str, label: &str) -> Option<u64> {
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Instance {
     pub id: String,
-    pub word: String,
+    pub state: String,
     /// Whether the state is uncertain: the last known one, `was Started`.
-    pub doubtful: bool,
+    pub uncertain: bool,
     pub node: Option<String>,
 }
 
@@ -43,13 +43,13 @@ pub fn instances(screen: &str, ids: &[String], nodes: &[String]) -> Vec<Instance
     let rows = rows.filter(|tokens| tokens.get(1).is_some_and(|id| ids.iter().any(|known| known == id)));
     let mut all: Vec<Instance> = rows
         .map(|tokens| {
-            let doubtful = tokens.get(2) == Some(&"was");
-            let at = if doubtful { 3 } else { 2 };
+            let uncertain = tokens.get(2) == Some(&"was");
+            let at = if uncertain { 3 } else { 2 };
             let node = tokens.get(at + 1).filter(|word| nodes.iter().any(|node| node == *word));
             Instance {
                 id: tokens[1].to_owned(),
-                word: tokens.get(at).copied().unwrap_or_default().to_owned(),
-                doubtful,
+                state: tokens.get(at).copied().unwrap_or_default().to_owned(),
+                uncertain,
                 node: node.map(|node| (*node).to_owned()),
             }
         })

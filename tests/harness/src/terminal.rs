@@ -112,7 +112,7 @@ impl Terminal {
     }
 
     /// Waits until a changed screen accepts keys: until the clock in the header has changed twice.
-    pub fn moment(&self) {
+    pub fn wait_for_stable_screen(&self) {
         let clock =
             |screen: &str| screen.lines().next().and_then(|line| line.split_whitespace().last()).map(str::to_owned);
         for _ in 0..2 {
@@ -127,7 +127,7 @@ impl Terminal {
     }
 
     /// Waits until the program has ended and the terminal is as it was: no alternate screen, the cursor shown.
-    pub fn wait_given_back(&mut self, seconds: u64) -> u32 {
+    pub fn wait_for_exit(&mut self, seconds: u64) -> u32 {
         self.wait_raw("the end, and the terminal given back", Duration::from_secs(seconds), |parser, ended, _| {
             ended && !parser.screen().alternate_screen() && !parser.screen().hide_cursor()
         });

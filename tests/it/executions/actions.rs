@@ -6,7 +6,7 @@ pub(crate) struct Effect {
     /// The immediate effect.
     pub(crate) immediate: &'static str,
     /// The reaction of the services, 2 s later.
-    pub(crate) then: &'static str,
+    pub(crate) delayed: &'static str,
 }
 
 /// An action in a situation.
@@ -19,14 +19,14 @@ pub(crate) struct ActionCase {
     pub(crate) steps: &'static [Effect],
 }
 
-const fn effect(immediate: &'static str, then: &'static str) -> Effect {
-    Effect { immediate, then }
+const fn effect(immediate: &'static str, delayed: &'static str) -> Effect {
+    Effect { immediate, delayed }
 }
 
 const LEASE: &str = "locations = [\"hatui-move-web web ha-node-2 INFINITY until={until}\"]";
 const WEB_ON_2: &str = "resources = { \"web/web-fs\" = \"Started ha-node-2\", \"web/web-ip\" = \"Started ha-node-2\" }";
 
-pub(crate) const DEEDS: &[ActionCase] = &[
+pub(crate) const ACTIONS: &[ActionCase] = &[
     ActionCase {
         name: "move",
         situation: "three nodes, healthy",

@@ -19,17 +19,17 @@ pub(crate) struct Report {
     /// The temporary changes that stayed in the journal.
     pub(crate) left: Vec<TemporaryChange>,
     /// Whether the constraint of the move still exists.
-    pub(crate) lease_there: bool,
-    pub(crate) asked_the_victim: bool,
+    pub(crate) lease_exists: bool,
+    pub(crate) ran_on_fence_target: bool,
 }
 
-fn placed(world: &World) -> Placement {
-    let status = world.voices.values().map(|voice| &voice.status).next_back().expect("a node");
+fn placement(world: &World) -> Placement {
+    let status = world.nodes.values().map(|node| &node.status).next_back().expect("a node");
     placements_of(&status.resources)
 }
 
 fn simulation(before: &Placement, world: &World) -> Simulation {
-    let resources = world.voices.values().next_back().expect("a node").status.resources.clone();
+    let resources = world.nodes.values().next_back().expect("a node").status.resources.clone();
     let after = placements_of(&resources);
     let moved = before.iter().filter(|(id, nodes)| after.get(*id) != Some(nodes));
     let change = |id: &hatui::model::ResourceId| Change {
@@ -49,18 +49,18 @@ fn simulation(before: &Placement, world: &World) -> Simulation {
 }
 
 /// The preview from the cluster: the final effect of the action.
-fn preview(deed: &ActionCase, world: &World) -> Preview {
+fn preview(action: &ActionCase, world: &World) -> Preview {
     let mut world = world.clone();
-    let several = matches!(deed.name, "move" | "move-after-one-that-is-over" | "promote" | "restart");
-    let mut before = placed(&world);
+    let several = matches!(action.name, "move" | "move-after-one-that-is-over" | "promote" | "restart");
+    let mut before = placement(&world);
     let mut simulations = Vec::new();
-    for effect in deed.steps {
-        world.happens(&effect.immediate.replace("{until}", "x"));
-        world.happens(effect.then);
+    for effect in action.steps {
+        world.apply(&effect.immediate.replace("{until}", "x"));
+        world.apply(effect.delayed);
         simulations.push(simulation(&before, &world));
         // Each stage starts from the previous one. Several steps of one change are a single stage.
         if several {
-            before = placed(&world);
+            before = placement(&world);
         }
     }
     let last = simulations.pop();
@@ -69,18 +69,18 @@ fn preview(deed: &ActionCase, world: &World) -> Preview {
 }
 
 pub(crate) fn version(world: &World) -> CibVersion {
-    world.voices.values().map(|voice| voice.cib).max().expect("a node")
+    world.nodes.values().map(|node| node.cib).max().expect("a node")
 }
 
 /// The expiry time of the temporary constraint, as written in the plan.
-fn until(plan: &ActionPlan) -> String {
+fn lease_expiry(plan: &ActionPlan) -> String {
     let commands: Vec<String> = plan.steps.iter().map(|step| step.argv.to_string()).collect();
     let end = commands.iter().find_map(|commands| commands.split("end=\"").nth(1)?.split('"').next());
     end.unwrap_or("never").replace(' ', "_")
 }
 
 struct Run<'a> {
-    deed: &'a ActionCase,
+    action: &'a ActionCase,
     fault: Fault,
     at: usize,
     world: World,
@@ -89,29 +89,29 @@ struct Run<'a> {
     ran: Vec<(usize, String)>,
     left: Vec<TemporaryChange>,
     /// The reactions of the services, with their times.
-    coming: Vec<(u64, String)>,
+    scheduled: Vec<(u64, String)>,
     cancel_at: Option<u64>,
-    speak_at: Option<u64>,
-    asked_the_victim: bool,
+    resume_at: Option<u64>,
+    ran_on_fence_target: bool,
     second: u64,
 }
 
 /// Runs an action with a fault at a step (counted from 0).
-pub(crate) fn drive(deed: &ActionCase, fault: Fault, at: usize) -> Report {
-    let mut world = World::named(deed.situation);
-    let intent = parse(deed.command, world.situation()).unwrap_or_else(|error| panic!("{}: {error}", deed.command));
+pub(crate) fn drive(action: &ActionCase, fault: Fault, at: usize) -> Report {
+    let mut world = World::named(action.situation);
+    let intent = parse(action.command, world.situation()).unwrap_or_else(|error| panic!("{}: {error}", action.command));
     let plan = plan(&intent, world.situation()).unwrap_or_else(|refusal| panic!("{refusal}"));
-    let preview = preview(deed, &world);
+    let preview = preview(action, &world);
     let plan = plan.previewed(&preview, world.situation());
-    let until = until(&plan);
+    let until = lease_expiry(&plan);
     match fault {
-        Fault::ConfigurationMoved => world.bump(1),
-        Fault::NodeMoved => world.happens("nodes = { ha-node-2 = \"unclean\" }"),
+        Fault::ConfigurationMoved => world.bump_epoch(1),
+        Fault::NodeMoved => world.apply("nodes = { ha-node-2 = \"unclean\" }"),
         _ => {}
     }
     let (execution, orders) = Execution::start(plan, &preview, world.situation());
     let mut run = Run {
-        deed,
+        action,
         fault,
         at,
         world,
@@ -119,72 +119,72 @@ pub(crate) fn drive(deed: &ActionCase, fault: Fault, at: usize) -> Report {
         until,
         ran: Vec::new(),
         left: Vec::new(),
-        coming: Vec::new(),
+        scheduled: Vec::new(),
         cancel_at: None,
-        speak_at: None,
-        asked_the_victim: false,
+        resume_at: None,
+        ran_on_fence_target: false,
         second: 0,
     };
-    run.obey(orders);
+    run.apply_orders(orders);
     while run.execution.verdict().is_none() {
         assert!(
             run.second < 3600,
             "{}: {fault:?} at {at}: no end: {:?}",
-            deed.name,
+            action.name,
             run.execution.progress(run.world.now)
         );
         run.tick();
     }
-    let Run { execution, ran, left, world, asked_the_victim, .. } = run;
+    let Run { execution, ran, left, world, ran_on_fence_target, .. } = run;
     let verdict = execution.verdict().expect("a verdict").clone();
-    let locations = world.voices.values().filter_map(|voice| voice.locations.as_ref()).flatten();
+    let locations = world.nodes.values().filter_map(|node| node.locations.as_ref()).flatten();
     let own =
         |id: &str| execution.plan().steps.iter().any(|step| step.leaves.is_some()) && id.starts_with("hatui-move-");
     let foreign = matches!(fault, Fault::LeaseOfAnother | Fault::LeaseOfAnotherLost);
     // The constraint of an earlier move does not count.
-    let lease_there =
+    let lease_exists =
         !foreign && locations.into_iter().any(|location| own(&location.id) && !location.is_over(world.now));
-    Report { verdict, ran, left, lease_there, asked_the_victim }
+    Report { verdict, ran, left, lease_exists, ran_on_fence_target }
 }
 
 impl Run<'_> {
     /// Advances the time by 1 s.
     fn tick(&mut self) {
         self.second += 1;
-        self.world.pass(1);
-        if self.speak_at == Some(self.second) {
-            self.world.speak();
+        self.world.advance(1);
+        if self.resume_at == Some(self.second) {
+            self.world.resume();
         }
         let (now, later): (Vec<_>, Vec<_>) =
-            core::mem::take(&mut self.coming).into_iter().partition(|(at, _)| *at <= self.second);
-        self.coming = later;
+            core::mem::take(&mut self.scheduled).into_iter().partition(|(at, _)| *at <= self.second);
+        self.scheduled = later;
         for (_, toml) in now {
-            self.world.happens(&toml);
+            self.world.apply(&toml);
         }
         let mut orders = self.execution.poll(self.world.situation());
         if self.cancel_at == Some(self.second) {
             orders.extend(self.execution.cancel(self.world.situation()));
         }
-        self.obey(orders);
+        self.apply_orders(orders);
     }
 
-    fn obey(&mut self, orders: Vec<ExecutionOrder>) {
+    fn apply_orders(&mut self, orders: Vec<ExecutionOrder>) {
         for order in orders {
             match order {
                 ExecutionOrder::Remember(left) => self.left.push(left),
                 ExecutionOrder::Forget(left) => self.left.retain(|it| *it != left),
-                ExecutionOrder::Run { tag, argv, changes: false, .. } => self.answer(tag, &argv),
-                ExecutionOrder::Run { tag, node, argv, .. } => self.change(tag, &node, &argv),
+                ExecutionOrder::Run { tag, argv, changes: false, .. } => self.answer_query(tag, &argv),
+                ExecutionOrder::Run { tag, node, argv, .. } => self.run_change(tag, &node, &argv),
             }
         }
     }
 
-    fn answer(&mut self, tag: RunTag, argv: &Argv) {
+    fn answer_query(&mut self, tag: RunTag, argv: &Argv) {
         let command = argv.to_string();
         if command.starts_with("cibadmin") {
             let number = self.ran.iter().map(|(number, _)| number + 1).max().unwrap_or(0);
             if self.fault == Fault::ConfigurationMovesBefore && number == self.at {
-                self.world.bump(1);
+                self.world.bump_epoch(1);
             }
             let version = version(&self.world);
             let cib = format!(
@@ -199,35 +199,35 @@ impl Run<'_> {
 
     fn send_result(&mut self, tag: RunTag, exit: &Exit, stdout: &str, stderr: &str) {
         let orders = self.execution.ran(tag, exit, stdout.as_bytes(), stderr.as_bytes(), self.world.situation());
-        self.obey(orders);
+        self.apply_orders(orders);
     }
 
     /// Applies the effect of a command.
-    fn works(&mut self, number: usize, follows: bool) {
-        let effect = self.deed.steps[number];
+    fn apply_effect(&mut self, number: usize, follows: bool) {
+        let effect = self.action.steps[number];
         let bumps = self.execution.plan().steps[number].bumps;
         let immediate = effect.immediate.replace("{until}", &self.until);
         if bumps > 0 && self.fault != Fault::EpochStays {
-            self.world.bump(bumps);
+            self.world.bump_epoch(bumps);
         }
-        self.world.happens(&immediate);
+        self.world.apply(&immediate);
         if follows {
-            self.coming.push((self.second + 2, effect.then.to_owned()));
+            self.scheduled.push((self.second + 2, effect.delayed.to_owned()));
         }
     }
 
-    fn change(&mut self, tag: RunTag, node: &NodeKey, argv: &Argv) {
+    fn run_change(&mut self, tag: RunTag, node: &NodeKey, argv: &Argv) {
         let plan = self.execution.plan();
         let same: Vec<usize> = (0..plan.steps.len()).filter(|at| plan.steps[*at].argv == *argv).collect();
         // Two steps may have the same command: this is the next one.
         let due = self.ran.last().map_or(0, |(last, exit)| last + usize::from(!exit.starts_with("not started")));
         let number =
             same.iter().find(|at| **at >= due).or(same.first()).copied().expect("a command that is in no step");
-        self.asked_the_victim |= plan.not_asked.iter().any(|not| not.as_str() == node.as_str());
+        self.ran_on_fence_target |= plan.not_asked.iter().any(|not| not.as_str() == node.as_str());
         let times = self.ran.iter().filter(|(other, _)| *other == number).count();
         let fault = if number == self.at { self.fault } else { Fault::None };
         let not_started = || Exit::NotStarted("no connection".to_owned());
-        let (exit, works) = match fault {
+        let (exit, takes_effect) = match fault {
             Fault::Fails => (Exit::Code(1), false),
             Fault::FailsButWorks => (Exit::Code(1), true),
             Fault::LostButWorks | Fault::LostForAWhile => (Exit::Lost, true),
@@ -243,31 +243,31 @@ impl Run<'_> {
         match fault {
             Fault::CancelledWhileRunning => {
                 let orders = self.execution.cancel(self.world.situation());
-                self.obey(orders);
+                self.apply_orders(orders);
             }
             Fault::CancelledWhileWaiting => self.cancel_at = Some(self.second + 1),
             Fault::LostAndSilent => self.world.silence(),
             Fault::LostForAWhile => {
-                self.works(number, true);
+                self.apply_effect(number, true);
                 self.world.silence();
-                self.speak_at = Some(self.second + 30);
+                self.resume_at = Some(self.second + 30);
             }
             Fault::LeaseOfAnother | Fault::LeaseOfAnotherLost
                 if self.execution.plan().steps[number].leaves.is_some() =>
             {
-                self.world.bump(1);
-                self.world.happens("locations = [\"hatui-move-web web ha-node-3 INFINITY until=2027-01-15_09:30:00Z\", \"hatui-move-store-clone store-clone ha-node-1 INFINITY until=2027-01-15_09:30:00Z\"]");
+                self.world.bump_epoch(1);
+                self.world.apply("locations = [\"hatui-move-web web ha-node-3 INFINITY until=2027-01-15_09:30:00Z\", \"hatui-move-store-clone store-clone ha-node-1 INFINITY until=2027-01-15_09:30:00Z\"]");
             }
             _ => {}
         }
-        let dies = matches!(
+        let no_reaction = matches!(
             fault,
             Fault::NothingFollows | Fault::TargetDies | Fault::StopBlocks | Fault::StartFails | Fault::QuorumLost
         );
-        if works && fault != Fault::LostForAWhile {
-            self.works(number, !dies);
+        if takes_effect && fault != Fault::LostForAWhile {
+            self.apply_effect(number, !no_reaction);
         }
-        let news = match fault {
+        let followup = match fault {
             Fault::TargetDies => "nodes = { ha-node-2 = \"unclean\" }",
             Fault::StopBlocks => {
                 "resources = { \"web/web-ip\" = \"Started ha-node-1 failed blocked\" }\nfailures = [\"web-ip ha-node-1 stop 1 no such address\"]"
@@ -278,7 +278,7 @@ impl Run<'_> {
             Fault::QuorumLost => "with_quorum = false\nquorum = { quorate = false, flags = [] }",
             _ => "",
         };
-        self.coming.push((self.second + 3, news.to_owned()));
+        self.scheduled.push((self.second + 3, followup.to_owned()));
         if fault == Fault::NeverTold {
             return;
         }

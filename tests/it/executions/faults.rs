@@ -61,7 +61,7 @@ pub(crate) struct NamedFault {
     pub(crate) description: &'static str,
 }
 
-const fn each(fault: Fault, description: &'static str) -> NamedFault {
+const fn at_each_step(fault: Fault, description: &'static str) -> NamedFault {
     NamedFault { fault, once: false, description }
 }
 
@@ -71,26 +71,26 @@ const fn once(fault: Fault, description: &'static str) -> NamedFault {
 
 pub(crate) const FAULTS: &[NamedFault] = &[
     once(Fault::None, "no fault"),
-    each(Fault::Fails, "the command fails"),
-    each(Fault::FailsButWorks, "the command fails, but took effect"),
-    each(Fault::LostButWorks, "connection lost, command took effect"),
-    each(Fault::LostForNothing, "connection lost, no effect"),
-    each(Fault::LostAndSilent, "all connections lost for good"),
-    each(Fault::LostForAWhile, "all connections lost for 30 s, command took effect"),
-    each(Fault::TimesOut, "the command times out"),
-    each(Fault::NeverTold, "result of the command missing, command took effect"),
-    each(Fault::NotStartedOnce, "first start of the command fails"),
-    each(Fault::NeverStarted, "all starts of the command fail"),
-    each(Fault::CancelledWhileRunning, "cancelled while the command runs"),
-    each(Fault::CancelledWhileWaiting, "cancelled during the wait"),
-    each(Fault::NothingFollows, "the services do not follow"),
+    at_each_step(Fault::Fails, "the command fails"),
+    at_each_step(Fault::FailsButWorks, "the command fails, but took effect"),
+    at_each_step(Fault::LostButWorks, "connection lost, command took effect"),
+    at_each_step(Fault::LostForNothing, "connection lost, no effect"),
+    at_each_step(Fault::LostAndSilent, "all connections lost for good"),
+    at_each_step(Fault::LostForAWhile, "all connections lost for 30 s, command took effect"),
+    at_each_step(Fault::TimesOut, "the command times out"),
+    at_each_step(Fault::NeverTold, "result of the command missing, command took effect"),
+    at_each_step(Fault::NotStartedOnce, "first start of the command fails"),
+    at_each_step(Fault::NeverStarted, "all starts of the command fail"),
+    at_each_step(Fault::CancelledWhileRunning, "cancelled while the command runs"),
+    at_each_step(Fault::CancelledWhileWaiting, "cancelled during the wait"),
+    at_each_step(Fault::NothingFollows, "the services do not follow"),
     once(Fault::ConfigurationMoved, "configuration changed since the preview"),
     once(Fault::NodeMoved, "node lost since the preview"),
-    each(Fault::ConfigurationMovesBefore, "configuration changed before the step"),
-    each(Fault::TargetDies, "second node lost after the command"),
-    each(Fault::StopBlocks, "a failed stop blocks the resource"),
-    each(Fault::StartFails, "start fails on the second node, no retry"),
-    each(Fault::QuorumLost, "quorum lost"),
+    at_each_step(Fault::ConfigurationMovesBefore, "configuration changed before the step"),
+    at_each_step(Fault::TargetDies, "second node lost after the command"),
+    at_each_step(Fault::StopBlocks, "a failed stop blocks the resource"),
+    at_each_step(Fault::StartFails, "start fails on the second node, no retry"),
+    at_each_step(Fault::QuorumLost, "quorum lost"),
     once(Fault::LeaseOfAnother, "another constraint with the same id exists"),
     once(Fault::LeaseOfAnotherLost, "the same with a lost connection"),
 ];

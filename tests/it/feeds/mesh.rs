@@ -47,8 +47,8 @@ fn sixteen_nodes_with_sixteen_volumes_are_seen_from_all_or_one() {
             let counts = (volume.copies.len(), volume.wanted(), volume.up_to_date(), volume.pairs.len());
             assert_eq!(counts, (16, 15, 15, pairs), "{reporting:?}");
         }
-        assert!(replica.is_whole() && replica.equality() == Equality::Equal);
-        assert_eq!(cluster.state().apart(), None);
+        assert!(replica.is_in_sync() && replica.equality() == Equality::Equal);
+        assert_eq!(cluster.state().longest_unequal(), None);
     }
 }
 
@@ -83,5 +83,5 @@ fn without_the_module_a_node_has_no_resource_and_its_copy_is_unknown() {
     let replica = &cluster.state().replicas[0];
     let copy = replica.volumes[0].copy(&NodeName::new("n02")).unwrap();
     assert_eq!((copy.disk.as_ref(), copy.self_reported, replica.split()), (None, false, None));
-    assert_eq!(cluster.state().apart().unwrap().0.as_str(), "store");
+    assert_eq!(cluster.state().longest_unequal().unwrap().0.as_str(), "store");
 }

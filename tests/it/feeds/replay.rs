@@ -28,13 +28,13 @@ struct Replay {
 }
 
 /// `1795416374.691901 …`, in the log of the recorder.
-fn logged(line: &str) -> Stamp {
+fn log_time(line: &str) -> Stamp {
     let (seconds, micros) = line.split_once(' ').unwrap().0.split_once('.').unwrap();
     Stamp::from_micros(seconds.parse::<u64>().unwrap() * 1_000_000 + micros.parse::<u64>().unwrap())
 }
 
 /// `2026-11-23T06:46:14.125793+00:00 …`, in a stream.
-fn streamed(line: &str) -> Stamp {
+fn stream_time(line: &str) -> Stamp {
     let whole = Stamp::from_utc(&format!("{}Z", &line[..19])).unwrap();
     whole + Duration::from_micros(line[20..26].parse().unwrap())
 }
@@ -49,14 +49,14 @@ impl Replay {
             .map(|node| {
                 let stream = text(&format!("{scenario}/{node}/events2-stream.txt"));
                 let mut sent: Vec<_> =
-                    stream.lines().map(|line| (streamed(line), format!("{line}\n").into_bytes())).collect();
+                    stream.lines().map(|line| (stream_time(line), format!("{line}\n").into_bytes())).collect();
                 // With DRBD 8.4, the watcher sends /proc/drbd too. It was recorded in the snapshots.
                 let snapshots = log.lines().filter(|line| old && !line.ends_with(" done"));
                 for line in snapshots.filter(|line| line.contains(" snapshot ")) {
                     let path = format!("{version}/{}/{node}/proc-drbd.out", line.rsplit(' ').next().unwrap());
                     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("parsers/fixtures");
                     if let Ok(bytes) = std::fs::read(root.join(path)) {
-                        sent.push((logged(line), frame("proc", "rc=0", Some(&bytes))));
+                        sent.push((log_time(line), frame("proc", "rc=0", Some(&bytes))));
                     }
                 }
                 let mode = if old { "mode=events" } else { "mode=poll" };
@@ -74,7 +74,7 @@ impl Replay {
         self.now = self.now + TICK;
         let Self { nodes, cluster, now, .. } = self;
         for (decoder, sent) in nodes {
-            let mut hear = |bytes: &[u8]| {
+            let mut feed_bytes = |bytes: &[u8]| {
                 decoder.push(bytes, *now, |decoded| {
                     if let Decoded::Observed(observation) = decoded {
                         cluster.apply(&observation);
@@ -82,9 +82,9 @@ impl Replay {
                 });
             };
             while sent.front().is_some_and(|(at, _)| *at <= *now) {
-                hear(&sent.pop_front().unwrap().1);
+                feed_bytes(&sent.pop_front().unwrap().1);
             }
-            hear(&frame("beat", "", None));
+            feed_bytes(&frame("beat", "", None));
         }
         cluster.refresh(*now);
         let resync = self.volume().and_then(|volume| volume.syncs.first()).cloned();
@@ -101,7 +101,7 @@ impl Replay {
     /// Plays until some milliseconds after the first line of the log with this text.
     fn until(&mut self, text: &str, later: u64) -> String {
         let line = self.log.lines().find(|line| line.contains(text)).unwrap_or_else(|| panic!("{text}"));
-        let moment = logged(line) + Duration::from_millis(later);
+        let moment = log_time(line) + Duration::from_millis(later);
         while self.now < moment {
             self.tick();
         }
@@ -127,8 +127,8 @@ impl Replay {
         }
         for resync in &volume.syncs {
             let what = if resync.verify { "verify".to_owned() } else { format!("resync to {}", resync.target) };
-            let held = if resync.is_held() { " paused" } else { "" };
-            parts.push(format!("{what}{held} {} %", resync.done.unwrap() / 100));
+            let paused = if resync.is_paused() { " paused" } else { "" };
+            parts.push(format!("{what}{paused} {} %", resync.done.unwrap() / 100));
         }
         if volume.is_new() {
             parts.push("new".to_owned());
@@ -149,14 +149,14 @@ impl Replay {
 
 /// Plays a recording, and compares the state at moments of its log.
 fn check(version: &str, scenario: &str, moments: &[(&str, &str)]) -> Replay {
-    let mut play = Replay::new(version, scenario);
+    let mut replay = Replay::new(version, scenario);
     for (moment, state) in moments {
-        assert_eq!(play.until(moment, 0), *state, "{version}/{scenario}: {moment}");
+        assert_eq!(replay.until(moment, 0), *state, "{version}/{scenario}: {moment}");
     }
-    play
+    replay
 }
 
-const WELL: &str = "Primary UpToDate, Secondary UpToDate, Connected, equal";
+const HEALTHY: &str = "Primary UpToDate, Secondary UpToDate, Connected, equal";
 
 #[test]
 fn drbd_8_4_is_seen_as_it_was() {
@@ -164,7 +164,7 @@ fn drbd_8_4_is_seen_as_it_was() {
         "drbd-8.4.11",
         "sc22-network-cut",
         &[
-            ("CUT", WELL),
+            ("CUT", HEALTHY),
             ("node-1 sees it", "Primary UpToDate, Secondary UpToDate, Connecting, 4.0 MiB differ, no longer equal"),
             (
                 "s27-network-cut-after-writes",
@@ -173,7 +173,7 @@ fn drbd_8_4_is_seen_as_it_was() {
         ],
     );
     // The connection was lost 19 s before, the cable cut 31 s before. DRBD 8.4 noticed that after 12 s.
-    let (name, equality) = cut.cluster.state().apart().unwrap();
+    let (name, equality) = cut.cluster.state().longest_unequal().unwrap();
     let Equality::Until(since) = equality else { panic!("{equality:?}") };
     assert_eq!((name.as_str(), cut.now.since(since).as_secs()), ("store", 19));
     check(
@@ -185,7 +185,7 @@ fn drbd_8_4_is_seen_as_it_was() {
                 "Primary UpToDate, Secondary Inconsistent, Connected, resync to node-2 33 %, no longer equal",
             ),
             // Not the end of the snapshot "s28-bitmap-resync".
-            (" resync done", WELL),
+            (" resync done", HEALTHY),
         ],
     );
     check(
@@ -200,7 +200,7 @@ fn drbd_8_4_is_seen_as_it_was() {
                 "s30-both-standalone",
                 "Primary UpToDate, Secondary UpToDate, StandAlone, split brain?, 8.0 MiB differ, no longer equal",
             ),
-            ("s31-reconnected", WELL),
+            ("s31-reconnected", HEALTHY),
         ],
     );
     check(
@@ -208,7 +208,7 @@ fn drbd_8_4_is_seen_as_it_was() {
         "sc24-detach",
         &[
             ("s32-secondary-diskless", "Primary UpToDate, Secondary Diskless, Connected, no longer equal"),
-            ("s33-secondary-reattached", WELL),
+            ("s33-secondary-reattached", HEALTHY),
             ("s34-primary-diskless", "Primary Diskless, Secondary UpToDate, Connected, no longer equal"),
         ],
     );
@@ -232,7 +232,7 @@ fn a_split_brain_of_drbd_8_4_is_seen_from_its_start_to_its_end() {
                 "s41-split-brain-victim-waiting",
                 "Primary UpToDate, Secondary UpToDate, StandAlone Connecting, split brain, 5.1 MiB differ, no longer equal",
             ),
-            ("s42-split-brain-resolved", WELL),
+            ("s42-split-brain-resolved", HEALTHY),
         ],
     );
 }
@@ -248,7 +248,7 @@ fn drbd_9_is_seen_as_it_was() {
             ("s12-initial-sync-5s", &format!("{}, never equal", syncing(" 7"))),
             ("s14-sync-paused-by-target", &format!("{}, never equal", syncing(" paused 48"))),
             ("s15-sync-paused-by-source", &format!("{}, never equal", syncing(" paused 63"))),
-            ("sync finished", WELL),
+            ("sync finished", HEALTHY),
         ],
     );
     // The peer is known to be older: no split brain.
@@ -257,13 +257,13 @@ fn drbd_9_is_seen_as_it_was() {
         "sc26-outdated-peer-NOT-a-split-brain",
         &[
             ("s39-both-primary-standalone", "Primary UpToDate, Secondary Outdated, StandAlone, no longer equal"),
-            ("s40-split-brain", WELL),
+            ("s40-split-brain", HEALTHY),
         ],
     );
     check(
         "drbd-9.2.18",
         "sc27-resize",
-        &[("s44-resized-resync", &format!("{}, no longer equal", syncing(" 0"))), ("s45-resized", WELL)],
+        &[("s44-resized-resync", &format!("{}, no longer equal", syncing(" 0"))), ("s45-resized", HEALTHY)],
     );
 }
 
@@ -278,18 +278,19 @@ fn the_life_of_a_resource_is_seen_in_both_versions() {
             "sc20-roles",
             &[("s20-secondary", unused), ("s21-primary", "Secondary UpToDate, Primary UpToDate, Connected, equal")],
         );
-        let mut down = check(version, "sc30-down", &[("node-1: umount", WELL)]);
+        let mut down = check(version, "sc30-down", &[("node-1: umount", HEALTHY)]);
         assert!(down.until("s50-node2-down", 0).ends_with("Connecting ?, no longer equal"), "{}", down.state());
         assert_eq!(down.until("s51-both-down", 0), "down");
     }
     check("drbd-9.2.18", "sc40-skip-initial-sync", &[("s60-uptodate", unused)]);
-    let mut apart = Replay::new("drbd-9.2.18", "sc23-disconnect");
+    let mut disconnected = Replay::new("drbd-9.2.18", "sc23-disconnect");
     // At the moment when the command returns.
-    assert!(apart.until("node-2 rc=0", 0).contains("StandAlone"), "{}", apart.state());
-    assert!(apart.until("s30-both", 0).contains(", StandAlone, "), "{}", apart.state());
-    assert_eq!(apart.until("streams off", 0), WELL);
+    assert!(disconnected.until("node-2 rc=0", 0).contains("StandAlone"), "{}", disconnected.state());
+    assert!(disconnected.until("s30-both", 0).contains(", StandAlone, "), "{}", disconnected.state());
+    assert_eq!(disconnected.until("streams off", 0), HEALTHY);
     let mut resync = Replay::new("drbd-8.4.11", "sc11-initial-sync");
-    for (moment, expected) in [("s12-", "resync to node-2 4 %"), ("s14-", "paused"), ("s15-", "paused"), ("s17-", WELL)]
+    for (moment, expected) in
+        [("s12-", "resync to node-2 4 %"), ("s14-", "paused"), ("s15-", "paused"), ("s17-", HEALTHY)]
     {
         assert!(resync.until(moment, 0).contains(expected), "{moment}: {}", resync.state());
     }
@@ -300,21 +301,21 @@ fn the_life_of_a_resource_is_seen_in_both_versions() {
 
 #[test]
 fn connected_does_not_count_before_drbd_has_compared_the_copies() {
-    let mut play = Replay::new("drbd-8.4.11", "sc26-split-brain");
-    play.until("s39-both-primary-standalone", 0);
+    let mut replay = Replay::new("drbd-8.4.11", "sc26-split-brain");
+    replay.until("s39-both-primary-standalone", 0);
     let (node, mut was_connected) = (NodeName::new("node-1"), false);
-    while !play.state().contains("split brain,") {
-        play.tick();
-        let replica = &play.cluster.state().replicas[0];
+    while !replay.state().contains("split brain,") {
+        replay.tick();
+        let replica = &replay.cluster.state().replicas[0];
         was_connected |= replica.connection(&node) == Some(&ConnectionState::Connected);
-        assert!(!replica.replicates(&node), "{}", play.state());
+        assert!(!replica.replicates(&node), "{}", replay.state());
     }
     assert!(was_connected);
 }
 
 #[test]
 fn a_verify_is_followed_to_its_result() {
-    let play = check(
+    let replay = check(
         "drbd-9.2.18",
         "sc21-verify",
         &[
@@ -322,17 +323,17 @@ fn a_verify_is_followed_to_its_result() {
             ("verify done", "Primary UpToDate, Secondary UpToDate, Connected, 160 KiB differ, no longer equal"),
         ],
     );
-    assert_eq!(play.volume().unwrap().pairs[0].verified.unwrap().found_kib, Some(160));
+    assert_eq!(replay.volume().unwrap().pairs[0].verified.unwrap().found_kib, Some(160));
 }
 
 #[test]
 fn the_time_left_is_right_in_the_middle_of_a_resync() {
-    let mut play = Replay::new("drbd-9.2.18", "sc25-invalidate");
-    play.until("snapshot s37", 9300);
-    let resync = play.resync.clone().unwrap();
+    let mut replay = Replay::new("drbd-9.2.18", "sc25-invalidate");
+    replay.until("snapshot s37", 9300);
+    let resync = replay.resync.clone().unwrap();
     // It ended 11.2 s later. Its rate was between 16 and 47 MiB/s.
     assert!((9..=13).contains(&resync.eta_s.unwrap()), "{resync:?}");
     assert!((25_000..40_000).contains(&resync.smooth_kib_s.unwrap()), "{resync:?}");
-    let sent = play.cluster.traffic(&NodeName::new("node-1"), &play.cluster.state().replicas[0].name, 0);
+    let sent = replay.cluster.traffic(&NodeName::new("node-1"), &replay.cluster.state().replicas[0].name, 0);
     assert!(sent.iter().any(|point| point.sent > 25_000), "{sent:?}");
 }

@@ -11,7 +11,7 @@ use hatui::model::{
 use hatui::wire::{NodeKey, Stamp};
 
 /// The result of a situation; `toml` contains only the fields of a case.
-fn after(toml: &str) -> Outcome {
+fn play_toml(toml: &str) -> Outcome {
     let text = format!("[[case]]\nname = \"here\"\nfindings = []\n{toml}");
     let file: File = toml::from_str(&text).unwrap_or_else(|error| panic!("{error}"));
     let case: Case = file.case.into_iter().next().expect("a case");
@@ -40,7 +40,7 @@ fn node(name: &str) -> NodeName {
 
 #[test]
 fn a_split_has_two_partitions_and_shows_the_quorate_one() {
-    let outcome = after(SPLIT);
+    let outcome = play_toml(SPLIT);
     let state = outcome.cluster.state();
     assert!(state.is_partitioned());
     let rings: Vec<_> = state.partitions.iter().map(|partition| partition.ring.clone()).collect();
@@ -55,7 +55,7 @@ fn a_split_has_two_partitions_and_shows_the_quorate_one() {
 
 #[test]
 fn in_a_split_the_lost_node_is_unclean_but_still_sends_data() {
-    let outcome = after(SPLIT);
+    let outcome = play_toml(SPLIT);
     let row = outcome.cluster.state().node(&node("ha-node-3")).expect("the node");
     assert_eq!(row.state, NodeState::UncleanOffline);
     assert!(matches!(row.sight, NodeConnection::Connected(Freshness::Live, _)), "{:?}", row.sight);
@@ -63,11 +63,11 @@ fn in_a_split_the_lost_node_is_unclean_but_still_sends_data() {
 
 #[test]
 fn a_split_is_a_disagreement_at_once() {
-    let outcome = after(&SPLIT.replace("at = 9", "at = 1"));
+    let outcome = play_toml(&SPLIT.replace("at = 9", "at = 1"));
     let keys: Vec<&FactKey> = outcome.cluster.disagreements(outcome.now).map(|(key, _)| key).collect();
     assert!(keys.contains(&&FactKey::Ring) && keys.contains(&&FactKey::Members), "{keys:?}");
     assert!(!keys.contains(&&FactKey::Dc), "an update in transit counts only after a while: {keys:?}");
-    let later = after(SPLIT);
+    let later = play_toml(SPLIT);
     assert!(later.cluster.disagreements(later.now).any(|(key, _)| *key == FactKey::Dc));
 }
 
@@ -75,16 +75,16 @@ fn a_split_is_a_disagreement_at_once() {
 fn a_resource_cannot_run_on_a_node_since_the_failure_that_reached_the_threshold() {
     let counts =
         |at: u64, count: u64| format!("[[case.step]]\nat = {at}\nfail_counts = [\"web-ip ha-node-2 {count}/3\"]\n");
-    let outcome = after(&format!("at = 12\n{}{}", counts(1, 2), counts(9, 3)));
+    let outcome = play_toml(&format!("at = 12\n{}{}", counts(1, 2), counts(9, 3)));
     let finding = outcome.raw.iter().find(|finding| finding.key.rule == "fail-count-reached").expect("the finding");
     assert_eq!(outcome.now.since(finding.since), Duration::from_secs(3));
 }
 
 #[test]
 fn a_source_without_current_data_is_replaced() {
-    let outcome = after("at = 1");
+    let outcome = play_toml("at = 1");
     assert_eq!(outcome.cluster.state().source.as_ref().map(|(key, _)| key.as_str()), Some("ha-node-1"));
-    let later = after("at = 9\n[[case.step]]\nat = 1\nby = [\"ha-node-1\"]\nsilent = true");
+    let later = play_toml("at = 9\n[[case.step]]\nat = 1\nby = [\"ha-node-1\"]\nsilent = true");
     let (key, freshness) = later.cluster.state().source.clone().expect("a source");
     assert_ne!(key.as_str(), "ha-node-1");
     assert_eq!(freshness, Freshness::Live);
@@ -92,22 +92,27 @@ fn a_source_without_current_data_is_replaced() {
 
 #[test]
 fn a_newer_status_is_preferred_to_that_of_the_dc_for_two_seconds() {
-    let news = "[[case.step]]\nat = 5\nby = [\"ha-node-2\"]\nnodes = { ha-node-3 = \"standby\" }";
+    let update = "[[case.step]]\nat = 5\nby = [\"ha-node-2\"]\nnodes = { ha-node-3 = \"standby\" }";
     let source = |toml: &str| {
-        let outcome = after(toml);
+        let outcome = play_toml(toml);
         outcome.cluster.state().source.clone().map(|(key, _)| key.as_str().to_owned())
     };
-    assert_eq!(source(&format!("at = 6\n{news}")).as_deref(), Some("ha-node-2"), "the DC still reports the old state");
-    assert_eq!(source(&format!("at = 7\n{news}")).as_deref(), Some("ha-node-1"), "two seconds later the DC is right");
-    let both = news.replace("[\"ha-node-2\"]", "[\"ha-node-1\", \"ha-node-2\"]");
+    assert_eq!(
+        source(&format!("at = 6\n{update}")).as_deref(),
+        Some("ha-node-2"),
+        "the DC still reports the old state"
+    );
+    assert_eq!(source(&format!("at = 7\n{update}")).as_deref(), Some("ha-node-1"), "two seconds later the DC is right");
+    let both = update.replace("[\"ha-node-2\"]", "[\"ha-node-1\", \"ha-node-2\"]");
     assert_eq!(source(&format!("at = 6\n{both}")).as_deref(), Some("ha-node-1"), "the same status is not newer");
     let old = "[[case.step]]\nat = 2\nby = [\"ha-node-1\"]\nupdates = 31\n";
-    assert_eq!(source(&format!("at = 6\n{old}{news}")).as_deref(), Some("ha-node-1"), "an older CIB is not newer");
+    assert_eq!(source(&format!("at = 6\n{old}{update}")).as_deref(), Some("ha-node-1"), "an older CIB is not newer");
 }
 
 #[test]
 fn an_older_status_never_replaces_a_newer_one() {
-    let mut outcome = after("at = 6\n[[case.step]]\nat = 5\nby = [\"ha-node-2\"]\nnodes = { ha-node-3 = \"standby\" }");
+    let mut outcome =
+        play_toml("at = 6\n[[case.step]]\nat = 5\nby = [\"ha-node-2\"]\nnodes = { ha-node-3 = \"standby\" }");
     let at = |ms: u64| outcome.now + Duration::from_millis(ms);
     let times = [at(0), at(100), at(200), at(300)];
     let node_3 = |cluster: &hatui::model::Cluster| {
@@ -151,7 +156,7 @@ fn an_older_status_never_replaces_a_newer_one() {
 
 #[test]
 fn without_data_the_last_source_is_shown_with_its_age() {
-    let outcome = after("at = 30\n[[case.step]]\nat = 1\nsilent = true");
+    let outcome = play_toml("at = 30\n[[case.step]]\nat = 1\nsilent = true");
     let (_, freshness) = outcome.cluster.state().source.clone().expect("a source");
     assert_eq!(freshness, Freshness::Silent);
     assert!(!outcome.cluster.state().nodes.is_empty(), "the last known state stays visible");
@@ -159,7 +164,7 @@ fn without_data_the_last_source_is_shown_with_its_age() {
 
 #[test]
 fn peers_without_names_in_drbd_8_4_are_matched() {
-    let outcome = after("base = \"two84\"\nat = 2");
+    let outcome = play_toml("base = \"two84\"\nat = 2");
     let replica = &outcome.cluster.state().replicas[0];
     assert_eq!(replica.ties.len(), 1);
     let connection = &replica.ties[0];
@@ -173,7 +178,7 @@ fn peers_without_names_in_drbd_8_4_are_matched() {
 
 #[test]
 fn a_peer_without_name_and_data_is_still_a_copy() {
-    let outcome = after("base = \"two84\"\nunwatched = [\"ha-node-2\"]\nat = 2");
+    let outcome = play_toml("base = \"two84\"\nunwatched = [\"ha-node-2\"]\nat = 2");
     let volume = &outcome.cluster.state().replicas[0].volumes[0];
     let copies: Vec<_> =
         volume.copies.iter().map(|copy| (copy.node.as_str(), copy.disk.clone(), copy.self_reported)).collect();
@@ -183,7 +188,7 @@ fn a_peer_without_name_and_data_is_still_a_copy() {
 
 #[test]
 fn an_unknown_peer_state_is_no_disagreement() {
-    let outcome = after(
+    let outcome = play_toml(
         "base = \"two\"\nat = 9\n[[case.step]]\nat = 1\ndrbd.store = { connection = \"Connecting\", peer_disk = \"DUnknown\", \
          peer_role = \"Unknown\", replication = \"Off\" }",
     );
@@ -194,20 +199,20 @@ const STANDBY: &str = "[[case.step]]\nat = 3\nnodes = { ha-node-2 = \"standby\" 
 
 #[test]
 fn a_finding_keeps_its_start_while_other_facts_change() {
-    let first = after(&format!("at = 3\n{STANDBY}"));
+    let first = play_toml(&format!("at = 3\n{STANDBY}"));
     let later =
-        after(&format!("at = 40\n{STANDBY}[[case.step]]\nat = 20\nfail_counts = [\"db ha-node-3 1/INFINITY\"]"));
-    let of = |outcome: &Outcome| {
+        play_toml(&format!("at = 40\n{STANDBY}[[case.step]]\nat = 20\nfail_counts = [\"db ha-node-3 1/INFINITY\"]"));
+    let start_times = |outcome: &Outcome| {
         let found = outcome.raw.iter().find(|finding| finding.key.rule == "node-standby").expect("standby").clone();
         (found.since, found.evidence[0].at)
     };
-    assert_eq!(of(&first), of(&later));
+    assert_eq!(start_times(&first), start_times(&later));
 }
 
 #[test]
 fn a_problem_that_may_pass_is_known_before_it_is_a_finding() {
     let pending = |at: u64| {
-        let outcome = after(&format!("at = {at}\n[[case.step]]\nat = 1\nnodes = {{ ha-node-3 = \"pending\" }}"));
+        let outcome = play_toml(&format!("at = {at}\n[[case.step]]\nat = 1\nnodes = {{ ha-node-3 = \"pending\" }}"));
         (outcome.cluster.is_settling(), outcome.findings.len())
     };
     assert_eq!([pending(0), pending(3), pending(8)], [(false, 0), (true, 0), (false, 1)]);
@@ -218,16 +223,16 @@ fn a_finding_that_returns_has_a_new_start() {
     let again = format!(
         "at = 30\n{STANDBY}[[case.step]]\nat = 10\nnodes = {{ ha-node-2 = \"online\" }}\n[[case.step]]\nat = 20\nnodes = {{ ha-node-2 = \"standby\" }}"
     );
-    let (first, again) = (after(&format!("at = 3\n{STANDBY}")), after(&again));
+    let (first, again) = (play_toml(&format!("at = 3\n{STANDBY}")), play_toml(&again));
     assert_eq!(again.since[0], first.since[0] + Duration::from_secs(17));
 }
 
 #[test]
 fn complete_new_data_ends_the_finding_about_unreadable_output() {
     let unreadable = "[[case.step]]\nat = 1\nby = [\"ha-node-2\"]\nunreadable = { pacemaker = \"line 3\" }\n";
-    let outcome = after(&format!("at = 2\n{unreadable}"));
+    let outcome = play_toml(&format!("at = 2\n{unreadable}"));
     assert_eq!(outcome.findings.len(), 1, "{:?}", outcome.findings);
-    let later = after(&format!(
+    let later = play_toml(&format!(
         "at = 4\n{unreadable}[[case.step]]\nat = 3\nby = [\"ha-node-2\"]\nfail_counts = []\nmixed = true"
     ));
     assert!(!later.findings.iter().any(|line| line.contains("unreadable")), "{:?}", later.findings);
@@ -235,7 +240,7 @@ fn complete_new_data_ends_the_finding_about_unreadable_output() {
 
 #[test]
 fn a_node_without_data_is_silent_since_its_last_update() {
-    let outcome = after("at = 12\n[[case.step]]\nat = 3\nby = [\"ha-node-3\"]\nsilent = true");
+    let outcome = play_toml("at = 12\n[[case.step]]\nat = 3\nby = [\"ha-node-3\"]\nsilent = true");
     let found = outcome.raw.iter().find(|finding| finding.key.rule == "node-silent").expect("silence");
     assert_eq!(outcome.now.since(found.since), Duration::from_secs(9));
 }
@@ -244,7 +249,7 @@ fn a_node_without_data_is_silent_since_its_last_update() {
 fn fix(out_of_sync: u64, policies: &str) -> Vec<String> {
     let alone = "connection = \"StandAlone\", peer_disk = \"DUnknown\", peer_role = \"Unknown\", replication = \"Off\"";
     let step = format!("policies = {{ {policies} }}\ndrbd.store = {{ {alone}, out_of_sync = {out_of_sync} }}");
-    let outcome = after(&format!("base = \"two\"\nat = 5\n[[case.step]]\n{step}"));
+    let outcome = play_toml(&format!("base = \"two\"\nat = 5\n[[case.step]]\n{step}"));
     let mut help = outcome.raw.first().expect("a finding").help.iter().map(ToString::to_string);
     assert!(help.next().is_some_and(|guided| guided.contains("hatui plan drbd resolve store --keep")));
     help.collect()

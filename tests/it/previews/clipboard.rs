@@ -3,13 +3,18 @@
 use hatui::action::{Danger, Intent, parse};
 use hatui::app::{App, Effect, Event, Key, Stage};
 
-use super::real::{answered, app};
+use super::real::{answer_preview, app};
 
-fn at_rest(command: &str) -> App {
+fn previewed_app(command: &str) -> App {
     let mut app = app("moved-cli-prefer/node-1");
     let intent: Intent = parse(command, app.situation()).unwrap();
-    let effects = app.intend(&intent);
-    answered(&mut app, "moved-cli-prefer/node-1", &effects, &[("simulate", "standby"), ("simulate", "nothing-to-do")]);
+    let effects = app.plan_action(&intent);
+    answer_preview(
+        &mut app,
+        "moved-cli-prefer/node-1",
+        &effects,
+        &[("simulate", "standby"), ("simulate", "nothing-to-do")],
+    );
     app
 }
 
@@ -24,7 +29,7 @@ fn typed(app: &App) -> &str {
 
 #[test]
 fn the_commands_are_copied_as_they_are_run() {
-    let mut app = at_rest("node standby node-2");
+    let mut app = previewed_app("node standby node-2");
     for key in [Key::Char('Y'), Key::Ctrl('y')] {
         let effects = press(&mut app, key);
         assert_eq!(effects, [Effect::Copy("crm_standby -N node-2 -v on".to_owned())]);
@@ -35,7 +40,7 @@ fn the_commands_are_copied_as_they_are_run() {
 
 #[test]
 fn while_a_name_is_typed_letters_are_no_keys() {
-    let mut app = at_rest("fence node-3");
+    let mut app = previewed_app("fence node-3");
     let Stage::Ready { plan, .. } = &app.actions().current().unwrap().stage else { panic!() };
     assert!(plan.confirmation.danger > Danger::Confirm);
     assert_eq!(press(&mut app, Key::Char('Y')), []);
@@ -48,7 +53,7 @@ fn while_a_name_is_typed_letters_are_no_keys() {
 
 #[test]
 fn each_command_has_its_own_line() {
-    let mut app = at_rest("resource restart slow");
+    let mut app = previewed_app("resource restart slow");
     let effects = press(&mut app, Key::Ctrl('y'));
     let [Effect::Copy(text)] = effects.as_slice() else { panic!("{effects:?}") };
     let lines: Vec<&str> = text.lines().collect();
@@ -60,7 +65,7 @@ fn each_command_has_its_own_line() {
 fn a_page_without_commands_is_copied_as_text() {
     let mut app = app("moved-cli-prefer/node-1");
     let intent = parse("node online node-2", app.situation()).unwrap();
-    app.intend(&intent);
+    app.plan_action(&intent);
     let effects = press(&mut app, Key::Char('Y'));
     assert!(matches!(effects.as_slice(), [Effect::Copy(text)] if text.contains("nothing to do: ")), "{effects:?}");
 }

@@ -7,7 +7,7 @@ use hatui::action::preview::{PROGRAM, PreviewStep};
 use hatui::action::{PreviewRequest, Situation, parse, plan};
 use hatui_test_harness::require_command;
 
-use super::real::{app, executable, real};
+use super::real::{app, executable, tool_path};
 use crate::support::world::World;
 
 /// All cluster commands that a node may have.
@@ -27,7 +27,7 @@ const TOOLS: [&str; 12] = [
 ];
 
 /// A stub that records its name, `CIB_file` and its arguments. As `cibadmin` it prints a CIB, or the path of a match.
-const STAND_IN: &str = "#!/bin/sh
+const STUB: &str = "#!/bin/sh
 printf '%s|%s|%s\\n' \"${0##*/}\" \"$CIB_file\" \"$*\" >>\"${0%/*}/calls\"
 case ${0##*/}:$* in
   *--node-path*) echo \"/cib/configuration/nodes/node[@id='1']\" ;;
@@ -43,7 +43,7 @@ fn folder(name: &str) -> PathBuf {
 }
 
 /// The arguments of the program, and the first command for the cluster.
-fn asked(line: &str, situation: Situation<'_>) -> (Vec<String>, Vec<String>) {
+fn preview_args(line: &str, situation: Situation<'_>) -> (Vec<String>, Vec<String>) {
     let intent = parse(line, situation).unwrap_or_else(|error| panic!("{line}: {error}"));
     let plan = plan(&intent, situation).unwrap_or_else(|refusal| panic!("{line}: {refusal}"));
     let PreviewRequest::Copy(items) = &plan.request else { panic!("{line}: no preview on a copy") };
@@ -61,7 +61,7 @@ fn run(folder: &Path, items: &[String]) -> Output {
 fn a_preview_runs_nothing_that_could_reach_a_daemon() {
     let folder = folder("stand-ins");
     for tool in TOOLS {
-        executable(&folder.join(tool), STAND_IN);
+        executable(&folder.join(tool), STUB);
     }
     let calls = || std::fs::read_to_string(folder.join("calls")).unwrap();
     for (situation, command) in [
@@ -81,7 +81,7 @@ fn a_preview_runs_nothing_that_could_reach_a_daemon() {
         ("plans: constraints of all kinds", "constraint remove cli-prefer-db"),
     ] {
         let world = World::named(situation);
-        let output = run(&folder, &asked(command, world.situation()).0);
+        let output = run(&folder, &preview_args(command, world.situation()).0);
         let text = String::from_utf8_lossy(&output.stdout);
         assert!(text.ends_with(" bye why=done\n"), "{command}: {text}{}", String::from_utf8_lossy(&output.stderr));
         let calls = calls();
@@ -115,7 +115,7 @@ fn a_copy_is_changed_as_the_command_changes_the_cluster() {
     let cib = Path::new(env!("CARGO_MANIFEST_DIR"));
     let cib = cib.join(format!("parsers/fixtures/pacemaker-2.1.5-namespaces/{cluster}/cibadmin-Q.xml"));
     let (file, copy) = (folder.join("real.xml"), folder.join("copy.xml"));
-    let cibadmin = real("cibadmin");
+    let cibadmin = tool_path("cibadmin");
     let live = format!(
         "#!/bin/sh\n[ -n \"$CIB_file\" ] || exec cat '{}'\nexec {} \"$@\"\n",
         cib.display(),
@@ -141,9 +141,9 @@ fn a_copy_is_changed_as_the_command_changes_the_cluster() {
         "resource unmanage ms-db",
         "resource ban slow node-1",
     ] {
-        let (items, command) = asked(input, app.situation());
+        let (items, command) = preview_args(input, app.situation());
         std::fs::copy(&cib, &file).unwrap();
-        let changed = Command::new(real(&command[0])).args(&command[1..]).env("CIB_file", &file).output().unwrap();
+        let changed = Command::new(tool_path(&command[0])).args(&command[1..]).env("CIB_file", &file).output().unwrap();
         assert!(changed.status.success(), "{input}: {changed:?}");
         let output = run(&folder, &items);
         assert!(output.status.success(), "{input}: {output:?}");

@@ -3,7 +3,7 @@
 use hatui::action::{ActionPlan, Intent, parse};
 use hatui::app::{App, Event, Key, Stage};
 
-use super::real::{answered, app};
+use super::real::{answer_preview, app};
 
 fn ready(app: &App) -> &ActionPlan {
     let Some(Stage::Ready { plan, .. }) = app.actions().current().map(|current| &current.stage) else {
@@ -17,8 +17,8 @@ fn a_move_that_would_return_is_refused_unless_its_constraint_is_kept() {
     let cluster = "banned-cli-ban/node-1";
     let mut app = app(cluster);
     let intent = parse("resource move g-web node-2", app.situation()).unwrap();
-    let effects = app.intend(&intent);
-    answered(&mut app, cluster, &effects, &[("simulate", "lease-moves"), ("simulate", "lease-ends")]);
+    let effects = app.plan_action(&intent);
+    answer_preview(&mut app, cluster, &effects, &[("simulate", "lease-moves"), ("simulate", "lease-ends")]);
     let plan = ready(&app);
     assert!(plan.refused(), "{:?}", plan.remarks);
     let remark = &plan.remarks[0];
@@ -30,7 +30,7 @@ fn a_move_that_would_return_is_refused_unless_its_constraint_is_kept() {
     assert_eq!(app.confirm_with("g-web", true), []);
     let now = app.now();
     let effects = app.update(Event::Key(Key::Enter), now);
-    answered(&mut app, cluster, &effects, &[("simulate", "lease-moves")]);
+    answer_preview(&mut app, cluster, &effects, &[("simulate", "lease-moves")]);
     let plan = ready(&app);
     assert!(plan.intent == kept && !plan.refused(), "{:?}", plan.remarks);
 }

@@ -54,7 +54,7 @@ fn a_wrong_name_is_always_refused() {
     let run = |confirm: &[&str], command: &str| {
         code_and_output(&hatui(&[&["run", "--demo", "two-nodes", "--yes"], confirm, &[command]].concat()))
     };
-    for (confirm, command, about) in [
+    for (confirm, command, expected) in [
         (&["--confirm", "ha-node-2"][..], "node standby ha-node-1", "the name to confirm is ha-node-1, not ha-node-2"),
         (
             &["--confirm", "ha-node-1"],
@@ -67,6 +67,6 @@ fn a_wrong_name_is_always_refused() {
     ] {
         let (code, text, error) = run(confirm, command);
         assert_eq!(code, 64, "{command}: {text}{error}");
-        assert!(error.contains(about), "{command}: {error}");
+        assert!(error.contains(expected), "{command}: {error}");
     }
 }

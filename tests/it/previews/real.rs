@@ -91,16 +91,16 @@ fn app_at(cluster: &str, now: Stamp) -> App {
     app
 }
 
-fn asked(effects: &[Effect]) -> (RunId, Vec<String>) {
-    let asked = effects.iter().find_map(|effect| match effect {
+fn preview_request(effects: &[Effect]) -> (RunId, Vec<String>) {
+    let request = effects.iter().find_map(|effect| match effect {
         Effect::Run { run, job: NodeJob::Preview(args), .. } => Some((*run, args.clone())),
         _ => None,
     });
-    asked.unwrap_or_else(|| panic!("the cluster is not asked: {effects:?}"))
+    request.unwrap_or_else(|| panic!("the cluster is not asked: {effects:?}"))
 }
 
 /// The output of the preview program for this output of `crm_simulate`.
-fn printed(cluster: &str, args: &[String], simulations: &[(&str, &str)]) -> String {
+fn program_output(cluster: &str, args: &[String], simulations: &[(&str, &str)]) -> String {
     let cib = fixture(&format!("pacemaker-2.1.5-namespaces/{cluster}/cibadmin-Q.xml"));
     let head = cib.lines().find(|line| line.starts_with("<cib ")).unwrap().replace('>', "/>");
     let mut out = format!("@hatui {NONCE} hello v=1 node=node-1\n") + &frame("cib rc=0", &head);
@@ -133,9 +133,9 @@ fn printed(cluster: &str, args: &[String], simulations: &[(&str, &str)]) -> Stri
 }
 
 /// Answers the app's preview request with recorded output.
-pub(crate) fn answered(app: &mut App, cluster: &str, effects: &[Effect], simulations: &[(&str, &str)]) {
-    let (run, asked) = asked(effects);
-    let stdout = printed(cluster, &asked, simulations).into_bytes();
+pub(crate) fn answer_preview(app: &mut App, cluster: &str, effects: &[Effect], simulations: &[(&str, &str)]) {
+    let (run, args) = preview_request(effects);
+    let stdout = program_output(cluster, &args, simulations).into_bytes();
     let now = app.now();
     let nonce = Some(NONCE.to_owned());
     app.update(Event::Ran { run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce }, now);
@@ -146,11 +146,11 @@ fn the_output_of_the_real_scheduler_gives_the_golden_previews() {
     for (name, cluster, command, simulations) in ROWS {
         let mut app = app(cluster);
         let intent = parse(command, app.situation()).unwrap_or_else(|error| panic!("{command}: {error}"));
-        let effects = app.intend(&intent);
+        let effects = app.plan_action(&intent);
         if let Some(Stage::Refused { refusal, .. }) = app.actions().current().map(|current| &current.stage) {
             panic!("{command}: {refusal}");
         }
-        answered(&mut app, cluster, &effects, simulations);
+        answer_preview(&mut app, cluster, &effects, simulations);
         let text = format!("> {command}\n\n{}", plan_text(&app, 100, false));
         insta::with_settings!({ snapshot_path => "../../../snapshots/previews", prepend_module_to_snapshot => false, omit_expression => true }, {
             insta::assert_snapshot!(*name, text);
@@ -159,8 +159,8 @@ fn the_output_of_the_real_scheduler_gives_the_golden_previews() {
 }
 
 /// The path of a real tool.
-pub(crate) fn real(tool: &str) -> PathBuf {
-    let paths = ["/usr/sbin", "/sbin", "/usr/bin"].map(|place| Path::new(place).join(tool));
+pub(crate) fn tool_path(tool: &str) -> PathBuf {
+    let paths = ["/usr/sbin", "/sbin", "/usr/bin"].map(|dir| Path::new(dir).join(tool));
     paths.into_iter().find(|path| path.exists()).unwrap()
 }
 
@@ -177,10 +177,10 @@ fn stubs(folder: &Path, cluster: &str, aborts: bool) {
     let live = format!(
         "#!/bin/sh\n[ -n \"$CIB_file\" ] || exec cat '{}'\nexec {} \"$@\"\n",
         cib.display(),
-        real("cibadmin").display()
+        tool_path("cibadmin").display()
     );
     let abort = if aborts { "for word; do [ \"$word\" != --simulate ] || exit 134; done\n" } else { "" };
-    let simulate = format!("#!/bin/sh\n{abort}exec {} \"$@\"\n", real("crm_simulate").display());
+    let simulate = format!("#!/bin/sh\n{abort}exec {} \"$@\"\n", tool_path("crm_simulate").display());
     for (name, script) in [("cibadmin", live), ("crm_simulate", simulate)] {
         executable(&folder.join(name), &script);
     }
@@ -196,7 +196,7 @@ fn if_the_scheduler_aborts_the_last_stage_is_unknown() {
     let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap();
     let mut app = app_at(cluster, Stamp::from_secs(now.as_secs()));
     let intent = parse("resource move g-web node-3", app.situation()).unwrap();
-    let (_, args) = asked(&app.intend(&intent));
+    let (_, args) = preview_request(&app.plan_action(&intent));
     for aborts in [false, true] {
         let folder = std::env::temp_dir().join(format!("hatui-previews-{}", std::process::id()));
         std::fs::create_dir_all(&folder).unwrap();

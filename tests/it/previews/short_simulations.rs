@@ -45,7 +45,7 @@ fn instances<'a>(item: &'a mut Item, found: &mut Vec<&'a mut Primitive>) {
 }
 
 /// Applies a change to the resources.
-fn comes_true(resources: &mut [Item], change: &Change) {
+fn apply_change(resources: &mut [Item], change: &Change) {
     if change.blocked {
         return;
     }
@@ -71,7 +71,7 @@ fn comes_true(resources: &mut [Item], change: &Change) {
 }
 
 /// Enables a resource.
-fn may_run(resources: &mut [Item], id: &str) {
+fn enable(resources: &mut [Item], id: &str) {
     let mut all = Vec::new();
     for item in resources.iter_mut() {
         instances(item, &mut all);
@@ -81,7 +81,7 @@ fn may_run(resources: &mut [Item], id: &str) {
 
 /// The output of the preview program for these stages, from the current state of the resources.
 pub(crate) fn preview_output(stages: &str, world: &World) -> PreviewOutput {
-    let revision = world.voices.values().map(|voice| voice.cib).max();
+    let revision = world.nodes.values().map(|data| data.cib).max();
     let mut resources = world.situation().cluster.state().status.as_ref().expect("a status").resources.clone();
     let mut output = PreviewOutput { revision, ..PreviewOutput::default() };
     if let Some(why) = stages.strip_prefix("failed: ") {
@@ -96,19 +96,19 @@ pub(crate) fn preview_output(stages: &str, world: &World) -> PreviewOutput {
             let mut changes = Vec::new();
             let stage =
                 stage.strip_prefix("may ").and_then(|rest| rest.split_once(", ")).map_or(stage, |(id, rest)| {
-                    may_run(&mut resources, id);
+                    enable(&mut resources, id);
                     rest
                 });
-            for one in stage.split("; ").filter(|one| *one != "nothing") {
-                if let Some(node) = one.strip_prefix("fence ") {
+            for item in stage.split("; ").filter(|item| *item != "nothing") {
+                if let Some(node) = item.strip_prefix("fence ") {
                     simulation.nodes.push((NodeName::new(node), Text::new("fencing (reboot)"), None));
                 } else {
-                    changes.push(change(one));
+                    changes.push(change(item));
                 }
             }
             if only.is_none() {
                 for change in &changes {
-                    comes_true(&mut resources, change);
+                    apply_change(&mut resources, change);
                 }
                 simulation.after = Some(SimulatedStatus { members: Vec::new(), resources: resources.clone() });
             }

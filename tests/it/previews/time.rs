@@ -40,9 +40,9 @@ fn a_move_that_returns_includes_both_directions() {
 fn fencing_has_the_timeout_of_the_cluster() {
     let mut world = World::named("three nodes, healthy");
     assert_eq!(budget(&world, "fence ha-node-3", &[]), 60);
-    world.happens("options = { stonith-timeout = \"5min\" }");
+    world.apply("options = { stonith-timeout = \"5min\" }");
     assert_eq!(budget(&world, "fence ha-node-3", &[]), 300);
-    world.happens("options = { stonith-timeout = \"10s\" }");
+    world.apply("options = { stonith-timeout = \"10s\" }");
     assert_eq!(budget(&world, "fence ha-node-3", &[]), 60, "a minute at least");
 }
 

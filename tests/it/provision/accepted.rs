@@ -6,7 +6,7 @@ use std::process::{Command, Output};
 use hatui::provision::{Facts, Input, Job, Plan, Probe, Spec, plan};
 use hatui_test_harness::require_command;
 
-use crate::support::provision_fixtures::{blank, existing, facts, host, made};
+use crate::support::provision_fixtures::{blank, existing, facts, host, libvirt_spec};
 
 fn folder(name: &str) -> PathBuf {
     let folder = std::env::temp_dir().join(format!("hatui-accepted-{}-{name}", std::process::id()));
@@ -102,7 +102,7 @@ fn fence_agents_know_their_parameters() {
     if !require_command(&["fence_virsh", "-o", "metadata"]) {
         return;
     }
-    let (existing, made) = (existing(), made());
+    let (existing, made) = (existing(), libvirt_spec());
     let on_libvirt = Facts { hosts: vec![Probe::Read(Box::new(host()))], ..bare(&made) };
     let mut tests = inputs(&plan(&existing, &bare(&existing)), "fence_");
     tests.extend(inputs(&plan(&made, &on_libvirt), "fence_"));

@@ -2,7 +2,7 @@
 
 use hatui::provision::{Facts, File, Level, Machine, PlanState, Probe, Spec, Unit, adopt, destroy, plan};
 
-use super::storage::copy;
+use super::storage::set_copy;
 use crate::support::provision_fixtures::{blank, existing, facts, golden};
 
 const COROSYNC: &str = "totem {
@@ -102,7 +102,7 @@ fn running(old: &str, new: &str) -> Facts {
             [("pacemaker", true), ("nginx", false)]
                 .map(|(name, enabled)| (format!("{name}.service"), Unit { enabled, active: true })),
         );
-        copy(&mut machine, &"xfs Secondary UpToDate Connected".replace(old, new));
+        set_copy(&mut machine, &"xfs Secondary UpToDate Connected".replace(old, new));
         machine.drbd.replicas = machine.drbd.replicas.into_values().map(|copy| ("data".to_owned(), copy)).collect();
         machine
     }))
@@ -115,7 +115,7 @@ fn adopted() -> Spec {
 #[test]
 fn a_running_cluster_is_described_and_then_needs_no_change() {
     let facts = running("", "");
-    let text = adopt(&facts).text() + "\n" + &super::shown(&adopted(), &facts);
+    let text = adopt(&facts).text() + "\n" + &super::plan_text(&adopted(), &facts);
     assert!(!text.contains("hunter2"));
     golden("adopted", &text);
     let plan = plan(&adopted(), &facts);

@@ -12,7 +12,7 @@ use hatui::report::{applied_text, progress_lines, provision_json, provision_text
 use hatui::steps::RunTag;
 use hatui::wire::{Argv, Exit, Stamp};
 
-use crate::support::provision_fixtures::{blank, existing, facts, golden, made};
+use crate::support::provision_fixtures::{blank, existing, facts, golden, libvirt_spec};
 
 const START: Stamp = Stamp::from_secs(1_800_000_000);
 
@@ -99,17 +99,17 @@ fn planner() -> PlanFn {
 struct PendingStep {
     until: Stamp,
     step: usize,
-    works: bool,
+    takes_effect: bool,
     report: Option<(RunTag, Exit)>,
 }
 
 struct World {
     now: Stamp,
     /// The steps in effect.
-    there: BTreeSet<usize>,
+    applied: BTreeSet<usize>,
     /// How often each step took effect.
     times: [u32; STEPS.len()],
-    out: Vec<PendingStep>,
+    pending: Vec<PendingStep>,
     /// The times at which pending reads of the facts finish.
     reads: Vec<Stamp>,
     boots: [u32; 2],
@@ -125,9 +125,9 @@ impl World {
     fn new(faults: &[(Fault, usize)]) -> Self {
         Self {
             now: START,
-            there: BTreeSet::new(),
+            applied: BTreeSet::new(),
             times: [0; STEPS.len()],
-            out: Vec::new(),
+            pending: Vec::new(),
             reads: Vec::new(),
             boots: [1; 2],
             off: [START; 2],
@@ -139,7 +139,7 @@ impl World {
 
     /// The step that runs on a machine.
     fn busy(&self, node: usize) -> Option<usize> {
-        self.out.iter().find(|out| STEPS[out.step].1 == node && out.works).map(|out| out.step)
+        self.pending.iter().find(|out| STEPS[out.step].1 == node && out.takes_effect).map(|out| out.step)
     }
 
     fn facts(&self) -> Facts {
@@ -147,7 +147,7 @@ impl World {
             if self.now < self.off[node] {
                 return Probe::Unread("timed out".to_owned());
             }
-            let files = self.there.iter().filter(|step| STEPS[**step].1 == node);
+            let files = self.applied.iter().filter(|step| STEPS[**step].1 == node);
             Probe::Read(Box::new(Machine {
                 boot: self.boots[node].to_string(),
                 busy: self.busy(node).map(|step| STEPS[step].2.to_owned()),
@@ -158,24 +158,25 @@ impl World {
         Facts { nodes: vec![machine(0), machine(1)], ..Facts::default() }
     }
 
-    fn obey(&mut self, orders: Vec<ApplyOrder>) {
+    fn execute(&mut self, orders: Vec<ApplyOrder>) {
         for order in orders {
             match order {
                 _ if self.killed => {}
                 ApplyOrder::Read => self.reads.push(self.now + Duration::from_secs(2)),
-                ApplyOrder::Run { tag, step, .. } => self.give(tag, &step),
+                ApplyOrder::Run { tag, step, .. } => self.start_step(tag, &step),
             }
         }
     }
 
-    fn give(&mut self, tag: RunTag, step: &Step) {
-        let is_it =
+    fn start_step(&mut self, tag: RunTag, step: &Step) {
+        let is_this_step =
             |(_, node, file, _): &(Phase, usize, &str, &[usize])| step.words == format!("node-{node}: write {file}");
-        let at = STEPS.iter().position(is_it).unwrap();
+        let at = STEPS.iter().position(is_this_step).unwrap();
         let node = STEPS[at].1;
         assert_eq!(self.busy(node), None, "{} was started while another step ran", step.words);
-        assert!(STEPS[at].3.iter().all(|before| self.there.contains(before)), "{} ran before its turn", step.words);
-        let fault = self.faults.iter().position(|(_, of)| *of == at).map(|found| self.faults.remove(found).0);
+        assert!(STEPS[at].3.iter().all(|before| self.applied.contains(before)), "{} ran before its turn", step.words);
+        let fault =
+            self.faults.iter().position(|(_, step_index)| *step_index == at).map(|found| self.faults.remove(found).0);
         // For each end of the step: the duration in seconds, whether it takes effect, and the reported result.
         let ends: Vec<(u64, bool, Option<Exit>)> = match fault {
             None | Some(Fault::Cancelled) => vec![(20, true, Some(Exit::Code(0)))],
@@ -190,9 +191,9 @@ impl World {
             Some(Fault::KilledGoesOn) => vec![(60, true, None)],
             Some(Fault::Lies) => vec![(20, false, Some(Exit::Code(0)))],
         };
-        for (after, works, exit) in ends {
+        for (after, takes_effect, exit) in ends {
             let until = self.now + Duration::from_secs(after);
-            self.out.push(PendingStep { until, step: at, works, report: exit.map(|exit| (tag, exit)) });
+            self.pending.push(PendingStep { until, step: at, takes_effect, report: exit.map(|exit| (tag, exit)) });
         }
         if fault == Some(Fault::PowerCut) {
             self.boots[node] += 1;
@@ -209,40 +210,40 @@ impl World {
     }
 
     /// Advances the time by one second.
-    fn pass(&mut self, apply: &mut Apply) {
+    fn advance(&mut self, apply: &mut Apply) {
         self.now = self.now + Duration::from_secs(1);
         let now = self.now;
         let (over, out): (Vec<PendingStep>, Vec<PendingStep>) =
-            core::mem::take(&mut self.out).into_iter().partition(|out| out.until <= now);
-        self.out = out;
-        for PendingStep { step, works, report, .. } in over {
-            if works {
+            core::mem::take(&mut self.pending).into_iter().partition(|out| out.until <= now);
+        self.pending = out;
+        for PendingStep { step, takes_effect, report, .. } in over {
+            if takes_effect {
                 self.times[step] += 1;
-                self.there.insert(step);
+                self.applied.insert(step);
             }
             if let Some((tag, exit)) = report {
                 let orders = apply.ended(tag, &exit, "", now);
-                self.obey(orders);
+                self.execute(orders);
             }
         }
         let reads = self.reads.len();
         self.reads.retain(|read| *read > now);
         if self.reads.len() < reads {
             let orders = apply.read(&self.facts(), now);
-            self.obey(orders);
+            self.execute(orders);
         }
         let orders = apply.tick(now);
-        self.obey(orders);
+        self.execute(orders);
     }
 
     /// Runs the command once, and again after it was killed.
-    fn carry_out(&mut self) -> ApplyOutcome {
+    fn run_to_end(&mut self) -> ApplyOutcome {
         let mut apply = self.begin();
         while apply.outcome().is_none() {
             assert!(self.now.since(START) < Duration::from_hours(2), "no end");
-            self.pass(&mut apply);
+            self.advance(&mut apply);
             if core::mem::take(&mut self.killed) {
-                for out in &mut self.out {
+                for out in &mut self.pending {
                     out.report = None;
                 }
                 apply = self.begin();
@@ -257,11 +258,11 @@ impl World {
 }
 
 /// With any faults, the same command leads to the same end. Only a failure and Ctrl-C stop it before.
-fn comes_to_its_end(faults: &[(Fault, usize)]) {
+fn assert_converges(faults: &[(Fault, usize)]) {
     let mut world = World::new(faults);
     let stops = faults.iter().filter(|(fault, _)| matches!(fault, Fault::Fails | Fault::Cancelled)).count();
     for stopped in 0.. {
-        match world.carry_out() {
+        match world.run_to_end() {
             ApplyOutcome::Done => break,
             ApplyOutcome::Cancelled => {}
             ApplyOutcome::Failed(why) if why.ends_with("exit 1") => {}
@@ -279,7 +280,7 @@ fn all_faults() -> Vec<(Fault, usize)> {
 #[test]
 fn every_fault_at_every_step_leads_to_the_same_end() {
     for fault in all_faults() {
-        comes_to_its_end(&[fault]);
+        assert_converges(&[fault]);
     }
 }
 
@@ -287,14 +288,14 @@ fn every_fault_at_every_step_leads_to_the_same_end() {
 fn so_does_every_pair_of_faults() {
     for one in all_faults() {
         for other in all_faults() {
-            comes_to_its_end(&[one, other]);
+            assert_converges(&[one, other]);
         }
     }
 }
 
 #[test]
 fn a_step_that_succeeds_without_effect_is_named_with_the_missing_fact() {
-    let outcome = World::new(&[(Fault::Lies, 3)]).carry_out();
+    let outcome = World::new(&[(Fault::Lies, 3)]).run_to_end();
     let why = "node-1: write /key: succeeded, but /key does not have the new content";
     assert_eq!(outcome, ApplyOutcome::Failed(why.to_owned()));
 }
@@ -303,17 +304,17 @@ fn a_step_that_succeeds_without_effect_is_named_with_the_missing_fact() {
 fn a_machine_that_stays_away_is_named() {
     let mut world = World::new(&[]);
     world.off[1] = START + Duration::from_hours(1);
-    assert_eq!(world.carry_out(), ApplyOutcome::Unknown("node-1: cannot be read: timed out".to_owned()));
+    assert_eq!(world.run_to_end(), ApplyOutcome::Unknown("node-1: cannot be read: timed out".to_owned()));
     assert!(world.now.since(START) < Duration::from_mins(6), "{:?}", world.now);
 }
 
 #[test]
 fn progress_has_one_line_per_machine() {
-    let spec = made();
+    let spec = libvirt_spec();
     let (mut world, mut text) = (World::new(&[(Fault::GoesOn, 4)]), String::new());
     let mut apply = world.begin();
     while apply.outcome().is_none() {
-        world.pass(&mut apply);
+        world.advance(&mut apply);
         if apply.running().len() == 2 {
             apply.push_output(RunTag(1), b"Get:1 corosync\nUnpacking \x1b[2Jcorosync\n");
         }
@@ -405,7 +406,7 @@ fn every_job() -> Plan {
 
 #[test]
 fn a_plan_shows_commands_and_files_and_no_secrets() {
-    let spec = made();
+    let spec = libvirt_spec();
     let mut machine = blank(&spec, 0);
     let hosts =
         hatui::provision::File { text: Some("127.0.0.1 localhost\n10.0.0.9 a\n".to_owned()), ..Default::default() };
@@ -451,7 +452,7 @@ fn a_disk_is_erased_only_with_the_permission_for_its_signatures() {
 #[test]
 fn the_example_is_a_valid_file_with_all_its_options() {
     use hatui::provision::{EXAMPLE, Spec};
-    assert_eq!(Spec::parse(EXAMPLE).unwrap(), made());
+    assert_eq!(Spec::parse(EXAMPLE).unwrap(), libvirt_spec());
     let all: Vec<&str> = EXAMPLE
         .lines()
         .map(|line| line.strip_prefix('#').filter(|line| !line.starts_with(' ')).unwrap_or(line))

@@ -4,8 +4,8 @@ use std::fmt::Write as _;
 
 use hatui::provision::{Facts, File, Machine, Phase, Probe, Spec, Unit, destroy};
 
-use super::storage::{copy, describe_phase, with_files};
-use crate::support::provision_fixtures::{blank, existing, facts, golden, host, made};
+use super::storage::{describe_phase, set_copy, with_files};
+use crate::support::provision_fixtures::{blank, existing, facts, golden, host, libvirt_spec};
 
 fn record(cluster: &str) -> File {
     let text = format!(
@@ -24,7 +24,7 @@ fn node(spec: &Spec, at: usize) -> Machine {
         machine.packages.insert(name.to_owned(), "1-1".to_owned());
         machine.units.insert(format!("{name}.service"), Unit { enabled: true, active: true });
     }
-    copy(&mut machine, "ext4 Secondary UpToDate Connected");
+    set_copy(&mut machine, "ext4 Secondary UpToDate Connected");
     machine
 }
 
@@ -114,7 +114,7 @@ fn clusters_of_others_are_not_destroyed() {
 
 #[test]
 fn the_service_stops_before_its_machines_are_removed() {
-    let spec = made();
+    let spec = libvirt_spec();
     let mut facts = facts([node(&spec, 0), node(&spec, 1)]);
     facts.hosts = vec![Probe::Read(Box::new(host()))];
     let plan = destroy(&spec, &facts, &[]);

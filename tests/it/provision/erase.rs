@@ -3,7 +3,7 @@
 use hatui::provision::{Erasure, Job, Level, Machine, Plan, Spec, plan_erasing, read_machine};
 use hatui::wire::Stamp;
 
-use super::storage::{copy, with_files};
+use super::storage::{set_copy, with_files};
 use crate::support::provision_fixtures::{blank, existing, facts};
 
 /// A CIB in which Pacemaker manages the volume.
@@ -69,7 +69,7 @@ fn disk_of_a_stopped_service_is_never_erased() {
     for permission in ["ha-node-1:vdb0:drbd,ext4", "ha-node-1:vdb0:drbd=2222,ext4=1111"] {
         let mut machines = with_files(&spec(), [blank(&spec(), 0), blank(&spec(), 1)]);
         for machine in &mut machines {
-            copy(machine, "ext4");
+            set_copy(machine, "ext4");
             machine.cib = Some(CIB.to_owned());
         }
         fill(&mut machines[0], "drbd,ext4", "drbd=2222,ext4=1111");

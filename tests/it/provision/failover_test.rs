@@ -48,19 +48,19 @@ async fn run_test_with(session: &mut Session, test: &mut FailoverTest, id: fn(u3
         }
         if is_writing {
             record += 1;
-            test.hear(TestEvent::Wrote(record), now);
+            test.handle(TestEvent::Wrote(record), now);
         }
         match test.poll(session.app.situation(), session.app.actions().stopwatch()) {
             Some(TestOrder::Act(intent)) => {
                 is_writing = false;
-                for effect in session.app.intend(&intent) {
+                for effect in session.app.plan_action(&intent) {
                     session.perform(effect);
                 }
-                session.carry_out_until_over(&intent.title()).await;
+                session.run_until_verdict(&intent.title()).await;
                 let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("not over") };
                 let is_done = verdict.outcome.exit_code() < 2;
                 let ended = if is_done { Ok(String::new()) } else { Err(verdict.notes.join("; ")) };
-                test.hear(TestEvent::Ended(ended), session.clock.now());
+                test.handle(TestEvent::Ended(ended), session.clock.now());
                 session.press(&[Key::Esc]);
             }
             Some(TestOrder::Run(step)) => {
@@ -80,17 +80,17 @@ async fn run_test_with(session: &mut Session, test: &mut FailoverTest, id: fn(u3
                 } else {
                     Err("the demo cannot do that".to_owned())
                 };
-                test.hear(TestEvent::Ended(ended), now);
+                test.handle(TestEvent::Ended(ended), now);
                 steps.push(*step);
             }
             Some(TestOrder::Check) => {
                 let ids = boots.map(id);
                 let checked = if is_lost == [false; 2] { Ok(ids) } else { Err("a node is off".to_owned()) };
-                test.hear(TestEvent::Checked(checked.map(Vec::from)), now);
+                test.handle(TestEvent::Checked(checked.map(Vec::from)), now);
             }
             Some(TestOrder::Write(_)) => {
                 is_writing = true;
-                test.hear(TestEvent::Found(record), now);
+                test.handle(TestEvent::Found(record), now);
             }
             None => {}
         }
@@ -204,8 +204,8 @@ fn a_record_that_is_missing_after_a_failover_is_lost_data() {
     let now = Stamp::from_secs(1_800_000_000);
     for (found, is_lost) in [(6, false), (7, false), (5, true), (0, true)] {
         let mut test = failover_test(&TestPart::ALL, now);
-        test.hear(TestEvent::Wrote(6), now);
-        test.hear(TestEvent::Found(found), now);
+        test.handle(TestEvent::Wrote(6), now);
+        test.handle(TestEvent::Found(found), now);
         assert_eq!(matches!(test.outcome(), Some(TestOutcome::Failed(_))), is_lost, "{found}");
     }
 }

@@ -57,7 +57,7 @@ impl Host {
         child.wait_with_output().unwrap()
     }
 
-    fn asked(&self) -> String {
+    fn virsh_calls(&self) -> String {
         read_to_string(self.0.join("asked")).unwrap()
     }
 }
@@ -88,7 +88,7 @@ fn fence_virsh_controls_the_machines_of_its_cluster_only() {
     assert_eq!(fence("on", "ha-node-1"), Some(0));
     assert_eq!(fence("monitor", "ha-node-1"), Some(0));
     assert_eq!(fence("off", "other"), Some(1));
-    assert!(!host.asked().contains("other"), "{}", host.asked());
+    assert!(!host.virsh_calls().contains("other"), "{}", host.virsh_calls());
 }
 
 #[test]
@@ -111,11 +111,11 @@ fn the_key_allows_nothing_else() {
     let output = host.run("script", &["-qec", ssh, "/dev/null"], &(attacks.join("\n") + "\n"));
     let output = String::from_utf8_lossy(&output.stdout).into_owned();
     assert_eq!(output.matches("error: refused").count(), 9, "{output}");
-    assert_eq!(host.asked(), "domstate ha-node-1\n");
+    assert_eq!(host.virsh_calls(), "domstate ha-node-1\n");
     assert!(!host.0.join("pwned").exists());
     // Without a terminal, no command is run.
     assert!(!host.run(ssh, &[], "virsh destroy ha-node-1\n").status.success());
-    assert_eq!(host.asked(), "domstate ha-node-1\n");
+    assert_eq!(host.virsh_calls(), "domstate ha-node-1\n");
 }
 
 #[test]

@@ -7,14 +7,14 @@ use hatui::provision::{
 };
 use hatui_test_harness::require;
 
-use super::shown;
-use crate::support::provision_fixtures::{blank, facts, golden, host, made};
+use super::plan_text;
+use crate::support::provision_fixtures::{blank, facts, golden, host, libvirt_spec};
 
 const VOLUMES: [&str; 2] = ["ha-node-1.qcow2", "ha-node-1-store.qcow2"];
 
 /// The facts of a libvirt host before the first run, with a change applied.
-fn with(change: impl FnOnce(&mut Host)) -> Facts {
-    let spec = made();
+fn facts_with(change: impl FnOnce(&mut Host)) -> Facts {
+    let spec = libvirt_spec();
     let mut host = host();
     change(&mut host);
     let mut facts = facts([blank(&spec, 0), blank(&spec, 1)]);
@@ -62,50 +62,52 @@ fn refusals(spec: &Spec, facts: &Facts) -> String {
 
 #[test]
 fn what_hatui_did_not_make_is_not_touched() {
-    let spec = made();
-    let stranger = with(|host| drop(host.domains.insert("ha-node-1".to_owned(), Domain::default())));
-    assert!(refusals(&spec, &stranger).contains("that hatui did not make"));
+    let spec = libvirt_spec();
+    let foreign = facts_with(|host| drop(host.domains.insert("ha-node-1".to_owned(), Domain::default())));
+    assert!(refusals(&spec, &foreign).contains("that hatui did not make"));
     let other = Domain { cluster: Some("other".to_owned()), ..Domain::default() };
-    let other = with(|host| drop(host.domains.insert("ha-node-2".to_owned(), other)));
+    let other = facts_with(|host| drop(host.domains.insert("ha-node-2".to_owned(), other)));
     assert!(refusals(&spec, &other).contains("belongs to the cluster other"));
     for volume in VOLUMES {
-        let orphan = with(|host| host.volumes.extend([(volume.to_owned(), 1)]));
+        let orphan = facts_with(|host| host.volumes.extend([(volume.to_owned(), 1)]));
         assert!(refusals(&spec, &orphan).contains(&format!("volume {volume} exists, but no machine of hatui uses it")));
         assert!(removal(&spec, &orphan, &["store".to_owned()]).steps.is_empty());
     }
-    assert!(removal(&spec, &stranger, &["store".to_owned()]).steps.is_empty());
+    assert!(removal(&spec, &foreign, &["store".to_owned()]).steps.is_empty());
 }
 
 #[test]
 fn disks_are_named_by_their_files() {
-    let spec = made();
-    let plan = plan(&spec, &with(|_| {}));
+    let spec = libvirt_spec();
+    let plan = plan(&spec, &facts_with(|_| {}));
     let Job::Run(_, Input::Text(xml)) = &plan.steps[0].job else { panic!("no description") };
     for file in ["ha-node-1.qcow2", "ha-node-1-store.qcow2", "ha-node-1-seed.iso"] {
         assert!(xml.contains(&format!("<source file=\"/var/lib/libvirt/images/{file}\"/>")), "{xml}");
     }
-    assert!(refusals(&spec, &with(|host| host.pool.clear())).contains("the libvirt pool default is missing or off"));
+    assert!(
+        refusals(&spec, &facts_with(|host| host.pool.clear())).contains("the libvirt pool default is missing or off")
+    );
 }
 
 #[test]
 fn machines_start_with_their_host() {
     let starts = |facts: &Facts| {
-        let plan = plan(&made(), facts);
+        let plan = plan(&libvirt_spec(), facts);
         descriptions(&plan, true)
             .iter()
             .filter(|description| description.ends_with("start it when its host boots"))
             .count()
     };
-    assert_eq!([starts(&with(|_| {})), starts(&with(finished))], [2, 0]);
+    assert_eq!([starts(&facts_with(|_| {})), starts(&facts_with(finished))], [2, 0]);
 }
 
 #[test]
 fn a_running_machine_without_its_disk_is_left_on() {
-    let lost = with(|host| {
+    let lost = facts_with(|host| {
         finished(host);
         host.volumes.remove("ha-node-1-store.qcow2");
     });
-    let refused = refusals(&made(), &lost);
+    let refused = refusals(&libvirt_spec(), &lost);
     assert!(
         refused.contains("ha-node-1-store.qcow2 is not in the libvirt pool default, but the machine runs"),
         "{refused}"
@@ -117,35 +119,35 @@ fn a_running_machine_without_its_disk_is_left_on() {
 fn what_cannot_work_is_refused() {
     let mut all = String::new();
     let mut add = |spec: &Spec, facts: &Facts| all += &refusals(spec, facts);
-    let spec = made();
-    add(&spec, &with(|host| host.volumes.clear()));
-    add(&spec, &with(|host| host.network.clear()));
-    add(&spec, &with(|host| host.network = vec![Net::parse("10.0.0.1/24").unwrap()]));
-    add(&spec, &with(|host| host.network = vec![Net::parse("192.168.122.220/24").unwrap()]));
-    add(&spec, &with(|host| host.machine.taken = vec![made().nodes[1].address]));
-    add(&spec, &with(|host| host.machine.is_root = false));
-    add(&spec, &with(|host| host.volumes.extend([("debian-12-genericcloud-amd64.qcow2".to_owned(), 30 << 30)])));
-    let mut no_key = with(|_| {});
+    let spec = libvirt_spec();
+    add(&spec, &facts_with(|host| host.volumes.clear()));
+    add(&spec, &facts_with(|host| host.network.clear()));
+    add(&spec, &facts_with(|host| host.network = vec![Net::parse("10.0.0.1/24").unwrap()]));
+    add(&spec, &facts_with(|host| host.network = vec![Net::parse("192.168.122.220/24").unwrap()]));
+    add(&spec, &facts_with(|host| host.machine.taken = vec![libvirt_spec().nodes[1].address]));
+    add(&spec, &facts_with(|host| host.machine.is_root = false));
+    add(&spec, &facts_with(|host| host.volumes.extend([("debian-12-genericcloud-amd64.qcow2".to_owned(), 30 << 30)])));
+    let mut no_key = facts_with(|_| {});
     no_key.fresh.logins.clear();
     add(&spec, &no_key);
-    let mut unread = with(|_| {});
+    let mut unread = facts_with(|_| {});
     unread.hosts = vec![Probe::Unread("connection refused".to_owned())];
     add(&spec, &unread);
-    let mut linked = made();
+    let mut linked = libvirt_spec();
     linked.nodes[0].link = Some(linked.nodes[1].address);
-    add(&linked, &with(|_| {}));
+    add(&linked, &facts_with(|_| {}));
     golden("machines-refused", all);
 }
 
 #[test]
 fn an_interrupted_machine_is_continued() {
-    let spec = made();
+    let spec = libvirt_spec();
     // Killed after the description: the host key in it is made again, together with the seed.
-    let described = with(|host| drop(host.domains.insert("ha-node-1".to_owned(), domain(false))));
-    let (again, all) = (plan(&spec, &described), plan(&spec, &with(|_| {})));
+    let described = facts_with(|host| drop(host.domains.insert("ha-node-1".to_owned(), domain(false))));
+    let (again, all) = (plan(&spec, &described), plan(&spec, &facts_with(|_| {})));
     assert_eq!(descriptions(&again, true), descriptions(&all, true));
     // Killed before the start: the seed belongs to the description.
-    let unstarted = with(|host| {
+    let unstarted = facts_with(|host| {
         finished(host);
         host.domains.get_mut("ha-node-1").unwrap().running = false;
         host.volumes.insert("ha-node-1-seed.iso".to_owned(), 1 << 18);
@@ -161,20 +163,20 @@ fn an_interrupted_machine_is_continued() {
 
 #[test]
 fn a_machine_that_is_off_is_started_and_read_before_more_is_planned() {
-    let spec = made();
-    let mut off = with(|host| {
+    let spec = libvirt_spec();
+    let mut off = facts_with(|host| {
         finished(host);
         host.domains.get_mut("ha-node-2").unwrap().running = false;
     });
     off.nodes[0] = Probe::Read(Box::new(blank(&spec, 0)));
-    golden("machines-off", shown(&spec, &off));
+    golden("machines-off", plan_text(&spec, &off));
     assert_eq!(plan(&spec, &off).steps.len(), 2);
 }
 
 #[test]
 fn removal_leaves_the_data_unless_it_is_named() {
-    let spec = made();
-    let all = with(|host| {
+    let spec = libvirt_spec();
+    let all = facts_with(|host| {
         finished(host);
         host.domains.insert("other".to_owned(), Domain::default());
     });
@@ -185,12 +187,12 @@ fn removal_leaves_the_data_unless_it_is_named() {
     assert!(!text(&[]).contains("disk for store"));
     assert!(!text(&["other".to_owned()]).contains("disk for store"));
     golden("machines-removed", text(&["store".to_owned()]));
-    assert!(removal(&spec, &with(|_| {}), &[]).steps.is_empty());
+    assert!(removal(&spec, &facts_with(|_| {}), &[]).steps.is_empty());
 }
 
 /// The disk for the first boot of the first machine.
 fn seed() -> Vec<u8> {
-    let plan = plan(&made(), &with(|_| {}));
+    let plan = plan(&libvirt_spec(), &facts_with(|_| {}));
     let upload = plan.steps.into_iter().find_map(|step| match step.job {
         Job::Run(argv, Input::Hidden(content)) if argv.as_slice().contains(&"vol-upload".to_owned()) => Some(content),
         _ => None,

@@ -11,8 +11,8 @@ use hatui::provision::{
 use hatui::wire::{Argv, Stamp};
 use hatui_test_harness::require_command;
 
-use super::sandbox::{NONCE, Sandbox, sized};
-use crate::support::provision_fixtures::{blank, existing, facts, made};
+use super::sandbox::{NONCE, Sandbox, argv_with_input_size};
+use crate::support::provision_fixtures::{blank, existing, facts, libvirt_spec};
 
 fn run(args: &[&str]) -> Job {
     let (program, arguments) = args.split_first().unwrap();
@@ -46,7 +46,7 @@ fn files_are_recorded_as_long_as_they_exist() {
     assert_ne!(file.written.as_ref(), Some(&file.sum));
 
     // The connection was lost in the middle of the input.
-    let (code, output) = sandbox.run(&sized(&write(secret, 0o600), 100), b"half of it");
+    let (code, output) = sandbox.run(&argv_with_input_size(&write(secret, 0o600), 100), b"half of it");
     assert_eq!((code, output.as_str()), (Some(74), "the input is incomplete\n"));
     assert_eq!(sandbox.shell(&format!("cat {secret}")), "second");
 
@@ -74,7 +74,7 @@ fn commands_get_their_words_and_return_their_exit_code() {
 fn a_step_continues_without_its_connection_and_the_next_one_waits() {
     let Some(sandbox) = Sandbox::start() else { return };
     let script = "echo begins; until [ -e /run/go ]; do sleep 0.1; done; echo ends; sleep 1; echo first >>/run/order";
-    let mut first = sandbox.spawn(&sized(&run(&["sh", "-c", script]), 0), b"");
+    let mut first = sandbox.spawn(&argv_with_input_size(&run(&["sh", "-c", script]), 0), b"");
     drop((first.stdout.take(), first.stderr.take()));
     let busy = (0..100).find_map(|_| {
         sleep(Duration::from_millis(100));
@@ -411,7 +411,7 @@ chmod 755 /usr/sbin/virsh"#;
 fn a_host_reports_the_machines_of_the_cluster() {
     let Some(sandbox) = Sandbox::start() else { return };
     sandbox.shell(VIRSH);
-    let argv = host_argv(NONCE, &made());
+    let argv = host_argv(NONCE, &libvirt_spec());
     let argv = Argv::new("env").arg("HOME=/run/home").args(argv.as_slice().iter().cloned()).with_input(argv.input());
     let read = || {
         let (code, output) = sandbox.run(&argv, b"");
@@ -436,12 +436,12 @@ fn a_host_reports_the_machines_of_the_cluster() {
         host.keys.into_iter().collect::<Vec<_>>(),
         ["ha-node-1", "ha-node-2"].map(|name| { (name.to_owned(), "ssh-ed25519 AAAAfence".to_owned()) })
     );
-    let asked = sandbox.shell("cat /run/asked");
-    assert_eq!(asked.lines().count(), 1, "{asked}");
-    for question in
+    let calls = sandbox.shell("cat /run/asked");
+    assert_eq!(calls.lines().count(), 1, "{calls}");
+    for command in
         ["vol-info --bytes ha-node-2-store.qcow2 --pool default;", "domstate ha-node-2;", "net-info default;"]
     {
-        assert!(asked.contains(question), "{asked}");
+        assert!(calls.contains(command), "{calls}");
     }
 
     // The disks of machines that exist cannot be seen.

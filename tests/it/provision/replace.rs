@@ -6,8 +6,8 @@ use hatui::provision::{
     Domain, Facts, File, Job, Machine, Phase, Probe, Spec, is_tested, plan, record_failover_test, replace,
 };
 
-use super::storage::{copy, describe_phase, with_files};
-use crate::support::provision_fixtures::{blank, existing, facts, golden, host, made};
+use super::storage::{describe_phase, set_copy, with_files};
+use crate::support::provision_fixtures::{blank, existing, facts, golden, host, libvirt_spec};
 
 /// The constraint with which DRBD allows a promotion on one node only.
 fn constraint(node: &str) -> String {
@@ -21,7 +21,7 @@ fn constraint(node: &str) -> String {
 /// The first node is dead, the second one runs the service. `running`: the state of the old virtual machine.
 fn lost(spec: &Spec, running: Option<bool>) -> Facts {
     let [_, mut survivor] = with_files(&existing(), [blank(spec, 0), blank(spec, 1)]);
-    copy(&mut survivor, "ext4 Primary UpToDate Connecting");
+    set_copy(&mut survivor, "ext4 Primary UpToDate Connecting");
     (survivor.cib, survivor.online) = (Some(constraint("ha-node-2")), vec!["ha-node-2".to_owned()]);
     let mut facts = facts([blank(spec, 0), survivor]);
     if spec.machines.is_some() {
@@ -54,7 +54,7 @@ fn survivor(facts: &mut Facts) -> &mut Machine {
 
 #[test]
 fn a_dead_node_is_replaced_only_if_no_data_can_be_lost() {
-    let (spec, virtual_spec) = (existing(), made());
+    let (spec, virtual_spec) = (existing(), libvirt_spec());
     let mut text = String::new();
     let mut add = |name: &str, spec: &Spec, facts: &Facts, node: &str| {
         let plan = replace(spec, facts, node);
@@ -78,8 +78,8 @@ fn a_dead_node_is_replaced_only_if_no_data_can_be_lost() {
     };
     refused("virtual machine runs", &virtual_spec, &|_| (), "ha-node-1");
     refused("unknown node", &spec, &|_| (), "ha-node-3");
-    refused("old copy", &spec, &|facts| copy(survivor(facts), "ext4 Secondary Consistent Connecting"), "ha-node-1");
-    refused("no service", &spec, &|facts| copy(survivor(facts), "ext4 Secondary UpToDate Connecting"), "ha-node-1");
+    refused("old copy", &spec, &|facts| set_copy(survivor(facts), "ext4 Secondary Consistent Connecting"), "ha-node-1");
+    refused("no service", &spec, &|facts| set_copy(survivor(facts), "ext4 Secondary UpToDate Connecting"), "ha-node-1");
     refused("constraint", &spec, &|facts| survivor(facts).cib = Some(constraint("ha-node-1")), "ha-node-1");
     refused("not fenced", &spec, &|facts| survivor(facts).unclean.push("ha-node-1".to_owned()), "ha-node-1");
     refused("no Pacemaker", &spec, &|facts| survivor(facts).online.clear(), "ha-node-1");
@@ -97,11 +97,11 @@ fn a_new_node_has_its_copy_before_pacemaker_starts_and_is_resynced() {
             .to_owned(),
     );
     let steps = plan(&spec, &facts).steps;
-    let place = |description: &str| {
+    let position = |description: &str| {
         steps.iter().position(|step| step.words.starts_with(&format!("ha-node-1: {description}"))).unwrap()
     };
     assert!(
-        ["create DRBD metadata", "start Corosync", "start Pacemaker", "wait for the resync"].map(place).is_sorted()
+        ["create DRBD metadata", "start Corosync", "start Pacemaker", "wait for the resync"].map(position).is_sorted()
     );
     survivor(&mut facts).drbd.replicas.get_mut("store").unwrap().size = 4 << 30;
     assert!(plan(&spec, &facts).checks[0].what.starts_with("/dev/vdb is too small for store"));
@@ -123,7 +123,7 @@ fn a_blank_disk_is_not_filled_from_an_older_copy_without_replace_either() {
 
 #[test]
 fn the_new_machine_is_not_removed_again() {
-    let spec = made();
+    let spec = libvirt_spec();
     let mut facts = lost(&spec, Some(false));
     let Some(Probe::Read(host)) = facts.hosts.first_mut() else { panic!("it was read") };
     let domain = host.domains.get_mut("ha-node-1").unwrap();

@@ -64,7 +64,7 @@ impl Sandbox {
 
     /// Does a job as `apply` does.
     pub(crate) fn step(&self, job: &Job, input: &str) -> (Option<i32>, String) {
-        self.run(&sized(job, input.len()), input.as_bytes())
+        self.run(&argv_with_input_size(job, input.len()), input.as_bytes())
     }
 
     pub(crate) fn facts(&self) -> Machine {
@@ -105,7 +105,7 @@ impl Drop for Sandbox {
 }
 
 /// The command of a job whose input has this size.
-pub(crate) fn sized(job: &Job, size: usize) -> Argv {
+pub(crate) fn argv_with_input_size(job: &Job, size: usize) -> Argv {
     let argv = step_argv("a step", job).unwrap();
     Argv::new("env").arg(format!("HATUI_INPUT={size}")).args(argv.as_slice().iter().cloned()).with_input(argv.input())
 }

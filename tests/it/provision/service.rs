@@ -4,8 +4,8 @@ use std::fmt::Write as _;
 
 use hatui::provision::{Facts, File, Input, Job, Level, Machine, Phase, Plan, Probe, Spec, Unit};
 
-use super::storage::{copy, describe_phase, with_files};
-use crate::support::provision_fixtures::{blank, existing, facts, golden, host, made};
+use super::storage::{describe_phase, set_copy, with_files};
+use crate::support::provision_fixtures::{blank, existing, facts, golden, host, libvirt_spec};
 
 /// A cluster with a web server and a finished volume.
 fn ready() -> (Spec, [Machine; 2]) {
@@ -13,7 +13,7 @@ fn ready() -> (Spec, [Machine; 2]) {
     spec.volumes[0].service.units = vec!["nginx.service".to_owned()];
     let mut machines = with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]);
     for machine in &mut machines {
-        copy(machine, "ext4 Secondary UpToDate Connected");
+        set_copy(machine, "ext4 Secondary UpToDate Connected");
         machine.packages.insert("pacemaker".to_owned(), "2.1.5-1+deb12u1".to_owned());
         machine.units.insert("nginx.service".to_owned(), Unit { enabled: true, active: true });
     }
@@ -67,7 +67,7 @@ fn a_configured_service_is_only_checked() {
         assert!(plan.steps.iter().all(|step| step.phase != Phase::Storage), "{name}: Pacemaker manages the volume");
     };
     add("stopped", &machines);
-    copy(&mut machines[0], "ext4 Primary UpToDate Connected");
+    set_copy(&mut machines[0], "ext4 Primary UpToDate Connected");
     machines[0].units.insert("nginx.service".to_owned(), Unit { enabled: false, active: true });
     add("running", &machines);
     machines[0].units.insert("nginx.service".to_owned(), Unit { enabled: true, active: true });
@@ -109,7 +109,7 @@ fn a_unit_needs_its_package() {
     }
     assert_eq!(missing(&spec, &facts(machines)), [Level::Refused; 2]);
 
-    let mut spec = made();
+    let mut spec = libvirt_spec();
     spec.volumes[0].service.units = vec!["nginx.service".to_owned()];
     let mut new = facts([blank(&spec, 0), blank(&spec, 1)]);
     new.nodes = vec![Probe::Absent, Probe::Absent];
@@ -126,7 +126,7 @@ fn a_new_disk_under_pacemaker_gets_a_copy_again() {
     for machine in &mut machines {
         configure(machine, &wanted);
     }
-    copy(&mut machines[0], "ext4 Primary UpToDate Connecting");
+    set_copy(&mut machines[0], "ext4 Primary UpToDate Connecting");
     machines[1].disks = blank(&spec, 1).disks;
     machines[1].drbd = blank(&spec, 1).drbd;
     let plan = plan(&spec, machines);

@@ -22,7 +22,8 @@ fn file(volume: &str, more: &str) -> Spec {
 }
 
 fn bare(spec: &Spec) -> Facts {
-    let mut facts = facts(spec.each().map(|at| Machine { watchdog: Some("iTCO_wdt".to_owned()), ..blank(spec, at) }));
+    let mut facts =
+        facts(spec.node_indexes().map(|at| Machine { watchdog: Some("iTCO_wdt".to_owned()), ..blank(spec, at) }));
     facts.add(MachineId::Qnetd, Probe::Read(Box::default()));
     facts
 }

@@ -46,7 +46,7 @@ pub(crate) fn with_files(spec: &Spec, mut machines: [Machine; 2]) -> [Machine; 2
 }
 
 /// Gives a machine a copy, in DRBD's terms: `new` or `data`, its file system, and if it is up its role, disk and connection.
-pub(crate) fn copy(machine: &mut Machine, state: &str) {
+pub(crate) fn set_copy(machine: &mut Machine, state: &str) {
     let pick =
         |known: &[&str]| state.split(' ').find(|word| known.contains(word)).map(str::to_owned).unwrap_or_default();
     let replica = DrbdCopy {
@@ -106,7 +106,7 @@ fn a_run_continues_where_the_last_one_ended() {
         let mut machines = files.clone();
         for (machine, state) in machines.iter_mut().zip([first, second]) {
             if !state.is_empty() {
-                copy(machine, state);
+                set_copy(machine, state);
             }
         }
         let plan = plan(&spec, machines.clone());
@@ -190,7 +190,7 @@ fn a_changed_resource_file_is_written_again_and_applied() {
     let spec = existing();
     let mut machines = with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]);
     for machine in &mut machines {
-        copy(machine, "ext4 Secondary UpToDate Connected");
+        set_copy(machine, "ext4 Secondary UpToDate Connected");
     }
     let file = machines[0].files.get_mut("/etc/drbd.d/store.res").unwrap();
     let text = file.text.take().unwrap();

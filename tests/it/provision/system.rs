@@ -7,7 +7,7 @@ use hatui::provision::{
 };
 use hatui::wire::Argv;
 
-use crate::support::provision_fixtures::{blank, existing, facts, golden, host, made};
+use crate::support::provision_fixtures::{blank, existing, facts, golden, host, libvirt_spec};
 
 const COROSYNC: &str = "/etc/corosync/corosync.conf";
 
@@ -16,13 +16,13 @@ const DEFAULT: &str = "totem {\n\tversion: 2\n\tcluster_name: debian\n\tcrypto_c
                        node {\n\t\tname: node1\n\t\tnodeid: 1\n\t\tring0_addr: 127.0.0.1\n\t\t#ring1_addr: 192.168.1.1\n\t}\n}\n";
 
 /// The steps of the phases System and Cluster.
-fn own(plan: &Plan) -> impl Iterator<Item = &Step> {
+fn system_steps(plan: &Plan) -> impl Iterator<Item = &Step> {
     plan.steps.iter().filter(|step| matches!(step.phase, Phase::System | Phase::Cluster))
 }
 
 /// The checks and the steps of these phases.
-fn shown(plan: &Plan) -> String {
-    let steps: Vec<_> = own(plan).map(|step| format!("{}\n", step.words)).collect();
+fn describe(plan: &Plan) -> String {
+    let steps: Vec<_> = system_steps(plan).map(|step| format!("{}\n", step.words)).collect();
     checks(plan) + &steps.concat()
 }
 
@@ -50,7 +50,7 @@ fn file(content: &Input) -> File {
 }
 
 /// Changes the facts as a step does, as far as the phases System and Cluster depend on them.
-fn carry_out(facts: &mut Facts, step: &Step) {
+fn apply_step(facts: &mut Facts, step: &Step) {
     let MachineId::Node(at) = step.place else { return };
     match &step.job {
         Job::Install(names) => install(machine(facts, at), names),
@@ -76,7 +76,7 @@ fn carry_out(facts: &mut Facts, step: &Step) {
         Job::Run(argv, input) => run(facts, at, argv, input),
         Job::Erase(..) | Job::Await(..) | Job::Connect => {}
     }
-    join(facts);
+    update_membership(facts);
 }
 
 fn install(machine: &mut Machine, names: &[String]) {
@@ -121,7 +121,7 @@ fn run(facts: &mut Facts, at: usize, argv: &Argv, input: &Input) {
 }
 
 /// Updates the membership of both nodes. The default cluster of the package has one node.
-fn join(facts: &mut Facts) {
+fn update_membership(facts: &mut Facts) {
     let runs = |machine: &Machine, unit: &str| machine.units.get(unit).is_some_and(|unit| unit.active);
     let is_ours = |machine: &Machine| machine.files.get(COROSYNC).is_some_and(|file| file.written.is_some());
     let mut members = Vec::new();
@@ -152,17 +152,17 @@ fn finish(spec: &Spec, facts: &mut Facts) {
     for _ in 0..100 {
         let plan = plan(spec, facts);
         assert!(!plan.is_refused(), "{}", checks(&plan));
-        let is_changed = own(&plan).any(|step| {
+        let is_changed = system_steps(&plan).any(|step| {
             let before = facts.clone();
-            carry_out(facts, step);
+            apply_step(facts, step);
             *facts != before
         });
         if !is_changed {
-            assert_eq!(own(&plan).map(|step| step.words.as_str()).collect::<Vec<_>>(), [""; 0]);
+            assert_eq!(system_steps(&plan).map(|step| step.words.as_str()).collect::<Vec<_>>(), [""; 0]);
             return;
         }
     }
-    panic!("no end:\n{}", shown(&plan(spec, facts)));
+    panic!("no end:\n{}", describe(&plan(spec, facts)));
 }
 
 fn finished(spec: &Spec) -> Facts {
@@ -207,7 +207,7 @@ fn a_run_that_is_killed_after_each_step_reaches_the_end() {
         finish(&spec, &mut defaults);
         assert!(!machine(&mut defaults, 0).cib.as_ref().unwrap().contains("node1\""));
     }
-    let spec = made();
+    let spec = libvirt_spec();
     finish(&spec, &mut on_libvirt(&spec));
 }
 
@@ -250,7 +250,7 @@ fn half_installed_machines() {
     for package in ["needrestart", "unattended-upgrades", "lvm2"] {
         machine(&mut facts, 1).packages.insert(package.to_owned(), "1-1".to_owned());
     }
-    golden("system-half-installed", shown(&plan(&spec, &facts)));
+    golden("system-half-installed", describe(&plan(&spec, &facts)));
 }
 
 #[test]
@@ -281,10 +281,10 @@ fn changes_by_others_are_named_and_undone() {
         *cib = cib.replace("name=\"stonith-enabled\" value=\"true\"", "name=\"stonith-enabled\" value=\"false\"");
     }
     let planned = plan(&spec, &facts);
-    golden("system-drift", shown(&planned));
+    golden("system-drift", describe(&planned));
     // A running cluster is not restarted.
     assert!(
-        !own(&planned)
+        !system_steps(&planned)
             .any(|step| matches!(&step.job, Job::Run(argv, _) if argv.as_slice().contains(&"restart".to_owned())))
     );
     finish(&spec, &mut facts);
@@ -312,11 +312,11 @@ fn a_replaced_node_joins_without_a_restart_of_the_other() {
     let survivor = machine(&mut facts, 1);
     (survivor.members, survivor.online) = (vec![2], vec![spec.nodes[1].name.clone()]);
     let planned = plan(&spec, &facts);
-    golden("system-replaced-node", shown(&planned));
+    golden("system-replaced-node", describe(&planned));
     let restarts = |step: &Step| {
         step.place == MachineId::Node(1) && matches!(&step.job, Job::Run(argv, _) if argv.program() == "systemctl")
     };
-    assert!(!own(&planned).any(restarts));
+    assert!(!system_steps(&planned).any(restarts));
     finish(&spec, &mut facts);
 }
 
@@ -329,7 +329,7 @@ fn names_that_resolve_to_the_loopback_address() {
     machine.names.insert("ha-node-1".to_owned(), vec!["127.0.1.1".parse().unwrap()]);
     machine.files.insert("/etc/hosts".to_owned(), File { text: Some(text.to_owned()), ..File::default() });
     let plan = plan(&spec, &facts);
-    let written = own(&plan).find_map(|step| match &step.job {
+    let written = system_steps(&plan).find_map(|step| match &step.job {
         Job::Write { path, content: Input::Text(text), .. } if path == "/etc/hosts" => Some(text.as_str()),
         _ => None,
     });
@@ -350,14 +350,14 @@ fn other_names_are_never_lost() {
         .files
         .insert("/etc/hosts".to_owned(), hosts(Some("127.0.1.1 ha-node-1\n10.0.0.8 printer\n")));
     let planned = plan(&spec, &facts);
-    let written = own(&planned).find(|step| step.words.contains("/etc/hosts")).map(|step| step.job.input());
+    let written = system_steps(&planned).find(|step| step.words.contains("/etc/hosts")).map(|step| step.job.input());
     let expected = "10.0.0.8 printer\n192.168.122.220 HA-Node-1\n192.168.122.222 ha-node-2\n";
     assert_eq!(written, Some(&Input::Text(expected.to_owned())));
     // The content of the file is unknown.
     machine(&mut facts, 0).files.insert("/etc/hosts".to_owned(), hosts(None));
     let refused = plan(&spec, &facts);
     assert!(
-        refused.is_refused() && !own(&refused).any(|step| step.words.contains("/etc/hosts")),
+        refused.is_refused() && !system_steps(&refused).any(|step| step.words.contains("/etc/hosts")),
         "{}",
         checks(&refused)
     );
@@ -368,8 +368,8 @@ fn passwords_reach_neither_arguments_nor_the_configuration() {
     let spec = existing();
     let plan = plan(&spec, &bare(&spec));
     let secret = Input::Secret(Secret::File("/root/ipmi".to_owned()));
-    let written =
-        own(&plan).filter(|step| matches!(&step.job, Job::Write { mode: 0o600, content, .. } if *content == secret));
+    let written = system_steps(&plan)
+        .filter(|step| matches!(&step.job, Job::Write { mode: 0o600, content, .. } if *content == secret));
     // Each node has the password for the device of the other one.
     let written: Vec<_> = written.map(|step| step.words.as_str()).collect();
     let expected = [
@@ -385,7 +385,7 @@ fn a_wrong_password_is_replaced_by_the_next_run() {
     let path = "/etc/hatui/fence-ha-node-1.password";
     let is_written = |facts: &Facts| {
         let plan = plan(&spec, facts);
-        own(&plan).any(|step| matches!(&step.job, Job::Write { path: written, .. } if written == path))
+        system_steps(&plan).any(|step| matches!(&step.job, Job::Write { path: written, .. } if written == path))
     };
     // The last run ended at the test of the fence device.
     let mut facts = bare(&spec);
@@ -432,7 +432,7 @@ const REFUSED: [(&str, Change); 18] = [
     }),
 ];
 
-const NAMED: [(&str, Change); 11] = [
+const REPORTED: [(&str, Change); 11] = [
     ("Ubuntu", |_, machine| (machine.system, machine.version) = ("ubuntu".to_owned(), "24.04".to_owned())),
     ("clock", |_, machine| machine.clock = Some((Duration::from_millis(3200), Duration::from_millis(20)))),
     ("firewalld", |_, machine| machine.units.entry("firewalld.service".to_owned()).or_default().active = true),
@@ -454,7 +454,7 @@ const NAMED: [(&str, Change); 11] = [
 ];
 
 /// The checks after a change that are not there without it.
-fn after(change: Change) -> (Plan, String) {
+fn new_checks_after(change: Change) -> (Plan, String) {
     let mut spec = existing();
     let mut facts = bare(&spec);
     for at in [0, 1] {
@@ -472,8 +472,8 @@ fn after(change: Change) -> (Plan, String) {
 fn what_cannot_work_is_refused() {
     let mut text = String::new();
     for (name, change) in REFUSED {
-        let (plan, new) = after(change);
-        assert!(plan.is_refused() && !new.is_empty(), "{name}: {}", shown(&plan));
+        let (plan, new) = new_checks_after(change);
+        assert!(plan.is_refused() && !new.is_empty(), "{name}: {}", describe(&plan));
         text.extend(["# ", name, "\n", &new]);
     }
     golden("system-refused", &text);
@@ -482,9 +482,9 @@ fn what_cannot_work_is_refused() {
 #[test]
 fn what_a_site_brings_is_named() {
     let mut text = String::new();
-    for (name, change) in NAMED {
-        let (plan, new) = after(change);
-        assert!(!new.is_empty(), "{name}: {}", shown(&plan));
+    for (name, change) in REPORTED {
+        let (plan, new) = new_checks_after(change);
+        assert!(!new.is_empty(), "{name}: {}", describe(&plan));
         text.extend(["# ", name, "\n", &new]);
     }
     golden("system-named", &text);
@@ -501,7 +501,7 @@ fn both_links_in_one_network() {
         (second.net.address, second.mac) = (link, format!("52:54:00:00:01:0{at}"));
         machine(&mut facts, at).addresses.push(second);
     }
-    golden("system-links", shown(&plan(&spec, &facts)));
+    golden("system-links", describe(&plan(&spec, &facts)));
 }
 
 #[test]
@@ -511,7 +511,7 @@ fn nothing_is_planned_for_machines_that_cannot_be_read() {
     facts.nodes[1] = Probe::Unread("connection refused".to_owned());
     let plan = plan(&spec, &facts);
     assert!(plan.steps.is_empty());
-    golden("system-unreadable", shown(&plan));
+    golden("system-unreadable", describe(&plan));
 }
 
 /// `-base` and `-extra` are from the documentation of Ubuntu Server. From 24.10 on, the names of Debian 13 are assumed.

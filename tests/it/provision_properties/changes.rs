@@ -63,14 +63,14 @@ const CHANGES: &[(&str, &str, &str, bool)] = &[
     ("add-service-address", "unit no-address", "unit", true),
 ];
 
-fn part(text: &str) -> Draft {
+fn parse_draft(text: &str) -> Draft {
     Draft::parse(text).unwrap()
 }
 
 pub(super) fn spec(features: &str) -> Spec {
     let is_made = features.contains("made");
     let mut file =
-        part(if is_made { include_str!("../../libvirt/cluster.toml") } else { provision_fixtures::EXISTING });
+        parse_draft(if is_made { include_str!("../../libvirt/cluster.toml") } else { provision_fixtures::EXISTING });
     let text = |text: &str| Some(text.to_owned());
     for feature in features.split_whitespace() {
         match feature {
@@ -82,7 +82,7 @@ pub(super) fn spec(features: &str) -> Spec {
                     "[[node]]\nname = 'ha-node-{n}'\naddress = '192.168.122.{}'\nfence.ip = '10.0.0.1{n}'",
                     218 + 2 * n
                 );
-                file.nodes.extend(part(&node).nodes);
+                file.nodes.extend(parse_draft(&node).nodes);
             }
             "hosts" => {
                 let machines = file.machines.as_mut().unwrap();
@@ -94,7 +94,7 @@ pub(super) fn spec(features: &str) -> Spec {
             "without-first" => file.nodes[0].remove = true,
             "without-third" => file.nodes[2].remove = true,
             "volume" => {
-                let mut more = part(
+                let mut more = parse_draft(
                     "[[volume]]\nname = 'db'\nsize = '1 GiB'\nmount = '/srv/db'\n[[service]]\nvolume = 'db'\naddress = '192.168.122.231/24'",
                 );
                 for node in file.nodes.iter_mut().rev().take(2) {
@@ -110,22 +110,28 @@ pub(super) fn spec(features: &str) -> Spec {
             "mount" => "/srv/other".clone_into(&mut file.volumes[0].mount),
             "service-address" => file.services[0].address = text("192.168.122.240/24"),
             "nine-tarball" => {
-                file.drbd =
-                    part(&format!("[drbd]\nversion = '9.2.12'\ntarball = '/srv/drbd.tgz'\nsha256 = '{:064}'", 0)).drbd;
+                file.drbd = parse_draft(&format!(
+                    "[drbd]\nversion = '9.2.12'\ntarball = '/srv/drbd.tgz'\nsha256 = '{:064}'",
+                    0
+                ))
+                .drbd;
             }
-            "nine-packages" => file.drbd = part("[drbd]\nversion = '9.2.12'\npackages = ['drbd-dkms']").drbd,
+            "nine-packages" => file.drbd = parse_draft("[drbd]\nversion = '9.2.12'\npackages = ['drbd-dkms']").drbd,
             "xvm" => {
-                file.fences = part("[[fence]]\nname = 'xvm'\nagent = 'fence_xvm'\nkey_file = 'file:/xvm.key'").fences;
+                file.fences =
+                    parse_draft("[[fence]]\nname = 'xvm'\nagent = 'fence_xvm'\nkey_file = 'file:/xvm.key'").fences;
             }
-            "scsi" => file.fences = part("[[fence]]\nname = 'san'\nlevel = 1\nagent = 'fence_scsi'").fences,
-            "diskless" => file.sbd = part("[sbd]").sbd,
+            "scsi" => file.fences = parse_draft("[[fence]]\nname = 'san'\nlevel = 1\nagent = 'fence_scsi'").fences,
+            "diskless" => file.sbd = parse_draft("[sbd]").sbd,
             "import" | "erase" => file.nodes[1].disk = text("/dev/vdb"),
             "copies" => file.volumes[0].nodes = file.nodes.iter().map(|node| node.name.clone()).collect(),
             "tiebreaker" => file.volumes[0].tiebreaker = text("ha-node-3"),
-            "nine" => file.drbd = part("[drbd]\nversion = '9.2.12'\ngit = 'https://github.com/LINBIT/drbd'").drbd,
+            "nine" => {
+                file.drbd = parse_draft("[drbd]\nversion = '9.2.12'\ngit = 'https://github.com/LINBIT/drbd'").drbd
+            }
             "installer" => {
                 file.machines =
-                    part("[machines]\nlibvirt = 'qemu:///system'\ninstaller = '/srv/debian-12.iso'").machines;
+                    parse_draft("[machines]\nlibvirt = 'qemu:///system'\ninstaller = '/srv/debian-12.iso'").machines;
             }
             "link" => file.nodes.iter_mut().zip(1..).for_each(|(node, n)| node.link = Some(format!("10.0.1.{n}"))),
             "moved" => "192.168.122.122".clone_into(&mut file.nodes[1].address),
@@ -138,10 +144,10 @@ pub(super) fn spec(features: &str) -> Spec {
                 let pdu = |name| {
                     format!("[[fence]]\nname = '{name}'\nagent = 'fence_apc'\nip = '{name}'\npassword = 'env:PDU'\n")
                 };
-                file.fences = part(&["pdu-a", "pdu-b"].map(pdu).concat()).fences;
+                file.fences = parse_draft(&["pdu-a", "pdu-b"].map(pdu).concat()).fences;
             }
-            "sbd" => file.sbd = part("sbd.devices = ['/dev/disk/by-id/virtio-shared']").sbd,
-            "watchdog" => (file.sbd, file.fencing) = (part("[sbd]").sbd, None),
+            "sbd" => file.sbd = parse_draft("sbd.devices = ['/dev/disk/by-id/virtio-shared']").sbd,
+            "watchdog" => (file.sbd, file.fencing) = (parse_draft("[sbd]").sbd, None),
             "unit" => {
                 (file.services[0].units, file.services[0].packages) =
                     (vec!["nginx.service".to_owned()], vec!["nginx".to_owned()]);
@@ -173,7 +179,7 @@ fn edit(deployment: &mut Deployment, features: &str) {
         deployment.world.remove_watchdogs();
     }
     if features.contains("erase") {
-        deployment.world.sign("ha-node-2", "/dev/vdb", "gpt");
+        deployment.world.add_signature("ha-node-2", "/dev/vdb", "gpt");
         deployment.world.confirm("ha-node-2", "/dev/vdb");
         deployment.allowed.extend(Erasure::parse("ha-node-2:data-ha-node-2:gpt"));
     }
@@ -206,20 +212,20 @@ fn simulate(before: &str, after: &str, order: u64) -> Deployment {
     let mut deployment = Deployment::new(spec(after), world, provision_fixtures::facts([]).fresh, order);
     if before != "-" {
         edit(&mut deployment, before);
-        complete(&mut deployment);
+        apply_and_check(&mut deployment);
     }
     edit(&mut deployment, after);
     deployment.copy()
 }
 
 /// Applies the file; then laws 1, 3, 4 and 5 hold.
-fn complete(deployment: &mut Deployment) {
+fn apply_and_check(deployment: &mut Deployment) {
     let end = deployment.apply(None);
-    deployment.world.pass(Duration::from_mins(2));
+    deployment.world.advance(Duration::from_mins(2));
     assert!(
-        end == End::Done && deployment.world.service().is_ok() && deployment.world.breaches().is_empty(),
+        end == End::Done && deployment.world.service().is_ok() && deployment.world.violations().is_empty(),
         "{}",
-        deployment.story(&end)
+        deployment.history(&end)
     );
     let facts = deployment.read();
     for spec in [&deployment.spec, &Spec::parse(&adopt(&facts).text()).unwrap()] {
@@ -232,9 +238,9 @@ fn complete(deployment: &mut Deployment) {
     }
     for volume in &deployment.spec.volumes {
         assert!(
-            deployment.world.room(&volume.name) > volume.size.map(|size| size / 100 * 99),
+            deployment.world.filesystem_size(&volume.name) > volume.size.map(|size| size / 100 * 99),
             "{}",
-            deployment.story(&end)
+            deployment.history(&end)
         );
     }
 }
@@ -246,7 +252,7 @@ fn each_change_says_its_downtime_before() {
         let (facts, outages) = (deployment.read(), deployment.world.outages());
         let plan = plan_erasing(&deployment.spec, &facts, &deployment.allowed);
         provision_fixtures::golden(&format!("change-{name}"), provision_summary(&deployment.spec, &facts, &plan));
-        complete(&mut deployment);
+        apply_and_check(&mut deployment);
         assert_eq!(plan.checks.iter().any(|check| check.level == Level::Downtime), *is_down, "{name}");
         assert!(*is_down || deployment.world.outages() == outages, "{name}: a service was stopped");
     }
@@ -292,19 +298,19 @@ proptest! {
     ) {
         let mut deployment = simulate(before, after, order);
         let mut other = deployment.copy();
-        complete(&mut other);
+        apply_and_check(&mut other);
         deployment.apply(Some((step % other.steps(), interruption)));
         repair(&mut deployment, interruption);
         // Until the copy of a restarted node is connected again, some changes are refused. A minute later none may be.
         let end = deployment.apply(None);
-        prop_assert!(matches!(end, End::Done | End::Refused(_)), "{}", deployment.story(&end));
-        deployment.world.pass(Duration::from_mins(1));
-        complete(&mut deployment);
-        let (found, expected) = (deployment.result(), other.result());
+        prop_assert!(matches!(end, End::Done | End::Refused(_)), "{}", deployment.history(&end));
+        deployment.world.advance(Duration::from_mins(1));
+        apply_and_check(&mut deployment);
+        let (found, expected) = (deployment.final_state(), other.final_state());
         // SBD that is not wanted any more runs until the next boot.
         let differs = |line: &&String| !(found.contains(line) && expected.contains(line) || line.contains("sbd.service: enabled: false"));
         let different: Vec<_> = found.iter().chain(&expected).filter(differs).collect();
-        prop_assert!(different.is_empty(), "{}\n{different:#?}", deployment.story(&End::Done));
+        prop_assert!(different.is_empty(), "{}\n{different:#?}", deployment.history(&End::Done));
     }
 
     #[test]
@@ -321,9 +327,9 @@ proptest! {
             _ => None,
         }).collect();
         let used = disk.and_then(|at| disks.get(at.checked_rem(disks.len())?));
-        if used.is_some_and(|(node, path)| deployment.world.sign(node, path, "LVM2_member")) {
+        if used.is_some_and(|(node, path)| deployment.world.add_signature(node, path, "LVM2_member")) {
             let end = deployment.apply(None);
-            prop_assert!(matches!(end, End::Refused(_)), "{used:?}: {}", deployment.story(&end));
+            prop_assert!(matches!(end, End::Refused(_)), "{used:?}: {}", deployment.history(&end));
         }
         for (node, (step, interruption)) in events {
             deployment.apply(Some((step % steps.len(), interruption)));
@@ -331,12 +337,12 @@ proptest! {
                 deployment.world.cut_power(&deployment.spec.nodes[at % deployment.spec.nodes.len()].name);
             }
             // The service writes.
-            deployment.world.pass(Duration::from_mins(1));
+            deployment.world.advance(Duration::from_mins(1));
             deployment.read();
             repair(&mut deployment, interruption);
         }
         let end = deployment.apply(None);
-        prop_assert!(deployment.world.breaches().is_empty(), "{}", deployment.story(&end));
+        prop_assert!(deployment.world.violations().is_empty(), "{}", deployment.history(&end));
     }
 }
 

@@ -61,7 +61,7 @@ pub(crate) struct Deployment {
     /// Decides which step runs first where several can.
     order: u64,
     /// Whether a fault was injected on a machine in this run.
-    is_hurt: bool,
+    had_fault: bool,
     rounds: Vec<Round>,
 }
 
@@ -83,14 +83,14 @@ impl Deployment {
             secret: b"a secret",
             new_keys,
             order,
-            is_hurt: false,
+            had_fault: false,
             rounds: Vec::new(),
         }
     }
 
     /// Runs until nothing is left to do. The interruption comes at the step with its number.
     pub(crate) fn apply(&mut self, mut interruption: Option<(usize, Interruption)>) -> End {
-        self.is_hurt = false;
+        self.had_fault = false;
         let mut done = Vec::new();
         for _ in 0..20 {
             let facts = self.wait();
@@ -115,7 +115,7 @@ impl Deployment {
             let Some(phase) = phase else { return End::Done };
             // Like `Apply`, fails if a completed step is planned again.
             for step in steps.iter().filter(|step| step.phase == phase) {
-                if done.contains(&(step.words.clone(), step.job.clone())) && !self.is_hurt {
+                if done.contains(&(step.words.clone(), step.job.clone())) && !self.had_fault {
                     return End::Failed(format!("planned again: {}", step.words));
                 }
                 done.push((step.words.clone(), step.job.clone()));
@@ -146,9 +146,9 @@ impl Deployment {
             let step = &steps[at];
             match interruption {
                 Some((0, Interruption::Killed)) => return Err(End::Interrupted),
-                Some((0, Interruption::Mishap(mishap))) if step.job != Job::Connect => {
-                    self.world.prepare(&self.place(step.place), *mishap);
-                    self.is_hurt = true;
+                Some((0, Interruption::Mishap(fault))) if step.job != Job::Connect => {
+                    self.world.inject_fault(&self.machine_name(step.place), *fault);
+                    self.had_fault = true;
                     *interruption = None;
                 }
                 Some((left, _)) => *left = left.saturating_sub(1),
@@ -164,7 +164,7 @@ impl Deployment {
                     open.retain(|other| *other != at);
                     waiting.clear();
                 }
-                _ if self.is_hurt => return Err(End::Interrupted),
+                _ if self.had_fault => return Err(End::Interrupted),
                 Exit::Code(1..=126) if matches!(step.job, Job::Await(..)) => waiting.push(at),
                 exit => return Err(End::Failed(format!("{}: {exit}: {output}", step.words))),
             }
@@ -179,11 +179,11 @@ impl Deployment {
     }
 
     fn run(&mut self, step: &Step) -> (Exit, String) {
-        let place = self.place(step.place);
+        let place = self.machine_name(step.place);
         let Some(argv) = step_argv(&step.words, &step.job) else { return (self.connect(&place), String::new()) };
         let input = match &step.job {
             Job::Run(_, input) | Job::Write { content: input, .. } => bytes(input, self.secret),
-            Job::Fetch { from, argv, .. } => match self.world.run(&self.place(*from), argv, b"") {
+            Job::Fetch { from, argv, .. } => match self.world.run(&self.machine_name(*from), argv, b"") {
                 (Exit::Code(0), output) => output,
                 (exit, output) => return (exit, String::from_utf8_lossy(&output).into_owned()),
             },
@@ -192,30 +192,30 @@ impl Deployment {
         let (exit, output) = self.world.run(&place, &argv, &input);
         // A failed await takes no time: other steps run while it waits.
         if exit.success() || !matches!(step.job, Job::Await(..)) {
-            self.world.pass(self.world.last_duration());
+            self.world.advance(self.world.last_duration());
         }
         (exit, String::from_utf8_lossy(&output).into_owned())
     }
 
     fn connect(&mut self, place: &str) -> Exit {
         for _ in 0..20 {
-            if self.world.answers(place) {
+            if self.world.is_reachable(place) {
                 return Exit::Code(0);
             }
-            self.world.pass(Duration::from_secs(15));
+            self.world.advance(Duration::from_secs(15));
         }
         Exit::TimedOut
     }
 
-    fn place(&self, place: MachineId) -> String {
-        place.name(&self.spec).to_owned()
+    fn machine_name(&self, machine_name: MachineId) -> String {
+        machine_name.name(&self.spec).to_owned()
     }
 
     /// The names of all machines.
     pub(crate) fn machine_names(&self) -> Vec<String> {
         // A removed virtual machine may be gone.
         let exists = |place: &MachineId| self.spec.machines.is_none() || !matches!(place, MachineId::Leaving(_));
-        self.spec.machine_ids().into_iter().filter(exists).map(|place| self.place(place)).collect()
+        self.spec.machine_ids().into_iter().filter(exists).map(|place| self.machine_name(place)).collect()
     }
 
     /// Reads all machines when no step runs any more. A machine that cannot be read may be starting.
@@ -234,7 +234,7 @@ impl Deployment {
             if !is_host_busy && !facts.nodes.iter().chain(facts.others.values()).any(is_busy) {
                 return facts;
             }
-            self.world.pass(Duration::from_secs(15));
+            self.world.advance(Duration::from_secs(15));
         }
         self.read()
     }
@@ -245,12 +245,13 @@ impl Deployment {
         let secrets = self.spec.secrets().map(|secret| (secret.clone(), sum.clone())).collect();
         let mut facts = Facts { fresh: self.new_keys.clone(), secrets, ..Facts::default() };
         for at in 0..self.spec.hosts().len() {
-            let (name, argv, now) = (self.place(MachineId::Host(at)), host_argv(NONCE, &self.spec), self.world.now());
+            let (name, argv, now) =
+                (self.machine_name(MachineId::Host(at)), host_argv(NONCE, &self.spec), self.world.now());
             facts.hosts.push(self.report(&name, &argv, |output| read_host(NONCE, output, now, now)));
         }
         let argv = facts_argv(NONCE, Some(&self.spec));
         for place in self.spec.machine_ids().into_iter().skip(facts.hosts.len()) {
-            let (name, now) = (self.place(place), self.world.now());
+            let (name, now) = (self.machine_name(place), self.world.now());
             let host = place.node(&self.spec).and_then(|node| facts.host(node.host));
             let is_off = host.is_some_and(|host| !host.domains.get(&name).is_some_and(|domain| domain.running));
             facts.add(
@@ -283,7 +284,7 @@ impl Deployment {
     }
 
     /// Whether a plan was refused because of a machine that could not be read.
-    pub(crate) fn names_unread(end: &End, place: &str) -> bool {
+    pub(crate) fn is_refused_as_unreadable(end: &End, place: &str) -> bool {
         let End::Refused(checks) = end else { return false };
         checks.iter().any(|check| {
             let is_about = check.node.as_deref() == Some(place) || (place == HOST && check.node.is_none());
@@ -292,9 +293,9 @@ impl Deployment {
     }
 
     /// The final state, which must not depend on order or interruptions: one line for each fact.
-    pub(crate) fn result(&mut self) -> Vec<String> {
+    pub(crate) fn final_state(&mut self) -> Vec<String> {
         // A resync may still run.
-        self.world.pass(Duration::from_mins(1));
+        self.world.advance(Duration::from_mins(1));
         let facts = self.read();
         let mut lines = Vec::new();
         for machine in facts.nodes.iter().filter_map(Probe::read) {
@@ -330,7 +331,7 @@ impl Deployment {
     }
 
     /// The history of all rounds, for the message of a failed test.
-    pub(crate) fn story(&self, end: &End) -> String {
+    pub(crate) fn history(&self, end: &End) -> String {
         let mut text = String::new();
         for (number, round) in self.rounds.iter().enumerate() {
             let _ = writeln!(text, "\n== round {number}: facts");
@@ -346,7 +347,7 @@ impl Deployment {
             let _ = writeln!(text, "-- steps that ran\n{}", round.ran);
         }
         let _ = writeln!(text, "== end: {end:?}\nservice: {:?}", self.world.service());
-        for breach in self.world.breaches() {
+        for breach in self.world.violations() {
             let _ = writeln!(text, "law {}: {}", breach.law, breach.what);
         }
         text

@@ -85,8 +85,8 @@ pub(crate) fn compare(cib: &str, args: &[&str], folder: &Path, depth: Depth) -> 
     let output = command.output().unwrap();
     let real = String::from_utf8_lossy(&output.stdout).into_owned();
     // The real tool sometimes fails to run its own transition because of an ordering cycle.
-    let circle = real.contains("Transition failed");
-    if !output.status.success() && !circle {
+    let has_cycle = real.contains("Transition failed");
+    if !output.status.success() && !has_cycle {
         return Outcome::NoAnswer(format!("{} {}", output.status, String::from_utf8_lossy(&output.stderr)));
     }
     let mut text = String::new();
@@ -100,7 +100,7 @@ pub(crate) fn compare(cib: &str, args: &[&str], folder: &Path, depth: Depth) -> 
         lines.iter().map(|line| if depth.reasons { line.clone() } else { without_reason(line) }).collect()
     };
     text += &differences("actions", &actions(&ours.out), &actions(&real));
-    if circle {
+    if has_cycle {
         return if text.is_empty() { Outcome::Same } else { Outcome::Different(text) };
     }
     if depth.transition {

@@ -6,7 +6,7 @@ use hatui::ui::{Appearance, Symbols, Theme};
 
 use super::{DARK, SIZES, appearance};
 use crate::support::paint::{golden, painted};
-use crate::support::scenes::{SCENES, demo, denied, many, press, scene, talkative};
+use crate::support::scenes::{SCENES, demo, denied, many, press, scene, with_command_log};
 
 macro_rules! golden {
     ($name:expr, $app:expr, $look:expr, $size:expr) => {
@@ -21,7 +21,7 @@ macro_rules! golden {
 const LOST: &str = "a lost node is UNCLEAN";
 const SPLIT: &str = "a split that both";
 const RESYNC: &str = "a resync with the time";
-const ALONE: &str = "Pacemaker is all green while both ends";
+const STANDALONE: &str = "Pacemaker is all green while both ends";
 const FAILED: &str = "left over, unmanaged, in maintenance";
 
 /// The themes besides the dark one.
@@ -87,7 +87,7 @@ const DETAILS: [(&str, &str, Pane, RowPredicate); 15] = [
     ("resync-replica", RESYNC, Pane::Replication, |it| matches!(it, Subject::Replica(_))),
     ("resync-copy", RESYNC, Pane::Replication, |it| matches!(it, Subject::Copy(..))),
     ("resync-sync", RESYNC, Pane::Replication, |it| matches!(it, Subject::Sync(..))),
-    ("standalone-tie", ALONE, Pane::Replication, |it| matches!(it, Subject::Tie(..))),
+    ("standalone-tie", STANDALONE, Pane::Replication, |it| matches!(it, Subject::Tie(..))),
     ("lost-quorum", LOST, Pane::Quorum, |it| matches!(it, Subject::Quorum)),
     ("split-partition", SPLIT, Pane::Quorum, |it| matches!(it, Subject::Partition(_))),
     ("lost-link", LOST, Pane::Quorum, |it| matches!(it, Subject::Link(..))),
@@ -95,12 +95,12 @@ const DETAILS: [(&str, &str, Pane, RowPredicate); 15] = [
     ("lost-finding", LOST, Pane::Findings, |_| true),
 ];
 
-fn is_third(it: &Subject) -> bool {
-    matches!(it, Subject::Node(name) if name.as_str() == "ha-node-3")
+fn is_third(subject: &Subject) -> bool {
+    matches!(subject, Subject::Node(name) if name.as_str() == "ha-node-3")
 }
 
 /// Types keys; `\n` is Enter.
-fn typed(app: &mut App, keys: &str) {
+fn type_keys(app: &mut App, keys: &str) {
     let keys: Vec<Key> = keys.chars().map(|c| if c == '\n' { Key::Enter } else { Key::Char(c) }).collect();
     press(app, &keys);
 }
@@ -155,9 +155,9 @@ fn every_overlay() {
         for size in SIZES {
             let mut app = demo(start);
             if ["raw", "commands"].contains(&name) {
-                app = talkative(app);
+                app = with_command_log(app);
             }
-            typed(&mut app, keys);
+            type_keys(&mut app, keys);
             golden!(format!("over-{name}"), app, DARK, size);
         }
     }
@@ -187,7 +187,7 @@ fn every_theme() {
         golden!(format!("details-lost-node-{mode}"), details(LOST, Pane::Nodes, |_| true), theme, (80, 24));
         for (name, keys) in [("per-node", "v"), ("help", "?"), ("paused", "P"), ("palette", ":s")] {
             let mut app = demo(SPLIT);
-            typed(&mut app, keys);
+            type_keys(&mut app, keys);
             golden!(format!("split-{name}-{mode}"), app, theme, (80, 24));
         }
     }

@@ -82,25 +82,25 @@ pub(crate) fn pairs(kind: &str, id: &str, pairs: &[(&str, String)]) -> String {
     text + &format!("</{kind}>")
 }
 
-fn primitive(dice: &mut Rng, id: &str, kind: Kind, plain: bool) -> String {
+fn primitive(rng: &mut Rng, id: &str, kind: Kind, plain: bool) -> String {
     let mut meta = Vec::new();
-    if plain && dice.once_in(9) {
-        meta.push(("target-role", dice.pick(&["Stopped", "Stopped", "Started"]).to_owned()));
+    if plain && rng.once_in(9) {
+        meta.push(("target-role", rng.pick(&["Stopped", "Stopped", "Started"]).to_owned()));
     }
-    if plain && dice.once_in(14) {
+    if plain && rng.once_in(14) {
         meta.push(("is-managed", "false".to_owned()));
     }
-    if plain && dice.once_in(16) {
+    if plain && rng.once_in(16) {
         meta.push(("maintenance", "true".to_owned()));
     }
-    if dice.once_in(5) {
-        meta.push(("migration-threshold", dice.pick(&["1", "2", "3"]).to_owned()));
+    if rng.once_in(5) {
+        meta.push(("migration-threshold", rng.pick(&["1", "2", "3"]).to_owned()));
     }
-    if plain && dice.once_in(8) {
-        meta.push(("resource-stickiness", dice.pick(&["0", "5", "50", "INFINITY"]).to_owned()));
+    if plain && rng.once_in(8) {
+        meta.push(("resource-stickiness", rng.pick(&["0", "5", "50", "INFINITY"]).to_owned()));
     }
-    if plain && dice.once_in(12) {
-        meta.push(("priority", dice.pick(&["1", "10"]).to_owned()));
+    if plain && rng.once_in(12) {
+        meta.push(("priority", rng.pick(&["1", "10"]).to_owned()));
     }
     let operations = match kind {
         Kind::Promotable => format!(
@@ -116,15 +116,15 @@ fn primitive(dice: &mut Rng, id: &str, kind: Kind, plain: bool) -> String {
     )
 }
 
-fn resources(dice: &mut Rng, cluster: &mut Cluster) {
-    if cluster.stonith || dice.once_in(4) {
+fn resources(rng: &mut Rng, cluster: &mut Cluster) {
+    if cluster.stonith || rng.once_in(4) {
         for node in 1..=cluster.nodes {
             let id = format!("fence-{node}");
             let _ = writeln!(
                 cluster.members,
                 "<primitive id=\"{id}\" class=\"stonith\" type=\"fence_dummy\"><operations><op id=\"{id}-m\" name=\"monitor\" interval=\"60s\"/></operations></primitive>"
             );
-            if dice.once_in(2) {
+            if rng.once_in(2) {
                 let _ = writeln!(
                     cluster.constraints,
                     "<rsc_location id=\"not-{id}\" rsc=\"{id}\" node=\"node-{node}\" score=\"-INFINITY\"/>"
@@ -133,8 +133,8 @@ fn resources(dice: &mut Rng, cluster: &mut Cluster) {
             cluster.resources.push(Resource { id: id.clone(), kind: Kind::Primitive, members: vec![id], max: 1 });
         }
     }
-    for number in 1..=1 + dice.below(5) {
-        let kind = match dice.below(8) {
+    for number in 1..=1 + rng.below(5) {
+        let kind = match rng.below(8) {
             0..=2 => Kind::Primitive,
             3..=4 => Kind::Group,
             5 => Kind::Clone,
@@ -147,34 +147,34 @@ fn resources(dice: &mut Rng, cluster: &mut Cluster) {
         };
         let mut meta = Vec::new();
         let mut max = cluster.nodes;
-        if dice.once_in(10) {
+        if rng.once_in(10) {
             let roles = if kind == Kind::Promotable {
                 ["Stopped", "Unpromoted", "Started"]
             } else {
                 ["Stopped", "Stopped", "Started"]
             };
-            meta.push(("target-role", dice.pick(&roles).to_owned()));
+            meta.push(("target-role", rng.pick(&roles).to_owned()));
         }
-        if dice.once_in(16) {
+        if rng.once_in(16) {
             meta.push(("is-managed", "false".to_owned()));
         }
         if matches!(kind, Kind::Clone | Kind::Promotable) {
-            if dice.once_in(3) {
-                max = 1 + dice.below(cluster.nodes);
+            if rng.once_in(3) {
+                max = 1 + rng.below(cluster.nodes);
                 meta.push(("clone-max", max.to_string()));
             }
-            if dice.once_in(3) {
+            if rng.once_in(3) {
                 meta.push(("interleave", "true".to_owned()));
             }
         }
         let members: Vec<String> = match kind {
             Kind::Primitive => vec![id.clone()],
-            Kind::Group => (1..=1 + dice.below(3)).map(|member| format!("g{number}-{member}")).collect(),
+            Kind::Group => (1..=1 + rng.below(3)).map(|member| format!("g{number}-{member}")).collect(),
             Kind::Clone | Kind::Promotable => vec![format!("copy-{number}")],
         };
         let inner: String = members
             .iter()
-            .map(|member| primitive(dice, member, kind, matches!(kind, Kind::Primitive | Kind::Group)))
+            .map(|member| primitive(rng, member, kind, matches!(kind, Kind::Primitive | Kind::Group)))
             .collect();
         match kind {
             Kind::Primitive => cluster.members.push_str(&inner),
@@ -185,7 +185,7 @@ fn resources(dice: &mut Rng, cluster: &mut Cluster) {
             Kind::Clone | Kind::Promotable => {
                 if kind == Kind::Promotable {
                     meta.push(("promotable", "true".to_owned()));
-                    if dice.once_in(6) {
+                    if rng.once_in(6) {
                         meta.push(("promoted-max", "2".to_owned()));
                     }
                 }
@@ -197,18 +197,18 @@ fn resources(dice: &mut Rng, cluster: &mut Cluster) {
     }
 }
 
-fn constraints(dice: &mut Rng, cluster: &mut Cluster) {
+fn constraints(rng: &mut Rng, cluster: &mut Cluster) {
     let services: Vec<usize> =
         (0..cluster.resources.len()).filter(|at| !cluster.resources[*at].id.starts_with("fence")).collect();
     let mut text = String::new();
-    for number in 0..dice.below(4) {
-        let rsc = &cluster.resources[services[dice.below(services.len())]];
-        let node = 1 + dice.below(cluster.nodes);
-        let score = dice.pick(&["-INFINITY", "INFINITY", "10", "50", "100", "-20"]);
+    for number in 0..rng.below(4) {
+        let rsc = &cluster.resources[services[rng.below(services.len())]];
+        let node = 1 + rng.below(cluster.nodes);
+        let score = rng.pick(&["-INFINITY", "INFINITY", "10", "50", "100", "-20"]);
         let id = format!("location-{number}");
-        if dice.once_in(3) {
-            let role = if rsc.kind == Kind::Promotable && dice.once_in(2) { " role=\"Promoted\"" } else { "" };
-            let date = match dice.below(3) {
+        if rng.once_in(3) {
+            let role = if rsc.kind == Kind::Promotable && rng.once_in(2) { " role=\"Promoted\"" } else { "" };
+            let date = match rng.below(3) {
                 0 => format!("<date_expression id=\"{id}-d\" operation=\"lt\" end=\"2099-01-01 00:00:00Z\"/>"),
                 1 => format!("<date_expression id=\"{id}-d\" operation=\"lt\" end=\"2001-01-01 00:00:00Z\"/>"),
                 _ => String::new(),
@@ -223,26 +223,26 @@ fn constraints(dice: &mut Rng, cluster: &mut Cluster) {
                 writeln!(text, "<rsc_location id=\"{id}\" rsc=\"{}\" node=\"node-{node}\" score=\"{score}\"/>", rsc.id);
         }
     }
-    for number in 0..dice.below(4) {
-        let (a, b) = (services[dice.below(services.len())], services[dice.below(services.len())]);
+    for number in 0..rng.below(4) {
+        let (a, b) = (services[rng.below(services.len())], services[rng.below(services.len())]);
         let (rsc, with) = (&cluster.resources[a.max(b)], &cluster.resources[a.min(b)]);
         if a == b || matches!(rsc.kind, Kind::Clone | Kind::Promotable) {
             continue;
         }
-        let promoted = with.kind == Kind::Promotable && !dice.once_in(4);
+        let promoted = with.kind == Kind::Promotable && !rng.once_in(4);
         let role = if promoted { " with-rsc-role=\"Promoted\"" } else { "" };
-        let score = dice.pick(&["INFINITY", "INFINITY", "INFINITY", "-INFINITY", "30", "-30"]);
+        let score = rng.pick(&["INFINITY", "INFINITY", "INFINITY", "-INFINITY", "30", "-30"]);
         let score = if promoted { "INFINITY" } else { score };
-        if !dice.once_in(4) {
+        if !rng.once_in(4) {
             let _ = writeln!(
                 text,
                 "<rsc_colocation id=\"colocation-{number}\" rsc=\"{}\" with-rsc=\"{}\" score=\"{score}\"{role}/>",
                 rsc.id, with.id
             );
         }
-        if dice.once_in(2) {
+        if rng.once_in(2) {
             let first = if promoted { "promote" } else { "start" };
-            let kind = if dice.once_in(5) { "Optional" } else { "Mandatory" };
+            let kind = if rng.once_in(5) { "Optional" } else { "Mandatory" };
             let _ = writeln!(
                 text,
                 "<rsc_order id=\"order-{number}\" first=\"{}\" first-action=\"{first}\" then=\"{}\" then-action=\"start\" kind=\"{kind}\"/>",
@@ -253,41 +253,41 @@ fn constraints(dice: &mut Rng, cluster: &mut Cluster) {
     cluster.constraints.push_str(&text);
 }
 
-fn states(dice: &mut Rng, cluster: &mut Cluster) {
-    let fresh = dice.once_in(8);
+fn states(rng: &mut Rng, cluster: &mut Cluster) {
+    let fresh = rng.once_in(8);
     for rsc in &cluster.resources {
-        let home = dice.below(cluster.nodes);
-        let stopped = fresh || dice.once_in(5);
+        let home = rng.below(cluster.nodes);
+        let stopped = fresh || rng.once_in(5);
         let mut copies = 0;
         let mut upper = true;
         for (place, member) in rsc.members.iter().enumerate() {
             let mut row = vec![if fresh { State::Unknown } else { State::Stopped }; cluster.nodes];
-            if dice.once_in(10) && !fresh {
-                row[dice.below(cluster.nodes)] = State::Unknown;
+            if rng.once_in(10) && !fresh {
+                row[rng.below(cluster.nodes)] = State::Unknown;
             }
             match rsc.kind {
                 Kind::Primitive | Kind::Group => {
-                    let runs = !stopped && upper && !(place > 0 && dice.once_in(6));
+                    let runs = !stopped && upper && !(place > 0 && rng.once_in(6));
                     upper = runs;
                     if runs {
-                        row[home] = if dice.once_in(8) { State::MonitorFailed } else { State::Started };
-                        if dice.once_in(24) {
+                        row[home] = if rng.once_in(8) { State::MonitorFailed } else { State::Started };
+                        if rng.once_in(24) {
                             row[home] = State::StopFailed;
                         }
-                    } else if upper && dice.once_in(12) && !fresh {
+                    } else if upper && rng.once_in(12) && !fresh {
                         row[home] = State::StartFailed;
                     }
                 }
                 Kind::Clone | Kind::Promotable => {
-                    let master = if dice.once_in(4) { cluster.nodes } else { dice.below(cluster.nodes) };
+                    let master = if rng.once_in(4) { cluster.nodes } else { rng.below(cluster.nodes) };
                     for (node, state) in row.iter_mut().enumerate() {
-                        if copies < rsc.max && !stopped && !dice.once_in(5) {
+                        if copies < rsc.max && !stopped && !rng.once_in(5) {
                             copies += 1;
-                            *state = if dice.once_in(12) { State::MonitorFailed } else { State::Started };
+                            *state = if rng.once_in(12) { State::MonitorFailed } else { State::Started };
                             if node == master && rsc.kind == Kind::Promotable {
                                 *state = State::Promoted;
                             }
-                        } else if copies < rsc.max && dice.once_in(16) && !fresh && !stopped {
+                        } else if copies < rsc.max && rng.once_in(16) && !fresh && !stopped {
                             copies += 1;
                             *state = State::StartFailed;
                         }
@@ -301,9 +301,9 @@ fn states(dice: &mut Rng, cluster: &mut Cluster) {
 
 /// The CIB of this number.
 pub(crate) fn cib(seed: u64) -> String {
-    let mut dice = Rng::new(seed);
-    let nodes = 2 + dice.below(3);
-    let stonith = !dice.once_in(4);
+    let mut rng = Rng::new(seed);
+    let nodes = 2 + rng.below(3);
+    let stonith = !rng.once_in(4);
     let mut cluster = Cluster {
         nodes,
         stonith,
@@ -312,23 +312,23 @@ pub(crate) fn cib(seed: u64) -> String {
         constraints: String::new(),
         states: Vec::new(),
     };
-    resources(&mut dice, &mut cluster);
-    constraints(&mut dice, &mut cluster);
-    states(&mut dice, &mut cluster);
-    let fault_odds = if dice.once_in(3) { 0 } else { 3 };
-    let (node_list, status) = status(&mut dice, &cluster, fault_odds);
-    let quorum = u8::from(!dice.once_in(12));
+    resources(&mut rng, &mut cluster);
+    constraints(&mut rng, &mut cluster);
+    states(&mut rng, &mut cluster);
+    let fault_odds = if rng.once_in(3) { 0 } else { 3 };
+    let (node_list, status) = status(&mut rng, &cluster, fault_odds);
+    let quorum = u8::from(!rng.once_in(12));
     let mut options = vec![("dc-version", "2.1.5-a3f44794f94".to_owned()), ("stonith-enabled", stonith.to_string())];
-    if dice.once_in(4) {
-        options.push(("no-quorum-policy", dice.pick(&["stop", "freeze", "ignore"]).to_owned()));
+    if rng.once_in(4) {
+        options.push(("no-quorum-policy", rng.pick(&["stop", "freeze", "ignore"]).to_owned()));
     }
-    if dice.once_in(25) {
+    if rng.once_in(25) {
         options.push(("maintenance-mode", "true".to_owned()));
     }
-    if dice.once_in(30) {
+    if rng.once_in(30) {
         options.push(("stop-all-resources", "true".to_owned()));
     }
-    let stickiness = dice.pick(&["", "0", "1", "100"]);
+    let stickiness = rng.pick(&["", "0", "1", "100"]);
     let defaults = if stickiness.is_empty() {
         String::new()
     } else {

@@ -41,7 +41,7 @@ fn history(node: usize, rsc: &str, promotable: bool, state: State, call: usize) 
     }
 }
 
-pub(crate) fn status(dice: &mut Rng, cluster: &Cluster, fault_odds: usize) -> (String, String) {
+pub(crate) fn status(rng: &mut Rng, cluster: &Cluster, fault_odds: usize) -> (String, String) {
     let (mut nodes, mut text) = (String::new(), String::new());
     for node in 1..=cluster.nodes {
         let online = ("true", "online", "member", "member");
@@ -49,8 +49,8 @@ pub(crate) fn status(dice: &mut Rng, cluster: &Cluster, fault_odds: usize) -> (S
         let mut permanent = Vec::new();
         let mut transient = vec![("#feature-set", "3.16.1".to_owned())];
         let mut forgotten = false;
-        if fault_odds > 0 && dice.once_in(fault_odds) {
-            match dice.below(7) {
+        if fault_odds > 0 && rng.once_in(fault_odds) {
+            match rng.below(7) {
                 0 | 1 => permanent.push(("standby", "on".to_owned())),
                 2 => permanent.push(("maintenance", "true".to_owned())),
                 3 => state = ("false", "offline", "down", "member"),
@@ -75,8 +75,8 @@ pub(crate) fn status(dice: &mut Rng, cluster: &Cluster, fault_odds: usize) -> (S
                 _ => ("class=\"ocf\" provider=\"pacemaker\"", "Dummy"),
             };
             let _ = write!(histories, "<lrm_resource id=\"{rsc}\" type=\"{kind}\" {class}>{lines}</lrm_resource>");
-            if *promotable && state != State::Stopped && dice.below(8) > 0 {
-                let score = if state == State::Promoted { "10" } else { dice.pick(&["5", "5", "10", "100"]) };
+            if *promotable && state != State::Stopped && rng.below(8) > 0 {
+                let score = if state == State::Promoted { "10" } else { rng.pick(&["5", "5", "10", "100"]) };
                 transient.push(("master", format!("{rsc}={score}")));
             }
             match state {

@@ -83,7 +83,7 @@ pub(crate) fn cluster() -> Situation {
     let known = situation.cluster.views().values().find_map(|view| view.drbd.as_ref());
     let mut drbd = known.map(|reported| DrbdStatus::clone(&reported.value)).unwrap_or_default();
     drbd.resources.insert(DrbdName::new(&evil("drbd")), resource);
-    situation.hear(
+    situation.observe(
         "ha-node-1",
         [
             Observed::Pacemaker(Arc::new(status)),
@@ -95,6 +95,6 @@ pub(crate) fn cluster() -> Situation {
             Observed::Versions(vec![(evil("component").into(), evil("version").into())]),
         ],
     );
-    situation.hear("\x1b[2Jevil host\x07", [Observed::Beat(Feed::Pacemaker)]);
+    situation.observe("\x1b[2Jevil host\x07", [Observed::Beat(Feed::Pacemaker)]);
     situation
 }

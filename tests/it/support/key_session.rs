@@ -35,7 +35,7 @@ impl Session {
         let sim = Sim::new(&Scenario::named(scenario).unwrap(), 7, clock.now());
         let demo = SimulatedCluster::new(sim, move || clock.now());
         let mut session = Self::on(demo, clock, StateDir::nowhere());
-        session.until_heard().await;
+        session.until_live().await;
         session
     }
 
@@ -52,32 +52,32 @@ impl Session {
         let past = state.read();
         let mut session = Self { app, demo, pool, events, clock, state, quit: false };
         if let Some(past) = past {
-            session.take(past);
+            session.handle(past);
         }
         session
     }
 
     /// A new session on the same cluster; this one ends as by SIGKILL.
-    pub(crate) fn killed_and_started(self, state: StateDir) -> Self {
+    pub(crate) fn kill_and_restart(self, state: StateDir) -> Self {
         let Self { demo, clock, pool, state: own, .. } = self;
         drop((pool, own));
         Self::on(demo, clock, state)
     }
 
-    pub(crate) async fn until_heard(&mut self) {
+    pub(crate) async fn until_live(&mut self) {
         let live = |app: &App| {
             let state = app.live().state();
-            let speaks =
+            let is_live =
                 |connection: &NodeConnection| matches!(connection, NodeConnection::Connected(Freshness::Live, _));
             state.status.is_some()
                 && state.quorum.is_some()
                 && !state.replicas.is_empty()
-                && state.nodes.iter().all(|row| speaks(&row.sight))
+                && state.nodes.iter().all(|row| is_live(&row.sight))
         };
         self.until("all nodes live", Duration::from_secs(20), live).await;
     }
 
-    pub(crate) fn take(&mut self, event: Event) {
+    pub(crate) fn handle(&mut self, event: Event) {
         for effect in self.app.update(event, self.clock.now()) {
             self.perform(effect);
         }
@@ -85,7 +85,7 @@ impl Session {
 
     pub(crate) fn perform(&mut self, effect: Effect) {
         match perform(effect, &mut self.pool, &self.state) {
-            Ok(Some(event)) => self.take(event),
+            Ok(Some(event)) => self.handle(event),
             Ok(None) => {}
             Err(effect) => self.quit |= matches!(*effect, Effect::Quit),
         }
@@ -93,7 +93,7 @@ impl Session {
 
     pub(crate) fn press(&mut self, keys: &[Key]) {
         for key in keys {
-            self.take(Event::Key(*key));
+            self.handle(Event::Key(*key));
         }
     }
 
@@ -103,9 +103,9 @@ impl Session {
         while !self.quit {
             assert!(start.elapsed() < limit, "waited {limit:?} for its end\n{:#?}", self.app.actions().current());
             if let Ok(event) = timeout_at(Instant::now() + Duration::from_millis(500), self.events.recv()).await {
-                self.take(event.unwrap());
+                self.handle(event.unwrap());
             } else {
-                self.take(Event::Tick);
+                self.handle(Event::Tick);
             }
         }
         self.state.finish().await;
@@ -120,23 +120,23 @@ impl Session {
             let current = || self.app.actions().current();
             assert!(start.elapsed() < limit, "waited {limit:?} for: {what}\n{:?}\n{:#?}", rolling_phase(), current());
             if let Ok(event) = timeout_at(tick, self.events.recv()).await {
-                self.take(event.unwrap());
+                self.handle(event.unwrap());
             } else {
                 tick += Duration::from_millis(500);
-                self.take(Event::Tick);
+                self.handle(Event::Tick);
             }
         }
         self.state.finish().await;
     }
 
     /// Confirms the previewed action, and waits for its verdict.
-    pub(crate) async fn carry_out(&mut self, what: &str) {
-        self.carry_out_until_over(what).await;
+    pub(crate) async fn run_action(&mut self, what: &str) {
+        self.run_until_verdict(what).await;
         self.press(&[Key::Esc]);
     }
 
     /// Confirms the previewed action, and waits for its verdict, which stays on the screen.
-    pub(crate) async fn carry_out_until_over(&mut self, what: &str) {
+    pub(crate) async fn run_until_verdict(&mut self, what: &str) {
         self.confirm(what).await;
         let minutes = Duration::from_mins(5);
         let over = |app: &App| is_page_stable(app) && matches!(stage(app), Some(Stage::Over { .. }));

@@ -40,7 +40,7 @@ pub(crate) fn existing() -> Spec {
 }
 
 /// Two machines that hatui creates: the file of the tutorial.
-pub(crate) fn made() -> Spec {
+pub(crate) fn libvirt_spec() -> Spec {
     Spec::parse(include_str!("../../libvirt/cluster.toml")).unwrap()
 }
 

@@ -71,7 +71,7 @@ pub(crate) fn replicated(nodes: u32, volumes: u32, change: impl Fn(u32, &mut Drb
 }
 
 /// Changes the connection between two nodes, as the node `own` reports it, if it is one of them.
-pub(crate) fn between(own: u32, ends: [u32; 2], status: &mut DrbdStatus, change: impl Fn(&mut Peer)) {
+pub(crate) fn change_connection(own: u32, ends: [u32; 2], status: &mut DrbdStatus, change: impl Fn(&mut Peer)) {
     let Some(other) = ends.into_iter().find(|end| *end != own).filter(|_| ends.contains(&own)) else { return };
     status.resources.values_mut().filter_map(|resource| resource.peers.get_mut(&other)).for_each(change);
 }

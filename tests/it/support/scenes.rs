@@ -55,7 +55,7 @@ pub(crate) fn denied() -> App {
         };
         let cib = "Signon to CIB failed: Transport endpoint is not connected";
         let cfg = "Could not initialize corosync configuration API error 11";
-        situation.hear(
+        situation.observe(
             node,
             [
                 refused(Feed::Pacemaker, "cibadmin", "cib", cib),
@@ -69,7 +69,7 @@ pub(crate) fn denied() -> App {
 }
 
 /// Adds commands to the log, one failed and one running, and the output of a tool.
-pub(crate) fn talkative(mut app: App) -> App {
+pub(crate) fn with_command_log(mut app: App) -> App {
     let now = app.now();
     let node = NodeKey::new("ha-node-2");
     let ended = |exit, millis| Some((exit, Duration::from_millis(millis)));
@@ -106,7 +106,7 @@ pub(crate) fn many(resources: usize) -> App {
     let status = PacemakerStatus { resources: (0..resources).map(primitive).collect(), ..(*source).clone() };
     let status = Arc::new(status);
     for node in ["ha-node-1", "ha-node-2", "ha-node-3"] {
-        situation.hear(node, [Observed::Pacemaker(Arc::clone(&status))]);
+        situation.observe(node, [Observed::Pacemaker(Arc::clone(&status))]);
     }
     situation.app()
 }

@@ -38,7 +38,7 @@ pub(crate) fn named(start: &str) -> Situation {
 
 impl Situation {
     /// Adds data from a node.
-    pub(crate) fn hear(&mut self, node: &str, observed: impl IntoIterator<Item = Observed>) {
+    pub(crate) fn observe(&mut self, node: &str, observed: impl IntoIterator<Item = Observed>) {
         for observed in observed {
             self.cluster.apply(&Observation { node: NodeKey::new(node), at: self.now, seen: observed });
         }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 pub(crate) use crate::support::cases::cluster::NodeData;
-use crate::support::cases::cluster::{numbers, voices};
+use crate::support::cases::cluster::{healthy_nodes, node_ids};
 use crate::support::cases::situation::{Base, Case, Step};
 use crate::support::cases::{Cache, FINDINGS, parse};
 use hatui::action::Situation;
@@ -19,7 +19,7 @@ const START: u64 = 1_800_000_000;
 #[derive(Debug, Clone)]
 pub(crate) struct World {
     pub(crate) name: String,
-    pub(crate) voices: BTreeMap<String, NodeData>,
+    pub(crate) nodes: BTreeMap<String, NodeData>,
     pub(crate) cluster: Cluster,
     pub(crate) now: Stamp,
     base: Base,
@@ -32,8 +32,8 @@ static WORLDS: LazyLock<Cache<World>> = LazyLock::new(|| {
 });
 
 /// Gives the resource `store` the agent of DRBD: the situations use dummy agents.
-fn by_drbd(voice: &mut NodeData) {
-    for item in &mut voice.status.resources {
+fn set_drbd_agent(node: &mut NodeData) {
+    for item in &mut node.status.resources {
         let Item::Clone(set) = item else { continue };
         for instance in &mut set.instances {
             if let Item::Primitive(primitive) = instance
@@ -57,17 +57,18 @@ impl World {
     }
 
     fn play(case: &Case) -> Self {
-        let mut voices = voices(case);
-        voices.values_mut().for_each(by_drbd);
+        let mut nodes = healthy_nodes(case);
+        nodes.values_mut().for_each(set_drbd_agent);
         let now = Stamp::from_secs(START);
-        let watched = numbers(case.base).into_iter().filter(|(_, name)| !case.unwatched.iter().any(|it| it == name));
+        let watched = node_ids(case.base).into_iter().filter(|(_, name)| !case.unwatched.iter().any(|it| it == name));
         let cluster = Cluster::new(watched.map(|(_, name)| NodeKey::new(name)), now);
-        let mut world = Self { name: case.name.clone(), voices, cluster, now, base: case.base };
+        let mut world = Self { name: case.name.clone(), nodes, cluster, now, base: case.base };
         world.cluster.refresh(now);
         if case.base != Base::Unheard {
-            let spoken: Vec<_> = world.voices.values().filter(|voice| voice.silent.is_empty()).collect();
-            let spoken: Vec<Observation> = spoken.into_iter().flat_map(|voice| voice.all(now)).collect();
-            world.hear(spoken);
+            let observations: Vec<_> = world.nodes.values().filter(|node| node.silent.is_empty()).collect();
+            let observations: Vec<Observation> =
+                observations.into_iter().flat_map(|node| node.initial_observations(now)).collect();
+            world.apply_all(observations);
         }
         let end = case.at.unwrap_or_else(|| case.step.iter().map(|step| step.at).max().unwrap_or(0));
         for second in 0..=end {
@@ -82,42 +83,42 @@ impl World {
         world
     }
 
-    fn hear(&mut self, spoken: Vec<Observation>) {
-        for observation in spoken {
+    fn apply_all(&mut self, observations: Vec<Observation>) {
+        for observation in observations {
             self.cluster.apply(&observation);
         }
         self.cluster.refresh(self.now);
     }
 
     fn beat(&mut self) {
-        let beats = self.voices.values().flat_map(|voice| voice.beat(self.now)).collect();
-        self.hear(beats);
+        let beats = self.nodes.values().flat_map(|node| node.beat(self.now)).collect();
+        self.apply_all(beats);
     }
 
     fn step(&mut self, step: &Step) {
         let (base, now) = (self.base, self.now);
-        let speakers = self.voices.iter_mut().filter(|(name, _)| step.by.is_empty() || step.by.contains(name));
-        let spoken = speakers.flat_map(|(_, voice)| {
-            let mut sent = voice.step(step, base, now);
-            by_drbd(voice);
-            sent.extend(voice.observations([Observed::Pacemaker(Arc::new(voice.status.clone()))], now));
+        let senders = self.nodes.iter_mut().filter(|(name, _)| step.by.is_empty() || step.by.contains(name));
+        let observations = senders.flat_map(|(_, node)| {
+            let mut sent = node.step(step, base, now);
+            set_drbd_agent(node);
+            sent.extend(node.observations([Observed::Pacemaker(Arc::new(node.status.clone()))], now));
             // The state of the connection comes from hatui itself, not from the node.
-            let deaf = !voice.silent.is_empty();
-            sent.retain(|it| !deaf || matches!(it.seen, Observed::Contact(_)));
+            let is_silent = !node.silent.is_empty();
+            sent.retain(|it| !is_silent || matches!(it.seen, Observed::Contact(_)));
             sent
         });
-        let spoken = spoken.collect();
-        self.hear(spoken);
+        let observations = observations.collect();
+        self.apply_all(observations);
     }
 
     /// Applies a change, written as in the situations.
-    pub(crate) fn happens(&mut self, toml: &str) {
+    pub(crate) fn apply(&mut self, toml: &str) {
         let step: Step = toml::from_str(toml).unwrap_or_else(|error| panic!("{error}"));
         self.step(&step);
     }
 
     /// Advances the time second by second; all connected nodes keep reporting.
-    pub(crate) fn pass(&mut self, seconds: u64) {
+    pub(crate) fn advance(&mut self, seconds: u64) {
         for _ in 0..seconds {
             self.now = self.now + Duration::from_secs(1);
             self.beat();
@@ -127,38 +128,38 @@ impl World {
     /// Changes the Pacemaker status on all connected nodes.
     pub(crate) fn status(&mut self, change: impl Fn(&mut PacemakerStatus)) {
         let now = self.now;
-        for voice in self.voices.values_mut() {
-            change(&mut voice.status);
+        for node in self.nodes.values_mut() {
+            change(&mut node.status);
         }
         self.send_facts(now);
     }
 
     /// Increases the epoch of the configuration.
-    pub(crate) fn bump(&mut self, by: u64) {
+    pub(crate) fn bump_epoch(&mut self, by: u64) {
         let now = self.now;
-        for voice in self.voices.values_mut() {
-            voice.cib.epoch += by;
+        for node in self.nodes.values_mut() {
+            node.cib.epoch += by;
         }
         self.send_facts(now);
     }
 
     /// Stops the reports of all nodes.
     pub(crate) fn silence(&mut self) {
-        self.voices.values_mut().for_each(|voice| voice.silent = Feed::ALL.into());
+        self.nodes.values_mut().for_each(|node| node.silent = Feed::ALL.into());
     }
 
     /// Resumes the reports of all nodes, with all data.
-    pub(crate) fn speak(&mut self) {
-        self.voices.values_mut().for_each(|voice| voice.silent.clear());
+    pub(crate) fn resume(&mut self) {
+        self.nodes.values_mut().for_each(|node| node.silent.clear());
         let now = self.now;
-        let spoken = self.voices.values().flat_map(|voice| voice.all(now)).collect();
-        self.hear(spoken);
+        let observations = self.nodes.values().flat_map(|node| node.initial_observations(now)).collect();
+        self.apply_all(observations);
     }
 
     fn send_facts(&mut self, at: Stamp) {
-        let speaking = self.voices.values().filter(|voice| voice.silent.is_empty());
-        let spoken = speaking.flat_map(|voice| voice.observations(voice.facts(), at)).collect();
-        self.hear(spoken);
+        let senders = self.nodes.values().filter(|node| node.silent.is_empty());
+        let observations = senders.flat_map(|node| node.observations(node.facts(), at)).collect();
+        self.apply_all(observations);
     }
 
     /// The current state of the cluster.

@@ -5,7 +5,7 @@ use hatui::model::{Item, NodeName, Observed, Primitive, Role};
 use hatui::report::{what_if_json, what_if_text};
 use hatui::ui::{Appearance, Symbols, Theme};
 
-use super::stub_scheduler::{answer_all, reply, run_of};
+use super::stub_scheduler::{answer_all, preview_run, reply};
 use crate::support::paint::{golden, painted};
 use crate::support::situations::named;
 
@@ -38,15 +38,15 @@ fn press(app: &mut App, key: Key) -> Vec<Effect> {
     app.update(Event::Key(key), now)
 }
 
-fn sized(start: &str, (columns, rows): (u16, u16)) -> App {
+fn sized_app(start: &str, (columns, rows): (u16, u16)) -> App {
     let mut app = named(start).app();
     let now = app.now();
     app.update(Event::Resize { columns, rows }, now);
     app
 }
 
-fn asked(start: &str, key: char, size: (u16, u16)) -> App {
-    let mut app = sized(start, size);
+fn answered_app(start: &str, key: char, size: (u16, u16)) -> App {
+    let mut app = sized_app(start, size);
     let effects = press(&mut app, Key::Char(key));
     answer_all(&mut app, effects);
     app
@@ -55,27 +55,27 @@ fn asked(start: &str, key: char, size: (u16, u16)) -> App {
 #[test]
 fn the_matrix() {
     for size in SIZES {
-        golden!("what-if-matrix", asked(THREE, 'W', size), DARK, size);
-        let mut app = asked(THREE, 'W', size);
+        golden!("what-if-matrix", answered_app(THREE, 'W', size), DARK, size);
+        let mut app = answered_app(THREE, 'W', size);
         for _ in 0..3 {
             press(&mut app, Key::Down);
         }
         press(&mut app, Key::Enter);
         golden!("what-if-answer", app, DARK, size);
     }
-    golden!("what-if-two-nodes", asked(TWO, 'W', (80, 24)), DARK, (80, 24));
-    golden!("what-if-matrix-ascii", asked(THREE, 'W', (80, 24)), ASCII, (80, 24));
+    golden!("what-if-two-nodes", answered_app(TWO, 'W', (80, 24)), DARK, (80, 24));
+    golden!("what-if-matrix-ascii", answered_app(THREE, 'W', (80, 24)), ASCII, (80, 24));
 }
 
 #[test]
 fn the_matrix_while_it_is_asked_and_cancelled() {
     let size = (80, 24);
-    let mut app = sized(THREE, size);
+    let mut app = sized_app(THREE, size);
     let mut effects = press(&mut app, Key::Char('W'));
     for _ in 0..5 {
-        let (run, args) = run_of(&effects).unwrap();
+        let (run, args) = preview_run(&effects).unwrap();
         let stdout = reply(&app, &args);
-        effects = super::stub_scheduler::ran(&mut app, run, stdout);
+        effects = super::stub_scheduler::finish_run(&mut app, run, stdout);
     }
     golden!("what-if-asking", app, DARK, size);
     press(&mut app, Key::Char('x'));
@@ -95,7 +95,7 @@ fn many_services_leave_room_for_the_summary_only() {
     }
     let status = std::sync::Arc::new(status);
     for node in ["ha-node-1", "ha-node-2", "ha-node-3"] {
-        situation.hear(node, [Observed::Pacemaker(status.clone())]);
+        situation.observe(node, [Observed::Pacemaker(status.clone())]);
     }
     let mut app = situation.app();
     let now = app.now();
@@ -113,7 +113,7 @@ fn many_services_leave_room_for_the_summary_only() {
 
 #[test]
 fn every_width_fits() {
-    let app = asked(THREE, 'W', (80, 24));
+    let app = answered_app(THREE, 'W', (80, 24));
     for width in 1..160 {
         for overlay in [Overlay::Matrix { chosen: 1, scroll: 0 }, Overlay::Answer { row: 3, scroll: 0 }] {
             for line in page(&app, &overlay, width).unwrap().lines {
@@ -126,15 +126,15 @@ fn every_width_fits() {
 #[test]
 fn safe_to_reboot() {
     for size in SIZES {
-        golden!("what-if-reboot", asked(THREE, 'b', size), DARK, size);
+        golden!("what-if-reboot", answered_app(THREE, 'b', size), DARK, size);
     }
-    golden!("what-if-reboot-resync", asked("a resync with the time", 'b', (80, 24)), DARK, (80, 24));
-    golden!("what-if-reboot-lost", asked("a lost node is UNCLEAN", 'b', (80, 24)), DARK, (80, 24));
+    golden!("what-if-reboot-resync", answered_app("a resync with the time", 'b', (80, 24)), DARK, (80, 24));
+    golden!("what-if-reboot-lost", answered_app("a lost node is UNCLEAN", 'b', (80, 24)), DARK, (80, 24));
 }
 
 #[test]
 fn a_reboot_that_moves_a_service_tells_its_downtime() {
-    let mut app = asked(THREE, 'b', (80, 24));
+    let mut app = answered_app(THREE, 'b', (80, 24));
     let assert_contains = |app: &App, expected: &str| {
         let text = what_if_text(app, QueryKind::Reboots, 100, true);
         assert!(text.contains(expected), "{expected} is not in\n{text}");
@@ -165,9 +165,9 @@ fn a_reboot_that_moves_a_service_tells_its_downtime() {
 #[test]
 fn rolling_maintenance() {
     for size in SIZES {
-        golden!("rolling-ready", asked(THREE, 'R', size), DARK, size);
+        golden!("rolling-ready", answered_app(THREE, 'R', size), DARK, size);
     }
-    let mut app = asked("a resync with the time", 'R', (80, 24));
+    let mut app = answered_app("a resync with the time", 'R', (80, 24));
     let effects = press(&mut app, Key::Char('n'));
     answer_all(&mut app, effects);
     golden!("rolling-held", app, DARK, (80, 24));
@@ -175,7 +175,7 @@ fn rolling_maintenance() {
 
 #[test]
 fn a_mouse_and_keys_of_other_pages_do_no_harm() {
-    let mut app = asked(THREE, 'W', (80, 24));
+    let mut app = answered_app(THREE, 'W', (80, 24));
     for key in [Key::Char('z'), Key::Left, Key::Char('N'), Key::Tab] {
         press(&mut app, key);
     }
@@ -187,14 +187,14 @@ fn a_mouse_and_keys_of_other_pages_do_no_harm() {
 
 #[test]
 fn for_machines_and_scripts() {
-    let app = asked(THREE, 'W', (80, 24));
+    let app = answered_app(THREE, 'W', (80, 24));
     golden_text!("what-if-matrix.text", what_if_text(&app, QueryKind::Matrix, 100, false));
     let json = what_if_json(&app, Ok(QueryKind::Matrix));
     let value: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!(value["hatui-what-if"], 1);
     assert_eq!((value["exit_code"].as_u64(), value["outlook"].as_str()), (Some(2), Some("down")));
     assert_eq!(value["answers"].as_array().map(Vec::len), Some(14));
-    let app = asked(TWO, 'b', (80, 24));
+    let app = answered_app(TWO, 'b', (80, 24));
     golden_text!("what-if-reboot.text", what_if_text(&app, QueryKind::Reboots, 100, true));
     golden_text!("what-if-reboot.json", what_if_json(&app, Ok(QueryKind::Reboots)));
 }
@@ -202,7 +202,7 @@ fn for_machines_and_scripts() {
 /// The document lists every key of the JSON, as `key` or `path.key`.
 #[test]
 fn the_document_tells_every_key() {
-    let app = asked(THREE, 'W', (80, 24));
+    let app = answered_app(THREE, 'W', (80, 24));
     let json = what_if_json(&app, Ok(QueryKind::Matrix));
     let value: serde_json::Value = serde_json::from_str(&json).unwrap();
     let document =

@@ -6,7 +6,7 @@ use std::time::Duration;
 use hatui::app::{App, Event, QueryKind};
 use hatui::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Observed, Text};
 
-use super::stub_scheduler::{NONCE, answer_all, answer_with, frame, ran, run_of};
+use super::stub_scheduler::{NONCE, answer_all, answer_with, finish_run, frame, preview_run};
 use crate::support::situations::{Situation, named};
 
 const THREE: &str = "three nodes, healthy";
@@ -20,7 +20,7 @@ fn lost(nodes: &[&str]) -> Question {
     Question::NodesDown(nodes.iter().map(|name| node(name)).collect())
 }
 
-fn one(app: &mut App, question: Question) -> Answer {
+fn answer_to(app: &mut App, question: Question) -> Answer {
     let effects = app.query(QueryKind::Matrix, vec![question]);
     answer_all(app, effects);
     app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().expect("an answer")
@@ -38,10 +38,10 @@ fn has_reason(answer: &Answer, text: &str) -> bool {
 fn a_lost_node_is_fenced_and_its_services_are_recovered() {
     let mut app = named(THREE).app();
     let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1"])]);
-    let asked = answer_all(&mut app, effects);
-    assert_eq!(asked[0], ["plan", "0"], "first what it does anyway");
-    assert_eq!(asked[1], ["plan", "4", "--node-fail", "ha-node-1", "--quorum", "1"]);
-    assert_eq!(asked.len(), 2);
+    let queries = answer_all(&mut app, effects);
+    assert_eq!(queries[0], ["plan", "0"], "first what it does anyway");
+    assert_eq!(queries[1], ["plan", "4", "--node-fail", "ha-node-1", "--quorum", "1"]);
+    assert_eq!(queries.len(), 2);
     let query = app.queries().of(QueryKind::Matrix).unwrap();
     let answer = query.matrix.rows()[0].answer.as_ref().unwrap();
     assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
@@ -57,8 +57,8 @@ fn a_lost_node_is_fenced_and_its_services_are_recovered() {
 fn two_of_three_lost_lose_quorum_and_all_stays_down() {
     let mut app = named(THREE).app();
     let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1", "ha-node-2"])]);
-    let asked = answer_all(&mut app, effects);
-    assert_eq!(asked[1], ["plan", "6", "--node-fail", "ha-node-1", "--node-fail", "ha-node-2", "--quorum", "0"]);
+    let queries = answer_all(&mut app, effects);
+    assert_eq!(queries[1], ["plan", "6", "--node-fail", "ha-node-1", "--node-fail", "ha-node-2", "--quorum", "0"]);
     let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Down, Some(false)));
     // Resources that still appear on an unfenced node do not count.
@@ -69,15 +69,15 @@ fn two_of_three_lost_lose_quorum_and_all_stays_down() {
 #[test]
 fn one_of_two_is_enough_with_two_node_and_not_without() {
     let mut app = named(TWO).app();
-    let answer = one(&mut app, lost(&["ha-node-1"]));
+    let answer = answer_to(&mut app, lost(&["ha-node-1"]));
     assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
     assert!(has_reason(&answer, "two_node") && has_reason(&answer, "1 UpToDate copy of store left: ha-node-2"));
     assert_eq!(*outcome(&answer, "store-clone"), ResourceOutcome::Promoted([node("ha-node-2")].into()));
     let mut app = named("two nodes without two_node lose quorum with either").app();
-    let answer = one(&mut app, lost(&["ha-node-2"]));
+    let answer = answer_to(&mut app, lost(&["ha-node-2"]));
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Down, Some(false)), "{:?}", answer.reasons);
     let mut app = named(TWO).app();
-    let answer = one(&mut app, lost(&["ha-node-1", "ha-node-2"]));
+    let answer = answer_to(&mut app, lost(&["ha-node-1", "ha-node-2"]));
     assert!(
         has_reason(&answer, "no node left") && has_reason(&answer, "no copy of store would be left"),
         "{:?}",
@@ -93,11 +93,11 @@ fn the_votes_of_a_quorum_device_and_a_tie_breaker() {
         let mut quorum = situation.cluster.state().quorum.clone().unwrap();
         change(&mut quorum);
         for name in ["ha-node-1", "ha-node-2", "ha-node-3"] {
-            situation.hear(name, [Observed::Quorum(quorum.clone())]);
+            situation.observe(name, [Observed::Quorum(quorum.clone())]);
         }
         situation
     };
-    let two_lost = |situation: &Situation| one(&mut situation.app(), lost(&["ha-node-1", "ha-node-2"]));
+    let two_lost = |situation: &Situation| answer_to(&mut situation.app(), lost(&["ha-node-1", "ha-node-2"]));
     let device = with(&|quorum| {
         (quorum.total_votes, quorum.quorum, quorum.qdevice_votes) = (Some(5), Some(3), Some(2));
     });
@@ -119,13 +119,13 @@ fn the_loss_of_the_last_up_to_date_copy_is_reported() {
     let mut app = named("a resync with the time to redundancy").app();
     let nodes: Vec<NodeName> = whatif::members(app.situation());
     let outlooks: Vec<(NodeName, Answer)> =
-        nodes.iter().map(|name| (name.clone(), one(&mut app, Question::NodesDown(vec![name.clone()])))).collect();
+        nodes.iter().map(|name| (name.clone(), answer_to(&mut app, Question::NodesDown(vec![name.clone()])))).collect();
     let bad: Vec<_> =
         outlooks.iter().filter(|(_, answer)| has_reason(answer, "no UpToDate copy of store would be left")).collect();
     assert_eq!(bad.len(), 1, "{outlooks:?}");
     assert_eq!(bad[0].1.outlook, Outlook::Down);
     let mut cut = named("the connection is lost and being tried").app();
-    let answer = one(&mut cut, lost(&["ha-node-1"]));
+    let answer = answer_to(&mut cut, lost(&["ha-node-1"]));
     assert!(
         has_reason(&answer, "may be outdated: ha-node-2") && answer.outlook == Outlook::Down,
         "{:?}",
@@ -141,8 +141,8 @@ fn a_resource_that_fails_is_found_by_the_monitor_of_its_role() {
     let questions = whatif::failures(app.situation(), &"db-clone".into(), None).unwrap();
     assert_eq!(questions.len(), 3, "each copy");
     let effects = app.query(QueryKind::Matrix, questions);
-    let asked = answer_all(&mut app, effects);
-    let specs: Vec<&str> = asked.iter().filter_map(|args| args.get(3)).map(String::as_str).collect();
+    let queries = answer_all(&mut app, effects);
+    let specs: Vec<&str> = queries.iter().filter_map(|args| args.get(3)).map(String::as_str).collect();
     assert_eq!(
         specs,
         ["db_monitor_10000@ha-node-1=7", "db_monitor_11000@ha-node-2=7", "db_monitor_11000@ha-node-3=7"],
@@ -163,8 +163,8 @@ fn a_failure_without_a_monitor_is_not_detected() {
     let mut app = named(THREE).app();
     let questions = whatif::failures(app.situation(), &"web-ip".into(), None).unwrap();
     let effects = app.query(QueryKind::Matrix, questions);
-    let asked = answer_all(&mut app, effects);
-    assert_eq!(asked.len(), 1, "only what is configured was asked for");
+    let queries = answer_all(&mut app, effects);
+    assert_eq!(queries.len(), 1, "only what is configured was asked for");
     let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(answer.outlook, Outlook::Down);
     assert!(has_reason(&answer, "failure not detected"), "{:?}", answer.reasons);
@@ -242,48 +242,48 @@ fn the_matrix_has_every_node_every_pair_and_every_resource() {
 fn one_question_is_pending_at_a_time_and_a_cancel_ends_the_list() {
     let mut app = named(THREE).app();
     let questions = whatif::everything(app.situation());
-    let of = questions.len();
+    let total = questions.len();
     let first = app.query(QueryKind::Matrix, questions);
-    let (run, args) = run_of(&first).unwrap();
+    let (run, args) = preview_run(&first).unwrap();
     assert_eq!(args, ["plan", "0"]);
     // Another query waits for the pending one.
     let reboots = whatif::reboots(app.situation(), None).unwrap();
     assert_eq!(app.query(QueryKind::Reboots, reboots), [], "one at a time");
     let stdout = super::stub_scheduler::reply(&app, &args);
-    let next = ran(&mut app, run, stdout);
-    let (run, args) = run_of(&next).unwrap();
+    let next = finish_run(&mut app, run, stdout);
+    let (run, args) = preview_run(&next).unwrap();
     app.cancel_query(QueryKind::Matrix);
     app.cancel_query(QueryKind::Reboots);
     assert!(!app.queries().is_over(QueryKind::Matrix) || args == ["plan", "0"]);
     let stdout = super::stub_scheduler::reply(&app, &args);
-    assert_eq!(ran(&mut app, run, stdout), [], "nothing more");
+    assert_eq!(finish_run(&mut app, run, stdout), [], "nothing more");
     let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.is_cancelled());
-    assert!(matrix.progress().0 < of && matrix.outlook() == Outlook::Unknown);
+    assert!(matrix.progress().0 < total && matrix.outlook() == Outlook::Unknown);
 }
 
 #[test]
 fn an_answer_to_an_earlier_question_is_ignored() {
     let mut app = named(THREE).app();
     let old = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1"])]);
-    let (run, args) = run_of(&old).unwrap();
+    let (run, args) = preview_run(&old).unwrap();
     assert_eq!(app.query(QueryKind::Matrix, vec![lost(&["ha-node-2"])]), []);
     let stdout = super::stub_scheduler::reply(&app, &args);
-    let next = ran(&mut app, run, stdout);
-    assert_eq!(run_of(&next).unwrap().1, ["plan", "0"], "asked from the start");
+    let next = finish_run(&mut app, run, stdout);
+    assert_eq!(preview_run(&next).unwrap().1, ["plan", "0"], "asked from the start");
 }
 
 #[test]
 fn without_a_simulation_the_answer_is_unknown_but_has_the_votes() {
     let mut app = named(THREE).app();
     let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1"]), lost(&["ha-node-2"]), Question::LinkDown(0)]);
-    let asked = answer_with(&mut app, effects, |_, _| {
+    let queries = answer_with(&mut app, effects, |_, _| {
         let mut out = format!("@hatui {NONCE} hello v=1 node=ha-node-1\n");
         out += &frame("cib rc=77", "cibadmin: permission denied");
         out.push_str(&["@hatui ", NONCE, " bye why=failed\n"].concat());
         out.into_bytes()
     });
-    assert_eq!(asked.len(), 1, "not asked again and again");
+    assert_eq!(queries.len(), 1, "not asked again and again");
     let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
     let answer = matrix.rows()[0].answer.as_ref().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Unknown, Some(true)));
@@ -318,9 +318,9 @@ fn unknown_names_are_refused() {
         Err("web does not run on ha-node-2".to_owned())
     );
     assert!(whatif::reboots(situation, Some(&node("x"))).is_err());
-    let gone = named("a node that left cleanly").app();
-    let names = gone.live().state().nodes.iter().find(|row| !row.state.is_up()).unwrap().name.clone();
-    assert!(whatif::nodes_down(gone.situation(), &[names]).unwrap_err().contains("OFFLINE"));
+    let offline = named("a node that left cleanly").app();
+    let names = offline.live().state().nodes.iter().find(|row| !row.state.is_up()).unwrap().name.clone();
+    assert!(whatif::nodes_down(offline.situation(), &[names]).unwrap_err().contains("OFFLINE"));
 }
 
 #[test]
@@ -328,27 +328,27 @@ fn without_data_from_corosync_quorum_is_unknown() {
     let mut situation = named(THREE);
     let denied = ConnectionError { kind: ConnectionErrorKind::Denied, cause: "no".into(), hint: Text::new("") };
     for name in ["ha-node-1", "ha-node-2", "ha-node-3"] {
-        situation.hear(
+        situation.observe(
             name,
             [Observed::ToolFailed(Feed::Corosync, "corosync-quorumtool".into(), "quorum".into(), denied.clone())],
         );
     }
     let mut app = situation.app();
     let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1"])]);
-    let asked = answer_all(&mut app, effects);
-    assert_eq!(asked[1], ["plan", "2", "--node-fail", "ha-node-1"], "no claim about unknown quorum");
+    let queries = answer_all(&mut app, effects);
+    assert_eq!(queries[1], ["plan", "2", "--node-fail", "ha-node-1"], "no claim about unknown quorum");
     let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.quorum, answer.outlook >= Outlook::Unknown), (None, true), "{:?}", answer.reasons);
-    let answer = rebooted(&mut app, "ha-node-1");
+    let answer = reboot_answer(&mut app, "ha-node-1");
     assert_eq!((answer.quorum, answer.outlook), (None, Outlook::Unknown), "{:?}", answer.reasons);
     assert!(has_reason(&answer, "quorum unknown"), "{:?}", answer.reasons);
 }
 
-fn reboot(start: &str, name: &str) -> Answer {
-    rebooted(&mut named(start).app(), name)
+fn reboot_answer_in(start: &str, name: &str) -> Answer {
+    reboot_answer(&mut named(start).app(), name)
 }
 
-fn rebooted(app: &mut App, name: &str) -> Answer {
+fn reboot_answer(app: &mut App, name: &str) -> Answer {
     let questions = whatif::reboots(app.situation(), Some(&node(name))).unwrap();
     let effects = app.query(QueryKind::Reboots, questions);
     answer_all(app, effects);
@@ -357,7 +357,7 @@ fn rebooted(app: &mut App, name: &str) -> Answer {
 
 #[test]
 fn safe_to_reboot_or_not_with_every_reason() {
-    let answer = reboot(THREE, "ha-node-1");
+    let answer = reboot_answer_in(THREE, "ha-node-1");
     assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
     assert!(has_reason(&answer, "move web-fs from ha-node-1 to ha-node-2"), "what would move: {:?}", answer.reasons);
     let table: &[(&str, &str, Outlook, &str)] = &[
@@ -374,7 +374,7 @@ fn safe_to_reboot_or_not_with_every_reason() {
     ];
     let mut failures = Vec::new();
     for (start, name, outlook, reason) in table {
-        let answer = reboot(start, name);
+        let answer = reboot_answer_in(start, name);
         if answer.outlook != *outlook || !has_reason(&answer, reason) {
             failures.push(format!("{start}, {name}: {:?}\n  {:#?}", answer.outlook, answer.reasons));
         }

@@ -82,10 +82,10 @@ fn the_real_scheduler_answers_every_question() {
     let mut app = app();
     assert_eq!(whatif::members(app.situation()).len(), 3, "{:?}", app.live().state());
     let questions = whatif::everything(app.situation());
-    let of = questions.len();
+    let total = questions.len();
     let effects = app.query(QueryKind::Matrix, questions);
-    let asked = answer_with(&mut app, effects, |_, args| run(&folder, args));
-    assert_eq!(asked.len(), of + 1, "each once, after what it does anyway");
+    let queries = answer_with(&mut app, effects, |_, args| run(&folder, args));
+    assert_eq!(queries.len(), total + 1, "each once, after what it does anyway");
     let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.busy().is_empty(), "{:?}", matrix.busy());
     let answer = |question: &Question| {
@@ -128,8 +128,8 @@ fn the_real_scheduler_answers_every_question() {
     // A reboot.
     let questions = whatif::reboots(app.situation(), Some(&node("node-1"))).unwrap();
     let effects = app.query(QueryKind::Reboots, questions);
-    let asked = answer_with(&mut app, effects, |_, args| run(&folder, args));
-    assert_eq!(asked[1][..5], ["set", "node", "node-1", "standby", "on"]);
+    let queries = answer_with(&mut app, effects, |_, args| run(&folder, args));
+    assert_eq!(queries[1][..5], ["set", "node", "node-1", "standby", "on"]);
     let reboot = app.queries().of(QueryKind::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(reboot.outlook, Outlook::Fine, "{:?}", reboot.reasons);
     assert!(reboot.reasons.iter().any(|reason| reason.words.contains("move web-app from node-1")), "{reboot:?}");

@@ -21,7 +21,7 @@ async fn rolling_maintenance_of_a_simulated_cluster_waits_for_its_resyncs() {
         session.until("safe to take away", minute, |app| matches!(phase(app), RollingPhase::Ready(_))).await;
         let node = session.app.rolling().unwrap().node().unwrap().clone();
         session.press(&[Key::Enter]);
-        session.carry_out("the standby").await;
+        session.run_action("the standby").await;
         session.until("the node idle", minute, |app| *phase(app) == RollingPhase::Work).await;
         let runs = |app: &App| {
             let mut runs = false;
@@ -32,7 +32,7 @@ async fn rolling_maintenance_of_a_simulated_cluster_waits_for_its_resyncs() {
         };
         assert!(!runs(&session.app), "{node} is idle");
         session.press(&[Key::Enter]);
-        session.carry_out("the end of the standby").await;
+        session.run_action("the end of the standby").await;
         let is_done = |app: &App| {
             let stops = app.rolling().unwrap().stops();
             stops.iter().any(|stop| stop.node == node && stop.state == RollingNodeState::Done)

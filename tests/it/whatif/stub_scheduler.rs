@@ -11,7 +11,7 @@ use hatui::wire::{Exit, RunId};
 pub(crate) const NONCE: &str = "0123456789abcdef";
 
 /// The preview query among the effects: its run id, and the arguments of the program.
-pub(crate) fn run_of(effects: &[Effect]) -> Option<(RunId, Vec<String>)> {
+pub(crate) fn preview_run(effects: &[Effect]) -> Option<(RunId, Vec<String>)> {
     let mut runs = effects.iter().filter_map(|effect| match effect {
         Effect::Run { run, job: NodeJob::Preview(args), .. } => Some((*run, args.clone())),
         _ => None,
@@ -31,16 +31,16 @@ pub(crate) fn answer_with(
     mut effects: Vec<Effect>,
     reply: impl Fn(&App, &[String]) -> Vec<u8>,
 ) -> Vec<Vec<String>> {
-    let mut asked = Vec::new();
-    while let Some((run, args)) = run_of(&effects) {
+    let mut queries = Vec::new();
+    while let Some((run, args)) = preview_run(&effects) {
         let stdout = reply(app, &args);
-        asked.push(args);
-        effects = ran(app, run, stdout);
+        queries.push(args);
+        effects = finish_run(app, run, stdout);
     }
-    asked
+    queries
 }
 
-pub(crate) fn ran(app: &mut App, run: RunId, stdout: Vec<u8>) -> Vec<Effect> {
+pub(crate) fn finish_run(app: &mut App, run: RunId, stdout: Vec<u8>) -> Vec<Effect> {
     let event = Event::Ran { run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce: Some(NONCE.to_owned()) };
     let now = app.now();
     app.update(event, now)
@@ -119,9 +119,13 @@ struct Assumptions {
 
 impl Assumptions {
     fn simulate(&self, status: &PacemakerStatus) -> String {
-        let gone: Vec<&str> = self.lost.iter().chain(&self.standby).map(String::as_str).collect();
-        let left: Vec<&str> =
-            status.members.iter().map(|member| member.name.as_str()).filter(|name| !gone.contains(name)).collect();
+        let unavailable: Vec<&str> = self.lost.iter().chain(&self.standby).map(String::as_str).collect();
+        let remaining: Vec<&str> = status
+            .members
+            .iter()
+            .map(|member| member.name.as_str())
+            .filter(|name| !unavailable.contains(name))
+            .collect();
         let quorate = self.lost.is_empty() || self.quorum;
         let mut actions = String::new();
         if quorate {
@@ -142,14 +146,14 @@ impl Assumptions {
             let mut promoted_lost = false;
             let mut promoted_kept = false;
             item.each_primitive(&mut |one| {
-                let away = one.on.iter().any(|node| gone.contains(&node.as_str()));
-                promoted_lost |= away && one.role == Role::Promoted;
-                promoted_kept |= !away && one.role == Role::Promoted;
+                let is_affected = one.on.iter().any(|node| unavailable.contains(&node.as_str()));
+                promoted_lost |= is_affected && one.role == Role::Promoted;
+                promoted_kept |= !is_affected && one.role == Role::Promoted;
             });
             let in_clone = matches!(item, Item::Clone(_));
             let mut promote = promoted_lost && !promoted_kept;
             item.each_primitive(&mut |one| {
-                let (next, role) = placed(one, (&gone, &left), quorate, in_clone, &mut promote);
+                let (next, role) = placement(one, (&unavailable, &remaining), quorate, in_clone, &mut promote);
                 let id = &one.id;
                 match (one.on.first().map(NodeName::as_str), next) {
                     (Some(from), Some(to)) if from != to => {
@@ -189,9 +193,9 @@ impl Assumptions {
 }
 
 /// The place and role of a primitive after the simulation.
-fn placed<'a>(
+fn placement<'a>(
     one: &'a Primitive,
-    (gone, left): (&[&str], &[&'a str]),
+    (unavailable, remaining): (&[&str], &[&'a str]),
     quorate: bool,
     in_clone: bool,
     promote: &mut bool,
@@ -199,14 +203,14 @@ fn placed<'a>(
     let Some(on) = one.on.first().map(NodeName::as_str) else { return (None, one.role.clone()) };
     if !quorate {
         // Resources on nodes that cannot be fenced still appear there.
-        return if gone.contains(&on) { (Some(on), one.role.clone()) } else { (None, Role::Stopped) };
+        return if unavailable.contains(&on) { (Some(on), one.role.clone()) } else { (None, Role::Stopped) };
     }
-    if gone.contains(&on) {
+    if unavailable.contains(&on) {
         if in_clone {
             return (None, Role::Stopped);
         }
         let own_target = |node: &&&str| one.id.as_str().strip_prefix("fence-") != Some(**node);
-        return (left.iter().find(own_target).copied(), Role::Started);
+        return (remaining.iter().find(own_target).copied(), Role::Started);
     }
     if *promote && one.role == Role::Unpromoted {
         *promote = false;

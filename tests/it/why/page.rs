@@ -33,7 +33,7 @@ fn runs(effects: &[Effect]) -> (RunId, RunId) {
     (*preview, *tool)
 }
 
-fn ended(app: &mut App, run: RunId, stdout: String) {
+fn finish_run(app: &mut App, run: RunId, stdout: String) {
     let event = Event::Ran {
         run,
         exit: Exit::Code(0),
@@ -55,7 +55,7 @@ fn press(app: &mut App, keys: &str) -> Vec<Effect> {
     effects
 }
 
-fn shown(app: &App) -> String {
+fn page_text(app: &App) -> String {
     let overlay = app.screen().overlays.last().expect("a page");
     let lines = page(app, overlay, 100).expect("a page").lines;
     lines.iter().map(|line| line.text() + "\n").collect()
@@ -67,7 +67,7 @@ fn the_palette_asks_and_the_page_shows_the_answer() {
     let effects = press(&mut app, ":why web\n");
     assert!(matches!(app.screen().overlays.last(), Some(Overlay::Why { .. })));
     let (preview, tool) = runs(&effects);
-    assert!(shown(&app).contains("refreshing"), "{}", shown(&app));
+    assert!(page_text(&app).contains("refreshing"), "{}", page_text(&app));
     let frames = [
         format!("@hatui {NONCE} hello v=1 node=ha-node-1\n"),
         frame("cib rc=0", "<cib admin_epoch=\"0\" epoch=\"12\" num_updates=\"30\"/>"),
@@ -75,9 +75,9 @@ fn the_palette_asks_and_the_page_shows_the_answer() {
         frame("plan n=1 how=run rc=0", SCORES),
         format!("@hatui {NONCE} bye why=done\n"),
     ];
-    ended(&mut app, preview, frames.concat());
-    ended(&mut app, tool, SETTINGS.to_owned());
-    let text = shown(&app);
+    finish_run(&mut app, preview, frames.concat());
+    finish_run(&mut app, tool, SETTINGS.to_owned());
+    let text = page_text(&app);
     for expected in ["ha-node-1  Started", "could run here", "ha-node-1 is preferred: score 100", "web is unmanaged"] {
         assert!(text.contains(expected), "{expected} is not in\n{text}");
     }

@@ -39,7 +39,7 @@ fn element<'a>(cib: &'a str, name: &str) -> &'a str {
 }
 
 /// An app with the data of one node of the cluster.
-fn heard(cib: &str, header: &str, status: &str) -> App {
+fn app_with(cib: &str, header: &str, status: &str) -> App {
     let node = NodeKey::new("node-1");
     let now = Stamp::from_secs(1_800_000_000);
     let mut app = App::new(ClusterKind::Real, None, core::slice::from_ref(&node), now);
@@ -121,7 +121,7 @@ fn check(seed: u64, folder: &Path) -> (Vec<String>, usize) {
     ];
     let previewed = read_preview(NONCE, frames.concat().as_bytes(), None);
     assert_eq!(previewed.failed, None, "seed {seed}");
-    let (app, oracle) = (heard(&cib, &header, &status), Oracle::read(&simulated));
+    let (app, oracle) = (app_with(&cib, &header, &status), Oracle::read(&simulated));
     let (mut bad, mut checked) = (Vec::new(), 0);
     for id in &oracle.primitives {
         let why: WhyAnswer = explain(app.situation(), &ResourceId::new(id), &previewed).unwrap();

@@ -90,7 +90,7 @@ impl World {
         self.scores().push(NodeScore { resource, node, score: Score::Of(score), promotion: true });
     }
 
-    fn never(&mut self, id: &str, node: &str) {
+    fn forbid(&mut self, id: &str, node: &str) {
         self.score(id, node, Score::MinusInfinity);
     }
 
@@ -99,7 +99,7 @@ impl World {
         self.status.bans.push(Ban { id, resource, node, weight, promoted_only });
     }
 
-    fn together(&mut self, resource: &str, with: &str, with_role: Option<Role>, score: Score) {
+    fn colocate(&mut self, resource: &str, with: &str, with_role: Option<Role>, score: Score) {
         let (resource, with) = (ResourceId::new(resource), ResourceId::new(with));
         let id = Text::new("col");
         self.relations.colocations.push(Colocation { id, resource, with, with_role, score });
@@ -125,7 +125,7 @@ impl World {
         for node in NODES {
             let mut quorum = situation.cluster.state().quorum.clone().unwrap();
             quorum.quorate = Some(self.quorate);
-            situation.hear(
+            situation.observe(
                 node,
                 [
                     Observed::Pacemaker(Arc::clone(&status)),
@@ -169,7 +169,7 @@ const ROWS: &[Row] = &[
         |world| {
             let web = world.web();
             (web.role, web.target, web.on) = (Role::Stopped, Some(Role::Stopped), Vec::new());
-            world.never("web", "ha-node-2");
+            world.forbid("web", "ha-node-2");
         },
         "web",
         "ha-node-2",
@@ -178,8 +178,8 @@ const ROWS: &[Row] = &[
     (
         "colocation with what is promoted elsewhere",
         |world| {
-            world.together("web", "db-clone", Some(Role::Promoted), Score::Infinity);
-            world.never("web", "ha-node-2");
+            world.colocate("web", "db-clone", Some(Role::Promoted), Score::Infinity);
+            world.forbid("web", "ha-node-2");
         },
         "web",
         "ha-node-2",
@@ -188,9 +188,9 @@ const ROWS: &[Row] = &[
     (
         "colocation with what cannot be promoted there",
         |world| {
-            world.together("web", "db-clone", Some(Role::Promoted), Score::Infinity);
+            world.colocate("web", "db-clone", Some(Role::Promoted), Score::Infinity);
             world.ban("drbd-fence-by-handler-db", "db-clone", "ha-node-2", -1_000_000, true);
-            world.never("web", "ha-node-2");
+            world.forbid("web", "ha-node-2");
         },
         "web",
         "ha-node-2",
@@ -207,8 +207,8 @@ const ROWS: &[Row] = &[
     (
         "apart from what runs there",
         |world| {
-            world.together("web", "db-clone", None, Score::MinusInfinity);
-            world.never("web", "ha-node-2");
+            world.colocate("web", "db-clone", None, Score::MinusInfinity);
+            world.forbid("web", "ha-node-2");
         },
         "web",
         "ha-node-2",
@@ -217,9 +217,9 @@ const ROWS: &[Row] = &[
     (
         "what must run with it is banned",
         |world| {
-            world.together("web", "shop", None, Score::Infinity);
+            world.colocate("web", "shop", None, Score::Infinity);
             world.ban("no-web", "web", "ha-node-3", -1_000_000, false);
-            world.never("fs", "ha-node-3");
+            world.forbid("fs", "ha-node-3");
         },
         "shop",
         "ha-node-3",
@@ -249,7 +249,7 @@ const ROWS: &[Row] = &[
                 threshold: Some(Count::Of(3)),
                 last_failure: None,
             });
-            world.never("web", "ha-node-2");
+            world.forbid("web", "ha-node-2");
         },
         "web",
         "ha-node-2",
@@ -258,7 +258,7 @@ const ROWS: &[Row] = &[
     (
         "failures weigh more than a colocation",
         |world| {
-            world.together("web", "db-clone", Some(Role::Promoted), Score::Infinity);
+            world.colocate("web", "db-clone", Some(Role::Promoted), Score::Infinity);
             world.status.fail_counts.push(FailCount {
                 resource: ResourceId::new("web"),
                 node: NodeName::new("ha-node-2"),
@@ -266,7 +266,7 @@ const ROWS: &[Row] = &[
                 threshold: Some(Count::Of(3)),
                 last_failure: None,
             });
-            world.never("web", "ha-node-2");
+            world.forbid("web", "ha-node-2");
         },
         "web",
         "ha-node-2",
@@ -320,7 +320,7 @@ const ROWS: &[Row] = &[
                 threshold: Some(Count::Infinity),
                 last_failure: None,
             });
-            world.never("app", "ha-node-1");
+            world.forbid("app", "ha-node-1");
         },
         "shop",
         "ha-node-1",
@@ -347,7 +347,7 @@ const ROWS: &[Row] = &[
     ),
     (
         "a score that nothing explains",
-        |world| world.never("web", "ha-node-2"),
+        |world| world.forbid("web", "ha-node-2"),
         "web",
         "ha-node-2",
         &["away", "the scheduler gives no reason: score -INFINITY"],

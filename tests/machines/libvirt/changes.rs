@@ -2,7 +2,7 @@
 
 use hatui::provision::Draft;
 
-use super::{CLUSTER, Host, KNOWN_HOSTS, THIRD, done, part, passed};
+use super::{CLUSTER, Host, KNOWN_HOSTS, THIRD, assert_passed, assert_success, parse_draft};
 
 #[test]
 #[ignore = "takes up to an hour"]
@@ -14,7 +14,7 @@ fn a_running_cluster_is_changed_and_adopted() {
         ("each service moves", |host| host.test_failover(&["test", "--only", "move", "--confirm", "my_cluster"], 2)),
         // Three emulated nodes with two services need more than two cores: fence agents time out.
         ("the second service is removed", remove_service),
-        ("a third node, without the link", third),
+        ("a third node, without the link", add_third_node),
         ("two nodes are fenced", fence),
         ("the node is removed", remove_node),
         ("a node gets another address", readdress),
@@ -35,7 +35,7 @@ fn change(host: &Host, downtime: &str, edit: impl FnOnce(&mut Draft)) -> bool {
     };
     let before = mounts();
     host.edit(edit);
-    let text = done(host.provision(&["apply", "--yes"]));
+    let text = assert_success(host.provision(&["apply", "--yes"]));
     assert!(text.contains(downtime), "{text}");
     let status = host.on(0, "crm_mon -1");
     assert!(!status.contains("Failed") && !status.contains("OFFLINE"), "{status}");
@@ -48,7 +48,7 @@ fn enlarge(host: &Host) {
         host.add_address(at, link);
     }
     assert!(change(host, "note: no downtime", |file| {
-        let more = part(
+        let more = parse_draft(
             "[[volume]]\nname = 'db'\nsize = '100 MiB'\nmount = '/srv/db'\n[[service]]\nvolume = 'db'\naddress = '192.168.122.231/24'",
         );
         file.volumes.splice(1.., more.volumes);
@@ -62,10 +62,10 @@ fn enlarge(host: &Host) {
     host.run(&["ping", "-c", "1", "192.168.122.231"]);
 }
 
-fn third(host: &Host) {
+fn add_third_node(host: &Host) {
     assert!(change(host, "note: no downtime", |file| {
         file.nodes.iter_mut().for_each(|node| node.link = None);
-        file.nodes.splice(2.., part(THIRD).nodes);
+        file.nodes.splice(2.., parse_draft(THIRD).nodes);
     }));
     for at in 0..3 {
         host.on(at, "corosync-quorumtool -s | grep 'Quorum: *2' && ! corosync-cfgtool -s | grep 10.0.1");
@@ -79,7 +79,7 @@ fn fence(host: &Host) {
     let is_late = |line: &&str| line.contains("not as previewed: fence-ha-node-") && line.ends_with(" is stopped");
     let warnings: Vec<_> = text.lines().filter(|line| line.starts_with("warning: ")).collect();
     assert!(warnings.iter().all(is_late) && code == i32::from(!warnings.is_empty()), "exit {code}\n{text}");
-    passed(&text, 2);
+    assert_passed(&text, 2);
 }
 
 fn remove_service(host: &Host) {

@@ -1,6 +1,6 @@
 //! DRBD from git, with headers and coccinelle. The repository contains a small module that has only the name and the version.
 
-use super::{CLUSTER, Host, KNOWN_HOSTS, NODES, host_script, part};
+use super::{CLUSTER, Host, KNOWN_HOSTS, NODES, host_script, parse_draft};
 
 #[test]
 #[ignore = "takes half an hour"]
@@ -29,7 +29,7 @@ fn build(host: &Host) {
         ]);
         host.on(at, "modprobe drbd");
     }
-    host.edit(|file| file.drbd = part("[drbd]\nversion = '9.99.0'\ngit = '/srv/drbd'").drbd);
+    host.edit(|file| file.drbd = parse_draft("[drbd]\nversion = '9.99.0'\ngit = '/srv/drbd'").drbd);
     // This module can replicate nothing.
     host.apply_killed(|text| text.contains("ha-node-1: start Corosync …"));
     for at in [0, 1] {

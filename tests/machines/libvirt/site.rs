@@ -1,6 +1,6 @@
 //! Machines as a site has them: files on a partition, LVM, two links, a qdevice, and SBD behind IPMI.
 
-use super::{CLUSTER, Host, NODES, THIRD, done, part};
+use super::{CLUSTER, Host, NODES, THIRD, assert_success, parse_draft};
 
 #[test]
 #[ignore = "takes half an hour"]
@@ -47,7 +47,7 @@ fn prepare(host: &Host) {
         for ((node, link), disk) in file.nodes.iter_mut().zip(links).zip(["/dev/data/store", "/dev/vdb1"]) {
             (node.link, node.disk) = (Some(link.to_owned()), Some(disk.to_owned()));
         }
-        let more = part("corosync.qdevice = '192.168.122.224'\nsbd.devices = ['/dev/disk/by-id/virtio-shared']\nsbd.softdog = true\n[[service]]\naddress = '192.168.122.230/24'");
+        let more = parse_draft("corosync.qdevice = '192.168.122.224'\nsbd.devices = ['/dev/disk/by-id/virtio-shared']\nsbd.softdog = true\n[[service]]\naddress = '192.168.122.230/24'");
         (file.corosync, file.sbd, file.services, file.volumes[0].filesystem) = (more.corosync, more.sbd, more.services, None);
     });
 }
@@ -64,8 +64,8 @@ fn refused(host: &Host) {
 }
 
 fn import(host: &Host) {
-    done(host.provision(&["apply", "--yes", "--no-proof", "--import", IMPORT]));
-    done(host.provision(&["plan"]));
+    assert_success(host.provision(&["apply", "--yes", "--no-proof", "--import", IMPORT]));
+    assert_success(host.provision(&["plan"]));
     host.on(0, "corosync-quorumtool -s | grep 'Total votes: *3' && corosync-cfgtool -n | grep '10.0.1.2.* connected'");
 }
 
@@ -75,7 +75,7 @@ fn password(host: &Host) {
     assert!(code == 2 && text.contains("failed: ha-node-"), "{text}");
     host.on(0, "grep -x ipmi-secret /etc/hatui/fence-ha-node-2.password");
     host.run(&["sh", "-c", "echo ipmi-secret >/root/ipmi"]);
-    done(host.provision(&["apply", "--yes"]));
+    assert_success(host.provision(&["apply", "--yes"]));
 }
 
 fn second_level(host: &Host) {
@@ -86,7 +86,7 @@ fn second_level(host: &Host) {
 }
 
 fn destroy(host: &Host) {
-    done(host.provision(&["destroy", "--confirm", "my_cluster"]));
+    assert_success(host.provision(&["destroy", "--confirm", "my_cluster"]));
     for (_, address) in NODES {
         assert_eq!(
             host.run(&[

@@ -1,6 +1,6 @@
 //! The steps of the classic tutorial, each by its name. DRBD from git is in `module.rs`.
 
-use super::{CLUSTER, Host, done, part};
+use super::{CLUSTER, Host, assert_success, parse_draft};
 
 /// The files of the package `debian-installer-12-netboot-amd64`.
 const INSTALLER: &str = "/usr/lib/debian-installer/images/12/amd64/text/debian-installer/amd64";
@@ -11,24 +11,26 @@ fn each_step_has_its_counterpart() {
     let host = Host::up("bookworm", "ready", CLUSTER);
     host.play(&[
         ("virt-install from an installer ISO, unattended", install),
-        ("packages", |host| holds(host, "dpkg --status pacemaker corosync drbd-utils")),
+        ("packages", |host| run_on_both_nodes(host, "dpkg --status pacemaker corosync drbd-utils")),
         ("virt-clone with an identity of its own", identities),
-        ("corosync.conf with udpu", |host| holds(host, "corosync-cfgtool -s | grep 'transport udpu'")),
+        ("corosync.conf with udpu", |host| run_on_both_nodes(host, "corosync-cfgtool -s | grep 'transport udpu'")),
         ("qemu-img create and attach-disk", |host| {
-            holds(host, "blockdev --getsize64 /dev/disk/by-id/virtio-store | grep -x 4294967296");
+            run_on_both_nodes(host, "blockdev --getsize64 /dev/disk/by-id/virtio-store | grep -x 4294967296");
         }),
-        ("store.res", |host| holds(host, "drbdadm dump store | grep resource-and-stonith")),
-        ("create-md, up, primary --force", |host| holds(host, "drbdadm dstate store | grep -x UpToDate/UpToDate")),
-        ("mkfs", |host| holds(host, "wipefs /dev/disk/by-id/virtio-store | grep ext4")),
+        ("store.res", |host| run_on_both_nodes(host, "drbdadm dump store | grep resource-and-stonith")),
+        ("create-md, up, primary --force", |host| {
+            run_on_both_nodes(host, "drbdadm dstate store | grep -x UpToDate/UpToDate")
+        }),
+        ("mkfs", |host| run_on_both_nodes(host, "wipefs /dev/disk/by-id/virtio-store | grep ext4")),
         ("mount", |host| drop(host.on(host.primary(), "findmnt --source /dev/drbd0 --mountpoint /srv/store"))),
         ("destroy", |host| {
-            done(host.provision(&["destroy", "--confirm", "my_cluster", "--delete-data", "store"]));
-            host.is_clean();
+            assert_success(host.provision(&["destroy", "--confirm", "my_cluster", "--delete-data", "store"]));
+            host.assert_clean();
         }),
     ]);
 }
 
-fn holds(host: &Host, command: &str) {
+fn run_on_both_nodes(host: &Host, command: &str) {
     for at in [0, 1] {
         host.on(at, command);
     }
@@ -49,12 +51,13 @@ fn install(host: &Host) {
         &files[0],
         &files[1],
     ]);
-    let more =
-        part("corosync.transport = 'udpu'\n[machines]\nlibvirt = 'qemu:///system'\ninstaller = '/root/debian-12.iso'");
+    let more = parse_draft(
+        "corosync.transport = 'udpu'\n[machines]\nlibvirt = 'qemu:///system'\ninstaller = '/root/debian-12.iso'",
+    );
     host.edit(|file| (file.corosync, file.machines) = (more.corosync, more.machines));
     let (code, text) = host.provision(&["apply", "--yes", "--no-proof"]);
     if code == 0 {
-        return holds(host, "test -s /var/log/installer/syslog");
+        return run_on_both_nodes(host, "test -s /var/log/installer/syslog");
     }
     // Some mirrors and proxies have no .udeb files. hatui must then stop at the question of the installer, and leave no machine.
     let log = host.run(&["cat", "/root/.local/state/hatui/provision/my_cluster.log"]);
@@ -65,9 +68,9 @@ fn install(host: &Host) {
     eprintln!(
         "skipped: the rest of the installation, because the mirror has no installer components; a cloud image is used"
     );
-    done(host.provision(&["destroy", "--confirm", "my_cluster"]));
-    host.is_clean();
-    host.edit(|file| file.machines = part(CLUSTER).machines);
+    assert_success(host.provision(&["destroy", "--confirm", "my_cluster"]));
+    host.assert_clean();
+    host.edit(|file| file.machines = parse_draft(CLUSTER).machines);
     host.build();
 }
 

@@ -11,19 +11,19 @@ use super::settings::{self, Setting};
 /// A syntax error, with its place.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct SyntaxError {
-    place: Position,
+    position: Position,
     message: String,
 }
 
 impl SyntaxError {
-    pub(crate) fn at(place: Position, message: String) -> Self {
-        Self { place, message }
+    pub(crate) fn at(position: Position, message: String) -> Self {
+        Self { position, message }
     }
 }
 
 impl fmt::Display for SyntaxError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}:{}: {}", self.place.line, self.place.column, self.message)
+        write!(f, "{}:{}: {}", self.position.line, self.position.column, self.message)
     }
 }
 
@@ -39,7 +39,7 @@ pub(crate) struct Tape {
 /// A command with its place.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Step {
-    pub(crate) place: Position,
+    pub(crate) position: Position,
     pub(crate) command: Command,
 }
 
@@ -152,7 +152,7 @@ const LONGEST: f64 = 3600.0;
 /// The remaining tokens.
 pub(super) struct Parser {
     rest: std::collections::VecDeque<Token>,
-    place: Position,
+    position: Position,
 }
 
 impl Parser {
@@ -162,15 +162,15 @@ impl Parser {
 
     pub(super) fn next(&mut self) -> Option<Token> {
         let next = self.rest.pop_front()?;
-        self.place = next.place;
+        self.position = next.position;
         Some(next)
     }
 
     /// An error at the next token, or at the last one.
-    pub(super) fn fault(&self, wanted: &str) -> SyntaxError {
+    pub(super) fn error(&self, wanted: &str) -> SyntaxError {
         match self.peek() {
-            Some(token) => SyntaxError::at(token.place, format!("{wanted}, not {:?}", token.text)),
-            None => SyntaxError::at(self.place, format!("{wanted}, not the end of the tape")),
+            Some(token) => SyntaxError::at(token.position, format!("{wanted}, not {:?}", token.text)),
+            None => SyntaxError::at(self.position, format!("{wanted}, not the end of the tape")),
         }
     }
 
@@ -191,28 +191,30 @@ impl Parser {
 
     pub(super) fn kind(&mut self, kind: &Kind, wanted: &str) -> Result<Token, SyntaxError> {
         if self.peek().is_some_and(|token| token.kind == *kind) {
-            return self.next().ok_or_else(|| self.fault(wanted));
+            return self.next().ok_or_else(|| self.error(wanted));
         }
         let unit = self.peek().is_some_and(|token| token.kind == Kind::Keyword && *kind == Kind::Text);
-        Err(self.fault(&format!("{wanted}{}", if unit { " (quote keywords)" } else { "" })))
+        Err(self.error(&format!("{wanted}{}", if unit { " (quote keywords)" } else { "" })))
     }
 
     pub(super) fn number(&mut self, wanted: &str) -> Result<f64, SyntaxError> {
         let token = self.kind(&Kind::Number, wanted)?;
-        let number =
-            token.text.parse().map_err(|_| SyntaxError::at(token.place, format!("{:?} is not a number", token.text)));
+        let number = token
+            .text
+            .parse()
+            .map_err(|_| SyntaxError::at(token.position, format!("{:?} is not a number", token.text)));
         number.and_then(|number: f64| {
             if number < 1e6 {
                 Ok(number)
             } else {
-                Err(SyntaxError::at(token.place, format!("{} is too large", token.text)))
+                Err(SyntaxError::at(token.position, format!("{} is too large", token.text)))
             }
         })
     }
 
     /// A number with a unit; the default is seconds.
     pub(super) fn time(&mut self) -> Result<Duration, SyntaxError> {
-        let place = self.peek().map_or(self.place, |token| token.place);
+        let position = self.peek().map_or(self.position, |token| token.position);
         let number = self.number("expected a time")?;
         let unit = match self.word(&["ms", "s", "m"]).as_deref() {
             Some("ms") => 0.001,
@@ -220,14 +222,14 @@ impl Parser {
             _ => 1.0,
         };
         if number * unit > LONGEST {
-            return Err(SyntaxError::at(place, "longer than an hour".to_owned()));
+            return Err(SyntaxError::at(position, "longer than an hour".to_owned()));
         }
         Ok(Duration::from_secs_f64(number * unit))
     }
 
     pub(super) fn pattern(&mut self) -> Result<Pattern, SyntaxError> {
         let token = self.kind(&Kind::Pattern, "expected a /pattern/")?;
-        let to_fault = |error: regex::Error| SyntaxError::at(token.place, format!("/{}/: {error}", token.text));
+        let to_fault = |error: regex::Error| SyntaxError::at(token.position, format!("/{}/: {error}", token.text));
         Regex::new(&token.text).map(Pattern).map_err(to_fault)
     }
 
@@ -250,7 +252,7 @@ impl Parser {
             return Ok(token.text);
         }
         let message = format!("{command}: expected a path that ends in {}, not {:?}", endings.join(" or "), token.text);
-        Err(SyntaxError::at(token.place, message))
+        Err(SyntaxError::at(token.position, message))
     }
 
     fn press(&mut self, key: Key) -> Result<Command, SyntaxError> {
@@ -258,8 +260,9 @@ impl Parser {
         let mut count = 1;
         if let Some(token) = self.peek().filter(|token| token.kind == Kind::Number).cloned() {
             let whole = token.text.parse().ok().filter(|count| (1..=1000).contains(count));
-            count = whole
-                .ok_or_else(|| SyntaxError::at(token.place, format!("{} is not a count from 1 to 1000", token.text)))?;
+            count = whole.ok_or_else(|| {
+                SyntaxError::at(token.position, format!("{} is not a count from 1 to 1000", token.text))
+            })?;
             self.next();
         }
         Ok(Command::Press { key, pause, count })
@@ -267,7 +270,7 @@ impl Parser {
 
     /// The key or text after `Ctrl+`, `Alt+` or `Shift+`.
     fn held(&mut self, keys: &[Key], signs: &str, characters: usize, wanted: &str) -> Result<ModifiedKey, SyntaxError> {
-        let Some(token) = self.peek().cloned() else { return Err(self.fault(wanted)) };
+        let Some(token) = self.peek().cloned() else { return Err(self.error(wanted)) };
         let held = match token.kind {
             Kind::Text if (1..=characters).contains(&token.text.chars().count()) => Some(ModifiedKey::Text(token.text)),
             Kind::Sign(sign) if signs.contains(sign) => Some(ModifiedKey::Text(token.text)),
@@ -277,7 +280,7 @@ impl Parser {
             }
             _ => None,
         };
-        let held = held.ok_or_else(|| self.fault(wanted))?;
+        let held = held.ok_or_else(|| self.error(wanted))?;
         self.next();
         Ok(held)
     }
@@ -288,7 +291,7 @@ impl Parser {
         let (mut alt, mut shift) = (false, false);
         loop {
             if !self.sign('+') {
-                return Err(self.fault(WANTED));
+                return Err(self.error(WANTED));
             }
             match self.word(&["Alt", "Shift"]).as_deref() {
                 Some("Alt") => alt = true,
@@ -301,7 +304,7 @@ impl Parser {
     fn with(&mut self, modifier: &str) -> Result<ModifiedKey, SyntaxError> {
         let wanted = format!("{modifier}: expected + and a character, Enter, Tab, [ or ]");
         if !self.sign('+') {
-            return Err(self.fault(&wanted));
+            return Err(self.error(&wanted));
         }
         self.held(&[Key::Enter, Key::Tab], "[]", usize::MAX, &wanted)
     }
@@ -312,12 +315,12 @@ impl Parser {
             scope = match self.word(&["Screen", "Line"]).as_deref() {
                 Some("Screen") => Scope::Screen,
                 Some(_) => Scope::Line,
-                None => return Err(self.fault("Wait+: expected Screen or Line")),
+                None => return Err(self.error("Wait+: expected Screen or Line")),
             };
         }
         let limit = self.pause()?;
         if limit == Some(Duration::ZERO) {
-            return Err(SyntaxError::at(self.place, "Wait: the timeout must not be 0".to_owned()));
+            return Err(SyntaxError::at(self.position, "Wait: the timeout must not be 0".to_owned()));
         }
         let given = self.peek().is_some_and(|token| token.kind == Kind::Pattern);
         let pattern = if given { Some(self.pattern()?) } else { None };
@@ -328,7 +331,7 @@ impl Parser {
         let name = self.kind(&Kind::Text, "Env: expected a name")?;
         let plain = |character: char| character.is_ascii_alphanumeric() || character == '_';
         if name.text.is_empty() || !name.text.chars().all(plain) {
-            return Err(SyntaxError::at(name.place, format!("{:?} is not a variable name", name.text)));
+            return Err(SyntaxError::at(name.position, format!("{:?} is not a variable name", name.text)));
         }
         let value = self.kind(&Kind::Text, "Env: expected a name and a string")?;
         Ok(Command::Env { name: name.text, value: value.text })
@@ -336,7 +339,7 @@ impl Parser {
 
     fn command(&mut self, first: &Token) -> Result<Command, SyntaxError> {
         if first.kind != Kind::Keyword {
-            return Err(SyntaxError::at(first.place, format!("unknown command {:?}", first.text)));
+            return Err(SyntaxError::at(first.position, format!("unknown command {:?}", first.text)));
         }
         if let Some((_, key)) = KEYS.iter().find(|(word, _)| *word == first.text) {
             return self.press(*key);
@@ -361,7 +364,7 @@ impl Parser {
             "Paste" => Command::Paste,
             "Env" => self.env()?,
             "Source" => Command::Source(self.path("Source", &[".tape"])?),
-            word => return Err(SyntaxError::at(first.place, format!("unknown command {word:?}"))),
+            word => return Err(SyntaxError::at(first.position, format!("unknown command {word:?}"))),
         })
     }
 }
@@ -369,15 +372,15 @@ impl Parser {
 /// Columns and rows from a comment for the player; `None`: an ordinary comment.
 fn size(comment: &Token) -> Result<Option<(u16, u16)>, SyntaxError> {
     let Some(value) = comment.text.trim().strip_prefix("hatui-player:") else { return Ok(None) };
-    let fault =
-        || SyntaxError::at(comment.place, format!("expected cols=… rows=… (20 to 500, 5 to 200), not {value:?}"));
+    let invalid =
+        || SyntaxError::at(comment.position, format!("expected cols=… rows=… (20 to 500, 5 to 200), not {value:?}"));
     let fields: Vec<&str> = value.split_whitespace().collect();
-    let [columns, rows] = fields[..] else { return Err(fault()) };
+    let [columns, rows] = fields[..] else { return Err(invalid()) };
     let columns = columns.strip_prefix("cols=").and_then(|number| number.parse().ok());
     let rows = rows.strip_prefix("rows=").and_then(|number| number.parse().ok());
     match (columns, rows) {
         (Some(columns @ 20..=500), Some(rows @ 5..=200)) => Ok(Some((columns, rows))),
-        _ => Err(fault()),
+        _ => Err(invalid()),
     }
 }
 
@@ -394,22 +397,22 @@ fn misplaced(command: &Command) -> Option<&'static str> {
 
 /// Parses a tape.
 pub(crate) fn read(tape: &str) -> Result<Tape, SyntaxError> {
-    let (mut steps, mut at, mut playing) = (Vec::new(), None, false);
+    let (mut steps, mut tape_size, mut playing) = (Vec::new(), None, false);
     let (comments, rest): (Vec<_>, Vec<_>) = tokens(tape)?.into_iter().partition(|token| token.kind == Kind::Comment);
     for comment in &comments {
         let Some(found) = size(comment)? else { continue };
-        if at.replace(found).is_some() {
-            return Err(SyntaxError::at(comment.place, "duplicate size".to_owned()));
+        if tape_size.replace(found).is_some() {
+            return Err(SyntaxError::at(comment.position, "duplicate size".to_owned()));
         }
     }
-    let mut parser = Parser { rest: rest.into(), place: Position { line: 1, column: 1 } };
+    let mut parser = Parser { rest: rest.into(), position: Position { line: 1, column: 1 } };
     while let Some(first) = parser.next() {
         let command = parser.command(&first)?;
         if let Some(message) = misplaced(&command).filter(|_| playing) {
-            return Err(SyntaxError::at(first.place, message.to_owned()));
+            return Err(SyntaxError::at(first.position, message.to_owned()));
         }
         playing |= !matches!(command, Command::Set(_) | Command::Output(_) | Command::Require(_));
-        steps.push(Step { place: first.place, command });
+        steps.push(Step { position: first.position, command });
     }
-    Ok(Tape { size: at, steps })
+    Ok(Tape { size: tape_size, steps })
 }

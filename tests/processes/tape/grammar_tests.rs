@@ -196,7 +196,7 @@ fn errors_have_a_place() {
 }
 
 /// Words of tapes, and others, in any order.
-fn scraps() -> impl Strategy<Value = String> {
+fn fragments() -> impl Strategy<Value = String> {
     let tokens = "Type|Sleep|Wait|Set|Ctrl|Alt|Shift|Enter|Env|Output|Screenshot|Theme|TypingSpeed|LoopOffset|\\+|@|\
         [0-9.]{1,9}|ms|s|m|%|/[a-z(\\[\\\\]{0,4}/?|\"[ -~]{0,5}\"?|\\{.{0,5}\\}?|#.{0,9}|# hatui-player: cols=[0-9]{1,7} rows=9|\\n";
     proptest::collection::vec(proptest::string::string_regex(tokens).unwrap(), 0..30)
@@ -210,7 +210,7 @@ proptest! {
     }
 
     #[test]
-    fn scraps_of_tapes_do_not_panic_and_faults_are_in_the_tape(tape in scraps()) {
+    fn scraps_of_tapes_do_not_panic_and_faults_are_in_the_tape(tape in fragments()) {
         if let Err(fault) = read(&tape) {
             let told = fault.to_string();
             let line: usize = told.split(':').next().unwrap().parse().unwrap();

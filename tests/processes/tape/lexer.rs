@@ -33,7 +33,7 @@ pub(crate) enum Kind {
 pub(crate) struct Token {
     pub(crate) kind: Kind,
     pub(crate) text: String,
-    pub(crate) place: Position,
+    pub(crate) position: Position,
 }
 
 /// The keywords.
@@ -46,7 +46,7 @@ const KEYWORDS: &str = "em px ms s m true false Set Sleep Type Enter Space Backs
 /// The remaining text, with its place.
 struct Reader<'a> {
     rest: core::str::Chars<'a>,
-    place: Position,
+    position: Position,
 }
 
 impl Reader<'_> {
@@ -57,9 +57,9 @@ impl Reader<'_> {
     fn next(&mut self) -> Option<char> {
         let next = self.rest.next()?;
         if next == '\n' {
-            self.place = Position { line: self.place.line + 1, column: 1 };
+            self.position = Position { line: self.position.line + 1, column: 1 };
         } else {
-            self.place.column += 1;
+            self.position.column += 1;
         }
         Some(next)
     }
@@ -103,10 +103,10 @@ impl Reader<'_> {
 
 /// The tokens of a tape, in order.
 pub(crate) fn tokens(tape: &str) -> Result<Vec<Token>, SyntaxError> {
-    let mut reader = Reader { rest: tape.chars(), place: Position { line: 1, column: 1 } };
+    let mut reader = Reader { rest: tape.chars(), position: Position { line: 1, column: 1 } };
     let mut tokens = Vec::new();
     while let Some(first) = reader.peek() {
-        let place = reader.place;
+        let position = reader.position;
         let (kind, text) = match first {
             ' ' | '\t' | '\r' | '\n' => {
                 reader.next();
@@ -119,13 +119,13 @@ pub(crate) fn tokens(tape: &str) -> Result<Vec<Token>, SyntaxError> {
             '"' | '\'' | '`' | '/' => {
                 reader.next();
                 let text = reader.until(first, false);
-                let text = text.ok_or_else(|| SyntaxError::at(place, format!("missing {first} on this line")))?;
+                let text = text.ok_or_else(|| SyntaxError::at(position, format!("missing {first} on this line")))?;
                 (if first == '/' { Kind::Pattern } else { Kind::Text }, text)
             }
             '{' => {
                 reader.next();
                 let text = reader.until('}', true);
-                let text = text.ok_or_else(|| SyntaxError::at(place, "missing }".to_owned()))?;
+                let text = text.ok_or_else(|| SyntaxError::at(position, "missing }".to_owned()))?;
                 (Kind::Json, format!("{{{text}}}"))
             }
             '+' | '@' | '=' | '%' | '-' | '^' | '\\' | '[' | ']' => {
@@ -145,9 +145,9 @@ pub(crate) fn tokens(tape: &str) -> Result<Vec<Token>, SyntaxError> {
                 };
                 (kind, text)
             }
-            _ => return Err(SyntaxError::at(place, format!("unexpected {first:?}"))),
+            _ => return Err(SyntaxError::at(position, format!("unexpected {first:?}"))),
         };
-        tokens.push(Token { kind, text, place });
+        tokens.push(Token { kind, text, position });
     }
     Ok(tokens)
 }
@@ -182,7 +182,7 @@ mod tests {
     #[test]
     fn places_count_lines_and_characters() {
         let all = tokens("Hide # ä\r\n  \"äö\" Show\n\nPaste").unwrap();
-        let positions: Vec<_> = all.iter().map(|token| (token.place.line, token.place.column)).collect();
+        let positions: Vec<_> = all.iter().map(|token| (token.position.line, token.position.column)).collect();
         assert_eq!(positions, [(1, 1), (1, 6), (2, 3), (2, 8), (4, 1)]);
     }
 

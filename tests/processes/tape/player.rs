@@ -36,7 +36,7 @@ pub(crate) struct Screenshot {
 /// A played tape; its shell is still running.
 pub(crate) struct Playback {
     pub(crate) terminal: Terminal,
-    pub(crate) stills: Vec<Screenshot>,
+    pub(crate) screenshots: Vec<Screenshot>,
     size: (u16, u16),
     start: Instant,
     cuts: Vec<Cut>,
@@ -46,14 +46,17 @@ pub(crate) struct Playback {
 
 impl Playback {
     /// Writes the recording to a file, and each screenshot to a file beside it.
-    pub(crate) fn write(&self, film: &Path) {
+    pub(crate) fn write(&self, path: &Path) {
         let (mut arrivals, bytes) = (self.terminal.arrivals(), self.terminal.bytes());
         arrivals.retain(|(_, length)| *length <= self.end);
-        std::fs::write(film, cast::film(self.size, self.start, &self.cuts, &arrivals, &bytes)).unwrap();
-        for still in &self.stills {
-            let name = Path::new(&still.path).with_extension("cast");
-            std::fs::write(film.with_file_name(name.file_name().unwrap()), cast::still(self.size, &still.formatted))
-                .unwrap();
+        std::fs::write(path, cast::recording(self.size, self.start, &self.cuts, &arrivals, &bytes)).unwrap();
+        for screenshot in &self.screenshots {
+            let name = Path::new(&screenshot.path).with_extension("cast");
+            std::fs::write(
+                path.with_file_name(name.file_name().unwrap()),
+                cast::screenshot(self.size, &screenshot.formatted),
+            )
+            .unwrap();
         }
     }
 }
@@ -106,25 +109,25 @@ struct Player<'a> {
     clipboard: String,
     hidden: Option<Instant>,
     cuts: Vec<Cut>,
-    stills: Vec<Screenshot>,
+    screenshots: Vec<Screenshot>,
 }
 
 /// Plays a tape; `name` is used in error messages.
-pub(crate) fn play(tape: &Tape, name: &str, stage: &PlayOptions) -> Playback {
-    let path = format!("{}:{}", stage.programs.display(), std::env::var("PATH").unwrap());
+pub(crate) fn play(tape: &Tape, name: &str, options: &PlayOptions) -> Playback {
+    let path = format!("{}:{}", options.programs.display(), std::env::var("PATH").unwrap());
     for step in &tape.steps {
         match &step.command {
             Command::Require(program) => {
                 let found = std::env::split_paths(&path).any(|folder| folder.join(program).is_file());
-                assert!(found, "{name}:{}: {program} not found in {path}", step.place.line);
+                assert!(found, "{name}:{}: {program} not found in {path}", step.position.line);
             }
             Command::Set(Setting::Shell(shell)) => {
-                assert_eq!(shell, "bash", "{name}:{}: only bash is supported", step.place.line);
+                assert_eq!(shell, "bash", "{name}:{}: only bash is supported", step.position.line);
             }
             _ => {}
         }
     }
-    let home = stage.home.to_str().unwrap();
+    let home = options.home.to_str().unwrap();
     let mut environment = vec![("PATH", path.as_str()), ("HOME", home), ("PS1", "> "), ("XDG_STATE_HOME", home)];
     environment.extend(["XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_CACHE_HOME"].map(|name| (name, home)));
     environment.extend(tape.steps.iter().filter_map(|step| match &step.command {
@@ -134,18 +137,18 @@ pub(crate) fn play(tape: &Tape, name: &str, stage: &PlayOptions) -> Playback {
     let size = tape.size.unwrap_or((80, 24));
     let shell = ["bash", "--noprofile", "--norc", "--login", "+o", "history"];
     let terminal = Terminal::start(&shell, size.0, size.1, &environment);
-    let (pace, clipboard) = (stage.pace, String::new());
-    let (settings, hidden, cuts, stills) = (Settings::default(), None, Vec::new(), Vec::new());
-    let mut player = Player { name, pace, settings, terminal, clipboard, hidden, cuts, stills };
+    let (pace, clipboard) = (options.pace, String::new());
+    let (settings, hidden, cuts, screenshots) = (Settings::default(), None, Vec::new(), Vec::new());
+    let mut player = Player { name, pace, settings, terminal, clipboard, hidden, cuts, screenshots };
     player.wait("the first prompt", Duration::from_secs(20), Scope::Line, &player.settings.pattern);
     let start = clock();
     for step in &tape.steps {
         player.step(step, true);
     }
     player.show();
-    let Player { terminal, cuts, stills, .. } = player;
+    let Player { terminal, cuts, screenshots, .. } = player;
     let end = terminal.bytes().len();
-    Playback { terminal, stills, size, start, cuts, end }
+    Playback { terminal, screenshots, size, start, cuts, end }
 }
 
 #[expect(clippy::disallowed_methods, reason = "a recording has times")]
@@ -154,7 +157,7 @@ fn clock() -> Instant {
 }
 
 impl Player<'_> {
-    fn rest(&self, pause: Duration) {
+    fn sleep(&self, pause: Duration) {
         // For viewers only; the next commands wait for text on the screen.
         if self.pace > 0 {
             thread::sleep(pause * self.pace);
@@ -172,7 +175,7 @@ impl Player<'_> {
 
     fn send(&mut self, bytes: &str, pause: Option<Duration>) {
         self.terminal.keys(bytes);
-        self.rest(pause.unwrap_or(self.settings.pause));
+        self.sleep(pause.unwrap_or(self.settings.pause));
     }
 
     fn press(&mut self, key: &ModifiedKey, modifiers: Modifiers, what: &str) {
@@ -187,7 +190,7 @@ impl Player<'_> {
     }
 
     fn step(&mut self, step: &Step, may_source: bool) {
-        let what = format!("{}:{}:{}: {:?}", self.name, step.place.line, step.place.column, step.command);
+        let what = format!("{}:{}:{}: {:?}", self.name, step.position.line, step.position.column, step.command);
         match &step.command {
             Command::Type { pause, text } => {
                 for character in text.chars() {
@@ -206,7 +209,7 @@ impl Player<'_> {
             }
             Command::Alt(key) => self.press(key, Modifiers { alt: true, ..Modifiers::default() }, &what),
             Command::Shift(key) => self.press(key, Modifiers { shift: true, ..Modifiers::default() }, &what),
-            Command::Sleep(pause) => self.rest(*pause),
+            Command::Sleep(pause) => self.sleep(*pause),
             Command::Wait { scope, limit, pattern } => {
                 let pattern = pattern.as_ref().map_or(&self.settings.pattern, |pattern| &pattern.0);
                 self.wait(&what, limit.unwrap_or(self.settings.limit), *scope, pattern);
@@ -218,12 +221,12 @@ impl Player<'_> {
             Command::Show => self.show(),
             Command::Screenshot(path) => {
                 let path = path.clone();
-                let still = self.terminal.read(|screen| Screenshot {
+                let screenshot = self.terminal.read(|screen| Screenshot {
                     path,
                     rows: rows(screen),
                     formatted: screen.contents_formatted(),
                 });
-                self.stills.push(still);
+                self.screenshots.push(screenshot);
             }
             Command::Copy(text) => self.clipboard.clone_from(text),
             Command::Paste => {

@@ -52,8 +52,8 @@ fn is_fill(fill: &str) -> bool {
 
 /// Parses the arguments of `Set`.
 pub(super) fn read(parser: &mut Parser) -> Result<Setting, SyntaxError> {
-    let Some(name) = parser.peek().cloned() else { return Err(parser.fault("Set: expected a setting")) };
-    let unknown = || SyntaxError::at(name.place, format!("unknown setting {:?}", name.text));
+    let Some(name) = parser.peek().cloned() else { return Err(parser.error("Set: expected a setting")) };
+    let unknown = || SyntaxError::at(name.position, format!("unknown setting {:?}", name.text));
     if name.kind != Kind::Keyword {
         return Err(unknown());
     }
@@ -61,7 +61,7 @@ pub(super) fn read(parser: &mut Parser) -> Result<Setting, SyntaxError> {
     if let Some(number) = NUMBERS.iter().find(|number| **number == name.text) {
         return Ok(Setting::Number(number, parser.number(&format!("{number}: expected a number"))?));
     }
-    let value = parser.peek().map_or(name.place, |token| token.place);
+    let value = parser.peek().map_or(name.position, |token| token.position);
     Ok(match name.text.as_str() {
         "Shell" => Setting::Shell(text(parser, "Shell")?),
         "TypingSpeed" => Setting::TypingSpeed(parser.time()?),
@@ -96,7 +96,7 @@ pub(super) fn read(parser: &mut Parser) -> Result<Setting, SyntaxError> {
         }
         "CursorBlink" => match parser.word(&["true", "false"]).as_deref() {
             Some(word) => Setting::CursorBlink(word == "true"),
-            None => return Err(parser.fault("CursorBlink: expected true or false")),
+            None => return Err(parser.error("CursorBlink: expected true or false")),
         },
         _ => return Err(unknown()),
     })

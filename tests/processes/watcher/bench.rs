@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 pub(crate) const NONCE: &str = "0123456789abcdef";
 /// In seconds: keepalive, timeout of a tool, and a tenth of the interval of rare queries.
-pub(crate) const FIGURES: &str = "2,2,1";
+pub(crate) const TIMINGS: &str = "2,2,1";
 const DEADLINE: Duration = Duration::from_secs(15);
 const STUBS: [&str; 11] = [
     "crm_mon",
@@ -105,13 +105,13 @@ impl Node {
         let node = Self { dir, shell: shell.to_owned() };
         node.put("crm_node.out", "ha-node-1\n");
         node.put("calls", "");
-        node.cib(1);
-        node.document("first");
+        node.set_cib_updates(1);
+        node.set_document("first");
         node
     }
 
     /// Another node with the same shell.
-    pub(crate) fn like(&self) -> Self {
+    pub(crate) fn with_same_shell(&self) -> Self {
         Self::new(&self.shell)
     }
 
@@ -127,7 +127,7 @@ impl Node {
         fs::remove_file(self.dir.join(name)).unwrap();
     }
 
-    pub(crate) fn document(&self, what: &str) {
+    pub(crate) fn set_document(&self, what: &str) {
         self.put(
             "crm_mon.out",
             &format!(
@@ -136,11 +136,11 @@ impl Node {
         );
     }
 
-    pub(crate) fn cib(&self, updates: u32) {
-        self.cib_version(5, updates);
+    pub(crate) fn set_cib_updates(&self, updates: u32) {
+        self.set_cib_version(5, updates);
     }
 
-    pub(crate) fn cib_version(&self, epoch: u32, updates: u32) {
+    pub(crate) fn set_cib_version(&self, epoch: u32, updates: u32) {
         self.put(
             "cibadmin.-Q_-n.out",
             &format!("<cib admin_epoch=\"0\" epoch=\"{epoch}\" num_updates=\"{updates}\" have-quorum=\"1\"/>\n"),
@@ -148,19 +148,19 @@ impl Node {
     }
 
     /// The number of starts of the daemon that sends documents.
-    pub(crate) fn wakers(&self) -> usize {
-        self.wakers_files().len()
+    pub(crate) fn daemon_starts(&self) -> usize {
+        self.daemon_pid_files().len()
     }
 
     /// The pid files of the started daemons.
-    pub(crate) fn wakers_files(&self) -> Vec<PathBuf> {
+    pub(crate) fn daemon_pid_files(&self) -> Vec<PathBuf> {
         let calls = fs::read_to_string(self.dir.join("calls")).unwrap();
-        let wakers = calls.lines().filter_map(|line| line.strip_prefix("begin crm_mon -d_"));
-        wakers.map(|args| args.split('_').find_map(|word| word.strip_prefix("--pid-file=")).unwrap().into()).collect()
+        let daemons = calls.lines().filter_map(|line| line.strip_prefix("begin crm_mon -d_"));
+        daemons.map(|args| args.split('_').find_map(|word| word.strip_prefix("--pid-file=")).unwrap().into()).collect()
     }
 
     /// Makes `crm_mon` or `corosync-quorumtool -m` print, which wake the watcher.
-    pub(crate) fn nudge(&self, fifo: &str) {
+    pub(crate) fn trigger(&self, fifo: &str) {
         self.send(fifo, "now\n");
     }
 
@@ -180,7 +180,7 @@ impl Node {
     }
 
     pub(crate) fn watch(&self, feed: &str) -> Watcher {
-        self.watch_as(feed, "-", "document", FIGURES)
+        self.watch_as(feed, "-", "document", TIMINGS)
     }
 
     /// Starts a feed with these arguments, as hatui does: the program comes first on its standard input.
@@ -201,8 +201,8 @@ impl Node {
         child
     }
 
-    pub(crate) fn watch_as(&self, feed: &str, sudo: &str, pace: &str, figures: &str) -> Watcher {
-        Watcher::new(self.start(feed, [NONCE, feed, sudo, pace, figures]), self.dir.clone())
+    pub(crate) fn watch_as(&self, feed: &str, sudo: &str, pace: &str, timings: &str) -> Watcher {
+        Watcher::new(self.start(feed, [NONCE, feed, sudo, pace, timings]), self.dir.clone())
     }
 
     /// The running processes of this node without zombies: pid and command line.
@@ -214,7 +214,7 @@ impl Node {
 /// Runs the script in a foreign process group, which it must refuse.
 pub(crate) fn run_in_our_group() -> std::process::Output {
     let mut command = Command::new("bash");
-    command.arg("-c").arg(script("pacemaker")).env("HATUI_WATCH", format!("{NONCE} pacemaker - document {FIGURES}"));
+    command.arg("-c").arg(script("pacemaker")).env("HATUI_WATCH", format!("{NONCE} pacemaker - document {TIMINGS}"));
     command.stdin(Stdio::null()).output().unwrap()
 }
 
@@ -333,15 +333,15 @@ impl Watcher {
         self.frames.lock().unwrap().clone()
     }
 
-    pub(crate) fn of(&self, kind: &str) -> Vec<Frame> {
+    pub(crate) fn frames_of(&self, kind: &str) -> Vec<Frame> {
         self.frames().into_iter().filter(|frame| frame.kind == kind).collect()
     }
 
     /// The frame number `count` (from 1) of a kind, awaited.
     pub(crate) fn nth(&self, kind: &str, count: usize) -> Frame {
         let awaited = || format!("frame {count} of kind {kind:?}; got {:?}", self.kinds());
-        until_with(awaited, || self.of(kind).len() >= count);
-        self.of(kind)[count - 1].clone()
+        until_with(awaited, || self.frames_of(kind).len() >= count);
+        self.frames_of(kind)[count - 1].clone()
     }
 
     fn kinds(&self) -> Vec<String> {
@@ -349,12 +349,12 @@ impl Watcher {
     }
 
     /// Waits for some more heartbeats, for events that must not happen.
-    pub(crate) fn beats(&self, count: usize) {
-        let before = self.of("beat").len();
+    pub(crate) fn wait_for_beats(&self, count: usize) {
+        let before = self.frames_of("beat").len();
         self.nth("beat", before + count);
     }
 
-    pub(crate) fn nothing_is_left(&mut self, why: &str) {
+    pub(crate) fn assert_nothing_left(&mut self, why: &str) {
         let dir = self.dir.clone();
         let folders = || fs::read_dir(dir.join("shm")).map_or(0, Iterator::count);
         let left = || format!("an empty node after {why}; left: {} folders, {:?}", folders(), processes(&dir));
@@ -370,7 +370,7 @@ impl Drop for Watcher {
         self.keepalive.store(false, Ordering::Relaxed);
         self.close_stdin();
         if !thread::panicking() {
-            self.nothing_is_left("the end of its input");
+            self.assert_nothing_left("the end of its input");
         }
         let _ = self.child.wait();
     }

@@ -1,6 +1,6 @@
 //! The feed `corosync`.
 
-use super::bench::{FIGURES, Node, under_each_shell, until};
+use super::bench::{Node, TIMINGS, under_each_shell, until};
 
 const STATS: &str = "stats.knet.node2.link0.connected (u8) = 1
 stats.knet.node2.link0.latency_ave (u32) = 100
@@ -64,7 +64,7 @@ fn the_clock_is_told_now_and_then_and_what_is_started_at_boot_when_it_differs() 
             let s: u64 = clock.keys.trim().strip_prefix("s=").unwrap().parse().unwrap();
             assert!(now() - s < 5, "{s}");
         }
-        assert!(watcher.of("units").len() == 1 && watcher.of("fail").is_empty());
+        assert!(watcher.frames_of("units").len() == 1 && watcher.frames_of("fail").is_empty());
     });
 }
 
@@ -77,12 +77,12 @@ fn the_date_of_the_quorum_is_no_difference() {
         until("the waker", || node.calls("corosync-quorumtool -m") == 1);
         quorum(node, "Tue", "1.d");
         let queries = node.calls("corosync-quorumtool -s");
-        node.nudge("membership");
+        node.trigger("membership");
         until("another look", || node.calls("corosync-quorumtool -s") > queries);
-        watcher.beats(1);
-        assert_eq!(watcher.of("quorum").len(), 1);
+        watcher.wait_for_beats(1);
+        assert_eq!(watcher.frames_of("quorum").len(), 1);
         quorum(node, "Wed", "1.e");
-        node.nudge("membership");
+        node.trigger("membership");
         assert!(watcher.nth("quorum", 2).text().contains("1.e"));
     });
 }
@@ -107,18 +107,18 @@ fn a_line_of_the_log_tells_when_to_ask() {
         let watcher = node.watch_as("corosync", "-", "document", "2,2,100");
         watcher.nth("latency", 1);
         until("who reads the log", || node.processes().iter().any(|(_, line)| line.starts_with("tail ")));
-        watcher.beats(2);
-        let asked = || (node.calls("corosync-cfgtool -s"), node.calls("corosync-quorumtool -s"));
-        assert_eq!(asked(), (1, 1), "what was logged before");
+        watcher.wait_for_beats(2);
+        let queries = || (node.calls("corosync-cfgtool -s"), node.calls("corosync-quorumtool -s"));
+        assert_eq!(queries(), (1, 1), "what was logged before");
         node.put("corosync-cfgtool.-s.out", "LINK ID 0 udp disconnected\n");
         append("Dec 17 [KNET  ] link: host: 2 link: 0 is down\nDec 17 [CFG   ] something else\n");
         assert!(watcher.nth("links", 2).text().contains("disconnected"));
-        assert_eq!(asked(), (2, 1));
+        assert_eq!(queries(), (2, 1));
         append("Dec 17 [KNET  ] pmtud: PMTUD link change for host: 2 link: 0 from 469 to 1397\n");
         append("Dec 17 [QUORUM] Members[1]: 1\n");
-        until("a look at the quorum", || asked().1 == 2);
-        watcher.beats(1);
-        assert_eq!(asked(), (2, 2), "the links did not change");
+        until("a look at the quorum", || queries().1 == 2);
+        watcher.wait_for_beats(1);
+        assert_eq!(queries(), (2, 2), "the links did not change");
     });
 }
 
@@ -130,7 +130,7 @@ fn no_quorum_is_an_answer_and_no_failure() {
         let watcher = node.watch("corosync");
         let quorum = watcher.nth("quorum", 1);
         assert!(quorum.keys.starts_with("rc=2 ") && quorum.text().contains("1.d"));
-        assert!(watcher.of("fail").is_empty());
+        assert!(watcher.frames_of("fail").is_empty());
     });
 }
 
@@ -144,10 +144,10 @@ fn refused_permission_is_told_once_and_not_asked_again_soon() {
         assert!(fail.keys.starts_with("tool=corosync-cfgtool kind=links rc=1 "));
         assert!(fail.text().contains("API error 11"));
         watcher.send("w");
-        watcher.beats(2);
-        let asked =
+        watcher.wait_for_beats(2);
+        let queries =
             ["corosync-cfgtool -s", "corosync-quorumtool -s", "corosync-quorumtool -m"].map(|call| node.calls(call));
-        assert_eq!((asked, watcher.of("fail").len()), ([1, 0, 0], 1));
+        assert_eq!((queries, watcher.frames_of("fail").len()), ([1, 0, 0], 1));
     });
 }
 
@@ -155,7 +155,7 @@ fn refused_permission_is_told_once_and_not_asked_again_soon() {
 fn with_sudo_each_tool_is_a_fixed_command_and_nothing_stays() {
     under_each_shell(|node| {
         healthy(node);
-        let watcher = node.watch_as("corosync", "sudo", "document", FIGURES);
+        let watcher = node.watch_as("corosync", "sudo", "document", TIMINGS);
         watcher.nth("latency", 1);
         assert_eq!(node.calls("sudo -n /usr/sbin/corosync-quorumtool -s"), 1);
         assert_eq!(node.calls("corosync-quorumtool -m"), 0);

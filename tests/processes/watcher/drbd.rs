@@ -1,6 +1,6 @@
 //! The feed `drbd`.
 
-use super::bench::{FIGURES, Node, under_each_shell, until};
+use super::bench::{Node, TIMINGS, under_each_shell, until};
 
 const POLL: &str = "drbdsetup events2_--full_--poll";
 const STREAM: &str = "drbdsetup events2_--statistics";
@@ -17,7 +17,7 @@ fn drbd(node: &Node, module: &str, tools: &str) {
 }
 
 fn lines(watcher: &super::bench::Watcher) -> Vec<String> {
-    watcher.of("").into_iter().map(|line| line.keys).collect()
+    watcher.frames_of("").into_iter().map(|line| line.keys).collect()
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn events_come_as_lines_and_statistics_when_asked_for() {
         watcher.send("n");
         watcher.nth("", 4);
         assert_eq!(lines(&watcher)[2..], ["change statistics n", "change statistics n"]);
-        watcher.beats(1);
+        watcher.wait_for_beats(1);
         assert_eq!((node.calls(POLL), lines(&watcher).len()), (1, 4));
     });
 }
@@ -55,7 +55,7 @@ fn a_drbdsetup_that_ends_is_told_with_its_exit_code_and_begun_again() {
         node.remove("drbd.end");
         until("drbdsetup again", || node.calls(POLL) == 2);
         watcher.nth("", 5);
-        watcher.beats(1);
+        watcher.wait_for_beats(1);
     });
 }
 
@@ -64,7 +64,7 @@ fn without_drbd_nothing_is_called_until_the_module_is_there() {
     under_each_shell(|node| {
         let watcher = node.watch("drbd");
         assert!(watcher.nth("mode", 1).keys.starts_with("mode=absent "));
-        watcher.beats(3);
+        watcher.wait_for_beats(3);
         assert_eq!((node.calls(POLL), node.calls(NOW)), (0, 0), "drbdsetup would load the module");
         drbd(node, "9.2.18", "9.22.0");
         assert!(watcher.nth("mode", 2).keys.starts_with("mode=poll "));
@@ -79,8 +79,8 @@ fn events_of_8_4_are_streamed_and_only_progress_and_counters_are_looked_at() {
         let watcher = node.watch("drbd");
         assert!(watcher.nth("mode", 1).keys.starts_with("mode=events "));
         watcher.nth("", 2);
-        watcher.beats(2);
-        assert!(watcher.of("proc").is_empty(), "there is no device");
+        watcher.wait_for_beats(2);
+        assert!(watcher.frames_of("proc").is_empty(), "there is no device");
         node.send("draw", "change connection name:r0 connection:StandAlone\n");
         assert!(watcher.nth("", 3).keys.contains("StandAlone"));
         node.put("proc-drbd", "version: 8.4.11\n 0: cs:SyncSource\n\t[=>..] sync'ed: 11.8% (464088/524236)K\n");
@@ -119,7 +119,7 @@ fn tools_that_cannot_be_polled_are_asked_for_json() {
             node.put("drbdsetup.status_--json.out", "[\n{}\n]\n\n");
             watcher.send("w");
             assert!(watcher.nth("status", 2).text().contains("{}"));
-            assert_eq!((node.calls(POLL), node.calls(NOW), watcher.of("proc").len()), (0, 0, 0));
+            assert_eq!((node.calls(POLL), node.calls(NOW), watcher.frames_of("proc").len()), (0, 0, 0));
         });
     }
 }
@@ -135,8 +135,8 @@ fn tools_that_know_no_json_are_told_once_and_looked_at_by_their_events() {
         assert!(watcher.nth("mode", 2).keys.starts_with("mode=now "));
         assert!(watcher.nth("now", 1).text().ends_with("exists -\n"));
         watcher.send("w");
-        watcher.beats(3);
-        assert_eq!((node.calls("drbdsetup status_--json"), watcher.of("fail").len()), (1, 1));
+        watcher.wait_for_beats(3);
+        assert_eq!((node.calls("drbdsetup status_--json"), watcher.frames_of("fail").len()), (1, 1));
     });
 }
 
@@ -152,8 +152,8 @@ fn a_module_that_refuses_is_not_asked_again_soon() {
         watcher.nth("mode", 1);
         watcher.send("n");
         assert!(watcher.nth("fail", 1).text().contains("not permitted"));
-        watcher.beats(2);
-        assert_eq!((node.calls(POLL), watcher.of("fail").len()), (1, 1));
+        watcher.wait_for_beats(2);
+        assert_eq!((node.calls(POLL), watcher.frames_of("fail").len()), (1, 1));
     });
 }
 
@@ -161,13 +161,13 @@ fn a_module_that_refuses_is_not_asked_again_soon() {
 fn with_sudo_drbdsetup_is_a_fixed_command() {
     under_each_shell(|node| {
         drbd(node, "9.2.18", "9.22.0");
-        let watcher = node.watch_as("drbd", "sudo", "document", FIGURES);
+        let watcher = node.watch_as("drbd", "sudo", "document", TIMINGS);
         watcher.nth("", 2);
         assert_eq!(node.calls("sudo -n /usr/sbin/drbdsetup events2 --full --poll"), 1);
         // Only a signal ends the event stream of 8.4, and the watcher cannot signal a program that runs as root.
-        let node = node.like();
+        let node = node.with_same_shell();
         drbd(&node, "8.4.11", "9.22.0");
-        let watcher = node.watch_as("drbd", "sudo", "document", FIGURES);
+        let watcher = node.watch_as("drbd", "sudo", "document", TIMINGS);
         assert!(watcher.nth("mode", 1).keys.starts_with("mode=now "));
     });
 }

@@ -1,9 +1,9 @@
 //! When a watcher ends, everything that it started ends too.
 
-use super::bench::{FIGURES, NONCE, Node, Watcher, kill, run_in_our_group, under_each_shell, until};
+use super::bench::{NONCE, Node, TIMINGS, Watcher, kill, run_in_our_group, under_each_shell, until};
 
 /// A feed with all processes that can run at the same time.
-fn busy(node: &Node, feed: &str) -> Watcher {
+fn start_busy_watcher(node: &Node, feed: &str) -> Watcher {
     let watcher = match feed {
         "drbd" => {
             node.put("proc-drbd", "version: 9.2.18 (api:2/proto:118-124)\n");
@@ -27,13 +27,13 @@ fn busy(node: &Node, feed: &str) -> Watcher {
         "starting" => {
             node.put("crm_mon.late", "");
             let watcher = node.watch("pacemaker");
-            until("the waker", || node.wakers() == 1);
-            assert!(node.wakers_files()[0].parent().unwrap().exists());
+            until("the waker", || node.daemon_starts() == 1);
+            assert!(node.daemon_pid_files()[0].parent().unwrap().exists());
             watcher
         }
         _ => {
             let watcher = node.watch("pacemaker");
-            until("the waker", || node.wakers() == 1);
+            until("the waker", || node.daemon_starts() == 1);
             watcher
         }
     };
@@ -41,15 +41,15 @@ fn busy(node: &Node, feed: &str) -> Watcher {
     watcher
 }
 
-fn nothing_is_left_after(why: &str, act: impl Fn(&Node, &mut Watcher) + Sync) {
+fn assert_nothing_left_after(why: &str, act: impl Fn(&Node, &mut Watcher) + Sync) {
     std::thread::scope(|scope| {
         for feed in ["pacemaker", "starting", "hung", "corosync", "drbd"] {
             let act = &act;
             scope.spawn(move || {
                 under_each_shell(|node| {
-                    let mut watcher = busy(node, feed);
+                    let mut watcher = start_busy_watcher(node, feed);
                     act(node, &mut watcher);
-                    watcher.nothing_is_left(&format!("{why}, feed {feed}"));
+                    watcher.assert_nothing_left(&format!("{why}, feed {feed}"));
                 });
             });
         }
@@ -58,7 +58,7 @@ fn nothing_is_left_after(why: &str, act: impl Fn(&Node, &mut Watcher) + Sync) {
 
 #[test]
 fn nothing_is_left_when_the_input_ends() {
-    nothing_is_left_after("the end of its input", |_, watcher| {
+    assert_nothing_left_after("the end of its input", |_, watcher| {
         watcher.close_stdin();
         assert_eq!(watcher.nth("bye", 1).keys, "why=input");
     });
@@ -66,7 +66,7 @@ fn nothing_is_left_when_the_input_ends() {
 
 #[test]
 fn nothing_is_left_when_the_keepalive_is_missing() {
-    nothing_is_left_after("a missing keepalive", |_, watcher| {
+    assert_nothing_left_after("a missing keepalive", |_, watcher| {
         watcher.stop_keepalive();
         assert_eq!(watcher.nth("bye", 1).keys, "why=keepalive");
     });
@@ -74,16 +74,16 @@ fn nothing_is_left_when_the_keepalive_is_missing() {
 
 #[test]
 fn nothing_is_left_when_nobody_reads_any_more() {
-    nothing_is_left_after("a closed output", |_, watcher| watcher.close_stdout());
+    assert_nothing_left_after("a closed output", |_, watcher| watcher.close_stdout());
 }
 
 #[test]
 fn nothing_is_left_after_a_signal() {
-    nothing_is_left_after("SIGTERM", |_, watcher| {
+    assert_nothing_left_after("SIGTERM", |_, watcher| {
         kill(watcher.pid(), "TERM");
         assert_eq!(watcher.nth("bye", 1).keys, "why=signal");
     });
-    nothing_is_left_after("SIGHUP", |_, watcher| {
+    assert_nothing_left_after("SIGHUP", |_, watcher| {
         kill(watcher.pid(), "HUP");
         assert_eq!(watcher.nth("bye", 1).keys, "why=hangup");
     });
@@ -91,8 +91,8 @@ fn nothing_is_left_after_a_signal() {
 
 #[test]
 fn nothing_is_left_when_one_of_its_two_shells_is_killed() {
-    nothing_is_left_after("SIGKILL of the main shell", |_, watcher| kill(watcher.pid(), "KILL"));
-    nothing_is_left_after("SIGKILL of the one that reads the keepalive", |node, watcher| {
+    assert_nothing_left_after("SIGKILL of the main shell", |_, watcher| kill(watcher.pid(), "KILL"));
+    assert_nothing_left_after("SIGKILL of the one that reads the keepalive", |node, watcher| {
         let shells = node.processes().into_iter().filter(|(_, line)| line.contains(" hatui-watch "));
         kill(shells.map(|(pid, _)| pid).filter(|pid| *pid != watcher.pid()).min().unwrap(), "KILL");
     });
@@ -102,9 +102,9 @@ fn nothing_is_left_when_one_of_its_two_shells_is_killed() {
 fn few_processes_with_short_lines_tell_who_looks() {
     under_each_shell(|node| {
         for (feed, most) in [("pacemaker", 4), ("corosync", 3), ("drbd", 3)] {
-            let node = node.like();
-            let watcher = busy(&node, feed);
-            watcher.beats(1);
+            let node = node.with_same_shell();
+            let watcher = start_busy_watcher(&node, feed);
+            watcher.wait_for_beats(1);
             let line = |pid: u32| std::fs::read(format!("/proc/{pid}/cmdline")).unwrap_or_default();
             let own = String::from_utf8(line(watcher.pid())).unwrap().replace('\0', " ");
             assert!(own.ends_with(&format!(" hatui-watch {feed} for root@10.0.0.5 ")), "{own}");
@@ -124,7 +124,7 @@ fn nothing_is_left_when_any_of_its_processes_was_killed_and_the_connection_ends(
             found.sort_unstable();
             found
         };
-        let first = busy(node, "pacemaker");
+        let first = start_busy_watcher(node, "pacemaker");
         let count = processes(node).len();
         assert!(count >= 4, "{:?}", processes(node));
         drop(first);
@@ -132,12 +132,12 @@ fn nothing_is_left_when_any_of_its_processes_was_killed_and_the_connection_ends(
         std::thread::scope(|scope| {
             for victim in 0..count {
                 scope.spawn(move || {
-                    let node = node.like();
-                    let mut watcher = busy(&node, "pacemaker");
+                    let node = node.with_same_shell();
+                    let mut watcher = start_busy_watcher(&node, "pacemaker");
                     let Some((pid, line)) = processes(&node).get(victim).cloned() else { return };
                     kill(pid, "KILL");
                     watcher.close_stdin();
-                    watcher.nothing_is_left(&format!("SIGKILL of {line:?}"));
+                    watcher.assert_nothing_left(&format!("SIGKILL of {line:?}"));
                 });
             }
         });
@@ -149,7 +149,7 @@ fn a_full_pipe_does_not_keep_it_alive() {
     under_each_shell(|node| {
         node.put("crm_mon.out", &"x".repeat(300_000));
         // No reads, no writes, and all pipes stay open.
-        let mut child = node.start("pacemaker", [NONCE, "pacemaker", "-", "document", FIGURES]);
+        let mut child = node.start("pacemaker", [NONCE, "pacemaker", "-", "document", TIMINGS]);
         until("a look", || node.calls("crm_mon -1_--output-as=xml_-r_-R_--fence-history=3") == 1);
         until("an empty node", || {
             let _ = child.try_wait();

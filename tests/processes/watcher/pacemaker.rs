@@ -1,16 +1,16 @@
 //! The feed `pacemaker`.
 
-use super::bench::{FIGURES, Node, Watcher, under_each_shell, until};
+use super::bench::{Node, TIMINGS, Watcher, under_each_shell, until};
 use std::time::Duration;
 
 const STATUS: &str = "crm_mon -1_--output-as=xml_-r_-R_--fence-history=3";
 const HEADER: &str = "cibadmin -Q_-n";
 /// The call of `crm_mon` that triggers queries if it cannot print XML as a daemon.
-const TEXT: &str = "crm_mon -N_-i_10";
+const TEXT_MODE: &str = "crm_mon -N_-i_10";
 
 /// The file that controls the queries: `hang`, `out`, `rc`.
-fn status_stub_file(what: &str) -> String {
-    format!("{}.{what}", STATUS.replace(' ', "."))
+fn status_stub_file(extension: &str) -> String {
+    format!("{}.{extension}", STATUS.replace(' ', "."))
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn a_document_is_sent_once_and_again_only_when_it_differs() {
     under_each_shell(|node| {
         let watcher = node.watch("pacemaker");
         assert!(watcher.nth("document", 1).text().contains("first"));
-        until("the waker", || node.wakers() == 1);
+        until("the waker", || node.daemon_starts() == 1);
         until("its first word", || node.calls("brought") == 1);
         let queries = node.calls(STATUS);
         let text = std::fs::read_to_string(node.dir.join("crm_mon.out")).unwrap();
@@ -50,12 +50,12 @@ fn a_document_is_sent_once_and_again_only_when_it_differs() {
         let text = text.replace("now", "then").replace("crm_mon -1\">\n", "crm_mon -d\">\n");
         assert!(text.contains("then") && text.contains("-d"));
         node.put("crm_mon.out", &text);
-        node.nudge("draw");
+        node.trigger("draw");
         until("another word", || node.calls("brought") == 2);
-        watcher.beats(1);
-        assert_eq!(watcher.of("document").len(), 1, "only its last_update and the request differ");
-        node.document("second");
-        node.nudge("draw");
+        watcher.wait_for_beats(1);
+        assert_eq!(watcher.frames_of("document").len(), 1, "only its last_update and the request differ");
+        node.set_document("second");
+        node.trigger("draw");
         assert!(watcher.nth("document", 2).text().contains("second"));
     });
 }
@@ -79,25 +79,25 @@ fn what_the_daemon_brings_is_sent_at_once_though_the_header_did_not_move() {
         // The interval is so long that no periodic query runs during this test.
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         until("its first word", || node.calls("brought") == 1);
-        watcher.beats(3);
+        watcher.wait_for_beats(3);
         let odd =
             "<a>\n é ☃ %s %n \\n \\0 \\\\ $(id) `id` \"'\t*\n@hatui 0123456789abcdef beat\n12:</a>\n\n".repeat(3000);
         let second = format!("<pacemaker-result >\n{odd}<status code=\"0\"/>\n</pacemaker-result>\n");
         node.put("crm_mon.out", &second);
         let queries = node.calls(STATUS);
-        watcher.beats(1);
-        assert_eq!((node.calls(STATUS), watcher.of("document").len()), (queries, 1), "quiet");
+        watcher.wait_for_beats(1);
+        assert_eq!((node.calls(STATUS), watcher.frames_of("document").len()), (queries, 1), "quiet");
         // Status queries hang meanwhile: only the daemon can deliver a document.
         node.put(&status_stub_file("hang"), "");
-        node.nudge("draw");
+        node.trigger("draw");
         assert!(watcher.nth("document", 2).text() == second, "byte for byte");
         node.remove(&status_stub_file("hang"));
         for (count, what) in (3..).zip(["third", "fourth"]) {
-            node.document(what);
-            node.nudge("draw");
+            node.set_document(what);
+            node.trigger("draw");
             assert!(watcher.nth("document", count).text().contains(what));
         }
-        let files = node.wakers_files();
+        let files = node.daemon_pid_files();
         assert!(files.len() == 1 && !files[0].parent().unwrap().exists(), "left: {files:?}");
     });
 }
@@ -107,25 +107,25 @@ fn a_daemon_that_brings_much_at_short_intervals_rests_until_nothing_moves() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         until("its first word", || node.calls("brought") == 1);
-        watcher.beats(3);
+        watcher.wait_for_beats(3);
         let daemon = || node.processes().iter().any(|(_, line)| line.contains("awk ") || line.contains("crm_mon -d"));
         for (count, what) in (2..).zip(["second", "third"]) {
             assert!(daemon(), "before the {what}");
-            node.document(&format!("{what}\"/>\n{}<x what=\"", "<resource id=\"web\"/>\n".repeat(6000)));
-            node.nudge("draw");
+            node.set_document(&format!("{what}\"/>\n{}<x what=\"", "<resource id=\"web\"/>\n".repeat(6000)));
+            node.trigger("draw");
             assert!(watcher.nth("document", count).text().contains(what));
         }
         until("the end of the daemon", || {
-            node.nudge("draw");
+            node.trigger("draw");
             !daemon()
         });
         for updates in 2..6 {
-            node.cib(updates);
+            node.set_cib_updates(updates);
             watcher.nth("cib", updates as usize);
-            watcher.beats(1);
-            assert_eq!(node.wakers(), 1, "while it moves");
+            watcher.wait_for_beats(1);
+            assert_eq!(node.daemon_starts(), 1, "while it moves");
         }
-        until("another daemon", || node.wakers() == 2);
+        until("another daemon", || node.daemon_starts() == 2);
     });
 }
 
@@ -140,10 +140,10 @@ fn what_the_daemon_brings_is_followed_by_a_look() {
         node.put("crm_mon.out", &document("so it is"));
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         until("its first word", || node.calls("brought") == 1);
-        watcher.beats(3);
+        watcher.wait_for_beats(3);
         // A late document of the daemon, computed before the last query.
         node.put("crm_mon.out", &document("so it was"));
-        node.nudge("draw");
+        node.trigger("draw");
         assert!(watcher.nth("document", 2).text().contains("so it was"));
         assert!(watcher.nth("document", 3).text().contains("so it is"));
     });
@@ -154,11 +154,11 @@ fn what_the_daemon_brings_of_a_cluster_that_is_not_well_is_looked_at() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         until("its first word", || node.calls("brought") == 1);
-        watcher.beats(3);
+        watcher.wait_for_beats(3);
         let queries = node.calls(STATUS);
-        let gone = "<pacemaker-result>\n<crm-mon-disconnected/>\n<status code=\"107\"/>\n</pacemaker-result>\n";
-        node.put("crm_mon.out", gone);
-        node.nudge("draw");
+        let disconnected = "<pacemaker-result>\n<crm-mon-disconnected/>\n<status code=\"107\"/>\n</pacemaker-result>\n";
+        node.put("crm_mon.out", disconnected);
+        node.trigger("draw");
         until("a look", || node.calls(STATUS) > queries);
     });
 }
@@ -167,8 +167,8 @@ fn what_the_daemon_brings_of_a_cluster_that_is_not_well_is_looked_at() {
 fn a_daemon_that_has_said_much_is_replaced() {
     under_each_shell(|node| {
         let document = |what: u32| {
-            let much = "<x/>\n".repeat(500_000);
-            let text = format!("<pacemaker-result >\n{what}{much}<status code=\"0\"/>\n</pacemaker-result>\n");
+            let padding = "<x/>\n".repeat(500_000);
+            let text = format!("<pacemaker-result >\n{what}{padding}<status code=\"0\"/>\n</pacemaker-result>\n");
             node.put("crm_mon.out", &text);
         };
         let watcher = node.watch_as("pacemaker", "-", "document", "2,15,100");
@@ -176,16 +176,16 @@ fn a_daemon_that_has_said_much_is_replaced() {
         for what in 2..6 {
             let documents = node.calls("brought");
             document(what);
-            node.nudge("draw");
+            node.trigger("draw");
             until("another word", || node.calls("brought") > documents);
-            if node.wakers() > 1 {
+            if node.daemon_starts() > 1 {
                 break;
             }
             watcher.nth("document", usize::try_from(what).unwrap());
         }
         until("another waker", || {
-            node.nudge("draw");
-            node.wakers() == 2
+            node.trigger("draw");
+            node.daemon_starts() == 2
         });
     });
 }
@@ -196,15 +196,15 @@ fn where_crm_mon_is_no_such_daemon_its_text_wakes() {
         node.put("crm_mon.old", "");
         // The interval is so long that no periodic query runs during this test.
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
-        until("crm_mon as a text", || node.calls(TEXT) == 1);
-        watcher.beats(3);
-        node.document("second");
+        until("crm_mon as a text", || node.calls(TEXT_MODE) == 1);
+        watcher.wait_for_beats(3);
+        node.set_document("second");
         let queries = node.calls(STATUS);
-        watcher.beats(1);
-        assert_eq!((node.calls(STATUS), watcher.of("document").len()), (queries, 1), "quiet");
-        node.nudge("draw");
+        watcher.wait_for_beats(1);
+        assert_eq!((node.calls(STATUS), watcher.frames_of("document").len()), (queries, 1), "quiet");
+        node.trigger("draw");
         assert!(watcher.nth("document", 2).text().contains("second"));
-        assert_eq!(node.wakers(), 1, "not tried again");
+        assert_eq!(node.daemon_starts(), 1, "not tried again");
     });
 }
 
@@ -227,11 +227,11 @@ fn the_first_node_that_is_not_the_dc_looks_before_the_others() {
         three_nodes(node, "ha-node-1", 3, "first");
         node.put("crm_mon.old", "");
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
-        until("the waker", || node.calls(TEXT) == 1);
-        watcher.beats(3);
+        until("the waker", || node.calls(TEXT_MODE) == 1);
+        watcher.wait_for_beats(3);
         three_nodes(node, "ha-node-1", 3, "second");
         let woken = std::time::Instant::now();
-        node.nudge("draw");
+        node.trigger("draw");
         let second = watcher.nth("document", 2);
         assert!(second.text().contains("second"));
         // Ticks of the clock are of 10 ms.
@@ -243,22 +243,22 @@ fn the_first_node_that_is_not_the_dc_looks_before_the_others() {
 fn what_the_daemon_brings_is_not_sent_by_the_dc_of_more_than_two_nodes() {
     under_each_shell(|node| {
         for (dc, nodes, sent) in [("ha-node-1", 3, false), ("ha-node-1", 2, true), ("ha-node-3", 3, true)] {
-            let node = node.like();
+            let node = node.with_same_shell();
             three_nodes(&node, dc, nodes, "first");
             let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
             until("its first word", || node.calls("brought") == 1);
             // For 3 s the header is polled: a document of the daemon during a poll triggers a query instead.
-            watcher.beats(3);
+            watcher.wait_for_beats(3);
             // Status queries hang.
             node.put(&status_stub_file("hang"), "");
             let queries = node.calls(STATUS);
             three_nodes(&node, dc, nodes, "second");
-            node.nudge("draw");
+            node.trigger("draw");
             if sent {
                 assert!(watcher.nth("document", 2).text().contains("second"));
             } else {
                 until("a look", || node.calls(STATUS) > queries);
-                assert_eq!(watcher.of("document").len(), 1, "{dc} of {nodes}");
+                assert_eq!(watcher.frames_of("document").len(), 1, "{dc} of {nodes}");
             }
         }
     });
@@ -271,8 +271,8 @@ fn without_any_waker_the_header_tells_what_moved() {
         node.put("crm_mon.gone", "");
         let watcher = node.watch("pacemaker");
         watcher.nth("document", 1);
-        node.document("second");
-        node.cib(2);
+        node.set_document("second");
+        node.set_cib_updates(2);
         assert!(watcher.nth("document", 2).text().contains("second"));
         assert!(watcher.nth("cib", 2).text().contains("num_updates=\"2\""));
     });
@@ -284,7 +284,7 @@ fn a_slow_tool_does_not_hold_up_beats() {
         node.put("crm_mon.delay", "3");
         let watcher = node.watch_as("pacemaker", "-", "document", "20,15,10");
         let sent = watcher.nth("document", 1);
-        let beats: Vec<_> = watcher.of("beat").into_iter().filter(|beat| beat.at < sent.at).collect();
+        let beats: Vec<_> = watcher.frames_of("beat").into_iter().filter(|beat| beat.at < sent.at).collect();
         assert!(!beats.is_empty(), "no beat while crm_mon worked for 3 s");
     });
 }
@@ -296,11 +296,11 @@ fn a_hung_tool_is_killed_and_told_and_its_return_too() {
         let watcher = node.watch("pacemaker");
         let fail = watcher.nth("fail", 1);
         assert!(fail.keys.starts_with("tool=crm_mon kind=document rc=124 "), "{}", fail.keys);
-        assert!(!watcher.of("beat").is_empty(), "beats went on");
+        assert!(!watcher.frames_of("beat").is_empty(), "beats went on");
         node.remove("crm_mon.hang");
         watcher.nth("ok", 1);
         assert!(watcher.nth("document", 1).text().contains("first"));
-        assert_eq!(watcher.of("fail").len(), 1, "told once");
+        assert_eq!(watcher.frames_of("fail").len(), 1, "told once");
     });
 }
 
@@ -325,11 +325,11 @@ fn a_stopped_cluster_is_a_document_of_its_own_and_its_return_is_seen() {
         let watcher = node.watch("pacemaker");
         assert!(watcher.nth("document", 1).keys.starts_with("rc=102 "));
         assert!(watcher.nth("fail", 1).text().starts_with("Could not connect to the CIB"));
-        watcher.beats(3);
-        assert_eq!(watcher.of("document").len(), 1, "told once");
-        assert_eq!(watcher.of("fail").len(), 1, "told once");
-        node.document("back");
-        node.cib(1);
+        watcher.wait_for_beats(3);
+        assert_eq!(watcher.frames_of("document").len(), 1, "told once");
+        assert_eq!(watcher.frames_of("fail").len(), 1, "told once");
+        node.set_document("back");
+        node.set_cib_updates(1);
         node.remove("crm_mon.rc");
         node.remove("cibadmin.rc");
         assert!(watcher.nth("document", 2).text().contains("back"));
@@ -349,9 +349,9 @@ fn refused_permission_is_told_once_and_not_asked_again_soon() {
         let fail = watcher.nth("fail", 2);
         assert!(fail.keys.starts_with("tool=crm_mon kind=document rc=4 "), "{}", fail.keys);
         assert!(fail.text().contains("Insufficient privileges"), "what it said instead of its standard error");
-        watcher.beats(2);
-        assert_eq!((node.calls(STATUS), node.calls(HEADER), watcher.of("fail").len()), (1, 1, 2));
-        assert!(watcher.of("document").is_empty());
+        watcher.wait_for_beats(2);
+        assert_eq!((node.calls(STATUS), node.calls(HEADER), watcher.frames_of("fail").len()), (1, 1, 2));
+        assert!(watcher.frames_of("document").is_empty());
     });
 }
 
@@ -362,8 +362,8 @@ fn an_older_crm_mon_is_asked_in_its_own_words() {
         node.put("crm_mon.-1_--output-as=xml_-r_-R_--fence-history=3.out", "usage: crm_mon\n");
         let watcher = node.watch("pacemaker");
         assert!(watcher.nth("document", 1).text().contains("first"));
-        node.document("second");
-        node.cib(2);
+        node.set_document("second");
+        node.set_cib_updates(2);
         assert!(watcher.nth("document", 2).text().contains("second"));
         assert_eq!(node.calls(STATUS), 1, "remembered");
     });
@@ -375,22 +375,22 @@ fn a_hundred_changes_in_two_seconds_are_a_few_looks_and_the_last_is_sent() {
         // Some 50 to 150 ms of CPU.
         node.put("crm_mon.burn", "90000");
         let watcher = node.watch("pacemaker");
-        until("the waker", || node.wakers() == 1);
-        watcher.beats(3);
+        until("the waker", || node.daemon_starts() == 1);
+        watcher.wait_for_beats(3);
         let before = node.calls(STATUS);
         let start = std::time::Instant::now();
         for change in 2..=101 {
-            node.document(&format!("change {change}"));
-            node.cib(change);
+            node.set_document(&format!("change {change}"));
+            node.set_cib_updates(change);
             if change % 5 == 0 {
-                node.nudge("draw");
+                node.trigger("draw");
             }
             std::thread::sleep(Duration::from_millis(20));
         }
         until("the last change", || {
-            watcher.of("document").last().is_some_and(|last| last.text().contains("change 101"))
+            watcher.frames_of("document").last().is_some_and(|last| last.text().contains("change 101"))
         });
-        watcher.beats(1);
+        watcher.wait_for_beats(1);
         let queries = node.calls(STATUS) - before;
         // Between two queries is a pause of eight times their CPU time, except for a credit of 1 s.
         let took = usize::try_from(start.elapsed().as_millis()).unwrap();
@@ -411,21 +411,21 @@ fn on_a_slow_node_the_documents_of_the_daemon_replace_queries() {
         node.put("crm_mon.burn", "250000");
         let watcher = node.watch_as("pacemaker", "-", "document", "20,15,100");
         until("the first document of the daemon", || node.calls("brought") == 1);
-        watcher.beats(3);
+        watcher.wait_for_beats(3);
         let queries = || (node.calls(STATUS), node.calls(HEADER));
         let before = queries();
         for change in 2..7 {
-            node.document(&format!("change {change}"));
-            node.cib(change);
-            node.nudge("draw");
+            node.set_document(&format!("change {change}"));
+            node.set_cib_updates(change);
+            node.trigger("draw");
             let sent = watcher.nth("document", change as usize);
             assert!(sent.text().contains(&format!("change {change}")));
             std::thread::sleep(Duration::from_millis(300));
         }
         assert_eq!(queries(), before);
         // A change that the daemon does not print.
-        node.document("the last change");
-        node.cib(7);
+        node.set_document("the last change");
+        node.set_cib_updates(7);
         assert!(watcher.nth("document", 7).text().contains("the last change"));
         assert_eq!(queries(), (before.0 + 1, before.1 + 1));
     });
@@ -442,35 +442,35 @@ fn the_configuration_is_sent_when_the_epoch_moved_and_it_differs() {
         assert_eq!(watcher.nth("options", 1).text(), "<crm_config/>\n");
         assert_eq!(watcher.nth("attributes", 1).text(), "<nodes/>\n");
         node.put("cibadmin.-Q_-o_constraints.out", "<constraints><a/></constraints>\n");
-        node.cib(2);
+        node.set_cib_updates(2);
         watcher.send("w");
         watcher.nth("cib", 2);
-        watcher.beats(1);
-        assert_eq!(watcher.of("constraints").len(), 1, "only num_updates moved");
-        node.cib_version(6, 0);
+        watcher.wait_for_beats(1);
+        assert_eq!(watcher.frames_of("constraints").len(), 1, "only num_updates moved");
+        node.set_cib_version(6, 0);
         watcher.send("w");
         assert!(watcher.nth("constraints", 2).text().contains("<a/>"));
-        watcher.beats(1);
-        assert_eq!(watcher.of("options").len(), 1, "it does not differ");
+        watcher.wait_for_beats(1);
+        assert_eq!(watcher.frames_of("options").len(), 1, "it does not differ");
     });
 }
 
 #[test]
 fn at_the_pace_of_headers_no_status_is_computed() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "-", "header", FIGURES);
+        let watcher = node.watch_as("pacemaker", "-", "header", TIMINGS);
         watcher.nth("cib", 1);
-        node.cib(2);
+        node.set_cib_updates(2);
         watcher.nth("cib", 2);
-        assert!(watcher.of("document").is_empty());
-        assert_eq!((node.calls(STATUS), node.wakers(), node.calls("cibadmin -Q_-o_nodes")), (0, 0, 0));
+        assert!(watcher.frames_of("document").is_empty());
+        assert_eq!((node.calls(STATUS), node.daemon_starts(), node.calls("cibadmin -Q_-o_nodes")), (0, 0, 0));
         watcher.send("d");
         watcher.nth("document", 1);
-        until("the waker", || node.wakers() == 1);
+        until("the waker", || node.daemon_starts() == 1);
         watcher.send("h");
         // The daemon ends with its next output.
         until("the end of the daemon", || {
-            node.nudge("draw");
+            node.trigger("draw");
             !node.processes().iter().any(|(_, line)| line.contains("awk ") || line.contains("crm_mon -d"))
         });
         watcher.send("d");
@@ -479,15 +479,15 @@ fn at_the_pace_of_headers_no_status_is_computed() {
 }
 
 /// Asserts that the watcher sleeps after its start, and wakes almost only for heartbeats.
-fn rests(watcher: &Watcher) {
+fn assert_idle(watcher: &Watcher) {
     let woken = || -> u32 {
         let status = std::fs::read_to_string(format!("/proc/{}/status", watcher.pid())).unwrap();
         let line = status.lines().find_map(|line| line.strip_prefix("voluntary_ctxt_switches:")).unwrap();
         line.trim().parse().unwrap()
     };
-    watcher.beats(3);
+    watcher.wait_for_beats(3);
     let before = woken();
-    watcher.beats(2);
+    watcher.wait_for_beats(2);
     let woken = woken() - before;
     // One status query causes about ten context switches.
     assert!(woken <= 100, "woke {woken} times in some 4 s for nothing");
@@ -499,7 +499,7 @@ fn told_to_send_headers_before_it_asked_for_all_it_rests() {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         watcher.nth("document", 1);
         watcher.send("h");
-        rests(&watcher);
+        assert_idle(&watcher);
         assert_eq!(node.calls("cibadmin -Q_-o_nodes"), 0, "asked for, after all");
         watcher.send("d");
         watcher.nth("attributes", 1);
@@ -512,10 +512,10 @@ fn an_epoch_that_comes_back_leaves_nothing_due() {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         watcher.nth("attributes", 1);
         for (count, epoch) in [(2, 6), (3, 5)] {
-            node.cib_version(epoch, 1);
+            node.set_cib_version(epoch, 1);
             watcher.nth("cib", count);
         }
-        rests(&watcher);
+        assert_idle(&watcher);
         assert_eq!(node.calls("cibadmin -Q_-o_nodes"), 1, "it is the same again");
     });
 }
@@ -530,7 +530,7 @@ fn a_part_of_the_configuration_that_could_not_be_had_is_asked_for_again() {
         watcher.nth("attributes", 1);
         node.remove(&format!("{part}.rc"));
         watcher.nth("options", 1);
-        assert_eq!(watcher.of("attributes").len(), 1, "what is the same is sent once");
+        assert_eq!(watcher.frames_of("attributes").len(), 1, "what is the same is sent once");
     });
 }
 
@@ -539,14 +539,14 @@ fn a_daemon_that_was_ended_before_its_first_word_is_no_reason_for_another_waker(
     under_each_shell(|node| {
         node.put("crm_mon.late", "");
         let watcher = node.watch("pacemaker");
-        until("the waker", || node.wakers() == 1);
+        until("the waker", || node.daemon_starts() == 1);
         watcher.send("h");
         until("the end of the daemon", || !node.processes().iter().any(|(_, line)| line.contains("awk ")));
         node.remove("crm_mon.late");
-        watcher.beats(1);
+        watcher.wait_for_beats(1);
         watcher.send("d");
-        until("another daemon", || node.wakers() == 2);
-        assert_eq!(node.calls(TEXT), 0);
+        until("another daemon", || node.daemon_starts() == 2);
+        assert_eq!(node.calls(TEXT_MODE), 0);
     });
 }
 
@@ -555,7 +555,7 @@ fn headers_and_then_documents_asked_for_during_a_look_bring_a_document_anew() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         watcher.nth("attributes", 1);
-        watcher.beats(3);
+        watcher.wait_for_beats(3);
         let queries = node.calls(STATUS);
         node.put("crm_mon.delay", "1");
         watcher.send("w");
@@ -574,19 +574,19 @@ fn a_look_that_failed_makes_no_header_seem_changed() {
         node.put(&status_stub_file("rc"), "124");
         watcher.send("w");
         watcher.nth("fail", 1);
-        watcher.beats(3);
-        assert_eq!(watcher.of("cib").len(), 1);
+        watcher.wait_for_beats(3);
+        assert_eq!(watcher.frames_of("cib").len(), 1);
     });
 }
 
 #[test]
 fn with_sudo_each_tool_is_a_fixed_command() {
     under_each_shell(|node| {
-        let watcher = node.watch_as("pacemaker", "sudo", "document", FIGURES);
+        let watcher = node.watch_as("pacemaker", "sudo", "document", TIMINGS);
         watcher.nth("document", 1);
         assert!(node.calls("sudo -n /usr/sbin/crm_mon -1 --output-as=xml -r -R --fence-history=3") >= 1);
         assert!(node.calls("sudo -n /usr/sbin/cibadmin -Q -n") >= 1);
-        watcher.beats(1);
-        assert_eq!((node.wakers(), node.calls(TEXT)), (0, 0), "what cannot be ended is not begun");
+        watcher.wait_for_beats(1);
+        assert_eq!((node.daemon_starts(), node.calls(TEXT_MODE)), (0, 0), "what cannot be ended is not begun");
     });
 }

@@ -49,7 +49,7 @@ fn collect(root: &Path, folder: &Path, prefix: &str, extension: &str, into: &mut
         if path.is_dir() {
             collect(root, &path, prefix, extension, into);
         } else if path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(prefix))
-            && path.extension().is_some_and(|is| is == extension)
+            && path.extension().is_some_and(|actual| actual == extension)
         {
             let name = path.strip_prefix(root).unwrap().to_string_lossy().replace('\\', "/");
             into.push(Fixture { name, bytes: std::fs::read(&path).unwrap() });
@@ -68,12 +68,12 @@ impl Fixture {
     }
 
     /// Whether other bytes can be parsed with the grammar of this fixture.
-    pub(crate) fn reads(&self, bytes: &[u8]) -> bool {
+    pub(crate) fn can_parse(&self, bytes: &[u8]) -> bool {
         read_quietly(self.file(), bytes).is_ok()
     }
 
     /// Parses other bytes with the grammar of this fixture, only to check that the parser returns.
-    pub(crate) fn survives(&self, bytes: &[u8]) {
+    pub(crate) fn parse_ignoring_errors(&self, bytes: &[u8]) {
         drop(read_quietly(self.file(), bytes));
     }
 }

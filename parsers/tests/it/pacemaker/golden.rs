@@ -68,18 +68,18 @@ struct Node {
 
 fn node<'a>(lines: &mut impl Iterator<Item = &'a str>) -> Node {
     let open = lines.next().unwrap_or_default().to_owned();
-    let mut it = Node { open, children: Vec::new(), close: String::new() };
-    if !it.open.ends_with(['{', '(', '[']) {
-        return it;
+    let mut parent = Node { open, children: Vec::new(), close: String::new() };
+    if !parent.open.ends_with(['{', '(', '[']) {
+        return parent;
     }
     loop {
         let child = node(lines);
         if child.children.is_empty() && child.close.is_empty() && child.open.starts_with(['}', ')', ']']) {
-            it.close = child.open;
-            return it;
+            parent.close = child.open;
+            return parent;
         }
-        assert!(!child.open.is_empty(), "Debug output ends within {}", it.open);
-        it.children.push(child);
+        assert!(!child.open.is_empty(), "Debug output ends within {}", parent.open);
+        parent.children.push(child);
     }
 }
 

@@ -13,8 +13,10 @@ fn status<'a, 'd>(document: &'d Document<'a>) -> &'d Status<'a> {
 
 /// The resources without members, in order.
 fn primitives<'d>(resources: &'d [Resource<'d>]) -> Vec<&'d Resource<'d>> {
-    let own = |it: &'d Resource<'d>| if it.element == "resource" { vec![it] } else { primitives(&it.members) };
-    resources.iter().flat_map(own).collect()
+    let leaves = |resource: &'d Resource<'d>| {
+        if resource.element == "resource" { vec![resource] } else { primitives(&resource.members) }
+    };
+    resources.iter().flat_map(leaves).collect()
 }
 
 const LEGACY_1_1: &str = r#"<?xml version="1.0"?>
@@ -57,23 +59,23 @@ const LEGACY_1_1: &str = r#"<?xml version="1.0"?>
 #[test]
 fn the_legacy_writer_of_1_1_is_understood() {
     let document = read(LEGACY_1_1);
-    let it = status(&document);
-    assert_eq!(it.cluster_options.as_ref().unwrap().no_quorum_policy.as_deref(), Some("suicide"));
-    let nodes = it.nodes.as_ref().unwrap();
+    let cluster = status(&document);
+    assert_eq!(cluster.cluster_options.as_ref().unwrap().no_quorum_policy.as_deref(), Some("suicide"));
+    let nodes = cluster.nodes.as_ref().unwrap();
     assert_eq!(nodes[1].id_as_resource.as_deref(), Some("vm"));
     assert_eq!(nodes[1].unclean, None);
-    let db = primitives(it.resources.as_ref().unwrap());
+    let db = primitives(cluster.resources.as_ref().unwrap());
     assert_eq!((db[0].role.as_deref(), db[0].target_role.as_deref()), (Some("Master"), Some("Master")));
     assert_eq!((db[1].role.as_deref(), db[1].pending.as_deref()), (Some("Slave"), Some("Promoting")));
     assert_eq!(db[0].blocked, None);
-    let attributes = it.node_attributes.as_ref().unwrap();
+    let attributes = cluster.node_attributes.as_ref().unwrap();
     assert_eq!(attributes[0].value, None, "(null) is not a value");
-    let failure = &it.failures.as_ref().unwrap()[0];
+    let failure = &cluster.failures.as_ref().unwrap()[0];
     assert_eq!(failure.exit_reason.as_deref(), Some("a <b>\nc"));
     assert_eq!(failure.exec_ms, Some(12));
     assert_eq!(failure.status.as_deref(), Some("Timed Out"));
-    assert_eq!(it.fence_history.as_ref().unwrap()[0].status.as_deref(), Some("pending"));
-    let ban = &it.bans.as_ref().unwrap()[0];
+    assert_eq!(cluster.fence_history.as_ref().unwrap()[0].status.as_deref(), Some("pending"));
+    let ban = &cluster.bans.as_ref().unwrap()[0];
     assert_eq!((ban.weight, ban.promoted_only), (Some(-1_000_000), Some(true)));
 }
 
@@ -101,13 +103,13 @@ fn the_attributes_of_3_0_2_win_over_their_older_twins() {
         <bans><ban id="x" weight="-10000" promoted-only="true" master_only="false"/></bans>
         <status code="0" message="OK"/></pacemaker-result>"#,
     );
-    let it = status(&document);
-    assert_eq!(it.current_dc.as_ref().unwrap().present, Some(false));
-    let options = it.cluster_options.as_ref().unwrap();
+    let cluster = status(&document);
+    assert_eq!(cluster.current_dc.as_ref().unwrap().present, Some(false));
+    let options = cluster.cluster_options.as_ref().unwrap();
     assert_eq!(options.fencing_enabled, Some(true));
     assert_eq!(options.no_quorum_policy.as_deref(), Some("fence"));
-    assert_eq!(it.resources.as_ref().unwrap()[0].orphaned, Some(true));
-    let ban = &it.bans.as_ref().unwrap()[0];
+    assert_eq!(cluster.resources.as_ref().unwrap()[0].orphaned, Some(true));
+    let ban = &cluster.bans.as_ref().unwrap()[0];
     assert_eq!((ban.weight, ban.promoted_only), (Some(-10_000), Some(true)));
 }
 
@@ -142,9 +144,9 @@ fn sanitised_documents_are_read_without_what_was_taken_out() {
         "<pacemaker-result api-version=\"X\"><summary><current_dc present=\"true\" version=\"\"/><last_change time=\"\"/>\
          <nodes_configured number=\"\"/></summary><nodes><node name=\"a\" online=\"\"/></nodes></pacemaker-result>",
     );
-    let it = status(&document);
-    assert_eq!(it.nodes.as_ref().unwrap()[0].online, None);
-    assert_eq!(it.last_change.as_ref().unwrap().time.as_ref().unwrap().at, None);
+    let cluster = status(&document);
+    assert_eq!(cluster.nodes.as_ref().unwrap()[0].online, None);
+    assert_eq!(cluster.last_change.as_ref().unwrap().time.as_ref().unwrap().at, None);
 }
 
 #[test]
@@ -177,10 +179,10 @@ fn what_is_not_known_is_passed_over() {
 fn a_cib_never_gives_back_a_secret_not_even_in_an_error() {
     let document = r#"<crm_config><cluster_property_set id="s"><nvpair id="a" name="my-password" value="S3cret"/>
         <nvpair id="b" value="S3cret"/><nvpair id="c" value="S3cret" name="API_KEY"/><nvpair id="d" name="plain" value="v"/></cluster_property_set></crm_config>"#;
-    let it = cib::parse(document.as_bytes()).unwrap();
-    assert!(!format!("{it:?}").contains("S3cret"));
+    let parsed = cib::parse(document.as_bytes()).unwrap();
+    assert!(!format!("{parsed:?}").contains("S3cret"));
     let values: Vec<Option<&str>> =
-        it.crm_config.iter().flatten().map(|property| property.value.as_ref()?.plain()).collect();
+        parsed.crm_config.iter().flatten().map(|property| property.value.as_ref()?.plain()).collect();
     assert_eq!(values, [None, None, None, Some("v")]);
 
     for broken in
@@ -202,8 +204,8 @@ fn a_lifetime_and_a_node_are_found_in_rules() {
         <date_expression id="d3" operation="lt" end="2026-11-23"/></rule></rsc_location>
       <rsc_location id="starts" rsc="x"><rule id="p" score="#red"><date_expression id="d4" operation="gt" start="2026-11-23" end="2026-11-24"/></rule></rsc_location>
     </constraints>"##;
-    let it = cib::parse(document.as_bytes()).unwrap();
-    let locations = it.constraints.unwrap().locations;
+    let parsed = cib::parse(document.as_bytes()).unwrap();
+    let locations = parsed.constraints.unwrap().locations;
     let found: Vec<_> = locations
         .iter()
         .map(|location| (location.node.as_deref(), location.ends.as_ref().and_then(|end| end.at)))
@@ -226,8 +228,8 @@ fn the_role_of_a_location_is_that_of_its_rule_or_its_own_without_rules() {
         <rsc_location id="c" rsc="x" role="Promoted" node="n1" score="-INFINITY"/>
         <rsc_location id="d" rsc="x" role="Started" node="n1" score="-INFINITY"/></constraints>"#
     );
-    let it = cib::parse(document.as_bytes()).unwrap();
-    let locations = it.constraints.unwrap().locations;
+    let parsed = cib::parse(document.as_bytes()).unwrap();
+    let locations = parsed.constraints.unwrap().locations;
     let roles: Vec<_> = locations.iter().map(|location| location.role.as_deref()).collect();
     assert_eq!(roles, [Some("master"), None, Some("Promoted"), None]);
 }
@@ -236,8 +238,8 @@ fn the_role_of_a_location_is_that_of_its_rule_or_its_own_without_rules() {
 fn a_lease_tells_its_resource_node_score_and_end() {
     let path = "fixtures/pacemaker-2.1.5-namespaces/leases/copy/cibadmin-constraints.xml";
     let document = std::fs::read(super::fixtures::crate_root().join(path)).unwrap();
-    let it = cib::parse(&document).unwrap();
-    let locations = it.constraints.unwrap().locations;
+    let parsed = cib::parse(&document).unwrap();
+    let locations = parsed.constraints.unwrap().locations;
     let leases: Vec<_> = locations
         .iter()
         .filter(|location| location.id.as_deref().is_some_and(|id| id.starts_with("hatui-move-")))
@@ -256,9 +258,9 @@ fn a_whole_cib_tells_the_permanent_attributes_of_nodes() {
         <instance_attributes id="i"><nvpair id="n" name="standby" value="on"/></instance_attributes></node></nodes></configuration>
         <status><node_state id="2" uname="b" in_ccm="true"><transient_attributes id="2"><instance_attributes id="s">
         <nvpair id="m" name="standby" value="on"/></instance_attributes></transient_attributes><lrm id="2"/></node_state></status></cib>"#;
-    let it = cib::parse(document.as_bytes()).unwrap();
-    assert_eq!(it.header.unwrap().version, Some([0, 9, 3]));
-    let nodes = it.nodes.unwrap();
+    let parsed = cib::parse(document.as_bytes()).unwrap();
+    assert_eq!(parsed.header.unwrap().version, Some([0, 9, 3]));
+    let nodes = parsed.nodes.unwrap();
     assert_eq!((nodes.len(), nodes[0].name.as_deref()), (1, Some("a")));
     assert_eq!(nodes[0].attributes[0].name.as_deref(), Some("standby"));
 }

@@ -27,11 +27,11 @@ fn check_offsets(fixture: &Fixture, seed: usize, check: impl Fn(&mut Vec<u8>, us
     let length = fixture.bytes.len();
     if long() || (length <= SMALL && fixture.name.starts_with(EXHAUSTIVE)) {
         let workers = if long() { std::thread::available_parallelism().map_or(1, usize::from) } else { 1 };
-        let apart = if length > LARGE { 101 } else { 1 };
+        let stride = if length > LARGE { 101 } else { 1 };
         std::thread::scope(|scope| {
             for first in 0..workers {
                 let (mut bytes, check) = (fixture.bytes.clone(), &check);
-                scope.spawn(move || (first..length).step_by(workers * apart).for_each(|at| check(&mut bytes, at)));
+                scope.spawn(move || (first..length).step_by(workers * stride).for_each(|at| check(&mut bytes, at)));
             }
         });
         return;
@@ -50,7 +50,7 @@ fn every_truncation_is_an_error_or_only_lacks_white_space() {
         check_offsets(fixture, seed, |bytes, length| {
             let (kept, lost) = bytes.split_at(length);
             let whole = lost.iter().all(u8::is_ascii_whitespace);
-            assert_eq!(fixture.reads(kept), whole, "{} cut at {length}", fixture.name);
+            assert_eq!(fixture.can_parse(kept), whole, "{} cut at {length}", fixture.name);
         });
     }
 }
@@ -65,10 +65,10 @@ fn a_corrupted_byte_never_panics() {
             let was = bytes[at];
             for &replacement in replacements.iter().skip(at % stride).step_by(stride) {
                 bytes[at] = replacement;
-                fixture.survives(bytes);
+                fixture.parse_ignoring_errors(bytes);
             }
             bytes[at] = was ^ 0x20;
-            fixture.survives(bytes);
+            fixture.parse_ignoring_errors(bytes);
             bytes[at] = was;
         });
     }
@@ -78,11 +78,11 @@ fn a_corrupted_byte_never_panics() {
 fn a_text_that_is_cut_or_corrupted_never_panics() {
     for (seed, fixture) in texts().iter().enumerate() {
         check_offsets(fixture, seed + 2000, |bytes, at| {
-            fixture.survives(&bytes[..at]);
+            fixture.parse_ignoring_errors(&bytes[..at]);
             let was = bytes[at];
             for replacement in [0, b'(', b')', b'\'', b' ', b'\n', b'>', 0x1b, 0xff] {
                 bytes[at] = replacement;
-                fixture.survives(bytes);
+                fixture.parse_ignoring_errors(bytes);
             }
             bytes[at] = was;
         });
@@ -148,7 +148,7 @@ fn a_document_made_to_be_slow_is_read_in_one_pass() {
     }
 }
 
-fn names() -> impl Strategy<Value = &'static str> {
+fn fragments() -> impl Strategy<Value = &'static str> {
     prop::sample::select(vec![
         "<pacemaker-result>",
         "</pacemaker-result>",
@@ -216,15 +216,15 @@ proptest! {
     #[test]
     fn arbitrary_bytes_never_panic(bytes in prop::collection::vec(any::<u8>(), 0..512)) {
         for file in FILES {
-            Fixture { name: file.into(), bytes: Vec::new() }.survives(&bytes);
+            Fixture { name: file.into(), bytes: Vec::new() }.parse_ignoring_errors(&bytes);
         }
     }
 
     #[test]
-    fn pieces_of_documents_in_any_order_never_panic(pieces in prop::collection::vec(names(), 0..60)) {
+    fn pieces_of_documents_in_any_order_never_panic(pieces in prop::collection::vec(fragments(), 0..60)) {
         let document = pieces.concat();
         for file in FILES {
-            Fixture { name: file.into(), bytes: Vec::new() }.survives(document.as_bytes());
+            Fixture { name: file.into(), bytes: Vec::new() }.parse_ignoring_errors(document.as_bytes());
         }
     }
 
@@ -240,7 +240,7 @@ proptest! {
         let piece: Vec<u8> = bytes.drain(from..(from + length).min(fixture.bytes.len())).collect();
         let to = to.index(bytes.len() + 1);
         bytes.splice(to..to, piece);
-        fixture.survives(&bytes);
+        fixture.parse_ignoring_errors(&bytes);
     }
 
     #[test]

@@ -12,19 +12,19 @@ fn simulated(situation: &str) -> Vec<u8> {
     read(&format!("pacemaker-2.1.5-simulated/{situation}/crm_simulate.xml"))
 }
 
-fn resources<'s>(it: &'s Simulation<'_>) -> Vec<&'s ResourceAction<'s>> {
-    let actions = it.plan().unwrap().iter();
-    actions.filter_map(|action| if let Action::Resource(it) = action { Some(it) } else { None }).collect()
+fn resources<'s>(parsed: &'s Simulation<'_>) -> Vec<&'s ResourceAction<'s>> {
+    let actions = parsed.plan().unwrap().iter();
+    actions.filter_map(|action| if let Action::Resource(parsed) = action { Some(parsed) } else { None }).collect()
 }
 
 /// One line per action: verb, resource, source node, destination node.
-fn lines(it: &Simulation<'_>) -> Vec<String> {
+fn lines(simulation: &Simulation<'_>) -> Vec<String> {
     let line = |a: &ResourceAction<'_>| {
         let (from, to) = (a.from().unwrap_or("-"), a.to().unwrap_or("-"));
         let (what, resource) = (a.action.as_deref().unwrap(), a.resource.as_deref().unwrap());
         format!("{what} {resource} {from} {to}{}", if a.is_blocked() { " blocked" } else { "" })
     };
-    resources(it).into_iter().map(line).collect()
+    resources(simulation).into_iter().map(line).collect()
 }
 
 #[test]
@@ -47,16 +47,16 @@ fn the_text_tells_the_same_plan_as_the_xml() {
 #[test]
 fn every_action_of_the_fixtures_has_a_word_and_a_node() {
     for fixture in all().iter().filter(|fixture| fixture.name.ends_with("crm_simulate.xml")) {
-        let it = parse(&fixture.bytes).unwrap();
-        for action in it.actions.iter().flatten() {
+        let parsed = parse(&fixture.bytes).unwrap();
+        for action in parsed.actions.iter().flatten() {
             match action {
                 Action::Node(node) => {
                     let fences = node.task.as_ref().is_some_and(|task| task.starts_with("Fence ("));
                     assert!(node.node.is_some() && fences, "{node:?}");
                 }
-                Action::Resource(it) => {
-                    assert!(it.action.is_some(), "{it:?}");
-                    assert!(it.from().is_some() || it.to().is_some(), "{it:?}");
+                Action::Resource(parsed) => {
+                    assert!(parsed.action.is_some(), "{parsed:?}");
+                    assert!(parsed.from().is_some() || parsed.to().is_some(), "{parsed:?}");
                 }
             }
         }
@@ -74,9 +74,12 @@ fn a_lease_moves_a_group_and_its_end_moves_it_back() {
 #[test]
 fn a_promotion_names_roles_and_one_node() {
     let document = simulated("lease-promotes");
-    let it = parse(&document).unwrap();
-    assert_eq!(lines(&it), ["move db-vip node-3 node-1", "demote db:1 node-3 node-3", "promote db:2 node-1 node-1"]);
-    let promoted = resources(&it)[2];
+    let simulation = parse(&document).unwrap();
+    assert_eq!(
+        lines(&simulation),
+        ["move db-vip node-3 node-1", "demote db:1 node-3 node-3", "promote db:2 node-1 node-1"]
+    );
+    let promoted = resources(&simulation)[2];
     assert_eq!((promoted.role.as_deref(), promoted.next_role.as_deref()), (Some("Unpromoted"), Some("Promoted")));
 }
 
@@ -93,8 +96,8 @@ fn nothing_to_do_is_a_plan_and_a_failure_is_none() {
 #[test]
 fn what_cannot_be_done_is_blocked() {
     let document = simulated("no-quorum");
-    let it = parse(&document).unwrap();
-    let blocked: Vec<_> = lines(&it).into_iter().filter(|line| line.ends_with("blocked")).collect();
+    let simulation = parse(&document).unwrap();
+    let blocked: Vec<_> = lines(&simulation).into_iter().filter(|line| line.ends_with("blocked")).collect();
     assert_eq!(
         blocked,
         [
@@ -124,9 +127,13 @@ fn the_steps_that_something_is_run_for_are_told_in_order() {
 #[test]
 fn the_shapes_of_1_1_are_understood() {
     let output = read("hand-made/crm_simulate-1.1.17.txt");
-    let it = parse(&output).unwrap();
-    let nodes: Vec<_> =
-        it.plan().unwrap().iter().filter_map(|a| if let Action::Node(n) = a { Some(n) } else { None }).collect();
+    let simulation = parse(&output).unwrap();
+    let nodes: Vec<_> = simulation
+        .plan()
+        .unwrap()
+        .iter()
+        .filter_map(|a| if let Action::Node(n) = a { Some(n) } else { None })
+        .collect();
     let tasks: Vec<_> = nodes.iter().map(|node| node.task.as_deref().unwrap()).collect();
     assert_eq!(tasks[..2], ["Shutdown", "Fence (reboot)"]);
     assert_eq!((tasks.len(), tasks[3]), (4, "Fence"));
@@ -134,7 +141,7 @@ fn the_shapes_of_1_1_are_understood() {
     assert_eq!(nodes[2].node.as_deref(), Some("g1"));
     assert_eq!(nodes[3].node.as_deref(), Some("n4"));
     assert_eq!(
-        lines(&it),
+        lines(&simulation),
         [
             "start one - n1",
             "start stuck - n1 blocked",
@@ -149,15 +156,15 @@ fn the_shapes_of_1_1_are_understood() {
             "migrate vm n1 n2",
         ]
     );
-    assert_eq!(it.unread, [" * Levitate web·(Started n1)"]);
+    assert_eq!(simulation.unread, [" * Levitate web·(Started n1)"]);
 }
 
 #[test]
 fn the_shapes_of_2_0_are_understood() {
     let output = read("hand-made/crm_simulate-2.0.5.txt");
-    let it = parse(&output).unwrap();
+    let simulation = parse(&output).unwrap();
     assert_eq!(
-        lines(&it),
+        lines(&simulation),
         [
             "move web n1 n2",
             "start stuck - n1 blocked",
@@ -170,7 +177,7 @@ fn the_shapes_of_2_0_are_understood() {
             "re-promote db:5 n1 n1",
         ]
     );
-    let all = resources(&it);
+    let all = resources(&simulation);
     assert_eq!(all[1].reason.as_deref(), Some("no quorum"));
     assert_eq!((all[6].role.as_deref(), all[6].reason.as_deref()), (Some("Master"), Some("colocation with web")));
 }
@@ -185,7 +192,7 @@ fn what_is_not_of_the_tool_is_refused() {
 
 #[test]
 fn xml_of_other_releases_is_understood() {
-    let it = parse(
+    let simulation = parse(
         br#"<pacemaker-result api-version="2.42"><cluster_status><nodes/><resources/></cluster_status>
         <modifications watchdog="true"><modify_ticket ticket="t" action="Granting"/></modifications><allocations><x/></allocations>
         <actions><node_action task="Shutdown" node="g (resource: vm)"/><node_action task="Fence (cycle)" node="b"/>
@@ -195,7 +202,7 @@ fn xml_of_other_releases_is_understood() {
         <status code="0" message="OK"/></pacemaker-result>"#,
     )
     .unwrap();
-    assert_eq!(lines(&it), ["promote db:0 - a", "teleport x a -"]);
-    let Some(Action::Node(shutdown)) = it.plan().unwrap().first() else { panic!() };
+    assert_eq!(lines(&simulation), ["promote db:0 - a", "teleport x a -"]);
+    let Some(Action::Node(shutdown)) = simulation.plan().unwrap().first() else { panic!() };
     assert_eq!((shutdown.node.as_deref(), shutdown.task.as_deref()), (Some("g"), Some("Shutdown")));
 }

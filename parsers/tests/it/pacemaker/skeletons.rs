@@ -4,22 +4,22 @@ use hatui_parsers::skeleton::{Resource, Skeleton, parse};
 
 use super::fixtures::{crate_root, texts};
 
-fn all_of<'s>(resources: &'s [Resource], into: &mut Vec<&'s Resource>) {
+fn collect_resources<'s>(resources: &'s [Resource], into: &mut Vec<&'s Resource>) {
     for resource in resources {
         into.push(resource);
-        all_of(&resource.children, into);
+        collect_resources(&resource.children, into);
     }
 }
 
 fn named<'s>(skeleton: &'s Skeleton, id: &str) -> &'s Resource {
     let mut all = Vec::new();
-    all_of(&skeleton.resources, &mut all);
+    collect_resources(&skeleton.resources, &mut all);
     all.into_iter().find(|resource| resource.id.as_deref() == Some(id)).unwrap()
 }
 
 /// Ids of primitives with the names of their operations and whether they have a timeout, as an independent reader of
 /// XML reads them from the whole CIB.
-fn theirs(cib: &str) -> Vec<String> {
+fn reference_operations(cib: &str) -> Vec<String> {
     let tree = roxmltree::Document::parse(cib).unwrap();
     let primitives = tree.descendants().filter(|node| node.has_tag_name("primitive"));
     let lines = primitives.flat_map(|primitive| {
@@ -30,9 +30,9 @@ fn theirs(cib: &str) -> Vec<String> {
     lines.collect()
 }
 
-fn ours(skeleton: &Skeleton) -> Vec<String> {
+fn parsed_operations(skeleton: &Skeleton) -> Vec<String> {
     let mut resources = Vec::new();
-    all_of(&skeleton.resources, &mut resources);
+    collect_resources(&skeleton.resources, &mut resources);
     let lines = resources.iter().flat_map(|resource| {
         let id = resource.id.as_deref().unwrap();
         resource
@@ -56,14 +56,14 @@ fn a_skeleton_and_its_whole_cib_tell_the_same_as_an_independent_reader() {
         let inside = inside.replace("<operations>", "").replace("</operations>", "");
         let (cut, whole) = (parse(&skeleton.bytes).unwrap(), parse(inside.as_bytes()).unwrap());
         assert_eq!(cut, whole, "{situation}: what the preview cuts out is all that is read");
-        assert_eq!(ours(&cut), theirs(&cib), "{situation}");
+        assert_eq!(parsed_operations(&cut), reference_operations(&cib), "{situation}");
         assert!(!format!("{whole:?}").contains("S3cret"));
-        compared += ours(&cut).len();
+        compared += parsed_operations(&cut).len();
     }
     assert!(compared > 30, "only {compared} operations compared");
 }
 
-const MADE: &str = r#"
+const HANDMADE: &str = r#"
 <primitive id="web" class="ocf" provider="heartbeat" type="apache" template="slow">
 <op id="w-m" name="monitor" interval="PT10S" timeout="1min" on-fail="restart" role="Started"/>
 <op id="w-s" name="start" interval="0s"/>
@@ -121,8 +121,8 @@ const MADE: &str = r#"
 
 #[test]
 fn the_timeout_that_holds_is_found_by_pacemakers_rules() {
-    let it = parse(MADE.as_bytes()).unwrap();
-    let timeouts = it.timeouts();
+    let skeleton = parse(HANDMADE.as_bytes()).unwrap();
+    let timeouts = skeleton.timeouts();
     for (primitive, operation, interval, ms) in [
         ("web", "monitor", 10_000, 60_000),
         // Inherited from the template.
@@ -139,7 +139,7 @@ fn the_timeout_that_holds_is_found_by_pacemakers_rules() {
         ("deep", "monitor", 11, 45_000),
         ("old", "start", 0, 45_000),
     ] {
-        assert_eq!(timeouts.of(named(&it, primitive))(operation, interval), ms, "{primitive} {operation}");
+        assert_eq!(timeouts.of(named(&skeleton, primitive))(operation, interval), ms, "{primitive} {operation}");
     }
     let bare = parse(b"<primitive id='a'/>").unwrap();
     assert_eq!(bare.timeouts().of(&bare.resources[0])("stop", 0), 20_000, "Pacemaker's own");
@@ -156,10 +156,10 @@ fn the_timeouts_of_many_operations_are_found_in_one_pass() {
     let primitives = "<primitive id='b' template='t'/>\n".repeat(many);
     let document =
         format!("<template id='t'>{operations}</template>{primitives}<primitive id='a'>{operations}</primitive>");
-    let it = parse(document.as_bytes()).unwrap();
+    let skeleton = parse(document.as_bytes()).unwrap();
     let begin = std::time::Instant::now();
-    let timeouts = it.timeouts();
-    for resource in &it.resources {
+    let timeouts = skeleton.timeouts();
+    for resource in &skeleton.resources {
         let timeout = timeouts.of(resource);
         assert_eq!(timeout("monitor", 49_999_000), 7_000);
         for operation in &resource.operations {
@@ -171,19 +171,19 @@ fn the_timeouts_of_many_operations_are_found_in_one_pass() {
 
 #[test]
 fn secrets_are_not_kept() {
-    let it = parse(MADE.as_bytes()).unwrap();
-    let pairs = &named(&it, "web").meta[0].pairs;
+    let skeleton = parse(HANDMADE.as_bytes()).unwrap();
+    let pairs = &named(&skeleton, "web").meta[0].pairs;
     assert_eq!((pairs[0].value.as_deref(), pairs[1].value.as_deref()), (Some("Stopped"), None));
-    assert!(!format!("{it:?}").contains("S3cret"));
+    assert!(!format!("{skeleton:?}").contains("S3cret"));
 }
 
 #[test]
 fn nesting_is_kept() {
-    let it = parse(MADE.as_bytes()).unwrap();
-    assert_eq!(it.resources[2].children[0].children[0].id.as_deref(), Some("deep"));
-    let kinds: Vec<&str> = it.resources.iter().map(|it| it.kind).collect();
+    let parsed = parse(HANDMADE.as_bytes()).unwrap();
+    assert_eq!(parsed.resources[2].children[0].children[0].id.as_deref(), Some("deep"));
+    let kinds: Vec<&str> = parsed.resources.iter().map(|parsed| parsed.kind).collect();
     assert_eq!(kinds, ["primitive", "group", "clone", "master"]);
-    assert_eq!(it.templates[0].id.as_deref(), Some("slow"));
+    assert_eq!(parsed.templates[0].id.as_deref(), Some("slow"));
 }
 
 #[test]

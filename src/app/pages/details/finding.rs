@@ -33,7 +33,8 @@ pub(super) fn write(context: &PageContext<'_>, key: &FindingKey, page: &mut Page
         let age = last_update.map_or_else(String::new, |last_update| {
             format!(", last update {} ago", span(context.now.since(last_update)))
         });
-        let line = Line::of(Tone::Accent, context.called(&evidence.node)).then(format!(" reports {}", evidence.words));
+        let line =
+            Line::of(Tone::Accent, context.node_name(&evidence.node)).then(format!(" reports {}", evidence.words));
         page.item(2, line.and(Tone::Dim, age));
     }
     page.heading("Identification:");

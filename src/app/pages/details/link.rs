@@ -1,7 +1,7 @@
 //! Details of a link between two nodes: the state reported by each, addresses, latency.
 
-use super::{Line, PageBuilder, PageContext, Tone, findings_about, names};
-use crate::app::labels::{self, known};
+use super::{Line, PageBuilder, PageContext, Tone, findings_about, mentions};
+use crate::app::labels::{self, or_unknown};
 use crate::app::units::{count, latency};
 use crate::model::{LinkState, NodeId, NodeName, ReachableLink, View};
 
@@ -9,7 +9,7 @@ use crate::model::{LinkState, NodeId, NodeName, ReachableLink, View};
 pub(super) fn write(context: &PageContext<'_>, number: u32, a: &NodeName, b: &NodeName, page: &mut PageBuilder) {
     let rows = &context.cluster.state().links;
     let Some(row) = rows.iter().find(|row| row.number == number && row.a == *a && row.b == *b) else {
-        super::gone(&format!("link {number} between {a} and {b}"), page);
+        super::put_missing(&format!("link {number} between {a} and {b}"), page);
         return;
     };
     let label_of = |state: Option<&LinkState>| labels::state(state, labels::link_tone, LinkState::word);
@@ -28,55 +28,55 @@ pub(super) fn write(context: &PageContext<'_>, number: u32, a: &NodeName, b: &No
     findings_about(context, |subject| is_about(subject, number, a, b), page);
     let up = row.state() == Some(&LinkState::Connected);
     page.heading(if up { "Latency:" } else { "Latency while connected:" });
-    for (local, there) in [(a, b), (b, a)] {
-        measured(context, number, local, there, page);
+    for (local, peer) in [(a, b), (b, a)] {
+        put_latency(context, number, local, peer, page);
     }
-    trail(&row.trail, page);
-    others(context, number, a, b, page);
+    put_latency_range(&row.trail, page);
+    put_paths(context, number, a, b, page);
 }
 
 /// Whether a finding's subject is this link, or all links between these nodes.
 fn is_about(subject: &str, number: u32, a: &NodeName, b: &NodeName) -> bool {
-    let ends = names(subject, a.as_str()) && names(subject, b.as_str());
+    let ends = mentions(subject, a.as_str()) && mentions(subject, b.as_str());
     let this = format!("link {number}");
     subject == this || (ends && (!subject.starts_with("link ") || subject.starts_with(&format!("{this} "))))
 }
 
-/// The data of node `local`, and the Corosync ID of node `there`.
-fn end<'a>(context: &PageContext<'a>, local: &NodeName, there: &NodeName) -> Option<(&'a View, NodeId)> {
+/// The data of node `local`, and the Corosync ID of node `peer`.
+fn link_end<'a>(context: &PageContext<'a>, local: &NodeName, peer: &NodeName) -> Option<(&'a View, NodeId)> {
     let view = context.cluster.views().values().find(|view| view.name() == Some(local))?;
     let by_quorum = || {
         let quorum = &view.quorum.as_ref()?.value;
-        quorum.members.iter().find(|voter| voter.name == *there).map(|voter| voter.id)
+        quorum.members.iter().find(|voter| voter.name == *peer).map(|voter| voter.id)
     };
-    let id = context.cluster.state().node(there).and_then(|row| row.id).or_else(by_quorum)?;
+    let id = context.cluster.state().node(peer).and_then(|row| row.id).or_else(by_quorum)?;
     Some((view, id))
 }
 
-fn measured(context: &PageContext<'_>, number: u32, local: &NodeName, there: &NodeName, page: &mut PageBuilder) {
-    let stats = end(context, local, there).and_then(|(view, id)| view.latency.as_ref()?.value.get(&(id, number)));
+fn put_latency(context: &PageContext<'_>, number: u32, local: &NodeName, peer: &NodeName, page: &mut PageBuilder) {
+    let stats = link_end(context, local, peer).and_then(|(view, id)| view.latency.as_ref()?.value.get(&(id, number)));
     let start = Line::of(Tone::Accent, local.to_string()).then(": ");
     let Some(stats) = stats else {
         page.item(2, start.and(Tone::Dim, "unknown"));
         return;
     };
-    let of = |micros: Option<u32>| micros.map_or_else(|| "unknown".to_owned(), latency);
+    let format_us = |micros: Option<u32>| micros.map_or_else(|| "unknown".to_owned(), latency);
     let text = format!(
         "average {}, maximum {}, {} samples, down {} since Corosync started",
-        of(stats.average_us),
-        of(stats.max_us),
-        known(stats.samples),
+        format_us(stats.average_us),
+        format_us(stats.max_us),
+        or_unknown(stats.samples),
         stats.down_count.map_or_else(|| "unknown times".to_owned(), |times| count(times as usize, "time")),
     );
     page.item(2, start.then(text));
 }
 
 /// The range of the averages since hatui started.
-fn trail(trail: &[u32], page: &mut PageBuilder) {
-    let (Some(least), Some(most)) = (trail.iter().min(), trail.iter().max()) else { return };
+fn put_latency_range(averages: &[u32], page: &mut PageBuilder) {
+    let (Some(least), Some(most)) = (averages.iter().min(), averages.iter().max()) else { return };
     let text = format!(
         "{} since hatui started, from {} to {}",
-        count(trail.len(), "average"),
+        count(averages.len(), "average"),
         latency(*least),
         latency(*most)
     );
@@ -84,18 +84,18 @@ fn trail(trail: &[u32], page: &mut PageBuilder) {
 }
 
 /// Addresses and MTU, from `corosync-cfgtool -n`.
-fn others(context: &PageContext<'_>, number: u32, a: &NodeName, b: &NodeName, page: &mut PageBuilder) {
-    let reached = |local: &NodeName, there: &NodeName| -> Option<ReachableLink> {
-        let (view, id) = end(context, local, there)?;
+fn put_paths(context: &PageContext<'_>, number: u32, a: &NodeName, b: &NodeName, page: &mut PageBuilder) {
+    let reached = |local: &NodeName, peer: &NodeName| -> Option<ReachableLink> {
+        let (view, id) = link_end(context, local, peer)?;
         let links = view.reach.as_ref()?.value.links.get(&id)?;
         links.iter().find(|link| link.number == number).cloned()
     };
     page.heading("Path:");
-    for (local, there) in [(a, b), (b, a)] {
-        let text = match reached(local, there) {
+    for (local, peer) in [(a, b), (b, a)] {
+        let text = match reached(local, peer) {
             Some(link) => {
                 let mtu = link.mtu.map_or_else(|| "unknown".to_owned(), |mtu| format!("{mtu} bytes"));
-                format!("from {} to {}, MTU {mtu}", known(link.from), known(link.to))
+                format!("from {} to {}, MTU {mtu}", or_unknown(link.from), or_unknown(link.to))
             }
             None => "unknown".to_owned(),
         };

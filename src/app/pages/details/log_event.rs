@@ -11,7 +11,7 @@ const AROUND: usize = 5;
 pub(super) fn write(context: &PageContext<'_>, at: usize, page: &mut PageBuilder) {
     let log = context.cluster.log();
     let Some(event) = log.get(at) else {
-        super::gone("the event", page);
+        super::put_missing("the event", page);
         return;
     };
     let tone = severity_tone(event.severity);
@@ -24,7 +24,7 @@ pub(super) fn write(context: &PageContext<'_>, at: usize, page: &mut PageBuilder
         "the time is when hatui saw the event, by the clock of this machine"
     };
     page.field("time", Line::plain(moment).and(Tone::Dim, format!(", {} ago", span(context.now.since(event.at)))));
-    page.field("source", Line::plain(context.called(&event.source).to_owned()));
+    page.field("source", Line::plain(context.node_name(&event.source).to_owned()));
     page.field("severity", Line::of(tone, event.severity.word()));
     page.note(meaning);
     page.heading("Events around it, newest first:");
@@ -36,6 +36,6 @@ pub(super) fn write(context: &PageContext<'_>, at: usize, page: &mut PageBuilder
         let mark = if near == at { "  > " } else { "    " };
         let start =
             Line::of(Tone::Dim, format!("{mark}{} ", clock::moment(other.at, context.now, context.utc_offset_s)));
-        page.hung(start, Line::of(tone, text).and(Tone::Dim, format!(" ({})", context.called(&other.source))));
+        page.hanging(start, Line::of(tone, text).and(Tone::Dim, format!(" ({})", context.node_name(&other.source))));
     }
 }

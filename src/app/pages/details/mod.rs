@@ -81,7 +81,7 @@ fn reported_by_nodes(context: &PageContext<'_>, keys: &[FactKey], page: &mut Pag
             };
             let age_tone = if age_tone == Tone::Good { Tone::Dim } else { age_tone };
             lines.push(vec![
-                (Tone::Accent, format!("{} reports:", context.called(key))),
+                (Tone::Accent, format!("{} reports:", context.node_name(key))),
                 (tone, text),
                 (age_tone, age),
             ]);
@@ -91,7 +91,7 @@ fn reported_by_nodes(context: &PageContext<'_>, keys: &[FactKey], page: &mut Pag
 }
 
 /// Whether the subject of a finding contains a name.
-fn names(subject: &str, name: &str) -> bool {
+fn mentions(subject: &str, name: &str) -> bool {
     subject == name || subject.split(' ').any(|word| word == name)
 }
 
@@ -124,6 +124,6 @@ fn flags<const N: usize>(flags: [(Option<bool>, bool, &str); N], page: &mut Page
 }
 
 /// The message for a subject that no longer exists.
-fn gone(what: &str, page: &mut PageBuilder) {
+fn put_missing(what: &str, page: &mut PageBuilder) {
     page.put(Line::of(Tone::Dim, format!("{what} no longer exists, or is not reported")));
 }

@@ -1,8 +1,8 @@
 //! Details of a node: state, connection, resources, fencing, links, DRBD, attributes.
 
-use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, names, reported_by_nodes};
+use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, mentions, reported_by_nodes};
 use crate::app::clock::span;
-use crate::app::labels::{self, known, yes_no};
+use crate::app::labels::{self, or_unknown, yes_no};
 use crate::app::units;
 use crate::model::{
     DiskState, DrbdMode, DrbdRole, FactKey, Feed, FenceEvent, FenceStatus, Freshness, LinkState, NodeKind, NodeName,
@@ -13,12 +13,12 @@ use crate::model::{
 pub(super) fn write(context: &PageContext<'_>, name: &NodeName, page: &mut PageBuilder) {
     let cluster_state = context.cluster.state();
     let Some(row) = cluster_state.node(name) else {
-        super::gone(&format!("node {name}"), page);
+        super::put_missing(&format!("node {name}"), page);
         return;
     };
     let view = row.key.as_ref().and_then(|key| context.cluster.views().get(key));
     state(context, row, page);
-    findings_about(context, |subject| names(subject, name.as_str()), page);
+    findings_about(context, |subject| mentions(subject, name.as_str()), page);
     reported_by_nodes(context, &[FactKey::Node(name.clone()), FactKey::Fencing(name.clone())], page);
     identity(row, view, page);
     if let Some(view) = view {
@@ -26,8 +26,8 @@ pub(super) fn write(context: &PageContext<'_>, name: &NodeName, page: &mut PageB
     }
     if let Some(status) = cluster_state.status.as_deref() {
         resources(context, status, name, page);
-        let of = |id: &ResourceId, node: &NodeName| (node == name).then(|| id.to_string());
-        super::resource::failures("Failures on this node:", status, of, page);
+        let label_of = |id: &ResourceId, node: &NodeName| (node == name).then(|| id.to_string());
+        super::resource::failures("Failures on this node:", status, label_of, page);
         fencing(status, name, page);
     }
     links(context, name, page);
@@ -49,7 +49,7 @@ fn state(context: &PageContext<'_>, row: &NodeRow, page: &mut PageBuilder) {
     if old {
         page.note("last known state: no current cluster status");
     }
-    page.note(labels::node_means(row.state));
+    page.note(labels::explain_node(row.state));
     if let Some(member) = &row.member {
         let set = [
             (member.standby, true, "standby"),
@@ -61,10 +61,10 @@ fn state(context: &PageContext<'_>, row: &NodeRow, page: &mut PageBuilder) {
             page.item(2, Line::plain(format!("node health {}", format!("{health:?}").to_lowercase())));
         }
     }
-    let (tone, text, help) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
+    let (tone, text, fix) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
     page.field("connection", Line::of(tone, text));
-    if let Some(help) = help {
-        page.field("fix", Line::of(Tone::Accent, help));
+    if let Some(fix) = fix {
+        page.field("fix", Line::of(Tone::Accent, fix));
     }
 }
 
@@ -73,15 +73,15 @@ fn identity(row: &NodeRow, view: Option<&View>, page: &mut PageBuilder) {
     let address = row.key.as_ref().map_or("not monitored", |key| key.as_str());
     page.field("address", Line::plain(address));
     let identity = view.and_then(|view| view.identity.as_ref());
-    page.field("host", Line::plain(known(identity.map(|identity| identity.host.as_str()))));
+    page.field("host", Line::plain(or_unknown(identity.map(|identity| identity.host.as_str()))));
     let named = identity.and_then(|identity| identity.name.as_ref()).map(NodeName::as_str);
     page.field("node name", Line::plain(named.unwrap_or("unknown").to_owned()));
     let user = match identity.and_then(|identity| identity.uid) {
         Some(0) => "root (0)".to_owned(),
-        user => known(user),
+        user => or_unknown(user),
     };
     page.field("tools run as", Line::plain(format!("user {user}")));
-    page.field("corosync id", Line::plain(known(row.id)));
+    page.field("corosync id", Line::plain(or_unknown(row.id)));
     if let Some(member) = &row.member {
         let kind = match &member.kind {
             NodeKind::Member => "cluster node".to_owned(),
@@ -90,7 +90,7 @@ fn identity(row: &NodeRow, view: Option<&View>, page: &mut PageBuilder) {
             NodeKind::Other(word) => word.to_string(),
         };
         page.field("kind", Line::plain(kind));
-        page.field("feature set", Line::plain(known(member.feature_set.as_ref())));
+        page.field("feature set", Line::plain(or_unknown(member.feature_set.as_ref())));
     }
     let versions = view.map(|view| view.versions.as_slice()).unwrap_or_default();
     let text = units::joined(versions.iter().map(|(tool, version)| format!("{tool} {version}")), ", ");
@@ -136,12 +136,12 @@ fn feeds(context: &PageContext<'_>, view: &View, page: &mut PageBuilder) {
 
 fn resources(context: &PageContext<'_>, status: &PacemakerStatus, name: &NodeName, page: &mut PageBuilder) {
     let mut rows = Vec::new();
-    let mut doubt = None;
+    let mut caveat = None;
     for item in &status.resources {
         item.each_primitive(&mut |primitive| {
             if primitive.on.contains(name) {
                 let failed = if primitive.failed == Some(true) { "FAILED  " } else { "" };
-                doubt = doubt.take().or_else(|| context.doubt(primitive));
+                caveat = caveat.take().or_else(|| context.uncertainty(primitive));
                 rows.push(vec![
                     (Tone::Plain, primitive.id.to_string()),
                     context.role(primitive),
@@ -151,10 +151,10 @@ fn resources(context: &PageContext<'_>, status: &PacemakerStatus, name: &NodeNam
         });
     }
     let source = context.cluster.state().source.as_ref();
-    let source = source.map_or_else(String::new, |(key, _)| format!(" (source: {})", context.called(key)));
+    let source = source.map_or_else(String::new, |(key, _)| format!(" (source: {})", context.node_name(key)));
     page.heading(&format!("{} on this node{source}:", units::count(rows.len(), "resource")));
-    if let Some(doubt) = doubt {
-        page.item(2, Line::of(Tone::Warn, doubt));
+    if let Some(caveat) = caveat {
+        page.item(2, Line::of(Tone::Warn, caveat));
     }
     page.table(2, rows);
 }
@@ -247,10 +247,10 @@ fn copies(context: &PageContext<'_>, name: &NodeName, page: &mut PageBuilder) {
 fn attributes(context: &PageContext<'_>, view: Option<&View>, name: &NodeName, page: &mut PageBuilder) {
     let status = context.cluster.state().status.as_deref();
     let transient = status.into_iter().flat_map(|status| &status.attributes).map(|transient| (transient, "status"));
-    let kept = view.and_then(|view| view.node_attributes.as_ref()).map(|report| report.value.as_slice());
-    let kept = kept.unwrap_or_default().iter().map(|kept| (kept, "configuration"));
+    let permanent = view.and_then(|view| view.node_attributes.as_ref()).map(|report| report.value.as_slice());
+    let permanent = permanent.unwrap_or_default().iter().map(|permanent| (permanent, "configuration"));
     let rows: Vec<_> = transient
-        .chain(kept)
+        .chain(permanent)
         .filter(|((node, _, _), _)| node == name)
         .map(|((_, attribute, value), from)| {
             vec![

@@ -1,7 +1,7 @@
 //! Details of quorum: votes, members, partitions.
 
 use super::{Line, PageBuilder, PageContext, Tone, findings_about, reported_by_nodes};
-use crate::app::labels::{self, known, yes_no};
+use crate::app::labels::{self, or_unknown, yes_no};
 use crate::app::units::{count, joined};
 use crate::model::{FactKey, Feed, Freshness, Partition, QuorumStatus, View};
 
@@ -27,10 +27,10 @@ pub(super) fn write(context: &PageContext<'_>, page: &mut PageBuilder) {
 /// Writes the page of a partition.
 pub(super) fn partition(context: &PageContext<'_>, at: usize, page: &mut PageBuilder) {
     let Some(partition) = context.cluster.state().partitions.get(at) else {
-        super::gone("the partition", page);
+        super::put_missing("the partition", page);
         return;
     };
-    one(context, partition, at == 0, page);
+    put_partition(context, partition, at == 0, page);
     let view = partition.sources.first().and_then(|key| context.cluster.views().get(key));
     if let Some(quorum) = view.and_then(|view| view.quorum.as_ref()) {
         page.heading("Votes in this partition:");
@@ -56,16 +56,16 @@ fn votes(quorum: &QuorumStatus, old: bool, page: &mut PageBuilder) {
     if quorum.blocked {
         page.item(2, Line::of(Tone::Bad, "activity blocked: not enough votes"));
     }
-    page.field("votes present", Line::plain(known(quorum.total_votes)));
-    page.field("votes needed", Line::plain(known(quorum.quorum)));
-    page.field("expected", Line::plain(known(quorum.expected_votes)));
+    page.field("votes present", Line::plain(or_unknown(quorum.total_votes)));
+    page.field("votes needed", Line::plain(or_unknown(quorum.quorum)));
+    page.field("expected", Line::plain(or_unknown(quorum.expected_votes)));
     if quorum.highest_expected != quorum.expected_votes {
-        page.field("highest expected", Line::plain(known(quorum.highest_expected)));
+        page.field("highest expected", Line::plain(or_unknown(quorum.highest_expected)));
     }
     if let Some(votes) = quorum.qdevice_votes {
         page.field("device", Line::plain(format!("{} of a quorum device", count(votes as usize, "vote"))));
     }
-    page.field("ring id", Line::plain(known(quorum.ring.as_ref())));
+    page.field("ring id", Line::plain(or_unknown(quorum.ring.as_ref())));
     if quorum.flags.is_empty() {
         page.field("flags", Line::of(Tone::Dim, "none"));
     }
@@ -86,7 +86,7 @@ fn votes(quorum: &QuorumStatus, old: bool, page: &mut PageBuilder) {
 }
 
 fn meaning(flag: &str) -> String {
-    labels::quorum_flag(flag).map_or_else(|| ": unknown to hatui".to_owned(), |means| format!(": {means}"))
+    labels::explain_quorum_flag(flag).map_or_else(|| ": unknown to hatui".to_owned(), |meaning| format!(": {meaning}"))
 }
 
 fn partitions(context: &PageContext<'_>, page: &mut PageBuilder) {
@@ -94,12 +94,12 @@ fn partitions(context: &PageContext<'_>, page: &mut PageBuilder) {
     if state.is_partitioned() {
         page.heading("Partitions:");
         for (at, partition) in state.partitions.iter().enumerate() {
-            one(context, partition, at == 0, page);
+            put_partition(context, partition, at == 0, page);
         }
     }
 }
 
-fn one(context: &PageContext<'_>, partition: &Partition, shown: bool, page: &mut PageBuilder) {
+fn put_partition(context: &PageContext<'_>, partition: &Partition, shown: bool, page: &mut PageBuilder) {
     let tone = if partition.quorate == Some(true) { Tone::Good } else { Tone::Bad };
     let members = Line::of(Tone::Accent, joined(&partition.members, ", "));
     let mut line = members.then(": quorum ").and(tone, yes_no(partition.quorate));
@@ -107,9 +107,9 @@ fn one(context: &PageContext<'_>, partition: &Partition, shown: bool, page: &mut
         line = line.and(Tone::Dim, " (shown as the cluster)");
     }
     page.put(line);
-    page.field("ring id", Line::plain(known(partition.ring.as_ref())));
-    page.field("DC", Line::plain(known(partition.dc.as_ref())));
-    page.field("CIB", Line::plain(known(partition.cib)));
-    let sources = partition.sources.iter().map(|key| context.called(key));
+    page.field("ring id", Line::plain(or_unknown(partition.ring.as_ref())));
+    page.field("DC", Line::plain(or_unknown(partition.dc.as_ref())));
+    page.field("CIB", Line::plain(or_unknown(partition.cib)));
+    let sources = partition.sources.iter().map(|key| context.node_name(key));
     page.field("source", Line::plain(joined(sources, ", ")));
 }

@@ -28,7 +28,7 @@ pub(super) fn write(
     page: &mut PageBuilder,
 ) {
     let Some(replica) = context.cluster.state().replicas.iter().find(|replica| replica.name == *name) else {
-        super::gone(&format!("replication {name}"), page);
+        super::put_missing(&format!("replication {name}"), page);
         return;
     };
     focus(context, replica, part, page);
@@ -42,7 +42,7 @@ pub(super) fn write(
     if findings.is_empty() {
         page.put(summary(replica));
     }
-    if let Some(text) = labels::apart(replica, context.now) {
+    if let Some(text) = labels::divergence(replica, context.now) {
         page.put(Line::of(Tone::Warn, text));
     }
     for (node, why) in &replica.suspended {
@@ -57,7 +57,7 @@ pub(super) fn write(
     if let Some(settings) = settings {
         configuration::write(replica, settings, page);
     }
-    contradictions(context, replica, page);
+    disagreements(context, replica, page);
 }
 
 /// The selected part, with an explanation of its state.
@@ -68,21 +68,21 @@ fn focus(context: &PageContext<'_>, replica: &ReplicaSet, part: &Subject, page: 
             Some(copy) => {
                 let (tone, word) = labels::state(copy.disk.as_ref(), labels::disk_tone, DiskState::word);
                 page.put(Line::plain(format!("copy on {node}: ")).and(tone, word));
-                page.note(volumes::means(replica, copy));
+                page.note(volumes::explain_copy(replica, copy));
                 page.note(if copy.self_reported {
                     "reported by this node"
                 } else {
                     "reported by a peer, not by this node"
                 });
             }
-            None => super::gone("the copy", page),
+            None => super::put_missing("the copy", page),
         },
         Subject::Sync(_, number, from, to) => {
             let mut resyncs = volume(number).into_iter().flat_map(|row| &row.syncs);
             match resyncs.find(|resync| resync.source == *from && resync.target == *to) {
                 Some(resync) => {
                     page.put(connections::progress(context, *number, resync));
-                    page.note(&format!("{}: {}", resync.state.word(), labels::replication_means(&resync.state)));
+                    page.note(&format!("{}: {}", resync.state.word(), labels::explain_replication(&resync.state)));
                     page.note(&format!("source: {}", resync.reported_by));
                 }
                 None => page.put(Line::of(Tone::Dim, "resync or verify ended, or not reported")),
@@ -95,10 +95,10 @@ fn focus(context: &PageContext<'_>, replica: &ReplicaSet, part: &Subject, page: 
                         labels::state(connection.state(), labels::connection_tone, ConnectionState::word);
                     page.put(Line::of(tone, word));
                     if let Some(state) = connection.state() {
-                        page.note(labels::connection_means(state));
+                        page.note(labels::explain_connection(state));
                     }
                 }
-                None => super::gone("the connection", page),
+                None => super::put_missing("the connection", page),
             }
         }
         _ => return,
@@ -139,7 +139,7 @@ fn history(context: &PageContext<'_>, name: &DrbdName, page: &mut PageBuilder) {
     for event in events.by_ref().take(EVENTS) {
         shown += 1;
         let start = Line::of(Tone::Dim, format!("  {} ", context.time(event.at)));
-        page.hung(start, Line::of(labels::severity_tone(event.severity), event.words.as_str()));
+        page.hanging(start, Line::of(labels::severity_tone(event.severity), event.words.as_str()));
     }
     match events.count() {
         0 if shown == 0 => page.note("no events"),
@@ -149,7 +149,7 @@ fn history(context: &PageContext<'_>, name: &DrbdName, page: &mut PageBuilder) {
 }
 
 /// The facts on which nodes disagree.
-fn contradictions(context: &PageContext<'_>, replica: &ReplicaSet, page: &mut PageBuilder) {
+fn disagreements(context: &PageContext<'_>, replica: &ReplicaSet, page: &mut PageBuilder) {
     let per_node = context.cluster.per_node(context.now);
     let about = |key: &FactKey| match key {
         FactKey::DrbdRole(name, _) | FactKey::Disk(name, _, _) => *name == replica.name,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, names, reported_by_nodes};
+use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, mentions, reported_by_nodes};
 use crate::app::labels::{self, yes_no};
 use crate::app::units::joined;
 use crate::app::{Branch, ResourcePath};
@@ -21,24 +21,24 @@ pub(super) fn write(
     let status = context.cluster.state().status.as_deref();
     let found = status.and_then(|status| Some((status, path.find(&status.resources)?)));
     let Some((status, (place, branch))) = found else {
-        super::gone(&format!("resource {}", path.id), page);
+        super::put_missing(&format!("resource {}", path.id), page);
         return;
     };
     let primitives = branch.primitives();
-    let above = above(status, &place);
+    let parents = parent_ids(status, &place);
     let ids: BTreeSet<&ResourceId> = primitives.iter().map(|primitive| &primitive.id).chain([branch.id()]).collect();
     kind(branch, page);
     if let Some(primitive) = branch.primitive() {
-        single(context, primitive, page);
+        put_primitive(context, primitive, page);
     }
-    if !above.is_empty() {
-        page.field("part of", Line::plain(joined(&above, ", ")));
+    if !parents.is_empty() {
+        page.field("part of", Line::plain(joined(&parents, ", ")));
     }
     members(context, branch, &primitives, page);
     parameters(&ids, all_parameters, page);
-    findings_about(context, |subject| ids.iter().any(|id| names(subject, id.as_str())), page);
+    findings_about(context, |subject| ids.iter().any(|id| mentions(subject, id.as_str())), page);
     failures("Failures:", status, |id, node| ids.contains(id).then(|| format!("{id} on {node}")), page);
-    constraints(context, status, &ids.iter().copied().chain(above).collect(), page);
+    constraints(context, status, &ids.iter().copied().chain(parents).collect(), page);
     let keys: Vec<FactKey> = ids.iter().map(|id| FactKey::Resource((*id).clone())).collect();
     reported_by_nodes(context, &keys, page);
 }
@@ -66,15 +66,15 @@ fn kind(branch: Branch<'_>, page: &mut PageBuilder) {
     flags(set, page);
 }
 
-fn single(context: &PageContext<'_>, primitive: &Primitive, page: &mut PageBuilder) {
+fn put_primitive(context: &PageContext<'_>, primitive: &Primitive, page: &mut PageBuilder) {
     let (tone, role) = context.role(primitive);
     let mut line = Line::of(tone, role);
     if primitive.failed == Some(true) {
         line = line.and(Tone::Bad, ", FAILED");
     }
     page.put(line);
-    if let Some(doubt) = context.doubt(primitive) {
-        page.item(2, Line::of(Tone::Bad, doubt));
+    if let Some(caveat) = context.uncertainty(primitive) {
+        page.item(2, Line::of(Tone::Bad, caveat));
     }
     page.field("agent", Line::plain(primitive.agent.to_string()));
     let on = if primitive.on.is_empty() { "none".to_owned() } else { joined(&primitive.on, ", ") };
@@ -91,10 +91,10 @@ fn single(context: &PageContext<'_>, primitive: &Primitive, page: &mut PageBuild
         ("blocked", primitive.blocked, false, ": no action by the cluster until cleanup"),
         ("failed", primitive.failed, false, ""),
     ];
-    for (label, state, normal, means) in states {
+    for (label, state, normal, explanation) in states {
         match state {
             Some(state) if state == normal => {}
-            Some(_) => page.field(label, Line::of(Tone::Bad, yes_no(state)).and(Tone::Dim, means)),
+            Some(_) => page.field(label, Line::of(Tone::Bad, yes_no(state)).and(Tone::Dim, explanation)),
             None => page.field(label, Line::plain(yes_no(None))),
         }
     }
@@ -110,9 +110,9 @@ fn single(context: &PageContext<'_>, primitive: &Primitive, page: &mut PageBuild
 }
 
 /// The group, clone or bundle that contains the resource.
-fn above<'a>(status: &'a PacemakerStatus, place: &[usize]) -> Vec<&'a ResourceId> {
-    let above = (1..place.len()).filter_map(|depth| Branch::at(&status.resources, place.get(..depth)?));
-    above.map(Branch::id).collect()
+fn parent_ids<'a>(status: &'a PacemakerStatus, place: &[usize]) -> Vec<&'a ResourceId> {
+    let parents = (1..place.len()).filter_map(|depth| Branch::at(&status.resources, place.get(..depth)?));
+    parents.map(Branch::id).collect()
 }
 
 /// The members of a group, clone or bundle, with their nodes.
@@ -137,8 +137,8 @@ fn members(context: &PageContext<'_>, branch: Branch<'_>, primitives: &[&Primiti
     if rows.is_empty() {
         page.note("none");
     }
-    if let Some(doubt) = primitives.iter().find_map(|primitive| context.doubt(primitive)) {
-        page.item(2, Line::of(Tone::Bad, doubt));
+    if let Some(caveat) = primitives.iter().find_map(|primitive| context.uncertainty(primitive)) {
+        page.item(2, Line::of(Tone::Bad, caveat));
     }
     page.table(2, rows);
 }
@@ -156,8 +156,8 @@ fn parameters(ids: &BTreeSet<&ResourceId>, result: Option<&Result<Parameters, Te
     // The instances of a clone can have a number after their ID.
     let ids: BTreeSet<&str> = ids.iter().filter_map(|id| id.split(':').next()).collect();
     for (id, pairs) in all.iter().filter(|(id, pairs)| ids.contains(id.as_str()) && !pairs.is_empty()) {
-        let of = if ids.len() > 1 { format!(" of {id}") } else { String::new() };
-        page.heading(&format!("Parameters{of}:"));
+        let suffix = if ids.len() > 1 { format!(" of {id}") } else { String::new() };
+        page.heading(&format!("Parameters{suffix}:"));
         for (name, value) in pairs {
             let hidden = || Line::of(Tone::Dim, "(hidden)");
             page.field(name, value.as_ref().map_or_else(hidden, |value| Line::plain(value.as_str())));
@@ -165,30 +165,30 @@ fn parameters(ids: &BTreeSet<&ResourceId>, result: Option<&Result<Parameters, Te
     }
 }
 
-/// Failed operations and fail counts under a heading, if any; `of` returns the label of each, or `None` to leave it out.
+/// Failed operations and fail counts under a heading, if any; `label_of` returns the label of each, or `None` to leave it out.
 pub(super) fn failures(
     heading: &str,
     status: &PacemakerStatus,
-    of: impl Fn(&ResourceId, &NodeName) -> Option<String>,
+    label_of: impl Fn(&ResourceId, &NodeName) -> Option<String>,
     page: &mut PageBuilder,
 ) {
-    let failures = status.failures.iter().filter_map(|it| Some((it, of(&it.resource, &it.node)?)));
-    let counts = status.fail_counts.iter().filter_map(|it| Some((it, of(&it.resource, &it.node)?)));
+    let failures = status.failures.iter().filter_map(|entry| Some((entry, label_of(&entry.resource, &entry.node)?)));
+    let counts = status.fail_counts.iter().filter_map(|entry| Some((entry, label_of(&entry.resource, &entry.node)?)));
     let (failures, counts): (Vec<_>, Vec<_>) = (failures.collect(), counts.collect());
     if failures.is_empty() && counts.is_empty() {
         return;
     }
     page.heading(heading);
-    for (it, of) in failures {
-        failure(it, &of, page);
+    for (entry, label_of) in failures {
+        failure(entry, &label_of, page);
     }
-    for (count, of) in counts {
-        fail_count(count, &of, page);
+    for (count, label_of) in counts {
+        fail_count(count, &label_of, page);
     }
 }
 
 /// A failed operation in one line.
-fn failure(failure: &Failure, of: &str, page: &mut PageBuilder) {
+fn failure(failure: &Failure, label: &str, page: &mut PageBuilder) {
     let task = failure.task.as_deref().unwrap_or("operation");
     let every = match failure.interval_ms {
         Some(0) | None => String::new(),
@@ -196,12 +196,13 @@ fn failure(failure: &Failure, of: &str, page: &mut PageBuilder) {
     };
     let code = failure.code.map_or_else(|| "code unknown".to_owned(), |code| format!("code {code}"));
     let code_text = failure.code_words.as_ref().map_or_else(String::new, |code_text| format!(" {code_text}"));
-    let became = failure.status.as_ref().filter(|status| **status != "complete");
-    let became = became.map_or_else(String::new, |status| format!(", {status}"));
+    let op_status = failure.status.as_ref().filter(|status| **status != "complete");
+    let op_status = op_status.map_or_else(String::new, |status| format!(", {status}"));
     let when = failure.last_change.as_ref().map_or_else(String::new, |at| format!(", at {at} (clock of that node)"));
     page.item(
         2,
-        Line::of(Tone::Bad, format!("{of}: {task}{every} failed")).then(format!(": {code}{code_text}{became}{when}")),
+        Line::of(Tone::Bad, format!("{label}: {task}{every} failed"))
+            .then(format!(": {code}{code_text}{op_status}{when}")),
     );
     if let Some(reason) = failure.reason.as_ref().filter(|reason| !reason.is_empty()) {
         page.item(4, Line::of(Tone::Dim, "agent: ").then(reason.to_string()));
@@ -209,7 +210,7 @@ fn failure(failure: &Failure, of: &str, page: &mut PageBuilder) {
 }
 
 /// A fail count and its threshold in one line.
-fn fail_count(count: &FailCount, of: &str, page: &mut PageBuilder) {
+fn fail_count(count: &FailCount, label: &str, page: &mut PageBuilder) {
     let limit = match count.threshold {
         None => "migration threshold unknown".to_owned(),
         Some(Count::Of(0)) => "no migration threshold".to_owned(),
@@ -221,14 +222,14 @@ fn fail_count(count: &FailCount, of: &str, page: &mut PageBuilder) {
     let when =
         count.last_failure.as_ref().map_or_else(String::new, |at| format!(", last at {at} (clock of that node)"));
     let tone = if over { Tone::Bad } else { Tone::Warn };
-    page.item(2, Line::of(tone, format!("{of}: fail count {}", count.count)).then(format!(": {limit}{when}")));
+    page.item(2, Line::of(tone, format!("{label}: fail count {}", count.count)).then(format!(": {limit}{when}")));
 }
 
 /// The constraints on the resource, on its parents and on its members.
 fn constraints(
     context: &PageContext<'_>,
     status: &PacemakerStatus,
-    bearing: &BTreeSet<&ResourceId>,
+    ids: &BTreeSet<&ResourceId>,
     page: &mut PageBuilder,
 ) {
     let views = context.cluster.views();
@@ -236,12 +237,12 @@ fn constraints(
     page.heading("Constraints:");
     let mut any = false;
     for location in locations.iter().flat_map(|report| &report.value) {
-        if location.resource.as_ref().is_some_and(|resource| bearing.contains(resource)) {
+        if location.resource.as_ref().is_some_and(|resource| ids.contains(resource)) {
             any = true;
-            one_location(location, page);
+            put_location(location, page);
         }
     }
-    for ban in status.bans.iter().filter(|ban| bearing.contains(&ban.resource)) {
+    for ban in status.bans.iter().filter(|ban| ids.contains(&ban.resource)) {
         if locations.is_some_and(|report| report.value.iter().any(|location| location.id == ban.id)) {
             continue;
         }
@@ -250,7 +251,7 @@ fn constraints(
         let text = format!("{}: {} not on {}{role}, score {}", ban.id, ban.resource, ban.node, ban.weight);
         page.item(2, Line::of(Tone::Warn, text));
     }
-    any |= relations(context, bearing, page);
+    any |= relations(context, ids, page);
     if !any {
         page.note(if locations.is_some() { "none" } else { "unknown" });
     }
@@ -258,26 +259,26 @@ fn constraints(
 }
 
 /// Colocation, order and other constraints with other resources; returns whether there are any.
-fn relations(context: &PageContext<'_>, bearing: &BTreeSet<&ResourceId>, page: &mut PageBuilder) -> bool {
+fn relations(context: &PageContext<'_>, ids: &BTreeSet<&ResourceId>, page: &mut PageBuilder) -> bool {
     let mut views = context.cluster.source().into_iter().chain(context.cluster.views().values());
     let Some(relations) = views.find_map(|view| view.relations.as_ref()).map(|report| &report.value) else {
         return false;
     };
     let mut lines = Vec::new();
     for rule in &relations.colocations {
-        if bearing.contains(&rule.resource) || bearing.contains(&rule.with) {
+        if ids.contains(&rule.resource) || ids.contains(&rule.with) {
             let role = rule.with_role.as_ref().map_or_else(String::new, |role| format!(" ({role})"));
             lines.push(format!("{}: {} with {}{role}, score {}", rule.id, rule.resource, rule.with, rule.score));
         }
     }
     for rule in &relations.orders {
-        if bearing.contains(&rule.first) || bearing.contains(&rule.then) {
+        if ids.contains(&rule.first) || ids.contains(&rule.then) {
             let task = if rule.promoted { "promote" } else { "start" };
             lines.push(format!("{}: {task} {}, then start {}", rule.id, rule.first, rule.then));
         }
     }
     for (id, names) in &relations.others {
-        if names.iter().any(|name| bearing.contains(name)) {
+        if names.iter().any(|name| ids.contains(name)) {
             lines.push(format!("{id}: {}", joined(names, ", ")));
         }
     }
@@ -287,7 +288,7 @@ fn relations(context: &PageContext<'_>, bearing: &BTreeSet<&ResourceId>, page: &
     !lines.is_empty()
 }
 
-fn one_location(location: &Location, page: &mut PageBuilder) {
+fn put_location(location: &Location, page: &mut PageBuilder) {
     let resource = location.resource.as_ref().map_or_else(|| "pattern or set".to_owned(), ToString::to_string);
     let node = location.node.as_ref().map_or_else(|| "nodes by rule".to_owned(), ToString::to_string);
     let role = location.role.as_ref().map_or_else(String::new, |role| format!(" as {role}"));

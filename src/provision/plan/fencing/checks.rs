@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use super::{PlannedDevice, SCRIPTS, delay, devices, noticed, timeout};
+use super::{PlannedDevice, SCRIPTS, delay, detection_time, devices, timeout};
 use crate::provision::plan::{Level, Planner, Section};
 use crate::provision::{Agent, Sbd, Secret, Value};
 
 /// The time to turn off a node, in seconds.
 const POWER_OFF: u32 = 5;
 /// How long DRBD waits for the fencing of its peer before it gives up, in seconds.
-const DRBD_WAITS: u32 = 90;
+const DRBD_TIMEOUT: u32 = 90;
 
 pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool) {
     let spec = planner.spec;
@@ -27,43 +27,46 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
         let what = "fencing: with method = \"cycle\", the agent can report success before the node is off";
         planner.check(Level::Warning, None, what, "remove `method` from the cluster file");
     }
-    for at in spec.each() {
-        for device in devices(planner, at).unwrap_or_default() {
+    for index in spec.node_indexes() {
+        for device in devices(planner, index).unwrap_or_default() {
             check_parameters(planner, &device);
         }
     }
-    let noticed = noticed(spec);
-    let latest = noticed + delay(spec) + spec.sbd.as_ref().map_or(POWER_OFF, Sbd::waits);
-    let own = |device: &PlannedDevice<'_>| {
+    let detected = detection_time(spec);
+    let latest = detected + delay(spec) + spec.sbd.as_ref().map_or(POWER_OFF, Sbd::reset_wait);
+    let reboot_timeout = |device: &PlannedDevice<'_>| {
         device.parameters.get("pcmk_reboot_timeout")?.trim_end_matches('s').parse::<u16>().ok()
     };
     let first = devices(planner, 0).unwrap_or_default();
     // Diskless SBD is the last level, without a device.
     let last = usize::from(spec.sbd.as_ref().is_none_or(|sbd| !sbd.is_diskless()));
     let levels = first.chunk_by(|one, other| one.level == other.level).rev().skip(last);
-    let (count, failing) =
-        levels.fold((0, 0), |(count, sum), level| (count + 1, sum + own(&level[0]).map_or(timeout(spec), u32::from)));
+    let (count, failing) = levels.fold((0, 0), |(count, sum), level| {
+        (count + 1, sum + reboot_timeout(&level[0]).map_or(timeout(spec), u32::from))
+    });
     let is_waited_for = spec.volumes.iter().any(|volume| volume.members().len() == 2);
-    if latest > DRBD_WAITS && is_waited_for {
-        let what = format!("a lost node would be fenced after up to {latest} s, but DRBD waits only {DRBD_WAITS} s");
+    if latest > DRBD_TIMEOUT && is_waited_for {
+        let what = format!("a lost node would be fenced after up to {latest} s, but DRBD waits only {DRBD_TIMEOUT} s");
         let sbd = if spec.sbd.is_some() { ", or `timeout` under `[sbd]`" } else { "" };
         planner.check(Level::Refused, None, what, format!("a shorter `token` under `[corosync]`{sbd}"));
-    } else if latest + failing > DRBD_WAITS && is_waited_for {
+    } else if latest + failing > DRBD_TIMEOUT && is_waited_for {
         let what = format!(
-            "if the first fencing levels hang, the last ends after {} s, but DRBD waits only {DRBD_WAITS} s",
+            "if the first fencing levels hang, the last ends after {} s, but DRBD waits only {DRBD_TIMEOUT} s",
             latest + failing
         );
-        let fix = match (DRBD_WAITS - latest) / count {
+        let fix = match (DRBD_TIMEOUT - latest) / count {
             0..10 => "a shorter `token` under `[corosync]`, or fewer levels".to_owned(),
             each => format!("for the devices of the first levels: pcmk_reboot_timeout = \"{}\"", each.min(20)),
         };
         planner.check(Level::Warning, None, what, fix);
     } else if is_new && spec.has_fence_devices() {
-        let what = format!("a lost node is fenced after {noticed} to {latest} s, before its service starts elsewhere");
+        let what = format!("a lost node is fenced after {detected} to {latest} s, before its service starts elsewhere");
         planner.check(Level::Note, None, what, "for less: a shorter `token` under `[corosync]`");
     } else if let Some(sbd) = spec.sbd.as_ref().filter(|_| is_new) {
-        let what =
-            format!("a lost node is fenced after about {latest} s: SBD alone waits {} s for its reset", sbd.waits());
+        let what = format!(
+            "a lost node is fenced after about {latest} s: SBD alone waits {} s for its reset",
+            sbd.reset_wait()
+        );
         planner.check(Level::Note, None, what, "for less: a device that cuts the power, under [fencing]");
     }
 }
@@ -114,7 +117,7 @@ fn check_parameters(planner: &mut Planner<'_>, PlannedDevice { agent, parameters
     let Some(known) = planner.machines.iter().find_map(|machine| machine.agents.get(*agent)).cloned() else { return };
     let node = Some(*target);
     for name in parameters.keys().filter(|name| !name.starts_with("pcmk_")) {
-        if known.iter().all(|one| one.name != *name) {
+        if known.iter().all(|parameter| parameter.name != *name) {
             let fix = format!("correct it in the cluster file; the parameters: man {agent}");
             planner.check(Level::Refused, node, format!("{agent} has no parameter `{name}`"), fix);
         }
@@ -124,7 +127,9 @@ fn check_parameters(planner: &mut Planner<'_>, PlannedDevice { agent, parameters
         ["action", "plug", "port"].contains(&name)
             || parameters.keys().any(|set| set.trim_end_matches("_script") == name)
     };
-    for missing in known.iter().filter(|one| one.is_required && !is_set(&one.name) && !is_set(&one.old)) {
+    for missing in
+        known.iter().filter(|parameter| parameter.is_required && !is_set(&parameter.name) && !is_set(&parameter.old))
+    {
         let what = format!("{agent} needs the parameter `{}`", missing.name);
         planner.check(Level::Refused, node, what, "add it under [fencing] in the cluster file");
     }

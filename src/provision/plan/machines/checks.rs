@@ -5,20 +5,25 @@ use crate::provision::plan::{Level, Planner, Section};
 use crate::provision::{MachineId, Machines, Net, Probe, Spec};
 
 /// The fix if a libvirt host cannot be read.
-const LIBVIRT_WORKS: &str = "`virsh -c qemu:///system list --all` must work on the libvirt host";
+const LIBVIRT_FIX: &str = "`virsh -c qemu:///system list --all` must work on the libvirt host";
 
 /// The name of a host for a check; `None`: it is the only one.
-fn label(spec: &Spec, at: usize) -> Option<&str> {
-    (spec.hosts().len() > 1).then(|| MachineId::Host(at).name(spec))
+fn label(spec: &Spec, host_index: usize) -> Option<&str> {
+    (spec.hosts().len() > 1).then(|| MachineId::Host(host_index).name(spec))
 }
 
 /// Reports the libvirt hosts that cannot be read. Without them nothing is known about their machines.
-pub(in crate::provision::plan) fn are_hosts_known(planner: &mut Planner<'_>) -> bool {
+pub(in crate::provision::plan) fn check_hosts_readable(planner: &mut Planner<'_>) -> bool {
     let (spec, facts) = (planner.spec, planner.facts);
-    let unknown: Vec<_> = (0..spec.hosts().len()).filter(|at| facts.host(*at).is_none()).collect();
-    for &at in &unknown {
-        let why = if let Some(Probe::Unread(why)) = facts.hosts.get(at) { why.as_str() } else { "no data" };
-        planner.check(Level::Unread, label(spec, at), format!("libvirt host cannot be read: {why}"), LIBVIRT_WORKS);
+    let unknown: Vec<_> = (0..spec.hosts().len()).filter(|host_index| facts.host(*host_index).is_none()).collect();
+    for &host_index in &unknown {
+        let why = if let Some(Probe::Unread(why)) = facts.hosts.get(host_index) { why.as_str() } else { "no data" };
+        planner.check(
+            Level::Unread,
+            label(spec, host_index),
+            format!("libvirt host cannot be read: {why}"),
+            LIBVIRT_FIX,
+        );
     }
     unknown.is_empty()
 }
@@ -29,11 +34,13 @@ pub(super) fn network_of(guest: &Guest<'_>) -> Option<Net> {
 }
 
 /// Adds all checks. Returns whether the machines may be made.
-pub(super) fn allow(planner: &mut Planner<'_>, guests: &[Guest<'_>]) -> bool {
+pub(super) fn check(planner: &mut Planner<'_>, guests: &[Guest<'_>]) -> bool {
     let (spec, facts, before) = (planner.spec, planner.facts, planner.plan.checks.len());
-    for at in (0..facts.hosts.len()).filter(|at| facts.host(*at).is_some_and(|host| !host.machine.is_root)) {
+    for host_index in
+        (0..facts.hosts.len()).filter(|host_index| facts.host(*host_index).is_some_and(|host| !host.machine.is_root))
+    {
         let fix = "run hatui as root, or write `libvirt = \"qemu+ssh://root@HOST/system\"`";
-        planner.check(Level::Refused, label(spec, at), "hatui is not root on the libvirt host", fix);
+        planner.check(Level::Refused, label(spec, host_index), "hatui is not root on the libvirt host", fix);
     }
     for guest in first_new(guests) {
         check_host(planner, guest);

@@ -5,7 +5,7 @@ use crate::format::MACHINE_METADATA;
 use crate::provision::{Machines, Node, Spec};
 
 /// A hash that identifies a machine: the same in each run, different in each cluster (FNV-1a).
-fn number(spec: &Spec, node: &Node) -> String {
+fn machine_hash(spec: &Spec, node: &Node) -> String {
     let name = format!("{}/{}", spec.name, node.name);
     let hash = name.bytes().fold(0x6c62_272e_07bb_0142_62b8_2175_6295_c58d_u128, |hash, byte| {
         (hash ^ u128::from(byte)).wrapping_mul(0x0100_0000_0000_0000_0000_013b)
@@ -15,14 +15,14 @@ fn number(spec: &Spec, node: &Node) -> String {
 
 /// The UUID. libvirt needs it to replace the description of a machine.
 pub(super) fn uuid(spec: &Spec, node: &Node) -> String {
-    let number = number(spec, node);
-    [&number[..8], &number[8..12], &number[12..16], &number[16..20], &number[20..]].join("-")
+    let hash = machine_hash(spec, node);
+    [&hash[..8], &hash[8..12], &hash[12..16], &hash[16..20], &hash[20..]].join("-")
 }
 
 /// The hardware address of the network card.
 pub(super) fn mac(spec: &Spec, node: &Node) -> String {
-    let number = number(spec, node);
-    format!("52:54:00:{}:{}:{}", &number[26..28], &number[28..30], &number[30..])
+    let hash = machine_hash(spec, node);
+    format!("52:54:00:{}:{}:{}", &hash[26..28], &hash[28..30], &hash[30..])
 }
 
 /// The serial number of the data disk. virtio has room for 20 characters.

@@ -31,44 +31,51 @@ pub(super) fn allow(planner: &mut Planner<'_>, booted: &[usize]) {
             planner.machines[0].files.insert(path.to_owned(), File { written: Some(String::new()), ..File::default() });
         }
     }
-    for (at, host) in (0..facts.hosts.len()).filter_map(|at| Some((at, facts.host(at)?))) {
+    for (host_index, host) in
+        (0..facts.hosts.len()).filter_map(|host_index| Some((host_index, facts.host(host_index)?)))
+    {
         // A removed node can be fenced until its machine is gone.
         let leaving = spec.leaving.iter().filter(|node| {
             host.domains.get(&node.name).is_some_and(|domain| domain.cluster.as_ref() == Some(&spec.name))
         });
         let wanted: BTreeSet<_> =
-            spec.nodes.iter().filter(|node| node.host == at).chain(leaving).map(|node| &node.name).collect();
+            spec.nodes.iter().filter(|node| node.host == host_index).chain(leaving).map(|node| &node.name).collect();
         if wanted.is_empty() {
-            forbid(planner, at, host);
+            forbid(planner, host_index, host);
         } else if wanted != host.keys.iter().filter(|(_, key)| **key == public).map(|(name, _)| name).collect() {
-            install(planner, at, host);
+            install(planner, host_index, host);
             let argv = Argv::new(PATH).args(["allow", &spec.name]).args(wanted.into_iter().cloned());
             let job = Job::Run(argv, Input::Text(format!("{public}\n")));
-            planner.step(MachineId::Host(at), "allow the nodes to fence each other, and nothing else", job, 1);
+            planner.step(MachineId::Host(host_index), "allow the nodes to fence each other, and nothing else", job, 1);
         }
     }
 }
 
 /// Removes what [`allow`] left on a host.
-pub(super) fn forbid(planner: &mut Planner<'_>, at: usize, host: &Host) {
+pub(super) fn forbid(planner: &mut Planner<'_>, host_index: usize, host: &Host) {
     let spec = planner.spec;
     let names: Vec<_> = spec.nodes.iter().chain(&spec.leaving).map(|node| node.name.clone()).collect();
     if names.iter().any(|name| host.keys.contains_key(name)) {
-        install(planner, at, host);
+        install(planner, host_index, host);
         let argv = Argv::new(PATH).args(["forbid", &spec.name]).args(names.clone());
-        planner.step(MachineId::Host(at), "remove the key for fencing", Job::Run(argv, Input::Empty), 1);
+        planner.step(MachineId::Host(host_index), "remove the key for fencing", Job::Run(argv, Input::Empty), 1);
     } else if !host.machine.files.contains_key(PATH) {
         return;
     }
     // Other clusters on this host need the program too.
     if host.keys.keys().all(|name| names.contains(name)) {
-        planner.step(MachineId::Host(at), "remove the program for fencing", Job::Remove(vec![PATH.to_owned()]), 1);
+        planner.step(
+            MachineId::Host(host_index),
+            "remove the program for fencing",
+            Job::Remove(vec![PATH.to_owned()]),
+            1,
+        );
     }
 }
 
-fn install(planner: &mut Planner<'_>, at: usize, host: &Host) {
-    if host.machine.text(PATH).is_none_or(|there| there.trim_end() != PROGRAM.trim_end()) {
+fn install(planner: &mut Planner<'_>, host_index: usize, host: &Host) {
+    if host.machine.text(PATH).is_none_or(|installed| installed.trim_end() != PROGRAM.trim_end()) {
         let job = Job::Write { path: PATH.to_owned(), mode: 0o755, content: Input::Text(PROGRAM.to_owned()) };
-        planner.step(MachineId::Host(at), "write the program for fencing", job, 1);
+        planner.step(MachineId::Host(host_index), "write the program for fencing", job, 1);
     }
 }

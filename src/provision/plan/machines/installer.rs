@@ -39,10 +39,10 @@ pub(super) fn install(planner: &mut Planner<'_>, guest: &Guest<'_>) {
 }
 
 /// Deletes the image after its machines.
-pub(super) fn remove(planner: &mut Planner<'_>, machines: &Machines, at: usize, host: &Host) {
+pub(super) fn remove(planner: &mut Planner<'_>, machines: &Machines, host_index: usize, host: &Host) {
     if host.machine.files.contains_key(PATH) {
         planner.step(
-            MachineId::Host(at),
+            MachineId::Host(host_index),
             "remove the program for the installer",
             Job::Remove(vec![PATH.to_owned()]),
             1,
@@ -50,6 +50,6 @@ pub(super) fn remove(planner: &mut Planner<'_>, machines: &Machines, at: usize, 
     }
     if machines.installer.is_some() && host.volumes.contains_key(&machines.image) {
         let argv = virsh(&["vol-delete", "--pool", &machines.pool, &machines.image]);
-        planner.step(MachineId::Host(at), "delete the installed image", Job::Run(argv, Input::Empty), 1);
+        planner.step(MachineId::Host(host_index), "delete the installed image", Job::Run(argv, Input::Empty), 1);
     }
 }

@@ -24,11 +24,11 @@ pub(super) fn image(label: &str, files: &[(&str, Vec<u8>)], size: usize) -> Vec<
         text("", 32),
         text(label, 32),
         vec![0; 8],
-        both(next),
+        both_endian_u32(next),
         vec![0; 32],
-        [both_short(1), both_short(1), both_short(SECTOR as u16)].concat(),
+        [both_endian_u16(1), both_endian_u16(1), both_endian_u16(SECTOR as u16)].concat(),
         // The size of a path table.
-        both(10),
+        both_endian_u32(10),
         [little.to_le_bytes(), [0; 4], big.to_be_bytes(), [0; 4]].concat(),
         root(0),
         // Names of the publisher and the like, and four times that are not given.
@@ -60,12 +60,12 @@ fn record(name: &[u8], sector: u32, size: usize, is_folder: bool) -> Vec<u8> {
     let length = (33 + name.len()).next_multiple_of(2);
     let mut record = [
         vec![length as u8, 0],
-        both(sector),
-        both(size as u32),
+        both_endian_u32(sector),
+        both_endian_u32(size as u32),
         // 2026-01-01: equal content makes an equal image.
         vec![126, 1, 1, 0, 0, 0, 0],
         vec![if is_folder { 2 } else { 0 }, 0, 0],
-        both_short(1),
+        both_endian_u16(1),
         vec![name.len() as u8],
         name.to_vec(),
     ]
@@ -75,10 +75,10 @@ fn record(name: &[u8], sector: u32, size: usize, is_folder: bool) -> Vec<u8> {
 }
 
 /// A number in both byte orders.
-fn both(value: u32) -> Vec<u8> {
+fn both_endian_u32(value: u32) -> Vec<u8> {
     [value.to_le_bytes(), value.to_be_bytes()].concat()
 }
 
-fn both_short(value: u16) -> Vec<u8> {
+fn both_endian_u16(value: u16) -> Vec<u8> {
     [value.to_le_bytes(), value.to_be_bytes()].concat()
 }

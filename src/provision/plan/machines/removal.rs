@@ -13,24 +13,27 @@ pub fn removal(spec: &Spec, facts: &Facts, data: &[String]) -> Plan {
 
 pub(in crate::provision::plan) fn remove_all(planner: &mut Planner<'_>, data: &[String]) {
     let (spec, facts) = (planner.spec, planner.facts);
-    let Some(machines) = spec.machines.as_ref().filter(|_| checks::are_hosts_known(planner)) else { return };
+    let Some(machines) = spec.machines.as_ref().filter(|_| checks::check_hosts_readable(planner)) else { return };
     for node in spec.nodes.iter().chain(&spec.leaving) {
         remove_node(planner, node, data);
     }
-    for (at, host) in (0..facts.hosts.len()).filter_map(|at| Some((at, facts.host(at)?))) {
-        installer::remove(planner, machines, at, host);
-        fencing::forbid(planner, at, host);
+    for (host_index, host) in
+        (0..facts.hosts.len()).filter_map(|host_index| Some((host_index, facts.host(host_index)?)))
+    {
+        installer::remove(planner, machines, host_index, host);
+        fencing::forbid(planner, host_index, host);
     }
 }
 
 /// The facts after the machine of a node was removed with all its disks.
-pub(in crate::provision::plan) fn without(spec: &Spec, facts: &Facts, node: &Node) -> Facts {
+pub(in crate::provision::plan) fn facts_without(spec: &Spec, facts: &Facts, node: &Node) -> Facts {
     let mut after = facts.clone();
     if let (Some(guest), Some(Probe::Read(host))) = (Guest::of(spec, facts, node), after.hosts.get_mut(node.host)) {
         host.domains.remove(guest.name);
-        let is_gone =
-            |file: &String| guest.owns(file) || [domain::system, domain::seed].map(|of| of(guest.name)).contains(file);
-        host.volumes.retain(|file, _| !is_gone(file));
+        let is_deleted = |file: &String| {
+            guest.owns(file) || [domain::system, domain::seed].map(|file_name| file_name(guest.name)).contains(file)
+        };
+        host.volumes.retain(|file, _| !is_deleted(file));
     }
     after
 }
@@ -68,7 +71,7 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
     }
     for file in guest.spec.volume_names().map(|volume| domain::data(name, volume)) {
         if guest.is_attaching(&file) {
-            guest.settle(planner, &file);
+            guest.clear_marker(planner, &file);
         }
     }
     let log = Job::Remove(vec![domain::console(name)]);
@@ -79,9 +82,9 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
 
 /// Removes the old machine of a dead node, with all its copies. The machine that this run made in its place has the new host key;
 /// that of an interrupted run may be in its first boot.
-pub(in crate::provision::plan) fn discard(planner: &mut Planner<'_>, at: usize) {
+pub(in crate::provision::plan) fn discard(planner: &mut Planner<'_>, node_index: usize) {
     let (spec, facts) = (planner.spec, planner.facts);
-    let Some(guest) = Guest::of(spec, facts, &spec.nodes[at]) else { return };
+    let Some(guest) = Guest::of(spec, facts, &spec.nodes[node_index]) else { return };
     let key = |text: &str| text.split_whitespace().nth(1).map(str::to_owned);
     let new = facts.fresh.host_keys.get(guest.name).and_then(|pair| key(&pair.public));
     if guest.is_new && guest.is_running()
@@ -91,8 +94,8 @@ pub(in crate::provision::plan) fn discard(planner: &mut Planner<'_>, at: usize) 
     }
     if guest.is_running() {
         let fix = format!("`virsh destroy {}`; if it is the new machine, leave out --replace", guest.name);
-        planner.refuse(at, "the machine still runs", fix);
+        planner.refuse(node_index, "the machine still runs", fix);
     } else {
-        remove(planner, &guest, &spec.volumes_on(at).map(|volume| volume.name.clone()).collect::<Vec<_>>());
+        remove(planner, &guest, &spec.volumes_on(node_index).map(|volume| volume.name.clone()).collect::<Vec<_>>());
     }
 }

@@ -24,7 +24,7 @@ pub(super) fn seed(guest: &Guest<'_>, network: Net, new_keys: &NewKeys) -> Vec<u
         Input::Empty | Input::Secret(_) => "".into(),
     };
     // JSON is YAML, and quotes everything.
-    let user = json!({
+    let user_data = json!({
         "hostname": name,
         // Without the default user of the image.
         "users": [{ "name": "root" }],
@@ -42,7 +42,7 @@ pub(super) fn seed(guest: &Guest<'_>, network: Net, new_keys: &NewKeys) -> Vec<u
         // A power cut must not leave an empty host key.
         "runcmd": [["sync"], ["touch", DONE], ["sync"]],
     });
-    let own = json!({ "instance-id": format!("hatui-{}-{name}", spec.name), "local-hostname": name });
+    let metadata = json!({ "instance-id": format!("hatui-{}-{name}", spec.name), "local-hostname": name });
     let address = Net { address: node.address, prefix: network.prefix };
     let everywhere = if address.address.is_ipv4() { "0.0.0.0/0" } else { "::/0" };
     let network = json!({
@@ -57,9 +57,9 @@ pub(super) fn seed(guest: &Guest<'_>, network: Net, new_keys: &NewKeys) -> Vec<u
         } },
     });
     let files = [
-        ("META-DATA", format!("{own:#}\n").into_bytes()),
+        ("META-DATA", format!("{metadata:#}\n").into_bytes()),
         ("NETWORK-CONFIG", format!("{network:#}\n").into_bytes()),
-        ("USER-DATA", format!("#cloud-config\n{user:#}\n").into_bytes()),
+        ("USER-DATA", format!("#cloud-config\n{user_data:#}\n").into_bytes()),
     ];
     iso::image("CIDATA", &files, SIZE)
 }

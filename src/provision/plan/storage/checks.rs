@@ -1,6 +1,6 @@
 //! Why nothing may be written to the disks of a volume.
 
-use super::{NodeCopy, is_nine};
+use super::{NodeCopy, uses_drbd9};
 use crate::provision::plan::resource_file::ConfiguredResource;
 use crate::provision::plan::{Planner, grow, replace};
 use crate::provision::spec::reserved;
@@ -13,20 +13,26 @@ const WORLD_WIDE: [&str; 3] = ["/dev/disk/by-id/scsi-3", "/dev/disk/by-id/wwn-",
 type Obstacle = (Option<usize>, String, String);
 
 pub(super) fn obstacle(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCopy]) -> Option<Obstacle> {
-    let of_machine =
-        planner.spec.each().find_map(|at| of_machine(planner, volume, at).map(|(what, fix)| (Some(at), what, fix)));
+    let of_machine = planner
+        .spec
+        .node_indexes()
+        .find_map(|index| machine_obstacle(planner, volume, index).map(|(what, fix)| (Some(index), what, fix)));
     of_machine
-        .or_else(|| of_copies(&volume.name, copies))
-        .or_else(|| of_lost_copy(planner, &volume.name, copies))
-        .or_else(|| of_quorum(planner, volume))
-        .or_else(|| of_filesystem(planner, volume, copies))
+        .or_else(|| copies_obstacle(&volume.name, copies))
+        .or_else(|| lost_copy_obstacle(planner, &volume.name, copies))
+        .or_else(|| quorum_obstacle(planner, volume))
+        .or_else(|| filesystem_obstacle(planner, volume, copies))
 }
 
-fn of_machine(planner: &Planner<'_>, volume: &Volume, at: usize) -> Option<(String, String)> {
-    let (name, machine, members) = (&volume.name, &planner.machines[at], volume.members());
+fn machine_obstacle(planner: &Planner<'_>, volume: &Volume, node_index: usize) -> Option<(String, String)> {
+    let (name, machine, members) = (&volume.name, &planner.machines[node_index], volume.members());
     let file = ConfiguredResource::on(machine, name);
     if let Some(file) = file.filter(|file| {
-        if file.disk(&machine.name).is_some() { !volume.nodes.contains(&at) } else { !members.contains(&at) }
+        if file.disk(&machine.name).is_some() {
+            !volume.nodes.contains(&node_index)
+        } else {
+            !members.contains(&node_index)
+        }
     }) {
         let fix = format!(
             "under [[volume]]: nodes = {:?}",
@@ -34,7 +40,7 @@ fn of_machine(planner: &Planner<'_>, volume: &Volume, at: usize) -> Option<(Stri
         );
         return Some((format!("has {name}, but not in the cluster file: a copy is removed only with its node"), fix));
     }
-    if !members.contains(&at) {
+    if !members.contains(&node_index) {
         return None;
     }
     let (module, replica) = (&machine.drbd.module, machine.replica(name));
@@ -42,13 +48,14 @@ fn of_machine(planner: &Planner<'_>, volume: &Volume, at: usize) -> Option<(Stri
         let what = format!("the kernel {} has no DRBD module", machine.kernel);
         return Some((what, format!("on Ubuntu: apt-get install linux-modules-extra-{}", machine.kernel)));
     }
-    if let Some(keyword) = [name, &planner.spec.nodes[at].name].iter().find(|own| reserved::is_keyword_of(module, own))
+    if let Some(keyword) =
+        [name, &planner.spec.nodes[node_index].name].iter().find(|own| reserved::is_keyword_of(module, own))
     {
         let what = format!("`{keyword}` is a keyword in the configuration of DRBD {module}");
         return Some((what, "choose another name in the cluster file".to_owned()));
     }
-    let needs_nine = members.len() > 2 || replica.format == 9 || is_nine(planner, volume);
-    if needs_nine && module.starts_with('8') {
+    let needs_drbd9 = members.len() > 2 || replica.format == 9 || uses_drbd9(planner, volume);
+    if needs_drbd9 && module.starts_with('8') {
         return Some((
             format!("{name} needs DRBD 9, but the module is {module}"),
             "in the cluster file: [drbd] with a version 9".to_owned(),
@@ -65,23 +72,24 @@ fn of_machine(planner: &Planner<'_>, volume: &Volume, at: usize) -> Option<(Stri
 }
 
 /// A blank disk in the place of a copy would be filled from another copy, which may be older than the lost one.
-fn of_lost_copy(planner: &Planner<'_>, name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
+fn lost_copy_obstacle(planner: &Planner<'_>, name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
     copies.iter().filter(|copy| copy.has_data()).find_map(|source| {
-        let machine = &planner.machines[source.at];
+        let machine = &planner.machines[source.node_index];
         let file = ConfiguredResource::on(machine, name)?;
         let blank = copies.iter().filter(|copy| !copy.disk.has_metadata());
-        let mut lost = blank.map(|copy| &planner.spec.nodes[copy.at].name).filter(|node| file.disk(node).is_some());
-        let (what, fix) = lost.find_map(|node| replace::still_counts(machine, name, node))?;
-        Some((Some(source.at), what, fix))
+        let mut lost =
+            blank.map(|copy| &planner.spec.nodes[copy.node_index].name).filter(|node| file.disk(node).is_some());
+        let (what, fix) = lost.find_map(|node| replace::dead_copy_obstacle(machine, name, node))?;
+        Some((Some(source.node_index), what, fix))
     })
 }
 
 /// With DRBD's quorum, a Primary without a majority gives I/O errors. New nodes connect only after it counts them.
-fn of_quorum(planner: &Planner<'_>, volume: &Volume) -> Option<Obstacle> {
+fn quorum_obstacle(planner: &Planner<'_>, volume: &Volume) -> Option<Obstacle> {
     let (name, members) = (&volume.name, volume.members());
-    let primary = &planner.machines[planner.active(name)?];
+    let primary = &planner.machines[planner.active_node(name)?];
     let file = ConfiguredResource::on(primary, name)?;
-    let old = members.iter().filter(|at| file.hosts().any(|host| host == planner.spec.nodes[**at].name)).count();
+    let old = members.iter().filter(|index| file.hosts().any(|host| host == planner.spec.nodes[**index].name)).count();
     let is_safe = members.len() == 2
         || old == members.len()
         || (2 * old > members.len() && old == file.hosts().count() && primary.replica(name).is_connected());
@@ -91,7 +99,7 @@ fn of_quorum(planner: &Planner<'_>, volume: &Volume) -> Option<Obstacle> {
     })
 }
 
-fn of_copies(name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
+fn copies_obstacle(name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
     let is_shared = |copy: &&NodeCopy| {
         let link = &copy.disk.link;
         WORLD_WIDE.iter().any(|start| link.starts_with(start))
@@ -106,7 +114,7 @@ fn of_copies(name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
     if let (Some(_), Some(copy)) = (blank().next(), with_data().find(|copy| copy.replica.disk != "UpToDate")) {
         let state = if copy.replica.is_up() { copy.replica.disk.as_str() } else { "down" };
         let what = format!("{name} is {state}: it may lack the latest writes, and the other disk is blank");
-        return Some((Some(copy.at), what, format!("make this copy UpToDate first: drbdadm status {name}")));
+        return Some((Some(copy.node_index), what, format!("make this copy UpToDate first: drbdadm status {name}")));
     }
     // The metadata needs a bit for each 4 KiB.
     let needed = with_data().map(|copy| copy.replica.size.saturating_add(copy.replica.size >> 15));
@@ -114,11 +122,11 @@ fn of_copies(name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
     let needed = needed.chain(imported).max().unwrap_or(0);
     if let Some(copy) = blank().find(|copy| copy.disk.size < needed) {
         let what = format!("{} is too small for {name}: {} of {needed} bytes", copy.disk.path, copy.disk.size);
-        return Some((Some(copy.at), what, "use a larger disk".to_owned()));
+        return Some((Some(copy.node_index), what, "use a larger disk".to_owned()));
     }
     if let Some(copy) = copies.iter().find(|copy| copy.replica.connection == "StandAlone") {
         let what = format!("{name} is StandAlone: split brain, or disconnected by hand");
-        return Some((Some(copy.at), what, "hatui status".to_owned()));
+        return Some((Some(copy.node_index), what, "hatui status".to_owned()));
     }
     let is_incomplete = |copy: &NodeCopy| copy.replica.disk != "UpToDate" && copy.replica.is_connected();
     (with_data().next().is_some() && copies.iter().all(is_incomplete)).then(|| {
@@ -128,21 +136,22 @@ fn of_copies(name: &str, copies: &[NodeCopy]) -> Option<Obstacle> {
     })
 }
 
-fn of_filesystem(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCopy]) -> Option<Obstacle> {
+fn filesystem_obstacle(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCopy]) -> Option<Obstacle> {
     let (name, wanted) = (&volume.name, volume.filesystem.word());
     let is_new = !copies.iter().any(NodeCopy::has_data);
     copies.iter().find_map(|copy| {
         let (found, disk, path) = (copy.filesystem()?, &copy.disk, &copy.disk.path);
-        let has_rival =
-            copies.iter().any(|other| other.at != copy.at && (other.has_data() || other.filesystem().is_some()));
-        let room = disk.size.saturating_sub(grow::metadata(disk.size));
+        let other_has_data = copies
+            .iter()
+            .any(|other| other.node_index != copy.node_index && (other.has_data() || other.filesystem().is_some()));
+        let room = disk.size.saturating_sub(grow::metadata_size(disk.size));
         let (what, fix) = if is_new && !disk.is_imported {
-            let import = Erasure::of(&planner.spec.nodes[copy.at].name, disk);
+            let import = Erasure::of(&planner.spec.nodes[copy.node_index].name, disk);
             let fix = format!("to keep its data: --import {import}; else: drbdadm down {name}; wipefs --all {path}");
             (format!("{name} has {found}, but its copies were never synchronized"), fix)
         } else if found != wanted {
             (format!("{name} has {found}, not {wanted}"), format!("in the cluster file: filesystem = \"{found}\""))
-        } else if disk.is_imported && !copy.has_data() && has_rival {
+        } else if disk.is_imported && !copy.has_data() && other_has_data {
             (
                 format!("{path} cannot be imported: another copy of {name} has data"),
                 "import it into a new volume".to_owned(),
@@ -153,11 +162,11 @@ fn of_filesystem(planner: &Planner<'_>, volume: &Volume, copies: &[NodeCopy]) ->
             } else {
                 String::new()
             };
-            let fix = format!("enlarge the disk by {} MiB{shrink}", (grow::metadata(disk.size) >> 20) + 2);
+            let fix = format!("enlarge the disk by {} MiB{shrink}", (grow::metadata_size(disk.size) >> 20) + 2);
             (format!("{found} on {path} leaves no room for DRBD's metadata"), fix)
         } else {
             return None;
         };
-        Some((Some(copy.at), what, fix))
+        Some((Some(copy.node_index), what, fix))
     })
 }

@@ -34,7 +34,7 @@ pub(crate) struct NodeData {
 }
 
 /// The node ids and names.
-pub(crate) fn numbers(base: Base) -> Vec<(u32, &'static str)> {
+pub(crate) fn node_ids(base: Base) -> Vec<(u32, &'static str)> {
     match base {
         Base::Three | Base::Unheard => vec![(1, "ha-node-1"), (2, "ha-node-2"), (3, "ha-node-3")],
         Base::Two | Base::Two84 => vec![(1, "ha-node-1"), (2, "ha-node-2")],
@@ -46,13 +46,13 @@ fn text(value: &str) -> Text {
 }
 
 /// The data of the nodes of a healthy cluster.
-pub(crate) fn voices(case: &Case) -> BTreeMap<String, NodeData> {
-    let nodes = numbers(case.base);
+pub(crate) fn healthy_nodes(case: &Case) -> BTreeMap<String, NodeData> {
+    let nodes = node_ids(case.base);
     let watched = nodes.iter().filter(|(_, name)| !case.unwatched.iter().any(|node| node == name));
-    watched.map(|(id, name)| ((*name).to_owned(), voice(case, *id, name, &nodes))).collect()
+    watched.map(|(id, name)| ((*name).to_owned(), healthy_node(case, *id, name, &nodes))).collect()
 }
 
-fn voice(case: &Case, id: u32, name: &str, nodes: &[(u32, &str)]) -> NodeData {
+fn healthy_node(case: &Case, id: u32, name: &str, nodes: &[(u32, &str)]) -> NodeData {
     let member = |(id, name): &(u32, &str)| Member {
         id: Some(NodeId(*id)),
         online: Some(true),
@@ -172,15 +172,15 @@ impl NodeData {
     }
 
     /// All data after a new connection.
-    pub(crate) fn all(&self, at: Stamp) -> Vec<Observation> {
+    pub(crate) fn initial_observations(&self, at: Stamp) -> Vec<Observation> {
         let mut observed = vec![Observed::Contact(Contact::Connected)];
-        observed.extend(self.greetings());
+        observed.extend(self.hellos());
         observed.extend(self.facts());
         self.observations(observed, at)
     }
 
     /// The first message of each feed.
-    fn greetings(&self) -> [Observed; 3] {
+    fn hellos(&self) -> [Observed; 3] {
         let name = self.named.then(|| NodeName::new(&self.name));
         let identity = Identity { host: text(&self.name), name, uid: Some(0) };
         Feed::ALL.map(|feed| Observed::Hello(feed, identity.clone()))
@@ -235,7 +235,7 @@ impl NodeData {
         let before: Vec<Observed> = self.facts();
         observations::pacemaker(&mut self.status, step);
         self.cib.num_updates = step.updates.unwrap_or(self.cib.num_updates);
-        observations::corosync(self, step, &numbers(base));
+        observations::corosync(self, step, &node_ids(base));
         for (option, value) in &step.options {
             let options = self.options.get_or_insert_default();
             options.retain(|(known, _)| *known != option.as_str());
@@ -267,16 +267,16 @@ impl NodeData {
             observed.push(Observed::Contact(observations::contact(contact, at)));
         }
         if step.greets {
-            observed.extend(self.greetings());
+            observed.extend(self.hellos());
         }
         for (tool, kind) in &step.tools {
             let (feed, tool) = tool.split_once(' ').expect("feed and tool");
             observed.push(match kind.as_str() {
-                "works" => Observed::ToolWorks(observations::feed(feed), text(tool), text(brings(tool))),
+                "works" => Observed::ToolWorks(observations::feed(feed), text(tool), text(frame_kind(tool))),
                 kind => Observed::ToolFailed(
                     observations::feed(feed),
                     text(tool),
-                    text(brings(tool)),
+                    text(frame_kind(tool)),
                     observations::connection_error(kind),
                 ),
             });
@@ -299,7 +299,7 @@ impl NodeData {
 }
 
 /// The kind of frame that a tool sends, if there is only one.
-fn brings(tool: &str) -> &'static str {
+fn frame_kind(tool: &str) -> &'static str {
     match tool {
         "corosync-quorumtool" => "quorum",
         "corosync-cfgtool" => "links",

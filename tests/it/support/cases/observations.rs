@@ -77,26 +77,26 @@ fn primitive(id: &str, line: &str) -> Primitive {
         "disk" => "ocf:heartbeat:Filesystem",
         _ => "ocf:heartbeat:Dummy",
     };
-    let mut made = Primitive::named(id, agent);
+    let mut result = Primitive::named(id, agent);
     for (at, word) in line.split_whitespace().enumerate() {
         match word {
-            word if at == 0 => made.role = role(word),
-            "failed" => made.failed = Some(true),
-            "blocked" => made.blocked = Some(true),
-            "ignored" => made.failure_ignored = Some(true),
-            "orphaned" => made.orphaned = Some(true),
-            "unmanaged" => made.managed = Some(false),
-            "maintenance" => made.maintenance = Some(true),
+            word if at == 0 => result.role = role(word),
+            "failed" => result.failed = Some(true),
+            "blocked" => result.blocked = Some(true),
+            "ignored" => result.failure_ignored = Some(true),
+            "orphaned" => result.orphaned = Some(true),
+            "unmanaged" => result.managed = Some(false),
+            "maintenance" => result.maintenance = Some(true),
             word => match word.split_once('=') {
-                Some(("target", value)) => made.target = Some(role(value)),
-                Some(("pending", value)) => made.pending = Some(text(value)),
-                Some(("locked", value)) => made.locked_to = Some(NodeName::new(value)),
+                Some(("target", value)) => result.target = Some(role(value)),
+                Some(("pending", value)) => result.pending = Some(text(value)),
+                Some(("locked", value)) => result.locked_to = Some(NodeName::new(value)),
                 Some(_) => panic!("no such word: {word}"),
-                None => made.on.push(NodeName::new(word)),
+                None => result.on.push(NodeName::new(word)),
             },
         }
     }
-    made
+    result
 }
 
 fn role(word: &str) -> Role {
@@ -147,9 +147,9 @@ pub(crate) fn pacemaker(status: &mut PacemakerStatus, step: &Step) {
     if let Some(lines) = &step.bans {
         status.bans = lines.iter().map(|line| ban(line)).collect();
     }
-    let with = |dc: &Dc| if let Dc::Node { with_quorum, .. } = dc { *with_quorum } else { None };
+    let quorum_of = |dc: &Dc| if let Dc::Node { with_quorum, .. } = dc { *with_quorum } else { None };
     if let Some(dc) = &step.dc {
-        let with_quorum = with(&status.dc).or(Some(true));
+        let with_quorum = quorum_of(&status.dc).or(Some(true));
         status.dc = if dc == "none" { Dc::None } else { Dc::Node { name: NodeName::new(dc), with_quorum } };
     }
     if let (Some(now), Dc::Node { with_quorum, .. }) = (step.with_quorum, &mut status.dc) {
@@ -274,14 +274,14 @@ pub(crate) fn order(line: &str) -> StartOrder {
 }
 
 /// Applies a step to quorum and links.
-pub(crate) fn corosync(voice: &mut NodeData, step: &Step, numbers: &[(u32, &str)]) {
+pub(crate) fn corosync(data: &mut NodeData, step: &Step, numbers: &[(u32, &str)]) {
     let number = |name: &str| NodeId(numbers.iter().find(|(_, known)| *known == name).expect("a node").0);
     if let Some(change) = &step.quorum {
-        let quorum = &mut voice.quorum;
+        let quorum = &mut data.quorum;
         if let Some(members) = &change.members {
             let votes = |name: &String| change.votes.get(name).copied().unwrap_or(1);
-            let one = |name: &String| Voter { id: number(name), votes: Some(votes(name)), name: NodeName::new(name) };
-            quorum.members = members.iter().map(one).collect();
+            let voter = |name: &String| Voter { id: number(name), votes: Some(votes(name)), name: NodeName::new(name) };
+            quorum.members = members.iter().map(voter).collect();
             quorum.total_votes = Some(members.iter().map(votes).sum());
         }
         quorum.ring = change.ring.as_deref().map(RingId::new).or(quorum.ring.take());
@@ -297,23 +297,23 @@ pub(crate) fn corosync(voice: &mut NodeData, step: &Step, numbers: &[(u32, &str)
         let tokens: Vec<&str> = line.splitn(3, ' ').collect();
         let state = LinkState::from(tokens[2]);
         let wanted: u32 = tokens[0].parse().expect("a number");
-        let link = voice.links.iter_mut().find(|link| link.number == wanted).expect("a link");
+        let link = data.links.iter_mut().find(|link| link.number == wanted).expect("a link");
         if tokens[1] == "whole" {
             link.peers.clear();
             link.whole = Some(state);
-        } else if tokens[1] != voice.name {
+        } else if tokens[1] != data.name {
             link.peers.insert(number(tokens[1]), state);
         }
     }
     for line in &step.latency {
         let tokens: Vec<&str> = line.split(' ').collect();
-        if tokens[1] != voice.name {
+        if tokens[1] != data.name {
             let average = tokens[2].parse().ok();
             let latency = Latency { average_us: average, ..Latency::default() };
-            voice.latency.insert((number(tokens[1]), tokens[0].parse().expect("a number")), latency);
+            data.latency.insert((number(tokens[1]), tokens[0].parse().expect("a number")), latency);
         }
     }
-    voice.token = step.token_ms.map(Duration::from_millis).or(voice.token);
+    data.token = step.token_ms.map(Duration::from_millis).or(data.token);
 }
 
 /// A feed by its name.

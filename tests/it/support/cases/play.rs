@@ -5,7 +5,7 @@ use std::time::Duration;
 use hatui::model::{Cluster, Finding, Observation, headline};
 use hatui::wire::{NodeKey, Stamp};
 
-use super::cluster::{numbers, voices};
+use super::cluster::{healthy_nodes, node_ids};
 use super::situation::{Base, Case};
 
 /// The order of the nodes that send data at the same moment.
@@ -41,19 +41,19 @@ fn moment(second: u64) -> Stamp {
     Stamp::from_secs(START + second)
 }
 
-fn hear(cluster: &mut Cluster, mut spoken: Vec<Vec<Observation>>, order: Order, now: Stamp) {
+fn apply_all(cluster: &mut Cluster, mut batches: Vec<Vec<Observation>>, order: Order, now: Stamp) {
     match order {
         Order::Named | Order::Twice => {}
-        Order::Reversed => spoken.reverse(),
-        Order::Rotated if spoken.is_empty() => {}
-        Order::Rotated => spoken.rotate_right(1),
+        Order::Reversed => batches.reverse(),
+        Order::Rotated if batches.is_empty() => {}
+        Order::Rotated => batches.rotate_right(1),
     }
-    for observation in spoken.iter().flatten() {
+    for observation in batches.iter().flatten() {
         cluster.apply(observation);
     }
     if order == Order::Twice {
         cluster.refresh(now);
-        for observation in spoken.iter().flatten() {
+        for observation in batches.iter().flatten() {
             cluster.apply(observation);
         }
     }
@@ -62,15 +62,18 @@ fn hear(cluster: &mut Cluster, mut spoken: Vec<Vec<Observation>>, order: Order, 
 
 /// Plays a case to its end.
 pub(crate) fn play(case: &Case, order: Order) -> Outcome {
-    let mut voices = voices(case);
-    let watched = numbers(case.base).into_iter().filter(|(_, name)| !case.unwatched.iter().any(|node| node == name));
+    let mut nodes = healthy_nodes(case);
+    let watched = node_ids(case.base).into_iter().filter(|(_, name)| !case.unwatched.iter().any(|node| node == name));
     let mut cluster = Cluster::new(watched.map(|(_, name)| NodeKey::new(name)), moment(0));
     cluster.refresh(moment(0));
-    let heard = case.base != Base::Unheard;
-    if heard {
-        let spoken =
-            voices.values().filter(|voice| voice.silent.is_empty()).map(|voice| voice.all(moment(0))).collect();
-        hear(&mut cluster, spoken, order, moment(0));
+    let has_data = case.base != Base::Unheard;
+    if has_data {
+        let batches = nodes
+            .values()
+            .filter(|data| data.silent.is_empty())
+            .map(|data| data.initial_observations(moment(0)))
+            .collect();
+        apply_all(&mut cluster, batches, order, moment(0));
     }
     let end = case.at.unwrap_or_else(|| case.step.iter().map(|step| step.at).max().unwrap_or(0));
     // Long idle times are skipped; the nodes send data again well before the next step.
@@ -79,13 +82,13 @@ pub(crate) fn play(case: &Case, order: Order) -> Outcome {
     };
     for second in (0..=end).filter(|second| soon(*second)) {
         let now = moment(second);
-        let beats = voices.values().filter(|_| heard).map(|voice| voice.beat(now)).collect();
-        hear(&mut cluster, beats, order, now);
+        let beats = nodes.values().filter(|_| has_data).map(|data| data.beat(now)).collect();
+        apply_all(&mut cluster, beats, order, now);
         for step in case.step.iter().filter(|step| step.at == second) {
-            let speaks = |name: &String| step.by.is_empty() || step.by.contains(name);
-            let speakers = voices.iter_mut().filter(|(name, _)| speaks(name));
-            let spoken = speakers.map(|(_, voice)| voice.step(step, case.base, now)).collect();
-            hear(&mut cluster, spoken, order, now);
+            let is_sender = |name: &String| step.by.is_empty() || step.by.contains(name);
+            let senders = nodes.iter_mut().filter(|(name, _)| is_sender(name));
+            let batches = senders.map(|(_, data)| data.step(step, case.base, now)).collect();
+            apply_all(&mut cluster, batches, order, now);
         }
     }
     let now = moment(end);

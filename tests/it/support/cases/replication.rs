@@ -13,12 +13,12 @@ fn text(value: &str) -> Text {
 
 /// The configuration of a resource.
 pub(crate) fn policies(options: &BTreeMap<String, String>) -> DrbdPolicies {
-    let of = |key: &str| options.get(key).map(|word| text(word));
+    let option = |key: &str| options.get(key).map(|word| text(word));
     DrbdPolicies {
-        fencing: of("fencing"),
-        fence_peer: of("fence-peer"),
-        quorum: of("quorum"),
-        after_split: ["after-sb-0pri", "after-sb-1pri", "after-sb-2pri"].map(of),
+        fencing: option("fencing"),
+        fence_peer: option("fence-peer"),
+        quorum: option("quorum"),
+        after_split: ["after-sb-0pri", "after-sb-1pri", "after-sb-2pri"].map(option),
     }
 }
 

@@ -9,7 +9,7 @@ use crate::app::units;
 use crate::model::{DrbdOption, DrbdSetting, DrbdSettings, NodeName, ReplicaSet, Text};
 
 /// The widest value.
-const WIDEST: usize = 24;
+const MAX_VALUE_WIDTH: usize = 24;
 
 /// An option with its values: whether they are the same, its name, the value in the file, the value in force.
 type OptionRow<'a> = (bool, &'a str, String, String);
@@ -22,8 +22,8 @@ pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, page: &mut Pa
     let mut rows: BTreeMap<OptionRow<'_>, Vec<NodeOption<'_>>> = BTreeMap::new();
     for (node, all) in settings {
         for setting in all.iter().flatten() {
-            let file = setting.file.as_ref().map_or_else(|| "not set".to_owned(), |value| shown(value));
-            let row = (!setting.differs(), setting.in_force.name.as_str(), file, shown(&setting.value()));
+            let file = setting.file.as_ref().map_or_else(|| "not set".to_owned(), |value| value_cell(value));
+            let row = (!setting.differs(), setting.in_force.name.as_str(), file, value_cell(&setting.value()));
             rows.entry(row).or_default().push((node, &setting.in_force));
         }
     }
@@ -40,9 +40,9 @@ pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, page: &mut Pa
     for ((same, name, file, in_force), scopes) in &rows {
         let (tone, sign) = if *same { (Tone::Plain, "") } else { (Tone::Differs, "▲") };
         let several = rows.keys().filter(|(_, other, ..)| other == name).count() > 1;
-        let place = if several { place(replica, settings, scopes) } else { String::new() };
+        let scope = if several { scope_label(replica, settings, scopes) } else { String::new() };
         let cells = [sign, name, file, in_force].map(|cells| (tone, cells.to_owned()));
-        table.push(cells.into_iter().chain([(Tone::Dim, place)]).collect());
+        table.push(cells.into_iter().chain([(Tone::Dim, scope)]).collect());
     }
     if !rows.is_empty() {
         grid(&table, page);
@@ -51,7 +51,7 @@ pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, page: &mut Pa
         page.item(2, Line::of(Tone::Warn, format!("{node}: unknown: {why}")));
     }
     // On a disconnected or detached resource, the command would also connect and attach.
-    if differing > 0 && replica.is_whole() {
+    if differing > 0 && replica.is_in_sync() {
         let differs = |all: &Result<Vec<DrbdSetting>, Text>| all.iter().flatten().any(DrbdSetting::differs);
         let nodes = settings.iter().filter(|(_, all)| differs(all)).map(|(node, _)| node);
         let commands = nodes.map(|node| Text::from(format!("{node}# drbdadm adjust {}", replica.name)));
@@ -60,12 +60,12 @@ pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, page: &mut Pa
 }
 
 /// A value in its column.
-fn shown(value: &str) -> String {
-    if value.is_empty() { "none".to_owned() } else { cut(value, WIDEST) }
+fn value_cell(value: &str) -> String {
+    if value.is_empty() { "none".to_owned() } else { cut(value, MAX_VALUE_WIDTH) }
 }
 
 /// The node, volume or peer that all rows have in common: `on ha-node-1`, `volume 1`.
-fn place(replica: &ReplicaSet, settings: &DrbdSettings, scopes: &[NodeOption<'_>]) -> String {
+fn scope_label(replica: &ReplicaSet, settings: &DrbdSettings, scopes: &[NodeOption<'_>]) -> String {
     let mut parts = Vec::new();
     if let Some(Some(volume)) = common(scopes.iter().map(|(_, option)| option.volume)) {
         parts.push(format!("volume {volume}"));

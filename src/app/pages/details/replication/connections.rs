@@ -10,10 +10,10 @@ use crate::app::{labels, units};
 use crate::model::{ConnectionState, CopyPair, DrbdConnection, NodeName, PeerVolume, ReplicaSet, Replication, Resync};
 
 /// If more connections than this are healthy, they are counted, not drawn.
-const MANY: usize = 6;
+const MAX_HEALTHY_SHOWN: usize = 6;
 
 /// The widest name of a node.
-const WIDEST: usize = 24;
+const MAX_NAME_WIDTH: usize = 24;
 
 /// A line between two nodes.
 struct ConnectionLine {
@@ -39,26 +39,26 @@ pub(super) fn write(context: &PageContext<'_>, replica: &ReplicaSet, page: &mut 
     page.heading("Connections:");
     let mut connections: Vec<&DrbdConnection> = replica.ties.iter().collect();
     connections.sort_by_cached_key(|connection| {
-        (is_quiet(replica, connection), connection.is_connected(), !connection.given_up())
+        (is_healthy(replica, connection), connection.is_connected(), !connection.is_standalone())
     });
-    let quiet = connections.iter().filter(|connection| is_quiet(replica, connection)).count();
-    if quiet > MANY {
-        connections.truncate(connections.len() - quiet);
+    let healthy = connections.iter().filter(|connection| is_healthy(replica, connection)).count();
+    if healthy > MAX_HEALTHY_SHOWN {
+        connections.truncate(connections.len() - healthy);
     }
     let drawn: Vec<(&DrbdConnection, Vec<ConnectionLine>)> =
         connections.into_iter().map(|connection| (connection, draw(replica, connection))).collect();
     let lines = || drawn.iter().flat_map(|(_, lines)| lines);
     let name = lines().map(|line| columns(&line.left)).max().unwrap_or(0);
-    let width = lines().map(|line| line.between.least()).max().unwrap_or(0);
+    let width = lines().map(|line| line.between.min_width()).max().unwrap_or(0);
     for (connection, lines) in &drawn {
         for line in lines {
             line.write(name, width, page);
         }
         notes(context, replica, connection, page);
     }
-    if quiet > MANY {
+    if healthy > MAX_HEALTHY_SHOWN {
         let which = if drawn.is_empty() { "all" } else { "the other" };
-        page.item(2, Line::plain(format!("{which} {quiet} connections: ")).and(Tone::Good, "Connected"));
+        page.item(2, Line::plain(format!("{which} {healthy} connections: ")).and(Tone::Good, "Connected"));
     }
 }
 
@@ -69,7 +69,7 @@ fn pairs<'a>(replica: &'a ReplicaSet, connection: &DrbdConnection) -> impl Itera
 }
 
 /// Whether a connection is Connected, with nothing else to show.
-fn is_quiet(replica: &ReplicaSet, connection: &DrbdConnection) -> bool {
+fn is_healthy(replica: &ReplicaSet, connection: &DrbdConnection) -> bool {
     let mut reports = pairs(replica, connection).flat_map(|(_, pair)| pair.reports());
     connection.is_connected()
         && syncs(replica, connection).is_empty()
@@ -86,8 +86,8 @@ fn syncs<'a>(replica: &'a ReplicaSet, connection: &DrbdConnection) -> Vec<(u32, 
 /// The lines of a connection: one for each direction of its resyncs, or one with its state.
 fn draw(replica: &ReplicaSet, connection: &DrbdConnection) -> Vec<ConnectionLine> {
     let line = |(left, right): (&NodeName, &NodeName), tone, between| ConnectionLine {
-        left: cut_middle(left, WIDEST),
-        right: cut_middle(right, WIDEST),
+        left: cut_middle(left, MAX_NAME_WIDTH),
+        right: cut_middle(right, MAX_NAME_WIDTH),
         tone,
         between,
     };
@@ -111,7 +111,7 @@ fn draw(replica: &ReplicaSet, connection: &DrbdConnection) -> Vec<ConnectionLine
         let (tone, between) = if connection.is_connected() {
             (Tone::Good, LineMiddle::Whole("Connected".to_owned(), false))
         } else {
-            let tone = if connection.given_up() { Tone::Bad } else { Tone::Warn };
+            let tone = if connection.is_standalone() { Tone::Bad } else { Tone::Warn };
             (tone, LineMiddle::Broken(word(connection.a_report.as_ref()), word(connection.b_report.as_ref())))
         };
         lines.push(line((&connection.a, &connection.b), tone, between));
@@ -121,7 +121,7 @@ fn draw(replica: &ReplicaSet, connection: &DrbdConnection) -> Vec<ConnectionLine
 
 impl LineMiddle {
     /// The smallest width of the drawing, in columns.
-    fn least(&self) -> usize {
+    fn min_width(&self) -> usize {
         match self {
             Self::Whole(word, _) => columns(word) + 9,
             Self::Broken(a, b) => columns(a) + columns(b) + 11,
@@ -129,8 +129,8 @@ impl LineMiddle {
     }
 
     /// The drawing, `width` columns wide if that is enough.
-    fn drawn(&self, width: usize) -> String {
-        let room = width.max(self.least());
+    fn render(&self, width: usize) -> String {
+        let room = width.max(self.min_width());
         match self {
             Self::Whole(word, arrow) => {
                 let dashes = room - columns(word) - 3;
@@ -150,7 +150,7 @@ impl ConnectionLine {
     /// Puts the line, with the names of the nodes in columns of `name` and the drawing in `width`, if there is room.
     fn write(&self, name: usize, width: usize, page: &mut PageBuilder) {
         let line = |left: String, width: usize| {
-            let between = self.between.drawn(width);
+            let between = self.between.render(width);
             Line::of(Tone::Accent, left)
                 .then(" ")
                 .and(self.tone, between)
@@ -180,7 +180,7 @@ fn notes(context: &PageContext<'_>, replica: &ReplicaSet, connection: &DrbdConne
         [&connection.a_report, &connection.b_report].into_iter().flatten().collect();
     states.dedup();
     for state in states.into_iter().filter(|state| **state != ConnectionState::Connected) {
-        page.item(4, Line::of(Tone::Dim, format!("{}: {}", state.word(), labels::connection_means(state))));
+        page.item(4, Line::of(Tone::Dim, format!("{}: {}", state.word(), labels::explain_connection(state))));
     }
     let connected = connection.is_connected();
     let mut sums: BTreeMap<(Option<&NodeName>, &str), u64> = BTreeMap::new();
@@ -236,10 +236,10 @@ pub(super) fn progress(context: &PageContext<'_>, volume: u32, resync: &Resync) 
         resync.done.map_or_else(|| "progress unknown".to_owned(), |done| format!("{} done", units::percent(done)));
     let mut parts = vec![(Tone::Plain, done)];
     parts.extend(resync.left_kib.map(|left| (Tone::Plain, format!("{} left", units::size(left)))));
-    if resync.is_held() {
+    if resync.is_paused() {
         parts.push((Tone::Warn, resync.pause()));
-    } else if let Some(still) = resync.stalled(context.now) {
-        parts.push((Tone::Bad, format!("no progress for {}", span(still))));
+    } else if let Some(stalled) = resync.stalled(context.now) {
+        parts.push((Tone::Bad, format!("no progress for {}", span(stalled))));
     } else {
         parts.extend(resync.rate_kib_s.map(|rate| (Tone::Plain, units::rate(rate))));
         let end = if resync.verify { "done in" } else { "redundant again in" };

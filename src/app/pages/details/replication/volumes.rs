@@ -9,13 +9,13 @@ use crate::app::{labels, units};
 use crate::model::{DiskState, DrbdRole, NodeName, ReplicaSet, ReplicaVolume, VolumeCopy};
 
 /// From this number of volumes on, those in the same state share a row.
-const MANY: usize = 7;
+const GROUP_FROM: usize = 7;
 
 /// The widest column.
-const WIDEST: usize = 20;
+const MAX_COLUMN_WIDTH: usize = 20;
 
 /// The first columns: the numbers of the volumes, their size, the data out of sync.
-const FIRST: usize = 3;
+const FIXED_COLUMNS: usize = 3;
 
 /// A row of the table.
 type Cells = Vec<(Tone, String)>;
@@ -37,13 +37,16 @@ pub(super) fn write(replica: &ReplicaSet, page: &mut PageBuilder) {
     }
     page.heading("Volumes:");
     let rows = rows(replica, &nodes);
-    let first = |text: [String; FIRST]| text.map(|text| (Tone::Dim, text));
+    let first = |text: [String; FIXED_COLUMNS]| text.map(|text| (Tone::Dim, text));
     let is_out_of_sync = rows.iter().any(|row| row.out_of_sync_kib > 0);
     let title = if is_out_of_sync { "out of sync" } else { "" };
-    let names = nodes.iter().map(|node| (Tone::Accent, cut_middle(node, WIDEST)));
+    let names = nodes.iter().map(|node| (Tone::Accent, cut_middle(node, MAX_COLUMN_WIDTH)));
     let mut table: Vec<Cells> = vec![
         first([String::new(), String::new(), title.to_owned()]).into_iter().chain(names).collect(),
-        first(<[String; FIRST]>::default()).into_iter().chain(nodes.iter().map(|node| role(replica, node))).collect(),
+        first(<[String; FIXED_COLUMNS]>::default())
+            .into_iter()
+            .chain(nodes.iter().map(|node| role(replica, node)))
+            .collect(),
     ];
     for row in rows {
         let size = row.size_kib.map_or_else(|| "size unknown".to_owned(), units::size);
@@ -51,13 +54,13 @@ pub(super) fn write(replica: &ReplicaSet, page: &mut PageBuilder) {
         table.push(first([ranges(&row.numbers), size, out_of_sync]).into_iter().chain(row.copies).collect());
     }
     let widest = |at: usize| table.iter().filter_map(|row| row.get(at)).map(|(_, text)| columns(text) + 2).max();
-    let taken: usize = 2 + (0..FIRST).filter_map(widest).sum::<usize>();
-    let column = (FIRST..).map_while(widest).max().unwrap_or(1);
+    let taken: usize = 2 + (0..FIXED_COLUMNS).filter_map(widest).sum::<usize>();
+    let column = (FIXED_COLUMNS..).map_while(widest).max().unwrap_or(1);
     // Nodes without room go below.
-    let beside = (page.width().saturating_sub(taken) / column).max(1);
-    for start in (FIRST..FIRST + nodes.len()).step_by(beside) {
+    let nodes_per_table = (page.width().saturating_sub(taken) / column).max(1);
+    for start in (FIXED_COLUMNS..FIXED_COLUMNS + nodes.len()).step_by(nodes_per_table) {
         let part = |row: &Cells| -> Cells {
-            row.iter().take(FIRST).chain(row.iter().skip(start).take(beside)).cloned().collect()
+            row.iter().take(FIXED_COLUMNS).chain(row.iter().skip(start).take(nodes_per_table)).cloned().collect()
         };
         grid(&table.iter().map(part).collect::<Vec<Cells>>(), page);
     }
@@ -78,7 +81,7 @@ fn rows(replica: &ReplicaSet, nodes: &BTreeSet<&NodeName>) -> Vec<VolumeGroup> {
         let copies: Cells = nodes.iter().map(|node| cell(replica, volume.copy(node))).collect();
         let out_of_sync_kib = volume.out_of_sync_kib.unwrap_or(0);
         let is_alike = |row: &&mut VolumeGroup| row.copies == copies && row.out_of_sync_kib.max(out_of_sync_kib) == 0;
-        match rows.iter_mut().find(is_alike).filter(|_| replica.volumes.len() >= MANY) {
+        match rows.iter_mut().find(is_alike).filter(|_| replica.volumes.len() >= GROUP_FROM) {
             Some(row) => {
                 row.numbers.push(volume.number);
                 row.size_kib = row.size_kib.zip(volume.size_kib).map(|(sum, size)| sum.saturating_add(size));
@@ -106,12 +109,12 @@ fn ranges(numbers: &[u32]) -> String {
         }
     }
     let text = |(start, end): (u32, u32)| if start == end { start.to_string() } else { format!("{start}-{end}") };
-    cut(&units::joined(ranges.into_iter().map(text), ", "), WIDEST)
+    cut(&units::joined(ranges.into_iter().map(text), ", "), MAX_COLUMN_WIDTH)
 }
 
 fn role(replica: &ReplicaSet, node: &NodeName) -> (Tone, String) {
     let (tone, word) = labels::state(replica.roles.get(node), labels::drbd_role_tone, DrbdRole::word);
-    (tone, cut(&word, WIDEST))
+    (tone, cut(&word, MAX_COLUMN_WIDTH))
 }
 
 /// Whether only a peer reports the state of a copy.
@@ -128,15 +131,15 @@ fn cell(replica: &ReplicaSet, copy: Option<&VolumeCopy>) -> (Tone, String) {
         Some(DiskState::UpToDate) if replica.may_be_old(&copy.node) => Tone::Warn,
         _ => tone,
     };
-    (tone, cut(&word, WIDEST - 1) + if is_from_peer(copy) { "*" } else { "" })
+    (tone, cut(&word, MAX_COLUMN_WIDTH - 1) + if is_from_peer(copy) { "*" } else { "" })
 }
 
 /// Explains the state of a copy. Without a connection, `UpToDate` does not mean that it is the newest copy.
-pub(super) fn means(replica: &ReplicaSet, copy: &VolumeCopy) -> &'static str {
+pub(super) fn explain_copy(replica: &ReplicaSet, copy: &VolumeCopy) -> &'static str {
     match &copy.disk {
         Some(DiskState::Diskless) if copy.client => "by configuration, reads and writes over the network",
         Some(DiskState::UpToDate) if replica.may_be_old(&copy.node) => "may be older than the peer (not connected)",
-        Some(disk) => labels::disk_means(disk),
+        Some(disk) => labels::explain_disk(disk),
         None => "not reported",
     }
 }
@@ -145,5 +148,5 @@ pub(super) fn means(replica: &ReplicaSet, copy: &VolumeCopy) -> &'static str {
 fn note(replica: &ReplicaSet, copy: &VolumeCopy) -> Option<String> {
     let is_normal = copy.is_good() && !replica.may_be_old(&copy.node);
     let word = copy.disk.as_ref().map_or("unknown", DiskState::word);
-    (!is_normal).then(|| format!("{word}: {}", means(replica, copy)))
+    (!is_normal).then(|| format!("{word}: {}", explain_copy(replica, copy)))
 }
