@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clusters_file_is_parsed() {
+    fn valid_clusters_file_parses() {
         let config =
             parse("theme = \"16\"\n[cluster.shop]\nnodes = [\"a\", \"me@b:2222\"]\nread-only = true\n").unwrap();
         assert_eq!(config.theme, Some(ThemeChoice::Sixteen));
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn an_invalid_file_is_reported_with_line_cause_and_fix() {
+    fn invalid_file_reports_line_cause_and_fix() {
         let error = parse("[cluster.shop]\nnodes = [\"a\"]\nuzer = \"x\"\n").unwrap_err().to_string();
         assert!(error.contains("line 3") && error.contains("uzer") && error.contains("fix:"), "{error}");
         let error = parse("[cluster.shop]\nnodes = []\n").unwrap_err().to_string();

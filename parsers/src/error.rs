@@ -63,21 +63,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_position_has_line_and_column() {
+    fn error_position_has_line_and_column() {
         let error = ParseError::at("test", b"one\ntwo three\nfour", 8, "a word");
         assert_eq!((error.line, error.column), (2, 5));
         assert_eq!(error.to_string(), "test: expected a word at line 2, column 5, found `three`");
     }
 
     #[test]
-    fn an_offset_past_the_end_means_the_end() {
+    fn offset_past_end_is_clamped() {
         let error = ParseError::at("test", b"abc", 99, "more");
         assert_eq!(error.offset, 3);
         assert!(error.to_string().ends_with("found end of input"));
     }
 
     #[test]
-    fn an_excerpt_contains_no_control_characters() {
+    fn excerpt_contains_no_control_characters() {
         let error = ParseError::at("test", b"\x1b[2Jx\x07\x9b\xff", 0, "a word");
         assert!(!error.excerpt.chars().any(char::is_control), "{:?}", error.excerpt);
     }

@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn own_changes_are_expected_and_others_are_not() {
+    fn only_foreign_changes_outdate_basis() {
         let basis = Basis { revision: Some((0, 7)), facts: BTreeMap::new() };
         let version = |epoch| CibVersion { admin_epoch: 0, epoch, num_updates: 3 };
         assert_eq!(basis.foreign_change(version(7), 0), None);

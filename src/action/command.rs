@@ -214,7 +214,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn commands_are_spelled_as_the_tools_know_them() {
+    fn native_commands_have_expected_argv() {
         let (web, node) = (ResourceId::new("web"), NodeName::new("ha-node-1"));
         let all = [
             native::standby(&node),

@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn of_several_nodes_all_are_named() {
+    fn confirmation_needs_all_node_names() {
         let both = Confirmation {
             danger: Danger::Name,
             name: "ha-node-1 ha-node-2".to_owned(),
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_name_confirms_nothing() {
+    fn incorrect_name_does_not_confirm() {
         let statement = || Statement::SeenPoweredOff(NodeName::new("ha-node-1"));
         let confirmation = |danger| Confirmation { danger, name: "ha-node-1".to_owned(), statement: statement() };
         assert!(confirmation(Danger::Confirm).is_given("", false));

@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_downtime_is_one_number_or_a_range_that_holds_it() {
+    fn downtime_displays_as_number_or_range() {
         let down = |least_ms: u64, most_ms: u64| Downtime { least_ms, most_ms };
         let table = [
             (down(7_200, 7_200), "7.2 s", "about 7 s"),
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn it_lasts_from_the_last_sign_of_life_to_the_next() {
+    fn downtime_spans_stop_to_start() {
         let at = |second: u64| Stamp::from_secs(second);
         let (cut, back) = (TimeRange::between(at(10), at(11)), TimeRange::between(at(39), at(40)));
         let downtime = Downtime::of(cut, back);

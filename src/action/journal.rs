@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_down_is_read_back() {
+    fn journal_entry_round_trips() {
         let leftovers = [
             TemporaryChange::Constraint { id: Text::new("hatui-move-web") },
             TemporaryChange::TargetRole { resource: ResourceId::new("web"), before: Some(Text::new("Started")) },
@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cluster_is_known_by_its_name_and_a_node() {
+    fn entry_matches_cluster_by_name_and_node() {
         let leftover = TemporaryChange::Constraint { id: Text::new("hatui-move-web") };
         let with_nodes = JournalEntry::new(
             ("hacluster", vec!["ha-node-1".to_owned(), "ha-node-2".to_owned()]),

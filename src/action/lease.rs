@@ -73,7 +73,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_lease_has_an_id_of_its_own_and_ends_by_itself() {
+    fn lease_has_own_id_and_expiry() {
         let now = Stamp::from_secs(1_800_000_000);
         let lease =
             Lease::new(&ResourceId::new("store clone"), &NodeName::new("ha-node-2"), Some("Promoted"), false, now);

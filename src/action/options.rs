@@ -44,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_of_options_are_read_with_their_units() {
+    fn option_durations_parse_with_units() {
         let cases = [("90", 90), ("90s", 90), ("2min", 120), ("3 m", 180), ("1h", 3600), ("120000ms", 120)];
         for (value, seconds) in cases {
             assert_eq!(parse_duration(value), Some(Duration::from_secs(seconds)), "{value}");

@@ -450,7 +450,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_range_has_its_reason() {
+    fn uncertain_start_has_reason() {
         let (id, at) = (ResourceId::new("web-app"), Stamp::from_secs(20));
         let mut outage = OutageTimeline::new(Text::new("web-app failed"), false, at);
         let from = TimeRange::between(Stamp::from_secs(10), at);

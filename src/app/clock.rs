@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn an_event_of_another_day_shows_its_day() {
+    fn moment_includes_date_of_other_days() {
         // 2027-01-15 08:00:00 UTC.
         let now = Stamp::from_secs(1_800_000_000);
         let shown = |hours: u64, offset: i32| moment(now.before(Duration::from_hours(hours)), now, offset);
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn leap_days_are_days() {
+    fn date_handles_leap_years() {
         let day = |seconds| date(Stamp::from_secs(seconds), 0);
         assert_eq!(day(0), "1970-01-01");
         assert_eq!([day(951_782_400), day(951_868_800)], ["2000-02-29", "2000-03-01"]);

@@ -50,7 +50,7 @@ mod tests {
     use crate::model::NodeName;
 
     #[test]
-    fn a_name_makes_no_statement() {
+    fn name_alone_does_not_confirm_statement() {
         let node = NodeName::new("ha-node-1");
         let required = |statement| Confirmation { danger: Danger::Statement, name: node.to_string(), statement };
         let named = ConfirmArgs { yes: true, confirm: Some(node.to_string()), ..ConfirmArgs::default() };

@@ -175,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_rule_names_one_absolute_command_for_the_user() {
+    fn watch_rules_use_absolute_paths_without_wildcards() {
         let text = text("night", Allow::Watch);
         for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
             assert!(line.starts_with("night ALL=(root) NOPASSWD: /usr/sbin/"), "{line}");
@@ -184,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn who_only_watches_cannot_read_the_passwords_in_the_configuration() {
+    fn watch_rules_do_not_expose_secrets() {
         let reads = |allow| {
             let text = text("night", allow);
             ["cibadmin -Q", "cibadmin -Q -o resources", "drbdadm dump", "drbdsetup show"]
@@ -194,13 +194,13 @@ mod tests {
     }
 
     #[test]
-    fn the_power_of_the_rules_for_actions_comes_before_them() {
+    fn action_warning_precedes_rules() {
         let text = text("night", Allow::Act);
         assert!(text.split("NOPASSWD").next().is_some_and(|head| head.contains("fence every node")), "{text}");
     }
 
     #[test]
-    fn a_user_cannot_add_rules() {
+    fn user_name_cannot_inject_rules() {
         assert!(is_plain_user("night-ops"));
         for invalid in ["", "a b", "x\nroot ALL=(ALL) ALL", "-u", "%wheel"] {
             assert!(!is_plain_user(invalid), "{invalid:?}");

@@ -22,7 +22,7 @@ mod tests {
     use crate::wire::{NodeKey, Stamp};
 
     #[test]
-    fn a_node_cannot_fill_the_memory() {
+    fn drbd_status_is_limited_in_size() {
         let status_with = |names: core::ops::Range<usize>, resource: &DrbdResource| DrbdStatus {
             resources: names.map(|number| (DrbdName::new(&format!("r{number}")), resource.clone())).collect(),
         };

@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn old_data_does_not_count() {
+    fn stale_data_causes_no_mismatch() {
         let other = node_data("db-1", &[("db-1", 1)], "1.4", "base");
         let (now, then) = (second(100), second(0));
         let (old, fresh) = (view(&other, then, then), view(&node_data("ha-node-1", TWO, "1.4", "shop"), now, now));

@@ -186,7 +186,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_temporary_constraint_is_in_use_then_left_over_then_expired() {
+    fn temporary_constraint_is_in_use_then_left_over_then_expired() {
         let lease = |ends: Option<&str>| Location {
             id: Text::new("hatui-move-web"),
             resource: Some(ResourceId::new("web")),

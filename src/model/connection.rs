@@ -123,7 +123,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn late_after_three_seconds_silent_after_six() {
+    fn data_is_late_after_3_s_and_silent_after_6_s() {
         let last_update = Some(Stamp::from_secs(100));
         let at = |ms: u64| Freshness::of(last_update, Stamp::from_micros(100_000_000 + ms * 1000));
         assert_eq!(

@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn the_closest_option_of_the_file_counts_and_defaults_are_left_out() {
+    fn most_specific_option_wins_and_defaults_are_omitted() {
         let file = [
             option("max-buffers", None, None, "4000"),
             option("max-buffers", None, None, "8000"),

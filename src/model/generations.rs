@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn drbd_8_4() {
+    fn drbd_8_4_generations_are_compared() {
         // Both new; the initial sync; after it.
         let new = "0000000000000004:0000000000000000:0000000000000000:0000000000000000";
         check(new, new, Relation::Equal);
@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn drbd_9() {
+    fn drbd_9_generations_are_compared() {
         check(
             "4101659C89430179:E5A4D39D1E5DA108:0000000000000000:0000000000000000",
             "E5A4D39D1E5DA108:0000000000000000:E5A4D39D1E5DA108:0000000000000000",
@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn the_explanation_names_the_newer_copy() {
+    fn explanation_names_newer_copy() {
         let (a, b) = (NodeName::new("ha-node-1"), NodeName::new("ha-node-2"));
         assert_eq!(Relation::Behind.explain(&a, &b), "ha-node-2 has all data of ha-node-1 and newer changes");
         let split = Relation::Diverged { common: 0xA2A5_8806_87BE_D837 };

@@ -47,7 +47,7 @@ mod tests {
     use crate::model::{Cluster, CompletedOperation, FenceEvent, Observation, Observed, ResourceId, Task};
 
     #[test]
-    fn the_log_starts_with_the_history_of_the_cluster() {
+    fn event_log_starts_with_cluster_history() {
         let (key, start) = (NodeKey::new("ha-node-2"), 1_800_000_000);
         let fencing = |status: FenceStatus, second: u64| FenceEvent {
             target: NodeName::new("ha-node-1"),

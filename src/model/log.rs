@@ -264,7 +264,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_event_keeps_its_number_when_older_ones_are_dropped() {
+    fn event_number_is_stable_when_older_events_are_dropped() {
         let event = |number: usize| LogEvent {
             at: Stamp::default(),
             source: NodeKey::new("ha-node-1"),

@@ -325,7 +325,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_migration_threshold_of_0_is_never_reached() {
+    fn zero_migration_threshold_is_never_reached() {
         let reached = |count: Count, threshold: Option<Count>| {
             let (resource, node) = (ResourceId::new("web"), NodeName::new("ha-node-1"));
             FailCount { resource, node, count, threshold, last_failure: None }.is_reached()

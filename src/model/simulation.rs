@@ -200,7 +200,7 @@ mod tests {
     use crate::model::Primitive;
 
     #[test]
-    fn places_of_all_instances_are_combined() {
+    fn placements_combine_all_instances() {
         let on = |node: &str, role: Role| {
             Item::Primitive(Primitive { role, on: vec![NodeName::new(node)], ..Primitive::named("store", "ocf:x:y") })
         };
@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn an_operation_without_a_timeout_has_pacemakers_default() {
+    fn missing_timeout_uses_pacemaker_default() {
         assert_eq!(Skeleton::default().timeout(&ResourceId::new("x"), "stop"), DEFAULT_TIMEOUT);
     }
 }

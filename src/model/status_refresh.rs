@@ -54,7 +54,7 @@ mod tests {
     use crate::model::{CompletedOperation, Item, Primitive, Task};
 
     #[test]
-    fn a_first_status_without_any_history_may_be_incomplete() {
+    fn status_without_history_is_blank() {
         let web = Primitive::named("web", "ocf:heartbeat:IPaddr2");
         let stopped = Primitive { target: Some(Role::Stopped), ..web.clone() };
         let status_with = |part: &Primitive| PacemakerStatus {

@@ -148,7 +148,7 @@ mod tests {
     use crate::model::{self, Cluster, DrbdStatus, Identity, Observation, Observed, Text};
 
     #[test]
-    fn a_steady_load_is_a_steady_rate_and_a_pause_is_none() {
+    fn traffic_rate_is_steady_under_load_and_zero_when_idle() {
         let key = NodeKey::new("a");
         let name = NodeName::new("ha-node-1");
         let store = DrbdName::new("store");

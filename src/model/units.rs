@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn small_values_look_small() {
+    fn sparkline_scale_has_minimum() {
         assert_eq!(sparkline(&[200_u32, 210, 190], 8, 1000), "▂▂▂");
         assert_eq!(sparkline(&[200_u32, 4000], 8, 1000), "▁█");
         assert_eq!(sparkline(&[1_u64, 2, 3, 4], 2, 4), "▆█");

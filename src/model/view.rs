@@ -366,7 +366,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_that_sends_only_headers_keeps_no_old_status() {
+    fn headers_only_node_keeps_no_status() {
         let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
         let status = Observed::Pacemaker(Arc::new(PacemakerStatus::default()));
         apply(&mut view, 1, status.clone());
@@ -381,7 +381,7 @@ mod tests {
     }
 
     #[test]
-    fn data_from_before_a_silence_does_not_count_when_the_node_is_back() {
+    fn stale_data_is_dropped_when_feed_restarts() {
         let name = Some(NodeName::new("ha-node-1"));
         let hello =
             |feed: Feed| Observed::Hello(feed, Identity { host: Text::new("a"), name: name.clone(), uid: None });
@@ -403,7 +403,7 @@ mod tests {
     }
 
     #[test]
-    fn without_permission_for_crm_mon_there_is_none_for_cibadmin() {
+    fn denied_crm_mon_marks_cibadmin_denied() {
         let failed = |tool: &str, kind: ConnectionErrorKind| tool_failed(Feed::Pacemaker, tool, "cib", kind);
         let mut failures =
             [failed("cibadmin", ConnectionErrorKind::NotRunning), failed("crm_mon", ConnectionErrorKind::Denied)];
@@ -426,7 +426,7 @@ mod tests {
     }
 
     #[test]
-    fn a_tool_can_fail_for_one_kind_of_frame_only() {
+    fn tool_failure_is_tracked_per_frame_kind() {
         let mut view = View::new(Contact::Connected, Stamp::from_secs(1));
         let failed = |feed: Feed, tool: &str, kind: &str| tool_failed(feed, tool, kind, ConnectionErrorKind::Failed);
         let works = |feed: Feed, tool: &str, kind: &str| Observed::ToolWorks(feed, Text::new(tool), Text::new(kind));

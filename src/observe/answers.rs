@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_forbidden_promotion_is_told_and_an_allowed_one_is_not() {
+    fn why_reports_only_forbidden_promotion() {
         let reasons = |promotable: &str| {
             let document = format!(
                 "<pacemaker-result api-version=\"2.25\"><reason running=\"true\"><check id=\"db\" promotable=\"{promotable}\"/>\

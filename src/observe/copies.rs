@@ -142,7 +142,7 @@ exists peer-device name:store peer-node-id:0 volume:0 replication:Off peer-disk:
 exists -";
 
     #[test]
-    fn a_copy_is_read_with_its_use_and_its_changes() {
+    fn copy_report_contains_use_and_changes() {
         let report = read(&format!(
             "@hello v=1\n@events rc=0 bytes={}\n{EVENTS}\n@policies bytes=57\nresource store {{\n  after-sb-0pri   \tdiscard-zero-changes;\n\
              @gi peer=0 volume=0 set=852785405B458BE3:A2A5880687BED837:CB4E4A2A88210C39:CB4D4A2A88210C38:1:1:1\n\
@@ -161,7 +161,7 @@ exists -";
     }
 
     #[test]
-    fn without_a_status_the_reason_is_reported() {
+    fn missing_status_reports_reason() {
         let denied = "You need to be root";
         let report = read(&format!("@hello v=1\n@events rc=20 bytes={}\n{denied}\n@bye\n", denied.len()));
         assert_eq!(report, Err(Text::new(denied)));

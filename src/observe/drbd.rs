@@ -166,7 +166,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn destroyed_parts_are_removed_and_a_renamed_resource_keeps_its_parts() {
+    fn destroy_removes_parts_and_rename_keeps_them() {
         let mut status = DrbdStatus::default();
         let mut apply_line = |line: &str| {
             let Ok(Line::Event(event)) = parse_line(line.as_bytes()) else { panic!("{line}") };

@@ -134,7 +134,7 @@ resource other { net { protocol A; } }
     }
 
     #[test]
-    fn the_options_for_this_node_are_read_without_secrets() {
+    fn local_node_options_are_read_without_secrets() {
         let found = read_drbd_options(FILE.as_bytes(), &DrbdName::new("store"), "a").unwrap();
         assert_eq!(
             describe(&found),
@@ -150,7 +150,7 @@ resource other { net { protocol A; } }
     }
 
     #[test]
-    fn a_rate_that_was_changed_on_the_running_resource_differs_from_the_file() {
+    fn rate_changed_at_runtime_differs_from_file() {
         let file =
             include_bytes!("../../parsers/fixtures/drbd-9.2.18/s40-reconnected-after-outdate/node-1/drbdadm-dump.out");
         let show = include_bytes!(

@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn failures_of_tools_are_told_apart() {
+    fn tool_errors_are_classified() {
         assert_eq!(tool("crm_mon", 4, "crm_mon: Permission denied"), ConnectionErrorKind::Denied);
         assert_eq!(tool("crm_mon", 102, "Connection refused"), ConnectionErrorKind::NotRunning);
         assert_eq!(tool("corosync-quorumtool", 1, "Cannot initialize CMAP service"), ConnectionErrorKind::NotRunning);
@@ -119,13 +119,13 @@ mod tests {
     }
 
     #[test]
-    fn who_may_not_read_the_configuration_is_told_which_rules_are_missing() {
+    fn denied_cib_read_suggests_sudoers_rules() {
         assert!(read_permission_hint(b"sudo: a password is required\n").contains("`hatui sudoers --preview`"));
         assert_eq!(read_permission_hint(b"Could not connect: Connection refused"), "");
     }
 
     #[test]
-    fn what_ssh_says_is_told_with_what_helps() {
+    fn ssh_errors_are_classified_with_hint() {
         let kind = |stderr| connection_error("alpha", stderr).kind;
         assert_eq!(kind("Host key verification failed."), ConnectionErrorKind::HostKey);
         assert_eq!(

@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_files_of_all_volumes_are_sorted_and_nothing_is_guessed() {
+    fn files_are_sorted_newest_first_and_bad_output_is_rejected() {
         const NONCE: &str = "0123456789abcdef";
         let frame = |lines: &str| format!("@hatui {NONCE} files bytes={}\n{lines}\n", lines.len());
         let paths = |output: &str| {

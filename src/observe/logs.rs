@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_tells_neither_year_nor_zone() {
+    fn log_file_time_uses_year_and_zone_of_node() {
         // 2027-01-01 00:10 UTC; there it is 01:10.
         let node_log = read(
             "@hello v=1 now=1798762200 zone=+0100 up=600.00\n@part of=corosync how=file\n\
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn what_may_not_be_read_is_told_and_a_wrong_nonce_is_not_believed() {
+    fn denied_logs_are_listed_and_wrong_nonce_is_ignored() {
         assert_eq!(read("@hello v=1 now=1 zone=+0000 up=1\n@denied of=kernel\n@bye\n").denied, [Text::new("kernel")]);
         let output = b"@hatui 0123456789abcdee hello v=1\n@hatui 0123456789abcdee denied of=kernel\n";
         assert_eq!(read_logs(NONCE, output), NodeLog::default());

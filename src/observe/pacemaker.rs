@@ -389,7 +389,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn operation_keys_are_taken_apart() {
+    fn operation_key_is_parsed() {
         assert_eq!(operation_key("web-app_monitor_10000"), Some(("web-app", "monitor", 10_000)));
         assert_eq!(operation_key("a_b_start_0"), Some(("a_b", "start", 0)));
         assert_eq!(operation_key("vm_migrate_to_0"), Some(("vm", "migrate_to", 0)));
@@ -397,7 +397,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_exit_reason_is_not_the_reason_none() {
+    fn exit_reason_none_counts_as_missing() {
         let document = "<crm_mon><summary/><failures><failure op_key=\"web_monitor_0\" node=\"a\" exitreason=\"none\"/>\
                         </failures></crm_mon>";
         let document = crm_mon::parse(document.as_bytes()).unwrap();

@@ -198,7 +198,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn passwords_are_hidden_wherever_they_stand() {
+    fn xml_secrets_are_hidden_in_any_position() {
         let cases = [
             (
                 r#"<nvpair id="a-passwd" name="passwd" value="hunter2"/>"#,
@@ -253,12 +253,12 @@ mod tests {
     }
 
     #[test]
-    fn a_value_with_further_assignments_is_one_secret() {
+    fn value_with_nested_assignments_is_one_secret() {
         assert_eq!(assigned_secrets("passwd=token=secret=x passwd=y"), [7..21, 29..30]);
     }
 
     #[test]
-    fn what_is_no_secret_stays_as_it_is() {
+    fn text_without_secrets_is_unchanged() {
         for raw in [
             "a < b = \"c\"",
             r#"<nvpair name="ip" value="10.0.0.1"/>"#,

@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn the_terminal_decides_unless_the_user_does() {
+    fn theme_follows_terminal_unless_chosen() {
         assert_eq!(appearance(ThemeChoice::Auto, |_| ()).theme, Theme::Dark);
         assert_eq!(appearance(ThemeChoice::Auto, |e| e.no_color = true).theme, Theme::NoColor);
         assert_eq!(appearance(ThemeChoice::Dark, |e| e.no_color = true).theme, Theme::Dark);
@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn without_utf8_the_signs_are_ascii() {
+    fn non_utf8_locale_gives_ascii_symbols() {
         assert_eq!(appearance(ThemeChoice::Auto, |_| ()).symbols, Symbols::Unicode);
         assert_eq!(appearance(ThemeChoice::Auto, |e| e.locale = "C".to_owned()).symbols, Symbols::Ascii);
     }

@@ -19,7 +19,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pauses_grow_to_a_bound() {
+    fn pause_doubles_up_to_limit() {
         let middle: Vec<_> = (1..8).map(|failures| pause(failures, 0.5).as_secs()).collect();
         assert_eq!(middle, [1, 2, 4, 8, 15, 15, 15]);
         assert_eq!(pause(u32::MAX, 1.0), Duration::from_millis(18_750));

@@ -18,7 +18,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn text_is_encoded_as_the_standard_says() {
+    fn base64_matches_rfc_vectors() {
         let cases =
             [("", ""), ("f", "Zg=="), ("fo", "Zm8="), ("foo", "Zm9v"), ("foob", "Zm9vYg=="), ("fooba", "Zm9vYmE=")];
         for (text, encoded) in cases {
@@ -28,7 +28,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_of_the_text_steers_the_terminal() {
+    fn sequence_encodes_control_characters() {
         let sequence = sequence("a\x07\x1b[2Jb");
         assert!(sequence.starts_with("\x1b]52;c;") && sequence.ends_with('\x07'));
         let within = &sequence[7..sequence.len() - 1];

@@ -101,14 +101,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_offset_from_utc_is_read_as_date_tells_it() {
+    fn utc_offset_parses_date_output() {
         let offsets = ["+0000\n", "+0530\n", "-0330\n", "+1400", "", "UTC"].map(offset);
         assert_eq!(offsets, [0, 19_800, -12_600, 50_400, 0, 0]);
         assert!(utc_offset_seconds().abs() <= 14 * 3600);
     }
 
     #[test]
-    fn the_clock_follows_a_suspend_and_never_goes_back() {
+    fn clock_follows_suspend_and_never_goes_back() {
         let at = Stamp::from_secs;
         let secs = Duration::from_secs;
         let ahead = |known, wall, steady| ahead(secs(known), at(wall), at(steady));

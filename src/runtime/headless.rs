@@ -142,7 +142,7 @@ mod tests {
     use crate::wire::Stamp;
 
     #[tokio::test(start_paused = true)]
-    async fn a_session_ends_when_the_app_quits() {
+    async fn session_ends_when_app_quits() {
         let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000));
         let app = App::new(ClusterKind::Real, None, &[], clock.now());
         let mut session = HeadlessSession::start(app, Vec::new(), clock, StateDir::nowhere());

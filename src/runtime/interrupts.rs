@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ignored_signals_are_read_from_the_status_of_the_process() {
+    fn ignored_signals_parse_from_proc_status() {
         let status = "SigBlk:\t0000000000000001\nSigIgn:\t0000000000001001\nSigCgt:\t0000000000004002\n";
         assert!(is_ignored(SignalKind::hangup(), status) && is_ignored(SignalKind::pipe(), status));
         assert!(!is_ignored(SignalKind::interrupt(), status) && !is_ignored(SignalKind::hangup(), ""));

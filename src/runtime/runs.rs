@@ -59,7 +59,7 @@ mod tests {
     use crate::transport::Transport;
 
     #[tokio::test(start_paused = true)]
-    async fn a_command_that_waited_too_long_is_not_started() {
+    async fn overdue_command_is_not_started() {
         let connection = Arc::new(Transport::Local.connect(MAX_QUEUE_TIME).await.unwrap());
         let (answer, result) = oneshot::channel();
         let ask =

@@ -339,13 +339,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn members_are_read_from_the_node_list() {
+    fn members_parse_from_node_list() {
         let list = "1 ha-node-1 member\n2 ha-node-2 lost\n0 far member\n3 (null) lost\n\nerror: x\n";
         assert_eq!(members(list), ["ha-node-1", "ha-node-2"]);
     }
 
     #[test]
-    fn of_the_nodes_that_are_found_this_host_alone_is_reached_without_ssh() {
+    fn detected_nodes_use_ssh_except_local_host() {
         let named = parse_node_list("ha-node-2", "1 ha-node-1 member\n2 ha-node-2 member\n3 ha-node-3 lost\n").unwrap();
         let hosts: Vec<_> = named.iter().map(|node| (node.address.host.as_str(), node.local)).collect();
         assert_eq!(hosts, [("ha-node-1", false), ("ha-node-2", true), ("ha-node-3", false)]);
@@ -366,7 +366,7 @@ mod tests {
     }
 
     #[test]
-    fn a_host_that_is_named_and_is_this_one_needs_no_ssh() {
+    fn named_local_host_needs_no_ssh() {
         let is_local = |own: &str, node: &str| {
             let paths = HostPaths { host: (!own.is_empty()).then(|| own.to_owned()), ..HostPaths::default() };
             mark_local(parse_all(&[node.to_owned()]).unwrap(), &paths)[0].local
@@ -397,7 +397,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_that_is_named_alone_gets_the_settings_of_its_cluster() {
+    fn single_node_gets_cluster_settings() {
         let file = "[cluster.far]\nnodes = [\"a\", \"me@b:2222\"]\nuser = \"night\"\nport = 23\nssh-config = \"/far\"\n\
                     ssh-options = { ProxyJump = \"bastion\" }\n[cluster.near]\nnodes = [\"c\"]\n";
         let config = Config::parse(file, Path::new("clusters.toml")).unwrap();
@@ -424,7 +424,7 @@ mod tests {
     }
 
     #[test]
-    fn a_failing_crm_node_is_not_taken_for_a_host_without_pacemaker() {
+    fn failing_crm_node_differs_from_missing_pacemaker() {
         let output = |exit: u8, out: &str, err: &str| Finished {
             exit: Exit::Code(exit),
             stdout: out.as_bytes().to_vec(),

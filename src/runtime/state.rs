@@ -206,7 +206,7 @@ mod tests {
     use crate::model::Text;
 
     #[test]
-    fn an_entry_is_kept_until_its_change_is_undone() {
+    fn journal_entry_stays_until_undone() {
         let folder = std::env::temp_dir().join(format!("hatui-state-{}", std::process::id()));
         let state = StateDir::within(&folder, "night", "desk").unwrap();
         // Entries of the first session are hidden while it holds its lock.
@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_cut_off_by_a_crash_damages_no_other_line() {
+    fn truncated_line_leaves_other_lines_intact() {
         let folder = std::env::temp_dir().join(format!("hatui-state-cut-{}", std::process::id()));
         let state = StateDir::within(&folder, "night", "desk").unwrap();
         let entry = |id: &str| {
@@ -251,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn the_audit_log_has_user_command_node_and_exit() {
+    fn audit_log_has_user_command_node_and_exit() {
         let folder = std::env::temp_dir().join(format!("hatui-state-audit-{}", std::process::id()));
         let state = StateDir::within(&folder, "night", "desk").unwrap();
         let mut audit = Audit {

@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn a_split_brain_ends_when_one_end_discards_its_data() {
+    fn discard_my_data_resolves_split_brain() {
         let mut bench = Bench::new("two-nodes", 1);
         bench.wait(20_000);
         bench.inject_fault(FaultTarget::Data(0));
@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn a_dry_run_says_what_it_would_do_and_does_nothing() {
+    fn dry_run_prints_command_and_changes_nothing() {
         let mut bench = Bench::new("two-nodes", 1);
         bench.wait(20_000);
         let before = status(&mut bench);

@@ -86,7 +86,7 @@ fn check_crm_mon(text: &str) {
 }
 
 #[test]
-fn documents_have_the_elements_and_attributes_of_the_real_ones_in_every_trouble() {
+fn crm_mon_xml_matches_real_format_under_faults() {
     for name in Scenario::names() {
         for keys in ["", "k", "s", "zs", "a", "1k", "2a", "3s", "x", "l", "d", "b"] {
             let mut bench = Bench::new(name, 4);
@@ -115,7 +115,7 @@ fn documents_have_the_elements_and_attributes_of_the_real_ones_in_every_trouble(
 }
 
 #[test]
-fn the_document_where_the_cluster_is_not_running_is_that_of_pacemaker() {
+fn tools_fail_like_real_ones_when_stack_is_stopped() {
     let mut bench = Bench::new("two-nodes", 1);
     bench.inject_fault(FaultTarget::Stack(NODE_2));
     bench.wait(10_000);
@@ -132,7 +132,7 @@ fn the_document_where_the_cluster_is_not_running_is_that_of_pacemaker() {
 }
 
 #[test]
-fn corosync_tools_print_as_the_real_ones() {
+fn corosync_output_matches_real_tools() {
     let mut bench = Bench::new("two-nodes", 1);
     // Corosync 3.1.7, two_node, knet with two links; names, addresses and ring are the scenario's.
     let quorum = "Quorum information\n------------------\nDate:             Mon Nov 23 07:19:44 2026\n\
@@ -220,7 +220,7 @@ fn send_each_second(bench: &mut Bench, run: RunId, line: &str, seconds: u64) {
 }
 
 #[test]
-fn a_quiet_cluster_sends_one_document_and_then_only_beats() {
+fn idle_cluster_sends_one_document_then_only_beats() {
     let mut bench = Bench::new("three-nodes", 1);
     let run = bench.watch("ha-node-2", "pacemaker");
     send_each_second(&mut bench, run, "k", 60);
@@ -233,7 +233,7 @@ fn a_quiet_cluster_sends_one_document_and_then_only_beats() {
 }
 
 #[test]
-fn each_document_that_is_sent_differs_from_the_one_before() {
+fn consecutive_documents_differ() {
     let mut bench = Bench::new("two-nodes", 1);
     let run = bench.watch("ha-node-2", "pacemaker");
     send_each_second(&mut bench, run, "k", 3);
@@ -250,7 +250,7 @@ fn each_document_that_is_sent_differs_from_the_one_before() {
 }
 
 #[test]
-fn a_feed_of_headers_sends_documents_when_asked_to() {
+fn header_feed_sends_documents_on_request() {
     let mut bench = Bench::new("two-nodes", 1);
     let args = ["env", "sh", "-c", "…", "hatui-watch", "0123456789abcdef", "pacemaker", "-", "header"];
     let run = bench.start("ha-node-1", &args);
@@ -262,7 +262,7 @@ fn a_feed_of_headers_sends_documents_when_asked_to() {
 }
 
 #[test]
-fn a_watcher_without_keepalive_says_bye_after_twenty_seconds() {
+fn watcher_exits_after_20_s_without_keepalive() {
     for feed in ["pacemaker", "corosync", "drbd"] {
         let mut bench = Bench::new("two-nodes", 1);
         let run = bench.watch("ha-node-1", feed);
@@ -277,7 +277,7 @@ fn a_watcher_without_keepalive_says_bye_after_twenty_seconds() {
 }
 
 #[test]
-fn the_corosync_feed_tells_a_cut_link_once() {
+fn corosync_feed_reports_cut_link_once() {
     let mut bench = Bench::new("two-nodes", 1);
     let run = bench.watch("ha-node-1", "corosync");
     send_each_second(&mut bench, run, "k", 3);
@@ -288,7 +288,7 @@ fn the_corosync_feed_tells_a_cut_link_once() {
 }
 
 #[test]
-fn the_drbd_feed_tells_statistics_only_when_asked() {
+fn drbd_feed_sends_statistics_only_on_request() {
     let mut bench = Bench::new("two-nodes", 1);
     let run = bench.watch("ha-node-1", "drbd");
     send_each_second(&mut bench, run, "k", 5);
@@ -303,7 +303,7 @@ fn the_drbd_feed_tells_statistics_only_when_asked() {
 }
 
 #[test]
-fn a_node_without_drbd_says_so() {
+fn node_without_drbd_reports_absent_mode() {
     let mut bench = Bench::new("three-nodes", 1);
     let run = bench.watch("ha-node-3", "drbd");
     send_each_second(&mut bench, run, "k", 2);

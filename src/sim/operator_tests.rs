@@ -19,7 +19,7 @@ fn create(bench: &mut Bench, node: &str, text: &str) -> (String, Exit) {
 }
 
 #[test]
-fn a_lease_moves_a_group_and_its_end_lets_nothing_move_back_by_itself() {
+fn temporary_constraint_moves_group_and_removal_leaves_it() {
     let mut bench = Bench::new("three-nodes", 1);
     let text = lease("batch", "ha-node-1", "", UNTIL);
     assert_eq!(create(&mut bench, "ha-node-2", &text), (String::new(), Exit::Code(0)));
@@ -37,7 +37,7 @@ fn a_lease_moves_a_group_and_its_end_lets_nothing_move_back_by_itself() {
 }
 
 #[test]
-fn an_expired_lease_has_no_effect() {
+fn expired_constraint_has_no_effect() {
     let mut bench = Bench::new("three-nodes", 1);
     create(&mut bench, "ha-node-2", &lease("batch", "ha-node-1", "", "2001-01-01 00:00:00Z"));
     bench.wait(15_000);
@@ -45,7 +45,7 @@ fn an_expired_lease_has_no_effect() {
 }
 
 #[test]
-fn the_promoted_role_moves_and_what_depends_on_it_follows() {
+fn dependent_resources_follow_promoted_role() {
     let mut bench = Bench::new("two-nodes", 1);
     create(&mut bench, "ha-node-1", &lease("store-clone", "ha-node-2", " role=\"Promoted\"", UNTIL));
     bench.wait_until("ha-node-1", "store Promoted ha-node-2", 20);
@@ -53,7 +53,7 @@ fn the_promoted_role_moves_and_what_depends_on_it_follows() {
 }
 
 #[test]
-fn what_the_preview_tells_is_what_happens() {
+fn preview_matches_actual_placement() {
     let ban = "<rsc_location id=\"cli-ban-db-clone-on-ha-node-2\" rsc=\"db-clone\" role=\"Promoted\" node=\"ha-node-2\" \
                score=\"-INFINITY\"/>";
     for (scenario, args, on_copy) in [
@@ -114,7 +114,7 @@ fn placed(resources: &str) -> Vec<String> {
 }
 
 #[test]
-fn a_preview_that_fails_says_so_and_leaves_the_rest() {
+fn failed_preview_reports_error_and_skips_remaining_items() {
     let mut bench = Bench::new("two-nodes", 1);
     let argv = [
         "sh",
@@ -138,7 +138,7 @@ fn a_preview_that_fails_says_so_and_leaves_the_rest() {
 }
 
 #[test]
-fn a_node_that_is_to_fail_is_foretold_to_be_fenced() {
+fn preview_of_node_failure_predicts_fencing() {
     let mut bench = Bench::new("two-nodes", 1);
     let argv = ["sh", "-c", "S", "hatui-preview", "0123456789abcdef", "-", "plan", "2", "--node-fail", "ha-node-1"];
     let (text, _) = bench.run("ha-node-2", &argv);
@@ -150,7 +150,7 @@ fn a_node_that_is_to_fail_is_foretold_to_be_fenced() {
 }
 
 #[test]
-fn failures_are_cleaned_up_and_the_resource_may_return() {
+fn cleanup_clears_failures() {
     let mut bench = Bench::new("three-nodes", 1);
     for _ in 0..3 {
         bench.inject_fault(FaultTarget::Resource("batch".to_owned()));
@@ -166,7 +166,7 @@ fn failures_are_cleaned_up_and_the_resource_may_return() {
 }
 
 #[test]
-fn fencing_that_is_asked_for_ends_when_the_node_is_off() {
+fn requested_fencing_ends_when_node_is_off() {
     let mut bench = Bench::new("two-nodes", 1);
     let run =
         bench.start("ha-node-2", &["sudo", "-n", "/usr/sbin/stonith_admin", "--fence", "ha-node-1", "--timeout", "60"]);
@@ -185,7 +185,7 @@ fn fencing_that_is_asked_for_ends_when_the_node_is_off() {
 }
 
 #[test]
-fn fencing_with_a_broken_device_fails_and_can_be_confirmed_by_hand() {
+fn broken_device_fails_fencing_until_manual_confirm() {
     let mut bench = Bench::new("two-nodes", 1);
     bench.inject_fault(FaultTarget::Fencing(NODE_1));
     let run = bench.start("ha-node-2", &["stonith_admin", "--reboot", "ha-node-1"]);
@@ -199,7 +199,7 @@ fn fencing_with_a_broken_device_fails_and_can_be_confirmed_by_hand() {
 }
 
 #[test]
-fn drbd_refuses_what_would_hurt_and_does_the_rest() {
+fn drbdadm_refuses_unsafe_commands_and_runs_others() {
     let mut bench = Bench::new("two-nodes", 1);
     let drbdadm = |bench: &mut Bench, node: &str, verb: &str| bench.run(node, &["drbdadm", verb, "store"]).1;
     assert_eq!(drbdadm(&mut bench, "ha-node-2", "primary"), Exit::Code(11));
@@ -238,7 +238,7 @@ fn drbd_refuses_what_would_hurt_and_does_the_rest() {
 }
 
 #[test]
-fn a_healthy_cluster_has_nothing_to_do() {
+fn healthy_cluster_has_empty_transition() {
     for scenario in ["two-nodes", "three-nodes"] {
         let mut bench = Bench::new(scenario, 1);
         let cib = bench.run("ha-node-1", &["cibadmin", "-Q"]).0;
@@ -248,7 +248,7 @@ fn a_healthy_cluster_has_nothing_to_do() {
 }
 
 #[test]
-fn why_a_resource_does_not_run_is_told() {
+fn crm_resource_why_reports_disabled_resource() {
     let mut bench = Bench::new("three-nodes", 1);
     let why = ["crm_resource", "--why", "-r", "nfs-ip", "--output-as=xml"];
     assert!(bench.run("ha-node-1", &why).0.contains("<reason running=\"true\">\n    <check id=\"nfs\"/>"));

@@ -43,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_same_seed_gives_the_same_numbers_and_another_seed_others() {
+    fn sequence_depends_only_on_seed() {
         let take = |seed| {
             let mut rng = Rng::new(seed);
             [rng.next(), rng.next(), rng.next()]

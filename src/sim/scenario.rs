@@ -165,7 +165,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_scenario_that_comes_with_hatui_can_be_read() {
+    fn builtin_scenarios_parse() {
         for name in Scenario::names() {
             assert!(Scenario::named(name).is_some(), "{name}");
         }
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn the_two_nodes_can_have_other_names() {
+    fn two_nodes_scenario_accepts_custom_names() {
         let scenario = Scenario::two_nodes("shop", ["ha-node-2", "db"], Some("192.168.122.9"), "/data").unwrap();
         let names: Vec<_> = scenario.node.iter().map(|node| node.name.as_str()).collect();
         assert_eq!((scenario.cluster(), names.as_slice()), ("shop", ["ha-node-2", "db"].as_slice()));
@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fence_device_for_a_node_that_is_not_there_is_refused() {
+    fn fence_device_for_unknown_node_is_refused() {
         let text = TWO_NODES.replace("target = \"ha-node-2\"", "target = \"ha-node-9\"");
         assert_eq!(Scenario::from_toml(&text).unwrap_err().to_string(), "no such node: ha-node-9");
     }

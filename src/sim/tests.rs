@@ -140,7 +140,7 @@ fn summarize(element: &Element, lines: &mut Vec<String>) {
 }
 
 #[test]
-fn a_healthy_cluster_has_its_services_started_and_a_promoted_copy() {
+fn healthy_cluster_runs_services_with_one_promoted() {
     let text = Bench::new("two-nodes", 1).mon("ha-node-1");
     assert!(text.contains("ha-node-1 online\nha-node-2 online"), "{text}");
     assert!(text.contains("store Promoted ha-node-1") && text.contains("store Unpromoted ha-node-2"), "{text}");
@@ -151,7 +151,7 @@ fn a_healthy_cluster_has_its_services_started_and_a_promoted_copy() {
 }
 
 #[test]
-fn services_are_recovered_only_after_fencing_succeeded_and_promotion_comes_first() {
+fn recovery_waits_for_fencing_then_promotes() {
     let mut bench = Bench::new("two-nodes", 1);
     bench.wait(5000);
     bench.inject_fault(FaultTarget::Power(NODE_1));
@@ -176,7 +176,7 @@ fn services_are_recovered_only_after_fencing_succeeded_and_promotion_comes_first
 }
 
 #[test]
-fn a_group_starts_in_its_order() {
+fn group_starts_in_order() {
     let mut bench = Bench::new("two-nodes", 3);
     bench.run("ha-node-1", &["crm_standby", "-N", "ha-node-1", "-v", "on"]);
     let mut started = Vec::new();
@@ -193,7 +193,7 @@ fn a_group_starts_in_its_order() {
 }
 
 #[test]
-fn nothing_starts_on_the_new_node_before_the_promotion_there() {
+fn start_on_new_node_waits_for_promotion() {
     let mut bench = Bench::new("two-nodes", 2);
     bench.inject_fault(FaultTarget::Stack(NODE_1));
     for _ in 0..60 {
@@ -232,7 +232,7 @@ fn the_fenced_node_boots_rejoins_and_is_resynced() {
 }
 
 #[test]
-fn a_node_that_starts_is_alone_then_without_a_dc_then_in_the_cluster() {
+fn starting_node_is_alone_then_without_dc_then_member() {
     let mut bench = Bench::new("two-nodes", 1);
     bench.inject_fault(FaultTarget::Stack(NODE_2));
     bench.wait_until("ha-node-1", "ha-node-2 offline", 20);
@@ -251,7 +251,7 @@ fn a_node_that_starts_is_alone_then_without_a_dc_then_in_the_cluster() {
 }
 
 #[test]
-fn when_a_node_joins_the_resources_of_all_nodes_look_stopped_for_a_moment() {
+fn resources_briefly_show_stopped_when_node_joins() {
     let mut bench = Bench::new("two-nodes", 1);
     bench.inject_fault(FaultTarget::Stack(NODE_2));
     bench.wait_until("ha-node-1", "ha-node-2 offline", 20);
@@ -263,7 +263,7 @@ fn when_a_node_joins_the_resources_of_all_nodes_look_stopped_for_a_moment() {
 }
 
 #[test]
-fn nodes_that_start_together_wait_for_a_dc_before_they_elect_one() {
+fn nodes_starting_together_wait_for_dc_deadtime() {
     let mut bench = Bench::new("two-nodes", 1);
     for node in [NODE_1, NODE_2] {
         bench.inject_fault(FaultTarget::Power(node));
@@ -281,7 +281,7 @@ fn nodes_that_start_together_wait_for_a_dc_before_they_elect_one() {
 }
 
 #[test]
-fn while_fencing_fails_the_node_stays_unclean_and_each_attempt_is_told() {
+fn failing_fencing_keeps_node_unclean_and_logs_attempts() {
     let mut bench = Bench::new("two-nodes", 1);
     bench.inject_fault(FaultTarget::Fencing(NODE_1));
     bench.inject_fault(FaultTarget::Power(NODE_1));
@@ -295,7 +295,7 @@ fn while_fencing_fails_the_node_stays_unclean_and_each_attempt_is_told() {
 }
 
 #[test]
-fn in_a_split_of_two_one_side_wins_the_fence_race() {
+fn two_node_split_has_one_fence_race_winner() {
     for seed in 1..6 {
         let mut bench = Bench::new("two-nodes", seed);
         bench.fault('s');
@@ -328,7 +328,7 @@ fn a_minority_stops_its_services_and_is_fenced_by_the_majority() {
 }
 
 #[test]
-fn a_resource_that_dies_is_restarted_in_place_and_after_three_failures_it_moves() {
+fn crashed_resource_restarts_then_moves_after_three_failures() {
     let mut bench = Bench::new("three-nodes", 1);
     for count in 1..=3 {
         bench.inject_fault(FaultTarget::Resource("batch".to_owned()));
@@ -344,7 +344,7 @@ fn a_resource_that_dies_is_restarted_in_place_and_after_three_failures_it_moves(
 }
 
 #[test]
-fn a_cut_link_is_seen_on_both_ends_and_changes_no_membership() {
+fn cut_link_shows_on_both_nodes_and_keeps_membership() {
     let mut bench = Bench::new("two-nodes", 1);
     let ring = bench.run("ha-node-1", &["corosync-quorumtool", "-s"]).0;
     bench.fault('l');
@@ -360,7 +360,7 @@ fn a_cut_link_is_seen_on_both_ends_and_changes_no_membership() {
 }
 
 #[test]
-fn replication_can_stand_alone_while_pacemaker_is_green() {
+fn drbd_standalone_causes_no_pacemaker_failure() {
     let mut bench = Bench::new("two-nodes", 1);
     bench.fault('d');
     bench.wait(3000);
@@ -376,7 +376,7 @@ fn replication_can_stand_alone_while_pacemaker_is_green() {
 }
 
 #[test]
-fn drbd_tells_its_configuration_as_in_the_file_and_as_in_force() {
+fn drbd_prints_file_and_running_configuration() {
     let mut bench = Bench::new("two-nodes", 1);
     let file = bench.run("ha-node-2", &["drbdadm", "dump"]).0;
     let in_force = bench.run("ha-node-2", &["drbdsetup", "show", "--show-defaults"]).0;
@@ -388,7 +388,7 @@ fn drbd_tells_its_configuration_as_in_the_file_and_as_in_force() {
 }
 
 #[test]
-fn in_a_split_brain_both_ends_stand_alone_with_data_of_their_own() {
+fn split_brain_leaves_both_nodes_standalone_and_up_to_date() {
     let mut bench = Bench::new("two-nodes", 1);
     bench.fault('b');
     bench.wait(1000);
@@ -403,7 +403,7 @@ fn in_a_split_brain_both_ends_stand_alone_with_data_of_their_own() {
 }
 
 #[test]
-fn a_frozen_node_is_silent_and_answers_again_if_it_is_thawed_in_time() {
+fn frozen_node_sends_nothing_and_resumes_after_unfreeze() {
     let mut bench = Bench::new("two-nodes", 1);
     let feed = bench.watch("ha-node-2", "pacemaker");
     bench.wait(2000);
@@ -419,7 +419,7 @@ fn a_frozen_node_is_silent_and_answers_again_if_it_is_thawed_in_time() {
 }
 
 #[test]
-fn a_dead_node_refuses_commands_and_its_streams_are_lost_after_a_while() {
+fn powered_off_node_refuses_commands_and_loses_streams() {
     let mut bench = Bench::new("two-nodes", 1);
     let feed = bench.watch("ha-node-1", "corosync");
     bench.wait(1000);
@@ -434,7 +434,7 @@ fn a_dead_node_refuses_commands_and_its_streams_are_lost_after_a_while() {
 }
 
 #[test]
-fn cib_versions_are_equal_within_a_partition_and_part_with_it() {
+fn cib_versions_diverge_between_partitions() {
     let mut bench = Bench::new("three-nodes", 1);
     let ask = |bench: &mut Bench, node: &str| bench.run(node, &["cibadmin", "-Q", "-n"]).0;
     assert_eq!(ask(&mut bench, "ha-node-1"), ask(&mut bench, "ha-node-3"));
@@ -479,7 +479,7 @@ fn nothing_is_started_anywhere_while_a_node_waits_to_be_fenced() {
 }
 
 #[test]
-fn it_does_not_matter_in_how_many_steps_time_passes() {
+fn output_is_independent_of_time_step() {
     let play = |step: u64| {
         let mut bench = Bench::new("two-nodes", 9);
         bench.watch("ha-node-2", "pacemaker");
@@ -491,7 +491,7 @@ fn it_does_not_matter_in_how_many_steps_time_passes() {
 }
 
 #[test]
-fn a_clean_stop_hands_services_over_without_fencing() {
+fn clean_stop_moves_services_without_fencing() {
     let mut bench = Bench::new("three-nodes", 1);
     bench.inject_fault(FaultTarget::Stack(NODE_1));
     bench.wait_until("ha-node-2", "ha-node-1 offline", 20);
@@ -502,7 +502,7 @@ fn a_clean_stop_hands_services_over_without_fencing() {
 }
 
 #[test]
-fn the_faults_on_offer_have_keys_of_their_own_and_change_with_the_cluster() {
+fn offered_faults_have_unique_keys_and_follow_state() {
     let mut bench = Bench::new("three-nodes", 1);
     let keys = |bench: &Bench| bench.sim.faults().iter().map(|offer| offer.key).collect::<Vec<char>>();
     let mut sorted = keys(&bench);

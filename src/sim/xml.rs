@@ -124,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_is_read_back() {
+    fn xml_round_trips() {
         let text = "<a x=\"1 &lt; 2 &amp; &quot;&#xFC;&quot;\">\n  <b/>\n  <c id=\"7\">\n    <d/>\n  </c>\n</a>\n";
         let root = Element::parse(text).unwrap();
         assert_eq!(root.get("x"), Some("1 < 2 & \"ü\""));

@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_folder_that_others_can_change_is_not_used() {
+    fn directory_writable_by_others_is_not_used() {
         use std::os::unix::fs::{PermissionsExt as _, symlink};
         let base = std::env::temp_dir().join(format!("hatui-parents-{}", std::process::id()));
         let (runtime, shared) = (base.join("runtime"), base.join("shared"));
@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn folders_of_the_dead_are_removed_and_no_others() {
+    fn only_folders_of_ended_sessions_are_removed() {
         let directory = std::env::temp_dir().join(format!("hatui-sweep-{}", std::process::id()));
         let alive = OwnFolder::create(&directory).unwrap();
         let second = OwnFolder::create(&directory).unwrap();
@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hatui_is_dead_only_if_its_lock_is_free_or_gone() {
+    fn session_is_ended_only_if_lock_is_free_or_missing() {
         let directory = std::env::temp_dir().join(format!("hatui-held-{}", std::process::id()));
         let held = OwnFolder::create(&directory).unwrap();
         std::fs::create_dir_all(directory.join("cannot-be-opened").join(LOCK)).unwrap();

@@ -149,7 +149,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_step_that_waits_is_repeated_from_here() {
+    fn only_await_step_becomes_single_query() {
         let step = |verb: &[&str]| Argv::new("bash").args(["hatui-step", "a step"]).args(verb.iter().copied());
         let (query, limit) = as_single_query(&step(&["await", "60", "corosync-quorumtool", "-s"])).unwrap();
         assert_eq!(query, step(&["await", "0", "corosync-quorumtool", "-s"]));

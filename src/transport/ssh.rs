@@ -164,7 +164,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_surely_did_not_begin_is_told_as_not_started() {
+    fn not_started_is_reported_only_when_certain() {
         use openssh::Error;
         use openssh_mux_client_error::Error as Mux;
         let sure = [

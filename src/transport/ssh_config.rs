@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ours_comes_before_the_users() {
+    fn required_options_precede_user_options() {
         let text =
             ssh_config(Some(Path::new("/home/me/.ssh/config")), &[("ProxyJump".to_owned(), "bastion".to_owned())]);
         let batch = text.find("BatchMode yes");
@@ -56,7 +56,7 @@ mod tests {
     }
 
     #[test]
-    fn an_old_ssh_knows_every_option_and_the_users_own_list_of_unknown_ones_counts() {
+    fn config_omits_newer_options_and_ignore_unknown() {
         let text = ssh_config(None, &[]);
         for newer in ["RemoteCommand", "SessionType", "StdinNull", "ForkAfterAuthentication", "IgnoreUnknown"] {
             assert!(!text.contains(newer), "{text}");

@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_argument_with_a_space_is_shown_quoted() {
+    fn display_quotes_special_arguments() {
         let argv = Argv::new("crm_mon").arg("-1").arg("it's a *").arg("");
         assert_eq!(argv.to_string(), r"crm_mon -1 'it'\''s a *' ''");
         assert_eq!(argv.program(), "crm_mon");

@@ -102,13 +102,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_stamp_is_formatted_in_utc() {
+    fn stamp_is_formatted_in_utc() {
         assert_eq!(Stamp::from_secs(1_800_000_000).utc(), "2027-01-15 08:00:00Z");
         assert_eq!(Stamp::from_secs(951_782_400).utc(), "2000-02-29 00:00:00Z");
     }
 
     #[test]
-    fn a_formatted_stamp_is_parsed_back() {
+    fn utc_format_round_trips() {
         for secs in [0, 951_782_399, 951_782_400, 951_868_800, 1_800_000_000, 4_102_444_799] {
             let at = Stamp::from_secs(secs);
             assert_eq!(Stamp::from_utc(&at.utc()), Some(at), "{}", at.utc());
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn time_since_a_later_moment_is_zero() {
+    fn time_since_later_stamp_is_zero() {
         let (early, late) = (Stamp::from_secs(10), Stamp::from_secs(12));
         assert_eq!(late.since(early), Duration::from_secs(2));
         assert_eq!(early.since(late), Duration::ZERO);

@@ -66,7 +66,7 @@ fn has_begun(app: &App) -> bool {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_move_from_the_menu_to_the_verdict() {
+async fn move_screens_match_goldens_from_menu_to_verdict() {
     let mut session = Session::start("two-nodes").await;
     wait_for_data(&mut session).await;
     session.press(&keys("m"));
@@ -102,7 +102,7 @@ async fn a_move_from_the_menu_to_the_verdict() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_preview_scrolls_by_letters_and_shows_the_progress_once_it_is_confirmed() {
+async fn preview_scrolls_by_letter_keys_and_resets_on_confirm() {
     let mut session = Session::start("two-nodes").await;
     wait_for_data(&mut session).await;
     expect_preview(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
@@ -161,7 +161,7 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_wrong_name_runs_nothing() {
+async fn wrong_confirmation_name_runs_nothing() {
     let mut session = Session::start("two-nodes").await;
     wait_for_data(&mut session).await;
     expect_preview(&mut session, "stonith fence ha-node-2", Danger::Name).await;
@@ -191,7 +191,7 @@ async fn confirming_a_fenced_node_needs_a_name_and_a_statement() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_stopped_move() {
+async fn cancelled_move_screen_matches_golden() {
     let mut session = Session::start("two-nodes").await;
     wait_for_data(&mut session).await;
     expect_preview(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
@@ -203,7 +203,7 @@ async fn a_stopped_move() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_node_fails_during_a_move() {
+async fn node_failure_during_move_ends_not_done_without_undo() {
     let mut session = Session::start("two-nodes").await;
     wait_for_data(&mut session).await;
     let danger = Danger::Confirm;
@@ -235,7 +235,7 @@ fn is_healthy_again(app: &App) -> bool {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_split_brain_from_the_finding_to_the_end_of_the_resync() {
+async fn split_brain_screens_match_goldens_from_finding_to_resync() {
     let mut session = Session::start("split-brain").await;
     wait_for_data(&mut session).await;
     assert_screen("split-brain-found", &mut session);
@@ -303,7 +303,7 @@ async fn the_copy_of_a_lost_node_is_not_compared() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_service_moves_to_the_copy_that_is_kept() {
+async fn split_brain_resolve_promotes_kept_copy() {
     let mut session = Session::start("two-nodes").await;
     wait_for_data(&mut session).await;
     session.demo.inject('b').unwrap();

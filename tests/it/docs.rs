@@ -49,7 +49,7 @@ fn every_dependency_has_a_reason() {
 }
 
 #[test]
-fn the_first_command_of_the_readme_waits_for_no_link_time_optimization() {
+fn readme_quick_start_builds_without_lto() {
     assert!(read("README.md").contains("\ncargo run --locked -- demo\n"));
     let manifest: toml::Table = read("Cargo.toml").parse().unwrap();
     let profiles = &manifest["profile"];

@@ -105,7 +105,7 @@ fn every_plan_succeeds_without_a_fault() {
 
 /// The end of a temporary standby does not change the configuration.
 #[test]
-fn a_standby_of_two_nodes_ends_whether_or_not_the_epoch_moves() {
+fn two_node_online_succeeds_with_or_without_epoch_change() {
     let action = ActionCase {
         name: "online-of-two",
         situation: "plans: two nodes of three are in standby",
@@ -134,7 +134,7 @@ fn a_standby_of_two_nodes_ends_whether_or_not_the_epoch_moves() {
 
 /// A daemon that restarts refuses queries for a moment.
 #[test]
-fn the_check_before_a_step_is_repeated_after_a_pause_not_at_once() {
+fn failed_step_check_is_retried_after_pause() {
     let mut world = World::named("three nodes, healthy");
     let intent = parse("node standby ha-node-1", world.situation()).expect("an action");
     let preview = Preview { revision: Some(version(&world)), ..Preview::default() };
@@ -161,7 +161,7 @@ fn the_check_before_a_step_is_repeated_after_a_pause_not_at_once() {
 
 /// The status shows the constraints up to some seconds late.
 #[test]
-fn a_move_cancelled_at_once_removes_its_constraint_although_the_status_shows_the_expired_one() {
+fn cancelled_move_removes_constraint_despite_stale_status() {
     let mut world = World::named("plans: an earlier move left an expired constraint");
     let intent = parse("resource move web ha-node-2", world.situation()).expect("an action");
     let preview = Preview { revision: Some(version(&world)), ..Preview::default() };

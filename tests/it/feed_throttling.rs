@@ -85,7 +85,7 @@ impl Session {
 }
 
 #[test]
-fn one_node_sends_documents_and_what_the_others_said_does_not_grow_old() {
+fn one_node_sends_documents_without_stale_disagreements() {
     let mut session = Session::new();
     let sender = session.nodes_with_status();
     assert_eq!(sender.len(), 1, "{sender:?}");
@@ -102,7 +102,7 @@ fn one_node_sends_documents_and_what_the_others_said_does_not_grow_old() {
 }
 
 #[test]
-fn when_the_sender_falls_silent_another_takes_its_place() {
+fn silent_sender_is_replaced() {
     let mut session = Session::new();
     let sender = session.nodes_with_status()[0].to_owned();
     session.pace_orders.clear();
@@ -116,7 +116,7 @@ fn when_the_sender_falls_silent_another_takes_its_place() {
 }
 
 #[test]
-fn a_feed_that_begins_anew_is_told_its_pace_again() {
+fn restarted_feed_gets_headers_only_order_again() {
     let mut session = Session::new();
     let (node, _) = session.pace_orders.iter().find(|(_, headers_only)| *headers_only).cloned().expect("one told so");
     session.pace_orders.clear();

@@ -108,7 +108,7 @@ fn node_feeds<'a>(situation: &str, node: &'a str) -> NodeOutput<'a> {
 }
 
 #[test]
-fn a_healthy_cluster_is_healthy() {
+fn healthy_fixtures_give_healthy_verdict() {
     let cluster = cluster(&[node_feeds("healthy", "ha-node-1"), node_feeds("healthy", "ha-node-3")]);
     let state = cluster.state();
     let names: Vec<_> = state.nodes.iter().map(|row| (row.name.as_str(), row.state)).collect();
@@ -175,7 +175,7 @@ fn a_stream_can_be_split_at_any_position() {
 }
 
 #[test]
-fn every_state_in_recorded_output_has_a_name() {
+fn recorded_output_has_no_unknown_states() {
     let (mut folders, mut read) = (vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("parsers/fixtures")], 0);
     while let Some(folder) = folders.pop() {
         for entry in std::fs::read_dir(&folder).unwrap() {
@@ -238,7 +238,7 @@ fn a_stream_that_ends_within_a_document_is_reported() {
 }
 
 #[test]
-fn a_stopped_pacemaker_is_no_empty_cluster() {
+fn stopped_pacemaker_is_reported_as_not_running() {
     let document = fixture("pacemaker-2.1.5/corosync-without-pacemaker/ha-node-3/crm_mon.xml");
     let bytes = [hello(Feed::Pacemaker, "a"), frame("document", "rc=102", Some(&document))].concat();
     let (observations, _) = decode(Feed::Pacemaker, "a", &bytes, 50);
@@ -249,7 +249,7 @@ fn a_stopped_pacemaker_is_no_empty_cluster() {
 }
 
 #[test]
-fn a_node_without_a_version_does_not_differ_from_the_others() {
+fn node_without_version_causes_no_mixed_versions_finding() {
     // crm_mon prints mixed_version="true" here, because Pacemaker is not running on ha-node-3.
     let cluster = cluster(&[node_feeds("corosync-without-pacemaker", "ha-node-1")]);
     assert_eq!(cluster.state().status.as_ref().unwrap().mixed_version, Some(false));
@@ -385,7 +385,7 @@ fn secrets_are_removed_before_output_is_kept() {
 }
 
 #[test]
-fn of_a_long_output_the_start_and_the_length_are_kept() {
+fn long_raw_output_keeps_start_and_length() {
     let long = format!("<crm_config>{}<nvpair name=\"passwd\" value=\"hunter2\"/>", " ".repeat(256 * 1024 - 40));
     let bytes = [hello(Feed::Pacemaker, "a"), frame("options", "rc=0", Some(long.as_bytes()))].concat();
     let (_, raw) = decode(Feed::Pacemaker, "a", &bytes, 4000);
@@ -453,7 +453,7 @@ fn a_stream_that_failed_and_was_started_again_replaces_the_drbd_status() {
 }
 
 #[test]
-fn a_node_that_is_diskless_on_purpose_is_no_event() {
+fn diskless_client_logs_no_critical_event() {
     let critical = |client: &str| {
         let mut bytes = hello(Feed::Drbd, "alpha");
         bytes.extend(frame("mode", "mode=poll", Some(b"DRBDADM_VERSION=9.22.0")));

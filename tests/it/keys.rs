@@ -276,7 +276,7 @@ fn press_keys(app: &mut App, pressed: &str) -> (String, Vec<Effect>) {
 }
 
 #[test]
-fn each_key_does_what_the_table_says() {
+fn keys_match_table_of_screens_and_effects() {
     let mut failures = Vec::new();
     for (start, pressed, expected) in TABLE {
         let (screen, effects) = press_keys(&mut demo(start), pressed);
@@ -440,7 +440,7 @@ fn an_action_key_resumes_a_paused_display_first() {
 }
 
 #[test]
-fn an_action_on_a_row_that_just_changed_waits_a_second() {
+fn action_key_is_ignored_for_1_s_after_row_change() {
     let mut app = scene(LOST);
     // The row no longer matches the filter.
     press_keys(&mut app, "1/connection lost<enter>");
@@ -462,7 +462,7 @@ fn an_action_on_a_row_that_just_changed_waits_a_second() {
 }
 
 #[test]
-fn an_action_waits_a_second_after_marked_rows_are_gone() {
+fn action_key_is_ignored_for_1_s_after_marked_rows_vanish() {
     let mut app = scene(LOST);
     // The filter matches all nodes: one with a lost connection, two with live data. The first one is marked.
     press_keys(&mut app, "1/ l<enter> ");
@@ -478,7 +478,7 @@ fn an_action_waits_a_second_after_marked_rows_are_gone() {
 }
 
 #[test]
-fn the_palette_runs_what_was_chosen_even_if_the_cluster_has_changed() {
+fn palette_keeps_chosen_entry_after_cluster_change() {
     let mut app = scene(HEALTHY);
     let (screen, _) = press_keys(&mut app, ":show fence-<down>");
     assert!(screen.contains("show fence-ha-node-1"), "{screen}");
@@ -488,7 +488,7 @@ fn the_palette_runs_what_was_chosen_even_if_the_cluster_has_changed() {
 }
 
 #[test]
-fn a_fault_key_that_just_changed_its_meaning_waits_a_second() {
+fn fault_key_is_ignored_for_1_s_after_menu_change() {
     let mut app = demo(LOST);
     press_keys(&mut app, "!");
     let now = app.now();

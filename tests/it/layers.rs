@@ -173,7 +173,7 @@ fn every_command_of_the_command_line_has_a_file() {
 }
 
 #[test]
-fn the_modules_of_action_import_no_circle() {
+fn action_modules_have_no_import_cycle() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/action");
     let mut found = Vec::new();
     sources(&folder, &mut found);
@@ -207,7 +207,7 @@ fn the_parsers_use_nom_memchr_and_roxmltree_and_nothing_else() {
 }
 
 #[test]
-fn an_upward_import_is_seen_in_every_form() {
+fn upward_import_is_detected_in_every_form() {
     let layer = LAYERS.iter().find(|layer| layer.name == "model").unwrap();
     for code in [
         "use crate::observe::Decoded;",

@@ -354,7 +354,7 @@ fn interrupted(signal: &str) -> (Option<i32>, String) {
 }
 
 #[test]
-fn an_interrupted_script_undoes_its_temporary_changes() {
+fn interrupted_run_command_undoes_temporary_changes() {
     for signal in ["-INT", "-TERM", "-HUP"] {
         let (code, output) = interrupted(signal);
         assert!(output.contains("interrupted: cancelling"), "{signal}: {output}");
@@ -370,7 +370,7 @@ fn an_interrupted_script_undoes_its_temporary_changes() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_demotion_lasts_until_the_undo() {
+async fn demotion_persists_until_undo() {
     let mut session = Session::start("two-nodes").await;
     let store = ResourceId::new("store-clone");
     let promoted = |app: &App| {
@@ -395,7 +395,7 @@ async fn a_demotion_lasts_until_the_undo() {
 }
 
 #[test]
-fn a_folder_of_another_user_is_an_error() {
+fn unusable_state_folder_is_an_error() {
     let folder = Folder::new("file");
     std::fs::write(&folder.0, "").unwrap();
     assert!(StateDir::within(Path::new(&folder.0), "night", "desk").is_err());

@@ -170,7 +170,7 @@ async fn the_list_of_resources_shows_their_addresses() {
 }
 
 #[test]
-fn options_in_force_are_compared_with_the_file() {
+fn active_drbd_options_are_compared_with_file() {
     const FILE: &str = r#"resource store { disk /dev/vdb; net { shared-secret "hunter2"; verify-alg crc32c; } }"#;
     const ACTIVE: &str = r#"resource "store" {
         _this_host { volume 0 { disk "/dev/vdb"; } }

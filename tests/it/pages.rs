@@ -76,21 +76,21 @@ fn add_measurements(situation: &mut Situation) {
 }
 
 #[test]
-fn a_healthy_node() {
+fn healthy_node_page_matches_golden() {
     let mut situation = named("two nodes with DRBD 9, healthy");
     add_measurements(&mut situation);
     golden!("node-well", show(&situation.app(), &details(node("ha-node-1")), 78));
 }
 
 #[test]
-fn a_lost_node() {
+fn lost_node_page_matches_golden() {
     let situation = named("a lost node is UNCLEAN");
     golden!("node-lost", show(&situation.app(), &details(node("ha-node-1")), 78));
     golden!("node-lost-narrow", show(&situation.app(), &details(node("ha-node-1")), 36));
 }
 
 #[test]
-fn a_node_that_refuses_the_login_and_a_node_whose_tools_fail() {
+fn refused_login_and_failed_tool_pages_match_goldens() {
     let situation = named("a node refuses the login");
     golden!("node-refused", show(&situation.app(), &details(node("ha-node-2")), 78));
     let situation = named("a tool is missing, another does not answer");
@@ -119,7 +119,7 @@ fn a_disconnected_copy_is_not_shown_as_current() {
 }
 
 #[test]
-fn a_command_ends_with_its_connection() {
+fn command_log_shows_end_on_restart_or_lost_connection() {
     let mut app = named("all nodes fall silent").app();
     let line = |command: &str| {
         Event::Logged(CommandLine { node: NodeKey::new("ha-node-1"), words: command.into(), ended: None })
@@ -133,7 +133,7 @@ fn a_command_ends_with_its_connection() {
 }
 
 #[test]
-fn resources_with_failures_and_constraints() {
+fn resource_pages_with_failures_and_constraints_match_goldens() {
     let situation = named("two nodes with DRBD 9, healthy");
     golden!("resource-promotable", show(&situation.app(), &details(resource(&situation, "store-clone")), 78));
     let situation = named("constraints that moves left behind");
@@ -145,7 +145,7 @@ fn resources_with_failures_and_constraints() {
 }
 
 #[test]
-fn a_resync_and_a_split_brain() {
+fn resync_and_split_brain_pages_match_goldens() {
     let situation = named("a resync with the time to redundancy");
     let (one, two) = (NodeName::new("ha-node-1"), NodeName::new("ha-node-2"));
     let name = DrbdName::new("store");
@@ -174,7 +174,7 @@ fn healthy_replication_takes_few_lines() {
 }
 
 #[test]
-fn of_many_volumes_and_connections_the_worst_are_first() {
+fn replication_page_lists_worst_volumes_and_connections_first() {
     let situation = replicated(4, 16, |own, status| {
         let source = own == 1;
         if own == 3 {
@@ -287,7 +287,7 @@ fn a_node_without_the_kernel_module_has_an_unknown_copy() {
 }
 
 #[test]
-fn a_healthy_link_and_one_where_the_nodes_disagree() {
+fn healthy_and_disputed_link_pages_match_goldens() {
     let mut situation = named("two nodes with DRBD 9, healthy");
     add_measurements(&mut situation);
     let link = Subject::Link(0, NodeName::new("ha-node-1"), NodeName::new("ha-node-2"));
@@ -299,7 +299,7 @@ fn a_healthy_link_and_one_where_the_nodes_disagree() {
 }
 
 #[test]
-fn quorum_of_a_healthy_and_a_split_cluster() {
+fn healthy_and_split_quorum_pages_match_goldens() {
     let situation = named("two nodes with DRBD 9, healthy");
     golden!("quorum-well", show(&situation.app(), &details(Subject::Quorum), 78));
     let situation = named("a split that both sides tell of");
@@ -329,7 +329,7 @@ fn old_votes_are_marked() {
 }
 
 #[test]
-fn a_finding_with_its_sources_and_an_event_with_its_context() {
+fn finding_and_event_pages_match_goldens() {
     let situation = named("a lost node is UNCLEAN");
     golden!("finding", show(&situation.app(), &details(finding(&situation, "node-unclean")), 78));
     let last = situation.cluster.log().len() - 1;
@@ -511,7 +511,7 @@ fn hostile_text_fits_and_has_no_control_characters() {
 }
 
 #[test]
-fn details_of_a_missing_subject_say_so() {
+fn details_of_missing_subject_show_notice() {
     let app = named("three nodes, healthy").app();
     let nowhere = NodeName::new("nowhere");
     let name = DrbdName::new("nothing");

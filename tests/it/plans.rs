@@ -131,7 +131,7 @@ fn row(command: &str, world: &World) -> String {
 }
 
 #[test]
-fn every_intent_in_every_situation_is_planned_or_refused_as_written() {
+fn plans_and_refusals_match_goldens() {
     for (name, situation, intents) in rows::ROWS {
         let world = World::named(situation);
         let mut text = format!("{}\n", world.name.trim_start_matches("plans: "));
@@ -224,7 +224,7 @@ fn a_node_that_is_diskless_by_configuration_can_be_promoted_while_it_reaches_a_c
 }
 
 #[test]
-fn neither_side_of_a_likely_split_brain_is_simply_promoted() {
+fn promotion_is_refused_in_likely_split_brain() {
     let situations = [
         "Pacemaker is all green while both ends are StandAlone",
         "one end is StandAlone while the other tries",
@@ -241,7 +241,7 @@ fn neither_side_of_a_likely_split_brain_is_simply_promoted() {
 }
 
 #[test]
-fn the_way_out_of_a_split_brain_warns_of_policies_that_overrule_it() {
+fn split_brain_fix_warns_of_after_sb_policies() {
     let fix = |situation: &str| {
         let world = World::named(situation);
         let replica = &world.cluster.state().replicas[0];
@@ -253,7 +253,7 @@ fn the_way_out_of_a_split_brain_warns_of_policies_that_overrule_it() {
 }
 
 #[test]
-fn a_cleanup_is_named_with_its_key_and_a_command_for_a_shell() {
+fn cleanup_fix_names_key_and_shell_command() {
     let world = World::named("plans: a resource failed at its threshold");
     let intent = parse("resource move web ha-node-2", world.situation()).expect("an action");
     let refusal = plan(&intent, world.situation()).expect_err("a refusal");

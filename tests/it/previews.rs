@@ -67,7 +67,7 @@ fn row(command: &str, stages: &str, world: &World) -> String {
 }
 
 #[test]
-fn every_preview_is_taken_as_written() {
+fn previews_match_goldens() {
     for (name, situation, rows) in rows::ROWS {
         let world = World::named(situation);
         let mut text = format!("{}\n", world.name.trim_start_matches("plans: "));
@@ -82,7 +82,7 @@ fn every_preview_is_taken_as_written() {
 }
 
 #[test]
-fn a_copy_that_was_cut_off_from_a_lost_node_may_be_old() {
+fn confirming_lost_node_warns_of_stale_standalone_copy() {
     let world = World::named("plans: a node is lost after its copies were disconnected");
     let text = row("stonith confirm ha-node-1", "promote store ha-node-2", &world);
     for expected in [

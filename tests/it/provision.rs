@@ -28,13 +28,13 @@ fn plan_text(spec: &Spec, facts: &Facts) -> String {
 }
 
 #[test]
-fn two_bare_machines() {
+fn plan_for_bare_machines_matches_golden() {
     let spec = existing();
     golden("bare", plan_text(&spec, &facts([blank(&spec, 0), blank(&spec, 1)])));
 }
 
 #[test]
-fn machines_that_libvirt_makes() {
+fn plan_for_libvirt_machines_matches_golden() {
     let spec = libvirt_spec();
     let mut facts = facts([blank(&spec, 0), blank(&spec, 1)]);
     facts.nodes = vec![Probe::Absent, Probe::Absent];

@@ -49,7 +49,7 @@ fn action_commands() -> impl Iterator<Item = (Command, Key, &'static str)> {
 }
 
 #[test]
-fn no_key_word_or_click_acts() {
+fn keys_palette_and_clicks_start_no_action() {
     for (command, key, word) in action_commands() {
         for pane in ['1', '2', '3', '6'] {
             let mut app = read_only();
@@ -80,7 +80,7 @@ fn run_in_palette(line: &str) -> (App, Vec<Effect>) {
 }
 
 #[test]
-fn no_page_names_an_action_and_every_screen_says_why() {
+fn screen_hides_actions_and_shows_read_only() {
     let mut app = read_only();
     let screen = render(&mut app);
     assert!(screen.contains("READ-ONLY"), "{screen}");
@@ -112,7 +112,7 @@ fn no_page_names_an_action_and_every_screen_says_why() {
 }
 
 #[test]
-fn the_command_line_plans_and_runs_nothing() {
+fn plan_and_run_are_refused() {
     for args in [&["plan"][..], &["run", "--yes"]] {
         let output = Process::new(env!("CARGO_BIN_EXE_hatui"))
             .args(args)

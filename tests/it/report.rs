@@ -115,7 +115,7 @@ fn the_line_for_a_ticket_is_one_line_of_200_characters_at_most() {
 }
 
 #[test]
-fn the_json_of_a_situation() {
+fn status_json_matches_goldens() {
     for (name, start) in [
         ("resync", "a resync with the time to redundancy"),
         ("split", "a split that both sides tell of"),
@@ -177,7 +177,7 @@ fn the_documentation_lists_exactly_the_keys() {
 }
 
 #[test]
-fn every_key_is_always_there() {
+fn json_keys_are_present_without_data() {
     let (healthy, silent) =
         (status_json(&named("two nodes with DRBD 9, healthy")), status_json(&named("nobody has said a word yet")));
     let names = |value: &Value| value.as_object().expect("an object").keys().cloned().collect::<Vec<_>>();

@@ -55,7 +55,7 @@ impl Tally {
 }
 
 #[test]
-fn made_up_clusters_are_scheduled_as_pacemaker_does() {
+fn generated_clusters_schedule_like_pacemaker() {
     if !require_pacemaker_2_1_5() {
         return;
     }
@@ -151,7 +151,7 @@ fn lease(rsc: &str, node: &str, role: &str, end: &str) -> String {
 }
 
 #[test]
-fn recorded_clusters_and_what_is_done_to_them_are_scheduled_as_pacemaker_does() {
+fn recorded_clusters_and_variations_schedule_like_pacemaker() {
     if !require_pacemaker_2_1_5() {
         return;
     }
@@ -222,7 +222,7 @@ fn lab_cib() -> String {
 }
 
 #[test]
-fn the_set_of_the_lab_and_what_is_done_to_it_are_scheduled_as_pacemaker_does() {
+fn lab_cluster_and_variations_schedule_like_pacemaker() {
     if !require_pacemaker_2_1_5() {
         return;
     }

@@ -119,7 +119,7 @@ fn the_keys_of_the_footer_can_be_clicked() {
 }
 
 #[test]
-fn signs_are_one_column_wide_or_ascii() {
+fn symbols_are_one_column_wide_or_ascii() {
     for app in &mut many_screens() {
         for cell in painted(app, DARK, 120, 30).content() {
             assert_eq!(cell.symbol().width(), 1, "{:?}", cell.symbol());
@@ -154,7 +154,7 @@ fn no_control_characters_are_drawn() {
 }
 
 #[test]
-fn every_screen_of_the_demo_says_so() {
+fn every_demo_screen_shows_demo_marker() {
     for keys in ["", ":", "/web", "!", "v", "?", "P", "z"] {
         let mut app = demo("a lost node is UNCLEAN");
         press(&mut app, &keys.chars().map(Key::Char).collect::<Vec<_>>());
@@ -170,7 +170,7 @@ fn every_screen_of_the_demo_says_so() {
 }
 
 #[test]
-fn old_data_never_looks_live() {
+fn stale_data_is_not_shown_as_live() {
     let mut app = named("all nodes fall silent").app();
     let good = painted(&mut scene("three nodes"), DARK, 120, 30);
     let green = |buffer: &ratatui::buffer::Buffer| {
@@ -192,7 +192,7 @@ fn a_cluster_is_not_degraded_by_a_lost_connection_of_hatui() {
 }
 
 #[test]
-fn the_header_tells_since_when_copies_differ_beside_what_is_worse() {
+fn header_shows_differing_copies_below_worst_finding() {
     for (columns, rows) in [(80, 24), (120, 30)] {
         let text = screen_text(&painted(&mut scene("a resync with the time"), DARK, columns, rows));
         let mut lines = text.lines();

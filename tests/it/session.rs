@@ -114,7 +114,7 @@ fn connection_of<'a>(app: &'a App, node: &str) -> &'a NodeConnection {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_frozen_node_is_late_silent_torn_down_and_comes_back_while_the_others_go_on() {
+async fn frozen_node_goes_late_silent_lost_while_others_stay_live() {
     let mut session = Session::start("three-nodes");
     session.all_live().await;
     session.keys("!z");
@@ -231,7 +231,7 @@ async fn wait_for_exit(session: &mut Session, mut receiver: oneshot::Receiver<Fi
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_command_on_demand_is_always_answered() {
+async fn on_demand_command_always_gets_exit_status() {
     let mut session = Session::start("two-nodes");
     let (first, other) = (NodeKey::new("ha-node-1"), NodeKey::new("ha-node-2"));
     let start_query = |session: &Session, node: &NodeKey, limit: u64| {
@@ -270,7 +270,7 @@ async fn a_command_on_demand_is_always_answered() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn stopping_takes_no_time_to_speak_of() {
+async fn pool_stops_within_3_s() {
     let mut session = Session::start("three-nodes");
     session.all_live().await;
     let start = Instant::now();
@@ -306,7 +306,7 @@ async fn the_same_inputs_give_the_same_screen() {
 
 /// DRBD 8.4 prints the secret in its errors. The screen, the audit log and verdicts get output only through this event.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_command_that_prints_a_secret_is_told_without_it() {
+async fn command_output_has_secrets_masked() {
     let node = NodeKey::new("here");
     let watched = MonitoredNode { key: node.clone(), transport: Transport::Local, options: FeedOptions::default() };
     let (pool, _, mut events) = NodePool::start(vec![watched], Clock::start());
@@ -328,7 +328,7 @@ async fn a_command_that_prints_a_secret_is_told_without_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_looks_once_tells_the_nodes_what_the_app_wants_of_them() {
+async fn one_shot_gather_emits_pace_effects() {
     let template = "<primitive id=\"many-N\" class=\"ocf\" provider=\"heartbeat\" type=\"IPaddr2\"><operations>\
         <op name=\"monitor\" interval=\"10s\" id=\"many-N-monitor-10s\"/></operations></primitive>";
     let many: String = (0..120).map(|number| template.replace('N', &number.to_string())).collect();

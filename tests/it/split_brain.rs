@@ -344,7 +344,7 @@ fn a_write_after_the_copies_were_read_counts() {
 }
 
 #[test]
-fn each_outcome_occurs() {
+fn proposal_keeps_only_changed_copy() {
     let proposed = |writes| {
         let world = split(writes);
         proposal(&[world.choice(0), world.choice(1)]).map(|choice| choice.keep.to_string())

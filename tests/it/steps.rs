@@ -295,7 +295,7 @@ fn every_fault_at_every_step_leads_to_the_same_result_or_a_reason() {
 }
 
 #[test]
-fn so_does_every_pair_of_faults() {
+fn every_fault_pair_leads_to_same_result_or_reason() {
     let faults = all_faults();
     for one in &faults {
         for other in &faults {

@@ -43,7 +43,7 @@ fn recorded_times(session: &Session) -> Vec<(String, Option<String>)> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_downtime_of_a_power_cut_is_a_narrow_range_that_holds_the_truth() {
+async fn power_cut_downtime_range_is_narrow_and_contains_actual() {
     let mut session = Session::start("two-nodes").await;
     let quiet = session.app.now() + Duration::from_secs(10);
     session.until("ten quiet seconds", MINUTE, |app| app.now() >= quiet).await;
@@ -120,7 +120,7 @@ async fn the_downtime_of_a_move_is_shown_as_planned_until_the_service_is_back() 
 }
 
 #[tokio::test(start_paused = true)]
-async fn only_what_was_done_in_this_cluster_tells_how_long_it_takes() {
+async fn estimate_uses_only_completed_actions_of_this_cluster() {
     let folder = Folder(std::env::temp_dir().join(format!("hatui-times-{}", std::process::id())));
     let elsewhere = DurationRecord {
         cluster: "other".to_owned(),

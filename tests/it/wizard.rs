@@ -148,7 +148,7 @@ fn at_most_six_questions_lead_to_the_plan() {
 }
 
 #[test]
-fn every_page_for_machines_that_exist() {
+fn pages_for_existing_machines_match_golden() {
     let mut session = Session::new(false);
     session.golden("existing-machines");
     session.text(ADDRESSES);
@@ -169,7 +169,7 @@ fn every_page_for_machines_that_exist() {
 }
 
 #[test]
-fn every_page_for_new_machines() {
+fn pages_for_new_machines_match_golden() {
     let mut session = Session::new(true);
     session.golden("new-machines");
     for name in ["network", "storage", "service", "fencing", "review"] {
@@ -179,7 +179,7 @@ fn every_page_for_new_machines() {
 }
 
 #[test]
-fn a_wrong_value_has_its_reason_beside_it_and_stops_the_way_on() {
+fn invalid_value_shows_reason_and_blocks_next_page() {
     let mut session = Session::new(false);
     session.text("192.168.122.220 node-2");
     session.key(Key::Enter);
@@ -195,7 +195,7 @@ fn a_wrong_value_has_its_reason_beside_it_and_stops_the_way_on() {
 }
 
 #[test]
-fn nothing_is_lost_on_the_way_back() {
+fn going_back_keeps_entered_values() {
     let mut session = Session::new(true);
     (0..2).for_each(|_| session.key(Key::Enter));
     session.key(Key::Ctrl('u'));
@@ -214,7 +214,7 @@ fn nothing_is_lost_on_the_way_back() {
 }
 
 #[test]
-fn what_was_typed_is_never_replaced() {
+fn typed_values_are_never_replaced() {
     let mut session = Session::new(true);
     session.key(Key::Enter);
     session.key(Key::Ctrl('u'));
@@ -237,7 +237,7 @@ fn what_was_typed_is_never_replaced() {
 }
 
 #[test]
-fn the_next_session_continues_where_this_one_was_left() {
+fn saved_draft_resumes_on_same_page() {
     let mut session = Session::new(false);
     session.text(ADDRESSES);
     for page in [WizardPage::Network, WizardPage::Storage, WizardPage::Service, WizardPage::Fencing] {
@@ -255,7 +255,7 @@ fn the_next_session_continues_where_this_one_was_left() {
 }
 
 #[test]
-fn a_check_is_on_the_page_that_it_is_about() {
+fn failed_check_is_shown_on_its_page() {
     let mut session = Session::new(false);
     session.change = with_data;
     session.text(ADDRESSES);
@@ -366,7 +366,7 @@ fn a_password_is_neither_shown_nor_saved() {
 }
 
 #[test]
-fn the_file_of_someone_else_is_overwritten_only_if_the_user_allows_it() {
+fn foreign_file_is_overwritten_only_after_confirmation() {
     for (answer, is_saved) in [('y', true), ('n', false)] {
         let mut session = Session::new(true);
         session.key(Key::Enter);
@@ -388,7 +388,7 @@ fn every_size_can_be_drawn() {
 }
 
 #[test]
-fn the_demo_has_faults_on_keys() {
+fn fault_keys_work_only_in_demo() {
     for (file, is_demo) in [(None, true), (Some("cluster.toml".to_owned()), false)] {
         let mut session = Session::with(Wizard::new(true, file, Arc::new(plan_erasing)));
         session.handle(WizardEvent::Faults(vec![FaultOffer { key: 'k', words: "power off a".into(), repairs: false }]));

@@ -223,7 +223,7 @@ fn assert_passed(text: &str, tests: usize) {
 }
 
 #[test]
-fn a_cluster_is_built_proved_and_removed() {
+fn cluster_is_built_tested_and_destroyed() {
     let host = Host::up("bookworm", "ready", CLUSTER);
     host.apply_killed(|text| text.contains("ha-node-1: start Corosync …"));
     host.on(1, "cloud-init schema --config-file /var/lib/cloud/instance/user-data.txt");
@@ -279,7 +279,7 @@ fn replace_the_primary(host: &Host) {
 /// Debian 13 without packages, IPMI, XFS and a systemd unit. The packaged fence handler of DRBD fails there.
 #[test]
 #[ignore = "takes half an hour"]
-fn bare_machines_that_exist() {
+fn bare_existing_machines_are_provisioned_and_destroyed() {
     let host = Host::up("trixie", "bare", CLUSTER);
     host.play(&[
         ("two machines", Host::with_machines),

@@ -58,7 +58,7 @@ fn play(scenes: &[Scene]) {
 
 #[test]
 #[ignore = "takes seven minutes"]
-fn hatui_on_virtual_machines() {
+fn split_brain_is_resolved_on_virtual_machines() {
     play(SCENES);
 }
 

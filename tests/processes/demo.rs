@@ -105,7 +105,7 @@ fn no_color_disables_colours_and_a_plain_locale_uses_ascii() {
 }
 
 #[test]
-fn with_nohup_a_script_outlives_its_terminal() {
+fn events_follow_survives_ignored_sighup() {
     let mut program = Command::new("env")
         .args(["--ignore-signal=HUP", HATUI, "events", "--follow", "--demo", "two-nodes"])
         .stdin(Stdio::null())
@@ -165,7 +165,7 @@ fn errors_have_a_cause_and_a_fix() {
 
 /// Exit codes 1 to 3 are verdicts of `hatui status`: a typing error must not look like a problem of the cluster.
 #[test]
-fn a_wrong_command_line_ends_with_64() {
+fn usage_error_exits_with_64() {
     for arguments in [
         &["status", "--jsn"][..],
         &["statsu"],
@@ -186,7 +186,7 @@ fn a_wrong_command_line_ends_with_64() {
 }
 
 #[test]
-fn the_selection_stands_before_or_after_the_command() {
+fn node_option_works_before_and_after_command() {
     for arguments in
         [["--node", "nowhere.invalid", "status", "--wait=3"], ["status", "--node", "nowhere.invalid", "--wait=3"]]
     {

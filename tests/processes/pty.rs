@@ -88,7 +88,7 @@ fn after_closing(terminal: &Terminal, file: &Path) -> String {
 }
 
 #[test]
-fn a_closed_terminal_is_no_panic() {
+fn closed_terminal_causes_no_panic() {
     let file = std::env::temp_dir().join(format!("hatui-closed-{}", std::process::id()));
     let terminal = closable(&format!("trap '' HUP; {HATUI} demo; echo $? >{}", file.display()));
     terminal.wait_for("HEALTHY", 20);

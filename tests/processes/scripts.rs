@@ -154,7 +154,7 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
 ];
 
 #[test]
-fn the_exit_code_tells_what_came_of_it() {
+fn run_exit_code_matches_outcome() {
     let home = Home::new("calls");
     for (call, code, out, err) in CALLS {
         let output = hatui(&home, call);
@@ -182,7 +182,7 @@ fn every_outcome_has_its_exit_code() {
 }
 
 #[test]
-fn where_nothing_is_known_the_exit_code_is_3_and_json_tells_why() {
+fn unknown_cluster_exits_with_3_and_json_error() {
     let home = Home::new("nothing");
     // No process listens there.
     assert_eq!(hatui(&home, "events|--node|127.0.0.1:1|--wait|2").code, 3);
@@ -221,7 +221,7 @@ fn documented(document: &str) -> BTreeSet<String> {
 }
 
 #[test]
-fn the_document_of_a_plan_names_every_key_and_no_other() {
+fn json_keys_match_documentation() {
     let home = Home::new("keys");
     let mut written = BTreeSet::new();
     let mut tops: Option<BTreeSet<String>> = None;
@@ -259,7 +259,7 @@ fn the_document_of_a_plan_names_every_key_and_no_other() {
 }
 
 #[test]
-fn the_event_log_is_one_documented_object_a_line_and_goes_on_until_an_interrupt() {
+fn events_print_documented_json_lines_and_follow_until_sigint() {
     let home = Home::new("events");
     let output = hatui(&home, "events|--demo|two-nodes|--json");
     let mut written = BTreeSet::new();
@@ -288,7 +288,7 @@ fn the_event_log_is_one_documented_object_a_line_and_goes_on_until_an_interrupt(
 }
 
 #[test]
-fn connect_without_nodes_tries_those_that_would_be_watched() {
+fn connect_defaults_to_configured_nodes() {
     use std::os::unix::fs::PermissionsExt as _;
     let home = Home::new("connect");
     let (ssh, clusters) = (home.0.join("ssh"), home.0.join("clusters.toml"));
@@ -309,7 +309,7 @@ fn connect_without_nodes_tries_those_that_would_be_watched() {
 }
 
 #[test]
-fn a_cluster_file_is_never_overwritten_and_its_files_need_no_connection() {
+fn provision_init_never_overwrites_and_plan_out_works_offline() {
     let home = Home::new("provision");
     let file = home.0.join("shop.toml").display().to_string();
     let first = hatui(&home, &format!("provision|init|{file}"));
@@ -331,7 +331,7 @@ fn a_cluster_file_is_never_overwritten_and_its_files_need_no_connection() {
 }
 
 #[test]
-fn files_of_machines_that_cannot_be_read_are_an_error() {
+fn plan_out_fails_for_unreadable_machines() {
     let home = Home::new("provision-away");
     let (file, folder) = (home.0.join("shop.toml"), home.0.join("files"));
     let nodes = ["127.0.0.1", "127.0.0.2"].map(|address| {

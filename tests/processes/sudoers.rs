@@ -98,7 +98,7 @@ fn rule_matches((tool, arguments): &(String, String), argv: &Argv) -> bool {
 }
 
 #[test]
-fn looking_needs_no_rule_for_acting() {
+fn preview_rules_allow_all_queries() {
     let rules = rules(&sudoers("night", Allow::Preview));
     for argv in query_commands() {
         assert!(rules.iter().any(|rule| rule_matches(rule, &argv)), "no rule for {argv}");
@@ -106,7 +106,7 @@ fn looking_needs_no_rule_for_acting() {
 }
 
 #[test]
-fn every_command_of_an_action_has_a_rule_and_every_open_rule_a_command() {
+fn action_rules_and_commands_cover_each_other() {
     let (rules, commands) = (rules(&sudoers("night", Allow::Act)), all_commands());
     for argv in &commands {
         assert!(rules.iter().any(|rule| rule_matches(rule, argv)), "no rule for {argv}");
@@ -154,7 +154,7 @@ fn allowed(text: &str, lines: &[Vec<String>]) -> Option<Vec<bool>> {
 }
 
 #[test]
-fn sudo_allows_what_hatui_runs_and_no_option_more() {
+fn sudo_allows_hatui_commands_and_refuses_extra_options() {
     let text = sudoers("nobody", Allow::Act);
     let line = |tool: &str, arguments: &[String]| [&[tool.to_owned()][..], arguments].concat();
     let mut wanted: Vec<Vec<String>> =

@@ -117,7 +117,7 @@ fn the_readme_shows_the_pictures_of_the_tape() {
 }
 
 #[test]
-fn keys_reach_the_shell_and_hidden_parts_take_no_time() {
+fn keys_reach_shell_and_hidden_parts_are_cut() {
     let tape = "# hatui-player: cols=60 rows=10\nEnv WORD 'it is'\nType 'echo [$WORD'\nSpace\nHide\nType 'hexf'\nLeft\n\
         Backspace\nType 're'\nDelete\nShow\nType \"]\" Ctrl+A Ctrl+E Enter Wait+Screen /(?m)^.it is here.$/ \
         Copy 'echo c\"\"opied' Paste Enter Wait+Screen /(?m)^copied$/ Wait Screenshot a/b.png";

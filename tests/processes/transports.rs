@@ -136,7 +136,7 @@ async fn check_watcher_ends_with_its_stream(connection: &Connection, nonce: &str
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn this_host_keeps_the_contract() {
+async fn local_transport_meets_contract() {
     let connection = Transport::Local.connect(LIMIT).await.unwrap();
     check_contract(&connection).await;
     let connection = Transport::Local.connect(LIMIT).await.unwrap();
@@ -145,7 +145,7 @@ async fn this_host_keeps_the_contract() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_program_of_this_host_that_is_given_up_is_killed_after_two_seconds() {
+async fn cancelled_local_program_is_killed_after_two_seconds() {
     let connection = Transport::Local.connect(LIMIT).await.unwrap();
     let hangs = |marker: &str| shell(&format!("trap '' PIPE; while :; do sleep 1; done; : {marker}"));
     for lane in [Lane::Stream, Lane::Command] {
@@ -180,7 +180,7 @@ async fn a_program_of_this_host_that_is_given_up_is_killed_after_two_seconds() {
 
 /// Ctrl-C signals every process of the terminal's foreground group.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_change_on_this_host_has_a_process_group_of_its_own() {
+async fn local_action_has_own_process_group() {
     let connection = Transport::Local.connect(LIMIT).await.unwrap();
     // Process and group, the first and fifth field.
     let group = shell("read -r pid name state parent group rest </proc/$$/stat; [ \"$pid\" = \"$group\" ]");
@@ -189,7 +189,7 @@ async fn a_change_on_this_host_has_a_process_group_of_its_own() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn ssh_keeps_the_contract_and_leaves_no_master() {
+async fn ssh_meets_contract_and_leaves_no_master() {
     let Some(sshd) = Sshd::start("contract") else { return };
     let connection = sshd.transport("user", "known").connect(LIMIT).await.unwrap();
     check_contract(&connection).await;
@@ -208,7 +208,7 @@ async fn ssh_keeps_the_contract_and_leaves_no_master() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_users_own_ssh_configuration_adds_no_command_and_may_hold_what_this_ssh_does_not_know() {
+async fn user_ssh_config_runs_no_remote_command_and_allows_ignored_options() {
     let Some(sshd) = Sshd::start("own-config") else { return };
     let transport = sshd.transport("user", "known");
     let (config, ran) = (sshd.folder.join("config-user-known"), sshd.folder.join("ran"));
@@ -223,7 +223,7 @@ async fn the_users_own_ssh_configuration_adds_no_command_and_may_hold_what_this_
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn ssh_never_accepts_a_host_key_by_itself_and_tells_what_is_wrong() {
+async fn ssh_rejects_unknown_host_key_and_classifies_errors() {
     let Some(sshd) = Sshd::start("refused") else { return };
     let fails = async |key: &str, known: &str| {
         let start = Instant::now();
@@ -244,7 +244,7 @@ async fn ssh_never_accepts_a_host_key_by_itself_and_tells_what_is_wrong() {
 
 /// The case of a node that hatui discovered, and where the user has no login.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_node_that_refuses_the_login_is_told_as_such_and_not_asked_again_and_again() {
+async fn refused_login_is_reported_and_not_retried_soon() {
     let Some(sshd) = Sshd::start("login-refused") else { return };
     let key = NodeKey::new("ha-node-2");
     let watched = MonitoredNode {
@@ -264,7 +264,7 @@ async fn a_node_that_refuses_the_login_is_told_as_such_and_not_asked_again_and_a
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_member_that_is_this_host_is_watched_later_without_ssh() {
+async fn local_member_is_added_without_ssh() {
     let (pool, _events, mut events) = NodePool::start(Vec::new(), Clock::start());
     let mut pool = pool.with_defaults(Some("ha-node-1.example.org".to_owned()), None);
     assert!(!pool.watch(&NodeKey::new("ha-node-2")), "nothing tells how to reach it");
@@ -277,7 +277,7 @@ async fn a_member_that_is_this_host_is_watched_later_without_ssh() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_with_their_connection() {
+async fn commands_block_nothing_and_end_with_their_connection() {
     let Some(sshd) = Sshd::start("demand") else { return };
     let key = NodeKey::new("ha-node-1");
     let watched =
@@ -340,7 +340,7 @@ async fn commands_on_demand_hold_up_neither_feeds_nor_each_other_and_are_lost_wi
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_hung_sshd_is_lost_in_bounded_time_and_leaves_no_master() {
+async fn hung_sshd_times_out_and_leaves_no_master() {
     let Some(sshd) = Sshd::start("hung") else { return };
     let mut connections = Vec::new();
     for _ in 0..2 {
@@ -373,7 +373,7 @@ async fn a_hung_sshd_is_lost_in_bounded_time_and_leaves_no_master() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_login_that_hangs_is_given_up_and_leaves_no_ssh() {
+async fn hung_login_times_out_and_leaves_no_ssh() {
     // An sshd that is not root can run the command only as its own user.
     let hangs = "AuthorizedKeysFile none\nAuthorizedKeysCommand /bin/sleep 60\nAuthorizedKeysCommandUser %u\n";
     let Some(sshd) = Sshd::start_with("login", hangs) else { return };
@@ -389,7 +389,7 @@ async fn a_login_that_hangs_is_given_up_and_leaves_no_ssh() {
 /// An orphaned master ends itself after 10 s without a program; the watchers end with their input; the folder
 /// of sockets is removed when the next hatui starts.
 #[test]
-fn nothing_stays_after_hatui_was_killed() {
+fn killed_hatui_leaves_no_processes_or_sockets() {
     let Some(sshd) = Sshd::start("killed") else { return };
     let _ = sshd.transport("user", "known");
     let (node, config) = (format!("127.0.0.1:{}", sshd.port), sshd.folder.join("config-user-known"));
@@ -423,7 +423,7 @@ fn nothing_stays_after_hatui_was_killed() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_jump_host_whose_key_is_not_known_asks_nothing() {
+async fn unknown_jump_host_key_fails_without_prompt() {
     let Some(sshd) = Sshd::start("jump") else { return };
     let Transport::Ssh(target) = sshd.transport("user", "empty") else { unreachable!() };
     let options = [("ProxyJump".to_owned(), format!("127.0.0.1:{}", sshd.port))];
@@ -443,7 +443,7 @@ async fn a_jump_host_whose_key_is_not_known_asks_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_simulator_keeps_what_of_the_contract_it_can() {
+async fn simulator_meets_applicable_contract() {
     let clock = Clock::start();
     let sim = Sim::new(&Scenario::named("two-nodes").unwrap(), 1, clock.now());
     let cluster = SimulatedCluster::new(sim, move || clock.now());

@@ -90,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn an_error_shows_nothing_of_the_document() {
+    fn parse_error_omits_document_content() {
         let error = configuration(br#"<configuration><nvpair name="passwd" value="hunter2"></x>"#).err().unwrap();
         assert!(!error.to_string().contains("hunter2"), "{error}");
     }

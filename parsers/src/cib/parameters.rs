@@ -99,13 +99,13 @@ mod tests {
     }
 
     #[test]
-    fn a_single_primitive_is_parsed() {
+    fn single_primitive_is_parsed() {
         let found = parameters(b"<primitive id=\"web-ip\"/>").unwrap();
         assert_eq!(found, [Parameters { id: Some("web-ip".into()), class: None, agent: None, properties: Vec::new() }]);
     }
 
     #[test]
-    fn an_error_shows_nothing_of_the_document() {
+    fn parse_error_omits_document_content() {
         for output in [&b""[..], b"Call cib_query failed", b"<primitive id='x' passwd='hunter2'"] {
             let error = parameters(output).unwrap_err();
             assert!(!format!("{error} {error:?}").contains("hunter2"), "{error}");

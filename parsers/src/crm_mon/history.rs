@@ -166,7 +166,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_exit_reason_is_unescaped_once_more() {
+    fn exit_reason_is_unescaped_twice() {
         assert_eq!(exit_reason("no &quot;db&quot; &amp; &lt;x&gt;\\nline 2".into()), "no \"db\" & <x>\nline 2");
         assert_eq!(exit_reason("line 1&#x0A;line 2&#x09;&amp;#x0A;".into()), "line 1\nline 2\t&#x0A;");
         assert_eq!(exit_reason("plain".into()), "plain");

@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn both_formats_are_parsed() {
+    fn ctime_and_iso_times_are_parsed() {
         assert_eq!(seconds("Tue May  5 12:04:36 2020"), Some(1_588_680_276));
         assert_eq!(seconds("2020-05-08 15:21:24Z"), Some(1_588_951_284));
         assert_eq!(seconds("2020-05-08 11:21:24 -04:00"), Some(1_588_951_284));
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_format_stays_text() {
+    fn unknown_time_format_gives_no_timestamp() {
         for text in ["", "yesterday", "2020-13-01", "Tue Mai  5 12:04:36 2020", "2020-05-08 15:21:24Zulu", "(null)"] {
             assert_eq!(seconds(text), None, "{text}");
         }

@@ -68,7 +68,7 @@ mod tests {
     use super::milliseconds;
 
     #[test]
-    fn every_notation_is_parsed() {
+    fn every_duration_notation_is_parsed() {
         for (text, ms) in [
             ("60s", 60_000),
             ("60", 60_000),
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn other_text_is_no_duration() {
+    fn invalid_duration_is_rejected() {
         for text in [
             "",
             "s",

@@ -6,7 +6,7 @@ use hatui_parsers::cmap;
 use hatui_parsers::quorumtool::{self, Member};
 
 #[test]
-fn the_facts_of_every_recording_are_those_of_the_goldens() {
+fn corosync_recordings_match_goldens() {
     for (name, input) in fixtures(|name| name.contains("cfgtool-s") || name.contains("cfgtool_s")) {
         golden(&format!("{name}.facts"), &compact(&format!("{:#?}", cfgtool::status(&input).unwrap())));
     }
@@ -22,7 +22,7 @@ fn the_facts_of_every_recording_are_those_of_the_goldens() {
 }
 
 #[test]
-fn a_cut_link_is_seen_by_both_forms_of_cfgtool() {
+fn cfgtool_status_and_neighbours_parse_with_link_down() {
     let status = cfgtool::status(&fixture("corosync-3.1.7/knet-link0-down/node-1/corosync-cfgtool_s.txt")).unwrap();
     assert_eq!(status.links[0].nodes[1], (NodeRef::Id(2), "disconnected".to_owned()));
     let neighbours =
@@ -32,7 +32,7 @@ fn a_cut_link_is_seen_by_both_forms_of_cfgtool() {
 }
 
 #[test]
-fn a_ring_of_corosync_2_is_active_has_problems_or_is_faulty() {
+fn corosync_2_rings_report_active_problem_or_faulty() {
     let status = cfgtool::status(&fixture("hand-made/cfgtool-s-2.4-rrp.txt")).unwrap();
     assert_eq!(status.local_node, 16_777_226);
     let state = |link: usize| status.links[link].whole.as_deref().unwrap();
@@ -42,7 +42,7 @@ fn a_ring_of_corosync_2_is_active_has_problems_or_is_faulty() {
 }
 
 #[test]
-fn the_layouts_of_corosync_3_0_are_told_per_place_or_per_node_id() {
+fn corosync_3_0_link_states_parse_by_position_or_node_id() {
     let states = |name: &str| {
         let status = cfgtool::status(&fixture(name)).unwrap();
         status.links[0].nodes.clone()
@@ -70,7 +70,7 @@ fn the_layouts_of_corosync_3_0_are_told_per_place_or_per_node_id() {
 }
 
 #[test]
-fn a_neighbour_tells_the_ends_of_its_links() {
+fn neighbour_links_have_addresses_and_mtu() {
     let neighbours = cfgtool::neighbours(&fixture("hand-made/cfgtool-n-3.1.8-onwire.txt")).unwrap();
     let ends = |node: usize, link: usize| {
         let link = &neighbours[node].links[link];
@@ -82,7 +82,7 @@ fn a_neighbour_tells_the_ends_of_its_links() {
 }
 
 #[test]
-fn the_two_sides_of_a_split_have_different_rings_and_only_one_is_quorate() {
+fn split_partitions_differ_in_ring_and_quorum() {
     let side = |node| {
         quorumtool::status(&fixture(&format!("corosync-3.1.7/split-2-1-nostonith/{node}/corosync-quorumtool_s.txt")))
             .unwrap()
@@ -97,13 +97,13 @@ fn the_two_sides_of_a_split_have_different_rings_and_only_one_is_quorate() {
 }
 
 #[test]
-fn names_may_be_addresses() {
+fn member_names_may_be_addresses() {
     let status = quorumtool::status(&fixture("hand-made/quorumtool-s-2.3.txt")).unwrap();
     assert_eq!((status.members[1].name.as_str(), status.members[1].node), ("fd00::125:16", 1_084_783_376));
 }
 
 #[test]
-fn flags_that_this_version_does_not_know_are_kept() {
+fn unknown_quorum_flags_are_kept() {
     let votes = quorumtool::status(&fixture("hand-made/quorumtool-s-2.4.txt")).unwrap().votes.unwrap();
     assert_eq!(votes.flags, ["Quorate", "WaitForAll", "LastManStanding", "Downgraded"]);
     let two = quorumtool::status(&fixture("corosync-3.1.7/healthy-2node/node-1/corosync-quorumtool_s.txt")).unwrap();
@@ -111,7 +111,7 @@ fn flags_that_this_version_does_not_know_are_kept() {
 }
 
 #[test]
-fn a_quorum_device_has_a_row_of_its_own_and_a_column() {
+fn qdevice_row_and_column_are_parsed() {
     let status = quorumtool::status(&fixture("hand-made/quorumtool-s-3.1-qdevice.txt")).unwrap();
     let names: Vec<_> = status.members.iter().map(|member| member.name.as_str()).collect();
     assert_eq!((names, status.qdevice), (vec!["alpha", "beta", "gamma"], Some(1)));
@@ -128,7 +128,7 @@ fn without_votequorum_there_are_no_votes() {
 }
 
 #[test]
-fn output_that_is_not_of_the_tool_or_not_whole_is_an_error() {
+fn foreign_or_incomplete_output_is_error() {
     assert!(cfgtool::status(b"").is_err() && cfgtool::neighbours(b"Could not initialize").is_err());
     assert!(cmap::parse(b"Failed to initialize the cmap API. Error CS_ERR_LIBRARY\n").is_err());
     let whole = fixture("corosync-3.1.7/healthy/node-2/corosync-quorumtool_s.txt");
@@ -141,7 +141,7 @@ fn output_that_is_not_of_the_tool_or_not_whole_is_an_error() {
 }
 
 #[test]
-fn latency_without_a_sample_is_not_known() {
+fn latency_without_samples_is_unknown() {
     let input = fixture("corosync-3.1.7/healthy/node-2/corosync-cmapctl_stats.txt");
     let links = cmap::parse(&input).unwrap();
     let (peer, itself) = (&links[0], links.iter().find(|link| link.node == 2).unwrap());

@@ -6,7 +6,7 @@ use hatui_parsers::drbd_config::{self, Block};
 use hatui_parsers::proc_drbd::{self, Progress};
 
 #[test]
-fn the_facts_of_every_recording_are_those_of_the_goldens() {
+fn proc_drbd_recordings_match_goldens() {
     for (name, input) in fixtures(|name| name.ends_with("proc-drbd.out")) {
         let facts = proc_drbd::parse(&input).unwrap();
         let input = String::from_utf8(input).unwrap();
@@ -18,14 +18,14 @@ fn the_facts_of_every_recording_are_those_of_the_goldens() {
 }
 
 #[test]
-fn a_verify_tells_how_far_it_is_and_how_fast() {
+fn verify_reports_progress_and_speed() {
     let input = fixture("drbd-8.4.11/s22-verify-running/node-1/proc-drbd.out");
     let progress = Progress { done: 1100, finish_seconds: Some(25), speed: Some(18_248) };
     assert_eq!(proc_drbd::parse(&input).unwrap()[0].progress, Some(progress));
 }
 
 #[test]
-fn a_large_sync_in_mebibytes_with_details_and_stalled_is_read() {
+fn large_stalled_resync_in_mebibytes_is_parsed() {
     let input = b"version: 8.4.11 (api:1/proto:86-101)\n 7: cs:SyncTarget ro:Secondary/Primary ds:Inconsistent/UpToDate C r-----\n    ns:0 nr:1 dw:2 dr:3 al:0 bm:0 lo:4 pe:5 ua:6 ap:7 ep:1 wo:d oos:8\n\t[>....................] sync'ed:  0.1% (102396/102400)M\n\tfinish: 123:04:05 speed: 1,234,567 (2,000 -- 3,000) want: 4,000 K/sec (stalled)\n\t  0% sector pos: 8/209715200\n";
     let device = &proc_drbd::parse(input).unwrap()[0];
     let progress = Progress { done: 10, finish_seconds: Some(443_045), speed: Some(1_234_567) };
@@ -33,7 +33,7 @@ fn a_large_sync_in_mebibytes_with_details_and_stalled_is_read() {
 }
 
 #[test]
-fn a_minor_that_is_not_set_up_is_a_device() {
+fn unconfigured_minor_is_listed_as_device() {
     let devices = proc_drbd::parse(b"version: 8.4.11\n 3: cs:Unconfigured\n").unwrap();
     assert_eq!((devices[0].minor, devices[0].progress), (3, None));
 }
@@ -59,7 +59,7 @@ fn configured(path: &str) -> Vec<String> {
 }
 
 #[test]
-fn the_configuration_is_read_with_the_places_of_its_options() {
+fn config_options_keep_their_block_path() {
     let file = configured("drbd-9.2.18/s40-reconnected-after-outdate/node-1/drbdadm-dump.out");
     let in_force = configured("drbd-9.2.18/s40-reconnected-after-outdate/node-1/drbdsetup-show.out");
     assert!(file.contains(&"resource store > on node-2 > address ipv4 10.78.0.12:7788".to_owned()), "{file:?}");
@@ -72,7 +72,7 @@ fn the_configuration_is_read_with_the_places_of_its_options() {
 }
 
 #[test]
-fn no_secret_leaves_the_configuration() {
+fn shared_secret_is_dropped_from_config() {
     let text = br#"resource r { net { shared-secret "a \" b;c{ # d"; cram-hmac-alg sha1; } }"#;
     let mut found = Vec::new();
     options(&drbd_config::parse(text).unwrap(), "", &mut found);
@@ -80,7 +80,7 @@ fn no_secret_leaves_the_configuration() {
 }
 
 #[test]
-fn a_configuration_that_ends_too_early_is_an_error() {
+fn truncated_config_is_error() {
     for text in ["resource r {", "resource r", "}", "a \"b", &"a {".repeat(100_000)] {
         assert!(drbd_config::parse(text.as_bytes()).is_err(), "{text}");
     }

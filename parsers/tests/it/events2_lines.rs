@@ -28,7 +28,7 @@ fn peer_device(line: &str) -> PeerDevice<'_> {
 }
 
 #[test]
-fn every_recorded_line_is_read_and_its_object_is_known() {
+fn recorded_lines_parse_with_known_objects() {
     let mut lines = 0;
     for (name, stream) in fixtures(|name| name.contains("events2")) {
         for line in String::from_utf8(stream).unwrap().lines() {
@@ -42,7 +42,7 @@ fn every_recorded_line_is_read_and_its_object_is_known() {
 }
 
 #[test]
-fn the_facts_of_telling_streams_are_those_of_the_goldens() {
+fn selected_streams_match_goldens() {
     let selected = [
         "drbd-9.2.18/sc11-initial-sync/node-1/events2-stream.txt",
         "drbd-9.2.18/sc26-outdated-peer-NOT-a-split-brain/node-1/events2-stream.txt",
@@ -61,7 +61,7 @@ fn the_facts_of_telling_streams_are_those_of_the_goldens() {
 }
 
 #[test]
-fn a_time_before_a_line_is_passed_over() {
+fn leading_timestamp_is_skipped() {
     let with = |rest: &str| parse_line(format!("2026-11-23T06:46:14.125793+00:00 {rest}").as_bytes()).is_ok();
     assert!(with("exists -") && with("exists resource name:r"));
     assert_eq!(parse_line(b"2026-11-23T06:46:14.125793+00:00 exists -"), Ok(Line::DumpEnd));
@@ -69,20 +69,20 @@ fn a_time_before_a_line_is_passed_over() {
 }
 
 #[test]
-fn a_backing_device_may_hold_spaces_and_colons() {
+fn backing_device_may_contain_spaces_and_colons() {
     let read = device("exists device name:r volume:0 minor:1 backing_dev:/dev/a b c:d disk:UpToDate client:no");
     assert_eq!((read.minor, read.disk, read.client), (Some(1), Some("UpToDate"), Some(false)));
 }
 
 #[test]
-fn a_statistic_that_the_kernel_does_not_send_is_absent() {
+fn unsent_kernel_statistic_is_none() {
     let size = |size: &str| device(&format!("change device name:r volume:0 size:{size}")).size;
     assert_eq!(["9223372036854775807", "4611686018427387904"].map(size), [None; 2]);
     assert_eq!(size("4611686018427387903"), Some(4_611_686_018_427_387_903));
 }
 
 #[test]
-fn how_far_a_sync_is_stays_between_nothing_and_all() {
+fn resync_progress_is_clamped_to_0_to_100_percent() {
     let done = |text: &str| peer_device(&format!("change peer-device name:r volume:0 done:{text}")).done;
     let shares =
         ["0.00", "12.34", "100.00", "100.01", "1844674407370955.16", "99999999999999999999999", "-3.00", "7.5"];
@@ -91,7 +91,7 @@ fn how_far_a_sync_is_stays_between_nothing_and_all() {
 }
 
 #[test]
-fn words_keys_and_objects_of_other_versions_do_no_harm() {
+fn unknown_values_keys_and_objects_are_tolerated() {
     let peer = peer_device(
         "change peer-device name:r volume:0 replication:? peer-disk:TOO_LARGE pending:->3 tls:yes resync-suspended:user,moon",
     );
@@ -106,7 +106,7 @@ fn words_keys_and_objects_of_other_versions_do_no_harm() {
 }
 
 #[test]
-fn lines_that_do_not_say_what_they_are_about_are_errors() {
+fn lines_without_identifying_fields_are_errors() {
     let expected = |line: &str| parse_line(line.as_bytes()).unwrap_err().expected;
     assert_eq!(expected(""), "a kind and an object");
     assert_eq!(expected("exists"), "a kind and an object");

@@ -50,7 +50,7 @@ fn sample() -> Vec<u8> {
 }
 
 #[test]
-fn a_frame_bears_its_fields_and_exactly_its_payload() {
+fn frame_has_fields_and_exact_payload() {
     let (items, cut) = whole("@hatui 01234567 doc rc=0 bytes=6 x= took-ms=-12\n<a>\n\r\n\n");
     let [Item::Frame(frame)] = items.as_slice() else { panic!("{items:?}") };
     assert_eq!((frame.kind.as_str(), frame.payload.as_deref(), cut), ("doc", Some(&b"<a>\n\r\n"[..]), None));
@@ -59,7 +59,7 @@ fn a_frame_bears_its_fields_and_exactly_its_payload() {
 }
 
 #[test]
-fn lines_before_the_hello_are_left_out_and_lines_after_it_belong_to_the_stream() {
+fn raw_lines_are_dropped_before_hello_and_kept_after() {
     let (items, _) = whole("motd\n@hatui 01234567 hello\nexists -\n@hatui 0000000000000000 doc\n");
     assert!(matches!(&items[0], Item::Frame(frame) if frame.kind == "hello" && frame.payload.is_none()));
     assert_eq!(items[1], Item::Raw(b"exists -".to_vec()));
@@ -69,7 +69,7 @@ fn lines_before_the_hello_are_left_out_and_lines_after_it_belong_to_the_stream()
 }
 
 #[test]
-fn what_is_wrong_is_told_and_the_stream_goes_on() {
+fn errors_are_reported_and_parsing_continues() {
     let (items, cut) = read(&[&sample()], SMALL);
     let reported: Vec<String> = items
         .iter()
@@ -120,7 +120,7 @@ fn a_stream_byte_by_byte_gives_the_same_items() {
 }
 
 #[test]
-fn a_line_of_the_bound_is_whole_and_one_byte_more_is_too_long() {
+fn line_length_limit_is_inclusive() {
     for (length, fits) in [(48, true), (49, false)] {
         let long = "x".repeat(length);
         let stream = format!("@hatui 01234567 hello\n{long}\nnext\n");
@@ -138,7 +138,7 @@ fn a_line_of_the_bound_is_whole_and_one_byte_more_is_too_long() {
 }
 
 #[test]
-fn an_endless_line_is_counted() {
+fn overlong_line_error_reports_full_length() {
     let mut frames = WatchFrames::new(&nonce(), SMALL);
     for _ in 0..10_000 {
         frames.push(&[b'x'; 1000]);
@@ -149,7 +149,7 @@ fn an_endless_line_is_counted() {
 }
 
 #[test]
-fn a_frame_right_after_a_payload_told_one_byte_too_long_is_not_lost() {
+fn frame_after_overstated_payload_size_is_kept() {
     for size in [4, 9] {
         // The line feed that should end the payload was counted in.
         let text = "x".repeat(size - 1);
@@ -163,7 +163,7 @@ fn a_frame_right_after_a_payload_told_one_byte_too_long_is_not_lost() {
 }
 
 #[test]
-fn what_is_cut_off_at_the_end_is_told() {
+fn truncated_stream_end_is_reported() {
     let cut = |stream: &str| read(&[stream.as_bytes()], SMALL).1.unwrap_or_default();
     assert_eq!([cut("whole\n"), cut("par"), cut(&"x".repeat(50))], ["", "", ""], "a line may end there");
     assert_eq!(cut("@hatui 01234567 doc bytes=0\n"), "stream ended within doc: 0 of 0 bytes");
@@ -174,7 +174,7 @@ fn what_is_cut_off_at_the_end_is_told() {
 }
 
 #[test]
-fn a_size_beyond_any_memory_is_no_allocation() {
+fn huge_payload_size_does_not_allocate() {
     let (items, cut) = whole("@hatui 01234567 doc bytes=18446744073709551615\nxyz");
     assert_eq!(items, [Item::Error("doc too large: 18446744073709551615 bytes".to_owned())]);
     assert_eq!(cut.as_deref(), Some("stream ended within doc: 3 of 18446744073709551615 bytes"));
@@ -184,7 +184,7 @@ fn a_size_beyond_any_memory_is_no_allocation() {
 }
 
 #[test]
-fn lines_with_our_nonce_that_are_not_in_the_grammar_are_told() {
+fn malformed_frame_lines_are_reported() {
     for bad in
         ["", "9x", "Doc", "doc ", "doc  a=1", "doc a", "doc A=1", "doc =1", "doc a=1 a=2", "doc bytes=", "doc\ta=1"]
     {

@@ -67,7 +67,7 @@ fn damage(fits: impl Fn(&str) -> bool, check: fn(&[u8])) {
 }
 
 #[test]
-fn damaged_events2_lines_do_no_harm() {
+fn damaged_events2_lines_never_panic() {
     // Line by line: damage to a line does not reach the next.
     let mut lines = std::collections::BTreeSet::new();
     for (_, stream) in fixtures(|name| name.contains("events2")) {
@@ -83,25 +83,25 @@ fn damaged_events2_lines_do_no_harm() {
 }
 
 #[test]
-fn damaged_cfgtool_output_does_no_harm() {
+fn damaged_cfgtool_output_never_panics() {
     damage(|name| name.contains("cfgtool"), cfgtool_all);
     damage(|name| name.starts_with("hand-made/cfgtool"), cfgtool_all);
 }
 
 #[test]
-fn damaged_quorumtool_output_does_no_harm() {
+fn damaged_quorumtool_output_never_panics() {
     damage(|name| name.contains("quorumtool"), quorumtool_all);
     damage(|name| name.starts_with("hand-made/quorumtool"), quorumtool_all);
 }
 
 #[test]
-fn damaged_cmap_output_does_no_harm() {
+fn damaged_cmap_output_never_panics() {
     let input = fixture("corosync-3.1.7/healthy/node-2/corosync-cmapctl_stats.txt");
     damaged(if long() { &input } else { &input[..3000] }, cmap_all);
 }
 
 #[test]
-fn damaged_drbd_files_do_no_harm() {
+fn damaged_drbd_files_never_panic() {
     damage(|name| name.ends_with("proc-drbd.out"), drbd_all);
     damage(|name| name.ends_with("drbdadm-dump.out") || name.ends_with("drbdsetup-show.out"), drbd_all);
 }
@@ -179,12 +179,12 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: if cfg!(debug_assertions) { 500 } else { 5000 }, ..ProptestConfig::default() })]
 
     #[test]
-    fn any_bytes_do_no_harm(input in proptest::collection::vec(any::<u8>(), 0..600)) {
+    fn arbitrary_bytes_never_panic(input in proptest::collection::vec(any::<u8>(), 0..600)) {
         every_grammar(&input);
     }
 
     #[test]
-    fn bytes_like_those_of_the_tools_do_no_harm(input in tool_like_bytes()) {
+    fn tool_like_bytes_never_panic(input in tool_like_bytes()) {
         every_grammar(&input);
     }
 }

@@ -18,7 +18,7 @@ fn wall(hour: u64, minute: u64, millis: u64) -> When {
 }
 
 #[test]
-fn the_journal_tells_time_program_and_level() {
+fn journal_entries_have_time_program_and_level() {
     let text = text("hatui-logs.txt");
     let entries = journal(&text);
     assert_eq!(entries.len(), text.matches("__REALTIME_TIMESTAMP=").count());
@@ -35,7 +35,7 @@ fn the_journal_tells_time_program_and_level() {
 }
 
 #[test]
-fn files_tell_the_same_in_their_own_ways() {
+fn log_file_entries_have_time_program_and_level() {
     let text = text("pacemaker.log");
     let entries = file(&text);
     assert_eq!(entries.len(), text.lines().count());
@@ -52,7 +52,7 @@ fn files_tell_the_same_in_their_own_ways() {
 }
 
 #[test]
-fn the_kernels_own_buffer_counts_from_the_start_of_the_node() {
+fn dmesg_times_count_from_boot() {
     let text = text("dmesg.txt");
     let entries = dmesg(&text);
     assert_eq!(entries.len(), text.lines().count());
@@ -64,7 +64,7 @@ fn the_kernels_own_buffer_counts_from_the_start_of_the_node() {
 }
 
 #[test]
-fn forms_that_no_fixture_has_are_understood() {
+fn handmade_log_formats_are_parsed() {
     for (line, program, level, text) in [
         (
             "Nov 23 06:49:09 [1234] node1       crmd:   notice: do_state_transition:\tIdle",
@@ -101,7 +101,7 @@ fn forms_that_no_fixture_has_are_understood() {
 }
 
 #[test]
-fn what_is_no_line_of_a_log_is_passed_over() {
+fn malformed_log_lines_are_skipped() {
     for line in [
         "",
         "Dec",

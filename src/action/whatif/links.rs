@@ -114,7 +114,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nodes_that_reach_each_other_over_others_are_one_part() {
+    fn indirectly_linked_nodes_form_one_group() {
         let names: Vec<NodeName> = ["a", "b", "c", "d"].map(NodeName::new).to_vec();
         let [a, b, c, d] = &names[..] else { panic!() };
         let nodes = names.iter().collect();

@@ -174,7 +174,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_common_start_of_names_is_found() {
+    fn common_prefix_is_found() {
         assert_eq!(common_prefix(&["ha-node-1", "ha-node-2"]), "ha-node-");
         assert_eq!(common_prefix(&["alpha", "beta"]), "");
         assert_eq!(common_prefix(&["node", "node-2"]), "");

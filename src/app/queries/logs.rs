@@ -228,7 +228,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_resource_is_found_as_a_word_or_within_pacemakers_words() {
+    fn mentions_matches_resource_name_and_operation_keys() {
         for text in [
             "Result of monitor operation for web on n1: ok",
             "web_monitor_10000 on n1",

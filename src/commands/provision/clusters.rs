@@ -120,7 +120,7 @@ mod tests {
     use crate::provision::EXAMPLE;
 
     #[test]
-    fn another_cluster_can_have_the_same_name() {
+    fn same_name_is_same_cluster_only_with_shared_node() {
         let spec = Spec::parse(EXAMPLE).unwrap();
         for (nodes, is_same) in [
             (r#""root@192.168.122.220", "192.168.122.222:22""#, true),
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn the_owners_text_is_only_added_to() {
+    fn adding_and_removing_entry_preserves_user_text() {
         let spec = Spec::parse(EXAMPLE).unwrap();
         let path = Path::new("/home/me/clusters.toml");
         let proxy_command = "ssh -W '[%h]:%p' -- kvm-1";

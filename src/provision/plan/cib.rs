@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn a_part_is_there_whatever_else_is_there() {
+    fn contains_ignores_extra_elements() {
         let option = |pair: &str| {
             is_contained(&format!(
                 r#"<crm_config><cluster_property_set id="options">{pair}</cluster_property_set></crm_config>"#
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn the_order_of_a_group_matters() {
+    fn contains_requires_group_order() {
         let group = |members: [&str; 2]| {
             let members = members.map(|id| format!(r#"<primitive id="{id}"/>"#)).concat();
             is_contained(&format!(r#"<resources><group id="web">{members}</group></resources>"#))
@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_cannot_leave_its_attribute() {
+    fn attribute_values_are_escaped() {
         assert_eq!(pairs("x", [("a", r#"1"/><&"#)]), "<nvpair id=\"x-a\" name=\"a\" value=\"1&quot;/>&lt;&amp;\"/>\n");
     }
 }

@@ -388,7 +388,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_action_of_a_device_does_not_replace_that_of_a_test() {
+    fn job_action_overrides_device_action() {
         let device = PlannedDevice {
             target: "a",
             parameters: [("action", "off".to_owned())].into(),
@@ -398,7 +398,7 @@ mod tests {
     }
 
     #[test]
-    fn an_ipv6_address_is_no_port() {
+    fn ipv6_address_is_not_parsed_as_port() {
         assert_eq!(
             ["host", "root@host:2222", "root@[fd00::1]", "[fd00::1]:22"].map(port),
             [None, Some("2222"), None, Some("22")]

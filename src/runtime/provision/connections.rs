@@ -447,7 +447,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn machines_on_another_host_are_reached_over_it() {
+    fn remote_libvirt_host_gives_proxy_command() {
         let command = |libvirt: &str, config| {
             let text = crate::provision::EXAMPLE.replacen("\"qemu:///system\"", &format!("\"{libvirt}\""), 1);
             proxy_command(&Spec::parse(&text).unwrap(), config)
@@ -460,7 +460,7 @@ mod tests {
     }
 
     #[test]
-    fn a_host_key_cannot_add_lines() {
+    fn host_key_cannot_inject_lines() {
         let address = IpAddr::from([192, 168, 122, 220]);
         assert_eq!(known_host(address, "ssh-ed25519 AAAA\n* ssh-rsa evil"), "192.168.122.220 ssh-ed25519 AAAA\n");
         assert_eq!(known_host(address, ""), "");

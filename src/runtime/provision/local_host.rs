@@ -83,7 +83,7 @@ mod tests {
     use crate::provision::{Machine, Probe};
 
     #[test]
-    fn a_node_of_the_cluster_is_known_by_its_name_or_its_machine_id() {
+    fn local_node_is_refused_by_name_or_machine_id() {
         let spec = Spec::parse(crate::provision::EXAMPLE).unwrap();
         let machine = Machine { id: "1f".to_owned(), ..Machine::default() };
         let facts = Facts { nodes: vec![Probe::Absent, Probe::Read(Box::new(machine))], ..Facts::default() };
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_secret_is_reported_although_no_machine_can_be_read() {
+    fn missing_secret_is_reported_without_machine_facts() {
         let text = crate::provision::EXAMPLE.replace("#[fencing]", "[fencing]").replace("#agent", "agent");
         let text = text.replace("#password = \"file:/root/ipmi-password\"", "password = \"file:/no/such\"");
         let spec = Spec::parse(&text).unwrap();
@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_secret_is_reported_without_its_value() {
+    fn secret_file_is_read_checked_and_hashed() {
         let path = std::env::temp_dir().join(format!("hatui-secret-{}", std::process::id()));
         let secret = Secret::File(path.display().to_string());
         assert!(read_secret(&secret).unwrap_err().starts_with("cannot read the secret "));

@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_cluster_is_changed_by_one_hatui_at_a_time() {
+    fn second_open_of_log_fails() {
         let path = std::env::temp_dir().join(format!("hatui-log-{}", std::process::id()));
         let first = Log::open(&path, Clock::start()).unwrap();
         assert!(Log::open(&path, Clock::start()).is_err());

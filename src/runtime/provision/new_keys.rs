@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn keys_are_new_and_leave_no_file() {
+    async fn new_keys_are_distinct_and_leave_no_file() {
         let directory = std::env::temp_dir().join(format!("hatui-fresh-{}", std::process::id()));
         let names = ["a".to_owned(), "b".to_owned()];
         let home = directory.join("home");

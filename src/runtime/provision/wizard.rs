@@ -443,14 +443,14 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn the_whole_demo_ends_with_a_running_service() {
+    async fn demo_ends_with_running_service() {
         let mut session = DemoSession::start();
         session.begin().await;
         session.finish().await;
     }
 
     #[tokio::test(start_paused = true)]
-    async fn the_demo_survives_a_power_cut_and_a_lost_connection() {
+    async fn demo_survives_power_cut_and_lost_connection() {
         for fault in ['k', 'c'] {
             let mut session = DemoSession::start();
             session.begin().await;

@@ -17,7 +17,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_are_those_that_date_prints() {
+    fn ctime_matches_date_output() {
         assert_eq!(ctime(Stamp::from_secs(1_795_418_384)), "Mon Nov 23 07:19:44 2026");
         assert_eq!(ctime(Stamp::from_secs(1_709_164_799)), "Wed Feb 28 23:59:59 2024");
         assert_eq!(ctime(Stamp::from_secs(0)), "Thu Jan  1 00:00:00 1970");

@@ -71,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_formats_are_read() {
+    fn corosync_and_drbd_formats_are_parsed() {
         let corosync = "totem {\n\tversion: 2 # the only one\n}\nnodelist {\n\tnode {\n\t\tname: n1\n\t}\n\tnode {\n\t\tname: n2\n\t}\n}\n";
         let file = ConfigSection::parse(corosync, '\n').unwrap();
         assert_eq!(file.all("totem").next().unwrap().get("version"), "2");

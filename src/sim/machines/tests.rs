@@ -112,7 +112,7 @@ fn running() -> SimulatedMachines {
 }
 
 #[test]
-fn a_set_up_by_hand_ends_in_a_running_service() {
+fn manual_setup_starts_service() {
     let mut world = running();
     let argv = Argv::new("bash").args(["hatui-facts", "00000000", "n1,n2", "10.0.0.9"]);
     let report = String::from_utf8(world.run("n2", &argv, b"").1).unwrap();
@@ -128,7 +128,7 @@ fn a_set_up_by_hand_ends_in_a_running_service() {
 }
 
 #[test]
-fn the_service_moves_with_its_data_when_a_node_dies() {
+fn service_fails_over_with_its_data() {
     let mut world = running();
     world.cut_power("n1");
     world.advance(Duration::from_mins(1));
@@ -145,7 +145,7 @@ fn the_service_moves_with_its_data_when_a_node_dies() {
 }
 
 #[test]
-fn data_that_is_destroyed_is_noticed() {
+fn destroyed_data_is_reported_as_violation() {
     let mut world = running();
     for at in [0, 1] {
         step(&mut world, at, "run systemctl stop pacemaker", "");
@@ -157,7 +157,7 @@ fn data_that_is_destroyed_is_noticed() {
 }
 
 #[test]
-fn a_disk_with_data_is_not_overwritten_without_its_owner() {
+fn disk_with_data_is_erased_only_after_confirmation() {
     let mut world = two_machines(|machines| machines[0].signatures = vec!["ext4".to_owned()]);
     install(&mut world);
     step_ok(&mut world, 0, "write 644 /etc/drbd.d/store.res", VOLUME);
@@ -172,7 +172,7 @@ fn a_disk_with_data_is_not_overwritten_without_its_owner() {
 }
 
 #[test]
-fn what_is_missing_is_refused() {
+fn commands_fail_without_prerequisites() {
     let mut world = two_machines(|_| {});
     assert_eq!(step(&mut world, 0, "run drbdadm up store", "").0, Exit::Code(127));
     install(&mut world);
@@ -194,7 +194,7 @@ fn what_is_missing_is_refused() {
 }
 
 #[test]
-fn a_default_cluster_leaves_its_node_behind() {
+fn default_cluster_leaves_stale_unclean_node() {
     let mut world = two_machines(|machines| machines[0].past = PriorCluster::Default);
     start_with_old_node(&mut world);
     assert_eq!(world.idle_reason, "node1 is UNCLEAN and cannot be fenced");
@@ -218,7 +218,7 @@ fn start_with_old_node(world: &mut SimulatedMachines) {
 }
 
 #[test]
-fn a_step_goes_on_without_its_connection() {
+fn step_continues_after_connection_loss() {
     let mut world = two_machines(|_| {});
     world.inject_fault("n1", StepFault::ConnectionLost);
     assert_eq!(step(&mut world, 0, "install corosync", "").0, Exit::Lost);
@@ -228,7 +228,7 @@ fn a_step_goes_on_without_its_connection() {
 }
 
 #[test]
-fn a_power_cut_can_leave_half_an_installation() {
+fn power_cut_leaves_partial_installation() {
     let mut world = two_machines(|_| {});
     world.inject_fault("n1", StepFault::PowerCut(StepCompletion::Half));
     assert_eq!(step(&mut world, 0, "install corosync drbd-utils", "").0, Exit::Lost);
@@ -241,7 +241,7 @@ fn a_power_cut_can_leave_half_an_installation() {
 }
 
 #[test]
-fn a_libvirt_host_makes_a_machine_from_its_seed() {
+fn libvirt_host_boots_machine_from_seed() {
     let address = IpAddr::from([192, 168, 122, 220]);
     let addresses = BTreeMap::from([("n1".to_owned(), address)]);
     let mut world =

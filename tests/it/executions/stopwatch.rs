@@ -73,7 +73,7 @@ fn a_move_is_timed_from_the_command_to_the_first_healthy_monitor() {
 }
 
 #[test]
-fn an_action_that_is_not_started_has_no_course() {
+fn abandoned_action_records_no_outage() {
     let (mut world, mut stopwatch) = (World::named("three nodes, healthy"), Stopwatch::default());
     advance(&mut stopwatch, &mut world, 1);
     stopwatch.begin("move web to ha-node-2", world.now);
@@ -194,7 +194,7 @@ fn a_lost_node_that_still_reports_may_run_services_until_it_is_fenced() {
 }
 
 #[test]
-fn a_loss_is_not_part_of_the_earlier_loss_of_a_node_without_services() {
+fn second_node_loss_starts_new_outage() {
     let (mut world, mut stopwatch) = (World::named("two nodes with DRBD 9, healthy"), Stopwatch::default());
     advance(&mut stopwatch, &mut world, 1);
     for event in ["nodes = { ha-node-2 = \"unclean\" }", "nodes = { ha-node-2 = \"online\" }"] {
@@ -210,7 +210,7 @@ fn a_loss_is_not_part_of_the_earlier_loss_of_a_node_without_services() {
 }
 
 #[test]
-fn a_downtime_is_found_in_a_course_that_began_before_it() {
+fn down_since_finds_downtime_in_earlier_outage() {
     let (mut world, mut stopwatch) = (World::named("two nodes with DRBD 9, healthy"), Stopwatch::default());
     stopwatch.begin("earlier", world.now);
     advance(&mut stopwatch, &mut world, 10);
@@ -305,7 +305,7 @@ fn without_history(status: &mut PacemakerStatus) {
 }
 
 #[test]
-fn a_status_that_is_being_collected_is_no_interruption() {
+fn history_refresh_is_no_interruption() {
     let (mut world, mut stopwatch) = (World::named("three nodes, healthy"), Stopwatch::default());
     world.status(|status| add_operations(status, Task::Start));
     let healthy = world.nodes["ha-node-1"].status.clone();
@@ -320,7 +320,7 @@ fn a_status_that_is_being_collected_is_no_interruption() {
 }
 
 #[test]
-fn an_outage_while_the_status_is_collected_is_shown_late_with_its_start() {
+fn outage_during_history_refresh_is_backdated() {
     let down = |stopwatch: &Stopwatch, world: &World| {
         let (_, downtime) = stopwatch.running()?.longest(world.now)?;
         Some(seconds(downtime))
@@ -346,7 +346,7 @@ fn an_outage_while_the_status_is_collected_is_shown_late_with_its_start() {
 }
 
 #[test]
-fn a_node_that_was_lost_before_the_status_is_collected_counts_from_its_last_report() {
+fn node_loss_before_history_refresh_counts_from_last_report() {
     let (mut world, mut stopwatch) = (World::named("two nodes with DRBD 9, healthy"), Stopwatch::default());
     let store = |status: &mut PacemakerStatus| {
         let (resource, node) = (ResourceId::new("store"), NodeName::new("ha-node-2"));
@@ -453,7 +453,7 @@ fn an_interruption_ends_after_a_long_time_even_if_a_service_stays_down() {
 }
 
 #[test]
-fn a_long_course_keeps_its_first_events_and_counts_the_others() {
+fn long_outage_keeps_first_events_and_counts_rest() {
     let (mut world, mut stopwatch) = (World::named("three nodes, healthy"), Stopwatch::default());
     advance(&mut stopwatch, &mut world, 1);
     world.apply("resources = { \"web/web-fs\" = \"Stopped\" }");
@@ -506,7 +506,7 @@ fn a_gap_without_data_is_no_interruption() {
 }
 
 #[test]
-fn standby_stops_and_starts_and_loses_nothing() {
+fn standby_outage_has_no_lost_phase() {
     let (mut world, mut stopwatch) = (World::named("three nodes, healthy"), Stopwatch::default());
     advance(&mut stopwatch, &mut world, 1);
     stopwatch.begin("standby ha-node-1", world.now);

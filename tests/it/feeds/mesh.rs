@@ -37,7 +37,7 @@ fn mesh(reporting: &[usize], nodes: usize, volumes: u32, more: &str) -> Cluster 
 }
 
 #[test]
-fn sixteen_nodes_with_sixteen_volumes_are_seen_from_all_or_one() {
+fn sixteen_node_mesh_is_complete_from_all_nodes_or_one() {
     let everyone: Vec<usize> = (1..=16).collect();
     for (reporting, pairs) in [(&everyone[..], 120), (&[3][..], 15), (&[16][..], 15)] {
         let cluster = mesh(reporting, 16, 16, "");

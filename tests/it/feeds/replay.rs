@@ -159,7 +159,7 @@ fn check(version: &str, scenario: &str, moments: &[(&str, &str)]) -> Replay {
 const HEALTHY: &str = "Primary UpToDate, Secondary UpToDate, Connected, equal";
 
 #[test]
-fn drbd_8_4_is_seen_as_it_was() {
+fn drbd_8_4_replay_matches_recorded_states() {
     let cut = check(
         "drbd-8.4.11",
         "sc22-network-cut",
@@ -215,7 +215,7 @@ fn drbd_8_4_is_seen_as_it_was() {
 }
 
 #[test]
-fn a_split_brain_of_drbd_8_4_is_seen_from_its_start_to_its_end() {
+fn drbd_8_4_split_brain_replay_matches_recorded_states() {
     check(
         "drbd-8.4.11",
         "sc26-split-brain",
@@ -238,7 +238,7 @@ fn a_split_brain_of_drbd_8_4_is_seen_from_its_start_to_its_end() {
 }
 
 #[test]
-fn drbd_9_is_seen_as_it_was() {
+fn drbd_9_replay_matches_recorded_states() {
     let syncing = |what: &str| format!("Primary UpToDate, Secondary Inconsistent, Connected, resync to node-2{what} %");
     check(
         "drbd-9.2.18",
@@ -268,7 +268,7 @@ fn drbd_9_is_seen_as_it_was() {
 }
 
 #[test]
-fn the_life_of_a_resource_is_seen_in_both_versions() {
+fn resource_lifecycle_replay_matches_in_drbd_8_4_and_9() {
     let new = "Secondary Inconsistent, Secondary Inconsistent, Connected, new";
     let unused = "Secondary UpToDate, Secondary UpToDate, Connected, equal";
     for version in ["drbd-8.4.11", "drbd-9.2.18"] {
@@ -314,7 +314,7 @@ fn connected_does_not_count_before_drbd_has_compared_the_copies() {
 }
 
 #[test]
-fn a_verify_is_followed_to_its_result() {
+fn verify_replay_reports_progress_and_result() {
     let replay = check(
         "drbd-9.2.18",
         "sc21-verify",
@@ -327,7 +327,7 @@ fn a_verify_is_followed_to_its_result() {
 }
 
 #[test]
-fn the_time_left_is_right_in_the_middle_of_a_resync() {
+fn resync_eta_matches_recording() {
     let mut replay = Replay::new("drbd-9.2.18", "sc25-invalidate");
     replay.until("snapshot s37", 9300);
     let resync = replay.resync.clone().unwrap();

@@ -72,7 +72,7 @@ fn a_split_is_a_disagreement_at_once() {
 }
 
 #[test]
-fn a_resource_cannot_run_on_a_node_since_the_failure_that_reached_the_threshold() {
+fn fail_count_finding_starts_when_threshold_is_reached() {
     let counts =
         |at: u64, count: u64| format!("[[case.step]]\nat = {at}\nfail_counts = [\"web-ip ha-node-2 {count}/3\"]\n");
     let outcome = play_toml(&format!("at = 12\n{}{}", counts(1, 2), counts(9, 3)));
@@ -210,7 +210,7 @@ fn a_finding_keeps_its_start_while_other_facts_change() {
 }
 
 #[test]
-fn a_problem_that_may_pass_is_known_before_it_is_a_finding() {
+fn transient_problem_settles_before_becoming_finding() {
     let pending = |at: u64| {
         let outcome = play_toml(&format!("at = {at}\n[[case.step]]\nat = 1\nnodes = {{ ha-node-3 = \"pending\" }}"));
         (outcome.cluster.is_settling(), outcome.findings.len())

@@ -39,7 +39,7 @@ fn the_commands_are_copied_as_they_are_run() {
 }
 
 #[test]
-fn while_a_name_is_typed_letters_are_no_keys() {
+fn letters_go_to_name_field_during_confirmation() {
     let mut app = previewed_app("fence node-3");
     let Stage::Ready { plan, .. } = &app.actions().current().unwrap().stage else { panic!() };
     assert!(plan.confirmation.danger > Danger::Confirm);

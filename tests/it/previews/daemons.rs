@@ -105,7 +105,7 @@ fn a_preview_runs_nothing_that_could_reach_a_daemon() {
 }
 
 #[test]
-fn a_copy_is_changed_as_the_command_changes_the_cluster() {
+fn preview_changes_cib_copy_like_real_command() {
     if !require_command(&["crm_simulate", "--version"]) {
         return;
     }

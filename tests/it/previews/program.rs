@@ -50,7 +50,7 @@ fn the_dry_run_of_drbdadm_is_in_the_json_too() {
 
 /// A wrong name means that the caller expects another target.
 #[test]
-fn a_wrong_name_is_always_refused() {
+fn wrong_confirm_name_is_refused() {
     let run = |confirm: &[&str], command: &str| {
         code_and_output(&hatui(&[&["run", "--demo", "two-nodes", "--yes"], confirm, &[command]].concat()))
     };

@@ -47,7 +47,7 @@ fn fencing_has_the_timeout_of_the_cluster() {
 }
 
 #[test]
-fn timeouts_without_end_do_not_overflow() {
+fn huge_timeouts_do_not_overflow() {
     let world = World::named("three nodes, healthy");
     let endless = [("web-ip", "stop", u64::MAX / 1000), ("web-fs", "stop", u64::MAX / 1000)];
     let stops = "stop web-ip ha-node-1; stop web-fs ha-node-1; ".repeat(1000) + "nothing";

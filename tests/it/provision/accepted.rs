@@ -98,7 +98,7 @@ fn pacemaker_accepts_its_configuration() {
 }
 
 #[test]
-fn fence_agents_know_their_parameters() {
+fn fence_agent_metadata_has_planned_parameters() {
     if !require_command(&["fence_virsh", "-o", "metadata"]) {
         return;
     }
@@ -118,7 +118,7 @@ fn fence_agents_know_their_parameters() {
 }
 
 #[test]
-fn programs_that_restart_others_accept_their_files() {
+fn apt_and_needrestart_accept_their_files() {
     if !require_command(&["apt-config", "dump"]) || !require_command(&["perl", "-v"]) {
         return;
     }

@@ -138,7 +138,7 @@ const FENCED: &str = r#"<cib have-quorum="1">
 "#;
 
 #[test]
-fn the_fence_peer_handler_sees_that_the_peer_was_fenced() {
+fn fence_peer_handler_detects_fenced_peer() {
     for (module, name) in [("8.4.11", "crm-fence-peer.sh"), ("9.2.18", "crm-fence-peer.9.sh")] {
         if !require_file(&format!("/usr/lib/drbd/{name}")) {
             return;

@@ -113,7 +113,7 @@ fn adopted() -> Spec {
 }
 
 #[test]
-fn a_running_cluster_is_described_and_then_needs_no_change() {
+fn adopted_cluster_needs_no_change() {
     let facts = running("", "");
     let text = adopt(&facts).text() + "\n" + &super::plan_text(&adopted(), &facts);
     assert!(!text.contains("hunter2"));
@@ -184,7 +184,7 @@ const FAULTS: &[Fault] = &[
 ];
 
 #[test]
-fn what_breaks_a_failover_and_what_has_drifted_is_listed_and_left() {
+fn failover_risks_and_drift_are_reported_without_steps() {
     let mistakes = MISTAKES.iter().map(|(old, new)| (format!("{old} => {new}"), running(old, new)));
     let faults = FAULTS.iter().map(|(name, fault)| {
         let mut facts = running("", "");
@@ -202,14 +202,14 @@ fn what_breaks_a_failover_and_what_has_drifted_is_listed_and_left() {
 }
 
 #[test]
-fn one_board_for_two_nodes_is_critical() {
+fn shared_bmc_is_critical() {
     let facts = running("10.0.0.12", "10.0.0.11");
     let plan = plan(&Spec::of(&adopt(&facts)).unwrap(), &facts);
     assert!(plan.exit_code() == 1 && plan.checks[0].what.contains("the wrong node is fenced"), "{plan:?}");
 }
 
 #[test]
-fn a_cluster_of_someone_else_is_not_changed() {
+fn foreign_cluster_is_not_changed() {
     let mut facts = running("", "");
     for plan in [
         plan(&existing(), &facts),

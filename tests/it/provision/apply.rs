@@ -278,14 +278,14 @@ fn all_faults() -> Vec<(Fault, usize)> {
 }
 
 #[test]
-fn every_fault_at_every_step_leads_to_the_same_end() {
+fn apply_converges_after_any_single_fault() {
     for fault in all_faults() {
         assert_converges(&[fault]);
     }
 }
 
 #[test]
-fn so_does_every_pair_of_faults() {
+fn apply_converges_after_any_pair_of_faults() {
     for one in all_faults() {
         for other in all_faults() {
             assert_converges(&[one, other]);
@@ -294,14 +294,14 @@ fn so_does_every_pair_of_faults() {
 }
 
 #[test]
-fn a_step_that_succeeds_without_effect_is_named_with_the_missing_fact() {
+fn step_without_effect_fails_with_missing_fact() {
     let outcome = World::new(&[(Fault::Lies, 3)]).run_to_end();
     let why = "node-1: write /key: succeeded, but /key does not have the new content";
     assert_eq!(outcome, ApplyOutcome::Failed(why.to_owned()));
 }
 
 #[test]
-fn a_machine_that_stays_away_is_named() {
+fn unreachable_machine_ends_apply_as_unknown() {
     let mut world = World::new(&[]);
     world.off[1] = START + Duration::from_hours(1);
     assert_eq!(world.run_to_end(), ApplyOutcome::Unknown("node-1: cannot be read: timed out".to_owned()));
@@ -490,7 +490,7 @@ fn a_downtime_that_was_not_confirmed_stops_the_run() {
 }
 
 #[test]
-fn one_missing_answer_does_not_end_the_long_wait_for_a_step() {
+fn single_unreadable_report_does_not_end_wait_for_step() {
     let mut apply = Apply::new(vec!["a".to_owned()], Arc::new(|_| Plan::default()));
     let mut read = |minutes, probe| {
         let now = START + Duration::from_mins(minutes);

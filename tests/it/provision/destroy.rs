@@ -29,7 +29,7 @@ fn node(spec: &Spec, at: usize) -> Machine {
 }
 
 #[test]
-fn what_hatui_made_is_removed_and_the_data_stays() {
+fn destroy_removes_own_changes_and_keeps_data() {
     let spec = existing();
     let running = [node(&spec, 0), node(&spec, 1)];
     let mut text = String::new();
@@ -57,7 +57,7 @@ fn what_hatui_made_is_removed_and_the_data_stays() {
 }
 
 #[test]
-fn tools_that_others_may_need_stay() {
+fn shared_packages_are_not_purged() {
     let spec = existing();
     let mut machines = [node(&spec, 0), node(&spec, 1)];
     let record = machines[0].files.get_mut("/etc/hatui/cluster.json").unwrap();
@@ -70,7 +70,7 @@ fn tools_that_others_may_need_stay() {
 }
 
 #[test]
-fn data_that_was_not_found_is_not_reported_as_deleted() {
+fn deleting_data_without_known_disk_is_refused() {
     let spec = existing();
     let mut machines = [node(&spec, 0), node(&spec, 1)];
     // The resource file named the disk.
@@ -81,7 +81,7 @@ fn data_that_was_not_found_is_not_reported_as_deleted() {
 }
 
 #[test]
-fn clusters_of_others_are_not_destroyed() {
+fn foreign_cluster_is_not_destroyed() {
     let spec = existing();
     let running = || facts([node(&spec, 0), node(&spec, 1)]);
     let with = |change: &dyn Fn(&mut Machine)| {

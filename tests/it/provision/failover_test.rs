@@ -99,7 +99,7 @@ async fn run_test_with(session: &mut Session, test: &mut FailoverTest, id: fn(u3
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_failover_of_a_simulated_cluster_is_proved() {
+async fn simulated_cluster_passes_failover_test() {
     let mut session = Session::start("two-nodes").await;
     let mut test = failover_test(
         &[TestPart::Move, TestPart::FenceSecondary, TestPart::FencePrimary, TestPart::Power],
@@ -119,7 +119,7 @@ async fn the_failover_of_a_simulated_cluster_is_proved() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_fencing_after_which_the_boot_id_is_the_same_proves_nothing() {
+async fn fencing_with_unchanged_boot_id_fails_test() {
     let mut session = Session::start("two-nodes").await;
     let mut test = failover_test(&[TestPart::FenceSecondary], session.clock.now());
     run_test_with(&mut session, &mut test, |_| "same".to_owned()).await;
@@ -177,7 +177,7 @@ async fn nothing_is_tested_on_a_cluster_that_is_not_healthy() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_failed_operation_ends_the_proof_at_once() {
+async fn failed_operation_ends_failover_test_at_once() {
     let mut session = Session::start("two-nodes").await;
     session.demo.inject('a').unwrap();
     let has_failed = |app: &hatui::app::App| !app.live().state().status.as_ref().unwrap().failures.is_empty();
@@ -190,7 +190,7 @@ async fn a_failed_operation_ends_the_proof_at_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_cancelled_proof_begins_no_test() {
+async fn cancelled_failover_test_runs_nothing() {
     let mut session = Session::start("two-nodes").await;
     let mut test = failover_test(&TestPart::ALL, session.clock.now());
     test.cancel();
@@ -200,7 +200,7 @@ async fn a_cancelled_proof_begins_no_test() {
 }
 
 #[test]
-fn a_record_that_is_missing_after_a_failover_is_lost_data() {
+fn missing_record_after_failover_fails_test() {
     let now = Stamp::from_secs(1_800_000_000);
     for (found, is_lost) in [(6, false), (7, false), (5, true), (0, true)] {
         let mut test = failover_test(&TestPart::ALL, now);

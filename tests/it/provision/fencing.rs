@@ -92,7 +92,7 @@ fn fence_virsh_controls_the_machines_of_its_cluster_only() {
 }
 
 #[test]
-fn the_key_allows_nothing_else() {
+fn fence_key_refuses_other_commands() {
     let host = Host::new("attack");
     let attacks = [
         "virsh destroy other",
@@ -119,7 +119,7 @@ fn the_key_allows_nothing_else() {
 }
 
 #[test]
-fn keys_of_others_stay() {
+fn other_authorized_keys_are_preserved() {
     let host = Host::new("keys");
     let file = host.0.join(".ssh/authorized_keys");
     let program = host.0.join("hatui-fence");

@@ -48,7 +48,7 @@ fn each_node_has_its_own_fence_device() {
 }
 
 #[test]
-fn a_wrong_value_is_named_with_its_node_and_its_reason() {
+fn invalid_value_error_names_node_and_reason() {
     let address = |text: &str| errors_after(|draft| text.clone_into(&mut draft.nodes[1].address));
     assert_eq!(address("10.0.0.300"), "ha-node-2: address: `10.0.0.300`: not a valid IP address");
     assert_eq!(address(""), "ha-node-2: address: missing: an IP address");

@@ -61,7 +61,7 @@ fn refusals(spec: &Spec, facts: &Facts) -> String {
 }
 
 #[test]
-fn what_hatui_did_not_make_is_not_touched() {
+fn foreign_machines_and_volumes_are_not_touched() {
     let spec = libvirt_spec();
     let foreign = facts_with(|host| drop(host.domains.insert("ha-node-1".to_owned(), Domain::default())));
     assert!(refusals(&spec, &foreign).contains("that hatui did not make"));
@@ -77,7 +77,7 @@ fn what_hatui_did_not_make_is_not_touched() {
 }
 
 #[test]
-fn disks_are_named_by_their_files() {
+fn domain_xml_refers_to_disks_by_path() {
     let spec = libvirt_spec();
     let plan = plan(&spec, &facts_with(|_| {}));
     let Job::Run(_, Input::Text(xml)) = &plan.steps[0].job else { panic!("no description") };
@@ -116,7 +116,7 @@ fn a_running_machine_without_its_disk_is_left_on() {
 }
 
 #[test]
-fn what_cannot_work_is_refused() {
+fn unusable_libvirt_host_is_refused() {
     let mut all = String::new();
     let mut add = |spec: &Spec, facts: &Facts| all += &refusals(spec, facts);
     let spec = libvirt_spec();
@@ -140,7 +140,7 @@ fn what_cannot_work_is_refused() {
 }
 
 #[test]
-fn an_interrupted_machine_is_continued() {
+fn interrupted_machine_creation_is_resumed() {
     let spec = libvirt_spec();
     // Killed after the description: the host key in it is made again, together with the seed.
     let described = facts_with(|host| drop(host.domains.insert("ha-node-1".to_owned(), domain(false))));
@@ -211,7 +211,7 @@ fn output(tool: &str, arguments: &[&str]) -> Option<String> {
 }
 
 #[test]
-fn cloud_init_can_read_the_first_disk() {
+fn seed_iso_is_valid_for_cloud_init() {
     let image = std::env::temp_dir().join(format!("hatui-seed-{}.iso", std::process::id()));
     let image = image.to_str().unwrap();
     let content = seed();

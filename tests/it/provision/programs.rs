@@ -57,7 +57,7 @@ fn files_are_recorded_as_long_as_they_exist() {
 }
 
 #[test]
-fn commands_get_their_words_and_return_their_exit_code() {
+fn step_passes_arguments_and_returns_exit_code() {
     let Some(sandbox) = Sandbox::start() else { return };
     let (code, output) = sandbox.step(&run(&["printf", "%s|", "a  b", "it's", "$(id)", "*", ""]), "");
     assert_eq!((code, output.as_str()), (Some(0), "a  b|it's|$(id)|*||"));
@@ -227,7 +227,7 @@ fn a_failed_start_is_reported_unless_the_resource_runs() {
 }
 
 #[test]
-fn a_node_that_joins_is_not_in_standby() {
+fn joining_node_is_not_reported_as_standby() {
     let Some(sandbox) = Sandbox::start() else { return };
     let standby = |fixture| with_status(&sandbox, fixture, "").standby;
     assert_eq!(standby("pacemaker-2.1.5/node-standby/ha-node-1"), ["ha-node-2"]);
@@ -303,7 +303,7 @@ printf '#!/bin/sh\necho $* >/run/flushed\n' >/usr/sbin/blockdev
 chmod 755 /usr/sbin/lsblk /usr/sbin/wipefs /usr/sbin/blockdev"#;
 
 #[test]
-fn a_disk_is_free_only_if_nobody_needs_it() {
+fn disk_report_lists_signatures_and_users() {
     let Some(sandbox) = Sandbox::start() else { return };
     sandbox.shell(DISKS);
     let disks = sandbox.facts().disks;
@@ -464,7 +464,7 @@ fn a_host_reports_the_machines_of_the_cluster() {
 }
 
 #[test]
-fn what_is_in_a_report() {
+fn machine_report_is_parsed() {
     let at = |micros: u64| Stamp::from_micros(1_000_000_000 + micros);
     // The read took 3 s, of which 2 s on the machine, whose clock is 10 s ahead.
     let report = format!(

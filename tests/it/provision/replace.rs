@@ -132,7 +132,7 @@ fn the_new_machine_is_not_removed_again() {
 }
 
 #[test]
-fn a_proof_is_recorded() {
+fn passed_failover_test_is_recorded() {
     let spec = existing();
     let record = |result: &str| {
         let text = format!(r#"{{"version":1,"cluster":"my_cluster","created":"hatui","proof":"{result}"}}"#);

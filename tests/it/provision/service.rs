@@ -86,7 +86,7 @@ fn missing(spec: &Spec, facts: &Facts) -> Vec<Level> {
 }
 
 #[test]
-fn a_unit_needs_its_package() {
+fn missing_unit_is_refused_unless_package_provides_it() {
     let (mut spec, mut machines) = ready();
     for machine in &mut machines {
         machine.units.remove("nginx.service");
@@ -120,7 +120,7 @@ fn a_unit_needs_its_package() {
 }
 
 #[test]
-fn a_new_disk_under_pacemaker_gets_a_copy_again() {
+fn replaced_disk_under_pacemaker_is_resynced() {
     let (spec, mut machines) = ready();
     let wanted = configuration(&plan(&spec, machines.clone()));
     for machine in &mut machines {

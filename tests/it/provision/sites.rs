@@ -87,7 +87,7 @@ fn the_real_tools_accept_each_kind_of_cluster() {
 }
 
 #[test]
-fn each_node_is_fenced_over_its_own_host_and_without_it() {
+fn each_node_is_fenced_via_own_host_and_needs_fallback() {
     let text = include_str!("../../libvirt/cluster.toml")
         .replace("[machines]", "[machines]\nnetwork = 'lan'\ngateway = '192.168.122.254'");
     let text = text.replace("122.222\"", "122.222\"\nlibvirt = 'qemu+ssh://root@kvm-2/system'");
@@ -116,7 +116,7 @@ fn each_node_is_fenced_over_its_own_host_and_without_it() {
 }
 
 #[test]
-fn what_could_lose_data_is_refused() {
+fn unsafe_fencing_and_imports_are_refused() {
     let mut text = String::new();
     for more in ["[[fence]]\nname = 'san'\nagent = 'fence_scsi'\n", "[sbd]\ndevices = ['/dev/vda', '/dev/sdx']\n"] {
         let spec = file("", more);

@@ -173,7 +173,7 @@ fn one_disk_is_not_used_by_both_nodes() {
 }
 
 #[test]
-fn the_choices_for_a_volume_are_told() {
+fn plan_reports_volume_choices() {
     let mut spec = existing();
     spec.nodes[0].disks = [("store".to_owned(), "/dev/vdb".to_owned())].into();
     let mut machines = [blank(&spec, 0), blank(&spec, 1)];

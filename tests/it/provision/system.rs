@@ -182,7 +182,7 @@ fn with_default_cluster(machine: &mut Machine) {
 }
 
 #[test]
-fn a_module_that_is_built_gets_the_headers_of_libc() {
+fn module_build_installs_libc_headers() {
     let sum = "0".repeat(64);
     let tarball = format!("tarball = '/srv/drbd.tar.gz'\nsha256 = '{sum}'");
     for source in ["git = '/srv/drbd'", &tarball, "packages = ['drbd-dkms']"] {
@@ -241,7 +241,7 @@ fn udpu(spec: &Spec) -> hatui::provision::Corosync {
 }
 
 #[test]
-fn half_installed_machines() {
+fn plan_for_half_installed_machines_matches_golden() {
     let spec = existing();
     let mut facts = bare(&spec);
     install(machine(&mut facts, 0), &["corosync", "drbd-utils"].map(str::to_owned));
@@ -254,7 +254,7 @@ fn half_installed_machines() {
 }
 
 #[test]
-fn a_cluster_of_someone_else_is_refused() {
+fn foreign_cluster_is_refused() {
     let spec = existing();
     let mut facts = bare(&spec);
     let text = DEFAULT.replace("debian", "payroll").replace("127.0.0.1", "192.168.122.220");
@@ -270,7 +270,7 @@ fn a_cluster_of_someone_else_is_refused() {
 }
 
 #[test]
-fn changes_by_others_are_named_and_undone() {
+fn drift_is_reported_and_undone() {
     let spec = existing();
     let mut facts = finished(&spec);
     let changed = machine(&mut facts, 1).files.get_mut(COROSYNC).unwrap();
@@ -291,7 +291,7 @@ fn changes_by_others_are_named_and_undone() {
 }
 
 #[test]
-fn a_running_corosync_stops_for_another_transport() {
+fn transport_change_stops_corosync() {
     let spec = existing();
     let mut facts = finished(&spec);
     let mut other = spec.clone();
@@ -321,7 +321,7 @@ fn a_replaced_node_joins_without_a_restart_of_the_other() {
 }
 
 #[test]
-fn names_that_resolve_to_the_loopback_address() {
+fn loopback_node_names_are_fixed_in_hosts_file() {
     let spec = existing();
     let mut facts = bare(&spec);
     let text = "127.0.0.1 localhost # ha-node-1\n127.0.1.1 ha-node-1.example.org ha-node-1\n10.0.0.9 ha-node-2\n10.0.0.8 printer\n";
@@ -339,7 +339,7 @@ fn names_that_resolve_to_the_loopback_address() {
 }
 
 #[test]
-fn other_names_are_never_lost() {
+fn other_hosts_entries_are_preserved() {
     let mut spec = existing();
     "HA-Node-1".clone_into(&mut spec.nodes[0].name);
     let mut facts = bare(&spec);
@@ -380,7 +380,7 @@ fn passwords_reach_neither_arguments_nor_the_configuration() {
 }
 
 #[test]
-fn a_wrong_password_is_replaced_by_the_next_run() {
+fn corrected_password_is_written_by_next_run() {
     let spec = existing();
     let path = "/etc/hatui/fence-ha-node-1.password";
     let is_written = |facts: &Facts| {
@@ -469,7 +469,7 @@ fn new_checks_after(change: Change) -> (Plan, String) {
 }
 
 #[test]
-fn what_cannot_work_is_refused() {
+fn unsupported_systems_and_settings_are_refused() {
     let mut text = String::new();
     for (name, change) in REFUSED {
         let (plan, new) = new_checks_after(change);
@@ -480,7 +480,7 @@ fn what_cannot_work_is_refused() {
 }
 
 #[test]
-fn what_a_site_brings_is_named() {
+fn site_specific_risks_are_reported() {
     let mut text = String::new();
     for (name, change) in REPORTED {
         let (plan, new) = new_checks_after(change);
@@ -491,7 +491,7 @@ fn what_a_site_brings_is_named() {
 }
 
 #[test]
-fn both_links_in_one_network() {
+fn both_links_in_one_network_are_reported() {
     let mut spec = existing();
     let mut facts = bare(&spec);
     for (at, link) in ["192.168.122.120", "192.168.122.122"].iter().enumerate() {

@@ -246,7 +246,7 @@ fn apply_and_check(deployment: &mut Deployment) {
 }
 
 #[test]
-fn each_change_says_its_downtime_before() {
+fn plan_announces_downtime_of_each_change() {
     for (name, before, after, is_down) in CHANGES {
         let mut deployment = simulate(before, after, 0);
         let (facts, outages) = (deployment.read(), deployment.world.outages());
@@ -259,7 +259,7 @@ fn each_change_says_its_downtime_before() {
 }
 
 #[test]
-fn a_change_that_nobody_named_or_that_is_not_safe_is_refused() {
+fn implicit_or_unsafe_change_is_refused() {
     let mut text = Vec::new();
     for (before, after, lost) in [
         ("third", "", ""),
@@ -360,7 +360,7 @@ fn node(facts: &mut Facts, at: usize) -> &mut Machine {
 }
 
 #[test]
-fn only_the_first_service_makes_a_cluster_new() {
+fn only_first_service_marks_cluster_as_new() {
     let is_new = |before, after| replanned(before, after, |_| ()).is_new;
     assert_eq!([is_new("-", "made"), is_new("", "volume")], [true, false]);
 }
@@ -389,7 +389,7 @@ fn a_changed_password_is_tested_before_it_replaces_the_old_one() {
 }
 
 #[test]
-fn a_service_that_cannot_start_is_no_success() {
+fn service_that_cannot_start_refuses_apply() {
     let plan =
         replanned("unit", "unit", |facts| node(facts, 0).failed = ["store-nginx", "other"].map(str::to_owned).into());
     let critical: Vec<_> = plan.checks.iter().filter(|check| check.level == Level::Critical).collect();
@@ -400,7 +400,7 @@ fn a_service_that_cannot_start_is_no_success() {
 }
 
 #[test]
-fn nodes_that_do_not_find_each_other_are_told_their_ports() {
+fn connection_timeout_names_required_ports() {
     for (description, port) in [("wait for quorum", "UDP 5405"), ("wait until store is connected", "TCP from 7788")] {
         let mut plan = replanned("-", "", |_| ());
         plan.steps.retain(|step| step.words.ends_with(description));
@@ -418,7 +418,7 @@ fn nodes_that_do_not_find_each_other_are_told_their_ports() {
 }
 
 #[test]
-fn a_disk_of_someone_else_is_neither_attached_nor_deleted() {
+fn foreign_disk_is_neither_attached_nor_deleted() {
     let mut deployment = simulate("made", "made volume", 0);
     let mut facts = deployment.read();
     let Probe::Read(host) = &mut facts.hosts[0] else { panic!("it was read") };
@@ -447,7 +447,7 @@ fn a_new_machine_is_made_before_it_needs_the_disk_of_sbd() {
 }
 
 #[test]
-fn resources_of_someone_else_are_not_started() {
+fn foreign_resources_refuse_plan() {
     let plan = replanned("-", "", |facts| {
         node(facts, 0).cib = Some("<configuration><primitive id='x'/></configuration>".to_owned());
     });

@@ -121,7 +121,7 @@ fn details(start: &str, pane: Pane, wanted: RowPredicate) -> App {
 }
 
 #[test]
-fn the_overview_of_each_situation() {
+fn overviews_match_goldens() {
     for (name, start) in SCENES {
         for size in SIZES {
             golden!(format!("{name}-overview"), scene(start), DARK, size);
@@ -136,7 +136,7 @@ fn the_overview_of_each_situation() {
 }
 
 #[test]
-fn every_pane_zoomed() {
+fn zoomed_panes_match_goldens() {
     for pane in Pane::ALL {
         assert!(ZOOMED.iter().any(|(_, _, zoomed)| *zoomed == pane), "{} is missing", pane.title());
     }
@@ -150,7 +150,7 @@ fn every_pane_zoomed() {
 }
 
 #[test]
-fn every_overlay() {
+fn overlays_match_goldens() {
     for (name, start, keys) in OVERLAYS {
         for size in SIZES {
             let mut app = demo(start);
@@ -170,7 +170,7 @@ fn every_overlay() {
 }
 
 #[test]
-fn details_of_each_kind_of_subject() {
+fn details_match_goldens() {
     for (name, start, pane, wanted) in DETAILS {
         for size in SIZES {
             golden!(format!("details-{name}"), details(start, pane, wanted), DARK, size);
@@ -179,7 +179,7 @@ fn details_of_each_kind_of_subject() {
 }
 
 #[test]
-fn every_theme() {
+fn themes_match_goldens() {
     for (mode, theme) in MODES {
         golden!(format!("lost-overview-{mode}"), scene(LOST), theme, (80, 24));
         golden!(format!("resync-overview-{mode}"), scene(RESYNC), theme, (80, 24));

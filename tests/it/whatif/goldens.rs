@@ -53,7 +53,7 @@ fn answered_app(start: &str, key: char, size: (u16, u16)) -> App {
 }
 
 #[test]
-fn the_matrix() {
+fn matrix_matches_golden() {
     for size in SIZES {
         golden!("what-if-matrix", answered_app(THREE, 'W', size), DARK, size);
         let mut app = answered_app(THREE, 'W', size);
@@ -68,7 +68,7 @@ fn the_matrix() {
 }
 
 #[test]
-fn the_matrix_while_it_is_asked_and_cancelled() {
+fn pending_and_cancelled_matrix_match_golden() {
     let size = (80, 24);
     let mut app = sized_app(THREE, size);
     let mut effects = press(&mut app, Key::Char('W'));
@@ -112,7 +112,7 @@ fn many_services_leave_room_for_the_summary_only() {
 }
 
 #[test]
-fn every_width_fits() {
+fn pages_fit_every_width() {
     let app = answered_app(THREE, 'W', (80, 24));
     for width in 1..160 {
         for overlay in [Overlay::Matrix { chosen: 1, scroll: 0 }, Overlay::Answer { row: 3, scroll: 0 }] {
@@ -124,7 +124,7 @@ fn every_width_fits() {
 }
 
 #[test]
-fn safe_to_reboot() {
+fn reboot_page_matches_golden() {
     for size in SIZES {
         golden!("what-if-reboot", answered_app(THREE, 'b', size), DARK, size);
     }
@@ -133,7 +133,7 @@ fn safe_to_reboot() {
 }
 
 #[test]
-fn a_reboot_that_moves_a_service_tells_its_downtime() {
+fn reboot_answer_reports_downtime_of_moved_service() {
     let mut app = answered_app(THREE, 'b', (80, 24));
     let assert_contains = |app: &App, expected: &str| {
         let text = what_if_text(app, QueryKind::Reboots, 100, true);
@@ -163,7 +163,7 @@ fn a_reboot_that_moves_a_service_tells_its_downtime() {
 }
 
 #[test]
-fn rolling_maintenance() {
+fn rolling_maintenance_matches_golden() {
     for size in SIZES {
         golden!("rolling-ready", answered_app(THREE, 'R', size), DARK, size);
     }
@@ -174,7 +174,7 @@ fn rolling_maintenance() {
 }
 
 #[test]
-fn a_mouse_and_keys_of_other_pages_do_no_harm() {
+fn matrix_ignores_keys_of_other_pages() {
     let mut app = answered_app(THREE, 'W', (80, 24));
     for key in [Key::Char('z'), Key::Left, Key::Char('N'), Key::Tab] {
         press(&mut app, key);
@@ -186,7 +186,7 @@ fn a_mouse_and_keys_of_other_pages_do_no_harm() {
 }
 
 #[test]
-fn for_machines_and_scripts() {
+fn text_and_json_reports_match_golden() {
     let app = answered_app(THREE, 'W', (80, 24));
     golden_text!("what-if-matrix.text", what_if_text(&app, QueryKind::Matrix, 100, false));
     let json = what_if_json(&app, Ok(QueryKind::Matrix));
@@ -201,7 +201,7 @@ fn for_machines_and_scripts() {
 
 /// The document lists every key of the JSON, as `key` or `path.key`.
 #[test]
-fn the_document_tells_every_key() {
+fn every_json_key_is_documented() {
     let app = answered_app(THREE, 'W', (80, 24));
     let json = what_if_json(&app, Ok(QueryKind::Matrix));
     let value: serde_json::Value = serde_json::from_str(&json).unwrap();

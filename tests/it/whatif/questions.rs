@@ -54,7 +54,7 @@ fn a_lost_node_is_fenced_and_its_services_are_recovered() {
 }
 
 #[test]
-fn two_of_three_lost_lose_quorum_and_all_stays_down() {
+fn losing_two_of_three_nodes_loses_quorum_and_services() {
     let mut app = named(THREE).app();
     let effects = app.query(QueryKind::Matrix, vec![lost(&["ha-node-1", "ha-node-2"])]);
     let queries = answer_all(&mut app, effects);
@@ -67,7 +67,7 @@ fn two_of_three_lost_lose_quorum_and_all_stays_down() {
 }
 
 #[test]
-fn one_of_two_is_enough_with_two_node_and_not_without() {
+fn single_survivor_keeps_quorum_only_with_two_node() {
     let mut app = named(TWO).app();
     let answer = answer_to(&mut app, lost(&["ha-node-1"]));
     assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
@@ -87,7 +87,7 @@ fn one_of_two_is_enough_with_two_node_and_not_without() {
 }
 
 #[test]
-fn the_votes_of_a_quorum_device_and_a_tie_breaker() {
+fn quorum_accounts_for_qdevice_and_tie_breaker() {
     let with = |change: &dyn Fn(&mut hatui::model::QuorumStatus)| {
         let mut situation = named(THREE);
         let mut quorum = situation.cluster.state().quorum.clone().unwrap();
@@ -136,7 +136,7 @@ fn the_loss_of_the_last_up_to_date_copy_is_reported() {
 }
 
 #[test]
-fn a_resource_that_fails_is_found_by_the_monitor_of_its_role() {
+fn resource_failure_uses_monitor_of_its_role() {
     let mut app = named(THREE).app();
     let questions = whatif::failures(app.situation(), &"db-clone".into(), None).unwrap();
     assert_eq!(questions.len(), 3, "each copy");
@@ -182,7 +182,7 @@ fn a_failure_that_the_scheduler_ignores_is_unknown() {
 }
 
 #[test]
-fn a_link_question_needs_no_node() {
+fn link_question_is_answered_without_simulation() {
     let mut app = named(THREE).app();
     let effects = app.query(QueryKind::Matrix, vec![Question::LinkDown(0)]);
     assert!(effects.is_empty());
@@ -356,7 +356,7 @@ fn reboot_answer(app: &mut App, name: &str) -> Answer {
 }
 
 #[test]
-fn safe_to_reboot_or_not_with_every_reason() {
+fn reboot_answer_has_expected_outlook_and_reason() {
     let answer = reboot_answer_in(THREE, "ha-node-1");
     assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
     assert!(has_reason(&answer, "move web-fs from ha-node-1 to ha-node-2"), "what would move: {:?}", answer.reasons);

@@ -99,7 +99,7 @@ fn evacuate(status: &mut PacemakerStatus, node: &str) {
 }
 
 #[test]
-fn one_node_after_the_other_the_dc_last() {
+fn nodes_are_maintained_in_turn_with_dc_last() {
     let mut fixture = Fixture::new(THREE);
     let before = (**fixture.situation.cluster.state().status.as_ref().unwrap()).clone();
     let effects = type_command(&mut fixture.app, "rolling");

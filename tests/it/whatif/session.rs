@@ -71,7 +71,7 @@ fn what_if(args: &[&str]) -> (Option<i32>, String, String) {
 }
 
 #[test]
-fn the_program_answers_with_an_exit_code() {
+fn what_if_exit_code_matches_answer() {
     let table: &[(&[&str], i32, &str)] = &[
         (&["matrix", "--demo", "two-nodes"], 0, ": 9 recover "),
         (&["matrix", "--demo", "three-nodes"], 2, "quorum lost"),

@@ -62,7 +62,7 @@ fn page_text(app: &App) -> String {
 }
 
 #[test]
-fn the_palette_asks_and_the_page_shows_the_answer() {
+fn why_command_queries_node_and_shows_answer() {
     let mut app = named("two nodes with DRBD 9, healthy").app();
     let effects = press(&mut app, ":why web\n");
     assert!(matches!(app.screen().overlays.last(), Some(Overlay::Why { .. })));
@@ -88,7 +88,7 @@ fn the_palette_asks_and_the_page_shows_the_answer() {
 }
 
 #[test]
-fn the_key_is_about_the_resource_that_is_selected() {
+fn why_key_explains_selected_resource() {
     let mut app = named("two nodes with DRBD 9, healthy").app();
     assert!(press(&mut app, "1w").is_empty());
     assert_eq!(app.screen().notice.as_deref(), Some("select a resource first"));

@@ -138,7 +138,7 @@ fn check(seed: u64, folder: &Path) -> (Vec<String>, usize) {
 }
 
 #[test]
-fn the_real_scheduler_contradicts_no_reason_and_misses_none() {
+fn reasons_agree_with_real_scheduler() {
     if !require_pacemaker_2_1_5() {
         return;
     }

@@ -362,7 +362,7 @@ const ROWS: &[Row] = &[
 ];
 
 #[test]
-fn situations_have_their_reasons() {
+fn each_situation_has_expected_reasons() {
     let base = named("three nodes, healthy");
     let status = base.cluster.state().status.clone().unwrap();
     for (name, change, resource, node, expected) in ROWS {

@@ -4,7 +4,7 @@ use super::{CLUSTER, Host, NODES, THIRD, assert_success, parse_draft};
 
 #[test]
 #[ignore = "takes half an hour"]
-fn a_file_system_is_imported_and_a_second_level_fences() {
+fn filesystem_is_imported_and_second_fencing_level_works() {
     let host = Host::up("bookworm", "ready", &(CLUSTER.replace("4 GiB", "400 MiB") + THIRD));
     host.play(&[
         ("three machines", Host::with_machines),

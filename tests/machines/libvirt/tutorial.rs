@@ -7,7 +7,7 @@ const INSTALLER: &str = "/usr/lib/debian-installer/images/12/amd64/text/debian-i
 
 #[test]
 #[ignore = "takes most of an hour"]
-fn each_step_has_its_counterpart() {
+fn provisioning_covers_each_tutorial_step() {
     let host = Host::up("bookworm", "ready", CLUSTER);
     host.play(&[
         ("virt-install from an installer ISO, unattended", install),

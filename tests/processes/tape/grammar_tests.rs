@@ -88,7 +88,7 @@ fn waits_have_a_scope_a_limit_and_a_pattern() {
 }
 
 #[test]
-fn settings_and_requirements() {
+fn settings_and_requirements_are_parsed() {
     let tape = "Output docs/demo.gif Output frames/ Require hatui Set Shell bash Set FontSize 14 Set LineHeight 1.1 \
         Set TypingSpeed 20ms Set WaitTimeout 1m Set WaitPattern /> $/ Set Theme 'Dracula' Set Theme {\"name\": \"x\"} \
         Set LoopOffset 20% Set MarginFill '#6b50ff' Set WindowBar Rings Set CursorBlink false Set FontFamily 'DejaVu'";
@@ -116,7 +116,7 @@ fn settings_and_requirements() {
 }
 
 #[test]
-fn the_other_commands() {
+fn remaining_commands_are_parsed() {
     let env = Command::Env { name: text("LANG"), value: text("C.UTF-8") };
     let rest = [Command::Hide, Command::Show, Command::Copy(text("a b")), Command::Paste];
     let files = [Command::Screenshot(text("docs/a.png")), Command::Source(text("b.tape"))];
@@ -132,7 +132,7 @@ fn a_comment_gives_the_size() {
 }
 
 #[test]
-fn errors_have_a_place() {
+fn errors_report_line_and_column() {
     for (tape, expected) in [
         ("Hide\n  Jump", "2:3: unknown command \"Jump\""),
         ("End", "1:1: unknown command \"End\""),
@@ -205,12 +205,12 @@ fn fragments() -> impl Strategy<Value = String> {
 
 proptest! {
     #[test]
-    fn nothing_panics(tape in any::<String>()) {
+    fn arbitrary_text_does_not_panic(tape in any::<String>()) {
         let _ = read(&tape);
     }
 
     #[test]
-    fn scraps_of_tapes_do_not_panic_and_faults_are_in_the_tape(tape in fragments()) {
+    fn tape_fragments_do_not_panic_and_error_lines_exist(tape in fragments()) {
         if let Err(fault) = read(&tape) {
             let told = fault.to_string();
             let line: usize = told.split(':').next().unwrap().parse().unwrap();

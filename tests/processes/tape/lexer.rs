@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn places_count_lines_and_characters() {
+    fn token_positions_count_lines_and_characters() {
         let all = tokens("Hide # ä\r\n  \"äö\" Show\n\nPaste").unwrap();
         let positions: Vec<_> = all.iter().map(|token| (token.position.line, token.position.column)).collect();
         assert_eq!(positions, [(1, 1), (1, 6), (2, 3), (2, 8), (4, 1)]);

@@ -26,7 +26,7 @@ fn healthy(node: &Node) {
 }
 
 #[test]
-fn each_source_is_sent_when_it_differs() {
+fn each_source_is_sent_on_change() {
     under_each_shell(|node| {
         healthy(node);
         node.put("corosync-cmapctl.-g_runtime.config.totem.token.out", "runtime.config.totem.token (u32) = 1650\n");
@@ -48,7 +48,7 @@ fn each_source_is_sent_when_it_differs() {
 }
 
 #[test]
-fn the_clock_is_told_now_and_then_and_what_is_started_at_boot_when_it_differs() {
+fn clock_is_sent_periodically_and_boot_units_once() {
     under_each_shell(|node| {
         healthy(node);
         node.put("systemctl.out", "disabled\n");
@@ -69,7 +69,7 @@ fn the_clock_is_told_now_and_then_and_what_is_started_at_boot_when_it_differs() 
 }
 
 #[test]
-fn the_date_of_the_quorum_is_no_difference() {
+fn quorum_date_change_is_not_sent() {
     under_each_shell(|node| {
         healthy(node);
         let watcher = node.watch("corosync");
@@ -88,7 +88,7 @@ fn the_date_of_the_quorum_is_no_difference() {
 }
 
 #[test]
-fn a_line_of_the_log_tells_when_to_ask() {
+fn corosync_log_line_triggers_query() {
     under_each_shell(|node| {
         healthy(node);
         let log = node.dir.join("corosync.log");
@@ -123,7 +123,7 @@ fn a_line_of_the_log_tells_when_to_ask() {
 }
 
 #[test]
-fn no_quorum_is_an_answer_and_no_failure() {
+fn lost_quorum_is_not_a_tool_failure() {
     under_each_shell(|node| {
         healthy(node);
         node.put("corosync-quorumtool.rc", "2");
@@ -135,7 +135,7 @@ fn no_quorum_is_an_answer_and_no_failure() {
 }
 
 #[test]
-fn refused_permission_is_told_once_and_not_asked_again_soon() {
+fn permission_error_is_reported_once_and_not_retried_soon() {
     under_each_shell(|node| {
         node.put("corosync-cfgtool.err", "Could not initialize corosync configuration API error 11\n");
         node.put("corosync-cfgtool.rc", "1");
@@ -152,7 +152,7 @@ fn refused_permission_is_told_once_and_not_asked_again_soon() {
 }
 
 #[test]
-fn with_sudo_each_tool_is_a_fixed_command_and_nothing_stays() {
+fn sudo_uses_fixed_commands_and_no_quorum_monitor() {
     under_each_shell(|node| {
         healthy(node);
         let watcher = node.watch_as("corosync", "sudo", "document", TIMINGS);
@@ -163,7 +163,7 @@ fn with_sudo_each_tool_is_a_fixed_command_and_nothing_stays() {
 }
 
 #[test]
-fn of_drbds_configuration_only_the_policies_leave_the_node() {
+fn drbd_config_is_reduced_to_policies() {
     under_each_shell(|node| {
         healthy(node);
         let dump = "resource store {\n    net {\n        shared-secret    \"top secret\";\n        \

@@ -21,7 +21,7 @@ fn lines(watcher: &super::bench::Watcher) -> Vec<String> {
 }
 
 #[test]
-fn events_come_as_lines_and_statistics_when_asked_for() {
+fn events_are_streamed_and_statistics_sent_on_request() {
     under_each_shell(|node| {
         drbd(node, "9.2.18", "9.22.0");
         let watcher = node.watch("drbd");
@@ -40,7 +40,7 @@ fn events_come_as_lines_and_statistics_when_asked_for() {
 }
 
 #[test]
-fn a_drbdsetup_that_ends_is_told_with_its_exit_code_and_begun_again() {
+fn drbdsetup_exit_is_reported_and_restarted() {
     under_each_shell(|node| {
         drbd(node, "9.2.18", "9.22.0");
         node.put("drbdsetup.rc", "20");
@@ -60,7 +60,7 @@ fn a_drbdsetup_that_ends_is_told_with_its_exit_code_and_begun_again() {
 }
 
 #[test]
-fn without_drbd_nothing_is_called_until_the_module_is_there() {
+fn drbdsetup_is_not_run_until_module_is_loaded() {
     under_each_shell(|node| {
         let watcher = node.watch("drbd");
         assert!(watcher.nth("mode", 1).keys.starts_with("mode=absent "));
@@ -73,7 +73,7 @@ fn without_drbd_nothing_is_called_until_the_module_is_there() {
 }
 
 #[test]
-fn events_of_8_4_are_streamed_and_only_progress_and_counters_are_looked_at() {
+fn drbd_8_4_streams_events_and_polls_proc() {
     under_each_shell(|node| {
         drbd(node, "8.4.11", "9.22.0");
         let watcher = node.watch("drbd");
@@ -92,7 +92,7 @@ fn events_of_8_4_are_streamed_and_only_progress_and_counters_are_looked_at() {
 }
 
 #[test]
-fn an_8_4_that_does_not_stream_is_looked_at() {
+fn drbd_8_4_without_event_stream_is_polled() {
     under_each_shell(|node| {
         drbd(node, "8.4.3", "8.9.2");
         node.put("drbdsetup.refuse", "drbdsetup: invalid command\n");
@@ -108,7 +108,7 @@ fn an_8_4_that_does_not_stream_is_looked_at() {
 }
 
 #[test]
-fn tools_that_cannot_be_polled_are_asked_for_json() {
+fn tools_without_poll_option_use_json_status() {
     for tools in ["9.16.0", "8.9.8"] {
         under_each_shell(|node| {
             drbd(node, "9.0.32", tools);
@@ -125,7 +125,7 @@ fn tools_that_cannot_be_polled_are_asked_for_json() {
 }
 
 #[test]
-fn tools_that_know_no_json_are_told_once_and_looked_at_by_their_events() {
+fn tools_without_json_fail_once_and_fall_back_to_events_now() {
     under_each_shell(|node| {
         drbd(node, "9.0.32", "8.9.8");
         node.put("drbdsetup.status_--json.out", "");
@@ -141,7 +141,7 @@ fn tools_that_know_no_json_are_told_once_and_looked_at_by_their_events() {
 }
 
 #[test]
-fn a_module_that_refuses_is_not_asked_again_soon() {
+fn drbdsetup_permission_error_is_not_retried_soon() {
     under_each_shell(|node| {
         drbd(node, "9.2.18", "9.22.0");
         node.put("drbdsetup.out", "");
@@ -158,7 +158,7 @@ fn a_module_that_refuses_is_not_asked_again_soon() {
 }
 
 #[test]
-fn with_sudo_drbdsetup_is_a_fixed_command() {
+fn sudo_uses_fixed_drbdsetup_command() {
     under_each_shell(|node| {
         drbd(node, "9.2.18", "9.22.0");
         let watcher = node.watch_as("drbd", "sudo", "document", TIMINGS);

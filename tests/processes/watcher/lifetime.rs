@@ -57,7 +57,7 @@ fn assert_nothing_left_after(why: &str, act: impl Fn(&Node, &mut Watcher) + Sync
 }
 
 #[test]
-fn nothing_is_left_when_the_input_ends() {
+fn closed_stdin_ends_all_processes() {
     assert_nothing_left_after("the end of its input", |_, watcher| {
         watcher.close_stdin();
         assert_eq!(watcher.nth("bye", 1).keys, "why=input");
@@ -65,7 +65,7 @@ fn nothing_is_left_when_the_input_ends() {
 }
 
 #[test]
-fn nothing_is_left_when_the_keepalive_is_missing() {
+fn missing_keepalive_ends_all_processes() {
     assert_nothing_left_after("a missing keepalive", |_, watcher| {
         watcher.stop_keepalive();
         assert_eq!(watcher.nth("bye", 1).keys, "why=keepalive");
@@ -73,12 +73,12 @@ fn nothing_is_left_when_the_keepalive_is_missing() {
 }
 
 #[test]
-fn nothing_is_left_when_nobody_reads_any_more() {
+fn closed_stdout_ends_all_processes() {
     assert_nothing_left_after("a closed output", |_, watcher| watcher.close_stdout());
 }
 
 #[test]
-fn nothing_is_left_after_a_signal() {
+fn sigterm_and_sighup_end_all_processes() {
     assert_nothing_left_after("SIGTERM", |_, watcher| {
         kill(watcher.pid(), "TERM");
         assert_eq!(watcher.nth("bye", 1).keys, "why=signal");
@@ -90,7 +90,7 @@ fn nothing_is_left_after_a_signal() {
 }
 
 #[test]
-fn nothing_is_left_when_one_of_its_two_shells_is_killed() {
+fn killing_either_shell_ends_all_processes() {
     assert_nothing_left_after("SIGKILL of the main shell", |_, watcher| kill(watcher.pid(), "KILL"));
     assert_nothing_left_after("SIGKILL of the one that reads the keepalive", |node, watcher| {
         let shells = node.processes().into_iter().filter(|(_, line)| line.contains(" hatui-watch "));
@@ -99,7 +99,7 @@ fn nothing_is_left_when_one_of_its_two_shells_is_killed() {
 }
 
 #[test]
-fn few_processes_with_short_lines_tell_who_looks() {
+fn process_list_is_short_and_names_feed_and_user() {
     under_each_shell(|node| {
         for (feed, most) in [("pacemaker", 4), ("corosync", 3), ("drbd", 3)] {
             let node = node.with_same_shell();
@@ -117,7 +117,7 @@ fn few_processes_with_short_lines_tell_who_looks() {
 }
 
 #[test]
-fn nothing_is_left_when_any_of_its_processes_was_killed_and_the_connection_ends() {
+fn disconnect_after_killing_any_process_leaves_nothing() {
     under_each_shell(|node| {
         let processes = |node: &Node| {
             let mut found = node.processes();
@@ -145,7 +145,7 @@ fn nothing_is_left_when_any_of_its_processes_was_killed_and_the_connection_ends(
 }
 
 #[test]
-fn a_full_pipe_does_not_keep_it_alive() {
+fn watcher_exits_despite_full_pipe() {
     under_each_shell(|node| {
         node.put("crm_mon.out", &"x".repeat(300_000));
         // No reads, no writes, and all pipes stay open.
@@ -159,14 +159,14 @@ fn a_full_pipe_does_not_keep_it_alive() {
 }
 
 #[test]
-fn it_refuses_to_run_where_it_would_end_others_with_itself() {
+fn watcher_refuses_shared_process_group() {
     let output = run_in_our_group();
     assert_eq!(output.status.code(), Some(64));
     assert!(String::from_utf8_lossy(&output.stderr).contains("no process group of its own"));
 }
 
 #[test]
-fn arguments_that_are_none_are_refused() {
+fn invalid_arguments_exit_with_64() {
     under_each_shell(|node| {
         for bad in [
             ["0123456789abcde", "pacemaker", "-", "document", "2,2,1"],

@@ -14,7 +14,7 @@ fn status_stub_file(extension: &str) -> String {
 }
 
 #[test]
-fn hello_comes_first_and_says_who_speaks() {
+fn first_frame_is_hello_with_identity() {
     under_each_shell(|node| {
         let watcher = node.watch("pacemaker");
         watcher.nth("document", 1);
@@ -27,7 +27,7 @@ fn hello_comes_first_and_says_who_speaks() {
 }
 
 #[test]
-fn a_node_name_that_is_no_name_is_not_said() {
+fn invalid_node_name_is_omitted_from_hello() {
     under_each_shell(|node| {
         node.put("crm_node.out", "x pid=1\u{1b}[2J\n");
         let watcher = node.watch("pacemaker");
@@ -36,7 +36,7 @@ fn a_node_name_that_is_no_name_is_not_said() {
 }
 
 #[test]
-fn a_document_is_sent_once_and_again_only_when_it_differs() {
+fn document_is_resent_only_on_change() {
     under_each_shell(|node| {
         let watcher = node.watch("pacemaker");
         assert!(watcher.nth("document", 1).text().contains("first"));
@@ -61,7 +61,7 @@ fn a_document_is_sent_once_and_again_only_when_it_differs() {
 }
 
 #[test]
-fn a_payload_is_what_the_tool_printed_byte_for_byte() {
+fn payload_equals_tool_output() {
     under_each_shell(|node| {
         let odd = "<a>\n é ☃ %s %n \\n \\0 \\\\ $(id) `id` \"'\t*\n@hatui 0123456789abcdef beat\n</a>\n\n\n";
         node.put("crm_mon.out", odd);
@@ -74,7 +74,7 @@ fn a_payload_is_what_the_tool_printed_byte_for_byte() {
 }
 
 #[test]
-fn what_the_daemon_brings_is_sent_at_once_though_the_header_did_not_move() {
+fn daemon_document_is_sent_at_once_without_header_change() {
     under_each_shell(|node| {
         // The interval is so long that no periodic query runs during this test.
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
@@ -103,7 +103,7 @@ fn what_the_daemon_brings_is_sent_at_once_though_the_header_did_not_move() {
 }
 
 #[test]
-fn a_daemon_that_brings_much_at_short_intervals_rests_until_nothing_moves() {
+fn busy_daemon_is_stopped_until_cib_is_stable() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         until("its first word", || node.calls("brought") == 1);
@@ -130,7 +130,7 @@ fn a_daemon_that_brings_much_at_short_intervals_rests_until_nothing_moves() {
 }
 
 #[test]
-fn what_the_daemon_brings_is_followed_by_a_look() {
+fn daemon_document_is_followed_by_query() {
     under_each_shell(|node| {
         let document = |what: &str| {
             let status = "<status code=\"0\"/>\n</pacemaker-result>\n";
@@ -150,7 +150,7 @@ fn what_the_daemon_brings_is_followed_by_a_look() {
 }
 
 #[test]
-fn what_the_daemon_brings_of_a_cluster_that_is_not_well_is_looked_at() {
+fn daemon_error_document_triggers_query() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         until("its first word", || node.calls("brought") == 1);
@@ -164,7 +164,7 @@ fn what_the_daemon_brings_of_a_cluster_that_is_not_well_is_looked_at() {
 }
 
 #[test]
-fn a_daemon_that_has_said_much_is_replaced() {
+fn daemon_is_restarted_after_large_output() {
     under_each_shell(|node| {
         let document = |what: u32| {
             let padding = "<x/>\n".repeat(500_000);
@@ -191,7 +191,7 @@ fn a_daemon_that_has_said_much_is_replaced() {
 }
 
 #[test]
-fn where_crm_mon_is_no_such_daemon_its_text_wakes() {
+fn text_mode_triggers_queries_without_xml_daemon() {
     under_each_shell(|node| {
         node.put("crm_mon.old", "");
         // The interval is so long that no periodic query runs during this test.
@@ -221,7 +221,7 @@ fn three_nodes(node: &Node, dc: &str, nodes: u32, what: &str) {
 }
 
 #[test]
-fn the_first_node_that_is_not_the_dc_looks_before_the_others() {
+fn dc_delays_query_for_first_other_node() {
     under_each_shell(|node| {
         // This node is the DC: ha-node-3 queries first.
         three_nodes(node, "ha-node-1", 3, "first");
@@ -240,7 +240,7 @@ fn the_first_node_that_is_not_the_dc_looks_before_the_others() {
 }
 
 #[test]
-fn what_the_daemon_brings_is_not_sent_by_the_dc_of_more_than_two_nodes() {
+fn dc_of_more_than_two_nodes_queries_instead_of_forwarding() {
     under_each_shell(|node| {
         for (dc, nodes, sent) in [("ha-node-1", 3, false), ("ha-node-1", 2, true), ("ha-node-3", 3, true)] {
             let node = node.with_same_shell();
@@ -265,7 +265,7 @@ fn what_the_daemon_brings_is_not_sent_by_the_dc_of_more_than_two_nodes() {
 }
 
 #[test]
-fn without_any_waker_the_header_tells_what_moved() {
+fn header_polling_detects_changes_without_trigger() {
     under_each_shell(|node| {
         node.put("crm_mon.old", "");
         node.put("crm_mon.gone", "");
@@ -279,7 +279,7 @@ fn without_any_waker_the_header_tells_what_moved() {
 }
 
 #[test]
-fn a_slow_tool_does_not_hold_up_beats() {
+fn slow_tool_does_not_delay_heartbeats() {
     under_each_shell(|node| {
         node.put("crm_mon.delay", "3");
         let watcher = node.watch_as("pacemaker", "-", "document", "20,15,10");
@@ -290,7 +290,7 @@ fn a_slow_tool_does_not_hold_up_beats() {
 }
 
 #[test]
-fn a_hung_tool_is_killed_and_told_and_its_return_too() {
+fn hung_tool_is_killed_and_failure_and_recovery_are_reported() {
     under_each_shell(|node| {
         node.put("crm_mon.hang", "");
         let watcher = node.watch("pacemaker");
@@ -305,7 +305,7 @@ fn a_hung_tool_is_killed_and_told_and_its_return_too() {
 }
 
 #[test]
-fn a_tool_that_heeds_no_signal_is_killed_for_good() {
+fn tool_ignoring_sigterm_is_killed() {
     under_each_shell(|node| {
         node.put("crm_mon.stubborn", "");
         let watcher = node.watch("pacemaker");
@@ -315,7 +315,7 @@ fn a_tool_that_heeds_no_signal_is_killed_for_good() {
 }
 
 #[test]
-fn a_stopped_cluster_is_a_document_of_its_own_and_its_return_is_seen() {
+fn stopped_cluster_and_its_restart_are_reported() {
     under_each_shell(|node| {
         node.put("crm_mon.out", "<pacemaker-result><status code=\"102\"/></pacemaker-result>\n");
         node.put("crm_mon.rc", "102");
@@ -339,7 +339,7 @@ fn a_stopped_cluster_is_a_document_of_its_own_and_its_return_is_seen() {
 }
 
 #[test]
-fn refused_permission_is_told_once_and_not_asked_again_soon() {
+fn permission_error_is_reported_once_and_not_retried_soon() {
     under_each_shell(|node| {
         node.put("crm_mon.rc", "4");
         node.put("crm_mon.out", "<status code=\"4\" message=\"Insufficient privileges\"/>\n");
@@ -356,7 +356,7 @@ fn refused_permission_is_told_once_and_not_asked_again_soon() {
 }
 
 #[test]
-fn an_older_crm_mon_is_asked_in_its_own_words() {
+fn old_crm_mon_gets_legacy_options() {
     under_each_shell(|node| {
         node.put("crm_mon.-1_--output-as=xml_-r_-R_--fence-history=3.rc", "64");
         node.put("crm_mon.-1_--output-as=xml_-r_-R_--fence-history=3.out", "usage: crm_mon\n");
@@ -370,7 +370,7 @@ fn an_older_crm_mon_is_asked_in_its_own_words() {
 }
 
 #[test]
-fn a_hundred_changes_in_two_seconds_are_a_few_looks_and_the_last_is_sent() {
+fn change_burst_causes_few_queries_and_last_state_is_sent() {
     under_each_shell(|node| {
         // Some 50 to 150 ms of CPU.
         node.put("crm_mon.burn", "90000");
@@ -405,7 +405,7 @@ fn a_hundred_changes_in_two_seconds_are_a_few_looks_and_the_last_is_sent() {
 }
 
 #[test]
-fn on_a_slow_node_the_documents_of_the_daemon_replace_queries() {
+fn slow_node_uses_daemon_documents_instead_of_queries() {
     under_each_shell(|node| {
         // 0.1 s of CPU or more.
         node.put("crm_mon.burn", "250000");
@@ -432,7 +432,7 @@ fn on_a_slow_node_the_documents_of_the_daemon_replace_queries() {
 }
 
 #[test]
-fn the_configuration_is_sent_when_the_epoch_moved_and_it_differs() {
+fn configuration_is_sent_on_epoch_change_if_different() {
     under_each_shell(|node| {
         node.put("cibadmin.-Q_-o_constraints.out", "<constraints/>\n");
         node.put("cibadmin.-Q_-o_crm_config.out", "<crm_config/>\n");
@@ -456,7 +456,7 @@ fn the_configuration_is_sent_when_the_epoch_moved_and_it_differs() {
 }
 
 #[test]
-fn at_the_pace_of_headers_no_status_is_computed() {
+fn header_mode_runs_no_status_query() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "header", TIMINGS);
         watcher.nth("cib", 1);
@@ -494,7 +494,7 @@ fn assert_idle(watcher: &Watcher) {
 }
 
 #[test]
-fn told_to_send_headers_before_it_asked_for_all_it_rests() {
+fn switch_to_header_mode_defers_pending_queries_and_idles() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         watcher.nth("document", 1);
@@ -507,7 +507,7 @@ fn told_to_send_headers_before_it_asked_for_all_it_rests() {
 }
 
 #[test]
-fn an_epoch_that_comes_back_leaves_nothing_due() {
+fn reverted_epoch_triggers_no_configuration_query() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         watcher.nth("attributes", 1);
@@ -521,7 +521,7 @@ fn an_epoch_that_comes_back_leaves_nothing_due() {
 }
 
 #[test]
-fn a_part_of_the_configuration_that_could_not_be_had_is_asked_for_again() {
+fn failed_configuration_query_is_retried() {
     under_each_shell(|node| {
         let part = "cibadmin.-Q_-o_crm_config";
         node.put(&format!("{part}.rc"), "107");
@@ -535,7 +535,7 @@ fn a_part_of_the_configuration_that_could_not_be_had_is_asked_for_again() {
 }
 
 #[test]
-fn a_daemon_that_was_ended_before_its_first_word_is_no_reason_for_another_waker() {
+fn daemon_stopped_before_first_document_causes_no_text_fallback() {
     under_each_shell(|node| {
         node.put("crm_mon.late", "");
         let watcher = node.watch("pacemaker");
@@ -551,7 +551,7 @@ fn a_daemon_that_was_ended_before_its_first_word_is_no_reason_for_another_waker(
 }
 
 #[test]
-fn headers_and_then_documents_asked_for_during_a_look_bring_a_document_anew() {
+fn mode_toggle_during_query_resends_document() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         watcher.nth("attributes", 1);
@@ -567,7 +567,7 @@ fn headers_and_then_documents_asked_for_during_a_look_bring_a_document_anew() {
 }
 
 #[test]
-fn a_look_that_failed_makes_no_header_seem_changed() {
+fn failed_query_does_not_resend_header() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "-", "document", "2,2,100");
         watcher.nth("attributes", 1);
@@ -580,7 +580,7 @@ fn a_look_that_failed_makes_no_header_seem_changed() {
 }
 
 #[test]
-fn with_sudo_each_tool_is_a_fixed_command() {
+fn sudo_uses_fixed_commands_and_no_daemon() {
     under_each_shell(|node| {
         let watcher = node.watch_as("pacemaker", "sudo", "document", TIMINGS);
         watcher.nth("document", 1);

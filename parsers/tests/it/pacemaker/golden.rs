@@ -9,7 +9,7 @@ use super::fixtures::{all, crate_root, texts};
 const WIDTH: usize = 300;
 
 #[test]
-fn every_fixture_gives_its_golden_facts() {
+fn pacemaker_fixtures_match_goldens() {
     let bless = std::env::var_os("HATUI_BLESS").is_some();
     let mut mismatches = Vec::new();
     for fixture in all().into_iter().chain(texts()) {
@@ -43,7 +43,7 @@ fn every_fixture_gives_its_golden_facts() {
 }
 
 #[test]
-fn no_golden_facts_hold_a_password() {
+fn golden_facts_contain_no_password() {
     for fixture in all().iter().filter(|fixture| fixture.name.contains("cibadmin")) {
         assert!(!fixture.facts().unwrap().contains("S3cret"), "{}", fixture.name);
     }

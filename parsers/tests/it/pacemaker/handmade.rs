@@ -57,7 +57,7 @@ const LEGACY_1_1: &str = r#"<?xml version="1.0"?>
 "#;
 
 #[test]
-fn the_legacy_writer_of_1_1_is_understood() {
+fn legacy_1_1_xml_is_parsed() {
     let document = read(LEGACY_1_1);
     let cluster = status(&document);
     assert_eq!(cluster.cluster_options.as_ref().unwrap().no_quorum_policy.as_deref(), Some("suicide"));
@@ -80,20 +80,20 @@ fn the_legacy_writer_of_1_1_is_understood() {
 }
 
 #[test]
-fn null_is_a_value_where_the_writer_is_not_the_legacy_one() {
+fn null_is_plain_value_outside_legacy_xml() {
     let document = read("<pacemaker-result><summary/><nodes><node name='(null)'/></nodes></pacemaker-result>");
     assert_eq!(status(&document).nodes.as_ref().unwrap()[0].name.as_deref(), Some("(null)"));
 }
 
 #[test]
-fn a_value_of_the_legacy_writer_that_is_not_escaped_is_an_error_with_its_place() {
+fn unescaped_legacy_value_is_error_with_position() {
     let error = parse(b"<crm_mon version=\"1.1.24\">\n  <node name=\"a&b\"/>\n</crm_mon>").unwrap_err();
     assert_eq!((error.line, error.column), (2, 16));
     assert_eq!(error.format, "crm_mon");
 }
 
 #[test]
-fn the_attributes_of_3_0_2_win_over_their_older_twins() {
+fn attributes_of_3_0_2_override_deprecated_ones() {
     let document = read(
         r#"<pacemaker-result api-version="2.42"><summary>
         <stack type="corosync" pacemakerd-state="running"/><current_dc present="false"/>
@@ -114,7 +114,7 @@ fn the_attributes_of_3_0_2_win_over_their_older_twins() {
 }
 
 #[test]
-fn without_a_summary_there_is_no_cluster_to_look_at() {
+fn document_without_summary_has_no_cluster() {
     let errors = "<status code='0' message='OK'><errors><error>Could not connect</error></errors></status>";
     let document = format!("<pacemaker-result><nodes/>{errors}</pacemaker-result>");
     let document = read(&document);
@@ -123,13 +123,13 @@ fn without_a_summary_there_is_no_cluster_to_look_at() {
 }
 
 #[test]
-fn a_summary_of_a_tool_that_failed_is_not_taken_for_the_cluster() {
+fn document_of_failed_tool_has_no_cluster() {
     let document = read("<pacemaker-result><summary/><status code='102'/></pacemaker-result>");
     assert!(document.cluster().is_none());
 }
 
 #[test]
-fn a_node_without_its_cluster_says_so() {
+fn disconnected_document_has_status_message_and_no_cluster() {
     let document = read(
         "<pacemaker-result><crm-mon-disconnected description='d' pacemakerd-state='shutting_down'/>\
          <status code='102' message='Not connected'/></pacemaker-result>",
@@ -139,7 +139,7 @@ fn a_node_without_its_cluster_says_so() {
 }
 
 #[test]
-fn sanitised_documents_are_read_without_what_was_taken_out() {
+fn sanitised_empty_attributes_are_none() {
     let document = read(
         "<pacemaker-result api-version=\"X\"><summary><current_dc present=\"true\" version=\"\"/><last_change time=\"\"/>\
          <nodes_configured number=\"\"/></summary><nodes><node name=\"a\" online=\"\"/></nodes></pacemaker-result>",
@@ -150,7 +150,7 @@ fn sanitised_documents_are_read_without_what_was_taken_out() {
 }
 
 #[test]
-fn a_truth_or_number_that_is_none_is_an_error_with_its_place() {
+fn invalid_boolean_or_number_is_error_with_position() {
     let wrap = |attribute: &str| {
         format!("<pacemaker-result><summary/>\n<nodes><node {attribute}/></nodes></pacemaker-result>")
     };
@@ -167,7 +167,7 @@ fn a_truth_or_number_that_is_none_is_an_error_with_its_place() {
 }
 
 #[test]
-fn what_is_not_known_is_passed_over() {
+fn unknown_elements_and_attributes_are_skipped() {
     let document = read(
         "<pacemaker-result new='1'><summary/><future><deep/></future><nodes>text<node odd='1' name='a'/><n/></nodes></pacemaker-result>",
     );
@@ -176,7 +176,7 @@ fn what_is_not_known_is_passed_over() {
 }
 
 #[test]
-fn a_cib_never_gives_back_a_secret_not_even_in_an_error() {
+fn cib_secrets_appear_in_neither_facts_nor_errors() {
     let document = r#"<crm_config><cluster_property_set id="s"><nvpair id="a" name="my-password" value="S3cret"/>
         <nvpair id="b" value="S3cret"/><nvpair id="c" value="S3cret" name="API_KEY"/><nvpair id="d" name="plain" value="v"/></cluster_property_set></crm_config>"#;
     let parsed = cib::parse(document.as_bytes()).unwrap();
@@ -194,7 +194,7 @@ fn a_cib_never_gives_back_a_secret_not_even_in_an_error() {
 }
 
 #[test]
-fn a_lifetime_and_a_node_are_found_in_rules() {
+fn location_rules_yield_node_and_expiry() {
     let document = r##"<constraints>
       <rsc_location id="cli-prefer-x" rsc="x" role="Started"><rule id="r" score="INFINITY" boolean-op="and">
         <expression id="e" attribute="#uname" operation="eq" value="n1" type="string"/>
@@ -220,7 +220,7 @@ fn a_lifetime_and_a_node_are_found_in_rules() {
 
 /// The expected roles are those that `crm_simulate` applies.
 #[test]
-fn the_role_of_a_location_is_that_of_its_rule_or_its_own_without_rules() {
+fn location_role_comes_from_rule_if_present() {
     let node = r##"<expression id="e" attribute="#uname" operation="eq" value="n1"/>"##;
     let document = format!(
         r#"<constraints><rsc_location id="a" rsc="x"><rule id="r" role="master" score="-INFINITY">{node}</rule></rsc_location>
@@ -235,7 +235,7 @@ fn the_role_of_a_location_is_that_of_its_rule_or_its_own_without_rules() {
 }
 
 #[test]
-fn a_lease_tells_its_resource_node_score_and_end() {
+fn temporary_constraint_has_resource_node_score_and_expiry() {
     let path = "fixtures/pacemaker-2.1.5-namespaces/leases/copy/cibadmin-constraints.xml";
     let document = std::fs::read(super::fixtures::crate_root().join(path)).unwrap();
     let parsed = cib::parse(&document).unwrap();
@@ -253,7 +253,7 @@ fn a_lease_tells_its_resource_node_score_and_end() {
 }
 
 #[test]
-fn a_whole_cib_tells_the_permanent_attributes_of_nodes() {
+fn full_cib_yields_permanent_node_attributes() {
     let document = r#"<cib admin_epoch="0" epoch="9" num_updates="3"><configuration><nodes><node id="1" uname="a">
         <instance_attributes id="i"><nvpair id="n" name="standby" value="on"/></instance_attributes></node></nodes></configuration>
         <status><node_state id="2" uname="b" in_ccm="true"><transient_attributes id="2"><instance_attributes id="s">

@@ -128,7 +128,7 @@ fn a_text_with_many_equals_signs_does_not_count_as_attributes() {
 }
 
 #[test]
-fn a_document_made_to_be_slow_is_read_in_one_pass() {
+fn pathological_documents_parse_in_linear_time() {
     // Each of these took quadratic time when the search started again each time.
     let many = 200_000;
     for document in [
@@ -244,7 +244,7 @@ proptest! {
     }
 
     #[test]
-    fn any_time_is_read_or_kept(text in "[0-9A-Za-z: .,+-]{0,40}") {
+    fn any_time_text_is_preserved(text in "[0-9A-Za-z: .,+-]{0,40}") {
         let time = hatui_parsers::crm_mon::Time::from(std::borrow::Cow::Owned(text.clone()));
         prop_assert_eq!(time.text, text);
     }

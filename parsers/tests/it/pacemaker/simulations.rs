@@ -28,7 +28,7 @@ fn lines(simulation: &Simulation<'_>) -> Vec<String> {
 }
 
 #[test]
-fn the_text_tells_the_same_plan_as_the_xml() {
+fn text_and_xml_yield_same_plan() {
     let mut actions = 0;
     for text in texts().iter().filter(|text| text.name.starts_with("pacemaker-2.1.5-simulated")) {
         let document = read(&text.name.replace(".txt", ".xml"));
@@ -45,7 +45,7 @@ fn the_text_tells_the_same_plan_as_the_xml() {
 }
 
 #[test]
-fn every_action_of_the_fixtures_has_a_word_and_a_node() {
+fn every_fixture_action_has_verb_and_node() {
     for fixture in all().iter().filter(|fixture| fixture.name.ends_with("crm_simulate.xml")) {
         let parsed = parse(&fixture.bytes).unwrap();
         for action in parsed.actions.iter().flatten() {
@@ -64,7 +64,7 @@ fn every_action_of_the_fixtures_has_a_word_and_a_node() {
 }
 
 #[test]
-fn a_lease_moves_a_group_and_its_end_moves_it_back() {
+fn temporary_constraint_moves_group_and_expiry_moves_it_back() {
     let (moves, ends) = (simulated("lease-moves"), simulated("lease-ends"));
     let (moves, ends) = (parse(&moves).unwrap(), parse(&ends).unwrap());
     assert_eq!(lines(&moves), ["move vip node-1 node-2", "move web-fs node-1 node-2", "move web-app node-1 node-2"]);
@@ -84,7 +84,7 @@ fn a_promotion_names_roles_and_one_node() {
 }
 
 #[test]
-fn nothing_to_do_is_a_plan_and_a_failure_is_none() {
+fn idle_cluster_has_empty_plan_and_failed_tool_has_none() {
     let (nothing, failed) = (simulated("nothing-to-do"), simulated("no-cib"));
     assert_eq!(parse(&nothing).unwrap().plan(), Some([].as_slice()));
     let failed = parse(&failed).unwrap();
@@ -94,7 +94,7 @@ fn nothing_to_do_is_a_plan_and_a_failure_is_none() {
 }
 
 #[test]
-fn what_cannot_be_done_is_blocked() {
+fn starts_without_quorum_are_blocked() {
     let document = simulated("no-quorum");
     let simulation = parse(&document).unwrap();
     let blocked: Vec<_> = lines(&simulation).into_iter().filter(|line| line.ends_with("blocked")).collect();
@@ -110,7 +110,7 @@ fn what_cannot_be_done_is_blocked() {
 }
 
 #[test]
-fn the_steps_that_something_is_run_for_are_told_in_order() {
+fn transition_steps_are_listed_in_order() {
     let document = simulated("lease-promotes");
     let steps = parse(&document).unwrap().transition.unwrap();
     assert_eq!(
@@ -125,7 +125,7 @@ fn the_steps_that_something_is_run_for_are_told_in_order() {
 }
 
 #[test]
-fn the_shapes_of_1_1_are_understood() {
+fn text_format_of_1_1_is_parsed() {
     let output = read("hand-made/crm_simulate-1.1.17.txt");
     let simulation = parse(&output).unwrap();
     let nodes: Vec<_> = simulation
@@ -160,7 +160,7 @@ fn the_shapes_of_1_1_are_understood() {
 }
 
 #[test]
-fn the_shapes_of_2_0_are_understood() {
+fn text_format_of_2_0_is_parsed() {
     let output = read("hand-made/crm_simulate-2.0.5.txt");
     let simulation = parse(&output).unwrap();
     assert_eq!(
@@ -183,7 +183,7 @@ fn the_shapes_of_2_0_are_understood() {
 }
 
 #[test]
-fn what_is_not_of_the_tool_is_refused() {
+fn foreign_output_is_error() {
     for output in ["", "sh: crm_simulate: not found\n", "<crm_mon/>", "<pacemaker-result>", "\u{feff}<a/>"] {
         assert!(parse(output.as_bytes()).is_err(), "{output:?}");
     }
@@ -191,7 +191,7 @@ fn what_is_not_of_the_tool_is_refused() {
 }
 
 #[test]
-fn xml_of_other_releases_is_understood() {
+fn xml_of_other_releases_is_parsed() {
     let simulation = parse(
         br#"<pacemaker-result api-version="2.42"><cluster_status><nodes/><resources/></cluster_status>
         <modifications watchdog="true"><modify_ticket ticket="t" action="Granting"/></modifications><allocations><x/></allocations>

@@ -44,7 +44,7 @@ fn parsed_operations(skeleton: &Skeleton) -> Vec<String> {
 }
 
 #[test]
-fn a_skeleton_and_its_whole_cib_tell_the_same_as_an_independent_reader() {
+fn skeleton_and_full_cib_match_reference_parser() {
     let mut compared = 0;
     for skeleton in texts().iter().filter(|text| text.name.ends_with("/skeleton.txt")) {
         let situation = skeleton.name.split('/').nth(1).unwrap();
@@ -120,7 +120,7 @@ const HANDMADE: &str = r#"
 "#;
 
 #[test]
-fn the_timeout_that_holds_is_found_by_pacemakers_rules() {
+fn effective_timeout_follows_pacemaker_rules() {
     let skeleton = parse(HANDMADE.as_bytes()).unwrap();
     let timeouts = skeleton.timeouts();
     for (primitive, operation, interval, ms) in [
@@ -187,7 +187,7 @@ fn nesting_is_kept() {
 }
 
 #[test]
-fn an_error_tells_the_place_and_nothing_else() {
+fn parse_error_has_position_and_no_content() {
     for (fragment, line) in [
         ("<primitive id='S3cret'>", 1),
         ("<primitive id='a'>\n</group>S3cret", 2),

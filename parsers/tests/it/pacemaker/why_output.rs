@@ -22,7 +22,7 @@ fn reasons(check: &Check<'_>) -> Vec<&'static str> {
 }
 
 #[test]
-fn each_setting_is_told() {
+fn each_stop_reason_is_reported() {
     for situation in ["disabled", "not-promotable", "unmanaged", "unhealthy", "running"] {
         let document = read(situation);
         let check = parse(&document).unwrap().unwrap().check.unwrap();
@@ -32,7 +32,7 @@ fn each_setting_is_told() {
 }
 
 #[test]
-fn all_of_a_node_are_told_one_by_one() {
+fn node_query_lists_each_resource() {
     let document = read("of-a-node");
     let reason = parse(&document).unwrap().unwrap();
     let resources = reason.resources.unwrap();
@@ -43,7 +43,7 @@ fn all_of_a_node_are_told_one_by_one() {
 }
 
 #[test]
-fn no_answer_is_not_an_answer_without_reasons() {
+fn missing_reason_differs_from_empty_reason() {
     let document = read("no-such-resource");
     assert_eq!(parse(&document).unwrap(), None);
     assert!(parse(b"<reason/>").is_err());
@@ -52,7 +52,7 @@ fn no_answer_is_not_an_answer_without_reasons() {
 }
 
 #[test]
-fn a_lock_that_no_fixture_has_is_understood() {
+fn locked_to_is_parsed() {
     let document =
         b"<pacemaker-result><reason running_on='a'><check id='r' locked-to='b'/></reason></pacemaker-result>";
     let check = parse(document).unwrap().unwrap().check.unwrap();
