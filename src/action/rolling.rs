@@ -172,7 +172,7 @@ impl Rolling {
                 return RollingRequest::Check(node);
             }
             RollingPhase::Leaving if standby == Some(true) && situation.is_idle(&node) => {
-                self.phase = RollingPhase::Work
+                self.phase = RollingPhase::Work;
             }
             // The action was refused or cancelled, or it failed.
             RollingPhase::Leaving if !acting && standby == Some(false) => {

@@ -39,7 +39,7 @@ async fn print_log(
                 break;
             }
         }
-        if !follow || session.step().await != StepResult::Told {
+        if !follow || session.step().await != StepResult::Handled {
             break;
         }
     }

@@ -32,7 +32,7 @@ async fn print_logs(
     let effects = session.app.query_logs(subject);
     session.perform(effects);
     let is_waiting = |session: &HeadlessSession| session.app.logs().is_some_and(|logs| logs.waiting().next().is_some());
-    while is_waiting(session) && session.step().await == StepResult::Told {}
+    while is_waiting(session) && session.step().await == StepResult::Handled {}
     let Some(logs) = session.app.logs() else { return Ok(ExitCode::from(3)) };
     print(&report::logs(&session.app, logs, json, context.is_ascii()))?;
     for (node, why) in &logs.missing {

@@ -55,7 +55,7 @@ async fn act_in_session(
     let effects = session.app.plan_action(&intent);
     session.perform(effects);
     // The end of a split brain is planned after the copies are read.
-    while session.app.copies().is_some_and(CopiesQuery::is_running) && session.step().await == StepResult::Told {}
+    while session.app.copies().is_some_and(CopiesQuery::is_running) && session.step().await == StepResult::Handled {}
     wait_for_stage(session, |stage| !matches!(stage, Some(Stage::Previewing { .. })), |_| ()).await;
     if matches!(stage(session), Some(Stage::Previewing { .. })) {
         let cause = "interrupted or timed out; nothing was changed";
@@ -155,7 +155,7 @@ async fn wait_for_stage(
         }
         let running = stage(session).is_some_and(Stage::is_running);
         match session.step().await {
-            StepResult::Told => {}
+            StepResult::Handled => {}
             StepResult::Interrupted(Interrupt::Key) if interrupted => {
                 // As in the monitor: the running command is written to the audit log without an exit.
                 session.send(Event::Key(Key::Ctrl('c')));

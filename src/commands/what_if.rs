@@ -92,7 +92,7 @@ pub(super) async fn query(
     while !session.app.queries().is_over(kind) {
         progress.update(&session.app, kind, ellipsis);
         match session.step().await {
-            StepResult::Told => {}
+            StepResult::Handled => {}
             StepResult::Interrupted(_) if !stopped => {
                 stopped = true;
                 session.app.cancel_query(kind);

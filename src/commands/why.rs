@@ -36,7 +36,7 @@ async fn print_explanation(
     let effects = session.app.query_why(resource);
     session.perform(effects);
     while session.app.explanation().is_some_and(|explanation| !explanation.is_over())
-        && session.step().await == StepResult::Told
+        && session.step().await == StepResult::Handled
     {}
     let text = if args.json {
         report::why_json(&session.app, resource, None)

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::state_macros::words;
+use super::state_macros::named_states;
 use super::{NodeId, NodeName, RingId, Text};
 
 /// The quorum status of one node (`corosync-quorumtool -s`).
@@ -63,7 +63,7 @@ pub struct Link {
     pub whole: Option<LinkState>,
 }
 
-words! {
+named_states! {
     /// The state of a link to a node.
     LinkState {
         /// Connected.

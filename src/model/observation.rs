@@ -90,8 +90,8 @@ macro_rules! facts {
 
         impl Latest {
             /// Stores an observation if it is a fact of the table.
-            pub(super) fn take(&mut self, seen: &Observed, at: Stamp) {
-                match seen {
+            pub(super) fn take(&mut self, observed: &Observed, at: Stamp) {
+                match observed {
                     $( Observed::$fact(value) => store(&mut self.$field, value.clone(), at), )+
                     _ => {}
                 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use super::state_macros::{states, words};
+use super::state_macros::{named_states, states};
 use super::{Count, Item, Member, NodeName, Primitive, ResourceId, Role, Text};
 
 /// The status of the cluster, as one node reports it.
@@ -293,7 +293,7 @@ impl FenceEvent {
     }
 }
 
-words! {
+named_states! {
     /// The status of a fencing.
     FenceStatus {
         /// Not finished.

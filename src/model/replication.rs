@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::bounds::{PEERS, RESOURCES, VOLUMES};
-use super::state_macros::words;
+use super::state_macros::named_states;
 use super::{DrbdName, NodeName, Text};
 
 /// The DRBD resources of one node.
@@ -26,7 +26,7 @@ pub struct DrbdResource {
     pub peers: BTreeMap<u32, Peer>,
 }
 
-words! {
+named_states! {
     /// A DRBD role.
     DrbdRole {
         /// The device can be used.
@@ -57,7 +57,7 @@ pub struct DrbdVolume {
     pub written_kib: Option<u64>,
 }
 
-words! {
+named_states! {
     /// The state of a copy, worst first.
     DiskState {
         /// No disk.
@@ -100,7 +100,7 @@ pub struct Peer {
     pub volumes: BTreeMap<u32, PeerVolume>,
 }
 
-words! {
+named_states! {
     /// The state of a connection.
     ConnectionState {
         /// Not connected and not trying: after a split brain, or a disconnect by hand.
@@ -155,7 +155,7 @@ pub struct PeerVolume {
     pub unacked: Option<u64>,
 }
 
-words! {
+named_states! {
     /// The replication state of a volume.
     Replication {
         /// Not connected.

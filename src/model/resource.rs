@@ -1,9 +1,9 @@
 //! The resources in the Pacemaker status, as a tree.
 
-use super::state_macros::words;
+use super::state_macros::named_states;
 use super::{NodeName, ResourceId, Text};
 
-words! {
+named_states! {
     /// The role or target role of a resource instance.
     Role {
         /// Unknown.

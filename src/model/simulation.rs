@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::state_macros::words;
+use super::state_macros::named_states;
 use super::{CibVersion, Item, Member, NodeName, ResourceId, Role, Score, Text};
 
 /// The nodes where each primitive is active, with its role; an empty set: stopped.
@@ -93,7 +93,7 @@ pub struct Change {
     pub blocked: bool,
 }
 
-words! {
+named_states! {
     /// The kinds of changes, in Pacemaker's words.
     ChangeKind {
         /// Start.

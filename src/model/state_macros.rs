@@ -2,7 +2,7 @@
 
 /// Declares an enum of the words of a tool. Of several words for one state the first is shown. `Other` is any unknown
 /// word; upper and lower case are equal.
-macro_rules! words {
+macro_rules! named_states {
     (
         $(#[$about:meta])*
         $name:ident { $( $(#[$doc:meta])* $variant:ident = $word:literal $(| $also:literal)* ),+ $(,)? }
@@ -82,5 +82,5 @@ macro_rules! states {
     };
 }
 
+pub(super) use named_states;
 pub(crate) use states;
-pub(super) use words;

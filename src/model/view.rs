@@ -245,7 +245,7 @@ impl View {
                 self.propagate_denied();
             }
             Observed::ToolWorks(feed, tool, kind) => {
-                self.clear_failures(*feed, |failed_tool, detail| failed_tool == &**tool && detail == &**kind)
+                self.clear_failures(*feed, |failed_tool, detail| failed_tool == &**tool && detail == &**kind);
             }
             Observed::Unreadable(feed, detail) => {
                 self.unreadable.insert(*feed, Stamped { value: detail.clone(), since: at });

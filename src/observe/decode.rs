@@ -118,8 +118,8 @@ impl FeedDecoder {
         }
     }
 
-    fn observation(&self, observation: Observed, at: Stamp) -> Decoded {
-        Decoded::Observed(Observation { node: self.node.clone(), at, seen: observation })
+    fn observation(&self, observed: Observed, at: Stamp) -> Decoded {
+        Decoded::Observed(Observation { node: self.node.clone(), at, seen: observed })
     }
 
     fn unreadable(&self, error: &ParseError, at: Stamp) -> Decoded {
@@ -169,7 +169,7 @@ impl FeedDecoder {
                 emit(self.observation(Observed::ToolFailed(self.feed, tool, text("kind", ""), failure), at));
             }
             "ok" => {
-                emit(self.observation(Observed::ToolWorks(self.feed, text("tool", "a tool"), text("kind", "")), at))
+                emit(self.observation(Observed::ToolWorks(self.feed, text("tool", "a tool"), text("kind", "")), at));
             }
             "bye" => emit(self.observation(Observed::Ended(self.feed, text("why", "ended")), at)),
             "document" => {

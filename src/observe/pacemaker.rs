@@ -330,7 +330,7 @@ pub(super) fn relations(constraints: &cib::Constraints<'_>) -> Relations {
                 score,
             }),
             (first, second, _) => {
-                result.others.push((id, resource_ids(&[first.as_ref(), second.as_ref()], &rule.sets)))
+                result.others.push((id, resource_ids(&[first.as_ref(), second.as_ref()], &rule.sets)));
             }
         }
     }

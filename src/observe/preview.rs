@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use hatui_parsers::frame::{Bounds, Item as Told, Nonce, WatchFrames};
+use hatui_parsers::frame::{Bounds, Item as FrameItem, Nonce, WatchFrames};
 use hatui_parsers::{cib, simulate, skeleton};
 
 use super::errors::read_permission_hint;
@@ -42,9 +42,9 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> PreviewO
     frames.push(output);
     while let Some(item) = frames.next() {
         let frame = match item {
-            Told::Frame(frame) => frame,
-            Told::Raw(_) => continue,
-            Told::Error(error) => {
+            FrameItem::Frame(frame) => frame,
+            FrameItem::Raw(_) => continue,
+            FrameItem::Error(error) => {
                 fail(&mut preview, format!("unreadable output: {error}"));
                 continue;
             }

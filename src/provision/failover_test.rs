@@ -237,7 +237,7 @@ impl FailoverTest {
             Ok(remark) if remark.is_empty() => {}
             Ok(remark) => self.warn(format!("{description}: {remark}")),
             Err(why) if matches!(test, TestCase::Move | TestCase::Fence(_)) => {
-                self.fail(format!("{description}: {why}"))
+                self.fail(format!("{description}: {why}"));
             }
             Err(why) => {
                 // The power may be off all the same: `self.on` stays.

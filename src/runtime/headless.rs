@@ -41,7 +41,7 @@ pub(crate) struct HeadlessSession {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum StepResult {
     /// The app processed an event or a tick of 0.5 s.
-    Told,
+    Handled,
     /// A signal to end.
     Interrupted(Interrupt),
     /// The app has ended the session, or all connections are closed.
@@ -101,7 +101,7 @@ impl HeadlessSession {
         };
         let Some(event) = event else { return StepResult::Ended };
         self.send(event);
-        StepResult::Told
+        StepResult::Handled
     }
 
     /// Passes an event to the app and performs the effects.
@@ -146,7 +146,7 @@ mod tests {
         let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000));
         let app = App::new(ClusterKind::Real, None, &[], clock.now());
         let mut session = HeadlessSession::start(app, Vec::new(), clock, StateDir::nowhere());
-        assert_eq!(session.step().await, StepResult::Told);
+        assert_eq!(session.step().await, StepResult::Handled);
         session.send(Event::Terminate);
         assert_eq!(session.step().await, StepResult::Ended);
     }

@@ -82,7 +82,7 @@ impl World {
         if copy.connection == SimConnectionState::StandAlone {
             copy.connection = SimConnectionState::Connecting;
             copy.discards = discards;
-            self.soon(900, SimEvent::Wire(index));
+            self.soon(900, SimEvent::DrbdConnect(index));
         }
     }
 

@@ -109,7 +109,7 @@ impl World {
             let partition = machine.partition.filter(|_| !frozen);
             self.network_changed(frozen);
             if let Some(partition) = partition {
-                self.soon(200, SimEvent::Think(partition));
+                self.soon(200, SimEvent::Schedule(partition));
             }
         }
     }

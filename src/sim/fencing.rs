@@ -97,7 +97,7 @@ impl World {
             instance.forget_failures();
             self.publish(node, &device);
             if let Some(partition) = partition {
-                self.soon(50, SimEvent::Think(partition));
+                self.soon(50, SimEvent::Schedule(partition));
             }
         }
     }
@@ -129,12 +129,12 @@ impl World {
                 partition.status.node(target).expected_up = false;
             }
             self.switch_power(target, action);
-            self.soon(250, SimEvent::Think(partition_id));
+            self.soon(250, SimEvent::Schedule(partition_id));
         } else {
             if !is_manual {
                 partition.fence_after.insert(target, now + retry);
             }
-            self.after(retry, SimEvent::Think(partition_id));
+            self.after(retry, SimEvent::Schedule(partition_id));
         }
         self.touch(partition_id);
         self.answer_fencing(id, target, success);
@@ -227,7 +227,7 @@ impl World {
                 partition.status.node(node).shutdown = true;
             }
             self.touch(id);
-            self.soon(150, SimEvent::Think(id));
+            self.soon(150, SimEvent::Schedule(id));
         }
     }
 

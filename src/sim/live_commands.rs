@@ -71,7 +71,7 @@ impl World {
             partition.updates = 0;
             partition.change = ChangeAuthor { at: self.now, client: client.to_owned(), origin: node };
             self.wake_partition(id);
-            self.soon(60, SimEvent::Think(id));
+            self.soon(60, SimEvent::Schedule(id));
         }
         let ms = if program == "crm_standby" { 60 } else { 35 };
         Some(ToolOutput { out: edited.out.into_bytes(), err: edited.err.into_bytes(), code: edited.code, ms })
@@ -119,7 +119,7 @@ impl World {
             out.push_str("... got reply (done)\n");
         }
         if let Some(partition) = self.machines[node].partition {
-            self.soon(120, SimEvent::Think(partition));
+            self.soon(120, SimEvent::Schedule(partition));
         }
         ToolOutput::text(out, 420)
     }
@@ -195,7 +195,7 @@ impl World {
             partition.status.nodes.insert(target, NodeStatus::default());
         }
         self.touch(id);
-        self.soon(200, SimEvent::Think(id));
+        self.soon(200, SimEvent::Schedule(id));
     }
 
     /// Ends the commands that requested a fencing, when it has ended.

@@ -35,7 +35,7 @@ impl World {
         }
         for disk in 0..self.disks.len() {
             let delay = if lost { self.rng.between(1500, 4500) } else { self.rng.between(900, 2200) };
-            self.after(delay, SimEvent::Wire(disk));
+            self.after(delay, SimEvent::DrbdConnect(disk));
         }
     }
 
@@ -160,7 +160,7 @@ impl World {
         partition.dc = partition.dc.filter(|dc| members.contains(dc));
         partition.members.clone_from(members);
         let (wait, next) = match partition.dc {
-            Some(_) => (300, SimEvent::Think(id)),
+            Some(_) => (300, SimEvent::Schedule(id)),
             None => (self.election_ms(members), SimEvent::Elect(id)),
         };
         self.partitions.insert(id, partition);
@@ -213,7 +213,7 @@ impl World {
             self.soon(700, SimEvent::Joined(node));
         }
         self.touch(id);
-        self.soon(250, SimEvent::Think(id));
+        self.soon(250, SimEvent::Schedule(id));
     }
 
     /// A node joins the DC, and sends its operation history.
@@ -240,7 +240,7 @@ impl World {
         self.machines[node].has_joined = true;
         self.touch(id);
         // Resources are started there only after the probes.
-        self.soon(700, SimEvent::Think(id));
+        self.soon(700, SimEvent::Schedule(id));
     }
 
     /// The DC has collected the history of all members.

@@ -61,29 +61,29 @@ impl World {
         let mut wait = Duration::ZERO;
         for (ms, text) in writer.output {
             wait += self.rng.about(ms);
-            self.after(wait, SimEvent::Say(id, Output::Stdout(text)));
+            self.after(wait, SimEvent::Output(id, Output::Stdout(text)));
         }
         if refused {
-            self.after(wait, SimEvent::Say(id, Output::Stderr(b"hatui-preview: an item that is none\n".to_vec())));
+            self.after(wait, SimEvent::Output(id, Output::Stderr(b"hatui-preview: an item that is none\n".to_vec())));
         }
         let code = if refused { 64 } else { 0 };
-        self.after(wait + Duration::from_millis(2), SimEvent::Say(id, Output::Exit(Exit::Code(code))));
+        self.after(wait + Duration::from_millis(2), SimEvent::Output(id, Output::Exit(Exit::Code(code))));
         true
     }
 
-    fn run_preview_items(&self, node: Ix, items: &[String], run_preview_items: &mut FrameWriter) -> Option<()> {
-        run_preview_items.line(STARTUP_MS, &format!("hello v=1 node={}", self.name(node)));
+    fn run_preview_items(&self, node: Ix, items: &[String], writer: &mut FrameWriter) -> Option<()> {
+        writer.line(STARTUP_MS, &format!("hello v=1 node={}", self.name(node)));
         let Some(partition) = answers::pacemaker(self, node) else {
-            let args = "Could not connect to the CIB: Transport endpoint is not connected\n\
+            let message = "Could not connect to the CIB: Transport endpoint is not connected\n\
                          Init failed, could not perform requested operations\n";
-            run_preview_items.frame(TOOL_MS, "cib rc=102", args);
-            run_preview_items.line(0, "bye why=failed");
+            writer.frame(TOOL_MS, "cib rc=102", message);
+            writer.line(0, "bye why=failed");
             return Some(());
         };
         let mut copy = cib::document(self, partition);
         let header = Element { children: Vec::new(), ..copy.clone() };
-        run_preview_items.frame(TOOL_MS, "cib rc=0", &header.to_string());
-        run_preview_items.frame(2, "skeleton", &skeleton(&copy));
+        writer.frame(TOOL_MS, "cib rc=0", &header.to_string());
+        writer.frame(2, "skeleton", &skeleton(&copy));
         let (mut rest, mut number) = (items, 0);
         while let Some((item, args)) = rest.split_first() {
             number += 1;
@@ -96,12 +96,12 @@ impl World {
                         return None;
                     }
                     let args: Vec<&str> = args.iter().map(String::as_str).collect();
-                    run_on_copy(&mut copy, program, &args, number, run_preview_items)
+                    run_on_copy(&mut copy, program, &args, number, writer)
                 }
                 "set" | "unset" => {
                     let (args, left) = rest.split_at_checked(if item == "set" { 4 } else { 3 })?;
                     rest = left;
-                    attribute(&mut copy, args, number, run_preview_items)?
+                    attribute(&mut copy, args, number, writer)?
                 }
                 "forget" | "lose" => {
                     let ([rsc, node], left) = rest.split_first_chunk::<2>()?;
@@ -112,18 +112,18 @@ impl World {
                         (clear_history as HistoryEdit, 1)
                     };
                     change(&mut copy, rsc, node);
-                    run_preview_items.frame(tools * TOOL_MS, &format!("tried n={number} rc=0"), "");
+                    writer.frame(tools * TOOL_MS, &format!("tried n={number} rc=0"), "");
                     false
                 }
-                "plan" => self.run_plan(&mut copy, take_counted(&mut rest)?, number, run_preview_items),
+                "plan" => self.run_plan(&mut copy, take_counted(&mut rest)?, number, writer),
                 _ => return None,
             };
             if failed {
-                run_preview_items.line(0, "bye why=failed");
+                writer.line(0, "bye why=failed");
                 return Some(());
             }
         }
-        run_preview_items.line(0, "bye why=done");
+        writer.line(0, "bye why=done");
         Some(())
     }
 
@@ -143,8 +143,8 @@ impl World {
                 true
             }
             Err(unsupported) => {
-                let args = format!("crm_simulate: the simulator cannot tell: {}\n", unsupported.0);
-                writer.frame(3 * SIMULATION_MS, &format!("plan n={number} how=text rc=70"), &args);
+                let message = format!("crm_simulate: the simulator cannot tell: {}\n", unsupported.0);
+                writer.frame(3 * SIMULATION_MS, &format!("plan n={number} how=text rc=70"), &message);
                 true
             }
         }

@@ -246,7 +246,7 @@ impl World {
                 copy.connection = SimConnectionState::Connecting;
             }
             AgentTask::Promote if copy.data != SimDiskState::UpToDate => {
-                refused = Some("(-2) Need access to UpToDate data")
+                refused = Some("(-2) Need access to UpToDate data");
             }
             AgentTask::Promote if peer_primary => refused = Some("(-1) Multiple primaries not allowed by config"),
             AgentTask::Promote => {
@@ -259,7 +259,7 @@ impl World {
             AgentTask::Monitor => {}
         }
         if matches!(task, AgentTask::Start | AgentTask::Stop) {
-            self.soon(if task == AgentTask::Start { 700 } else { 60 }, SimEvent::Wire(index));
+            self.soon(if task == AgentTask::Start { 700 } else { 60 }, SimEvent::DrbdConnect(index));
         }
         self.wake_drbd_watchers(index);
         refused.map(|why| format!("{name}: State change failed: {why}"))
@@ -340,7 +340,7 @@ impl World {
             copy.connection = SimConnectionState::Connecting;
         }
         self.wake_drbd_watchers(index);
-        self.soon(900, SimEvent::Wire(index));
+        self.soon(900, SimEvent::DrbdConnect(index));
     }
 
     /// Creates a split brain: both ends were Primary while disconnected, and changed this many KiB.

@@ -42,7 +42,7 @@ impl World {
         }
         if changed {
             if works {
-                self.soon(1000, SimEvent::Wire(index));
+                self.soon(1000, SimEvent::DrbdConnect(index));
             }
             self.report_helper(index, "disconnected");
             self.drbd_changed(index);

@@ -1,4 +1,4 @@
-//! Tests of the behaviour of the simulated cluster. `shapes` tests the format of its output.
+//! Tests of the behaviour of the simulated cluster. `format_tests` tests the format of its output.
 
 use core::time::Duration;
 

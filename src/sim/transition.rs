@@ -67,7 +67,7 @@ impl World {
             self.begin_step(id, &step);
         }
         if ended {
-            self.soon(30, SimEvent::Think(id));
+            self.soon(30, SimEvent::Schedule(id));
         } else if idle {
             self.remove_shut_down_nodes(id);
         }
@@ -153,7 +153,7 @@ impl World {
         if let Some(id) = self.machines[node].partition {
             let name = self.name(node).to_owned();
             self.set_progress(id, &rsc, &name, task.name(), ActionProgress::Over);
-            self.soon(35, if refused.is_some() { SimEvent::Think(id) } else { SimEvent::Proceed(id) });
+            self.soon(35, if refused.is_some() { SimEvent::Schedule(id) } else { SimEvent::Proceed(id) });
         }
     }
 
@@ -215,7 +215,7 @@ impl World {
         instance.failure = Some(failed);
         self.publish(node, rsc);
         if let Some(id) = self.machines[node].partition {
-            self.soon(60, SimEvent::Think(id));
+            self.soon(60, SimEvent::Schedule(id));
         }
     }
 

@@ -61,7 +61,7 @@ impl SimRun {
 /// The state of the node of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Liveness {
-    Firm,
+    Alive,
     Frozen,
     Gone,
 }
@@ -79,14 +79,14 @@ impl World {
         } else if machine.frozen {
             Liveness::Frozen
         } else {
-            Liveness::Firm
+            Liveness::Alive
         }
     }
 
     /// The watcher of a run, if it can do something now; on a frozen machine, `event` comes again.
     fn active_watch(&mut self, id: RunId, event: SimEvent) -> Option<&Watch> {
         match self.liveness(id) {
-            Liveness::Firm => self.runs.get(&id)?.watch.as_ref(),
+            Liveness::Alive => self.runs.get(&id)?.watch.as_ref(),
             Liveness::Frozen => {
                 self.after(Duration::from_secs(1), event);
                 None
@@ -112,7 +112,7 @@ impl World {
         self.runs.insert(id, SimRun { node, boot: machine.boot, watch });
         if let Some((wait, why)) = refused {
             let why = format!("connect to host {key} port 22: {why}");
-            self.soon(wait, SimEvent::Say(id, Output::Exit(Exit::NotStarted(why))));
+            self.soon(wait, SimEvent::Output(id, Output::Exit(Exit::NotStarted(why))));
             return;
         }
         if watches {
@@ -125,12 +125,12 @@ impl World {
         let Some(answer) = self.execute(id, node, argv) else { return };
         let wait = self.rng.about(answer.ms + 4);
         if !answer.out.is_empty() {
-            self.after(wait, SimEvent::Say(id, Output::Stdout(answer.out)));
+            self.after(wait, SimEvent::Output(id, Output::Stdout(answer.out)));
         }
         if !answer.err.is_empty() {
-            self.after(wait, SimEvent::Say(id, Output::Stderr(answer.err)));
+            self.after(wait, SimEvent::Output(id, Output::Stderr(answer.err)));
         }
-        self.after(wait + Duration::from_millis(1), SimEvent::Say(id, Output::Exit(Exit::Code(answer.code))));
+        self.after(wait + Duration::from_millis(1), SimEvent::Output(id, Output::Exit(Exit::Code(answer.code))));
     }
 
     fn send_hello(&mut self, id: RunId, node: Ix) {
@@ -160,8 +160,8 @@ impl World {
                 text.extend(watch.frame("mode", mode, Some(version.as_bytes())));
             }
         }
-        self.after(Duration::from_millis(38), SimEvent::Say(id, Output::Stdout(text)));
-        self.after(STARTUP_DELAY, SimEvent::Look(id));
+        self.after(Duration::from_millis(38), SimEvent::Output(id, Output::Stdout(text)));
+        self.after(STARTUP_DELAY, SimEvent::Poll(id));
         if feed != FeedKind::Drbd {
             self.after(Duration::from_millis(1040), SimEvent::Beat(id));
         }
@@ -169,7 +169,7 @@ impl World {
     }
 
     pub(super) fn stdin(&mut self, id: RunId, bytes: &[u8]) {
-        if self.liveness(id) != Liveness::Firm {
+        if self.liveness(id) != Liveness::Alive {
             return;
         }
         let now = self.now;
@@ -198,15 +198,15 @@ impl World {
         let beat = watch.frame("beat", "", None);
         let now = now.max(watch.ready);
         for _ in 0..beats {
-            self.queue_at(now + Duration::from_millis(5), SimEvent::Say(id, Output::Stdout(beat.clone())));
+            self.queue_at(now + Duration::from_millis(5), SimEvent::Output(id, Output::Stdout(beat.clone())));
         }
         if should_poll {
-            self.queue_at(now + Duration::from_millis(9), SimEvent::Look(id));
+            self.queue_at(now + Duration::from_millis(9), SimEvent::Poll(id));
         }
     }
 
     pub(super) fn close_stdin(&mut self, id: RunId) {
-        if self.liveness(id) == Liveness::Firm {
+        if self.liveness(id) == Liveness::Alive {
             self.end_watch(id, "input");
         }
     }
@@ -238,7 +238,7 @@ impl World {
     pub(super) fn lose_streams(&mut self, node: Ix) {
         let lost: Vec<RunId> = self.runs.iter().filter(|(_, run)| run.node == node).map(|(id, _)| *id).collect();
         for id in lost {
-            self.after(SERVER_ALIVE, SimEvent::Say(id, Output::Exit(Exit::Lost)));
+            self.after(SERVER_ALIVE, SimEvent::Output(id, Output::Exit(Exit::Lost)));
         }
     }
 
@@ -247,8 +247,8 @@ impl World {
         match self.liveness(id) {
             _ if !self.runs.contains_key(&id) => return,
             _ if is_from_client => {}
-            Liveness::Firm => {}
-            Liveness::Frozen => return self.after(Duration::from_millis(500), SimEvent::Say(id, output)),
+            Liveness::Alive => {}
+            Liveness::Frozen => return self.after(Duration::from_millis(500), SimEvent::Output(id, output)),
             Liveness::Gone => return,
         }
         if matches!(output, Output::Exit(_)) {
@@ -266,7 +266,7 @@ impl World {
     }
 
     pub(super) fn poll(&mut self, id: RunId) {
-        if self.liveness(id) != Liveness::Firm {
+        if self.liveness(id) != Liveness::Alive {
             return;
         }
         let Some(mut run) = self.runs.remove(&id) else { return };
@@ -291,7 +291,7 @@ impl World {
     /// Updates the watchers of a disk after a change.
     pub(super) fn wake_drbd_watchers(&mut self, index: usize) {
         for (id, _) in self.drbd_watchers(index) {
-            self.after(Duration::from_millis(12), SimEvent::Look(id));
+            self.after(Duration::from_millis(12), SimEvent::Poll(id));
         }
     }
 
@@ -300,7 +300,7 @@ impl World {
         for (id, node) in self.drbd_watchers(index) {
             let text = answers::drbd::helper_lines(self, &self.disks[index], node, name);
             if !text.is_empty() {
-                self.after(Duration::from_millis(10), SimEvent::Say(id, Output::Stdout(text.into_bytes())));
+                self.after(Duration::from_millis(10), SimEvent::Output(id, Output::Stdout(text.into_bytes())));
             }
         }
     }

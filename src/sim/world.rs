@@ -27,7 +27,7 @@ pub(super) enum SimEvent {
     /// A DC has collected the history of its members.
     Collected(u64),
     /// After a change, the DC of a partition computes a new transition.
-    Think(u64),
+    Schedule(u64),
     /// An operation ended: the DC starts the next one of its transition.
     Proceed(u64),
     Finished(Ix, RunningOperation),
@@ -41,16 +41,16 @@ pub(super) enum SimEvent {
     CorosyncUp(Ix, u64),
     PacemakerUp(Ix, u64),
     /// DRBD checks its connection.
-    Wire(usize),
+    DrbdConnect(usize),
     /// A step of a resync.
     Resync(usize),
     /// The next action of a watcher.
     Beat(RunId),
     /// The writer of a failover test writes a record.
     Record(RunId),
-    Look(RunId),
+    Poll(RunId),
     Keepalive(RunId),
-    Say(RunId, Output),
+    Output(RunId, Output),
 }
 
 /// A machine.
@@ -248,7 +248,7 @@ impl World {
             SimEvent::Elect(partition) => self.elect(partition),
             SimEvent::Joined(node) => self.join_dc(node),
             SimEvent::Collected(partition) => self.finish_collecting(partition),
-            SimEvent::Think(partition) => self.start_transition(partition),
+            SimEvent::Schedule(partition) => self.start_transition(partition),
             SimEvent::Proceed(partition) => self.proceed(partition),
             SimEvent::Finished(node, operation) => self.finish_operation(node, operation),
             SimEvent::Monitor(node, rsc) => self.monitor_fails(node, &rsc),
@@ -257,13 +257,13 @@ impl World {
             SimEvent::SshUp(node, boot) => self.ssh_up(node, boot),
             SimEvent::CorosyncUp(node, boot) => self.corosync_up(node, boot),
             SimEvent::PacemakerUp(node, boot) => self.pacemaker_up(node, boot),
-            SimEvent::Wire(disk) => self.check_drbd_connection(disk),
+            SimEvent::DrbdConnect(disk) => self.check_drbd_connection(disk),
             SimEvent::Resync(disk) => self.resync_step(disk),
             SimEvent::Record(run) => self.write_record(run, 1),
             SimEvent::Beat(run) => self.beat(run),
-            SimEvent::Look(run) => self.poll(run),
+            SimEvent::Poll(run) => self.poll(run),
             SimEvent::Keepalive(run) => self.check_keepalive(run),
-            SimEvent::Say(run, output) => self.emit(run, output),
+            SimEvent::Output(run, output) => self.emit(run, output),
         }
     }
 
@@ -285,7 +285,7 @@ impl World {
         let is_watcher = |run: &SimRun| run.wants_cib() && self.machines[run.node].partition == Some(partition);
         let runs: Vec<RunId> = self.runs.iter().filter(|(_, run)| is_watcher(run)).map(|(id, _)| *id).collect();
         for run in runs {
-            self.soon(70, SimEvent::Look(run));
+            self.soon(70, SimEvent::Poll(run));
         }
     }
 
@@ -321,6 +321,6 @@ impl World {
         };
         partition.status.node(node).attributes.clone_from(&machine.attributes);
         self.touch(id);
-        self.soon(40, SimEvent::Think(id));
+        self.soon(40, SimEvent::Schedule(id));
     }
 }

@@ -200,7 +200,7 @@ impl Field {
         if self == Self::Password && self.get(draft).is_empty() && !Self::User.get(draft).is_empty() {
             return Some("missing: file:PATH or env:NAME".to_owned());
         }
-        errors.iter().find(|errors| self.owns(&errors.key, draft)).map(|errors| errors.why.clone())
+        errors.iter().find(|error| self.owns(&error.key, draft)).map(|error| error.why.clone())
     }
 
     /// Its value as text.

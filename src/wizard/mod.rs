@@ -208,7 +208,7 @@ impl Wizard {
         match event {
             WizardEvent::Key(key) => self.press(key),
             WizardEvent::Resize { columns, rows } => self.size = (columns, rows),
-            WizardEvent::Found(found) => self.found(*found),
+            WizardEvent::Found(found) => self.on_found(*found),
             WizardEvent::Proof { lines, is_over } => self.failover_test = TestProgress { lines, is_over },
             WizardEvent::Differs => self.dialog = Some(Dialog::Overwrite),
             WizardEvent::Faults(faults) => self.faults = faults,
@@ -223,7 +223,7 @@ impl Wizard {
                 Vec::new()
             }),
             WizardEvent::Ended { tag, exit, result, last } => {
-                self.drive_run(|run| run.ended(tag, &exit, &result, &last, now))
+                self.drive_run(|run| run.ended(tag, &exit, &result, &last, now));
             }
         }
         core::mem::take(&mut self.effects)
@@ -418,7 +418,7 @@ impl Wizard {
     }
 
     /// Handles the report of the machines.
-    fn found(&mut self, found: Discovery) {
+    fn on_found(&mut self, found: Discovery) {
         if self.requested.as_ref() != Some(&found.spec) {
             return;
         }

@@ -237,7 +237,7 @@ fn names_are_completed() {
     let offers =
         |typed: &str| completions(typed, world.situation()).into_iter().map(|(command, _)| command).collect::<Vec<_>>();
     let has = |typed: &str, command: &str| {
-        assert!(offers(typed).iter().any(|it| it == command), "{typed}: {:?}", offers(typed))
+        assert!(offers(typed).iter().any(|it| it == command), "{typed}: {:?}", offers(typed));
     };
     has("resource move ", "resource move web");
     has("resource move web ", "resource move web ha-node-2");

@@ -80,7 +80,7 @@ fn runs(app: &App, id: &str, node: &str) -> bool {
     let mut runs = false;
     for item in app.live().state().status.iter().flat_map(|status| &status.resources) {
         item.each_primitive(&mut |primitive| {
-            runs |= primitive.id.as_str() == id && primitive.on.contains(&NodeName::new(node))
+            runs |= primitive.id.as_str() == id && primitive.on.contains(&NodeName::new(node));
         });
     }
     runs

@@ -24,19 +24,19 @@ fn level(level: RemarkLevel) -> &'static str {
     }
 }
 
-fn write_remark(text: &mut String, write_remark: &hatui::action::Remark) {
-    let fix = write_remark.helps.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
-    let _ = writeln!(text, "    {}: {}{fix}", level(write_remark.level), write_remark.words);
+fn write_remark(text: &mut String, remark: &hatui::action::Remark) {
+    let fix = remark.helps.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
+    let _ = writeln!(text, "    {}: {}{fix}", level(remark.level), remark.words);
 }
 
-fn write_step(text: &mut String, number: usize, write_step: &ActionStep, plan: &ActionPlan) {
-    let _ = writeln!(text, "  {number}. {}", write_step.words);
-    let _ = writeln!(text, "       {}", write_step.argv);
-    let at = match &write_step.at {
+fn write_step(text: &mut String, number: usize, step: &ActionStep, plan: &ActionPlan) {
+    let _ = writeln!(text, "  {number}. {}", step.words);
+    let _ = writeln!(text, "       {}", step.argv);
+    let at = match &step.at {
         StepNode::Asked => format!("on {} (best node)", plan.asked.1),
         StepNode::Node(node) => format!("on {node}"),
     };
-    let guard = match &write_step.guard {
+    let guard = match &step.guard {
         Guard::Unchanged(facts) => format!("if {} facts are unchanged", facts.len()),
         Guard::Holds(states) => {
             let states: Vec<String> = states.iter().map(hatui::action::Expect::description).collect();
@@ -44,11 +44,11 @@ fn write_step(text: &mut String, number: usize, write_step: &ActionStep, plan: &
         }
         Guard::Always => "always".to_owned(),
     };
-    let bumps = if write_step.bumps == 0 { String::new() } else { format!(", epoch +{}", write_step.bumps) };
-    let _ = writeln!(text, "       {at}, {guard}, within {} s{bumps}", write_step.deadline.as_secs());
-    let effect: Vec<String> = write_step.effect.iter().map(hatui::action::Expect::description).collect();
+    let bumps = if step.bumps == 0 { String::new() } else { format!(", epoch +{}", step.bumps) };
+    let _ = writeln!(text, "       {at}, {guard}, within {} s{bumps}", step.deadline.as_secs());
+    let effect: Vec<String> = step.effect.iter().map(hatui::action::Expect::description).collect();
     let _ = writeln!(text, "       effect: {}", effect.join("; "));
-    if let Some(left) = &write_step.leaves {
+    if let Some(left) = &step.leaves {
         let before = match left {
             TemporaryChange::TargetRole { before, .. } => {
                 format!(" (before: {})", before.as_deref().unwrap_or("nothing"))
@@ -57,10 +57,10 @@ fn write_step(text: &mut String, number: usize, write_step: &ActionStep, plan: &
         };
         let _ = writeln!(text, "       temporary: {}{before}; undo: {}", left.description(), left.undo());
     }
-    if write_step.releases {
+    if step.releases {
         let _ = writeln!(text, "       undoes the temporary change");
     }
-    if let Some(wait) = &write_step.wait {
+    if let Some(wait) = &step.wait {
         let until: Vec<String> = wait.until.iter().map(hatui::action::Expect::description).collect();
         let _ = writeln!(text, "       waits {} ({} s): {}", wait.words, wait.at_most.as_secs(), until.join("; "));
         let _ = writeln!(text, "       after a cancel: {}", wait.cancel_leaves);

@@ -71,7 +71,7 @@ fn interruption() -> impl Strategy<Value = (usize, Interruption)> {
         StepFault::Hangs,
         StepFault::FullDisk,
     ];
-    let all = faults.into_iter().map(Interruption::Mishap).chain([Interruption::Killed]);
+    let all = faults.into_iter().map(Interruption::Fault).chain([Interruption::Killed]);
     (0..80_usize, select(all.collect::<Vec<_>>()))
 }
 
@@ -128,7 +128,7 @@ fn law_holds(deployment: &Deployment, law: u8) -> bool {
 /// Turns all machines that do not answer off and on again, and those with a full disk.
 fn repair(deployment: &mut Deployment, interruption: Interruption) {
     for place in deployment.machine_names() {
-        let is_full = matches!(interruption, Interruption::Mishap(StepFault::FullDisk));
+        let is_full = matches!(interruption, Interruption::Fault(StepFault::FullDisk));
         if is_full || !deployment.world.is_reachable(&place) {
             deployment.world.repair(&place);
             deployment.world.advance(Duration::from_mins(1));

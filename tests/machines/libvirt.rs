@@ -240,7 +240,7 @@ fn cluster_is_built_tested_and_destroyed() {
 /// libvirt is reached over ssh here.
 #[test]
 #[ignore = "takes half an hour"]
-fn three_kills_the_whole_proof_and_a_deleted_machine() {
+fn interrupted_build_passes_full_failover_test_and_node_is_replaced() {
     let cluster = CLUSTER.replace("qemu:///", "qemu+ssh://root@192.168.122.1/").replace("4 GiB", "400 MiB");
     let host = Host::up("bookworm", "ready", &cluster);
     host.play(&[

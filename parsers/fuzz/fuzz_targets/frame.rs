@@ -21,8 +21,8 @@ fuzz_target!(|input: &[u8]| {
     let (sizes, stream) = input.split_at(input.len().min(8));
     let whole = read(&nonce, std::iter::once(stream));
     for item in &whole.0 {
-        if let Item::Error(words) = item {
-            assert!(!words.chars().any(char::is_control));
+        if let Item::Error(message) = item {
+            assert!(!message.chars().any(char::is_control));
         }
     }
     let mut rest = stream;

@@ -36,9 +36,9 @@ impl StepChecks<'_> {
         }
     }
 
-    fn refuse_changed(&mut self, refuse_changed: Vec<BasisChange>) -> Gate<Argv> {
-        let message = format!("unexpected change during the action: {}", list(&refuse_changed));
-        self.verifier.changes = Some(refuse_changed);
+    fn refuse_changed(&mut self, changes: Vec<BasisChange>) -> Gate<Argv> {
+        let message = format!("unexpected change during the action: {}", list(&changes));
+        self.verifier.changes = Some(changes);
         Gate::Shut(message)
     }
 

@@ -215,12 +215,12 @@ impl Execution {
     }
 
     /// Translates an order of the runner. Of its journal, only temporary changes are recorded.
-    fn translate_order(&self, translate_order: steps::RunOrder<Argv>) -> Option<ExecutionOrder> {
+    fn translate_order(&self, order: steps::RunOrder<Argv>) -> Option<ExecutionOrder> {
         let leftover_of = |description: &str| {
             let mut steps = self.plan().steps.iter().filter(|step| step.words == description);
             steps.find_map(|step| step.leaves.clone())
         };
-        match translate_order {
+        match order {
             steps::RunOrder::Run { tag, node, job: argv, deadline, changes } => {
                 Some(ExecutionOrder::Run { tag, node, argv, deadline, changes })
             }

@@ -19,7 +19,7 @@ pub struct MatrixRow {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum PendingQuestion {
     /// The initial query: the changes that the cluster is about to make anyway, and the configuration.
-    Ground,
+    Baseline,
     /// The question of a row.
     Row(usize),
 }
@@ -63,7 +63,7 @@ impl Matrix {
         let skeleton = match &self.skeleton {
             Some(skeleton) => skeleton,
             None if needs_baseline => {
-                self.pending = Some(PendingQuestion::Ground);
+                self.pending = Some(PendingQuestion::Baseline);
                 return Some(vec![PreviewStep::Plan(Vec::new())]);
             }
             None => &Skeleton::default(),
@@ -88,7 +88,7 @@ impl Matrix {
         }
         self.revision = self.revision.or(previewed.revision);
         match pending {
-            PendingQuestion::Ground => {
+            PendingQuestion::Baseline => {
                 if let (Some(why), None) = (&previewed.failed, previewed.simulations.first()) {
                     self.give_up(&why.clone(), situation);
                     return;
@@ -147,7 +147,7 @@ impl Matrix {
     /// The pending question; `None`: none, or the initial query.
     pub fn asking(&self) -> Option<&Question> {
         match self.pending? {
-            PendingQuestion::Ground => None,
+            PendingQuestion::Baseline => None,
             PendingQuestion::Row(at) => self.rows.get(at).map(|row| &row.question),
         }
     }

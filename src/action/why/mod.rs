@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use reasons::WhyContext;
 pub use reasons::{Cause, Reason};
 
-use super::preview::PreviewStep as Step;
+use super::preview::PreviewStep;
 use super::situation::{FoundResource, Situation};
 use crate::model::{CibVersion, Item, NodeName, PreviewOutput, Primitive, ResourceId, Role, Score, Text};
 
@@ -82,7 +82,7 @@ impl PlacementStatus {
 
 /// The input for the preview program: the scores, and the next changes of the cluster.
 pub fn question() -> Vec<String> {
-    Step::Plan(vec!["--show-scores".to_owned()]).args()
+    PreviewStep::Plan(vec!["--show-scores".to_owned()]).args()
 }
 
 /// The answer from the output of the preview program to [`question`]; `None`: no such resource.

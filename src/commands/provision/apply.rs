@@ -54,14 +54,14 @@ async fn apply_on(
                 clusters::add_and_print(context, provisioning)?;
                 (is_new, was_tested)
             }
-            ChangeOutcome::Needless { was_tested } => {
+            ChangeOutcome::NothingToDo { was_tested } => {
                 // The run that made the cluster may have ended before this.
                 if !provisioning.spec.is_adopted {
                     clusters::add(context, &provisioning.spec, &provisioning.folder);
                 }
                 (false, was_tested)
             }
-            ChangeOutcome::Not(code) => return Ok(code),
+            ChangeOutcome::Stopped(code) => return Ok(code),
         };
     if is_new && !options.skip_test {
         return Ok(Box::pin(failover_test::after_apply(context, provisioning)).await?);
@@ -85,11 +85,11 @@ pub(super) async fn destroy(
     let changed = confirm_and_apply(context, &provisioning, &planner, &PlanConfirmation::Name(confirm)).await;
     provisioning.connections.close().await;
     Ok(match changed? {
-        ChangeOutcome::Done { .. } | ChangeOutcome::Needless { .. } => {
+        ChangeOutcome::Done { .. } | ChangeOutcome::NothingToDo { .. } => {
             clusters::remove(context, &provisioning);
             ExitCode::SUCCESS
         }
-        ChangeOutcome::Not(code) => code,
+        ChangeOutcome::Stopped(code) => code,
     })
 }
 
@@ -101,9 +101,9 @@ enum ChangeOutcome {
         was_tested: bool,
     },
     /// There was nothing to do.
-    Needless { was_tested: bool },
+    NothingToDo { was_tested: bool },
     /// The plan was not completed: the exit code.
-    Not(ExitCode),
+    Stopped(ExitCode),
 }
 
 /// Shows the plan, and runs it if it is confirmed.
@@ -118,10 +118,10 @@ async fn confirm_and_apply(
         print(&provision_summary(&provisioning.spec, &facts, &plan))?;
         match plan.state() {
             PlanState::Done if plan.exit_code() == 0 => {
-                return Ok(ChangeOutcome::Needless { was_tested: is_tested(&facts) });
+                return Ok(ChangeOutcome::NothingToDo { was_tested: is_tested(&facts) });
             }
             PlanState::Due => {}
-            _ => return Ok(ChangeOutcome::Not(ExitCode::from(plan.exit_code().max(2)))),
+            _ => return Ok(ChangeOutcome::Stopped(ExitCode::from(plan.exit_code().max(2)))),
         }
         if !confirm_or_prompt(confirmation, &provisioning.spec.name)? {
             break;
@@ -186,7 +186,7 @@ fn print_result(
         }
     };
     let _ = write!(stderr(), "{text}");
-    Ok(ChangeOutcome::Not(ExitCode::from(code)))
+    Ok(ChangeOutcome::Stopped(ExitCode::from(code)))
 }
 
 /// Whether the user was asked on the terminal, and agreed. `false`: an option confirmed it.

@@ -22,7 +22,7 @@ use crate::wire::{Argv, Exit};
 /// A report from the machines: facts, output of a step, or its end.
 pub(super) enum DriverEvent {
     Read(Box<Facts>),
-    Said(RunTag, Vec<u8>),
+    Output(RunTag, Vec<u8>),
     Ended { tag: RunTag, description: String, took: Duration, exit: Exit, output: Vec<u8> },
 }
 
@@ -51,7 +51,7 @@ pub(crate) async fn run_apply(
         orders = tokio::select! {
             Some(event) = receiver.recv() => match event {
                 DriverEvent::Read(facts) => apply.read(&facts, clock.now()),
-                DriverEvent::Said(tag, bytes) => {
+                DriverEvent::Output(tag, bytes) => {
                     apply.push_output(tag, &bytes);
                     Vec::new()
                 }
@@ -126,7 +126,7 @@ pub(super) fn perform<E: From<DriverEvent> + Send + 'static>(
             ApplyOrder::Read => DriverEvent::Read(Box::new(connections.read().await)),
             ApplyOrder::Run { tag, step, deadline } => {
                 let began = clock.now();
-                let on_output = |bytes: &[u8]| drop(events.send(DriverEvent::Said(tag, bytes.to_vec()).into()));
+                let on_output = |bytes: &[u8]| drop(events.send(DriverEvent::Output(tag, bytes.to_vec()).into()));
                 let (exit, output) = step::run(&connections, &step, deadline, &on_output).await;
                 DriverEvent::Ended { tag, description: step.words, took: clock.now().since(began), exit, output }
             }

@@ -50,7 +50,7 @@ pub(crate) async fn test_failover(
     let mut shown = [String::new(), String::new()];
     while failover_test.outcome().is_none() {
         match session.step().await {
-            headless::StepResult::Told => {}
+            headless::StepResult::Handled => {}
             headless::StepResult::Ended => break,
             headless::StepResult::Interrupted(interrupt) => {
                 if is_cancelled && interrupt == Interrupt::Key {

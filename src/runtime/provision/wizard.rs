@@ -209,7 +209,7 @@ impl EffectRunner {
         match loop_event {
             LoopEvent::Wizard(event) => event,
             LoopEvent::Machines(driver::DriverEvent::Read(facts)) => WizardEvent::Read(facts),
-            LoopEvent::Machines(driver::DriverEvent::Said(tag, bytes)) => WizardEvent::Said(tag, bytes),
+            LoopEvent::Machines(driver::DriverEvent::Output(tag, bytes)) => WizardEvent::Said(tag, bytes),
             LoopEvent::Machines(driver::DriverEvent::Ended { tag, description, took, exit, output }) => {
                 let result = driver::result_line(&description, took, &exit);
                 let last = log_output(&output, &result, self.log.as_ref()).to_string();

@@ -231,7 +231,7 @@ impl Run<'_> {
             Fault::Fails => (Exit::Code(1), false),
             Fault::FailsButWorks => (Exit::Code(1), true),
             Fault::LostButWorks | Fault::LostForAWhile => (Exit::Lost, true),
-            Fault::LostForNothing | Fault::LostAndSilent => (Exit::Lost, false),
+            Fault::LostWithoutEffect | Fault::LostAndSilent => (Exit::Lost, false),
             Fault::TimesOut => (Exit::TimedOut, false),
             Fault::NotStartedOnce if times == 0 => (not_started(), false),
             Fault::NeverStarted => (not_started(), false),
@@ -279,7 +279,7 @@ impl Run<'_> {
             _ => "",
         };
         self.scheduled.push((self.second + 3, followup.to_owned()));
-        if fault == Fault::NeverTold {
+        if fault == Fault::NeverReported {
             return;
         }
         let stderr = if exit == Exit::Code(0) { "" } else { "Could not do it" };

@@ -12,7 +12,7 @@ pub(crate) enum Fault {
     /// The connection is lost; the command took effect.
     LostButWorks,
     /// The connection is lost; the command had no effect.
-    LostForNothing,
+    LostWithoutEffect,
     /// All connections are lost permanently.
     LostAndSilent,
     /// All connections are lost for 30 s; the command took effect.
@@ -20,7 +20,7 @@ pub(crate) enum Fault {
     /// The command times out without effect.
     TimesOut,
     /// The result of the command never arrives.
-    NeverTold,
+    NeverReported,
     /// The first start of the command fails.
     NotStartedOnce,
     /// All starts of the command fail, on every node.
@@ -74,11 +74,11 @@ pub(crate) const FAULTS: &[NamedFault] = &[
     at_each_step(Fault::Fails, "the command fails"),
     at_each_step(Fault::FailsButWorks, "the command fails, but took effect"),
     at_each_step(Fault::LostButWorks, "connection lost, command took effect"),
-    at_each_step(Fault::LostForNothing, "connection lost, no effect"),
+    at_each_step(Fault::LostWithoutEffect, "connection lost, no effect"),
     at_each_step(Fault::LostAndSilent, "all connections lost for good"),
     at_each_step(Fault::LostForAWhile, "all connections lost for 30 s, command took effect"),
     at_each_step(Fault::TimesOut, "the command times out"),
-    at_each_step(Fault::NeverTold, "result of the command missing, command took effect"),
+    at_each_step(Fault::NeverReported, "result of the command missing, command took effect"),
     at_each_step(Fault::NotStartedOnce, "first start of the command fails"),
     at_each_step(Fault::NeverStarted, "all starts of the command fail"),
     at_each_step(Fault::CancelledWhileRunning, "cancelled while the command runs"),

@@ -8,12 +8,12 @@ use hatui::model::{CompletedOperation, Item, NodeName, PacemakerStatus, Resource
 use crate::support::world::World;
 
 /// Advances the time, with one observation per second; returns whether an interruption ended.
-fn advance(advance: &mut Stopwatch, world: &mut World, seconds: u64) -> bool {
+fn advance(stopwatch: &mut Stopwatch, world: &mut World, seconds: u64) -> bool {
     for _ in 0..seconds {
         world.advance(1);
-        advance.observe(world.situation());
+        stopwatch.observe(world.situation());
     }
-    !advance.take_news().is_empty()
+    !stopwatch.take_news().is_empty()
 }
 
 fn set_monitored(status: &mut PacemakerStatus, ids: &[&str], node: &str) {

@@ -127,7 +127,7 @@ pub(super) fn spec(features: &str) -> Spec {
             "copies" => file.volumes[0].nodes = file.nodes.iter().map(|node| node.name.clone()).collect(),
             "tiebreaker" => file.volumes[0].tiebreaker = text("ha-node-3"),
             "nine" => {
-                file.drbd = parse_draft("[drbd]\nversion = '9.2.12'\ngit = 'https://github.com/LINBIT/drbd'").drbd
+                file.drbd = parse_draft("[drbd]\nversion = '9.2.12'\ngit = 'https://github.com/LINBIT/drbd'").drbd;
             }
             "installer" => {
                 file.machines =

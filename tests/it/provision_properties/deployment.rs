@@ -35,7 +35,7 @@ pub(crate) enum Interruption {
     /// hatui is killed before a step.
     Killed,
     /// A fault occurs on the machine during a step.
-    Mishap(StepFault),
+    Fault(StepFault),
 }
 
 /// The command.
@@ -146,7 +146,7 @@ impl Deployment {
             let step = &steps[at];
             match interruption {
                 Some((0, Interruption::Killed)) => return Err(End::Interrupted),
-                Some((0, Interruption::Mishap(fault))) if step.job != Job::Connect => {
+                Some((0, Interruption::Fault(fault))) if step.job != Job::Connect => {
                     self.world.inject_fault(&self.machine_name(step.place), *fault);
                     self.had_fault = true;
                     *interruption = None;
@@ -207,8 +207,8 @@ impl Deployment {
         Exit::TimedOut
     }
 
-    fn machine_name(&self, machine_name: MachineId) -> String {
-        machine_name.name(&self.spec).to_owned()
+    fn machine_name(&self, machine: MachineId) -> String {
+        machine.name(&self.spec).to_owned()
     }
 
     /// The names of all machines.

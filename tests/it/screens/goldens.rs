@@ -9,10 +9,10 @@ use crate::support::paint::{golden, painted};
 use crate::support::scenes::{SCENES, demo, denied, many, press, scene, with_command_log};
 
 macro_rules! golden {
-    ($name:expr, $app:expr, $look:expr, $size:expr) => {
+    ($name:expr, $app:expr, $appearance:expr, $size:expr) => {
         insta::with_settings!({ snapshot_path => "../../../snapshots", prepend_module_to_snapshot => false, omit_expression => true }, {
             let (columns, rows) = $size;
-            let painted = golden(&painted(&mut $app, $look, columns, rows));
+            let painted = golden(&painted(&mut $app, $appearance, columns, rows));
             insta::assert_snapshot!(format!("{}-{columns}x{rows}", $name), painted);
         });
     };

@@ -16,10 +16,10 @@ const ASCII: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::
 const SIZES: [(u16, u16); 3] = [(80, 24), (120, 30), (200, 60)];
 
 macro_rules! golden {
-    ($name:expr, $app:expr, $look:expr, $size:expr) => {
+    ($name:expr, $app:expr, $appearance:expr, $size:expr) => {
         insta::with_settings!({ snapshot_path => "../../../snapshots", prepend_module_to_snapshot => false, omit_expression => true }, {
             let (columns, rows) = $size;
-            let painted = golden(&painted(&mut $app, $look, columns, rows));
+            let painted = golden(&painted(&mut $app, $appearance, columns, rows));
             insta::assert_snapshot!(format!("{}-{columns}x{rows}", $name), painted);
         });
     };

@@ -212,9 +212,9 @@ proptest! {
     #[test]
     fn tape_fragments_do_not_panic_and_error_lines_exist(tape in fragments()) {
         if let Err(fault) = read(&tape) {
-            let told = fault.to_string();
-            let line: usize = told.split(':').next().unwrap().parse().unwrap();
-            prop_assert!((1..=tape.lines().count().max(1)).contains(&line), "{told}");
+            let message = fault.to_string();
+            let line: usize = message.split(':').next().unwrap().parse().unwrap();
+            prop_assert!((1..=tape.lines().count().max(1)).contains(&line), "{message}");
         }
     }
 }
