@@ -123,6 +123,11 @@ impl NodeAddress {
         }
         Ok(Self { user, host: host.to_owned(), port })
     }
+
+    /// Whether both have the same host and port.
+    pub(crate) fn is_same_machine(&self, other: &Self) -> bool {
+        self.host.eq_ignore_ascii_case(&other.host) && self.port.unwrap_or(22) == other.port.unwrap_or(22)
+    }
 }
 
 impl fmt::Display for NodeAddress {
@@ -140,6 +145,16 @@ impl fmt::Display for NodeAddress {
 }
 
 impl ClusterConfig {
+    /// The addresses of its nodes, with its default user and port.
+    pub(crate) fn addresses(&self) -> impl Iterator<Item = NodeAddress> {
+        self.nodes.iter().filter_map(|node| NodeAddress::parse(node).ok()).map(|address| self.with_defaults(address))
+    }
+
+    /// An address with the user and the port of this cluster where it has none.
+    pub(crate) fn with_defaults(&self, NodeAddress { user, host, port }: NodeAddress) -> NodeAddress {
+        NodeAddress { user: user.or_else(|| self.user.clone()), host, port: port.or(self.port) }
+    }
+
     /// Checks the values. An error is a cause and its fix.
     fn check(&self) -> Result<(), (String, &'static str)> {
         let is_option_name = |name: &String| !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric());

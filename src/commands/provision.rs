@@ -57,11 +57,14 @@ pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -
             let apply_options = ApplyOptions { disks, replace: replace.as_deref(), yes: *yes, skip_test: *skip_test };
             Box::pin(apply::apply(context, file, &apply_options)).await
         }
+        // Unlike `apply`, these two create no configuration: one that is named must exist, since it may protect the cluster.
         Some(Provision::Test { file, confirm, only, report, json }) => {
+            context.config()?;
             let test_options = TestOptions { only, report: report.as_deref(), json: *json };
             failover_test::test(context, file, confirm.as_deref(), &test_options).await
         }
         Some(Provision::Destroy { file, confirm, delete_data }) => {
+            context.config()?;
             apply::destroy(context, file, delete_data, confirm.as_deref()).await
         }
     }

@@ -125,6 +125,10 @@ pub(crate) async fn requested_nodes(
             }
         }
     };
+    // A read-only cluster stays so, if its nodes are named or detected. An entry that is selected has its own setting.
+    let mut protected = config.clusters.values().filter(|cluster| cluster.read_only).flat_map(ClusterConfig::addresses);
+    let is_selected = |listed: NodeAddress| named.iter().any(|node| node.address.is_same_machine(&listed));
+    settings.read_only |= title.is_none() && protected.any(is_selected);
     Ok((title, named, settings))
 }
 
@@ -159,8 +163,7 @@ fn from_cluster(
 fn configured_nodes(cluster: &ClusterConfig) -> Result<Vec<SelectedNode>, UserError> {
     let mut named = parse_all(&cluster.nodes)?;
     for node in &mut named {
-        node.address.user = node.address.user.take().or_else(|| cluster.user.clone());
-        node.address.port = node.address.port.or(cluster.port);
+        node.address = cluster.with_defaults(node.address.clone());
     }
     Ok(named)
 }

@@ -113,6 +113,8 @@ fn no_text_uses_a_replaced_term() {
     let folders = code_folders.into_iter().chain(text_folders);
     let mut paths: Vec<PathBuf> = folders.flat_map(|(folder, end)| files(&root.join(folder), end)).collect();
     let documents = ["README.md", "CHANGELOG.md", "BENCHMARKS.md", "CONTRIBUTING.md", "ARCHITECTURE.md"];
+    // It lists the old terms.
+    paths.retain(|path| !path.ends_with("docs/upgrading.md"));
     paths.extend(documents.map(|name| root.join(name)));
     let mut found = Vec::new();
     for path in paths {

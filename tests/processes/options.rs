@@ -3,6 +3,11 @@
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
+use std::time::Duration;
+
+use hatui_test_harness::terminal::Terminal;
+
+const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
 
 const CLUSTER: &str = r#"
 name = "shop"
@@ -52,7 +57,7 @@ impl Workstation {
     fn hatui(&self, arguments: &str) -> Call {
         let log = self.0.join("ssh.log");
         std::fs::write(&log, "").unwrap();
-        let mut command = Command::new(env!("CARGO_BIN_EXE_hatui"));
+        let mut command = Command::new(HATUI);
         command.args(arguments.split(' ')).current_dir(&self.0).stdin(Stdio::null()).env_clear();
         command.env("HOME", &self.0).env("PATH", format!("{}:/usr/bin:/bin", self.0.display())).env("LANG", "C.UTF-8");
         let output = command.output().unwrap();
@@ -102,12 +107,63 @@ fn read_only_entry_protects_its_cluster_under_any_name() {
 }
 
 #[test]
+fn own_entry_lifts_the_protection_by_node_names_only() {
+    let own = "[cluster.shop]\nnodes = ['127.0.0.11']\n[cluster.prod]\nread-only = true\n";
+    let workstation = Workstation::new("own", &format!("{own}nodes = ['db-1.prod.example.org']"));
+    assert!(workstation.hatui(CHANGES[0]).ssh.contains("127.0.0.11"));
+    let workstation = Workstation::new("own-address", &format!("{own}nodes = ['127.0.0.11']"));
+    workstation.assert_refused(CHANGES[0], 64, "the cluster prod is read-only");
+}
+
+#[test]
+fn read_only_entry_refuses_actions_on_its_named_nodes() {
+    let workstation = Workstation::new("named", "[cluster.prod]\nnodes = ['127.0.0.11']\nread-only = true");
+    workstation.assert_refused("-n root@127.0.0.11 run --yes node standby db-1", 64, "read-only");
+    assert!(workstation.hatui("-n 127.0.0.11:2222 run --wait 1 --yes node standby db-1").ssh.contains("127.0.0.11"));
+}
+
+#[test]
+fn mistyped_configuration_lifts_no_protection() {
+    let workstation = Workstation::new("mistyped", "[cluster.shop]\nnodes = ['db-1']\nread-only = true");
+    workstation.assert_refused(&format!("--config prdo.toml {}", CHANGES[0]), 64, "the cluster shop is read-only");
+    for change in &CHANGES[2..] {
+        workstation.assert_refused(&format!("--config prdo.toml {change}"), 78, "prdo.toml");
+    }
+}
+
+#[test]
+fn short_node_name_does_not_identify_the_selected_cluster() {
+    let config = "[cluster.shop]\nnodes = ['db-1.prod.example.org']\n[cluster.prod]\nnodes = ['db-1']";
+    let workstation = Workstation::new("short", config);
+    workstation.assert_refused(&format!("-c shop {}", CHANGES[3]), 64, "has other nodes");
+    std::fs::write(workstation.0.join("cluster.toml"), format!("adopted = true{CLUSTER}")).unwrap();
+    workstation.assert_refused(&format!("-c prod {}", CHANGES[2]), 64, "the cluster file describes shop");
+}
+
+#[test]
+fn wizard_leaves_its_first_page_beside_a_read_only_cluster() {
+    let workstation = Workstation::new("wizard", "[cluster.shop]\nnodes = ['127.0.0.11']\nread-only = true");
+    let home = workstation.0.to_str().unwrap();
+    let path = format!("{home}:/usr/bin:/bin");
+    let argv =
+        ["env", "-i", "-C", home, &format!("HOME={home}"), &format!("PATH={path}"), "TERM=xterm", HATUI, "provision"];
+    let mut terminal = Terminal::start(&argv, 120, 40, &[]);
+    terminal.wait_for("become the nodes", 20);
+    terminal.keys("\r");
+    terminal.wait("a read of the machines", Duration::from_secs(20), |_| {
+        std::fs::read_to_string(workstation.0.join("ssh.log")).is_ok_and(|log| log.contains("127.0.0.11"))
+    });
+    assert!(!terminal.screen().contains("read-only"), "{}", terminal.screen());
+}
+
+#[test]
 fn unreadable_configuration_refuses_changes_but_not_the_plan() {
     let workstation = Workstation::new("unreadable", "[cluster.shop]\nnodes = ['db-1']\nreadonly = true");
     for change in CHANGES {
         workstation.assert_refused(change, 78, "readonly");
     }
     assert!(workstation.hatui("provision plan").ssh.contains("127.0.0.11"));
+    let workstation = Workstation::new("new", "");
     assert!(workstation.hatui("--config new.toml provision apply --yes").ssh.contains("127.0.0.11"));
 }
 

@@ -41,11 +41,10 @@ impl Access {
         options: &Options,
         paths: &HostPaths,
     ) -> Result<Self, UserError> {
-        // `apply` creates a configuration that does not exist yet.
-        let is_missing = options.config.as_ref().is_some_and(|path| path.try_exists().is_ok_and(|exists| !exists));
+        // `apply` creates a configuration that does not exist yet. The name may be a typing error, so the default one counts.
+        let named = options.config.as_deref().filter(|path| path.try_exists().unwrap_or(true));
         let is_needed = purpose == Purpose::Change || options.cluster.is_some();
-        let config =
-            if is_needed && !is_missing { read_config(options.config.as_deref(), paths)? } else { Config::default() };
+        let config = if is_needed { read_config(named, paths)? } else { Config::default() };
         let mut settings = ConnectionSettings::new(options);
         if let Some(cluster) = selected(spec, options, &config)? {
             settings.add(cluster);
@@ -69,38 +68,74 @@ pub(crate) fn refuse_read_only(options: &Options, described: Option<(&Spec, &Con
         return Err(UserError::usage("refused: this command changes a cluster", "remove --read-only"));
     }
     let Some((spec, config)) = described else { return Ok(()) };
-    // In doubt it is the same cluster: its entry may use ssh aliases, or another name.
+    // In doubt it is the same cluster. Only an entry of its own shows that equal node names are a coincidence.
+    let has_own_entry = config.clusters.get(&spec.name).is_some_and(|own| overlap(own, spec) == Overlap::Destination);
+    let suspicious = if has_own_entry { Overlap::Destination } else { Overlap::ShortName };
     let protects = |(name, cluster): &(&String, &ClusterConfig)| {
-        cluster.read_only && (**name == spec.name || shares_a_node(cluster, spec))
+        cluster.read_only && (**name == spec.name || overlap(cluster, spec) >= suspicious)
     };
     let Some((name, _)) = config.clusters.iter().find(protects) else { return Ok(()) };
-    let fix = format!("remove `read-only` under [cluster.{name}] in the clusters file");
-    Err(UserError::usage(format!("refused: the cluster {name} is read-only"), fix))
+    let what = format!("refused: the cluster {name} is read-only");
+    if *name == spec.name {
+        return Err(UserError::usage(what, format!("to change it, remove `read-only` under [cluster.{name}]")));
+    }
+    let cause = format!("{} has one of its nodes, by address or by name", spec.name);
+    let fix = "for another cluster, use other node names and addresses, or a configuration of its own with --config";
+    Err(UserError { cause, ..UserError::usage(what, fix) })
 }
 
 /// The entry that `--cluster` names; `None`: no such option, or the cluster of the file has no entry yet.
 fn selected<'a>(spec: &Spec, options: &Options, config: &'a Config) -> Result<Option<&'a ClusterConfig>, UserError> {
     let Some(name) = &options.cluster else { return Ok(None) };
     let entry = config.clusters.get(name);
-    let what = if entry.is_some_and(|cluster| !shares_a_node(cluster, spec)) {
-        format!("--cluster {name} has other nodes than the cluster file of {}", spec.name)
-    // The name of an adopted cluster comes from Corosync, that of its entry from its owner.
-    } else if *name == spec.name || (spec.is_adopted && entry.is_some()) {
-        return Ok(entry);
-    } else {
+    let shared = entry.map(|cluster| overlap(cluster, spec));
+    let what = if *name != spec.name {
+        // The name of an adopted cluster comes from Corosync, that of its entry from its owner.
+        if spec.is_adopted && shared == Some(Overlap::Destination) {
+            return Ok(entry);
+        }
         format!("--cluster {name}: the cluster file describes {}", spec.name)
+    } else if shared.is_some_and(|shared| shared < Overlap::Name) {
+        format!("--cluster {name} has other nodes than the cluster file")
+    } else {
+        return Ok(entry);
     };
     Err(UserError::usage(what, format!("name the cluster file of {name}")))
 }
 
-/// Whether a cluster of the configuration has one of these nodes: by address, ssh destination or name.
-pub(crate) fn shares_a_node(cluster: &ClusterConfig, spec: &Spec) -> bool {
-    let host_of = |destination: &str| Some(NodeAddress::parse(destination).ok()?.host);
-    let is_node = |host: &str, node: &Node| {
-        node.address.to_string() == host
-            || node.ssh.as_deref().and_then(host_of).as_deref() == Some(host)
-            || node.name.split('.').next() == host.split('.').next()
+/// What a cluster of the configuration shares with a cluster file, from the weakest sign of one cluster to the strongest.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Overlap {
+    Nothing,
+    /// The name of a node up to its first dot. Many clusters have a `ha-node-1`.
+    ShortName,
+    /// The whole name of a node, or its host with another port.
+    Name,
+    /// The host and the port that ssh connects to.
+    Destination,
+}
+
+fn overlap(cluster: &ClusterConfig, spec: &Spec) -> Overlap {
+    let compare = |listed: &NodeAddress, node: &Node| {
+        let login = NodeAddress::parse(&node.login());
+        if login.as_ref().is_ok_and(|login| login.is_same_machine(listed)) {
+            Overlap::Destination
+        } else if login.is_ok_and(|login| login.host == listed.host)
+            || [&node.name, &node.address.to_string()].contains(&&listed.host)
+        {
+            Overlap::Name
+        } else if node.name.split('.').next() == listed.host.split('.').next() {
+            Overlap::ShortName
+        } else {
+            Overlap::Nothing
+        }
     };
-    let mut hosts = cluster.nodes.iter().filter_map(|node| host_of(node));
-    hosts.any(|host| spec.nodes.iter().chain(&spec.leaving).any(|node| is_node(&host, node)))
+    let nodes = || spec.nodes.iter().chain(&spec.leaving);
+    let overlaps = cluster.addresses().flat_map(|listed| nodes().map(move |node| compare(&listed, node)));
+    overlaps.max().unwrap_or(Overlap::Nothing)
+}
+
+/// Whether a cluster of the configuration may have one of these nodes: by address, ssh destination or name.
+pub(crate) fn shares_a_node(cluster: &ClusterConfig, spec: &Spec) -> bool {
+    overlap(cluster, spec) != Overlap::Nothing
 }

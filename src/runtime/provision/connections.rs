@@ -159,7 +159,7 @@ impl Connections {
     }
 
     /// These machines and connections with another description; `None`: that description needs other connections.
-    pub(crate) fn with_spec(&self, spec: &Arc<Spec>, known_hosts: &Path) -> Option<Self> {
+    pub(crate) fn with_spec(&self, spec: &Arc<Spec>, access: &Access, known_hosts: &Path) -> Option<Self> {
         let old = self.spec.as_ref()?;
         let has_other_keys = spec.machines.is_some() && (self.known_hosts != known_hosts || self.names != spec.names());
         if addresses(old).ok()? != addresses(spec).ok()? || has_other_keys {
@@ -169,7 +169,7 @@ impl Connections {
         Some(Self {
             spec: Some(Arc::clone(spec)),
             targets: self.targets.clone(),
-            purpose: self.purpose,
+            purpose: access.purpose(),
             names: spec.names(),
             known_hosts: self.known_hosts.clone(),
             paths: self.paths.clone(),

@@ -139,12 +139,13 @@ impl EffectRunner {
                 Connections::simulated(spec, &demo.machines, self.clock)
             }
             Backend::Real(files) => {
-                let access = Access::request(Purpose::Change, spec, &files.options, &files.paths)?;
-                // Until the description is final, its name may be that of another cluster.
+                // Until the description is final, its name and its nodes may be those of another cluster.
+                let purpose = if is_final { Purpose::Change } else { Purpose::Read };
+                let access = Access::request(purpose, spec, &files.options, &files.paths)?;
                 let name = if is_final { spec.name.as_str() } else { ".new" };
                 let known_hosts = files.folder.join(format!("{name}.known_hosts"));
                 if let Some(connections) =
-                    self.connections.as_ref().and_then(|connections| connections.with_spec(spec, &known_hosts))
+                    self.connections.as_ref().and_then(|connections| connections.with_spec(spec, &access, &known_hosts))
                 {
                     connections
                 } else {
