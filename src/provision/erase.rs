@@ -124,8 +124,12 @@ fn refusal(erasure: &Erasure, what: String, fix: String) -> Check {
 
 /// Refuses to erase the disk of a volume under Pacemaker, also while its service is stopped.
 fn refuse_copy(erasure: &Erasure, disk: &Disk) -> Check {
-    let what = format!("--erase: {} has a copy of a volume of this cluster", disk.path);
-    refusal(erasure, what, "leave out --erase".to_owned())
+    let path = &disk.path;
+    let what = format!("--erase: {path} is the disk of a volume of this cluster");
+    // An enlarged copy shows no metadata either, so only the owner knows which it is.
+    let may_be_replaced = !disk.has_metadata() && disk.used.is_empty();
+    let other = format!("; if this is another disk, and nobody needs its data: wipefs --all {path}");
+    refusal(erasure, what, format!("leave out --erase{}", if may_be_replaced { other.as_str() } else { "" }))
 }
 
 /// Refuses a permission that would cover any later content of the same kind too.

@@ -94,3 +94,13 @@ fn import_needs_no_uuid_but_rejects_another_one() {
         assert_eq!((plan.is_refused(), wiped(&plan)), (is_refused, None), "{named}");
     }
 }
+
+#[test]
+fn replaced_disk_of_a_volume_is_left_to_its_owner() {
+    let mut machines = with_files(&spec(), [blank(&spec(), 0), blank(&spec(), 1)]);
+    machines[0].cib = Some(CIB.to_owned());
+    fill(&mut machines[0], "xfs", "xfs=5555");
+    let plan = plan_with(machines, "ha-node-1:vdb0:xfs=5555");
+    assert_eq!((plan.is_refused(), wiped(&plan)), (true, None));
+    assert!(plan.checks[0].fix.ends_with("nobody needs its data: wipefs --all /dev/vdb"), "{:?}", plan.checks);
+}
