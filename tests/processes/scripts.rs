@@ -81,6 +81,7 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
         "",
         "unknown command\n  fix:   hatui plan resource move RESOURCE [NODE]",
     ),
+    ("run|--demo|two-nodes|--yes|resource stop store-clone --promoted", 64, "", "unknown option: --promoted"),
     ("plan|--demo|two-nodes|node standby", 64, "", "missing argument: NODE…\n  fix:   hatui plan node standby NODE…"),
     ("plan|--demo|nowhere|node standby ha-node-1", 64, "", "no such scenario: nowhere"),
     (

@@ -124,11 +124,13 @@ pub fn parse(command: &str, situation: Situation<'_>) -> Result<Intent, SyntaxEr
     let usage_error = |what: String| SyntaxError::Wrong { what, usage: usage(name, args) };
     // Options of pcs and crmsh. `--force` and `--wait` have no effect here.
     let (mut off, mut promoted, mut snapshot) = (false, false, true);
+    let knows_roles =
+        matches!(verb, Verb::Move | Verb::MoveAndKeep | Verb::Promote | Verb::Demote | Verb::Ban | Verb::ClearOf);
     let mut operands: Vec<&str> = Vec::new();
     for word in rest {
         match *word {
             "--off" if *verb == Verb::Fence(None) => off = true,
-            "--promoted" | "--master" => promoted = true,
+            "--promoted" | "--master" if knows_roles => promoted = true,
             "--keep" if *verb == Verb::Resolve => {}
             "--no-snapshot" if *verb == Verb::Resolve => snapshot = false,
             "--force" | "--wait" | "force" => {}
