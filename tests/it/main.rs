@@ -26,7 +26,6 @@ mod provision;
 mod provision_properties;
 mod read_only;
 mod report;
-mod scheduler;
 mod screens;
 mod session;
 mod split_brain;

@@ -1,8 +1,6 @@
 //! Fixtures and helpers shared by the tests.
 
 pub(crate) mod cases;
-pub(crate) mod generate;
-pub(crate) mod histories;
 pub(crate) mod hostile;
 pub(crate) mod key_session;
 pub(crate) mod paint;

@@ -8,6 +8,7 @@
 mod demo;
 mod options;
 mod pty;
+mod scheduler;
 mod scripts;
 mod sudoers;
 mod tape;

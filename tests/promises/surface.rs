@@ -47,7 +47,7 @@ fn assert_calls(release: &str) {
     let recorded = released(release, "calls.txt");
     let calls: Vec<&str> = recorded.split("$ ").skip(1).collect();
     assert!(calls.len() > 5);
-    for call in calls {
+    let assert_call = |call: &str| {
         let (arguments, promised) = call.split_once('\n').unwrap();
         let output = home.hatui(arguments);
         let documents = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Value>().map_while(Result::ok);
@@ -55,7 +55,13 @@ fn assert_calls(release: &str) {
         present.insert(format!("exit {}", output.status.code().unwrap()));
         let gone: Vec<&str> = promised.lines().filter(|line| !present.contains(*line)).collect();
         assert!(gone.is_empty(), "hatui {arguments}: {}: gone: {gone:#?}", output.status);
-    }
+    };
+    // The calls on a simulated cluster wait for it, and do not depend on each other.
+    std::thread::scope(|scope| {
+        for call in calls {
+            if call.contains(" --demo ") { drop(scope.spawn(|| assert_call(call))) } else { assert_call(call) }
+        }
+    });
 }
 
 #[test]

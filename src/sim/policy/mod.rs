@@ -1,6 +1,6 @@
 //! The policy engine: CIB in, transition of Pacemaker's scheduler out, in the format of `crm_simulate` 2.1.5.
 //!
-//! It supports a subset of Pacemaker. `tests/it/scheduler.rs` compares it with the real tool for hundreds of CIBs.
+//! It supports a subset of Pacemaker. `tests/processes/scheduler.rs` compares it with the real tool for hundreds of CIBs.
 //! Anything outside of the subset is refused with the reason ([`Unsupported`]).
 //!
 //! | within | outside |

@@ -10,6 +10,7 @@
 
 pub mod lab;
 pub mod operator;
+pub mod random_cib;
 mod require;
 pub mod scenes;
 pub mod screen;

@@ -12,7 +12,7 @@ use hatui::observe::read_preview;
 use hatui::wire::{NodeKey, Stamp};
 use hatui_test_harness::require_pacemaker_2_1_5;
 
-use crate::support::generate;
+use hatui_test_harness::random_cib;
 
 const NONCE: &str = "0123456789abcdef";
 
@@ -101,7 +101,7 @@ fn is_incorrect(place: &NodeAnswer, is_placed: bool, is_never: bool) -> bool {
 
 /// The errors for the cluster with this number, and the number of checked nodes.
 fn check(seed: u64, folder: &Path) -> (Vec<String>, usize) {
-    let cib = generate::cib(seed);
+    let cib = random_cib::cib(seed);
     let (file, next) = (folder.join(format!("{seed}.xml")), folder.join(format!("{seed}.next.xml")));
     std::fs::write(&file, &cib).unwrap();
     let mut mon = Command::new("crm_mon");

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use crate::support::generate::{Cluster, Rng, State, pairs};
+use super::{Cluster, Rng, State, pairs};
 
 fn operation(node: usize, rsc: &str, call: usize, task: &str, interval: u32, rc: i32, expected: i32) -> String {
     let id = match (task, interval) {

@@ -1,8 +1,10 @@
 //! Clusters generated from a number: the same number gives the same CIB.
 
+mod histories;
+
 use std::fmt::Write as _;
 
-use crate::support::histories::status;
+use histories::status;
 
 /// `SplitMix64`.
 pub(crate) struct Rng(u64);
@@ -300,7 +302,7 @@ fn states(rng: &mut Rng, cluster: &mut Cluster) {
 }
 
 /// The CIB of this number.
-pub(crate) fn cib(seed: u64) -> String {
+pub fn cib(seed: u64) -> String {
     let mut rng = Rng::new(seed);
     let nodes = 2 + rng.below(3);
     let stonith = !rng.once_in(4);

@@ -7,11 +7,11 @@ mod compare;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::support::generate;
 use compare::{Depth, Outcome, compare};
 use hatui::sim::simulate;
 use hatui::sim::{Scenario, Sim};
 use hatui::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
+use hatui_test_harness::random_cib;
 use hatui_test_harness::require_pacemaker_2_1_5;
 
 /// Generated clusters with a known difference to the real scheduler. The reasons are in the
@@ -19,6 +19,13 @@ use hatui_test_harness::require_pacemaker_2_1_5;
 const KNOWN: [u64; 5] = [926, 1095, 1126, 1230, 1848];
 
 const ALL: Depth = Depth { reasons: false, transition: true };
+
+/// Whether the test can run. It gets only the processor time that the tests beside it leave: they mostly wait, and have time limits.
+fn begin() -> bool {
+    // On Linux this changes only the calling thread, and the threads and programs that it starts.
+    rustix::process::nice(19).unwrap();
+    require_pacemaker_2_1_5()
+}
 
 fn folder(name: &str) -> PathBuf {
     let folder = std::env::temp_dir().join(format!("hatui-scheduler-{}-{name}", std::process::id()));
@@ -56,14 +63,14 @@ impl Tally {
 
 #[test]
 fn generated_clusters_schedule_like_pacemaker() {
-    if !require_pacemaker_2_1_5() {
+    if !begin() {
         return;
     }
     let count = std::env::var("HATUI_SEEDS").ok().and_then(|count| count.parse().ok()).unwrap_or(400);
     let folder = folder("made-up");
     let mut tally = Tally::default();
     for seed in (1..=count).filter(|seed| !KNOWN.contains(seed)) {
-        tally.check(&format!("seed {seed}"), &generate::cib(seed), &[], &folder);
+        tally.check(&format!("seed {seed}"), &random_cib::cib(seed), &[], &folder);
     }
     std::fs::remove_dir_all(&folder).unwrap();
     assert!(tally.different.is_empty(), "{} differ:\n{}", tally.different.len(), tally.different.join("\n"));
@@ -152,7 +159,7 @@ fn lease(rsc: &str, node: &str, role: &str, end: &str) -> String {
 
 #[test]
 fn recorded_clusters_and_variations_schedule_like_pacemaker() {
-    if !require_pacemaker_2_1_5() {
+    if !begin() {
         return;
     }
     let fixtures = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("parsers/fixtures");
@@ -223,7 +230,7 @@ fn lab_cib() -> String {
 
 #[test]
 fn lab_cluster_and_variations_schedule_like_pacemaker() {
-    if !require_pacemaker_2_1_5() {
+    if !begin() {
         return;
     }
     let folder = folder("lab");
@@ -285,7 +292,7 @@ fn configuration(cib: &str) -> Vec<String> {
 
 #[test]
 fn commands_change_the_simulated_cluster_as_they_change_a_real_cib() {
-    if !require_pacemaker_2_1_5() {
+    if !begin() {
         return;
     }
     let folder = folder("commands");
