@@ -75,6 +75,11 @@ impl Format {
         serde_json::from_slice(json).map_or(Ok(()), |Head { version }| self.check(version))
     }
 
+    /// Fails for a TOML file of a later release. Invalid text has no version.
+    pub(crate) fn check_toml(self, text: &str) -> Result<(), NewerFormat> {
+        toml::from_str(text).map_or(Ok(()), |Head { version }| self.check(version))
+    }
+
     /// Parses a TOML file that may begin with `version = NUMBER`. `T` does not see that key.
     pub(crate) fn parse_toml<'a, T: Deserialize<'a>>(self, text: &'a str) -> Result<T, TomlError> {
         let Head { version } = toml::from_str(text).map_err(TomlError::Invalid)?;

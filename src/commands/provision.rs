@@ -24,6 +24,7 @@ use super::{Context, print};
 use crate::app::{App, ClusterKind};
 use crate::cli::{ClusterFile, Provision, UsedDisks};
 use crate::error::UserError;
+use crate::format::{CLUSTER_FILE, NewerFormat};
 use crate::model::Text;
 use crate::provision::{Erasure, Facts, Plan, PlanFn, Spec, plan_erasing, replace};
 use crate::report::{JsonError, provision_error_json, provision_json, provision_text};
@@ -198,10 +199,13 @@ fn known_hosts(folder: &Path, spec: &Spec) -> PathBuf {
 /// Reads and checks the cluster file.
 #[expect(clippy::disallowed_methods, reason = "this reads the cluster file")]
 fn read_spec(ClusterFile { file }: &ClusterFile) -> Result<Spec, UserError> {
-    let text = std::fs::read_to_string(file).map_err(|error| {
-        let what = format!("cannot read the cluster file {}", file.display());
-        UserError { cause: error.to_string(), ..UserError::usage(what, "write one with `hatui provision init`") }
-    })?;
+    let unreadable = |cause: String, fix: &str| UserError {
+        cause,
+        ..UserError::usage(format!("cannot read the cluster file {}", file.display()), fix)
+    };
+    let text = std::fs::read_to_string(file)
+        .map_err(|error| unreadable(error.to_string(), "write one with `hatui provision init`"))?;
+    CLUSTER_FILE.check_toml(&text).map_err(|newer| unreadable(newer.to_string(), NewerFormat::FIX))?;
     Spec::parse(&text).map_err(|errors| {
         let causes: Vec<String> = errors.iter().map(ToString::to_string).collect();
         let what = format!("invalid cluster file {}", file.display());

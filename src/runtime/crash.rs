@@ -18,8 +18,9 @@ static PANIC_HOOK: OnceLock<PanicHook> = OnceLock::new();
 fn advice() -> String {
     format!(
         "hatui {VERSION} on {}\n\
-         To report this, run the command again with RUST_BACKTRACE=1 and --log FILE. Send the command, this text and that file to\n\
-         the maintainers of hatui. They contain names and addresses of your cluster.",
+         To report this, run the command again with RUST_BACKTRACE=1 and --log FILE.\n\
+         Send the command, this text and that file to the maintainers of hatui.\n\
+         They contain names and addresses of your cluster.",
         std::env::consts::ARCH
     )
 }

@@ -406,6 +406,11 @@ impl Wizard {
         self.select(0);
     }
 
+    /// The description, once every question is answered.
+    pub(crate) fn final_spec(&self) -> Option<Spec> {
+        self.spec().filter(|_| self.page == WizardPage::Review)
+    }
+
     /// Requests the facts of the machines.
     fn request_facts(&mut self, goal: AfterRead) {
         let Some(spec) = self.spec() else { return };

@@ -85,7 +85,7 @@ impl Drop for Workstation {
 #[test]
 fn read_only_option_refuses_every_provisioning_change() {
     let workstation = Workstation::new("option", "");
-    for change in CHANGES.into_iter().chain(["provision"]) {
+    for change in CHANGES.into_iter().chain(["provision", "demo provision"]) {
         workstation.assert_refused(&format!("--read-only {change}"), 64, "remove --read-only");
         workstation.assert_refused(&format!("{change} --read-only"), 64, "remove --read-only");
     }
@@ -126,7 +126,7 @@ fn read_only_entry_refuses_actions_on_its_named_nodes() {
 fn mistyped_configuration_lifts_no_protection() {
     let workstation = Workstation::new("mistyped", "[cluster.shop]\nnodes = ['db-1']\nread-only = true");
     workstation.assert_refused(&format!("--config prdo.toml {}", CHANGES[0]), 64, "the cluster shop is read-only");
-    for change in &CHANGES[2..] {
+    for change in CHANGES[2..].iter().chain(&["-c shop provision plan"]) {
         workstation.assert_refused(&format!("--config prdo.toml {change}"), 78, "prdo.toml");
     }
 }
@@ -141,19 +141,24 @@ fn short_node_name_does_not_identify_the_selected_cluster() {
 }
 
 #[test]
-fn wizard_leaves_its_first_page_beside_a_read_only_cluster() {
+fn wizard_is_refused_for_a_read_only_cluster_only_with_its_final_answers() {
     let workstation = Workstation::new("wizard", "[cluster.shop]\nnodes = ['127.0.0.11']\nread-only = true");
     let home = workstation.0.to_str().unwrap();
     let path = format!("{home}:/usr/bin:/bin");
     let argv =
         ["env", "-i", "-C", home, &format!("HOME={home}"), &format!("PATH={path}"), "TERM=xterm", HATUI, "provision"];
-    let mut terminal = Terminal::start(&argv, 120, 40, &[]);
-    terminal.wait_for("become the nodes", 20);
-    terminal.keys("\r");
+    let terminal = Terminal::start(&argv, 120, 40, &[]);
+    terminal.wait_for("The service runs on one node", 20);
     terminal.wait("a read of the machines", Duration::from_secs(20), |_| {
         std::fs::read_to_string(workstation.0.join("ssh.log")).is_ok_and(|log| log.contains("127.0.0.11"))
     });
     assert!(!terminal.screen().contains("read-only"), "{}", terminal.screen());
+    drop(terminal);
+    let answers = format!("{CLUSTER}[[service]]\n[fencing]\nagent = 'fence_ipmilan'\n");
+    std::fs::write(workstation.0.join("cluster.toml"), answers).unwrap();
+    let mut terminal = Terminal::start(&argv, 120, 40, &[]);
+    assert_eq!(terminal.wait_for_exit(20), 64);
+    assert!(terminal.screen().contains("the cluster shop is read-only"), "{}", terminal.screen());
 }
 
 #[test]

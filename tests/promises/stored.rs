@@ -148,6 +148,15 @@ fn cluster_files_open_whole() {
     }
 }
 
+#[test]
+fn cluster_file_of_a_later_release_asks_for_an_upgrade() {
+    let home = Home::new("later-file");
+    std::fs::write(home.0.join("cluster.toml"), "version = 2").unwrap();
+    let output = home.hatui("provision plan");
+    assert!(String::from_utf8(output.stderr).unwrap().ends_with("fix:   upgrade hatui\n"));
+    assert_eq!(output.status.code(), Some(64));
+}
+
 /// The cluster that the release built, with a change to the text of each report.
 fn built_cluster(change: impl Fn(String) -> String) -> (Spec, Facts) {
     let report = |name: &str| change(released(RELEASE, &format!("{name}.report"))).into_bytes();

@@ -13,6 +13,7 @@ use super::super::watch::run_monitor;
 use super::super::{Context, print};
 use super::{ProvisionContext, clusters, failover_test, provision_folder};
 use crate::error::UserError;
+use crate::format::{CLUSTER_FILE, NewerFormat};
 use crate::provision::{Draft, Erasure, Facts, Input, Job, Plan, Spec, plan_erasing};
 use crate::runtime::Clock;
 use crate::runtime::provision::{
@@ -42,6 +43,9 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         plan
     });
     let (mut wizard, saved_text) = open(planner)?;
+    if let Some(spec) = wizard.final_spec() {
+        refuse_read_only(&context.options, Some((&spec, &config)))?;
+    }
     let files = WizardFiles {
         options: context.options.clone(),
         paths: context.paths.clone(),
@@ -83,6 +87,9 @@ fn open(planner: WizardPlanFn) -> Result<(Wizard, Option<String>), UserError> {
         }
         Err(error) => return Err(UserError::outside(format!("cannot read {FILE}"), error.to_string(), "")),
     };
+    CLUSTER_FILE
+        .check_toml(&text)
+        .map_err(|newer| UserError::config(format!("cannot read {FILE}"), newer.to_string(), NewerFormat::FIX))?;
     let draft = Draft::parse(&text).map_err(|spec_error| {
         UserError::config(
             format!("invalid cluster file {FILE}"),
@@ -101,6 +108,7 @@ fn open(planner: WizardPlanFn) -> Result<(Wizard, Option<String>), UserError> {
 
 /// Opens the wizard on simulated machines. Returns the cluster for the monitor; `None`: the user quit.
 pub(in crate::commands) async fn demo(context: &Context) -> eyre::Result<Option<Spec>> {
+    refuse_read_only(&context.options, None)?;
     require_terminal()?;
     let appearance = context.appearance(&context.config()?, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);

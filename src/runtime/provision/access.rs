@@ -42,7 +42,8 @@ impl Access {
         paths: &HostPaths,
     ) -> Result<Self, UserError> {
         // `apply` creates a configuration that does not exist yet. The name may be a typing error, so the default one counts.
-        let named = options.config.as_deref().filter(|path| path.try_exists().unwrap_or(true));
+        let named =
+            options.config.as_deref().filter(|path| options.cluster.is_some() || path.try_exists().unwrap_or(true));
         let is_needed = purpose == Purpose::Change || options.cluster.is_some();
         let config = if is_needed { read_config(named, paths)? } else { Config::default() };
         let mut settings = ConnectionSettings::new(options);

@@ -90,7 +90,7 @@ safe to reboot), 3 unknown or interrupted.
 .br
 An invalid cluster file: 64; in the wizard 78.
 .br
-All commands: 64 usage error, 69 failure outside hatui, such as ssh, or an unexpected error, 78 invalid configuration, 101 panic.
+All commands: 64 usage error, 69 failure outside hatui, such as ssh, or an unexpected error, 78 invalid configuration, 101 a panic that ends hatui.
 .SH REPORTING BUGS
 After a panic or an unexpected error, hatui restores the terminal and prints a report. Run the command again with RUST_BACKTRACE=1 and
 \fB\-\-log\fR FILE, and send the command, the report and that file.
