@@ -8,8 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use compare::{Depth, Outcome, compare};
-use hatui::sim::simulate;
-use hatui::sim::{Scenario, Sim};
+use hatui::sim::{Scenario, Sim, simulate};
 use hatui::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 use hatui_test_harness::random_cib;
 use hatui_test_harness::require_pacemaker_2_1_5;

@@ -106,12 +106,14 @@ fn every_json_document_has_its_version() {
 
 #[test]
 fn version_names_the_commit_of_a_checkout() {
-    let repository = env!("CARGO_MANIFEST_DIR");
     let version = String::from_utf8(Home::new("version").hatui("--version").stdout).unwrap();
     let commit = version.strip_prefix(concat!("hatui ", env!("CARGO_PKG_VERSION"))).unwrap().trim_end();
-    if std::path::Path::new(repository).join(".git").exists() {
-        assert!(regex::Regex::new(r"^ \([0-9a-f]{7,}\)$").unwrap().is_match(commit), "{version}");
-    } else {
-        assert_eq!(commit, "");
+    let mut git = std::process::Command::new("git");
+    git.args(["rev-parse", "--show-prefix", "--short=7", "HEAD"]).current_dir(env!("CARGO_MANIFEST_DIR"));
+    // The prefix is empty in hatui's own repository. git refuses that of another user.
+    let head = git.output().map(|output| String::from_utf8_lossy(&output.stdout).into_owned()).unwrap_or_default();
+    match head.strip_prefix('\n') {
+        Some(head) => assert_eq!(commit, format!(" ({})", head.trim())),
+        None => assert!(regex::Regex::new(r"^( \([0-9a-f]{7,}\))?$").unwrap().is_match(commit), "{version}"),
     }
 }
