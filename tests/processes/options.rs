@@ -180,8 +180,9 @@ fn cluster_option_must_name_the_cluster_of_the_file() {
         workstation.assert_refused(&format!("-c staging {task}"), 64, "the cluster file describes shop");
         workstation.assert_refused(&format!("-c typo {task}"), 64, "the cluster file describes shop");
         workstation.assert_refused(&format!("-c shop {task}"), 64, "has other nodes");
-        workstation.assert_refused(&format!("-n web-1 {task}"), 64, "--node cannot be used");
+        workstation.assert_refused(&format!("-n web-1 {task}"), 64, "--node web-1: no node of shop");
     }
+    assert!(workstation.hatui("-n db-1 -n root@second provision plan").ssh.contains("127.0.0.11"));
     workstation.assert_refused("-c shop provision", 64, "--cluster cannot be used");
 }
 
@@ -213,7 +214,7 @@ fn help_lists_only_options_with_an_effect() {
     assert!(
         lists("provision destroy", "--read-only") && lists("provision adopt", "--node") && lists("demo", "--theme")
     );
-    assert!(!lists("provision destroy", "--node") && !lists("status", "--theme") && !lists("man", "--cluster"));
+    assert!(!lists("provision", "--node") && !lists("status", "--theme") && !lists("man", "--cluster"));
     // A shell alias may add them to every command.
     assert_eq!(workstation.hatui("--theme dark --no-mouse status --demo two-nodes").code, 0);
     assert_eq!(workstation.hatui("--read-only --sudo -c shop sudoers").code, 0);

@@ -34,7 +34,7 @@ impl Access {
     ///
     /// # Errors
     ///
-    /// `--cluster` names another cluster, or the purpose is a change and the cluster is read-only.
+    /// `--cluster` or `--node` names another cluster, or the purpose is a change and the cluster is read-only.
     pub(crate) fn request(
         purpose: Purpose,
         spec: &Spec,
@@ -46,6 +46,7 @@ impl Access {
             options.config.as_deref().filter(|path| options.cluster.is_some() || path.try_exists().unwrap_or(true));
         let is_needed = purpose == Purpose::Change || options.cluster.is_some();
         let config = if is_needed { read_config(named, paths)? } else { Config::default() };
+        check_named_nodes(spec, options)?;
         let mut settings = ConnectionSettings::new(options);
         if let Some(cluster) = selected(spec, options, &config)? {
             settings.add(cluster);
@@ -85,6 +86,17 @@ pub(crate) fn refuse_read_only(options: &Options, described: Option<(&Spec, &Con
     Err(UserError { cause, ..UserError::usage(what, fix) })
 }
 
+/// Fails unless each `--node` is a node of the file.
+fn check_named_nodes(spec: &Spec, options: &Options) -> Result<(), UserError> {
+    for name in &options.node {
+        if overlap_of_node(&NodeAddress::parse(name)?, spec) < Overlap::Name {
+            let what = format!("--node {name}: no node of {} in the cluster file", spec.name);
+            return Err(UserError::usage(what, "name the cluster file that has this node"));
+        }
+    }
+    Ok(())
+}
+
 /// The entry that `--cluster` names; `None`: no such option, or the cluster of the file has no entry yet.
 fn selected<'a>(spec: &Spec, options: &Options, config: &'a Config) -> Result<Option<&'a ClusterConfig>, UserError> {
     let Some(name) = &options.cluster else { return Ok(None) };
@@ -117,7 +129,11 @@ enum Overlap {
 }
 
 fn overlap(cluster: &ClusterConfig, spec: &Spec) -> Overlap {
-    let compare = |listed: &NodeAddress, node: &Node| {
+    cluster.addresses().map(|listed| overlap_of_node(&listed, spec)).max().unwrap_or(Overlap::Nothing)
+}
+
+fn overlap_of_node(listed: &NodeAddress, spec: &Spec) -> Overlap {
+    let compare = |node: &Node| {
         let login = NodeAddress::parse(&node.login());
         if login.as_ref().is_ok_and(|login| login.is_same_machine(listed)) {
             Overlap::Destination
@@ -131,9 +147,7 @@ fn overlap(cluster: &ClusterConfig, spec: &Spec) -> Overlap {
             Overlap::Nothing
         }
     };
-    let nodes = || spec.nodes.iter().chain(&spec.leaving);
-    let overlaps = cluster.addresses().flat_map(|listed| nodes().map(move |node| compare(&listed, node)));
-    overlaps.max().unwrap_or(Overlap::Nothing)
+    spec.nodes.iter().chain(&spec.leaving).map(compare).max().unwrap_or(Overlap::Nothing)
 }
 
 /// Whether a cluster of the configuration may have one of these nodes: by address, ssh destination or name.
