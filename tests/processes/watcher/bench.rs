@@ -186,7 +186,8 @@ impl Node {
     /// Starts a feed with these arguments, as hatui does: the program comes first on its standard input.
     pub(crate) fn start(&self, feed: &str, args: [&str; 5]) -> Child {
         let mut command = Command::new("env");
-        command.arg("-i").arg("LC_ALL=C").arg("TZ=UTC");
+        // As under sshd, also if the tests run under nohup: a shell cannot trap a signal that was ignored at its start.
+        command.arg("--default-signal=HUP").arg("-i").arg("LC_ALL=C").arg("TZ=UTC");
         command.arg(format!("PATH={}", self.dir.join("bin").display()));
         command.arg(format!("STUB={}", self.dir.display()));
         command.args(["LOGNAME=root", "SSH_CLIENT=10.0.0.5 50000 22"]);
