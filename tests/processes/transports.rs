@@ -405,8 +405,8 @@ fn killed_hatui_leaves_no_processes_or_sockets() {
         start.elapsed()
     };
     let watchers = || sshd.processes().iter().filter(|(_, line)| line.contains("hatui-watch")).count();
-    wait("three watchers over one master", LIMIT, &|| watchers() >= 3 && sshd.masters() == 1);
-    assert!(sshd.programs() >= 3);
+    // A process shows no environment while it executes the next program, so that count is awaited too.
+    wait("three watchers over one master", LIMIT, &|| watchers() >= 3 && sshd.programs() >= 3 && sshd.masters() == 1);
     command("kill", &["-KILL", &terminal.pid().to_string()]);
     terminal.child.wait().unwrap();
     let watchers = wait("no watcher there", Duration::from_secs(10), &|| sshd.programs() == 0);
