@@ -40,11 +40,31 @@ pub fn private_file(path: &Path) -> Result<File> {
     File::options().create(true).append(true).mode(0o600).open(path)
 }
 
+/// An exclusive lock on a file, until this is dropped.
+#[derive(Debug)]
+struct Lock(File);
+
+impl Lock {
+    /// Waits for the lock of `folder`.
+    fn acquire(folder: &Path) -> Result<Self> {
+        let file = private_file(&folder.join(LOCK))?;
+        file.lock()?;
+        Ok(Self(file))
+    }
+}
+
+impl Drop for Lock {
+    /// Closing the file is not enough: a child process of another thread shares it between fork and exec.
+    fn drop(&mut self) {
+        let _ = self.0.unlock();
+    }
+}
+
 /// The folder of this session, named by its process id. Its lock is held until this is dropped.
 #[derive(Debug)]
 pub(crate) struct OwnFolder {
     pub(crate) path: PathBuf,
-    _lock: File,
+    _lock: Lock,
 }
 
 impl OwnFolder {
@@ -52,16 +72,14 @@ impl OwnFolder {
     pub(crate) fn create(directory: &Path) -> Result<Self> {
         DirBuilder::new().recursive(true).mode(0o700).create(directory)?;
         // One session at a time: no other may see the new folder before it is locked.
-        let directory_lock = private_file(&directory.join(LOCK))?;
-        directory_lock.lock()?;
+        let _directory_lock = Lock::acquire(directory)?;
         sweep(directory)?;
         let mut number = 1;
         loop {
             let path = directory.join(format!("{}-{number}", std::process::id()));
             match DirBuilder::new().mode(0o700).create(&path) {
                 Ok(()) => {
-                    let lock = private_file(&path.join(LOCK))?;
-                    lock.lock()?;
+                    let lock = Lock::acquire(&path)?;
                     return Ok(Self { path, _lock: lock });
                 }
                 Err(error) if error.kind() == ErrorKind::AlreadyExists => number += 1,
@@ -75,7 +93,7 @@ impl OwnFolder {
     pub(crate) fn is_held(path: &Path) -> bool {
         // On NFS, an exclusive lock needs write access.
         match File::options().read(true).write(true).open(path.join(LOCK)) {
-            Ok(lock) => lock.try_lock().is_err(),
+            Ok(file) => file.try_lock().map(|()| Lock(file)).is_err(),
             Err(error) => error.kind() != ErrorKind::NotFound,
         }
     }
@@ -156,6 +174,17 @@ mod tests {
         drop(alive);
         let fourth = OwnFolder::create(&directory).unwrap();
         assert!(fourth.path == path || !path.exists());
+        std::fs::remove_dir_all(&directory).unwrap();
+    }
+
+    #[test]
+    fn lock_is_released_although_a_child_shares_the_file() {
+        let directory = std::env::temp_dir().join(format!("hatui-shared-{}", std::process::id()));
+        let folder = OwnFolder::create(&directory).unwrap();
+        let path = folder.path.clone();
+        let _inherited = folder._lock.0.try_clone().unwrap();
+        drop(folder);
+        assert!(!OwnFolder::is_held(&path));
         std::fs::remove_dir_all(&directory).unwrap();
     }
 
