@@ -6,6 +6,9 @@ use super::Text;
 use super::state_macros::states;
 use crate::wire::Stamp;
 
+/// The cause of a failure if a watcher stopped a tool at `most_output` of `watch/common.sh`.
+pub(crate) const OUTPUT_CUT: &str = "output cut at 16 MiB";
+
 states! {
     /// A stream of data from a node.
     #[derive(serde::Deserialize)]

@@ -1,6 +1,9 @@
 //! The cause of an error and the next step, from exit codes and messages of the tools and of ssh.
 
-use crate::model::{ConnectionError, ConnectionErrorKind, PERMIT, Text};
+use crate::model::{ConnectionError, ConnectionErrorKind, OUTPUT_CUT, PERMIT, Text};
+
+/// The exit code that a watcher reports for a tool whose output it cut: that of SIGXFSZ.
+const OUTPUT_CUT_CODE: i64 = 153;
 
 /// Classifies the failure of a tool by its exit code and error output.
 ///
@@ -26,7 +29,9 @@ pub fn tool_error(tool: &str, code: Option<i64>, stderr: &[u8]) -> ConnectionErr
         _ if lowercase.contains("not found") && lowercase.contains("command") => ConnectionErrorKind::Missing,
         _ => ConnectionErrorKind::Failed,
     };
-    let cause = if message.is_empty() {
+    let cause = if code == Some(OUTPUT_CUT_CODE) {
+        Text::new(OUTPUT_CUT)
+    } else if message.is_empty() {
         Text::from(code.map_or_else(|| format!("{tool} failed"), |code| format!("{tool} failed with exit code {code}")))
     } else {
         message

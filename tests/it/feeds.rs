@@ -215,6 +215,18 @@ fn output_before_the_hello_and_foreign_frames_are_ignored() {
 }
 
 #[test]
+fn finding_for_endless_output_names_tool_and_limit() {
+    let mut bytes = hello(Feed::Pacemaker, "a");
+    bytes.extend(frame("fail", "tool=crm_mon kind=document rc=153", Some(b"")));
+    let mut cluster = Cluster::new([NodeKey::new("a")], at(10));
+    decode(Feed::Pacemaker, "a", &bytes, 9).0.iter().for_each(|observation| cluster.apply(observation));
+    cluster.refresh(at(10));
+    cluster.refresh(at(13));
+    let finding = cluster.findings().iter().find(|finding| finding.key.rule == "tool-failed");
+    assert_eq!(finding.map(|finding| finding.words.as_str()), Some("a: crm_mon failed: output cut at 16 MiB"));
+}
+
+#[test]
 fn unreadable_output_is_reported() {
     let mut bytes = hello(Feed::Pacemaker, "a");
     bytes.extend(frame("document", "rc=0", Some(b"<pacemaker-result><oops")));

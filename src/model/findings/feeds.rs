@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use super::context::{RuleContext, list, span};
 use super::{RuleResult, critical, info, raise, raise_after, warning};
 use crate::model::{
-    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeConnection, NodeKind, PERMIT, View,
+    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeConnection, NodeKind, OUTPUT_CUT,
+    PERMIT, View,
 };
 use crate::wire::NodeKey;
 
@@ -252,7 +253,7 @@ fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure
             let help = format!("on {name}: systemctl status corosync pacemaker");
             ("service-down", format!("{name}: {what} ({tools})"), help)
         }
-        other => ("tool-failed", format!("{name}: {tools} {}", other.word()), String::new()),
+        other => ("tool-failed", format!("{name}: {tools} {}{}", other.word(), cut_note(failing)), String::new()),
     };
     let help = if hint.is_empty() || *kind == ConnectionErrorKind::Denied { help } else { hint.to_string() };
     let mut finding = warning(rule, name, title);
@@ -265,6 +266,17 @@ fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure
     // A tool can fail for a moment while a service starts.
     let seconds = if matches!(kind, ConnectionErrorKind::Denied | ConnectionErrorKind::Missing) { 0 } else { 3 };
     Some(raise_after(finding, seconds))
+}
+
+/// The end of a title if output was cut. It names the tools, unless these are all that fail.
+fn cut_note(failing: &[FeedFailure<'_>]) -> String {
+    let cut: Vec<&str> =
+        failing.iter().filter(|(.., error)| error.cause == OUTPUT_CUT).map(|(_, tool, _)| *tool).collect();
+    match cut.len() {
+        0 => String::new(),
+        count if count == failing.len() => format!(": {OUTPUT_CUT}"),
+        _ => format!("; {}: {OUTPUT_CUT}", list(&cut)),
+    }
 }
 
 /// Output that cannot be read: its facts are unknown.

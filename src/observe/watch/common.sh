@@ -15,7 +15,9 @@ keep=${BASH_REMATCH[1]} limit=${BASH_REMATCH[2]} slow=${BASH_REMATCH[3]}
 nl=$'\n'
 read -r _ _ _ _ group _ </proc/$$/stat || refuse 'no /proc'
 [ "$group" = $$ ] || refuse 'no process group of its own'
-declare -A last failed
+declare -A last failed was_cut
+# The limit for the output of a tool, in bytes. The files are in the memory of the node.
+most_output=16777216
 
 end() {
   [ ! -d "$folder" ] || rm -rf "$folder"
@@ -64,20 +66,35 @@ heart() {
   end
 }
 
+# Replaces this subshell with a tool whose output is limited. Without SIGXFSZ, the tool dumps no core. sudo can reset the limit for
+# files, so there `head` cuts the output.
+exec_limited() {
+  trap '' XFSZ
+  ulimit -S -f $((most_output / 1024)) 2>/dev/null
+  [ "$1" != sudo ] || exec > >(exec head -c $most_output)
+  exec "$@"
+}
+# Sets out. Fails if it has reached the limit.
+read_output() {
+  IFS= read -r -d '' out </proc/self/fd/8
+  [ ${#out} -lt $most_output ]
+}
 # run KIND TOOL ARG...: runs a tool, and sets out, rc, err and took (hundredths of a second). After the limit the tool is killed: rc 124.
 # Its output goes to a deleted file. The pipe with its error output closes when the tool ends; until then, beats continue.
+# A tool whose output is cut is killed too: rc 153.
 run() {
-  kind=$1 tool=$2 why=TERM err=
+  kind=$1 tool=$2 why=TERM err= cut=
   shift
   if [ -n "$root" ]; then root=; shift; set -- sudo -n "/usr/sbin/$tool" "$@"; fi
   clock; began=$now over=$((now + limit * 100))
   exec 9>/proc/self/fd/7
-  "$@" </dev/null >/proc/self/fd/8 2>&9 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- &
+  exec_limited "$@" </dev/null >/proc/self/fd/8 2>&9 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- &
   pid=$!
   exec 9>&-
   while IFS= read -r -t 1 -d '' -u 7 part; [ $? -gt 128 ]; do
-    err+=$part
+    err+=$part err=${err:0:1000}
     clock; beat
+    [ -n "$cut" ] || read_output || cut=1 over=$now
     [ "$now" -ge $over ] || continue
     case $why in
       TERM|KILL) kill -$why $pid ;;
@@ -89,12 +106,20 @@ run() {
   err+=$part err=${err:0:1000} err=${err%"$nl"}
   wait $pid
   rc=$?
-  IFS= read -r -d '' out </proc/self/fd/8
+  [ -n "$cut" ] || read_output || cut=1
   [ $why = TERM ] || rc=124 out=
+  [ -z "$cut" ] || { rc=153 out= err=; : >/proc/self/fd/8; }
   clock; took=$((now - began))
 }
 # The same, with sudo if configured.
 run_root() { [ "$sudo" = - ] || root=1; run "$@"; }
+# Like run, for a tool that may be missing or fail: only output that was cut is reported.
+run_optional() { run "$@"; report_cut; }
+report_cut() {
+  [ "$cut" != "${was_cut[$kind.$tool]}" ] || return 0
+  was_cut[$kind.$tool]=$cut
+  if [ -n "$cut" ]; then frame "fail tool=$tool kind=$kind rc=$rc" ''; else say "ok tool=$tool kind=$kind"; fi
+}
 # Whether permission was denied. Each retry would add a line to the logs of the node.
 denied() {
   case $rc in 0) return 1 ;; 4|13|77) [ "$feed" = pacemaker ] && return 0 ;; esac
@@ -160,6 +185,7 @@ watch() {
   [ $rc = 0 ] || node=
   read -r host </proc/sys/kernel/hostname
   say "hello v=1 feed=$feed uid=$UID host=$host node=$node pid=$$"
+  report_cut
   beat_at=$((now + 180))
   start
   while :; do

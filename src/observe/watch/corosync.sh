@@ -13,7 +13,7 @@ units() {
   for tool in corosync pacemakerd drbdadm; do
     flag=--version most=1
     case $tool in corosync) flag=-v ;; drbdadm) most=8 ;; esac
-    run units $tool $flag
+    run_optional units $tool $flag
     while [ $most -gt 0 ] && [ -n "$out" ]; do
       text+="$tool ${out%%"$nl"*}$nl" most=$((most - 1))
       case $out in *"$nl"*) out=${out#*"$nl"} ;; *) out= ;; esac
@@ -22,12 +22,12 @@ units() {
   # With DRBD: whether it starts at boot, in conflict with Pacemaker.
   case $text in
     *"${nl}drbdadm "*)
-      run units systemctl is-enabled drbd.service
+      run_optional units systemctl is-enabled drbd.service
       [ -z "$out" ] || text+="systemctl ${out%%"$nl"*}$nl" ;;
   esac
   # Other users have no permission, and each attempt would add a line to a log.
   if [ "$UID" = 0 ]; then
-    run units corosync-cmapctl -g runtime.config.totem.token
+    run_optional units corosync-cmapctl -g runtime.config.totem.token
     [ -z "$out" ] || text+="token ${out##*= }$nl"
   fi
   units_at=$((now + slow * 6000))
@@ -43,7 +43,7 @@ tell_time() {
 waken() {
   log=
   if [ "$UID" = 0 ]; then
-    run units corosync-cmapctl logging.
+    run_optional units corosync-cmapctl logging.
     case $out in
       *'logging.to_logfile (str) = '[yo][en]*) log=${out##*'logging.logfile (str) = '} log=${log%%"$nl"*} ;;
     esac
@@ -101,17 +101,17 @@ latency() {
 # DRBD's configuration for a lost peer and for split brain. The rest of the output is not sent: it contains secrets.
 policies() {
   text= policies_at=$((now + slow * 600))
-  run policies drbdadm -d dump
+  run_optional policies drbdadm -d dump
   policy_lines || return
   # The policies in force can differ from the file. Without the module, drbdsetup would load it.
   if [ -n "$text" ] && [ -e /proc/drbd ]; then
-    run policies drbdsetup show
+    run_optional policies drbdsetup show
     policy_lines || return
   fi
   [ "$text" = "$policies" ] || { policies=$text; frame 'policies rc=0' "${text%"$nl"}"; }
 }
 policy_lines() {
-  [ $rc != 124 ] || return
+  [ $rc != 124 ] && [ -z "$cut" ] || return
   while read -r line; do
     case $line in
       resource\ *|fencing\ *|quorum\ *|fence-peer\ *|after-sb-?pri\ *) text+=$line$nl ;;

@@ -16,7 +16,7 @@ decide() {
   # The module was loaded: the tools may be new too.
   if [ "$mode" = absent ] && [ -e /proc/drbd ]; then tools_at=0 tries=0 no_json=; fi
   if [ "$now" -ge $tools_at ]; then
-    run mode drbdadm --version
+    run_optional mode drbdadm --version
     # Other versions may support more.
     [ "$out" = "$tools" ] || { tries=0 no_json=; }
     tools=$out tools_at=$((now + slow * 600))
@@ -86,7 +86,7 @@ look() {
     at=$((now + slow * 100))
     if [ -n "$moved$changed" ]; then at=$((now + 200)); fi
     [ "$sudo" = - ] || at=$((at + 300))
-  elif [ "$mode" = status ] && [ "$rc" != 124 ] && [ "$rc" != 137 ]; then
+  elif [ "$mode" = status ] && [ "$rc" != 124 ] && [ "$rc" != 137 ] && [ -z "$cut" ]; then
     # Not supported after all, or missing in the sudo rules.
     no_json=1 at=$now due=$now
   elif denied; then

@@ -126,6 +126,8 @@ told() {
   else
     dirty=1
     [ "$free" -ge $((now + 200)) ] || free=$((now + 200))
+    # So much output costs CPU time in this shell too.
+    [ $rc != 153 ] || free=$((now + slow * 100))
   fi
 }
 header() {
@@ -175,11 +177,12 @@ waken() {
       crm_mon -d --interval=2 --output-to=/proc/self/fd/1 --pid-file="$folder/pid" $options
       for _ in {1..20}; do [ ! -s "$folder/pid" ] || break; sleep 0.05; done
       rm -r "$folder"
-    } 4>&- 5>&- 6>&- 7>&- 8>&- | awk -W interactive '
+    } 4>&- 5>&- 6>&- 7>&- 8>&- | exec_limited awk -W interactive '
       { print >"/proc/self/fd/4" }
       /^<\/pacemaker-result>/ { fflush("/proc/self/fd/4"); print "brought"; fflush() }' >&6 5>&- 6>&- 7>&- 8>&- &
   else
     streams=
+    exec 4</dev/null
     stdbuf -oL crm_mon -N -i 10 >&6 4>&- 5>&- 6>&- 7>&- 8>&- &
   fi
   waker=$!

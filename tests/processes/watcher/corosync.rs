@@ -179,3 +179,14 @@ fn drbd_config_is_reduced_to_policies() {
         assert!(watcher.nth("policies", 3).text().ends_with("{\nafter-sb-1pri    discard-secondary;"));
     });
 }
+
+#[test]
+fn endless_output_of_an_optional_tool_is_reported() {
+    under_each_shell(|node| {
+        node.put("drbdadm.-d_dump.flood", "");
+        let watcher = node.watch_as("corosync", "-", "document", "2,60,1");
+        until("the failure of drbdadm", || {
+            watcher.frames_of("fail").iter().any(|fail| fail.keys.starts_with("tool=drbdadm kind=policies rc=153 "))
+        });
+    });
+}

@@ -305,6 +305,31 @@ fn hung_tool_is_killed_and_failure_and_recovery_are_reported() {
 }
 
 #[test]
+fn endless_output_is_cut_and_reported_before_the_timeout() {
+    for sudo in ["-", "sudo"] {
+        under_each_shell(|node| {
+            node.put("crm_mon.flood", "");
+            let watcher = node.watch_as("pacemaker", sudo, "document", "2,60,1");
+            let fail = watcher.nth("fail", 1);
+            assert!(fail.keys.starts_with("tool=crm_mon kind=document rc=153 "), "{}", fail.keys);
+            assert!(node.calls("cut crm_mon") > 0, "all output was written");
+            node.remove("crm_mon.flood");
+            assert!(watcher.nth("document", 1).text().contains("first"));
+            assert_eq!(watcher.nth("ok", 1).keys, "tool=crm_mon kind=document");
+        });
+    }
+}
+
+#[test]
+fn endless_output_of_the_daemon_is_cut() {
+    under_each_shell(|node| {
+        node.put("crm_mon.endless", "");
+        let _watcher = node.watch("pacemaker");
+        until("a failed write of the daemon", || node.calls("cut crm_mon") > 0);
+    });
+}
+
+#[test]
 fn tool_ignoring_sigterm_is_killed() {
     under_each_shell(|node| {
         node.put("crm_mon.stubborn", "");
