@@ -62,7 +62,8 @@ pub(super) fn program(shell: Argv, name: &str, length: usize, text: &'static str
 
 /// A bash program for a node, read from standard input as a whole. Its arguments and its own input follow.
 pub fn node_program(name: &str, text: &'static str) -> Argv {
-    program(tool_path("bash"), name, text.len(), text)
+    // Below sshd, bash would read ~/.bashrc again, and print its text as output of the program.
+    program(tool_path("bash").arg("--norc"), name, text.len(), text)
 }
 
 /// A tool with an environment for uniform output.

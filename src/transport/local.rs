@@ -8,6 +8,7 @@ use tokio::time::sleep;
 
 use super::Lane;
 use super::lanes::LanePermit;
+use super::login_text::LoginText;
 use super::streams::{ClosedSignal, Streams, exit_of, relay, streams};
 use crate::wire::{Argv, Exit};
 
@@ -60,7 +61,7 @@ impl LocalConnection {
             };
             status.map_or(Exit::Lost, exit_of)
         };
-        tokio::spawn(relay(pipes, ends, end, permit, closed));
+        tokio::spawn(relay(pipes, ends, LoginText::Over, end, permit, closed));
         Ok(streams)
     }
 }

@@ -7,6 +7,7 @@
 mod folder;
 mod lanes;
 mod local;
+mod login_text;
 mod machines;
 mod master;
 mod simulated;

@@ -10,6 +10,7 @@ use tokio::sync::oneshot;
 use super::ConnectError;
 use super::folder::{OwnFolder, private_file};
 use super::lanes::LanePermit;
+use super::login_text::{LoginText, with_marker};
 use super::master::Master;
 use super::streams::{ClosedSignal, Streams, exit_of, relay, streams};
 use crate::wire::{Argv, Exit};
@@ -81,6 +82,7 @@ impl SshConnection {
         permit: LanePermit,
         mut closed: ClosedSignal,
     ) -> Result<Streams, Exit> {
+        let argv = with_marker(argv);
         let mut command = Arc::clone(&self.session).arc_command(argv.program().to_owned());
         command.args(argv.arguments()).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let (started, receiver) = oneshot::channel();
@@ -102,7 +104,7 @@ impl SshConnection {
             let (streams, ends) = streams();
             let _ = started.send(Ok(streams));
             let end = async move { child.wait().await.map_or_else(|error| exit_of_error(&error), exit_of) };
-            relay(pipes, ends, end, permit, closed).await;
+            relay(pipes, ends, LoginText::Reading(Vec::new()), end, permit, closed).await;
         });
         receiver.await.unwrap_or(Err(Exit::Lost))
     }

@@ -6,6 +6,7 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::sync::{mpsc, watch};
 
 use super::lanes::LanePermit;
+use super::login_text::LoginText;
 use super::{CHUNK_SIZE, QUEUE_CAPACITY};
 use crate::wire::{Exit, Output};
 
@@ -43,6 +44,7 @@ impl ClosedSignal {
 pub(super) async fn relay<W, O, E>(
     (stdin, stdout, stderr): (Option<W>, Option<O>, Option<E>),
     (sender, input): ProgramStreams,
+    mut login: LoginText,
     end: impl Future<Output = Exit>,
     permit: LanePermit,
     mut closed: ClosedSignal,
@@ -52,9 +54,14 @@ pub(super) async fn relay<W, O, E>(
     E: AsyncRead + Unpin,
 {
     let work = async {
-        let out = pump(stdout, sender.clone(), Output::Stdout);
-        let err = pump(stderr, sender.clone(), Output::Stderr);
+        let out = pump(stdout, sender.clone(), |piece| {
+            Some(login.skip(piece)).filter(|output| !output.is_empty()).map(Output::Stdout)
+        });
+        let err = pump(stderr, sender.clone(), |piece| Some(Output::Stderr(piece)));
         tokio::join!(out, err);
+        if let Some(text) = login.into_refusal() {
+            let _ = sender.send(Output::Stderr(text)).await;
+        }
         end.await
     };
     let reading = async {
@@ -85,8 +92,12 @@ async fn feed<W: AsyncWrite + Unpin>(pipe: Option<W>, mut input: mpsc::Receiver<
     }
 }
 
-/// Reads the output of a program, piece by piece, until either end is closed.
-async fn pump<R: AsyncRead + Unpin>(pipe: Option<R>, sender: mpsc::Sender<Output>, wrap: impl Fn(Vec<u8>) -> Output) {
+/// Reads the output of a program, piece by piece, until either end is closed. `wrap` can drop a piece.
+async fn pump<R: AsyncRead + Unpin>(
+    pipe: Option<R>,
+    sender: mpsc::Sender<Output>,
+    mut wrap: impl FnMut(Vec<u8>) -> Option<Output>,
+) {
     let Some(mut pipe) = pipe else { return };
     let mut buffer = vec![0; CHUNK_SIZE];
     loop {
@@ -99,7 +110,8 @@ async fn pump<R: AsyncRead + Unpin>(pipe: Option<R>, sender: mpsc::Sender<Output
             Ok(0) | Err(_) => return,
             Ok(length) => {
                 let piece = buffer.get(..length).unwrap_or_default().to_vec();
-                if sender.send(wrap(piece)).await.is_err() {
+                let Some(output) = wrap(piece) else { continue };
+                if sender.send(output).await.is_err() {
                     return;
                 }
             }

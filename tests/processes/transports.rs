@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use hatui::app::Event;
 use hatui::model::{ConnectionErrorKind, Contact, Feed};
-use hatui::observe::{FeedOptions, connection_error, watch_argv};
+use hatui::observe::{FeedOptions, connection_error, node_program, watch_argv};
 use hatui::runtime::node_task::MonitoredNode;
 use hatui::runtime::{Clock, NodePool};
 use hatui::sim::{Scenario, Sim};
@@ -219,6 +219,30 @@ async fn user_ssh_config_runs_no_remote_command_and_allows_ignored_options() {
     let run = connection.run(&Argv::new("echo").arg("ours"), Lane::Command, LIMIT).await;
     assert_eq!((run.exit, run.stdout.as_slice()), (Exit::Code(0), &b"ours\n"[..]));
     assert!(!ran.exists(), "the command of the configuration was run");
+    connection.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn login_text_is_no_output_of_a_program() {
+    let login = "ForceCommand printf hello; HOME=$HATUI_SSHD SHLVL=0 exec bash -c \"$SSH_ORIGINAL_COMMAND\"\n";
+    let Some(sshd) = Sshd::start_with("login-text", login) else { return };
+    // Each `bash -c` below sshd reads these files, not only the login shell.
+    std::fs::write(sshd.folder.join(".bashrc"), "printf 'one\\ntwo'; export BASH_ENV=~/env\n").unwrap();
+    std::fs::write(sshd.folder.join("env"), "printf three\n").unwrap();
+    let connection = sshd.transport("user", "known").connect(LIMIT).await.unwrap();
+    for argv in [Argv::new("printf").arg("\\0key"), node_program("hatui-test", "printf '\\0key'")] {
+        let run = connection.run(&argv, Lane::Command, LIMIT).await;
+        assert_eq!((run.exit, String::from_utf8_lossy(&run.stdout).as_ref()), (Exit::Code(0), "\0key"), "{argv}");
+    }
+    connection.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn login_text_without_a_program_is_error_output() {
+    let Some(sshd) = Sshd::start_with("no-login", "ForceCommand printf 'log in as admin'; exit 1\n") else { return };
+    let connection = sshd.transport("user", "known").connect(LIMIT).await.unwrap();
+    let run = connection.run(&Argv::new("true"), Lane::Command, LIMIT).await;
+    assert_eq!((run.exit, run.stdout, run.stderr), (Exit::Code(1), Vec::new(), b"log in as admin".to_vec()));
     connection.close().await;
 }
 
