@@ -62,11 +62,12 @@ impl Cli {
 #[derive(Debug, Clone, Default, Args)]
 #[expect(clippy::struct_excessive_bools, reason = "flags of a command line are bools")]
 pub struct Options {
-    /// Node to connect to: a host name, address or ssh alias. Repeat the option for more nodes.
+    /// Node to connect to: a host name, address or ssh alias. For more nodes, repeat the option or use commas.
     #[arg(
         long,
         short,
         value_name = "[USER@]HOST[:PORT]",
+        value_delimiter = ',',
         global = true,
         conflicts_with = "cluster",
         help_heading = "Cluster"
@@ -408,7 +409,7 @@ pub enum CliCommand {
     /// Connect once with plain ssh, which can ask for host keys, passphrases and second factors.
     Connect {
         /// Nodes, with the ssh settings of their cluster in the clusters file; by default those that the monitor would connect to.
-        #[arg(value_name = "[USER@]HOST[:PORT]")]
+        #[arg(value_name = "[USER@]HOST[:PORT]", value_delimiter = ',')]
         nodes: Vec<String>,
     },
     /// Print the sudo rules for a user who is not root.

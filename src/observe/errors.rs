@@ -78,7 +78,10 @@ pub fn connection_error(host: &str, stderr: &str) -> ConnectionError {
     let lowercase = stderr.to_ascii_lowercase();
     let any = |parts: &[&str]| parts.iter().any(|part| lowercase.contains(part));
     let log_in = format!("log in with `hatui connect {host}`");
-    let (kind, hint) = if any(&["host key", "remote host identification"]) {
+    // First, because the name of the option can contain any of the words below.
+    let (kind, hint) = if any(&["bad configuration option"]) {
+        (ConnectionErrorKind::Failed, bad_option_hint(&lowercase))
+    } else if any(&["host key", "remote host identification"]) {
         (ConnectionErrorKind::HostKey, log_in)
     } else if any(&["closed by unknown port 65535", "proxy", "jump", "stdio forwarding"]) {
         (ConnectionErrorKind::Jump, format!("check the jump host, or {log_in}"))
@@ -96,6 +99,13 @@ pub fn connection_error(host: &str, stderr: &str) -> ConnectionError {
         (ConnectionErrorKind::Failed, log_in)
     };
     ConnectionError { kind, cause: Text::new(stderr.trim()), hint: Text::from(hint) }
+}
+
+/// The fix for an option that ssh refuses. ssh names hatui's temporary file, which the user cannot edit.
+fn bad_option_hint(stderr: &str) -> String {
+    let name = stderr.split_once("bad configuration option: ").and_then(|(_, rest)| rest.split_whitespace().next());
+    let option = name.map_or_else(|| "the option".to_owned(), |name| format!("`{name}`"));
+    format!("correct {option} under `ssh-options` in the configuration, or in ssh's own (~/.ssh/config)")
 }
 
 #[cfg(test)]

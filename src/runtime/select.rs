@@ -1,8 +1,9 @@
 //! Selects the nodes to monitor, and how to connect to each.
 
 use core::time::Duration;
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Once};
 
 use super::node_task::MonitoredNode;
 use crate::cli::Options;
@@ -10,7 +11,7 @@ use crate::config::{ClusterConfig, Config, NodeAddress};
 use crate::error::UserError;
 use crate::model::Text;
 use crate::observe::{FeedOptions, tool_path};
-use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport, runtime_directory};
+use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport, is_overridden, runtime_directory};
 use crate::wire::{Exit, NodeKey};
 
 pub use crate::compat::runtime_select::*;
@@ -230,6 +231,7 @@ pub(crate) fn prepare_ssh(
         let message = format!("no such ssh configuration: {}", path.display());
         return Err(UserError::usage(message, "check --ssh-config, or `ssh-config` in the clusters file"));
     }
+    warn_of_overridden(options);
     let config = match config {
         Some(config) => std::path::absolute(config).ok(),
         None => paths.home.as_ref().map(|home| home.join(".ssh/config")),
@@ -238,6 +240,20 @@ pub(crate) fn prepare_ssh(
         .map_err(|error| UserError::outside(what, error.to_string(), hint))?;
     SshOptions::prepare(&directory, config.as_deref(), options)
         .map_err(|error| UserError::outside(what, error.to_string(), hint))
+}
+
+/// Prints a line for each option without an effect. Only once: a command can prepare ssh several times.
+fn warn_of_overridden(options: &[(String, String)]) {
+    static WARNED: Once = Once::new();
+    let overridden: Vec<_> = options.iter().filter(|(name, value)| is_overridden(name, value)).collect();
+    if overridden.is_empty() {
+        return;
+    }
+    WARNED.call_once(|| {
+        for (name, _) in overridden {
+            let _ = writeln!(std::io::stderr(), "hatui: `{name}` in ssh-options has no effect: hatui sets this option");
+        }
+    });
 }
 
 /// The keys of the nodes: the host, with the port if several nodes have the same host.

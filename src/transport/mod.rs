@@ -28,6 +28,7 @@ pub use lanes::Lane;
 pub use machines::SharedMachines;
 pub use simulated::{NoSuchFault, SimulatedCluster};
 pub use ssh::{SshOptions, SshTarget};
+pub(crate) use ssh_config::is_overridden;
 pub use ssh_config::ssh_config;
 
 use crate::wire::{Argv, Exit, Output};
@@ -97,8 +98,9 @@ pub struct Process {
 pub struct ConnectError(pub String);
 
 impl Transport {
-    /// Connects, within `limit`.
+    /// Connects, within `limit`. A longer `ConnectTimeout` in the options of ssh extends it.
     pub async fn connect(&self, limit: Duration) -> Result<Connection, ConnectError> {
+        let limit = if let Self::Ssh(target) = self { target.options.connect_limit(limit) } else { limit };
         let kind = async {
             match self {
                 Self::Ssh(target) => SshConnection::open(target).await.map(ConnectionKind::Ssh),

@@ -1,5 +1,6 @@
 //! The user's own SSH: one master per node, with a channel per program.
 
+use core::time::Duration;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -12,8 +13,12 @@ use super::folder::{OwnFolder, private_file};
 use super::lanes::LanePermit;
 use super::login_text::{LoginText, with_marker};
 use super::master::Master;
+use super::ssh_config::connect_timeout;
 use super::streams::{ClosedSignal, Streams, exit_of, relay, streams};
 use crate::wire::{Argv, Exit};
+
+/// The time for the login, after the `ConnectTimeout` of ssh.
+const LOGIN_TIME: Duration = Duration::from_secs(10);
 
 /// The host to connect to.
 #[derive(Debug, Clone)]
@@ -34,6 +39,8 @@ pub struct SshOptions {
     /// The folder of the configuration and the control sockets. Its path is short, because the length of a socket path is
     /// limited.
     pub(super) folder: OwnFolder,
+    /// The `ConnectTimeout` of `ssh-options`.
+    connect_timeout: Option<Duration>,
 }
 
 impl SshOptions {
@@ -44,10 +51,15 @@ impl SshOptions {
         user_config: Option<&Path>,
         options: &[(String, String)],
     ) -> std::io::Result<Self> {
-        let prepared = Self { folder: OwnFolder::create(directory)? };
+        let prepared = Self { folder: OwnFolder::create(directory)?, connect_timeout: connect_timeout(options) };
         let text = super::ssh_config(user_config, options);
         private_file(&prepared.config_file())?.write_all(text.as_bytes())?;
         Ok(prepared)
+    }
+
+    /// The timeout of a connection attempt: `limit`, or more if ssh is configured to wait longer.
+    pub(super) fn connect_limit(&self, limit: Duration) -> Duration {
+        self.connect_timeout.map_or(limit, |timeout| limit.max(timeout.saturating_add(LOGIN_TIME)))
     }
 
     /// The file for `ssh -F`; see [`super::ssh_config()`].

@@ -1,10 +1,34 @@
 //! The ssh configuration for hatui: required options first, then those of the user.
 
+use core::time::Duration;
 use std::fmt::Write as _;
 use std::path::Path;
 
-/// The text of the configuration for `ssh -F`. The first value of an option wins, so the required ones come first: no
-/// questions on the terminal, no unknown host keys (also on jump hosts), and detection of dead connections.
+/// The options that nothing overrides: no questions on the terminal, no unknown host keys (also on jump hosts), no
+/// forwarding.
+const REQUIRED: [(&str, &str); 8] = [
+    ("BatchMode", "yes"),
+    ("StrictHostKeyChecking", "yes"),
+    ("UpdateHostKeys", "no"),
+    ("ForwardAgent", "no"),
+    ("ForwardX11", "no"),
+    ("ClearAllForwardings", "yes"),
+    ("PermitLocalCommand", "no"),
+    ("RequestTTY", "no"),
+];
+
+/// The options that the command line of the master sets.
+const OF_MASTER: [&str; 3] = ["ControlMaster", "ControlPath", "ControlPersist"];
+
+/// The detection of dead connections. Only `ssh-options` overrides it.
+const TIMEOUTS: [(&str, &str); 3] =
+    [("ConnectTimeout", "10"), ("ServerAliveInterval", "3"), ("ServerAliveCountMax", "3")];
+
+/// What counts as `ConnectTimeout` if that is off: longer than the timeout of TCP.
+const NO_CONNECT_TIMEOUT: Duration = Duration::from_mins(10);
+
+/// The text of the configuration for `ssh -F`. The first value of an option wins, so the order is: the required options,
+/// `options`, hatui's timeouts, the files of the user and the system.
 ///
 /// All options are known to ssh 7.4 (EL 7), because ssh exits on an unknown one. `IgnoreUnknown` would override that of the
 /// user. `RemoteCommand` is not needed: a master started with `-N` runs no command.
@@ -12,20 +36,9 @@ use std::path::Path;
 /// `options`: from the clusters file. `user`: the user's configuration (`~/.ssh/config`, or another file), which `-F` would
 /// replace.
 pub fn ssh_config(user: Option<&Path>, options: &[(String, String)]) -> String {
-    let mut text = String::from(
-        "BatchMode yes\n\
-         StrictHostKeyChecking yes\n\
-         UpdateHostKeys no\n\
-         ConnectTimeout 10\n\
-         ServerAliveInterval 3\n\
-         ServerAliveCountMax 3\n\
-         ForwardAgent no\n\
-         ForwardX11 no\n\
-         ClearAllForwardings yes\n\
-         PermitLocalCommand no\n\
-         RequestTTY no\n",
-    );
-    for (name, value) in options {
+    let mut text = String::new();
+    let configured = options.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+    for (name, value) in REQUIRED.into_iter().chain(configured).chain(TIMEOUTS) {
         if !name.contains(char::is_whitespace) && !value.contains('\n') {
             let _ = writeln!(text, "{name} {value}");
         }
@@ -38,6 +51,38 @@ pub fn ssh_config(user: Option<&Path>, options: &[(String, String)]) -> String {
         }
     }
     text
+}
+
+/// Whether hatui overrides this entry of `ssh-options` with another value.
+pub(crate) fn is_overridden(name: &str, value: &str) -> bool {
+    let differs =
+        |(required, own): &(&str, &str)| name.eq_ignore_ascii_case(required) && !value.eq_ignore_ascii_case(own);
+    REQUIRED.iter().any(differs) || OF_MASTER.iter().any(|own| name.eq_ignore_ascii_case(own))
+}
+
+/// The `ConnectTimeout` in `options`; `None`: it has none that is a time.
+pub(super) fn connect_timeout(options: &[(String, String)]) -> Option<Duration> {
+    let (_, value) = options.iter().find(|(name, _)| name.eq_ignore_ascii_case("ConnectTimeout"))?;
+    let seconds = seconds(value.trim().trim_matches('"'))?;
+    Some(if seconds == 0 { NO_CONNECT_TIMEOUT } else { Duration::from_secs(seconds) })
+}
+
+/// Parses a time of `sshd_config(5)`, such as `90` or `1m30s`.
+fn seconds(time: &str) -> Option<u64> {
+    let part = |part: &str| {
+        let number = part.trim_end_matches(char::is_alphabetic);
+        let unit = match part.strip_prefix(number)? {
+            "" | "s" => 1,
+            "m" => 60,
+            "h" => 3600,
+            "d" => 86_400,
+            "w" => 604_800,
+            _ => return None,
+        };
+        Some(u64::from(number.parse::<u32>().ok()?) * unit)
+    };
+    let time = time.to_ascii_lowercase();
+    time.split_inclusive(char::is_alphabetic).try_fold(0_u64, |sum, text| sum.checked_add(part(text)?))
 }
 
 #[cfg(test)]

@@ -198,6 +198,46 @@ fn cluster_option_supplies_nodes_and_ssh_options() {
 }
 
 #[test]
+fn node_option_takes_a_list() {
+    let workstation = Workstation::new("list", "");
+    for arguments in ["--node root@a,admin@b status", "connect root@a,admin@b"] {
+        let ssh = workstation.hatui(arguments).ssh;
+        assert!(ssh.contains("-l root -- a") && ssh.contains("-l admin -- b"), "{arguments}\n{ssh}");
+    }
+}
+
+#[test]
+fn ssh_options_set_timeouts_but_not_required_options() {
+    let config = "[cluster.shop]\nnodes = ['127.0.0.11']\n[cluster.shop.ssh-options]\nconnecttimeout = '45'\n\
+                  ServerAliveInterval = '7'\nServerAliveCountMax = '8'\nstricthostkeychecking = 'no'\nBatchMode = 'yes'";
+    let workstation = Workstation::new("timeouts", config);
+    for arguments in ["-c shop status", "-c shop provision plan"] {
+        let call = workstation.hatui(arguments);
+        let ssh = call.ssh.to_lowercase();
+        // ssh uses the first value of an option.
+        for line in ["connecttimeout 45", "serveraliveinterval 7", "serveralivecountmax 8", "stricthostkeychecking yes"]
+        {
+            let (name, _) = line.split_once(' ').unwrap();
+            assert_eq!(ssh.lines().find(|line| line.starts_with(name)), Some(line), "{arguments}");
+        }
+        let warnings: Vec<_> = call.output.lines().filter(|line| line.contains("no effect")).collect();
+        assert_eq!(warnings, ["hatui: `stricthostkeychecking` in ssh-options has no effect: hatui sets this option"]);
+    }
+}
+
+#[test]
+fn fix_for_unknown_ssh_option_names_ssh_options() {
+    let config = "[cluster.shop]\nnodes = ['127.0.0.11']\nssh-options = { ProxyJmp = 'b' }";
+    let workstation = Workstation::new("typo", config);
+    // The real ssh ends before it connects.
+    std::fs::remove_file(workstation.0.join("ssh")).unwrap();
+    if hatui_test_harness::require_file("/usr/bin/ssh") {
+        let output = workstation.hatui("-c shop status").output;
+        assert!(output.contains("correct `proxyjmp` under `ssh-options`"), "{output}");
+    }
+}
+
+#[test]
 fn two_selections_conflict_on_both_sides_of_the_command() {
     let workstation = Workstation::new("conflict", "[cluster.shop]\nnodes = ['127.0.0.11']");
     workstation.assert_refused("-c shop run --yes -n 127.0.0.12 node standby db-1", 64, "cannot be used with");

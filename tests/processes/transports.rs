@@ -246,6 +246,20 @@ async fn login_text_without_a_program_is_error_output() {
     connection.close().await;
 }
 
+#[tokio::test(start_paused = true)]
+async fn configured_connect_timeout_extends_the_deadline() {
+    let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let port = Some(silent.local_addr().unwrap().port());
+    let directory = std::env::temp_dir().join(format!("hatui-connect-timeout-{}", std::process::id()));
+    for (value, seconds) in [("45", 55), ("1m30s", 100), ("\"2M\"", 130), ("5", 20), ("0", 610)] {
+        let options = [("connecttimeout".to_owned(), value.to_owned())];
+        let options = Arc::new(SshOptions::prepare(&directory, None, &options).unwrap());
+        let transport = Transport::Ssh(SshTarget { host: "127.0.0.1".to_owned(), user: None, port, options });
+        assert_eq!(transport.connect(LIMIT).await.unwrap_err().0, format!("timed out after {seconds} s"));
+    }
+    std::fs::remove_dir_all(directory).unwrap();
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn ssh_rejects_unknown_host_key_and_classifies_errors() {
     let Some(sshd) = Sshd::start("refused") else { return };

@@ -69,6 +69,14 @@ ssh\-options = { ProxyJump = "bastion" }
 slow\-interval = 30        # polling interval of data that rarely changes, in seconds
 tool\-limit = 15           # timeout of each tool on a node, in seconds
 .fi
+.PP
+\fBssh\-options\fR can change ConnectTimeout (default 10 s), ServerAliveInterval (3 s) and ServerAliveCountMax (3); those of
+~/.ssh/config do not apply. hatui ends a connection attempt 10 s after ConnectTimeout, at the earliest after 20 s; 0 counts as 10 min.
+\fB\-\-wait\fR still limits a command, and the monitor still reconnects after 15 s without data.
+.PP
+hatui itself sets BatchMode, StrictHostKeyChecking, UpdateHostKeys, ForwardAgent, ForwardX11, ClearAllForwardings, PermitLocalCommand,
+RequestTTY, ControlMaster, ControlPath and ControlPersist. Another value in \fBssh\-options\fR causes a warning, and applies only to
+\fBhatui connect\fR.
 .SH EXIT STATUS
 \fBhatui status\fR: 0 healthy, 1 degraded, 2 critical, 3 unknown.
 .br
